@@ -4,7 +4,7 @@ WORKDIR /src
 ENV PIP_NO_CACHE_DIR=1 PIP_DISABLE_PIP_VERSION_CHECK=1
 RUN python -m venv /opt/orrery
 COPY requirements/run.txt requirements/run.txt
-RUN /opt/orrery/bin/pip install --require-hashes -r requirements/run.txt
+RUN /opt/orrery/bin/pip install --no-deps --require-hashes -r requirements/run.txt
 COPY pyproject.toml hatch_build.py README.md LICENSE ./
 COPY frontend frontend
 COPY static static

@@ -117,16 +117,18 @@ $(PY):
 	@$(PYTHON) -c 'import ensurepip, venv' 2>/dev/null || { echo "This Python has no 'venv': on Debian or Ubuntu run 'sudo apt-get install python3-venv', then make again." >&2; exit 1; }
 	$(PYTHON) -m venv $(VENV)
 
+# The lock files list every package, so pip resolves nothing (--no-deps). Debian's pip would otherwise refuse a locked
+# package with extras as soon as a newer release of it exists.
 # Running needs the locked dependencies; the package itself is built in an isolated environment, which brings Node.
 $(VENV)/run.stamp: $(PY) requirements/run.txt $(PACKAGE) $(FRONTEND)
-	@[ -e $(VENV)/dev.stamp ] || $(BIN)/pip install --quiet --disable-pip-version-check --require-hashes -r requirements/run.txt
+	@[ -e $(VENV)/dev.stamp ] || $(BIN)/pip install --quiet --disable-pip-version-check --no-deps --require-hashes -r requirements/run.txt
 	@[ -e $(VENV)/dev.stamp ] || { echo "Installing Orrery; making the browser bundle takes about half a minute, once."; $(BIN)/pip install --quiet --disable-pip-version-check --no-deps --editable .; }
 	@[ ! -e $(VENV)/dev.stamp ] || $(MAKE) --no-print-directory $(VENV)/dev.stamp
 	@touch $@
 
 # Developing has the build's requirements at hand (Node too), so that the build needs no environment of its own.
 $(VENV)/dev.stamp: $(PY) requirements/dev.txt $(PACKAGE) $(FRONTEND)
-	$(BIN)/pip install --quiet --disable-pip-version-check --require-hashes -r requirements/dev.txt
+	$(BIN)/pip install --quiet --disable-pip-version-check --no-deps --require-hashes -r requirements/dev.txt
 	$(BIN)/pip install --quiet --disable-pip-version-check --no-deps --no-build-isolation --editable .
 	@touch $@
 

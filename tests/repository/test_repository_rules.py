@@ -40,6 +40,12 @@ def test_lockfiles_have_hashes_and_no_urls() -> None:
             assert "--hash=sha256:" in requirement
 
 
+@pytest.mark.parametrize("name", ["Makefile", "Dockerfile", "tests/support/pythons.py"])
+def test_locked_packages_are_installed_without_resolving_them_again(name: str) -> None:
+    installs = [line for line in (ROOT / name).read_text().splitlines() if "--require-hashes" in line]
+    assert installs and all("--no-deps" in line for line in installs)
+
+
 @pytest.mark.parametrize("lock", ["run", "dev"])
 def test_every_dependency_is_locked(lock: str) -> None:
     wanted = list(PROJECT["project"]["dependencies"])
