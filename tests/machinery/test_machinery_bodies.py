@@ -382,6 +382,7 @@ def test_every_field_of_every_kind_has_its_protobuf_number() -> None:
     for kind in SERVED:
         for group, version, name in (
             (kind.group, kind.version, kind.kind),
+            (kind.group, kind.version, f"{kind.kind}List"),
             *((sub.group or kind.group, sub.version or kind.version, sub.kind) for sub in kind.subresources),
         ):
             definition = definition_name(group, version, name)
@@ -405,6 +406,17 @@ def test_empty_fields_that_go_omits_are_not_stored() -> None:
         "containers": [{"name": "c", "env": [{"name": "E"}], "resources": {}}],
     }
     assert decode(pod, "v1", "Pod").document == {**pod, "metadata": {"name": "p"}, "spec": kept}
+
+
+def test_a_zero_that_differs_from_an_absent_field_is_kept() -> None:
+    """Without these zeros the level would get 30 shares, and could borrow without a limit."""
+    limited = {"nominalConcurrencyShares": 0, "borrowingLimitPercent": 0, "limitResponse": {"type": "Reject"}}
+    version, kind = "flowcontrol.apiserver.k8s.io/v1", "PriorityLevelConfiguration"
+    level = {
+        "apiVersion": version, "kind": kind, "metadata": {"name": "l"}, "spec": {"type": "Limited", "limited": limited},
+    }
+    assert decode(level, version, kind).document == level
+    assert decode_protobuf(encode_protobuf(level)) == level
 
 
 def test_a_file_can_contain_several_json_objects() -> None:
