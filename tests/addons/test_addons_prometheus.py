@@ -70,7 +70,7 @@ def test_a_series_that_a_target_no_longer_gives_has_ended() -> None:
     ("scrape_configs: [{job_name: a, static_config: []}]", "field static_config not found in type config.ScrapeConfig"),
     ("rule_file: []", "field rule_file not found in type config.plain"),
     ("rule_files: []\nrule_files: []", "line 2"),
-    ("scrape_configs: [", "yaml: "),
+    ("scrape_configs: [", "^yaml: line "),
 ])  # fmt: skip
 def test_a_wrong_configuration_is_refused_with_the_reason(text: str, problem: str) -> None:
     with pytest.raises(SettingsError, match=problem):

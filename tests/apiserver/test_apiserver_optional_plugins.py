@@ -86,6 +86,8 @@ def test_a_namespace_limits_the_tolerations_of_its_pods() -> None:
     pods = namespace(world, "two", tolerationsWhitelist=json.dumps(allowed))
     code, _, message = world.fails("POST", pods, made("a", tolerations=[{**ONE, "value": "b"}]))
     assert code == 500 and message.endswith("conflict with its namespace whitelist")
+    pods = namespace(world, "three", defaultTolerations="[" * 5000)
+    assert "defaultTolerations: json: " in world.fails("POST", pods, made("a"))[2]
 
 
 def test_events_are_limited() -> None:

@@ -103,6 +103,13 @@ def test_a_policy_file_allows_what_its_lines_say(tmp_path: Path) -> None:
     assert "Forbidden" in terminal.run("kubectl run web --image=nginx --as=jane")
 
 
+@pytest.mark.parametrize("line", ['{"spec": }', "[" * 5000], ids=["broken", "deep"])
+def test_a_policy_that_is_not_json_is_rejected_with_its_line(tmp_path: Path, line: str) -> None:
+    (tmp_path / "abac.jsonl").write_text(f"# who may what\n{line}\n")
+    with pytest.raises(ConfigError, match="line 2 of the file is not JSON: "):
+        cluster(tmp_path, authorization_mode="Node,RBAC,ABAC", authorization_policy_file="/etc/abac.jsonl")
+
+
 @pytest.mark.parametrize(("flags", "complaint"), [
     ({"authorization_mode": "RBAC,Magic"}, "'Magic' is not valid here"),
     ({"authorization_mode": "RBAC,ABAC"}, "ABAC needs a policy file"),

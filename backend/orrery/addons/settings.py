@@ -17,7 +17,7 @@ def read_settings(text: str) -> dict[str, Any]:
     try:
         found = next(iter(parse_yaml(text)), None)
     except ParseError as error:
-        raise SettingsError(f"yaml: {error}") from None
+        raise SettingsError(str(error)) from None
     if not isinstance(found, dict | None):
         raise SettingsError("yaml: unmarshal errors: cannot unmarshal into config.plain")
     return found or {}

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Mapping
 from dataclasses import replace
 from pathlib import Path
@@ -12,7 +11,7 @@ from urllib.parse import urlsplit
 from orrery.apiserver.access_config import AccessConfig, OidcConfig, WebhookService
 from orrery.apiserver.authorization.abac import API_VERSION as ABAC_VERSION
 from orrery.cluster.document import Field
-from orrery.machinery.documents import DocumentError, read_document
+from orrery.machinery.documents import DocumentError, read_document, read_json
 from orrery.machinery.text import NotText, read_text
 
 MODES = ("Node", "RBAC", "ABAC", "Webhook", "AlwaysAllow", "AlwaysDeny")
@@ -76,9 +75,10 @@ def _policies(found: Field, folder: Path | None) -> tuple[Mapping[str, Any], ...
         if not line.strip() or line.lstrip().startswith("#"):
             continue
         try:
-            document = json.loads(line)
-        except ValueError:
-            document = None
+            document = read_json(line)
+        except DocumentError as error:
+            why = error.parser.problem if error.parser else error
+            raise found.error(f"line {number} of the file is not JSON: {why}") from None
         if not isinstance(document, dict) or document.get("apiVersion") != ABAC_VERSION:
             raise found.error(f'line {number} of the file is no policy; write {{"apiVersion": "{ABAC_VERSION}", ...}}')
         policies.append(document.get("spec") or {})

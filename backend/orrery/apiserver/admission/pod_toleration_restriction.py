@@ -6,8 +6,6 @@ Both are annotations with a list of tolerations; without one, the plugin's confi
 
 from __future__ import annotations
 
-import json
-
 from orrery.apiserver.admission.namespace_lifecycle import find_namespace
 from orrery.apiserver.admission.plugin import CREATE, UPDATE, AdmissionPlugin, Write
 from orrery.machinery.objects import annotations_of, dig, put
@@ -15,6 +13,7 @@ from orrery.machinery.pod_resources import qos_class
 from orrery.machinery.resources import NAMESPACES
 from orrery.machinery.tolerations import Toleration, includes, merged
 from orrery.machinery.wire import StatusError
+from orrery.machinery.yaml import ParseError, parse_json
 
 NAME = "PodTolerationRestriction"
 DEFAULTS = "scheduler.alpha.kubernetes.io/defaultTolerations"
@@ -61,8 +60,8 @@ async def _of_namespace(write: Write, annotation: str) -> list[Toleration] | Non
     if not text:
         return None if text is None else []
     try:
-        found = json.loads(text)
-    except ValueError as error:
+        found = parse_json(text)
+    except ParseError as error:
         raise StatusError.of(500, "", f"{annotation}: {error}") from None
     if not isinstance(found, list) or not all(isinstance(one, dict) for one in found):
         raise StatusError.of(500, "", f"{annotation}: must be a list of tolerations")
