@@ -1,7 +1,9 @@
 """Programs and plugins written for an earlier release can still import the names that they use."""
 
 from importlib import import_module
+from inspect import signature
 from pathlib import Path
+from pkgutil import resolve_name
 
 import click
 import pytest
@@ -47,6 +49,13 @@ def test_every_released_name_can_be_imported(module: str, names: list[str]) -> N
     assert names
     found = import_module(module)
     assert [name for name in names if not hasattr(found, name)] == []
+
+
+def test_new_arguments_come_after_the_released_ones() -> None:
+    lines = Path(__file__).with_name("released_arguments.txt").read_text().splitlines()[1:]
+    wanted = {name: arguments for name, *arguments in map(str.split, lines)}
+    found = {name: list(signature(resolve_name(name)).parameters)[: len(wanted[name])] for name in wanted}
+    assert found == wanted
 
 
 def test_a_star_import_includes_every_released_name_of_the_kernel() -> None:

@@ -57,13 +57,13 @@ class SchedulerConfig:
     lease_duration_ns: int = 15 * SECOND
     renew_deadline_ns: int = 10 * SECOND
     retry_period_ns: int = 2 * SECOND
-    coordinated_election: bool = False
     extenders: tuple[ExtenderConfig, ...] = ()
-    version: str = f"v{KUBERNETES_VERSION}"
     release: Release | None = None
-    document: Mapping[str, Any] = field(default_factory=dict)
     cycle_ns: int = 500 * MICROSECOND
     cycle_per_node_ns: int = 10 * MICROSECOND
+    coordinated_election: bool = False
+    version: str = f"v{KUBERNETES_VERSION}"
+    document: Mapping[str, Any] = field(default_factory=dict)
 
     def frameworks(self) -> tuple[Framework, ...]:
         """New plugins for every profile, with the formulas of the release."""

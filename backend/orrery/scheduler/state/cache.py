@@ -140,7 +140,7 @@ class Cache:
                 self._rows = NodeRows.of(_zone_by_zone(there))
             self._snapshot = Snapshot(
                 self._rows, self._image_nodes, self._namespaces, self._selectors, self._generation,
-                tuple(self._budgets.values()), self._volumes, self._devices,
+                tuple(self._budgets.values()), self._volumes, devices=self._devices,
             )
         return self._snapshot
 

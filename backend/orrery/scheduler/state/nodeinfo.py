@@ -186,8 +186,8 @@ class Snapshot:
     generation: int = 0
     budgets: tuple[Object, ...] = ()
     volumes: ObjectsByKind = field(default_factory=ObjectsByKind)
-    devices: ObjectsByKind = field(default_factory=ObjectsByKind)
     nominated: Mapping[str, tuple[PodInfo, ...]] = field(default_factory=dict)
+    devices: ObjectsByKind = field(default_factory=ObjectsByKind)
 
     def node(self, name: str) -> NodeInfo | None:
         """The node of that name."""
