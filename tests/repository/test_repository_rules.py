@@ -30,6 +30,14 @@ def test_no_module_has_more_than_500_lines() -> None:
     assert {path: length for path, length in lengths.items() if length > 500} == {}
 
 
+def test_no_two_public_classes_have_the_same_name() -> None:
+    places: dict[str, list[str]] = {}
+    for path in sorted(PACKAGE.rglob("*.py")):
+        for name in re.findall(r"^class ([A-Z]\w*)", path.read_text(), re.MULTILINE):
+            places.setdefault(name, []).append(str(path.relative_to(PACKAGE)))
+    assert {name: paths for name, paths in places.items() if len(paths) > 1} == {}
+
+
 def test_lockfiles_have_hashes_and_no_urls() -> None:
     package_lock = json.loads((ROOT / "frontend" / "package-lock.json").read_text())
     assert [name for name, entry in package_lock["packages"].items() if "resolved" in entry] == []

@@ -11,7 +11,7 @@ import pytest
 from apart import apart
 from samples import first_of
 
-from orrery.simtest.cluster.recovery import COMPONENTS, KINDS, PAIRS, Fault, Recovery
+from orrery.simtest.cluster.recovery import COMPONENTS, KINDS, PAIRS, Fault, RecoveryTrial
 from orrery.simtest.cluster.world import ClusterWorld
 
 SINGLE = [*product(COMPONENTS, KINDS)]
@@ -19,11 +19,11 @@ DOUBLE = [((a, of_a), (b, of_b)) for a, b in PAIRS for of_a, of_b in product(KIN
 
 
 @pytest.fixture(scope="module")
-def recovery() -> Recovery:
-    return Recovery()
+def recovery() -> RecoveryTrial:
+    return RecoveryTrial()
 
 
-def check(recovery: Recovery, *faults: Fault, only_one: bool = False) -> None:
+def check(recovery: RecoveryTrial, *faults: Fault, only_one: bool = False) -> None:
     def work() -> None:
         assert recovery.recovers(faults, only_one=only_one) == []
 
@@ -31,17 +31,19 @@ def check(recovery: Recovery, *faults: Fault, only_one: bool = False) -> None:
 
 
 @pytest.mark.parametrize("fault", first_of(SINGLE), ids="-".join)
-def test_the_cluster_recovers_after_a_fault_of_one_process(recovery: Recovery, fault: Fault) -> None:
+def test_the_cluster_recovers_after_a_fault_of_one_process(recovery: RecoveryTrial, fault: Fault) -> None:
     check(recovery, fault, only_one=True)
 
 
 @pytest.mark.parametrize("fault", first_of(SINGLE), ids="-".join)
-def test_the_cluster_recovers_after_a_fault_of_a_whole_component(recovery: Recovery, fault: Fault) -> None:
+def test_the_cluster_recovers_after_a_fault_of_a_whole_component(recovery: RecoveryTrial, fault: Fault) -> None:
     check(recovery, fault)
 
 
 @pytest.mark.parametrize("faults", first_of(DOUBLE), ids=lambda faults: "+".join(map("-".join, faults)))
-def test_the_cluster_recovers_after_faults_of_two_components(recovery: Recovery, faults: tuple[Fault, Fault]) -> None:
+def test_the_cluster_recovers_after_faults_of_two_components(
+    recovery: RecoveryTrial, faults: tuple[Fault, Fault]
+) -> None:
     check(recovery, *faults)
 
 

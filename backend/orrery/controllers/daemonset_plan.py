@@ -41,7 +41,7 @@ _REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
 
 
 @dataclass(frozen=True, slots=True)
-class Steps:
+class DaemonSetSteps:
     """Nodes that need a Pod, and Pods to delete. ``ended``: those among them that have ended, and their nodes."""
 
     create: list[str] = field(default_factory=list)
@@ -139,9 +139,9 @@ def is_updated(daemon_set: Document, pod: Document, digest: str) -> bool:
     return labels.get(HASH) == digest or (generation is not None and labels.get(GENERATION_LABEL) == generation)
 
 
-def steps(daemon_set: Document, nodes: list[Document], pods: ByNode, digest: str, now_ns: int) -> Steps:
+def steps(daemon_set: Document, nodes: list[Document], pods: ByNode, digest: str, now_ns: int) -> DaemonSetSteps:
     """The steps to exactly one Pod on each matching node, whatever its template."""
-    found = Steps()
+    found = DaemonSetSteps()
     places = NodeMatcher(daemon_set)
     for node in nodes:
         wanted, may_stay = places.judge(node)
@@ -194,13 +194,15 @@ def limits(daemon_set: Document, desired: int) -> tuple[int, int]:
     return surge, unavailable if surge or unavailable else 1
 
 
-def rolling_steps(daemon_set: Document, nodes: list[Document], pods: ByNode, digest: str, now_ns: int) -> Steps:
+def rolling_steps(
+    daemon_set: Document, nodes: list[Document], pods: ByNode, digest: str, now_ns: int
+) -> DaemonSetSteps:
     """The old Pods to delete now, or the nodes that get a second Pod, within the limits of the rolling update."""
     places = NodeMatcher(daemon_set)
     desired = [name_of(node) for node in nodes if places.judge(node)[0]]
     surge, unavailable = limits(daemon_set, len(desired))
     everywhere = {**pods, **{name: [] for name in desired if name not in pods}}
-    found = Steps()
+    found = DaemonSetSteps()
     busy = 0  # nodes without a Pod, or with two
     candidates: list[tuple[str, Document]] = []
     for name, there in everywhere.items():

@@ -38,7 +38,7 @@ _MEMBER = re.compile(r"(.*)-([0-9]{1,9})")
 
 
 @dataclass(frozen=True, slots=True)
-class Steps:
+class StatefulSetSteps:
     """Pods to create, and Pods to delete."""
 
     create: list[Document] = field(default_factory=list)
@@ -154,39 +154,39 @@ class _Plan:
         """Whether the Pod has an earlier template and may be deleted."""
         return pod is not None and not is_deleting(pod) and labels_of(pod).get(HASH) != name_of(self.rollout.update)
 
-    def steps(self) -> Steps:
+    def steps(self) -> StatefulSetSteps:
         scaling = self.all_at_once() if self.parallel else self.one_at_a_time()
         if scaling is not None:
             return scaling
         if dig(self.set, "spec", "updateStrategy", "type") != ROLLING:
-            return Steps()
-        return Steps(delete=self.outdated())
+            return StatefulSetSteps()
+        return StatefulSetSteps(delete=self.outdated())
 
-    def all_at_once(self) -> Steps | None:
+    def all_at_once(self) -> StatefulSetSteps | None:
         ended = [pod for number, pod in self.pods.items() if number in self.wanted and pod_is_terminal(pod)]
         missing = [number for number in self.wanted if number not in self.pods]
-        steps = Steps(
+        steps = StatefulSetSteps(
             [pod_for(self.set, self.rollout, number) for number in missing],
             [pod for pod in (*ended, *self.surplus) if not is_deleting(pod)],
         )
         return steps or None
 
-    def one_at_a_time(self) -> Steps | None:
+    def one_at_a_time(self) -> StatefulSetSteps | None:
         """None once all wanted Pods are available and no others are left."""
         for number in self.wanted:
             pod = self.pods.get(number)
             if pod is None:
-                return Steps(create=[pod_for(self.set, self.rollout, number)])
+                return StatefulSetSteps(create=[pod_for(self.set, self.rollout, number)])
             if pod_is_terminal(pod) and not is_deleting(pod):
-                return Steps(delete=[pod])
+                return StatefulSetSteps(delete=[pod])
             if not self.is_available(pod):
-                return Steps()
+                return StatefulSetSteps()
         if not self.surplus:
             return None
         last, sick = self.surplus[0], [pod for pod in reversed(self.surplus) if not self.is_available(pod)]
         if is_deleting(last) or (sick and sick[0] is not last and not self.is_available(last)):
-            return Steps()
-        return Steps(delete=[last])
+            return StatefulSetSteps()
+        return StatefulSetSteps(delete=[last])
 
     def outdated(self) -> list[Document]:
         """The Pods to replace now, from the highest number to the partition, as far as ``maxUnavailable`` allows."""
@@ -202,7 +202,7 @@ class _Plan:
         return broken + [pod for pod in old if self.is_available(pod)][:spare]
 
 
-def steps(stateful_set: Document, pods: list[Document], rollout: Rollout, now_ns: int) -> Steps:
+def steps(stateful_set: Document, pods: list[Document], rollout: Rollout, now_ns: int) -> StatefulSetSteps:
     """What to do now. ``now_ns`` is unix time."""
     return _Plan(stateful_set, pods, rollout, now_ns).steps()
 

@@ -123,8 +123,8 @@ from orrery.records.objects import (
 from orrery.records.rights import (
     ComposedReply,
     ComposedRequest,
+    GrantedRule,
     Judgement,
-    Permission,
     RequestBody,
     RuleCheck,
     Subject,
@@ -200,7 +200,7 @@ from orrery.records.workloads import (
 __all__ = [
     "Subject",
     "RuleCheck",
-    "Permission",
+    "GrantedRule",
     "Judgement",
     "RequestBody",
     "ComposedRequest",

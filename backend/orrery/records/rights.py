@@ -21,7 +21,7 @@ class Subject(Model):
     bindings: tuple[str, ...]       # "ClusterRoleBinding cluster-admin"
 
 
-class Permission(Model):
+class GrantedRule(Model):
     """A rule that somebody has: GET /api/rights."""
 
     verbs: tuple[str, ...]

@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 7c8d1a8447c8582b627d0e3dd74569690ad5e58aaf0f1ef146bcdbe0137d52af
+// schema sha256 f0cc1fa670eac19d747a9e5713929128037b961539402c9f9d5662859273e4d7
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -1876,6 +1876,18 @@ export interface ForkRequest {
   t_ns: number;
 }
 /**
+ * A rule that somebody has: GET /api/rights.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "GrantedRule".
+ */
+export interface GrantedRule {
+  names: string[];
+  resources: string[];
+  source: string;
+  verbs: string[];
+}
+/**
  * Page to server, first frame: the last frame that it has, to continue after a lost connection.
  *
  * This interface was referenced by `Records`'s JSON-Schema
@@ -2175,18 +2187,6 @@ export interface OpenRequest {
 export interface PageVisibility {
   seen: boolean;
   type?: "seen";
-}
-/**
- * A rule that somebody has: GET /api/rights.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "Permission".
- */
-export interface Permission {
-  names: string[];
-  resources: string[];
-  source: string;
-  verbs: string[];
 }
 /**
  * The lecture's sixteen steps for one Pod, as far as they have happened.

@@ -4,7 +4,7 @@ import type {
   AccessView, ApplyReply, BranchView, ChaosRequest, ChapterView, ControlRequest, EventPage, EventView, FaultDefinition, FaultRequest, FlowReply, LogPage, Mark, MetricsReply, ObjectHistory, PresenterView,
   ObjectList, ObjectReply, RunInfo, RunLink, RunList, SceneView,
   ClusterLosses, ConceptView, ErrorDetail, ExplainReply, Pace, SchemaReply, SequenceReply, TryReply, TimingRequest,
-  ComposedReply, ComposedRequest, Judgement, Permission, RequestBody, Subject,
+  ComposedReply, ComposedRequest, Judgement, GrantedRule, RequestBody, Subject,
 } from '../wire';
 import { localize } from '../text/index.svelte';
 import { currentBranch } from './currentBranch.svelte';
@@ -112,7 +112,7 @@ export function apiOf(branch?: string) {
     manifest: (at_ns: number) => call<{ text: string }>('GET', `/api/manifest?${asked({ at_ns })}`),
     subjects: () => call<Subject[]>('GET', '/api/rights/subjects'),
     rights: (user: string, groups: readonly string[], namespace: string) =>
-      call<Permission[]>('GET', `/api/rights?${asked({ user, groups: groups.join(','), namespace })}`),
+      call<GrantedRule[]>('GET', `/api/rights?${asked({ user, groups: groups.join(','), namespace })}`),
     mayDo: ({ body: _, ...question }: ComposedRequest) => call<Judgement>('GET', `/api/rights/question?${asked(question)}`),
     requestBody: ({ body: _, ...question }: ComposedRequest) => call<RequestBody>('GET', `/api/rights/body?${asked(question)}`),
     request: (request: ComposedRequest) => call<ComposedReply>('POST', '/api/request', request),

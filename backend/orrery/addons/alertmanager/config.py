@@ -90,14 +90,14 @@ class InhibitRule(NamedTuple):
 
 
 @dataclass(frozen=True, slots=True)
-class Configuration:
+class AlertmanagerConfig:
     route: AlertRoute
     receivers: Mapping[str, tuple[Integration, ...]]
     inhibit_rules: tuple[InhibitRule, ...]
     resolve_ns: int = 5 * MINUTE
 
 
-def configuration(text: str) -> Configuration:
+def configuration(text: str) -> AlertmanagerConfig:
     """Raises SettingsError."""
     document = read_settings(text)
     check_fields(document, _FIELDS, "plain")
@@ -115,7 +115,7 @@ def configuration(text: str) -> Configuration:
         resolve_ns = _ns((document.get("global") or {}).get("resolve_timeout", "5m"))
     except (AttributeError, KeyError, TypeError, ValueError) as error:
         raise SettingsError(str(error)) from None
-    return Configuration(route, receivers, rules, resolve_ns)
+    return AlertmanagerConfig(route, receivers, rules, resolve_ns)
 
 
 def _ns(value: object) -> int:

@@ -27,7 +27,7 @@ class Sent(NamedTuple):
 
 
 @dataclass(slots=True)
-class Group:
+class AlertGroup:
     """Alerts that are reported together."""
 
     key: str
@@ -39,7 +39,7 @@ class Group:
 
 
 class Notification(NamedTuple):
-    group: Group
+    group: AlertGroup
     integration: Integration
     firing: tuple[Alert, ...]
     resolved: tuple[Alert, ...]
@@ -73,7 +73,7 @@ class Dispatcher:
         self._mutes = mutes
         self._send = send
         self._sent: dict[tuple[str, str, int], Sent] = {}  # by group, receiver, and the integration's number
-        self.groups: dict[str, Group] = {}
+        self.groups: dict[str, AlertGroup] = {}
 
     def put(self, alert: Alert, route: AlertRoute) -> None:
         """Adds an alert to its group, or updates it there."""
@@ -83,24 +83,24 @@ class Dispatcher:
         if group is None:
             if alert.is_resolved(now_ns):
                 return
-            group = self.groups[key] = Group(key, route, labels)
+            group = self.groups[key] = AlertGroup(key, route, labels)
             self._flush_in(group, route.wait_ns)
         group.alerts[alert.fingerprint] = alert
         if not group.has_flushed and alert.starts_ns + route.wait_ns < now_ns:
             self._flush_in(group, 0)
 
-    def _flush_in(self, group: Group, delay_ns: int) -> None:
+    def _flush_in(self, group: AlertGroup, delay_ns: int) -> None:
         if group.timer is not None:
             group.timer.cancel()
         group.timer = self._process.call_later(delay_ns, self._start_flush, group)
 
-    def _start_flush(self, group: Group) -> None:
+    def _start_flush(self, group: AlertGroup) -> None:
         self._process.kernel.cause = NO_CAUSE
         self._flush_in(group, group.route.interval_ns)
         group.has_flushed = True
         self._process.spawn(self._flush(group), name=f"notify {group.key}")
 
-    async def _flush(self, group: Group) -> None:
+    async def _flush(self, group: AlertGroup) -> None:
         now_ns = self._process.wall_ns()
         alerts = dict(sorted(group.alerts.items()))
         heard = [alert for alert in alerts.values() if not self._mutes(alert, now_ns)]
@@ -114,7 +114,7 @@ class Dispatcher:
             group.timer.cancel()
             del self.groups[group.key]
 
-    async def _notify(self, group: Group, number: int, way: Integration, alerts: list[Alert], now_ns: int) -> bool:
+    async def _notify(self, group: AlertGroup, number: int, way: Integration, alerts: list[Alert], now_ns: int) -> bool:
         """Returns False if the receiver should have heard something, and has not."""
         resolved = [alert for alert in alerts if alert.is_resolved(now_ns)]
         firing = [alert for alert in alerts if not alert.is_resolved(now_ns)]

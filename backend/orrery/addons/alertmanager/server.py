@@ -11,7 +11,7 @@ import orjson
 
 from orrery.addons.alertmanager import pages
 from orrery.addons.alertmanager.alerts import Alert, AlertStore, read_alert, shown_alert
-from orrery.addons.alertmanager.config import USUAL, Configuration, configuration
+from orrery.addons.alertmanager.config import USUAL, AlertmanagerConfig, configuration
 from orrery.addons.alertmanager.dispatcher import Dispatcher
 from orrery.addons.alertmanager.matchers import Matcher, match_all, matchers
 from orrery.addons.alertmanager.muting import Muting
@@ -53,7 +53,7 @@ class Alertmanager:
         self._process.log(f'level=INFO msg="Listening on" address=[::]:{PORT}')
         await self._process.event().wait()
 
-    def _read_configuration(self) -> tuple[str, Configuration]:
+    def _read_configuration(self) -> tuple[str, AlertmanagerConfig]:
         path = self._launch.flag("config.file") or FILE
         text = self._launch.read(path)
         try:

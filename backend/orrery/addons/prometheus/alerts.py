@@ -18,7 +18,7 @@ _RESEND_MS = 60_000
 
 
 @dataclass(slots=True)
-class Alert:
+class RuleAlert:
     """``fired_ms``, ``resolved_ms``, ``sent_ms``: when it fired, ended, and was last sent to Alertmanager; 0: never."""
 
     labels: Labels
@@ -43,14 +43,14 @@ class Alerts:
 
     def __init__(self, store: SeriesStore) -> None:
         self._store = store
-        self._known: dict[int, dict[object, Alert]] = {}  # by rule
+        self._known: dict[int, dict[object, RuleAlert]] = {}  # by rule
         self.problems: dict[int, str] = {}
 
-    def of(self, rule: Rule) -> list[Alert]:
+    def of(self, rule: Rule) -> list[RuleAlert]:
         """The rule's alerts that are not resolved."""
         return [alert for alert in self._known.get(id(rule), {}).values() if not alert.resolved_ms]
 
-    def take_due(self, group: RuleGroup, time_ms: int) -> Iterator[Alert]:
+    def take_due(self, group: RuleGroup, time_ms: int) -> Iterator[RuleAlert]:
         """The alerts that must be sent now."""
         for rule in group.rules:
             for alert in self._known.get(id(rule), {}).values():
@@ -76,14 +76,14 @@ class Alerts:
             self._store.put(("rule", id(rule)), time_ms, found_series)
 
     def _update(self, rule: Rule, samples: list[Sample], time_ms: int) -> None:
-        before, now = self._known.get(id(rule), {}), dict[object, Alert]()
+        before, now = self._known.get(id(rule), {}), dict[object, RuleAlert]()
         for sample in samples:
             own = {label: value for label, value in sample.labels.items() if label != NAME}
             labels = {**own, **_filled(rule.labels, sample), "alertname": rule.alert}
             key = tuple(sorted(labels.items()))
             alert = before.get(key)
             if alert is None or alert.resolved_ms:
-                alert = Alert(labels, {}, time_ms, sample.value)
+                alert = RuleAlert(labels, {}, time_ms, sample.value)
             alert.value, alert.annotations, alert.gone_ms = sample.value, _filled(rule.annotations, sample), 0
             now[key] = alert
             if alert.state == "pending" and time_ms - alert.since_ms >= rule.for_ms:

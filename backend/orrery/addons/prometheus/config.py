@@ -87,7 +87,7 @@ class RuleGroup(NamedTuple):
 
 
 @dataclass(frozen=True, slots=True)
-class Configuration:
+class PrometheusConfig:
     """``alertmanagers``: whom it tells about alerts, found like the targets of a job."""
 
     jobs: tuple[Job, ...]
@@ -104,7 +104,7 @@ scrape_configs:
 """The file in the image."""
 
 
-def configuration(text: str, files: Mapping[str, str], folder: str) -> Configuration:
+def configuration(text: str, files: Mapping[str, str], folder: str) -> PrometheusConfig:
     """``files``: by path, for ``rule_files``, which are relative to the folder. Raises SettingsError."""
     document = read_settings(text)
     check_fields(document, _FIELDS, "plain")
@@ -124,7 +124,7 @@ def configuration(text: str, files: Mapping[str, str], folder: str) -> Configura
     patterns = [one if one.startswith("/") else f"{folder}/{one}" for one in map(str, document.get("rule_files") or ())]
     chosen = [path for path in sorted(files) if any(_glob(pattern).fullmatch(path) for pattern in patterns)]
     groups = tuple(group for path in chosen for group in _groups(path, files[path]))
-    return Configuration(jobs, groups, evaluation_ns, alertmanagers)
+    return PrometheusConfig(jobs, groups, evaluation_ns, alertmanagers)
 
 
 def _glob(pattern: str) -> re.Pattern[str]:

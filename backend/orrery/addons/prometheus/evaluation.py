@@ -15,11 +15,11 @@ from orrery.addons.prometheus.promql import (
     Aggregation,
     Binary,
     FunctionCall,
-    Matcher,
     Node,
     Number,
     QueryError,
     Selector,
+    SeriesMatcher,
     StringLiteral,
     read,
 )  # fmt: skip
@@ -262,7 +262,7 @@ def _reduced(labels: Labels, chosen: Iterable[str], *, keep: bool) -> Labels:
     return {label: value for label, value in labels.items() if label != NAME and label not in chosen}
 
 
-def _fits(labels: Labels, matcher: Matcher) -> bool:
+def _fits(labels: Labels, matcher: SeriesMatcher) -> bool:
     value = labels.get(matcher.label, "")
     if "~" in matcher.sign:
         try:

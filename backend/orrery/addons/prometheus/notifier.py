@@ -4,14 +4,14 @@ from __future__ import annotations
 
 import orjson
 
-from orrery.addons.prometheus.alerts import Alert
+from orrery.addons.prometheus.alerts import RuleAlert
 from orrery.addons.prometheus.scraping import Scraper
 from orrery.addons.prometheus.targets import ScrapeTarget
 from orrery.kernel import MILLISECOND, MINUTE, Process
 from orrery.machinery.time import format_micro_time
 
 
-class Notifier:
+class AlertSender:
     """``pod``: the name under which people reach Prometheus."""
 
     def __init__(self, process: Process, scraper: Scraper, pod: str, evaluation_ns: int) -> None:
@@ -20,7 +20,7 @@ class Notifier:
         self._pod = pod
         self._valid_ms = 4 * max(evaluation_ns, MINUTE) // MILLISECOND  # without news, an alert then ends by itself
 
-    def send(self, alerts: list[Alert], targets: list[ScrapeTarget]) -> None:
+    def send(self, alerts: list[RuleAlert], targets: list[ScrapeTarget]) -> None:
         """Sends them in the background."""
         body = orjson.dumps([self._document(alert) for alert in alerts]).decode()
         for target in targets:
@@ -32,7 +32,7 @@ class Notifier:
             where = f"alertmanager={url} count={count}"
             self._process.log(f'level=ERROR msg="Error sending alerts" {where} err="{problem}"', level="error")
 
-    def _document(self, alert: Alert) -> dict[str, object]:
+    def _document(self, alert: RuleAlert) -> dict[str, object]:
         ends_ms = alert.resolved_ms or alert.sent_ms + self._valid_ms
         return {
             "labels": alert.labels, "annotations": alert.annotations,

@@ -30,7 +30,7 @@ class StringLiteral(NamedTuple):
     value: str
 
 
-class Matcher(NamedTuple):
+class SeriesMatcher(NamedTuple):
     """``sign``: = != =~ !~."""
 
     label: str
@@ -42,7 +42,7 @@ class Selector(NamedTuple):
     """Series by name and labels; with ``range_ms`` their values over that time."""
 
     name: str
-    matchers: tuple[Matcher, ...] = ()
+    matchers: tuple[SeriesMatcher, ...] = ()
     range_ms: int = 0
     offset_ms: int = 0
 
@@ -220,7 +220,7 @@ class _Parser:
         return self._next()
 
     def _selector(self, name: str) -> Selector:
-        matchers = list[Matcher]()
+        matchers = list[SeriesMatcher]()
         if self._take("{"):
             while not self._take("}"):
                 label = self._label()
@@ -229,7 +229,7 @@ class _Parser:
                 sign = self._next()
                 if self.kind != "text":
                     raise self.error("string")
-                matchers.append(Matcher(label, sign, _unquoted(self._next())))
+                matchers.append(SeriesMatcher(label, sign, _unquoted(self._next())))
                 if self.word != "}":
                     self._need(",")
         range_ms = self._duration("]") if self._take("[") else 0

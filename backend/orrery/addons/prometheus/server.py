@@ -9,10 +9,10 @@ import orjson
 
 from orrery.addons.exposition import lines, series_of
 from orrery.addons.prometheus import pages
-from orrery.addons.prometheus.alerts import Alert, Alerts
-from orrery.addons.prometheus.config import USUAL, Configuration, Job, Rule, configuration
+from orrery.addons.prometheus.alerts import Alerts, RuleAlert
+from orrery.addons.prometheus.config import USUAL, Job, PrometheusConfig, Rule, configuration
 from orrery.addons.prometheus.evaluation import NAME, evaluate
-from orrery.addons.prometheus.notifier import Notifier
+from orrery.addons.prometheus.notifier import AlertSender
 from orrery.addons.prometheus.promql import QueryError
 from orrery.addons.prometheus.scraping import ScrapeError, Scraper
 from orrery.addons.prometheus.series import Labels, Series, SeriesStore
@@ -40,7 +40,7 @@ class Prometheus:
         self._alerts = Alerts(self._store)
         self._known: dict[ScrapeTarget, dict[str, Series]] = {}  # by how a target writes them
         self._errors: dict[ScrapeTarget, str] = {}  # of the last time; "" if it answered
-        self._configuration = Configuration((), (), 0)
+        self._configuration = PrometheusConfig((), (), 0)
         self._targets = Targets(api, ())
 
     async def run(self) -> None:
@@ -56,7 +56,7 @@ class Prometheus:
         self._process.log('level=INFO msg="Server is ready to receive web requests."')
         managers = self._configuration.alertmanagers
         self._targets = Targets(self._api, (*self._configuration.jobs, *managers))
-        self._notifier = Notifier(self._process, self._scraper, self._launch.pod, self._configuration.evaluation_ns)
+        self._notifier = AlertSender(self._process, self._scraper, self._launch.pod, self._configuration.evaluation_ns)
         await self._targets.start()
         async with self._process.task_group() as group:
             for job in self._configuration.jobs:
@@ -201,7 +201,7 @@ def _number(value: float) -> str:
     return str(int(value)) if value == int(value) and abs(value) < 1e21 else repr(value)
 
 
-def _shown_alert(alert: Alert) -> dict[str, Any]:
+def _shown_alert(alert: RuleAlert) -> dict[str, Any]:
     labels: Labels = alert.labels
     return {"labels": labels, "annotations": alert.annotations, "state": alert.state,
             "activeAt": format_time(alert.since_ms * MILLISECOND), "value": _number(alert.value)}  # fmt: skip

@@ -30,7 +30,7 @@ from orrery.machinery.resources import (
     by_name,
 )
 from orrery.machinery.wire import ApiResponse
-from orrery.records import ComposedReply, ComposedRequest, Judgement, Permission, RequestBody, RuleCheck, Subject
+from orrery.records import ComposedReply, ComposedRequest, GrantedRule, Judgement, RequestBody, RuleCheck, Subject
 from orrery.run.actions.user_actions import ResponseHandler
 from orrery.run.inventory import as_yaml
 from orrery.run.projections.objects import Objects
@@ -86,11 +86,11 @@ def subjects(live_run: LiveRun) -> list[Subject]:
 
 
 @routes.get("/rights")
-def rights(live_run: LiveRun, user: str = "", groups: str = "", namespace: str = "") -> list[Permission]:
+def rights(live_run: LiveRun, user: str = "", groups: str = "", namespace: str = "") -> list[GrantedRule]:
     """All that somebody may do in a namespace, or in the whole cluster. `groups`: separated by commas."""
     granted = RbacAuthorizer(StoredPolicy(live_run.projections.objects)).grants(_user(user, groups), namespace)
     return [
-        Permission(
+        GrantedRule(
             verbs=tuple(grant.rule.get("verbs") or ()), resources=_resources_of(grant.rule),
             names=tuple(grant.rule.get("resourceNames") or ()), source=grant.source,
         )

@@ -57,7 +57,7 @@ class WatchingClient:
                 await sleep(300 * MILLISECOND)
 
 
-class Clients:
+class ApiClients:
     def __init__(self, world: ApiWorld, seed: int) -> None:
         self.world = world
         self.apis = [world.connect(host) for host in world.hosts]

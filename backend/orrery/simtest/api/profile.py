@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from orrery.kernel import SECOND, RandomStream
-from orrery.simtest.api.clients import Clients
+from orrery.simtest.api.clients import ApiClients
 from orrery.simtest.api.permissions import change_policies, check_permissions
 from orrery.simtest.api.world import KINDS, ApiWorld
 from orrery.simtest.etcd.random_faults import random_faults
@@ -20,7 +20,7 @@ POLICY_CHANGES = 40
 def run(seed: int, members: int = 3, script: Sequence[ScriptedFault] | None = None) -> SeedOutcome:
     """One seed, with its own random faults, or with those of `script`."""
     world = ApiWorld(seed, members)
-    clients = Clients(world, seed)
+    clients = ApiClients(world, seed)
     changes = change_policies(world, RandomStream(seed, "policies"), POLICY_CHANGES)
     world.process.spawn(changes, name="policies")
     world.play(random_faults(seed, world.hosts, KINDS) if script is None else script, FAULTS_NS)

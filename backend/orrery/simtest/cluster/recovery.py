@@ -61,7 +61,7 @@ def inject(world: ClusterWorld, component: str, kind: str, *, only_one: bool = F
             world.kernel.faults.apply({"killed": "crash-process", "hung": "hang-process"}[kind], component=process)
 
 
-class Recovery:
+class RecoveryTrial:
     """A cluster in which everything is right, and then faults. Booting takes longer than a case, so tests fork this
     process for each."""
 

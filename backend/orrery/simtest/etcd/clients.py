@@ -19,7 +19,7 @@ USERS = 4
 TTL_S = 3
 
 
-class Clients:
+class EtcdClients:
     """Several users of a few keys, two owners of leases, two watches."""
 
     def __init__(self, world: EtcdWorld, seed: int) -> None:

@@ -11,7 +11,7 @@ from orrery.etcd.options import MemberOptions
 from orrery.kernel import SECOND, Address, Kernel, Process, TraceEvent, sleep
 from orrery.simtest.etcd.admin_requests import ADMIN_REQUESTS, send_admin_request
 from orrery.simtest.etcd.checks import Change, RevisionHistory
-from orrery.simtest.etcd.clients import Clients
+from orrery.simtest.etcd.clients import EtcdClients
 from orrery.simtest.etcd.durability import DurabilityChecker
 from orrery.simtest.etcd.random_faults import inputs
 from orrery.simtest.outcome import BrokenInvariant
@@ -38,7 +38,7 @@ class EtcdWorld:
             self.kernel.hosts[host].add_process("etcd", self._main(host))
         client_host = self.kernel.add_host("client", ip="10.0.0.100", role="client")
         self.process = client_host.add_process("tester", _idle)
-        self.clients = Clients(self, seed)
+        self.clients = EtcdClients(self, seed)
 
     def _main(self, host: str, *, joins: bool = False) -> Callable[[Process], Awaitable[object]]:
         options = MemberOptions(

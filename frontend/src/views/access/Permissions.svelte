@@ -1,11 +1,11 @@
 <script lang="ts">
   import { api } from '../../state/api';
   import { t } from '../../text/index.svelte';
-  import type { Permission, Subject } from '../../wire';
+  import type { GrantedRule, Subject } from '../../wire';
   import { byResource, idOf, may, otherVerbs, VERBS } from './rights';
 
   const { subject, namespace, version }: { subject: Subject; namespace: string; version: number } = $props();
-  let permissions = $state.raw<Permission[]>([]);
+  let permissions = $state.raw<GrantedRule[]>([]);
   const rows = $derived(byResource(permissions));
 
   $effect(() => {

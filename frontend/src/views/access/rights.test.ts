@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import type { Permission, Subject } from '../../wire';
+import type { GrantedRule, Subject } from '../../wire';
 import { byResource, findSubjects, hasBody, isComplete, may, otherVerbs, requestOf } from './rights';
 
-const permission = (verbs: string[], resources: string[], names: string[] = [], source = 'a'): Permission => ({ verbs, resources, names, source });
+const permission = (verbs: string[], resources: string[], names: string[] = [], source = 'a'): GrantedRule => ({ verbs, resources, names, source });
 const subject = (kind: Subject['kind'], name: string, namespace = ''): Subject => ({ kind, name, namespace, user: name, groups: [], bindings: [] });
 
 it('collects what is allowed on a resource, and keeps permissions for certain names apart', () => {

@@ -1,5 +1,5 @@
 /** What the Access view shows about permissions, and the requests that it composes. */
-import type { ComposedRequest, Permission, Subject } from '../../wire';
+import type { ComposedRequest, GrantedRule, Subject } from '../../wire';
 
 export const VERBS = ['get', 'list', 'watch', 'create', 'update', 'patch', 'delete', 'deletecollection'] as const;
 /** No requests of their own: they allow something that another request does. */
@@ -20,7 +20,7 @@ export interface ResourceRights {
 }
 
 /** Permissions by resource. Those for certain names only have rows of their own. What everybody may do comes last. */
-export function byResource(permissions: readonly Permission[]): ResourceRights[] {
+export function byResource(permissions: readonly GrantedRule[]): ResourceRights[] {
   const rows = new Map<string, ResourceRights>();
   for (const { verbs, resources, names, source } of permissions) {
     for (const resource of resources) {
