@@ -25,6 +25,7 @@ def test_etcd_elects_a_new_leader_and_recovers_from_a_lost_quorum(stage: Stage) 
     stage.act(first, "crash-process")
     stage.wait("it is shown as crashed", lambda: "crashed" in stage.text(f"component-{first}"))
     assert stage.state(first) == "crashed" and "crashed" in stage.text("inspector-state")
+    assert stage.part("action-crash-host").count() == 1 and stage.part("action-break-gpu").count() == 0
     stage.apply(PATIENT)
     second = stage.wait("there is a new leader", lambda: (leader := stage.leader()) and leader != first and leader, 60)
     higher = stage.term(second)

@@ -157,11 +157,16 @@ export function nameOf(choice: Choice): string {
   return String(choice.id);
 }
 
+/** The actions of a host that its components offer too. Others, such as a broken GPU, do not concern a component. */
+const HOST_POWER = ['crash-host', 'restart-host'];
+
 function forComponent(component: ComponentRecord): Action[] {
   const runs = component.state === 'running' || component.state === 'hung';
   const actions = faultActions(['process'], component.id, { component: component.id }, runs);
   const host = store.table('host').get(`host/${component.host}`);
-  return host ? [...actions, ...faultActions(['host'], host.name, { host: host.name }, host.up), ...isolationOf(host)] : actions;
+  if (!host) return actions;
+  const power = faultActions(['host'], host.name, { host: host.name }, host.up).filter(({ id }) => HOST_POWER.includes(id));
+  return [...actions, ...power, ...isolationOf(host)];
 }
 
 /** Cuts a host off from all others. */
