@@ -18,13 +18,14 @@
   const look = $derived(pod ? podLook(pod) : 'off');
   const waits = $derived(pod ? waitingOf(pod) : null);
   const wakers = $derived(waits?.pod ? wakersOf(waits.pod.refused_by, waits.scheduler).map(eventText) : []);
+  const lookText = $derived(t(`pod.${look}`));
   const pending = $derived(pod !== undefined && pod.node === null && !pod.terminating);
 </script>
 
 {#if pod}
   <section>
     <h3 data-testid="inspector-title">{pod.name}</h3>
-    <p class="muted">{t(`pod.${look}`)} · <span class="mono">{pod.status}</span></p>
+    <p class="muted">{#if lookText !== pod.status}{`${lookText} · `}{/if}<span class="mono">{pod.status}</span></p>
   </section>
   <PodMismatch {pod} />
   {#if pod.message}<p class="notice">{pod.message}</p>{/if}

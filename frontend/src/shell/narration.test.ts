@@ -57,7 +57,7 @@ it('reports an idle cluster only while nothing is broken', () => {
   tell(6000, { records: [host('worker-1', false), down('worker-1')], pace: { focus: null } });
   expect(said()).toBe('Host worker-1 is down.');
   tell(6000, { records: [host('worker-1'), process('cp-1/etcd', 'crashed'), crashed('cp-1/etcd')], gone: [down('worker-1')], pace: { focus: null } });
-  expect(said()).toBe('etcd has no leader: writes must wait. (and 1 more)');
+  expect(said()).toBe('etcd has no leader: writes must wait. (1 more problem)');
   tell(6000, { records: [process('cp-1/etcd')], gone: [crashed('cp-1/etcd')], pace: { focus: null } });
   expect(said()).toContain('ready');
 });

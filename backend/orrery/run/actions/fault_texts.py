@@ -39,45 +39,45 @@ PROCESSES = {
         action=localized("Crash", "강제 종료"),
         title=localized("{subject} has crashed", "{subject} 강제 종료됨"),
         sentence=localized("{subject} has crashed.", "{subject}(이/가) 강제 종료되었습니다."),
-        watch=localized("Watch: who notices, and how long it takes.", "볼 것: 누가 알아차리고, 얼마나 걸리는지."),
+        watch=localized("See who notices, and how long that takes.", "누가 얼마 만에 알아차리는지 보세요."),
         watch_at={
             "etcd": localized(
-                "Watch: if it was the leader, the others wait for their election timeout and elect a leader with a "
+                "Expected: if it was the leader, the others wait for their election timeout and elect a leader with a "
                 "higher term. Writes wait until then.",
-                "볼 것: 리더였다면 나머지 멤버가 선거 타임아웃을 기다린 뒤 더 높은 임기의 리더를 뽑습니다. 그동안 "
+                "예상 결과: 리더였다면 나머지 멤버가 선거 타임아웃을 기다린 뒤 더 높은 임기의 리더를 뽑습니다. 그동안 "
                 "쓰기는 기다립니다.",
             ),
             "kube-apiserver": localized(
-                "Watch: the load balancer removes it, and its clients open their watches again at another API server.",
-                "볼 것: 로드 밸런서가 이 서버를 빼고, 끊긴 watch는 다른 API 서버에서 다시 열립니다.",
+                "Expected: the load balancer removes it, and its clients reopen their watches at another API server.",
+                "예상 결과: 로드 밸런서가 이 서버를 빼고, 끊긴 watch는 다른 API 서버에서 다시 열립니다.",
             ),
             "kube-scheduler": localized(
-                "Watch: if it was the leader, Pods stay Pending until another scheduler gets the lease.",
-                "볼 것: 리더였다면 다른 스케줄러가 리스를 얻을 때까지 Pod가 Pending에 머뭅니다.",
+                "Expected: if it was the leader, Pods stay Pending until another scheduler gets the lease.",
+                "예상 결과: 리더였다면 다른 스케줄러가 리스를 얻을 때까지 Pod가 Pending에 머뭅니다.",
             ),
             "kube-controller-manager": localized(
-                "Watch: if it was the leader, nothing is reconciled until another controller manager gets the lease.",
-                "볼 것: 리더였다면 다른 컨트롤러 매니저가 리스를 얻을 때까지 아무것도 조정되지 않습니다.",
+                "Expected: if it was the leader, nothing is reconciled until another controller manager takes over.",
+                "예상 결과: 리더였다면 다른 컨트롤러 매니저가 리스를 얻을 때까지 아무것도 조정되지 않습니다.",
             ),
             "kubelet": localized(
-                "Watch: its Pods keep running, but the node becomes NotReady when its lease expires.",
-                "볼 것: Pod는 계속 실행되지만, 리스가 만료되면 노드가 NotReady가 됩니다.",
+                "Expected: its Pods keep running, but the node becomes NotReady when its lease expires.",
+                "예상 결과: Pod는 계속 실행되지만, 리스가 만료되면 노드가 NotReady가 됩니다.",
             ),
             "kube-proxy": localized(
-                "Watch: existing rules stay, but new endpoints are not added on this node.",
-                "볼 것: 기존 규칙은 남지만 이 노드에는 새 엔드포인트가 추가되지 않습니다.",
+                "Expected: existing rules stay, but new endpoints are not added on this node.",
+                "예상 결과: 기존 규칙은 남지만 이 노드에는 새 엔드포인트가 추가되지 않습니다.",
             ),
             "containerd": localized(
-                "Watch: containers keep running, but the kubelet cannot start new ones and reports it.",
-                "볼 것: 컨테이너는 계속 실행되지만 kubelet이 새로 시작하지 못하고 오류를 보고합니다.",
+                "Expected: containers keep running, but the kubelet cannot start new ones and reports it.",
+                "예상 결과: 컨테이너는 계속 실행되지만 kubelet이 새로 시작하지 못하고 오류를 보고합니다.",
             ),
             "dockerd": localized(
-                "Watch: its containers end with it. They start again when it is back.",
-                "볼 것: 컨테이너도 함께 종료되고, dockerd가 돌아오면 다시 시작됩니다.",
+                "Expected: its containers end with it. They start again when it is back.",
+                "예상 결과: 컨테이너도 함께 종료되고, dockerd가 돌아오면 다시 시작됩니다.",
             ),
             "load-balancer": localized(
-                "Watch: nobody can reach the API, but running Pods keep running.",
-                "볼 것: 아무도 API에 접속하지 못하지만, 실행 중인 Pod는 계속 실행됩니다.",
+                "Expected: nobody can reach the API, but running Pods keep running.",
+                "예상 결과: 아무도 API에 접속하지 못하지만, 실행 중인 Pod는 계속 실행됩니다.",
             ),
         },
     ),
@@ -90,13 +90,13 @@ PROCESSES = {
             "{subject}(이/가) 응답하지 않습니다. 프로세스는 살아 있습니다.",
         ),
         watch=localized(
-            "Watch: the process exists but does not answer. The others notice only by timeouts.",
-            "볼 것: 프로세스는 있지만 응답하지 않습니다. 다른 쪽은 타임아웃으로만 알게 됩니다.",
+            "Expected: the process exists but does not answer. The others notice only by timeouts.",
+            "예상 결과: 프로세스는 있지만 응답하지 않습니다. 다른 쪽은 타임아웃으로만 알게 됩니다.",
         ),
         watch_at={
             "etcd": localized(
-                "Watch: a hung leader is replaced. When it resumes, it sees the higher term and steps down.",
-                "볼 것: 응답 없는 리더는 교체되고, 다시 응답하면 더 높은 임기를 보고 물러납니다.",
+                "Expected: a hung leader is replaced. When it resumes, it sees the higher term and steps down.",
+                "예상 결과: 응답 없는 리더는 교체되고, 다시 응답하면 더 높은 임기를 보고 물러납니다.",
             ),
         },
     ),
@@ -123,8 +123,8 @@ HOSTS = {
         title=localized("a GPU of {subject} is broken", "{subject} GPU 고장"),
         sentence=localized("A GPU of {subject} is broken.", "{subject}의 GPU가 고장 났습니다."),
         watch=localized(
-            "Watch: the driver that offers the GPU reports the fault. Pods that claim it are evicted.",
-            "볼 것: GPU를 제공하는 드라이버가 고장을 알립니다. 그 GPU를 클레임으로 쓰는 Pod는 축출됩니다.",
+            "Expected: the driver that offers the GPU reports the fault. Pods that claim it are evicted.",
+            "예상 결과: GPU를 제공하는 드라이버가 고장을 알립니다. 그 GPU를 클레임으로 쓰는 Pod는 축출됩니다.",
         ),
     ),
     "heal-break-gpu": Texts(
@@ -140,19 +140,19 @@ HOSTS = {
             "Host {subject} is down with everything on it.", "호스트 {subject}(이/가) 통째로 꺼졌습니다.",
         ),
         watch=localized(
-            "Watch: everything on the host stops at once, and data that was not synced to disk is lost.",
-            "볼 것: 호스트의 모든 것이 한꺼번에 멈추고, 디스크에 동기화되지 않은 데이터는 사라집니다.",
+            "Expected: everything on the host stops at once, and data that was not synced to disk is lost.",
+            "예상 결과: 호스트의 모든 것이 한꺼번에 멈추고, 디스크에 동기화되지 않은 데이터는 사라집니다.",
         ),
         watch_at={
             "control-plane": localized(
-                "Watch: an API server, an etcd member, a scheduler and a controller manager stop together. The others "
-                "take over.",
-                "볼 것: API 서버, etcd 멤버, 스케줄러, 컨트롤러 매니저가 함께 멈추고 나머지가 이어받습니다.",
+                "Expected: an API server, an etcd member, a scheduler and a controller manager stop together. The "
+                "others take over.",
+                "예상 결과: API 서버, etcd 멤버, 스케줄러, 컨트롤러 매니저가 함께 멈추고 나머지가 이어받습니다.",
             ),
             "worker": localized(
-                "Watch: the lease expires, the node becomes NotReady, and its Pods are evicted and recreated on other "
-                "nodes.",
-                "볼 것: 리스가 만료되어 노드가 NotReady가 되고, Pod는 축출되어 다른 노드에 다시 만들어집니다.",
+                "Expected: the lease expires, the node becomes NotReady, and its Pods are evicted and recreated on "
+                "other nodes.",
+                "예상 결과: 리스가 만료되어 노드가 NotReady가 되고, Pod는 축출되어 다른 노드에 다시 만들어집니다.",
             ),
         },
     ),
@@ -168,8 +168,8 @@ HOSTS = {
         title=localized("the clock of {subject} is wrong", "{subject} 시계 어긋남"),
         sentence=localized("The clock of {subject} is wrong.", "{subject}의 시계가 맞지 않습니다."),
         watch=localized(
-            "Watch: everything that compares clocks goes wrong (leases, certificates, ages). Raft is not affected.",
-            "볼 것: 시계를 비교하는 것(리스, 인증서, 나이)이 틀어집니다. Raft는 영향을 받지 않습니다.",
+            "Expected: everything that compares clocks goes wrong (leases, certificates, ages). Raft is not affected.",
+            "예상 결과: 시계를 비교하는 것(리스, 인증서, 경과 시간)이 틀어집니다. Raft는 영향을 받지 않습니다.",
         ),
     ),
     "heal-skew-clock": Texts(
@@ -186,13 +186,13 @@ DISKS = {
         title=localized("the disk of {subject} is slow", "{subject} 디스크 느림"),
         sentence=localized("The disk of {subject} is slow.", "{subject}의 디스크가 느립니다."),
         watch=localized(
-            "Watch: nothing is acknowledged before it is on disk.",
-            "볼 것: 디스크에 쓰이기 전에는 아무것도 승인되지 않습니다.",
+            "Expected: nothing is acknowledged before it is on disk.",
+            "예상 결과: 디스크에 쓰이기 전에는 아무것도 승인되지 않습니다.",
         ),
         watch_at={
             "etcd": localized(
-                "Watch: a slow leader slows every write. A slow follower does not: the others are a majority.",
-                "볼 것: 느린 리더는 모든 쓰기를 늦춥니다. 느린 팔로워는 그렇지 않습니다. 나머지가 과반이기 때문입니다.",
+                "Expected: a slow leader slows every write. A slow follower does not: the others are a majority.",
+                "예상 결과: 느린 리더는 모든 쓰기를 늦춥니다. 팔로워가 느릴 때는 나머지가 과반이라 영향이 없습니다.",
             ),
         },
     ),
@@ -209,12 +209,13 @@ DISKS = {
         title=localized("the disk of {subject} is full", "{subject} 디스크 가득 참"),
         sentence=localized("The disk of {subject} is full.", "{subject}의 디스크가 가득 찼습니다."),
         watch=localized(
-            "Watch: every write fails, and the error is reported.", "볼 것: 모든 쓰기가 실패하고 오류가 보고됩니다.",
+            "Expected: every write fails, and the error is reported.",
+            "예상 결과: 모든 쓰기가 실패하고 오류가 보고됩니다.",
         ),
         watch_at={
             "etcd": localized(
-                "Watch: a member that cannot write its log stops. The others continue.",
-                "볼 것: 로그를 쓸 수 없는 멤버는 멈추고, 나머지는 계속됩니다.",
+                "Expected: a member that cannot write its log stops. The others continue.",
+                "예상 결과: 로그를 쓸 수 없는 멤버는 멈추고, 나머지는 계속됩니다.",
             ),
         },
     ),
@@ -233,8 +234,8 @@ DISKS = {
             "{subject}의 디스크가 쓰지 않고도 썼다고 응답합니다.",
         ),
         watch=localized(
-            "Watch: the disk reports writes as done, but they are gone after a power loss.",
-            "볼 것: 디스크는 썼다고 응답하지만, 전원이 나가면 그 내용이 사라집니다.",
+            "Expected: the disk reports writes as done, but they are gone after a power loss.",
+            "예상 결과: 디스크는 썼다고 응답하지만, 전원이 나가면 그 내용이 사라집니다.",
         ),
     ),
     "heal-lose-writes-disk": Texts(
@@ -254,8 +255,8 @@ DISKS = {
             "전원이 나가면 {subject}의 디스크에는 쓰던 내용의 일부만 남습니다.",
         ),
         watch=localized(
-            "Watch: after a power loss the member repairs the torn end of its log and continues.",
-            "볼 것: 정전 뒤에 멤버는 로그의 찢긴 끝을 고치고 계속합니다.",
+            "Expected: after a power loss the member repairs the torn end of its log and continues.",
+            "예상 결과: 정전 뒤에 멤버는 일부만 기록된 로그 끝부분을 고치고 계속합니다.",
         ),
     ),
     "heal-tear-disk": Texts(
@@ -280,8 +281,8 @@ DISKS = {
             "A bit flipped on the disk of {subject}.", "{subject}의 디스크에서 비트 하나가 뒤집혔습니다.",
         ),
         watch=localized(
-            "Watch: a damaged log is rejected at the next start. Damaged keys are found by comparing checksums.",
-            "볼 것: 손상된 로그는 다음 시작 때 거부되고, 손상된 키는 체크섬을 비교해서 찾습니다.",
+            "Expected: a damaged log is rejected at the next start. Damaged keys are found by comparing checksums.",
+            "예상 결과: 손상된 로그는 다음 시작 때 거부되고, 손상된 키는 체크섬을 비교해서 찾습니다.",
         ),
     ),
     "heal-corrupt-disk": Texts(
@@ -306,17 +307,17 @@ NETWORK = {
         title=localized("link {subject} is cut", "{subject} 링크 끊김"),
         sentence=localized("The link {subject} is cut.", "{subject} 링크가 끊어졌습니다."),
         watch=localized(
-            "Watch: messages on this link wait, are retransmitted, and finally fail.",
-            "볼 것: 이 링크의 메시지는 기다렸다가 재전송되고, 결국 실패합니다.",
+            "Expected: messages on this link wait, are retransmitted, and finally fail.",
+            "예상 결과: 이 링크의 메시지는 기다렸다가 재전송되고, 결국 실패합니다.",
         ),
         watch_at={
             "etcd": localized(
-                "Watch: Raft continues wherever a majority can still communicate.",
-                "볼 것: 과반이 통신할 수 있는 쪽에서는 Raft가 계속됩니다.",
+                "Expected: Raft continues wherever a majority can still communicate.",
+                "예상 결과: 과반이 통신할 수 있는 쪽에서는 Raft가 계속됩니다.",
             ),
             "one-way": localized(
-                "Watch: one side receives but cannot send, so only one side sees timeouts.",
-                "볼 것: 한쪽은 받을 수는 있지만 보내지 못합니다. 그래서 한쪽에서만 타임아웃이 납니다.",
+                "Expected: one side receives but cannot send, so only one side sees timeouts.",
+                "예상 결과: 한쪽은 받을 수는 있지만 보내지 못합니다. 그래서 한쪽에서만 타임아웃이 납니다.",
             ),
         },
     ),
@@ -331,13 +332,13 @@ NETWORK = {
         title=localized("link {subject} is slow", "{subject} 링크 느림"),
         sentence=localized("The link {subject} is slow.", "{subject} 링크가 느립니다."),
         watch=localized(
-            "Watch: answers arrive late. Anything slower than a timeout counts as lost.",
-            "볼 것: 응답이 늦습니다. 타임아웃보다 느리면 잃은 것과 같습니다.",
+            "Expected: answers arrive late. Anything slower than a timeout counts as lost.",
+            "예상 결과: 응답이 늦습니다. 타임아웃보다 느리면 잃은 것과 같습니다.",
         ),
         watch_at={
             "etcd": localized(
-                "Watch: when the latency gets close to the election timeout, the leader changes often.",
-                "볼 것: 지연이 선거 타임아웃에 가까워지면 리더가 자주 바뀝니다.",
+                "Expected: when the latency gets close to the election timeout, the leader changes often.",
+                "예상 결과: 지연이 선거 타임아웃에 가까워지면 리더가 자주 바뀝니다.",
             ),
         },
     ),
@@ -352,8 +353,8 @@ NETWORK = {
         title=localized("link {subject} loses messages", "{subject} 링크 손실"),
         sentence=localized("The link {subject} loses messages.", "{subject} 링크에서 메시지가 사라집니다."),
         watch=localized(
-            "Watch: TCP retransmits, so loss shows up as latency. Raft repeats its messages.",
-            "볼 것: TCP가 재전송하므로 손실은 지연으로 나타납니다. Raft는 메시지를 다시 보냅니다.",
+            "Expected: TCP retransmits, so loss shows up as latency. Raft repeats its messages.",
+            "예상 결과: TCP가 재전송하므로 손실은 지연으로 나타납니다. Raft는 메시지를 다시 보냅니다.",
         ),
     ),
     "heal-drop-link": Texts(
@@ -370,15 +371,15 @@ NETWORK = {
     ),
     "partition": Texts(
         icon="cut",
-        action=localized("Isolate from all hosts", "나머지 모두와 끊기"),
+        action=localized("Isolate from all hosts", "호스트 격리"),
         title=localized("the network is split: {subject}", "네트워크 분할: {subject}"),
         sentence=localized(
             "The network is split: hosts on different sides cannot reach each other.",
             "네트워크가 나뉘어 서로 다른 쪽의 호스트끼리 통신하지 못합니다.",
         ),
         watch=localized(
-            "Watch: the side with the etcd majority continues. The other side cannot change anything.",
-            "볼 것: etcd 과반이 있는 쪽만 계속되고, 다른 쪽은 아무것도 바꾸지 못합니다.",
+            "Expected: the side with the etcd majority continues. The other side cannot change anything.",
+            "예상 결과: etcd 과반이 있는 쪽만 계속되고, 다른 쪽은 아무것도 바꾸지 못합니다.",
         ),
     ),
     "heal-partition": Texts(

@@ -43,7 +43,7 @@ SCENE = Scene(
     id="self-healing",
     title=localized("The cluster heals itself", "스스로 복구하는 클러스터"),
     text=localized(
-        "We delete a Pod. The controller compares what is wanted with what exists, and creates what is missing.",
+        "We delete a Pod. The controller compares the desired with the actual state, and creates what is missing.",
         "Pod를 지우면 컨트롤러가 원하는 수와 실제 수를 비교하고, 모자라는 만큼 다시 만듭니다.",
     ),
     steps=(

@@ -34,7 +34,7 @@ SCENE = Scene(
     id="slow-link",
     title=localized("A slow link, and eventual consistency", "느린 링크와 최종 일관성"),
     text=localized(
-        "On a slow link the wanted, the actual and the reported state differ for a while. In the end they agree.",
+        "On a slow link the desired, the actual and the reported state differ for a while. In the end they agree.",
         "링크가 느리면 원하는 상태, 실제 상태, 알려진 상태가 잠시 어긋납니다. 결국에는 같아집니다.",
     ),
     steps=(

@@ -63,7 +63,7 @@ SCENE = Scene(
     id="traffic",
     title=localized("Service traffic: who answers?", "서비스 트래픽: 누가 답하나"),
     text=localized(
-        "A Pod sends requests to a Service. The rules on its node pick the Pod that answers; old rules lead nowhere.",
+        "A Pod sends requests to a Service. Its node's rules pick the Pod that answers. With old rules, requests fail.",
         "Pod가 서비스 주소로 요청하면 노드의 규칙이 답할 Pod를 고릅니다. 규칙이 옛것이면 없는 Pod로 갑니다.",
     ),
     steps=(

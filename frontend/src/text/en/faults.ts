@@ -23,7 +23,7 @@ export const faults = {
   'faults.gentleHint': 'Faults are injected and repaired automatically, determined by the seed. etcd keeps its majority.',
   'faults.wildHint': 'Faults come fast and can hit anything: etcd may lose its quorum.',
   'faults.seed': 'seed',
-  'faults.wild': 'wild',
+  'faults.wild': 'aggressive',
   'faults.begin': 'Start',
   'faults.end': 'Stop and repair',
   'faults.count': '{count} so far',

@@ -107,7 +107,7 @@ export const inside = {
 
   'inside.rules': 'Rules',
   'inside.rulesNote': '{chains} chains · {rules} rules · written {time} ago',
-  'inside.rulesHint': 'Packets to a Service go to one of its endpoints. Each rule takes its fraction of those that the rules before it left.',
+  'inside.rulesHint': 'Packets to a Service go to one of its endpoints. A rule’s probability applies to the packets that no earlier rule matched.',
   'inside.rulesHintOther': 'In the mode {mode}, the kernel finds a Service in one step, and every endpoint is equally likely.',
   'inside.lookup': 'How long a node searches',
   'inside.lookupNote': 'steps to find the last Service, by the number of Services',

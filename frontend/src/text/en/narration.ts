@@ -1,8 +1,8 @@
 export const narration = {
   'mark.request': 'request',
-  'mark.deploy': 'deploy',
-  'mark.scale': 'scale',
-  'mark.delete': 'delete',
+  'mark.deploy': 'created',
+  'mark.scale': 'scaled',
+  'mark.delete': 'deleted',
   'mark.election': 'election',
   'mark.leader': 'leader',
   'mark.no-leader': 'no leader',
@@ -60,7 +60,7 @@ export const narration = {
   'say.now.not-ready': 'The node {subject} is NotReady.',
   'say.now.pod-fails': '{subject} is not running: {status}.',
   'say.now.pod-waits': '{subject} is waiting for a node.',
-  'say.now.more': '{text} (and {more} more)',
+  'say.now.more': '{text} ({more} more {more|problem|problems})',
 
   'flow.apply': 'apply {object}',
   'flow.apply-more': 'apply {object} and {more} more',

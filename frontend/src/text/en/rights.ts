@@ -15,7 +15,7 @@ export const rights = {
   'rights.send': 'Send this request',
   'rights.sendNote': 'Sends it to the API server as this user',
   'rights.nameNeeded': 'Name the object to send this request',
-  'rights.onlyAsked': 'This action has no request of its own: it allows something that other requests do',
+  'rights.onlyAsked': 'This cannot be sent: it is a permission that is checked during other requests',
   'rights.body': 'The object to send (YAML or JSON)',
   'rights.allowed': 'Allowed',
   'rights.refused': 'Not allowed',

@@ -1,7 +1,7 @@
 export const narration = {
   'mark.request': '요청',
   'mark.deploy': '배포',
-  'mark.scale': '스케일',
+  'mark.scale': '스케일링',
   'mark.delete': '삭제',
   'mark.election': '선거',
   'mark.leader': '리더',
@@ -60,7 +60,7 @@ export const narration = {
   'say.now.not-ready': '노드 {subject}(이/가) NotReady입니다.',
   'say.now.pod-fails': '{subject}(이/가) 실행되지 못합니다 — {status}',
   'say.now.pod-waits': '{subject}(이/가) 노드 배정을 기다립니다.',
-  'say.now.more': '{text} (그 밖에 {more}건)',
+  'say.now.more': '{text} (다른 문제 {more}건)',
 
   'flow.apply': '{object} 적용',
   'flow.apply-more': '{object} 외 {more}개 적용',

@@ -15,7 +15,7 @@ export const rights = {
   'rights.send': '이 요청 보내기',
   'rights.sendNote': '이 사용자로 API 서버에 요청을 보냅니다',
   'rights.nameNeeded': '요청을 보내려면 오브젝트 이름을 입력하세요',
-  'rights.onlyAsked': '이 동작은 따로 보내는 요청이 없고, 다른 요청이 하는 일을 허용합니다',
+  'rights.onlyAsked': '직접 보낼 수 없습니다. 다른 요청을 처리할 때 확인하는 권한입니다',
   'rights.body': '보낼 오브젝트 (YAML 또는 JSON)',
   'rights.allowed': '허용됨',
   'rights.refused': '허용되지 않음',
