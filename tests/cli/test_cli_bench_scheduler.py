@@ -48,7 +48,7 @@ def test_a_workload_is_printed_beside_its_required_speed() -> None:
 
 def measured(monkeypatch: pytest.MonkeyPatch, decisions: float, path: float, held_bytes: int) -> Result:
     """The benchmark's output for these figures, with a single workload whose required speed is 680."""
-    monkeypatch.setattr(scheduler_speed, "measure", lambda workload, said: Speed(workload, decisions, path))
+    monkeypatch.setattr(scheduler_speed, "measure", lambda workload, report: Speed(workload, decisions, path))
     monkeypatch.setattr(scheduler_speed, "memory_bytes", lambda scale: held_bytes)
     asked = ["bench", "scheduler", "--workload", "SchedulingBasic", "--workload", "Memory"]
     assert CliRunner().invoke(application, asked).exit_code == 0, "without --check it always succeeds"

@@ -1,4 +1,4 @@
-"""What a run's process consists of: a run that people watch, and the answers to their requests.
+"""The process of one run: it drives the run in real time, saves it, and answers requests.
 
 The process
 

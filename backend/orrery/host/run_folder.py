@@ -109,7 +109,7 @@ class RunFolder:
         )
 
     def outline(self) -> RunDocument:
-        """The same without actions, of which there may be very many."""
+        """The same without the actions, because there may be very many."""
         count, last_line = 0, b""
         for last_line in self.lines():  # noqa: B007
             count += 1

@@ -11,8 +11,8 @@
     mutants/   planted bugs by name, each with the cheapest known way to find it
 
 A clean result shows that no invariant was broken in these runs, with these faults; the same seed gives the same result
-on any machine. It does not show that no other interleaving breaks one. The mutants measure how much the tests find: a
-checker that has never found a bug is worth nothing. A bug that thousands of seeds miss has a schedule of its own, which
+on any machine. It does not show that no other interleaving breaks one. The mutants show that the checkers
+can find real bugs. A bug that thousands of seeds miss has a schedule of its own, which
 drives exactly the interleaving that shows it.
 
 Nothing that runs a cluster imports this package. Randomness comes from named streams of the seed, time is virtual, and

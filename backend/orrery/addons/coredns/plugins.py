@@ -31,7 +31,7 @@ AskServer = Callable[[str, Question], Awaitable[DnsAnswer | None]]
 
 
 class ServiceCaches:
-    """The objects of which the plugin ``kubernetes`` knows, shared by all server blocks."""
+    """The objects that the plugin ``kubernetes`` has cached, shared by all server blocks."""
 
     def __init__(self, api: ApiClient, by_service: Callable[[dict[str, object]], list[str]]) -> None:
         self.services = Informer(api, SERVICES, quiet=True)

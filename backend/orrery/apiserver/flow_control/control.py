@@ -140,7 +140,7 @@ class FlowControl:
         return RequestFlow(name, level, hand, headers, (level.name, name))
 
     def enter(self, exchange: Exchange) -> bool:
-        """Gives a request its seats; False if it must ``wait`` for them. StatusError 429 if there is no place to."""
+        """Gives a request its seats; False if it must ``wait`` for them. StatusError 429 if it cannot wait."""
         info = exchange.info
         if info.subresource in _LONG:
             return True

@@ -9,7 +9,7 @@ HEALTH = "/healthz /livez /readyz /version /version/"
 
 # role: the label of the roles that it combines
 AGGREGATED = {"admin": "aggregate-to-admin", "edit": "aggregate-to-edit", "view": "aggregate-to-view"}
-# role: the roles of which it is a part
+# role: the roles that include it
 PART_OF = {
     "edit": "aggregate-to-admin", "view": "aggregate-to-edit", "system:aggregate-to-admin": "aggregate-to-admin",
     "system:aggregate-to-edit": "aggregate-to-edit", "system:aggregate-to-view": "aggregate-to-view",

@@ -60,17 +60,17 @@ class PathResult:
 
 
 def run(
-    workload: Workload, limit_s: float, percentage: int, said: Callable[[str], object] = lambda _: None
+    workload: Workload, limit_s: float, percentage: int, report: Callable[[str], object] = lambda _: None
 ) -> PathResult:
     """Creates everything before the measured Pods, then those, until all are scheduled or ``limit_s`` CPU seconds have
     passed."""
     world = World(workload.floor, percentage)
     *before, measured = with_namespaces(workload)
     for operation in before:
-        said(f"{workload.name}: {type(operation).__name__} ...")
+        report(f"{workload.name}: {type(operation).__name__} ...")
         world.carry_out(operation)
     assert isinstance(measured, CreatePods)
-    said(f"{workload.name}: measuring ...")
+    report(f"{workload.name}: measuring ...")
     return world.measure(measured, limit_s)
 
 

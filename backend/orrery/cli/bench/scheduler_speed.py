@@ -54,11 +54,11 @@ class Speed:
         return tuple(name for name, met in wanted.items() if not met)
 
 
-def measure(workload: Workload, limit_s: float = LIMIT_S, said: Callable[[str], object] = lambda _: None) -> Speed:
+def measure(workload: Workload, limit_s: float = LIMIT_S, report: Callable[[str], object] = lambda _: None) -> Speed:
     """Measures one workload both ways."""
-    said(f"{workload.name}: decisions alone ...")
+    report(f"{workload.name}: decisions alone ...")
     decisions = scheduler_decisions.pods_a_second(workload, limit_s, ALL_NODES)
-    path = scheduler_path.run(workload, limit_s, ALL_NODES, said)
+    path = scheduler_path.run(workload, limit_s, ALL_NODES, report)
     return Speed(workload, decisions, path.pods_a_second)
 
 
@@ -110,8 +110,8 @@ def memory_bytes(scale: float) -> int:
 def memory_line(held_bytes: int, scale: float) -> str:
     """The line about memory."""
     what = f"{MEMORY} of 5,000 Nodes and 50,000 Pods{'' if scale == 1 else ', scaled'}"
-    said = f"{held_bytes / 2**20:,.0f} MiB of at most {MAX_MEMORY_BYTES / 2**20:,.0f}"
-    return f"  {what}: {said}  {'little enough' if held_bytes <= MAX_MEMORY_BYTES else 'too much'}"
+    amount = f"{held_bytes / 2**20:,.0f} MiB of at most {MAX_MEMORY_BYTES / 2**20:,.0f}"
+    return f"  {what}: {amount}  {'little enough' if held_bytes <= MAX_MEMORY_BYTES else 'too much'}"
 
 
 def _hold(scale: float) -> int:

@@ -172,7 +172,7 @@ def _scheduler(
     if chosen:
         yield scheduler_speed.heading()
     for workload in chosen:
-        speed = scheduler_speed.measure(workload, said=progress.say)
+        speed = scheduler_speed.measure(workload, report=progress.say)
         missed += [f"{workload.name} ({name})" for name in speed.missed]
         yield scheduler_speed.line(speed)
     if not workloads or memory in workloads:

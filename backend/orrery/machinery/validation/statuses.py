@@ -23,8 +23,8 @@ _COLLISIONS, _GENERATION = "collisionCount", "observedGeneration"
 
 
 def of_replicas(*parts: str, ready: str = "readyReplicas") -> Callable[[Object, Object], list[StatusCause]]:
-    """For a workload with ``replicas``. ``parts``: the numbers of which none is larger. ``ready``: how an error calls
-    the Pods that are ready."""
+    """For a workload with ``replicas``. ``parts``: the counts that may not exceed it. ``ready``: the name that errors
+    use for the Pods that are ready."""
 
     def check(new: Object, old: Object) -> list[StatusCause]:
         status = new.get("status") or {}

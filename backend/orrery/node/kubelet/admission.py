@@ -29,7 +29,7 @@ _NATIVE = ("cpu", "memory", "ephemeral-storage")
 
 
 class InsufficientResource(NamedTuple):
-    """A resource of which a Pod asks for more than the node has left."""
+    """A resource for which a Pod requests more than the node has left."""
 
     resource: str
     asked: int
@@ -107,7 +107,7 @@ def _amount(name: str, text: str) -> int:
 
 
 def shortages(demand: Demand, others: list[Demand], allocatable: Mapping[str, str]) -> Iterator[InsufficientResource]:
-    """The resources of which too little is left. Extended resources that the node does not have are ignored."""
+    """The insufficient resources. Extended resources that the node does not have are ignored."""
     wanted = {"pods": 1, **{name: demand[name] for name in (*_NATIVE, *demand) if demand.get(name)}}
     for name, asked in wanted.items():
         if name not in allocatable and name not in _NATIVE:
@@ -119,7 +119,7 @@ def shortages(demand: Demand, others: list[Demand], allocatable: Mapping[str, st
 
 
 def _shortage(demand: Demand, others: list[Demand], allocatable: Mapping[str, str]) -> Ending | None:
-    """The first resource of which too little is left."""
+    """The first insufficient resource."""
     for name, asked, used, capacity in shortages(demand, others, allocatable):
         amounts = f"requested: {asked}, used: {used}, capacity: {capacity}"
         return _rejected(f"OutOf{name}", f"Node didn't have enough resource: {name}, {amounts}")

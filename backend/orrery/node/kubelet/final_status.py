@@ -1,4 +1,4 @@
-"""The containers in a Pod's last status: those of which the runtime knows no end count as lost (``TerminatePod``)."""
+"""The containers in a Pod's last status: one counts as lost if the runtime has not seen it exit (``TerminatePod``)."""
 
 from __future__ import annotations
 

@@ -59,7 +59,7 @@ class HttpTarget:
     address: str = ""
     headers: Mapping[str, str] = field(default_factory=dict)
     body: str = ""
-    hello: ClientHello | None = None  # what a client offers that has its own wishes for TLS, or checks names
+    hello: ClientHello | None = None  # set if the client has TLS settings of its own, or checks the server's name
     checks_name: bool = False
 
     @property

@@ -8,7 +8,7 @@
   create.
 - ``profiles``: the plugins that decide; ``devices``: claims that templates create.
 - ``decisions``: ``explain`` for one Pod, ``explain_all`` for all pending ones, in the order of the queue.
-- ``problems``: invalid fields, because of which a Pod cannot be scheduled.
+- ``problems``: invalid fields that keep a Pod from being scheduled.
 - ``fix_search``: tries remedies for a Pod that fits nowhere, and keeps those that work.
 
 These are pure functions without a clock or random numbers. The scheduler's own cycle decides.

@@ -1,4 +1,4 @@
-"""Invalid fields of a Pod, because of which it cannot be scheduled. An API server would have rejected it."""
+"""Invalid fields that keep a Pod from being scheduled. An API server would have rejected it."""
 
 from __future__ import annotations
 

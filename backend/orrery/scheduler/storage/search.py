@@ -46,7 +46,7 @@ class VolumeSearch:
     """Finds the claims of one Pod on many nodes. The result depends only on some labels, so nodes with equal values
     share it."""
 
-    __slots__ = ("_bound", "_by_labels", "_claims", "_keys", "_shelves", "_volumes")
+    __slots__ = ("_bound", "_by_labels", "_candidates", "_claims", "_keys", "_volumes")
 
     def __init__(self, claims: PodClaims, volumes: ObjectsByKind) -> None:
         self._claims = claims
@@ -54,7 +54,7 @@ class VolumeSearch:
         self._bound = [(claim, volumes.get(VOLUME, volume_name_of(claim))) for claim in claims.bound]
         loose = [claim for claim in claims.delayed if SELECTED_NODE_ANNOTATION not in annotations_of(claim)]
         loose.sort(key=lambda claim: quantity.nano(requested_by(claim)))
-        self._shelves = [(claim, VolumeCandidates(claim, _of_class(volumes, class_of(claim)))) for claim in loose]
+        self._candidates = [(claim, VolumeCandidates(claim, _of_class(volumes, class_of(claim)))) for claim in loose]
         self._by_labels: dict[tuple[str | None, ...], PodVolumes] = {}
         self._keys = None if len(loose) < len(claims.delayed) else self._asked_for()
 
@@ -63,12 +63,12 @@ class VolumeSearch:
         keys: dict[str, None] = {}
         for _, volume in self._bound:
             keys.update(keys_of(volume) if volume is not None else {})
-        for claim, shelf in self._shelves:
-            keys.update(shelf.keys)
+        for claim, candidates in self._candidates:
+            keys.update(candidates.keys)
             storage_class = self._volumes.get(STORAGE_CLASS, class_of(claim)) or {}
             for term in storage_class.get("allowedTopologies") or ():
                 keys.update({each.get("key", ""): None for each in term.get("matchLabelExpressions") or ()})
-        for storage in self._volumes.all(CSI_CAPACITY) if self._shelves else ():
+        for storage in self._volumes.all(CSI_CAPACITY) if self._candidates else ():
             topology = storage.get("nodeTopology") or {}
             keys.update(dict.fromkeys(topology.get("matchLabels") or ()))
             keys.update({each.get("key", ""): None for each in topology.get("matchExpressions") or ()})
@@ -104,8 +104,8 @@ class VolumeSearch:
         bindings: list[tuple[Object, Object]] = []
         missing = [claim for claim in self._claims.delayed if SELECTED_NODE_ANNOTATION in annotations_of(claim)]
         taken: dict[str, None] = {}
-        for claim, shelf in self._shelves:
-            volume = shelf.find(node.labels, taken)
+        for claim, candidates in self._candidates:
+            volume = candidates.find(node.labels, taken)
             if volume is None:
                 missing.append(claim)
             else:
