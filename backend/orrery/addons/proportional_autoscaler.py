@@ -80,7 +80,7 @@ class ProportionalAutoscaler:
 
 
 def replicas(data: dict[str, str], nodes: list[Document]) -> int:
-    """The number of replicas for a cluster: by the mode ``linear`` or ``ladder``. ValueError without valid
+    """The number of replicas for a cluster: by the mode ``linear`` or ``ladder``. Raises ValueError without valid
     parameters."""
     mode = next((each for each in ("linear", "ladder") if each in data), None)
     if mode is None:

@@ -37,13 +37,13 @@ _TEXT = {"Content-Type": "text/plain; charset=utf-8"}
 
 
 async def forward(exchange: Exchange) -> ApiResponse:
-    """The decoded answer of the server that has the kind. StatusError 405, 503."""
+    """The decoded answer of the server that has the kind. Raises StatusError 405, 503."""
     return decoded(await ask(exchange))
 
 
 async def forward_unchecked(exchange: Exchange, group: str, version: str) -> ApiResponse:
     """The answer for a group whose server has not answered this API server yet, but another one, as the APIService
-    says. StatusError 503."""
+    says. Raises StatusError 503."""
     found = exchange.server.cacher.find(APISERVICES, "", f"{version}.{group}")
     if found is None or not condition_is_true(found, AVAILABLE):
         raise unavailable(exchange.request)
@@ -51,7 +51,7 @@ async def forward_unchecked(exchange: Exchange, group: str, version: str) -> Api
 
 
 async def ask(exchange: Exchange) -> ApiResponse:
-    """The answer of the server that has the kind. StatusError 405, 503."""
+    """The answer of the server that has the kind. Raises StatusError 405, 503."""
     service = exchange.resource.served_by
     assert service is not None
     if exchange.info.verb not in exchange.resource.verbs:

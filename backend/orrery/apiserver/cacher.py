@@ -262,8 +262,8 @@ class Cacher:
         return None if found is None else resource.served(found)
 
     def listed(self, resource: Resource, namespace: str = "") -> list[Document]:
-        """All objects of a kind, or of one namespace, ordered by key. StatusError 500 if one of the kind cannot be
-        read."""
+        """All objects of a kind, or of one namespace, ordered by key. Raises StatusError 500 if one of the kind cannot
+        be read."""
         cache = self._cache_of(resource)
         for error in cache.unreadable.values():
             raise error
@@ -281,7 +281,7 @@ class Cacher:
         return (len(cache.objects), len(cache.listeners)) if cache is not None else (0, 0)
 
     async def wait_ready(self) -> None:
-        """Waits a short time until the cache is filled. StatusError 429 after that."""
+        """Waits a short time until the cache is filled. Raises StatusError 429 after that."""
         if self.ready.is_set():
             return
         try:
@@ -291,8 +291,8 @@ class Cacher:
             raise StatusError.too_many_requests("storage is (re)initializing", 1) from None
 
     async def wait_fresh(self, revision: int, resource: Resource | None = None) -> None:
-        """Waits until the cache, and that of a converted kind, has reached a revision. StatusError 504 after some
-        time."""
+        """Waits until the cache, and that of a converted kind, has reached a revision. Raises StatusError 504 after
+        some time."""
         await self._wait_revision(revision)
         if resource is not None and resource.custom is not None and resource.custom.webhook is not None:
             found = self.converted.get((resource.api_version, resource.plural))
@@ -371,7 +371,7 @@ class Cacher:
         kind.listeners.clear()
 
     def since(self, resource: Resource, revision: int) -> list[Change]:
-        """The changes of a kind after a revision. StatusError 410 if the window no longer has all of them."""
+        """The changes of a kind after a revision. Raises StatusError 410 if the window no longer has all of them."""
         kind = self._cache_of(resource)
         if revision < kind.oldest:
             raise StatusError.expired(f"too old resource version: {revision} ({kind.oldest})")

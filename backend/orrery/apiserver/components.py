@@ -16,7 +16,7 @@ _PROGRAMS = (
 
 
 async def serve(exchange: Exchange) -> ApiResponse:
-    """One component, or all. StatusError 404."""
+    """One component, or all. Raises StatusError 404."""
     processes = exchange.server.process.host.processes
     found = []
     for name, program, port in _PROGRAMS:

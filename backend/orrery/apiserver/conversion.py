@@ -33,7 +33,7 @@ READY_WAIT_NS = 3 * SECOND
 async def convert(
     server: ApiServer, kind: CustomKind, objects: Sequence[Document], api_version: str
 ) -> list[Document]:
-    """The objects in another version. Only those of other versions are sent to the webhook. StatusError 500."""
+    """The objects in another version. Only those of other versions are sent to the webhook. Raises StatusError 500."""
     others = [obj for obj in objects if obj.get("apiVersion") != api_version]
     if not others:
         return list(objects)
@@ -143,7 +143,8 @@ class VersionCache:
         self.kind = KindCache(self._server.config.watch_window)
 
     async def wait_fresh(self) -> None:
-        """Waits until everything that the server has seen is converted. StatusError 429 if that takes too long."""
+        """Waits until everything that the server has seen is converted. Raises StatusError 429 if that takes too
+        long."""
         wanted, process = self._received, self._server.process
         try:
             with process.timeout(READY_WAIT_NS):

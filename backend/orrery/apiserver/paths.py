@@ -23,7 +23,7 @@ _CHECKS = ("ping", "log", "etcd", "poststarthook/bootstrap-controller")
 
 
 async def serve(exchange: Exchange) -> ApiResponse:
-    """The answer for a path. StatusError 404, 405."""
+    """The answer for a path. Raises StatusError 404, 405."""
     info, server = exchange.info, exchange.server
     if info.verb not in ("get", "head"):
         raise StatusError.method_not_allowed(None, info.verb)

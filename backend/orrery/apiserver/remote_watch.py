@@ -65,7 +65,7 @@ class RemoteWatch:
 
 
 async def begin(exchange: Exchange) -> tuple[ApiResponse, RemoteWatch | None]:
-    """The answer, and the watch if the other server accepts it. StatusError 405, 503."""
+    """The answer, and the watch if the other server accepts it. Raises StatusError 405, 503."""
     answer = await aggregation.ask(exchange)
     if answer.code != 200:
         return aggregation.decoded(answer), None

@@ -35,7 +35,7 @@ _PLAIN = Format(JSON, "object")
 
 
 def format_of(exchange: Exchange) -> Format:
-    """The format that the client wants. StatusError 406 if it accepts none that is supported."""
+    """The format that the client wants. Raises StatusError 406 if it accepts none that is supported."""
     headers = exchange.request.headers
     if not headers or headers.get("accept") == JSON:
         return _PLAIN
@@ -70,7 +70,7 @@ def _media_types(exchange: Exchange) -> tuple[str, ...]:
 
 
 def form_of(exchange: Exchange) -> Form:
-    """What the client wants of an object. StatusError 406."""
+    """What the client wants of an object. Raises StatusError 406."""
     return format_of(exchange).form
 
 
@@ -88,7 +88,7 @@ def marked(exchange: Exchange, response: ApiResponse) -> ApiResponse:
 
 
 def include_object(exchange: Exchange) -> IncludeObject:
-    """Which part of its object each row of a Table carries. StatusError 400."""
+    """Which part of its object each row of a Table carries. Raises StatusError 400."""
     text = exchange.query("includeObject")
     if text not in _INCLUDE:
         raise StatusError.bad_request(f'unrecognized includeObject value: "{text}"')

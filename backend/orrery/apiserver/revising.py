@@ -32,7 +32,7 @@ async def attempt(
     """Calls ``work`` with the object and whether that version is etcd's.
 
     Calls it again with a newer version after Changed, and with etcd's version after a refusal or OnlyCached based on
-    the cache. StatusError 404 if there is no such object.
+    the cache. Raises StatusError 404 if there is no such object.
     """
     resource, server = exchange.resource, exchange.server
     known = server.cacher.find(resource, namespace, name)
@@ -57,7 +57,8 @@ async def attempt(
 
 
 async def revise(exchange: Exchange, change: Change) -> Document:
-    """Stores the result of ``change`` and gives the stored version. StatusError 404, 409, or what ``change`` raises.
+    """Stores the result of ``change`` and gives the stored version. Raises StatusError 404, 409, or what ``change``
+    raises.
 
     An object that is being deleted and has nothing left to wait for is removed instead.
     """
@@ -115,7 +116,8 @@ def announce(exchange: Exchange, old: Document) -> None:
 
 
 def check_version(exchange: Exchange, old: Document, version: str) -> None:
-    """Checks the resourceVersion that a write is based on; without one it applies to any. StatusError 400, 409."""
+    """Checks the resourceVersion that a write is based on; without one it applies to any. Raises StatusError 400,
+    409."""
     if not version:
         return
     if not version.isascii() or not version.isdecimal():

@@ -34,7 +34,7 @@ class ListSelection:
 
 
 def selection(exchange: Exchange) -> ListSelection:
-    """The selectors of a list, a watch or the deletion of a collection. StatusError 400."""
+    """The selectors of a list, a watch or the deletion of a collection. Raises StatusError 400."""
     resource = exchange.resource
     text = exchange.query("labelSelector")
     try:

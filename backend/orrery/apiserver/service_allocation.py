@@ -29,7 +29,8 @@ Network = ipaddress.IPv4Network | ipaddress.IPv6Network
 
 
 def allocate(server: ApiServer, resource: Resource, new: Document) -> Document:
-    """The object with its cluster address and node ports, if it is a Service; otherwise the same. StatusError 422."""
+    """The object with its cluster address and node ports, if it is a Service; otherwise the same. Raises StatusError
+    422."""
     if resource is not SERVICES:
         return new
     spec = dict(new.get("spec") or {})
@@ -66,8 +67,8 @@ def claims(resource: Resource, obj: Document) -> dict[str, Document | None]:
 
 
 def refuse_taken(wanted: Document, key: str) -> None:
-    """Another Service holds the key. StatusError 422 if the client asked for that address or port; otherwise the caller
-    tries another."""
+    """Another Service holds the key. Raises StatusError 422 if the client asked for that address or port; otherwise the
+    caller tries another."""
     spec = wanted.get("spec") or {}
     if key.startswith(ADDRESSES):
         address = key.removeprefix(ADDRESSES)

@@ -60,8 +60,8 @@ class Page(NamedTuple):
 
 
 def encode(obj: Document) -> bytes:
-    """An object as it is stored: without resourceVersion, which is the key's revision. StatusError 400 if it contains
-    something that JSON cannot have: only objects of Python, which no decoder has seen, do."""
+    """An object as it is stored: without resourceVersion, which is the key's revision. Raises StatusError 400 if it
+    cannot be written as JSON, which happens only to objects that were built in Python, not decoded."""
     return _json(_without_version(obj))
 
 
@@ -80,7 +80,7 @@ def _json(obj: Document) -> bytes:
 
 
 def _object(key: str, value: bytes) -> Document:
-    """The object in a value. StatusError 500 if it is not one."""
+    """The object in a value. Raises StatusError 500 if it is not one."""
     try:
         obj: Any = orjson.loads(value)
     except orjson.JSONDecodeError as error:

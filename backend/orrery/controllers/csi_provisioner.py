@@ -152,7 +152,8 @@ class Provisioner(Controller):
         )
 
     async def _source_of(self, claim: Document) -> str | None:
-        """The handle of the snapshot or volume whose data the new volume gets. LookupError if it is not ready."""
+        """The handle of the snapshot or volume whose data the new volume gets. Raises LookupError if it is not
+        ready."""
         source = dig(claim, "spec", "dataSource")
         if source is None:
             return None
@@ -193,7 +194,7 @@ class Provisioner(Controller):
         return str(answer["volume"]["volume_id"])
 
     async def _attributes(self, claim: Document) -> Document | None:
-        """The claim's VolumeAttributesClass. RpcError if there is none of this name."""
+        """The claim's VolumeAttributesClass. Raises RpcError if there is none of this name."""
         name = dig(claim, "spec", "volumeAttributesClassName")
         try:
             return await self.api.get(VOLUMEATTRIBUTESCLASSES, name) if name else None
@@ -208,8 +209,8 @@ class Provisioner(Controller):
             await self.api.update(PERSISTENTVOLUMECLAIMS, annotated(claim, {SELECTED_NODE_ANNOTATION: None}))
 
     def _place(self, claim: Document, storage_class: Document) -> tuple[str, str] | None:
-        """The label and value of the nodes that can reach the volume; None for all nodes. LookupError if there are
-        none."""
+        """The label and value of the nodes that can reach the volume; None for all nodes. Raises LookupError if there
+        are none."""
         chosen = annotations_of(claim).get(SELECTED_NODE_ANNOTATION)
         allowed = [
             zone for term in storage_class.get("allowedTopologies") or ()

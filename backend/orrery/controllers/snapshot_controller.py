@@ -142,7 +142,7 @@ class SnapshotController(Controller):
         return await self.api.update(VOLUMESNAPSHOTS, {**snapshot, "spec": spec})
 
     def _volume_of(self, snapshot: Document, claim: Document | None) -> Document:
-        """The volume of the snapshot's claim. LookupError if it has none."""
+        """The volume of the snapshot's claim. Raises LookupError if it has none."""
         name = _claim_name(snapshot)
         if claim is None:
             missing = f'persistentvolumeclaim \\"{name}\\" not found'

@@ -32,7 +32,7 @@ def media_type(content_type: str) -> str:
 
 
 def decode_body(content_type: str, body: bytes | str) -> Any:
-    """The document in a body; None for an empty one. StatusError 400 or 415 if it cannot be decoded."""
+    """The document in a body; None for an empty one. Raises StatusError 400 or 415 if it cannot be decoded."""
     if not body:
         return None
     kind = media_type(content_type)

@@ -154,7 +154,7 @@ def _integer(text: str) -> int:
 
 @lru_cache(maxsize=256)
 def time_zone(name: str | None) -> tzinfo:
-    """A time zone by its IANA name; UTC for None. ValueError for an unknown one.
+    """A time zone by its IANA name; UTC for None. Raises ValueError for an unknown one.
 
     The rules are always those of the package tzdata, not of the machine, so that a run is the same everywhere.
     """

@@ -36,7 +36,7 @@ def is_gone(candidate: Fields, now_ns: int) -> bool:
 
 
 def strategy_of(candidates: Sequence[Fields]) -> str:
-    """The strategy of the newest candidates. ValueError if they do not agree."""
+    """The strategy of the newest candidates. Raises ValueError if they do not agree."""
     newest = max(_version(candidate, "binaryVersion") for candidate in candidates)
     found: dict[str, str] = {
         candidate["spec"]["strategy"]: name_of(candidate)

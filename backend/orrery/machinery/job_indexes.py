@@ -6,7 +6,7 @@ from collections.abc import Iterable
 
 
 def parse_indexes(text: str, completions: int) -> list[int]:
-    """The numbers, in order. ValueError, with Kubernetes' words, for malformed text."""
+    """The numbers, in order. Raises ValueError, with Kubernetes' words, for malformed text."""
     found: list[int] = []
     for interval in text.split(",") if text else ():
         limits = interval.split("-")

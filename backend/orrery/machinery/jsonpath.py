@@ -24,7 +24,7 @@ _ESCAPES = {"n": "\n", "t": "\t", "r": "\r", "\\": "\\", "'": "'", '"': '"', "a"
 
 
 def relaxed(text: str) -> str:
-    """``.metadata.name``, ``metadata.name`` and ``{metadata.name}`` all mean ``{.metadata.name}``. PathError."""
+    """``.metadata.name``, ``metadata.name`` and ``{metadata.name}`` all mean ``{.metadata.name}``. Raises PathError."""
     if not text:
         return text
     inner = text

@@ -29,7 +29,7 @@ MAX_OPERATIONS = 10_000
 
 
 def apply(media_type: str, document: Mapping[str, Any], patch: Any, api_version: str, kind: str) -> dict[str, Any]:
-    """The patched document. StatusError 400, 413, 415, 422."""
+    """The patched document. Raises StatusError 400, 413, 415, 422."""
     if media_type == JSON_PATCH:
         return _apply_operations(document, patch)
     if media_type not in MEDIA_TYPES:
@@ -96,7 +96,7 @@ def merge_patch(document: Any, patch: Any) -> Any:
 
 
 def json_patch(document: Any, operations: Sequence[Mapping[str, Any]]) -> Any:
-    """RFC 6902: applies all operations in order. PatchError if one fails."""
+    """RFC 6902: applies all operations in order. Raises PatchError if one fails."""
     result = deep_copy(document)
     for operation in operations:
         result = _operate(result, operation)

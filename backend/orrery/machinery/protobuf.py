@@ -35,7 +35,7 @@ CUSTOM = "io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1."
 
 
 def decode_protobuf(body: bytes) -> dict[str, Any]:
-    """The document in a protobuf body. StatusError 400 if it is malformed, 415 for an unknown kind."""
+    """The document in a protobuf body. Raises StatusError 400 if it is malformed, 415 for an unknown kind."""
     if not body.startswith(MAGIC):
         raise StatusError.bad_request("the body is no protobuf object: it does not start with k8s and a zero byte")
     try:

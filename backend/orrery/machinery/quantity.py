@@ -73,7 +73,7 @@ def is_canonical(text: str) -> bool:
 
 
 def nano(quantity: str | int | float) -> int:
-    """The quantity in units of 1e-9. ValueError, with Kubernetes' message, if it is invalid."""
+    """The quantity in units of 1e-9. Raises ValueError, with Kubernetes' message, if it is invalid."""
     return _parse(quantity if type(quantity) is str else _text(quantity))[0]
 
 

@@ -121,7 +121,7 @@ class DurationTooLong(ValueError):
 
 
 def parse_go_duration(text: str) -> int:
-    """The nanoseconds of a duration as Go writes it: ``1h30m``. ValueError with Go's message for anything else,
+    """The nanoseconds of a duration as Go writes it: ``1h30m``. Raises ValueError with Go's message for anything else,
     DurationTooLong for more than 64 bits."""
     size = text.removeprefix("-") if text.startswith("-") else text.removeprefix("+")
     if size == "0":

@@ -112,14 +112,14 @@ class SocketConnection:
         self._channel: Channel | None = None
 
     async def call(self, kind: str, body: Mapping[str, Any], timeout_ns: int) -> Any:
-        """One call. RpcError."""
+        """One call. Raises RpcError."""
         try:
             return await self._connected().call(kind, body, timeout_ns=timeout_ns)
         except ConnectionRefused:
             raise ConnectionRefused(f"dial unix {self.path}: connect: connection refused") from None
 
     async def stream(self, kind: str, body: Mapping[str, Any]) -> Stream:
-        """A call with many answers. RpcError."""
+        """A call with many answers. Raises RpcError."""
         return await self._connected().stream(kind, body)
 
     def _connected(self) -> Channel:

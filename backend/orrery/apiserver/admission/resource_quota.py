@@ -53,7 +53,7 @@ def _counts(write: Write) -> bool:
 def _charges(
     write: Write, found: Sequence[Document], limits: Sequence[Mapping[str, Any]]
 ) -> list[tuple[Document, Usage]]:
-    """What the write uses of each quota. StatusError 403 if a quota or the configuration forbids it."""
+    """What the write uses of each quota. Raises StatusError 403 if a quota or the configuration forbids it."""
     resource, now_ns = write.exchange.resource, write.exchange.server.process.wall_ns()
     covered: set[str] = set()
     matching = []
@@ -90,7 +90,8 @@ def _positive(amounts: Usage) -> Usage:
 def _check_limits(
     write: Write, found: Sequence[Document], limits: Sequence[Mapping[str, Any]], uncovered: Usage
 ) -> None:
-    """Refuses what the configuration allows only under a quota. StatusError 403, and 500 for scopes, as Kubernetes."""
+    """Refuses what the configuration allows only under a quota. Raises StatusError 403, and 500 for scopes, as
+    Kubernetes."""
     resource = write.exchange.resource
     own = [each for each in limits if (each.get("apiGroup", ""), each["resource"]) == (resource.group, resource.plural)]
     texts = [text for each in own for text in each.get("matchContains") or ()]
@@ -111,8 +112,8 @@ def _check_limits(
 
 
 async def _charge(write: Write, quota: Document, asked: Usage) -> None:
-    """Adds what the object uses to the quota. StatusError 403 if that is too much by now, 409 if others keep changing
-    it."""
+    """Adds what the object uses to the quota. Raises StatusError 403 if that is too much by now, 409 if others keep
+    changing it."""
     current: Document | None = quota
     for _ in range(TRIES):
         if current is None:

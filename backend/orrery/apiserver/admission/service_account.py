@@ -77,7 +77,7 @@ def _too_much(pod: Document, spec: Document) -> str:
 
 
 async def _account(write: Write) -> Document:
-    """The Pod's account. StatusError 403 if there is none."""
+    """The Pod's account. Raises StatusError 403 if there is none."""
     account, namespace = str(dig(write.obj, "spec", "serviceAccountName") or ""), write.exchange.info.namespace
     if not account:
         raise write.refusal(f"no service account specified for pod {namespace}/{name_of(write.obj)}")

@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 
 
 async def may_create(exchange: Exchange) -> None:
-    """Returns if the user may also ``create`` what the request names. StatusError 403."""
+    """Returns if the user may also ``create`` what the request names. Raises StatusError 403."""
     info = exchange.info
     if info.verb == "create":
         return

@@ -31,7 +31,7 @@ _OF_BINDINGS = {
 
 
 async def check(exchange: Exchange, new: Document, old: Document | None) -> None:
-    """Checks a new version of a policy or a binding. StatusError 422."""
+    """Checks a new version of a policy or a binding. Raises StatusError 422."""
     spec, before = new.get("spec") or {}, (old or {}).get("spec") or {}
     if exchange.resource in _POLICIES:
         kind = spec.get("paramKind")

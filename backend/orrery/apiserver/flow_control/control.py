@@ -140,7 +140,7 @@ class FlowControl:
         return RequestFlow(name, level, hand, headers, (level.name, name))
 
     def enter(self, exchange: Exchange) -> bool:
-        """Gives a request its seats; False if it must ``wait`` for them. StatusError 429 if it cannot wait."""
+        """Gives a request its seats; False if it must ``wait`` for them. Raises StatusError 429 if it cannot wait."""
         info = exchange.info
         if info.subresource in _LONG:
             return True
@@ -158,7 +158,7 @@ class FlowControl:
         return True
 
     async def wait(self, exchange: Exchange) -> None:
-        """Waits until a request has its seats. StatusError 429 if that takes too long."""
+        """Waits until a request has its seats. Raises StatusError 429 if that takes too long."""
         flow, ticket, cause = exchange.flow, exchange.ticket, self._process.kernel.cause
         assert flow is not None and ticket is not None and ticket.begun is not None
         level = flow.level

@@ -31,7 +31,7 @@ async def bind_named(exchange: Exchange) -> ApiResponse:
 
 
 async def bind(exchange: Exchange) -> ApiResponse:
-    """Sets ``spec.nodeName``, which cannot change afterwards. StatusError 404, 409, 422."""
+    """Sets ``spec.nodeName``, which cannot change afterwards. Raises StatusError 404, 409, 422."""
     info = exchange.info
     binding = documents.decode(exchange, documents.content(exchange), "v1", "Binding")
     target = binding.get("target") or {}

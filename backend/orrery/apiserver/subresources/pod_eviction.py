@@ -44,7 +44,8 @@ CONDITION = {
 
 
 async def evict(exchange: Exchange) -> ApiResponse:
-    """Evicts the Pod: 201. StatusError 400, 404, 409, 429 if a budget forbids it, 500 if several budgets cover it."""
+    """Evicts the Pod: 201. Raises StatusError 400, 404, 409, 429 if a budget forbids it, 500 if several budgets cover
+    it."""
     options = await _options(exchange)
     info, server = exchange.info, exchange.server
     pod = await server.storage.get(PODS, info.namespace, info.name)
@@ -79,7 +80,7 @@ async def _options(exchange: Exchange) -> deletion.DeleteOptions:
 
 
 def _budget_of(exchange: Exchange, pod: Document) -> Document | None:
-    """The budget that covers the Pod, None if there is none. StatusError 500 if there are several."""
+    """The budget that covers the Pod, None if there is none. Raises StatusError 500 if there are several."""
     budgets = exchange.server.cacher.listed(PODDISRUPTIONBUDGETS, exchange.info.namespace)
     found = [budget for budget in budgets if covers(budget, labels_of(pod))]
     if len(found) > 1:
@@ -100,7 +101,7 @@ def _costs_nothing(pod: Document, budget: Document) -> bool:
 
 
 async def _take_disruption(exchange: Exchange, name: str) -> None:
-    """Subtracts one disruption from the budget. StatusError 403, 429, 504."""
+    """Subtracts one disruption from the budget. Raises StatusError 403, 429, 504."""
     storage, namespace = exchange.server.storage, exchange.info.namespace
     for _ in range(RETRIES):
         budget = await storage.get(PODDISRUPTIONBUDGETS, namespace, name)
@@ -118,7 +119,7 @@ async def _take_disruption(exchange: Exchange, name: str) -> None:
 
 
 def _with_one_less(exchange: Exchange, budget: Document) -> Document:
-    """The budget with one disruption less, and with the Pod in ``disruptedPods``. StatusError 403, 429."""
+    """The budget with one disruption less, and with the Pod in ``disruptedPods``. Raises StatusError 403, 429."""
     name, status = name_of(budget), budget.get("status") or {}
     allowed = status.get("disruptionsAllowed", 0)
     disrupted = status.get("disruptedPods") or {}
@@ -160,7 +161,7 @@ def _still_processed(name: str) -> StatusError:
 
 
 async def _delete(exchange: Exchange, options: deletion.DeleteOptions, budget: Document | None) -> None:
-    """Sets the Pod's condition DisruptionTarget, and deletes it. StatusError 404, 409, 429."""
+    """Sets the Pod's condition DisruptionTarget, and deletes it. Raises StatusError 404, 409, 429."""
     info = exchange.info
 
     async def note(old: Document) -> Document:

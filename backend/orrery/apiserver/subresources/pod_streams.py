@@ -30,7 +30,7 @@ _NUMBERS = ("sinceSeconds", "tailLines", "limitBytes")
 
 
 async def log(exchange: Exchange) -> ApiResponse:
-    """``GET pods/NAME/log`` without follow. StatusError 400, 404, 500."""
+    """``GET pods/NAME/log`` without follow. Raises StatusError 400, 404, 500."""
     address, body = await _kubelet_request(exchange)
     channel = exchange.server.process.dial(address, protocol="api")
     try:
@@ -49,7 +49,7 @@ async def refuse(exchange: Exchange) -> ApiResponse:
 
 
 async def _admit(exchange: Exchange) -> None:
-    """Admission sees a command as operation CONNECT, with its options. StatusError 403."""
+    """Admission sees a command as operation CONNECT, with its options. Raises StatusError 403."""
     await may_create(exchange)
     subresource, content = exchange.resource.subresource(exchange.info.subresource), exchange.request.body
     assert subresource is not None
@@ -94,7 +94,7 @@ class PodStream:
 
 
 async def begin(exchange: Exchange) -> PodStream:
-    """Opens the stream. Refusals of the kubelet are raised before the client gets an answer. StatusError."""
+    """Opens the stream. Refusals of the kubelet are raised before the client gets an answer. Raises StatusError."""
     info = exchange.info
     resource = exchange.resource
     declared = resource.subresource(info.subresource)
@@ -125,7 +125,7 @@ async def begin(exchange: Exchange) -> PodStream:
 
 
 async def _kubelet_request(exchange: Exchange) -> tuple[Address, dict[str, Any]]:
-    """The kubelet's address and the body of the request to it. StatusError."""
+    """The kubelet's address and the body of the request to it. Raises StatusError."""
     info, server = exchange.info, exchange.server
     announce(exchange, cached=False)
     pod = await server.storage.get(exchange.resource, info.namespace, info.name)

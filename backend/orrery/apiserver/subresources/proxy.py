@@ -23,7 +23,7 @@ HTTP_PORT = 80
 
 
 async def proxy(exchange: Exchange) -> ApiResponse:
-    """Passes the request on. StatusError 400, 404, 503."""
+    """Passes the request on. Raises StatusError 400, 404, 503."""
     resource = exchange.resource
     subresource = resource.subresource("proxy")
     assert subresource is not None

@@ -33,7 +33,7 @@ class Program:
         self._code = _compile(self.tree)
 
     def evaluate(self, names: Mapping[str, Any], spent: list[int] | None = None) -> Any:
-        """The value for these variables. The cost is added to ``spent``. CelError."""
+        """The value for these variables. The cost is added to ``spent``. Raises CelError."""
         budget = [CALL_LIMIT]
         try:
             return self._code(Scope(names, budget))
@@ -146,7 +146,7 @@ def field_name(written: str) -> str:
 
 
 def select(value: Any, name: Any) -> Any:
-    """A field of a map. CelError if there is none."""
+    """A field of a map. Raises CelError if there is none."""
     if isinstance(value, Optional):
         return _optional(value, name)
     if isinstance(value, Mapping):
@@ -271,7 +271,7 @@ def _bind(given: Sequence[Any]) -> Code:
 
 
 def single_name(tree: Any) -> str:
-    """The name that a macro binds. CelError if it is something else."""
+    """The name that a macro binds. Raises CelError if it is something else."""
     while len(tree.children) == 1 and tree.data != "ident":
         tree = tree.children[0]
     if tree.data != "ident":

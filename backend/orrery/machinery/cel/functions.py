@@ -37,7 +37,7 @@ _COSTLY = 10  # characters or items that cost one step
 
 
 def call_function(scope: Scope, name: str, arguments: Sequence[Any]) -> Any:
-    """A function's result. CelError."""
+    """A function's result. Raises CelError."""
     function = FUNCTIONS.get(name)
     if function is None:
         if name in METHODS and arguments:
@@ -47,7 +47,7 @@ def call_function(scope: Scope, name: str, arguments: Sequence[Any]) -> Any:
 
 
 def call_method(scope: Scope, name: str, target: Any, arguments: Sequence[Any]) -> Any:
-    """The result of a method. CelError."""
+    """The result of a method. Raises CelError."""
     own = getattr(type(target), "cel_methods", None)
     if own is not None and name in own:
         return _called(scope, own[name], (target, *arguments))

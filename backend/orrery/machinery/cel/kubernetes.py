@@ -129,7 +129,7 @@ class Url:
 
 
 def _address(text: str, what: str) -> IPv4Address | IPv6Address:
-    """An address. CelError with the reason that Go's package ``netip`` gives."""
+    """An address. Raises CelError with the reason that Go's package ``netip`` gives."""
     try:
         found = ip_address(text)
     except ValueError:

@@ -38,7 +38,7 @@ def _parser() -> Any:
 
 
 def parse(text: str) -> Tree[Any]:
-    """The syntax tree. CelError if the text is no expression."""
+    """The syntax tree. Raises CelError if the text is no expression."""
     from celpy.celparser import CELParseError
 
     try:

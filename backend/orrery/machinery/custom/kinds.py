@@ -77,7 +77,8 @@ class CustomKind:
         }  # fmt: skip
 
     def decode(self, document: Fields, field_validation: str = STRICT) -> Decoded:
-        """A request's body without unknown fields. StatusError 400 for these, if strict, and for wrong metadata."""
+        """A request's body without unknown fields. Raises StatusError 400 for these, if strict, and for wrong
+        metadata."""
         unknown: list[str] = []
         cleaned = pruned(document, self._schema, unknown, root=True)
         walk, version = Walk(), self.api_version.rpartition("/")[2]

@@ -10,7 +10,7 @@ from orrery.machinery.jsonpath import PathError, Template
 
 @lru_cache(maxsize=512)
 def parsed(path: str) -> Template:
-    """The parsed path. ValueError if it is none."""
+    """The parsed path. Raises ValueError if it is none."""
     return Template(f"{{{path}}}")
 
 

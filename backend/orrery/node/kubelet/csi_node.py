@@ -34,7 +34,7 @@ async def ensure(api: ApiClient, node: Document) -> Document:
 
 async def write(api: ApiClient, node: Document, name: str, about: Document | None) -> None:
     """Adds a driver with its node information, or removes it (None); the Node gets the driver's topology labels.
-    StatusError, RpcError."""
+    Raises StatusError, RpcError."""
     segments = dig(about, "accessible_topology", "segments", default={})
     if not segments.items() <= labels_of(node).items():
         await api.patch(NODES, name_of(node), {"metadata": {"labels": dict(segments)}}, type="merge")

@@ -205,7 +205,7 @@ def _has_files(volume: Mapping[str, Any]) -> bool:
 
 
 def _chosen(content: Mapping[str, str], source: Mapping[str, Any], kind: str) -> dict[str, str]:
-    """The files that ``items`` names, or all. LookupError if a key is missing."""
+    """The files that ``items`` names, or all. Raises LookupError if a key is missing."""
     items = source.get("items")
     if not items:
         return dict(content)

@@ -11,7 +11,7 @@ from orrery.node.kubelet.view import Pod
 
 
 async def handler_of(api: ApiClient, pod: Pod) -> str:
-    """"" for a Pod without a RuntimeClass. RpcError."""
+    """"" for a Pod without a RuntimeClass. Raises RpcError."""
     name = dig(pod, "spec", "runtimeClassName")
     if not name:
         return ""

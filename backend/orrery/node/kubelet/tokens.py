@@ -27,7 +27,7 @@ class PodTokens:
         self._known: dict[tuple[str, str], _Token] = {}  # by the Pod's UID and the token's path
 
     async def get(self, pod: Mapping[str, Any], source: Mapping[str, Any]) -> str:
-        """The token for one source of a projected volume. StatusError, RpcError."""
+        """The token for one source of a projected volume. Raises StatusError, RpcError."""
         key = uid_of(pod), str(source.get("path"))
         known = self._known.get(key)
         process = self._api.process

@@ -22,7 +22,7 @@ _COMPARE: dict[type[ast.cmpop], Callable[[int, int], bool]] = {
 
 
 def result_of(text: str, variables: MutableMapping[str, str]) -> int:
-    """The result of an expression, after performing its assignments. ValueError if it is invalid."""
+    """The result of an expression, after performing its assignments. Raises ValueError if it is invalid."""
     found = _ASSIGNMENT.fullmatch(text)
     if found is not None:
         name, sign, rest = found[1], found[2], found[3]

@@ -36,7 +36,7 @@ WIDEST = 10_000
 
 
 def sleep_ns(arguments: list[str]) -> int | None:
-    """How long ``sleep`` takes; None: for ever. ValueError for invalid arguments."""
+    """How long ``sleep`` takes; None: for ever. Raises ValueError for invalid arguments."""
     total_ns = 0
     for argument in arguments:
         if argument.lower() in ("inf", "infinity"):

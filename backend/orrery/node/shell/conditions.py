@@ -24,16 +24,16 @@ class Comparison(Protocol):
         """``==``."""
 
     def finds(self, text: str, pattern: str) -> bool:
-        """``=~``. ValueError if the pattern is invalid."""
+        """``=~``. Raises ValueError if the pattern is invalid."""
 
     def number(self, text: str) -> int:
-        """The value of an expression. ValueError if it is invalid."""
+        """The value of an expression. Raises ValueError if it is invalid."""
 
 
 def holds(
     words: list[str], files: ContainerFiles, path: Callable[[str], str], inside: Comparison | None
 ) -> bool:
-    """Whether a condition is true. ``inside``: that of ``[[``. ValueError if it is invalid."""
+    """Whether a condition is true. ``inside``: that of ``[[``. Raises ValueError if it is invalid."""
     for signs, join in ((("-o", "||"), any), (("-a", "&&"), all)):
         for place in range(1, len(words) - 1):
             if words[place] in signs:

@@ -29,7 +29,7 @@ _TITLES = ("TOKEN", "TTL", "EXPIRES", "USAGES", "DESCRIPTION", "EXTRA GROUPS")
 
 
 async def run(shell: ShellState, invocation: Invocation, words: list[str]) -> int:
-    """The words after ``kubeadm token``. UsageError."""
+    """The words after ``kubeadm token``. Raises UsageError."""
     options = read(words, _FLAGS)
     verb, given = (*options.rest, "list")[0], options.rest[1:]
     if verb not in VERBS or len(given) > 1 or (verb == "delete" and not given):
