@@ -16,6 +16,7 @@ from typing import Any
 
 from orrery.controllers import reports
 from orrery.controllers.controller import Controller, cached
+from orrery.controllers.scales import discover, scale_path
 from orrery.kernel import SECOND, localized
 from orrery.machinery.budgets import allowed_condition, covers
 from orrery.machinery.objects import (
@@ -41,6 +42,7 @@ from orrery.machinery.resources import (
     REPLICASETS,
     REPLICATIONCONTROLLERS,
     STATEFULSETS,
+    by_kind,
 )
 from orrery.machinery.selectors import from_object
 from orrery.machinery.time import parse_time
@@ -96,7 +98,7 @@ class DisruptionController(Controller):
         if not pods:
             self.recorder.event(budget, "Normal", "NoPods", "No matching pods found")
         try:
-            expected, desired = self._expected_counts(budget, pods)
+            expected, desired = await self._expected_counts(budget, pods)
         except NoController as error:
             await self._fail_safe(key, budget, str(error))
             return
@@ -114,19 +116,19 @@ class DisruptionController(Controller):
             oldest_ns = min(parse_time(since) for since in disrupted.values())
             self.queue.add_after(key, max(oldest_ns + DELETION_TIMEOUT_NS - now_ns, 0) + 1)
 
-    def _expected_counts(self, budget: Document, pods: list[Document]) -> tuple[int, int]:
+    async def _expected_counts(self, budget: Document, pods: list[Document]) -> tuple[int, int]:
         """The expected number of Pods, and how many of them must be healthy. NoController."""
         spec = budget.get("spec") or {}
         most, least = spec.get("maxUnavailable"), spec.get("minAvailable")
         if most is not None:
-            expected = self._expected(budget, pods)
+            expected = await self._expected(budget, pods)
             return expected, max(expected - scaled(most, expected), 0)
         if isinstance(least, str):
-            expected = self._expected(budget, pods)
+            expected = await self._expected(budget, pods)
             return expected, scaled(least, expected)
         return (len(pods), least) if least is not None else (0, 0)
 
-    def _expected(self, budget: Document, pods: list[Document]) -> int:
+    async def _expected(self, budget: Document, pods: list[Document]) -> int:
         """The total replicas of these Pods' controllers."""
         scales: dict[str, int] = {}
         alone: list[str] = []
@@ -135,7 +137,7 @@ class DisruptionController(Controller):
             if owner is None:
                 alone.append(name_of(pod))
             elif owner["uid"] not in scales:
-                uid, scale = self._scale_of(pod, owner)
+                uid, scale = await self._scale_of(pod, owner)
                 scales[uid] = scale
                 scales.setdefault(owner["uid"], 0)
         if alone:
@@ -149,15 +151,34 @@ class DisruptionController(Controller):
             )
         return sum(scales.values())
 
-    def _scale_of(self, pod: Document, owner: Document) -> tuple[str, int]:
+    async def _scale_of(self, pod: Document, owner: Document) -> tuple[str, int]:
         """(uid, replicas) of the Pod's controller, or of the Deployment that owns its ReplicaSet."""
-        found = self._owner(pod, owner)
+        is_cached = owner["kind"] in self._owners and by_kind(owner.get("apiVersion", ""), owner["kind"]) is not None
+        found = self._owner(pod, owner) if is_cached else await self._read_scale(pod, owner)
         if found is None:
             raise NoController(f'found no controllers for pod "{name_of(pod)}"')
         above = controller_of(found)
         if above is not None and above["kind"] == "Deployment":
             found = self._owner(pod, above) or found
-        return uid_of(found), int(dig(found, "spec", "replicas", default=1))
+        return uid_of(found), int(dig(found, "spec", "replicas", default=0))
+
+    async def _read_scale(self, pod: Document, reference: Document) -> Document | None:
+        """The scale of a controller of any other kind, such as a custom resource; None if it is gone."""
+        version = reference["apiVersion"]
+        try:
+            plural, has_scale = await discover(self.api, version, reference["kind"])
+        except StatusError as error:
+            raise NoController(str(error)) from None
+        if not has_scale:
+            name = f"{plural}.{version.rpartition('/')[0]}".removesuffix(".")
+            raise NoController(f"{name} does not implement the scale subresource")
+        try:
+            scale: Document = await self.api.ask("GET", await scale_path(self.api, namespace_of(pod), reference))
+        except StatusError as error:
+            if error.code != 404:
+                raise NoController(str(error)) from None
+            return None
+        return scale if uid_of(scale) == reference["uid"] else None
 
     def _owner(self, pod: Document, reference: Document) -> Document | None:
         """The object that the reference names, if it is of a kind with replicas."""

@@ -14,6 +14,7 @@ from orrery.controllers.autoscaler_proposals import MetricProposal, ScaleTarget,
 from orrery.controllers.controller import Controller, cached
 from orrery.controllers.own_writes import LOOK_AGAIN_NS, OwnWrites
 from orrery.controllers.reports import has_pods
+from orrery.controllers.scales import scale_path
 from orrery.kernel import SECOND, RpcError, localized
 from orrery.machinery.objects import (
     conditions_of,
@@ -25,7 +26,7 @@ from orrery.machinery.objects import (
     namespace_of,
     set_condition,
 )
-from orrery.machinery.resources import HORIZONTALPODAUTOSCALERS, PODS, by_kind
+from orrery.machinery.resources import HORIZONTALPODAUTOSCALERS, PODS
 from orrery.machinery.selectors import LabelSelector, parse_label_selector
 from orrery.machinery.wire import StatusError
 
@@ -124,10 +125,7 @@ class _Review:
         """The path and contents of the workload's subresource ``scale``."""
         target, api = self._spec["scaleTargetRef"], self._controller.api
         try:
-            resource = by_kind(target.get("apiVersion", ""), target["kind"])
-            if resource is None:
-                raise StatusError.of(404, "NotFound", f'no matches for kind "{target["kind"]}"')
-            path = resource.path(namespace_of(self._autoscaler), target["name"], "scale")
+            path = await scale_path(api, namespace_of(self._autoscaler), target)
             scale = await api.ask("GET", path)
         except StatusError as error:
             self._event("Warning", "FailedGetScale", str(error))
