@@ -11,6 +11,7 @@ from controller_objects import pod, service
 
 from orrery.controllers.endpointslice import endpoint_of
 from orrery.controllers.endpointslice_plan import PortGroup, SliceChanges, changes
+from orrery.controllers.services import ports_of
 
 Document = dict[str, Any]
 
@@ -101,3 +102,11 @@ def test_the_traffic_distribution_becomes_hints_on_ready_endpoints(how: str | No
     ready = pod("a", ip="10.1.0.1", ready="2026-01-01T00:00:00Z")
     assert endpoint_of(close, ready, "a").get("hints") == hints
     assert "hints" not in endpoint_of(close, pod("a", ip="10.1.0.1"), "a")
+
+
+def test_a_named_target_port_can_belong_to_a_sidecar_but_not_to_another_init_container() -> None:
+    ports = [{"name": name, "port": 80, "targetPort": name} for name in ("proxy", "setup")]
+    inits = [{"ports": [{"name": "proxy", "containerPort": 15001}], "restartPolicy": "Always"},
+             {"ports": [{"name": "setup", "containerPort": 9000}]}]  # fmt: skip
+    found = ports_of({"spec": {"ports": ports}}, {"spec": {"containers": [{}], "initContainers": inits}})
+    assert found == [{"name": "proxy", "port": 15001, "protocol": "TCP"}]

@@ -64,15 +64,17 @@ def selects(service: Mapping[str, Any], labels: Mapping[str, str]) -> bool:
 
 
 def ports_of(service: Mapping[str, Any], pod: Mapping[str, Any]) -> list[Document]:
-    """The Service's ports on one Pod: a named target port is looked up in the Pod's containers."""
+    """The Service's ports on one Pod: a named target port is looked up in its containers and sidecars."""
     ports = []
+    sidecars = (c for c in dig(pod, "spec", "initContainers", default=()) if c.get("restartPolicy") == "Always")
+    containers = (*dig(pod, "spec", "containers", default=()), *sidecars)
     for port in dig(service, "spec", "ports", default=[]):
         number = port.get("targetPort", port["port"])
         if isinstance(number, str):
             number = next(
                 (
                     declared["containerPort"]
-                    for container in dig(pod, "spec", "containers", default=[])
+                    for container in containers
                     for declared in container.get("ports") or ()
                     if declared.get("name") == number
                     and declared.get("protocol", "TCP") == port.get("protocol", "TCP")
