@@ -217,7 +217,7 @@ class NodeLifecycleController(Controller):
     def _evict_in_ns(self, node: Document) -> int:
         """How long until this node may get NoExecute, or until to check again; 0 for now."""
         zone = taints.zone_of(node)
-        nodes = [other for other in self._nodes.cache.list() if taints.zone_of(other) == zone]
+        nodes = [one for one in self._nodes.cache.list() if taints.zone_of(one) == zone and taints.counts_for_zone(one)]
         ready = sum(1 for other in nodes if condition_is_true(other, "Ready"))
         period_ns = taints.eviction_period_ns(ready, len(nodes) - ready)
         if period_ns is None:

@@ -24,6 +24,7 @@ BY_CONDITION = {
     "NetworkUnavailable": "node.kubernetes.io/network-unavailable",
 }
 OURS = (NOT_READY, UNREACHABLE, UNSCHEDULABLE, *BY_CONDITION.values())
+EXCLUDE_DISRUPTION = "node.kubernetes.io/exclude-disruption"
 REGION = "topology.kubernetes.io/region"
 ZONE = "topology.kubernetes.io/zone"
 
@@ -47,7 +48,12 @@ def eviction_period_ns(ready: int, not_ready: int) -> int | None:
 
 def all_down(nodes: list[Document]) -> bool:
     """Whether no node at all is ready: then the network or this controller is at fault, and no Pod is evicted."""
-    return not any(condition_is_true(node, "Ready") for node in nodes)
+    return not any(condition_is_true(node, "Ready") and counts_for_zone(node) for node in nodes)
+
+
+def counts_for_zone(node: Document) -> bool:
+    """Whether the node's health is part of its zone's."""
+    return EXCLUDE_DISRUPTION not in labels_of(node)
 
 
 def zone_of(node: Document) -> str:
