@@ -14,6 +14,7 @@ job                 Pods until enough have succeeded; ``job_plan`` decides, ``jo
 cronjob             Jobs at scheduled times; ``ttl_after_finished`` deletes finished Jobs
 horizontal_pod_autoscaler      adapts replicas to metrics; ``autoscaler_metrics`` reads these, ``autoscaler_plan`` and
                     ``autoscaler_proposals`` calculate the replicas, ``autoscaler_behavior`` limits the speed
+scales              finds the subresource ``scale`` of any workload
 ownership           adopting and releasing objects
 own_writes          whether a controller's own writes have reached its cache
 node_lifecycle      nodes that stop reporting; ``node_taints``: their taints, and the rate of evictions
@@ -22,7 +23,8 @@ taint_eviction      evicts Pods that do not tolerate a node's taints; ``device_t
                     devices, which ``device_taint_rules`` may add
 resource_claims     the claims of Pods for devices
 disruption          how many Pods of a budget may be evicted now
-endpointslice, endpoints       the endpoints of Services; ``trigger_times``: since when they are out of date
+endpointslice, endpoints       the endpoints of Services; ``trigger_times``: since when they are out of date;
+                    ``zone_hints``: which zone uses which of them
 persistent_volumes  binds claims to volumes; ``ephemeral_volumes`` creates claims for Pods, ``volume_protection`` keeps
                     volumes in use, ``attach_detach`` attaches them to nodes; ``csi_provisioner`` creates volumes,
                     ``csi_attacher`` attaches, ``csi_resizer`` expands and ``csi_modifier`` changes them,

@@ -20,9 +20,11 @@ from orrery.controllers.endpointslice_plan import (
     hints,
     port_key,
 )
+from orrery.controllers.node_taints import ZONE
 from orrery.controllers.own_writes import LOOK_AGAIN_NS, OwnWrites
 from orrery.controllers.services import ServicePodsController, has_endpoints, ports_of
 from orrery.controllers.trigger_times import TriggerTimes, stamped
+from orrery.controllers.zone_hints import NoHints, allocate, capacity_of, is_automatic
 from orrery.kernel import SECOND, localized
 from orrery.machinery.objects import (
     dig,
@@ -39,7 +41,6 @@ from orrery.machinery.resources import ENDPOINTSLICES, NODES
 
 Document = dict[str, Any]
 
-ZONE = "topology.kubernetes.io/zone"
 LOST_NODE_NS = 15 * SECOND  # retry delay for a Service if the Node of one of its Pods is unknown
 
 
@@ -56,6 +57,16 @@ class EndpointSliceController(ServicePodsController):
         self._written = OwnWrites(self._slices)
         self._times = TriggerTimes()
         self._slices.add_handlers(self._slice_changed, lambda _, new: self._slice_changed(new), self._slice_changed)
+        self._automatic: dict[str, bool] = {}  # Services with topology-mode Auto, and whether they have hints
+        self._nodes.add_handlers(self._node_changed, self._node_updated, self._node_changed)
+
+    def _node_changed(self, _: Document) -> None:
+        for key in self._automatic:
+            self.queue.add(key)
+
+    def _node_updated(self, old: Document, new: Document) -> None:
+        if self._automatic and capacity_of(old) != capacity_of(new):
+            self._node_changed(new)
 
     def _slice_changed(self, slice_: Document) -> None:
         for key in services_of(slice_):
@@ -66,6 +77,7 @@ class EndpointSliceController(ServicePodsController):
         service = cached(self.services.cache, key)
         if service is None or is_deleting(service) or not has_endpoints(service):
             self._times.forget(key)
+            self._automatic.pop(key, None)
             return  # slices of a deleted Service go with their owner
         if not self._written.are_seen(key):
             self.queue.add_after(key, LOOK_AGAIN_NS)
@@ -74,7 +86,9 @@ class EndpointSliceController(ServicePodsController):
         pods = self.pods_of(service)
         if any(self._nodes.cache.get("", node_name_of(pod)) is None for pod in pods if node_name_of(pod)):
             self.queue.add_after(key, LOST_NODE_NS)
-        since, found = self._times.changed_at(service, pods), changes(service, there, self._groups(service, pods))
+        groups = self._groups(service, pods)
+        self._hint_zones(key, service, groups)
+        since, found = self._times.changed_at(service, pods), changes(service, there, groups)
         ready = sum(1 for pod in pods if pod_is_ready(pod))
         self.acted(
             key,
@@ -106,6 +120,28 @@ class EndpointSliceController(ServicePodsController):
             if always or self._nodes.cache.get("", node_name_of(pod)) is not None:
                 group.endpoints.append(endpoint_of(service, pod, self._zone_of(pod)))
         return list(groups.values())
+
+    def _hint_zones(self, key: str, service: Document, groups: list[PortGroup]) -> None:
+        """Adds hints to the new endpoints if the Service has topology-mode Auto, and tells when that changes."""
+        had_hints = self._automatic.pop(key, False)
+        if not is_automatic(service):
+            if had_hints:
+                message = "Topology Aware Hints has been disabled, addressType: IPv4"
+                self.recorder.event(service, "Warning", "TopologyAwareHintsDisabled", message)
+            return
+        ready = [endpoint for group in groups for endpoint in group.endpoints if endpoint["conditions"]["ready"]]
+        try:
+            zones = allocate([endpoint.get("zone", "") for endpoint in ready], self._nodes.cache.list())
+        except NoHints as why:
+            self._automatic[key] = False
+            self.recorder.event(service, "Warning", "TopologyAwareHintsDisabled", f"{why}, addressType: IPv4")
+            return
+        self._automatic[key] = True
+        for endpoint, zone in zip(ready, zones, strict=True):
+            endpoint["hints"] = {"forZones": [{"name": zone}]}
+        if not had_hints:
+            message = "Topology Aware Hints has been enabled, addressType: IPv4"
+            self.recorder.event(service, "Normal", "TopologyAwareHintsEnabled", message)
 
     def _zone_of(self, pod: Document) -> str:
         return labels_of(self._nodes.cache.get("", node_name_of(pod)) or {}).get(ZONE, "")

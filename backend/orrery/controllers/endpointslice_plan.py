@@ -14,6 +14,7 @@ from typing import Any
 
 from orrery.controllers import reports
 from orrery.controllers.services import HEADLESS, is_headless
+from orrery.controllers.zone_hints import is_automatic
 from orrery.kernel import localized
 from orrery.machinery.objects import dig, labels_of, name_of, namespace_of, owner_reference, owners_of, uid_of
 
@@ -121,7 +122,7 @@ def _fill(one: Document, left: list[Document]) -> None:
 def hints(service: Mapping[str, Any], endpoint: Document) -> Document:
     """The zone and the node whose clients should use this endpoint, as the Service's trafficDistribution asks."""
     how = dig(service, "spec", "trafficDistribution")
-    if how not in TO_ZONES or not endpoint["conditions"]["ready"]:
+    if how not in TO_ZONES or not endpoint["conditions"]["ready"] or is_automatic(service):
         return {}
     found: Document = {}
     if endpoint.get("zone"):
