@@ -46,7 +46,7 @@ class RunCall:
             self.end(result, None)
 
     def cancel(self) -> None:
-        """Nobody waits for the result any more. Has no effect on a call that is over."""
+        """Cancels the call. Has no effect on a call that is over."""
         if not self._over:
             self._over = True
             self.ended.cancel()

@@ -117,7 +117,7 @@ class DisruptionController(Controller):
             self.queue.add_after(key, max(oldest_ns + DELETION_TIMEOUT_NS - now_ns, 0) + 1)
 
     async def _expected_counts(self, budget: Document, pods: list[Document]) -> tuple[int, int]:
-        """The expected number of Pods, and how many of them must be healthy. NoController."""
+        """The expected number of Pods, and how many of them must be healthy. Raises NoController."""
         spec = budget.get("spec") or {}
         most, least = spec.get("maxUnavailable"), spec.get("minAvailable")
         if most is not None:

@@ -42,7 +42,7 @@ class NodeIpamController(Controller):
             self.enqueue(new)
 
     def _deleted(self, node: Document) -> None:
-        """Its part is free again: a waiting Node may get it."""
+        """The Node's Pod CIDR is free again: a waiting Node may get it."""
         self.enqueue(node)
         for other in self._nodes.cache.list():
             if not cidrs_of(other):

@@ -215,7 +215,7 @@ class NodeLifecycleController(Controller):
         await self.api.patch(NODES, name, patch, type="merge")
 
     def _evict_in_ns(self, node: Document) -> int:
-        """How long until this node may get NoExecute, or until to check again; 0 for now."""
+        """How long until this node may get the NoExecute taint, or until the next check; 0 for now."""
         zone = taints.zone_of(node)
         nodes = [one for one in self._nodes.cache.list() if taints.zone_of(one) == zone and taints.counts_for_zone(one)]
         ready = sum(1 for other in nodes if condition_is_true(other, "Ready"))

@@ -124,7 +124,7 @@ class EtcdMember:
         self.driver.drive(quiet=False)
         if recovered.image is None:
             self.process.disk.write(self.storage.db_path, self.state.image())
-        self.process.disk.map(self.storage.db_path, self.process, self._rotted)
+        self.process.disk.map(self.storage.db_path, self.process, self._on_bit_flip)
 
     def _start_raft(self) -> None:
         """Start receiving messages from peers, and start the election timer."""
@@ -161,7 +161,7 @@ class EtcdMember:
             assert recovered.image is not None
             log.compact(RaftSnapshot(index, term, recovered.image, self.state.conf), log.first_index)
 
-    def _rotted(self, offset: int) -> None:
+    def _on_bit_flip(self, offset: int) -> None:
         """A bit of the database file flipped. bbolt maps the file into memory, so the keys change at once."""
         self.machine.store.rot(offset)
 

@@ -125,7 +125,7 @@ def is_clean(objects: Objects, *, system: bool) -> bool:
 
 
 def _is_of_system(stored: Stored) -> bool:
-    """Whether programs in kube-system may need it while they delete the rest, like their permissions."""
+    """Whether programs in kube-system may need this object (their permissions, for example) to delete the others."""
     return stored.namespace == SYSTEM or stored.resource in (CLUSTERROLES, CLUSTERROLEBINDINGS)
 
 

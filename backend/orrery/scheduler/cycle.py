@@ -277,7 +277,7 @@ def _prepare(cycle: _Cycle) -> _PreparedFilters:
 
 @lru_cache(maxsize=512)
 def _without_reasons(plugin: str, code: Code) -> FilterVerdict:
-    """A verdict without reasons: the same few, again and again."""
+    """A verdict without reasons. There are only a few different ones."""
     return FilterVerdict(plugin, code.value)
 
 

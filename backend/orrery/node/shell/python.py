@@ -55,7 +55,7 @@ _READS: Mapping[str, Callable[[LineInput], Awaitable[Any]]] = {
 
 
 class NotSimple(Exception):
-    """The program needs more than this module knows."""
+    """The program uses Python that this interpreter does not support."""
 
 
 class _Exit(Exception):
