@@ -18,6 +18,7 @@ _VARIABLE = re.compile(
     r"(#?)([A-Za-z_]\w*|\d+|[?#@*$!-])(?:\[([^]]*)\])?(?:(:?[-=+?]|%%?|##?|//?|:)(.*))?", re.DOTALL
 )
 _RANGE = re.compile(r"(.*)\{(-?\d{1,6})\.\.(-?\d{1,6})\}(.*)", re.DOTALL)
+_ESCAPED = re.compile(r"\[([*?\[])\]")
 _MAGIC = "*?["
 _BRACKETS = (Part("text", "[[", False),)
 MAX_FIELDS = 10_000
@@ -107,12 +108,23 @@ class Expansion:
             first, last = int(spread[2]), int(spread[3])
             numbers = range(first, last + 1) if first <= last else range(first, last - 1, -1)
             return [f"{spread[1]}{number}{spread[4]}" for number in numbers[:MAX_FIELDS]]
-        if not any(letter in re.sub(r"\[[*?\[]\]", "", pattern) for letter in _MAGIC):
-            return [plain]
-        folder, slash, name = pattern.rpartition("/")
-        entries = self._shell.context.files.entries(self._shell.path(folder + slash or "."))
-        found = [f"{folder}{slash}{entry}" for entry in entries if matches(entry, name) and entry[0] != "."]
-        return found or [plain]
+        return (self._matching(pattern) if _is_pattern(pattern) else []) or [plain]
+
+    def _matching(self, pattern: str) -> list[str]:
+        """The paths that match a pattern, in any of their parts."""
+        files, path, found = self._shell.context.files, self._shell.path, [""]
+        for at, part in enumerate(pattern.split("/")):
+            folders = [f"{each}/" for each in found] if at else found
+            if _is_pattern(part):
+                found = [folder + entry for folder in folders for entry in files.entries(path(folder or "."))
+                         if matches(entry, part) and entry[0] != "."][:MAX_FIELDS]  # fmt: skip
+            else:
+                found = [folder + _ESCAPED.sub(r"\1", part) for folder in folders]
+            if not found:
+                break
+        if _is_pattern(part):
+            return found
+        return [each for each in found if (files.exists if part else files.is_folder)(path(each))]
 
     async def _part(self, part: Part) -> str:
         if part.kind == "text":
@@ -213,3 +225,7 @@ def _cut(value: str, operator: str, pattern: str) -> str:
         if matches(cut, pattern):
             return rest
     return value
+
+
+def _is_pattern(text: str) -> bool:
+    return any(letter in _ESCAPED.sub("", text) for letter in _MAGIC)
