@@ -102,3 +102,9 @@ def test_kubelet_and_kube_proxy_tell_their_machine_how_they_work() -> None:
     assert "curl: (7)" in terminal.run("curl -sS http://localhost:10248/healthz")
     terminal.run("exit")
     assert "curl: (" in terminal.run("curl -sS http://worker-1:10249/proxyMode")
+
+
+def test_ssh_runs_a_whole_command_line_on_the_other_host() -> None:
+    terminal = fresh()
+    line = "ssh worker-1 'mkdir -p /mnt/a && hostname > /mnt/a/name; cat /mnt/*/name'; hostname"
+    assert terminal.run(line) == "worker-1\ncp-1\n"

@@ -155,7 +155,9 @@ async def ssh(shell: ShellState, invocation: Invocation) -> int:
     if not words:
         shell.next_host = host.name
         return 0
-    if len(words) == 1 and " " in words[0]:
+    if len(words) == 1 and any(sign in words[0] for sign in ";&|<>$*\n"):
+        words = ["bash", "-c", words[0]]
+    elif len(words) == 1 and " " in words[0]:
         words, last, _ = grammar.split_words(words[0])
         words = [*words, last] if last else words
     tool = shell.commands.get(words[0])
