@@ -56,6 +56,7 @@ def test_a_service_account_has_the_permissions_of_its_bindings() -> None:
     robot = "--as=system:serviceaccount:default:robot"
     assert terminal.run(f"kubectl auth can-i list pods {robot}") == "yes\n"
     assert terminal.run(f"kubectl auth can-i delete pods {robot}") == "no\n"
+    assert "in group 'authentication.k8s.io'" in terminal.run(f"kubectl auth can-i create tokenreviews {robot}")
     assert "system:serviceaccounts:default" in terminal.run(f"kubectl auth whoami {robot}")
     assert terminal.run(f"kubectl get pods --token={token} --as=root") == (
         'Error from server (Forbidden): users "root" is forbidden: User "system:serviceaccount:default:robot" cannot '

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any, NamedTuple
 
-from orrery.machinery.resources import by_name
+from orrery.machinery.resources import SERVED, by_name
 from orrery.machinery.wire import StatusError
 from orrery.terminal.kubectl.errors import Exit, error
 from orrery.terminal.kubectl.finding import ALL_NAMESPACES
@@ -53,7 +53,7 @@ async def can_i(kubectl: Kubectl) -> int:
 def _attributes(kubectl: Kubectl, words: list[str], namespace: str) -> Document:
     kind, _, name = words[1].partition("/")
     name = words[2] if len(words) == 3 else name
-    resource = by_name(kind)
+    resource = by_name(kind) or next((one for one in SERVED if kind.lower() in (one.plural, one.group_resource)), None)
     attributes: Document = {"verb": words[0], "resource": resource.plural if resource is not None else kind}
     if resource is None and kind != _CLUSTER_WIDE:
         plural, dot, group = kind.partition(".")
