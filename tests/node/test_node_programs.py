@@ -31,7 +31,7 @@ def test_simple_python_programs_run(code: str, result: tuple[int, str]) -> None:
 
 
 def test_perl_computes_pi() -> None:
-    assert ShellLab("perl").run("perl -Mbignum=bpi -wle 'print bpi(30)'") == (0, "3.14159265358979323846264338327\n")
+    assert ShellLab("perl").run("perl -Mbignum=bpi -wle 'print bpi(30)'") == (0, "3.14159265358979323846264338328\n")
 
 
 CONF = """

@@ -161,7 +161,7 @@ async def _one_line(shell: Shell, name: str, code: str, arguments: list[str], io
 
 
 def pi(digits: int) -> str:
-    """That many digits of pi (Machin's formula)."""
+    """That many digits of pi, the last one rounded (Machin's formula)."""
     one: int = 10 ** (digits + 10)
 
     def arctan(part: int) -> int:
@@ -173,7 +173,7 @@ def pi(digits: int) -> str:
             total += power // number
         return total
 
-    text = str((4 * (4 * arctan(5) - arctan(239))) // 10**11)
+    text = str((4 * (4 * arctan(5) - arctan(239)) + 5 * 10**10) // 10**11)
     return f"{text[0]}.{text[1:]}"
 
 
