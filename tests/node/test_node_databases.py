@@ -164,3 +164,15 @@ spec:
       - {name: c, image: gcr.io/mine/job-wq-1,
          env: [{name: BROKER_URL, value: "amqp://guest:guest@broker:5672"}, {name: QUEUE, value: jobs}]}
 """
+
+
+def test_wordpress_needs_the_database_that_mysql_creates_at_its_start(terminal: TerminalClient) -> None:
+    terminal.run("kubectl run db --image=mysql --env=MYSQL_ROOT_PASSWORD=abc --env=MYSQL_DATABASE=wordpress")
+    terminal.run("kubectl expose pod db --port=3306")
+    for name, password in (("blog", "abc"), ("locked-out", "wrong")):
+        terminal.run(f"kubectl run {name} --image=wordpress --env=WORDPRESS_DB_HOST=db "
+                     f"--env=WORDPRESS_DB_PASSWORD={password}")  # fmt: skip
+    terminal.wait(25)
+    assert "302 Found" in terminal.run("kubectl exec blog -- curl -si localhost")
+    assert "WordPress &rsaquo; Installation" in terminal.run("kubectl exec blog -- curl -sL localhost")
+    assert "Error establishing a database connection" in terminal.run("kubectl exec locked-out -- curl -s localhost")

@@ -28,7 +28,7 @@ def answer(running: Running, body: str) -> DatabaseReply:
     """The answer to a client, or to another server."""
     asked = orjson.loads(body)
     text, files = str(asked["text"]), running.interior.files
-    stored: dict[str, Any] = orjson.loads(files.read(DATA) or '{"tables":{}}')
+    stored: dict[str, Any] = orjson.loads(files.read(DATA) or "null") or _at_first(running)
     copied = text.startswith(_COPY)
     if not copied and not text.startswith(_REPLICA) and (refusal := _refusal(running, asked)):
         return _reply(error=refusal)
@@ -62,6 +62,13 @@ def answer(running: Running, body: str) -> DatabaseReply:
         results.append(result)
     _keep(running, stored)
     return _reply(results, database, tells=tells)
+
+
+def _at_first(running: Running) -> dict[str, Any]:
+    """The data of a new server: the database that its variables name."""
+    around = running.interior.environment
+    name = around.get("MARIADB_DATABASE") or around.get("MYSQL_DATABASE")
+    return {"tables": {name: {}} if name else {}}
 
 
 def _message(text: str) -> str:

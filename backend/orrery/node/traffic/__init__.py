@@ -2,7 +2,7 @@
 
 network     Pod addresses and routes
 connection  one connection to a Pod, through the rules of the nodes on its way
-pages       HTTP answers of well-known images; ``admission``: of admission webhooks
+pages       HTTP answers of well-known images; ``admission``: of admission webhooks; ``wordpress``
 names       the resolver; ``datagram``: one query, ``dns``: queries and answers, ``lookups``: nslookup, dig, getent
 fetch       one HTTP request
 curl, wget, ping  the commands

@@ -30,7 +30,7 @@ from orrery.node.policies import Direction, NewConnection
 from orrery.node.proxy import Netfilter
 from orrery.node.proxy.conntrack import Key
 from orrery.node.traffic.network import Balancer, PodNetwork
-from orrery.node.traffic.pages import SCRIPT, HttpPage, Request, Segment, encrypted, page
+from orrery.node.traffic.pages import SCRIPT, HttpPage, Request, Segment, encrypted, page, passed_on
 
 EPHEMERAL_FIRST, EPHEMERAL_COUNT = 32768, 28232
 SYN_RETRY_NS = 1 * SECOND
@@ -336,8 +336,7 @@ class PodConnection:
 
     async def _pass_on(self, server: Running, request: Request, answer: HttpPage) -> None:
         text = await self._run_at(server, answer.asks)
-        failed = HttpPage(code=502, text="502 Bad Gateway\n", server=answer.server, certificate=answer.certificate)
-        await self._serve(server, request, [failed if text is None else replace(answer, text=text, asks=())])
+        await self._serve(server, request, [passed_on(server, request, answer, text)])
 
     async def _serve(self, server: Running, request: Request, ready: list[HttpPage | None] | None) -> None:
         """Waits for the answer of a program, or until a busy container has worked off its requests, and sends the

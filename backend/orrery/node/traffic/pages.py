@@ -15,7 +15,7 @@ from orrery.node.databases import answer as answer_of_database
 from orrery.node.databases.protocol import COMMAND
 from orrery.node.images import Reference, parse_reference
 from orrery.node.nginx import error_page, is_nginx, site_at
-from orrery.node.traffic import access_reviews, admission, extension, serving_certificate
+from orrery.node.traffic import access_reviews, admission, extension, serving_certificate, wordpress
 from orrery.node.traffic.encryption import speaks_tls
 
 if TYPE_CHECKING:
@@ -90,6 +90,14 @@ def encrypted(running: Running, port: int, request: Request, answer: HttpPage | 
     return replace(answer, certificate=request.host.partition(":")[0])
 
 
+def passed_on(running: Running, request: Request, first: HttpPage, output: str | None) -> HttpPage:
+    """The answer of a server that has passed a request on; ``output`` None: that failed."""
+    code, text, location = (first.code, output, "") if output is not None else (502, "502 Bad Gateway\n", "")
+    if first.server == wordpress.IMAGE:
+        code, text, location = wordpress.answer(request.path, request.host, output)
+    return replace(first, code=int(code), text=text, location=location, asks=())
+
+
 def _queried(running: Running, port: int, name: str, request: Request) -> HttpPage | None:
     """The answer of a database, or of a script that serves a port."""
     if port in running.scripts:
@@ -139,6 +147,8 @@ def _answer(running: Running, port: int, request: Request) -> HttpPage | None:
         text = f"{code} {HTTPStatus(code).phrase}"
         page_text = error_page(text) if is_nginx(running.interior.image) else f"{text}\n"
         return HttpPage(code=code, text=page_text, server=name)
+    if name == wordpress.IMAGE and _needs_database(request.path):
+        return HttpPage(code=code, text="", server=name, asks=wordpress.query(running.interior.environment, running.ip))
     if name == extension.IMAGE:
         code, text = extension.answer(running.behaviour.argv, request.path)
         return HttpPage(code=code, text=text, server=name)
@@ -151,6 +161,11 @@ def _answer(running: Running, port: int, request: Request) -> HttpPage | None:
     if written is not None:
         return HttpPage(code=code, text=written, server=name)
     return HttpPage(code=code, text=_PAGES.get(name, _unknown)(running, reference, request), server=name)
+
+
+def _needs_database(path: str) -> bool:
+    """Whether a page is made by PHP, and is not a plain file."""
+    return path.partition("?")[0].rpartition("/")[2].partition(".")[2] in ("", "php")
 
 
 def _unknown(running: Running, reference: Reference, request: Request) -> str:
@@ -199,6 +214,14 @@ def _whoami(running: Running, reference: Reference, request: Request) -> str:
     )
 
 
+def _echoserver(running: Running, reference: Reference, request: Request) -> str:
+    return (
+        f"CLIENT VALUES:\nclient_address={request.source.rpartition(':')[0]}\ncommand={request.method}\n"
+        f"real path={request.path}\n\nHEADERS RECEIVED:\nhost={request.host}\nuser-agent={request.agent}\n"
+        f"BODY:\n{request.body or '-no body in request-'}"
+    )
+
+
 def _issuer(running: Running, reference: Reference, request: Request) -> str:
     host = running.host
     return access_reviews.issuer_page(
@@ -213,5 +236,5 @@ _PAGES: dict[str, Make] = {
     "hello-app": _hello_app, "hello-go-gke": lambda running, reference, request: '{"message":"Hello"}\n',
     "node-hello": lambda running, reference, request: "Hello Kubernetes!", "gb-frontend": _guestbook,
     "kubernetes-bootcamp": _bootcamp, "http-echo": _http_echo, "agnhost": _agnhost, "whoami": _whoami,
-    "serve_hostname": _serve_hostname,
+    "serve_hostname": _serve_hostname, "echoserver": _echoserver,
 }  # fmt: skip

@@ -13,6 +13,7 @@ _NAMES = (
     "security.ubuntu.com", "dl-cdn.alpinelinux.org", "mirrors.fedoraproject.org", "pypi.org", "registry.npmjs.org",
     "www.wikipedia.org", "ifconfig.me",
 )  # fmt: skip
+_HEADINGS = {"info.cern.ch": "http://info.cern.ch - home of the first website"}
 _ADDRESSES = {name: f"203.0.113.{100 + number}" for number, name in enumerate(_NAMES)}
 _BY_ADDRESS = {address: name for name, address in _ADDRESSES.items()}
 
@@ -30,4 +31,5 @@ def is_site(ip: str) -> bool:
 def page_at(ip: str) -> str:
     """The start page of the website at an address."""
     url = f"http://{_BY_ADDRESS[ip]}"
-    return f"<html><head><title>{url}</title></head>\n<body><h1>{url}</h1></body></html>\n"
+    heading = _HEADINGS.get(_BY_ADDRESS[ip], url)
+    return f"<html><head><title>{url}</title></head>\n<body><h1>{heading}</h1></body></html>\n"
