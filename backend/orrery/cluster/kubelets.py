@@ -9,6 +9,7 @@ from typing import Any
 
 from orrery.cluster.document import Field
 from orrery.kernel import HOUR, MINUTE, SECOND
+from orrery.machinery.quantity import units
 from orrery.node.kubelet.config import ShutdownPeriod
 from orrery.node.kubelet.eviction import DEFAULTS, SIGNALS
 
@@ -24,6 +25,8 @@ _RESERVED = ("cpu", "memory", "ephemeral-storage", "pid")
 # The fields of ``KubeletConfig`` that simple settings set.
 _SIMPLE: Mapping[str, tuple[str, Callable[[Field], Any]]] = {
     "allowedUnsafeSysctls": ("unsafe_sysctls", lambda field: tuple(one.text() for one in field.list())),
+    "containerLogMaxFiles": ("log_files", lambda field: field.integer(2, 10_000)),
+    "containerLogMaxSize": ("log_bytes", lambda field: max(1, units(field.amount()))),
     "evictionMaxPodGracePeriod": ("eviction_grace_s", lambda field: field.integer(0, 24 * 3600)),
     "evictionPressureTransitionPeriod": ("eviction_transition_ns", lambda field: field.span_ns(0, HOUR)),
     "imageGCHighThresholdPercent": ("image_high_percent", lambda field: field.integer(0, 100)),
@@ -44,6 +47,7 @@ _SIMPLE: Mapping[str, tuple[str, Callable[[Field], Any]]] = {
 # The settings that flags set. Of those with a sign, the flag lists names and values.
 _FLAGS = {
     "allowed-unsafe-sysctls": ("allowedUnsafeSysctls", ","), "eviction-hard": ("evictionHard", "<"),
+    "container-log-max-files": ("containerLogMaxFiles", ""), "container-log-max-size": ("containerLogMaxSize", ""),
     "eviction-max-pod-grace-period": ("evictionMaxPodGracePeriod", ""),
     "eviction-minimum-reclaim": ("evictionMinimumReclaim", "="),
     "eviction-pressure-transition-period": ("evictionPressureTransitionPeriod", ""),

@@ -9,7 +9,8 @@ claims.
 A ``running`` container has ``contents`` (files, limits, user), a ``log`` and a ``meter`` of what it uses.
 ``namespaces``: what containers share; ``proc_files``, ``container_files``: what the kernel shows of them, and
 ``machine_files`` of the machine; ``load_averages`` counts its work; ``confinement``: their profiles.
-``out_of_memory`` is the kernel's killer, ``process_list`` what ``ps`` sees, ``host_root`` the node's own files.
+``out_of_memory`` is the kernel's killer, ``process_list`` what ``ps`` sees, ``host_root`` the node's own files,
+among them ``log_files``.
 """
 
 from orrery.node.containerd.machine import Machine

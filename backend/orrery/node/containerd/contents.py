@@ -51,6 +51,8 @@ class ContainerContents:
     pod_memory_bytes: int = 0  # the limit of its whole Pod; 0: none
     message_from_log: bool = False  # if it fails without a termination message, the end of its log is one
     pids_most: int = 0  # processes in its Pod; 0: no limit
+    attempt: int = 0  # how often it was started before
+    log_limits: tuple[int, ...] = ()  # the bytes of one file and the number of files, unless they are the usual ones
     shared_memory: SharedMemory = field(default_factory=SharedMemory)
 
     def variables(self) -> dict[str, str]:
@@ -109,7 +111,8 @@ def contents_of(
         processes=str(security.get("processes") or "container"), directory=str(config.get("directory") or "/"),
         is_sandboxed=sandbox.is_sandboxed, first_id=sandbox.first_id, shared_memory=ipc.segments,
         pids_most=int(config.get("pids_most") or 0), pod_memory_bytes=int(config.get("pod_memory_bytes") or 0),
-        message_from_log=bool(config.get("message_from_log")),
+        message_from_log=bool(config.get("message_from_log")), attempt=int(config.get("attempt") or 0),
+        log_limits=tuple(config.get("log_limits") or ()),
     )  # fmt: skip
 
 

@@ -60,6 +60,7 @@ def root_of(machine: Machine) -> Folder:
         live = {f"/proc{path}": read for path, read in machine.kernel_files.live.items()}
         machine.folders[HOST] = folder = LiveFolder(live, plain.access[""], plain)
         folder.access |= plain.access
+        machine.logs.show_in(folder)
     return machine.folders[HOST]
 
 

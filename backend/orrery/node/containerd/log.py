@@ -20,6 +20,8 @@ class Log:
     """Times are those of the machine's clock."""
 
     host: Host
+    most_bytes: int = FILE_BYTES  # of one file
+    most_files: int = MAX_FILES
     written: deque[tuple[int, str]] = field(default_factory=lambda: deque(maxlen=MAX_LINES))
     ended_ns: int | None = None
     process: Process | None = None  # of a program that runs as itself, and keeps its own
@@ -31,7 +33,7 @@ class Log:
     @property
     def size_bytes(self) -> int:
         """The size of all its files."""
-        return (self.files - 1) * FILE_BYTES + self.file_bytes
+        return (self.files - 1) * self.most_bytes + self.file_bytes
 
     def write(self, text: str, at_ns: int = 0) -> None:
         """Adds text. No two lines have the same time, so that a reader can continue after the last one."""
@@ -39,8 +41,8 @@ class Log:
         for line in lines:
             last_ns = self.written[-1][0] if self.written else 0
             time_ns = max(at_ns or self.host.wall_ns(), last_ns + 1)
-            if self.file_bytes >= FILE_BYTES:
-                self.files, self.first_ns, self.file_bytes = min(MAX_FILES, self.files + 1), time_ns, 0
+            if self.file_bytes >= self.most_bytes:
+                self.files, self.first_ns, self.file_bytes = min(self.most_files, self.files + 1), time_ns, 0
             self.file_bytes += len(line) + _PREFIX_BYTES
             self.written.append((time_ns, line))
 

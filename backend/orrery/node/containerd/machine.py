@@ -18,6 +18,7 @@ from orrery.node.containerd.host_root import HOST
 from orrery.node.containerd.inside import SIGKILL_CODE, run_main
 from orrery.node.containerd.load_averages import LoadAverages
 from orrery.node.containerd.log import Log
+from orrery.node.containerd.log_files import LogFiles
 from orrery.node.containerd.machine_files import machine_files
 from orrery.node.containerd.namespaces import MachineNamespaces
 from orrery.node.containerd.out_of_memory import OutOfMemoryKiller
@@ -69,7 +70,7 @@ class Machine:
         self.network_storage: dict[str, Folder] = {}  # of volumes that other machines can mount too; set by the builder
         self._running: dict[str, Running] = {}
         self._exits: dict[str, ContainerExit] = {}
-        self._logs: dict[str, Log] = {}
+        self.logs = LogFiles()
         self._boots = host.boots
         self._past_cpu_ns = 0  # of containers that have ended
         self._past_load = LoadAverages(host.kernel.now_ns)  # theirs, too
@@ -187,7 +188,8 @@ class Machine:
         if launch.container:
             interior.files.show_live(container_files(running, self.hardware.cpus))
         self._running[container_id] = running
-        log = self._logs[container_id] = running.log
+        log = running.log
+        self.logs.add(running)
         for number, line in enumerate(behaviour.log):
             at_ns = self.host.wall_ns() + behaviour.ready_ns * number // len(behaviour.log)
             written = format_time(at_ns)
@@ -235,7 +237,7 @@ class Machine:
         )  # fmt: skip
         there = self.host.processes.get(launch.pod)
         name = f"{launch.pod}.{launch.container}" if there is not None and there.alive else launch.pod
-        process = running.process = self._logs[running.id].process = self.host.add_process(
+        process = running.process = running.log.process = self.host.add_process(
             name, main, start=False, supervised=False
         )
         process.on_end = lambda reason: self.host.kernel.call_soon(ended, SIGKILL_CODE)
@@ -283,7 +285,7 @@ class Machine:
         """Forgets a container that has ended."""
         self.namespaces.forget(container_id)
         self._exits.pop(container_id, None)
-        self._logs.pop(container_id, None)
+        self.logs.remove(container_id)
 
     def forget_folders(self, pod_uid: str) -> None:
         """Deletes the Pod's own volumes, such as emptyDir."""
@@ -296,7 +298,7 @@ class Machine:
 
     def log_of(self, container_id: str) -> Log | None:
         """The container's log; None if the container is unknown."""
-        return self._logs.get(container_id)
+        return self.logs.get(container_id)
 
     def has_mounted(self, path: str) -> bool:
         """Whether a volume is mounted at a path."""
@@ -350,8 +352,7 @@ class Machine:
         if running.process is not None:
             running.process.end("exited" if code == 0 else f"exit code {code}")
         self._kill(running)
-        if running.id in self._logs:
-            self._logs[running.id].ended_ns = self.host.wall_ns()
+        running.log.ended_ns = self.host.wall_ns()
         message = (running.interior.files.read(running.interior.message_path) or "")[:_MAX_MESSAGE]
         if code and not message and running.interior.message_from_log:
             message = running.log.tail()

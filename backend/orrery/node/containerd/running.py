@@ -31,7 +31,7 @@ class Running:
         interior: ContainerContents,
     ) -> None:
         self.host = host
-        self.log = Log(host)
+        self.log = Log(host, *interior.log_limits)
         self.console = Console(
             host.kernel, self.log.write, stdin=interior.stdin, once=interior.stdin_once, tty=interior.tty
         )

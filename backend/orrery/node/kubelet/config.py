@@ -8,6 +8,7 @@ from typing import Any, NamedTuple
 
 from orrery.kernel import MINUTE, SECOND
 from orrery.machinery import quantity
+from orrery.node.containerd.log import FILE_BYTES, MAX_FILES
 from orrery.node.kubelet import eviction
 from orrery.node.kubelet.dns import ClusterDns
 from orrery.node.runtimes import CONTAINERD
@@ -61,6 +62,8 @@ class KubeletConfig:
     pids_most: int = 0  # processes in a Pod; 0: no limit
     unsafe_sysctls: tuple[str, ...] = ()  # patterns such as net.core.*
     seccomp_default: bool = False  # containers without a seccomp profile get the runtime's
+    log_bytes: int = FILE_BYTES  # of a container's log, before it begins a new file
+    log_files: int = MAX_FILES
     dns: ClusterDns = ClusterDns()
 
     @property

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from orrery.kernel import SECOND
+from orrery.machinery.quantity import format_bytes
 from orrery.machinery.time import go_duration
 from orrery.node.kubelet.config import KubeletConfig
 
@@ -33,6 +34,7 @@ def written_configuration(config: KubeletConfig) -> dict[str, Any]:
         "clusterDNS": [config.dns.server], "clusterDomain": config.dns.domain, "maxPods": config.pods_most,
         "podPidsLimit": config.pids_most or -1, "nodeLeaseDurationSeconds": config.lease_duration_s,
         "serializeImagePulls": config.serialize_image_pulls, "evictionHard": dict(config.eviction_hard),
+        "containerLogMaxSize": format_bytes(config.log_bytes), "containerLogMaxFiles": config.log_files,
         "imageGCHighThresholdPercent": config.image_high_percent,
         "imageGCLowThresholdPercent": config.image_low_percent,
         **{name: go_duration(span_ns) for name, span_ns in spans.items()},

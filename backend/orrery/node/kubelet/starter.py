@@ -282,6 +282,7 @@ class Starter:
                 message_from_log=container.get("terminationMessagePolicy") == "FallbackToLogsOnError",
                 stdin=bool(container.get("stdin")), stdin_once=bool(container.get("stdinOnce")),
                 tty=bool(container.get("tty")), target=str(container.get("targetContainerName") or ""),
+                log_limits=(self._config.log_bytes, self._config.log_files),
                 cdi_devices=self._claims.devices_of(pod, container),
             )  # fmt: skip
         except RpcError as error:
