@@ -97,16 +97,19 @@ def terminal() -> TerminalClient:
     return client
 
 
-def test_a_replica_gets_what_is_written_later(terminal: TerminalClient) -> None:
+def test_a_replica_gets_what_was_written_before_and_what_is_written_later(terminal: TerminalClient) -> None:
     write = "kubectl exec first -- mysql -pabc -e"
     assert "Access denied for user 'root'@'localhost'" in terminal.run("kubectl exec first -- mysql -e 'select 1'")
+    terminal.run(f"{write} 'create database early'")
     begin = "CHANGE MASTER TO MASTER_HOST='first', MASTER_USER='root'; START SLAVE"
     assert terminal.run(f'kubectl exec second -- mysql -e "{begin}"') == ""
+    assert "early" in terminal.run("sleep 1; kubectl exec second -- mysql -e 'show databases'")
     terminal.run(f"{write} 'create database shop; use shop; create table t (a int); insert into t values (42)'")
     terminal.wait(1)
     assert "a\n42\n" in terminal.run("kubectl exec second -- mysql shop -e 'select * from t'")
     assert "@@server_id\n7\n" in terminal.run("kubectl exec second -- mysql -e 'select @@server_id'")
     assert "--super-read-only" in terminal.run("kubectl exec second -- mysql -e 'drop database shop'")
+    assert "42" in terminal.run("kubectl exec second -- mysql shop -e 'select * from t'")
 
 
 def test_redis_answers_other_pods(terminal: TerminalClient) -> None:

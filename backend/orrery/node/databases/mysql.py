@@ -1,5 +1,5 @@
-"""MySQL and MariaDB. A replica asks its source for changes when it starts replication; then the source sends it every
-statement that writes. The data is in ``/var/lib/mysql``, and therefore in the volume that is mounted there."""
+"""MySQL and MariaDB. A replica tells its source when it starts replication; the source sends it its databases then
+and after every change. The data is in ``/var/lib/mysql``, and therefore in the volume that is mounted there."""
 
 from __future__ import annotations
 
@@ -21,70 +21,100 @@ PORT = "3306"
 _SOURCE = re.compile(r"change\s+(?:master|replication\s+source)\s+to\b.*?(?:master|source)_host\s*=\s*'([^']+)'.*",
                      re.IGNORECASE | re.DOTALL)  # fmt: skip
 _START = re.compile(r"start\s+(?:slave|replica)", re.IGNORECASE)
-_REPLICA, _COPY = "\x00replica ", "\x00copy "  # statements between servers
+_WRITES = re.compile(r"(?:create|drop|insert|update|delete|truncate|alter)\b", re.IGNORECASE)
+_READ_ONLY = (
+    "ERROR 1290 (HY000): The MySQL server is running with the --super-read-only option so it cannot execute this "
+    "statement"
+)
+
+Stored = dict[str, Any]
+Tell = tuple[str, str, str]  # host, port and body of a message to another server
 
 
 def answer(running: Running, body: str) -> DatabaseReply:
     """The answer to a client, or to another server."""
     asked = orjson.loads(body)
-    text, files = str(asked["text"]), running.interior.files
-    stored: dict[str, Any] = orjson.loads(files.read(DATA) or "null") or _at_first(running)
-    copied = text.startswith(_COPY)
-    if not copied and not text.startswith(_REPLICA) and (refusal := _refusal(running, asked)):
+    stored: Stored = orjson.loads(running.interior.files.read(DATA) or "null") or _at_first(running)
+    if "replica" in asked:
+        stored.setdefault("replicas", {})[asked["replica"]] = asked["ip"]
+        reply = _reply(tells=[_copy(stored, asked["ip"])])
+    elif "position" in asked:
+        reply = _reply(tells=_take_copy(running, stored, asked))
+    elif refusal := _refusal(running, asked):
         return _reply(error=refusal)
-    if text.startswith(_REPLICA):
-        host = text.removeprefix(_REPLICA)
-        stored["replicas"] = [*dict.fromkeys([*stored.get("replicas", []), host])]
-        _keep(running, stored)
-        return _reply()
-    database, results, tells = str(asked.get("database") or ""), list[Result](), list[tuple[str, str, str]]()
-    engine = SqlEngine(stored["tables"], _functions(running))
-    for statement in statements(text.removeprefix(_COPY)):
-        source = _SOURCE.fullmatch(statement)
-        if source is not None:
-            stored["source"] = source[1]
-            continue
-        if _START.fullmatch(statement):
-            tells.append((str(stored.get("source")), PORT, _message(_REPLICA + running.ip)))
-            continue
-        try:
-            result = engine.run(statement, database)
-        except SqlError as error:
-            _keep(running, stored)
-            return _reply(results, database, str(error), tells)
-        if result.writes and not copied and _is_read_only(running):
-            why = "ERROR 1290 (HY000): The MySQL server is running with the --super-read-only option so it cannot execute this statement"  # noqa: E501
-            return _reply(results, database, why, tells)
-        if result.writes:
-            statement = statement if "." in statement or not database else f"use {database}; {statement}"
-            tells += [(host, PORT, _message(_COPY + statement)) for host in stored.get("replicas", [])]
-        database = result.database
-        results.append(result)
+    else:
+        reply = _run(running, stored, str(asked["text"]), str(asked.get("database") or ""))
     _keep(running, stored)
-    return _reply(results, database, tells=tells)
+    return reply
 
 
-def _at_first(running: Running) -> dict[str, Any]:
+def _run(running: Running, stored: Stored, text: str, database: str) -> DatabaseReply:
+    """Runs a client's statements until one fails."""
+    engine, results, error = SqlEngine(stored["tables"], _functions(running)), list[Result](), ""
+    position = stored.get("position", 0)
+    for statement in statements(text):
+        if source := _SOURCE.fullmatch(statement):
+            stored |= {"source": source[1], "replicas": {}, "copied": -1}
+            stored.pop("known_as", None)
+        elif _START.fullmatch(statement):
+            stored["known_as"] = ""
+        elif _is_read_only(running) and _WRITES.match(statement):
+            error = _READ_ONLY
+        else:
+            try:
+                results.append(engine.run(statement, database))
+                database = results[-1].database
+            except SqlError as problem:
+                error = str(problem)
+        if error:
+            break
+    tells: list[Tell] = []
+    if any(result.writes for result in results):
+        stored["position"] = position + 1
+        tells += [_copy(stored, ip) for ip in stored.get("replicas", {}).values()]
+    if stored.get("known_as", running.id) != running.id:  # the source has sent nothing to this container yet
+        tells.append((str(stored.get("source")), PORT, _message(replica=running.launch.pod, ip=running.ip)))
+    return _reply(results, database, error, tells)
+
+
+def _copy(stored: Stored, ip: str) -> Tell:
+    return ip, PORT, _message(position=stored.get("position", 0), tables=stored["tables"])
+
+
+def _take_copy(running: Running, stored: Stored, copy: Stored) -> list[Tell]:
+    """A replica replaces its source's databases by newer ones, and passes them on to its own replicas."""
+    if "known_as" not in stored:
+        return []
+    stored["known_as"] = running.id
+    if copy["position"] <= stored.get("copied", -1):
+        return []
+    own = {name: tables for name, tables in stored["tables"].items() if name not in stored.get("of_source", ())}
+    stored |= {"tables": own | copy["tables"], "of_source": [*copy["tables"]], "copied": copy["position"],
+               "position": stored.get("position", 0) + 1}  # fmt: skip
+    return [_copy(stored, ip) for ip in stored.get("replicas", {}).values()]
+
+
+def _at_first(running: Running) -> Stored:
     """The data of a new server: the database that its variables name."""
     around = running.interior.environment
     name = around.get("MARIADB_DATABASE") or around.get("MYSQL_DATABASE")
     return {"tables": {name: {}} if name else {}}
 
 
-def _message(text: str) -> str:
-    return orjson.dumps({"text": text}).decode()
+def _message(**fields: object) -> str:
+    return orjson.dumps(fields).decode()
 
 
 def _reply(
     results: list[Result] | None = None, database: str = "", error: str = "",
-    tells: list[tuple[str, str, str]] | None = None,
+    tells: list[Tell] | None = None,
 ) -> DatabaseReply:
     shown = [{"columns": each.columns, "rows": each.rows} for each in results or () if each.columns is not None]
     text = orjson.dumps({"results": shown, "database": database, "error": error}).decode()
     return DatabaseReply(text, tuple(tells or ()))
 
 
-def _keep(running: Running, stored: dict[str, Any]) -> None:
+def _keep(running: Running, stored: Stored) -> None:
     files = running.interior.files
     text = orjson.dumps(stored).decode()
     if files.read(DATA) != text:
