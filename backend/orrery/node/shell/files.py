@@ -382,7 +382,8 @@ class ContainerFiles:
         parents = {path.rpartition("/")[0] for path in self._given if not path.startswith(_KERNEL)} - {"/etc"}
         given = dict.fromkeys(sorted(parents), MountedFolder(writable=False, in_memory=True))
         folders = {
-            where: MountedFolder(where not in self._rules.locked, folder.in_memory, folder.capacity_bytes)
+            where: MountedFolder(where not in self._rules.locked, folder.in_memory,
+                                 folder.limit_bytes if folder.in_memory else folder.capacity_bytes)
             for where, folder in self._mounts if not where.startswith("/proc") and self.kind(where) == "d"
         }  # fmt: skip
         return dict(sorted((given | folders).items()))

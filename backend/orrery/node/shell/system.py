@@ -60,7 +60,9 @@ def _df(shell: Shell, words: list[str]) -> str:
     lines = [f"Filesystem           {size}      Used Available Use% Mounted on"]
     for folder, mounted in folders.items():
         used = -(-size_below(shell, folder) // _KIB)
-        total = (mounted.capacity_bytes or shell.context.hardware.disk_bytes) // _KIB
+        hardware = shell.context.hardware
+        whole = mounted.capacity_bytes or (hardware.memory_bytes if mounted.in_memory else hardware.disk_bytes)
+        total = max(1, whole // _KIB)
         device = "overlay" if folder == "/" else _device(mounted)
         numbers = [human_size(each) if human else str(each) for each in (total, used, total - used)]
         lines.append(
