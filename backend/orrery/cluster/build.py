@@ -297,7 +297,8 @@ def _add_node(
     config, name, pod_cidr = cluster.config, kubelet_config.node_name, kubelet_config.pod_cidr
     kubelet_config = replace(kubelet_config, **config.kubelet)
     machine = Machine(cluster.kernel.hosts[name])
-    machine.hardware = kubelet_config.hardware
+    cluster.pods.overlay = config.network_plugin == "flannel"
+    machine.hardware = replace(kubelet_config.hardware, pod_mtu=cluster.pods.mtu)
     machine.system = kubelet_config.os
     machine.network_storage = cluster.network_storage
     machine.programs.update(storage_programs(machine, config.endpoint))

@@ -38,6 +38,7 @@ class Hardware:
     memory_bytes: int = 8 << 30
     disk_bytes: int = 40 << 30
     pids: int = 32768
+    pod_mtu: int = 1500
 
     @property
     def inodes(self) -> int:

@@ -240,7 +240,7 @@ async def _ip(shell: Shell, words: list[str], io: Io) -> int:
         "1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536 qdisc noqueue qlen 1000\n"
         "    link/loopback 00:00:00:00:00:00 brd 00:00:00:00:00:00\n"
         + f"    inet 127.0.0.1/8 scope host lo\n{valid}" * shows
-        + "2: eth0@if3: <BROADCAST,MULTICAST,UP,LOWER_UP,M-DOWN> mtu 1500 qdisc noqueue \n"
+        + f"2: eth0@if3: <BROADCAST,MULTICAST,UP,LOWER_UP,M-DOWN> mtu {context.hardware.pod_mtu} qdisc noqueue \n"
         f"    link/ether {_hardware_address(context.ip)} brd ff:ff:ff:ff:ff:ff\n"
         + f"    inet {context.ip}/24 brd {network}.255 scope global eth0\n{valid}" * shows
     )
@@ -252,7 +252,7 @@ def _ifconfig(shell: Shell, words: list[str]) -> str:
     return (
         f"eth0      Link encap:Ethernet  HWaddr {_hardware_address(ip).upper()}  \n"
         f"          inet addr:{ip}  Bcast:{ip.rpartition('.')[0]}.255  Mask:255.255.255.0\n"
-        "          UP BROADCAST RUNNING MULTICAST  MTU:1500  Metric:1\n\n"
+        f"          UP BROADCAST RUNNING MULTICAST  MTU:{shell.context.hardware.pod_mtu}  Metric:1\n\n"
         "lo        Link encap:Local Loopback  \n"
         "          inet addr:127.0.0.1  Mask:255.0.0.0\n"
         "          UP LOOPBACK RUNNING  MTU:65536  Metric:1\n\n"

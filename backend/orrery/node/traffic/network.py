@@ -15,6 +15,8 @@ from orrery.node.policies import Direction, Kindnetd, NewConnection, PolicyDecis
 from orrery.node.proxy.netfilter import Netfilter
 
 DROPS_KEPT = 50
+ETHERNET_MTU = 1500
+_VXLAN_BYTES = 50  # of the headers around a packet in the overlay
 
 
 class NodeNetwork:
@@ -41,14 +43,21 @@ class Balancer(Protocol):
 class PodNetwork:
     """All nodes. ``routers``: the machines with routes to Pods; packets to Pods from other machines are lost.
     ``dropped``: the last connections that NetworkPolicies did not allow, with the time. ``balancers``: load balancers
-    by address. ``routes``: the Pod networks that the cloud has routes for; None: all."""
+    by address. ``routes``: the Pod networks that the cloud has routes for; None: all. ``overlay``: packets between
+    Pods travel inside packets between their nodes, so that the network needs no routes to Pods."""
 
     def __init__(self) -> None:
         self.nodes: dict[str, NodeNetwork] = {}  # by host
         self.routers: dict[str, None] = {}
         self.balancers: dict[str, Balancer] = {}
         self.routes: Mapping[str, str] | None = None
+        self.overlay = False
         self.dropped: deque[tuple[int, str, PolicyDecision]] = deque(maxlen=DROPS_KEPT)  # time, node
+
+    @property
+    def mtu(self) -> int:
+        """The largest packet of a Pod."""
+        return ETHERNET_MTU - _VXLAN_BYTES * self.overlay
 
     def add(self, machine: Machine, pod_cidr: str) -> NodeNetwork:
         node = self.nodes[machine.host.name] = NodeNetwork(machine, pod_cidr)
@@ -63,7 +72,7 @@ class PodNetwork:
             return sender.kernel.network.resolve(ip)
         except Unreachable:
             owner = self.owner_of(ip) if sender.name in self.routers else None
-        if owner is None or owner is sender or self.routes is None:
+        if owner is None or owner is sender or self.routes is None or self.overlay:
             return owner
         return owner if str(self.nodes[owner.name].pods) in self.routes else None
 

@@ -1,4 +1,4 @@
-"""Information about a host: hostname, date, uptime, uname, ip, ss, ps, whoami."""
+"""Information about a host: hostname, date, uptime, uname, ss, ps, whoami."""
 
 from __future__ import annotations
 
@@ -45,31 +45,6 @@ async def uname(shell: ShellState, invocation: Invocation) -> int:
 
 async def whoami(shell: ShellState, invocation: Invocation) -> int:
     invocation.stdout("root\n")
-    return 0
-
-
-async def ip(shell: ShellState, invocation: Invocation) -> int:
-    """`ip addr` and `ip route`. A simulated host has one address and one network."""
-    what = next((word for word in invocation.arguments if not word.startswith("-")), "")
-    brief = "-br" in invocation.arguments or "-brief" in invocation.arguments
-    host = shell.host
-    network = host.ip.rpartition(".")[0] + ".0/24"
-    if what and "address".startswith(what) and brief:
-        invocation.stdout(
-            f"lo               UNKNOWN        127.0.0.1/8\neth0             UP             {host.ip}/24\n"
-        )
-    elif what and "address".startswith(what):
-        invocation.stdout(
-            "1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536 qdisc noqueue state UNKNOWN group default qlen 1000\n"
-            "    inet 127.0.0.1/8 scope host lo\n"
-            "2: eth0: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1500 qdisc fq_codel state UP group default qlen 1000\n"
-            f"    inet {host.ip}/24 scope global eth0\n"
-        )
-    elif what and "route".startswith(what):
-        invocation.stdout(f"{network} dev eth0 proto kernel scope link src {host.ip}\n")
-    else:
-        invocation.stderr("Usage: ip [ -br ] { addr | route }\n")
-        return 255
     return 0
 
 

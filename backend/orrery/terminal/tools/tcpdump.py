@@ -7,7 +7,7 @@ content is hidden where a real connection uses TLS.
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 
 from orrery.kernel import (
@@ -24,7 +24,8 @@ from orrery.node.traffic.pages import Segment
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import ShellState
 from orrery.terminal.options import UsageError, read
-from orrery.terminal.tools.wire import ports
+from orrery.terminal.tools.interfaces import BRIDGE, TUNNEL, interfaces
+from orrery.terminal.tools.wire import ephemeral, ports
 
 _FLAGS = {
     "interface": True,
@@ -55,17 +56,21 @@ _SHORT = {
 }
 _TCP = {"syn": "S", "syn-ack": "S.", "fin": "F.", "reset": "R"}
 _MAX_KEPT = 5_000
+_VXLAN_PORT = 8472
+_VXLAN = "OTV, flags [I] (0x08), overlay 0, instance 1"  # tcpdump knows this port by an older protocol
 
 
 @dataclass(frozen=True, slots=True)
 class Packet:
-    """A message on an interface, with its ports, and hosts by name."""
+    """A message on an interface, with its ports, and hosts by name. ``inner``: the Pod's packet in one of the
+    overlay."""
 
     source: str
     target: str
     source_port: int
     target_port: int
     message: MessageSent
+    inner: Packet | None = None
 
 
 Filter = Callable[[Packet], bool]
@@ -74,7 +79,7 @@ Filter = Callable[[Packet], bool]
 async def tcpdump(shell: ShellState, invocation: Invocation) -> int:
     options = read(invocation.arguments, _FLAGS, _SHORT)
     interface = options.last("interface", "eth0")
-    if interface not in ("any", "eth0", "lo"):
+    if interface not in ("any", *(each.name for each in interfaces(shell.host, shell.services.pods))):
         raise UsageError(f"{interface}: No such device exists")
     keeps = parse_filter(options.rest, _resolver(shell))
     capture = _Capture(shell, invocation, interface, "numeric" in options, keeps, options.number("count", 0))
@@ -108,13 +113,14 @@ class _Capture:
     ) -> None:
         self._kernel = shell.services.kernel
         self._host = shell.host.name
+        self._pods = shell.services.pods
         self._invocation = invocation
         self._interface = interface
         self._numeric = numeric
         self._keeps = keeps
         self._most = most
         self._coming: dict[int, Packet] = {}  # messages in flight to this host
-        self._sent: dict[tuple[str, int, str, int], int] = {}  # bytes so far, by direction
+        self._sent: dict[tuple[str, str, int, str, int], int] = {}  # bytes so far, by direction
         self.count = 0
         self.enough = invocation.process.event()
 
@@ -125,7 +131,7 @@ class _Capture:
         elif kind is MessageReceived:
             packet = self._coming.pop(event.message, None)  # type: ignore[attr-defined]
             if packet is not None:
-                self._show(packet, "In")
+                self._pass(packet, "In")
         elif kind is MessageDropped:
             self._coming.pop(event.message, None)  # type: ignore[attr-defined]
 
@@ -135,20 +141,34 @@ class _Capture:
             return
         ends = [self._kernel.find_process(component) for component in (message.source, message.target)]
         packet = Packet(source, target, *ports(message, *ends), message)
-        if not self._keeps(packet):
-            return
         if source == target:
-            if self._interface in ("any", "lo"):
-                self._show(packet, "In", "lo")
-        elif self._interface == "lo":
-            return
+            self._show(packet, "In", BRIDGE if self._pod_owners(packet) else "lo")
         elif source == self._host:
-            self._show(packet, "Out")
+            self._pass(packet, "Out")
         elif len(self._coming) < _MAX_KEPT:
             self._coming[message.message] = packet
 
-    def _show(self, packet: Packet, direction: str, interface: str = "eth0") -> None:
-        if self.enough.is_set():
+    def _pod_owners(self, packet: Packet) -> list[str]:
+        """The nodes of the Pods at the packet's ends."""
+        body = packet.message.body
+        sockets = (body.source, body.destination) if isinstance(body, Segment) else ()
+        owners = (self._pods.owner_of(socket.rpartition(":")[0]) for socket in sockets if ":" in socket)
+        return [owner.name for owner in owners if owner is not None]
+
+    def _pass(self, packet: Packet, direction: str) -> None:
+        """Shows a packet to or from another host on each interface that it passes."""
+        owners, seen = self._pod_owners(packet), [(packet, "eth0")]
+        if owners and self._pods.overlay and packet.source in self._pods.nodes and packet.target in self._pods.nodes:
+            port = ephemeral(f"{packet.source}:{packet.source_port}", f"{packet.target}:{packet.target_port}")
+            outer = replace(packet, source_port=port, target_port=_VXLAN_PORT, inner=packet)
+            seen = [(outer, "eth0"), (packet, TUNNEL)]
+        if self._host in owners and self._interface == BRIDGE:
+            seen = [(packet, BRIDGE)]
+        for each, interface in seen if direction == "In" else reversed(seen):
+            self._show(each, direction, interface)
+
+    def _show(self, packet: Packet, direction: str, interface: str) -> None:
+        if self.enough.is_set() or self._interface not in ("any", interface) or not self._keeps(packet):
             return
         self.count += 1
         wall_ns = self._kernel.hosts[self._host].wall_ns()
@@ -156,17 +176,19 @@ class _Capture:
         where = f"{interface:<5} {direction:<3} " if self._interface == "any" else ""
         ends = self._ends(packet)
         stamp = f"{when:%H:%M:%S}.{wall_ns % SECOND // 1000:06d}"
-        self._invocation.stdout(f"{stamp} {where}IP {ends}: {self._described(packet)}\n")
+        self._invocation.stdout(f"{stamp} {where}IP {ends}: {self._described(packet, interface)}\n")
         if self._most and self.count >= self._most:
             self.enough.set()
 
-    def _described(self, packet: Packet) -> str:
+    def _described(self, packet: Packet, interface: str) -> str:
+        if packet.inner is not None:
+            return f"{_VXLAN}\nIP {self._ends(packet.inner)}: {self._described(packet.inner, interface)}"
         message = packet.message
         length = 0 if message.body is None else len(json_of(message.body))
         if message.part in _TCP:
             length = 0
-        there = (packet.source, packet.source_port, packet.target, packet.target_port)
-        back = (packet.target, packet.target_port, packet.source, packet.source_port)
+        there = (interface, packet.source, packet.source_port, packet.target, packet.target_port)
+        back = (interface, packet.target, packet.target_port, packet.source, packet.source_port)
         begin = self._sent.get(there, 1)
         if message.part == "syn":
             self._sent[there] = self._sent[back] = 1
@@ -180,7 +202,7 @@ class _Capture:
 
     def _ends(self, packet: Packet) -> str:
         body = packet.message.body
-        if isinstance(body, Segment):  # Pods have addresses of their own
+        if isinstance(body, Segment) and packet.inner is None:  # Pods have addresses of their own
             return f"{body.source.replace(':', '.')} > {body.destination.replace(':', '.')}"
         return f"{self._name(packet.source)}.{packet.source_port} > {self._name(packet.target)}.{packet.target_port}"
 
@@ -202,7 +224,7 @@ def _resolver(shell: ShellState) -> Callable[[str], str]:
 
 
 def parse_filter(words: list[str], resolve: Callable[[str], str] = str) -> Filter:
-    """Parses a filter such as `port 6443 and not host cp-1`. It knows and, or, not, host, port, src, dst and tcp.
+    """Parses a filter such as `port 6443 and not host cp-1`. It knows and, or, not, host, port, src, dst, tcp, udp.
     `resolve` returns the host of a name or an address. Raises UsageError."""
     waiting = " ".join(words).replace("(", " ( ").replace(")", " ) ").split()
     if not waiting:
@@ -247,9 +269,9 @@ class _FilterParser:
                 raise UsageError("can't parse filter expression: syntax error")
             waiting.pop(0)
             return inside
-        if word in ("tcp", "ip"):
-            return self._one() if waiting[:1] and waiting[0] in ("port", "src", "dst") else lambda packet: True
-        if word in ("udp", "icmp", "arp", "ip6"):
+        if word in ("tcp", "udp", "ip"):
+            return lambda packet: word in ("ip", "tcp" if packet.inner is None else "udp")
+        if word in ("icmp", "arp", "ip6"):
             return lambda packet: False  # the simulation has no such packets
         side = word if word in ("src", "dst") else ""
         if side:

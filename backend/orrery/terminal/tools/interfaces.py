@@ -1,0 +1,77 @@
+"""`ip addr`, `ip link` and `ip route`: the network interfaces of a host, with those that the network plugin adds."""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+from orrery.kernel import Host
+from orrery.node.traffic.network import ETHERNET_MTU, PodNetwork
+from orrery.terminal.command import Invocation
+from orrery.terminal.context import ShellState
+
+BRIDGE, TUNNEL = "cni0", "flannel.1"
+_UP = "BROADCAST,MULTICAST,UP,LOWER_UP"
+
+
+class Interface(NamedTuple):
+    name: str
+    address: str
+    mtu: int
+    state: str = "UP"
+    queue: str = "noqueue"
+    flags: str = _UP
+
+
+def interfaces(host: Host, network: PodNetwork) -> list[Interface]:
+    """A node has a bridge for its Pods, and with an overlay the end of the tunnel to the other nodes."""
+    found = [
+        Interface("lo", "127.0.0.1/8", 65536, "UNKNOWN", flags="LOOPBACK,UP,LOWER_UP"),
+        Interface("eth0", f"{host.ip}/24", ETHERNET_MTU, queue="fq_codel"),
+    ]
+    node = network.nodes.get(host.name)
+    if node is not None and node.pods.num_addresses > 1:
+        first = node.pods.network_address
+        if network.overlay:
+            found.append(Interface(TUNNEL, f"{first}/32", network.mtu, "UNKNOWN"))
+        found.append(Interface(BRIDGE, f"{first + 1}/{node.pods.prefixlen}", network.mtu))
+    return found
+
+
+def routes(host: Host, network: PodNetwork) -> list[str]:
+    """Packets for the Pods of another node go into the tunnel, or as they are to that node."""
+    found = [f"{host.ip.rpartition('.')[0]}.0/24 dev eth0 proto kernel scope link src {host.ip}"]
+    nodes = [node for node in network.nodes.values() if node.pods.num_addresses > 1 and host.name in network.nodes]
+    for node in sorted(nodes, key=lambda node: node.pods):
+        first = node.pods.network_address
+        if node.host is host:
+            found.append(f"{node.pods} dev {BRIDGE} proto kernel scope link src {first + 1}")
+        elif network.overlay:
+            found.append(f"{node.pods} via {first} dev {TUNNEL} onlink")
+        elif network.routes is None:  # otherwise the cloud has them
+            found.append(f"{node.pods} via {node.host.ip} dev eth0")
+    return found
+
+
+async def ip(shell: ShellState, invocation: Invocation) -> int:
+    what = next((word for word in invocation.arguments if not word.startswith("-")), "?")
+    brief = "-br" in invocation.arguments or "-brief" in invocation.arguments
+    host, network, with_address = shell.host, shell.services.pods, "address".startswith(what)
+    if with_address or "link".startswith(what):
+        for number, each in enumerate(interfaces(host, network), start=1):
+            invocation.stdout(_brief(each, with_address) if brief else _long(number, each, with_address))
+    elif "route".startswith(what):
+        invocation.stdout("".join(f"{route}\n" for route in routes(host, network)))
+    else:
+        invocation.stderr("Usage: ip [ -br ] { addr | link | route }\n")
+        return 255
+    return 0
+
+
+def _brief(one: Interface, with_address: bool) -> str:
+    return f"{one.name:<16} {one.state:<14} {one.address if with_address else f'<{one.flags}>'}\n"
+
+
+def _long(number: int, one: Interface, with_address: bool) -> str:
+    head = f"{number}: {one.name}: <{one.flags}> mtu {one.mtu} qdisc {one.queue} state {one.state} group default"
+    address = f"    inet {one.address} scope {'host' if one.name == 'lo' else 'global'} {one.name}\n"
+    return f"{head} qlen 1000\n{address * with_address}"
