@@ -19,7 +19,7 @@ export PYTHONDONTWRITEBYTECODE :=
 
 .DEFAULT_GOAL := help
 .PHONY: help run test setup check check-python check-frontend test-python test-long test-frontend test-browser pythons \
-        clients fix types bench bench-browser bench-scheduler chaos mutants equivalence atlas lock browser clean
+        clients fix types bench bench-release bench-browser bench-scheduler chaos mutants equivalence atlas lock browser clean
 
 help: ## list these commands
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-15s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -71,6 +71,9 @@ types: setup ## TypeScript types of the records, from the pydantic models
 
 bench: $(VENV)/dev.stamp ## measure, as ratios side by side
 	$(BIN)/orrery bench
+
+bench-release: $(VENV)/dev.stamp ## run the first release and today's code in turns, and compare (ARGS="cluster api" for some)
+	$(PY) tests/compat/release_speed.py $(ARGS)
 
 bench-browser: $(VENV)/dev.stamp browser ## measure the page, compared with a simple one (ARGS="--soak 30" watches its memory for long)
 	$(BIN)/orrery bench --only browser $(ARGS)

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import json
 import sys
-from collections.abc import Awaitable, Callable, Coroutine
+from collections.abc import Awaitable, Callable, Coroutine, Iterator
 from typing import Any
 
 from orrery.apiserver import ApiServer, ApiServerConfig
@@ -43,13 +43,13 @@ def measure_all(repetitions: int, done: Callable[[], object]) -> dict[str, float
     best: dict[str, float] = {}
     for _ in range(repetitions):
         count, took_s = yardstick()
-        figures = {"yardstick": count / took_s, **_Server().measure()}
+        figures = {"yardstick": count / took_s, **dict(ApiWorkload().measure())}
         best = {name: max(best.get(name, 0), figure) for name, figure in figures.items()}
         done()
     return best
 
 
-class _Server:
+class ApiWorkload:
     """An API server that has Pods, and a client."""
 
     def __init__(self) -> None:
@@ -70,16 +70,14 @@ class _Server:
         done, took_s = timed(lambda: self.kernel.run(self.process.spawn(work(), name="work").join()), count)
         return done / took_s
 
-    def measure(self) -> dict[str, float]:
-        create = self._run(lambda: self._create(0, CREATED), CREATED)
+    def measure(self) -> Iterator[tuple[str, float]]:
+        """Each figure with its name, as soon as it is measured."""
+        yield "create", self._run(lambda: self._create(0, CREATED), CREATED)
         self._run(lambda: self._create(CREATED, PODS_STORED), 1)
-        return {
-            "create": create,
-            "get": self._run(self._get, READS),
-            "patch": self._run(self._patch, PATCHES),
-            "list": self._run(self._list, LISTS),
-            "watch": self._run(self._watch, WATCHERS * CHANGES),
-        }
+        yield "get", self._run(self._get, READS)
+        yield "patch", self._run(self._patch, PATCHES)
+        yield "list", self._run(self._list, LISTS)
+        yield "watch", self._run(self._watch, WATCHERS * CHANGES)
 
     async def _create(self, first: int, end: int) -> None:
         containers = [{"name": "web", "image": "nginx:1.27", "resources": {"requests": {"cpu": "100m"}}}]
