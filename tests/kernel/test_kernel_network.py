@@ -237,3 +237,14 @@ def test_a_response_can_be_traced_back_to_its_request() -> None:
     assert isinstance(received, MessageReceived) and isinstance(question, MessageSent)
     assert (question.part, question.source, question.target) == ("request", "a/client", "b/echo")
     assert ECHO.port == 80
+
+
+def test_the_network_sends_a_datagram_for_a_process() -> None:
+    world = World()
+    got: list[Message] = []
+    world.server.listen(99, got.append)
+    world.kernel.network.send(world.client, Address("b", 99), "raft", "Msg", 7, False)
+    world.kernel.run_for(SECOND)
+    assert [(message.source, message.body) for message in got] == [("a/client", 7)]
+    world.kernel.network.trace_sent(made := world.kernel.network.make("a", "b", "raft", "Msg", 8, False, "datagram"))
+    assert world.events[-1] is made

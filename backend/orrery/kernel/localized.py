@@ -20,6 +20,10 @@ class LocalizedText(str):
     korean: str
     parts: dict[str, Part]
 
+    def to_trace(self) -> str:
+        """The English alone, as traces have it."""
+        return str(self)
+
     def filled(self, parts: Mapping[str, Part]) -> "LocalizedText":
         """The same sentence with other parts."""
         return localized(self.form, self.korean, **parts)

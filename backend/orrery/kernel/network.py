@@ -234,6 +234,15 @@ class Network:
             return True
         return not link.is_cut(sender) and not (link.drop and self._random.chance(link.drop))
 
+    def send(self, process: "Process", to: Address, protocol: str, kind: str, body: object, quiet: bool) -> None:
+        """Send a single datagram. For many, keep a `Process.datagrams`."""
+        process.datagrams(to).send(protocol, kind, body, quiet=quiet)
+
+    def trace_sent(self, message: Message) -> None:
+        """Trace a message that leaves its sender. The kernel's own senders do the same without this call."""
+        if self.kernel.trace.enabled:
+            self.kernel.trace.hand_on(message)
+
     def trace_received(self, message: Message) -> None:
         """Trace the arrival; it becomes the cause of what the receiver does next."""
         kernel = self.kernel

@@ -68,8 +68,6 @@ def plain(value: object) -> object:
     if isinstance(value, tuple):
         as_dict = getattr(value, "_asdict", None)
         return as_dict() if as_dict is not None else list(value)
-    if isinstance(value, LocalizedText):
-        return str(value)
     to_trace = getattr(value, "to_trace", None)
     if to_trace is not None:
         return to_trace()
