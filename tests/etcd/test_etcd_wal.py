@@ -4,13 +4,14 @@ from __future__ import annotations
 
 import random
 import zlib
+from itertools import pairwise
 from typing import Any
 
 import pytest
 from etcd_cluster import Cluster
 
 from orrery.etcd import raft_snapshot_file, wal
-from orrery.etcd.requests import InternalRaftRequest, Put, pack, unpack
+from orrery.etcd.requests import Compare, DeleteRange, InternalRaftRequest, Put, Range, Txn, pack, unpack
 from orrery.etcd.storage import KEPT
 from orrery.kernel import Kernel, Process, ProcessExited, sleep
 
@@ -202,6 +203,18 @@ def test_a_full_segment_is_followed_by_the_next() -> None:
     assert cluster.members[host].raft.log.first_index == 1
 
 
+def test_a_segment_is_compressed_when_its_entries_have_left_the_memory() -> None:
+    cluster, host = written(puts=150, segment_bytes=1000, catch_up_entries=30)
+    disk, first_index = cluster.kernel.hosts[host].disk, cluster.members[host].raft.log.first_index
+    segments = list(pairwise(disk.list(WAL)))
+    compressed = [len(disk.records(path)) == 1 for path, _ in segments]
+    assert compressed == [wal.parse_name(following)[1] <= first_index for _, following in segments]
+    assert compressed[0] and not compressed[-1]
+    cluster.restart(host)
+    cluster.wait(3)
+    cluster.agree()
+
+
 # ---------------------------------------------------------------------------------------------- the disk itself
 
 
@@ -228,6 +241,15 @@ def test_a_tearing_disk_keeps_part_of_the_unsynced_data() -> None:
         assert len(left.rstrip(b"\0")) % 512 in (0, 7, 3607 % 512)
         seen.append(left[7:])
     assert len(set(seen)) > 5 and any(left.endswith(b"\0") for left in seen)
+
+
+def test_a_nested_transaction_is_read_back_from_its_bytes() -> None:
+    def request() -> InternalRaftRequest:
+        inner = Txn((Compare(b"b", "value", "!=", b"x", b"c"),), (DeleteRange(b"b"),), ())
+        txn = Txn((Compare(b"a", "mod", "=", 3),), (Put(b"a", b"1", 7), inner), (Range(b"a", limit=2),))
+        return InternalRaftRequest("1", txn, True, "root", 4)
+
+    assert unpack(pack(request())) == request()  # nothing keeps the packed request, so it is decoded
 
 
 def test_members_share_the_requests_in_their_logs() -> None:

@@ -115,13 +115,15 @@ class Applier:
         self._count(request.command)
         if applied.events:
             revision = machine.store.revision
-            if self._process.tracing:
+            if self._kernel.trace.enabled:
                 self._trace_applied(entry, revision, applied.events, quiet=request.quiet)
             self._member.server.watches.notify(applied.events, revision, quiet=request.quiet)
         command = request.command
-        if applied.error is None and isinstance(command, Compaction):
+        if type(command) is Txn:
+            pass  # nearly all commands; they have no further effects
+        elif applied.error is None and isinstance(command, Compaction):
             self._process.emit(EtcdCompacted(member=self._member.name, revision=command.revision))
-        elif applied.error is None and isinstance(command, LeaseGrant | LeaseRevoke):
+        elif applied.error is None and isinstance(command, (LeaseGrant, LeaseRevoke)):
             granted = isinstance(command, LeaseGrant)
             ttl_s = command.ttl_s if isinstance(command, LeaseGrant) else 0
             change = "granted" if granted else "revoked"
@@ -138,7 +140,7 @@ class Applier:
     def _is_full_for(self, command: Command) -> bool:
         """Whether a command exceeds this member's quota although another member, whose file is smaller, accepted it. It
         is applied as on every member, and the alarm is raised (quotaApplierV3)."""
-        return isinstance(command, Put | Txn | LeaseGrant) and not self._member.server.maintenance.fits_quota(command)
+        return not self._member.server.maintenance.fits_quota(command) and isinstance(command, Put | Txn | LeaseGrant)
 
     def _trace_applied(self, entry: Entry, revision: int, events: tuple[WatchEvent, ...], *, quiet: bool) -> None:
         self._process.emit(
@@ -201,12 +203,12 @@ class Applier:
     def _count(self, command: Command) -> None:
         count = self._member.metrics
         match command:
+            case Txn():
+                count.txns += 1
             case Put():
                 count.puts += 1
             case DeleteRange():
                 count.deletes += 1
-            case Txn():
-                count.txns += 1
             case LeaseGrant():
                 count.leases_granted += 1
             case LeaseRevoke():
@@ -227,6 +229,7 @@ class Applier:
         if index - last < options.snapshot_entries:
             if index - log.base_index >= catch_up + SHORTENED_EVERY:
                 member.raft.shorten(index - catch_up + 1)
+                self._storage.compress_before(log.first_index)
             return
         begun_ns = self._kernel.now_ns
         member.say("info", f"triggering snapshot: applied index {index}, snapshot index {last}")
@@ -235,6 +238,7 @@ class Applier:
         member.metrics.snapshot.observe(self._kernel.now_ns - begun_ns)
         member.say("info", f"saved snapshot: index {index}")
         member.raft.compact(snapshot, index - catch_up + 1)
+        self._storage.compress_before(log.first_index)
         member.say("info", f"compacted Raft logs: compact index {log.base_index}")
         self.trace_log((), 0, True)
 
@@ -279,7 +283,7 @@ class Applier:
     def trace_log(
         self, entries: tuple[Entry, ...], truncated_from: int, quiet: bool, *, applied: int | None = None
     ) -> None:
-        if not self._process.tracing:
+        if not self._kernel.trace.enabled:
             return
         log = self._member.raft.log
         self._process.emit(

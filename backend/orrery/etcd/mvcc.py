@@ -172,9 +172,13 @@ class MvccStore:
     def txn(self, request: Txn, *, lease_exists: Callable[[int], bool] = txns.any_lease) -> TxnResponse:
         """Atomic: EtcdError is raised before anything is changed. All comparisons, also those of inner Txns, see the
         store as it was before."""
-        path = txns.path_of(self, request)
-        txns.check(self, request, iter(path), lease_exists)
-        response = txns.carry_out(self, request, iter(path))
+        put = txns.plain_put(self, request)
+        if put is not None:
+            response = TxnResponse(True, (self.write(put),), 0)
+        else:
+            path = txns.path_of(self, request)
+            txns.check(self, request, iter(path), lease_exists)
+            response = txns.carry_out(self, request, iter(path))
         response.revision = self.head
         self._commit()
         return response

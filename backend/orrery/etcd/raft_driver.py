@@ -114,7 +114,7 @@ class RaftDriver:
                         break
                     self._storage.write(output)
                     count += 1
-        self._process.spawn(self._sync(count), name="wal sync")
+        self._process.spawn(self._sync(count), name="wal sync").drop_result()
 
     async def _sync(self, count: int) -> None:
         head = self._queue[0][0]

@@ -19,7 +19,7 @@ def check(command: Command) -> None:
         for ops in (command.success, command.failure):
             if len(ops) > 1 or (ops and isinstance(ops[0], Txn)):
                 _check_intervals(ops)
-    elif isinstance(command, Range | Put | DeleteRange):
+    elif isinstance(command, (Range, Put, DeleteRange)):
         _check_op(command, 0)
     if size_bytes(command) > MAX_REQUEST_BYTES:
         raise errors.too_large()
@@ -38,12 +38,12 @@ def _check_txn(txn: Txn, most: int) -> None:
 
 
 def _check_op(op: Op, most: int) -> None:
-    if isinstance(op, Txn):
+    if type(op) is Txn:
         _check_txn(op, most)
         return
-    if not op.key:
+    if not op.key:  # type: ignore[union-attr]  # it is no Txn
         raise errors.empty_key()
-    if isinstance(op, Put):
+    if type(op) is Put:
         if op.ignore_value and op.value:
             raise errors.value_provided()
         if op.ignore_lease and op.lease:
@@ -95,5 +95,8 @@ def size_bytes(command: Command) -> int:
         return 0
     size = 0
     for op in (*command.success, *command.failure):
-        size += len(op.key) + len(op.value) if type(op) is Put else size_bytes(op)
+        if type(op) is Put:
+            size += len(op.key) + len(op.value)
+        elif type(op) is Txn:
+            size += size_bytes(op)
     return size

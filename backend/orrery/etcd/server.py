@@ -55,7 +55,7 @@ from orrery.etcd.requests import (
 )
 from orrery.etcd.state_machine import Applied
 from orrery.etcd.watch import WatchHub
-from orrery.kernel import NO_CAUSE, SECOND, Call, Cause, Event, RpcFailure, TimeoutExpired, sleep
+from orrery.kernel import NO_CAUSE, SECOND, Call, Cause, Event, RpcFailure, TimeoutExpired, sleep, timeout
 
 if TYPE_CHECKING:
     from orrery.etcd.member import EtcdMember
@@ -90,6 +90,7 @@ class EtcdServer:
         self.corruption = CorruptionChecker(self)
         self._proposed: dict[str, _Proposed] = {}
         self._numbers = 0
+        self._header = Header(0, 0, 0)  # the last one: it rarely changes
 
     @property
     def request_timeout_ns(self) -> int:
@@ -147,7 +148,10 @@ class EtcdServer:
 
     def header(self) -> Header:
         member = self.member
-        return Header(member.state.cluster.id, member.id, member.raft.term)
+        fields = (member.state.cluster.id, member.id, member.raft.term)
+        if fields != self._header:
+            self._header = Header(*fields)
+        return self._header
 
     async def _answer(self, call: Call, body: object, asker: AuthInfo) -> object:
         member, quiet, authority = self.member, call.quiet, self.authority
@@ -168,7 +172,7 @@ class EtcdServer:
                 await member.applier.free()
                 member.metrics.txns += 1
                 return member.machine.store.txn(body)
-            case Put() | Txn():
+            case Txn() | Put():
                 await self.maintenance.check_quota(body)
                 check(body)
                 return await self.propose(body, quiet=quiet, asker=asker)
@@ -220,15 +224,6 @@ class EtcdServer:
     async def propose(self, command: Command, *, quiet: bool, asker: AuthInfo = NOBODY) -> Response:
         """Send a checked command through the log, and wait until this member has applied it. Repeats if users have
         changed meanwhile, as etcd does. Raises EtcdError."""
-        while True:
-            try:
-                return await self._propose(command, quiet, asker)
-            except errors.EtcdError as error:
-                if not is_old_revision(error):
-                    raise
-            asker = self.authority.renewed(asker)
-
-    async def _propose(self, command: Command, quiet: bool, asker: AuthInfo) -> Response:
         member = self.member
         if member.raft.commit > member.state.applied_index + MAX_BEHIND:
             raise errors.too_many_requests()
@@ -242,11 +237,15 @@ class EtcdServer:
             return taken
 
         try:
-            with self._process.timeout(self.request_timeout_ns):
+            with timeout(self._kernel, self.request_timeout_ns):
                 return await self.wait_for(request.id, propose)
         except TimeoutExpired:
             member.metrics.proposals_failed += 1
             raise (self.timed_out(begun_ns) if taken else errors.never_taken()) from None
+        except errors.EtcdError as error:
+            if not is_old_revision(error):
+                raise
+        return await self.propose(command, quiet=quiet, asker=self.authority.renewed(asker))
 
     def next_id(self) -> str:
         """An id for a request of this member in the log."""

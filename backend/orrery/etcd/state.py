@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from orrery.etcd import encoding, errors
 from orrery.etcd.alarms import AlarmStore
-from orrery.etcd.auth import AuthInfo
+from orrery.etcd.auth import NOBODY, AuthInfo
 from orrery.etcd.membership import ClusterStore
 from orrery.etcd.requests import (
     AlarmRequest,
@@ -53,7 +53,7 @@ class MemberState:
                 self.alarms.check(command)
             except errors.EtcdError as error:
                 return Applied(None, error, ())
-            asker = AuthInfo(request.user, request.auth_revision)
+            asker = AuthInfo(request.user, request.auth_revision) if request.user or request.auth_revision else NOBODY
             applied = self.machine.apply(command, now_ns, asker=asker, index=index)
             self._most_pages = max(self._most_pages, self._pages())
             return applied

@@ -67,8 +67,10 @@ class StateMachine:
         before = self.store.revision
         try:
             auth_access.check(self.auth, self.lessor, asker, command)
-            if isinstance(command, AuthCommand):
-                response: Response = self.auth.carry_out(command, asker, before, index, now_ns)
+            if isinstance(command, Txn):  # nearly all commands
+                response: Response = self.store.txn(command, lease_exists=self.lessor.leases.__contains__)
+            elif isinstance(command, AuthCommand):
+                response = self.auth.carry_out(command, asker, before, index, now_ns)
             else:
                 response = self._carry_out(command, now_ns)
         except errors.EtcdError as error:
@@ -88,8 +90,6 @@ class StateMachine:
                 return store.put(command)
             case DeleteRange():
                 return store.delete(command)
-            case Txn():
-                return store.txn(command, lease_exists=self.lessor.leases.__contains__)
             case Range():
                 return store.range(command)
             case Compaction(revision):

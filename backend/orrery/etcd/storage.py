@@ -14,6 +14,7 @@ A snapshot starts a new segment too, so that older ones can be deleted soon: a s
 from __future__ import annotations
 
 import struct
+from collections import deque
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from typing import Any
@@ -69,6 +70,7 @@ class MemberStorage:
         self._commit = 0
         self._last_index = 0
         self._metadata = b""
+        self._complete: deque[tuple[int, str]] = deque()  # segments that are not compressed yet: last entry, path
 
     @property
     def db_path(self) -> str:
@@ -225,7 +227,7 @@ class MemberStorage:
         while writes != self._writes:
             writes = self._writes
             await self._disk.sync(self._path)
-        self._disk.pack(self._path)
+        self._complete.append((self._last_index, self._path))
         self._begin_segment(self._sequence + 1, self._last_index + 1)
         await self._disk.sync(self._path)
 
@@ -247,8 +249,9 @@ class MemberStorage:
         self._disk.append(self._path, head)
         if more:
             self._disk.append(self._path, more)
-        self._size_bytes += len(head) + len(more)
-        self.written_bytes += len(head) + len(more)
+        size_bytes = len(head) + len(more)
+        self._size_bytes += size_bytes
+        self.written_bytes += size_bytes
         self._writes += 1
 
     # -------------------------------------------------------------------------------------------- snapshots
@@ -269,6 +272,11 @@ class MemberStorage:
         if from_leader:
             await self._install(received)
         self._purge(snapshot.index)
+
+    def compress_before(self, index: int) -> None:
+        """Compress the segments that end before an entry. Later ones share their bytes with the log in memory."""
+        while self._complete and self._complete[0][0] < index:
+            self._disk.pack(self._complete.popleft()[1])
 
     async def save_db(self, image: bytes) -> None:
         await self._save(self.db_path, image)

@@ -42,7 +42,7 @@ def holds(compare: Compare, kvs: Sequence[KeyValue]) -> bool:
     """Whether a comparison holds for all of `kvs`. A missing key counts as zeros and has no value."""
     if not kvs:
         return compare.target != "value" and _compared(compare, _NOTHING)
-    return all(_compared(compare, kv) for kv in kvs)
+    return _compared(compare, kvs[0]) if len(kvs) == 1 else all(_compared(compare, kv) for kv in kvs)
 
 
 def _compared(compare: Compare, kv: KeyValue) -> bool:
@@ -68,14 +68,21 @@ def path_of(store: MvccStore, request: Txn) -> list[bool]:
     return path
 
 
+def plain_put(store: MvccStore, request: Txn) -> Put | None:
+    """The only operation of the Txn's path, if it is a put that cannot fail: nearly every write of an API server."""
+    if len(request.success) == 1:
+        op = request.success[0]
+        if type(op) is Put and not op.lease and not _keeps(op) and all(map(store.holds, request.compare)):
+            return op
+    return None
+
+
 def check(store: MvccStore, request: Txn, path: Iterator[bool], lease_exists: Callable[[int], bool]) -> None:
     """Raises EtcdError if an operation on the path is impossible: puts are checked first, then ranges.
 
     Finally refuses a put that keeps the value of a key that the Txn deletes before it. A real etcd crashes on this.
     """
     ops = list(_on(request, path))
-    if len(ops) == 1 and type(ops[0]) is Put and not ops[0].lease and not _keeps(ops[0]):
-        return  # nearly every write of an API server
     for op in ops:
         if isinstance(op, Put):
             check_put(store, op)

@@ -5,10 +5,8 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field, fields
-from functools import partial
 from operator import attrgetter
-from typing import Any
-from weakref import ref
+from weakref import WeakValueDictionary, ref
 
 from orrery.etcd import encoding
 from orrery.etcd.requests import auth, cluster, kv, lease, maintenance
@@ -80,14 +78,9 @@ def _reader(record: type) -> Callable[[object], Iterable[object]]:
     return lambda value: [getattr(value, name) for name in names]
 
 
-def _parts(txn: Any) -> Iterable[object]:
-    """The tuples of a Txn as lists, which the packer encodes faster."""
-    return [*txn.compare], [*txn.success], [*txn.failure]
-
-
 _FIELDS = {record: _reader(record) for record in _RECORDS}
-_FIELDS[kv.Txn] = _parts
 _SECRET = 0x100  # the type number of a Secret
+_NEW_BEFORE_SWEEP = 10_000
 
 
 def _flat(value: object) -> object:
@@ -105,6 +98,25 @@ def _flat(value: object) -> object:
 _pack = encoding.packer(_flat)
 
 
+def _flat_txn(txn: kv.Txn) -> object:
+    """Convert all levels of a Txn at once. Most requests are Txns, and each call back from the packer is slow."""
+    parts = []
+    for ops in (txn.compare, txn.success, txn.failure):
+        part: list[object] = []
+        for op in ops:
+            record = type(op)
+            part.append(_flat_txn(op) if type(op) is kv.Txn else {_NUMBERS[record]: _FIELDS[record](op)})
+        parts.append(part)
+    return {_NUMBERS[kv.Txn]: parts}
+
+
+def _pack_request(request: InternalRaftRequest) -> bytes:
+    if type(request.command) is not kv.Txn:
+        return _pack(request)
+    items = (request.id, _flat_txn(request.command), request.quiet, request.user, request.auth_revision)
+    return encoding.pack({_NUMBERS[InternalRaftRequest]: items})
+
+
 def _raised(value: object) -> object:
     if isinstance(value, dict):
         ((number, items),) = value.items()
@@ -116,15 +128,30 @@ def _raised(value: object) -> object:
     return value
 
 
-# The requests in the logs of running members, by their bytes. A member that starts again shares them, and neither
-# decodes nor stores them a second time.
-_requests: dict[bytes, ref[InternalRaftRequest]] = {}
+class _SharedRequests:
+    """The requests in the logs of running members, by their bytes. A member that starts again shares them, and neither
+    decodes nor stores them a second time. That is rare, so new requests are only indexed then."""
+
+    def __init__(self) -> None:
+        self._indexed: WeakValueDictionary[bytes, InternalRaftRequest] = WeakValueDictionary()
+        self._new: list[ref[InternalRaftRequest]] = []
+        self._sweep_at = _NEW_BEFORE_SWEEP
+
+    def add(self, request: InternalRaftRequest) -> None:
+        """Remembers a request until nothing else has it."""
+        self._new.append(ref(request))
+        if len(self._new) > self._sweep_at:
+            self._new = [new for new in self._new if new() is not None]
+            self._sweep_at = 2 * len(self._new) + _NEW_BEFORE_SWEEP
+
+    def find(self, data: bytes) -> InternalRaftRequest | None:
+        while self._new:
+            if (request := self._new.pop()()) is not None:
+                self._indexed[request._packed] = request
+        return self._indexed.get(data)
 
 
-def _remember(request: InternalRaftRequest) -> None:
-    """Until nothing else has the request. (A WeakValueDictionary does the same with four more calls.)"""
-    packed = request._packed
-    _requests[packed] = ref(request, partial(_requests.pop, packed))
+_shared = _SharedRequests()
 
 
 def pack(request: object) -> bytes:
@@ -132,15 +159,14 @@ def pack(request: object) -> bytes:
     if not isinstance(request, InternalRaftRequest):
         return _pack(request)
     if not request._packed:
-        request._packed = _pack(request)
-        _remember(request)
+        request._packed = _pack_request(request)
+        _shared.add(request)
     return request._packed
 
 
 def unpack(data: bytes) -> object:
     """Raises ValueError for invalid bytes."""
-    found = _requests.get(data)
-    known = found() if found is not None else None
+    known = _shared.find(data)
     if known is not None:
         return known
     try:
@@ -149,7 +175,7 @@ def unpack(data: bytes) -> object:
         raise ValueError(f"not a request: {error}") from None
     if isinstance(value, InternalRaftRequest):
         value._packed = data
-        _remember(value)
+        _shared.add(value)
     return value
 
 
