@@ -263,3 +263,23 @@ def test_random_numbers_stay_within_their_bounds() -> None:
     assert not stream.chance(0) and stream.chance(1)
     with pytest.raises(ValueError, match="positive"):
         stream.below(0)
+
+
+def test_a_task_without_a_result_ends_fails_and_is_cancelled_like_any_other() -> None:
+    kernel = Kernel(1)
+    errors: list[BaseException] = []
+
+    async def work(fails: bool) -> int:
+        await sleep(5)
+        if fails:
+            raise KeyError
+        return 1
+
+    ending, failing, cancelled = [
+        kernel.start_task(work(fails), "work", None, lambda _, error: errors.append(error)).drop_result()
+        for fails in (False, True, False)
+    ]
+    kernel.call_at(1, cancelled.cancel)
+    assert kernel.run(ending.join()) is None and kernel.now_ns == 5
+    assert failing.done and errors == [failing.error] and isinstance(failing.error, KeyError)
+    assert cancelled.done and cancelled.error is None

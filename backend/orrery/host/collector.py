@@ -14,7 +14,7 @@ from orrery.kernel import Kernel
 
 MAX_ENDED = 20  # crashed components that wait for a full collection, which takes a third of a second
 YOUNG = 20_000  # threshold of generation 0; Python's default is 700
-MIDDLE, OLD = 5, 2  # thresholds of generations 1 and 2
+MIDDLE, OLD = 20, 2  # thresholds of generations 1 and 2
 
 
 def collect_rarely() -> None:

@@ -166,8 +166,14 @@ class End:
             network.trace_dropped(message, "target", _CLOSED)
             if self.open and message.part != "fin":
                 self._on_reset_later()
-        else:
+        elif peer.process.frozen is not None or message.part == "fin":
             peer._receive(message)
+        else:  # as in `_receive`
+            network.trace_received(message)
+            try:
+                peer.on_frame(message)
+            except Exception as error:
+                peer.process.crash_by_bug(error)
 
     def _receive(self, message: "Message") -> None:
         process = self.process

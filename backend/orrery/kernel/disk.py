@@ -78,6 +78,9 @@ class _File:
     def size_bytes(self) -> int:
         return sum(map(len, self._records)) if self._packed is None else self._packed_bytes
 
+    def append(self, data: bytes) -> None:
+        (self._records if self._packed is None else self.records).append(data)
+
     def read(self) -> Sequence[bytes]:
         """The same for callers that change nothing: a packed file stays packed."""
         return self._records if self._packed is None else [zlib.decompress(self._packed)]
@@ -150,7 +153,7 @@ class Disk:
     def append(self, path: str, data: bytes) -> None:
         self._charge(len(data))
         file = self._files.get(path) or self._file(path)
-        file.records.append(data)
+        file.append(data)
         file.changed_ns = self._host.kernel.now_ns
 
     def write(self, path: str, data: bytes) -> None:
@@ -200,8 +203,8 @@ class Disk:
         """Wait until the file's present content is durable. The disk does one sync at a time."""
         kernel = self._host.kernel
         file = self._files.get(path)
-        length = len(file.records) if file else 0
-        version = file.records if file else None
+        version = file.records if file else ()
+        length = len(version)
         cost_ns = self.profile.sync_ns + self.slow_ns + self._random.below(self.profile.sync_spread_ns + 1)
         self._busy_until_ns = max(self._busy_until_ns, kernel.now_ns) + cost_ns
         await sleep(self._busy_until_ns - kernel.now_ns)

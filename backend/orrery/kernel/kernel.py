@@ -172,7 +172,7 @@ class Kernel:
         `push`.
         """
         ready, near, index = self.ready, self._near, self._index
-        slot_of = self._slots.get
+        slot_of, numbers, last_number = self._slots.get, self._numbers, time_ns >> _SLOT_BITS
         now = self.now_ns
         begun = steps = self.steps
         last = sys.maxsize if max_steps is None else max(max_steps, begun)
@@ -193,9 +193,13 @@ class Kernel:
                             self._end_spin(due)
                         bound, bound_ns = steps + INSTANT_BOUND, now
                 else:
-                    if top is _NOTHING and self._opens_slot(time_ns):
-                        near, index = self._near, 0
-                        top = near[0]
+                    if top is _NOTHING and numbers and numbers[0] <= last_number:  # the next slot becomes current
+                        self._number = number = heappop(numbers)
+                        self._near = near = self._slots.pop(number)
+                        if len(near) > 1:
+                            near.sort(key=_TIME)
+                        near.append(_NOTHING)
+                        top, index = near[0], 0
                     if top[0] > time_ns:
                         steps -= 1
                         self.now_ns = max(now, time_ns)
@@ -226,6 +230,8 @@ class Kernel:
                                     slot.append((at_ns, due, token))
                                 else:
                                     self._enter((at_ns, due, token))
+                            elif wait.__class__ is list and not due.done:  # as in `park`
+                                wait.append((due, token))
                             else:
                                 due.park(wait, token)
                     else:
@@ -244,18 +250,6 @@ class Kernel:
             heappush(self._numbers, number)
         else:
             insort(self._near, entry, key=_TIME)
-
-    def _opens_slot(self, time_ns: int) -> bool:
-        """Make the next slot the current one, if it begins by that time."""
-        numbers = self._numbers
-        if not numbers or numbers[0] << _SLOT_BITS > time_ns:
-            return False
-        self._number = number = heappop(numbers)
-        self._near = near = self._slots.pop(number)
-        if len(near) > 1:
-            near.sort(key=_TIME)
-        near.append(_NOTHING)
-        return True
 
     def run_for(self, duration_ns: int) -> None:
         self.run_until(self.now_ns + duration_ns)

@@ -141,9 +141,10 @@ class Process:
     def emit(self, event: TraceEvent, *, follow: bool = True) -> int:
         """Trace an event of this process. With `follow` it becomes the cause of what the current task does next."""
         event.source = self.id
-        number = self.kernel.trace.emit(event)
+        kernel = self.kernel
+        number = kernel.trace.emit(event)
         if follow and number:
-            self.kernel.cause = Cause(self.kernel.cause.flow, number)
+            kernel.cause = tuple.__new__(Cause, (kernel.cause[0], number))  # twice as fast as Cause(...)
         return number
 
     def log(self, text: str, level: str = "info") -> None:

@@ -58,7 +58,7 @@ class RandomStream:
 
     def suffix(self, length: int = 5) -> str:
         """The random suffix of a generated name, in Kubernetes' alphabet."""
-        return "".join(NAME_ALPHABET[self.below(len(NAME_ALPHABET))] for _ in range(length))
+        return "".join([NAME_ALPHABET[self.below(len(NAME_ALPHABET))] for _ in range(length)])
 
     def uuid(self) -> str:
         """A version 4 UUID (RFC 9562)."""

@@ -5,15 +5,17 @@ and without an answer every call on it fails with ConnectionReset.
 """
 
 from collections.abc import Awaitable, Callable
+from contextlib import nullcontext
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from orrery.kernel.events import Message
 from orrery.kernel.network import Address, ConnectionReset, DeadlineExceeded, RpcError
-from orrery.kernel.tasks import Event, Queue, Task, TimeoutExpired, timeout
+from orrery.kernel.tasks import Event, Queue, Task, TimeoutExpired, fail, timeout
 from orrery.kernel.trace import Cause
 
 if TYPE_CHECKING:
     from orrery.kernel.connection import Certificate, End
+    from orrery.kernel.kernel import Kernel
     from orrery.kernel.process import Process
 
 
@@ -131,7 +133,8 @@ class _ServerConnection:
         if part == "request" or part == "stream":
             call = Call(self, message)
             self._calls[message.call] = call
-            call.task = self.end.process.spawn(self._answer(call), name=message.kind)
+            process = self.end.process
+            call.task = process.kernel.start_task(self._answer(call), message.kind, process, fail).drop_result()
         elif part == "ping":
             self.end.transmit("tcp", "PING ACK", None, part="pong", quiet=True)
         else:
@@ -190,15 +193,18 @@ def serve(
 # -- the caller's side
 
 
+_WITHOUT_TIMEOUT = nullcontext()
+
+
 class _Pending:
     """A call or stream that waits for its peer."""
 
     __slots__ = ("_kernel", "cause", "error", "items", "message", "settled")
 
-    def __init__(self, process: "Process", streaming: bool) -> None:
-        self._kernel = process.kernel
-        self.settled = Event(process.kernel)
-        self.items: Queue[Message | None] | None = Queue(process.kernel) if streaming else None
+    def __init__(self, kernel: "Kernel", items: Queue[Message | None] | None) -> None:
+        self._kernel = kernel
+        self.settled = Event(kernel)
+        self.items = items  # of a stream
         self.message: Message | None = None
         self.error: RpcError | None = None
         self.cause: Cause | None = None
@@ -277,16 +283,34 @@ class Channel:
 
         Raises ConnectionRefused, Unreachable, ConnectionReset, DeadlineExceeded, or RpcFailure with the peer's error.
         """
-        if timeout_ns is None:
-            return await self._call(kind, body, quiet)
-        guard = timeout(self._kernel, timeout_ns)
+        kernel = self._kernel
+        guard = None if timeout_ns is None else timeout(kernel, timeout_ns)
         try:
-            with guard:
-                return await self._call(kind, body, quiet)
+            with guard or _WITHOUT_TIMEOUT:
+                while (end := self._end) is None:
+                    await self._connected()
+                number = kernel.network.next_call()
+                pending = self._pending[number] = _Pending(kernel, None)
+                end.transmit(self._protocol, kind, body, part="request", call=number, quiet=quiet)
+                try:
+                    await pending.settled.wait()
+                except BaseException as error:
+                    if isinstance(error, TimeoutExpired) and self._end is not None:
+                        kernel.fault_causes.no_message_from(self._end)
+                    self._give_up(number)
+                    raise
         except TimeoutExpired:
-            if not guard.expired:
+            if guard is None or not guard.expired:
                 raise
-            raise DeadlineExceeded(f"no answer from {self.to.host}:{self.to.port} in {timeout_ns / 1e9:g} s") from None
+            limit_s = guard.duration_ns / 1e9
+            raise DeadlineExceeded(f"no answer from {self.to.host}:{self.to.port} in {limit_s:g} s") from None
+        assert pending.cause is not None
+        if pending.error is not None:
+            kernel.fault_causes.attribute_to(pending.cause.parent)
+            raise pending.error
+        assert pending.message is not None
+        kernel.cause = pending.cause
+        return pending.message.body
 
     async def stream(self, kind: str, body: object, *, timeout_ns: int | None = None, quiet: bool = False) -> Stream:
         """Open a stream. It is open as soon as the request is sent."""
@@ -298,7 +322,8 @@ class Channel:
                     await self._connected()
             except TimeoutExpired:
                 raise DeadlineExceeded(f"no connection to {self.to.host}:{self.to.port} in time") from None
-        number, pending = self._begin(streaming=True)
+        number = self._kernel.network.next_call()
+        pending = self._pending[number] = _Pending(self._kernel, Queue(self._kernel))
         self._transmit(kind, body, "stream", number, quiet)
         return Stream(self, number, pending)
 
@@ -310,32 +335,6 @@ class Channel:
             self._fail_all(ConnectionReset("the channel was closed"))
 
     # -- inside
-
-    async def _call(self, kind: str, body: object, quiet: bool) -> Any:
-        if self._end is None:
-            await self._connected()
-        number, pending = self._begin(streaming=False)
-        self._transmit(kind, body, "request", number, quiet)
-        try:
-            await pending.settled.wait()
-        except BaseException as error:
-            if isinstance(error, TimeoutExpired) and self._end is not None:
-                self._kernel.fault_causes.no_message_from(self._end)
-            self._give_up(number)
-            raise
-        if pending.error is not None:
-            assert pending.cause is not None
-            self._kernel.fault_causes.attribute_to(pending.cause.parent)
-            raise pending.error
-        message = pending.message
-        assert message is not None and pending.cause is not None
-        self._kernel.cause = pending.cause
-        return message.body
-
-    def _begin(self, *, streaming: bool) -> tuple[int, _Pending]:
-        number = self._kernel.network.next_call()
-        pending = self._pending[number] = _Pending(self._process, streaming)
-        return number, pending
 
     def _transmit(self, kind: str, body: object, part: str, number: int, quiet: bool) -> None:
         if self._end is not None:

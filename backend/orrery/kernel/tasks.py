@@ -8,6 +8,7 @@ wake.
 import types
 from collections import deque
 from collections.abc import Callable, Coroutine, Generator
+from functools import partial
 from types import TracebackType
 from typing import TYPE_CHECKING, Any, Generic, TypeVar
 
@@ -71,12 +72,19 @@ class Task:
 
     def park(self, wait: Any, token: int) -> None:
         """Begin a wait: for no time, or in a list of waiters. (`Kernel.run_until` handles sleeps itself.)"""
-        if self.done:
+        if wait is None:  # see `drop_result`
+            self._finish(None, None)
+        elif self.done:
             self._close()
         elif wait.__class__ is int:
             self.kernel.call_soon(self, token)
         else:
             wait.append((self, token))
+
+    def drop_result(self) -> "Task":
+        """Lets a new task end without an exception, which carries its result but is slow: `send` then returns None."""
+        self.send = partial(next, self.coro.__await__())
+        return self
 
     def end(self, end: BaseException) -> None:
         """The coroutine has returned or raised an error."""
