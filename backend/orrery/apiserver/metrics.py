@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter as Numbers
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from typing import TYPE_CHECKING
 
 from orrery.client.metrics import add_build_info, add_process_metrics
@@ -28,6 +28,11 @@ _VERBS = {"get": "GET", "list": "LIST", "watch": "WATCH", "create": "POST", "upd
           "delete": "DELETE", "deletecollection": "DELETECOLLECTION"}  # fmt: skip
 _STREAMS = ("exec", "attach", "portforward", "log", "proxy")
 _OF_KIND = ("group", "version", "resource", "subresource", "scope")
+MAX_SERIES = 5_000  # types of requests; clients can invent paths, so further ones are counted together
+_OTHER = ("other",) * (1 + len(_OF_KIND))
+
+# For one type of request: the labels of its counter, and what observes its whole and its own duration.
+_Series = tuple[Labels, Callable[[int], None], Callable[[int], None]]
 
 
 class ServerMetrics:
@@ -35,6 +40,8 @@ class ServerMetrics:
 
     def __init__(self, server: ApiServer) -> None:
         self._server = server
+        self._kernel = server.process.kernel
+        self._series: dict[tuple[Labels, bool, int, bool], _Series] = {}
         metrics, self.health = Metrics(), HealthMetrics()
         self.all = metrics
         self.text = metrics.text
@@ -86,16 +93,30 @@ class ServerMetrics:
 
     def count(self, exchange: Exchange, code: int) -> None:
         """Counts an answered request."""
-        verb, *rest = _target(exchange.info)
-        labels = (verb, "All" if exchange.dry_run else "", *rest, "apiserver")
-        self._requests.add(*labels, str(code))
-        if code == TOO_MANY or (code == TIMED_OUT and not exchange.call.streaming):
-            self._terminations.add(verb, *rest, "apiserver", str(code))
-        if not exchange.call.streaming:
-            duration_ns, ticket = self._server.process.now_ns - exchange.started_ns, exchange.ticket
-            queued_ns = max(0, ticket.started_ns - ticket.arrived_ns) if ticket is not None else 0
-            self._durations.observe(duration_ns, *labels)
-            self._objectives.observe(duration_ns - queued_ns - exchange.webhooks_ns, verb, *rest, "apiserver")
+        streaming = exchange.call.streaming
+        key = (_target(exchange.info), exchange.dry_run, code, streaming)
+        series = self._series.get(key)
+        if series is None:
+            if len(self._series) >= MAX_SERIES:
+                key = (_OTHER, *key[1:])
+            series = self._series[key] = self._series_of(*key)
+        labels, observe_duration, observe_objective = series
+        requests = self._requests.values
+        requests[labels] = requests.get(labels, 0) + 1
+        if code == TOO_MANY or (code == TIMED_OUT and not streaming):
+            self._terminations.add(*key[0], "apiserver", str(code))
+        duration_ns, ticket = self._kernel.now_ns - exchange.started_ns, exchange.ticket
+        observe_duration(duration_ns)
+        if ticket is not None and ticket.started_ns > ticket.arrived_ns:
+            duration_ns -= ticket.started_ns - ticket.arrived_ns
+        observe_objective(duration_ns - exchange.webhooks_ns)
+
+    def _series_of(self, target: Labels, dry_run: bool, code: int, streaming: bool) -> _Series:
+        verb, *rest = target
+        labels = (verb, "All" if dry_run else "", *rest, "apiserver")
+        if streaming:
+            return (*labels, str(code)), _ignore, _ignore
+        return (*labels, str(code)), self._durations.observer(*labels), self._objectives.observer(*target, "apiserver")
 
     def count_certificate(self, until_ns: int) -> None:
         """A client has shown a certificate that is valid until then."""
@@ -111,6 +132,10 @@ class ServerMetrics:
 
     def _objects(self) -> Mapping[Labels, float]:
         return {(kind.group, kind.plural): len(self._server.cacher.stored(kind)) for kind in RESOURCES}
+
+
+def _ignore(duration_ns: int) -> None:
+    """Streams have no duration."""
 
 
 def _target(info: RequestInfo) -> Labels:

@@ -215,10 +215,11 @@ class ApiClient:
     async def request(self, request: ApiRequest) -> ApiResponse:
         """Sends a request once, as it is; gives the answer, also if it is a failure."""
         kind = f"{request.method} {request.path}"
-        begin_ns = self.process.now_ns
+        kernel = self.process.kernel
+        begin_ns = kernel.now_ns
         answer = await self._channel.call(kind, request, timeout_ns=self._timeout_ns, quiet=request.quiet)
         assert isinstance(answer, ApiResponse)
-        self.durations.observe(self.process.now_ns - begin_ns, self._address, request.method)
+        self.durations.observe(kernel.now_ns - begin_ns, self._address, request.method)
         self._note(request, answer)
         return answer
 

@@ -99,7 +99,7 @@ class Correlator:
 def _subject(event: Document) -> _Key:
     """The component and the object of an Event."""
     source, involved = event["source"], event["involvedObject"]
-    return (source["component"], source.get("host", ""), *(involved.get(name, "") for name in _INVOLVED))
+    return (source["component"], source.get("host", ""), *[involved.get(name, "") for name in _INVOLVED])
 
 
 def _remember(known: OrderedDict[K, V], key: K, value: V) -> None:

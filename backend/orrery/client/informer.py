@@ -13,7 +13,7 @@ from typing import Any
 from orrery.client.api import ApiClient, Document
 from orrery.client.events import CacheSynced
 from orrery.kernel import MILLISECOND, NO_CAUSE, SECOND, RpcError, StreamEnded, Task, TimeoutExpired, sleep
-from orrery.machinery.objects import name_of, namespace_of, resource_version_of
+from orrery.machinery.objects import name_of, namespace_of
 from orrery.machinery.resources import Resource
 from orrery.machinery.wire import StatusError
 
@@ -215,7 +215,7 @@ class Informer:
             for on_add, _, _ in self._handlers:
                 if on_add is not None:
                     self._call_handler(on_add, obj)
-        elif resource_version_of(old) != resource_version_of(obj):
+        elif old["metadata"]["resourceVersion"] != obj["metadata"]["resourceVersion"]:
             for _, on_update, _ in self._handlers:
                 if on_update is not None:
                     self._call_handler(on_update, old, obj)

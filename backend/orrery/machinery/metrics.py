@@ -39,24 +39,32 @@ class Counter:
 class Histogram:
     """Durations by label values, in buckets with these upper bounds in seconds."""
 
-    __slots__ = ("_bounds_ns", "bounds", "counts", "sums_ns")
+    __slots__ = ("_bounds_ns", "bounds", "series")
 
     def __init__(self, bounds: Sequence[float]) -> None:
         self.bounds = tuple(bounds)
         self._bounds_ns = [round(bound * SECOND_NS) for bound in bounds]
-        self.counts: dict[Labels, list[int]] = {}
-        self.sums_ns: dict[Labels, int] = {}
+        self.series: dict[Labels, list[int]] = {}  # the count of each bucket, then the sum in nanoseconds
 
     def begin(self, *labels: str) -> list[int]:
         """Shows zeros until something is observed."""
-        self.sums_ns[labels] = 0
-        counts = self.counts[labels] = [0] * (len(self.bounds) + 1)
-        return counts
+        series = self.series[labels] = [0] * (len(self.bounds) + 2)
+        return series
 
     def observe(self, duration_ns: int, *labels: str) -> None:
-        counts = self.counts.get(labels) or self.begin(*labels)
-        counts[bisect_left(self._bounds_ns, duration_ns)] += 1
-        self.sums_ns[labels] += duration_ns
+        series = self.series.get(labels) or self.begin(*labels)
+        series[bisect_left(self._bounds_ns, duration_ns)] += 1
+        series[-1] += duration_ns
+
+    def observer(self, *labels: str) -> Callable[[int], None]:
+        """`observe` for labels that are used very often: it does not look them up again."""
+        series, bounds_ns = self.series.get(labels) or self.begin(*labels), self._bounds_ns
+
+        def observe(duration_ns: int) -> None:
+            series[bisect_left(bounds_ns, duration_ns)] += 1
+            series[-1] += duration_ns
+
+        return observe
 
 
 class _Several:
@@ -71,7 +79,7 @@ class _Several:
         found = self._read()
         result = Histogram(next(iter(found.values())).bounds if found else ())
         for value, histogram in found.items():
-            result.counts[value,], result.sums_ns[value,] = histogram.counts[()], histogram.sums_ns[()]
+            result.series[value,] = histogram.series[()]
         return result
 
 
@@ -118,7 +126,7 @@ class Metrics:
         if isinstance(source, _Several):
             source = source.together()
         if isinstance(source, Histogram):
-            lines = [line for values in sorted(source.counts) for line in _buckets(name, labels, values, source)]
+            lines = [line for values in sorted(source.series) for line in _buckets(name, labels, values, source)]
         else:
             found = source.read() if isinstance(source, Counter) else source()
             lines = [f"{name}{written(labels, values)} {number(found[values])}\n" for values in sorted(found)]
@@ -128,11 +136,12 @@ class Metrics:
 
 
 def _buckets(name: str, labels: Labels, values: Labels, histogram: Histogram) -> Iterator[str]:
-    below, counts = 0, histogram.counts[values]
+    *counts, sum_ns = histogram.series[values]
+    below = 0
     for bound, count in zip((*(f"{bound:g}" for bound in histogram.bounds), "+Inf"), counts, strict=True):
         below += count
         yield f"{name}_bucket{written(labels, values, le=bound)} {below}\n"
-    yield f"{name}_sum{written(labels, values)} {number(histogram.sums_ns[values] / SECOND_NS)}\n"
+    yield f"{name}_sum{written(labels, values)} {number(sum_ns / SECOND_NS)}\n"
     yield f"{name}_count{written(labels, values)} {below}\n"
 
 

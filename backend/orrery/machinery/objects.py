@@ -35,8 +35,9 @@ def uid_of(obj: Mapping[str, Any]) -> str:
 
 def key_of(obj: Mapping[str, Any]) -> str:
     """``namespace/name``, or only the name for cluster-scoped objects."""
-    namespace = namespace_of(obj)
-    return f"{namespace}/{name_of(obj)}" if namespace else name_of(obj)
+    metadata = obj.get("metadata") or _EMPTY
+    namespace, name = metadata.get("namespace", ""), metadata.get("name", "")
+    return f"{name}" if namespace == "" else f"{namespace}/{name}"
 
 
 def resource_version_of(obj: Mapping[str, Any]) -> int:

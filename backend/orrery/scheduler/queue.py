@@ -155,8 +155,10 @@ class SchedulingQueue:
         self._hinted: dict[str, int] | None = None  # built at the first use, after extenders added their hints
 
     def __contains__(self, uid: str) -> bool:
-        heaps = (self._active, self._backoff, self._errors)
-        return uid in self._unschedulable or any(uid in heap.members for heap in heaps)
+        return (
+            uid in self._unschedulable or uid in self._active.members or uid in self._backoff.members
+            or uid in self._errors.members
+        )  # fmt: skip
 
     def add(self, pod: PodInfo, now: int, cause: Cause = NO_CAUSE) -> None:
         """Adds a new Pod to the active queue."""
@@ -239,7 +241,8 @@ class SchedulingQueue:
             return 0
         for seen in self._in_flight.values():
             seen.append((event, cause))
-        if not any(self._profiles[profile].concerns(plugins, event) for profile, plugins in self._refusals):
+        refusals = self._refusals
+        if not refusals or not any(self._profiles[profile].concerns(plugins, event) for profile, plugins in refusals):
             return 0  # thousands of Pods may be gated, and every binding is an event
         woken = [item for item in self._unschedulable.values() if only(item.pod) and self._may_cure(item, event)]
         for item in woken:

@@ -100,7 +100,7 @@ def validating(write: Write) -> tuple[AdmissionPlugin, ...]:
 def needed(write: Write, plugins: tuple[AdmissionPlugin, ...]) -> list[AdmissionPlugin]:
     """Those that have something to do."""
     kinds = write.exchange.server.cacher.kinds
-    return [each for each in plugins if not each.needs or kinds[each.needs].objects or kinds[each.needs].unreadable]
+    return [each for each in plugins if not each.needs or (kind := kinds[each.needs]).objects or kind.unreadable]
 
 
 @cache

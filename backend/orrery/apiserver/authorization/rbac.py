@@ -12,11 +12,14 @@ from typing import NamedTuple, Protocol
 from orrery.apiserver.authorization.decision import NO_OPINION, Attributes, AuthorizationDecision
 from orrery.apiserver.identity import User
 from orrery.machinery.objects import Document, name_of, namespace_of
-from orrery.machinery.rbac import SERVICE_ACCOUNT, PolicyRule, allows, applies_to
+from orrery.machinery.rbac import SERVICE_ACCOUNT, PolicyRule, RequestedAction, allows, applies_to
 from orrery.machinery.resources import CLUSTERROLEBINDINGS, CLUSTERROLES, ROLEBINDINGS, ROLES, Resource
 
 KINDS = (CLUSTERROLEBINDINGS, CLUSTERROLES, ROLEBINDINGS, ROLES)
 _MAX_KEPT = 1024
+_MAX_ACTIONS = 256  # remembered for each user and namespace
+
+_Candidate = tuple[Sequence[str], AuthorizationDecision]  # the names to which a rule is limited, and its decision
 
 
 class PolicySource(Protocol):
@@ -37,10 +40,12 @@ class Grant(NamedTuple):
 
 
 class Grants(NamedTuple):
-    """All rules of a user for one namespace, and what is wrong with their bindings."""
+    """All rules of a user for one namespace, and what is wrong with their bindings. ``by_action`` remembers the rules
+    that cover an action, whatever the object's name."""
 
     rules: tuple[Grant, ...]
     errors: tuple[str, ...]
+    by_action: dict[tuple[str, ...], list[_Candidate]]
 
 
 class RbacAuthorizer:
@@ -54,9 +59,15 @@ class RbacAuthorizer:
     def decide(self, request: Attributes) -> AuthorizationDecision:
         """Allowed, or no opinion."""
         action, grants = request.action, self.grants(request.user, request.info.namespace)
-        for grant in grants.rules:
-            if allows(grant.rule, action):
-                return AuthorizationDecision(True, f"RBAC: allowed by {grant.source}")
+        unnamed = (action.verb, action.group, action.resource, action.subresource, action.path)
+        candidates = grants.by_action.get(unnamed)
+        if candidates is None:
+            if len(grants.by_action) >= _MAX_ACTIONS:
+                grants.by_action.clear()
+            candidates = grants.by_action[unnamed] = _candidates(grants, action)
+        for names, decision in candidates:
+            if not names or action.name in names:
+                return decision
         if not grants.errors:
             return NO_OPINION
         errors = grants.errors[0] if len(grants.errors) == 1 else f"[{', '.join(grants.errors)}]"
@@ -95,7 +106,7 @@ class RbacAuthorizer:
                 continue
             source = _described(binding, subject)
             rules += [Grant(rule, source) for rule in found]
-        return Grants(tuple(rules), tuple(errors))
+        return Grants(tuple(rules), tuple(errors), {})
 
     def _bindings(self, namespace: str) -> Iterator[tuple[Document, str]]:
         for binding in self._source.listed(CLUSTERROLEBINDINGS):
@@ -103,6 +114,16 @@ class RbacAuthorizer:
         if namespace:
             for binding in self._source.listed(ROLEBINDINGS, namespace):
                 yield binding, namespace
+
+
+def _candidates(grants: Grants, action: RequestedAction) -> list[_Candidate]:
+    """The rules that cover the action for at least one name, in order."""
+    found = []
+    for rule, source in grants.rules:
+        names = (rule.get("resourceNames") or ()) if action.resource else ()
+        if allows(rule, action._replace(name=names[0]) if names else action):
+            found.append((names, AuthorizationDecision(True, f"RBAC: allowed by {source}")))
+    return found
 
 
 def _described(binding: Document, subject: Document) -> str:

@@ -83,7 +83,7 @@ class BindingCycle:
             if status.code is Code.WAIT:
                 self._permits.hold(placed, waits)
         if status.code in (Code.SUCCESS, Code.WAIT):
-            self._process.spawn(self._bind(binding, handle), name=f"bind {placed.key}")
+            self._process.spawn(self._bind(binding, handle), name=f"bind {placed.key}").drop_result()
         else:
             self._roll_back(binding, status)
 
