@@ -1,4 +1,4 @@
-"""``kubectl debug`` creates the container, the copy or the node's Pod, and says how to use it without attaching."""
+"""``kubectl debug`` creates the container, the copy or the node's Pod, and attaches to it."""
 
 from __future__ import annotations
 
@@ -18,22 +18,23 @@ def terminal() -> TerminalClient:
 
 
 def see(name: str) -> Any:
-    return json.loads(terminal().run(f"kubectl get pod {name} -o json"))
+    other = TerminalClient(terminal().simulation)
+    return json.loads(other.run(f"kubectl get pod {name} -o json"))
 
 
 def test_an_ephemeral_container_sees_the_processes_of_its_target() -> None:
     user = terminal()
     printed = user.run("kubectl debug -it web --image=busybox:1.36 --target=web -c look --profile=general")
-    assert 'Targeting container "web"' in printed and "kubectl exec web -c look -- COMMAND" in printed
-    user.wait(5)
-    assert "nginx: master process" in user.run("kubectl exec web -c look -- ps")
+    assert 'Targeting container "web"' in printed and user.kind == "reading"
+    assert "nginx: master process" in user.run("ps")
     pod = see("web")
     (container,) = pod["spec"]["ephemeralContainers"]
     assert container["targetContainerName"] == "web" and container["stdin"] and container["tty"]
     assert container["securityContext"] == {"capabilities": {"add": ["SYS_PTRACE"]}}
     assert "running" in pod["status"]["ephemeralContainerStatuses"][0]["state"]
+    user.run("exit")
     printed = user.run("kubectl debug web --image=busybox:1.36 --profile=restricted -- sleep 1")
-    assert "Defaulting debug container name to debugger-" in printed and "attached" not in printed
+    assert "Defaulting debug container name to debugger-" in printed and user.kind == "ready"
     assert len(see("web")["spec"]["ephemeralContainers"]) == 2
 
 
@@ -54,8 +55,8 @@ def test_a_node_is_debugged_by_a_pod_with_its_files() -> None:
     printed = user.run("kubectl debug node/worker-1 -i --image=busybox:1.36 --profile=sysadmin")
     name = printed.split()[3]
     assert printed.startswith(f"Creating debugging pod {name} with container debugger on node worker-1.\n")
-    user.run(f"kubectl wait --for=condition=Ready pod/{name}")
-    assert user.run(f"kubectl exec {name} -- cat /host/etc/hostname") == "worker-1\n"
+    assert user.run("cat /host/etc/hostname") == "worker-1\n"
+    user.run("exit")
     spec = see(name)["spec"]
     assert (spec["nodeName"], spec["hostPID"], spec["hostNetwork"]) == ("worker-1", True, True)
     assert spec["containers"][0]["securityContext"] == {"privileged": True}

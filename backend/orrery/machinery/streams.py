@@ -4,6 +4,9 @@ Each is ``{"channel": NUMBER, "data": ...}`` with the numbers of ``v5.channel.k8
 (`orrery.machinery.byte_text`). The server's first message is ``STARTED``; its last one of a command, on channel
 ``ERROR``, is a Status.
 
+A client that edits and shows lines itself, as the page's terminal does, adds ``"shown": true`` to its input: the
+container's terminal does not echo it.
+
 Connections of ``portforward`` add ``"connection": NUMBER``. A client opens one with ``"port"``; ``CLOSE`` ends it.
 """
 

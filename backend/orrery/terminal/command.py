@@ -20,6 +20,16 @@ class InputStream(Protocol):
         """The next part of the text, with its line feeds; None at the end."""
 
 
+class Keyboard(Protocol):
+    """The person at the terminal, for a command that talks with them."""
+
+    on_interrupt: Callable[[], bool] | None
+    """Gets Ctrl-C first. If it returns True, the command goes on."""
+
+    async def next_typed(self) -> str | None:
+        """The next line; None for each Ctrl-D."""
+
+
 @dataclass(frozen=True, slots=True)
 class Invocation:
     """One call of a command. The command awaits everything on the kernel. Ctrl-C cancels its task, so it cleans up in
@@ -33,6 +43,7 @@ class Invocation:
     columns: int = 120
     is_terminal: bool = True  # stdout goes to the terminal, not into a pipe
     files: Mapping[str, str] = field(default_factory=dict)  # in the working directory, by name
+    keyboard: Keyboard | None = None
 
 
 Command = Callable[[Invocation], Awaitable[int]]

@@ -58,24 +58,32 @@ class TerminalSession:
         self._driver: Task | None = None
         self._stages: list[RunningCommand] = []
         self._interrupted = False
+        self._begun = ""  # the output since the last line feed: the prompt of a command that reads
         self.kind: PromptKind = "ready"
+        self.on_interrupt: Callable[[], bool] | None = None
 
     # -- from the keyboard
 
     def take_line(self, text: str) -> None:
+        self._begun = ""
         if self._driver is not None:
             if len(self._typed) < MAX_TYPED:
                 self._typed.put(text)
+            if self.kind == "reading":
+                self._prompt("busy")
         else:
             self._begin(text)
 
     def interrupt(self) -> None:
         """Ctrl-C: cancels the running commands, and drops unfinished lines."""
-        self._pending = ""
+        self._pending = self._begun = ""
         while len(self._typed):
             self._typed.get_nowait()
         if self._driver is None:
             self._prompt("ready")
+            return
+        if self.on_interrupt is not None and self.on_interrupt():
+            self.tell_prompt()
             return
         again, self._interrupted = self._interrupted, True
         for stage in self._stages:
@@ -86,6 +94,7 @@ class TerminalSession:
 
     def end_of_input(self) -> None:
         """Ctrl-D on an empty line."""
+        self._begun = ""
         if self._driver is not None:
             self._typed.put(None)
         elif self._pending:
@@ -226,6 +235,7 @@ class TerminalSession:
             columns=self.columns,
             is_terminal=after is None and not writers,
             files=ReadableFiles(shell.files),
+            keyboard=self,
         )
 
         def ended() -> None:
@@ -320,13 +330,18 @@ class TerminalSession:
     # -- output
 
     def _print(self, text: str) -> None:
+        begun = (self._begun + text).rpartition("\n")[2]
+        self._begun = begun[len(begun) - len(begun) % self.columns :]  # its last row on the screen
         if self.observer is not None:
             self.observer.on_output(text)
+        if self.kind == "reading":
+            self.tell_prompt()
 
     def _prompt(self, kind: PromptKind) -> None:
         self.kind = kind
         if self.observer is not None:
-            self.observer.on_prompt(kind, self.prompt_text() if kind == "ready" else "> " if kind == "more" else "")
+            texts = {"ready": self.prompt_text(), "more": "> ", "reading": self._begun}
+            self.observer.on_prompt(kind, texts.get(kind, ""))
 
     async def next_typed(self) -> str | None:
         """The next line that is typed for the running command; None at the end of the input."""

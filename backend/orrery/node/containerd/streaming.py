@@ -45,6 +45,8 @@ class StreamClient:
             channel, data = item["channel"], item.get("data")
             if channel == RESIZE and terminal is not None:
                 terminal.size = (int(data["Width"]), int(data["Height"]))
+            elif channel == STDIN and stdin is not None and terminal is not None and item.get("shown"):
+                terminal.take_shown(data)
             elif channel == STDIN and stdin is not None:
                 terminal.type(data) if terminal is not None else stdin.feed(data)
             elif channel == CLOSE and stdin is not None:

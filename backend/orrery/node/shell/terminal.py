@@ -39,6 +39,15 @@ class ContainerTerminal:
         for key in _KEY.findall(text):
             self._press(key)
 
+    def take_shown(self, text: str) -> None:
+        """Takes a whole line, Ctrl+C or Ctrl+D, which the client has shown itself."""
+        if text == "\x03":
+            self._stdin.on_interrupt()
+        elif text == "\x04":
+            self._stdin.stop()
+        else:
+            self._pass(text)
+
     def _press(self, key: str) -> None:
         if key in "\r\n":
             self._enter()

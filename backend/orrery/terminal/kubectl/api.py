@@ -13,7 +13,7 @@ from typing import Any, NamedTuple
 import orjson
 
 from orrery.client.api import JSON, ApiClient, Document, failure
-from orrery.kernel import SECOND, Process, RpcError
+from orrery.kernel import SECOND, Process, RpcError, Stream
 from orrery.machinery.resources import Resource
 from orrery.machinery.wire import ApiRequest, StatusError
 from orrery.terminal.kubectl.config import KubeconfigContext
@@ -75,17 +75,25 @@ class Api(ApiClient):
         return [typed(resource, item) for page in pages for item in page.get("items") or ()]
 
     @asynccontextmanager
-    async def follow(
+    async def connect(
         self, method: str, path: str, query: Mapping[str, str], body: object = None, *, accept: str = "*/*"
-    ) -> AsyncIterator[AsyncIterator[Any]]:
-        """A followed log, or a command: a context whose value yields the output until it ends."""
+    ) -> AsyncIterator[Stream]:
+        """A context whose value is an open stream. StatusError."""
         answer, stream = await self.stream(self.prepare(method, path, query, body, accept=accept))
         try:
             if not answer.ok:
                 raise failure(answer)
-            yield _until_end(stream.next)
+            yield stream
         finally:
             stream.close()
+
+    @asynccontextmanager
+    async def follow(
+        self, method: str, path: str, query: Mapping[str, str], body: object = None, *, accept: str = "*/*"
+    ) -> AsyncIterator[AsyncIterator[Any]]:
+        """A followed log: a context whose value yields the output until it ends."""
+        async with self.connect(method, path, query, body, accept=accept) as stream:
+            yield _until_end(stream.next)
 
     @asynccontextmanager
     async def changes(

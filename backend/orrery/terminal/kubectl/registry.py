@@ -3,6 +3,7 @@
 from orrery.terminal.kubectl.verb import Verb
 from orrery.terminal.kubectl.verbs import (
     apply,
+    attach,
     auth,
     autoscale,
     certificate,
@@ -22,6 +23,7 @@ from orrery.terminal.kubectl.verbs import (
     label,
     logs,
     nodes,
+    replace,
     rollout,
     run,
     scale,
@@ -38,10 +40,10 @@ GROUPS: tuple[tuple[str, tuple[Verb, ...]], ...] = (
         certificate.VERB, cluster.CLUSTER_INFO, top.VERB, nodes.CORDON, nodes.UNCORDON, drain.VERB, nodes.TAINT,
     )),
     ("Troubleshooting and Debugging Commands", (
-        describe.VERB, logs.VERB, cluster.ATTACH, exec_.VERB, cluster.PORT_FORWARD, cluster.CP, auth.VERB,
+        describe.VERB, logs.VERB, attach.VERB, exec_.VERB, cluster.PORT_FORWARD, cluster.CP, auth.VERB,
         debug.VERB, events.VERB,
     )),
-    ("Advanced Commands", (diff.VERB, apply.VERB, scale.PATCH, scale.REPLACE, wait.VERB)),
+    ("Advanced Commands", (diff.VERB, apply.VERB, scale.PATCH, replace.VERB, wait.VERB)),
     ("Settings Commands", (label.LABEL, label.ANNOTATE, cluster.COMPLETION)),
     ("Other Commands", (
         discovery.API_RESOURCES, discovery.API_VERSIONS, cluster.CONFIG, cluster.OPTIONS, cluster.VERSION,

@@ -174,7 +174,7 @@ async def _impossible(kubectl: Kubectl) -> int:
         raise usage(word, "TYPE/NAME and list of ports are required for port-forward")
     if word == "cp" and len(words) != 2:
         raise error("source and destination are required")
-    raise error(f"{kubectl.verb.name} needs a terminal or a port of this machine, and the simulation has none")
+    raise error(f"{word} works only with a real kubectl, on your own machine: 'orrery kubeconfig' connects it")
 
 
 CLUSTER_INFO = Verb("cluster-info", "Display cluster information", "", cluster_info)
@@ -208,8 +208,6 @@ EDIT = Verb("edit", "Edit a resource on the server", "(RESOURCE/NAME | -f FILENA
 COMPLETION = Verb("completion", "Output shell completion code for the specified shell (bash, zsh, fish, or powershell)",
                   "SHELL", completion)
 OPTIONS = Verb("options", "Print the list of flags inherited by all commands", "[flags]", options)
-ATTACH = Verb("attach", "Attach to a running container", "(POD | TYPE/NAME) -c CONTAINER", _impossible,
-              completes="pod")
 PORT_FORWARD = Verb("port-forward", "Forward one or more local ports to a pod",
                     "TYPE/NAME [LOCAL_PORT:]REMOTE_PORT", _impossible, completes="pod")
 CP = Verb("cp", "Copy files and directories to and from containers", "<file-spec-src> <file-spec-dest>", _impossible)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from orrery.machinery.client_apply import with_last_applied
 from orrery.machinery.wire import StatusError
-from orrery.terminal.kubectl import dryrun, manifests
+from orrery.terminal.kubectl import dryrun, manifests, raw
 from orrery.terminal.kubectl.errors import ErrorList, error, usage, with_source
 from orrery.terminal.kubectl.flags import Flag
 from orrery.terminal.kubectl.naming import printed_name
@@ -20,6 +20,8 @@ async def run(kubectl: Kubectl) -> int:
         if kubectl.arguments:
             raise usage("create", f"Unexpected args: [{' '.join(kubectl.arguments)}]")
         raise error("must specify one of -f and -k")
+    if flags["raw"]:
+        return await raw.send_file(kubectl, "POST")
     teller, validation = ResultPrinter(kubectl), manifests.field_validation(kubectl)
     listed = await manifests.read(
         kubectl, flags["filename"], kubectl.namespace, enforce=flags.given("namespace"), noun="create"
@@ -48,7 +50,7 @@ VERB = Verb(
         key=lambda verb: verb.name,
     )),
     flags=(
-        *manifests.FILES, formats.OUTPUT, dryrun.FLAG,
+        *manifests.FILES, formats.OUTPUT, dryrun.FLAG, raw.flag("POST"),
         Flag("save-config", False, "If true, save the configuration of the object in its annotation.", "bool"),
         Flag("validate", "strict", "Must be one of: strict (or true), warn, ignore (or false).", without="strict"),
     ),

@@ -1,7 +1,4 @@
-"""``kubectl debug``: a container for debugging, in a running Pod, in a copy of it, or on a node.
-
-The page's terminal cannot be attached to a container. With ``-i`` the command says what to type instead.
-"""
+"""``kubectl debug``: a container for debugging, in a running Pod, in a copy of it, or on a node."""
 
 from __future__ import annotations
 
@@ -17,6 +14,7 @@ from orrery.terminal.kubectl.errors import ErrorList, error
 from orrery.terminal.kubectl.finding import Found, find
 from orrery.terminal.kubectl.flags import Flag
 from orrery.terminal.kubectl.verb import Kubectl, Verb
+from orrery.terminal.kubectl.verbs.attach import attach_when_started
 from orrery.terminal.kubectl.verbs.debug_profiles import (
     KEEPS,
     PROFILES,
@@ -59,12 +57,8 @@ async def run(kubectl: Kubectl) -> int:
             pod, name = await _in_copy(kubectl, each, command, custom)
         else:
             pod, name = await _in_pod(kubectl, each, command, custom)
-        if name and (flags["stdin"] or flags["attach"]):
-            place = f" -n {pod['metadata']['namespace']}" if flags.given("namespace") else ""
-            kubectl.err(
-                "This terminal cannot be attached to a container. Type each command for it instead: "
-                f"kubectl exec{place} {pod['metadata']['name']} -c {name} -- COMMAND\n"
-            )
+        if name and (flags["attach"] if flags.given("attach") else flags["stdin"]):
+            await attach_when_started(kubectl, pod, name)
     if errors:
         raise ErrorList(errors)
     return 0
@@ -267,7 +261,7 @@ VERB = Verb(
         Flag("arguments-only", False, "Pass everything after -- to the container as args, not as its command.", "bool"),
         Flag("stdin", False, "Keep stdin open on the container, even if nothing is attached.", "bool", "i"),
         Flag("tty", False, "Allocate a TTY for the debugging container.", "bool", "t"),
-        Flag("attach", False, "Attach to the container when it runs. This terminal cannot.", "bool"),
+        Flag("attach", False, "Attach to the container when it runs.", "bool"),
         Flag("quiet", False, "Suppress informational messages.", "bool", "q"),
     ),
     examples="""

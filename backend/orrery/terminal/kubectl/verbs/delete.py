@@ -6,7 +6,7 @@ from typing import Any
 
 from orrery.kernel import SECOND, TimeoutExpired
 from orrery.machinery.wire import StatusError
-from orrery.terminal.kubectl import dryrun
+from orrery.terminal.kubectl import dryrun, raw
 from orrery.terminal.kubectl.errors import ErrorList, Failure, error, with_source
 from orrery.terminal.kubectl.finding import FINDING, Found, find
 from orrery.terminal.kubectl.flags import Flag
@@ -25,32 +25,39 @@ _IMMEDIATE = (
 async def run(kubectl: Kubectl) -> int:
     flags = kubectl.flags
     if flags["raw"]:
-        answer = await kubectl.api.ask("DELETE", flags["raw"])
-        kubectl.out(str(answer))
-        return 0
+        return await (raw.send_file if flags["filename"] else raw.send)(kubectl, "DELETE")
     grace_s = _grace_s(kubectl)
     if flags["output"] not in ("", "name"):
         raise error("unexpected -o output mode: " + flags["output"] + ". We only support '-o name'")
-    dry = dryrun.strategy(kubectl)
+    dryrun.strategy(kubectl)  # refuses a wrong value before any request
     found, errors = await find(kubectl, fetch=False, named=True)
     if not found and not errors:
         kubectl.out("No resources found\n")
         return 0
+    wait_ns = (flags["timeout"] or WEEK_NS) if flags["wait"] else 0
+    await delete_all(kubectl, found, errors, grace_s, wait_ns, ignores_missing=flags["ignore-not-found"])
+    return 0
+
+
+async def delete_all(
+    kubectl: Kubectl, found: list[Found], errors: list[Exception], grace_s: int, wait_ns: int, *, ignores_missing: bool
+) -> None:
+    """Deletes objects, and waits until they are gone unless ``wait_ns`` is 0. Raises ``errors`` with its own."""
+    dry = dryrun.strategy(kubectl)
     gone: list[tuple[Found, str]] = []
     for item in found:
         try:
             uid = await _delete(kubectl, item, dry, grace_s)
         except StatusError as problem:
-            if not (problem.code == 404 and flags["ignore-not-found"]):
+            if not (problem.code == 404 and ignores_missing):
                 errors.append(with_source(problem, "deleting", item.source) if item.source else problem)
             continue
         _print_result(kubectl, item, dry, grace_s)
         gone.append((item, uid))
-    if flags["wait"] and dry == "none":
-        await wait_gone(kubectl, gone, flags["timeout"] or WEEK_NS)
+    if wait_ns and dry == "none":
+        await wait_gone(kubectl, gone, wait_ns)
     if errors:
         raise ErrorList(errors)
-    return 0
 
 
 def _grace_s(kubectl: Kubectl) -> int:
@@ -132,19 +139,22 @@ async def _wait_until_deleted(kubectl: Kubectl, item: Found, uid: str) -> None:
                     return
 
 
+DELETING = (
+    Flag("grace-period", -1, "Period of time in seconds given to the resource to terminate gracefully.", "int"),
+    Flag("timeout", 0, "The length of time to wait before giving up on a delete.", "duration"),
+    Flag("cascade", "background", 'Must be "background", "orphan", or "foreground".', without="background"),
+)
 VERB = Verb(
     "delete", "Delete resources by file names, stdin, resources and names, or by resources and label selector",
     "([-f FILENAME] | [-k DIRECTORY] | TYPE [(NAME | -l label | --all)])", run, writes=True, completes="resource",
     flags=(
         *FINDING, formats.OUTPUT, dryrun.FLAG,
-        Flag("grace-period", -1, "Period of time in seconds given to the resource to terminate gracefully.", "int"),
+        *DELETING,
         Flag("force", False, "If true, immediately remove resources from API and bypass graceful deletion.", "bool"),
         Flag("now", False, "If true, resources are signaled for immediate shutdown.", "bool"),
         Flag("wait", True, "If true, wait for resources to be gone before returning.", "bool"),
-        Flag("timeout", 0, "The length of time to wait before giving up on a delete.", "duration"),
-        Flag("cascade", "background", 'Must be "background", "orphan", or "foreground".', without="background"),
         Flag("ignore-not-found", False, 'Treat "resource not found" as a successful delete.', "bool"),
-        Flag("raw", "", "Raw URI to DELETE to the server."),
+        raw.flag("DELETE"),
     ),
     examples="""
 # Delete a pod using the type and name specified in pod.json

@@ -4,14 +4,12 @@ from __future__ import annotations
 
 from typing import Any
 
-import orjson
-
-from orrery.client.api import JSON, failure
+from orrery.client.api import JSON
 from orrery.machinery.jsonpath import PathError, Template, relaxed
 from orrery.machinery.quantity import is_valid, nano
 from orrery.machinery.resources import Resource
 from orrery.machinery.wire import StatusError
-from orrery.terminal.kubectl import manifests
+from orrery.terminal.kubectl import manifests, raw
 from orrery.terminal.kubectl.api import TABLE, WatchChange, typed
 from orrery.terminal.kubectl.errors import ErrorList, Failure, error, usage
 from orrery.terminal.kubectl.finding import ALL_NAMESPACES, FIELD_SELECTOR, SELECTOR, namespace_for
@@ -35,7 +33,7 @@ _NOTHING = (
 async def run(kubectl: Kubectl) -> int:
     flags = kubectl.flags
     if flags["raw"]:
-        return await _raw(kubectl, flags["raw"])
+        return await _raw(kubectl)
     watches = flags["watch"] or flags["watch-only"]
     if flags["output-watch-events"] and not watches:
         raise error("--output-watch-events option can only be used with --watch or --watch-only")
@@ -55,23 +53,14 @@ def _printer(kubectl: Kubectl) -> formats.Print | None:
     return formats.printer(kubectl.flags, headers=not kubectl.flags["no-headers"])
 
 
-async def _raw(kubectl: Kubectl, path: str) -> int:
+async def _raw(kubectl: Kubectl) -> int:
     if kubectl.arguments:
         raise error("arguments may not be passed when --raw is specified")
     for conflict in ("watch", "watch-only", "selector"):
         if kubectl.flags[conflict]:
             raise usage("get", "--raw may not be specified with other flags that filter the server request or alter "
                         "the output")
-    plain, _, text = path.partition("?")
-    if not plain.startswith("/"):
-        plain = f"/{plain}"
-    query = {part.partition("=")[0]: part.partition("=")[2] for part in text.split("&") if part}
-    answer = await kubectl.api.send("GET", plain, query)
-    if not answer.ok:
-        raise failure(answer)
-    body = answer.body
-    kubectl.out(body if isinstance(body, str) else orjson.dumps(body).decode() + "\n")
-    return 0
+    return await raw.send(kubectl, "GET")
 
 
 async def _things(kubectl: Kubectl) -> list[NamedObject]:

@@ -8,11 +8,14 @@ from orrery.machinery import patch
 from orrery.machinery.resources import PODS
 from orrery.machinery.wire import StatusError
 from orrery.machinery.yaml import parse_json
-from orrery.terminal.kubectl import dryrun
-from orrery.terminal.kubectl.errors import error, usage
+from orrery.terminal.kubectl import attaching, dryrun
+from orrery.terminal.kubectl.errors import Failure, error, usage
+from orrery.terminal.kubectl.finding import Found
 from orrery.terminal.kubectl.flags import Flag
 from orrery.terminal.kubectl.output import formats
 from orrery.terminal.kubectl.verb import Kubectl, Verb
+from orrery.terminal.kubectl.verbs.attach import attach_when_started, wait_for_state
+from orrery.terminal.kubectl.verbs.delete import WEEK_NS, wait_gone
 from orrery.terminal.kubectl.verbs.generators import create_from_flags, require
 
 Document = dict[str, Any]
@@ -26,8 +29,7 @@ async def run(kubectl: Kubectl) -> int:
     words = kubectl.arguments
     if not words:
         raise usage("run", "NAME is required for run")
-    if flags["stdin"] or flags["tty"]:
-        raise error("this terminal cannot be attached to a container: leave out --stdin and --tty")
+    attaches = _attaches(kubectl)
     if flags["restart"] not in ("Always", "OnFailure", "Never"):
         known = "Always, OnFailure, Never"
         raise error(f"invalid restart policy: {flags['restart']}, valid values are: {known}")
@@ -41,6 +43,12 @@ async def run(kubectl: Kubectl) -> int:
         container["ports"] = [{"containerPort": _port(flags["port"])}]
     if flags["privileged"]:
         container["securityContext"] = {"privileged": True}
+    if flags["stdin"]:
+        container |= {"stdin": True} if flags["leave-stdin-open"] else {"stdin": True, "stdinOnce": True}
+    if flags["tty"]:
+        container["tty"] = True
+    if flags["image-pull-policy"]:
+        container["imagePullPolicy"] = flags["image-pull-policy"]
     labels = dict(pair.partition("=")[::2] for pair in flags["labels"].split(",")) if flags["labels"] else {"run": name}
     metadata: Document = {"labels": labels, "name": name}
     if flags["annotations"]:
@@ -50,7 +58,52 @@ async def run(kubectl: Kubectl) -> int:
         "spec": {"containers": [container], "dnsPolicy": "ClusterFirst", "restartPolicy": flags["restart"]},
         "status": {},
     }
-    return await create_from_flags(kubectl, PODS, _overridden(pod, flags["overrides"]))
+    pod = _overridden(pod, flags["overrides"])
+    if not attaches:
+        return await create_from_flags(kubectl, PODS, pod)
+    pod = await kubectl.api.create(PODS, pod, kubectl.namespace, query={"fieldManager": "kubectl-run"})
+    try:
+        await attach_when_started(kubectl, pod, pod["spec"]["containers"][0]["name"])
+        code = await _exit_code(kubectl, pod)
+    except Failure:
+        await _remove(kubectl, pod)
+        raise
+    await _remove(kubectl, pod)
+    if code:
+        kubectl.err(f"pod {kubectl.namespace}/{name} terminated (Error)\n")
+    return code
+
+
+def _attaches(kubectl: Kubectl) -> bool:
+    """Whether kubectl stays connected to the new container. Failure if the flags contradict each other."""
+    flags = kubectl.flags
+    attaches = bool(flags["attach"] if flags.given("attach") else flags["stdin"])
+    if flags["tty"] and not flags["stdin"]:
+        raise usage("run", "-i/--stdin is required for containers with -t/--tty=true")
+    if flags["rm"] and not attaches:
+        raise usage("run", "--rm should only be used for attached containers")
+    if attaches and dryrun.strategy(kubectl) != "none":
+        raise usage("run", "--dry-run=[server|client] can't be used with attached containers options "
+                    "(--attach, --stdin, or --tty)")
+    return attaches
+
+
+async def _exit_code(kubectl: Kubectl, pod: Document) -> int:
+    """That of a container that is not started again; else 0."""
+    if pod["spec"]["restartPolicy"] != "Never" or kubectl.flags["leave-stdin-open"]:
+        return 0
+    state = await wait_for_state(kubectl, pod, pod["spec"]["containers"][0]["name"], "terminated")
+    return int(state["terminated"]["exitCode"])
+
+
+async def _remove(kubectl: Kubectl, pod: Document) -> None:
+    """Deletes the Pod, with ``--rm``."""
+    if kubectl.flags["rm"]:
+        name = pod["metadata"]["name"]
+        await kubectl.api.delete(PODS, name, kubectl.namespace)
+        if not kubectl.flags["quiet"]:
+            kubectl.line(f'pod "{name}" deleted from {kubectl.namespace} namespace')
+        await wait_gone(kubectl, [(Found(PODS, kubectl.namespace, name, pod), pod["metadata"]["uid"])], WEEK_NS)
 
 
 def _overridden(pod: Document, overrides: str) -> Document:
@@ -95,12 +148,18 @@ VERB = Verb(
         Flag("restart", "Always", "The restart policy for this Pod: Always, OnFailure, Never."),
         Flag("command", False, "Use the arguments as the command rather than as its arguments.", "bool"),
         Flag("save-config", False, "Save the configuration in an annotation.", "bool"),
-        Flag("stdin", False, "Keep stdin open on the container in the pod.", "bool", "i"),
-        Flag("tty", False, "Allocate a TTY for the container in the pod.", "bool", "t"),
+        Flag("image-pull-policy", "", "The image pull policy for the container."),
+        *attaching.FLAGS,
+        Flag("attach", False, "Attach to the container when it runs. The default with --stdin.", "bool"),
+        Flag("leave-stdin-open", False, "Keep stdin open after the first attach has ended.", "bool"),
+        Flag("rm", False, "Delete the pod after it exits. Only valid when attaching to the container.", "bool"),
     ),
     examples="""
 # Start a nginx pod
 kubectl run nginx --image=nginx
+
+# Start a shell in a new pod, and delete the pod afterwards
+kubectl run test -it --rm --image=busybox --restart=Never
 
 # Dry run; print the corresponding API objects without creating them
 kubectl run nginx --image=nginx --dry-run=client -o yaml

@@ -1,19 +1,15 @@
-"""``kubectl scale``, ``patch`` and ``replace``"""
+"""``kubectl scale`` and ``patch``"""
 
 from __future__ import annotations
-
-from contextlib import suppress
 
 import orjson
 
 from orrery.machinery.documents import DocumentError, read_documents
 from orrery.machinery.objects import dig
-from orrery.machinery.wire import StatusError
 from orrery.terminal.kubectl import dryrun, manifests
-from orrery.terminal.kubectl.errors import ErrorList, error, with_source
+from orrery.terminal.kubectl.errors import error
 from orrery.terminal.kubectl.finding import ALL, SELECTOR, Found
 from orrery.terminal.kubectl.flags import Flag
-from orrery.terminal.kubectl.naming import printed_name
 from orrery.terminal.kubectl.output import formats
 from orrery.terminal.kubectl.results import ResultPrinter, for_each, patched
 from orrery.terminal.kubectl.verb import Kubectl, Verb
@@ -77,33 +73,6 @@ def _patch_content(text: str) -> object:
     return documents[0] if documents and isinstance(documents[0], dict | list) else text.encode()
 
 
-async def replace(kubectl: Kubectl) -> int:
-    flags = kubectl.flags
-    if not flags["filename"]:
-        raise error("must specify one of -f and -k")
-    teller = ResultPrinter(kubectl)
-    listed = await manifests.read(
-        kubectl, flags["filename"], kubectl.namespace, enforce=flags.given("namespace"), noun="replace"
-    )
-    errors: list[Exception] = []
-    for manifest in listed:
-        try:
-            path = manifest.resource.path(manifest.namespace, manifest.name)
-            query = {**teller.query, "fieldManager": "kubectl-replace", "fieldValidation": "Strict"}
-            obj = manifest.document
-            if teller.dry != "client":
-                with suppress(StatusError):  # the update of a missing object says what is missing
-                    await kubectl.api.ask("GET", path)
-                obj = await kubectl.api.ask("PUT", path, query, manifest.document)
-        except StatusError as problem:
-            errors.append(with_source(problem, "replacing", manifest.source))
-            continue
-        teller.tell(printed_name(manifest.resource, manifest.name), "replaced", obj)
-    if errors:
-        raise ErrorList(errors)
-    return 0
-
-
 SCALE = Verb(
     "scale", "Set a new size for a deployment, replica set, or replication controller",
     "[--resource-version=version] [--current-replicas=count] --replicas=COUNT (-f FILENAME | TYPE NAME)", scale,
@@ -136,9 +105,4 @@ PATCH = Verb(
 # Partially update a node using a strategic merge patch, specifying the patch as JSON
 kubectl patch node k8s-node-1 -p '{"spec":{"unschedulable":true}}'
 """,
-)
-REPLACE = Verb(
-    "replace", "Replace a resource by file name or stdin", "-f FILENAME", replace, writes=True, completes="file",
-    flags=(*manifests.FILES, formats.OUTPUT, dryrun.FLAG,
-           Flag("force", False, "If true, immediately remove resources from API.", "bool")),
 )
