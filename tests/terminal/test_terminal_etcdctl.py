@@ -51,6 +51,20 @@ def test_the_lectures_health_command_works(terminal: TerminalClient) -> None:
     ]  # etcdctl sorts members by id
 
 
+@pytest.mark.parametrize(("authority", "certificate", "key", "problem"), [
+    ("ca.crt", "etcd/server.crt", "etcd/server.key", "certificate signed by unknown authority"),
+    ("etcd/ca.pem", "etcd/server.crt", "etcd/server.key", "etcd/ca.pem: no such file or directory"),
+    ("etcd/ca.crt", "etcd/server.crt", "etcd/peer.key", "private key does not match public key"),
+    ("etcd/ca.crt", "etcd/server.crt", "", "KeyFile and CertFile must both be present"),
+])  # fmt: skip
+def test_wrong_files_for_tls_are_refused(
+    terminal: TerminalClient, authority: str, certificate: str, key: str, problem: str
+) -> None:
+    files = {"cacert": authority, "cert": certificate, "key": key}
+    flags = " ".join(f"--{flag}=/etc/kubernetes/pki/{file}" for flag, file in files.items() if file)
+    assert problem in terminal.run(f"etcdctl {flags} member list")
+
+
 def test_status_and_members_are_printed_as_lines_or_tables(terminal: TerminalClient) -> None:
     line = terminal.run("etcdctl endpoint status")
     assert re.fullmatch(

@@ -11,6 +11,7 @@ from orrery.kernel import SECOND, Certificate, Host
 from orrery.machinery.pki import x509
 
 DIRECTORY = "/etc/kubernetes/pki"
+ETCD_CA_FILE = f"{DIRECTORY}/etcd/ca.crt"
 ETCD_CA, KUBERNETES_CA, FRONT_PROXY_CA = "etcd-ca", "kubernetes", "kubernetes-front-proxy-ca"
 
 ETCD_TRUST = TrustedAuthorities(clients=ETCD_CA, peers=ETCD_CA)
@@ -41,7 +42,20 @@ def certificate_in(path: str, host: str) -> Certificate | None:
     return _FILES.get(name) if name != path else None
 
 
+def key_file(path: str) -> str:
+    """The file with the key of the certificate in this file."""
+    return path.removesuffix(".crt") + ".key" if path.endswith(".crt") else ""
+
+
+def is_file(path: str) -> bool:
+    """Whether kubeadm created this certificate or key."""
+    return certificate_in(path.removesuffix(".key") + ".crt" if path.endswith(".key") else path, "") is not None
+
+
 _FILES = {
+    "ca.crt": Certificate(KUBERNETES_CA, KUBERNETES_CA),
+    "etcd/ca.crt": Certificate(ETCD_CA, ETCD_CA),
+    "front-proxy-ca.crt": Certificate(FRONT_PROXY_CA, FRONT_PROXY_CA),
     "etcd/healthcheck-client.crt": Certificate("kube-etcd-healthcheck-client", ETCD_CA),
     "apiserver-etcd-client.crt": APISERVER_TO_ETCD,
     "apiserver.crt": Certificate("kube-apiserver", KUBERNETES_CA),

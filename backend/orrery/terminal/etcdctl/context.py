@@ -16,6 +16,7 @@ from orrery.terminal.host_files import HostFiles
 from orrery.terminal.options import ParsedOptions, UsageError
 
 ERROR, INVALID_INPUT, BAD_FEATURE, INTERRUPTED, BAD_ARGUMENTS = 1, 3, 4, 5, 128  # exit codes of etcdctl
+_UNKNOWN_AUTHORITY = "tls: failed to verify certificate: x509: certificate signed by unknown authority"
 
 
 class CommandError(Exception):
@@ -67,16 +68,23 @@ class EtcdctlContext:
 
     def _certificate(self) -> Certificate | None:
         """The certificate that --cert names, among those that kubeadm created on this host; with --cacert alone none;
-        without both that of the terminal."""
+        without both that of the terminal. Raises UsageError and CommandError if the files do not fit."""
         path = self.options.last("cert")
         if "insecure-transport" in self.options:
             return PLAINTEXT
+        key, authority = self.options.last("key"), self.options.last("cacert")
+        if bool(path) != bool(key):
+            raise UsageError(f"KeyFile and CertFile must both be present[key: {key}, cert: {path}]")
+        for given in (path, key, authority):
+            if given and not pki.is_file(given):
+                raise UsageError(f"open {given}: no such file or directory")
+        if key != pki.key_file(path):
+            raise UsageError("tls: private key does not match public key")
+        if authority and authority != pki.ETCD_CA_FILE:
+            raise CommandError(ERROR, _handshake_failed(_UNKNOWN_AUTHORITY))
         if not path:
-            return None if "cacert" in self.options else pki.TERMINAL
-        found = pki.certificate_in(path, self.invocation.process.host.name)
-        if found is None:
-            raise UsageError(f"open {path}: no such file or directory")
-        return found
+            return None if authority else pki.TERMINAL
+        return pki.certificate_in(path, self.invocation.process.host.name)
 
     def close(self) -> None:
         """Close all connections of the command."""
@@ -120,13 +128,17 @@ def error_text(error: EtcdError) -> str:
     if reason == CLOSED:
         return f'context deadline exceeded: latest balancer error: connection error: desc = "{reason}"'
     if "tls: " in error.message:
-        return (
-            'context deadline exceeded: latest balancer error: connection error: desc = "transport: authentication '
-            f'handshake failed: {reason}"'
-        )
+        return _handshake_failed(reason)
     if "desc = " in error.message and "etcdserver" not in error.message:
         return "context deadline exceeded"
     return error.message
+
+
+def _handshake_failed(reason: str) -> str:
+    return (
+        'context deadline exceeded: latest balancer error: connection error: desc = "transport: authentication '
+        f'handshake failed: {reason}"'
+    )
 
 
 def printable(data: bytes) -> str:
