@@ -7,16 +7,19 @@ import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
+from urllib.request import urlopen
 
 import kr8s
 import pytest
-from kr8s.objects import new_class
+from kr8s.objects import Pod, new_class
 from lightkube import ApiError, Client, KubeConfig
 from lightkube.generic_resource import GenericNamespacedResource, create_namespaced_resource
 from lightkube.models.meta_v1 import ObjectMeta
 from lightkube.resources.apiextensions_v1 import CustomResourceDefinition
 from lightkube.types import PatchType
 from live_server import LiveServer
+
+from orrery.cli.bench.ports import free_port
 
 pytestmark = pytest.mark.clients
 
@@ -97,6 +100,16 @@ def test_kr8s_finds_and_changes_objects(client: Client, server: LiveServer) -> N
     assert [each.raw["spec"] for each in found] == [{"size": 8}]
     made.delete()
     until(lambda: not made.exists())
+
+
+def test_kr8s_forwards_a_port(server: LiveServer) -> None:
+    server.real_time(5)
+    pod = Pod.gen(name="forwarded", image="nginx:1.27")
+    pod.api = kr8s.api(kubeconfig=str(server.kubeconfig))
+    pod.create()
+    pod.wait("condition=Ready", timeout=60)
+    with pod.portforward(80, free_port()) as port, urlopen(f"http://127.0.0.1:{port}", timeout=30) as answer:
+        assert b"Welcome to nginx" in answer.read()
 
 
 def test_an_operator_written_with_kopf_reconciles(client: Client, server: LiveServer, tmp_path: Path) -> None:

@@ -1,7 +1,8 @@
 """The two protocols of port forwarding.
 
 kubectl tunnels SPDY through the websocket: each connection has a stream for data and one for an error, with the same
-request id in their headers. Client libraries use ``v4.channel.k8s.io``: two channels for each port of the query.
+request id in their headers. Client libraries use ``v4.channel.k8s.io``, or name no protocol: two channels for each
+port of the query.
 """
 
 from collections.abc import Iterator
@@ -79,6 +80,7 @@ class ChannelForwards:
     def __init__(self, query: str) -> None:
         listed = [value for name, value in parse_qsl(query) if name == "ports"]
         self.ports = [int(port) for value in listed for port in value.split(",")]
+        self.open = len(self.ports)  # connections; the websocket is closed with the last one
         self.replies = [
             bytes((2 * place + error,)) + port.to_bytes(2, "little")
             for place, port in enumerate(self.ports) for error in (0, 1)
@@ -96,5 +98,7 @@ class ChannelForwards:
 
     def sent(self, item: Item) -> Iterator[bytes]:
         """Messages for the client. It has no way to learn that one of several connections has ended."""
-        if item["channel"] != CLOSE:
+        if item["channel"] == CLOSE:
+            self.open -= 1
+        else:
             yield bytes((2 * item["connection"] + (item["channel"] == ERROR),)) + item["data"]

@@ -37,7 +37,7 @@ class StreamServer:
         served = (SPDY, CHANNELS) if self._forwards else PROTOCOLS
         asked = scope["subprotocols"]
         self._protocol = next((name for name in asked if name in served), "")
-        self._problem = "" if self._protocol else (
+        self._problem = "" if self._protocol or (self._forwards and not asked) else (  # kr8s names none
             f"unable to upgrade: unable to negotiate protocol: client supports {_listed(asked)}, "
             f"server accepts {_listed(served)}"
         )
@@ -78,7 +78,7 @@ class StreamServer:
         if status != 200 and (status < 500 or self._forwards):
             await self.refuse(status, headers, body)
             return
-        await self._send({"type": "websocket.accept", "subprotocol": self._protocol})
+        await self._send({"type": "websocket.accept", "subprotocol": self._protocol or None})
         if status != 200:  # as the real server, which accepts a command before it asks the kubelet
             await self._write(bytes((ERROR,)) + body)
             await self._close(NORMAL)
@@ -93,6 +93,8 @@ class StreamServer:
             async for item in items:
                 for message in converter.sent(item):
                     await self._write(message)
+                if isinstance(converter, ChannelForwards) and not converter.open:
+                    break
             await self._close(NORMAL)
         except (RunCallFailed, RunLost):
             await self._close(NORMAL)
