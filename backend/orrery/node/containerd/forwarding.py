@@ -2,62 +2,130 @@
 
 from __future__ import annotations
 
+from collections.abc import Awaitable, Callable
 from typing import Any
 
+import orjson
+
 from orrery.kernel import Call
+from orrery.machinery.byte_text import bytes_of, text_of
 from orrery.machinery.streams import CLOSE, ERROR, STARTED, STDIN
+from orrery.node import databases
 from orrery.node.containerd.machine import Machine, Running
-from orrery.node.traffic.http_text import RequestReader, response_text
-from orrery.node.traffic.pages import NOT_HTTP, Request, page
+from orrery.node.databases.postgres_wire import PostgresConnection
+from orrery.node.databases.redis_wire import RedisConnection
+from orrery.node.images import parse_reference
+from orrery.node.traffic.http_text import ReceivedRequest, RequestReader, response_text
+from orrery.node.traffic.pages import NOT_HTTP, HttpPage, Request, page, speaks_http
 
 LOCALHOST = "127.0.0.1"
+_ONLY = "port-forward into the simulation carries plain HTTP, Redis and PostgreSQL; use kubectl exec instead"
+_TLS_HANDSHAKE = "\x16"  # the first byte that a client sends
+
+Write = Callable[[str], object]
+Connection = Callable[[str], Awaitable[bool]]
+"""Takes what a client sends; returns whether the connection stays open. Raises NotSimulated."""
+Connect = Callable[[int, int, Write], Connection | None]
+"""Opens the connection with a number to a port; None if nothing listens there. Raises NotSimulated."""
 
 
-class _Connection:
-    """One connection of a client to a port."""
+class NotSimulated(Exception):
+    """Client or server speaks a protocol that the simulation does not have."""
 
-    def __init__(self, forwarder: PortForwarder, number: int, port: int) -> None:
-        self._forwarder = forwarder
-        self._number = number
-        self._port = port
+
+class HttpConnection:
+    """``answer`` returns None if the server closes the connection instead."""
+
+    def __init__(
+        self, answer: Callable[[ReceivedRequest], Awaitable[HttpPage | None]], write: Write, wall_ns: Callable[[], int]
+    ) -> None:
+        self._answer = answer
+        self._write = write
+        self._wall_ns = wall_ns
         self._reader = RequestReader()
+        self._is_new = True
 
     async def take(self, text: str) -> bool:
-        """Answers the requests that are complete; returns whether the connection stays open."""
-        server = self._forwarder.server(self._port)
-        if server is None:
-            return False
+        """Answers the requests that are complete; returns whether the connection stays open. Raises NotSimulated."""
+        if self._is_new and text and not text[0].isalpha():
+            raise NotSimulated("the client speaks TLS" if text[0] == _TLS_HANDSHAKE else "the client sent no HTTP")
+        self._is_new = False
         try:
             requests = self._reader.feed(text)
         except ValueError:
-            return False  # the simulated servers only speak HTTP
+            raise NotSimulated("the client sent no HTTP") from None
         for request in requests:
-            source = f"{LOCALHOST}:{40000 + self._number}"
-            asked = Request(
-                source=source, method=request.method, path=request.path, host=request.host, body=request.body
-            )
-            if self._port in server.handlers:
-                answers = await server.answer(self._port, asked)
-                answer = answers[0] if answers else None
-            else:
-                answer = page(server, self._port, asked)
+            answer = await self._answer(request)
             if answer is None or answer.code == NOT_HTTP:
                 return False
-            self._forwarder.send(self._number, STDIN, response_text(request, answer, server.host.wall_ns()))
+            self._write(response_text(request, answer, self._wall_ns()))
             if not request.keeps_open:
                 return False
         return True
 
 
+def to_containers(machine: Machine, pod_uid: str) -> Connect:
+    """Connects to the containers of a Pod."""
+
+    def listening(port: int) -> Running | None:
+        return next((one for one in machine.answering(pod_uid) if one.launch.container and one.accepts(port)), None)
+
+    def connect(number: int, port: int, write: Write) -> Connection | None:
+        server = listening(port)
+        if server is None:
+            return None
+        connection = _connection(server, number, port, write)
+
+        async def take(text: str) -> bool:
+            return listening(port) is server and await connection(text)
+
+        return take
+
+    return connect
+
+
+def _connection(server: Running, number: int, port: int, write: Write) -> Connection:
+    """A connection in the protocol of the container's program. Raises NotSimulated."""
+    name = parse_reference(server.launch.image).repository.rpartition("/")[2]
+    if name in (*databases.REDIS, "postgres"):
+        return _to_database(server, name, write)
+    if not speaks_http(name, port):
+        raise NotSimulated(f"{name} has a protocol of its own")
+
+    async def answer(request: ReceivedRequest) -> HttpPage | None:
+        source = f"{LOCALHOST}:{40000 + number}"
+        asked = Request(source=source, method=request.method, path=request.path, host=request.host, body=request.body)
+        if port in server.handlers:
+            return next(iter(await server.answer(port, asked)), None)
+        return page(server, port, asked)
+
+    return HttpConnection(answer, write, server.host.wall_ns).take
+
+
+def _to_database(server: Running, name: str, write: Write) -> Connection:
+    def ask(query: dict[str, Any]) -> dict[str, Any]:
+        reply = databases.answer(server, name, orjson.dumps(query).decode())
+        assert reply is not None
+        return dict(orjson.loads(reply.text))
+
+    kind = RedisConnection if name in databases.REDIS else PostgresConnection
+    connection = kind(ask, lambda data: write(text_of(data)))
+
+    async def take(text: str) -> bool:
+        return connection.take(bytes_of(text))
+
+    return take
+
+
 class PortForwarder:
     """The connections of one client to one Pod."""
 
-    def __init__(self, call: Call, machine: Machine, sandbox_id: str, pod_uid: str) -> None:
+    def __init__(self, call: Call, connect: Connect, sandbox_id: str, pod_uid: str) -> None:
         self._call = call
-        self._machine = machine
+        self._connect = connect
         self._sandbox_id = sandbox_id
         self._pod_uid = pod_uid
-        self._connections: dict[int, _Connection] = {}
+        self._connections: dict[int, tuple[int, Connection]] = {}  # with their ports
 
     async def run(self) -> None:
         """Serves the client until it leaves."""
@@ -69,31 +137,39 @@ class PortForwarder:
                 self._open(number, int(item["port"]))
             elif item["channel"] == CLOSE:
                 self._connections.pop(number, None)
-            elif number in self._connections and not await self._connections[number].take(item["data"]):
-                self._close(number)
-
-    def server(self, port: int) -> Running | None:
-        """The container that listens at a port of the Pod."""
-        for one in self._machine.answering(self._pod_uid):
-            if one.launch.container and one.accepts(port):
-                return one
-        return None
-
-    def send(self, number: int, channel: int, data: str) -> None:
-        self._call.push("portforward", {"connection": number, "channel": channel, "data": data})
+            elif number in self._connections:
+                await self._pass_on(number, item["data"])
 
     def _open(self, number: int, port: int) -> None:
-        if self.server(port) is not None:
-            self._connections[number] = _Connection(self, number, port)
+        try:
+            connection = self._connect(number, port, lambda text: self._send(number, STDIN, text))
+        except NotSimulated as problem:
+            self._fail(number, port, f"{problem}: {_ONLY}")
             return
-        self.send(number, ERROR, (
-            f"error forwarding port {port} to pod {self._sandbox_id}, uid : failed to execute portforward in network "
-            f'namespace "/var/run/netns/cni-{self._pod_uid}": failed to connect to localhost:{port} inside namespace '
-            f'"{self._sandbox_id}", IPv4: dial tcp4 {LOCALHOST}:{port}: connect: connection refused IPv6 dial tcp6 '
-            f"[::1]:{port}: connect: connection refused"
+        if connection is not None:
+            self._connections[number] = port, connection
+            return
+        self._fail(number, port, (
+            f'failed to execute portforward in network namespace "/var/run/netns/cni-{self._pod_uid}": failed to '
+            f'connect to localhost:{port} inside namespace "{self._sandbox_id}", IPv4: dial tcp4 {LOCALHOST}:{port}: '
+            f"connect: connection refused IPv6 dial tcp6 [::1]:{port}: connect: connection refused"
         ))  # fmt: skip
+
+    async def _pass_on(self, number: int, text: str) -> None:
+        port, take = self._connections[number]
+        try:
+            if not await take(text):
+                self._close(number)
+        except NotSimulated as problem:
+            self._fail(number, port, f"{problem}: {_ONLY}")
+
+    def _fail(self, number: int, port: int, why: str) -> None:
+        self._send(number, ERROR, f"error forwarding port {port} to pod {self._sandbox_id}, uid : {why}")
         self._close(number)
+
+    def _send(self, number: int, channel: int, data: str) -> None:
+        self._call.push("portforward", {"connection": number, "channel": channel, "data": data})
 
     def _close(self, number: int) -> None:
         self._connections.pop(number, None)
-        self.send(number, CLOSE, "")
+        self._send(number, CLOSE, "")

@@ -13,7 +13,7 @@ from orrery.node.commands import for_client, forbidden, missing, not_started
 from orrery.node.containerd.cdi import with_devices
 from orrery.node.containerd.confinement import confinement_of
 from orrery.node.containerd.contents import ContainerContents, contents_of, identity_of
-from orrery.node.containerd.forwarding import PortForwarder
+from orrery.node.containerd.forwarding import PortForwarder, to_containers
 from orrery.node.containerd.host_root import HOST
 from orrery.node.containerd.image_service import IMAGE_CALLS, ImageService
 from orrery.node.containerd.inside import context, run_in
@@ -378,7 +378,7 @@ class Containerd:
         sandbox = self._store.sandboxes.get(str(cast(Body, call.body)["sandbox_id"]))
         if sandbox is None or sandbox.state != SANDBOX_READY:
             raise RpcFailure("Unknown", "failed to find sandbox: sandbox container is not running")
-        await PortForwarder(call, self._machine, sandbox.id, sandbox.pod_uid).run()
+        await PortForwarder(call, to_containers(self._machine, sandbox.pod_uid), sandbox.id, sandbox.pod_uid).run()
 
     def _running(self, container: ContainerStatus, action: str) -> Running:
         running = self._machine.running(container.id)

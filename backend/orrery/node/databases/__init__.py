@@ -5,6 +5,7 @@ dialects    what differs between MySQL and PostgreSQL
 mysql   MySQL and MariaDB: passwords, server ids, read-only replicas, replication
 postgres    PostgreSQL: roles, passwords, databases
 redis   Redis: texts, numbers and lists, and its configuration
+redis_wire, postgres_wire   their own protocols, for real clients behind ``kubectl port-forward``
 rabbitmq    RabbitMQ: queues of messages
 zookeeper   ZooKeeper: a tree of texts, on all servers
 
@@ -22,12 +23,14 @@ from orrery.node.databases.protocol import QUERY, DatabaseReply
 if TYPE_CHECKING:
     from orrery.node.containerd.machine import Running
 
-__all__ = ["QUERY", "DatabaseReply", "answer"]
+__all__ = ["QUERY", "REDIS", "DatabaseReply", "answer"]
+
+REDIS = ("redis", "gb-redis-follower", "valkey")  # the last parts of the names of its images
 
 
 def answer(running: Running, name: str, body: str) -> DatabaseReply | None:
     """What the database in a container answers; None if the image has none. ``name``: the last part of the image's."""
-    if name in ("redis", "gb-redis-follower", "valkey"):
+    if name in REDIS:
         return redis.answer(running, body)
     if name == "rabbitmq":
         return rabbitmq.answer(running, body)

@@ -2,10 +2,15 @@
 
 from __future__ import annotations
 
-from typing import NamedTuple
+from collections.abc import Callable
+from typing import Any, NamedTuple
 
 QUERY = "QUERY"
 COMMAND = "query database"  # the name of the machines' command that sends a query
+MAX_MESSAGE = 1 << 20  # bytes of one message of a real client
+
+Ask = Callable[[dict[str, Any]], dict[str, Any]]
+"""Gives a query to a database, and returns its answer."""
 
 
 class DatabaseReply(NamedTuple):

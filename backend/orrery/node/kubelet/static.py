@@ -16,7 +16,9 @@ from orrery.machinery.objects import annotations_of, is_deleting, name_of
 from orrery.machinery.resources import PODS
 from orrery.machinery.wire import StatusError
 from orrery.node.commands import for_client, not_started
+from orrery.node.containerd.forwarding import PortForwarder
 from orrery.node.containerd.streaming import StreamClient, command_io, follow
+from orrery.node.kubelet.host_ports import to_host
 from orrery.node.kubelet.server import ContainerTarget, Lines
 from orrery.node.kubelet.static_pods import (
     LIVENESS_FAILURES,
@@ -238,7 +240,8 @@ class StaticPods:
             await follow(client, self.process, lambda after_ns: read(after_ns)[0], lambda: component.alive)
             client.end(0)
         else:
-            raise RpcFailure("Unknown", "the ports of the control plane speak TLS, which is not simulated here")
+            uid = _static_uid(self._mirrors.cache.get(NAMESPACE, wanted.pod) or {})
+            await PortForwarder(call, to_host(self.process), wanted.pod, uid).run()
 
     async def _exec(self, client: StreamClient, command: list[str], *, tty: bool) -> None:
         program = self.process.host.programs.get(command[0].rpartition("/")[2])

@@ -10,7 +10,7 @@ from urllib.parse import SplitResult, parse_qsl, urlsplit
 import orjson
 
 from orrery.client.tls import shake_hands
-from orrery.kernel import Address, ConnectionRefused, ConnectionReset, Host, RpcError, sleep
+from orrery.kernel import Address, ConnectionRefused, ConnectionReset, Host, Process, RpcError, sleep
 from orrery.machinery.pki.tls import ClientHello
 from orrery.machinery.wire import ApiRequest, ApiResponse
 from orrery.node.local_pages import HEALTHZ_PORT
@@ -110,8 +110,8 @@ async def fetch(
     process = execution.process
     connection = PodConnection(network, process, execution.ip, ip, wanted.port)
     target = connection.aim()
-    if target is not None and connection.ip == target.ip and _listens(target, connection.port) and connection.leaves():
-        return await _ask_process(execution, wanted, target, connection.port, lambda: connected(ip))
+    if target is not None and connection.ip == target.ip and listens(target, connection.port) and connection.leaves():
+        return await ask_process(process, wanted, target, connection.port, lambda: connected(ip))
     if is_site(ip) and connection.leaves():
         await sleep(ANSWER_NS)
         connected(ip)
@@ -142,17 +142,17 @@ async def fetch(
     )
 
 
-def _listens(host: Host, port: int) -> bool:
+def listens(host: Host, port: int) -> bool:
     listener = host.listeners.get(port)
     return listener is not None and listener.acceptor is not None
 
 
-async def _ask_process(
-    execution: Execution, wanted: HttpTarget, target: Host, port: int, connected: Callable[[], object]
+async def ask_process(
+    process: Process, wanted: HttpTarget, target: Host, port: int, connected: Callable[[], object]
 ) -> HttpAnswer:
     """Sends a request to a component, over the API's protocol if it speaks that. The user is anonymous without a token
     in the headers."""
-    process, address = execution.process, Address(target.name, port)
+    address = Address(target.name, port)
     server, is_https = target.listeners[port].process.name, wanted.url.scheme == "https"
     is_plain = server in _SPEAK_PLAIN_HTTP or port == HEALTHZ_PORT
     speaks = server in SPEAK_THE_API and not is_plain

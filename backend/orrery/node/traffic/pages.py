@@ -83,6 +83,11 @@ def page(running: Running, port: int, request: Request) -> HttpPage | None:
     return encrypted(running, port, request, answer)
 
 
+def speaks_http(name: str, port: int) -> bool:
+    """Whether the server of an image does at this port. ``name``: the last part of the image's."""
+    return name not in _SPEAKS_FIRST and port not in _HANGS_UP.get(name, ())
+
+
 def encrypted(running: Running, port: int, request: Request, answer: HttpPage | None) -> HttpPage | None:
     """The answer with the name in the server's certificate, if client and server speak TLS."""
     if answer is None or answer.certificate or not request.secure or speaks_tls(running, port) is False:

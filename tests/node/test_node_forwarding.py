@@ -1,0 +1,90 @@
+"""``port-forward`` reaches Redis, PostgreSQL and the control plane, and says so if it cannot carry a protocol."""
+
+from __future__ import annotations
+
+from functools import lru_cache
+from typing import Any
+
+import pytest
+from terminal_client import TerminalClient, fresh
+
+from orrery.machinery.byte_text import bytes_of, text_of
+from orrery.machinery.streams import CLOSE, ERROR, STDIN
+from orrery.run.actions.client_streams import StreamListener
+from orrery.run.actions.user_actions import ADMIN, ADMIN_GROUPS
+
+GET = b"GET /health HTTP/1.1\r\nHost: localhost\r\n\r\n"
+
+
+@lru_cache(maxsize=1)
+def terminal() -> TerminalClient:
+    client = fresh()
+    client.run(
+        "kubectl run cache --image=redis:7; kubectl run sql --image=postgres:17 --env=POSTGRES_PASSWORD=a; "
+        "kubectl run my --image=mysql:8 --env=MYSQL_ROOT_PASSWORD=a; kubectl wait --for=condition=Ready pod --all"
+    )
+    client.wait(15)
+    return client
+
+
+def exchange(pod: str, port: int, *pieces: bytes, namespace: str = "default") -> dict[int, bytes]:
+    """Sends each piece by itself; returns what came back on each channel."""
+    client, items = terminal(), list[Any]()
+    streams = client.simulation.client_streams
+    path, listener = f"/api/v1/namespaces/{namespace}/pods/{pod}/portforward", StreamListener(id, items.append, list)
+    number = streams.open("GET", path, {}, [], {}, (ADMIN, ADMIN_GROUPS), listener)
+    client.wait(0.1)
+    streams.send(number, {"connection": 1, "port": port})
+    for piece in pieces:
+        streams.send(number, {"connection": 1, "channel": STDIN, "data": text_of(piece)})
+    client.wait(0.2)
+    streams.close(number)
+    answers: dict[int, bytes] = {}
+    for item in items:
+        answers[item["channel"]] = answers.get(item["channel"], b"") + bytes_of(item["data"])
+    return answers
+
+
+def test_redis_answers_commands_that_arrive_in_any_pieces() -> None:
+    sent = b"*3\r\n$3\r\nSET\r\n$1\r\na\r\n$4\r\n\xff\r\nb\r\nget a\r\nget b\r\nrpush l x\r\nlrange l 0 -1\r\nget l\r\n"
+    answers = exchange("cache", 6379, *(sent[at : at + 3] for at in range(0, len(sent), 3)))
+    assert answers[STDIN].startswith(b"+OK\r\n$4\r\n\xff\r\nb\r\n$-1\r\n:1\r\n*1\r\n$1\r\nx\r\n-WRONGTYPE")
+    assert terminal().run("kubectl exec cache -- redis-cli lpop l") == "x\n"
+    assert exchange("cache", 6379, b"hello 3\r\nget b\r\n")[STDIN].endswith(b"\r\n_\r\n")
+    assert exchange("cache", 6379, b"*x\r\n")[STDIN] == b"-ERR Protocol error: invalid multibulk length\r\n"
+    assert exchange("cache", 6379, GET) == {CLOSE: b""}
+
+
+def message(kind: bytes, body: bytes) -> bytes:
+    return kind + (len(body) + 4).to_bytes(4) + body
+
+
+def test_postgres_answers_simple_queries() -> None:
+    def login(user: bytes) -> bytes:
+        return message(b"", (3 << 16).to_bytes(4) + b"user\0" + user + b"\0\0")
+
+    query = message(b"Q", b"create table t (name text); insert into t values ('fig'); select * from t\0")
+    asks_for_tls = message(b"", (80877103).to_bytes(4))
+    answer = exchange("sql", 5432, asks_for_tls, login(b"postgres"), query[:7], query[7:])[STDIN]
+    assert answer.startswith(b"NR") and b"INSERT 0 1\0" in answer
+    assert answer.endswith(message(b"D", b"\0\1\0\0\0\3fig") + message(b"C", b"SELECT 1\0") + message(b"Z", b"I"))
+    assert b'role "bob" does not exist' in exchange("sql", 5432, login(b"bob"))[STDIN]
+    assert b"no prepared statements" in exchange("sql", 5432, login(b"postgres"), message(b"P", b""))[STDIN]
+    assert exchange("sql", 5432, GET) == {CLOSE: b""}
+
+
+def test_the_control_plane_answers_plain_http() -> None:
+    assert b'{"health":"true"' in exchange("etcd-cp-1", 2381, GET, namespace="kube-system")[STDIN]
+    assert b"to an HTTPS server" in exchange("kube-scheduler-cp-1", 10259, GET, namespace="kube-system")[STDIN]
+
+
+@pytest.mark.parametrize(("pod", "namespace", "port", "sent", "why"), [
+    ("my", "default", 3306, b"", b"mysql has a protocol of its own"),
+    ("etcd-cp-1", "kube-system", 2379, b"\x16\x03\x01", b"the client speaks TLS"),
+    ("etcd-cp-1", "kube-system", 81, GET, b"connection refused"),
+])  # fmt: skip
+def test_a_connection_that_cannot_work_ends_with_the_reason(
+    pod: str, namespace: str, port: int, sent: bytes, why: bytes
+) -> None:
+    answers = exchange(pod, port, sent, namespace=namespace)
+    assert why in answers[ERROR] and CLOSE in answers
