@@ -80,7 +80,7 @@ IN_THE_TERMINAL = {
     "kubectl certificate approve": "{} --help",  # no request waits for somebody
     "kubectl apply": "{} -f examples/ingress-nginx.yaml",
     "bash FILE": "echo date > /tmp/a; {}",
-    "kubectl debug -it POD --image=busybox": "kubectl debug -it privileged --image=busybox",
+    "kubectl exec -it POD -- sh": "{} -c date",
     "kubectl get": "{} pods",
     "cloud delete worker-2": "{}; kubectl wait --for=delete node/worker-2 --timeout=3m; " + AVAILABLE,
     "kubectl top": "{} nodes",
@@ -131,7 +131,9 @@ def problem(terminal: TerminalClient, line: str) -> str:
     terminal.type(line)
     for _ in range(30 if "wait" not in line else 500):
         terminal.wait(1)
-        if terminal.kind != "busy":
+        if terminal.kind == "reading":
+            terminal.type("exit")
+        elif terminal.kind != "busy":
             break
     else:
         printed = terminal.interrupt()
