@@ -83,3 +83,43 @@ apiVersion: resource.k8s.io/v1
 kind: ResourceClaimTemplate
 metadata: {name: gpu}
 spec: {spec: {devices: {requests: [{name: gpu, exactly: {deviceClassName: {{ .Release.Name }}}}]}}}
+---
+apiVersion: resource.k8s.io/v1
+kind: ResourceClaim
+metadata: {name: gpu}
+spec: {devices: {requests: [{name: gpu, exactly: {deviceClassName: {{ .Release.Name }}}}]}}
+---
+apiVersion: certificates.k8s.io/v1
+kind: CertificateSigningRequest
+metadata: {name: {{ .Release.Name }}}
+spec:
+  signerName: kubernetes.io/kube-apiserver-client
+  usages: [client auth]
+  request: LS0tLS1CRUdJTiBDRVJUSUZJQ0FURSBSRVFVRVNULS0tLS0KTUlIT01IVUNBUUF3RXpFUk1BOEdBMVVFQXd3SVoyRnlaR1Z1WlhJd1dUQVRCZ2NxaGtqT1BRSUJCZ2dxaGtqTwpQUU1CQndOQ0FBUnc4Yml3bTB0bVY4SXBEYVhuN0QrL3hXejlVNTJEZXJBT2tpMDhuZlg3cE1VV3UwZEVvTU1sCnV5LzBBVWo5M0ZRYXJhbGNrWDF2YmRyVjNyYm8wWGgrb0FBd0NnWUlLb1pJemowRUF3SURTUUF3UmdJaEFNYlgKNTVaOXdFMmZuelMwRURNblRHT0xmandIUVA3d2xndHdjRmRUWHRUV0FpRUF3NllzS3pmR0EzeHYxelRYYmNRbwpYcml0VVFUNTVQSVk4YWR1RFpEVlRmYz0KLS0tLS1FTkQgQ0VSVElGSUNBVEUgUkVRVUVTVC0tLS0tCg==
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: flavours}
+spec:
+  selector: {matchLabels: {app: flavours}}
+  template:
+    metadata: {labels: {app: flavours}}
+    spec:
+      containers:
+      - {name: server, image: orrery/extension-apiserver, args: [--group=ice.example.com, --kind=Flavour, --object=mint]}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: flavours}
+spec: {selector: {app: flavours}, ports: [{port: 443, targetPort: 8443}]}
+---
+apiVersion: apiregistration.k8s.io/v1
+kind: APIService
+metadata: {name: v1.ice.example.com}
+spec:
+  group: ice.example.com
+  version: v1
+  groupPriorityMinimum: 100
+  versionPriority: 10
+  insecureSkipTLSVerify: true
+  service: {name: flavours, namespace: {{ .Release.Namespace }}}
