@@ -9,6 +9,7 @@ from typing import Annotated, Literal
 from pydantic import Field
 
 from orrery.records.base import DisplayText, Model
+from orrery.records.rights import Judgement
 
 # -- API server
 
@@ -33,6 +34,7 @@ class RequestPart(Model):
     started_ns: int
     decided_ns: int | None = None   # after the last stage before the store
     stages: tuple[StageVerdict, ...] = ()
+    refusal: Judgement | None = None    # what RBAC checked, if the user may not do this
     code: int | None = None     # None: not answered yet
     reason: str = ""
     ended_ns: int | None = None

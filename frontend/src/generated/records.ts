@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 f0cc1fa670eac19d747a9e5713929128037b961539402c9f9d5662859273e4d7
+// schema sha256 657d233e9ccc53bbf6c5bb4142cc2ccfd9713188b3cfe146716b9bbff8801faa
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -933,11 +933,33 @@ export interface RequestPart {
   name: string;
   namespace: string;
   reason: string;
+  refusal: Judgement | null;
   resource: string;
   stages: StageVerdict[];
   started_ns: number;
   user: string;
   verb: string;
+}
+/**
+ * GET /api/rights/question: whether RBAC allows something, and why or why not.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "Judgement".
+ */
+export interface Judgement {
+  allowed: boolean;
+  checked: RuleCheck[];
+  roles: string[];
+  rule: string;
+}
+/**
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "RuleCheck".
+ */
+export interface RuleCheck {
+  allows: boolean;
+  rule: string;
+  source: string;
 }
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -1919,27 +1941,6 @@ export interface JoinRequest {
 export interface Joined {
   flow: number;
   host: string;
-}
-/**
- * GET /api/rights/question: whether RBAC allows something, and why or why not.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "Judgement".
- */
-export interface Judgement {
-  allowed: boolean;
-  checked: RuleCheck[];
-  roles: string[];
-  rule: string;
-}
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "RuleCheck".
- */
-export interface RuleCheck {
-  allows: boolean;
-  rule: string;
-  source: string;
 }
 /**
  * A kind that the API server serves.

@@ -80,12 +80,14 @@
     </dd>
     <dt>{t('inspect.what')}</dt>
     <dd class="grid gap-6">{eventTitle(view)}</dd>
-    <dt>{t('inspect.answer')}</dt>
-    <dd class="grid gap-6" data-testid="inspector-answer">
-      {#if outcome?.state === 'dropped'}<span class="text-red">{t('inspect.dropped', { reason: localize(outcome.reason) })}</span>
-      {:else if view.answer}<EventLink brief={view.answer} />
-      {:else}<span class="muted">{t('inspect.noAnswer')}</span>{/if}
-    </dd>
+    {#if message || view.answer || view.type === 'MessageSent'}
+      <dt>{t('inspect.answer')}</dt>
+      <dd class="grid gap-6" data-testid="inspector-answer">
+        {#if outcome?.state === 'dropped'}<span class="text-red">{t('inspect.dropped', { reason: localize(outcome.reason) })}</span>
+        {:else if view.answer}<EventLink brief={view.answer} />
+        {:else}<span class="muted">{t('inspect.noAnswer')}</span>{/if}
+      </dd>
+    {/if}
     {#if view.latency_ns !== null && answered}
       <dt>{t('inspect.latency')}</dt>
       <dd class="mono grid gap-6">{durationText(view.latency_ns)}</dd>

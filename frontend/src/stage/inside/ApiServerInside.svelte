@@ -1,5 +1,6 @@
 <script lang="ts">
   import { fade } from 'svelte/transition';
+  import CheckedRules from '../../parts/CheckedRules.svelte';
   import { glide } from '../../parts/glide';
   import Icon from '../../parts/Icon.svelte';
   import type { IconName } from '../../parts/icons';
@@ -88,7 +89,10 @@
             <li class="verdict grid break-anywhere gap-8 pad-4-0" class:text-red={verdict.verdict === 'deny'}>
               <Icon name={MARKS[verdict.verdict]} size={1.1} tone={verdict.verdict === 'deny' ? 'red-ink' : verdict.verdict === 'changed' ? 'amber' : 'ok'} />
               <b>{t(`inside.stage.${stageKey(verdict.stage)}`)}</b>
-              <span>{verdict.reason || t(`inside.mark.${verdict.verdict}`)}</span>
+              <div>
+                {verdict.reason || t(`inside.mark.${verdict.verdict}`)}
+                {#if verdict.stage === 'authorization' && shown.part.refusal}<div class="text-ink above-4" data-testid="checked-rules"><CheckedRules judgement={shown.part.refusal} /></div>{/if}
+              </div>
             </li>
           {/each}
           {#if shown.part.code !== null}
@@ -120,7 +124,7 @@
         <tbody>
           {#each answers as row (row.verb)}
             <tr>
-              <td class="mono">{row.verb.replace('collection', '\u200bcollection')}</td>
+              <td class="mono nowrap">{row.verb.replace('collection', '')}{#if row.verb.endsWith('collection')}<br />collection{/if}</td>
               <td>{#each row.counts as { code, count } (code)}<span class="count mono nowrap gap-6 inline-flex text-{code < 400 ? 'ok' : 'red'}">{code}<b class="text-ink weight-500">× {count}</b></span>{/each}</td>
               <td class="num mono nowrap text-end">{row.total}</td>
             </tr>

@@ -13,6 +13,7 @@ const BASE: RequestPart = {
   started_ns: 100,
   decided_ns: null,
   stages: [],
+  refusal: null,
   code: null,
   reason: '',
   ended_ns: null,

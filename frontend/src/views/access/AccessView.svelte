@@ -8,12 +8,13 @@
   import type { Subject } from '../../wire';
   import Permissions from './Permissions.svelte';
   import QuestionForm from './QuestionForm.svelte';
-  import { findSubjects, idOf, somebodyNew } from './rights';
+  import { findSubjects, idOf, somebodyNew, withGroups } from './rights';
 
   let subjects = $state.raw<Subject[] | null>(null);
   let search = $state('');
   let chosen = $state('');
   let namespace = $state('default');
+  let groups = $state('');
   let failed = $state(false);
   let width = $state(1600);
   const narrow = $derived(width / settings.rem < 64);
@@ -49,7 +50,7 @@
     <label class="pad-8-16"><span class="sr">{t('rights.search')}</span><input class="w-full" type="search" bind:value={search} placeholder={t('rights.search')} maxlength="200" data-testid="rights-search" /></label>
     <div class="scroll grow relative min-h-0">
       {#each shown as item (idOf(item))}
-        <button class="list-row between" aria-pressed={item === subject} data-testid="subject-{item.name}" onclick={() => (chosen = idOf(item))}>
+        <button class="list-row between" aria-pressed={item === subject} data-testid="subject-{item.name}" onclick={() => ([chosen, groups] = [idOf(item), ''])}>
           <span class="min-w-0 mono break-anywhere text-start">{#if item.namespace}{item.namespace}/<wbr />{/if}{item.name}</span><span class="muted nowrap">{t(found.includes(item) ? `rights.kind.${item.kind}` : 'rights.newUser')}</span>
         </button>
       {:else}
@@ -59,8 +60,9 @@
   </nav>
   <div class="scroll column relative gap-16 min-w-0 pad-16">
     {#if subject}
-      <QuestionForm {subject} {namespaces} {version} bind:namespace />
-      <Permissions {subject} {namespace} {version} />
+      {@const member = withGroups(subject, groups)}
+      <QuestionForm subject={member} {namespaces} {version} bind:namespace bind:groups />
+      <Permissions subject={member} {namespace} {version} />
     {/if}
   </div>
 </section>

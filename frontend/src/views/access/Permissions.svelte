@@ -2,7 +2,7 @@
   import { api } from '../../state/api';
   import { t } from '../../text/index.svelte';
   import type { GrantedRule, Subject } from '../../wire';
-  import { byResource, idOf, may, otherVerbs, VERBS } from './rights';
+  import { byResource, may, otherVerbs, VERBS } from './rights';
 
   const { subject, namespace, version }: { subject: Subject; namespace: string; version: number } = $props();
   let permissions = $state.raw<GrantedRule[]>([]);
@@ -10,11 +10,12 @@
 
   $effect(() => {
     void version;
-    const asked = idOf(subject);
+    let isCurrent = true;
     api.rights(subject.user, subject.groups, namespace).then(
-      (found) => asked === idOf(subject) && (permissions = found),
+      (found) => isCurrent && (permissions = found),
       () => (permissions = []),
     );
+    return () => (isCurrent = false);
   });
 </script>
 

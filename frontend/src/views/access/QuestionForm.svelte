@@ -1,4 +1,5 @@
 <script lang="ts">
+  import CheckedRules from '../../parts/CheckedRules.svelte';
   import Icon from '../../parts/Icon.svelte';
   import { inThePresent } from '../../shell/branches';
   import { api } from '../../state/api';
@@ -13,8 +14,10 @@
     namespaces: string[];
     version: number;
     namespace: string;
+    /** Further groups of a user, separated by commas. */
+    groups: string;
   }
-  let { subject, namespaces, version, namespace = $bindable() }: Properties = $props();
+  let { subject, namespaces, version, namespace = $bindable(), groups = $bindable() }: Properties = $props();
   let verb = $state<Question['verb']>('get');
   let target = $state('pods');
   let name = $state('');
@@ -79,7 +82,11 @@
     <label class="inline-aligned gap-6">{t('rights.in')}
       <select class="mono" bind:value={namespace} data-testid="rights-namespace"><option value="">{t('rights.everywhere')}</option>{#each namespaces as item (item)}<option>{item}</option>{/each}</select>
     </label>
+    {#if subject.kind === 'User'}
+      <label class="inline-aligned gap-6" title={t('rights.groupsNote')}>{t('rights.groups')}<input class="mono" bind:value={groups} placeholder={t('rights.noGroups')} maxlength="200" data-testid="rights-groups" /></label>
+    {/if}
     <button class="button" disabled={sending || judgement === null || !canBeSent(question) || !isComplete(question)} title={t(canBeSent(question) ? (isComplete(question) ? 'rights.sendNote' : 'rights.nameNeeded') : 'rights.onlyAsked')} data-testid="rights-send">{t('rights.send')}</button>
+    {#if canBeSent(question) && !isComplete(question)}<span class="muted">{t('rights.nameNeeded')}</span>{/if}
   </div>
 
   {#if problem}
@@ -92,16 +99,8 @@
         <p class="mono break-anywhere">{judgement.checked.at(-1)?.rule}</p>
       {:else}
         <p class="text-red weight-650 inline-aligned gap-6"><Icon name="cross" size={1.2} />{t('rights.refused')}</p>
-        <p>{t('rights.checked', { count: judgement.checked.length })}</p>
-        {#if judgement.roles.length > 0}<p>{t('rights.roles')} <span class="mono">{judgement.roles.join(', ')}</span></p>{/if}
-        <p>{t('rights.smallest')} <span class="mono break-anywhere">{judgement.rule}</span></p>
       {/if}
-      {#if judgement.checked.length > 1}
-        <details>
-          <summary>{t('rights.rules', { count: judgement.checked.length })}</summary>
-          <ol>{#each judgement.checked as check, i (i)}<li class:text-ok={check.allows}><span class="mono break-anywhere">{check.rule}</span> <span class="muted">{check.source}</span></li>{/each}</ol>
-        </details>
-      {/if}
+      <CheckedRules {judgement} />
     </div>
     {#if hasBody(question) && isComplete(question)}
       <label class="column gap-4"><span class="muted">{t('rights.body')}</span>

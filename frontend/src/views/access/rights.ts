@@ -55,6 +55,12 @@ export function findSubjects(subjects: readonly Subject[], text: string): Subjec
 /** A user whom no binding names: anybody may ask. */
 export const somebodyNew = (name: string): Subject => ({ kind: 'User', name, namespace: '', user: name, groups: [], bindings: [] });
 
+/** A user's groups are in their certificate or token, not in the cluster, so people type them. */
+export function withGroups(subject: Subject, typed: string): Subject {
+  const more = subject.kind === 'User' ? typed.split(',').map((name) => name.trim()).filter(Boolean) : [];
+  return more.length > 0 ? { ...subject, groups: [...new Set([...subject.groups, ...more])] } : subject;
+}
+
 export interface Question {
   verb: Verb | (typeof OTHER_VERBS)[number];
   /** "pods", "pods/log", or a path: "/metrics". */

@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from orrery.apiserver.events import (
+    AccessRefused,
     PriorityLevelChanged,
     RequestAudited,
     RequestAuthorized,
@@ -17,7 +18,16 @@ from orrery.apiserver.events import (
 )
 from orrery.apiserver.identity import User
 from orrery.kernel import ProcessExited
-from orrery.records import AnswerCount, AnswersPart, PriorityLevelPart, RequestPart, StageVerdict, WatchCachePart
+from orrery.records import (
+    AnswerCount,
+    AnswersPart,
+    Judgement,
+    PriorityLevelPart,
+    RequestPart,
+    RuleCheck,
+    StageVerdict,
+    WatchCachePart,
+)
 from orrery.run.projections.handlers import Handlers
 from orrery.run.projections.interiors.interior import InteriorProjection
 from orrery.run.record_store import RecordStore
@@ -33,6 +43,7 @@ class _ServerState:
     requests: dict[int, RequestReceived] = field(default_factory=dict)      # by call
     queued: dict[int, RequestQueued] = field(default_factory=dict)
     verdicts: dict[int, RequestAuthorized] = field(default_factory=dict)
+    refusals: dict[int, AccessRefused] = field(default_factory=dict)
     answers: dict[int, RequestAudited] = field(default_factory=dict)
     counts: dict[tuple[str, int], int] = field(default_factory=dict)
     objects: dict[str, int] = field(default_factory=dict)
@@ -52,6 +63,7 @@ class ApiServers(InteriorProjection):
             RequestReceived: self._received,
             RequestQueued: self._queued,
             RequestAuthorized: self._authorized,
+            AccessRefused: self._refused,
             PriorityLevelChanged: self._level_changed,
             RequestAudited: self._audited,
             WatchChanged: self._watch_changed,
@@ -93,6 +105,11 @@ class ApiServers(InteriorProjection):
             server.verdicts[event.call] = event
             self._touch_request(event.time_ns, event.source, event.call)
 
+    def _refused(self, event: AccessRefused) -> None:
+        server = self._server(event.source)
+        if event.call in server.requests:
+            server.refusals[event.call] = event  # shown with the verdicts, which follow
+
     def _forget_old(self, t_ns: int, component: str, server: _ServerState) -> None:
         """Drops the oldest answered requests, and unanswered ones if there are too many."""
         answered = [(call, request) for call, request in server.requests.items() if call in server.answers]
@@ -100,7 +117,7 @@ class ApiServers(InteriorProjection):
         by_cluster = [call for call, request in answered if _is_of_cluster(request)]
         by_people = [call for call, request in answered if not _is_of_cluster(request)]
         for call in [*by_cluster[:-REQUESTS_KEPT], *by_people[:-REQUESTS_KEPT], *waiting[:-UNANSWERED_KEPT]]:
-            for known in (server.requests, server.queued, server.verdicts, server.answers):
+            for known in (server.requests, server.queued, server.verdicts, server.refusals, server.answers):
                 known.pop(call, None)
             self._touch(t_ns, component, f"request/{call}", lambda: None)
 
@@ -155,9 +172,15 @@ def _request(server: _ServerState, call: int) -> RequestPart | None:
         started_ns=request.time_ns,
         decided_ns=verdicts.time_ns if verdicts else None,
         stages=tuple(_verdict(verdict) for verdict in judged.stages) if judged else (),
+        refusal=_refusal(server.refusals[call]) if call in server.refusals else None,
         code=answer.code if answer else None, reason=answer.reason if answer else "",
         ended_ns=answer.time_ns if answer else None,
     )
+
+
+def _refusal(event: AccessRefused) -> Judgement:
+    checked = tuple(RuleCheck(rule=each.rule, source=each.source, allows=each.allows) for each in event.checked)
+    return Judgement(allowed=False, checked=checked, roles=event.roles, rule=event.rule)
 
 
 def _is_of_cluster(request: RequestReceived) -> bool:
