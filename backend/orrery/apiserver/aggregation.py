@@ -16,6 +16,7 @@ from orrery.apiserver.exchange import Exchange
 from orrery.apiserver.reconciling import reconcile
 from orrery.apiserver.remote import CallFailed, call_service
 from orrery.apiserver.storage import Changed, KeyTaken
+from orrery.etcd import EtcdError
 from orrery.kernel import SECOND, sleep
 from orrery.machinery import api_services
 from orrery.machinery.api_services import AUTOMANAGED
@@ -108,7 +109,10 @@ class AggregatedApis:
         while True:
             await self._any.wait()
             await sleep(RETRY_NS if self._server.kinds.silent else CHECK_NS)
-            await self._update(self._server)
+            try:
+                await self._update(self._server)
+            except EtcdError as error:  # the next check tries again
+                self._server.process.log(f"{APISERVICES.plural}: {error.message}", "error")
 
     async def _update(self, server: ApiServer) -> None:
         await _follow_custom_kinds(server)
