@@ -5,17 +5,24 @@ One cluster is booted; each case then happens to a forked copy of it.
 
 from __future__ import annotations
 
-from itertools import product
+from itertools import combinations, cycle, product
 
 import pytest
 from apart import apart
 from samples import first_of
 
+from orrery.simtest.cluster.add_ons import ADD_ONS, AddOnTrial
 from orrery.simtest.cluster.recovery import COMPONENTS, KINDS, PAIRS, Fault, RecoveryTrial
 from orrery.simtest.cluster.world import ClusterWorld
 
 SINGLE = [*product(COMPONENTS, KINDS)]
 DOUBLE = [((a, of_a), (b, of_b)) for a, b in PAIRS for of_a, of_b in product(KINDS, KINDS)]
+ADD_ON_PAIRS = [*combinations(ADD_ONS, 2), *product(ADD_ONS, COMPONENTS)]
+WITH_ADD_ONS = [  # each pair with one combination of faults
+    (("metrics-server", "hung"), ("etcd", "disconnected")),  # the API servers cannot write that it is unavailable
+    *((fault,) for fault in product(ADD_ONS, KINDS)),
+    *(tuple(zip(pair, kinds, strict=True)) for pair, kinds in zip(ADD_ON_PAIRS, cycle(product(KINDS, KINDS)))),
+]
 
 
 @pytest.fixture(scope="module")
@@ -45,6 +52,17 @@ def test_the_cluster_recovers_after_faults_of_two_components(
     recovery: RecoveryTrial, faults: tuple[Fault, Fault]
 ) -> None:
     check(recovery, *faults)
+
+
+@pytest.fixture(scope="module")
+def with_add_ons() -> AddOnTrial:
+    return AddOnTrial()
+
+
+@pytest.mark.parametrize("faults", first_of(dict.fromkeys(WITH_ADD_ONS)),
+                         ids=lambda faults: "+".join(map("-".join, faults)))  # fmt: skip
+def test_a_cloud_and_add_ons_recover_too(with_add_ons: AddOnTrial, faults: tuple[Fault, ...]) -> None:
+    check(with_add_ons, *faults)
 
 
 def test_the_table_has_every_component() -> None:

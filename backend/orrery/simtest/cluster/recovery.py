@@ -46,14 +46,14 @@ def processes(world: ClusterWorld, component: str) -> list[str]:
     return [each.id for each in world.cluster.processes if each.name.startswith(component)]
 
 
-def inject(world: ClusterWorld, component: str, kind: str, *, only_one: bool = False) -> None:
+def inject(world: ClusterWorld, component: str, kind: str, talks_to: tuple[str, ...], *, only_one: bool) -> None:
     """Breaks all processes of the component, or only its leader."""
     found = processes(world, component)
     assert found, f"there is no {component}"
     for process in [world.leaders.get(component, found[0])] if only_one else found:
         if kind == "disconnected":
             host = process.partition("/")[0]
-            peers = [each.name for each in world.cluster.hosts if each.name.startswith(COMPONENTS[component])]
+            peers = [each.name for each in world.cluster.hosts if each.name.startswith(talks_to)]
             for peer in peers:
                 if peer != host:
                     world.kernel.faults.apply("cut-link", a=host, b=peer)
@@ -65,17 +65,25 @@ class RecoveryTrial:
     """A cluster in which everything is right, and then faults. Booting takes longer than a case, so tests fork this
     process for each."""
 
+    components = COMPONENTS
+
     def __init__(self, seed: int = 1) -> None:
-        self._world = ClusterWorld(seed)
+        self._world = self._build(seed)
         self._safety = SafetyChecker(self._world)
-        self._world.install()
+        self._install()
         assert self._world.until(lambda: missing(self._world), RECOVERY_S) + self._irreparable() == []
+
+    def _build(self, seed: int) -> ClusterWorld:
+        return ClusterWorld(seed)
+
+    def _install(self) -> None:
+        self._world.install()
 
     def recovers(self, faults: Iterable[Fault], *, only_one: bool = False) -> list[str]:
         """What is still wrong long after these faults, which begin and end together, and what was never allowed."""
         world = self._world
         for component, kind in faults:
-            inject(world, component, kind, only_one=only_one)
+            inject(world, component, kind, self.components[component], only_one=only_one)
         world.cluster.client.spawn(self._change(), name="people")
         world.kernel.run_for(FAULT_S * SECOND)
         world.kernel.faults.apply("heal-all")

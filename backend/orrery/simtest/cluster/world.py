@@ -11,7 +11,7 @@ import orjson
 
 from orrery.client import ApiClient, LeadershipChanged
 from orrery.cluster import build, default_config
-from orrery.cluster.config import control_plane_hosts
+from orrery.cluster.config import CloudConfig, control_plane_hosts
 from orrery.etcd.events import EtcdApplied, RaftStateChanged
 from orrery.kernel import SECOND, Kernel, RpcError, TraceEvent
 from orrery.machinery.resources import (
@@ -50,10 +50,10 @@ class ClusterWorld:
     called with each change (kind, old, new), `on_event` with every trace event. `leaders`: the process that was elected
     last, by component."""
 
-    def __init__(self, seed: int, control_planes: int = 3) -> None:
+    def __init__(self, seed: int, control_planes: int = 3, cloud: CloudConfig | None = None) -> None:
         config = default_config()
         workers = tuple(replace(worker, zone="a") for worker in config.workers[:WORKERS])  # volumes can move
-        config = config.replace(control_planes=control_plane_hosts(control_planes), workers=workers)
+        config = config.replace(control_planes=control_plane_hosts(control_planes), workers=workers, cloud=cloud)
         self.kernel = Kernel(seed)
         self.kernel.trace.hashing = False
         self.cluster = build(self.kernel, config)
@@ -108,8 +108,11 @@ class ClusterWorld:
 
     def install(self) -> None:
         """Create the workloads."""
+        self.create(parse_yaml(OBJECTS.read_text()))
+
+    def create(self, objects: Iterable[Document]) -> None:
         api = self.connect()
-        for obj in parse_yaml(OBJECTS.read_text()):
+        for obj in objects:
             kind = by_kind(obj["apiVersion"], obj["kind"])
             assert kind is not None
             self.ask(api.create(kind, obj))
