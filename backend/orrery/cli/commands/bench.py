@@ -53,8 +53,8 @@ def command(
     scheduler kube-scheduler's twelve benchmark workloads, compared with the speeds that Kubernetes requires: decisions
               alone, and with API server, etcd and watches; memory. Takes minutes at full size
     server    the delay of 300 viewers, answers beside a busy run, and actions in the past of a long run
-    browser   the page in a real Chromium: first paint, clicks, a recorded hour, memory; and with 500 Pods on 50 nodes
-              and 300 messages in flight, compared with a simple SVG page
+    browser   the page in a real Chromium: first paint, idle load, clicks, a recorded hour, memory; and with 500 Pods
+              on 50 nodes and 300 messages in flight, compared with a simple SVG page
 
     Both sides are measured in turn, and the median counts. Compare the ratios: the figures depend on the machine and on
     what else it does. Takes about two minutes without the browser.
@@ -210,6 +210,7 @@ def _browser(repetitions: int, progress: Progress, soak: float) -> Iterator[str]
                 rows = browser_speed.first_screen(browser, server, repetitions, say)
                 page = chromium.new_page(browser)
                 page.goto(f"{server.address}/?lang=en&theme=dark")
+                rows += browser_speed.idle(browser, page, say)
                 rows += browser_speed.clicks(page, repetitions, say)
                 rows += browser_speed.past(page, server, repetitions, say)
                 rows += browser_speed.soak(page, server, soak, say) if soak else []
