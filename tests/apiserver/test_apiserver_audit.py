@@ -121,3 +121,15 @@ def test_the_first_rule_that_matches_decides_what_is_logged() -> None:
     ]  # fmt: skip
     assert "responseStatus" not in lines[1] and lines[1]["auditID"] == lines[2]["auditID"]
     assert lines[-1]["responseObject"]["metadata"]["name"] == "settings"
+
+
+def test_a_watch_is_logged_when_it_begins_and_when_it_ends(lab: Lab) -> None:
+    lab.watch(CONFIGMAPS, query={"timeoutSeconds": "2"})
+    left = lab.watch(PODS)
+    lab.settle(1)
+    left.stream.close()
+    lab.settle(2)
+    assert [(entry["objectRef"]["resource"], entry["stage"]) for entry in log(lab) if entry["verb"] == "watch"] == [
+        ("configmaps", "ResponseStarted"), ("pods", "ResponseStarted"),
+        ("pods", "ResponseComplete"), ("configmaps", "ResponseComplete"),
+    ]  # fmt: skip

@@ -72,8 +72,8 @@ def test_a_certificate_counts_only_if_it_is_valid_now_and_from_the_clusters_auth
 
 def test_a_proxy_names_the_user_only_with_its_own_certificate(lab: Lab) -> None:
     proxy = certificate(lab, "front-proxy-client", authority="kubernetes-front-proxy-ca")
-    found = who(lab, certificate=proxy, x_remote_user="jane", x_remote_group="a\nb")
-    assert found == {"username": "jane", "groups": ["a", "b", "system:authenticated"]}
+    found = who(lab, certificate=proxy, x_remote_user="jane", x_remote_group="a\nb", x_remote_extra_scopes="x")
+    assert found == {"username": "jane", "groups": ["a", "b", "system:authenticated"], "extra": {"scopes": ["x"]}}
     assert who(lab, certificate=proxy) == 401
     usual = certificate(lab, "front-proxy-client")
     assert who(lab, certificate=usual, x_remote_user="root")["username"] == "front-proxy-client"
@@ -91,7 +91,9 @@ def test_a_token_ends_with_its_time_its_account_and_its_pod(lab: Lab) -> None:
     assert who(lab, plain)["username"] == who(lab, bound)["username"] == "system:serviceaccount:default:robot"
     lab.ok("DELETE", f"{PODS}/bound")
     assert (who(lab, bound), type(who(lab, plain))) == (401, dict)
-    lab.kernel.run_for(11 * MINUTE)
+    lab.kernel.run_for(10 * MINUTE + 50 * SECOND)
+    assert who(lab, plain) != 401  # clocks may differ by a minute
+    lab.kernel.run_for(20 * SECOND)
     assert who(lab, plain) == 401
     other = tokens.signed(tokens.unverified_claims(plain), p256.key_from("somebody else"))
     assert who(lab, other) == 401
@@ -186,3 +188,32 @@ def test_nobody_can_do_what_no_rule_allows(
         for rule in (*wide, *(narrow if namespace == "team" else ()))
     )
     assert (decision.allowed is True) == expected
+
+
+def review(lab: Lab, token: str, *audiences: str) -> Any:
+    spec = {"token": token, "audiences": list(audiences)}
+    return lab.ok("POST", "/apis/authentication.k8s.io/v1/tokenreviews", {"spec": spec})["status"]
+
+
+def test_the_token_of_a_pod_outlives_its_node_but_not_its_own_deletion() -> None:
+    lab = Lab()
+    lab.ok("POST", "/api/v1/nodes", {"metadata": {"name": "n"}})
+    lab.ok("POST", PODS, pod("held", spec={"nodeName": "n"}))
+    of_pod, of_node = (
+        lab.ok("POST", f"{ACCOUNTS}/default/token", {"spec": {"boundObjectRef": bound}})["status"]["token"]
+        for bound in ({"kind": "Pod", "name": "held"}, {"kind": "Node", "name": "n"})
+    )
+    lab.ok("DELETE", "/api/v1/nodes/n")
+    lab.ok("DELETE", f"{PODS}/held")  # no kubelet ends it
+    lab.settle(80)
+    assert review(lab, of_node)["error"] == "[invalid bearer token, service account token has been invalidated]"
+    assert review(lab, of_pod)["authenticated"]
+    assert review(lab, of_pod, "vault")["error"].endswith('"] is invalid for the target audiences ["vault"]]')
+    lab.settle(20)
+    assert who(lab, of_pod) == 401
+
+
+def test_only_the_token_of_a_pod_lasts_longer_than_was_asked(lab: Lab) -> None:
+    token = lab.ok("POST", f"{ACCOUNTS}/default/token", {"spec": {"expirationSeconds": 3607}})["status"]["token"]
+    claims = tokens.unverified_claims(token)
+    assert claims["exp"] - claims["iat"] == 3607

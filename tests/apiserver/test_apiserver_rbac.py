@@ -5,10 +5,12 @@ from __future__ import annotations
 from typing import Any
 
 import kube
+import orjson
 import pytest
 from apiserver_lab import PODS, Lab, config_map, pod
 
-from orrery.apiserver.access_config import AccessConfig
+from orrery.apiserver.access_config import AccessConfig, WebhookService
+from orrery.machinery.wire import ApiRequest
 
 RBAC = "/apis/rbac.authorization.k8s.io/v1"
 TEAM = f"{RBAC}/namespaces/default"
@@ -131,3 +133,79 @@ def test_the_authorization_mode_decides(mode: str, code: int) -> None:
     lab = Lab(access=AccessConfig(modes=(mode,)))
     assert lab.call("GET", PODS, who=JANE).code == code
     assert lab.call("GET", PODS, who=ROOT).code == 200
+
+
+def grant(lab: Lab, name: str, *rules: dict[str, Any]) -> None:
+    """Gives jane these rules in the whole cluster."""
+    lab.ok("POST", f"{RBAC}/clusterroles", role(name, *rules), who=ROOT)
+    lab.ok("POST", f"{RBAC}/clusterrolebindings", binding(name, "ClusterRole", name), who=ROOT)
+
+
+def rule(verb: str, group: str, resource: str, *names: str) -> dict[str, Any]:
+    return {"verbs": [verb], "apiGroups": [group], "resources": [resource], "resourceNames": list(names)}
+
+
+def test_labels_of_a_role_can_be_changed_only_with_all_its_permissions(lab: Lab) -> None:
+    grant(lab, "editor", rule("patch", "rbac.authorization.k8s.io", "*"))
+    as_jane: dict[str, Any] = {"who": JANE, "content_type": "application/merge-patch+json"}
+    joined = {"metadata": {"labels": {"rbac.authorization.k8s.io/aggregate-to-view": "true"}}}
+    for path in (f"{RBAC}/clusterroles/cluster-admin", f"{RBAC}/clusterrolebindings/cluster-admin"):
+        assert "attempting to grant RBAC permissions" in lab.fails("PATCH", path, joined, **as_jane)[2]
+        lab.ok("PATCH", path, {"metadata": {"finalizers": ["example.com/hold"]}}, **as_jane)
+    lab.ok("PATCH", f"{RBAC}/clusterroles/editor", joined, **as_jane)
+    emptied = {"aggregationRule": None, "rules": []}
+    assert "must have cluster-admin" in lab.fails("PATCH", f"{RBAC}/clusterroles/view", emptied, **as_jane)[2]
+
+
+def acting(lab: Lab, path: str, **wanted: str) -> int:
+    """The code of jane's request as somebody else."""
+    request = ApiRequest("GET", path, {}, {f"Impersonate-{key}": value for key, value in wanted.items()}, None, *JANE)
+    return int(lab.run(lab.client.spawn(lab.clients[0].request(request), name="ask").join()).code)
+
+
+def test_constrained_impersonation_needs_a_rule_for_the_user_and_one_for_the_request(lab: Lab) -> None:
+    admin = {"user": "paul", "group": "kubeadm:cluster-admins"}
+    grant(lab, "who", rule("impersonate:user-info", "authentication.k8s.io", "users", "paul"),
+          rule("impersonate:user-info", "authentication.k8s.io", "groups"))  # fmt: skip
+    assert acting(lab, PODS, **admin) == 403
+    grant(lab, "what", rule("impersonate-on:user-info:list", "", "pods"))
+    assert acting(lab, PODS, **admin) == 200
+    entry = orjson.loads(lab.kernel.hosts["cp-1"].disk.records("/var/log/kubernetes/audit/audit.log")[-1])
+    assert (entry["user"]["username"], entry["impersonatedUser"]["username"]) == ("jane", "paul")
+    assert entry["authenticationMetadata"] == {"impersonationConstraint": "impersonate:user-info"}
+    assert acting(lab, "/api/v1/secrets", **admin) == 403
+    assert acting(lab, PODS, **admin | {"user": "eve"}) == acting(lab, PODS, user="paul", group="system:masters") == 403
+    assert acting(lab, PODS, group="developers") == 400
+
+
+def test_who_impersonates_a_node_in_the_constrained_way_gets_its_group(lab: Lab) -> None:
+    grant(lab, "agent", rule("impersonate:arbitrary-node", "authentication.k8s.io", "nodes", "worker-1"),
+          rule("impersonate-on:arbitrary-node:list", "", "services"))  # fmt: skip
+    assert [acting(lab, "/api/v1/services", user=f"system:node:worker-{n}") for n in (1, 2)] == [200, 403]
+
+
+def test_a_kubelet_reads_the_device_claims_and_volume_secrets_of_its_own_pods(lab: Lab) -> None:
+    claim, secret = "/apis/resource.k8s.io/v1/namespaces/default/resourceclaims/gpu", "/api/v1/namespaces/x/secrets/key"
+    driver = {"driver": "example.com", "volumeHandle": "1", "nodeStageSecretRef": {"name": "key", "namespace": "x"}}
+    lab.ok("POST", "/api/v1/persistentvolumes", {"metadata": {"name": "disk"}, "spec": {
+        "capacity": {"storage": "1Gi"}, "accessModes": ["ReadWriteOnce"], "csi": driver,
+        "claimRef": {"namespace": "default", "name": "data"},
+    }})  # fmt: skip
+    assert [lab.call("GET", path, who=NODE).code for path in (claim, secret)] == [403, 403]
+    lab.ok("POST", PODS, pod(spec={
+        "nodeName": "worker-1", "resourceClaims": [{"name": "gpu", "resourceClaimName": "gpu"}],
+        "volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "data"}}],
+    }))  # fmt: skip
+    assert [lab.call("GET", path, who=NODE).code for path in (claim, secret)] == [404, 404]
+
+
+def test_the_rules_of_a_user_come_from_all_authorizers() -> None:
+    policies = ({"user": "jane", "namespace": "default", "resource": "pods", "readonly": True},)
+    hook = WebhookService("authz", "kube-system")
+    lab = Lab(access=AccessConfig(modes=("RBAC", "ABAC", "Webhook"), policies=policies, authorizer=hook))
+    reviews = "/apis/authorization.k8s.io/v1/selfsubjectrulesreviews"
+    status = lab.ok("POST", reviews, {"spec": {"namespace": "default"}}, who=JANE)["status"]
+    assert {"verbs": ["get", "list", "watch"], "apiGroups": [""], "resources": ["pods"]} in status["resourceRules"]
+    assert status["incomplete"] and status["evaluationError"].startswith("webhook authorizer does not support")
+    code, _, message = lab.fails("GET", "/api/v1/secrets", who=JANE)
+    assert code == 500 and message.endswith('service "authz" not found')

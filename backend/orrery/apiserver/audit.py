@@ -64,7 +64,12 @@ class Auditor:
                 quiet=exchange.quiet,
             )
             process.emit(event)
-        self._log(exchange, STARTED if exchange.call.streaming else COMPLETE, response)
+        self._log(exchange, STARTED if exchange.call.streaming or response.code == 401 else COMPLETE, response)
+
+    def note_ended(self, exchange: Exchange, response: ApiResponse) -> None:
+        """Logs the end of a watch or another stream."""
+        if response.code != 401:
+            self._log(exchange, COMPLETE, response)
 
     def note_received(self, exchange: Exchange) -> None:
         """Logs the arrival of a request, if the policy wants that."""
@@ -80,7 +85,7 @@ class Auditor:
             self._write(_entry(exchange, stage, level, response))
 
     def _level(self, exchange: Exchange, stage: str) -> str:
-        info, user = exchange.info, exchange.identity
+        info, user = exchange.info, exchange.sender or exchange.identity
         name = info.name if self._names_objects else ""
         path = info.path if info.resource is None else ""
         key = (stage, user.name, user.groups, info.verb, info.group, info.plural, info.subresource, info.namespace,
@@ -140,9 +145,13 @@ def _entry(exchange: Exchange, stage: str, level: str, response: ApiResponse | N
         "stage": stage,
         "requestURI": f"{request.path}?{query}" if query else request.path,
         "verb": info.verb,
-        "user": exchange.identity.document(),
+        "user": (exchange.sender or exchange.identity).document(),
         "sourceIPs": [peer.ip] if peer is not None else [],
     }
+    if exchange.sender is not None and exchange.identity is not exchange.sender and response is not None:
+        entry["impersonatedUser"] = exchange.identity.document()
+        if exchange.constraint:
+            entry["authenticationMetadata"] = {"impersonationConstraint": exchange.constraint}
     agent = header(request, "user-agent")
     if agent:
         entry["userAgent"] = agent
@@ -156,7 +165,7 @@ def _entry(exchange: Exchange, stage: str, level: str, response: ApiResponse | N
             entry["responseObject"] = response.body
     entry["requestReceivedTimestamp"] = format_micro_time(received_ns)
     entry["stageTimestamp"] = format_micro_time(now_ns)
-    if response is None:
+    if response is None or exchange.allowed is None:
         return entry
     decision = "allow" if exchange.allowed else "forbid"
     entry["annotations"] = {

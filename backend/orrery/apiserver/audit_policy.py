@@ -47,10 +47,10 @@ class AuditRule:
     omitted: tuple[str, ...] = ()
 
     def matches(self, exchange: Exchange) -> bool:
-        info = exchange.info
-        if self.users and exchange.user not in self.users:
+        info, user = exchange.info, exchange.sender or exchange.identity
+        if self.users and user.name not in self.users:
             return False
-        if self.groups and not any(group in self.groups for group in exchange.groups):
+        if self.groups and not any(group in self.groups for group in user.groups):
             return False
         if self.verbs and info.verb not in self.verbs:
             return False

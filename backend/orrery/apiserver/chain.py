@@ -125,10 +125,14 @@ async def serve(server: ApiServer, call: Call) -> object:
     if not call.streaming:
         return Reply(f"{response.code} {PHRASES.get(response.code, '')}", rendering.marked(exchange, response))
     call.push(f"{response.code} {PHRASES.get(response.code, '')}", response, quiet=exchange.quiet)
-    if stream is not None:
-        await stream.relay(exchange)
-    elif response.ok:
-        await watching.serve(exchange)
+    try:
+        if stream is not None:
+            await stream.relay(exchange)
+        elif response.ok:
+            await watching.serve(exchange)
+    finally:
+        if server.process.alive:
+            server.auditor.note_ended(exchange, response)
     return None
 
 
@@ -148,7 +152,7 @@ async def authenticate(exchange: Exchange) -> None:
 
 
 async def authorize(exchange: Exchange) -> None:
-    """Whether the user may do this. StatusError 403."""
+    """Whether the user may do this. StatusError 403, and 500 if a webhook that might allow it does not answer."""
     user, info, request = exchange.identity, exchange.info, exchange.request
     if exchange.traced:
         exchange.record(PASS, exchange.server.flow_control.verdict(exchange))
@@ -158,7 +162,10 @@ async def authorize(exchange: Exchange) -> None:
     if not decision.allowed and info.resource is not None:
         await exchange.server.refresh_policy(user)
         decision = await exchange.server.authorizer.decide(attributes)
+    exchange.allowed, exchange.reason = bool(decision.allowed), decision.reason
     if not decision.allowed:
+        if decision.error:
+            raise StatusError.internal_error(decision.error)
         if exchange.traced:
             _explain(exchange, attributes)
         why = refusal(attributes, decision.reason)
@@ -166,7 +173,6 @@ async def authorize(exchange: Exchange) -> None:
             what = f"{info.plural}.{info.group}".rstrip(".")
             raise StatusError.of(403, "Forbidden", f"{what} is forbidden: {why}")
         raise StatusError.forbidden(info.resource, info.name, why)
-    exchange.allowed, exchange.reason = True, decision.reason
     if exchange.traced:
         exchange.record(ALLOW, decision.reason or f"allowed by {decision.by}")
     exchange.stage = ""

@@ -27,13 +27,14 @@ class Exchange:
 
     ``stage`` is where it is, so that a refusal can name the place; ``traced``: whether the verdicts are traced.
     ``dry_run``: do everything except storing (a deletion may say so in its body). ``annotations`` go into the audit
-    log. ``flow`` and ``ticket``: its place in flow control.
+    log. ``flow`` and ``ticket``: its place in flow control. ``sender`` is who impersonates ``identity``, and
+    ``constraint`` the verb of constrained impersonation that allows it. ``allowed`` is None before authorization.
     """
 
     __slots__ = (
-        "_audit_id", "_strategy", "allowed", "annotations", "announced", "call", "dry_run", "flow", "identity", "info",
-        "quiet", "reason", "request", "resource", "server", "stage", "started_ns", "ticket", "traced", "verdicts",
-        "warnings", "webhooks_ns",
+        "_audit_id", "_strategy", "allowed", "annotations", "announced", "call", "constraint", "dry_run", "flow",
+        "identity", "info", "quiet", "reason", "request", "resource", "sender", "server", "stage", "started_ns",
+        "ticket", "traced", "verdicts", "warnings", "webhooks_ns",
     )  # fmt: skip
 
     def __init__(self, server: ApiServer, call: Call, request: ApiRequest, info: RequestInfo) -> None:
@@ -47,11 +48,13 @@ class Exchange:
         self.traced = not self.quiet and kernel.trace.enabled
         self.started_ns = kernel.now_ns
         self.identity = NOBODY
+        self.sender: User | None = None
+        self.constraint = ""
         self.verdicts: list[Verdict] = []
         self.stage = ""
         self._audit_id = ""
         self._strategy: Strategy | None = None
-        self.allowed = False
+        self.allowed: bool | None = None
         self.reason = ""
         self.warnings: list[str] = []
         self.annotations: dict[str, str] = {}

@@ -7,6 +7,7 @@ are resource requests, all others are plain paths.
 from __future__ import annotations
 
 from typing import NamedTuple
+from urllib.parse import unquote
 
 from orrery.machinery.resource import Resource
 from orrery.machinery.served import BUILT_IN, ServedKinds
@@ -145,3 +146,11 @@ def header(request: ApiRequest, name: str) -> str:
         if len(key) == length and key.lower() == name:
             return text
     return ""
+
+
+def extra_of(request: ApiRequest, prefix: str) -> tuple[tuple[str, tuple[str, ...]], ...]:
+    """A user's extra values, from the headers with this prefix."""
+    return tuple(sorted(
+        (unquote(key.lower().removeprefix(prefix)), tuple(value.split("\n")))
+        for key, value in request.headers.items() if key.lower().startswith(prefix)
+    ))  # fmt: skip

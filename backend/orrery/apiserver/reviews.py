@@ -61,9 +61,11 @@ async def review_access(exchange: Exchange) -> ApiResponse:
         causes.append(invalid("spec.user", "", "at least one of user or group must be specified"))
     if exchange.resource is LOCALSUBJECTACCESSREVIEWS:
         namespace = (spec.get("resourceAttributes") or {}).get("namespace", "")
-        if namespace != exchange.info.namespace:
-            why = f"must match metadata.namespace: {exchange.info.namespace}"
-            causes.append(invalid("spec.resourceAttributes.namespace", namespace, why))
+        if "resourceAttributes" in spec and namespace != exchange.info.namespace:
+            causes.append(invalid("spec.resourceAttributes.namespace", namespace, "must match metadata.namespace"))
+        if "nonResourceAttributes" in spec:
+            path = spec["nonResourceAttributes"]
+            causes.append(invalid("spec.nonResourceAttributes", path, "disallowed on this kind of request"))
     return await _decide(exchange, spec, user, causes)
 
 
@@ -87,6 +89,9 @@ async def _decide(exchange: Exchange, spec: Document, user: User, causes: list[S
     selectors, problems = of_review(wanted or {})
     decision = await exchange.server.authorizer.decide(Attributes(user, info, selectors))
     status: Document = {"allowed": bool(decision.allowed)}
+    if decision.by and not decision.allowed:
+        status["denied"] = True
+    problems = [*problems, decision.error] if decision.error else problems
     if decision.reason:
         status["reason"] = decision.reason
     if problems:
@@ -111,14 +116,14 @@ async def review_rules(exchange: Exchange) -> ApiResponse:
     namespace = str(spec.get("namespace") or "")
     if not namespace:
         raise StatusError.bad_request("no namespace on request")
-    rules = [grant.rule for grant in exchange.server.authorizer.rbac.grants(exchange.identity, namespace).rules]
+    rules, problems = exchange.server.authorizer.rules(exchange.identity, namespace)
     status: Document = {
         "resourceRules": [rule for rule in rules if rule.get("resources")],
         "nonResourceRules": [rule for rule in rules if rule.get("nonResourceURLs")],
-        "incomplete": bool(exchange.identity.node),
+        "incomplete": bool(problems),
     }
-    if exchange.identity.node:
-        status["evaluationError"] = "node authorizer does not support user rule resolution"
+    if problems:
+        status["evaluationError"] = problems[0] if len(problems) == 1 else f"[{', '.join(problems)}]"
     return _answer(exchange, {}, status)
 
 
@@ -147,11 +152,11 @@ async def review_token(exchange: Exchange) -> ApiResponse:
         if authenticator.accounts.is_own(token):
             user, valid = authenticator.accounts.user_of(token, audiences)
         else:
-            user, valid = await authenticator.user_of(token), audiences
+            user = await authenticator.user_of(token)
+            valid = authenticator.accounts.among((authenticator.accounts.issuer,), audiences)
     except Invalid as error:
         return _answer(exchange, spec, {"user": {}, "error": f"[invalid bearer token, {error}]"})
-    audience = valid or [authenticator.accounts.issuer]
-    return _answer(exchange, spec, {"authenticated": True, "user": user.document(), "audiences": audience})
+    return _answer(exchange, spec, {"authenticated": True, "user": user.document(), "audiences": valid})
 
 
 # By plural.

@@ -20,6 +20,9 @@ _FIELDS = (
 )  # fmt: skip
 
 PolicyRule = Mapping[str, Any]
+EVERYTHING: tuple[PolicyRule, ...] = (
+    {"apiGroups": [ALL], "resources": [ALL], "verbs": [ALL]}, {"nonResourceURLs": [ALL], "verbs": [ALL]},
+)  # fmt: skip
 
 
 class RequestedAction(NamedTuple):

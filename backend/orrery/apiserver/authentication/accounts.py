@@ -9,18 +9,22 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from orrery.apiserver.identity import ACCOUNT_PREFIX, User, account_groups
 from orrery.kernel import SECOND
 from orrery.machinery import account_secrets
-from orrery.machinery.objects import Document, name_of, namespace_of, uid_of
+from orrery.machinery.objects import Document, is_deleting, meta, name_of, namespace_of, uid_of
 from orrery.machinery.pki import p256, tokens
+from orrery.machinery.rbac import quoted
 from orrery.machinery.resources import NODES, PODS, SECRETS, SERVICEACCOUNTS, Resource
+from orrery.machinery.time import parse_time
+from orrery.machinery.wire import StatusError
 
 if TYPE_CHECKING:
     from orrery.apiserver.server import ApiServer
 
-LEEWAY_S = 10
+LEEWAY_S = 60  # after the expiry of a token, and after the deletion of its objects was due
 # A kubelet asks for this odd time for Pods whose programs may not know that tokens expire: they get a year.
 COMPATIBLE_S, EXTENDED_S = 3607, 365 * 24 * 3600
 BOUND: dict[str, Resource] = {"pod": PODS, "secret": SECRETS, "node": NODES}
 EXTRA = "authentication.kubernetes.io"
+_INVALIDATED = "service account token has been invalidated"
 
 
 class Invalid(Exception):
@@ -58,7 +62,7 @@ class AccountTokens:
             **{kind: {"name": name_of(obj), "uid": uid_of(obj)} for kind, obj in bound.items()},
         }  # fmt: skip
         expires_s = now_s + lifetime_s
-        if lifetime_s == COMPATIBLE_S and list(audiences) == [self.issuer]:
+        if lifetime_s == COMPATIBLE_S and "pod" in bound and list(audiences) == [self.issuer]:
             private["warnafter"] = expires_s
             expires_s = now_s + EXTENDED_S
         claims = {
@@ -83,28 +87,34 @@ class AccountTokens:
         except tokens.InvalidToken as error:
             raise Invalid(str(error)) from None
         if claims["iss"] == account_secrets.ISSUER:
-            return self._user_of_secret(claims), list(audiences or (self.issuer,))
+            valid = self.among((self.issuer,), audiences)
+            return self._user_of_secret(claims), valid
         now_s = self._server.process.wall_ns() // SECOND
         if now_s > claims["exp"] + LEEWAY_S:
             raise Invalid("service account token has expired")
         if now_s < claims["nbf"] - LEEWAY_S:
             raise Invalid("service account token is not valid yet")
-        wanted = audiences or (self.issuer,)
-        valid = [audience for audience in wanted if audience in claims["aud"]]
-        if not valid:
-            listed = " ".join(claims["aud"])
-            raise Invalid(f"token audiences [{listed}] is invalid for the target audiences [{' '.join(wanted)}]")
+        valid = self.among(claims["aud"], audiences)
         return self._user(claims), valid
+
+    def among(self, own: Sequence[str], audiences: Sequence[str]) -> list[str]:
+        """Those of the audiences (by default the API server) that are a token's own. Raises Invalid if none is."""
+        wanted = audiences or (self.issuer,)
+        valid = [audience for audience in wanted if audience in own]
+        if not valid:
+            raise Invalid(f"token audiences {quoted(own)} is invalid for the target audiences {quoted(wanted)}")
+        return valid
 
     def _user(self, claims: tokens.Claims) -> User:
         private = claims["kubernetes.io"]
         namespace, account = private["namespace"], private["serviceaccount"]
-        self._check(SERVICEACCOUNTS, "service account", namespace, account)
+        self._check_account(namespace, account)
         extra = [(f"{EXTRA}/credential-id", (f"JTI={claims['jti']}",))]
         for kind, resource in BOUND.items():
             reference = private.get(kind)
             if reference is not None:
-                self._check(resource, kind, namespace if resource.namespaced else "", reference)
+                if kind != "node" or "pod" not in private:  # the token of a Pod only mentions its Node
+                    self._check_bound(resource, namespace if resource.namespaced else "", reference)
                 if kind != "secret":
                     extra += [(f"{EXTRA}/{kind}-{part}", (str(reference[part]),)) for part in ("name", "uid")]
         name = f"{ACCOUNT_PREFIX}{namespace}:{account['name']}"
@@ -113,13 +123,33 @@ class AccountTokens:
     def _user_of_secret(self, claims: tokens.Claims) -> User:
         """The user of a token that never expires, while its Secret exists."""
         namespace, account, secret = account_secrets.references(claims)
-        self._check(SERVICEACCOUNTS, "service account", namespace, account)
-        if self._server.cacher.find(SECRETS, namespace, secret) is None:
-            raise Invalid("service account token has been invalidated: its secret is gone")
+        found = self._server.cacher.find(SECRETS, namespace, secret)
+        if found is None or is_deleting(found):
+            raise Invalid("Token has been invalidated")
+        self._check_account(namespace, account)
         return User(f"{ACCOUNT_PREFIX}{namespace}:{account['name']}", account_groups(namespace), account["uid"])
 
-    def _check(self, resource: Resource, what: str, namespace: str, reference: Document) -> None:
-        """A token ends with the objects that it is bound to. Raises Invalid."""
+    def _check_account(self, namespace: str, reference: Document) -> None:
+        """A token ends with its ServiceAccount. Raises Invalid."""
+        name, uid = reference["name"], reference["uid"]
+        found = self._server.cacher.find(SERVICEACCOUNTS, namespace, name)
+        if found is None:
+            raise Invalid(StatusError.not_found(SERVICEACCOUNTS, name).message)
+        if uid_of(found) != uid:
+            raise Invalid(f"service account UID ({uid_of(found)}) does not match claim ({uid})")
+        if self._is_overdue(found):
+            raise Invalid(f"service account {namespace}/{name} has been deleted")
+
+    def _check_bound(self, resource: Resource, namespace: str, reference: Document) -> None:
+        """A token ends with the object that it is bound to. Raises Invalid."""
+        kind, uid = resource.singular, reference["uid"]
         found = self._server.cacher.find(resource, namespace, reference["name"])
-        if found is None or uid_of(found) != reference["uid"]:
-            raise Invalid(f"service account token has been invalidated: its {what} {reference['name']!r} is gone")
+        if found is not None and uid_of(found) != uid:
+            raise Invalid(f"{kind} UID ({uid_of(found)}) does not match service account {kind} ref claim ({uid})")
+        if found is None or self._is_overdue(found):
+            raise Invalid(_INVALIDATED)
+
+    def _is_overdue(self, obj: Document) -> bool:
+        """Whether only a finalizer or a lost kubelet keeps a deleted object."""
+        due = meta(obj).get("deletionTimestamp")
+        return bool(due) and parse_time(due) + LEEWAY_S * SECOND < self._server.process.wall_ns()

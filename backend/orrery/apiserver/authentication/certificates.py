@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from orrery.apiserver.authentication.accounts import Invalid
 from orrery.apiserver.identity import AUTHENTICATED, User
-from orrery.apiserver.requests import header
+from orrery.apiserver.requests import extra_of, header
 from orrery.kernel import SECOND, Process
 from orrery.machinery.pki import x509
 from orrery.machinery.pki.authority import NAME, cluster_authority
@@ -41,7 +41,7 @@ def user_of(process: Process, request: ApiRequest) -> KnownUser:
     is_proxy = found.subject.common_name == PROXY_NAME
     if name and is_proxy and not problem(process, found, x509.CLIENT_AUTH, PROXY_AUTHORITY):
         groups = [group for group in header(request, "x-remote-group").split("\n") if group]
-        return KnownUser(User(name, (*groups, AUTHENTICATED)))
+        return KnownUser(User(name, (*groups, AUTHENTICATED), extra=extra_of(request, "x-remote-extra-")))
     why = problem(process, found, x509.CLIENT_AUTH)
     if why:
         raise Invalid(f"verifying certificate SN={found.serial}, SKID=, AKID= failed: x509: {why}")

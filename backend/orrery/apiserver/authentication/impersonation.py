@@ -1,27 +1,32 @@
 """Impersonation: a user acts as another one, with the headers ``Impersonate-*``, if they have the verb ``impersonate``
 for that user and for each group, uid and extra value (``endpoints/filters/impersonation.go``).
 
+Constrained impersonation comes first. It needs two permissions of one mode: ``impersonate:user-info`` for the user, and
+``impersonate-on:user-info:list`` for the request. The other modes are for ServiceAccounts and Nodes.
+
 Several values of one header are separated by line feeds.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from typing import TYPE_CHECKING
-from urllib.parse import unquote
 
+from orrery.apiserver.authentication.accounts import EXTRA
 from orrery.apiserver.authorization import Attributes, refusal
 from orrery.apiserver.identity import (
     ACCOUNT_PREFIX,
     ANONYMOUS,
     AUTHENTICATED,
+    MASTERS,
+    NODE_PREFIX,
+    NODES_GROUP,
     UNAUTHENTICATED,
     User,
     account_groups,
 )
-from orrery.apiserver.requests import RequestInfo, header
+from orrery.apiserver.requests import RequestInfo, extra_of, header
 from orrery.machinery.resource import Resource
-from orrery.machinery.resources import SERVICEACCOUNTS
 from orrery.machinery.wire import StatusError
 
 if TYPE_CHECKING:
@@ -30,18 +35,16 @@ if TYPE_CHECKING:
 PREFIX = "impersonate-"
 _EXTRA = f"{PREFIX}extra-"
 _GROUP = "authentication.k8s.io"
+_OF_NODES = ("associated-node", "arbitrary-node")
 
 
-def _kind(plural: str, group: str = "") -> Resource:
+def _kind(plural: str, group: str) -> Resource:
     """These exist only in rules."""
     return Resource(group, "v1", plural, plural, plural, namespaced=False, verbs=("impersonate",))
 
 
-_USERS, _GROUPS, _UIDS, _EXTRAS = _kind("users"), _kind("groups"), _kind("uids", _GROUP), _kind("userextras", _GROUP)
-
-
 async def impersonate(exchange: Exchange, user: User) -> User:
-    """The user as whom a request is handled. StatusError 403, 500."""
+    """The user as whom a request is handled. StatusError 400, 403."""
     headers = exchange.request.headers
     for key, value in headers.items():
         if key[:1] in "iI" and value and key.lower().startswith(PREFIX):
@@ -49,42 +52,69 @@ async def impersonate(exchange: Exchange, user: User) -> User:
     else:
         return user
     wanted = _wanted(exchange)
-    for info in _needed(exchange, wanted):
+    exchange.sender = user
+    for mode in _modes(user, wanted):
+        action = exchange.info._replace(verb=f"impersonate-on:{mode}:{exchange.info.verb}")
+        if await _refusal(exchange, user, (action, *_needed(wanted, mode))) is None:
+            exchange.constraint = f"impersonate:{mode}"
+            return _completed(wanted._replace(groups=(NODES_GROUP,)) if mode in _OF_NODES else wanted)
+    error = await _refusal(exchange, user, _needed(wanted, ""))
+    if error is not None:
+        raise error
+    return _completed(wanted)
+
+
+async def _refusal(exchange: Exchange, user: User, needed: Iterable[RequestInfo]) -> StatusError | None:
+    """The first of these permissions that the user lacks."""
+    for info in needed:
         attributes = Attributes(user, info)
         decision = await exchange.server.authorizer.decide(attributes)
         if not decision.allowed:
-            raise StatusError.forbidden(info.resource, info.name, refusal(attributes, decision.reason))
-    return _completed(wanted)
+            return StatusError.forbidden(info.resource, info.name, refusal(attributes, decision.reason))
+    return None
+
+
+def _modes(user: User, wanted: User) -> tuple[str, ...]:
+    """The modes of constrained impersonation in which one user could act as the other."""
+    if not wanted.name.startswith((NODE_PREFIX, ACCOUNT_PREFIX)):
+        return () if MASTERS in wanted.groups else ("user-info",)
+    if wanted != User(wanted.name):
+        return ()
+    if wanted.name.startswith(ACCOUNT_PREFIX):
+        return ("serviceaccount",)
+    runs_there = (f"{EXTRA}/node-name", (wanted.name.removeprefix(NODE_PREFIX),)) in user.extra
+    return _OF_NODES if runs_there and user.name.startswith(ACCOUNT_PREFIX) else _OF_NODES[1:]
 
 
 def _wanted(exchange: Exchange) -> User:
     request = exchange.request
     name = header(request, f"{PREFIX}user")
     groups = tuple(group for group in header(request, f"{PREFIX}group").split("\n") if group)
-    extra = tuple(sorted(
-        (unquote(key.lower().removeprefix(_EXTRA)), tuple(value.split("\n")))
-        for key, value in request.headers.items() if key.lower().startswith(_EXTRA)
-    ))  # fmt: skip
+    extra = extra_of(request, _EXTRA)
     uid = header(request, f"{PREFIX}uid")
     if not name:
-        raise StatusError.internal_error(f"requested {[*groups, uid, *extra]} without impersonating a user")
+        raise StatusError.bad_request(f"requested {[*groups, uid, *extra]} without impersonating a user")
     return User(name, groups, uid, extra)
 
 
-def _needed(exchange: Exchange, wanted: User) -> Iterator[RequestInfo]:
-    """What the real user must be allowed to impersonate."""
+def _needed(wanted: User, mode: str) -> Iterator[RequestInfo]:
+    """What the real user must be allowed to impersonate, in a constrained mode or (``""``) without limits."""
+    verb, of_users = (f"impersonate:{mode}", _GROUP) if mode else ("impersonate", "")
     namespace, colon, account = wanted.name.removeprefix(ACCOUNT_PREFIX).partition(":")
-    if wanted.name.startswith(ACCOUNT_PREFIX) and colon:
-        yield RequestInfo("impersonate", "", SERVICEACCOUNTS, "", namespace, account)
+    if mode in _OF_NODES:
+        node = "*" if mode == _OF_NODES[0] else wanted.name.removeprefix(NODE_PREFIX)
+        yield RequestInfo(verb, "", _kind("nodes", of_users), name=node)
+    elif wanted.name.startswith(ACCOUNT_PREFIX) and colon:
+        yield RequestInfo(verb, "", _kind("serviceaccounts", of_users), "", namespace, account)
     else:
-        yield RequestInfo("impersonate", "", _USERS, name=wanted.name)
-    for group in wanted.groups:
-        yield RequestInfo("impersonate", "", _GROUPS, name=group)
+        yield RequestInfo(verb, "", _kind("users", of_users), name=wanted.name)
     if wanted.uid:
-        yield RequestInfo("impersonate", "", _UIDS, name=wanted.uid)
+        yield RequestInfo(verb, "", _kind("uids", _GROUP), name=wanted.uid)
+    for group in wanted.groups:
+        yield RequestInfo(verb, "", _kind("groups", of_users), name=group)
     for key, values in wanted.extra:
         for value in values:
-            yield RequestInfo("impersonate", "", _EXTRAS, subresource=key, name=value)
+            yield RequestInfo(verb, "", _kind("userextras", _GROUP), subresource=key, name=value)
 
 
 def _completed(wanted: User) -> User:
@@ -92,5 +122,5 @@ def _completed(wanted: User) -> User:
     groups = wanted.groups
     if not groups and wanted.name.startswith(ACCOUNT_PREFIX):
         groups = account_groups(wanted.name.removeprefix(ACCOUNT_PREFIX).partition(":")[0])
-    own = UNAUTHENTICATED if wanted.name == ANONYMOUS else AUTHENTICATED
+    own = UNAUTHENTICATED if wanted.name == ANONYMOUS or UNAUTHENTICATED in groups else AUTHENTICATED
     return wanted._replace(groups=groups if own in groups else (*groups, own))

@@ -42,7 +42,8 @@ class TokenWebhook:
                 raise Invalid(str(status.get("error") or "the webhook does not know the token"))
             user = status["user"]
             groups = tuple(user.get("groups") or ())
-            known = User(str(user["username"]), (*groups, AUTHENTICATED), str(user.get("uid") or ""))
+            extra = tuple(sorted((key, tuple(map(str, values))) for key, values in (user.get("extra") or {}).items()))
+            known = User(str(user["username"]), (*groups, AUTHENTICATED), str(user.get("uid") or ""), extra)
         except CallFailed as error:
             raise Invalid(f"failed to make webhook authenticator request: {error}") from None
         except (orjson.JSONDecodeError, KeyError, TypeError, AttributeError):

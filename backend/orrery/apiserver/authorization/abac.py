@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from orrery.apiserver.authorization.decision import Attributes, AuthorizationDecision
 from orrery.apiserver.identity import AUTHENTICATED, UNAUTHENTICATED, User
+from orrery.machinery.rbac import ALL, PolicyRule
 
 API_VERSION = "abac.authorization.kubernetes.io/v1beta1"
 _READS = ("get", "list", "watch")
@@ -26,6 +27,16 @@ class AbacAuthorizer:
             if _is_subject(policy, attributes.user) and _covers(policy, attributes):
                 return AuthorizationDecision(True)
         return AuthorizationDecision(None, "No policy matched.")
+
+    def rules(self, user: User, namespace: str) -> Iterator[PolicyRule]:
+        """The user's policies for a namespace, as rules of RBAC."""
+        for policy in self._policies:
+            if _is_subject(policy, user) and policy.get("namespace", "") in (ALL, namespace):
+                verbs = list(_READS) if policy.get("readonly") else [ALL]
+                if policy.get("resource"):
+                    yield {"verbs": verbs, "apiGroups": [policy.get("apiGroup", "")], "resources": [policy["resource"]]}
+                if policy.get("nonResourcePath"):
+                    yield {"verbs": verbs, "nonResourceURLs": [policy["nonResourcePath"]]}
 
 
 def _is_subject(policy: Policy, user: User) -> bool:

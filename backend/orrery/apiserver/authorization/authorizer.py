@@ -11,7 +11,8 @@ from orrery.apiserver.authorization.decision import Attributes, AuthorizationDec
 from orrery.apiserver.authorization.node import NodeAuthorizer
 from orrery.apiserver.authorization.rbac import RbacAuthorizer
 from orrery.apiserver.authorization.webhook import WebhookAuthorizer
-from orrery.apiserver.identity import MASTERS
+from orrery.apiserver.identity import MASTERS, User
+from orrery.machinery.rbac import EVERYTHING, PolicyRule
 
 if TYPE_CHECKING:
     from orrery.apiserver.server import ApiServer
@@ -29,10 +30,11 @@ class Authorizer:
     def __init__(self, server: ApiServer) -> None:
         source, config = server.cacher, server.config.access
         self.rbac = RbacAuthorizer(source)
+        self._abac = AbacAuthorizer(config.policies)
         known: dict[str, Decide] = {
             NODE: NodeAuthorizer(source).decide,
             RBAC: self.rbac.decide,
-            ABAC: AbacAuthorizer(config.policies).decide,
+            ABAC: self._abac.decide,
             ALWAYS_ALLOW: lambda _: AuthorizationDecision(True),
             ALWAYS_DENY: lambda _: AuthorizationDecision(None, "Everything is forbidden."),
         }
@@ -46,6 +48,7 @@ class Authorizer:
         if MASTERS in request.user.groups:
             return _OF_MASTERS
         reasons: list[str] = []
+        error = ""
         for mode, decide in self.modes:
             opinion = decide(request)
             decision = opinion if isinstance(opinion, AuthorizationDecision) else await opinion
@@ -53,4 +56,20 @@ class Authorizer:
                 return decision._replace(by=mode)
             if decision.reason:
                 reasons.append(decision.reason)
-        return AuthorizationDecision(False, "\n".join(reasons))
+            error = error or decision.error
+        return AuthorizationDecision(False, "\n".join(reasons), error=error)
+
+    def rules(self, user: User, namespace: str) -> tuple[list[PolicyRule], list[str]]:
+        """What a user may do in a namespace, and why some authorizers cannot tell."""
+        rules: list[PolicyRule] = []
+        problems: list[str] = []
+        for mode, _ in self.modes:
+            if mode == RBAC:
+                rules += [grant.rule for grant in self.rbac.grants(user, namespace).rules]
+            elif mode == ABAC:
+                rules += self._abac.rules(user, namespace)
+            elif mode == ALWAYS_ALLOW:
+                rules += EVERYTHING
+            elif mode == WEBHOOK or (mode == NODE and user.node):
+                problems.append(f"{mode.lower()} authorizer does not support user rule resolution")
+        return rules, problems

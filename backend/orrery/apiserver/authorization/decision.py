@@ -27,11 +27,13 @@ class Attributes(NamedTuple):
 
 
 class AuthorizationDecision(NamedTuple):
-    """``allowed`` is None for no opinion: the next authorizer is asked. ``by`` is the mode that decided."""
+    """``allowed`` is None for no opinion: the next authorizer is asked. ``by`` is the mode that decided. ``error``
+    says why an authorizer could not answer."""
 
     allowed: bool | None
     reason: str = ""
     by: str = ""
+    error: str = ""
 
 
 NO_OPINION = AuthorizationDecision(None)

@@ -1,7 +1,8 @@
 """Nobody can give permissions that they do not have, neither in a role nor by binding one.
 
 The verbs ``escalate`` (on roles) and ``bind`` (on the role that a binding names) are exceptions, and so is the group
-``system:masters`` (``pkg/registry/rbac/*/policybased``).
+``system:masters`` (``pkg/registry/rbac/*/policybased``). A change of labels is checked too, because it can add a role's
+rules to an aggregated one. Only what the garbage collector changes is not.
 """
 
 from __future__ import annotations
@@ -13,18 +14,15 @@ from orrery.apiserver.authorization import parameters
 from orrery.apiserver.authorization.decision import Attributes
 from orrery.apiserver.identity import MASTERS
 from orrery.apiserver.requests import RequestInfo
-from orrery.machinery.objects import Document, name_of
-from orrery.machinery.rbac import ALL, PolicyRule, missing, quoted, written
+from orrery.machinery.objects import Document, dig, drop, name_of
+from orrery.machinery.rbac import EVERYTHING, PolicyRule, missing, quoted, written
 from orrery.machinery.resources import CLUSTERROLEBINDINGS, CLUSTERROLES, ROLEBINDINGS, ROLES
 from orrery.machinery.wire import StatusError
 
 if TYPE_CHECKING:
     from orrery.apiserver.exchange import Exchange
 
-_EVERYTHING = (
-    {"apiGroups": [ALL], "resources": [ALL], "verbs": [ALL]}, {"nonResourceURLs": [ALL], "verbs": [ALL]},
-)  # fmt: skip
-
+_OF_THE_COLLECTOR = ("ownerReferences", "finalizers", "managedFields")
 _POLICIES = (
     "validatingadmissionpolicies", "validatingadmissionpolicybindings", "mutatingadmissionpolicies",
     "mutatingadmissionpolicybindings",
@@ -44,26 +42,28 @@ async def check(exchange: Exchange, new: Document, old: Document | None) -> None
         await parameters.check(exchange, new, old)
 
 
+def _is_kept(new: Document, old: Document | None) -> bool:
+    """Whether nothing changes but owners and finalizers."""
+    if old is None:
+        return False
+    for field in _OF_THE_COLLECTOR:
+        new, old = drop(new, "metadata", field), drop(old, "metadata", field)
+    return new == old
+
+
 async def _check_role(exchange: Exchange, new: Document, old: Document | None) -> None:
-    aggregates = bool(new.get("aggregationRule"))
-    rules = new.get("rules") or ()
-    if old is not None:
-        same_rules = rules == (old.get("rules") or ())
-        if same_rules and new.get("aggregationRule") == old.get("aggregationRule"):
-            return
-    if await _may(exchange, "escalate", exchange.info):
+    if _is_kept(new, old) or await _may(exchange, "escalate", exchange.info):
         return
-    if aggregates and (old is None or new["aggregationRule"] != old.get("aggregationRule")):
-        owned = _owned(exchange)
-        if missing(owned, _EVERYTHING):
-            why = "must have cluster-admin privileges to use the aggregationRule"
-            raise StatusError.forbidden(exchange.resource, name_of(new), why)
-    _confirm(exchange, new, rules)
+    _confirm(exchange, new, new.get("rules") or ())
+    aggregates = any(dig(role, "aggregationRule", "clusterRoleSelectors") for role in (new, old or {}))
+    if aggregates and missing(_owned(exchange), EVERYTHING):
+        why = "must have cluster-admin privileges to use the aggregationRule"
+        raise StatusError.forbidden(exchange.resource, name_of(new), why)
 
 
 async def _check_binding(exchange: Exchange, new: Document, old: Document | None) -> None:
     reference = new.get("roleRef") or {}
-    if old is not None and reference == old.get("roleRef") and new.get("subjects") == old.get("subjects"):
+    if _is_kept(new, old):
         return
     kind = ROLES if reference.get("kind") == "Role" else CLUSTERROLES
     namespace, name = exchange.info.namespace, str(reference.get("name", ""))

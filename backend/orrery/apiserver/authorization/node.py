@@ -1,6 +1,6 @@
 """The Node authorizer: a kubelet reads and writes only what belongs to its Node and to the Pods there.
 
-Of Secrets, ConfigMaps, volumes and ServiceAccounts it sees those that a Pod on its Node uses
+Of Secrets, ConfigMaps, volumes, ResourceClaims and ServiceAccounts it sees those that a Pod on its Node uses
 (``plugin/pkg/auth/authorizer/node``).
 """
 
@@ -12,7 +12,7 @@ from functools import lru_cache
 from orrery.apiserver.authorization.decision import NO_OPINION, Attributes, AuthorizationDecision
 from orrery.apiserver.authorization.rbac import PolicySource
 from orrery.apiserver.policy import NODE_RULES
-from orrery.machinery.objects import Document, dig, node_name_of
+from orrery.machinery.objects import Document, dig, name_of, node_name_of
 from orrery.machinery.rbac import RequestedAction, allows
 from orrery.machinery.resources import PERSISTENTVOLUMES, PODS, RESOURCESLICES, VOLUMEATTACHMENTS
 from orrery.machinery.selectors import Requirement
@@ -20,6 +20,7 @@ from orrery.machinery.volumes import claims_of
 
 NODE_LEASES = "kube-node-lease"
 _READS = ("get", "list", "watch")
+_VOLUME_SECRETS = ("secretRef", "nodeStageSecretRef", "nodePublishSecretRef", "nodeExpandSecretRef")
 _OWN_WRITES = ("get", "create", "update", "patch", "delete")
 
 
@@ -37,6 +38,7 @@ class NodeAuthorizer:
             "secrets": self._referenced, "configmaps": self._referenced, "persistentvolumeclaims": self._claim,
             "persistentvolumes": self._single, "volumeattachments": self._single,
             "serviceaccounts": self._token, "leases": _lease, "csinodes": _csi_node, "pods": self._pod, "nodes": _node,
+            "resourceclaims": self._single,
         }  # fmt: skip
 
     def decide(self, request: Attributes) -> AuthorizationDecision:
@@ -44,7 +46,7 @@ class NodeAuthorizer:
         node = request.user.node
         if not node:
             return NO_OPINION
-        if request.info.plural == RESOURCESLICES.plural:
+        if request.info.plural == RESOURCESLICES.plural and request.info.group == RESOURCESLICES.group:
             why = self._slice(node, request)
             return AuthorizationDecision(None, why) if why else AuthorizationDecision(True)
         limit = self._limits.get(request.info.plural)
@@ -124,7 +126,21 @@ class NodeAuthorizer:
             pod = self._source.find(PODS, namespace, name)
             return pod is not None and node_name_of(pod) == node
         pods = (pod for pod in self._source.listed(PODS, namespace) if node_name_of(pod) == node)
-        return any(name in used_by(pod, plural) for pod in pods)
+        if any(name in used_by(pod, plural) for pod in pods):
+            return True
+        return plural == "secrets" and any(
+            self._has_path(node, "persistentvolumes", "", name_of(volume))
+            for volume in self._source.listed(PERSISTENTVOLUMES) if (namespace, name) in _secrets_of(volume)
+        )  # fmt: skip
+
+
+def _secrets_of(volume: Document) -> Iterator[tuple[str, str]]:
+    """The Secrets that a kubelet needs to mount a PersistentVolume, each with its namespace."""
+    own = dig(volume, "spec", "claimRef", "namespace", default="")
+    for driver in volume["spec"].values():
+        for field in _VOLUME_SECRETS if isinstance(driver, dict) else ():
+            if driver.get(field):
+                yield driver[field].get("namespace") or own, driver[field].get("name", "")
 
 
 def used_by(pod: Document, plural: str) -> Iterator[str]:
@@ -134,6 +150,10 @@ def used_by(pod: Document, plural: str) -> Iterator[str]:
         yield str(spec.get("serviceAccountName", ""))
     elif plural == "persistentvolumeclaims":
         yield from (name for name, _ in claims_of(pod))
+    elif plural == "resourceclaims":
+        for claim in (*(spec.get("resourceClaims") or ()), *dig(pod, "status", "resourceClaimStatuses", default=())):
+            yield claim.get("resourceClaimName", "")
+        yield dig(pod, "status", "extendedResourceClaimStatus", "resourceClaimName", default="")
     else:
         yield from _configuration(spec, plural == "secrets")
 

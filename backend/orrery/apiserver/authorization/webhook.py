@@ -29,7 +29,7 @@ class WebhookAuthorizer:
         self._kept: dict[Attributes, tuple[int, AuthorizationDecision]] = {}
 
     async def decide(self, attributes: Attributes) -> AuthorizationDecision:
-        """What the other server says; no opinion if it does not answer."""
+        """What the other server says; no opinion, and an error, if it does not answer."""
         now_ns = self._server.process.now_ns
         until_ns, decision = self._kept.get(attributes, (0, None))
         if decision is not None and now_ns < until_ns:
@@ -38,7 +38,7 @@ class WebhookAuthorizer:
             decision = await self._ask(attributes)
         except CallFailed as error:
             self._server.process.log(f"Failed to make webhook authorizer request: {error}", "error")
-            return AuthorizationDecision(None)
+            return AuthorizationDecision(None, error=str(error))
         if len(self._kept) >= MAX_KEPT:
             self._kept.clear()
         self._kept[attributes] = now_ns + (ALLOWED_NS if decision.allowed else REFUSED_NS), decision

@@ -22,7 +22,7 @@ async def create(exchange: Exchange) -> ApiResponse:
     info, server = exchange.info, exchange.server
     asked = documents.decode(exchange, documents.content(exchange), VERSION, KIND)
     spec = asked.get("spec") or {}
-    lifetime_s = int(spec.get("expirationSeconds") or DEFAULT_S)
+    lifetime_s = int(spec.get("expirationSeconds", DEFAULT_S))
     _check_lifetime(info.name, lifetime_s)
     account = await server.storage.get(SERVICEACCOUNTS, info.namespace, info.name, quiet=exchange.quiet)
     if account is None:
