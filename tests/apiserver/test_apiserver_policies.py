@@ -100,3 +100,23 @@ def test_invalid_policies_are_refused(lab: Lab) -> None:
     assert "spec.validations[0].expression" in message and "compilation failed" in message
     spec = {"policyName": "a", "validationActions": ["Deny", "Warn"]}
     assert "Warn" in lab.fails("POST", BINDINGS, {"metadata": {"name": "a"}, "spec": spec})[2]
+
+
+def test_a_match_condition_that_fails_only_warns_if_the_binding_only_warns(lab: Lab) -> None:
+    broken = [{"name": "owner", "expression": "object.data.owner == 'me'"}]
+    bind(lab, {"expression": "true"}, actions=("Warn",), matchConditions=broken)
+    answer = lab.call("POST", CONFIGMAPS, config_map(data={"a": "b"}))
+    assert answer.ok and "resulted in error: no such key: owner" in answer.headers["Warning"]
+
+
+def test_another_version_of_a_custom_kind_does_not_escape_a_policy(lab: Lab) -> None:
+    schema = {"openAPIV3Schema": {"type": "object"}}
+    versions = [{"name": name, "served": True, "storage": name == "v1", "schema": schema} for name in ("v1", "v2")]
+    names = {"plural": "bees", "kind": "Bee"}
+    spec = {"group": "example.com", "scope": "Cluster", "names": names, "versions": versions}
+    definitions = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
+    lab.ok("POST", definitions, {"metadata": {"name": "bees.example.com"}, "spec": spec})
+    rules = {"resourceRules": [{**RULE, "apiGroups": ["example.com"]}]}
+    bind(lab, {"expression": "false", "messageExpression": "string(object.apiVersion)"}, matchConstraints=rules)
+    message = lab.fails("POST", "/apis/example.com/v2/bees", {"metadata": {"name": "maya"}})[2]
+    assert message.endswith("denied request: example.com/v1")

@@ -90,7 +90,7 @@ def test_a_mutating_webhook_patches_and_others_may_look_again(lab: Lab, hooks: H
     configure(lab, MUTATING, "first", "second", reinvocationPolicy="IfNeeded")
     made = lab.ok("POST", CONFIGMAPS, config_map())
     assert made["metadata"]["labels"] == {"colour": "red"}
-    assert [path for path, _ in hooks.calls][:3] == ["/first", "/second", "/first"]
+    assert [path for path, _ in hooks.calls] == ["/first", "/second", "/first"]
 
 
 def test_the_failure_policy_decides_when_no_answer_comes(lab: Lab, hooks: Hooks) -> None:
@@ -139,3 +139,41 @@ def test_subresources_are_admitted_with_their_own_documents(lab: Lab, hooks: Hoo
     request = hooks.calls[-1][1]
     assert (request["object"]["kind"], request["operation"]) == ("PodExecOptions", "CONNECT")
     assert request["name"] == "web" and "options" not in request
+
+
+def test_a_refusal_without_a_code_is_a_bad_request(lab: Lab, hooks: Hooks) -> None:
+    hooks.answers["/no"] = lambda request: {"allowed": False}
+    configure(lab, VALIDATING, "no")
+    answer = lab.call("POST", CONFIGMAPS, config_map())
+    assert (answer.code, answer.body.get("reason", "")) == (400, "")
+
+
+def test_validating_webhooks_are_called_at_the_same_time(lab: Lab, hooks: Hooks) -> None:
+    configure(lab, VALIDATING, "hang", timeoutSeconds=3, failurePolicy="Ignore")
+    configure(lab, VALIDATING, "refuse", "hang", timeoutSeconds=3)
+    begin_ns = lab.kernel.now_ns
+    assert "connection refused" in lab.fails("POST", CONFIGMAPS, config_map())[2]
+    assert len(hooks.calls) == 3 and 3 <= (lab.kernel.now_ns - begin_ns) / SECOND < 4
+
+
+def test_a_selector_sees_the_labels_of_the_webhook_before(lab: Lab, hooks: Hooks) -> None:
+    hooks.answers |= {"/first": lambda request: patch(colour="red"), "/second": lambda request: {}}
+    configure(lab, MUTATING, "first")
+    configure(lab, MUTATING, "second", objectSelector={"matchLabels": {"colour": "red"}})
+    lab.ok("POST", CONFIGMAPS, config_map())
+    assert [path for path, _ in hooks.calls] == ["/first", "/second"]
+
+
+def test_a_request_in_another_version_is_converted_unless_the_match_is_exact(lab: Lab, hooks: Hooks) -> None:
+    rule = {**RULE, "apiGroups": ["autoscaling"], "apiVersions": ["v2"], "resources": ["horizontalpodautoscalers"]}
+    hooks.answers["/label"] = lambda request: patch(seen=request["object"]["spec"]["metrics"][0]["resource"]["name"])
+    configure(lab, MUTATING, "label", rules=[rule])
+    configure(lab, VALIDATING, "refuse", rules=[rule], matchPolicy="Exact")
+    target = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "web"}
+    spec = {"scaleTargetRef": target, "maxReplicas": 3, "targetCPUUtilizationPercentage": 40}
+    path = "/apis/autoscaling/v1/namespaces/default/horizontalpodautoscalers"
+    made = lab.ok("POST", path, {"metadata": {"name": "web"}, "spec": spec})
+    assert (made["apiVersion"], made["metadata"]["labels"]) == ("autoscaling/v1", {"seen": "cpu"})
+    assert made["spec"] == {**spec, "minReplicas": 1}
+    ((_, request),) = hooks.calls
+    assert (request["kind"]["version"], request["requestKind"]["version"]) == ("v2", "v1")

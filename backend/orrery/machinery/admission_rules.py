@@ -107,7 +107,8 @@ def expression(
 
 
 class MatchedWrite(NamedTuple):
-    """The write that is matched. ``namespace`` is the namespace object, None for cluster-scoped objects."""
+    """The write that is matched. ``namespace`` is the namespace object, None for cluster-scoped objects.
+    ``equivalents`` are the other versions and groups in which the same objects are served."""
 
     operation: str
     resource: Resource
@@ -115,20 +116,26 @@ class MatchedWrite(NamedTuple):
     new: Document | None
     old: Document | None
     namespace: Document | None
+    equivalents: Sequence[Resource] = ()
 
 
-def matches(match: Fields, target: MatchedWrite, rule_field: str) -> bool:
-    """Whether rules and selectors select a write."""
-    return (
-        any(_rule_matches(rule, target) for rule in match.get(rule_field) or ())
-        and not any(_rule_matches(rule, target) for rule in match.get("excludeResourceRules") or ())
-        and _in_namespace(match.get("namespaceSelector"), target)
-        and _has_labels(match.get("objectSelector"), target)
-    )
+def matched(match: Fields, target: MatchedWrite, rule_field: str) -> Resource | None:
+    """The version of the kind in which rules and selectors select a write; None if they do not. It is the version of
+    the request if a rule names that, and otherwise, unless ``matchPolicy`` is Exact, an equivalent one."""
+    versions = (target.resource, *(target.equivalents if match.get("matchPolicy") != "Exact" else ()))
+    found = _first(match.get(rule_field) or (), target, versions)
+    if found is None or _first(match.get("excludeResourceRules") or (), target, versions) is not None:
+        return None
+    in_namespace = _in_namespace(match.get("namespaceSelector"), target)
+    return found if in_namespace and _has_labels(match.get("objectSelector"), target) else None
 
 
-def _rule_matches(rule: Fields, target: MatchedWrite) -> bool:
-    resource, scope = target.resource, rule.get("scope", "*")
+def _first(listed: Sequence[Fields], target: MatchedWrite, versions: Sequence[Resource]) -> Resource | None:
+    return next((each for each in versions if any(_rule_matches(rule, target, each) for rule in listed)), None)
+
+
+def _rule_matches(rule: Fields, target: MatchedWrite, resource: Resource) -> bool:
+    scope = rule.get("scope", "*")
     named = rule.get("resourceNames")
     return (
         _one_of(rule.get("operations"), target.operation)

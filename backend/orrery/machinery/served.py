@@ -47,6 +47,18 @@ class ServedKinds:
         """The kind of an object's ``apiVersion`` and ``kind``, or None."""
         return self._by_kind.get((api_version, kind))
 
+    def equivalents(self, resource: Resource) -> list[Resource]:
+        """The other versions and groups in which the objects of a kind are served."""
+        same = self._by_storage.get((resource.storage_prefix, resource.kind), ())
+        return [kind for kind in same if kind.api_version != resource.api_version]
+
+    @cached_property
+    def _by_storage(self) -> dict[tuple[str, str], list[Resource]]:
+        found: dict[tuple[str, str], list[Resource]] = {}
+        for kind in (*SERVED, *self.own):
+            found.setdefault((kind.storage_prefix, kind.kind), []).append(kind)
+        return found
+
     @cached_property
     def versions(self) -> dict[tuple[str, str], tuple[Resource, ...]]:
         """Every (group, version) with its kinds; the core group is ``""``."""

@@ -12,7 +12,7 @@ from typing import Any
 from orrery.apiserver.admission import conditions
 from orrery.apiserver.admission.plugin import Write
 from orrery.machinery import selectors
-from orrery.machinery.admission_rules import GROUP, MatchedWrite, matches
+from orrery.machinery.admission_rules import GROUP, MatchedWrite, matched
 from orrery.machinery.cel import CelError, program
 from orrery.machinery.objects import Document, meta
 from orrery.machinery.resource import Resource
@@ -20,27 +20,30 @@ from orrery.machinery.resource import Resource
 Fields = Mapping[str, Any]
 
 
-def in_force(write: Write, policies: Resource, bindings: Resource) -> Iterator[tuple[Document, Document]]:
-    """The policies for this write, each with a binding."""
+def in_force(write: Write, policies: Resource, bindings: Resource) -> Iterator[tuple[Document, Document, Resource]]:
+    """The policies for this write, each with a binding and the version of the kind that it wants."""
     cacher = write.exchange.server.cacher
     if write.exchange.resource.group == GROUP:
         return
     target = conditions.target_of(write)
     for binding in cacher.listed(bindings):
         policy = cacher.find(policies, "", binding["spec"]["policyName"])
-        if policy is not None and _selected(policy, binding, target):
-            yield policy, binding
+        if policy is None:
+            continue
+        target = target._replace(new=write.new)  # the policy before may have changed it
+        version = matched(policy["spec"]["matchConstraints"], target, "resourceRules")
+        if version is not None and _is_bound(binding, target):
+            yield policy, binding, version
 
 
-def _selected(policy: Document, binding: Document, target: MatchedWrite) -> bool:
-    """Whether the policy, and the binding if it says more, are for this write."""
-    if not matches(policy["spec"]["matchConstraints"], target, "resourceRules"):
-        return False
+def _is_bound(binding: Document, target: MatchedWrite) -> bool:
+    """Whether the binding, which may say more than its policy, is for this write."""
     match = binding["spec"].get("matchResources")
     if match is None:
         return True
     every = {"operations": ["*"], "apiGroups": ["*"], "apiVersions": ["*"], "resources": ["*/*", "*"]}
-    return matches({**match, "resourceRules": match.get("resourceRules") or [every]}, target, "resourceRules")
+    rules = match.get("resourceRules") or [every]
+    return matched({**match, "resourceRules": rules}, target, "resourceRules") is not None
 
 
 class Misconfigured(Exception):

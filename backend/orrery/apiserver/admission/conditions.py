@@ -14,7 +14,6 @@ from orrery.machinery.cel import CelError, program
 from orrery.machinery.objects import Document, meta, name_of
 from orrery.machinery.resource import Resource
 from orrery.machinery.resources import NAMESPACES
-from orrery.machinery.wire import StatusError
 
 _OPTIONS = {CREATE: "CreateOptions", UPDATE: "UpdateOptions", DELETE: "DeleteOptions"}
 
@@ -24,22 +23,30 @@ def target_of(write: Write) -> MatchedWrite:
     exchange = write.exchange
     info, resource = exchange.info, exchange.resource
     namespace = exchange.server.cacher.find(NAMESPACES, "", info.namespace) if resource.namespaced else None
-    return MatchedWrite(write.operation, resource, info.subresource, write.new, write.old, namespace)
+    others = exchange.server.kinds.equivalents(resource)
+    others = [each for each in others if not info.subresource or each.subresource(info.subresource) is not None]
+    return MatchedWrite(write.operation, resource, info.subresource, write.new, write.old, namespace, others)
+
+
+def _names(resource: Resource, subresource: str) -> tuple[Document, Document]:
+    """The kind of a request's documents, and its resource."""
+    kind = {"group": resource.group, "version": resource.version, "kind": resource.kind}
+    part = resource.subresource(subresource)
+    if part is not None:
+        kind |= {"kind": part.kind} | ({"group": part.group, "version": part.version} if part.version else {})
+    return kind, {"group": resource.group, "version": resource.version, "resource": resource.plural}
 
 
 def request_of(write: Write, uid: str = "") -> Document:
     """The ``AdmissionRequest``."""
     exchange = write.exchange
     resource, info = exchange.resource, exchange.info
-    kind = {"group": resource.group, "version": resource.version, "kind": resource.kind}
-    part = resource.subresource(info.subresource)
-    if part is not None:
-        kind |= {"kind": part.kind} | ({"group": part.group, "version": part.version} if part.version else {})
-    plural = {"group": resource.group, "version": resource.version, "resource": resource.plural}
+    kind, plural = _names(write.resource, info.subresource)
+    asked_kind, asked_plural = _names(resource, info.subresource)
     named = name_of(write.new or write.old or {}) or info.name
     request = {
-        "uid": uid, "kind": kind, "resource": plural, "requestKind": kind, "requestResource": plural, "name": named,
-        "namespace": info.namespace if resource.namespaced else "", "operation": write.operation,
+        "uid": uid, "kind": kind, "resource": plural, "requestKind": asked_kind, "requestResource": asked_plural,
+        "name": named, "namespace": info.namespace if resource.namespaced else "", "operation": write.operation,
         "userInfo": exchange.identity.document(), "object": write.new, "oldObject": write.old,
         "dryRun": exchange.dry_run,
     }  # fmt: skip
@@ -62,8 +69,8 @@ def variables_of(write: Write) -> dict[str, Any]:
 def all_hold(
     write: Write, conditions: Sequence[Mapping[str, Any]], *, ignored: bool, more: Mapping[str, Any] | None = None
 ) -> bool:
-    """Whether all conditions hold. An error counts only if none is false: then the write is refused, or, if errors are
-    ignored, the conditions do not hold. StatusError 403."""
+    """Whether all conditions hold. An error counts only if none is false: then it is raised (CelError), or, if errors
+    are ignored, the conditions do not hold."""
     if not conditions:
         return True
     names, problem = {**variables_of(write), **(more or {})}, ""
@@ -72,10 +79,9 @@ def all_hold(
             if program(str(condition["expression"])).evaluate(names) is not True:
                 return False
         except CelError as error:
-            problem = problem or f"{condition['name']}: {error}"
+            problem = problem or f"expression '{condition['expression']}' resulted in error: {error}"
     if problem and not ignored:
-        info = write.exchange.info
-        raise StatusError.forbidden(write.exchange.resource, info.name, f"match condition failed: {problem}")
+        raise CelError(problem)
     return not problem
 
 

@@ -12,9 +12,9 @@ from typing import Any
 from orrery.apiserver.admission import conditions
 from orrery.apiserver.admission.bound_policies import Misconfigured, Variables, in_force, params_of
 from orrery.apiserver.admission.plugin import DELETE, AdmissionPlugin, Write
+from orrery.apiserver.admission.versions import seen_as, take_changes
 from orrery.machinery import field_merging
 from orrery.machinery.cel import CelError, program
-from orrery.machinery.defaults import apply_defaults
 from orrery.machinery.objects import Document, name_of
 from orrery.machinery.patch import PatchError, json_patch
 from orrery.machinery.resources import MUTATINGADMISSIONPOLICIES, MUTATINGADMISSIONPOLICYBINDINGS
@@ -24,32 +24,29 @@ Fields = Mapping[str, Any]
 
 
 async def _admit(write: Write) -> None:
-    for policy, binding in in_force(write, MUTATINGADMISSIONPOLICIES, MUTATINGADMISSIONPOLICYBINDINGS):
-        spec = policy["spec"]
-        if write.new is None or (write.again and spec.get("reinvocationPolicy") != "IfNeeded"):
+    for policy, binding, version in in_force(write, MUTATINGADMISSIONPOLICIES, MUTATINGADMISSIONPOLICYBINDINGS):
+        spec, key = policy["spec"], (name_of(binding),)
+        if write.new is None or not write.is_due(key):
             continue
         try:
-            _apply(write, spec, binding["spec"].get("paramRef"))
+            await _apply(write, await seen_as(write, version), spec, binding["spec"].get("paramRef"))
         except (Misconfigured, CelError, PatchError) as error:
             if spec.get("failurePolicy") != "Ignore":
                 raise _denied(write, policy, binding, str(error)) from None
+        write.note_asked(key, spec)
 
 
-def _apply(write: Write, spec: Fields, reference: Fields | None) -> None:
+async def _apply(write: Write, seen: Write, spec: Fields, reference: Fields | None) -> None:
     """Changes the object once for each object with parameters. CelError, PatchError, Misconfigured."""
     ignored = spec.get("failurePolicy") == "Ignore"
-    for params in params_of(write, spec, reference):
+    for params in params_of(seen, spec, reference):
         given = {"params": params} if spec.get("paramKind") is not None else {}
-        if not conditions.all_hold(write, spec.get("matchConditions") or (), ignored=ignored, more=given):
+        if not conditions.all_hold(seen, spec.get("matchConditions") or (), ignored=ignored, more=given):
             continue
         for mutation in spec["mutations"]:
-            names = {**conditions.variables_of(write), **given, "Object": None, "JSONPatch": None}
+            names = {**conditions.variables_of(seen), **given, "Object": None, "JSONPatch": None}
             names["variables"] = Variables(spec.get("variables") or (), names)
-            changed = _mutated(write, mutation, names)
-            if changed != write.new:
-                own = write.obj.get("kind") == write.exchange.resource.kind  # not the Scale of a subresource
-                write.new = apply_defaults(write.exchange.resource, changed) if own else changed
-                write.changed = True
+            await take_changes(write, seen, _mutated(seen, mutation, names))
 
 
 def _mutated(write: Write, mutation: Fields, names: Mapping[str, Any]) -> Document:
@@ -58,7 +55,7 @@ def _mutated(write: Write, mutation: Fields, names: Mapping[str, Any]) -> Docume
         patched: Document = json_patch(write.obj, operations)
         return patched
     applied = program(str(mutation["applyConfiguration"]["expression"])).evaluate(names)
-    schema = write.exchange.resource.schema
+    schema = write.resource.schema
     atomic = field_merging.atomic_parts(applied, schema)
     if atomic:
         what = f"may not mutate atomic arrays, maps or structs: {', '.join(atomic)}"

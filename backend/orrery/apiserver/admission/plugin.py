@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import dataclass
+from typing import Any
 
 from orrery.apiserver.exchange import Exchange
 from orrery.machinery.objects import Document, meta, name_of
+from orrery.machinery.resource import Resource
 from orrery.machinery.wire import StatusError
 
 CREATE, UPDATE, DELETE, CONNECT = "CREATE", "UPDATE", "DELETE", "CONNECT"
@@ -16,7 +18,9 @@ CREATE, UPDATE, DELETE, CONNECT = "CREATE", "UPDATE", "DELETE", "CONNECT"
 class Write:
     """One write under admission. ``new`` is None for a deletion, ``old`` for a creation; a plugin may set ``new``.
     For a subresource they are its own documents: a Scale, or the options of ``exec`` (operation CONNECT).
-    ``changed``: a webhook changed the object, so that the plugins run ``again``."""
+    ``changed``: a webhook changed the object, so that the plugins run ``again``. ``left`` has the object as each
+    webhook or policy left it that wants to be asked again. ``version`` is that of the documents, if not the
+    request's."""
 
     exchange: Exchange
     operation: str
@@ -24,6 +28,22 @@ class Write:
     old: Document | None = None
     changed: bool = False
     again: bool = False
+    left: dict[tuple[str, ...], Document | None] | None = None
+    version: Resource | None = None
+
+    def is_due(self, key: tuple[str, ...]) -> bool:
+        """Whether a mutating webhook or policy is asked now: a second time only after changes by others."""
+        return not self.again or (self.left is not None and self.left.get(key, self.new) != self.new)
+
+    def note_asked(self, key: tuple[str, ...], settings: Mapping[str, Any]) -> None:
+        """Remembers what a mutating webhook or policy has made of the object."""
+        if settings.get("reinvocationPolicy") == "IfNeeded":
+            self.left = {**(self.left or {}), key: self.new}
+
+    @property
+    def resource(self) -> Resource:
+        """The kind in the version of the documents."""
+        return self.version or self.exchange.resource
 
     @property
     def obj(self) -> Document:

@@ -13,6 +13,7 @@ import orjson
 from orrery.apiserver.admission import conditions
 from orrery.apiserver.admission.bound_policies import Misconfigured, Variables, in_force, params_of
 from orrery.apiserver.admission.plugin import AdmissionPlugin, Write
+from orrery.apiserver.admission.versions import seen_as
 from orrery.machinery.cel import CelError, program
 from orrery.machinery.objects import Document, dig, name_of
 from orrery.machinery.resources import VALIDATINGADMISSIONPOLICIES, VALIDATINGADMISSIONPOLICYBINDINGS
@@ -34,9 +35,9 @@ class FailedExpression(NamedTuple):
 
 async def _validate(write: Write) -> None:
     exchange, audited = write.exchange, list[Document]()
-    for policy, binding in in_force(write, VALIDATINGADMISSIONPOLICIES, VALIDATINGADMISSIONPOLICYBINDINGS):
+    for policy, binding, version in in_force(write, VALIDATINGADMISSIONPOLICIES, VALIDATINGADMISSIONPOLICYBINDINGS):
         actions: Sequence[str] = binding["spec"]["validationActions"]
-        for failure in _failures(write, policy, binding):
+        for failure in _failures(await seen_as(write, version), policy, binding):
             if "Deny" in actions:
                 raise _denied(write, policy, binding, failure)
             if "Warn" in actions:
@@ -63,7 +64,7 @@ def _failures(write: Write, policy: Document, binding: Document) -> list[FailedE
             given = {"params": params} if spec.get("paramKind") is not None else {}
             if conditions.all_hold(write, spec.get("matchConditions") or (), ignored=ignored, more=given):
                 found += _evaluated(write, policy, {**conditions.variables_of(write), **given}, ignored=ignored)
-    except Misconfigured as error:
+    except (Misconfigured, CelError) as error:
         return [] if ignored else [FailedExpression(str(error))]
     return found
 
@@ -98,7 +99,7 @@ def _message(validation: Fields, names: Mapping[str, Any]) -> str:
         text = program(str(validation["messageExpression"])).evaluate(names)
     except CelError:
         return ""
-    return text if isinstance(text, str) else ""
+    return text.strip() if isinstance(text, str) and "\n" not in text.strip() else ""
 
 
 def _denied(write: Write, policy: Document, binding: Document, failure: FailedExpression) -> StatusError:

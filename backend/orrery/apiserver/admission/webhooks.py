@@ -1,6 +1,7 @@
 """Admission webhooks: calls of Services that may change or refuse a write.
 
-A webhook that changes the object lets the other plugins run again, and webhooks with ``reinvocationPolicy: IfNeeded``.
+A webhook that changes the object lets the other plugins run again, and the webhooks before it that have
+``reinvocationPolicy: IfNeeded``. Validating webhooks are called all at the same time.
 Source: ``apiserver/pkg/admission/plugin/webhook``.
 """
 
@@ -9,75 +10,118 @@ from __future__ import annotations
 import base64
 import binascii
 from collections.abc import Iterator, Mapping
-from typing import Any
+from typing import Any, NamedTuple
 
 import orjson
 
 from orrery.apiserver.admission import conditions
 from orrery.apiserver.admission.plugin import AdmissionPlugin, Write
+from orrery.apiserver.admission.versions import seen_as, take_changes
 from orrery.apiserver.exchange import Exchange
 from orrery.apiserver.remote import CallFailed, call_service, http_problem
-from orrery.machinery.admission_rules import GROUP, matches
-from orrery.machinery.defaults import apply_defaults
-from orrery.machinery.objects import Document, dig
+from orrery.kernel import TaskGroup
+from orrery.machinery.admission_rules import GROUP, matched
+from orrery.machinery.cel import CelError
+from orrery.machinery.kinds.webhookconfigurations import REVIEW_VERSIONS
+from orrery.machinery.objects import Document, dig, name_of
 from orrery.machinery.patch import PatchError, json_patch
 from orrery.machinery.resources import MUTATINGWEBHOOKCONFIGURATIONS, VALIDATINGWEBHOOKCONFIGURATIONS, Resource
 from orrery.machinery.wire import ApiResponse, StatusError
 
 Webhook = Mapping[str, Any]
 
-_REVIEW = {"kind": "AdmissionReview", "apiVersion": "admission.k8s.io/v1"}
 _NOT_DRY = ("None", "NoneOnDryRun")
 
 
-def _configured(write: Write, kind: Resource) -> Iterator[Webhook]:
+class Selected(NamedTuple):
+    """A webhook for a write. ``place`` counts the webhooks of all configurations; ``version`` is that of the kind."""
+
+    webhook: Webhook
+    configuration: str
+    place: int
+    version: Resource
+
+
+def _configured(write: Write, kind: Resource) -> Iterator[Selected]:
     """The webhooks whose rules and selectors match, in the order of their configurations' names."""
-    server, resource = write.exchange.server, write.exchange.resource
-    if resource.group == GROUP:
+    if write.exchange.resource.group == GROUP:
         return
     target = conditions.target_of(write)
-    for configuration in server.cacher.listed(kind):
-        for webhook in configuration.get("webhooks") or ():
-            if matches(webhook, target, "rules"):
-                yield webhook
+    listed = write.exchange.server.cacher.listed(kind)
+    webhooks = ((name_of(each), webhook) for each in listed for webhook in each.get("webhooks") or ())
+    for place, (configuration, webhook) in enumerate(webhooks):
+        version = matched(webhook, target._replace(new=write.new), "rules")  # the one before may have changed it
+        if version is not None:
+            yield Selected(webhook, configuration, place, version)
 
 
 async def _admit(write: Write) -> None:
-    for webhook in _configured(write, MUTATINGWEBHOOKCONFIGURATIONS):
+    exchange = write.exchange
+    for webhook, configuration, place, version in _configured(write, MUTATINGWEBHOOKCONFIGURATIONS):
         name = str(webhook["name"])
-        if write.again and webhook.get("reinvocationPolicy") != "IfNeeded":
+        if not write.is_due((configuration, name)):
             continue
-        response = await _ask(write, webhook)
-        if response is None or not response.get("patch") or write.new is None:
-            continue
+        begin_ns, before, seen = exchange.server.process.now_ns, write.new, await seen_as(write, version)
         try:
-            operations = orjson.loads(base64.b64decode(response["patch"]))
-            patched = json_patch(write.new, operations)
-        except (PatchError, ValueError, binascii.Error) as error:
-            raise StatusError.internal_error(f'admission webhook "{name}" returned an invalid patch: {error}') from None
-        if patched != write.new:
-            own = patched.get("kind") == write.exchange.resource.kind  # not the Scale or Binding of a subresource
-            write.new = apply_defaults(write.exchange.resource, patched) if own else patched
-            write.changed = True
+            response = await _ask(seen, webhook)
+        finally:
+            exchange.webhooks_ns += exchange.server.process.now_ns - begin_ns
+        if response is None:
+            continue
+        if response.get("patch") and seen.new is not None:
+            await take_changes(write, seen, _patched(seen.new, response["patch"], name))
+        write.note_asked((configuration, name), webhook)
+        noted = {"configuration": configuration, "webhook": name, "mutated": write.new is not before}
+        key = f"mutation.webhook.admission.k8s.io/round_{int(write.again)}_index_{place}"
+        exchange.annotations[key] = orjson.dumps(noted).decode()
+
+
+def _patched(obj: Document, patch: str, name: str) -> Document:
+    try:
+        patched: Document = json_patch(obj, orjson.loads(base64.b64decode(patch)))
+    except (PatchError, ValueError, binascii.Error) as error:
+        raise StatusError.internal_error(f'admission webhook "{name}" returned an invalid patch: {error}') from None
+    return patched
 
 
 async def _validate(write: Write) -> None:
-    for webhook in _configured(write, VALIDATINGWEBHOOKCONFIGURATIONS):
-        await _ask(write, webhook)
+    """Waits for all answers. The refusal that arrives first counts."""
+    process, refusals = write.exchange.server.process, list[StatusError]()
+
+    async def ask(selected: Selected) -> None:
+        try:
+            await _ask(await seen_as(write, selected.version), selected.webhook)
+        except StatusError as error:
+            refusals.append(error)
+
+    begin_ns, found = process.now_ns, list(_configured(write, VALIDATINGWEBHOOKCONFIGURATIONS))
+    if not found:
+        return
+    async with TaskGroup(process.kernel) as group:
+        for selected in found[1:]:
+            group.spawn(ask(selected), name="webhook")
+        await ask(found[0])
+    write.exchange.webhooks_ns += process.now_ns - begin_ns
+    if refusals:
+        raise refusals[0]
 
 
 async def _ask(write: Write, webhook: Webhook) -> Document | None:
     """The webhook's answer if it allows the write; None if it was not asked, or failed and may. StatusError."""
     exchange, name = write.exchange, str(webhook["name"])
     ignored = webhook.get("failurePolicy") == "Ignore"
-    wanted = conditions.all_hold(write, webhook.get("matchConditions") or (), ignored=ignored)
-    if not wanted:
-        return None
+    try:
+        if not conditions.all_hold(write, webhook.get("matchConditions") or (), ignored=ignored):
+            return None
+    except CelError as error:
+        raise StatusError.forbidden(exchange.resource, exchange.info.name, str(error)) from None
     if exchange.dry_run and webhook.get("sideEffects") not in _NOT_DRY:
         raise StatusError.bad_request(f'admission webhook "{name}" does not support dry run')
     uid = exchange.server.process.random.uuid()
+    version = next(each for each in webhook["admissionReviewVersions"] if each in REVIEW_VERSIONS)
+    review = {"kind": "AdmissionReview", "apiVersion": f"admission.k8s.io/{version}"}
     try:
-        response = await _response(exchange, webhook, {**_REVIEW, "request": conditions.request_of(write, uid)})
+        response = await _response(exchange, webhook, {**review, "request": conditions.request_of(write, uid)})
     except CallFailed as error:
         if ignored:
             exchange.server.process.log(f"failed calling webhook, failing open {name}: {error}", "warning")
@@ -99,7 +143,6 @@ async def _response(exchange: Exchange, webhook: Webhook, review: Document) -> D
         raise CallFailed(f'failed to call webhook: Post "{url}": the simulated cluster cannot reach other networks')
     timeout_s = int(webhook.get("timeoutSeconds") or 10)
     path = f"{service.get('path') or '/'}?timeout={timeout_s}s"
-    begin_ns = exchange.server.process.now_ns
     try:
         reply = await call_service(
             exchange.server, service, "POST", path, review, timeout_s=timeout_s,
@@ -107,8 +150,6 @@ async def _response(exchange: Exchange, webhook: Webhook, review: Document) -> D
         )
     except CallFailed as error:
         raise CallFailed(f"failed to call webhook: {error}") from None
-    finally:
-        exchange.webhooks_ns += exchange.server.process.now_ns - begin_ns
     return _answered(reply, review)
 
 
@@ -129,10 +170,10 @@ def _answered(reply: ApiResponse, review: Document) -> Document:
 
 
 def _denied(name: str, status: Mapping[str, Any]) -> StatusError:
-    message, code = status.get("message") or status.get("reason") or "", int(status.get("code") or 403)
+    message, code = status.get("message") or status.get("reason") or "", int(status.get("code") or 400)
     why = f"denied the request: {message}" if message else "denied the request without explanation"
-    reason = str(status.get("reason") or ("Forbidden" if code == 403 else ""))
-    return StatusError.of(code if 400 <= code < 600 else 403, reason, f'admission webhook "{name}" {why}')
+    reason, details = str(status.get("reason") or ""), status.get("details")
+    return StatusError.of(code if 400 <= code < 600 else 400, reason, f'admission webhook "{name}" {why}', details)
 
 
 MUTATING = AdmissionPlugin(

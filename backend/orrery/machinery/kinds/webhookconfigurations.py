@@ -20,7 +20,7 @@ from orrery.machinery.wire import StatusCause
 Fields = Mapping[str, Any]
 
 _SIDE_EFFECTS = ("None", "NoneOnDryRun")
-_REVIEWS, _AGAIN = ("v1", "v1beta1"), ("IfNeeded", "Never")
+REVIEW_VERSIONS, _AGAIN = ("v1", "v1beta1"), ("IfNeeded", "Never")
 CHOICES = {
     "failurePolicy": ("Fail", "Ignore"), "matchPolicy": ("Equivalent", "Exact"), "sideEffects": _SIDE_EFFECTS,
 }  # fmt: skip
@@ -87,8 +87,8 @@ def review_versions(versions: Sequence[str], path: str) -> list[StatusCause]:
             causes.append(invalid(f"{path}[{index}]", version, "duplicate version"))
         else:
             causes += by_rule(f"{path}[{index}]", version, names.dns_1035)
-    if not any(version in _REVIEWS for version in versions):
-        causes.append(invalid(path, versions, f"must include at least one of {', '.join(_REVIEWS)}"))
+    if not any(version in REVIEW_VERSIONS for version in versions):
+        causes.append(invalid(path, versions, f"must include at least one of {', '.join(REVIEW_VERSIONS)}"))
     return causes
 
 
