@@ -1,10 +1,13 @@
 """Server-side apply: field ownership, conflicts, and removal of fields that are no longer applied."""
 
+import json
 from typing import Any
 
 import kube
 import pytest
-from apiserver_lab import CONFIGMAPS, DEPLOYMENTS, Lab
+from apiserver_lab import CONFIGMAPS, DEPLOYMENTS, PODS, Lab, pod
+
+from orrery.machinery.client_apply import LAST_APPLIED, last_applied, with_last_applied
 
 MERGE = "application/merge-patch+json"
 APPLY = "application/apply-patch+yaml"
@@ -245,3 +248,59 @@ def test_an_applied_scale_must_be_one(lab: Lab) -> None:
     assert code == 500 and message.endswith("autoscaling/v1, Kind=Scale): .spec.foo: field not declared in schema")
     assert lab.fails("PATCH", f"{WEB}/scale", web(), **apply_as("scaler"))[0] == 400
     assert lab.fails("PATCH", f"{WEB}/scale", scale(4), content_type=APPLY)[0] == 422
+
+
+def with_container(**fields: Any) -> dict[str, Any]:
+    return kube.workload("Deployment", "web", {**kube.container("app"), **fields}, namespace="")
+
+
+def container_after(lab: Lab, manager: str, **fields: Any) -> Any:
+    applied = lab.ok("PATCH", WEB, with_container(**fields), **apply_as(manager))
+    return applied["spec"]["template"]["spec"]["containers"][0]
+
+
+def test_a_field_that_is_no_longer_applied_goes_with_the_defaults_in_it(lab: Lab) -> None:
+    probed = container_after(lab, "helm", livenessProbe={"httpGet": {"port": 80}}, env=[{"name": "A"}])
+    assert probed["livenessProbe"]["periodSeconds"] == 10
+    assert not {"livenessProbe", "env"} & set(container_after(lab, "helm"))
+
+
+def test_applied_items_get_the_applied_order_and_others_keep_their_place(lab: Lab) -> None:
+    def order_after(manager: str, names: str) -> str:
+        return "".join(each["name"] for each in container_after(lab, manager, env=[{"name": n} for n in names])["env"])
+
+    assert [order_after("one", "AC"), order_after("two", "X"), order_after("one", "ABC")] == ["AC", "ACX", "ABCX"]
+    assert order_after("one", "CBA") == "CXBA"
+
+
+def test_kubectl_takes_over_from_its_client_side_apply_without_conflicts(lab: Lab) -> None:
+    lab.ok("POST", DEPLOYMENTS, with_last_applied(web()), query={"fieldManager": "kubectl-client-side-apply"})
+    lab.ok("PATCH", WEB, {"spec": {"replicas": 5}}, content_type=MERGE, query={"fieldManager": "scaler"})
+    assert lab.fails("PATCH", WEB, web(3, "nginx:1.28"), **apply_as("other"))[2].splitlines() == [
+        'Apply failed with 2 conflicts: conflicts with "kubectl-client-side-apply" using apps/v1:',
+        '- .spec.template.spec.containers[name="app"].image',
+        'conflicts with "scaler" using apps/v1:',
+        "- .spec.replicas",
+    ]
+    assert lab.fails("PATCH", WEB, web(3, "nginx:1.28"), **apply_as("kubectl"))[2] == (
+        'Apply failed with 1 conflict: conflict with "scaler" using apps/v1: .spec.replicas'
+    )
+    assert last_applied(lab.ok("PATCH", WEB, web(5, "nginx:1.28"), **apply_as("kubectl"))) == web(5, "nginx:1.28")
+
+
+@pytest.mark.parametrize("last", [{"metadata": {"labels": 3}, "spec": [1]}, {"metadata": {}, "spec": {"template": {
+    "spec": {"containers": 7}}}}, {"metadata": None}])  # fmt: skip
+def test_an_annotation_that_makes_no_sense_avoids_no_conflict(lab: Lab, last: dict[str, Any]) -> None:
+    made = web()
+    made["metadata"]["annotations"] = {LAST_APPLIED: json.dumps({"apiVersion": "apps/v1", **last})}
+    lab.ok("POST", DEPLOYMENTS, made)
+    assert lab.fails("PATCH", WEB, web(3, "nginx:1.28"), **apply_as("kubectl"))[0] == 409
+
+
+def test_a_resize_can_be_applied(lab: Lab) -> None:
+    def sized(cpu: str) -> dict[str, Any]:
+        return pod(spec={"containers": [{**kube.container("app"), "resources": {"requests": {"cpu": cpu}}}]})
+
+    lab.ok("POST", PODS, sized("1"))
+    resized = lab.ok("PATCH", f"{PODS}/web/resize", sized("2"), **apply_as("vpa", force=True))
+    assert resized["spec"]["containers"][0]["resources"] == {"requests": {"cpu": "2"}}

@@ -55,9 +55,10 @@ def test_a_forced_deletion_of_a_running_pod_is_immediate(lab: Lab) -> None:
 def test_preconditions_are_checked(lab: Lab) -> None:
     lab.ok("POST", CONFIGMAPS, config_map())
     code, reason, message = lab.fails("DELETE", f"{CONFIGMAPS}/settings", {"preconditions": {"uid": "other"}})
-    assert (code, reason) == (409, "Conflict") and "UID in precondition: other" in message
+    assert (code, reason) == (409, "Conflict")
+    assert 'ConfigMap "settings": the UID in the precondition (other)' in message
     stale = {"preconditions": {"resourceVersion": "1"}}
-    assert "ResourceVersion in precondition: 1" in lab.fails("DELETE", f"{CONFIGMAPS}/settings", stale)[2]
+    assert "ResourceVersion in the precondition (1)" in lab.fails("DELETE", f"{CONFIGMAPS}/settings", stale)[2]
 
 
 def test_an_object_with_finalizers_stays_until_the_last_one_is_removed(lab: Lab) -> None:

@@ -177,3 +177,11 @@ def test_a_request_in_another_version_is_converted_unless_the_match_is_exact(lab
     assert made["spec"] == {**spec, "minReplicas": 1}
     ((_, request),) = hooks.calls
     assert (request["kind"]["version"], request["requestKind"]["version"]) == ("v2", "v1")
+
+
+def test_who_updates_an_object_does_not_own_what_a_webhook_adds(lab: Lab, hooks: Hooks) -> None:
+    hooks.answers["/label"] = lambda request: patch(colour="red")
+    configure(lab, MUTATING, "label", rules=[{**RULE, "operations": ["UPDATE"]}])
+    lab.ok("POST", CONFIGMAPS, config_map())
+    changed = lab.ok("PUT", f"{CONFIGMAPS}/settings", config_map(data={"a": "1"}))["metadata"]
+    assert changed["labels"] == {"colour": "red"} and "colour" not in json.dumps(changed["managedFields"])

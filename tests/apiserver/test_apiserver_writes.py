@@ -231,3 +231,24 @@ def test_clients_cannot_set_uid_and_creation_timestamp(lab: Lab) -> None:
     forged = {**made, "metadata": {**made["metadata"], "uid": "mine"}}
     code, _, message = lab.fails("PUT", f"{CONFIGMAPS}/settings", forged)
     assert code == 409 and "Precondition failed: UID in precondition: mine" in message
+
+
+def test_a_patch_that_gives_no_document_of_its_kind_is_invalid(lab: Lab) -> None:
+    lab.ok("POST", CONFIGMAPS, config_map())
+    strict, strategic = {"fieldValidation": "Strict"}, "application/strategic-merge-patch+json"
+    patch = {"dta": {"a": [True]}}
+    assert lab.fails("PATCH", f"{CONFIGMAPS}/settings", patch, content_type=strategic, query=strict) == (
+        422, "Invalid",
+        ' "" is invalid: patch: Invalid value: "map[dta:map[a:[true]]]": strict decoding error: unknown field "dta"',
+    )  # fmt: skip
+
+
+@pytest.mark.parametrize(("query", "says"), [
+    ({"fieldValidation": "strict"}, 'Unsupported value: "strict": supported values: "", "Ignore", "Strict", "Warn"'),
+    ({"fieldManager": "a" * 129}, "may not be more than 128 bytes"),
+    ({"fieldManager": "a\x07"}, "invalid character U+0007 (at position 1)"),
+])  # fmt: skip
+def test_the_options_of_a_creation_are_checked(lab: Lab, query: dict[str, str], says: str) -> None:
+    status = lab.call("POST", CONFIGMAPS, config_map(), query=query).body
+    assert status["message"].startswith('CreateOptions.meta.k8s.io "" is invalid: ') and says in status["message"]
+    assert [cause["field"] for cause in status["details"]["causes"]] == list(query)

@@ -7,7 +7,7 @@
     admission/         plugins that change or refuse a write, one file each
     reading.py         get, list                        watching.py        watch
     writing.py         create, update, patch            deletion.py        delete, deletecollection
-    applying.py        server-side apply
+    applying.py        server-side apply                options.py         dryRun, fieldManager, fieldValidation
     revising.py        updates without losing concurrent writes
     subresources/      pods/binding, pods/eviction, deployments/scale ...; reviews.py: ``kubectl auth can-i``
     service_allocation.py   cluster addresses and node ports

@@ -2,6 +2,9 @@
 
 A different value in a field that another manager owns is a conflict, unless ``force`` is set. Fields that the manager
 applied the last time and omits now are removed if nobody else owns them. A missing object is created.
+
+The manager ``kubectl`` takes over from ``kubectl apply``: what its annotation has is no conflict, and the annotation
+is kept up to date.
 """
 
 from __future__ import annotations
@@ -9,40 +12,29 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from orrery.apiserver import documents, rendering, revising, writing
+from orrery.apiserver import documents, options, rendering, revising, writing
 from orrery.apiserver.authorization.additional_checks import may_create
 from orrery.apiserver.exchange import Exchange
 from orrery.apiserver.requests import header, is_true
-from orrery.machinery import applied_fields, field_merging, field_sets, managed_fields
+from orrery.machinery import applied_fields, client_apply, field_merging, field_sets, managed_fields
 from orrery.machinery.bodies import media_type
+from orrery.machinery.client_apply import LAST_APPLIED
 from orrery.machinery.definitions import Schema, field_schema
+from orrery.machinery.go_json import compact_json
 from orrery.machinery.managed_fields import APPLY, BEFORE, UPDATE, Conflict
-from orrery.machinery.objects import Document, drop, meta, name_of, uid_of
-from orrery.machinery.validation.causes import forbidden, required, too_long
+from orrery.machinery.objects import Document, annotations_of, drop, meta, name_of, put, uid_of
 from orrery.machinery.wire import ApiResponse, StatusError
 
 MEDIA_TYPE = "application/apply-patch+yaml"
-MANAGER_LONGEST = 128  # bytes
+KUBECTL = "kubectl"
+_OF_STATUS = ("status", "approval")  # subresources
 
 
 async def patch(exchange: Exchange) -> ApiResponse:
     """One of the three patches, or an apply."""
     kind = media_type(header(exchange.request, "content-type"))
-    check_options(exchange, applies=kind == MEDIA_TYPE)
+    options.check_patch(exchange, applies=kind == MEDIA_TYPE)
     return await (apply if kind == MEDIA_TYPE else writing.patch)(exchange)
-
-
-def check_options(exchange: Exchange, *, applies: bool) -> None:
-    """StatusError 422."""
-    manager, causes = exchange.query("fieldManager"), []
-    if exchange.query("force") and not applies:
-        causes.append(forbidden("force", "may not be specified for non-apply patch"))
-    if applies and not manager:
-        causes.append(required("fieldManager", "is required for apply patch"))
-    if len(manager.encode()) > MANAGER_LONGEST:
-        causes.append(too_long("fieldManager", MANAGER_LONGEST))
-    if causes:
-        raise StatusError.invalid_kind("meta.k8s.io", "PatchOptions", "", causes)
 
 
 async def apply(exchange: Exchange) -> ApiResponse:
@@ -50,7 +42,7 @@ async def apply(exchange: Exchange) -> ApiResponse:
     resource, schema = exchange.resource, exchange.resource.schema
     wanted = _wanted(exchange, documents.content(exchange))
     version = meta(wanted).get("resourceVersion", "")
-    if exchange.info.subresource:
+    if exchange.info.subresource in _OF_STATUS:
         fields = {"f:status": field_sets.fields_in(wanted.get("status"), field_schema(schema, "status"))}
     else:
         fields = field_sets.owned(wanted, schema)
@@ -72,7 +64,7 @@ async def apply(exchange: Exchange) -> ApiResponse:
         why = f"uid mismatch: the provided object specified uid {uid_of(wanted)}, and no existing object was found"
         raise StatusError.conflict(resource, exchange.info.name, why)
     await may_create(exchange)
-    return await writing.create_object(exchange, wanted, managers=[mine])
+    return await writing.create_object(exchange, wanted, managers=[mine] if fields else [])
 
 
 def _wanted(exchange: Exchange, body: Any) -> Document:
@@ -86,7 +78,7 @@ def _wanted(exchange: Exchange, body: Any) -> Document:
         documents.check_name(exchange, wanted)
     else:
         wanted = {**wanted, "metadata": {**wanted["metadata"], "name": exchange.info.name}}
-    if exchange.info.subresource:
+    if exchange.info.subresource in _OF_STATUS:
         return {key: value for key, value in wanted.items() if key in ("apiVersion", "kind", "metadata", "status")}
     return drop(wanted, "status") if exchange.strategy.has_status else wanted
 
@@ -111,6 +103,9 @@ async def _merged(
 ) -> Document:
     entries = managers_of(exchange, old)
     merged, managers = merge(exchange, old, entries, wanted, mine, schema)
+    if mine["manager"] == KUBECTL and LAST_APPLIED in annotations_of(merged) and not exchange.info.subresource:
+        applied = compact_json(_without_last_applied(documents.content(exchange))) + "\n"
+        merged = put(merged, "metadata", "annotations", LAST_APPLIED, value=applied)
     new = await writing.next_version(exchange, _with(merged, old), old)
     last = _last(entries, mine)
     if (
@@ -119,7 +114,12 @@ async def _merged(
         and last["fieldsV1"] == mine["fieldsV1"]
     ):
         return old  # no write at all, not even of the time
-    return {**new, "metadata": {**new["metadata"], "managedFields": managers}}
+    managers = [one for one in managers if one["fieldsV1"]]
+    return put(new, "metadata", "managedFields", value=managers) if managers else _without_managed_fields(new)
+
+
+def _without_last_applied(body: Document) -> Document:
+    return drop(body, "metadata", "annotations", LAST_APPLIED)
 
 
 def managers_of(exchange: Exchange, obj: Document) -> Sequence[Document]:
@@ -145,13 +145,16 @@ def merge(
     last = _last(entries, mine)
     merged = field_merging.merge(old, wanted, schema)
     if last is not None:
-        gone = field_sets.minus(last["fieldsV1"], mine["fieldsV1"])
+        owned = field_sets.union({"f:metadata": {}}, mine["fieldsV1"])
         for one in entries:
             if one is not last:
-                gone = field_sets.minus(gone, one["fieldsV1"])
-        merged = field_merging.remove(merged, gone, schema)
+                owned = field_sets.union(owned, one["fieldsV1"])
+        merged = field_merging.remove(merged, field_merging.abandoned(last["fieldsV1"], owned), schema)
     changed, lost = field_sets.changes(old, merged, schema)
     found = managed_fields.conflicts(changed, entries, mine)
+    if found and mine["manager"] == KUBECTL:
+        disputed = field_sets.minus(changed, client_apply.still_applied(old, schema))
+        found = managed_fields.conflicts(disputed, entries, mine)
     if found and not is_true(exchange.query("force")):
         raise _conflict(found)
     return merged, managed_fields.after_apply(entries, mine, changed=changed, gone=lost)
@@ -169,11 +172,11 @@ def _without_managed_fields(obj: Document) -> Document:
 
 def _conflict(found: list[Conflict]) -> StatusError:
     by_manager: dict[str, list[Conflict]] = {}
-    for one in found:
+    for one in sorted(found, key=lambda one: one[:4]):
         by_manager.setdefault(_shown(one), []).append(one)
     count = f"{len(found)} conflict{'s' if len(found) > 1 else ''}"
     parts = [
-        f"conflict with {who}: {listed[0].field}" if len(listed) == 1 else
+        f"conflict with {who}: {listed[0].field}" if len(found) == 1 else
         f"conflicts with {who}:\n" + "\n".join(f"- {one.field}" for one in listed)
         for who, listed in by_manager.items()
     ]

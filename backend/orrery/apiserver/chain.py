@@ -24,6 +24,7 @@ from orrery.apiserver import (
     applying,
     components,
     deletion,
+    options,
     paths,
     reading,
     remote_watch,
@@ -49,7 +50,6 @@ from orrery.etcd.errors import DEADLINE_EXCEEDED
 from orrery.kernel import Call, Reply, TimeoutExpired, sleep, timeout
 from orrery.machinery.pki.tls import ClientHello
 from orrery.machinery.resources import BINDINGS, COMPONENTSTATUSES
-from orrery.machinery.validation.causes import not_supported
 from orrery.machinery.wire import ApiRequest, ApiResponse, StatusError
 
 if TYPE_CHECKING:
@@ -186,24 +186,11 @@ def _explain(exchange: Exchange, attributes: Attributes) -> None:
     ), follow=False)  # fmt: skip
 
 
-_OPTIONS = {
-    "create": "CreateOptions", "update": "UpdateOptions", "patch": "PatchOptions", "delete": "DeleteOptions",
-    "deletecollection": "DeleteOptions",
-}  # fmt: skip
-
-
-def _check_dry_run(exchange: Exchange) -> None:
-    """A misspelt ``dryRun`` must not write. StatusError 422."""
-    asked, kind = exchange.query("dryRun"), _OPTIONS.get(exchange.info.verb)
-    if asked and asked != "All" and kind is not None:
-        raise StatusError.invalid_kind("meta.k8s.io", kind, "", [not_supported("dryRun", [asked], ["All"])])
-
-
 async def _dispatch(exchange: Exchange) -> ApiResponse:
     info = exchange.info
     resource = info.resource
-    if "dryRun" in exchange.request.query:
-        _check_dry_run(exchange)
+    if exchange.request.query:
+        options.check(exchange)
     if resource is None:
         group_version = tuple(info.path.strip("/").split("/")[1:3])
         if group_version in exchange.server.kinds.silent:

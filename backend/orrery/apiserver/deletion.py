@@ -10,21 +10,23 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import Any
 
-import orjson
-
 from orrery.apiserver import admission, documents, rendering, revising, service_allocation
 from orrery.apiserver.admission import DELETE, Write
 from orrery.apiserver.exchange import ALLOW, Exchange
+from orrery.apiserver.options import invalid_options
 from orrery.apiserver.reading import announce
+from orrery.apiserver.requests import is_true
 from orrery.apiserver.selection import selection
 from orrery.apiserver.storage import Changed
 from orrery.kernel import SECOND
 from orrery.machinery.objects import Document, is_deleting, meta, name_of, namespace_of, uid_of
 from orrery.machinery.time import format_time, parse_time
-from orrery.machinery.wire import ApiResponse, StatusCause, StatusError, status_success
+from orrery.machinery.validation.causes import invalid, not_supported
+from orrery.machinery.wire import ApiResponse, StatusError, status_success
 
 ORPHAN, FOREGROUND = "orphan", "foregroundDeletion"
-_POLICIES = {"Orphan": ORPHAN, "Foreground": FOREGROUND, "Background": ""}
+_POLICIES = {"Foreground": FOREGROUND, "Background": "", "Orphan": ORPHAN}
+_KIND = "DeleteOptions"
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,24 +47,18 @@ class DeleteOptions:
         policy = document.get("propagationPolicy")
         orphan = document.get("orphanDependents")
         if policy is not None and policy not in _POLICIES:
-            why = f'Unsupported value: "{policy}": supported values: "Foreground", "Background", "Orphan", "nil"'
-            raise _bad_options(why, "propagationPolicy")
+            raise invalid_options(_KIND, not_supported("propagationPolicy", policy, (*_POLICIES, "nil")))
         if policy is not None and orphan is not None:
-            raise _bad_options("Invalid value: orphanDependents and deletionPropagation cannot be both set",
-                               "propagationPolicy")
+            why = "orphanDependents and deletionPropagation cannot be both set"
+            raise invalid_options(_KIND, invalid("propagationPolicy", policy, why))
         finalizer = _POLICIES[policy] if policy is not None else None
         if orphan is not None:
             finalizer = ORPHAN if orphan else ""
         dry_run = document.get("dryRun") or []
         if any(stage != "All" for stage in dry_run):
-            shown = orjson.dumps(dry_run).decode()
-            raise _bad_options(f'Unsupported value: {shown}: supported values: "All"', "dryRun")
+            raise invalid_options(_KIND, not_supported("dryRun", dry_run, ["All"]))
         uid, version = preconditions.get("uid") or "", preconditions.get("resourceVersion") or ""
         return cls(grace_s, finalizer, uid, version, bool(dry_run))
-
-
-def _bad_options(why: str, field: str) -> StatusError:
-    return StatusError.invalid_kind("meta.k8s.io", "DeleteOptions", "", [StatusCause("FieldValueInvalid", why, field)])
 
 
 async def delete(exchange: Exchange) -> ApiResponse:
@@ -151,16 +147,16 @@ async def _admit(exchange: Exchange, old: Document) -> None:
 
 def _check_preconditions(exchange: Exchange, old: Document, options: DeleteOptions) -> None:
     exchange.stage = "storage"
-    if options.uid and options.uid != uid_of(old):
-        why = f"Precondition failed: UID in precondition: {options.uid}, UID in object meta: {uid_of(old)}"
-        raise StatusError.conflict(exchange.resource, name_of(old), why)
-    version = meta(old)["resourceVersion"]
-    if options.resource_version and options.resource_version != version:
-        why = (
-            f"Precondition failed: ResourceVersion in precondition: {options.resource_version}, "
-            f"ResourceVersion in object meta: {version}"
-        )
-        raise StatusError.conflict(exchange.resource, name_of(old), why)
+    for what, wanted, found, guess in (
+        ("UID", options.uid, uid_of(old), "deleted and then recreated"),
+        ("ResourceVersion", options.resource_version, meta(old)["resourceVersion"], "modified"),
+    ):
+        if wanted and wanted != found:
+            why = (
+                f"the {what} in the precondition ({wanted}) does not match the {what} in record ({found}). "
+                f"The object might have been {guess}"
+            )
+            raise StatusError.conflict(replace(exchange.resource, plural=exchange.resource.kind), name_of(old), why)
 
 
 def _marked(exchange: Exchange, old: Document, options: DeleteOptions) -> Document | None:
@@ -195,10 +191,11 @@ def _with_finalizers(old: Document, finalizers: list[str]) -> Document:
 def _shortened(old: Document, options: DeleteOptions) -> Document | None:
     """A running grace period can be shortened, never extended."""
     running_s = int(meta(old).get("deletionGracePeriodSeconds") or 0)
-    if options.grace_s is None or options.grace_s >= running_s:
+    grace_s = 1 if options.grace_s is not None and options.grace_s < 0 else options.grace_s
+    if grace_s is None or grace_s >= running_s:
         return None
-    due_ns = parse_time(meta(old)["deletionTimestamp"]) + (options.grace_s - running_s) * SECOND
-    changed = {"deletionTimestamp": format_time(due_ns), "deletionGracePeriodSeconds": options.grace_s}
+    due_ns = parse_time(meta(old)["deletionTimestamp"]) + (grace_s - running_s) * SECOND
+    changed = {"deletionTimestamp": format_time(due_ns), "deletionGracePeriodSeconds": grace_s}
     return {**old, "metadata": {**old["metadata"], **changed}}
 
 
@@ -219,7 +216,7 @@ def _options(exchange: Exchange) -> DeleteOptions:
         version = document.get("apiVersion", "v1") if isinstance(document, dict) else "v1"
         if version not in ("v1", "meta.k8s.io/v1", exchange.resource.api_version):
             raise StatusError.bad_request(f'no kind "DeleteOptions" is registered for version "{version}"')
-        document = documents.decode(exchange, document, version, "DeleteOptions")
+        document = documents.decode(exchange, document, version, _KIND)
     options = DeleteOptions.of(document or {})
     exchange.dry_run = exchange.dry_run or options.dry_run
     grace = exchange.query("gracePeriodSeconds")
@@ -228,9 +225,10 @@ def _options(exchange: Exchange) -> DeleteOptions:
             options = replace(options, grace_s=int(grace))
         except ValueError:
             raise StatusError.bad_request(f'strconv.ParseInt: parsing "{grace}": invalid syntax') from None
-    policy = exchange.query("propagationPolicy")
-    if policy:
-        options = replace(options, finalizer=DeleteOptions.of({"propagationPolicy": policy}).finalizer)
+    policy, orphan = exchange.query("propagationPolicy"), exchange.query("orphanDependents")
+    if policy or orphan:
+        asked = {"propagationPolicy": policy or None, "orphanDependents": is_true(orphan) if orphan else None}
+        options = replace(options, finalizer=DeleteOptions.of(asked).finalizer)
     if options.finalizer is None and exchange.strategy.orphan_warning:
         exchange.warnings.append(exchange.strategy.orphan_warning)
     return options

@@ -44,11 +44,6 @@ def decode(
         _check_kind(given_version, given_kind, api_version, kind)
         document = {**document, "apiVersion": api_version, "kind": kind}
     validation = exchange.query("fieldValidation") or schema.WARN
-    if validation not in (schema.STRICT, schema.WARN, schema.IGNORE):
-        supported = '"Ignore", "Strict", "Warn"'
-        raise StatusError.of(
-            422, "Invalid", f'fieldValidation: Unsupported value: "{validation}": supported values: {supported}'
-        )
     body = exchange.request.body
     if isinstance(body, bytes) and validation != schema.IGNORE:
         _check_repeated(exchange, body, api_version, kind, validation)

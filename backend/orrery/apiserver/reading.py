@@ -22,13 +22,16 @@ import orjson
 
 from orrery.apiserver import rendering
 from orrery.apiserver.exchange import PASS, Exchange
+from orrery.apiserver.options import invalid_options
 from orrery.apiserver.selection import ListSelection, selection
 from orrery.apiserver.storage import Page
 from orrery.etcd import EtcdError
 from orrery.machinery.objects import Document
 from orrery.machinery.resources import STORAGE_ROOT
+from orrery.machinery.validation.causes import forbidden, not_supported
 from orrery.machinery.wire import ApiResponse, StatusError
 
+_MATCHES = ("Exact", "NotOlderThan", "")
 _TOO_OLD = (
     "The provided continue parameter is too old to display a consistent list result. You can start a new list without "
     "the continue parameter, or use the continue token in this response to retrieve the remainder of the results. "
@@ -68,14 +71,8 @@ async def list_objects(exchange: Exchange) -> ApiResponse:
     version, match = exchange.query("resourceVersion"), exchange.query("resourceVersionMatch")
     limit = _limit(exchange)
     token = exchange.query("continue")
-    if exchange.query("sendInitialEvents"):
-        raise _invalid_options("sendInitialEvents: Forbidden: sendInitialEvents is forbidden for list")
-    if match and not version:
-        raise _bad_match("Forbidden: resourceVersionMatch is forbidden unless resourceVersion is provided")
-    if match not in ("", "Exact", "NotOlderThan"):
-        raise _bad_match(f'Unsupported value: "{match}": supported values: "Exact", "NotOlderThan"')
-    if match == "Exact" and version == "0":
-        raise _bad_match('Forbidden: resourceVersionMatch "exact" is forbidden for resourceVersion "0"')
+    if match or exchange.query("sendInitialEvents"):
+        _check_options(exchange, version, match)
     if token and version not in ("", "0"):
         raise StatusError.bad_request("specifying resource version is not allowed when using continue")
     revision = version_number(version)
@@ -158,12 +155,20 @@ def _limit(exchange: Exchange) -> int:
         raise StatusError.bad_request(f'strconv.ParseInt: parsing "{text}": invalid syntax') from None
 
 
-def _bad_match(why: str) -> StatusError:
-    return _invalid_options(f"resourceVersionMatch: {why}")
-
-
-def _invalid_options(why: str) -> StatusError:
-    return StatusError.of(422, "Invalid", f'ListOptions.meta.k8s.io "" is invalid: {why}')
+def _check_options(exchange: Exchange, version: str, match: str) -> None:
+    """StatusError 422."""
+    field = "resourceVersionMatch"
+    causes = [forbidden(field, f"{field} {why}") for wrong, why in (
+        (match and not version, "is forbidden unless resourceVersion is provided"),
+        (match and exchange.query("continue"), "is forbidden when continue is provided"),
+        (match == "Exact" and version == "0", '"exact" is forbidden for resourceVersion "0"'),
+    ) if wrong]  # fmt: skip
+    if match not in _MATCHES:
+        causes.append(not_supported(field, match, _MATCHES))
+    if exchange.query("sendInitialEvents"):
+        causes.append(forbidden("sendInitialEvents", "sendInitialEvents is forbidden for list"))
+    if causes:
+        raise invalid_options("ListOptions", *causes)
 
 
 def _token(revision: int, next_key: bytes, prefix: str) -> str:

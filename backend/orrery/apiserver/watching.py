@@ -16,6 +16,7 @@ from orrery.apiserver import rendering
 from orrery.apiserver.cacher import ADDED, DELETED, MODIFIED, Change
 from orrery.apiserver.events import WatchChanged
 from orrery.apiserver.exchange import Exchange
+from orrery.apiserver.options import invalid_options
 from orrery.apiserver.reading import announce, version_number
 from orrery.apiserver.requests import is_true
 from orrery.apiserver.selection import ListSelection, selection
@@ -25,6 +26,7 @@ from orrery.machinery import tables
 from orrery.machinery.bodies import JSON, STREAM
 from orrery.machinery.objects import Document, key_of
 from orrery.machinery.resource import Resource
+from orrery.machinery.validation.causes import forbidden
 from orrery.machinery.wire import ApiResponse, StatusError
 
 INITIAL_EVENTS_END = "k8s.io/initial-events-end"
@@ -157,11 +159,9 @@ async def begin(exchange: Exchange) -> ApiResponse:
     version = version_number(exchange.query("resourceVersion"))
     initial, match = exchange.query("sendInitialEvents"), exchange.query("resourceVersionMatch")
     if initial and match != "NotOlderThan":
-        raise _bad_options("resourceVersionMatch: Forbidden: sendInitialEvents requires setting resourceVersionMatch "
-                           "to NotOlderThan")
+        raise _bad_match("sendInitialEvents requires setting resourceVersionMatch to NotOlderThan")
     if match and not initial:
-        raise _bad_options("resourceVersionMatch: Forbidden: resourceVersionMatch is forbidden for watch unless "
-                           "sendInitialEvents is provided")
+        raise _bad_match("resourceVersionMatch is forbidden for watch unless sendInitialEvents is provided")
     announce(exchange, cached=True)
     await server.cacher.wait_ready()
     if not exchange.query("resourceVersion") and (is_true(initial) or not initial):
@@ -212,5 +212,5 @@ def watch_timeout_ns(exchange: Exchange) -> int:
     return least_ns + exchange.server.process.random.below(least_ns)
 
 
-def _bad_options(why: str) -> StatusError:
-    return StatusError.of(422, "Invalid", f'ListOptions.meta.k8s.io "" is invalid: {why}')
+def _bad_match(why: str) -> StatusError:
+    return invalid_options("ListOptions", forbidden("resourceVersionMatch", why))

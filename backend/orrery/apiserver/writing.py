@@ -21,7 +21,10 @@ from orrery.machinery import patch as patches
 from orrery.machinery.bodies import media_type
 from orrery.machinery.defaults import apply_defaults
 from orrery.machinery.gated_fields import without_disabled
+from orrery.machinery.go_json import compact_json, printed
 from orrery.machinery.objects import Document, drop, meta, name_of, namespace_of, uid_of
+from orrery.machinery.schema import Undecodable
+from orrery.machinery.validation.causes import invalid
 from orrery.machinery.wire import ApiResponse, StatusCause, StatusError
 
 GENERATED_NAME_TRIES = 8
@@ -187,7 +190,11 @@ async def patch(exchange: Exchange) -> ApiResponse:
     async def change(old: Document) -> Document:
         del exchange.warnings[warned:]
         patched = patches.apply(kind, old, body, resource.api_version, resource.kind)
-        obj = documents.decode_resource(exchange, patched, resource, old)
+        try:
+            obj = documents.decode_resource(exchange, patched, resource, old)
+        except Undecodable as error:
+            shown = printed(body) if kind == patches.STRATEGIC_MERGE_PATCH else compact_json(patched)
+            raise StatusError.invalid_kind("", "", "", [invalid("patch", shown, error.why)]) from None
         documents.check_name(exchange, obj)
         revising.check_version(exchange, old, meta(obj).get("resourceVersion", ""))
         return await next_version(exchange, obj, old)
@@ -202,7 +209,7 @@ async def next_version(exchange: Exchange, obj: Document, old: Document) -> Docu
     new = _kept(exchange, obj, old)
     if part != "status":
         new = apply_defaults(resource, new, old)
-    write = Write(exchange, UPDATE, new, old)
+    write, sent = Write(exchange, UPDATE, new, old), new
     await mutate(write)
     await escalation.check(exchange, write.obj, old)
     exchange.stage = "validation"
@@ -213,11 +220,12 @@ async def next_version(exchange: Exchange, obj: Document, old: Document) -> Docu
         _warn(exchange, new, old)
     write.new = new
     await validate(write)
-    return managed(exchange, new, old)
+    return managed(exchange, new, old, exchange.strategy.prepare_for(part, sent, old) if write.changed else new)
 
 
-def managed(exchange: Exchange, new: Document, old: Document) -> Document:
-    """The new version with updated ``managedFields``, if the object has any."""
+def managed(exchange: Exchange, new: Document, old: Document, sent: Document) -> Document:
+    """The new version with updated ``managedFields``, if the object has any. The writer owns the changes in ``sent``,
+    the version without those of webhooks."""
     entries = old["metadata"].get("managedFields")
     given = new["metadata"].get("managedFields")
     if given != entries and not exchange.info.subresource:  # kubectl converts the fields of its client-side applies
@@ -225,7 +233,7 @@ def managed(exchange: Exchange, new: Document, old: Document) -> Document:
         entries = entries if written is None else written
     if not entries:
         return drop(new, "metadata", "managedFields")
-    entries = managed_fields.after_update(entries, old, new, exchange.resource.schema, _writer(exchange, {}))
+    entries = managed_fields.after_update(entries, old, sent, exchange.resource.schema, _writer(exchange, {}))
     return {**new, "metadata": {**new["metadata"], "managedFields": entries}}
 
 

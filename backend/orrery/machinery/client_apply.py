@@ -8,7 +8,9 @@ from typing import Any, Literal
 
 import orjson
 
-from orrery.machinery.definitions import schema_for
+from orrery.machinery import field_sets
+from orrery.machinery.definitions import Schema, schema_for
+from orrery.machinery.field_sets import Fields
 from orrery.machinery.go_json import compact_json
 from orrery.machinery.objects import Document, annotations_of, deep_copy
 from orrery.machinery.resource import Resource
@@ -35,6 +37,15 @@ def last_applied(live: Mapping[str, Any]) -> Mapping[str, Any]:
     except orjson.JSONDecodeError:
         return {}
     return document if isinstance(document, dict) else {}
+
+
+def still_applied(live: Mapping[str, Any], schema: Schema | None) -> Fields:
+    """The fields that have the value which the last ``kubectl apply`` gave them."""
+    last = last_applied(live)
+    if last.get("apiVersion") != live.get("apiVersion") or not isinstance(last.get("metadata"), dict):
+        return {}
+    changed, gone = field_sets.changes(last, live, schema)
+    return field_sets.minus(field_sets.minus(field_sets.owned(last, schema), changed), gone)
 
 
 def patch_type(resource: Resource) -> Literal["merge", "strategic"]:

@@ -19,11 +19,9 @@ def merge(live: Any, applied: Any, schema: Schema | None) -> Any:
         return result
     if isinstance(applied, list) and isinstance(live, list):
         kind, keys = list_type(schema)
-        if kind == "map":
+        if kind != "atomic":
             items = resolve(schema).get("items") if schema is not None else None
             return _merge_items(live, applied, keys, items)
-        if kind == "set":
-            return [*live, *(item for item in applied if item not in live)]
     return deep_copy(applied)
 
 
@@ -42,15 +40,35 @@ def atomic_parts(applied: Any, schema: Schema | None, path: str = "") -> list[st
 
 
 def _merge_items(live: list[Any], applied: list[Any], keys: Sequence[str], schema: Schema | None) -> list[Any]:
-    result = list(live)
-    places = {item_key(item, keys): at for at, item in enumerate(live)}
-    for item in applied:
-        at = places.get(item_key(item, keys))
-        if at is None:
-            result.append(deep_copy(item))
-        else:
-            result[at] = merge(result[at], item, schema)
+    """The applied items in their order. Each other item stays before the applied one that followed it."""
+    live_keys, applied_keys = ([item_key(item, keys) for item in items] for items in (live, applied))
+    places, wanted = {key: at for at, key in enumerate(live_keys)}, frozenset(applied_keys)
+    result: list[Any] = []
+    passed = 0  # how many live items have their place
+
+    def keep_until(end: int) -> None:
+        nonlocal passed
+        result.extend(live[at] for at in range(passed, end) if live_keys[at] not in wanted)
+        passed = end
+
+    known = [places[key] for key in reversed(applied_keys) if key in places]
+    for key, item in zip(applied_keys, applied, strict=True):
+        keep_until(known[-1] if known and known[-1] >= passed else len(live))
+        result.append(merge(live[known.pop()], item, schema) if key in places else deep_copy(item))
+    keep_until(len(live))
     return result
+
+
+def abandoned(before: Fields, owned: Fields) -> Fields:
+    """What to remove of the fields that a manager applied before, given those that anybody owns now. A field in which
+    nobody owns anything goes as a whole, with the defaults in it."""
+    found: Fields = {}
+    for key, below in before.items():
+        if key not in owned:
+            found[key] = {".": {}} if key.startswith("k:") else {}
+        elif inner := abandoned(below, owned[key]):
+            found[key] = inner
+    return found
 
 
 def remove(value: Any, fields: Fields, schema: Schema | None) -> Any:

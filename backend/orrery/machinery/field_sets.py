@@ -199,6 +199,8 @@ def _compare(key: str, old: Any, new: Any, schema: Schema | None, changed: Field
     """Adds what has changed inside a field or item; a value that is owned as a whole has changed as a whole."""
     items = resolve(schema).get("items") if schema is not None else None
     kind, keys = list_type(schema)
+    if not isinstance(old, list) or not isinstance(new, list):
+        kind = "atomic"  # the schema may be newer than the old version
     if isinstance(old, Mapping) and isinstance(new, Mapping) and old and new and not is_atomic(schema):
         inner, lost = _changes_of_map(old, new, schema)
     elif kind == "map" and old and new:

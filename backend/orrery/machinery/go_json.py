@@ -41,3 +41,12 @@ def _whole(value: Any) -> Any:
         return [_whole(item) for item in value]
     is_whole = isinstance(value, float) and value.is_integer() and abs(value) < _LARGEST_PLAIN
     return int(value) if is_whole else value
+
+
+def printed(value: Any) -> str:
+    """A JSON value as Go prints it with ``%v``."""
+    if isinstance(value, dict):
+        return f"map[{' '.join(f'{key}:{printed(value[key])}' for key in sorted(value))}]"
+    if isinstance(value, list):
+        return f"[{' '.join(map(printed, value))}]"
+    return "<nil>" if value is None else str(value).lower() if isinstance(value, bool) else str(value)

@@ -158,9 +158,18 @@ def _find_missing(value: Any, schema: Schema, path: str, causes: list[StatusCaus
             _find_missing(item, schema["items"], f"{path}[{index}]", causes)
 
 
-def cannot_be_handled(kind: str, version: str, why: str) -> StatusError:
-    """The answer to a body that is no document of its kind."""
-    return StatusError.bad_request(f'{kind} in version "{version}" cannot be handled as a {kind}: {why}')
+class Undecodable(StatusError):
+    """A body is no document of its kind, for the reason ``why``."""
+
+    why = ""
+
+
+def cannot_be_handled(kind: str, version: str, why: str) -> Undecodable:
+    """The answer to such a body."""
+    message = f'{kind} in version "{version}" cannot be handled as a {kind}: {why}'
+    error = Undecodable(StatusError.bad_request(message).status)
+    error.why = why
+    return error
 
 
 def _join(path: str, field: str) -> str:

@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from orrery.apiserver import applying, documents, rendering, revising, writing
+from orrery.apiserver import applying, documents, options, rendering, revising, writing
 from orrery.apiserver.admission import UPDATE, Write
 from orrery.apiserver.exchange import Exchange
 from orrery.apiserver.reading import announce
@@ -69,7 +69,7 @@ async def scale(exchange: Exchange) -> ApiResponse:
     kind = ""
     if exchange.info.verb == "patch":
         kind = media_type(header(exchange.request, "content-type"))
-        applying.check_options(exchange, applies=kind == applying.MEDIA_TYPE)
+        options.check_patch(exchange, applies=kind == applying.MEDIA_TYPE)
     body = documents.content(exchange)
     if kind == applying.MEDIA_TYPE:
         applying.check_typed(exchange, body, SCALE_VERSION, SCALE_KIND, _schema())
@@ -92,7 +92,7 @@ async def scale(exchange: Exchange) -> ApiResponse:
             raise StatusError.invalid(exchange.resource, exchange.info.name, causes)
         write.new = scale_of(new, custom)
         await writing.validate(write)
-        return writing.managed(exchange, new, old) if managers is None else put(
+        return writing.managed(exchange, new, old, new) if managers is None else put(
             new, "metadata", "managedFields", value=managers
         )
 

@@ -32,7 +32,8 @@ class CustomStrategy(Strategy):
         return {key: value for key, value in obj.items() if key not in skipped}
 
     def prepare_for_status(self, new: Document, old: Document) -> Document:
-        return _with_status({**super().prepare_for_status(new, old), "apiVersion": new["apiVersion"]}, new)
+        """Nothing else changes, not even annotations or finalizers."""
+        return _with_status({**old, "apiVersion": new["apiVersion"]}, new)
 
     def check_update(self, new: Document, old: Document) -> list[StatusCause]:
         causes = metadata.on_update(new, old) + metadata.on_create(self.resource, new)

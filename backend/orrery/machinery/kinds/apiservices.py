@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import base64
 from collections.abc import Mapping
 from typing import Any
 
@@ -29,23 +30,29 @@ def _validate(obj: Mapping[str, Any]) -> list[StatusCause]:
     group, version = spec.get("group") or "", spec.get("version") or ""
     causes: list[StatusCause] = []
     if name_of(obj) != f"{version}.{group}":
-        causes.append(invalid("metadata.name", name_of(obj), "must be `spec.version+\".\"+spec.group`"))
-    causes += [required("spec.version")] if not version else [
-        invalid("spec.version", version, problem) for problem in names.dns_1035(version)
-    ]  # fmt: skip
+        why = f'must be `spec.version+"."+spec.group`: "{version}.{group}"'
+        causes.append(invalid("metadata.name", name_of(obj), why))
+    if not group and version != "v1":
+        causes.append(required("spec.group", "only v1 may have an empty group and it better be legacy kube"))
     if group:
         causes += [invalid("spec.group", group, problem) for problem in names.subdomain(group)]
+    causes += [invalid("spec.version", version, problem) for problem in names.dns_1035(version)]
     for field, most in (("groupPriorityMinimum", 20000), ("versionPriority", 1000)):
         value = spec.get(field, 0)
         if not 0 < value <= most:
             causes.append(invalid(f"spec.{field}", value, f"must be positive and less than {most}"))
     service = spec.get("service")
     if service is None:
-        for field in ("caBundle", "insecureSkipTLSVerify"):
-            if spec.get(field):
-                causes.append(invalid(f"spec.{field}", spec[field], "local APIServices may not have a " + field))
+        if spec.get("caBundle"):
+            size = f"{len(base64.b64decode(spec['caBundle']))} bytes"
+            causes.append(invalid("spec.caBundle", size, "local APIServices may not have a caBundle"))
+        if spec.get("insecureSkipTLSVerify"):
+            why = "local APIServices may not have insecureSkipTLSVerify"
+            causes.append(invalid("spec.insecureSkipTLSVerify", True, why))
         return causes
     causes += [required(f"spec.service.{field}") for field in ("namespace", "name") if not service.get(field)]
+    port = service.get("port", 443)
+    causes += [invalid("spec.service.port", port, f"port is not valid: {why}") for why in names.port_number(port)]
     if spec.get("insecureSkipTLSVerify") and spec.get("caBundle"):
         causes.append(invalid("spec.insecureSkipTLSVerify", True, "may not be true if caBundle is present"))
     return causes
@@ -98,6 +105,7 @@ APISERVICES = Resource(
     storage_prefix="apiregistration.k8s.io/apiservices",
     categories=("api-extensions",),
     subresources=(status_of("APIService"),),
+    name_rule=names.path_segment,
     defaults=_fill_defaults,
     validate=_validate,
     validate_status=_validate_status,

@@ -21,7 +21,6 @@ PATH_TYPES = ("Exact", "ImplementationSpecific", "Prefix")
 _IN_NO_PATH = ("//", "/./", "/../", "%2f", "%2F")
 _AT_NO_END = ("/..", "/.")
 _HOSTS_SHOWN = 3
-_ADDRESS_SHOWN = 16
 
 
 def _validate(obj: Fields) -> list[StatusCause]:
@@ -152,14 +151,13 @@ def _hosts(rules: Sequence[Fields]) -> str:
 def addresses(ingress: Fields) -> str:
     """Where the Ingress can be reached."""
     found = dig(ingress, "status", "loadBalancer", "ingress", default=())
-    return ",".join(dict.fromkeys(one.get("ip") or one.get("hostname") or "" for one in found))
+    return ",".join(sorted({one.get("ip") or one.get("hostname") or "" for one in found} - {""}))
 
 
 def _cells(ingress: Fields, now_s: int) -> Cells:
-    spec, where = ingress.get("spec") or {}, addresses(ingress)
-    short = where if len(where) <= _ADDRESS_SHOWN else f"{where[: _ADDRESS_SHOWN - 3]}..."
+    spec = ingress.get("spec") or {}
     return [
-        name_of(ingress), spec.get("ingressClassName") or NONE, _hosts(spec.get("rules") or ()), short,
+        name_of(ingress), spec.get("ingressClassName") or NONE, _hosts(spec.get("rules") or ()), addresses(ingress),
         "80, 443" if spec.get("tls") else "80", age(ingress, now_s),
     ]  # fmt: skip
 

@@ -26,9 +26,11 @@ def _fill_defaults(stateful_set: Document) -> None:
     spec = part_of(stateful_set, "spec")
     set_defaults(spec, podManagementPolicy=ORDERED, replicas=1, revisionHistoryLimit=10)
     strategy = part_of(spec, "updateStrategy")
-    set_defaults(strategy, type=ROLLING)
-    if strategy["type"] == ROLLING:
-        set_defaults(part_of(strategy, "rollingUpdate"), partition=0, maxUnavailable=1)
+    if not strategy.get("type"):  # who names the type gets no ``rollingUpdate``
+        strategy["type"] = ROLLING
+        part_of(strategy, "rollingUpdate")
+    if strategy["type"] == ROLLING and strategy.get("rollingUpdate") is not None:
+        set_defaults(strategy["rollingUpdate"], partition=0, maxUnavailable=1)
     set_defaults(part_of(spec, "persistentVolumeClaimRetentionPolicy"), whenDeleted=RETAIN, whenScaled=RETAIN)
     for claim in spec.get("volumeClaimTemplates") or ():
         set_defaults(claim, apiVersion="v1", kind="PersistentVolumeClaim")

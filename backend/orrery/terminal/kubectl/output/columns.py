@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any, NamedTuple
 
+from orrery.machinery.go_json import printed
 from orrery.machinery.jsonpath import PathError, Template, relaxed
 from orrery.terminal.kubectl.errors import error
 from orrery.terminal.kubectl.tabwriter import table_writer
@@ -45,15 +46,4 @@ def print_columns(columns: Sequence[CustomColumn], objects: Sequence[dict[str, A
 
 def _cell(column: CustomColumn, obj: dict[str, Any]) -> str:
     found = [value for values in column.path.results(obj) for value in values]
-    return ",".join(_printed(value) for value in found) or "<none>"
-
-
-def _printed(value: Any) -> str:
-    """As Go's ``%v`` prints it."""
-    if isinstance(value, bool):
-        return "true" if value else "false"
-    if isinstance(value, dict):
-        return f"map[{' '.join(f'{key}:{_printed(value[key])}' for key in sorted(value))}]"
-    if isinstance(value, list):
-        return f"[{' '.join(_printed(item) for item in value)}]"
-    return "<nil>" if value is None else str(value)
+    return ",".join(printed(value) for value in found) or "<none>"
