@@ -304,3 +304,9 @@ def test_a_resize_can_be_applied(lab: Lab) -> None:
     lab.ok("POST", PODS, sized("1"))
     resized = lab.ok("PATCH", f"{PODS}/web/resize", sized("2"), **apply_as("vpa", force=True))
     assert resized["spec"]["containers"][0]["resources"] == {"requests": {"cpu": "2"}}
+
+
+def test_a_pod_with_tolerations_can_be_applied_again(lab: Lab) -> None:
+    tolerant = pod(spec={"tolerations": [{"key": "gpu", "operator": "Exists"}]})
+    first, second = (lab.ok("PATCH", f"{PODS}/web", tolerant, **apply_as("helm")) for _ in range(2))
+    assert len(first["spec"]["tolerations"]) == 3 and second == first

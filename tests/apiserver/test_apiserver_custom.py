@@ -130,3 +130,48 @@ def test_a_server_that_starts_again_serves_custom_resources(lab: Lab) -> None:
     lab.kernel.faults.apply("restart-process", component="cp-1/kube-apiserver")
     lab.settle(5)
     assert lab.ok("GET", CRONTABS)["items"][0]["metadata"]["name"] == "a"
+
+
+def with_spec(spec: dict[str, Any]) -> dict[str, Any]:
+    """The definition of bees, whose spec has this schema."""
+    made = definition("bees", "Bee", "b")
+    schema = {"openAPIV3Schema": {"type": "object", "properties": {"spec": spec}}}
+    made["spec"]["versions"] = [{"name": "v1", "served": True, "storage": True, "schema": schema}]
+    return made
+
+
+def bee(spec: Any) -> dict[str, Any]:
+    return {"apiVersion": "example.com/v1", "kind": "Bee", "metadata": {"name": "maya"}, "spec": spec}
+
+
+def test_schemas_in_lists_and_maps_are_checked_like_all_others(lab: Lab) -> None:
+    for spec, code in (
+        ({"type": "array", "items": "string"}, 400),
+        ({"type": "array", "items": {"type": "object", "required": 1}}, 400),
+        ({"type": "object", "additionalProperties": {"type": "string", "enum": 1}}, 400),
+        ({"type": "array", "x-kubernetes-list-type": "set", "default": [1], "items": [{"type": "string"}]}, 422),
+    ):
+        assert lab.fails("POST", DEFINITIONS, with_spec(spec))[0] == code
+
+
+def test_items_with_a_default_key_can_be_applied_again_and_rules_survive_wrong_formats(lab: Lab) -> None:
+    born = {"type": "string", "format": "date", "x-kubernetes-validations": [{"rule": "self.getFullYear() > 2000"}]}
+    item = {"type": "object", "properties": {"wing": {"type": "string", "default": "left"}, "born": born}}
+    keyed = {"x-kubernetes-list-type": "map", "x-kubernetes-list-map-keys": ["wing"]}
+    lab.ok("POST", DEFINITIONS, with_spec({"type": "array", "maxItems": 2, "items": item, **keyed}))
+    lab.settle(1)
+    path, how = "/apis/example.com/v1/namespaces/default/bees/maya", {"fieldManager": "keeper"}
+    for day in ("2020-01-01", "2021-01-01"):
+        made = lab.ok("PATCH", path, bee([{"born": day}]), content_type=APPLY, query=how)
+        assert made["spec"] == [{"wing": "left", "born": day}]
+    assert "must be of type date" in lab.fails("PATCH", path, bee([{"born": "once"}]), content_type=MERGE)[2]
+    old = lab.fails("PATCH", path, bee([{"born": "1912-01-01"}]), content_type=MERGE)[2]
+    assert 'spec[0].born: Invalid value: "1912-01-01": failed rule' in old
+
+
+def test_an_update_names_its_version_and_a_status_changes_no_metadata(lab: Lab) -> None:
+    lab.ok("POST", CRONTABS, crontab("a"))
+    assert lab.fails("PUT", f"{CRONTABS}/a", crontab("a"))[2].endswith("must be specified for an update")
+    patch = {"metadata": {"finalizers": ["example.com/hold"]}, "status": {"replicas": 1}}
+    changed = lab.ok("PATCH", f"{CRONTABS}/a/status", patch, content_type=MERGE)
+    assert changed["status"] == {"replicas": 1} and "finalizers" not in changed["metadata"]

@@ -80,3 +80,13 @@ def test_errors_refuse_the_write_unless_they_are_ignored(lab: Lab) -> None:
 )
 def test_expressions_are_checked_when_the_policy_is_created(lab: Lab, expression: str, problem: str) -> None:
     assert problem in lab.fails("POST", POLICIES, policy(expression))[2]
+
+
+@pytest.mark.parametrize(("expression", "says"), [
+    ("[JSONPatch{op: 'add', path: '/spec/containers', value: 7}]", "cannot unmarshal number"),
+    ("[JSONPatch{op: 'add', path: '/kind', value: 'Secret'}]", "cannot be changed"),
+    ("Object{spec: Object.spec{containers: [quantity('1')]}}", "not JSON serializable"),
+])  # fmt: skip
+def test_a_mutation_must_leave_a_document_of_its_kind(lab: Lab, expression: str, says: str) -> None:
+    bind(lab, expression)
+    assert says in lab.fails("POST", PODS, pod())[2]

@@ -73,7 +73,9 @@ def test_a_valid_definition_passes() -> None:
             'x-kubernetes-map-type: Unsupported value: "foo": supported values: "atomic", "granular"',
         ),
         ({"$ref": "#/x"}, "$ref: Forbidden: $ref is not supported"),
-        ({"anyOf": [{"type": "string"}]}, "anyOf[0].type: Forbidden: must be undefined to be structural"),
+        ({"anyOf": [{"type": "string"}]}, "anyOf[0].type: Forbidden: must be empty to be structural"),
+        ({"allOf": [{"$ref": "#/other"}]}, "allOf[0].$ref: Forbidden: $ref is not supported"),
+        ({"not": {"anyOf": [{"pattern": "("}]}}, "not.anyOf[0].pattern: Invalid value"),
         (
             {"x-kubernetes-validations": [{"rule": "self.a > 1"}], "properties": {"b": {"type": "integer"}}},
             "compilation failed: ERROR: <input>:1:5: undefined field 'a'",
@@ -154,7 +156,7 @@ def test_a_rule_explains_itself() -> None:
     rules = [{"rule": "self.a < 3", "messageExpression": "'a is ' + string(self.a)"}, {"rule": "self.b == 1"}]
     fields = {"a": {"type": "integer"}, "b": {"type": "integer"}}
     assert problems({"properties": fields, "x-kubernetes-validations": rules}, {"a": 4}) == [
-        'spec: Invalid value: "object": a is 4',
+        'spec: Invalid value: a is 4',
         'spec: Invalid value: "object": no such key: b evaluating rule: self.b == 1',
     ]
 

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from typing import Any
 
 from orrery.machinery.definitions import Schema, field_schema, resolve
-from orrery.machinery.field_sets import Fields, as_json, is_atomic, item_key, list_type
+from orrery.machinery.field_sets import Fields, Keys, as_json, is_atomic, item_key, list_type
 from orrery.machinery.objects import deep_copy
 
 
@@ -39,7 +39,7 @@ def atomic_parts(applied: Any, schema: Schema | None, path: str = "") -> list[st
     return found
 
 
-def _merge_items(live: list[Any], applied: list[Any], keys: Sequence[str], schema: Schema | None) -> list[Any]:
+def _merge_items(live: list[Any], applied: list[Any], keys: Keys, schema: Schema | None) -> list[Any]:
     """The applied items in their order. Each other item stays before the applied one that followed it."""
     live_keys, applied_keys = ([item_key(item, keys) for item in items] for items in (live, applied))
     places, wanted = {key: at for at, key in enumerate(live_keys)}, frozenset(applied_keys)

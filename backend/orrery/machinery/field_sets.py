@@ -19,6 +19,7 @@ from orrery.machinery.definitions import Schema, field_of, field_schema, referen
 from orrery.machinery.objects import Document
 
 Fields = dict[str, Any]
+Keys = Sequence[str] | dict[str, Any]  # the fields that identify an item of a list, or these with their defaults
 
 _TYPE = ("apiVersion", "kind")
 _APART = (*_TYPE, "metadata", "status")
@@ -179,7 +180,7 @@ def _changes_of_map(old: Mapping[str, Any], new: Mapping[str, Any], schema: Sche
 
 
 def _changes_of_items(
-    old: list[Any], new: list[Any], keys: Sequence[str], schema: Schema | None
+    old: list[Any], new: list[Any], keys: Keys, schema: Schema | None
 ) -> tuple[Fields, Fields]:
     changed: Fields = {}
     gone: Fields = {}
@@ -226,17 +227,22 @@ def is_atomic(schema: Schema | None) -> bool:
     return "atomic" in (schema.get(_MAP_TYPE), resolve(schema).get(_MAP_TYPE))
 
 
-def list_type(schema: Schema | None) -> tuple[str, Sequence[str]]:
+def list_type(schema: Schema | None) -> tuple[str, Keys]:
+    """How a list is merged, and the keys of its items."""
     if schema is None:
         return "atomic", ()
-    keys: Sequence[str] = schema.get("x-kubernetes-list-map-keys") or ()
+    keys: Keys = schema.get("x-kubernetes-list-map-keys") or ()
+    inline = schema["items"].get("properties") if keys else None  # as custom resources have them
+    if inline:
+        keys = {key: inline.get(key, {}).get("default") for key in keys}
     return str(schema.get("x-kubernetes-list-type") or "atomic"), keys
 
 
-def item_key(item: Any, keys: Sequence[str]) -> str:
+def item_key(item: Any, keys: Keys) -> str:
     if not isinstance(item, Mapping):
         return f"v:{as_json(item)}"
-    return "k:" + as_json({key: item.get(key, _KEY_DEFAULTS.get(key)) for key in sorted(keys)})
+    defaults = keys if isinstance(keys, dict) else _KEY_DEFAULTS
+    return "k:" + as_json({key: item.get(key, defaults.get(key)) for key in sorted(keys)})
 
 
 def as_json(value: Any) -> str:

@@ -30,6 +30,7 @@ class PolicyStrategy(Strategy):
     """Policies and bindings."""
 
     generation_of = ("spec",)
+    unconditional_update = False
 
 
 def policy_defaults(policy: Document) -> None:

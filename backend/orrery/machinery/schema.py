@@ -27,6 +27,8 @@ _INT_OR_STRING = "io.k8s.apimachinery.pkg.util.intstr.IntOrString"
 _TIME = META + "Time"
 _MICRO_TIME = META + "MicroTime"
 _POD = "io.k8s.api.core.v1.Pod"
+_PROPS = "io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps"
+_OR_ELSE = {f"{_PROPS}OrBool": bool, f"{_PROPS}OrArray": list}  # a schema in a schema, or a value of this type
 _CLEAN = object()  # the key of what is remembered of a Pod's spec that needs no cleaning
 _OWN_DECODERS = (_QUANTITY, _INT_OR_STRING, _TIME, _MICRO_TIME)
 _GO_TIME = "2006-01-02T15:04:05Z07:00"
@@ -189,6 +191,8 @@ def checker(name: str) -> Check:
     if name in (_TIME, _MICRO_TIME):
         pattern = re.compile(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d" + (r"\.\d{6}" if name == _MICRO_TIME else "") + "Z")
         return lambda value: type(value) is str and pattern.fullmatch(value) is not None and _is_time(value)
+    if name in _OR_ELSE:
+        return lambda value: type(value) is _OR_ELSE[name] or checker(_PROPS)(value)
     schema = definitions()[name]
     if schema.get("type") == "object" and schema.get("properties"):
         return _object_check(schema["properties"], omitted_when_empty(name))
@@ -313,6 +317,8 @@ class Walk:
         if name in _OWN_DECODERS:
             assert name is not None
             return _decode_own(name, value, field, owner)
+        if name in _OR_ELSE and type(value) is not _OR_ELSE[name]:  # Go drops unknown fields here without a word
+            return Walk().value(value, reference_to(_PROPS), path, field, owner)
         resolved = definitions()[name] if name else schema
         kind = resolved.get("type")
         if not _has_kind(value, resolved):

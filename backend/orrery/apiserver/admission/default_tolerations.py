@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
-from orrery.apiserver.admission.plugin import CREATE, AdmissionPlugin, Write
+from orrery.apiserver.admission.plugin import CREATE, UPDATE, AdmissionPlugin, Write
 from orrery.machinery.defaults import add_default_tolerations
+from orrery.machinery.objects import dig
 
 
 async def _admit(write: Write) -> None:
-    write.new = add_default_tolerations(write.obj)
+    if write.old is None or dig(write.obj, "spec", "tolerations") != dig(write.old, "spec", "tolerations"):
+        write.new = add_default_tolerations(write.obj)
 
 
 PLUGIN = AdmissionPlugin(
-    "DefaultTolerationSeconds", lambda operation, what: (operation, what) == (CREATE, "pods"), admit=_admit
+    "DefaultTolerationSeconds", lambda operation, what: what == "pods" and operation in (CREATE, UPDATE), admit=_admit
 )

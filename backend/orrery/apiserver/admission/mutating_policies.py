@@ -12,7 +12,7 @@ from typing import Any
 from orrery.apiserver.admission import conditions
 from orrery.apiserver.admission.bound_policies import Misconfigured, Variables, in_force, params_of
 from orrery.apiserver.admission.plugin import DELETE, AdmissionPlugin, Write
-from orrery.apiserver.admission.versions import seen_as, take_changes
+from orrery.apiserver.admission.versions import as_plain, seen_as, take_changes
 from orrery.machinery import field_merging
 from orrery.machinery.cel import CelError, program
 from orrery.machinery.objects import Document, name_of
@@ -54,7 +54,7 @@ def _mutated(write: Write, mutation: Fields, names: Mapping[str, Any]) -> Docume
         operations = program(str(mutation["jsonPatch"]["expression"])).evaluate(names)
         patched: Document = json_patch(write.obj, operations)
         return patched
-    applied = program(str(mutation["applyConfiguration"]["expression"])).evaluate(names)
+    applied = as_plain(program(str(mutation["applyConfiguration"]["expression"])).evaluate(names))
     schema = write.resource.schema
     atomic = field_merging.atomic_parts(applied, schema)
     if atomic:

@@ -3,12 +3,20 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from typing import Any
+
+import orjson
 
 from orrery.apiserver import conversion
 from orrery.apiserver.admission.plugin import Write
+from orrery.machinery import schema
 from orrery.machinery.defaults import apply_defaults
 from orrery.machinery.objects import Document
+from orrery.machinery.patch import PatchError
 from orrery.machinery.resource import Resource
+from orrery.machinery.wire import StatusError
+
+_TYPE = ("apiVersion", "kind")
 
 
 async def seen_as(write: Write, version: Resource) -> Write:
@@ -18,12 +26,37 @@ async def seen_as(write: Write, version: Resource) -> Write:
 
 
 async def take_changes(write: Write, seen: Write, changed: Document) -> None:
-    """Continues the write with what a webhook or policy has made of its copy. StatusError 500."""
+    """Continues the write with what a webhook or policy has made of its copy. PatchError if that is no document of
+    its kind; StatusError 500."""
     if changed != seen.new:
+        changed = _decoded(seen, changed)
         own = changed.get("kind") == seen.resource.kind  # not the Scale or Binding of a subresource
         seen.new = apply_defaults(seen.resource, changed) if own else changed
         write.new = await _converted(seen, seen.new, write.resource)
         write.changed = True
+
+
+def _decoded(seen: Write, changed: Any) -> Document:
+    """The document without unknown fields. PatchError."""
+    before, custom = seen.obj, seen.resource.custom
+    if not isinstance(changed, dict) or any(changed.get(field) != before.get(field) for field in _TYPE):
+        raise PatchError("the apiVersion and the kind of an object cannot be changed")
+    plain: Document = {"metadata": {}} if "metadata" in before else {}
+    plain |= {key: value for key, value in as_plain(changed).items() if value is not None}
+    try:
+        if custom is not None and before["kind"] == custom.kind:
+            return custom.decode(plain, schema.IGNORE).document
+        return schema.decode(plain, before["apiVersion"], before["kind"], field_validation=schema.IGNORE).document
+    except StatusError as error:
+        raise PatchError(error.message) from None
+
+
+def as_plain(value: Any) -> Any:
+    """The result of a CEL expression as JSON has it. PatchError for other types."""
+    try:
+        return orjson.loads(orjson.dumps(value))
+    except orjson.JSONEncodeError as error:
+        raise PatchError(str(error)) from None
 
 
 async def _converted(write: Write, obj: Document | None, version: Resource) -> Document | None:

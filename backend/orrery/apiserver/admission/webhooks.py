@@ -69,19 +69,18 @@ async def _admit(write: Write) -> None:
         if response is None:
             continue
         if response.get("patch") and seen.new is not None:
-            await take_changes(write, seen, _patched(seen.new, response["patch"], name))
+            await _patch(write, seen, response["patch"], name)
         write.note_asked((configuration, name), webhook)
         noted = {"configuration": configuration, "webhook": name, "mutated": write.new is not before}
         key = f"mutation.webhook.admission.k8s.io/round_{int(write.again)}_index_{place}"
         exchange.annotations[key] = orjson.dumps(noted).decode()
 
 
-def _patched(obj: Document, patch: str, name: str) -> Document:
+async def _patch(write: Write, seen: Write, patch: str, name: str) -> None:
     try:
-        patched: Document = json_patch(obj, orjson.loads(base64.b64decode(patch)))
+        await take_changes(write, seen, json_patch(seen.new, orjson.loads(base64.b64decode(patch))))
     except (PatchError, ValueError, binascii.Error) as error:
         raise StatusError.internal_error(f'admission webhook "{name}" returned an invalid patch: {error}') from None
-    return patched
 
 
 async def _validate(write: Write) -> None:

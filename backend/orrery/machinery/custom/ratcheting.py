@@ -21,7 +21,8 @@ def is_kept(new: Any, old: Any, schema: Schema, path: str) -> bool:
         if schema.get("x-kubernetes-list-type") != "map" or int(index) >= len(new):
             return False
         item = new[int(index)]
-        before = next((one for one in old if all(one.get(key) == item.get(key) for key in keys)), None)
+        items_before = (one for one in old if isinstance(one, Mapping) and isinstance(item, Mapping))
+        before = next((one for one in items_before if all(one.get(key) == item.get(key) for key in keys)), None)
         return is_kept(item, before, items, rest)
     if not isinstance(new, Mapping) or not isinstance(old, Mapping):
         return False

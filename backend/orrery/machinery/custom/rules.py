@@ -8,11 +8,13 @@ from __future__ import annotations
 
 import base64
 from collections.abc import Callable, Iterator, Mapping
+from functools import partial
 from typing import Any
 
 from orrery.machinery.cel import CelError, program
 from orrery.machinery.cel.scope import OBJECT_LIMIT
 from orrery.machinery.cel.values import ABSENT, Duration, Optional, Timestamp, TooExpensive
+from orrery.machinery.go_json import ordered_json
 from orrery.machinery.time import parse_go_duration, parse_time
 from orrery.machinery.wire import StatusCause
 
@@ -56,7 +58,7 @@ class RuleChecker:
             for rule in self._rules:
                 if spent[0] > OBJECT_LIMIT:
                     return
-                yield from self._apply(rule, names, old, path, spent)
+                yield from self._apply(rule, names, value, old, path, spent)
                 if spent[0] > OBJECT_LIMIT:
                     why = f'Invalid value: "{self._kind}": {_OUT_OF_BUDGET}'
                     yield StatusCause("FieldValueInvalid", why, path or "<nil>")
@@ -78,7 +80,7 @@ class RuleChecker:
         return value if self._convert is None else self._convert(value)
 
     def _apply(
-        self, rule: Schema, names: dict[str, Any], old: Any, path: str, spent: list[int]
+        self, rule: Schema, names: dict[str, Any], value: Any, old: Any, path: str, spent: list[int]
     ) -> Iterator[StatusCause]:
         text = str(rule.get("rule", ""))
         if "oldSelf" in text:
@@ -88,11 +90,12 @@ class RuleChecker:
                 return
             else:
                 names = {**names, "oldSelf": self._converted(old)}
-        said = str(rule.get("message") or "").strip()
+        said, shown = str(rule.get("message") or "").strip(), f'"{self._kind}": '
         try:
             if program(text).evaluate(names, spent) is True:
                 return
             why = _message(rule, names) or said or f"failed rule: {text}"
+            shown = "" if isinstance(value, dict | list) else f"{ordered_json(value)}: "
         except TooExpensive as error:
             why = f"'{error}': no further validation rules will be run due to call cost exceeds limit for rule: "
             why += said or text
@@ -103,7 +106,7 @@ class RuleChecker:
             else:
                 why = f"{error} evaluating rule: {said or text}"
         reason = str(rule.get("reason") or "FieldValueInvalid")
-        shown = f'"{self._kind}": ' if reason in ("FieldValueInvalid", "FieldValueDuplicate") else ""
+        shown = shown if reason in ("FieldValueInvalid", "FieldValueDuplicate") else ""
         where = f"{path}{rule.get('fieldPath') or ''}".removeprefix(".")
         yield StatusCause(reason, f"{_LABELS.get(reason, 'Invalid value')}: {shown}{why}", where or "<nil>")
 
@@ -126,6 +129,14 @@ def checker(schema: Any) -> RuleChecker | None:
     return RuleChecker(schema) or None
 
 
+def _read(reader: Callable[[str], Any], value: Any) -> Any:
+    """A text in the wrong format stays a text; the check of the schema reports it."""
+    try:
+        return reader(value) if isinstance(value, str) else value
+    except ValueError:
+        return value
+
+
 def converter(schema: Any) -> Callable[[Any], Any] | None:
     """Turns values into the types that CEL gives them by their schema; None if all stay as they are in JSON."""
     if not isinstance(schema, Mapping):
@@ -134,7 +145,7 @@ def converter(schema: Any) -> Callable[[Any], Any] | None:
         return lambda value: float(value) if isinstance(value, int) and not isinstance(value, bool) else value
     reader = _READERS.get(schema.get("format", "")) if schema.get("type") == "string" else None
     if reader is not None:
-        return lambda value: reader(value) if isinstance(value, str) else value
+        return partial(_read, reader)
     items, every = converter(schema.get("items")), converter(schema.get("additionalProperties"))
     fields = {name: found for name, inner in (schema.get("properties") or {}).items()
               if (found := converter(inner)) is not None}  # fmt: skip

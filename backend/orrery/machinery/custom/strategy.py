@@ -15,6 +15,8 @@ from orrery.machinery.wire import StatusCause
 class CustomStrategy(Strategy):
     """The generation rises with every change outside of metadata and, if it is a subresource, the status."""
 
+    unconditional_update = False
+
     def prepare_for_create(self, obj: Document) -> Document:
         obj = drop(obj, "status") if self.has_status else obj
         return {**obj, "metadata": {**obj["metadata"], "generation": 1}}

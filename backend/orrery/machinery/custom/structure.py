@@ -26,7 +26,16 @@ def problems(schema: Schema, path: str, *, within: int = 0) -> Iterator[StatusCa
     if within > _DEEPEST:
         yield invalid(path, "", f"the schema is nested more than {_DEEPEST} levels deep")
         return
-    yield from _own(schema, path, root=within == 0)
+    if refused := list(_unusable(schema, path)):
+        yield from refused
+        return
+    causes = [*_own(schema, path, root=within == 0), *_of_parts(schema, path, within)]
+    yield from causes
+    if "default" in schema and not causes:  # only a correct schema can check a value
+        yield from _default(schema, f"{path}.default")
+
+
+def _of_parts(schema: Schema, path: str, within: int) -> Iterator[StatusCause]:
     properties, additional = schema.get("properties") or {}, schema.get("additionalProperties")
     if properties and additional not in (None, True):
         detail = "additionalProperties and properties are mutual exclusive"
@@ -38,22 +47,36 @@ def problems(schema: Schema, path: str, *, within: int = 0) -> Iterator[StatusCa
     items = schema.get("items")
     if isinstance(items, Mapping):
         yield from problems(items, f"{path}.items", within=within + 1)
-    elif isinstance(items, list):
-        yield forbidden(f"{path}.items", "items must be a schema object and not an array")
+    for where, inner in _alternatives(schema, path):
+        yield from _value_check(inner, where, schema)
+
+
+def _alternatives(schema: Schema, path: str) -> Iterator[tuple[str, Schema]]:
+    """The schemas that only check values, with their paths."""
     for junctor in ("allOf", "anyOf", "oneOf"):
         for index, inner in enumerate(schema.get(junctor) or ()):
-            yield from _value_check(inner, f"{path}.{junctor}[{index}]", schema)
+            yield f"{path}.{junctor}[{index}]", inner
     if schema.get("not") is not None:
-        yield from _value_check(schema["not"], f"{path}.not", schema)
+        yield f"{path}.not", schema["not"]
 
 
-def _own(schema: Schema, path: str, *, root: bool) -> Iterator[StatusCause]:
+def _unusable(schema: Schema, path: str) -> Iterator[StatusCause]:
+    """What no part of a schema may have."""
+    if isinstance(schema.get("items"), list):
+        yield forbidden(f"{path}.items", "items must be a schema object and not an array")
     for field in _UNSUPPORTED:
         if schema.get(field):
             yield forbidden(f"{path}.{field}", f"{field} is not supported")
     if schema.get("uniqueItems"):
         detail = "uniqueItems cannot be set to true since the runtime complexity becomes quadratic"
         yield forbidden(f"{path}.uniqueItems", detail)
+    try:
+        regex.compiled(schema.get("pattern") or "")
+    except ValueError as error:
+        yield invalid(f"{path}.pattern", schema["pattern"], f"must be a valid regular expression, but isn't: {error}")
+
+
+def _own(schema: Schema, path: str, *, root: bool) -> Iterator[StatusCause]:
     kind = schema.get("type")
     if not kind:
         free = schema.get(PRESERVE) or schema.get(checks.INT_OR_STRING)
@@ -84,16 +107,7 @@ def _own(schema: Schema, path: str, *, root: bool) -> Iterator[StatusCause]:
             if schema.get(field):
                 yield invalid(f"{path}.{field}", True, f"must be false if {checks.INT_OR_STRING} is true")
     yield from _map_type(schema, path)
-    if schema.get("pattern"):
-        try:
-            regex.compiled(schema["pattern"])
-        except ValueError as error:
-            yield invalid(
-                f"{path}.pattern", schema["pattern"], f"must be a valid regular expression, but isn't: {error}"
-            )
     yield from _list_type(schema, path)
-    if "default" in schema:
-        yield from _default(schema, f"{path}.default")
 
 
 def _of_every_object(schema: Schema, path: str, *, root: bool) -> Iterator[StatusCause]:
@@ -183,13 +197,16 @@ def _default(schema: Schema, path: str) -> Iterator[StatusCause]:
 
 
 def _value_check(schema: Schema, path: str, outer: Schema) -> Iterator[StatusCause]:
+    yield from _unusable(schema, path)
     for field in _ONLY_OUTSIDE:
         allowed = field == "type" and outer.get(checks.INT_OR_STRING)
         if schema.get(field) not in (None, "") and not allowed:
-            yield forbidden(
-                f"{path}.{field}",
-                "must be undefined to be structural" if field == "type" else "must be undefined to be structural",
-            )
+            state = "empty" if isinstance(schema[field], str) and field != "default" else "undefined"
+            yield forbidden(f"{path}.{field}", f"must be {'false' if field == 'nullable' else state} to be structural")
+    for where, inner in _alternatives(schema, path):
+        yield from _value_check(inner, where, {**outer, PRESERVE: True})
+    if isinstance(schema.get("items"), Mapping):
+        yield from _value_check(schema["items"], f"{path}.items", {PRESERVE: True})
     known = outer.get("properties") or {}
     for name, inner in (schema.get("properties") or {}).items():
         if name not in known and not outer.get(PRESERVE):

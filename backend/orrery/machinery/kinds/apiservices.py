@@ -77,6 +77,8 @@ def _validate_status(new: Mapping[str, Any], old: Mapping[str, Any]) -> list[Sta
 class ApiServiceStrategy(Strategy):
     """A group and version that the API server itself serves is available at once."""
 
+    unconditional_update = False
+
     def initial_status(self, obj: Document) -> Document:
         return super().initial_status(obj) if _is_remote(obj) else _available(obj)
 

@@ -273,6 +273,7 @@ class DefinitionStrategy(Strategy):
     """CustomResourceDefinitions. A finalizer keeps them until all their objects are deleted."""
 
     generation_of = ("spec",)
+    unconditional_update = False
 
     def initial_status(self, obj: Document) -> Document:
         status = {

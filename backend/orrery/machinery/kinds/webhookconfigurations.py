@@ -146,6 +146,7 @@ class WebhookStrategy(Strategy):
     """Both kinds of configurations."""
 
     generation_of = ("webhooks",)
+    unconditional_update = False
 
 
 def _resource(word: str) -> Resource:

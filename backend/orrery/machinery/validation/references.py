@@ -35,6 +35,9 @@ def field(reference: Reference, path: str, allowed: Sequence[str]) -> list[Statu
     wanted = str(reference.get("fieldPath") or "")
     if not wanted:
         return [required(f"{path}.fieldPath")]
+    version = reference.get("apiVersion") or "v1"
+    if version != "v1":
+        return [invalid(f"{path}.fieldPath", wanted, f"error converting fieldPath: unsupported pod version: {version}")]
     keyed = _KEYED.fullmatch(wanted)
     if keyed is not None:
         key = keyed[2].lower() if keyed[1] == "annotations" else keyed[2]
