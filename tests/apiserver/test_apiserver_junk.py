@@ -2,15 +2,18 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+from pathlib import Path
 from typing import Any
 
 import orjson
 import pytest
+import yaml
 from apiserver_lab import Lab, config_map, deployment, pod
 
 from orrery.kernel import RandomStream
 from orrery.machinery.objects import deep_copy
-from orrery.machinery.resources import RESOURCES
+from orrery.machinery.resources import RESOURCES, by_kind
 
 JUNK: tuple[Any, ...] = (
     None, "", "abc", "10.96.0.300", "../../x", "a" * 300, "-1", "\u0000", "é", -1, 0, 1, 1.5, 2**31, 2**63, True,
@@ -201,3 +204,28 @@ def test_an_integer_beyond_64_bits_is_refused_where_no_schema_has_checked_it() -
     assert lab.fails("PATCH", f"{path}/a", change, content_type="application/merge-patch+json")[0] == 400
     a_pod = pod("a", metadata={"annotations": {"size": huge}})
     assert lab.fails("POST", "/api/v1/namespaces/default/pods", a_pod)[0] == 400
+
+
+def without_a_name(value: Any) -> Iterator[Any]:
+    """The value with one of the names in it left out, for each of them."""
+    if isinstance(value, list):
+        for at, item in enumerate(value):
+            yield from ([*value[:at], other, *value[at + 1 :]] for other in without_a_name(item))
+    elif isinstance(value, dict):
+        for key, item in value.items():
+            if key == "name":
+                yield {field: one for field, one in value.items() if field != key}
+            yield from ({**value, key: other} for other in without_a_name(item))
+
+
+def test_what_runs_before_validation_does_not_rely_on_names() -> None:
+    lab = Lab()
+    lab.ok("POST", f"{_DEFAULT}/serviceaccounts", {"metadata": {"name": "mounted"}})
+    limits = {"limits": [{"type": "Container", "default": {"cpu": "9"}}]}
+    lab.ok("POST", f"{_DEFAULT}/limitranges", {"metadata": {"name": "usual"}, "spec": limits})
+    plain = pod(spec={"serviceAccountName": "mounted", "volumes": [{"name": "cache", "emptyDir": {}}]})
+    for obj in (plain, *yaml.safe_load(Path(__file__).with_name("every_field.yaml").read_text())):
+        resource = by_kind(obj["apiVersion"], obj["kind"])
+        assert resource is not None
+        for body in without_a_name(obj):
+            assert lab.call("POST", resource.path("default"), body, query={"dryRun": "All"}).code < 500

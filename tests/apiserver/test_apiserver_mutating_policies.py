@@ -64,7 +64,7 @@ def test_errors_refuse_the_write_unless_they_are_ignored(lab: Lab) -> None:
         "invalid ApplyConfiguration: may not mutate atomic arrays, maps or structs: .spec.containers[0].args",
     )  # fmt: skip
     ignoring = policy(atomic, failurePolicy="Ignore")
-    lab.ok("PUT", f"{POLICIES}/sidecars", ignoring)
+    lab.ok("PATCH", f"{POLICIES}/sidecars", ignoring, content_type="application/merge-patch+json")
     lab.settle(1)
     assert "args" not in lab.ok("POST", PODS, pod())["spec"]["containers"][0]
 

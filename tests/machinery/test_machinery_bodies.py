@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 import yaml
-from hypothesis import given
+from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from orrery.machinery.bodies import decode_body, encode_body, is_pretty, media_type
@@ -424,3 +424,21 @@ def test_a_file_can_contain_several_json_objects() -> None:
     assert [(each.document, each.line) for each in found] == [({"a": 1}, 1), ({"b": {"c": 2}}, 2)]
     with pytest.raises(DocumentError, match="line 2: not JSON"):
         locate_documents('{"a": 1,\n"b" 2}\n{"c": 3}')
+
+
+WORDS = st.text(min_size=1, max_size=200)
+NUMBERS = st.integers(-(2**31), 2**31 - 1).filter(bool)
+LARGE_NUMBERS = st.integers(-(2**63), 2**63 - 1)
+CONTAINERS = st.fixed_dictionaries({"name": WORDS}, optional={
+    "args": st.lists(st.text(), min_size=1, max_size=3), "stdin": st.just(True),
+    "ports": st.lists(st.fixed_dictionaries({"containerPort": NUMBERS}), min_size=1, max_size=2),
+    "securityContext": st.fixed_dictionaries({"runAsUser": LARGE_NUMBERS, "privileged": st.booleans()}),
+    "livenessProbe": st.fixed_dictionaries({"tcpSocket": st.fixed_dictionaries({"port": NUMBERS | WORDS})}),
+})  # fmt: skip
+
+
+@settings(max_examples=40)
+@given(st.dictionaries(WORDS, st.text(), min_size=1, max_size=3), st.lists(CONTAINERS, min_size=1, max_size=2))
+def test_any_texts_and_numbers_come_back_from_protobuf(labels: dict[str, str], containers: list[Any]) -> None:
+    pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"labels": labels}, "spec": {"containers": containers}}
+    assert decode_protobuf(encode_protobuf(pod)) == pod

@@ -62,7 +62,7 @@ def _filled(container: Document, limits: Amounts, requests: Amounts, word: str, 
         missing = {name: amount for name, amount in usual.items() if name not in own}
         if missing:
             resources[field] = {**own, **missing}
-            said.append(f"{', '.join(sorted(missing))} {field[:-1]} for {word} {container['name']}")
+            said.append(f"{', '.join(sorted(missing))} {field[:-1]} for {word} {container.get('name', '')}")
     return {**container, "resources": resources}
 
 

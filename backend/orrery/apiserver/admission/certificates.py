@@ -54,7 +54,8 @@ async def _sign(write: Write) -> None:
 
 
 def _issued(obj: Document | None) -> object:
-    return dig(obj, "status", "certificate") if obj is not None else None
+    """What a signer writes."""
+    return dig(obj or {}, "status", "certificate") or "", conditions_of(obj or {})
 
 
 async def _restrict(write: Write) -> None:

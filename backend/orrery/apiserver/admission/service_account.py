@@ -106,7 +106,7 @@ def with_token(pod: Document) -> Document:
     """The Pod with the volume that holds its token, the cluster's authority and its namespace. Containers that mount
     something else at that path keep it."""
     spec = pod["spec"]
-    own = [volume["name"] for volume in spec.get("volumes") or () if volume["name"].startswith(TOKEN_VOLUME)]
+    own = [each["name"] for each in spec.get("volumes") or () if each.get("name", "").startswith(TOKEN_VOLUME)]
     name = own[0] if own else _volume_name(spec)
     mount = {"name": name, "readOnly": True, "mountPath": TOKEN_PATH}
     changed: Document = {}

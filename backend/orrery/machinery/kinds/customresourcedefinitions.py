@@ -266,7 +266,7 @@ def _validate_status(new: Fields, old: Fields) -> list[StatusCause]:
 def stored_version(crd: Fields) -> str:
     """The version in which objects are stored."""
     versions = dig(crd, "spec", "versions", default=())
-    return next((str(version["name"]) for version in versions if version.get("storage")), "")
+    return next((str(version.get("name", "")) for version in versions if version.get("storage")), "")
 
 
 class DefinitionStrategy(Strategy):
