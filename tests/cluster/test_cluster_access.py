@@ -53,7 +53,7 @@ def test_a_webhook_decides_where_rbac_has_no_opinion(tmp_path: Path) -> None:
         tmp_path, authorization_mode="Node,RBAC,Webhook",
         authorization_webhook_config_file=kubeconfig(tmp_path, "authz"),
     )))  # fmt: skip
-    assert "Forbidden" in terminal.run("kubectl get pods --as=jane")
+    assert "InternalError" in terminal.run("kubectl get pods --as=jane")
     serve(terminal, "authz", "access-webhook", '--allow=spec.user == "jane" && spec.resourceAttributes.verb == "list"')
     assert "No resources found" in terminal.run("kubectl get pods --as=jane")
     assert "no expression matched" in terminal.run("kubectl get pods --as=june")

@@ -68,10 +68,11 @@ SCENE = Scene(
             focus.inside(focus.source_of(RequestAuthorized, user="jane"))),
         _ask("june", JUNE),
         Wait("an answer", lambda run: api.code(run, "june")),
-        Expect("june may not", lambda run: api.code(run, "june") == 403),
-        say("Nobody allows june: RBAC has no rule, the file no line, and the webhook does not answer yet. We start it.",
-            "june에게는 아무도 허용하지 않습니다. RBAC에 규칙이 없고, 파일에 줄이 없고, 웹훅은 아직 응답이 없습니다. "
-            "웹훅을 시작합니다.",
+        Expect("june may not", lambda run: api.code(run, "june") == 500),
+        say("Nobody allows june: RBAC has no rule, the file no line, and the webhook does not answer yet, which "
+            "is an error (500). We start it.",
+            "june에게는 아무도 허용하지 않습니다. RBAC에 규칙이 없고, 파일에 줄이 없고, 웹훅은 아직 응답이 없어 "
+            "오류(500)가 납니다. 웹훅을 시작합니다.",
             focus.inside(focus.source_of(RequestAuthorized, user="june"))),
         Do("start the webhook", _deploy),
         Wait("its Pod is ready", lambda run: state.ready_pods(run, WEBHOOK), 120 * SECOND, aside=True),
