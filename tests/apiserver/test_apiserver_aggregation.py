@@ -83,3 +83,14 @@ def test_requests_for_another_servers_kinds_are_passed_on() -> None:
     accept = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList"
     found = json.dumps(lab.ok("GET", "/apis", accept=accept))
     assert '"freshness": "Stale"' in found
+
+
+def test_priorities_order_the_groups_and_versions_of_other_servers() -> None:
+    lab = Lab()
+    for group, version, of_group, of_version in (("a", "v1", 10, 1), ("b", "v1", 20, 1), ("b", "v1beta1", 20, 2)):
+        spec = {"group": f"{group}.io", "version": version, "groupPriorityMinimum": of_group,
+                "versionPriority": of_version, "service": {"name": "ice", "namespace": "default"}}  # fmt: skip
+        lab.ok("POST", API_SERVICES, {"metadata": {"name": f"{version}.{group}.io"}, "spec": spec})
+    lab.settle(1)
+    groups = lab.ok("GET", "/apis")["groups"][-2:]
+    assert [group["preferredVersion"]["groupVersion"] for group in groups] == ["b.io/v1beta1", "a.io/v1"]

@@ -29,3 +29,10 @@ def test_raw_requests_create_finalize_and_delete_a_namespace() -> None:
     user.run(f"""kubectl get namespace a -o json | sed 's|"example.com/stuck"||' | {finalize}""")
     user.wait(1)
     assert "NotFound" in user.run("kubectl get namespace a")
+
+
+def test_a_file_needs_no_resource_version_even_if_an_update_of_its_kind_does() -> None:
+    user = fresh()
+    budget = "kubectl create pdb web --selector=app=web --min-available"
+    user.run(f"{budget}=1; {budget}=2 --dry-run=client -o yaml > budget.yaml")
+    assert user.run("kubectl replace -f budget.yaml") == "poddisruptionbudget.policy/web replaced\n"

@@ -20,6 +20,7 @@ from orrery.etcd import EtcdError
 from orrery.kernel import SECOND, sleep
 from orrery.machinery import api_services
 from orrery.machinery.api_services import AUTOMANAGED
+from orrery.machinery.custom.kinds import version_order
 from orrery.machinery.kinds.apiservices import AVAILABLE
 from orrery.machinery.kinds.customresourcedefinitions import ESTABLISHED
 from orrery.machinery.objects import Document, condition_is_true, dig, find_condition, labels_of, meta, name_of
@@ -120,7 +121,7 @@ class AggregatedApis:
         silent: list[tuple[str, str]] = []
         services = [one for one in server.cacher.listed(APISERVICES) if dig(one, "spec", "service")]
         self._any.set() if services else self._any.clear()
-        for service in services:
+        for service in sorted(services, key=_rank):
             spec = service["spec"]
             kinds, reason, message = await _ask(server, spec)
             remote += kinds
@@ -129,6 +130,12 @@ class AggregatedApis:
             await _report(server, service, reason, message)
         if (tuple(remote), tuple(silent)) != (server.kinds.remote, server.kinds.silent):
             server.kinds = server.kinds.replaced(remote=remote, silent=silent)
+
+
+def _rank(service: Document) -> tuple[Any, ...]:
+    """The place in discovery, where clients take the first version of a group."""
+    spec = service["spec"]
+    return -spec["groupPriorityMinimum"], spec["group"], -spec["versionPriority"], version_order(spec["version"])
 
 
 async def _follow_custom_kinds(server: ApiServer) -> None:

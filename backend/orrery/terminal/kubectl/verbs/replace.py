@@ -5,6 +5,7 @@ from __future__ import annotations
 from contextlib import suppress
 
 from orrery.kernel import SECOND
+from orrery.machinery.objects import meta, put
 from orrery.machinery.wire import StatusError
 from orrery.terminal.kubectl import dryrun, manifests, raw
 from orrery.terminal.kubectl.errors import ErrorList, error, with_source
@@ -60,7 +61,8 @@ async def _write(kubectl: Kubectl, manifest: Manifest, query: dict[str, str]) ->
         return await kubectl.api.create(manifest.resource, new, manifest.namespace, query=query)
     path = manifest.resource.path(manifest.namespace, manifest.name)
     with suppress(StatusError):  # the update of a missing object says what is missing
-        await kubectl.api.ask("GET", path)
+        version = meta(await kubectl.api.ask("GET", path))["resourceVersion"]
+        document = put(document, "metadata", "resourceVersion", value=meta(document).get("resourceVersion") or version)
     return await kubectl.api.ask("PUT", path, query, document)
 
 
