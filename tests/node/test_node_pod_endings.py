@@ -121,8 +121,12 @@ def test_a_sidecar_can_restart_all_containers(lab: KubeletLab) -> None:
     rules = [{"action": "RestartAllContainers", "exitCodes": {"operator": "In", "values": [88]}}]
     watcher = script("sleep 5; exit 88", "watcher", restartPolicy="Always", restartPolicyRules=rules)
     lab.pod("watched", script("sleep 3600"), initContainers=[script("echo prepared", "setup"), watcher],
-            restartPolicy="Never", terminationGracePeriodSeconds=1)  # fmt: skip
-    lab.run(9)
+            restartPolicy="Never")  # fmt: skip
+    seen = []
+    for _ in range(10):  # far less than the grace period
+        lab.run(1)
+        seen += [c["status"] for c in lab.see("watched")["status"]["conditions"] if c["type"].startswith("AllCont")]
+    assert "True" in seen and seen[-1] == "False"
     assert lab.see("watched")["status"]["phase"] == "Running"
     assert lab.container("watched")["restartCount"] == 1
 

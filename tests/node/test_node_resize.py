@@ -109,3 +109,19 @@ def test_a_private_image_needs_a_pull_secret(lab: KubeletLab) -> None:
         lab.until(f"with-{name}", word)
     assert "FailedToRetrieveImagePullSecret" in lab.reasons("with-right")
     assert lab.do(lab.api.get(PODS, "with-right", "default"))
+
+
+def test_containers_follow_the_limits_of_their_whole_pod() -> None:
+    lab = KubeletLab()
+    restarts = [{"resourceName": "cpu", "restartPolicy": "RestartContainer"}]
+    other = kube.container("other", "redis", resizePolicy=restarts)
+    lab.pod("whole", kube.container("main"), other, resources=resources("200m", "200Mi"))
+    lab.until("whole", "Running")
+    patch = {"spec": {"resources": resources("300m", "300Mi")}}
+    lab.do(lab.api.patch(PODS, "whole", patch, "default", type="strategic", subresource="resize"))
+    lab.run(5)
+    status = lab.see("whole")["status"]
+    assert status["resources"] == resources("300m", "300Mi")
+    assert [each["restartCount"] for each in status["containerStatuses"]] == [0, 1]
+    running = lab.machine.running(status["containerStatuses"][0]["containerID"].removeprefix("containerd://"))
+    assert running is not None and (running.interior.cpu_milli, running.interior.pod_memory_bytes) == (300, 300 << 20)

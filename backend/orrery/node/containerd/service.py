@@ -319,6 +319,7 @@ class Containerd:
             message = f"attempting to set pod memory limit ({memory}) below current usage ({used})"
             raise RpcFailure("Unknown", message)
         running.interior.memory_bytes = memory
+        running.interior.pod_memory_bytes = int(body.get("pod_memory_bytes") or 0)
         running.interior.cpu_milli = min(cores, int(body["cpu_milli"]) or cores)
         running.meter.limit(self._process.now_ns, running.interior.cpu_milli)
         self._machine.memory.check()

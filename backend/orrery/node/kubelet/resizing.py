@@ -9,11 +9,12 @@ from typing import TYPE_CHECKING, Any
 import orjson
 
 from orrery.kernel import RpcError
-from orrery.machinery import quantity
 from orrery.machinery.objects import dig, meta
 from orrery.node.kubelet.actions import ContainerKill
 from orrery.node.kubelet.admission import demand_of
+from orrery.node.kubelet.limits import limits_of
 from orrery.node.kubelet.starter import described
+from orrery.node.kubelet.status import WHOLE_POD
 from orrery.node.kubelet.view import Container, Pod, containers, init_containers
 
 if TYPE_CHECKING:
@@ -25,13 +26,16 @@ PENDING, IN_PROGRESS = "PodResizePending", "PodResizeInProgress"
 
 
 def resources_of(pod: Pod) -> dict[str, Resources]:
-    """The requested resources of each container that lasts."""
-    return {str(c["name"]): c.get("resources") or {} for c in (*containers(pod), *init_containers(pod))}
+    """The requested resources of each container that lasts, and those of the whole Pod if it has its own."""
+    found = {str(c["name"]): c.get("resources") or {} for c in (*containers(pod), *init_containers(pod))}
+    whole = dig(pod, "spec", "resources")
+    return found | {WHOLE_POD: whole} if whole else found
 
 
 def given_resources(pod: Pod) -> dict[str, Resources]:
     """The resources that the containers of a running Pod have, according to its status."""
     reported = {each["name"]: each for each in dig(pod, "status", "containerStatuses", default=())}
+    reported[WHOLE_POD] = pod.get("status")
     return {
         name: (reported.get(name) or {}).get("resources") or wanted for name, wanted in resources_of(pod).items()
     }
@@ -72,20 +76,18 @@ class ContainerResizer:
         specs = {str(c["name"]): c for c in (*containers(worker.pod), *init_containers(worker.pod))}
         for status in self._kubelet.runtime.pod(worker.uid).running:
             container = specs.get(status.name)
-            if container is None or before.get(status.name) == worker.given[status.name]:
+            if container is None or all(before.get(key) == worker.given.get(key) for key in (status.name, WHOLE_POD)):
                 continue
-            if _needs_restart(container, before.get(status.name) or {}):
+            if _needs_restart(container, _effective(before, status.name), _effective(worker.given, status.name)):
                 kill = ContainerKill(status, f"Container {status.name} resize requires restart")
                 await self._kubelet.stopper.stop(worker.pod, [kill])
                 continue
-            limits = worker.given[status.name].get("limits") or {}
-            memory, cpu = quantity.units(limits.get("memory") or 0), quantity.milli(limits.get("cpu") or 0)
+            limits = limits_of(worker.pod, container)
             try:
-                await self._kubelet.runtime.call(
-                    "UpdateContainerResources", container_id=status.id, memory_bytes=memory, cpu_milli=cpu
-                )
+                await self._kubelet.runtime.call("UpdateContainerResources", container_id=status.id, **limits)
             except RpcError as error:
-                worker.given = {**worker.given, status.name: before.get(status.name) or {}}
+                kept = {key: before.get(key) or {} for key in (status.name, WHOLE_POD) if key in worker.given}
+                worker.given = worker.given | kept
                 return described(error)
         return ""
 
@@ -98,11 +100,17 @@ class ContainerResizer:
         self._kubelet.record(pod, None, "Warning" if error else "Normal", f"Resize{what.capitalize()}", text)
 
 
-def _needs_restart(container: Container, before: Resources) -> bool:
+def _effective(given: Mapping[str, Resources], name: str) -> Resources:
+    """A container's resources, with the limits of the whole Pod where it has none."""
+    own = given.get(name) or {}
+    return {**own, "limits": {**(given.get(WHOLE_POD, {}).get("limits") or {}), **(own.get("limits") or {})}}
+
+
+def _needs_restart(container: Container, before: Resources, after: Resources) -> bool:
     """Whether the container's resizePolicy demands a restart for what has changed."""
     policies = {each["resourceName"]: each["restartPolicy"] for each in container.get("resizePolicy") or ()}
     return any(
         policies.get(name) == "RestartContainer"
-        and any(dig(before, kind, name) != dig(container, "resources", kind, name) for kind in ("requests", "limits"))
+        and any(dig(before, kind, name) != dig(after, kind, name) for kind in ("requests", "limits"))
         for name in ("cpu", "memory")
     )

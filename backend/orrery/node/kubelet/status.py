@@ -8,6 +8,7 @@ from typing import Any
 
 from orrery.machinery.objects import conditions_of, is_deleting, meta, set_condition
 from orrery.machinery.pod_resources import qos_class
+from orrery.machinery.restarts import ALL
 from orrery.machinery.time import format_time
 from orrery.node.cri import CREATED, EXITED, RUNNING, ContainerStatus
 from orrery.node.kubelet.ending import Ending
@@ -33,8 +34,10 @@ Status = dict[str, Any]
 # The conditions that the kubelet owns; others are not changed.
 CONDITIONS = (
     "PodReadyToStartContainers", "Initialized", "Ready", "ContainersReady", "PodScheduled", "DisruptionTarget",
+    "AllContainersRestarting",
 )  # fmt: skip
 
+WHOLE_POD = ""  # in place of a container's name: the resources of the Pod itself
 RESIZE_CONDITIONS = ("PodResizePending", "PodResizeInProgress")  # they are removed when the resize is done
 
 
@@ -51,6 +54,7 @@ class StatusInputs:
     waiting: Mapping[str, tuple[str, str]] = field(default_factory=dict)
     ending: Ending | None = None
     final: bool = False
+    restarting: bool = False  # a container's end restarts all of them
     given: Mapping[str, Mapping[str, Any]] = field(default_factory=dict)
     resizing: Mapping[str, Any] = field(default_factory=dict)
     devices: Callable[[Pod, Container], list[Status]] = lambda pod, container: []
@@ -80,6 +84,8 @@ def pod_status(pod: Pod, runtime: PodRuntime, verdicts: Verdicts, around: Status
     if sandbox is not None and sandbox.ip:
         status["podIP"] = sandbox.ip
         status["podIPs"] = [{"ip": sandbox.ip}]
+    if whole := around.given.get(WHOLE_POD):
+        status |= {"resources": whole, **({"allocatedResources": whole["requests"]} if whole.get("requests") else {})}
     if inits:
         status["initContainerStatuses"] = inits
     status["containerStatuses"] = mains
@@ -267,12 +273,24 @@ def _conditions(
     if around.ending is not None and around.ending.disruption:
         disruption = {"reason": around.ending.disruption, "message": around.ending.message}
         new.append({"type": "DisruptionTarget", "status": "True", **disruption})
+    if any(rule.get("action") == ALL for c in (*init_containers(pod), *containers(pod))
+           for rule in c.get("restartPolicyRules") or ()):  # fmt: skip
+        new.append({"type": "AllContainersRestarting", **_restarting(phase, around)})
     if around.resizing:
         new.append(dict(around.resizing))
     result: list[Status] = [each for each in conditions_of(pod) if each["type"] not in RESIZE_CONDITIONS]
     for condition in new:
         result = set_condition(result, condition, around.now)
     return [condition for condition in result if condition["type"] in (*CONDITIONS, *RESIZE_CONDITIONS)]
+
+
+def _restarting(phase: str, around: StatusInputs) -> Status:
+    if phase in ("Succeeded", "Failed"):
+        return _readiness(phase, [])
+    if not around.restarting:
+        return {"status": "False"}
+    message = "container exited with restart policy rule"
+    return {"status": "True", "reason": "RestartAllContainersStarted", "message": message}
 
 
 def _condition(kind: str, holds: bool) -> Status:

@@ -200,7 +200,8 @@ class PodWorker:
             return
         current = runtime.since(self._begun_ns)
         if restarts_all(self.pod, current):
-            await kubelet.stopper.stop_all(self.pod, runtime, None)
+            self._report(runtime)
+            await kubelet.stopper.stop_all(self.pod, runtime, 0)  # without hooks or the Pod's grace period
             self._begun_ns = self._process.wall_ns()
             runtime = kubelet.runtime.pod(self.uid)
             current = runtime.since(self._begun_ns)
@@ -327,6 +328,7 @@ class PodWorker:
         around = StatusInputs(
             now=self._process.timestamp(), host_ip=self._process.host.ip, start_time=self._start_time,
             waiting=self._waiting, ending=self._ending, final=final, given=self.given, resizing=self.resizing,
+            restarting=restarts_all(self.pod, runtime.since(self._begun_ns)),
             devices=self._kubelet.claims.health_of,
         )  # fmt: skip
         if self._ending is not None and not self._ending.admitted:
