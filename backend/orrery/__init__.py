@@ -1,7 +1,7 @@
 """Orrery: a Kubernetes cluster simulator in your browser.
 
 Every component of the cluster runs its real algorithm, in virtual time, on simulated machines and a simulated network.
-ARCHITECTURE.md lists the packages, the order in which they may import each other, and where to add things.
+ARCHITECTURE.md lists the packages and the order in which they may import each other.
 """
 
 __version__ = "0.1.0"
