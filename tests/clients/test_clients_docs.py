@@ -19,6 +19,7 @@ import pytest
 from command_lines import WrongLine, check
 from live_server import LiveServer
 from manual import BLOCK, BY_REAL_CLIENTS, REFERENCE, ROOT
+from real_tools import tools
 from terminal_client import fresh
 
 from orrery.addons.manifests import published
@@ -30,7 +31,8 @@ from orrery.run.script import read_script
 
 LISTS = "compatibility.md"  # its `text` blocks list names
 
-# These cannot run here: make (its targets are checked), `orrery serve`, what needs a Ray cluster, docker, and pip.
+# These cannot run here: make (its targets are checked), what needs a Ray cluster, docker, and pip. `orrery serve` does
+# not end, and has its own test.
 PREAMBLE = """
 set -euo pipefail
 make() { command make -n -C "$ROOT" "$@" > /dev/null; }
@@ -143,8 +145,6 @@ IN_SENTENCES = [pytest.param(line.replace("{}", command), id=command) for comman
 def test_a_shell_command_works(text: str, server: LiveServer, members: list[int], folder: Path) -> None:
     if re.search(r"\bray ", text):
         pytest.importorskip("ray")
-    if "kubectl " in text and shutil.which("kubectl") is None:
-        pytest.skip("this machine has no kubectl")
     for usual, port in zip((12379, 22379, 2379), (members[1], members[2], members[0]), strict=True):
         text = re.sub(rf"127\.0\.0\.1:{usual}\b", f"127.0.0.1:{port}", text)
     text = re.sub(r"^(.*?) +# Forbidden$", r"{ \1 2>&1 || true; } | grep Forbidden", text, flags=re.MULTILINE)
@@ -155,7 +155,7 @@ def test_a_shell_command_works(text: str, server: LiveServer, members: list[int]
         **os.environ, "ROOT": str(ROOT), "PYTHON": sys.executable, "PORT": str(server.port),
         "XDG_DATA_HOME": str(server.folder / "data"),
         "PYTHONPATH": str(ROOT / "backend"), "KUBECONFIG": str(server.kubeconfig),
-        "PATH": f"{Path(sys.executable).parent}:{os.environ['PATH']}",
+        "PATH": f"{Path(sys.executable).parent}:{tools('1.37')}:{os.environ['PATH']}",
     }
     for number, link in enumerate(re.findall(r"https://\S+\.yaml", text)):  # nothing is downloaded
         (folder / f"link-{number}.yaml").write_text(published(link) or "")
@@ -169,6 +169,22 @@ def test_a_shell_command_works(text: str, server: LiveServer, members: list[int]
         check=False,
     )
     assert done.returncode == 0, done.stdout[-2000:] + done.stderr[-2000:]
+
+
+SERVERS = [
+    line for page in REFERENCE for line in re.findall(r"^orrery serve (--.*)$", page.read_text(), re.MULTILINE)
+    if "--ray" not in line  # tests/remote starts such a server
+]
+
+
+@pytest.mark.parametrize("arguments", SERVERS)
+def test_a_server_starts(arguments: str, folder: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(folder)
+    live = LiveServer(tmp_path, *shlex.split(arguments, comments=True), "--host", "127.0.0.1")
+    try:
+        assert live.get("/api/info")[0] == 200
+    finally:
+        live.close()
 
 
 @pytest.mark.parametrize("text", blocks("text"))
