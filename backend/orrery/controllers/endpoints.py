@@ -7,9 +7,11 @@ from __future__ import annotations
 
 from typing import Any
 
+from orrery.controllers import reports
 from orrery.controllers.controller import cached
 from orrery.controllers.services import HEADLESS, ServicePodsController, has_endpoints, is_headless, ports_of
 from orrery.controllers.trigger_times import TriggerTimes, stamped
+from orrery.kernel import localized
 from orrery.machinery.objects import (
     dig,
     is_deleting,
@@ -54,11 +56,18 @@ class EndpointsController(ServicePodsController):
             return
         pods = self.pods_of(service)
         subsets, labels, since = subsets_of(service, pods), _labels(service), self._times.changed_at(service, pods)
+        if there is not None and (there.get("subsets") or []) == subsets and labels_of(there) == labels:
+            return
+        self.acted(
+            key, observed=reports.behind_service(len(pods), sum(map(pod_is_ready, pods))),
+            difference=localized("its Endpoints do not match that", "Endpoints가 이와 다름"),
+            actions=[localized("wrote its Endpoints", "Endpoints 기록")],
+        )  # fmt: skip
         if there is None:
             metadata = {"name": name_of(service), "namespace": namespace_of(service), "labels": labels}
             new = {"apiVersion": "v1", "kind": "Endpoints", "metadata": metadata, "subsets": subsets}
             await self.api.create(ENDPOINTS, stamped(new, since))
-        elif (there.get("subsets") or []) != subsets or labels_of(there) != labels:
+        else:
             metadata = {**meta(there), "labels": labels}
             await self.api.update(ENDPOINTS, stamped({**there, "metadata": metadata, "subsets": subsets}, since))
 

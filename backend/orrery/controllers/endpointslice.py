@@ -25,7 +25,7 @@ from orrery.controllers.own_writes import LOOK_AGAIN_NS, OwnWrites
 from orrery.controllers.services import ServicePodsController, has_endpoints, ports_of
 from orrery.controllers.trigger_times import TriggerTimes, stamped
 from orrery.controllers.zone_hints import NoHints, allocate, capacity_of, is_automatic
-from orrery.kernel import SECOND, localized
+from orrery.kernel import SECOND
 from orrery.machinery.objects import (
     dig,
     is_deleting,
@@ -92,12 +92,7 @@ class EndpointSliceController(ServicePodsController):
         ready = sum(1 for pod in pods if pod_is_ready(pod))
         self.acted(
             key,
-            observed=localized(
-                "{count} Pods behind it, {ready} ready",
-                "연결된 Pod {count}개 중 {ready}개 준비됨",
-                count=len(pods),
-                ready=ready,
-            ),
+            observed=reports.behind_service(len(pods), ready),
             difference=reports.SLICES_DIFFER,
             actions=found.actions,
         )

@@ -5,8 +5,9 @@ Source: Kubernetes, pkg/controller/certificates/cleaner/pcrcleaner.go.
 
 from __future__ import annotations
 
+from orrery.controllers import reports
 from orrery.controllers.controller import Controller, cached, split
-from orrery.kernel import MINUTE, SECOND
+from orrery.kernel import MINUTE, SECOND, localized
 from orrery.machinery.objects import meta
 from orrery.machinery.resources import PODCERTIFICATEREQUESTS
 from orrery.machinery.time import parse_time
@@ -33,5 +34,7 @@ class PodCertificateCleaner(Controller):
         if left_ns > 0:
             self.queue.add_after(key, left_ns + SECOND)
             return
+        observed = localized("the request is 15 minutes old", "요청이 만들어진 지 15분 지남")
+        self.acted(key, observed=observed, difference=reports.MUST_BE_DELETED, actions=[reports.DELETED_IT])
         namespace, name = split(key)
         await self.api.delete(PODCERTIFICATEREQUESTS, name, namespace)

@@ -32,6 +32,12 @@ def has_pods(count: int) -> LocalizedText:
     return localized("{count} Pods", "Pod {count}개", count=count)
 
 
+def behind_service(count: int, ready: int) -> LocalizedText:
+    return localized(
+        "{count} Pods behind it, {ready} ready", "연결된 Pod {count}개 중 {ready}개 준비됨", count=count, ready=ready
+    )
+
+
 def needs(count: int) -> LocalizedText:
     return localized("{count} are needed", "{count}개가 필요함", count=count)
 
