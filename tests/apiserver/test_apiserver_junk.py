@@ -9,7 +9,7 @@ from typing import Any
 import orjson
 import pytest
 import yaml
-from apiserver_lab import Lab, config_map, deployment, pod
+from apiserver_lab import DEPLOYMENTS, Lab, config_map, deployment, pod
 
 from orrery.kernel import RandomStream
 from orrery.machinery.objects import deep_copy
@@ -229,3 +229,18 @@ def test_what_runs_before_validation_does_not_rely_on_names() -> None:
         assert resource is not None
         for body in without_a_name(obj):
             assert lab.call("POST", resource.path("default"), body, query={"dryRun": "All"}).code < 500
+
+
+def test_one_mistake_does_not_break_the_check_for_another() -> None:
+    lab, jobs = Lab(), "/apis/batch/v1/namespaces/default/jobs"
+    job = {"metadata": {"name": "web"}, "spec": {"template": {"spec": pod(spec={"restartPolicy": "Never"})["spec"]}}}
+    lab.ok("POST", jobs, job)
+    lab.ok("POST", DEPLOYMENTS, deployment())
+    for path, patch in (
+        (f"{DEPLOYMENTS}/web/status", {"status": {"replicas": -1}}),
+        (f"{jobs}/web/status", {"status": {"active": -1}}),
+        (f"{jobs}/web", {"spec": {"selector": {"matchExpressions": [{"key": "a", "operator": "Is"}]}}}),
+    ):
+        assert lab.fails("PATCH", path, patch, content_type="application/merge-patch+json")[0] == 422
+    for spec in ({"containers": [], "resources": {"requests": {"cpu": "1"}}}, {"volumes": [{"ephemeral": {}}]}):
+        assert lab.fails("POST", f"{_DEFAULT}/pods", pod(spec=spec))[0] == 422

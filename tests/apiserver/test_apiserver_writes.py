@@ -252,3 +252,9 @@ def test_the_options_of_a_creation_are_checked(lab: Lab, query: dict[str, str], 
     status = lab.call("POST", CONFIGMAPS, config_map(), query=query).body
     assert status["message"].startswith('CreateOptions.meta.k8s.io "" is invalid: ') and says in status["message"]
     assert [cause["field"] for cause in status["details"]["causes"]] == list(query)
+
+
+def test_an_update_cannot_begin_a_deletion(lab: Lab) -> None:
+    lab.ok("POST", CONFIGMAPS, config_map())
+    message = lab.fails("PUT", f"{CONFIGMAPS}/settings", config_map(deletionTimestamp="2030-01-01T00:00:00Z"))[2]
+    assert message.endswith('metadata.deletionTimestamp: Invalid value: "2030-01-01T00:00:00Z": field is immutable')

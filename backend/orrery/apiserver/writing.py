@@ -257,7 +257,7 @@ def _kept(exchange: Exchange, obj: Document, old: Document) -> Document:
     for field in _KEPT:
         if field in stored:
             metadata[field] = stored[field]
-        else:
+        elif field == "generation" or exchange.info.subresource:  # validation refuses the others
             metadata.pop(field, None)
     if "namespace" in stored:
         metadata["namespace"] = stored["namespace"]

@@ -37,7 +37,7 @@ def with_whole(spec: Mapping[str, Any]) -> dict[str, Any]:
     containers = [*(spec.get("initContainers") or ()), *(spec.get("containers") or ())]
     for name, amount in requests.items():
         if is_of_pods(name) and all(name in dig(each, "resources", "limits", default=()) for each in containers):
-            limits.setdefault(name, max(amount, allowed[name], key=quantity.nano))
+            limits.setdefault(name, max(amount, allowed.get(name, amount), key=quantity.nano))
     filled = {kind: amounts for kind, amounts in (("limits", limits), ("requests", requests)) if amounts}
     return {**spec, "resources": {**whole, **filled}}
 

@@ -108,7 +108,7 @@ def _generated(obj: Mapping[str, Any], selector: Mapping[str, Any], labels: Mapp
             causes.append(required(field, detail))
         elif labels[key] != value:
             causes.append(invalid(field, labels, detail))
-    if not selectors.from_object(selector).matches(wanted):
+    if not label_selector(selector, "spec.selector") and not selectors.from_object(selector).matches(wanted):
         causes.append(invalid("spec.selector", selector, "`selector` not auto-generated"))
     return causes
 

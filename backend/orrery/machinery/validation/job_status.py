@@ -31,7 +31,7 @@ def check(new: Object, old: Object) -> list[StatusCause]:
     causes += [*_conditions(new, changed), *_times(new, changed), *_ended(new, changed)]
     causes += [*_indexes(new.get("spec") or {}, status, changed)]
     if changed & {"ready", "active"} and (status.get("ready") or 0) > (status.get("active") or 0):
-        causes.append(invalid("status.ready", status["ready"], "cannot set more ready pods than active"))
+        causes.append(invalid("status.ready", status.get("ready", 0), "cannot set more ready pods than active"))
     return causes + [*_exclusions(new)] + [*_transitions(new, old)]
 
 

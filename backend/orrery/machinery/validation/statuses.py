@@ -32,7 +32,7 @@ def of_replicas(*parts: str, ready: str = "readyReplicas") -> Callable[[Object, 
         causes += _collisions(status, old.get("status") or {})
         for part in parts:
             if (status.get(part) or 0) > (status.get("replicas") or 0):
-                causes.append(invalid(f"status.{part}", status[part], "cannot be greater than status.replicas"))
+                causes.append(invalid(f"status.{part}", status.get(part, 0), "cannot be greater than status.replicas"))
         available = status.get("availableReplicas") or 0
         if available > (status.get("readyReplicas") or 0):
             causes.append(invalid("status.availableReplicas", available, f"cannot be greater than {ready}"))

@@ -328,7 +328,7 @@ def claim_names(volumes: Sequence[Source], pod: str, field: str) -> list[StatusC
         claim, used = f"{pod}-{volume.get('name', '')}", (volume.get("persistentVolumeClaim") or {}).get("claimName")
         if volume.get("ephemeral") is not None:
             causes += [
-                invalid(f"{field}[{index}].name", volume["name"], f'PVC name "{claim}": {problem}')
+                invalid(f"{field}[{index}].name", volume.get("name", ""), f'PVC name "{claim}": {problem}')
                 for problem in names.subdomain(claim)
             ]
         if used in made:
