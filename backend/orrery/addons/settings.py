@@ -13,7 +13,7 @@ class SettingsError(Exception):
 
 
 def read_settings(text: str) -> dict[str, Any]:
-    """Raises SettingsError."""
+    """Parses a YAML configuration file into a mapping. Raises SettingsError."""
     try:
         found = next(iter(parse_yaml(text)), None)
     except ParseError as error:

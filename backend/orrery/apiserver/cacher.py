@@ -358,7 +358,7 @@ class Cacher:
         return self._numbers
 
     def forget_stored(self, resource: Resource, number: int) -> None:
-        """Removes such a listener."""
+        """Removes a listener that `listen_stored` added."""
         self._cache(resource.storage_prefix).listeners.pop(number, None)
         self.resets.pop(number, None)
 

@@ -70,7 +70,7 @@ def _check_repeated(exchange: Exchange, body: bytes, api_version: str, kind: str
 def decode_resource(
     exchange: Exchange, document: Any, resource: Resource, old: Document | None = None
 ) -> Document:
-    """The same for an object of a resource, without metadata that is no longer used."""
+    """Like `decode`, for an object of ``resource``; also drops obsolete metadata such as ``selfLink``."""
     obj = decode(exchange, document, resource.api_version, resource.kind, custom=resource.custom, old=old)
     metadata = obj.get("metadata")
     if metadata is None or "selfLink" in metadata:

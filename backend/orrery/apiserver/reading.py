@@ -41,7 +41,7 @@ _TOO_OLD = (
 
 
 async def get(exchange: Exchange) -> ApiResponse:
-    """One object."""
+    """Answers a GET of one object."""
     info, resource, server = exchange.info, exchange.resource, exchange.server
     version = exchange.query("resourceVersion")
     announce(exchange, cached=bool(version))
@@ -66,7 +66,7 @@ def announce(exchange: Exchange, *, cached: bool) -> None:
 
 
 async def list_objects(exchange: Exchange) -> ApiResponse:
-    """A collection."""
+    """Answers a LIST request."""
     chosen = selection(exchange)
     version, match = exchange.query("resourceVersion"), exchange.query("resourceVersionMatch")
     limit = _limit(exchange)
@@ -156,7 +156,7 @@ def _limit(exchange: Exchange) -> int:
 
 
 def _check_options(exchange: Exchange, version: str, match: str) -> None:
-    """StatusError 422."""
+    """Raises StatusError 422 if the list options are invalid."""
     field = "resourceVersionMatch"
     causes = [forbidden(field, f"{field} {why}") for wrong, why in (
         (match and not version, "is forbidden unless resourceVersion is provided"),

@@ -48,7 +48,7 @@ async def create(exchange: Exchange) -> ApiResponse:
 
 
 async def create_object(exchange: Exchange, obj: Document, *, managers: list[Document] | None = None) -> ApiResponse:
-    """The same for an object that has been decoded; ``managers`` own its fields, if not the sender."""
+    """Creates an object that is already decoded. ``managers``, if given, own its fields instead of the sender."""
     resource, strategy = exchange.resource, exchange.strategy
     obj = apply_defaults(resource, _placed(exchange, obj))
     if managers is None and not exchange.identity.is_component:  # to save time: the cluster creates most objects itself

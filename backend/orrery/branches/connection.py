@@ -115,7 +115,7 @@ class RunConnection:
 
     @property
     def is_idle(self) -> bool:
-        """No call is open."""
+        """Whether no call is waiting for its answer."""
         return not self._calls
 
     def receive(self, data: bytes) -> None:

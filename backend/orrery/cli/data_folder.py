@@ -15,8 +15,8 @@ def data_folder(chosen: Path | None) -> Path:
 
 
 def usable_data_folder(chosen: Path | None) -> Path | None:
-    """The same, if it can be written. If the user's cannot, None: the server then keeps nothing. Raises ClickException
-    for a chosen one."""
+    """The data folder, created if necessary. If it cannot be written: None for the default folder (the server then
+    saves nothing), ClickException for a ``chosen`` one."""
     folder = data_folder(chosen)
     try:
         make_folder(folder)

@@ -39,7 +39,7 @@ def _keys(kind: Resource) -> tuple[str, ...]:
 
 
 def _switches(field: Field, default: str = "") -> dict[str, bool]:
-    """``NAME=true,OTHER=false``."""
+    """Parses ``NAME=true,OTHER=false``."""
     given: dict[str, bool] = {}
     for item in filter(None, (part.strip() for part in field.text().split(","))):
         name, _, value = item.partition("=")

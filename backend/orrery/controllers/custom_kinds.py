@@ -17,7 +17,7 @@ async def custom_kinds(api: ApiClient) -> list[Resource]:
 
 
 async def namespaced_kinds(api: ApiClient) -> list[Resource]:
-    """The same, without those that are in no namespace."""
+    """The custom kinds that are namespaced."""
     return [kind for kind in await custom_kinds(api) if kind.namespaced]
 
 

@@ -82,7 +82,7 @@ class PodControl:
         return f"{verb.title()}d pod: {pod}"
 
     def failure_text(self, owner: Document, verb: str, pod: str, error: Exception) -> str:
-        """The same for a failure."""
+        """The event message when creating or deleting a Pod has failed."""
         return f"Error {verb[:-1]}ing: {error}"
 
     def _updated(self, _: Document, pod: Document) -> None:

@@ -177,7 +177,7 @@ class ReplicaSetController(Controller):
 
 
 class ReplicationController(ReplicaSetController):
-    """The same for the older kind. Keys are ReplicationControllers."""
+    """The ReplicaSet controller, applied to the older kind. Keys are ReplicationControllers."""
 
     name = "replication"
     resource = REPLICATIONCONTROLLERS

@@ -33,7 +33,7 @@ Document = dict[str, Any]
 
 
 class StatefulPodControl(PodControl):
-    """The same with the events of StatefulSets."""
+    """Creates and deletes Pods, with the event messages of the StatefulSet controller."""
 
     def success_text(self, owner: Document, verb: str, pod: str) -> str:
         return f"{verb} Pod {pod} in StatefulSet {name_of(owner)} successful"

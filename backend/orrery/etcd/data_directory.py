@@ -40,7 +40,7 @@ class InitialCluster:
 
     @classmethod
     def parse(cls, text: str, token: str = CLUSTER_TOKEN) -> InitialCluster:
-        """From "cp-1=https://10.0.0.11:2380,…". Raises SnapshotError."""
+        """Parses ``--initial-cluster``: "cp-1=https://10.0.0.11:2380,…". Raises SnapshotError."""
         urls: dict[str, list[str]] = {}
         for part in filter(None, text.split(",")):
             name, _, url = part.partition("=")

@@ -48,7 +48,7 @@ class Lessor:
     # -------------------------------------------------------------------------------------------- entries of the log
 
     def grant(self, id: int, ttl_s: int, now_ns: int) -> Lease:
-        """Raises EtcdError."""
+        """Creates a lease with at least the minimum TTL. Raises EtcdError."""
         if id == 0:
             raise errors.lease_not_found()
         if ttl_s > MAX_TTL_S:

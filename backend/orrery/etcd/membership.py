@@ -106,7 +106,7 @@ class ClusterStore:
 
     @property
     def members(self) -> tuple[Member, ...]:
-        """Sorted by id."""
+        """The members, sorted by id."""
         return self._sorted
 
     @property

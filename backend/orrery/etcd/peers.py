@@ -90,7 +90,7 @@ class Peers:
         return True
 
     async def ask(self, to: Address, kind: str, body: object, *, timeout_ns: int = ASK_NS) -> object:
-        """Raises RpcError."""
+        """Sends one RPC to another member and returns its answer. Raises RpcError."""
         channel = self._process.dial(to, protocol="etcd")
         try:
             return await channel.call(kind, body, timeout_ns=timeout_ns, quiet=True)

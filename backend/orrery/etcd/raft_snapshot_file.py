@@ -34,7 +34,7 @@ def encode(snapshot: RaftSnapshotFile) -> bytes:
 
 
 def decode(data: bytes) -> RaftSnapshotFile:
-    """Raises RaftSnapshotError."""
+    """Reads the file's bytes and verifies their checksum. Raises RaftSnapshotError."""
     if not data:
         raise RaftSnapshotError("snap: empty snapshot")
     body = data[4:]

@@ -13,7 +13,7 @@ MAX_TXN_OPS = 128  # --max-txn-ops
 
 
 def check(command: Command) -> None:
-    """Raises EtcdError."""
+    """Raises EtcdError if the command is invalid, such as a transaction with too many operations."""
     if isinstance(command, Txn):
         _check_txn(command, MAX_TXN_OPS)
         for ops in (command.success, command.failure):

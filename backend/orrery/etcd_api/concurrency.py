@@ -55,7 +55,7 @@ class MemberClient:
         return await self.channel.call(requests.METHODS[type(body)], self.seal(body))
 
     async def watch(self, key: bytes, end: bytes | None, revision: int, *filters: str) -> KeyWatch:
-        """From a revision on."""
+        """Watches a range of keys, starting at ``revision``."""
         body = requests.WatchRequest(key, end, revision, False, False, filters=filters)
         return KeyWatch(await self.channel.stream("Watch", self.seal(body)))
 

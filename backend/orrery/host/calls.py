@@ -81,7 +81,7 @@ class CallServer:
         self._calls: dict[int, OpenCall] = {}
 
     def tell(self, name: str, data: Any) -> None:
-        """Sends news."""
+        """Sends a notification, which gets no answer."""
         self._send(pack(Kind.NEWS, 0, name, data))
 
     def take(self, message: list[Any]) -> None:

@@ -42,7 +42,7 @@ class RecordedChapter(NamedTuple):
         return self.path.read_bytes() if self.to_ns is not None else None
 
     def text(self) -> bytes:
-        """{"snapshot": ..., "batches": [...]}"""
+        """The chapter as JSON text: ``{"snapshot": ..., "batches": [...]}``."""
         data = self.path.read_bytes()
         if self.to_ns is not None:
             return gzip.decompress(data)
@@ -50,7 +50,7 @@ class RecordedChapter(NamedTuple):
         return b'{"snapshot":%b,"batches":[%b]}' % (snapshot, b",".join(batches))
 
     def document(self) -> dict[str, Any] | None:
-        """The same as data, up to the first damaged line; None if a power cut has left nothing of it."""
+        """The parsed chapter, up to the first damaged line; None if a power cut has left nothing of it."""
         try:
             data = self.path.read_bytes()
             if self.to_ns is not None:

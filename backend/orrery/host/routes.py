@@ -130,7 +130,7 @@ def _is_list(hint: Any) -> bool:
 
 
 def _arguments(route: Route, parts: Mapping[str, str], query: str, body: bytes) -> dict[str, Any]:
-    """Raises pydantic's ValidationError."""
+    """Validates a request's arguments. Raises pydantic's ValidationError."""
     given: dict[str, Any] = {
         name: values if name in route.lists else values[-1]
         for name, values in parse_qs(query, keep_blank_values=True).items()

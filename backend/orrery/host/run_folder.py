@@ -109,7 +109,7 @@ class RunFolder:
         )
 
     def outline(self) -> RunDocument:
-        """The same without the actions, because there may be very many."""
+        """The run's document without its inputs, because there may be very many."""
         count, last_line = 0, b""
         for last_line in self.lines():  # noqa: B007
             count += 1

@@ -82,7 +82,7 @@ class _File:
         (self._records if self._packed is None else self.records).append(data)
 
     def read(self) -> Sequence[bytes]:
-        """The same for callers that change nothing: a packed file stays packed."""
+        """The records, for callers that change nothing: a compressed file stays compressed."""
         return self._records if self._packed is None else [zlib.decompress(self._packed)]
 
     def pack(self) -> None:

@@ -31,7 +31,7 @@ class TimeoutExpired(Exception):
 
 
 class QueueEmpty(Exception):
-    """Nothing to take."""
+    """The queue has no item to return."""
 
 
 class GroupInterrupted(BaseException):
@@ -303,7 +303,7 @@ class timeout:
         self._task = None
 
     def expire(self) -> None:
-        """The time is up."""
+        """Marks the deadline as passed and interrupts the waiting task."""
         self.expired = self.over = True
         if self._task is not None:
             self._task.interrupt(TimeoutExpired("context deadline exceeded"))

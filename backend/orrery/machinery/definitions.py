@@ -94,7 +94,7 @@ def field_schema(schema: Schema | None, field: str) -> Schema | None:
 
 
 def field_of(schema: Schema, field: str) -> Schema | None:
-    """The same for a schema that is no reference."""
+    """The schema of one field, or None. ``schema`` must not be a ``$ref``."""
     properties = schema.get("properties")
     found = properties.get(field) if properties else schema.get("additionalProperties")
     return found if isinstance(found, dict) else None

@@ -71,7 +71,8 @@ def read_document(text: str | bytes) -> Any:
 def locate_documents(
     text: str | bytes, *, max_values: int = MAX_NODES, every_line: bool = False
 ) -> list[Located]:
-    """The same with the lines where they begin; ``every_line``: and those of each value. Raises DocumentError."""
+    """Parses documents, each with the line where it begins; with ``every_line`` also the line of each value. Raises
+    DocumentError."""
     text = _cleaned(text)
     try:
         found = locate_yaml(text, max_values=max_values, every_line=every_line)

@@ -45,7 +45,7 @@ def owned(obj: Mapping[str, Any], schema: Schema | None) -> Fields:
 
 
 def created(obj: Mapping[str, Any], schema: Schema | None) -> Fields:
-    """The same as who creates the object in another way owns them."""
+    """The fields that a manager owns after creating the object without server-side apply."""
     is_pod = obj.get("kind") == "Pod" and schema is not None
     fields: Fields = {}
     for key, value in _ownable(obj):

@@ -16,7 +16,7 @@ def dump_json(value: Any) -> str:
 
 
 def compact_json(value: Any, *, escaped: bool = True) -> str:
-    """On one line."""
+    """JSON on one line, with sorted keys, as Go writes it."""
     text = json.dumps(_whole(value), separators=(",", ":"), sort_keys=True, ensure_ascii=False)
     return _escaped(text) if escaped else text
 

@@ -10,7 +10,7 @@ _WORDS = {"t": "true", "f": "false", "n": "null"}
 
 
 class _Bad(Exception):
-    """The message."""
+    """A syntax error, with Go's message."""
 
 
 def problem_of(text: str) -> str:
@@ -27,7 +27,7 @@ def problem_of(text: str) -> str:
 
 
 def object_problem(text: str) -> str:
-    """The same for a text that must be an object or null."""
+    """Go's error message if the text is not a JSON object or null, else ""."""
     problem, start = problem_of(text), text.lstrip()[:1]
     if problem or start in "{n":
         return problem

@@ -37,7 +37,8 @@ def refusal(spec: Fields, account: Fields) -> str:
 
 
 def container_refusal(spec: Fields, account: Fields, group: str) -> str:
-    """The same for the environment of some containers."""
+    """The error if a container in ``spec[group]`` has variables from a Secret that the account does not list, else
+    ""."""
     known = _names(account, "secrets")
     for container in spec.get(group) or ():
         for place, secret in _in_environment(container):

@@ -87,7 +87,8 @@ def known_names(spec: Fields, **types: CelType) -> dict[str, CelType]:
 
 
 def with_variables(spec: Fields, known: Names) -> tuple[dict[str, CelType], list[StatusCause]]:
-    """The same with ``variables``, each of which sees those before it, and what is wrong with them."""
+    """The ``known`` CEL types plus the policy's ``variables``, and the errors in these. Each may use those before
+    it."""
     types: dict[str, CelType] = {}
     causes: list[StatusCause] = []
     for index, variable in enumerate(spec.get("variables") or ()):

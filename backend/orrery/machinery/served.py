@@ -33,7 +33,7 @@ class ServedKinds:
         self, *, custom: Iterable[Resource] | None = None, remote: Iterable[Resource] | None = None,
         silent: Iterable[tuple[str, str]] | None = None,
     ) -> ServedKinds:
-        """The same with other kinds of some sort."""
+        """A copy in which the given groups of kinds are replaced."""
         return ServedKinds(
             self.custom if custom is None else custom, self.remote if remote is None else remote,
             self.silent if silent is None else silent, self.optional,

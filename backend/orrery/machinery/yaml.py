@@ -52,7 +52,7 @@ def parse_yaml(text: str | bytes) -> list[Any]:
 
 
 def locate_yaml(text: str | bytes, *, max_values: int = MAX_NODES, every_line: bool = False) -> list[Located]:
-    """The same with the lines where they begin."""
+    """Parses YAML documents, each with the line where it begins."""
     if text.lstrip()[:1] in ("{", b"{"):
         try:
             document = parse_json(text)

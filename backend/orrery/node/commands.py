@@ -9,7 +9,7 @@ from orrery.kernel import RpcFailure
 
 
 def missing(command: Sequence[str]) -> str:
-    """runc's error message."""
+    """runc's error message for a command that does not exist."""
     if command and "/" in command[0]:
         return f'exec: "{command[0]}": stat {command[0]}: no such file or directory'
     return f'exec: "{command[0] if command else ""}": executable file not found in $PATH'

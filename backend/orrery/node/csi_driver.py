@@ -150,7 +150,7 @@ def _check_parameters(parameters: Mapping[str, str]) -> None:
 
 
 def _handle(kind: str, name: object) -> str:
-    """The same for the same name, so that calls can be repeated."""
+    """An id derived from the name, so that repeated calls are idempotent."""
     return f"{kind}-{hashlib.sha256(str(name).encode()).hexdigest()[:17]}"
 
 

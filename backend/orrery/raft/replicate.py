@@ -27,8 +27,8 @@ class Replicator:
         return self._send(progress, now_ns, False)
 
     def update(self, progress: FollowerProgress, now_ns: int) -> None:
-        """The same, but without new entries, or with too many unanswered ones, send an empty AppendEntries: it carries
-        the commit index, and its response shows what has arrived."""
+        """Sends new entries to a follower. If there are none, or too many are unanswered, sends an empty AppendEntries:
+        it carries the commit index, and its response shows what has arrived."""
         if progress.may_send:
             self._send(progress, now_ns, False)
         elif progress.state == REPLICATING:

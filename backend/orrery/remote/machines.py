@@ -107,7 +107,7 @@ class RayMachine(RunProcesses):
 
     @property
     def load(self) -> float:
-        """Runs for each CPU."""
+        """The number of runs per CPU."""
         return len(self._links) / self.cpus
 
     async def start(self) -> ProcessLink:

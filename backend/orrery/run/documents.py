@@ -56,7 +56,7 @@ class RunDocument(Model):
     digest: str = ""
 
     def cluster(self) -> ClusterConfig:
-        """Raises RunError."""
+        """The run's validated cluster configuration, or the default one. Raises RunError."""
         if self.config is None:
             return default_config()
         try:

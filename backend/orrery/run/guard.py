@@ -50,7 +50,7 @@ class ErrorGuard:
         return self.call_always(part, work, *arguments, otherwise=otherwise)
 
     def call_always(self, part: str, work: Callable[..., T], *arguments: Any, otherwise: T) -> T:
-        """The same, but also calls a part that has failed too often: for what cannot be left out, such as a frame."""
+        """Like `call`, but even if the part has failed too often: for work that cannot be skipped, such as a frame."""
         try:
             return work(*arguments)
         except Exception as error:

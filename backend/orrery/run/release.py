@@ -18,7 +18,7 @@ PACKAGES = (
 
 @cache
 def release() -> str:
-    """Such as "0.1.0+5f0c2a9b71d3"."""
+    """The version and a hash of the simulation's source, such as "0.1.0+5f0c2a9b71d3"."""
     home = Path(orrery.__file__).parent
     found = sha256()
     for package in PACKAGES:

@@ -62,7 +62,7 @@ def ask(note: str, times: int) -> Callable[[SceneRun], None]:
 
 
 def asking(note: str, times: int) -> tuple[Do, Wait]:
-    """The same as steps, until all is answered."""
+    """Scene steps that send the requests and wait for all answers."""
     return Do("ask", ask(note, times)), Wait("all is answered", lambda run: terminal.finished(run, note))
 
 

@@ -65,7 +65,7 @@ def finished(run: SceneRun, note: str) -> bool:
 
 
 def interrupt(run: SceneRun, *notes: str) -> None:
-    """Ctrl-C."""
+    """Presses Ctrl-C in the terminal."""
     for note in notes:
         run.terminal.interrupt(run.notes[note].session)
 

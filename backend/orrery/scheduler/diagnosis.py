@@ -37,7 +37,7 @@ def remedies_for(node: NodeInfo, checks: Checks) -> tuple[Remedy, ...]:
 def remedies_by_node(
     nodes: Sequence[NodeInfo], checks: Checks, refusal: Status
 ) -> Iterator[tuple[str, tuple[Remedy, ...]]]:
-    """The same for every node, if a plugin rejected the Pod for all nodes in advance: its own remedies come first."""
+    """Each node's remedies when a plugin has rejected the Pod before filtering. That plugin's remedies come first."""
     if refusal.remedies:
         own = tuple(replace(each, plugin=refusal.plugin) for each in refusal.remedies)
         for node in nodes:

@@ -32,8 +32,8 @@ def first_refusal(node: NodeInfo, checks: Checks) -> Refusal | None:
 def first_refusal_with_nominated(
     pod: PodInfo, node: NodeInfo, checks: Checks, nominated: Sequence[PodInfo]
 ) -> Refusal | None:
-    """The same as if the ``nominated`` Pods of equal or higher priority were on the node already. None also if there
-    are none of them."""
+    """The first refusal if the ``nominated`` Pods of equal or higher priority were on the node already. None if the Pod
+    fits, or there are no such Pods."""
     index = 0
     present = list(checks)
     others = [other for other in nominated if other.priority >= pod.priority and other.uid != pod.uid]

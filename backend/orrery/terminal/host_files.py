@@ -40,7 +40,7 @@ class HostFiles:
         await self.put(path, data)
 
     async def put(self, path: str, data: bytes) -> None:
-        """The same, but missing directories are created."""
+        """Writes a file to the host's disk, and creates missing directories."""
         path = self.resolve(path)
         try:
             self.host.disk.write(path, data)

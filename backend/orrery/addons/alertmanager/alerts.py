@@ -88,7 +88,7 @@ class AlertStore:
 
 
 def shown_alert(alert: Alert, receivers: list[str], status: Mapping[str, Any]) -> dict[str, Any]:
-    """As the API answers."""
+    """An alert as JSON for ``/api/v2/alerts``."""
     return {
         "annotations": dict(alert.annotations), "endsAt": format_micro_time(alert.ends_ns),
         "fingerprint": alert.fingerprint, "receivers": [{"name": each} for each in receivers],

@@ -98,7 +98,7 @@ class AlertmanagerConfig:
 
 
 def configuration(text: str) -> AlertmanagerConfig:
-    """Raises SettingsError."""
+    """Parses the text of alertmanager.yml. Raises SettingsError."""
     document = read_settings(text)
     check_fields(document, _FIELDS, "plain")
     if not document.get("route"):

@@ -28,7 +28,7 @@ class Matcher(NamedTuple):
 
 
 def matcher(text: str) -> Matcher:
-    """Raises ValueError."""
+    """Parses one matcher, such as ``severity="critical"``. Raises ValueError."""
     found = _MATCHER.fullmatch(text)
     if found is None:
         raise ValueError(f"bad matcher format: {text}")
@@ -67,5 +67,5 @@ def match_all(conditions: Iterable[Matcher], labels: Labels) -> bool:
 
 
 def shown(labels: Labels) -> str:
-    """``{alertname="NodeDown", severity="critical"}``."""
+    """Formats like ``{alertname="NodeDown", severity="critical"}``."""
     return "{" + ", ".join(f'{name}="{value}"' for name, value in sorted(labels.items())) + "}"

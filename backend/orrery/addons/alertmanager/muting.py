@@ -20,7 +20,7 @@ class Muting:
         return bool(self._inhibited_by(labels, now_ns) or self._silences.of(labels))
 
     def status(self, alert: Alert, now_ns: int) -> dict[str, Any]:
-        """As the API answers."""
+        """The alert's ``status`` in the API: whether it is silenced or inhibited, and by what."""
         silenced, inhibited = self._silences.of(alert.labels), self._inhibited_by(alert.labels, now_ns)
         return {"inhibitedBy": inhibited, "mutedBy": [], "silencedBy": silenced,
                 "state": "suppressed" if silenced or inhibited else "active"}  # fmt: skip

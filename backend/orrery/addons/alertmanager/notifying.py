@@ -94,6 +94,6 @@ def _shown(alert: Alert, status: str) -> dict[str, Any]:
 
 
 def _common(sets: Iterable[Mapping[str, str]]) -> dict[str, str]:
-    """What all have."""
+    """The names and values that all of them share."""
     first, *others = sets
     return {name: value for name, value in sorted(first.items()) if all(each.get(name) == value for each in others)}

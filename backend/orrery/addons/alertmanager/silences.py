@@ -103,7 +103,7 @@ def _matcher(document: Mapping[str, Any]) -> Matcher:
 
 
 def shown_silence(silence: Silence, now_ns: int) -> dict[str, Any]:
-    """As the API answers."""
+    """A silence as JSON for ``/api/v2/silences``."""
     return {
         "id": silence.id, "status": {"state": silence.state(now_ns)},
         "updatedAt": format_micro_time(silence.updated_ns),

@@ -48,7 +48,7 @@ Value = float | str | Vector | list[Window]
 
 
 def evaluate(store: SeriesStore, query: str, time_ms: int) -> float | str | Vector:
-    """Raises QueryError."""
+    """Evaluates a PromQL instant query at ``time_ms``. Raises QueryError."""
     found = _Evaluation(store, time_ms).value(_read(query))
     if isinstance(found, list) and found and isinstance(found[0], Window):
         raise QueryError("invalid expression type \"range vector\" for an instant query")

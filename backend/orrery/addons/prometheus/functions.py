@@ -31,7 +31,7 @@ def replaced(labels: Labels, target: str, text: str, source: str, expression: st
 
 
 def joined(labels: Labels, target: str, separator: str, sources: Sequence[str]) -> dict[str, str]:
-    """``label_join``."""
+    """PromQL's ``label_join``."""
     _check(target, "label_join")
     return _with(labels, target, separator.join(labels.get(source, "") for source in sources))
 

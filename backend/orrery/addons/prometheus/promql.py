@@ -87,7 +87,7 @@ def duration_ms(text: str) -> int:
 
 
 def read(query: str) -> Node:
-    """Raises QueryError."""
+    """Parses a query into its syntax tree. Raises QueryError."""
     parser = _Parser(query)
     found = parser.expression()
     if parser.kind != "end":

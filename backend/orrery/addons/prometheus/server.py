@@ -115,7 +115,7 @@ class Prometheus:
     # -- the API
 
     async def answer(self, request: Request) -> HttpPage:
-        """https://prometheus.io/docs/prometheus/latest/querying/api."""
+        """Answers a request to the HTTP API: https://prometheus.io/docs/prometheus/latest/querying/api."""
         parts = urlsplit(request.path)
         query = {key: values[-1] for key, values in parse_qs(f"{parts.query}&{request.body}").items()}
         match parts.path:

@@ -38,7 +38,7 @@ def _names(resource: Resource, subresource: str) -> tuple[Document, Document]:
 
 
 def request_of(write: Write, uid: str = "") -> Document:
-    """The ``AdmissionRequest``."""
+    """The ``AdmissionRequest`` that describes this request."""
     exchange = write.exchange
     resource, info = exchange.resource, exchange.info
     kind, plural = _names(write.resource, info.subresource)
@@ -86,7 +86,7 @@ def all_hold(
 
 
 class CelAuthorizer:
-    """``authorizer.group('apps').resource('deployments').check('create').allowed()``."""
+    """CEL's variable ``authorizer``, as in ``authorizer.group('apps').resource('deployments').check('create')``."""
 
     cel_type = "kubernetes.authorization.Authorizer"
 

@@ -41,7 +41,7 @@ class OidcTokens:
             return False
 
     async def user_of(self, token: str) -> User:
-        """Raises Invalid."""
+        """Verifies an ID token and returns the user that its claims name. Raises Invalid."""
         config, claims = self._config, await self._verified(token)
         audience = claims.get("aud")
         if config.client_id not in (audience if isinstance(audience, list) else [audience]):

@@ -21,7 +21,7 @@ MAX_KEPT = 1024
 
 
 class TokenWebhook:
-    """Asks for one server."""
+    """Sends one API server's TokenReviews to the webhook, and caches the answers."""
 
     def __init__(self, server: ApiServer, service: WebhookService) -> None:
         self._server = server
@@ -29,7 +29,7 @@ class TokenWebhook:
         self._kept: dict[str, tuple[int, User]] = {}
 
     async def user_of(self, token: str) -> User:
-        """Raises Invalid."""
+        """The token's user, from the cache or the webhook. Raises Invalid."""
         now_ns = self._server.process.now_ns
         if token in self._kept and now_ns < self._kept[token][0]:
             return self._kept[token][1]

@@ -30,7 +30,7 @@ class Selectors(NamedTuple):
     labels: tuple[Requirement, ...] = ()
 
     def document(self) -> Document:
-        """As ``resourceAttributes`` have them."""
+        """The selectors as fields of a SubjectAccessReview's ``resourceAttributes``."""
         parts = {"fieldSelector": _documents(self.fields), "labelSelector": _documents(self.labels)}
         return {name: {"requirements": listed} for name, listed in parts.items() if listed}
 

@@ -21,7 +21,7 @@ MAX_KEPT = 1024
 
 
 class WebhookAuthorizer:
-    """Decides for one server."""
+    """Sends one API server's SubjectAccessReviews to the webhook, and caches the answers."""
 
     def __init__(self, server: ApiServer, service: WebhookService) -> None:
         self._server = server

@@ -66,7 +66,7 @@ class ApiWorkload:
         self.api = ApiClient(self.process, Address("server", 6443), user=ADMIN[0], groups=ADMIN[1])
 
     def _run(self, work: Callable[[], Coroutine[Any, Any, None]], count: int) -> float:
-        """How many a second."""
+        """Does the work, and returns its operations per second."""
         done, took_s = timed(lambda: self.kernel.run(self.process.spawn(work(), name="work").join()), count)
         return done / took_s
 

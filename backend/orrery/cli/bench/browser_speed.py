@@ -189,7 +189,7 @@ def soak(page: Any, server: Server, minutes: float, say: Say) -> list[BenchRow]:
 
 
 def _in_use(tools: Any) -> float:
-    """Bytes."""
+    """The size of the JavaScript heap after a garbage collection, in bytes."""
     tools.send("HeapProfiler.collectGarbage")
     used: float = tools.send("Runtime.getHeapUsage")["usedSize"]
     return used

@@ -45,7 +45,7 @@ class Server:
             self.post("control", {"action": "factor", "factor": factor})
 
     def now_s(self) -> float:
-        """Virtual seconds."""
+        """The run's virtual time in seconds."""
         return float(self.get("recording")["now_ns"]) / 1e9
 
     def run_until(self, second: float, say: Callable[[str], object], what: str, limit_s: float = 1800.0) -> None:

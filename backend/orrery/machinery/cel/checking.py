@@ -89,7 +89,7 @@ class Checker:
         return self.estimate(children[0], names)
 
     def each(self, trees: Sequence[Any], names: Names) -> list[Estimate]:
-        """Several parts."""
+        """The estimate of each expression."""
         return [self.estimate(one, names) for one in trees]
 
     def call(self, name: str, given: Sequence[Estimate], place: int, *, method: bool = False) -> Estimate:

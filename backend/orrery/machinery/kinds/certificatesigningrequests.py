@@ -132,7 +132,7 @@ def _validate_status(new: Mapping[str, Any], old: Mapping[str, Any]) -> list[Sta
 
 
 def condition_text(obj: Mapping[str, Any]) -> str:
-    """``Pending``, ``Approved,Issued`` ..."""
+    """The CONDITION column, such as ``Pending`` or ``Approved,Issued``."""
     words = [kind for kind in (APPROVED, DENIED, FAILED) if has_condition(obj, kind)] or ["Pending"]
     return ",".join([*words, *(["Issued"] if dig(obj, "status", "certificate") else [])])
 

@@ -12,7 +12,7 @@ from orrery.machinery.strategy import Strategy
 
 
 class ComponentStatusStrategy(Strategy):
-    """Nothing is written."""
+    """ComponentStatuses are read-only and deprecated."""
 
     warning = "v1 ComponentStatus is deprecated in v1.19+"
 

@@ -20,7 +20,6 @@ KEYS = Column("Data", "The number of keys.")
 
 
 def _validate(obj: Mapping[str, Any]) -> list[StatusCause]:
-    """A ConfigMap."""
     data, binary = obj.get("data") or {}, obj.get("binaryData") or {}
     causes: list[StatusCause] = []
     for key in data:

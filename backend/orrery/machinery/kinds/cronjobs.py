@@ -44,7 +44,6 @@ def _fill_defaults(cron_job: Document) -> None:
 
 
 def _validate(obj: Mapping[str, Any]) -> list[StatusCause]:
-    """A CronJob."""
     spec = obj.get("spec") or {}
     causes = _schedule(spec.get("schedule") or "") + counts(spec, "startingDeadlineSeconds")
     causes += _zone(spec.get("timeZone")) + choice(spec.get("concurrencyPolicy"), POLICIES, "spec.concurrencyPolicy")

@@ -17,7 +17,6 @@ _MAX_NODE_ID = 256
 
 
 def _validate(obj: Mapping[str, Any]) -> list[StatusCause]:
-    """A CSINode."""
     causes: list[StatusCause] = []
     taken: list[str] = []
     for index, driver in enumerate(dig(obj, "spec", "drivers", default=None) or ()):

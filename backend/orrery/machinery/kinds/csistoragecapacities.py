@@ -16,7 +16,6 @@ from orrery.machinery.wire import StatusCause
 
 
 def _validate(obj: Mapping[str, Any]) -> list[StatusCause]:
-    """A CSIStorageCapacity."""
     causes = label_selector(obj.get("nodeTopology"), "nodeTopology")
     causes += by_rule("storageClassName", obj.get("storageClassName") or "", names.subdomain)
     amount = obj.get("capacity")

@@ -44,7 +44,6 @@ def _fill_defaults(daemon_set: Document) -> None:
 
 
 def _validate(obj: Mapping[str, Any]) -> list[StatusCause]:
-    """A DaemonSet."""
     spec = obj.get("spec") or {}
     causes = selector_and_template(spec, "daemonset") + counts(spec, "minReadySeconds")
     return causes + _strategy(spec.get("updateStrategy") or {}) + counts(spec, "revisionHistoryLimit")

@@ -40,7 +40,6 @@ def _fill_defaults(deployment: Document) -> None:
 
 
 def _validate(obj: Mapping[str, Any]) -> list[StatusCause]:
-    """A Deployment."""
     spec = obj.get("spec") or {}
     causes = counts(spec, "replicas") + selector_and_template(spec, "deployment")
     causes += _strategy(spec.get("strategy") or {}) + counts(spec, "minReadySeconds", "revisionHistoryLimit")

@@ -25,7 +25,6 @@ def _fill_defaults(endpoints: Document) -> None:
 
 
 def _validate(obj: Mapping[str, Any]) -> list[StatusCause]:
-    """Endpoints."""
     causes: list[StatusCause] = []
     for at, subset in enumerate(obj.get("subsets") or ()):
         path, ports = f"subsets[{at}]", subset.get("ports") or ()

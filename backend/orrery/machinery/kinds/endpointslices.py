@@ -27,7 +27,6 @@ def _fill_defaults(endpoint_slice: Document) -> None:
 
 
 def _validate(obj: Mapping[str, Any]) -> list[StatusCause]:
-    """An EndpointSlice."""
     kind = obj.get("addressType", "")
     causes = choice(kind, ADDRESS_TYPES, "addressType") + _ports(obj.get("ports") or ())
     listed = obj.get("endpoints") or ()

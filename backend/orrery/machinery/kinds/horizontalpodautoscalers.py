@@ -51,7 +51,6 @@ def _fill_defaults(autoscaler: Document) -> None:
 
 
 def _validate(obj: Object) -> list[StatusCause]:
-    """A HorizontalPodAutoscaler."""
     spec = obj.get("spec") or {}
     causes = names.at_least("spec.minReplicas", spec.get("minReplicas"))
     least, most = spec.get("minReplicas") or 0, spec.get("maxReplicas") or 0

@@ -43,7 +43,7 @@ def _validate_update(new: Mapping[str, Any], old: Mapping[str, Any]) -> list[Sta
 
 
 def parent_of(obj: Mapping[str, Any]) -> str:
-    """``services/default/web``."""
+    """The address's ``parentRef`` as text: ``services/default/web``."""
     reference = dig(obj, "spec", "parentRef", default={})
     parts = [reference.get(field) for field in ("group", "resource", "namespace", "name")]
     return "/".join(str(part) for part in parts if part)

@@ -76,7 +76,6 @@ def fill_job_template(spec: Document) -> None:
 
 
 def _validate(obj: Mapping[str, Any]) -> list[StatusCause]:
-    """A Job."""
     spec = obj.get("spec") or {}
     selector, labels = spec.get("selector"), labels_of(spec.get("template") or {})
     causes = _generated(obj, selector, labels) if selector is not None and not spec.get("manualSelector") else []

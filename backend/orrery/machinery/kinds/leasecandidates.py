@@ -22,7 +22,6 @@ _VERSIONS, _NONE = ("emulationVersion", "binaryVersion"), Semver("0.0.0")
 
 
 def _validate(obj: Mapping[str, Any]) -> list[StatusCause]:
-    """A LeaseCandidate."""
     spec = obj.get("spec") or {}
     causes = [] if spec.get("leaseName") else [required("spec.leaseName")]
     texts = [spec.get(field) or "" for field in _VERSIONS]

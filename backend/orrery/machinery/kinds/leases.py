@@ -17,7 +17,6 @@ OLDEST = "OldestEmulationVersion"  # the only strategy of an election that Kuber
 
 
 def _validate(obj: Mapping[str, Any]) -> list[StatusCause]:
-    """A Lease."""
     spec = obj.get("spec") or {}
     causes = names.at_least("spec.leaseDurationSeconds", spec.get("leaseDurationSeconds"), 1)
     causes += names.at_least("spec.leaseTransitions", spec.get("leaseTransitions"))

@@ -33,7 +33,6 @@ def _fill_defaults(limit_range: Document) -> None:
 
 
 def _validate(obj: Mapping[str, Any]) -> list[StatusCause]:
-    """A LimitRange."""
     causes: list[StatusCause] = []
     seen: list[str] = []
     for index, item in enumerate(dig(obj, "spec", "limits", default=())):

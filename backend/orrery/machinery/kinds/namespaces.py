@@ -28,7 +28,6 @@ def _fill_defaults(namespace: Document) -> None:
 
 
 def _validate(obj: Mapping[str, Any]) -> list[StatusCause]:
-    """A Namespace."""
     finalizers = dig(obj, "spec", "finalizers", default=())
     return [cause for name in finalizers for cause in finalizer("spec.finalizers", name)]
 

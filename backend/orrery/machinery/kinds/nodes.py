@@ -34,7 +34,6 @@ def _fill_defaults(node: Document) -> None:
 
 
 def _validate(obj: Mapping[str, Any]) -> list[StatusCause]:
-    """A Node."""
     spec, status = obj.get("spec") or {}, obj.get("status") or {}
     causes = _taints(spec.get("taints") or ())
     for kind in ("capacity", "allocatable"):

@@ -34,7 +34,6 @@ def _fill_defaults(claim: Document) -> None:
 
 
 def _validate(obj: Mapping[str, Any]) -> list[StatusCause]:
-    """A PersistentVolumeClaim."""
     return claim_spec(obj.get("spec") or {}, "spec")
 
 

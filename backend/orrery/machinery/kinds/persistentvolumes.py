@@ -33,7 +33,6 @@ def _fill_defaults(volume: Document) -> None:
 
 
 def _validate(obj: Mapping[str, Any]) -> list[StatusCause]:
-    """A PersistentVolume."""
     spec = obj.get("spec") or {}
     causes = [] if spec.get("accessModes") else [required("spec.accessModes")]
     causes += access_modes(spec, "spec")

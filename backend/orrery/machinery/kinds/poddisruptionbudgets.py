@@ -19,7 +19,6 @@ EVICTION_POLICIES = ("AlwaysAllow", "IfHealthyBudget")
 
 
 def _validate(obj: Mapping[str, Any]) -> list[StatusCause]:
-    """A PodDisruptionBudget."""
     spec = obj.get("spec") or {}
     causes: list[StatusCause] = []
     if spec.get("minAvailable") is not None and spec.get("maxUnavailable") is not None:

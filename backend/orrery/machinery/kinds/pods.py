@@ -46,7 +46,6 @@ def _fill_defaults(pod: Document) -> None:
 
 
 def _validate(obj: Mapping[str, Any]) -> list[StatusCause]:
-    """A Pod."""
     return pod_spec(obj.get("spec") or {}, "spec")
 
 

@@ -20,7 +20,6 @@ def _fill_defaults(priority_class: Document) -> None:
 
 
 def _validate(obj: Mapping[str, Any]) -> list[StatusCause]:
-    """A PriorityClass."""
     name, value, causes = name_of(obj), obj.get("value", 0), []
     if name.startswith(SYSTEM_PREFIX):
         why = _system_class_mismatch(name, value, bool(obj.get("globalDefault")))

@@ -34,7 +34,6 @@ def _fill_defaults(replica_set: Document) -> None:
 
 
 def _validate(obj: Mapping[str, Any]) -> list[StatusCause]:
-    """A ReplicaSet."""
     spec = obj.get("spec") or {}
     return counts(spec, "replicas", "minReadySeconds") + selector_and_template(spec, "deployment")
 

@@ -27,7 +27,6 @@ def _fill_defaults(controller: Document) -> None:
 
 
 def _validate(obj: Mapping[str, Any]) -> list[StatusCause]:
-    """A ReplicationController."""
     spec = obj.get("spec") or {}
     selector = {"matchLabels": spec["selector"]} if spec.get("selector") else None
     causes = counts(spec, "minReadySeconds", "replicas")

@@ -59,7 +59,7 @@ def _validate_status(new: Mapping[str, Any], old: Mapping[str, Any]) -> list[Sta
 
 
 def state(claim: Mapping[str, Any]) -> str:
-    """``pending``, ``allocated,reserved``, ``deleted,allocated`` ..."""
+    """The STATE column, such as ``pending`` or ``allocated,reserved``."""
     status, words = claim.get("status") or {}, ["deleted"] if is_deleting(claim) else []
     if status.get("allocation") is None:
         return ",".join(words or ["pending"])

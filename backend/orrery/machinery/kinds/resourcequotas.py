@@ -25,7 +25,6 @@ _OPPOSITES = (("BestEffort", "NotBestEffort"), ("Terminating", "NotTerminating")
 
 
 def _validate(obj: Mapping[str, Any]) -> list[StatusCause]:
-    """A ResourceQuota."""
     spec = obj.get("spec") or {}
     hard, scopes = spec.get("hard") or {}, spec.get("scopes") or []
     causes = _amounts(hard, "spec.hard")

@@ -35,7 +35,6 @@ def _fill_defaults(secret: Document) -> None:
 
 
 def _validate(obj: Mapping[str, Any]) -> list[StatusCause]:
-    """A Secret."""
     causes: list[StatusCause] = []
     data = obj.get("data") or {}
     for key in data:

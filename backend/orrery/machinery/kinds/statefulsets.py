@@ -40,7 +40,6 @@ def _fill_defaults(stateful_set: Document) -> None:
 
 
 def _validate(obj: Mapping[str, Any]) -> list[StatusCause]:
-    """A StatefulSet."""
     spec = obj.get("spec") or {}
     management = spec.get("podManagementPolicy")
     causes = [] if management else [required("spec.podManagementPolicy")]

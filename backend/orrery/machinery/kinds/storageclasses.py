@@ -25,7 +25,6 @@ def _fill_defaults(storage_class: Document) -> None:
 
 
 def _validate(obj: Mapping[str, Any]) -> list[StatusCause]:
-    """A StorageClass."""
     causes = driver("provisioner", obj.get("provisioner") or "") + parameters(obj.get("parameters") or {})
     policy = obj.get("reclaimPolicy")
     if policy and policy not in ("Delete", "Retain"):

@@ -17,7 +17,6 @@ _LARGEST_BYTES, _LONGEST_BYTES = 256 * 1024, 1024
 
 
 def _validate(obj: Mapping[str, Any]) -> list[StatusCause]:
-    """A VolumeAttachment."""
     spec = obj.get("spec") or {}
     node, source = str(spec.get("nodeName") or ""), spec.get("source") or {}
     causes = driver_name("spec.attacher", str(spec.get("attacher") or ""))
@@ -34,7 +33,7 @@ def _validate(obj: Mapping[str, Any]) -> list[StatusCause]:
 
 
 def _status(status: Mapping[str, Any]) -> list[StatusCause]:
-    """What the driver said."""
+    """Validates the status that the driver reports."""
     metadata = status.get("attachmentMetadata") or {}
     size_bytes = sum(len(key.encode()) + len(value.encode()) for key, value in metadata.items())
     causes = [too_long("status.attachmentMetadata", _LARGEST_BYTES)] if size_bytes > _LARGEST_BYTES else []

@@ -30,7 +30,7 @@ def parsed(text: str) -> IPv4Address | IPv6Address | None:
 
 
 def address(text: str) -> list[str]:
-    """An IP address."""
+    """Validates an IP address."""
     found = parsed(text)
     if found is None:
         return [_NO_ADDRESS]
@@ -56,7 +56,7 @@ def external_address(text: str) -> list[str]:
 
 
 def network(text: str) -> list[str]:
-    """A range of addresses."""
+    """Validates a CIDR range."""
     start, _, bits = text.partition("/")
     found = parsed(start)
     if found is None or not bits.isdecimal() or int(bits) > found.max_prefixlen:

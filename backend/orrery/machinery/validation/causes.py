@@ -30,7 +30,7 @@ def invalid(field: str, value: Any, detail: str) -> StatusCause:
 
 
 def bare_invalid(field: str, detail: str) -> StatusCause:
-    """The same without the value."""
+    """Like `invalid`, but the message does not quote the value."""
     return StatusCause("FieldValueInvalid", f"Invalid value: {detail}", field)
 
 
@@ -40,7 +40,7 @@ def by_rule(field: str, value: str, rule: Callable[[str], Sequence[str]]) -> lis
 
 
 def named(field: str, value: str, rule: Callable[[str], Sequence[str]]) -> list[StatusCause]:
-    """The same for a value that must be given."""
+    """Like `by_rule`, but an empty value is reported as required."""
     return by_rule(field, value, rule) if value else [required(field)]
 
 

@@ -76,7 +76,7 @@ def host_ports(containers: Items, field: str) -> list[StatusCause]:
 
 
 def variables(listed: Items, field: str) -> list[StatusCause]:
-    """``env``."""
+    """Validates ``env``."""
     causes: list[StatusCause] = []
     for index, item in enumerate(listed):
         name, source, path = item.get("name"), item.get("valueFrom"), f"{field}[{index}].valueFrom"
@@ -94,7 +94,7 @@ def variables(listed: Items, field: str) -> list[StatusCause]:
 
 
 def mounts(container: Fields, field: str, volumes: Volumes) -> list[StatusCause]:
-    """``volumeMounts``."""
+    """Validates ``volumeMounts``."""
     causes: list[StatusCause] = []
     taken: list[str] = []
     devices = {device.get("name"): device.get("devicePath") for device in container.get("volumeDevices") or ()}
@@ -163,7 +163,7 @@ def _bind_options(mount: Fields, path: str, volume: Fields) -> list[StatusCause]
 
 
 def devices(container: Fields, field: str, volumes: Volumes) -> list[StatusCause]:
-    """``volumeDevices``."""
+    """Validates ``volumeDevices``."""
     causes: list[StatusCause] = []
     names_taken, paths_taken = list[str](), list[str]()
     mounted = {mount.get("name"): mount.get("mountPath") for mount in container.get("volumeMounts") or ()}

@@ -38,7 +38,7 @@ _VERSION = re.compile(
 
 
 def check(obj: Fields) -> list[StatusCause]:
-    """A ResourceSlice."""
+    """Validates a ResourceSlice."""
     spec = obj.get("spec") or {}
     devices = spec.get("devices") or ()
     causes = driver(spec.get("driver") or "", "spec.driver") + _pool(spec.get("pool") or {})

@@ -173,7 +173,7 @@ def _variables() -> Mapping[str, CelType]:
 
 
 def selectors(listed: Sequence[Fields] | None, path: str) -> list[StatusCause]:
-    """CEL selectors of devices."""
+    """Validates CEL selectors of devices."""
 
     def selector(one: Fields, at: str) -> list[StatusCause]:
         if one.get("cel") is None:
@@ -187,7 +187,7 @@ def selectors(listed: Sequence[Fields] | None, path: str) -> list[StatusCause]:
 
 
 def device_configuration(config: Fields, path: str) -> list[StatusCause]:
-    """Parameters for a driver."""
+    """Validates the parameters for a driver."""
     if config.get("opaque") is None:
         return [required(f"{path}.opaque")]
     causes = driver(config["opaque"].get("driver") or "", f"{path}.opaque.driver")
@@ -218,7 +218,7 @@ def qualified_name(name: str, path: str) -> list[StatusCause]:
 
 
 def full_name(name: str, path: str) -> list[StatusCause]:
-    """The same with a domain."""
+    """Validates a qualified name that must have a domain."""
     detail = "a fully qualified name must be a domain and a name separated by a slash"
     return qualified_name(name, path) + ([] if "/" in name else [invalid(path, name, detail)])
 

@@ -132,7 +132,7 @@ def _exclusions(job: Object) -> Iterator[StatusCause]:
 
 
 def _transitions(new: Object, old: Object) -> Iterator[StatusCause]:
-    """What never goes back."""
+    """Reports changes that undo a final condition, a counter or a time."""
     spec, status, before = (obj or {} for obj in (new.get("spec"), new.get("status"), old.get("status")))
     for kind in ("Failed", "Complete", _TARGET):
         if condition_is_true(old, kind) and not condition_is_true(new, kind):

@@ -187,7 +187,7 @@ def port_name(name: str) -> list[str]:
 
 
 def port_number(port: Any) -> list[str]:
-    """A port number."""
+    """Validates a port number."""
     return [] if isinstance(port, int) and 1 <= port <= 65535 else ["must be between 1 and 65535, inclusive"]
 
 
@@ -244,7 +244,7 @@ def _parts(field: str, text: str, rule: Callable[[str], list[str]]) -> list[Stat
 
 
 def percent(text: str) -> list[str]:
-    """A percentage: ``25%``."""
+    """Validates a percentage such as ``25%``."""
     if re.fullmatch(_PERCENT, text):
         return []
     return [

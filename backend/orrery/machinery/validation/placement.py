@@ -57,7 +57,7 @@ def _term(term: Fields, field: str) -> list[StatusCause]:
 
 
 def topology_spread(constraints: Sequence[Fields], field: str) -> list[StatusCause]:
-    """``topologySpreadConstraints``."""
+    """Validates ``topologySpreadConstraints``."""
     causes: list[StatusCause] = []
     pairs = [(each.get("topologyKey") or "", each.get("whenUnsatisfiable") or "") for each in constraints]
     for index, each in enumerate(constraints):

@@ -140,7 +140,7 @@ def gates(spec: Fields, field: str) -> list[StatusCause]:
 
 
 def claims(spec: Fields, field: str) -> list[StatusCause]:
-    """``resourceClaims``."""
+    """Validates ``resourceClaims``."""
     causes: list[StatusCause] = []
     taken: list[str] = []
     sources = ("resourceClaimName", "resourceClaimTemplateName")

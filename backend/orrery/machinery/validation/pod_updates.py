@@ -51,7 +51,7 @@ def update(new: Fields, old: Fields) -> list[StatusCause]:
 
 
 def annotation_updates(new: Fields, old: Fields) -> list[StatusCause]:
-    """Annotations that never change."""
+    """Reports changes to immutable annotations."""
     fresh, stored = annotations_of(new), annotations_of(old)
     causes = []
     for key in dict.fromkeys((*stored, *fresh)):

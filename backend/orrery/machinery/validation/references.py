@@ -31,7 +31,7 @@ _SHOWN = {"ephemeral-storage": "local ephemeral storage"}
 
 
 def field(reference: Reference, path: str, allowed: Sequence[str]) -> list[StatusCause]:
-    """A ``fieldRef``."""
+    """Validates a ``fieldRef``."""
     wanted = str(reference.get("fieldPath") or "")
     if not wanted:
         return [required(f"{path}.fieldPath")]
@@ -114,7 +114,7 @@ def no_backsteps(field: str, text: str) -> list[StatusCause]:
 
 
 def variable_sources(sources: Sequence[Reference], path: str) -> list[StatusCause]:
-    """``envFrom``."""
+    """Validates ``envFrom``."""
     causes: list[StatusCause] = []
     for index, source in enumerate(sources):
         kinds = [kind for kind in ("configMapRef", "secretRef") if source.get(kind) is not None]

@@ -19,7 +19,7 @@ _ONLY = "only cpu and memory resources"
 
 
 def check(new: Fields, old: Fields) -> list[StatusCause]:
-    """An update of ``resize``."""
+    """Validates an update through a Pod's ``resize`` subresource."""
     if MIRROR in annotations_of(old):
         return [forbidden("[]", "static pods cannot be resized")]
     if dig(old, "spec", "os", "name") == "windows":

@@ -26,7 +26,7 @@ _CHOICES = {
 
 
 def pod_context(spec: Fields, field: str) -> list[StatusCause]:
-    """The Pod's security context."""
+    """Validates a Pod's security context."""
     context, path, causes = spec.get("securityContext") or {}, f"{field}.securityContext", list[StatusCause]()
     for name in ("fsGroup", "runAsUser", "runAsGroup"):
         causes += identifier(context.get(name), f"{path}.{name}")
@@ -57,7 +57,7 @@ def host_users(spec: Fields, field: str) -> list[StatusCause]:
 
 
 def container_context(context: Fields, path: str, *, host_users: bool) -> list[StatusCause]:
-    """A container's security context."""
+    """Validates a container's security context."""
     causes = identifier(context.get("runAsUser"), f"{path}.runAsUser")
     causes += identifier(context.get("runAsGroup"), f"{path}.runAsGroup")
     mount = context.get("procMount")

@@ -50,7 +50,7 @@ def _addresses(spec: Spec) -> list[str]:
 
 
 def service(obj: Mapping[str, Any]) -> list[StatusCause]:
-    """A Service."""
+    """Validates a Service."""
     spec: Spec = obj.get("spec") or {}
     kind, ports, headless, causes = spec.get("type", ""), spec.get("ports") or (), is_headless(spec), _topology(obj)
     if not ports and not headless and kind != "ExternalName":

@@ -42,7 +42,7 @@ def of_replicas(*parts: str, ready: str = "readyReplicas") -> Callable[[Object, 
 
 
 def of_daemons(new: Object, old: Object) -> list[StatusCause]:
-    """For a DaemonSet."""
+    """Validates an update of a DaemonSet's status."""
     status = new.get("status") or {}
     causes = not_negative(
         status, "currentNumberScheduled", "numberMisscheduled", "desiredNumberScheduled", "numberReady", _GENERATION,
@@ -52,7 +52,7 @@ def of_daemons(new: Object, old: Object) -> list[StatusCause]:
 
 
 def not_negative(status: Object, *fields: str) -> list[StatusCause]:
-    """Numbers in a status."""
+    """Reports those of the named status fields that are negative."""
     return [cause for field in fields for cause in names.at_least(f"status.{field}", status.get(field))]
 
 

@@ -27,7 +27,7 @@ def access_modes(spec: Object, path: str) -> list[StatusCause]:
 
 
 def positive(field: str, amount: Any) -> list[StatusCause]:
-    """More than nothing."""
+    """Reports a quantity that is not greater than zero."""
     shown = quantity.canonical(amount)
     return [] if quantity.nano(amount) > 0 else [invalid(field, shown, "must be greater than zero")]
 
@@ -44,7 +44,7 @@ def class_name(spec: Object, path: str, field: str = "storageClassName") -> list
 
 
 def volume_mode(spec: Object, path: str) -> list[StatusCause]:
-    """``volumeMode``."""
+    """Validates ``volumeMode``."""
     mode = spec.get("volumeMode")
     return [not_supported(f"{path}.volumeMode", mode, VOLUME_MODES)] if mode not in (None, *VOLUME_MODES) else []
 

@@ -24,7 +24,7 @@ class Console:
 
     @property
     def io(self) -> Io:
-        """For the program."""
+        """The standard input, output and error of the container's program."""
         if self.terminal is not None:
             return Io(self.terminal.write, self.terminal.write, self.input or LineInput())
         return Io(self._writer(STDOUT), self._writer(STDERR), self.input or LineInput())

@@ -37,7 +37,7 @@ class ImageService:
         return stored
 
     async def ensure_pause(self) -> StoredImage:
-        """The image of sandboxes."""
+        """Makes sure that the node has the pause image, which sandboxes run."""
         return self._store.images.get(PAUSE) or await self._pull(PAUSE)
 
     async def _pull(self, image: str, login: str = "") -> StoredImage:

@@ -21,7 +21,7 @@ _USUAL = {"maxmemory": "0", "maxmemory-policy": "noeviction", "appendonly": "no"
 
 
 class RedisError(Exception):
-    """The message after ``(error)``."""
+    """A failed command; redis-cli prints the message after ``(error)``."""
 
 
 def answer(running: Running, body: str) -> DatabaseReply:

@@ -15,7 +15,7 @@ from orrery.node.programs import Launch
 
 
 async def certgen(process: Process, api: ApiClient, launch: Launch) -> int:
-    """Returns the exit code."""
+    """Runs kube-webhook-certgen and returns its exit code."""
     command = launch.arguments[0] if launch.arguments else ""
     secret, namespace = launch.flag("secret-name") or "", launch.flag("namespace") or launch.namespace
     if command == "create":

@@ -25,7 +25,7 @@ class Hooks:
         self._get = get
 
     async def run(self, pod: Pod, container: Container, status: ContainerStatus, hook: Mapping[str, Any]) -> None:
-        """Raises HookFailed."""
+        """Runs a ``postStart`` or ``preStop`` hook. Raises HookFailed."""
         if hook.get("sleep"):
             await sleep(int(hook["sleep"].get("seconds") or 0) * SECOND)
         elif hook.get("exec"):

@@ -16,7 +16,7 @@ def explain(decision: PolicyDecision) -> LocalizedText:
 def explained(
     direction: str, pod: str, policy: str, rule: int, missed: Mapping[str, Sequence[str]]
 ) -> LocalizedText:
-    """The same from the fields of a trace event."""
+    """Says why NetworkPolicies allowed or denied a connection, from the fields of a trace event."""
     if policy:
         return localized(
             "allowed by NetworkPolicy {policy}, rule {rule}", "네트워크 정책 {policy}의 규칙 {rule}이 허용",

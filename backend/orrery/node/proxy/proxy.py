@@ -103,7 +103,7 @@ class KubeProxy:
         return self._node.cache.get("", self._node_name)
 
     async def _known_node(self) -> Mapping[str, Any] | None:
-        """The same for health checks, which do not wait for the API server."""
+        """This proxy's Node for health checks, which wait at most a second for the API server."""
         try:
             with self._process.timeout(SECOND):
                 return await self._own_node()

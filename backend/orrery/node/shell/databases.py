@@ -251,7 +251,7 @@ async def _redis_command(shell: Shell, host: str, port: str, words: list[str], i
 
 
 def _typed(value: Any) -> str:
-    """As people see it."""
+    """Formats a reply for a terminal."""
     if isinstance(value, list):
         return "\n".join(f"{at}) {_typed(each)}" for at, each in enumerate(value, start=1)) or "(empty array)"
     if isinstance(value, dict):
@@ -260,7 +260,7 @@ def _typed(value: Any) -> str:
 
 
 def _bare(value: Any) -> str:
-    """As scripts get it."""
+    """Formats a reply for a pipe or file."""
     if isinstance(value, list):
         return "\n".join(map(_bare, value))
     return str(value["status"]) if isinstance(value, dict) else "" if value is None else str(value)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 
 class ShellExit(Exception):
-    """``exit``."""
+    """Raised by the shell's ``exit``."""
 
     def __init__(self, code: int) -> None:
         super().__init__(code)
@@ -12,7 +12,7 @@ class ShellExit(Exception):
 
 
 class Return(Exception):
-    """``return``."""
+    """Raised by the shell's ``return``."""
 
     def __init__(self, code: int) -> None:
         super().__init__(code)

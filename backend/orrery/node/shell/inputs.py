@@ -69,7 +69,7 @@ class Pipe(LineInput):
         self._arrived.set()
 
     def end(self) -> None:
-        """Nothing more comes."""
+        """Marks the end of the input."""
         self._ended = True
         self._arrived.set()
 

@@ -96,7 +96,7 @@ _EXPRESSIONS = (
 
 
 def _check(tree: ast.Module) -> None:
-    """Raises NotSimple."""
+    """Raises NotSimple if the program uses Python that is not simulated."""
     for node in ast.walk(tree):
         if isinstance(node, ast.stmt) and not isinstance(node, _STATEMENTS):
             raise NotSimple(type(node).__name__)

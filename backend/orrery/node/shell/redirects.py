@@ -15,7 +15,7 @@ if TYPE_CHECKING:
 
 
 def drop(text: str) -> None:
-    """/dev/null."""
+    """Discards output, like /dev/null."""
 
 
 async def redirected(shell: Shell, redirect: grammar.Redirect, io: Io) -> tuple[Io, str]:

@@ -35,7 +35,7 @@ class ContainerTerminal:
         self._screen(text.replace("\n", "\r\n"))
 
     def type(self, text: str) -> None:
-        """Takes keys."""
+        """Handles the keys that a user has typed."""
         for key in _KEY.findall(text):
             self._press(key)
 

@@ -48,7 +48,7 @@ def _bare(name: str) -> str:
 
 
 def nslookup(network: PodNetwork) -> Command:
-    """The command."""
+    """Builds the ``nslookup`` command for this network."""
 
     async def run(execution: Execution) -> int:
         types = [found[1].upper() for word in execution.arguments for found in [_TYPE_OPTION.fullmatch(word)] if found]

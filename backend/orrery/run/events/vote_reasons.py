@@ -72,5 +72,5 @@ def reason_of(reason: str) -> str:
 
 
 def reason_words(reason: str) -> Words:
-    """The same, translated."""
+    """`reason_of` in both languages, as a record's text."""
     return words(reason_of(reason))

@@ -81,7 +81,7 @@ class Permits:
         return tuple(self._waiting.values())
 
     def handles(self) -> Sequence[WaitingOnPermit]:
-        """The same for plugins."""
+        """The waiting Pods, as plugins see them."""
         return self.all()
 
     def reject(self, uid: str, reason: str) -> bool:

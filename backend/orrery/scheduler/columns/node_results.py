@@ -346,7 +346,7 @@ def _total(scores: list[tuple[int, ScoreColumn]], row: int) -> int:
 
 
 def _filter_column(plugin: FilterPlugin, pod: PodInfo, table: Table, snapshot: Snapshot) -> FilterColumn | None:
-    """None where it skips."""
+    """None if the plugin skips this Pod."""
     columns = PLUGIN_COLUMNS.get(type(plugin))
     answer = columns.filters(plugin, pod, table, snapshot) if columns is not None else None
     if isinstance(answer, Status):
@@ -357,7 +357,7 @@ def _filter_column(plugin: FilterPlugin, pod: PodInfo, table: Table, snapshot: S
 
 
 def _score_column(plugin: ScorePlugin, pod: PodInfo, table: Table, snapshot: Snapshot) -> ScoreColumn | None:
-    """None where it skips."""
+    """None if the plugin skips this Pod."""
     columns = PLUGIN_COLUMNS.get(type(plugin))
     answer = columns.scores(plugin, pod, table, snapshot) if columns is not None else None
     if isinstance(answer, Status):

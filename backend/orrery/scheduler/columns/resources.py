@@ -16,5 +16,5 @@ def requested(table: Table, name: str) -> IntColumn:
 
 
 def nonzero_requested(table: Table, name: str) -> IntColumn:
-    """The same with default requests for containers that declare none."""
+    """Each node's requested amount, with default requests for containers that declare none."""
     return table.ints(("nonzero requested", name), lambda node: node.nonzero_requested.get(name, 0))

@@ -72,7 +72,7 @@ class Codes:
             codes[row] = place
 
     def moved(self, was: Ints) -> Codes:
-        """As for IntColumn."""
+        """The column with its rows in another order; ``was``: the old row of each."""
         return Codes(self.of, self.codes[was], list(self.values), dict(self.places))
 
     def where(self, holds: Callable[[object], bool]) -> Mask:
@@ -170,7 +170,7 @@ class Table:
         return _tail(self.log, seen)
 
     def nodes_changed_since(self, seen: int) -> list[int]:
-        """The same for rows whose Node object changed, not only its Pods."""
+        """The rows whose Node object has changed since ``seen``; changes of its Pods do not count."""
         return _tail(self.node_log, seen)
 
     def ints(self, key: tuple[str, ...], of: Callable[[NodeInfo], int], *, minds_pods: bool = True) -> IntColumn:

@@ -253,7 +253,7 @@ class NodeVerdicts(Sequence[NodeVerdict]):
         return sorted(((verdict, count, place) for verdict, (count, place) in found.items()), key=lambda each: each[2])
 
     def _exclusions(self) -> list[tuple[FilterVerdict, int, int]]:
-        """The same for nodes that were ruled out in advance."""
+        """Each distinct rejection of nodes that were ruled out before filtering, with its count and first index."""
         places = np.flatnonzero(self.first[self.order] == EXCLUDED)
         found: dict[FilterVerdict, tuple[int, int]] = {}
         only = self._limiting[0] if len(self._limiting) == 1 else None

@@ -14,7 +14,7 @@ from orrery.scheduler.configuration.document import Value
 
 
 def read_extenders(found: Value | None) -> tuple[ExtenderConfig, ...]:
-    """Raises ConfigurationError."""
+    """Parses the ``extenders`` of a KubeSchedulerConfiguration. Raises ConfigurationError."""
     if found is None:
         return ()
     extenders = tuple(_extender(each) for each in found.list())

@@ -69,7 +69,7 @@ class StepLimit:
         return call
 
     def counted_async(self, function: Callable[..., Any]) -> Callable[..., Any]:
-        """The same for a coroutine function; each part between two waits has its own count."""
+        """Limits the steps of a coroutine function; the count restarts after each wait."""
 
         @functools.wraps(function)
         async def call(*args: Any, **named: Any) -> Any:

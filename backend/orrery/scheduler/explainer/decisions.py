@@ -37,7 +37,7 @@ class FirstChoice:
     """Instead of random numbers: always the first of several, so that the same objects give the same result."""
 
     def below(self, bound: int, /) -> int:
-        """0."""
+        """Always 0, the first choice."""
         return 0
 
 

@@ -46,6 +46,6 @@ def _requirements_of(written: bytes) -> Requirements:
 
 
 def read_requirements(spec: dict[str, Any]) -> Requirements:
-    """The same without the cache."""
+    """Computes a Pod spec's requests and host ports, without the cache."""
     requests, nonzero = pod_requests(spec), pod_requests(spec, NONZERO_DEFAULTS)
     return requests, nonzero, host_ports(spec), (tuple(requests.items()), tuple(nonzero.items()))

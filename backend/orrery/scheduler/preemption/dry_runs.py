@@ -115,7 +115,7 @@ class DryRunner:
         self._node_checks = [check for _, check in checks if not check.minds_pods]
 
     def result(self, node: NodeInfo) -> NodeVictims | Status:
-        """As ``dry_run``."""
+        """The node's victims, or why preemption does not help there. Reuses an earlier dry run if it can."""
         nominated = self._nominated.get(node.name, ())
         known = self._known
         if known is None or (nominated and any(other.uid == self._pod.uid for other in nominated)):

@@ -163,7 +163,8 @@ class _Trial:
 
 
 class _CountedResources:
-    """The same with a few numbers, if all checks that depend on Pods only add up requests."""
+    """A fast way to try victims when all checks that depend on Pods only add up requests: tracks just the free
+    amounts."""
 
     __slots__ = ("_free",)
 

@@ -27,7 +27,7 @@ class Fix:
 
     @property
     def sentence(self) -> str:
-        """What to do."""
+        """The suggested changes as one sentence."""
         *others, last = [str(text_of(each, self.at)) for each in self.changes]
         text = f"{', '.join(others)} and {last}" if others else last
         return f"{text[0].upper()}{text[1:]}."

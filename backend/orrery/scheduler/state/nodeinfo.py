@@ -116,7 +116,7 @@ class NodeInfo:
 
     @property
     def nonzero_requested(self) -> Amounts:
-        """The same with defaults for missing requests."""
+        """The sum of the Pods' requests, with defaults for missing ones."""
         return self.load.nonzero_requested
 
     def with_node(self, node: Object | None, generation: int) -> NodeInfo:

@@ -38,7 +38,7 @@ class NodeRows(Sequence["NodeInfo"]):
         return cls(chunks, {node.name: row for row, node in enumerate(flat)})
 
     def with_node(self, row: int, node: NodeInfo) -> NodeRows:
-        """The same with a new version of the node in that row."""
+        """A copy with a new version of the node in that row."""
         place, within = divmod(row, CHUNK)
         chunk = list(self.chunks[place])
         chunk[within] = node

@@ -33,7 +33,7 @@ def not_found(name: str) -> str:
 
 
 def make_claim(name: str) -> tuple[Remedy, ...]:
-    """The remedy for that."""
+    """The remedy for a missing claim."""
     return (remedy("make-claim", claim=name),)
 
 

@@ -15,7 +15,7 @@ PEACE_S = 200
 
 
 def people_change_workloads() -> list[BrokenInvariant]:
-    """No faults at all."""
+    """Users change workloads, and no fault is injected."""
     return _observed()
 
 

@@ -55,7 +55,7 @@ def while_a_snapshot_is_saved() -> list[BrokenInvariant]:
 
 
 def while_a_leaders_snapshot_is_saved() -> list[BrokenInvariant]:
-    """The same, with a snapshot from the leader to a member that was away for long."""
+    """Power cuts while a member that was away for long saves the leader's snapshot."""
     away = ScriptedFault(6 * SECOND, "partition", ("cp-3",), 8 * SECOND)
     return _at_each_instant_before(lambda event: isinstance(event, RaftSnapshotInstalled), (away,))
 

@@ -105,7 +105,8 @@ def deposed_leader_keeps_lease() -> Findings:
 
 
 def deposed_leader_answers_reads() -> Findings:
-    """The same without leases, repeated until it happens before the old leader has noticed."""
+    """Like `deposed_leader_keeps_lease` without leases; tries seeds until a read comes before the old leader
+    notices."""
     for seed in range(1, 40):
         found = _deposed_leader_answers_reads(_steady(seed))
         if found:
@@ -190,7 +191,8 @@ def joint_commit() -> Findings:
 
 
 def joint_election() -> Findings:
-    """The same; n4 and n5 elect one of them, while n2 and n3, which do not know of the change yet, elect the other."""
+    """During a joint configuration n4 and n5 elect n4, while n2 and n3, which do not know of the change yet, elect
+    n2."""
     group = _joint()
     for candidate, voter in (("n4", "n5"), ("n2", "n3")):
         try:

@@ -65,7 +65,7 @@ class Flags:
         return name in self._values
 
     def parse(self, words: Sequence[str]) -> None:
-        """Raises FlagError, HelpRequested."""
+        """Separates flags from arguments. Raises FlagError, or HelpRequested for ``--help``."""
         rest = list(words)
         while rest:
             word = rest.pop(0)

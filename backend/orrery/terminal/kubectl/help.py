@@ -34,7 +34,7 @@ def group_help(verb: Verb) -> str:
 
 
 def verb_help(verb: Verb) -> str:
-    """One command."""
+    """The help text of one command."""
     lines = [f"{verb.summary}.", ""]
     if verb.aliases:
         lines += ["Aliases:", f"{', '.join((verb.word, *verb.aliases))}", ""]

@@ -74,7 +74,7 @@ def _pair(argument: str, kinds: ServedKinds) -> NamedObject:
 
 
 def printed_name(resource: Resource, name: str) -> str:
-    """``pod/web``, ``deployment.apps/web``."""
+    """The name as kubectl prints it: ``pod/web``, ``deployment.apps/web``."""
     return f"{resource.singular}.{resource.group}/{name}" if resource.group else f"{resource.singular}/{name}"
 
 

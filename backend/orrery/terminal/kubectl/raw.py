@@ -33,7 +33,7 @@ async def send_file(kubectl: Kubectl, method: str) -> int:
 
 
 async def send(kubectl: Kubectl, method: str, body: object = None) -> int:
-    """Prints the answer. StatusError."""
+    """Sends the request and prints the answer. Raises StatusError."""
     path, _, query = str(kubectl.flags["raw"]).partition("?")
     parameters = dict(parse_qsl(query, keep_blank_values=True))
     answer = await kubectl.api.send(method, "/" + path.removeprefix("/"), parameters, body)

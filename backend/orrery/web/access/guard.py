@@ -104,7 +104,7 @@ class Guard:
             self._check_role(person, Need.ACT, branch)
 
     def person(self, connection: HTTPConnection) -> Person:
-        """Who sends a request."""
+        """The person who sent the request."""
         return self.people.find(token_of(connection), address_of(connection))
 
     def greet(self, request: Request, response: Response) -> None:

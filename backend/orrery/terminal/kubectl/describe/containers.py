@@ -240,7 +240,7 @@ def template(writer: PrefixWriter, pod_template: Document) -> None:
 
 
 def spread(writer: PrefixWriter, listed: Sequence[Document], *, space: str = "") -> None:
-    """Topology spread constraints."""
+    """Writes the topology spread constraints."""
     if not listed:
         return
     writer.write(0, f"{space}Topology Spread Constraints:\t")

@@ -18,7 +18,7 @@ class DescribeContext:
         self.show_events = show_events
 
     def writer(self) -> PrefixWriter:
-        """For one description."""
+        """A new writer for one object's description."""
         return PrefixWriter(self.api.process.wall_ns())
 
     async def events(

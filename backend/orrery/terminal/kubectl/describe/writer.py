@@ -50,7 +50,7 @@ class PrefixWriter:
     # -- what many kinds share
 
     def title(self, obj: Document, *, namespaced: bool = True) -> None:
-        """Name and namespace."""
+        """Writes name and namespace."""
         self.line(0, f"Name:\t{obj['metadata'].get('name', '')}")
         if namespaced:
             self.line(0, f"Namespace:\t{obj['metadata'].get('namespace', '')}")
@@ -83,7 +83,7 @@ class PrefixWriter:
                 self.write(0, f"{key}: {value}\n")
 
     def described(self, obj: Document) -> None:
-        """Labels and annotations."""
+        """Writes labels and annotations."""
         self.labels("Labels", labels_of(obj))
         self.annotations(obj)
 
@@ -127,7 +127,7 @@ class PrefixWriter:
         return first
 
     def since(self, timestamp: str | None) -> str:
-        """How long ago."""
+        """The time since ``timestamp``, such as ``5m``."""
         return human_duration(self.now_ns - parse_time(timestamp)) if timestamp else "<unknown>"
 
 
@@ -139,7 +139,7 @@ def date(timestamp: str | None) -> str:
 
 
 def toleration(one: Document) -> str:
-    """``key=value:Effect op=Exists for 300s``"""
+    """A toleration as text: ``key=value:Effect op=Exists for 300s``."""
     text = str(one.get("key", ""))
     if one.get("value"):
         text += f"={one['value']}"

@@ -101,7 +101,7 @@ def _names(obj: Document) -> str:
 
 
 def name_line(obj: Document) -> str:
-    """``pod/web``, ``deployment.apps/web``."""
+    """A line of ``-o name``: ``pod/web``, ``deployment.apps/web``."""
     name = (obj.get("metadata") or {}).get("name", "")
     resource = by_kind(str(obj.get("apiVersion")), str(obj.get("kind")))
     if resource is not None:

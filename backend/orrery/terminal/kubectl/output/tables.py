@@ -89,5 +89,5 @@ def _cell(value: Any) -> str:
 
 
 def labels_text(labels: dict[str, str]) -> str:
-    """``a=b,c=d``"""
+    """Labels as ``a=b,c=d``."""
     return ",".join(f"{key}={labels[key]}" for key in sorted(labels)) or "<none>"
