@@ -17,6 +17,7 @@ import struct
 from collections import deque
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
+from itertools import pairwise
 from typing import Any
 
 from orrery.etcd import encoding, wal
@@ -105,11 +106,12 @@ class MemberStorage:
 
     def _read_log(self) -> list[wal.WalRecord]:
         paths = self.segments()
-        for earlier, later in zip(paths, paths[1:], strict=False):
+        for earlier, later in pairwise(paths):
             if wal.parse_name(earlier)[0] + 1 != wal.parse_name(later)[0]:
                 raise wal.WalError("wal: file not found")
         segments = [self._disk.read(path) or b"" for path in paths]
         read = wal.read_log(segments)
+        self._complete = deque((wal.parse_name(later)[1] - 1, earlier) for earlier, later in pairwise(paths))
         self._path, self._sequence = paths[-1], wal.parse_name(paths[-1])[0]
         self._crc, self._size_bytes = read.crc, read.valid_bytes
         if read.torn:
