@@ -20,6 +20,7 @@ if TYPE_CHECKING:
 ALLOW, DENY, CHANGED, PASS = "allow", "deny", "changed", "pass"
 NOBODY = User("")  # before authentication
 _SPREAD = 0x9E3779B97F4A7C15F39CC0605CEDC835  # odd: different numbers stay different
+_128_BITS = (1 << 128) - 1
 
 
 class Exchange:
@@ -90,7 +91,7 @@ class Exchange:
 
     def _new_id(self) -> str:
         """A number that looks like a random UUID: it depends on the run's seed and the call."""
-        digits = f"{(self.server.process.kernel.seed << 64 | self.call.number) * _SPREAD % (1 << 128):032x}"
+        digits = ((self.server.process.kernel.seed << 64 | self.call.number) * _SPREAD & _128_BITS).to_bytes(16).hex()
         return f"{digits[:8]}-{digits[8:12]}-4{digits[13:16]}-8{digits[17:20]}-{digits[20:32]}"
 
     def redirect(self, info: RequestInfo) -> None:

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from orrery.apiserver.authorization.abac import AbacAuthorizer
 from orrery.apiserver.authorization.decision import Attributes, AuthorizationDecision
 from orrery.apiserver.authorization.node import NodeAuthorizer
-from orrery.apiserver.authorization.rbac import RbacAuthorizer
+from orrery.apiserver.authorization.rbac import RBAC, RbacAuthorizer
 from orrery.apiserver.authorization.webhook import WebhookAuthorizer
 from orrery.apiserver.identity import MASTERS, User
 from orrery.machinery.rbac import EVERYTHING, PolicyRule
@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 
 Decide = Callable[[Attributes], AuthorizationDecision | Awaitable[AuthorizationDecision]]
 
-NODE, RBAC, ABAC, WEBHOOK, ALWAYS_ALLOW, ALWAYS_DENY = "Node", "RBAC", "ABAC", "Webhook", "AlwaysAllow", "AlwaysDeny"
+NODE, ABAC, WEBHOOK, ALWAYS_ALLOW, ALWAYS_DENY = "Node", "ABAC", "Webhook", "AlwaysAllow", "AlwaysDeny"
 
 _OF_MASTERS = AuthorizationDecision(True, "", MASTERS)
 
@@ -53,7 +53,7 @@ class Authorizer:
             opinion = decide(request)
             decision = opinion if isinstance(opinion, AuthorizationDecision) else await opinion
             if decision.allowed is not None:
-                return decision._replace(by=mode)
+                return decision if decision.by == mode else decision._replace(by=mode)
             if decision.reason:
                 reasons.append(decision.reason)
             error = error or decision.error

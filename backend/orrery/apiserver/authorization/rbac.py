@@ -15,6 +15,7 @@ from orrery.machinery.objects import Document, name_of, namespace_of
 from orrery.machinery.rbac import SERVICE_ACCOUNT, PolicyRule, RequestedAction, allows, applies_to
 from orrery.machinery.resources import CLUSTERROLEBINDINGS, CLUSTERROLES, ROLEBINDINGS, ROLES, Resource
 
+RBAC = "RBAC"  # its name in --authorization-mode
 KINDS = (CLUSTERROLEBINDINGS, CLUSTERROLES, ROLEBINDINGS, ROLES)
 _MAX_KEPT = 1024
 _MAX_ACTIONS = 256  # remembered for each user and namespace
@@ -122,7 +123,7 @@ def _candidates(grants: Grants, action: RequestedAction) -> list[_Candidate]:
     for rule, source in grants.rules:
         names = (rule.get("resourceNames") or ()) if action.resource else ()
         if allows(rule, action._replace(name=names[0]) if names else action):
-            found.append((names, AuthorizationDecision(True, f"RBAC: allowed by {source}")))
+            found.append((names, AuthorizationDecision(True, f"RBAC: allowed by {source}", RBAC)))
     return found
 
 

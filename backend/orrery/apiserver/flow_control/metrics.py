@@ -51,7 +51,8 @@ class FlowMetrics:
 
     def begun(self, flow: RequestFlow, waited_ns: int = 0) -> None:
         """A request has its seats."""
-        self._dispatched.add(*flow.labels)
+        dispatched = self._dispatched.values
+        dispatched[flow.labels] = dispatched.get(flow.labels, 0) + 1
         if not flow.level.is_exempt:
             self._waits.observe(waited_ns, *flow.labels, "true")
 
