@@ -6,6 +6,7 @@ from typing import Any
 
 import pytest
 
+from orrery.cluster import default_config
 from orrery.kernel import Kernel
 from orrery.kernel.faults import FAULTS, BadArgument, Fault, Repair, find_fault
 from orrery.records import FaultDefinition, FaultRecord
@@ -13,6 +14,7 @@ from orrery.run.actions.fault_definitions import fault_definitions
 from orrery.run.actions.fault_texts import FAULT_TEXTS
 from orrery.run.projections.active_faults import ActiveFaults
 from orrery.run.record_store import RecordStore
+from orrery.run.simulation import Simulation
 
 ICONS = (Path(__file__).parents[2] / "frontend/src/parts/icons.ts").read_text()
 
@@ -154,3 +156,11 @@ def test_a_one_way_link_cut_shows_its_direction() -> None:
     (shown,) = machines.faults()
     assert (shown.id, shown.subject) == ("fault/cut-link/a|b", "b → a")
     assert shown.arguments == {"host": "b", "peer": "a", "one_way": True}
+
+
+@pytest.mark.parametrize("groups", [[], [["cp-1", "cp-2"]], [["cp-1"], []]])
+def test_a_partition_that_cuts_nothing_is_refused_unless_a_stored_run_has_it(groups: list[list[str]]) -> None:
+    simulation = Simulation(7, default_config())
+    with pytest.raises(BadArgument, match="at least two groups"):
+        simulation.actions.fault("partition", groups=groups)
+    assert simulation.kernel.inbox.take("fault", {"name": "partition", "arguments": {"groups": groups}})

@@ -11,7 +11,7 @@ from typing import Any
 
 from orrery.client import ApiClient
 from orrery.kernel import Address, Kernel, Process, RpcError, RpcFailure, Task, localized
-from orrery.kernel.faults import find_fault
+from orrery.kernel.faults import BadArgument, find_fault
 from orrery.machinery.resources import DEPLOYMENTS, Resource, by_kind, by_name
 from orrery.machinery.wire import ApiRequest, ApiResponse, StatusError, status_failure
 from orrery.records import ApplyResult
@@ -61,6 +61,12 @@ class UserActions:
         """Breaks or repairs something. The arguments may have the names of the HTTP API. Raises ValueError with a
         sentence for people."""
         arguments = find_fault(name).read(arguments)
+        # Only new actions are refused: a stored run may contain such a partition, and must still be replayed.
+        if name == "partition" and sum(1 for group in arguments["groups"] if group) < 2:
+            raise BadArgument(localized(
+                "a partition needs at least two groups of hosts: it only cuts the links between them",
+                "네트워크 분할에는 호스트 그룹이 둘 이상 필요합니다. 그룹 사이의 링크만 끊기 때문입니다.",
+            ), "groups")
         return int(self._kernel.inbox.take("fault", {"name": name, "arguments": arguments}))
 
     def chaos(self, *, on: bool, seed: int, wild: bool) -> int:
