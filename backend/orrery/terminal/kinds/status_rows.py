@@ -18,6 +18,8 @@ BAD_WHEN_TRUE = ("ReplicaFailure", "MemoryPressure", "DiskPressure", "PIDPressur
 
 LIMITED_WHEN_TRUE = ("ScalingLimited",)  # no failure, but not all is as it should be either
 
+NEUTRAL = ("ScaledToZero",)  # either status can be the desired one
+
 BAD_WHEN_FALSE = ("Progressing", "Ready")
 BAD_REASONS = ("Unschedulable",)
 
@@ -67,6 +69,8 @@ def condition_rows(document: Mapping[str, Any]) -> Iterator[StatusRow]:
     for condition in dig(document, "status", "conditions", default=()):
         kind, status = str(condition.get("type")), str(condition.get("status"))
         wanted = "False" if kind in BAD_WHEN_TRUE or kind in LIMITED_WHEN_TRUE else "True"
+        if kind in NEUTRAL:
+            wanted = status
         why = ": ".join(filter(None, (str(condition.get("reason") or ""), str(condition.get("message") or ""))))
         bad = kind in BAD_WHEN_FALSE or kind in BAD_WHEN_TRUE or condition.get("reason") in BAD_REASONS
         if kind == "Ready" and document.get("kind") != "Node":
