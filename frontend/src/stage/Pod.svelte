@@ -5,7 +5,7 @@
   import { route } from '../state/route.svelte';
   import { reducedMotion } from '../state/settings.svelte';
   import { t } from '../text/index.svelte';
-  import { podMismatch, POD_LOOKS, type PodPlace, podLook, shortPodName } from './pods';
+  import { needsTwoLines, podMismatch, POD_LOOKS, type PodPlace, podLook, shortPodName } from './pods';
   import { rem } from './units';
 
   const { place, leaves }: { place: PodPlace; leaves: boolean } = $props();
@@ -44,7 +44,16 @@
   onclick={() => route.choose({ kind: 'pod', id: pod.uid })}
   oncontextmenu={(event) => openMenu(event, { kind: 'pod', id: pod.uid })}
 >
-  {#if place.size === 'large' || place.size === 'huge'}
+  {#if needsTwoLines(place)}
+    <!-- The workload's name says more than the random suffix, and so does any state but Running. -->
+    {@const tells = place.size === 'large' && (look !== 'running' || mismatch)}
+    <span class="name app clip weight-600 tight max-w-full">{short.app}</span>
+    <span class="word aligned min-w-0 max-w-full gap-2 tight">
+      <span class="icon hue" class:mismatched={mismatch}><Icon name={mismatch ? 'question' : POD_LOOKS[look].icon} size={place.size === 'large' ? 1.05 : 0.8} /></span>
+      {#if tells}<span class="clip weight-600 hue">{t(`pod.${look}`)}</span>{:else}<span class="clip muted weight-500">{short.suffix}</span>{/if}
+    </span>
+    <span class="sr">{tells ? `${short.suffix} ${reported}` : word}</span>
+  {:else if place.size === 'large' || place.size === 'huge'}
     <span class="name flex min-w-0 nowrap weight-600 tight"><span class="app clip">{short.app.slice(0, short.app.length - end.length)}</span>{#if short.suffix}<span class="muted weight-500">-{short.suffix}</span>{:else if end}<span>{end}</span>{/if}</span>
     <span class="word aligned min-w-0 weight-600 gap-4 hue"><span class="icon hue" class:mismatched={mismatch}><Icon name={mismatch ? 'question' : POD_LOOKS[look].icon} size={1.05} /></span><span class="clip">{t(`pod.${look}`)}</span>{#if mismatch && place.size === 'large'}<span class="sr">{reported}</span>{/if}</span>
     {#if mismatch && place.size === 'huge'}<span class="reported clip text-amber weight-500 text-16 leading-tight">{reported}</span>{/if}

@@ -156,6 +156,17 @@ export function shortPodName(pod: Pick<PodRecord, 'name' | 'owner'>): { app: str
   return { app: pod.name, suffix: '' };
 }
 
+/** The width of a wide letter on a chip, and the chip's padding. */
+const LETTER = 9.4;
+const PADDING = 13;
+
+/** Whether a name is too long for one line of its chip, so that its suffix moves to the second. */
+export function needsTwoLines({ pod, size, w, k }: Pick<PodPlace, 'size' | 'w' | 'k'> & { pod: Pick<PodRecord, 'name' | 'owner'> }): boolean {
+  const { app, suffix } = shortPodName(pod);
+  if (!suffix || (size !== 'large' && size !== 'medium')) return false;
+  return (app.length + 1 + suffix.length) * LETTER + PADDING > w / k;
+}
+
 /** Icon and colour of each state that the page shows of a Pod. */
 export const POD_LOOKS = {
   running: { icon: 'tick', colour: 'var(--ok)' },
