@@ -1,6 +1,7 @@
 <script lang="ts">
   import IconButton from '../parts/IconButton.svelte';
   import { route } from '../state/route.svelte';
+  import { settings } from '../state/settings.svelte';
   import { store } from '../state/store.svelte';
   import { t } from '../text/index.svelte';
   import BurstPart from './BurstPart.svelte';
@@ -14,9 +15,11 @@
   import RecentPart from './RecentPart.svelte';
   import PodPart from './PodPart.svelte';
   import Outages from '../stage/Outages.svelte';
+  import { stepsThatFit } from './steps';
   import { Throttled } from './throttled.svelte';
 
   const OVER_S = 5;
+  let height = $state(0);
   const choice = $derived(route.choice);
   const message = $derived(choice?.kind === 'message' ? store.timeline.messages.get(choice.id) : undefined);
   // With many simultaneous requests the flow in focus changes with each of them.
@@ -34,7 +37,7 @@
   });
 </script>
 
-<div class="panel scroll column h-full gap-16 page" data-testid="inspector" data-kind={choice?.kind ?? ''}>
+<div class="panel scroll column h-full gap-16 page" bind:clientHeight={height} data-testid="inspector" data-kind={choice?.kind ?? ''}>
   <div class="head aligned between">
     <h2 class="muted weight-600 text-16">{t(choice ? 'inspect.title' : over ? 'inspect.last' : 'inspect.now')}</h2>
     {#if choice}
@@ -47,7 +50,7 @@
       <p class="muted hint leading-wide">{t('inspect.nothing')}</p>
       <RecentPart />
     {:else}
-      <FlowPart flow={focus} size={lastDecision ? 9 : 15} />
+      <FlowPart flow={focus} size={stepsThatFit(height / settings.rem, lastDecision !== undefined)} />
       {#if lastDecision}<DecisionPart record={lastDecision} />{/if}
     {/if}
   {:else if choice.kind === 'message'}

@@ -14,3 +14,12 @@ export function windowAround(count: number, present: number, size: number): { fr
   const from = Math.max(0, Math.min(count - size, at - Math.floor(size * 0.6)));
   return { from, to: from + size };
 }
+
+/** Heights in rem: a step, the headings above the steps, and a scheduling decision with room for a note below it. */
+const HEIGHTS = { step: 3.2, headings: 8, decision: 24 };
+
+/** How many steps of a flow fit into a panel of this height, in rem. */
+export function stepsThatFit(height: number, withDecision: boolean): number {
+  const room = height - HEIGHTS.headings - (withDecision ? HEIGHTS.decision : 0);
+  return Math.max(3, Math.min(15, Math.floor(room / HEIGHTS.step)));
+}

@@ -59,7 +59,7 @@ export const objects = {
   'objectStatus.content': 'Nothing to do.',
   'objectStatus.looked': 'checked {time} ago',
   'objectStatus.saw': 'saw',
-  'objectStatus.difference': 'desired',
+  'objectStatus.difference': 'difference',
   'objectStatus.did': 'did',
   'objectStatus.is.good': 'as desired',
   'objectStatus.is.bad': 'wrong',

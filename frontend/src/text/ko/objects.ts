@@ -59,7 +59,7 @@ export const objects = {
   'objectStatus.content': '할 일이 없습니다.',
   'objectStatus.looked': '{time} 전에 확인',
   'objectStatus.saw': '본 것',
-  'objectStatus.difference': '원하는 상태',
+  'objectStatus.difference': '차이',
   'objectStatus.did': '조치',
   'objectStatus.is.good': '일치',
   'objectStatus.is.bad': '문제',
