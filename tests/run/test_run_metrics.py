@@ -139,3 +139,12 @@ def test_percentiles_of_joined_samples_match_those_of_all_durations() -> None:
     for share in (0.5, 0.99):
         true_ms = durations[round(share * len(durations)) - 1] / 1e6
         assert percentile_ms(joined.durations["api"], share) == pytest.approx(true_ms, rel=0.06)
+
+
+def test_the_requests_of_a_load_generator_are_counted_by_their_outcome() -> None:
+    run = RecordedRun()
+    container = {"name": "hey", "image": "williamyeh/hey", "args": ["-n", "20", "http://10.0.0.21:81"]}
+    spec = {"restartPolicy": "Never", "containers": [container]}
+    run.simulation.actions.apply([{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "hey"}, "spec": spec}])
+    run.run(8)
+    assert total(run.series(), "requests/") == total(run.series(), "requests/refused") == 20

@@ -60,6 +60,7 @@ from orrery.node.kubelet.client_certificate import FILE as CERTIFICATE_FILE
 from orrery.node.kubelet.static_pods import manifest
 from orrery.node.proxy.config import KERNELSPACE
 from orrery.node.runtimes import CONTAINERD, RUNTIMES, RuntimeKind
+from orrery.node.traffic import LOAD_GENERATORS
 from orrery.node.traffic.query import query
 from orrery.scheduler.component import Scheduler
 
@@ -316,6 +317,7 @@ def _add_node(
         COMMAND: query(cluster.pods),
         "promtool": promtool(cluster.pods), "amtool": amtool(cluster.pods),
         **{name: make(cluster.pods) for name, make in LOOKUPS.items()},
+        **{generator.name: generator(cluster.pods) for generator in LOAD_GENERATORS},
     })
     node = cluster.pods.add(machine, pod_cidr)
 

@@ -79,7 +79,8 @@ def behaviour_of(
             argv, program=(name, *argv[1:]), ports=PROGRAMS[name], paths=_HEALTH, stop_ns=profile.stop_ns
         )
     own = name in profile.programs and not (name == "nginx" and _ONLY_CHECKS & {*argv[1:]})
-    if name in SHELLS or not argv or (official and not own) or (command and not (profile.server and own)):
+    is_client = name == "fortio" and argv[1:2] != ("server",)
+    if name in SHELLS or is_client or not argv or (official and not own) or (command and not (profile.server and own)):
         return Behaviour(argv, runs=True, handles_sigterm=False)
     if profile.server:
         if profile.needs and not any((environment or {}).get(each) for each in profile.needs):

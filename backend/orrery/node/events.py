@@ -84,6 +84,16 @@ class ImagePulled(TraceEvent):
     layers: list[tuple[str, int, bool]]
 
 
+@event("RequestEnded")
+class RequestEnded(TraceEvent):
+    """A request of curl, wget or a load generator is over. ``outcome``: ok, 4xx, 5xx, timeout, refused, unresolved or
+    broken."""
+
+    server: str
+    outcome: str
+    duration_ns: int
+
+
 @event("ProbeResult")
 class ProbeResult(TraceEvent):
     """A probe's verdict changed (``probe``: liveness, readiness, startup)."""

@@ -67,6 +67,9 @@ def parse_reference(image: str) -> Reference:
     return Reference(registry, repository, tag or "latest", digest)
 
 
+_LOAD_GENERATORS = {"hey": ("hey",), "fortio": ("fortio", "netshoot"), "ab": ("httpd", "netshoot")}  # their images
+
+
 @dataclass(frozen=True, slots=True)
 class ImageProfile:
     """What one repository holds.
@@ -107,6 +110,8 @@ class ImageProfile:
             return self.base == "busybox"
         if client in ("dig", "host") and self.described:
             return self.name.endswith(("/agnhost", "dnsutils", "/netshoot"))
+        if client in _LOAD_GENERATORS and self.described:
+            return self.name.rpartition("/")[2] in _LOAD_GENERATORS[client]
         if client == "getent":
             return self.base != "scratch" and not self.name.endswith("/busybox")
         return client in self.clients if self.clients is not None else self.base != "scratch"
@@ -307,6 +312,10 @@ CATALOGUE: tuple[ImageProfile, ...] = (
     _general("docker.io/library/bash", 6, "bash", "wget nslookup", base="busybox", tools=("bash",)),
     _general("docker.io/curlimages/curl", 9, "curl", "curl wget nslookup", base="busybox", user="curl_user"),
     _general("docker.io/polinux/stress", 4, "stress", "wget nslookup", base="busybox", tools=("stress",)),
+    ImageProfile("docker.io/williamyeh/hey", 4 * MIB, entrypoint=("/hey",), server=False, shell=True, ready_ns=0,
+                 base="scratch"),
+    ImageProfile("docker.io/fortio/fortio", 6 * MIB, entrypoint=("/usr/bin/fortio",), cmd=("server",), ports=(8080,),
+                 ready_ns=100_000_000, base="scratch"),
     ImageProfile("docker.io/vish/stress", 4 * MIB, entrypoint=("/stress",), server=False, shell=True, ready_ns=0,
                  base="scratch", tools=("stress",)),
 )  # fmt: skip

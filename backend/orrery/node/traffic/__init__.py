@@ -2,10 +2,10 @@
 
 network     Pod addresses and routes
 connection  one connection to a Pod, through the rules of the nodes on its way
-pages       HTTP answers of well-known images; ``admission``: of admission webhooks; ``wordpress``
+pages       HTTP answers of well-known images; ``admission``: of admission webhooks; ``wordpress``, ``httpbin``
 names       the resolver; ``datagram``: one query, ``dns``: queries and answers, ``lookups``: nslookup, dig, getent
 fetch       one HTTP request
-curl, wget, ping  the commands
+curl, wget, ping  the commands; ``load``: hey, fortio and ab; ``outcomes``: how their requests end
 http_text   HTTP as text, for port forwarding; ``proxying``: requests through the API server
 
 A packet is a message of the simulated network, so faults of links affect it. It does not pass kube-proxy, only the
@@ -13,10 +13,11 @@ rules that kube-proxy wrote into the nodes' kernels.
 """
 
 from orrery.node.traffic.curl import curl
+from orrery.node.traffic.load import LOAD_GENERATORS
 from orrery.node.traffic.lookups import LOOKUPS
 from orrery.node.traffic.network import NodeNetwork, PodNetwork
 from orrery.node.traffic.ping import ping
 from orrery.node.traffic.proxying import fetch_from_pod
 from orrery.node.traffic.wget import wget
 
-__all__ = ["LOOKUPS", "NodeNetwork", "PodNetwork", "curl", "fetch_from_pod", "ping", "wget"]
+__all__ = ["LOAD_GENERATORS", "LOOKUPS", "NodeNetwork", "PodNetwork", "curl", "fetch_from_pod", "ping", "wget"]

@@ -79,7 +79,7 @@ class PodConnection:
         self._process = process
         self._kernel = process.kernel
         self._client_ip = client_ip
-        self._port = EPHEMERAL_FIRST + crc32(process.id.encode()) % EPHEMERAL_COUNT
+        self._port = EPHEMERAL_FIRST + crc32(f"{process.id} {process.kernel.now_ns}".encode()) % EPHEMERAL_COUNT
         self._way = [Stop(process.id, process.host, f"{client_ip}:{self._port}")]
         self._call = 0
         self._server: Running | None = None
@@ -317,7 +317,7 @@ class PodConnection:
                 self._back(_ACK)
                 self._kernel.spawn(self._pass_on(server, request, first), name=f"request {request.path}")
                 return
-            if answers is not None and server.wait_ns() < MIN_WAIT_NS:
+            if answers is not None and _wait_ns(server, answers) < MIN_WAIT_NS:
                 self._back(_answer(answers[0]))
                 return
             self._answering = True
@@ -342,7 +342,7 @@ class PodConnection:
         """Waits for the answer of a program, or until a busy container has worked off its requests, and sends the
         answer until it arrives."""
         if ready is not None:
-            await sleep(server.wait_ns())
+            await sleep(_wait_ns(server, ready))
         if ready is None:
             ready = [encrypted(server, self.port, request, each) for each in await server.answer(self.port, request)]
         self._answering = False
@@ -397,6 +397,10 @@ class PodConnection:
         there = self._containers_at(host) if self.ip != host.ip else []
         name = f"{host.name}/{there[0].launch.pod}" if there else host.name
         return Stop(name, host, f"{self.ip}:{self.port}")
+
+
+def _wait_ns(server: Running, answers: list[HttpPage | None]) -> int:
+    return server.wait_ns() + (answers[0].delay_ns if answers and answers[0] is not None else 0)
 
 
 def _answer(page: HttpPage | None) -> PacketContents:

@@ -25,6 +25,7 @@ from orrery.node.traffic.fetch import (
 )
 from orrery.node.traffic.names import Unresolved
 from orrery.node.traffic.network import PodNetwork
+from orrery.node.traffic.outcomes import reported
 
 AGENT = "curl/8.5.0"
 _SHORT = "ksSviIfLOm:H:X:o:w:E:d:"
@@ -151,7 +152,7 @@ class _Transfer:
         try:
             hello = tls_options.client_hello(options.get, options.__contains__, wanted.host)
             wanted = replace(wanted, hello=hello, checks_name="-k" not in options)
-            with ExitStack() as guards:
+            with reported(self._execution, wanted) as attempt, ExitStack() as guards:
                 if limit_ns is not None:
                     guards.enter_context(process.timeout(limit_ns))
                 if connect_ns is not None:
@@ -160,6 +161,7 @@ class _Transfer:
                     self._network, self._execution, wanted, trying=lambda ip: self._try(ip, wanted),
                     connected=lambda ip: self._connect(ip, wanted),
                 )
+                attempt.code = answer.code
         except TimeoutExpired:
             return self._too_late()
         except Unreachable as error:

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from zlib import crc32
 
-from orrery.kernel import MILLISECOND, ConnectionRefused, Host, Message, Process, TimeoutExpired, Unreachable, sleep
+from orrery.kernel import MILLISECOND, ConnectionRefused, Host, Message, Process, Unreachable, sleep
 from orrery.node.containerd.machine import Running
 from orrery.node.policies import NewConnection
 from orrery.node.traffic.connection import EPHEMERAL_COUNT, EPHEMERAL_FIRST
@@ -29,13 +29,14 @@ async def ask_name_server(
     exchange = _Exchange(network, process, client_ip, query)
     exchange.send(server)
     kernel = process.kernel
+    late = process.call_later(timeout_ns, exchange.give_up)  # not a timeout: that of the caller must get through
     try:
-        with process.timeout(timeout_ns):
-            await exchange.done.wait()
-    except TimeoutExpired:
-        return None
+        await exchange.done.wait()
     finally:
+        late.cancel()
         exchange.over = True
+    if exchange.is_late:
+        return None
     kernel.cause = exchange.cause
     if exchange.answer is None:
         raise ConnectionRefused("connection refused")
@@ -59,7 +60,7 @@ class _Exchange:
     def __init__(self, network: PodNetwork, process: Process, client_ip: str, query: DnsQuery) -> None:
         self.answer: DnsAnswer | None = None
         self.done = process.event()
-        self.over = False
+        self.over = self.is_late = False
         self.cause = process.kernel.cause
         self._network = network
         self._process = process
@@ -68,6 +69,10 @@ class _Exchange:
         self._query = query
         self._call = process.kernel.network.next_call()
         self._port = EPHEMERAL_FIRST + crc32(f"{process.id}/{self._call}".encode()) % EPHEMERAL_COUNT
+
+    def give_up(self) -> None:
+        self.is_late = not self.done.is_set()
+        self.done.set()
 
     def send(self, server: str) -> None:
         here, ip, port = self._process.host, server, DNS_PORT

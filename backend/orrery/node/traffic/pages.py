@@ -15,7 +15,7 @@ from orrery.node.databases import answer as answer_of_database
 from orrery.node.databases.protocol import COMMAND
 from orrery.node.images import Reference, parse_reference
 from orrery.node.nginx import error_page, is_nginx, site_at
-from orrery.node.traffic import access_reviews, admission, extension, serving_certificate, wordpress
+from orrery.node.traffic import access_reviews, admission, extension, httpbin, serving_certificate, wordpress
 from orrery.node.traffic.encryption import speaks_tls
 
 if TYPE_CHECKING:
@@ -53,7 +53,7 @@ class Request(Segment):
 class HttpPage(Segment):
     """An answer. ``certificate``: the name in the server's certificate; "" if it does not speak TLS. ``asks``: the
     server first passes the request on, with this command of its machine, and answers with the output. ``tells``:
-    further commands, which run after the answer."""
+    further commands, which run after the answer. ``delay_ns``: how long the server waits with it."""
 
     code: int
     text: str
@@ -62,6 +62,7 @@ class HttpPage(Segment):
     certificate: str = ""
     asks: tuple[str, ...] = ()
     tells: tuple[tuple[str, ...], ...] = ()
+    delay_ns: int = 0
 
     @property
     def reason(self) -> str:
@@ -148,6 +149,10 @@ def _answer(running: Running, port: int, request: Request) -> HttpPage | None:
         return None
     if is_nginx(running.interior.image) and (configured := _configured(running, port, request)) is not None:
         return configured
+    if name in httpbin.IMAGES:
+        code = httpbin.status(request.path, f"{running.host.kernel.now_ns} {request.source}")
+        text = _unknown(running, reference, request)
+        return HttpPage(code=code, text=text, server=name, delay_ns=httpbin.delay_ns(request.path))
     if code != HTTPStatus.OK:
         text = f"{code} {HTTPStatus(code).phrase}"
         page_text = error_page(text) if is_nginx(running.interior.image) else f"{text}\n"

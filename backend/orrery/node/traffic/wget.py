@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from getopt import GetoptError, gnu_getopt
 
 from orrery.kernel import SECOND, ConnectionRefused, RpcError, TimeoutExpired, Unreachable
 from orrery.node.programs import Command, Execution
 from orrery.node.traffic.curl import header_of
 from orrery.node.traffic.fetch import HttpAnswer, HttpTarget, NotTls, fetch, parse
-from orrery.node.traffic.names import Unresolved
+from orrery.node.traffic.names import Unresolved, address_of
 from orrery.node.traffic.network import PodNetwork
+from orrery.node.traffic.outcomes import reported
 
 _USAGE = "Usage: wget [-qS] [-O FILE] [-T SEC] [--spider] URL...\n"
 _LONG = ["spider", "timeout=", "output-document=", "header=", "post-data=", "no-check-certificate", "quiet"]
@@ -39,8 +41,11 @@ def wget(network: PodNetwork) -> Command:
                 execution.stderr(f"Connecting to {wanted.host} ({ip}:{wanted.port})\n")
 
         try:
-            with execution.process.timeout(limit_ns):
-                answer = await fetch(network, execution, wanted, trying=show)
+            with reported(execution, wanted) as attempt:
+                ip = await address_of(network, execution, wanted.host)  # -T does not limit the lookup
+                with execution.process.timeout(limit_ns):
+                    answer = await fetch(network, execution, replace(wanted, address=ip), trying=show)
+                attempt.code = answer.code
         except (RpcError, TimeoutExpired) as error:
             execution.stderr(f"wget: {_failure(error, wanted, tried[-1])}\n")
             return 1

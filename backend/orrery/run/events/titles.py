@@ -54,6 +54,7 @@ from orrery.node.events import (
     PolicyDecided,
     ProbeResult,
     ProxyRulesChanged,
+    RequestEnded,
     SandboxChanged,
     ServiceRouted,
     VolumeChanged,
@@ -380,6 +381,9 @@ TITLES: dict[type[TraceEvent], Callable[[Any], str]] = {
     ContainersMeasured: lambda e: localized(
         "{pod} uses cpu {cpu}m, memory {memory}Mi", "{pod} 사용량: cpu {cpu}m, 메모리 {memory}Mi", pod=e.pod,
         cpu=sum(cpu for cpu, _ in e.used.values()), memory=sum(memory for _, memory in e.used.values()),
+    ),
+    RequestEnded: lambda e: localized(
+        "request to {server}: {outcome}", "{server} 요청: {outcome}", server=e.server, outcome=e.outcome
     ),
     VolumeChanged: lambda e: localized("{pod}: {volume} {state}", pod=e.pod, volume=e.volume, state=_word(e.state)),
     NetworkPluginCalled: lambda e: f"CNI {e.command} {e.pod}",

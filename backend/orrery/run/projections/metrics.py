@@ -10,6 +10,7 @@ from orrery.etcd.events import EtcdApplied, RaftLogChanged, RaftStateChanged
 from orrery.kernel import SECOND, MessageDropped, MessageSent
 from orrery.machinery.objects import dig
 from orrery.machinery.resources import NODES, PODS
+from orrery.node.events import RequestEnded
 from orrery.raft import AppendEntries
 from orrery.records import MetricsReply
 from orrery.run.projections.handlers import Handlers
@@ -51,6 +52,7 @@ class MetricSamples:
             RaftStateChanged: self._raft_changed,
             RaftLogChanged: self._log_changed,
             RequestAudited: self._audited,
+            RequestEnded: self._request_ended,
             QueueChanged: self._queue_changed,
             WorkChanged: self._work_changed,
         }
@@ -123,6 +125,11 @@ class MetricSamples:
     def _dropped(self, event: MessageDropped) -> None:
         self._catch_up(event.time_ns)
         self._answers.pop(event.message, None)
+
+    def _request_ended(self, event: RequestEnded) -> None:
+        self._catch_up(event.time_ns)
+        self._sample.count(f"requests/{event.outcome}")
+        self._sample.took("request", event.duration_ns)
 
     # -- consensus
 

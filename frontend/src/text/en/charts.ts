@@ -1,4 +1,6 @@
 export const charts = {
+  'chart.requests': 'Requests of curl, wget and load generators',
+  'chart.request': 'Time until their answer or failure',
   'chart.commits': 'etcd commits',
   'chart.commit': 'etcd commit latency',
   'chart.raft': 'Raft round trip',
@@ -15,6 +17,11 @@ export const charts = {
   'chart.unit.ms': 'milliseconds',
   'chart.unit.count': 'count',
   'chart.line.commits': 'commits',
+  'chart.line.requests-ok': 'answered',
+  'chart.line.requests-timeout': 'timed out',
+  'chart.line.requests-refused': 'refused',
+  'chart.line.requests-unresolved': 'name not resolved',
+  'chart.line.requests-broken': 'connection broken',
   'chart.line.p50': 'median',
   'chart.line.p99': '99th percentile',
   'chart.line.nodes-True': 'Ready',

@@ -91,6 +91,7 @@ export const events = {
   'event.type.NetworkPluginCalled': 'CNI plugin',
   'event.type.VolumeChanged': 'volume',
   'event.type.PodWorkerChanged': 'kubelet Pod worker',
+  'event.type.RequestEnded': 'end of a request',
   'event.type.ProbeResult': 'probe',
   'event.type.ProcessExited': 'process exited',
   'event.type.ProcessHung': 'process hung',

@@ -1,4 +1,6 @@
 export const charts = {
+  'chart.requests': 'curl, wget, 부하 생성기의 요청',
+  'chart.request': '응답 또는 실패까지 걸린 시간',
   'chart.commits': 'etcd 커밋',
   'chart.commit': 'etcd 커밋 지연',
   'chart.raft': 'Raft 왕복 시간',
@@ -15,6 +17,11 @@ export const charts = {
   'chart.unit.ms': '밀리초',
   'chart.unit.count': '개',
   'chart.line.commits': '커밋',
+  'chart.line.requests-ok': '성공',
+  'chart.line.requests-timeout': '시간 초과',
+  'chart.line.requests-refused': '연결 거부',
+  'chart.line.requests-unresolved': '이름 조회 실패',
+  'chart.line.requests-broken': '연결 끊김',
   'chart.line.p50': '중앙값',
   'chart.line.p99': '99번째 백분위',
   'chart.line.nodes-True': 'Ready',

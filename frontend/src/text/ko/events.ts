@@ -91,6 +91,7 @@ export const events = {
   'event.type.NetworkPluginCalled': 'CNI 플러그인',
   'event.type.VolumeChanged': '볼륨',
   'event.type.PodWorkerChanged': 'kubelet Pod 워커',
+  'event.type.RequestEnded': '요청 종료',
   'event.type.ProbeResult': '프로브',
   'event.type.ProcessExited': '프로세스 종료',
   'event.type.ProcessHung': '프로세스 응답 없음',

@@ -23,7 +23,8 @@
     'nodes/True': '--ok', 'nodes/False': '--red', 'nodes/Unknown': '--grey', 'queue/active': '--ok', 'queue/backoff': '--amber',
     'queue/unschedulable': '--red', 'messages/api': '--blue', 'messages/watch': '--teal', 'messages/etcd': '--green', 'messages/raft': '--violet',
     'messages/cri': '--orange', 'messages/cni': '--amber', 'messages/csi': '--ink', 'messages/traffic': '--pink', 'messages/probe': '--grey',
-    'messages/tcp': '--line-strong',
+    'messages/tcp': '--line-strong', 'requests/ok': '--ok', 'requests/timeout': '--red', 'requests/refused': '--orange',
+    'requests/unresolved': '--violet', 'requests/4xx': '--amber', 'requests/5xx': '--pink', 'requests/broken': '--grey',
   };
   const SECONDS = [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 14400, 28800, 86400];
   const DASHES = [[], [7, 4], [2, 3], [10, 3, 2, 3]];

@@ -9,7 +9,7 @@
   import { t } from '../../text/index.svelte';
   import type { MetricsReply } from '../../wire';
   import Chart from './Chart.svelte';
-  import { around, CHARTS, following, type TimeSpan, zoomed } from './charts';
+  import { around, chartsOf, following, type TimeSpan, zoomed } from './charts';
 
   const EVERY_MS = 1000;
   const SPANS = { '1m': 60e9, '5m': 300e9, '15m': 900e9, '1h': 3600e9, all: null } as const;
@@ -94,7 +94,7 @@
   {#if reply}
     {@const shown = reply}
     <div class="parts grid gap-12" style:--columns={columns}>
-      {#each CHARTS as plan (plan.id)}
+      {#each chartsOf(shown) as plan (plan.id)}
         <Chart {plan} reply={shown} span={fetched} onzoom={(asked) => (zoom = asked)} onreset={() => (zoom = null)} />
       {/each}
     </div>

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { MetricsReply } from '../../wire';
-import { around, axisTime, CHARTS, following, linesOf, timesOf, valueAt, zoomed } from './charts';
+import { around, axisTime, CHARTS, chartsOf, following, linesOf, timesOf, valueAt, zoomed } from './charts';
 
 const reply: MetricsReply = {
   step_s: 10,
@@ -62,4 +62,11 @@ describe('the time span', () => {
 
 it('formats times like the clock', () => {
   expect([axisTime(5), axisTime(65), axisTime(3725)]).toEqual(['0:05', '1:05', '1:02:05']);
+});
+
+describe('the chart of requests', () => {
+  it('comes first, but only if there were requests', () => {
+    expect(chartsOf(reply)[0]!.id).toBe('commits');
+    expect(chartsOf({ ...reply, series: { 'requests/timeout': [0, 2, 0] } })[0]!.id).toBe('requests');
+  });
 });

@@ -3,7 +3,7 @@ import type { MetricsReply } from '../../wire';
 
 export type ChartUnit = 'rate' | 'ms' | 'count';
 
-type ChartId = 'commits' | 'commit' | 'raft' | 'verbs' | 'codes' | 'api' | 'queue' | 'scheduling' | 'work' | 'pods' | 'nodes' | 'messages';
+type ChartId = 'requests' | 'request' | 'commits' | 'commit' | 'raft' | 'verbs' | 'codes' | 'api' | 'queue' | 'scheduling' | 'work' | 'pods' | 'nodes' | 'messages';
 
 export interface ChartPlan {
   id: ChartId;
@@ -14,9 +14,13 @@ export interface ChartPlan {
   shape?: 'steps' | 'points';
   /** Uses a logarithmic scale. */
   log?: true;
+  /** Shown only if the time span has data for it. */
+  optional?: true;
 }
 
 export const CHARTS: readonly ChartPlan[] = [
+  { id: 'requests', unit: 'rate', series: ['requests/ok', 'requests/'], optional: true },
+  { id: 'request', unit: 'ms', series: ['request/p50', 'request/p99'], log: true, optional: true },
   { id: 'commits', unit: 'rate', series: ['commits'] },
   { id: 'commit', unit: 'ms', series: ['commit/p50', 'commit/p99'] },
   { id: 'raft', unit: 'ms', series: ['raft/p50', 'raft/p99'] },
@@ -30,6 +34,11 @@ export const CHARTS: readonly ChartPlan[] = [
   { id: 'nodes', unit: 'count', series: ['nodes/True', 'nodes/Unknown', 'nodes/False'], shape: 'steps' },
   { id: 'messages', unit: 'rate', series: ['messages/'] },
 ];
+
+/** The charts to show for a reply. */
+export function chartsOf(reply: MetricsReply): ChartPlan[] {
+  return CHARTS.filter((plan) => !plan.optional || linesOf(plan, reply).some((line) => sum(line.values) > 0));
+}
 
 export interface Line {
   name: string;
