@@ -139,6 +139,14 @@ def test_a_command_can_be_a_path_but_not_a_shell_builtin(lab: KubeletLab) -> Non
     lab.until("cd", "RunContainerError")
 
 
+def test_a_container_that_cannot_start_and_is_never_restarted_ends_with_a_start_error(lab: KubeletLab) -> None:
+    lab.pod("once", {"name": "main", "image": "busybox", "command": ["nope"]}, restartPolicy="Never")
+    lab.until("once", "StartError")
+    lab.run(5)
+    assert lab.see("once")["status"]["phase"] == "Failed"
+    assert lab.container("once")["state"]["terminated"]["exitCode"] == 128
+
+
 def test_a_web_server_serves_files_written_by_an_init_container(lab: KubeletLab) -> None:
     folder = "/usr/share/nginx/html"
     first = shell("sleep 1; echo work > /w/index.html", "first", volumeMounts=[{"name": "w", "mountPath": "/w"}])

@@ -143,7 +143,7 @@ def _container_status(
         before = runtime.before(name)
         if latest.state == CREATED:
             result["state"] = {"waiting": _waiting(*(blocked or (default, "")))}
-        elif latest.state == EXITED and blocked is not None:
+        elif latest.state == EXITED and blocked is not None and _starts_again(pod, container, latest):
             result["state"], before = {"waiting": _waiting(*blocked)}, latest
         else:
             result["state"] = _state(latest)
@@ -161,6 +161,11 @@ def _container_status(
     if devices := around.devices(pod, container):
         result["allocatedResourcesStatus"] = devices
     return result
+
+
+def _starts_again(pod: Pod, container: Container, ended: ContainerStatus) -> bool:
+    """A container that failed to start only waits if its restart policy gives it another attempt."""
+    return ended.reason != "StartError" or restarts_after(pod, container, ended.exit_code)
 
 
 def _reported(pod: Pod, name: str) -> Status:
