@@ -353,4 +353,9 @@ def test_prometheus_finds_the_metrics_of_every_component(server: LiveServer) -> 
         with urllib.request.urlopen(f"{server.address}{paths[job, host]}", timeout=60) as answer:
             assert answer.headers["content-type"].startswith("text/plain; version=0.0.4")
             assert f"\n{sample}" in answer.read().decode(), job
+    labels = next(one["labels"] for one in targets if one["labels"]["job"] == "cadvisor")
+    containers = f"{server.address}{labels['__metrics_path__']}?page={labels['__param_page']}"
+    with urllib.request.urlopen(containers, timeout=60) as answer:
+        samples = [line for line in answer.read().decode().splitlines() if line.startswith("container_memory_working")]
+    assert samples and all(len(line.rpartition("}")[2].split()) == 1 for line in samples), "without simulated times"
     assert server.get("/api/components/cp-1/nothing/metrics")[0] == 404

@@ -1,6 +1,6 @@
 """The metrics of the cluster's components, for a Prometheus outside the simulation."""
 
-from typing import Protocol, runtime_checkable
+from typing import Literal, Protocol, runtime_checkable
 
 from orrery.etcd import EtcdMember
 from orrery.host.live_run import LiveRun
@@ -8,6 +8,7 @@ from orrery.host.refusals import HttpReply, Refusal
 from orrery.host.routes import Routes
 from orrery.kernel import localized
 from orrery.machinery.metrics import TEXT_TYPE
+from orrery.node import Kubelet
 
 routes = Routes()
 
@@ -36,13 +37,15 @@ def components(live_run: LiveRun) -> list[dict[str, str]]:
 
 
 @routes.get("/components/{host}/{name}/metrics")
-def metrics(host: str, name: str, live_run: LiveRun) -> HttpReply:
-    """The page ``/metrics`` of a component."""
+def metrics(host: str, name: str, live_run: LiveRun, page: Literal["", "cadvisor"] = "") -> HttpReply:
+    """The page ``/metrics`` of a component, or ``/metrics/cadvisor`` of a kubelet."""
     machine = live_run.kernel.hosts.get(host)
     process = machine.processes.get(name) if machine is not None else None
     part = live_run.cluster.parts.get(f"{host}/{name}")
     is_up = process is not None and process.state == "running" and (not isinstance(part, EtcdMember) or part.is_up)
-    if is_up and isinstance(part, Measured):
+    if is_up and page and isinstance(part, Kubelet):
+        return HttpReply(part.container_metrics().encode(), TEXT_TYPE)
+    if is_up and not page and isinstance(part, Measured):
         return HttpReply(part.metrics.text().encode(), TEXT_TYPE)
     raise Refusal(404, localized(
         "no component with metrics runs as '{name}' on '{host}'",

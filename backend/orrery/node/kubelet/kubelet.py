@@ -137,6 +137,10 @@ class Kubelet:
 
     # -- Pods from the API server
 
+    def container_metrics(self) -> str:
+        """``/metrics/cadvisor`` for a Prometheus outside the simulation, which has another clock."""
+        return self._stats.cadvisor_metrics(with_times=False)
+
     def _added(self, pod: Pod) -> None:
         if is_mirror(pod):
             return

@@ -213,10 +213,11 @@ class Stats:
         ]  # fmt: skip
         return "".join(_lines(metric, at_ms) for metric in metrics)
 
-    def cadvisor_metrics(self) -> str:
+    def cadvisor_metrics(self, *, with_times: bool = True) -> str:
         """``/metrics/cadvisor``."""
         metrics = cadvisor.container_metrics(self.pods(), self._process.now_ns, self._machine.hardware)
-        return "".join(_lines(metric, self._process.wall_ns() // 1_000_000, "") for metric in metrics)
+        at_ms = self._process.wall_ns() // 1_000_000 if with_times else None
+        return "".join(_lines(metric, at_ms, "") for metric in metrics)
 
 
 def _value(kind: str, use: ContainerUse | PodUse) -> str:
@@ -229,10 +230,11 @@ def _seconds(duration_ns: int) -> str:
     return f"{duration_ns / SECOND:.6f}"
 
 
-def _lines(metric: Metric, at_ms: int, stability: str = "[STABLE] ") -> str:
+def _lines(metric: Metric, at_ms: int | None, stability: str = "[STABLE] ") -> str:
     name, kind, text, samples = metric
+    time = "" if at_ms is None else f" {at_ms}"
     return f"# HELP {name} {stability}{text}\n# TYPE {name} {kind}\n" + "".join(
-        f"{name}{_labels(labels)} {value} {at_ms}\n" for labels, value in samples
+        f"{name}{_labels(labels)} {value}{time}\n" for labels, value in samples
     )
 
 

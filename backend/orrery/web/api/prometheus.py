@@ -13,13 +13,15 @@ from orrery.web.api.forwarding import branch_of
 def add(api: APIRouter, manager: RunManager) -> None:
     @api.get("/prometheus")
     async def targets(request: Request, branch: str = "") -> list[dict[str, object]]:
-        """A target for each component. All are at this server, with their own path."""
+        """A target for each component. Each kubelet has a second one, for its containers. All are at this
+        server, with their own path."""
         reply = await branch_of(manager, branch).connection.request(
             "GET", "/components", "", b"", person=str(person_of(request))
         )
         return [
             {"targets": [request.url.netloc], "labels": {
                 "__metrics_path__": f"/api/components/{quote(one['host'])}/{quote(one['name'])}/metrics",
-                "job": one["name"], "instance": one["host"], **({"__param_branch": branch} if branch else {}),
-            }} for one in orjson.loads(reply.body)
+                "job": page or one["name"], "instance": one["host"], **({"__param_branch": branch} if branch else {}),
+                **({"__param_page": page} if page else {}),
+            }} for one in orjson.loads(reply.body) for page in (("", "cadvisor") if one["name"] == "kubelet" else ("",))
         ]  # fmt: skip
