@@ -3,6 +3,9 @@
 # - snapshot-controller: creates the content of each snapshot
 # - csi-snapshotter: has the driver take the snapshot
 #
+# Apply it twice: the VolumeSnapshotClass at the end needs its definition, so the first time kubectl reports "no matches for kind".
+#
+#   kubectl apply -f examples/snapshots.yaml
 #   kubectl apply -f examples/snapshots.yaml
 ---
 apiVersion: apiextensions.k8s.io/v1
