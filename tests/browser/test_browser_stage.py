@@ -76,3 +76,15 @@ def test_messages_move_back_to_their_sender_when_time_runs_backward(stage: Stage
         return sum(track[0] - track[-1] > 0.5 for track in tracks if len(track) > 3)
 
     stage.wait("messages move back to their senders", lambda: went_back() >= 4, 60)
+
+
+def test_a_small_screen_shows_the_whole_decision_and_leads_to_the_rules_of_a_proxy(stage: Stage) -> None:
+    stage.page.set_viewport_size({"width": 1280, "height": 720})
+    stage.open()
+    stage.part("run-deployment").click()
+    stage.part("decision-summary").wait_for(timeout=60_000)
+    panel, decision = stage.part("inspector").bounding_box(), stage.part("decision-summary").bounding_box()
+    assert decision["y"] + decision["height"] < panel["y"] + panel["height"] - 48, "a note fits below it"
+    stage.part("component-worker-1/kube-proxy").click()
+    stage.part("look-inside").click()
+    stage.part("proxy-costs").wait_for()

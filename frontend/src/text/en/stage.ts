@@ -55,6 +55,7 @@ export const stage = {
   'truth.why.link': 'The link to the load balancer is cut: containers keep running, but no report gets through.',
   'truth.why.runtime': 'The container runtime does not work: no container can be started or stopped.',
 
+  'hostProblem.gpu': 'GPU broken',
   'hostProblem.full': 'disk full',
   'hostProblem.slow': 'disk +{time}',
   'hostProblem.lies': 'disk loses writes',

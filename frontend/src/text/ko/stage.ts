@@ -55,6 +55,7 @@ export const stage = {
   'truth.why.link': '로드 밸런서와의 링크가 끊어졌습니다. 컨테이너는 계속 실행되지만, 상태 보고가 전달되지 않습니다.',
   'truth.why.runtime': '컨테이너 런타임이 동작하지 않아 컨테이너를 시작하거나 종료할 수 없습니다.',
 
+  'hostProblem.gpu': 'GPU 고장',
   'hostProblem.full': '디스크 가득 참',
   'hostProblem.slow': '디스크 +{time}',
   'hostProblem.lies': '디스크 쓰기 유실',
