@@ -33,18 +33,18 @@ def test_the_first_restart_is_immediate_and_each_later_delay_is_twice_as_long() 
         until_ns = backoff.waits_until_ns("c", now_ns, now_ns)
         waits.append(0 if until_ns is None else (until_ns - now_ns) // SECOND)
         now_ns = until_ns or now_ns
-        backoff.lengthen("c", now_ns, now_ns)
+        backoff.increase("c", now_ns, now_ns)
         now_ns += SECOND
     assert waits == [0, 10, 20, 40, 80, 160, 300, 300]
 
 
 def test_the_back_off_is_reset_after_a_container_has_run_long_enough() -> None:
     backoff = Backoff()
-    backoff.lengthen("c", 0, 0)
-    backoff.lengthen("c", SECOND, SECOND)
+    backoff.increase("c", 0, 0)
+    backoff.increase("c", SECOND, SECOND)
     late_ns = 700 * SECOND
     assert backoff.waits_until_ns("c", late_ns, late_ns) is None
-    backoff.lengthen("c", late_ns, late_ns)
+    backoff.increase("c", late_ns, late_ns)
     assert backoff.current_ns("c") == 10 * SECOND
 
 

@@ -40,7 +40,7 @@ from orrery.raft import (
     VoteDecision,
     VoteRequest,
     VoteResponse,
-    founding,
+    bootstrap_changes,
 )
 from orrery.raft.checkers import RaftCheckers
 from orrery.raft.membership import ChangeKind, Transition
@@ -89,7 +89,7 @@ class Lab:
             self.start(name)
 
     def _found(self, disk: RaftDisk, first: tuple[str, ...]) -> None:
-        disk.entries = [Entry(number + 1, 1, change) for number, change in enumerate(founding(first))]
+        disk.entries = [Entry(number + 1, 1, change) for number, change in enumerate(bootstrap_changes(first))]
         disk.hard, disk.commit = HardState(1, ""), len(first)
 
     def join(self, name: str) -> None:

@@ -16,7 +16,7 @@ from orrery.raft import (
     Raft,
     RaftError,
     VoteRequest,
-    founding,
+    bootstrap_changes,
 )
 from orrery.raft.membership import ChangeKind, Transition, conf_after
 from orrery.raft.quorum import VoteTally, majority, quorum_index, reached
@@ -98,7 +98,7 @@ def test_a_single_change_can_use_a_joint_configuration(transition: Transition, j
 
 def test_the_first_changes_build_a_group_from_an_empty_configuration() -> None:
     made = ConfState()
-    for change in founding(("a", "b", "c")):
+    for change in bootstrap_changes(("a", "b", "c")):
         made = conf_after(made, change)
     assert made == conf("a b c")
 

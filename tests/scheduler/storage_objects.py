@@ -90,7 +90,9 @@ def a_driver(**spec: Any) -> Object:
     return {"kind": "CSIDriver", "metadata": {"name": DRIVER}, "spec": spec}
 
 
-def room(name: str, capacity: str | None, zone: str, most: str | None = None, storage_class: str = "fast") -> Object:
+def a_capacity(
+    name: str, capacity: str | None, zone: str, most: str | None = None, storage_class: str = "fast"
+) -> Object:
     """A CSIStorageCapacity for one zone."""
     found: Object = {
         "kind": "CSIStorageCapacity", "metadata": {"name": name, "namespace": "kube-system"},

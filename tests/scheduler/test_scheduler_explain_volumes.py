@@ -7,12 +7,12 @@ from scheduler_objects import Object, a_pod
 from storage_objects import (
     DRIVER,
     ZONE,
+    a_capacity,
     a_claim,
     a_class,
     a_csi_node,
     a_driver,
     a_volume,
-    room,
     using,
 )
 from test_scheduler_explain import lets_in, node
@@ -36,7 +36,7 @@ FULL: list[Object] = [
         ([a_claim(storage_class="slow"), a_class("slow", mode="Immediate")], "bind-claim"),
         ([a_claim(volume="gone")], "make-volume"),
         ([a_claim(), STATIC], "offer-volume"),
-        ([a_claim(), a_class(), a_driver(storageCapacity=True), room("r", "10Mi", "a")], "free-storage"),
+        ([a_claim(), a_class(), a_driver(storageCapacity=True), a_capacity("r", "10Mi", "a")], "free-storage"),
         ([a_claim(volume="pv"), a_volume("pv", handle="h"), a_driver(preventPodSchedulingIfMissing=True)],
          "install-driver"),
         (FULL, "attach-more"),

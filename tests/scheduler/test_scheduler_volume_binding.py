@@ -13,12 +13,12 @@ from scheduler_objects import FirstOf, Object, a_node, a_pod, scores
 from scheduler_world import World
 from storage_objects import (
     ZONE,
+    a_capacity,
     a_claim,
     a_class,
     a_csi_node,
     a_driver,
     a_volume,
-    room,
     storage_cache,
     storage_snapshot,
     using,
@@ -75,7 +75,8 @@ def test_a_node_can_use_volumes_of_its_zone_and_those_without_a_zone() -> None:
         # a 5Gi volume for 1Gi: one fifth is used; a 2Gi volume: half
         ([a_claim(), STATIC, a_volume("x", "5Gi", zone="a"), a_volume("y", "2Gi", zone="b")], [80, 50]),
         # dynamic provisioning: 1Gi of the free capacity that the driver reports
-        ([a_claim(), a_class(), a_driver(storageCapacity=True), room("r", "10Gi", "a"), room("s", "4Gi", "b")],
+        ([a_claim(), a_class(), a_driver(storageCapacity=True),
+          a_capacity("r", "10Gi", "a"), a_capacity("s", "4Gi", "b")],
          [90, 75]),
         # a driver without CSIStorageCapacity objects scores 0
         ([a_claim(), a_class()], [0, 0]),

@@ -57,13 +57,13 @@ class KindCache:
     shrinks when it is full of much older ones (``resizeCacheLocked`` in Kubernetes).
     """
 
-    __slots__ = ("_most", "_room", "listeners", "objects", "oldest", "unreadable", "window")
+    __slots__ = ("_capacity", "_most", "listeners", "objects", "oldest", "unreadable", "window")
 
     def __init__(self, most: int) -> None:
         self.objects: dict[str, Document] = {}
         self.window: deque[Change] = deque()
         self._most = most
-        self._room = min(MIN_WINDOW, most)
+        self._capacity = min(MIN_WINDOW, most)
         self.oldest = 0  # a watch may begin at this revision or a later one
         self.listeners: dict[int, Listener] = {}
         self.unreadable: dict[str, StatusError] = {}
@@ -74,7 +74,7 @@ class KindCache:
             self.objects.pop(change.key, None)
         else:
             self.objects[change.key] = change.obj
-        if len(self.window) >= self._room:
+        if len(self.window) >= self._capacity:
             self._make_room(change.time_ns)
         self.window.append(change)
         for listener in list(self.listeners.values()):
@@ -83,10 +83,10 @@ class KindCache:
     def _make_room(self, now_ns: int) -> None:
         window = self.window
         if now_ns - window[0].time_ns < FRESH_NS:
-            self._room = min(2 * self._room, self._most)
-        elif now_ns - window[-max(self._room // 4, 1)].time_ns > FRESH_NS:
-            self._room = max(self._room // 2, min(MIN_WINDOW, self._most))
-        while len(window) >= self._room:
+            self._capacity = min(2 * self._capacity, self._most)
+        elif now_ns - window[-max(self._capacity // 4, 1)].time_ns > FRESH_NS:
+            self._capacity = max(self._capacity // 2, min(MIN_WINDOW, self._most))
+        while len(window) >= self._capacity:
             self.oldest = window.popleft().revision
 
 

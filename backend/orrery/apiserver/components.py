@@ -25,7 +25,7 @@ async def serve(exchange: Exchange) -> ApiResponse:
         found.append(_component(name, "" if process is not None and process.alive else dial))
     found.append(_component("etcd-0", "" if await exchange.server.etcd_answers() else "context deadline exceeded"))
     if exchange.info.verb == "list":
-        return rendering.several(exchange, found, {})
+        return rendering.list_response(exchange, found, {})
     for one in found:
         if name_of(one) == exchange.info.name:
             return rendering.one(exchange, one)

@@ -84,7 +84,7 @@ async def delete_collection(exchange: Exchange) -> ApiResponse:
         except StatusError as error:
             if error.code != 404:
                 raise
-    return rendering.several(exchange, found, {"resourceVersion": str(page.revision)})
+    return rendering.list_response(exchange, found, {"resourceVersion": str(page.revision)})
 
 
 async def delete_named(

@@ -92,7 +92,7 @@ async def _from_cache(exchange: Exchange, chosen: ListSelection, revision: int) 
     items = cacher.listed(exchange.resource, chosen.namespace)
     if not chosen.everything:
         items = [item for item in items if chosen.matches(item)]
-    return rendering.several(exchange, items, {"resourceVersion": str(cacher.revision)})
+    return rendering.list_response(exchange, items, {"resourceVersion": str(cacher.revision)})
 
 
 async def _from_etcd(exchange: Exchange, chosen: ListSelection, revision: int, limit: int, token: str) -> ApiResponse:
@@ -112,7 +112,7 @@ async def _from_etcd(exchange: Exchange, chosen: ListSelection, revision: int, l
         metadata["continue"] = _token(revision, page.next_key, chosen.prefix)
         if chosen.everything:
             metadata["remainingItemCount"] = page.remaining
-    return rendering.several(exchange, items, metadata)
+    return rendering.list_response(exchange, items, metadata)
 
 
 async def _page(exchange: Exchange, chosen: ListSelection, revision: int, limit: int, start: bytes) -> Page:

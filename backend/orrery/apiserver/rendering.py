@@ -111,7 +111,7 @@ def one(exchange: Exchange, obj: Document, code: int = 200) -> ApiResponse:
     return ApiResponse(code, table(exchange, [obj], version))
 
 
-def several(exchange: Exchange, items: list[Document], metadata: dict[str, Any]) -> ApiResponse:
+def list_response(exchange: Exchange, items: list[Document], metadata: dict[str, Any]) -> ApiResponse:
     """The answer that carries a list."""
     form = form_of(exchange)
     resource = exchange.resource

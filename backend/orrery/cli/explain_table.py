@@ -138,13 +138,13 @@ class _Page:
             lines = _wrapped(what + ", ".join(which), INDENT) if which else ()
             yield from (click.style(line, dim=True) for line in lines)
 
-    def _fitting(self, plugins: list[str], nodes: Sequence[NodeVerdict], room: int) -> tuple[list[str], list[str]]:
+    def _fitting(self, plugins: list[str], nodes: Sequence[NodeVerdict], max_width: int) -> tuple[list[str], list[str]]:
         """The plugins that get columns; and those that do not, because every node passes them and the table would be
         too wide."""
         refusing = [each.plugin for node in nodes for each in node.filters if each.code not in ("Success", "Skip")]
         shown, passed = list(plugins), []
         for plugin in plugins:
-            if sum(2 + self._width(SHORT.get(each, each[:NAME_WIDTH])) for each in shown) <= room:
+            if sum(2 + self._width(SHORT.get(each, each[:NAME_WIDTH])) for each in shown) <= max_width:
                 break
             if plugin not in refusing:
                 shown.remove(plugin)
@@ -328,7 +328,7 @@ def _summary(decided_pods: Sequence[PodDecision], signs: Symbols, end: str) -> I
         yield f"{number:>4}  {key}  {_outcome(decided.decision, decided.pod, signs, WIDTH - key_width - 8, end)}"
 
 
-def _outcome(decision: Decision, pod: PodInfo, signs: Symbols, room: int, end: str) -> str:
+def _outcome(decision: Decision, pod: PodInfo, signs: Symbols, max_width: int, end: str) -> str:
     """The Pod's node; for a pending Pod the first fix."""
     if decision.selected is not None:
         return f"{pod.priority:>7,}  {signs.to} {click.style(decision.selected.removesuffix(end), fg='green')}"
@@ -337,7 +337,7 @@ def _outcome(decision: Decision, pod: PodInfo, signs: Symbols, room: int, end: s
         return f"{pod.priority:>7,}  {signs.to} {click.style(node.removesuffix(end), fg='yellow')}, evicting {victims}"
     advice = decision.fixes[0].sentence.replace(end, "") if decision.fixes else ""
     text = f"{pod.priority:>7,}  {signs.dash} {click.style('pending', fg='red')}"
-    return f"{text}  {_begun(advice, room - len('  1,000  - pending  '), signs)}".rstrip()
+    return f"{text}  {_begun(advice, max_width - len('  1,000  - pending  '), signs)}".rstrip()
 
 
 def _begun(text: str, width: int, signs: Symbols) -> str:

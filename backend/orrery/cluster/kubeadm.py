@@ -203,8 +203,8 @@ def _first_family(found: Field, warnings: list[str]) -> Field:
 
 def check_pod_subnet(found: Field, workers: int) -> IPv4Network:
     subnet = found.subnet()
-    room = 1 << (NODE_MASK - subnet.prefixlen) if subnet.prefixlen <= NODE_MASK else 0
-    if room <= workers:
+    max_nodes = 1 << (NODE_MASK - subnet.prefixlen) if subnet.prefixlen <= NODE_MASK else 0
+    if max_nodes <= workers:
         raise found.error(
             f"{subnet} has no /{NODE_MASK} for each of {workers} workers; use a larger one such as 10.244.0.0/16"
         )
@@ -263,7 +263,8 @@ def _components(document: Field, config: ClusterConfig, folder: Path | None) -> 
                 lifetime_ns = duration.span_ns(10 * MINUTE, 10 * YEAR_NS)
                 config = config.replace(signing_duration_ns=lifetime_ns, kubelet_certificate_ns=lifetime_ns)
         else:
-            config = scheduling.with_flags(scheduling.beside(arguments.get("config"), config, folder), arguments)
+            config = scheduling.with_config_file(arguments.get("config"), config, folder)
+            config = scheduling.with_flags(config, arguments)
         section.ignore("extraVolumes", "extraEnvs")
         section.done()
     dns = document.get("dns")

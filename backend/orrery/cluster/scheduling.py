@@ -40,8 +40,8 @@ _ELECTION = {
 }
 
 __all__ = [
-    "API_VERSION", "CONFIG_PATH", "KIND", "beside", "checked_document", "named_file", "of_cluster", "scheduler_config",
-    "second_scheduler", "with_flags", "with_plugins",
+    "API_VERSION", "CONFIG_PATH", "KIND", "checked_document", "named_file", "of_cluster", "scheduler_config",
+    "second_scheduler", "with_config_file", "with_flags", "with_plugins",
 ]  # fmt: skip
 
 
@@ -116,7 +116,7 @@ def named_file(found: Field, base: Path | None, files: Files = ()) -> dict[str, 
         raise found.error(f"in {path}: {error}") from None
 
 
-def beside(flag: Field | None, config: ClusterConfig, base: Path | None) -> ClusterConfig:
+def with_config_file(flag: Field | None, config: ClusterConfig, base: Path | None) -> ClusterConfig:
     """Apply kubeadm's flag ``config``: a path on the control planes, whose content must be available here."""
     if flag is None or config.scheduler is not None:
         return config

@@ -19,7 +19,7 @@ from orrery.machinery.objects import labels_of
 from orrery.machinery.resources import NODES
 from orrery.machinery.wire import StatusError
 from orrery.node import Machine
-from orrery.node.csi import SocketConnection, shared_socket, worded
+from orrery.node.csi import SocketConnection, grpc_error_text, shared_socket
 from orrery.node.csi_driver import DRIVER, csi_driver
 from orrery.node.csi_registrar import csi_registrar
 from orrery.node.programs import Launch, Program, account_client
@@ -88,7 +88,7 @@ def _driver(process: Process, machine: Machine, launch: Launch) -> Ask:
         try:
             return await line.call(kind, body, CALL_NS)
         except RpcError as error:
-            raise RpcError(worded(error)) from None
+            raise RpcError(grpc_error_text(error)) from None
 
     return ask
 

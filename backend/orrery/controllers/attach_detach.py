@@ -84,15 +84,15 @@ class AttachDetachController(Controller):
         volume = str(dig(new, "spec", "source", "persistentVolumeName", default=""))
         error = dig(new, "status", "attachError")
         if not dig(old, "status", "attached") and dig(new, "status", "attached"):
-            told = ("Normal", "SuccessfulAttachVolume", f'AttachVolume.Attach succeeded for volume "{volume}"')
+            pod_event = ("Normal", "SuccessfulAttachVolume", f'AttachVolume.Attach succeeded for volume "{volume}"')
         elif error is not None and error != dig(old, "status", "attachError"):
             why = f'AttachVolume.Attach failed for volume "{volume}" : {error["message"]}'
-            told = ("Warning", "FailedAttachVolume", why)
+            pod_event = ("Warning", "FailedAttachVolume", why)
         else:
             return
         for pod, used in self._wanted_attachments(str(dig(new, "spec", "nodeName", default=""))):
             if name_of(used) == volume:
-                self.recorder.event(pod, *told)
+                self.recorder.event(pod, *pod_event)
 
     def _attachment_deleted(self, attachment: Document) -> None:
         """Other nodes may be waiting for this volume."""

@@ -149,10 +149,10 @@ class DeploymentController(Controller):
     async def _recreate(self, key: str, deployment: Document, new: Document | None, old: list[Document]) -> None:
         if new is not None:
             deployment, new = await self._renew(deployment, new, old)
-        standing = [rs for rs in old if plan.replicas(rs) > 0]
-        for rs in standing:
+        with_replicas = [rs for rs in old if plan.replicas(rs) > 0]
+        for rs in with_replicas:
             await self._resize(key, deployment, rs, 0)
-        if standing or self._old_pods_run(deployment, new, old):
+        if with_replicas or self._old_pods_run(deployment, new, old):
             await self._update_rollout_status(deployment, new, old)
             return
         deployment, new = await self._ensure_new(key, deployment, new, old)

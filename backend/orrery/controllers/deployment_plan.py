@@ -165,8 +165,8 @@ def new_size(deployment: Document, sets: list[Document], new_replicas: int) -> i
     if not is_rolling(deployment):
         return wanted
     surge, _ = limits(deployment)
-    room = wanted + surge - total(sets)
-    return new_replicas if room <= 0 else new_replicas + min(room, wanted - new_replicas)
+    headroom = wanted + surge - total(sets)
+    return new_replicas if headroom <= 0 else new_replicas + min(headroom, wanted - new_replicas)
 
 
 def scale_down_old(deployment: Document, new: Document, old: list[Document]) -> dict[str, int]:

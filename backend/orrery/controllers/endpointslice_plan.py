@@ -114,9 +114,9 @@ def _change_group(
 
 
 def _fill(one: Document, left: list[Document]) -> None:
-    room = MAX_ENDPOINTS - len(one["endpoints"])
-    one["endpoints"] = [*one["endpoints"], *left[:room]]
-    del left[:room]
+    free_slots = MAX_ENDPOINTS - len(one["endpoints"])
+    one["endpoints"] = [*one["endpoints"], *left[:free_slots]]
+    del left[:free_slots]
 
 
 def hints(service: Mapping[str, Any], endpoint: Document) -> Document:

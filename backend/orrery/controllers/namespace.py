@@ -58,10 +58,10 @@ class NamespaceController(Controller):
             if there:
                 left[resource] = there
         if left or silent or errors:
-            told = ", ".join([*(f"{len(items)} {resource.plural}" for resource, items in left.items()), *silent])
+            listed = ", ".join([*(f"{len(items)} {resource.plural}" for resource, items in left.items()), *silent])
             self.acted(
                 key,
-                observed=localized("terminating, with {objects} left", "종료 중, 남은 것: {objects}", objects=told),
+                observed=localized("terminating, with {objects} left", "종료 중, 남은 것: {objects}", objects=listed),
                 difference=localized("it is not empty", "아직 비지 않음"),
                 actions=actions,
             )

@@ -96,7 +96,7 @@ def deletion_order(pods: list[Document], ranks: dict[str, int], now_ns: int) -> 
         return _before(one, other, now_ns)
 
     found = [_DeletionRank.of(pod, ranks.get(uid_of(pod), 0)) for pod in pods]
-    return [standing.pod for standing in sorted(found, key=cmp_to_key(compare))]
+    return [ranked.pod for ranked in sorted(found, key=cmp_to_key(compare))]
 
 
 class _DeletionRank(NamedTuple):

@@ -163,7 +163,7 @@ class EtcdMember:
 
     def _on_bit_flip(self, offset: int) -> None:
         """A bit of the database file flipped. bbolt maps the file into memory, so the keys change at once."""
-        self.machine.store.rot(offset)
+        self.machine.store.flip_bit(offset)
 
     def say(self, level: str, text: str) -> None:
         """Write a line to the member's log."""

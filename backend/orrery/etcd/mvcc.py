@@ -21,7 +21,7 @@ from typing import NamedTuple
 from orrery.etcd import encoding, errors, hashing
 from orrery.etcd import txn as txns
 from orrery.etcd.keys import SortedKeys
-from orrery.etcd.ranges import arranged, is_arranged
+from orrery.etcd.ranges import filtered_and_sorted, is_arranged
 from orrery.etcd.requests import (
     FROM_KEY,
     Compare,
@@ -120,7 +120,7 @@ class MvccStore:
         if request.count_only:
             return RangeResponse((), head, count, False)
         if is_arranged(request):
-            kvs = arranged(kvs, request)
+            kvs = filtered_and_sorted(kvs, request)
         answer = tuple(kvs)
         more = 0 < request.limit < len(answer)
         if more:
@@ -226,7 +226,7 @@ class MvccStore:
             self._history.append(tuple(self._pending))
             self._pending = []
 
-    def rot(self, place: int) -> bytes:
+    def flip_bit(self, place: int) -> bytes:
         """Flip a bit of some key's value, as a damaged disk would; returns the key. Only for faults."""
         keys = [key for key in self._keys if (kv := self.get(key)) is not None and kv.value]
         if not keys:

@@ -39,7 +39,7 @@ def is_arranged(request: Range) -> bool:
     )
 
 
-def arranged(kvs: Iterable[KeyValue], request: Range) -> list[KeyValue]:
+def filtered_and_sorted(kvs: Iterable[KeyValue], request: Range) -> list[KeyValue]:
     """The keys that pass the revision filters, in the requested order."""
     bounded = (
         request.min_mod_revision or request.max_mod_revision

@@ -123,8 +123,8 @@ def _implied(container: Document, host_network: bool) -> Document:
 def _requests_from_limits(resources: Document) -> Document:
     """Uses limits for the missing requests."""
     limits, requests = resources.get("limits") or {}, resources.get("requests") or {}
-    absent = {name: limit for name, limit in limits.items() if name not in requests}
-    return {**resources, "requests": {**requests, **absent}} if absent else resources
+    from_limits = {name: limit for name, limit in limits.items() if name not in requests}
+    return {**resources, "requests": {**requests, **from_limits}} if from_limits else resources
 
 
 def _host_port(port: Document) -> Document:

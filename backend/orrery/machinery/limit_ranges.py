@@ -37,7 +37,7 @@ def items_of(limit_ranges: Iterable[Object], kind: str) -> Iterator[Object]:
 
 def with_default_resources(pod: Object, limit_range: Object) -> Document:
     """The Pod with the default requests and limits of a LimitRange, and an annotation that says so."""
-    said: list[str] = []
+    notes: list[str] = []
     limits: dict[str, Any] = {}
     requests: dict[str, Any] = {}
     for item in items_of([limit_range], CONTAINER):
@@ -48,21 +48,21 @@ def with_default_resources(pod: Object, limit_range: Object) -> Document:
     spec = dict(pod["spec"])
     for field, word in (("containers", "container"), ("initContainers", "init container")):
         if spec.get(field):
-            spec[field] = [_filled(container, limits, requests, word, said) for container in spec[field]]
-    if not said:
+            spec[field] = [_filled(container, limits, requests, word, notes) for container in spec[field]]
+    if not notes:
         return pod if isinstance(pod, dict) else dict(pod)
-    text = f"LimitRanger plugin set: {'; '.join(said)}"
+    text = f"LimitRanger plugin set: {'; '.join(notes)}"
     return put({**pod, "spec": spec}, "metadata", "annotations", value={**annotations_of(pod), ANNOTATION: text})
 
 
-def _filled(container: Document, limits: Amounts, requests: Amounts, word: str, said: list[str]) -> Document:
+def _filled(container: Document, limits: Amounts, requests: Amounts, word: str, notes: list[str]) -> Document:
     resources = dict(container.get("resources") or {})
     for field, usual in (("requests", requests), ("limits", limits)):
         own = resources.get(field) or {}
         missing = {name: amount for name, amount in usual.items() if name not in own}
         if missing:
             resources[field] = {**own, **missing}
-            said.append(f"{', '.join(sorted(missing))} {field[:-1]} for {word} {container.get('name', '')}")
+            notes.append(f"{', '.join(sorted(missing))} {field[:-1]} for {word} {container.get('name', '')}")
     return {**container, "resources": resources}
 
 

@@ -197,8 +197,8 @@ def fitting(claim: Object, volumes: Iterable[Volume]) -> tuple[list[Volume], lis
 def attachment_name(volume: Object, node: str) -> str:
     """The name of the VolumeAttachment of a CSI driver's volume to a node (``csi_attacher.go``, getAttachmentName)."""
     csi = dig(volume, "spec", "csi") or {}
-    told = f"{csi.get('volumeHandle', '')}{csi.get('driver', '')}{node}"
-    return f"csi-{hashlib.sha256(told.encode()).hexdigest()}"
+    identity = f"{csi.get('volumeHandle', '')}{csi.get('driver', '')}{node}"
+    return f"csi-{hashlib.sha256(identity.encode()).hexdigest()}"
 
 
 def unique_name(driver: str, handle: str) -> str:

@@ -17,7 +17,9 @@ from collections.abc import Iterable, Sequence
 from orrery.node.images import CATALOGUE, ImageProfile, Reference, find
 from orrery.node.published import NAMES, NOT_OFFICIAL, VERSIONS, has_version
 
-_ABSENT = re.compile(r"does-?not-?exist|no-?such|non-?exist(?:ent|ing)|not-?found|missing|invalid|broken|wrong|typo")
+_NAMED_AS_MISSING = re.compile(
+    r"does-?not-?exist|no-?such|non-?exist(?:ent|ing)|not-?found|missing|invalid|broken|wrong|typo"
+)
 _REGISTRIES = (
     "docker.io", "registry.k8s.io", "k8s.gcr.io", "gcr.io", "ghcr.io", "quay.io", "public.ecr.aws", "mcr.microsoft.com",
     "registry.gitlab.com", "docker.elastic.co", "nvcr.io", "lscr.io", "us.gcr.io", "eu.gcr.io", "asia.gcr.io",
@@ -46,7 +48,7 @@ def why_missing(reference: Reference, catalogue: Sequence[ImageProfile] = CATALO
         return f'failed to do request: Head "{url}": dial tcp: lookup {reference.registry}: no such host'
     known = find(reference, catalogue)
     is_nobodys = known is None and (not unknown or _is_misspelt(reference))
-    if is_nobodys or _ABSENT.search(reference.repository.lower()):
+    if is_nobodys or _NAMED_AS_MISSING.search(reference.repository.lower()):
         if reference.registry != "docker.io":
             return f"{reference}: not found"
         return (
@@ -80,7 +82,7 @@ def _is_misspelt(reference: Reference) -> bool:
 
 def _has_tag(reference: Reference) -> bool:
     tag = reference.tag.lower()
-    if _ABSENT.search(tag) or _is_near(tag, ("latest",)):
+    if _NAMED_AS_MISSING.search(tag) or _is_near(tag, ("latest",)):
         return False
     if reference.name not in VERSIONS:
         return True

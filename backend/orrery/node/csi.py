@@ -136,7 +136,7 @@ class SocketConnection:
             self._channel.close()
 
 
-def worded(error: RpcError) -> str:
+def grpc_error_text(error: RpcError) -> str:
     """A driver's error in the format of a gRPC client."""
     if isinstance(error, RpcFailure):
         code, text = error.code, error.message

@@ -68,10 +68,10 @@ the driver applies it, `apply_change` puts it into effect on every member, and r
 (`raft.conf`). Only one change may be in progress, and none before the leader has committed an entry of its own term;
 `change_refusal` gives the reason. Several changes at once use a joint configuration, which the leader leaves by itself.
 A new member starts with `ConfState()` and learns the rest from the log, if it begins with the changes that created the
-group (`founding`), or from a snapshot. A removed leader leads until its removal is committed, then steps down. Members
-without a vote do not start elections. A removed member that does not know it cannot disturb the others: pre-vote makes
-them refuse while they hear their leader. Members have no priorities: who is elected is random, and `transfer` changes
-it.
+group (`bootstrap_changes`), or from a snapshot. A removed leader leads until its removal is committed, then steps down.
+Members without a vote do not start elections. A removed member that does not know it cannot disturb the others:
+pre-vote makes them refuse while they hear their leader. Members have no priorities: who is elected is random, and
+`transfer` changes it.
 
 The timings are etcd's defaults: a heartbeat every 100 ms, and an election timeout drawn from 1000-2000 ms. timing.py
 says which other settings are unstable.
@@ -84,7 +84,7 @@ Nothing here waits, and the package imports only the standard library.
 from orrery.raft.entries import Entry, HardState, RaftSnapshot
 from orrery.raft.errors import ConfError, RaftError
 from orrery.raft.log import RaftLog
-from orrery.raft.membership import ChangeKind, ConfChange, ConfChangeSingle, ConfState, founding
+from orrery.raft.membership import ChangeKind, ConfChange, ConfChangeSingle, ConfState, bootstrap_changes
 from orrery.raft.messages import (
     AppendEntries,
     AppendEntriesResponse,
@@ -142,7 +142,7 @@ __all__ = [
     "RaftTiming",
     "TransferRequest",
     "VoteRequest",
+    "bootstrap_changes",
     "disagreement",
-    "founding",
     "instabilities",
 ]

@@ -129,7 +129,7 @@ class Follower:
             # What precedes is committed and compacted, so it matches without a check.
             node.emit(AppendEntriesResponse(node.member, message.source, node.term, True, node.commit))
         else:
-            hint_index, hint_term = log.agreement(index, message.prev_term)
+            hint_index, hint_term = log.find_conflict_by_term(index, message.prev_term)
             node.emit(
                 AppendEntriesResponse(node.member, message.source, node.term, False, index, hint_index, hint_term)
             )

@@ -162,10 +162,10 @@ class Leader:
         progress.active = True
         log = self.node.log
         if not message.accepted:
-            agreement = message.hint_index
+            match_hint = message.hint_index
             if message.hint_term:
-                agreement, _ = log.agreement(message.hint_index, message.hint_term)
-            if progress.refused(message.index, agreement):
+                match_hint, _ = log.find_conflict_by_term(message.hint_index, message.hint_term)
+            if progress.refused(message.index, match_hint):
                 self._send.update(progress, now_ns)
             return
         if message.index > log.last_index:

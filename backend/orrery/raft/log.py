@@ -112,7 +112,7 @@ class RaftLog:
                 return position
         return len(entries)
 
-    def agreement(self, index: int, term: int) -> tuple[int, int]:
+    def find_conflict_by_term(self, index: int, term: int) -> tuple[int, int]:
         """The largest index up to `index` whose entry has a term of at most `term`, and that term.
 
         Leader and follower exchange this, so that finding the point where their logs match takes one step for each term

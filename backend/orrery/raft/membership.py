@@ -158,7 +158,7 @@ def _without(members: tuple[str, ...], member: str) -> tuple[str, ...]:
     return tuple(other for other in members if other != member)
 
 
-def founding(members: tuple[str, ...]) -> tuple[ConfChange, ...]:
+def bootstrap_changes(members: tuple[str, ...]) -> tuple[ConfChange, ...]:
     """The changes that create a group with these members: the first entries of its log, with term 1 and committed. As
     in etcd, a member that receives the log thereby learns the members."""
     return tuple(ConfChange((ConfChangeSingle("add-voter", member),)) for member in members)

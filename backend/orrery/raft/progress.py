@@ -77,8 +77,8 @@ class FollowerProgress:
             self.next = self.match + 1
         return advanced
 
-    def refused(self, index: int, agreement: int) -> bool:
-        """The entry at `index` did not match; the logs match at most up to `agreement`. False: an outdated response."""
+    def refused(self, index: int, match_hint: int) -> bool:
+        """The entry at `index` did not match; the logs match at most up to `match_hint`. False: a stale response."""
         if self.state == REPLICATING:
             if index <= self.match:
                 return False
@@ -86,7 +86,7 @@ class FollowerProgress:
             return True
         if self.state == SNAPSHOTTING or self.next - 1 != index:
             return False
-        self.next = max(min(index, agreement + 1), self.match + 1)
+        self.next = max(min(index, match_hint + 1), self.match + 1)
         self.paused = False
         return True
 

@@ -38,7 +38,7 @@ class RemoteLink(ProcessLink):
         self._remote_number = number
         self._loop = asyncio.get_running_loop()
         self._folder: Path | None = None
-        self._problem = self._told_problem = ""  # why the files cannot be written
+        self._problem = self._reported_problem = ""  # why the files cannot be written
         self._retry_s = 0.0
 
     def end(self) -> None:
@@ -78,8 +78,8 @@ class RemoteLink(ProcessLink):
             self.connection_lost(None)
             self._is_ended = True
             return
-        if self._problem != self._told_problem:
-            self._told_problem = self._problem
+        if self._problem != self._reported_problem:
+            self._reported_problem = self._problem
             self.on_news("problem", self._problem)
         if self._problem and monotonic() >= self._retry_s:
             self._retry_s = monotonic() + RETRY_S

@@ -134,8 +134,8 @@ def _decide(cycle: _Cycle, percentage: int) -> Decision:
     if search.broken:
         return _found(cycle, plan, search.verdicts, failed=True, nominated="", message=search.broken)
     if search.error is not None:
-        said = f'running "{search.error.plugin}" filter plugin: {", ".join(search.error.reasons)}'
-        return _found(cycle, plan, search.verdicts, failed=True, nominated="", message=said)
+        error_text = f'running "{search.error.plugin}" filter plugin: {", ".join(search.error.reasons)}'
+        return _found(cycle, plan, search.verdicts, failed=True, nominated="", message=error_text)
     return _choose(cycle, plan, search) if search.feasible else _nowhere(cycle, plan, search)
 
 

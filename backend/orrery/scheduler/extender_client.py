@@ -81,8 +81,8 @@ class ExtenderBinder(BindPlugin):
         reply = await self._client.ask(ExtenderRequest(extender, extender.bind_verb, body))
         if reply.error:
             return reply.error
-        said = reply.document if isinstance(reply.document, dict) else {}
-        error = next((str(value) for key, value in said.items() if key.lower() == "error" and value), "")
+        reply_body = reply.document if isinstance(reply.document, dict) else {}
+        error = next((str(value) for key, value in reply_body.items() if key.lower() == "error" and value), "")
         if error:
             return error
         pods = handle.watch(PODS)

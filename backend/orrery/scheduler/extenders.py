@@ -269,8 +269,8 @@ def _refusals(extender: ExtenderConfig, result: Mapping[str, Any], nodes: Sequen
     refused: dict[str, Status] = {}
     for node in nodes:
         code = Code.UNSCHEDULABLE_AND_UNRESOLVABLE if node.name in final else Code.UNSCHEDULABLE
-        said = final.get(node.name) or reasons.get(node.name) or f"node(s) were left out by {extender.url_prefix}"
-        refused[node.name] = Status(code, (str(said),), extender.url_prefix)
+        reason = final.get(node.name) or reasons.get(node.name) or f"node(s) were left out by {extender.url_prefix}"
+        refused[node.name] = Status(code, (str(reason),), extender.url_prefix)
     return refused
 
 

@@ -17,7 +17,7 @@ def replaced(config: ClusterConfig, words: tuple[str, ...], say: Callable[[str, 
     """Replaces aliases in the names of static Pods, up to a --. Calls ``say(alias, name)`` once for each alias."""
     names = {alias: host.name for host in config.control_planes for alias in host.aliases}
     found: list[str] = []
-    said: list[str] = []
+    suggested: list[str] = []
     for place, word in enumerate(words):
         if word == "--":
             return (*found, *words[place:])
@@ -28,7 +28,7 @@ def replaced(config: ClusterConfig, words: tuple[str, ...], say: Callable[[str, 
             found.append(word)
             continue
         found.append(f"{kind}{slash}{component}-{names[other]}")
-        if other not in said:
-            said.append(other)
+        if other not in suggested:
+            suggested.append(other)
             say(other, names[other])
     return tuple(found)

@@ -43,5 +43,5 @@ def add_error_answers(app: FastAPI) -> None:
         return Response(status_code=400)  # nobody gets it
 
     @app.exception_handler(Exception)
-    async def unforeseen(request: Request, error: Exception) -> Response:
+    async def internal_error(request: Request, error: Exception) -> Response:
         return _error(500, UNEXPECTED)

@@ -3,7 +3,7 @@ import { en } from '../text/en';
 import type { Protocol } from '../wire';
 import { hopOf } from './hops';
 
-const said = (protocol: Protocol, label: string, source: string, target: string) => {
+const hopFields = (protocol: Protocol, label: string, source: string, target: string) => {
   const hop = hopOf({ protocol, label }, { source, target });
   return [hop.key, hop.resource ? `${hop.resource}/${hop.object}` : hop.object, hop.answer];
 };
@@ -53,7 +53,7 @@ describe('the sentence for a message', () => {
     ['image', 'GET /v2/library/nginx/blobs/sha256:12', 'containerd', 'registry', 'hop.image.layer', 'library/nginx', null],
     ['image', '327680 bytes', 'registry', 'containerd', 'hop.image.bytes', '327680 bytes', null],
   ])('%s "%s" from %s to %s', (protocol, label, source, target, ...expected) => {
-    expect(said(protocol, label, source, target)).toEqual(expected);
+    expect(hopFields(protocol, label, source, target)).toEqual(expected);
   });
 
   it('has a sentence for unknown messages', () => {

@@ -36,7 +36,7 @@ function pass(ms: number): void {
   for (let spent = 0; spent < ms; spent += 50) store.frame(50);
 }
 
-const said = () => narrator.current.text;
+const narration = () => narrator.current.text;
 const mark = (id: number, kind: Mark['kind'], subject: string, args: Mark['args'] = {}, over: number[] = []): Mark => ({ id, kind, subject, args, over, t_ns: now + 10 * MS, flow: 0, prominent: true });
 const message = (id: number, source: string, target: string, protocol: MessageView['protocol'], label: string, tookMs = 400): MessageView =>
   ({ id, event: id, source, target, protocol, label, sent_ns: now + MS, arrives_ns: now + tookMs * MS, flow: 7, cause: 0, count: 1, quiet: false, kind: label });
@@ -53,64 +53,64 @@ beforeEach(() => {
 });
 
 it('reports an idle cluster only while nothing is broken', () => {
-  expect(said()).toContain('ready');
+  expect(narration()).toContain('ready');
   tell(6000, { records: [host('worker-1', false), down('worker-1')], pace: { focus: null } });
-  expect(said()).toBe('Host worker-1 is down.');
+  expect(narration()).toBe('Host worker-1 is down.');
   tell(6000, { records: [host('worker-1'), process('cp-1/etcd', 'crashed'), crashed('cp-1/etcd')], gone: [down('worker-1')], pace: { focus: null } });
-  expect(said()).toBe('etcd has no leader: writes must wait. (1 more problem)');
+  expect(narration()).toBe('etcd has no leader: writes must wait. (1 more problem)');
   tell(6000, { records: [process('cp-1/etcd')], gone: [crashed('cp-1/etcd')], pace: { focus: null } });
-  expect(said()).toContain('ready');
+  expect(narration()).toContain('ready');
 });
 
 it('says what the cluster cannot do at present', () => {
   const what = { en: 'Nobody schedules Pods', ko: 'Pod를 스케줄링하지 않습니다' };
   tell(6000, { records: [{ type: 'outage', id: 'outage/scheduler', kind: 'scheduler', what, why: what } as AnyRecord], pace: { focus: null } });
-  expect(said()).toBe(what.en);
+  expect(narration()).toBe(what.en);
 });
 
 it('reports a lost message at once, not as received', () => {
   const news = message(1, 'outside/load-balancer', 'worker-1/kubelet', 'watch', 'MODIFIED web-1');
   tell(200, { messages: [news] });
-  expect(said()).toBe('The load balancer forwards a watch event to kubelet: web-1 was modified.');
+  expect(narration()).toBe('The load balancer forwards a watch event to kubelet: web-1 was modified.');
   const lost: MessageOutcome = { message: 1, state: 'dropped', where: 'target', reason: 'the process is down', t_ns: now + 50 * MS, arrives_ns: null };
   tell(300, { outcomes: [lost] });
-  expect([said(), narrator.current.tone]).toEqual(['MODIFIED web-1 does not reach kubelet: the process is down.', 'bad']);
+  expect([narration(), narrator.current.tone]).toEqual(['MODIFIED web-1 does not reach kubelet: the process is down.', 'bad']);
 });
 
 it('says why a message is delayed until it arrives', () => {
   tell(200, { messages: [message(2, 'outside/load-balancer', 'worker-1/kubelet', 'watch', 'ADDED web-1')] });
   tell(300, { outcomes: [{ message: 2, state: 'delayed', where: 'target', reason: 'the receiver hangs', t_ns: now + 50 * MS, arrives_ns: null }] });
-  expect(said()).toBe('ADDED web-1 is delayed on its way to kubelet: the receiver hangs.');
+  expect(narration()).toBe('ADDED web-1 is delayed on its way to kubelet: the receiver hangs.');
   tell(400, { outcomes: [{ message: 2, state: 'delayed', where: 'target', reason: 'the receiver hangs', t_ns: now + 50 * MS, arrives_ns: now + 60 * MS }] });
-  expect(said()).not.toContain('held up');
+  expect(narration()).not.toContain('held up');
 });
 
 it('describes a command for a container with its sender and receiver', () => {
   tell(200, { messages: [message(3, 'cp-1/kube-apiserver', 'worker-1/kubelet', 'api', 'POST exec/default/web-1/nginx')] });
-  expect(said()).toBe('The API server on cp-1 asks the kubelet on worker-1 to run a command in Pod web-1.');
+  expect(narration()).toBe('The API server on cp-1 asks the kubelet on worker-1 to run a command in Pod web-1.');
 });
 
 it('keeps a sentence until it has been read, unless it is no longer true', () => {
   tell(200, { marks: [mark(1, 'fault', 'worker-1', { fault: 'crash-host' })], records: [host('worker-1', false), down('worker-1')] });
-  const told = said();
-  expect(told).toContain('worker-1 is down');
-  tell(readingMs(told) - 600, { messages: [message(4, 'cp-1/kube-apiserver', 'cp-1/etcd', 'etcd', 'Range web')] });
-  expect(said()).toBe(told);
+  const before = narration();
+  expect(before).toContain('worker-1 is down');
+  tell(readingMs(before) - 600, { messages: [message(4, 'cp-1/kube-apiserver', 'cp-1/etcd', 'etcd', 'Range web')] });
+  expect(narration()).toBe(before);
   tell(300, { marks: [mark(2, 'heal', 'worker-1', { fault: 'restart-host' }, [1])], records: [host('worker-1')], gone: [down('worker-1')] });
-  expect(said()).toBe('Host worker-1 boots again.');
+  expect(narration()).toBe('Host worker-1 boots again.');
 });
 
 it('does not show a past event for minutes', () => {
   tell(200, { marks: [mark(3, 'scale', 'default/web', { replicas: 5 })], records: [{ type: 'object', id: 'object/deployments/default/web', resource: 'deployments' } as AnyRecord] });
-  expect(said()).toBe('Scaling web to 5 replicas.');
+  expect(narration()).toBe('Scaling web to 5 replicas.');
   // Much real time passes, but hardly any virtual time.
   pass(12000);
-  expect(said()).toBe('The cluster is idle: only heartbeats and lease renewals.');
+  expect(narration()).toBe('The cluster is idle: only heartbeats and lease renewals.');
 });
 
 it('reports faults before other events', () => {
   tell(300, { marks: [mark(4, 'no-leader', 'cp-1/etcd'), mark(5, 'pod-running', 'default/web-1')], records: [raft('follower')] });
-  expect(said()).toBe('etcd has no leader: writes must wait.');
+  expect(narration()).toBe('etcd has no leader: writes must wait.');
 });
 
 it('allows more time for Korean syllables than for Latin letters', () => {

@@ -7,4 +7,4 @@ it.each([
   ['AppendEntries 41–42', 'AppendEntries 41–42'],
   ['GET nodes/worker-1', 'GET nodes/worker-1'],
   ['4174332 bytes', '4MiB'],
-])('labels %s as %s', (label, said) => expect(shortLabel(label)).toBe(said));
+])('labels %s as %s', (label, expected) => expect(shortLabel(label)).toBe(expected));

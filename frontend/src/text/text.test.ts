@@ -45,7 +45,7 @@ describe('singular and plural', () => {
     [0, '0 links are cut'],
     [1, '1 link is cut'],
     [12, '12 links are cut'],
-  ])('are chosen for %i', (count, said) => expect(fill('{count} {count|link is|links are} cut', { count })).toBe(said));
+  ])('are chosen for %i', (count, expected) => expect(fill('{count} {count|link is|links are} cut', { count })).toBe(expected));
 });
 
 interface Node {
@@ -95,7 +95,7 @@ describe('Korean particles', () => {
     ['etcd(cp-3)', '이/가', 'etcd(cp-3)이'],
     ['scheduler', '이/가', 'scheduler가'],
     ['로드 밸런서', '으로/로', '로드 밸런서로'],
-  ])('%s with %s is %s', (word, pair, said) => expect(withParticle(word, pair)).toBe(said));
+  ])('%s with %s is %s', (word, pair, expected) => expect(withParticle(word, pair)).toBe(expected));
 
   it('fit the words before them in a sentence from the server', () => {
     expect(withParticles('default/web-5(을/를) worker-3(으로/로) 옮김 (직접)')).toBe('default/web-5를 worker-3으로 옮김 (직접)');

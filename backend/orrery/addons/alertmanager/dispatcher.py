@@ -126,8 +126,8 @@ class Dispatcher:
         ):
             return True
         if firing or way.sends_resolved:
-            told = resolved if way.sends_resolved else []
-            if not await self._send(Notification(group, way, tuple(firing), tuple(told))):
+            to_resolve = resolved if way.sends_resolved else []
+            if not await self._send(Notification(group, way, tuple(firing), tuple(to_resolve))):
                 return False
         self._sent = {each: sent for each, sent in self._sent.items() if now_ns - sent.time_ns < _KEPT_NS}
         self._sent[log] = now

@@ -68,9 +68,9 @@ def _default(classes: list[Document]) -> Document | None:
 async def _validate(write: Write) -> None:
     if not write.obj.get("globalDefault"):
         return
-    standing = _default(write.exchange.server.cacher.listed(PRIORITYCLASSES))
-    if standing is not None and (write.operation == CREATE or name_of(standing) != name_of(write.obj)):
-        why = f"PriorityClass {name_of(standing)} is already marked as default. Only one default can exist"
+    default = _default(write.exchange.server.cacher.listed(PRIORITYCLASSES))
+    if default is not None and (write.operation == CREATE or name_of(default) != name_of(write.obj)):
+        why = f"PriorityClass {name_of(default)} is already marked as default. Only one default can exist"
         raise write.refusal(why)
 
 

@@ -126,9 +126,9 @@ def _etcd(repetitions: int, progress: Progress) -> Iterator[str]:
     before = measure.read_baseline(etcd_speed.BASELINE)
     rows = measure.beside_baseline(etcd_speed.FIGURES, figures, before)
     yield measure.table("etcd, compared with the first release", "now", "then", rows)
-    wish = measure.BenchRow(*etcd_speed.raft_tests_beside_target(figures, before), target=1)
+    target_row = measure.BenchRow(*etcd_speed.raft_tests_beside_target(figures, before), target=1)
     yield measure.table("Raft under random faults: tests per second, compared with the target",
-                        "this core", "wanted", [wish])  # fmt: skip
+                        "this core", "wanted", [target_row])  # fmt: skip
     try:
         progress.say("a real etcd of three members ...")
         real = etcd_real.measure_all()

@@ -240,16 +240,16 @@ class Checker:
         items = tree.children[0].children if tree.children else []
         given = self.each(items, names)
         cost = costs.NEW_LIST + sum(one.cost for one in given)
-        return Estimate(list_of(self.alike(given, items)), costs.bounded(cost), (len(items), len(items)))
+        return Estimate(list_of(self.common_type(given, items)), costs.bounded(cost), (len(items), len(items)))
 
     def _map_lit(self, tree: Any, names: Names) -> Estimate:
         parts = tree.children[0].children if tree.children else []
         keys, values = self.each(parts[::2], names), self.each(parts[1::2], names)
         cost = costs.NEW_MAP + sum(one.cost for one in (*keys, *values))
-        kind = map_of(self.alike(values, parts[1::2]), key=self.alike(keys, parts[::2]))
+        kind = map_of(self.common_type(values, parts[1::2]), key=self.common_type(keys, parts[::2]))
         return Estimate(kind, costs.bounded(cost), (len(keys), len(keys)))
 
-    def alike(self, given: Sequence[Estimate], trees: Sequence[Any]) -> CelType:
+    def common_type(self, given: Sequence[Estimate], trees: Sequence[Any]) -> CelType:
         """The common type of the items of a list or map."""
         kind = given[0].type if given else DYN
         for one, tree in zip(given, trees, strict=True):

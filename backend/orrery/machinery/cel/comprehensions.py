@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
-from orrery.machinery.cel.scope import Code, Scope, truth
+from orrery.machinery.cel.scope import Code, Scope, as_bool
 from orrery.machinery.cel.values import CelError, TooExpensive
 
 MACROS = (
@@ -53,7 +53,7 @@ def _quantified(decisive: bool) -> Callable[[Items, list[Code]], Any]:
         failed: CelError | None = None
         for _, scope in items:
             try:
-                if truth(body[0](scope)) is decisive:
+                if as_bool(body[0](scope)) is decisive:
                     return decisive
             except TooExpensive:
                 raise
@@ -69,7 +69,7 @@ def _quantified(decisive: bool) -> Callable[[Items, list[Code]], Any]:
 def _mapped(items: Items, body: list[Code]) -> list[Any]:
     if len(body) == 1:
         return [body[0](scope) for _, scope in items]
-    return [body[1](scope) for _, scope in items if truth(body[0](scope))]
+    return [body[1](scope) for _, scope in items if as_bool(body[0](scope))]
 
 
 def _sorted(items: Items, body: list[Code]) -> list[Any]:
@@ -82,13 +82,13 @@ def _sorted(items: Items, body: list[Code]) -> list[Any]:
 _FINISHERS: dict[str, Callable[[Items, list[Code]], Any]] = {
     "all": _quantified(decisive=False),
     "exists": _quantified(decisive=True),
-    "exists_one": lambda items, body: sum(truth(body[0](scope)) for _, scope in items) == 1,
-    "existsOne": lambda items, body: sum(truth(body[0](scope)) for _, scope in items) == 1,
-    "filter": lambda items, body: [item for item, scope in items if truth(body[0](scope))],
+    "exists_one": lambda items, body: sum(as_bool(body[0](scope)) for _, scope in items) == 1,
+    "existsOne": lambda items, body: sum(as_bool(body[0](scope)) for _, scope in items) == 1,
+    "filter": lambda items, body: [item for item, scope in items if as_bool(body[0](scope))],
     "map": _mapped,
     "transformList": _mapped,
     "transformMap": lambda items, body: {
-        key: body[-1](scope) for key, scope in items if len(body) == 1 or truth(body[0](scope))
+        key: body[-1](scope) for key, scope in items if len(body) == 1 or as_bool(body[0](scope))
     },
     "sortBy": _sorted,
 }

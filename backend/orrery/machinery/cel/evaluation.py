@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Any
 from orrery.machinery.cel.comprehensions import MACROS, comprehension, variables
 from orrery.machinery.cel.functions import call_function, call_method, is_namespace
 from orrery.machinery.cel.operators import RELATIONS, calculate
-from orrery.machinery.cel.scope import CALL_LIMIT, Code, Scope, truth
+from orrery.machinery.cel.scope import CALL_LIMIT, Code, Scope, as_bool
 from orrery.machinery.cel.syntax import OPTIONAL, parse, text_value
 from orrery.machinery.cel.values import ABSENT, TYPES, CelError, Optional, TooExpensive, Type, Uint, is_number
 
@@ -67,7 +67,7 @@ def _on_levels(build: Callable[[Tree[Any]], Code]) -> Callable[[Tree[Any]], Code
 
 def _conditional(tree: Tree[Any]) -> Code:
     condition, yes, no = (_compile(child) for child in tree.children)
-    return lambda scope: yes(scope) if truth(condition(scope)) else no(scope)
+    return lambda scope: yes(scope) if as_bool(condition(scope)) else no(scope)
 
 
 def _logical(decisive: bool) -> Callable[[Tree[Any]], Code]:
@@ -78,15 +78,15 @@ def _logical(decisive: bool) -> Callable[[Tree[Any]], Code]:
 
         def code(scope: Scope) -> bool:
             try:
-                if truth(left(scope)) is decisive:
+                if as_bool(left(scope)) is decisive:
                     return decisive
             except TooExpensive:
                 raise
             except CelError:
-                if truth(right(scope)) is decisive:
+                if as_bool(right(scope)) is decisive:
                     return decisive
                 raise
-            return truth(right(scope))
+            return as_bool(right(scope))
 
         return code
 
@@ -120,7 +120,7 @@ def _arithmetic(tree: Tree[Any]) -> Code:
 def _unary(tree: Tree[Any]) -> Code:
     sign, inner = tree.children[0].data, _compile(tree.children[1])
     if sign == "unary_not":
-        return lambda scope: not truth(inner(scope))
+        return lambda scope: not as_bool(inner(scope))
 
     def negative(scope: Scope) -> Any:
         value = inner(scope)

@@ -34,7 +34,7 @@ class Scope:
 Code = Callable[[Scope], Any]
 
 
-def truth(value: Any) -> bool:
+def as_bool(value: Any) -> bool:
     """The value, which must be a boolean."""
     if isinstance(value, bool):
         return value

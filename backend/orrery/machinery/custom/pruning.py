@@ -55,10 +55,10 @@ def defaulted(value: Any, schema: Schema) -> Any:
     properties, additional = schema.get("properties") or {}, schema.get("additionalProperties")
     result = dict(value)
     for key, inner in properties.items():
-        absent = key not in result or (result[key] is None and not inner.get("nullable"))
-        if absent and "default" in inner:
+        is_unset = key not in result or (result[key] is None and not inner.get("nullable"))
+        if is_unset and "default" in inner:
             result[key] = deep_copy(inner["default"])
-        elif absent and key in result:
+        elif is_unset and key in result:
             del result[key]
     for key, item in result.items():
         inner = properties.get(key, additional)

@@ -90,21 +90,21 @@ class RuleChecker:
                 return
             else:
                 names = {**names, "oldSelf": self._converted(old)}
-        said, shown = str(rule.get("message") or "").strip(), f'"{self._kind}": '
+        own_text, shown = str(rule.get("message") or "").strip(), f'"{self._kind}": '
         try:
             if program(text).evaluate(names, spent) is True:
                 return
-            why = _message(rule, names) or said or f"failed rule: {text}"
+            why = _message(rule, names) or own_text or f"failed rule: {text}"
             shown = "" if isinstance(value, dict | list) else f"{ordered_json(value)}: "
         except TooExpensive as error:
             why = f"'{error}': no further validation rules will be run due to call cost exceeds limit for rule: "
-            why += said or text
+            why += own_text or text
         except CelError as error:
             if str(error).startswith("no such overload"):
                 why = f"'{error}': call arguments did not match a supported operator, function or macro signature for "
-                why += f"rule: {said or text}"
+                why += f"rule: {own_text or text}"
             else:
-                why = f"{error} evaluating rule: {said or text}"
+                why = f"{error} evaluating rule: {own_text or text}"
         reason = str(rule.get("reason") or "FieldValueInvalid")
         shown = shown if reason in ("FieldValueInvalid", "FieldValueDuplicate") else ""
         where = f"{path}{rule.get('fieldPath') or ''}".removeprefix(".")

@@ -153,7 +153,7 @@ def _count_containers(pod: Mapping[str, Any], sidecars: list[Any], tally: _Tally
     for status in dig(pod, "status", "initContainerStatuses", default=()):
         if status.get("name") in sidecars:
             tally.count(status)
-    running = told = False
+    running = has_failed = False
     before = tally.reason
     for status in reversed(dig(pod, "status", "containerStatuses", default=())):
         tally.count(status)
@@ -163,11 +163,11 @@ def _count_containers(pod: Mapping[str, Any], sidecars: list[Any], tally: _Tally
             tally.reason = waiting["reason"]
         elif terminated is not None:
             ended = _end_of(terminated)
-            tally.reason = tally.reason if ended == "Completed" and told else ended
+            tally.reason = tally.reason if ended == "Completed" and has_failed else ended
         elif status.get("ready") and state.get("running") is not None:
             running = True
             tally.ready += 1
-        told = told or tally.reason not in ("Completed", before)  # one failure does not hide another
+        has_failed = has_failed or tally.reason not in ("Completed", before)  # one failure does not hide another
     if tally.reason == "Completed" and running:
         tally.reason = "Running" if condition_is_true(pod, "Ready") else "NotReady"
 

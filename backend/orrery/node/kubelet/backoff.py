@@ -31,7 +31,7 @@ class Backoff:
         until_ns = since_ns + entry[0]
         return until_ns if now_ns < until_ns else None
 
-    def lengthen(self, key: str, since_ns: int, now_ns: int) -> None:
+    def increase(self, key: str, since_ns: int, now_ns: int) -> None:
         """Doubles the key's back-off, or starts it."""
         entry = self._entries.get(key)
         if entry is None or self._expired(entry[1], since_ns):

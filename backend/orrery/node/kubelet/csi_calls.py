@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from typing import Any, NamedTuple
 
 from orrery.kernel import RpcError
-from orrery.node.csi import worded
+from orrery.node.csi import grpc_error_text
 from orrery.node.kubelet.plugins import NotRegistered, Plugins
 
 
@@ -59,5 +59,5 @@ async def call_driver(plugins: Plugins, driver: str, step: CsiStep, volume: str,
             f'{step.title} for volume "{volume}" : kubernetes.io/csi: {step.missing}: {error}'
         ) from None
     except RpcError as error:
-        why = f"kubernetes.io/csi: {lead}: {worded(error)}" if lead else worded(error)
+        why = f"kubernetes.io/csi: {lead}: {grpc_error_text(error)}" if lead else grpc_error_text(error)
         raise CsiCallFailed(f'{step.title} for volume "{volume}" : {why}') from None

@@ -70,7 +70,7 @@ class Mounts:
             await self._read(pod, uid, quiet)
         except NotMounted as error:
             now_ns = self._api.process.now_ns
-            self._failures.lengthen(uid, now_ns, now_ns)
+            self._failures.increase(uid, now_ns, now_ns)
             error.retry_ns = self._failures.current_ns(uid)
             raise
         self._failures.forget(uid)

@@ -92,7 +92,7 @@ class Prober:
                 self._forget(container_id)
         self._containers[uid] = running
 
-    def hurry(self, uid: str) -> None:
+    def probe_now(self, uid: str) -> None:
         """The Pod's status is reported: containers that are not ready yet are probed at once."""
         for container_id in self._containers.get(uid, ()):
             if container_id in self._unready:
@@ -145,7 +145,7 @@ class Prober:
             await self._pause(status.id, probe, period_ns)
 
     async def _pause(self, container_id: str, probe: str, period_ns: int) -> None:
-        """Waits for the next period. Until a container is ready, ``hurry`` ends this."""
+        """Waits for the next period. Until a container is ready, ``probe_now`` ends this."""
         if probe != "readiness" or self.verdicts.get((container_id, probe)):
             await sleep(period_ns)
             return
@@ -261,8 +261,8 @@ class Prober:
 
         def reply(code: int | None) -> None:
             codes.append(code)
-            said = "refused" if codes[0] is None else str(codes[0]) if method == "GET" else "accepted"
-            answer = network.make(there, process.id, "probe", said, None, True, "response", call)
+            outcome = "refused" if codes[0] is None else str(codes[0]) if method == "GET" else "accepted"
+            answer = network.make(there, process.id, "probe", outcome, None, True, "response", call)
             network.post(host, host, answer, answered)
 
         def answered(answer: Message, _: Host) -> None:

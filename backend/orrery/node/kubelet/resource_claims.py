@@ -25,7 +25,7 @@ from orrery.machinery.resource_claims import (
 )
 from orrery.machinery.resources import RESOURCECLAIMS, RESOURCESLICES
 from orrery.machinery.wire import StatusError
-from orrery.node.csi import SocketConnection, worded
+from orrery.node.csi import SocketConnection, grpc_error_text
 from orrery.node.kubelet.view import Container, Pod
 
 CALL_NS = 45 * SECOND
@@ -146,7 +146,7 @@ class ResourceClaims:
         try:
             answer = await self._driver(driver).call(kind, {"claims": [*claims.values()]}, CALL_NS)
         except RpcError as error:
-            raise ClaimProblem(f"{kind}: {worded(error)}") from None
+            raise ClaimProblem(f"{kind}: {grpc_error_text(error)}") from None
         for uid, result in answer["claims"].items():
             if result.get("error"):
                 raise ClaimProblem(f"{kind} failed for ResourceClaim {claims[uid]['name']}: {result['error']}")

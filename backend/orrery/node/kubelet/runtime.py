@@ -21,7 +21,7 @@ _DOWN_AFTER_NS = 30 * SECOND
 _CALL_TIMEOUT_NS = 120 * SECOND
 
 # Names of the runtime's events in the kubelet's log; others are not logged.
-_TOLD = {
+_LOGGED_TYPES = {
     "CONTAINER_STARTED_EVENT": "ContainerStarted",
     "CONTAINER_STOPPED_EVENT": "ContainerDied",
     "CONTAINER_DELETED_EVENT": "ContainerRemoved",
@@ -150,10 +150,10 @@ class Runtime:
         self._events += 1
         before = self.pod(event.pod_uid)
         self._put(event.pod_uid, PodRuntime(event.sandboxes, event.containers))
-        told = _TOLD.get(event.type)
+        logged_type = _LOGGED_TYPES.get(event.type)
         known = (*event.sandboxes, *before.sandboxes)
-        if told is not None and known:
-            news = f'{{"ID":"{event.pod_uid}","Type":"{told}","Data":"{event.container_id}"}}'
+        if logged_type is not None and known:
+            news = f'{{"ID":"{event.pod_uid}","Type":"{logged_type}","Data":"{event.container_id}"}}'
             self._process.log(f'"SyncLoop (PLEG): event for pod" pod="{known[0].pod}" event={news}')
 
     def _put(self, uid: str, new: PodRuntime) -> None:

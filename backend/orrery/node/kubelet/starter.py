@@ -153,7 +153,7 @@ class Starter:
         key, now_ns = f"{uid_of(pod)}/{name}/{last.image}", self._process.wall_ns()
         until_ns = self._crashes.waits_until_ns(key, last.finished_ns, now_ns)
         if until_ns is None:
-            self._crashes.lengthen(key, last.finished_ns, now_ns)
+            self._crashes.increase(key, last.finished_ns, now_ns)
             return
         title = _title(pod)
         self._record(
@@ -215,7 +215,7 @@ class Starter:
             self._record(pod, container, "Warning", "Failed", "Error: ErrImagePull")
             at_ns = self._process.now_ns
             self._failures[key] = (at_ns, text)
-            self._pulls.lengthen(key, at_ns, at_ns)
+            self._pulls.increase(key, at_ns, at_ns)
             raise NotStarted("ErrImagePull", text, at_ns) from None
         self._failures.pop(key, None)
         took, waited = go_duration(_rounded(pulled.took_ns)), go_duration(_rounded(pulled.waited_ns))

@@ -45,7 +45,7 @@ class PodRuntime:
         return mine[-2] if len(mine) > 1 else None
 
     @property
-    def remains(self) -> list[ContainerStatus]:
+    def superseded(self) -> list[ContainerStatus]:
         """Ended containers that a later one of the same name has ended after, too."""
         ended = sorted((c for c in self.containers if c.state == EXITED), key=lambda c: (c.attempt, c.created_ns))
         newest = {c.name: c.id for c in ended}

@@ -55,7 +55,7 @@ class VolumeManager:
         self._node = node
         self._claims = VolumeClaims(api, node, labels)
         self._ready: dict[str, None] = {}  # UIDs of Pods whose volumes are all set up
-        self._recalled: dict[str, None] = {}  # UIDs of Pods whose volumes are being looked for after a restart
+        self._reconstructed: dict[str, None] = {}  # UIDs of Pods whose volumes are being looked for after a restart
         self._mounted: dict[str, dict[str, _Mounted]] = {}  # possibly mounted volumes, by the Pod's UID and the volume
         self._turns: dict[str, Event] = {}  # by folder: in progress
         self._failures = Backoff(RETRY_FIRST_NS, MAX_RETRY_NS)
@@ -107,12 +107,12 @@ class VolumeManager:
                 text = f'MountVolume.SetUp succeeded for volume \\"{name}\\"'
                 self._process.log(f'"{text}" pod="{key_of(pod)}"')
 
-    def recall(self, pod: Pod) -> None:
+    def reconstruct(self, pod: Pod) -> None:
         """Finds out where the volumes of a Pod are that ran before this kubelet started."""
         uid = uid_of(pod)
-        if uid in self._ready or uid in self._recalled or not any(True for _ in claims_of(pod)):
+        if uid in self._ready or uid in self._reconstructed or not any(True for _ in claims_of(pod)):
             return
-        self._recalled[uid] = None
+        self._reconstructed[uid] = None
 
         async def look() -> None:
             try:
@@ -120,7 +120,7 @@ class VolumeManager:
             except NotMounted as error:
                 self._process.log(f'"Unable to find volumes of a running pod" pod="{key_of(pod)}" err="{error}"')
             finally:
-                del self._recalled[uid]
+                del self._reconstructed[uid]
 
         self._process.spawn(look(), name=f"volumes of {key_of(pod)}")
 
@@ -161,7 +161,7 @@ class VolumeManager:
             await call_driver(self._plugins, mounted.driver, step, mounted.volume, body)
         except CsiCallFailed as error:
             now_ns = self._process.now_ns
-            self._failures.lengthen(key, now_ns, now_ns)
+            self._failures.increase(key, now_ns, now_ns)
             raise NotMounted(str(error), self._failures.current_ns(key)) from None
         self._failures.forget(key)
 

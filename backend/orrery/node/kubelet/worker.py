@@ -211,7 +211,7 @@ class PodWorker:
             await self._tidy(runtime)
             await self._act(actions, kubelet.runtime.pod(self.uid))
             kubelet.mounts.refresh(self.pod, runtime.running)
-            kubelet.volumes.recall(self.pod)
+            kubelet.volumes.reconstruct(self.pod)
         except NotStarted as stop:
             retry_ns = stop.retry_ns or self._process.now_ns + _ERROR_BACKOFF_NS
             self._not_before_ns = self._process.now_ns + _AFTER_ERROR_NS
@@ -224,7 +224,7 @@ class PodWorker:
 
     async def _tidy(self, runtime: PodRuntime) -> None:
         """Removes all ended containers but the last one of each name, and the sandboxes that this empties."""
-        for container in runtime.remains:
+        for container in runtime.superseded:
             await self._kubelet.runtime.call("RemoveContainer", container_id=container.id)
         left = self._kubelet.runtime.pod(self.uid)
         for sandbox in left.sandboxes:
@@ -345,7 +345,7 @@ class PodWorker:
             self._count_start()
         held = is_terminal(status) and not is_terminal(known) and bool(runtime.running)
         self._kubelet.statuses.set(self.pod, _with_phase(status, known.get("phase")) if held else status)
-        self._kubelet.prober.hurry(self.uid)
+        self._kubelet.prober.probe_now(self.uid)
         return status
 
     def _count_start(self) -> None:

@@ -297,14 +297,14 @@ class ContainerFiles:
             return DENIED
         if not append and not isinstance(text, Zeros) and len(text) > MAX_FILE:
             return NO_SPACE
-        if problem := self._room(folder, size_of(text) - (0 if append else size_of(known))):
+        if problem := self._reserve_space(folder, size_of(text) - (0 if append else size_of(known))):
             return problem
         folder[rest] = ((known or "") + text)[-MAX_CHARACTERS:] if append else text
         if known is None:
             self._adopt(folder, rest, parent, 0o644)
         return ""
 
-    def _room(self, folder: Folder, more: int) -> str:
+    def _reserve_space(self, folder: Folder, more: int) -> str:
         """Takes space for that many bytes more; returns the error message, or ""."""
         if folder.in_memory:
             if folder.limit_bytes and folder.size_bytes + more > folder.limit_bytes:

@@ -185,8 +185,8 @@ class PodCreations:
             found[at.number] = at.event
             at = at.before
         self._add_answers(found)
-        for number, told, who in ((6, 7, "kube-scheduler"), (11, 12, "kubelet")):
-            call = getattr(found.get(told), "call", 0)
+        for number, notified, who in ((6, 7, "kube-scheduler"), (11, 12, "kubelet")):
+            call = getattr(found.get(notified), "call", 0)
             opening = next((m for m in self._opened(call) if component(m.source) == who), None)
             if opening is not None:
                 found[number] = opening

@@ -25,9 +25,9 @@ def _saved(run: SceneRun) -> dict[str, bytes]:
 
 def _status(run: SceneRun) -> bool:
     """Whether the file's revision is at least that of the ConfigMap."""
-    told = orjson.loads(output(run, "status"))
+    status = orjson.loads(output(run, "status"))
     made = state.stored(run, CONFIGMAPS, "kept")
-    return made is not None and told["totalKey"] > 50 and told["totalSize"] % 4096 == 0
+    return made is not None and status["totalKey"] > 50 and status["totalSize"] % 4096 == 0
 
 
 def _hashes_agree(run: SceneRun) -> bool:

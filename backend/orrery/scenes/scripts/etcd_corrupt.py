@@ -37,8 +37,8 @@ def _flip(run: SceneRun) -> None:
 
 def _is_found(run: SceneRun) -> bool:
     """Whether every member knows which one has different keys."""
-    told = trace.events(run, EtcdAlarm, alarm="CORRUPT", of=run.notes["member"])
-    return {event.member for event in told if event.raised} == {*state.components(run, "etcd")}
+    alarms = trace.events(run, EtcdAlarm, alarm="CORRUPT", of=run.notes["member"])
+    return {event.member for event in alarms if event.raised} == {*state.components(run, "etcd")}
 
 
 def _types(what: str, line: str, *, there: bool = False) -> tuple[Step, ...]:

@@ -26,8 +26,8 @@ def _heal(run: SceneRun) -> None:
 
 
 def _stepped_down(run: SceneRun) -> bool:
-    told = trace.events(run, RaftStateChanged, member=run.notes["leader"])
-    return bool(told) and told[-1].role != "leader"
+    changes = trace.events(run, RaftStateChanged, member=run.notes["leader"])
+    return bool(changes) and changes[-1].role != "leader"
 
 
 def _another_leads(run: SceneRun) -> bool:

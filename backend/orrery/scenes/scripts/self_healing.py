@@ -25,8 +25,8 @@ def _healed(run: SceneRun) -> bool:
 
 def _reconciliation(run: SceneRun) -> Reconciled | None:
     """The ReplicaSet controller's last reconciliation."""
-    told = trace.events(run, Reconciled)
-    return next((event for event in told if "phoenix" in event.key and event.controller == "replicaset"), None)
+    found = trace.events(run, Reconciled)
+    return next((event for event in found if "phoenix" in event.key and event.controller == "replicaset"), None)
 
 
 def _begin(run: SceneRun) -> None:
@@ -35,8 +35,8 @@ def _begin(run: SceneRun) -> None:
 
 
 def _whole(run: SceneRun) -> bool:
-    told = _reconciliation(run)
-    return told is not None and bool(told.observed) and bool(told.difference) and len(told.actions) == 1
+    found = _reconciliation(run)
+    return found is not None and bool(found.observed) and bool(found.difference) and len(found.actions) == 1
 
 
 SCENE = Scene(

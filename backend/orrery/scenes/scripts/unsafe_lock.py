@@ -32,7 +32,7 @@ def _host(run: SceneRun, who: str) -> str:
     return state.workers(run)[("A", "B").index(who)]
 
 
-def _told(note: str) -> Wait:
+def _answered(note: str) -> Wait:
     return Wait(f"{note} is answered", lambda run: finished(run, note), 30 * SECOND)
 
 
@@ -50,21 +50,21 @@ def _locks(who: str) -> tuple[Step, ...]:
 
     take = f'create("{LOCK}") = "0"\\n\\nput {LOCK} {who} --lease={{lease{who}}}\\n\\n\\n'
     return (
-        _types(who, f"{who} grant", f"lease grant {TTL_S}"), _told(f"{who} grant"),
+        _types(who, f"{who} grant", f"lease grant {TTL_S}"), _answered(f"{who} grant"),
         Do("note the lease", note_lease),
         _types(who, f"{who} keep", f"lease keep-alive {{lease{who}}}"),
-        _types(who, f"{who} lock", "txn", take), _told(f"{who} lock"),
+        _types(who, f"{who} lock", "txn", take), _answered(f"{who} lock"),
         Expect(f"{who} has the lock", lambda run: output(run, f"{who} lock").startswith("SUCCESS")),
-        _types(who, f"{who} token", f"get {LOCK} -w fields"), _told(f"{who} token"),
+        _types(who, f"{who} token", f"get {LOCK} -w fields"), _answered(f"{who} token"),
         Do("note the lock's revision", note_token),
     )
 
 
 def _writes(who: str, note: str, *, fenced: bool) -> tuple[Step, ...]:
     if not fenced:
-        return (_types(who, note, f"put {DATA} {who}"), _told(note))
+        return (_types(who, note, f"put {DATA} {who}"), _answered(note))
     guarded = f'mod("{LOCK}") = "{{token{who}}}"\\n\\nput {DATA} {who}\\n\\n\\n'
-    return (_types(who, note, "txn", guarded), _told(note))
+    return (_types(who, note, "txn", guarded), _answered(note))
 
 
 def _story(run: SceneRun, wanted: str) -> list[str]:

@@ -195,8 +195,8 @@ class _Filter(FilterColumn):
         for rule, bad in zip(reversed(self.rules.rules), reversed(over), strict=True):
             codes = np.where(bad, refused, 0).astype(np.int16)
             codes[0] = no_label
-            told = codes.take(rule.codes)
-            found = np.where(told != 0, told, found)
+            rule_codes = codes.take(rule.codes)
+            found = np.where(rule_codes != 0, rule_codes, found)
         return found
 
 

@@ -116,8 +116,8 @@ class OfflineCluster:
     def release(self) -> Release | None:
         """The Kubernetes release of the newest kubelet, which is never newer than the control plane. None if no Node
         has one."""
-        said = (release_of(str(dig(node, "status", "nodeInfo", "kubeletVersion") or "")) for node in self.nodes)
-        return max((release for release in said if release is not None), default=None)
+        releases = (release_of(str(dig(node, "status", "nodeInfo", "kubeletVersion") or "")) for node in self.nodes)
+        return max((release for release in releases if release is not None), default=None)
 
     @property
     def pods(self) -> list[Object]:

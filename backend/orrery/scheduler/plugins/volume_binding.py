@@ -56,7 +56,7 @@ from orrery.scheduler.remedies import Remedy, remedy
 from orrery.scheduler.state.assumed import AssumedObjects
 from orrery.scheduler.state.nodeinfo import NodeInfo, PodInfo, Snapshot
 from orrery.scheduler.storage.binder import BindingPlan, bind_volumes
-from orrery.scheduler.storage.claims import complaint, has_claims, is_of_pod, sorted_claims
+from orrery.scheduler.storage.claims import claim_problem, has_claims, is_of_pod, sorted_claims
 from orrery.scheduler.storage.search import BIND_CONFLICT, NODE_CONFLICT, NOT_ENOUGH_SPACE, PodVolumes, VolumeSearch
 from orrery.scheduler.strategies import by_shape
 
@@ -130,8 +130,8 @@ def _storage_use(found: PodVolumes) -> dict[str, tuple[int, int]]:
     for claim, storage in found.provisions if not found.bindings else ():
         if storage is not None:
             asked, _ = use.get(class_of(claim), (0, 0))
-            room = quantity.units(storage.get("capacity") or "0")
-            use[class_of(claim)] = asked + quantity.units(requested_by(claim)), room
+            capacity_bytes = quantity.units(storage.get("capacity") or "0")
+            use[class_of(claim)] = asked + quantity.units(requested_by(claim)), capacity_bytes
     return use
 
 
@@ -156,7 +156,7 @@ class VolumeBinding(FilterPlugin, ScorePlugin, ReservePlugin, PreBindPlugin):
         if last is not None and last[0] is pod and last[1] is snapshot and last[2] == self._assumed.version:
             return _Check(last[3])  # called again in the same cycle
         known = self._assumed.over(snapshot.volumes)
-        why = complaint(pod, known)
+        why = claim_problem(pod, known)
         if why is not None:
             return why
         claims = sorted_claims(pod, known)

@@ -182,16 +182,16 @@ class ReturnNode(AddNode):
 
 def new_node(draft: Draft) -> Object:
     """A node of the draft's name with room for its Pod. Labels that the Pod needs are added separately."""
-    room: dict[str, str] = {"pods": "110"}
+    allocatable: dict[str, str] = {"pods": "110"}
     for resource, amount in draft.info.requests.items():
         if amount > 0:
-            room[resource] = amount_text(resource, amount)
+            allocatable[resource] = amount_text(resource, amount)
     for resource, least in ((CPU, 4000), ("memory", 8 << 30)):
-        room[resource] = amount_text(resource, max(least, draft.info.requests.get(resource, 0)))
+        allocatable[resource] = amount_text(resource, max(least, draft.info.requests.get(resource, 0)))
     labels = {
         "kubernetes.io/hostname": draft.node_name, "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64",
     }  # fmt: skip
     return {
         "apiVersion": "v1", "kind": "Node", "metadata": {"name": draft.node_name, "labels": labels}, "spec": {},
-        "status": {"allocatable": room, "capacity": room},
+        "status": {"allocatable": allocatable, "capacity": allocatable},
     }  # fmt: skip

@@ -42,7 +42,7 @@ def has_claims(pod: PodInfo) -> bool:
     return bool(pod.spec.get("volumes")) and any(True for _ in claims_of(pod.object))
 
 
-def complaint(pod: PodInfo, volumes: ObjectsByKind) -> Status | None:
+def claim_problem(pod: PodInfo, volumes: ObjectsByKind) -> Status | None:
     """The status if the Pod can run on no node, because a claim is missing or invalid."""
     for name, ephemeral in claims_of(pod.object):
         claim = volumes.get(CLAIM, name, pod.namespace)

@@ -30,10 +30,10 @@ class Acknowledged:
 
 @dataclass(slots=True)
 class WatchingClient:
-    """A client that lists once and then watches; `told` are the versions of its events."""
+    """A client that lists once and then watches; `versions` are the resourceVersions of its events."""
 
     begins: int = 0
-    told: list[int] = field(default_factory=list)
+    versions: list[int] = field(default_factory=list)
     expired: bool = False
 
     async def follow(self, apis: list[ApiClient], random: RandomStream) -> None:
@@ -43,11 +43,11 @@ class WatchingClient:
                 if not self.begins:
                     listed = await api.ask("GET", CONFIGMAPS.path(NAMESPACE))
                     self.begins = int(listed["metadata"]["resourceVersion"])
-                version = self.told[-1] if self.told else self.begins
+                version = self.versions[-1] if self.versions else self.begins
                 watch = await api.watch(CONFIGMAPS, NAMESPACE, resource_version=str(version), bookmarks=False)
                 while True:
                     _, obj = await watch.next()
-                    self.told.append(int(obj["metadata"]["resourceVersion"]))
+                    self.versions.append(int(obj["metadata"]["resourceVersion"]))
             except StatusError as error:
                 if error.code == 410:
                     self.expired = True
@@ -107,10 +107,10 @@ class ApiClients:
         yield from self._check_writes(versions)
         for number, follower in enumerate(self.followers):
             wanted = [revision for revision in versions if revision > follower.begins]
-            if follower.told != sorted(set(follower.told)):
-                yield BrokenInvariant("WatchOrdered", f"watch {number} got {follower.told}")
-            elif follower.begins and not follower.expired and follower.told != wanted:
-                missing = sorted(set(wanted) ^ set(follower.told))
+            if follower.versions != sorted(set(follower.versions)):
+                yield BrokenInvariant("WatchOrdered", f"watch {number} got {follower.versions}")
+            elif follower.begins and not follower.expired and follower.versions != wanted:
+                missing = sorted(set(wanted) ^ set(follower.versions))
                 yield BrokenInvariant("WatchComplete", f"watch {number}: revisions {missing} are missing or made up")
         last: dict[str, int] = {}
         for revision, changes in versions.items():

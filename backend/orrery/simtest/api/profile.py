@@ -32,7 +32,7 @@ def run(seed: int, members: int = 3, script: Sequence[ScriptedFault] | None = No
     wrong, allowed = world.kernel.run(world.process.spawn(check_permissions(world), name="check").join())
     facts = {
         "writes": len(clients.writes), "deletions": len(clients.deleted),
-        "allowed requests": allowed, "watch events": sum(len(follower.told) for follower in clients.followers),
+        "allowed requests": allowed, "watch events": sum(len(follower.versions) for follower in clients.followers),
     }  # fmt: skip
     return SeedOutcome(seed, (*broken, *wrong), world.injected, facts)
 

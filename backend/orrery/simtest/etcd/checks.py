@@ -54,8 +54,8 @@ class WatchRecord:
     @property
     def resumes(self) -> int:
         """The revision from which to resume."""
-        told = next((response[-1][0] + 1 for response in reversed(self.responses) if response), self.begins)
-        return max(told, self.gone[-1].stop if self.gone else 0)
+        delivered = next((response[-1][0] + 1 for response in reversed(self.responses) if response), self.begins)
+        return max(delivered, self.gone[-1].stop if self.gone else 0)
 
     def skip_to(self, revision: int) -> None:
         """The member says that the watch must start here, because earlier revisions are compacted."""
@@ -105,25 +105,25 @@ def check_watch(watching: WatchRecord, history: Mapping[int, tuple[Change, ...]]
     def broke(claim: str, text: str) -> None:
         broken.append(BrokenInvariant(claim, f"{watching.name}: {text}"))
 
-    told: dict[int, list[Change]] = {}
+    delivered: dict[int, list[Change]] = {}
     last = 0
     for response in watching.responses:
         of_response: dict[int, bool] = {}
         for revision, change in response:
             if revision < last:
                 broke("WatchOrdered", f"revision {revision} after {last}")
-            if revision in told and revision not in of_response:
-                claim = "WatchUnique" if change in told[revision] else "WatchAtomic"
+            if revision in delivered and revision not in of_response:
+                claim = "WatchUnique" if change in delivered[revision] else "WatchAtomic"
                 broke(claim, f"{change} of revision {revision} in a second response")
             of_response[revision] = True
-            told.setdefault(revision, []).append(change)
+            delivered.setdefault(revision, []).append(change)
             last = max(last, revision)
     for revision in range(watching.begins, newest + 1):
         wanted = [change for change in history.get(revision, ()) if change[0].startswith(watching.prefix)]
         if any(revision in gone for gone in watching.gone):
             continue
-        if revision in history and told.get(revision, []) != wanted:
-            broke("WatchReliable", f"was told {told.get(revision, [])} of revision {revision}, not {wanted}")
+        if revision in history and delivered.get(revision, []) != wanted:
+            broke("WatchReliable", f"was told {delivered.get(revision, [])} of revision {revision}, not {wanted}")
             break
     return broken
 

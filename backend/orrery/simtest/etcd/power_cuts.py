@@ -129,7 +129,7 @@ def _at_each_instant_before(
         world.kernel.run_for(SECOND)
         world.kernel.faults.apply("heal-all")
         world.kernel.run_for(5 * SECOND)
-        found = [*world.promises.broken, *world.absent(), *world.disagreement(), *world.bugs()]
+        found = [*world.promises.broken, *world.not_recovered(), *world.disagreement(), *world.bugs()]
         if found:
             return found
     return []

@@ -36,7 +36,7 @@ def run(seed: int, members: int = 3, script: Sequence[ScriptedFault] | None = No
 def _judged(world: EtcdWorld) -> tuple[tuple[BrokenInvariant, ...], dict[str, int], dict[str, int], int]:
     clients, history, now_ns = world.clients, world.history, world.kernel.now_ns
     broken, unknown = check_operations(clients.operations)
-    broken = [*history.broken, *world.promises.broken, *clients.broken, *broken, *world.bugs(), *world.absent()]
+    broken = [*history.broken, *world.promises.broken, *clients.broken, *broken, *world.bugs(), *world.not_recovered()]
     broken += world.disagreement()
     newest = max((member.machine.store.revision for member in world.alive()), default=0)
     for watching in clients.watchings:

@@ -134,7 +134,7 @@ class EtcdWorld:
             if dump != first
         ]
 
-    def absent(self) -> list[BrokenInvariant]:
+    def not_recovered(self) -> list[BrokenInvariant]:
         """After all faults have ended, every member must be up, and one must lead."""
         here = [member.process.host.name for member in self.alive()]
         gone = [host for host in self.expected() if host not in here]

@@ -101,10 +101,10 @@ class RaftWorld:
         # Outputs that are checked at once instead of in their turn. But a single voter elects itself before its term is
         # durable, and nobody knows of a log that was lost with it. In larger groups others may know of a leader's log
         # before it is written.
-        self._told: dict[type, Callable[[RaftHost, Any], None]] = {RoleChanged: self._role_changed}
+        self._output_handlers: dict[type, Callable[[RaftHost, Any], None]] = {RoleChanged: self._role_changed}
         self._alone = members == 1
         if not self._alone:
-            self._told[Persist] = self._wrote
+            self._output_handlers[Persist] = self._wrote
         for name in self.names:
             self.start(name)
         self._script = iter(script)
@@ -137,10 +137,10 @@ class RaftWorld:
 
     def _next_fault(self) -> None:
         for fault in self._script:
-            self.at(fault.at_ns, self.strike, fault)
+            self.at(fault.at_ns, self.begin_fault, fault)
             return
 
-    def strike(self, fault: ScriptedFault) -> None:
+    def begin_fault(self, fault: ScriptedFault) -> None:
         """Begin a fault of the script, if it can have an effect."""
         self._next_fault()
         if FAULTS[fault.kind](self, fault):
@@ -177,7 +177,7 @@ class RaftWorld:
         if host.permille == 1000:
             host.offset_ns = 0
 
-    def sprung(self, host: RaftHost, place: str) -> bool:
+    def crashes_at(self, host: RaftHost, place: str) -> bool:
         """Whether the member was to crash at this point of its driver; then it is down now."""
         if host.trap != place or self.now_ns > host.trap_until_ns:
             return False
@@ -214,8 +214,8 @@ class RaftWorld:
         while outputs := node.outputs:
             node.outputs = []
             for output in outputs:
-                if type(output) in self._told:
-                    self._told[type(output)](host, output)
+                if type(output) in self._output_handlers:
+                    self._output_handlers[type(output)](host, output)
             if host.writing is None:
                 self.carry_out(host, outputs)
             else:
@@ -254,7 +254,7 @@ class RaftWorld:
 
     def write(self, host: RaftHost, persist: Persist) -> bool:
         host.writing = persist
-        if persist.snapshot is not None and self.sprung(host, "in-snapshot"):
+        if persist.snapshot is not None and self.crashes_at(host, "in-snapshot"):
             return True
         time_ns = self.now_ns + MIN_SYNC_NS + self._sync(22) + host.slow_ns
         self.at(time_ns, self._synced, (host, persist))
@@ -268,13 +268,13 @@ class RaftWorld:
         if host.paused:
             host.backlog.append(lambda: self._synced(written))
             return
-        if host.trap and self.sprung(host, "in-write"):
+        if host.trap and self.crashes_at(host, "in-write"):
             return
         host.disk.write(persist)
         host.writing = None
         if self._alone:
             self._wrote(host, persist)
-        if host.trap and self.sprung(host, "after-write"):
+        if host.trap and self.crashes_at(host, "after-write"):
             return
         if persist.entries:
             node.persisted(persist.entries[-1], host.local_ns(self.now_ns))
@@ -283,7 +283,7 @@ class RaftWorld:
         self.after_input(host, node)
 
     def _apply(self, host: RaftHost, apply: Apply) -> bool:
-        if host.trap and self.sprung(host, "before-apply"):
+        if host.trap and self.crashes_at(host, "before-apply"):
             return True
         entries = apply.entries
         self.invariants.applies(host.name, entries, host.applied, self.hosts)
@@ -299,7 +299,7 @@ class RaftWorld:
         return False
 
     def _apply_change(self, host: RaftHost, entry: Entry) -> bool:
-        if host.trap and self.sprung(host, "at-change"):
+        if host.trap and self.crashes_at(host, "at-change"):
             return True
         node = host.node
         assert node is not None
@@ -371,7 +371,7 @@ class RaftWorld:
         if host.paused:
             host.backlog.append(lambda: self.deliver_now(message))
             return
-        if host.trap and type(message) is InstallSnapshot and self.sprung(host, "at-snapshot"):
+        if host.trap and type(message) is InstallSnapshot and self.crashes_at(host, "at-snapshot"):
             return
         node.step(message, self.now_ns + host.offset_ns if host.permille == 1000 else host.local_ns(self.now_ns))
         self.after_input(host, node)

@@ -37,14 +37,14 @@ def a_node(chance: RandomStream, name: str) -> Object:
         spec["taints"] = [a_taint(chance) for _ in range(chance.between(1, 2))]
     if chance.chance(0.08):
         spec["unschedulable"] = True
-    status: Object = {"allocatable": room(chance)}
+    status: Object = {"allocatable": allocatable(chance)}
     held = [{"names": [image], "sizeBytes": size} for image, size in _IMAGES.items() if chance.chance(0.4)]
     if held:
         status["images"] = held
     return {"kind": "Node", "metadata": {"name": name, "labels": labels}, "spec": spec, "status": status}
 
 
-def room(chance: RandomStream) -> dict[str, str]:
+def allocatable(chance: RandomStream) -> dict[str, str]:
     """The allocatable resources of a node."""
     more = {"example.com/gpu": "2"} if chance.chance(0.2) else {}
     return {

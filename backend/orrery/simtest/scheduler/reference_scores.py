@@ -164,16 +164,16 @@ def _spread_constraints(pod: Object, state: ClusterState) -> list[Object]:
     """The Pod's constraints, or Kubernetes' defaults with the selectors of its Services if it has none."""
     if pod["spec"].get("topologySpreadConstraints"):
         return constraints(pod, "ScheduleAnyway")
-    kin: dict[str, str] = {}
+    matching_pods: dict[str, str] = {}
     for service in state.services:
         chosen = service["spec"].get("selector") or {}
         here = service["metadata"]["namespace"] == pod["metadata"]["namespace"]
         if here and chosen and selects({"matchLabels": chosen}, labels_of(pod)):
-            kin |= chosen
-    if not kin:
+            matching_pods |= chosen
+    if not matching_pods:
         return []
     return [
-        {"topologyKey": key, "maxSkew": skew, "labelSelector": {"matchLabels": kin}}
+        {"topologyKey": key, "maxSkew": skew, "labelSelector": {"matchLabels": matching_pods}}
         for key, skew in ((HOSTNAME, 3), (ZONE, 5))
     ]
 
@@ -193,17 +193,17 @@ def _evenness(pod: Object, names: Sequence[str], state: ClusterState) -> Scores:
         domains = {labels[name].get(key, "") for name in counted}
         weight = math.log((len(counted) if key == HOSTNAME else len(domains)) + 2)
 
-        def kin(node: str, constraint: Object = constraint) -> int:
+        def matching_pods(node: str, constraint: Object = constraint) -> int:
             return sum(is_one_of_its_kind(constraint, pod, each) for each in state.on(node))
 
         heads = dict.fromkeys(sorted(domains), 0)
         for node, has in labels.items():
             labelled = not own or all(each in has for each in keys)
             if labelled and counts_here(constraint, pod, state.nodes[node]) and has.get(key, "") in domains:
-                heads[has.get(key, "")] += kin(node)
+                heads[has.get(key, "")] += matching_pods(node)
         for name in counted:
             if key in labels[name]:
-                count = kin(name) if key == HOSTNAME else heads[labels[name][key]]
+                count = matching_pods(name) if key == HOSTNAME else heads[labels[name][key]]
                 raw[name] += count * weight + (constraint["maxSkew"] - 1)
     whole = {name: math.floor(score + (0.5 if state.release >= (1, 24) else 0)) for name, score in raw.items()}
     high, low = max(whole.values(), default=0), min(whole.values(), default=0)

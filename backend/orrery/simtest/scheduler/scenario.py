@@ -333,7 +333,7 @@ class Scenario:
         )
 
     def resize(self, chance: RandomStream) -> bool:
-        gives = random_objects.room(chance)
+        gives = random_objects.allocatable(chance)
         return self._change_node(chance, lambda node: put(node, "status", "allocatable", value=gives))
 
     def _change_node(self, chance: RandomStream, change: Callable[[Object], Object]) -> bool:

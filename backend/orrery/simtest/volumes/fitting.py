@@ -180,8 +180,8 @@ def _can_be_made(claim: Object, labels: Labels, world: StorageObjects) -> bool:
         return labels.get(ZONE) == "a"
     if name == "counted":
         wanted = size(claim["spec"]["resources"]["requests"]["storage"])
-        room = world.rooms.get(labels.get(ZONE, ""))
-        return room is not None and size(room["capacity"]) >= wanted
+        capacity = world.rooms.get(labels.get(ZONE, ""))
+        return capacity is not None and size(capacity["capacity"]) >= wanted
     return True
 
 

@@ -18,8 +18,8 @@ const BASE: RequestPart = {
   reason: '',
   ended_ns: null,
 };
-const said = (stage: string, verdict: 'allow' | 'deny' | 'changed' | 'pass', reason = '') => ({ stage, verdict, reason });
-const READ = [said('TLS', 'pass'), said('authentication', 'allow'), said('priority and fairness', 'pass'), said('authorization', 'allow'), said('storage', 'pass')];
+const stageVerdict = (stage: string, verdict: 'allow' | 'deny' | 'changed' | 'pass', reason = '') => ({ stage, verdict, reason });
+const READ = [stageVerdict('TLS', 'pass'), stageVerdict('authentication', 'allow'), stageVerdict('priority and fairness', 'pass'), stageVerdict('authorization', 'allow'), stageVerdict('storage', 'pass')];
 
 describe('a request in the pipeline', () => {
   it('is at the first stage until there are results', () => {
@@ -46,7 +46,7 @@ describe('a request in the pipeline', () => {
   });
 
   it('shows a decoding error in the column of mutating admission', () => {
-    const stages = [...READ.slice(0, 4), said('decoding', 'deny', 'unknown field "x"')];
+    const stages = [...READ.slice(0, 4), stageVerdict('decoding', 'deny', 'unknown field "x"')];
     const cells = cellsOf({ ...BASE, decided_ns: 200, stages, code: 400, ended_ns: 200 });
     expect(cells.find((cell) => cell.mark === 'deny')).toMatchObject({ stage: 'mutating admission', reason: 'unknown field "x"' });
     expect(cells.at(-1)!.mark).toBe('skipped');
@@ -70,7 +70,7 @@ it('shows the reasons for the chosen request, else for the newest of a person, a
 });
 
 it('shows a refusal before the stages that were passed', () => {
-  const stages = [said('TLS', 'pass'), said('authentication', 'allow'), said('authorization', 'deny', 'no')];
+  const stages = [stageVerdict('TLS', 'pass'), stageVerdict('authentication', 'allow'), stageVerdict('authorization', 'deny', 'no')];
   expect(refusalFirst(stages).map(({ stage }) => stage)).toEqual(['authorization', 'TLS', 'authentication']);
 });
 

@@ -47,7 +47,7 @@ const SCHEMAS = new Schemas({
 
 describe('fields of a YAML text', () => {
   const entries = entriesOf(TEXT);
-  const told = (path: string) => {
+  const textAt = (path: string) => {
     const entry = locate(entries, stepsOf(path));
     return entry ? TEXT.slice(entry.at.from, entry.at.to) + ' = ' + TEXT.slice(entry.value.from, entry.value.to).trimStart().split('\n')[0] : null;
   };
@@ -59,7 +59,7 @@ describe('fields of a YAML text', () => {
     ['spec.template.spec.containers[0].ports[0].containerPort', 'containerPort = 80'],
     ['spec.template.spec.nothing', 'spec = containers:'],
     ['metadata.name', 'name = web'],
-  ])('finds the position of %s', (path, found) => expect(told(path)).toBe(found));
+  ])('finds the position of %s', (path, found) => expect(textAt(path)).toBe(found));
 
   it('reads scalars as Kubernetes clients do', () => {
     expect(['3', '"3"', "'it''s'", 'true', 'no', '~', '1.5', '100m', '8080/tcp'].map(scalarOf)).toEqual([3, '3', "it's", true, false, null, 1.5, '100m', '8080/tcp']);

@@ -7,10 +7,10 @@ import { opened, reply, step, steps } from './sequence.fixture';
 import { svgOf } from './svg';
 
 const MS = 1_000_000;
-const told = new Sequence(9).with(reply);
-const numbers = told.numbers(null);
+const sequence = new Sequence(9).with(reply);
+const numbers = sequence.numbers(null);
 const options: Options = { numbers, lecture: false, opened: new Set(), folding: true, width: 1000, column: 92, words: (item, number) => (number ? `step ${number} · ${localize(item.label)}` : localize(item.label)) };
-const diagram = layoutSequence(told, options);
+const diagram = layoutSequence(sequence, options);
 const row = (event: number, of = diagram) => of.rows[of.rowOf.get(event)!]!;
 
 describe('a growing flow', () => {
@@ -22,13 +22,13 @@ describe('a growing flow', () => {
   });
 
   it('finds the causes and direct effects of a step', () => {
-    expect([...told.chain(16)].sort((a, b) => a - b)).toEqual([10, 11, 12, 13, 14, 16, 17, 18]);
+    expect([...sequence.chain(16)].sort((a, b) => a - b)).toEqual([10, 11, 12, 13, 14, 16, 17, 18]);
   });
 
   it('gives the state of a message at an instant: in flight, held, sent again, lost', () => {
     const item = steps[0]!;
-    expect(told.stateAt(item, 1000.25 * MS)).toMatchObject({ state: 'sent', share: 0.5 });
-    expect(told.stateAt(item, 1000.5 * MS).state).toBe('arrived');
+    expect(sequence.stateAt(item, 1000.25 * MS)).toMatchObject({ state: 'sent', share: 0.5 });
+    expect(sequence.stateAt(item, 1000.5 * MS).state).toBe('arrived');
     const outcome = { message: item.message, where: 'link' as const, arrives_ns: null };
     const held = new Sequence(9).with({ ...reply, outcomes: [
       { ...outcome, t_ns: 1000.4 * MS, state: 'delayed', reason: 'link cut' },
@@ -56,10 +56,10 @@ describe('the diagram', () => {
     const fold = diagram.rows.find((item) => item.kind === 'fold')!;
     expect(fold).toMatchObject({ kind: 'fold', key: 'raft-13', open: false });
     expect(fold.kind === 'fold' && fold.members.map((item) => item.event)).toEqual([14, 15, 16, 18]);
-    const open = layoutSequence(told, { ...options, opened: new Set(['raft-13']) });
+    const open = layoutSequence(sequence, { ...options, opened: new Set(['raft-13']) });
     expect(open.rows.length).toBe(diagram.rows.length + 4);
     expect(row(15, open)).toMatchObject({ kind: 'step' });
-    expect(layoutSequence(told, { ...options, folding: false }).rows.some((item) => item.kind === 'fold')).toBe(false);
+    expect(layoutSequence(sequence, { ...options, folding: false }).rows.some((item) => item.kind === 'fold')).toBe(false);
   });
 
   it('sorts the rows by time, each below the previous one', () => {
@@ -99,7 +99,7 @@ describe('the diagram', () => {
   });
 
   it('can show only the lecture’s sixteen messages, with the hops that forward them', () => {
-    const only = layoutSequence(told, { ...options, lecture: true });
+    const only = layoutSequence(sequence, { ...options, lecture: true });
     expect(only.rows.flatMap((item) => (item.kind === 'step' ? [item.step.event] : []))).toEqual([1, 10, 11, 12, 13, 17, 19, 20, 21, 22]);
     expect(only.bars.every((bar) => bar.to !== null)).toBe(true);
   });
@@ -138,7 +138,7 @@ const fold = (protocol: string, count: number) => `${protocol} ×${count}`;
 
 describe('the exported SVG', () => {
   const colours = new Map(['--ground', '--ink', '--muted', '--line', '--line-strong', '--card', '--chip', '--brass', '--on-brass', '--red', '--blue', '--teal', '--green', '--violet', '--orange'].map((key, i) => [key, `#0000${(16 + i).toString(16)}`]));
-  const text = svgOf(told, diagram, diagram.rows.length, colours, {
+  const text = svgOf(sequence, diagram, diagram.rows.length, colours, {
     title: 'apply <pods/solo> & more', subtitle: 'orrery', head: (id) => ({ name: id.split('/')[1]!, host: id.split('/')[0]! }), gap, fold, took: (ns) => `${ns / MS} ms`, protocol: (protocol) => protocol,
   });
   const tags = [...text.matchAll(/<(\/?)([a-z]+)((?:\s+[a-z-]+="[^"<]*")*)\s*(\/?)>/gi)];
@@ -175,7 +175,7 @@ describe('the exported SVG', () => {
 });
 
 describe('the Mermaid text', () => {
-  const text = mermaidOf(told, diagram, diagram.rows.length, { title: 'apply pods/solo; #1', name, gap, fold });
+  const text = mermaidOf(sequence, diagram, diagram.rows.length, { title: 'apply pods/solo; #1', name, gap, fold });
   const lines = text.trimEnd().split('\n');
 
   it('is a sequenceDiagram that contains only known statements', () => {
