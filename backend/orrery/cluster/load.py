@@ -332,9 +332,11 @@ def _image(item: Field) -> ImageProfile:
         values["ports"] = tuple(port.integer(1, 65535) for port in ports.list())
     if runs is not None:
         values["server"] = runs.choice("forever", "once") == "forever"
-    for key, attribute in (("startup", "ready_ns"), ("shutdown", "stop_ns")):
+    for key, attribute in (("startup", "ready_ns"), ("shutdown", "stop_ns"), ("latency", "latency_ns")):
         span = item.get(key)
         if span is not None:
             values[attribute] = span.span_ns(0)
+    if (errors := item.get("errorPercent")) is not None:
+        values["error_percent"] = errors.integer(0, 100)
     item.done()
     return ImageProfile(reference.name, quantity.units(size.amount()), **values)

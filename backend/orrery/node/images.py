@@ -102,6 +102,8 @@ class ImageProfile:
     root: str = ""  # the folder that it serves files from
     page: str = ""  # the files in it at the start
     user: str = ""  # the user that it runs as; "" is root
+    latency_ns: int = 0  # it waits this long before each answer, without using CPU
+    error_percent: int = 0  # of its answers that are 500
     described: bool = True  # False: its contents are unknown
 
     def brings(self, client: str) -> bool:

@@ -86,6 +86,9 @@ class Running:
         code = self.behaviour.http_status(port, path, after_ns)
         if code is not None:
             self.meter.work(self.host.kernel.now_ns, self.meter.load.request_ns)
+            percent = self.interior.image.error_percent
+            if percent and self.host.kernel.stream(f"{self.host.name}/server-errors").below(100) < percent:
+                return 500
         if not root or code not in (200, 404):
             return code
         if self.served(path) is not None:
@@ -96,7 +99,7 @@ class Running:
 
     def wait_ns(self) -> int:
         """How long it needs to answer all requests that have arrived."""
-        return self.meter.wait_ns(self.host.kernel.now_ns)
+        return self.meter.wait_ns(self.host.kernel.now_ns) + self.interior.image.latency_ns
 
     def served(self, path: str) -> str | None:
         """The file that a web server returns for a path; None: there is none."""
