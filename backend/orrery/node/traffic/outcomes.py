@@ -12,16 +12,16 @@ from orrery.node.traffic.fetch import HttpTarget
 from orrery.node.traffic.names import Unresolved
 
 
-class Attempt:
+class ReportedRequest:
     """A request; its client sets ``code`` when the answer is there."""
 
     code = 0
 
 
 @contextmanager
-def reported(execution: Execution, wanted: HttpTarget) -> Iterator[Attempt]:
+def reported(execution: Execution, wanted: HttpTarget) -> Iterator[ReportedRequest]:
     """Traces the end of the request that is sent in the block."""
-    process, attempt = execution.process, Attempt()
+    process, attempt = execution.process, ReportedRequest()
     begin_ns = process.kernel.now_ns
 
     def report(outcome: str) -> None:
