@@ -126,6 +126,7 @@ class ServiceRouted(TraceEvent):
 
     ``verdict`` DNAT: to ``endpoint``, chosen at random from ``among`` or ``kept`` for this client by ClientIP affinity.
     REJECT: the Service has no endpoint. DROP: it has none on this node, but the traffic policy is Local.
+    ``rules``: those that matched, as the mode's tool prints them.
     """
 
     service: str
@@ -137,6 +138,7 @@ class ServiceRouted(TraceEvent):
     endpoint_chain: str
     among: int
     kept: bool
+    rules: tuple[str, ...] = ()
 
 
 @event("PolicyDecided")

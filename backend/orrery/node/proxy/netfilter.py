@@ -14,8 +14,9 @@ from orrery.node.proxy.config import IPVS, NFTABLES, USERSPACE, ProxyConfig
 from orrery.node.proxy.conntrack import Conntrack, Key
 from orrery.node.proxy.endpoints import Endpoint
 from orrery.node.proxy.iptables import proxy_port
+from orrery.node.proxy.matched import RoutedPacket, matched_rules
 from orrery.node.proxy.naming import rule_names
-from orrery.node.proxy.rules import BALANCER_IP, CLUSTER_IP, Jump, RuleTable, ServiceRules, choose
+from orrery.node.proxy.rules import BALANCER_IP, CLUSTER_IP, Destination, Jump, RuleTable, ServiceRules, choose
 from orrery.node.proxy.schedulers import VirtualServers
 
 _NO_RULES = RuleTable()
@@ -100,7 +101,9 @@ class Netfilter:
             if client_port:
                 masqueraded = self._host.ip if verdict.masquerades else ""
                 self.conntrack.add(key, jump.endpoint, service.name, now_ns, masqueraded)
-        self._trace(service, verdict, jump, f"{ip}:{port}", client_ip, len(jumps), kept is not None)
+        local = service.external_local and from_outside if outside else service.internal_local
+        packet = RoutedPacket(service, Destination(ip, port, protocol), kind, client_ip, local, jump, kept is not None)
+        self._trace(packet, verdict, len(jumps))
         return verdict
 
     def closed(self, ip: str) -> str:
@@ -141,23 +144,15 @@ class Netfilter:
         now_ns = self._host.kernel.now_ns
         return next((jump for jump in jumps if self._recent.get((jump.chain, client_ip), 0) > now_ns), None)
 
-    def _trace(
-        self,
-        service: ServiceRules,
-        verdict: PacketVerdict,
-        jump: Jump | None,
-        destination: str,
-        client_ip: str,
-        among: int,
-        kept: bool,
-    ) -> None:
-        kernel = self._host.kernel
-        chain, endpoint = rule_names(self.config, service, jump)
+    def _trace(self, packet: RoutedPacket, verdict: PacketVerdict, among: int) -> None:
+        kernel, jump = self._host.kernel, packet.jump
+        chain, endpoint = rule_names(self.config, packet.service, jump)
         number = kernel.trace.emit(
             ServiceRouted(
-                source=self._host.name, service=service.name, client=client_ip, destination=destination,
-                chain=chain, verdict=verdict.action, endpoint=str(jump.endpoint) if jump else "",
-                endpoint_chain=endpoint, among=among, kept=kept,
+                source=self._host.name, service=packet.service.name, client=packet.client_ip,
+                destination=f"{packet.to.ip}:{packet.to.port}", chain=chain, verdict=verdict.action,
+                endpoint=str(jump.endpoint) if jump else "", endpoint_chain=endpoint, among=among, kept=packet.kept,
+                rules=matched_rules(self.config, self._host.ip, packet),
             )
         )  # fmt: skip
         if number:

@@ -48,6 +48,7 @@ def _rule(rule: TraceEvent) -> Iterator[Fact]:
     if isinstance(rule, ServiceRouted):
         yield Fact(key="service", text=f"{rule.service} ({rule.destination})")
         yield Fact(key="rule", text=f"{rule.chain} → {rule.endpoint_chain or rule.verdict}", event=rule.id)
+        yield from (Fact(key="matched", text=line) for line in rule.rules)
         if rule.endpoint:
             yield Fact(key="chance", text="ClientIP" if rule.kept else f"1/{rule.among}")
             yield Fact(key="dnat", text=rule.endpoint)

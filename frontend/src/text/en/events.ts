@@ -140,6 +140,7 @@ export const events = {
   'layer.key.service': 'Service',
   'layer.key.rule': 'chain',
   'layer.key.chance': 'probability',
+  'layer.key.matched': 'matched',
   'layer.key.dnat': 'destination (DNAT)',
   'layer.key.user': 'user (CN)',
   'layer.key.groups': 'groups (O)',

@@ -140,6 +140,7 @@ export const events = {
   'layer.key.service': '서비스',
   'layer.key.rule': '체인',
   'layer.key.chance': '뽑힐 확률',
+  'layer.key.matched': '일치한 규칙',
   'layer.key.dnat': '목적지 변환(DNAT)',
   'layer.key.user': '사용자(CN)',
   'layer.key.groups': '그룹(O)',

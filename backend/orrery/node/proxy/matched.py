@@ -1,0 +1,121 @@
+"""The rules that chose a connection's endpoint or refused it, as the tool of each mode prints them.
+
+Rules that only mark a packet for masquerading are left out."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from functools import lru_cache
+from ipaddress import ip_address, ip_network
+from typing import NamedTuple
+
+from orrery.node.proxy import iptables, ipvs, nft
+from orrery.node.proxy.config import IPTABLES, IPVS, NFTABLES, USERSPACE, ProxyConfig
+from orrery.node.proxy.rules import CLUSTER_IP, NODE_PORT, Destination, Jump, RuleTable, ServiceRules
+
+_LONGEST = 300  # a map of nftables lists every endpoint
+
+
+class RoutedPacket(NamedTuple):
+    """A first packet and its verdict. ``kind``: of its destination; ``local``: only endpoints on this node count;
+    ``kept``: ClientIP affinity chose ``jump``, which is None if the packet is refused."""
+
+    service: ServiceRules
+    to: Destination
+    kind: str
+    client_ip: str
+    local: bool
+    jump: Jump | None
+    kept: bool
+
+
+def matched_rules(config: ProxyConfig, node_ip: str, packet: RoutedPacket) -> tuple[str, ...]:
+    """The rules in the order in which the packet met them; none on Windows."""
+    select = _SELECTORS.get(config.mode)
+    found = select(_printed(config, node_ip, packet.service), packet, node_ip) if select else ()
+    return tuple(line if len(line) <= _LONGEST else f"{line[:_LONGEST]}…" for line in found)
+
+
+Lines = tuple[str, ...]
+
+
+@lru_cache(maxsize=256)
+def _printed(config: ProxyConfig, node_ip: str, service: ServiceRules) -> Lines:
+    """The output of the mode's tool for a node with only this Service."""
+    table = RuleTable({service.name: service})
+    if config.mode == NFTABLES:
+        text = nft.ruleset(table, "", node_ip, config)
+    elif config.mode == IPVS:
+        text = ipvs.listing(table, node_ip, config.scheduler, {}, {})
+    else:
+        text = iptables.save_userspace(table) if config.mode == USERSPACE else iptables.save(table, config.cluster_cidr)
+    return tuple(" ".join(line.split()) for line in text.splitlines())
+
+
+def _entries(lines: Lines, packet: RoutedPacket) -> list[str]:
+    """The rules of iptables for the packet's address and port."""
+    port = f"--dport {packet.to.port} "
+    if packet.kind == NODE_PORT:
+        return [line for line in lines if port in line and " -d " not in line]
+    return [line for line in lines if port in line and f" -d {packet.to.ip}/32 " in line and "MASQ" not in line]
+
+
+def _iptables(lines: Lines, packet: RoutedPacket, node_ip: str) -> Iterator[str]:
+    entries, jump = _entries(lines, packet), packet.jump
+    if jump is None:
+        yield from [line for line in entries if " -j DROP" in line or " -j REJECT" in line][-1:]
+        return
+
+    def takes(line: str) -> bool:
+        words = line.split()
+        if words[2] == "-s" and ip_address(packet.client_ip) not in ip_network(words[3], strict=False):
+            return False
+        if "--src-type" in words and packet.client_ip != node_ip:
+            return False
+        if words[-1].startswith("KUBE-SEP-"):
+            return words[-1] == jump.chain and ("--rcheck" in words) == packet.kept
+        return "-j" in words and not words[-1].endswith("MASQ")
+
+    rule = next((line for line in entries if " -j KUBE-" in line), None)
+    while rule is not None:
+        yield rule
+        chain = f"-A {rule.rpartition(' ')[2]} "
+        rule = next((line for line in lines if line.startswith(chain) and takes(line)), None)
+
+
+def _userspace(lines: Lines, packet: RoutedPacket, node_ip: str) -> Iterator[str]:
+    yield from _entries(lines, packet)
+
+
+def _ipvs(lines: Lines, packet: RoutedPacket, node_ip: str) -> Iterator[str]:
+    yield from (line for line in lines if line.startswith(f"{packet.to.protocol} {packet.to.ip}:{packet.to.port} "))
+    if packet.jump is not None:
+        server = f"-> {packet.jump.endpoint} "
+        yield from [line.removesuffix(" 0 0") for line in lines if line.startswith(server)][:1]  # without its counters
+
+
+def _nftables(lines: Lines, packet: RoutedPacket, node_ip: str) -> Iterator[str]:
+    service, jump = packet.service, packet.jump
+    key = f"{'' if packet.kind == NODE_PORT else f'{packet.to.ip} . '}{packet.to.protocol.lower()} . {packet.to.port} "
+    elements = (line.removeprefix("elements = { ").rstrip(", }") for line in lines)
+    found = [each for each in elements if each.startswith(key)]
+    if jump is None:
+        yield from found[-1:]
+        return
+    yield from found[:1]
+
+    def chain(name: str) -> Lines:
+        head = f"chain {name} {{"
+        rest = lines[lines.index(head) + 1 :] if head in lines else ("}",)
+        return rest[: rest.index("}")]
+
+    own = nft.chain_of("local" if packet.local else "service", service)
+    if packet.kind != CLUSTER_IP:
+        jumps = [line for line in chain(nft.chain_of("external", service)) if f"goto {own}" in line]
+        yield from jumps[-1:] if packet.client_ip == node_ip else jumps[:1]
+    endpoint = nft.chain_of("endpoint", service, jump)
+    yield from [line for line in chain(own) if (line.endswith(endpoint) if packet.kept else "numgen" in line)][:1]
+    yield from chain(endpoint)[-1:]
+
+
+_SELECTORS = {IPTABLES: _iptables, USERSPACE: _userspace, IPVS: _ipvs, NFTABLES: _nftables}
