@@ -62,3 +62,9 @@ describe('the sentence for a message', () => {
     }
   });
 });
+
+it('tells an answer of the cloud from a request to it', () => {
+  const message = { protocol: 'api', label: 'DescribeInstance' } as const;
+  expect(hopOf(message, { source: 'cloud-api', target: 'cloud-controller-manager' }).key).toBe('hop.traffic.answer');
+  expect(hopOf(message, { source: 'cloud-controller-manager', target: 'cloud-api' }).key).toBe('hop.traffic');
+});

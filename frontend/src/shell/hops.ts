@@ -29,6 +29,7 @@ export function hopOf(message: Pick<MessageView, 'protocol' | 'label'>, ends: En
   const object = rest.join(' ');
   switch (message.protocol) {
     case 'api':
+      if (ends.source === 'cloud-api') return hop('hop.traffic.answer', message.label);
       return /^\d{3}$/.test(word) ? answerHop(word, object, ends) : requestHop(word, object, ends);
     case 'watch':
       return hop(ends.source === 'load-balancer' ? 'hop.watch.lb' : ends.target === 'load-balancer' ? 'hop.watch.out' : 'hop.watch', object, changeKey(word));
