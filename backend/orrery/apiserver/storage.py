@@ -108,7 +108,7 @@ _MAX_WRITTEN = 256
 
 @lru_cache(maxsize=_MAX_WRITTEN)
 def _shared(key: str, value: bytes, revision: int) -> Document:
-    """The same for all API servers."""
+    """Decodes a stored value. All API servers get the same Python object."""
     written = _written.pop(key, None)
     if written is not None and written[0] == value:
         return with_version(written[1], revision)
@@ -154,7 +154,7 @@ class Storage:
         return self._decode(kv.key.decode(), kv, _decoded)
 
     def decode_for_list(self, kv: KeyValue) -> Document:
-        """The same from the watch cache, if that has the same value: nobody may change it."""
+        """Like `decode`, but reuses the watch cache's object if it is current. Callers must not change the result."""
         known = self._known.get(kv.key.decode())
         if known is not None and known[1] == kv.mod_revision and known[0] == kv.value:
             return known[2]

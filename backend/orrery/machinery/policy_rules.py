@@ -27,7 +27,8 @@ _CHANGING = ("*", "CONNECT", "CREATE", "UPDATE")
 
 
 class PolicyStrategy(Strategy):
-    """Policies and bindings."""
+    """For admission policies and bindings: a change of the spec raises the generation; updates need a
+    resourceVersion."""
 
     generation_of = ("spec",)
     unconditional_update = False

@@ -50,7 +50,7 @@ class Grants(NamedTuple):
 
 
 class RbacAuthorizer:
-    """Decides for one server."""
+    """One API server's RBAC authorizer. It caches each user's permissions until a role or binding changes."""
 
     def __init__(self, source: PolicySource) -> None:
         self._source = source

@@ -73,7 +73,7 @@ def _name(name: str) -> list[str]:
 
 
 class BundleStrategy(Strategy):
-    """ClusterTrustBundles."""
+    """ClusterTrustBundles need no rules beyond the default ones."""
 
 
 CLUSTERTRUSTBUNDLES = Resource(

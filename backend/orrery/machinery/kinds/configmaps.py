@@ -59,7 +59,7 @@ _COLUMNS = (NAME, KEYS, AGE)
 
 
 class DataStrategy(Strategy):
-    """ConfigMaps and Secrets."""
+    """For ConfigMaps and Secrets: changes to immutable ones are reported before other errors."""
 
     changes_first = True
 

@@ -119,7 +119,7 @@ _COLUMNS = (
 
 
 class CronJobStrategy(Strategy):
-    """CronJobs."""
+    """A change of the spec raises the generation."""
 
     generation_of = ("spec",)
 

@@ -94,7 +94,7 @@ _COLUMNS = (
 
 
 class DriverStrategy(Strategy):
-    """CSIDrivers."""
+    """A change of the spec raises the generation."""
 
     generation_of = ("spec",)
 

@@ -97,7 +97,7 @@ _COLUMNS = (
 
 
 class DeploymentStrategy(Strategy):
-    """Deployments."""
+    """A change of the spec or of the annotations raises the generation."""
 
     generation_of = ("spec", "metadata.annotations")
 

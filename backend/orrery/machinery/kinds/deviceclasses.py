@@ -26,7 +26,7 @@ def _validate(obj: Mapping[str, Any]) -> list[StatusCause]:
 
 
 class DeviceClassStrategy(Strategy):
-    """DeviceClasses."""
+    """A change of the spec raises the generation."""
 
     generation_of = ("spec",)
 

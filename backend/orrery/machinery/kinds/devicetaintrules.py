@@ -39,7 +39,7 @@ def _validate_status(new: Mapping[str, Any], old: Mapping[str, Any]) -> list[Sta
 
 
 class DeviceTaintRuleStrategy(Strategy):
-    """DeviceTaintRules."""
+    """A change of the spec raises the generation."""
 
     generation_of = ("spec",)
 

@@ -115,7 +115,7 @@ _COLUMNS = (
 
 
 class EndpointSliceStrategy(Strategy):
-    """EndpointSlices."""
+    """A change of endpoints, ports or labels raises the generation."""
 
     generation_of = ("endpoints", "ports", "metadata.labels")
 

@@ -97,7 +97,7 @@ _component, _reporter = path_reader("source", "component"), path_reader("reporti
 
 
 class EventStrategy(Strategy):
-    """Events."""
+    """Events expire, and an update may create one."""
 
     create_on_update = True
     expires = True

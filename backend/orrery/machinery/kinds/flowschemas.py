@@ -175,7 +175,7 @@ _COLUMNS = (
 
 
 class FlowSchemaStrategy(Strategy):
-    """FlowSchemas."""
+    """A change of the spec raises the generation."""
 
     generation_of = ("spec",)
 

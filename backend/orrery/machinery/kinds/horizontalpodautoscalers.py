@@ -153,7 +153,7 @@ _COLUMNS = (
 
 
 class AutoscalerStrategy(Strategy):
-    """HorizontalPodAutoscalers."""
+    """A change of the spec raises the generation; a new object gets an initial status."""
 
     generation_of = ("spec",)
 

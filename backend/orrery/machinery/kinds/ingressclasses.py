@@ -76,7 +76,7 @@ _COLUMNS = (
 
 
 class IngressClassStrategy(Strategy):
-    """IngressClasses."""
+    """A change of the spec raises the generation; forbidden changes are reported before other errors."""
 
     generation_of = ("spec",)
     changes_first = True

@@ -173,7 +173,7 @@ _COLUMNS = (
 
 
 class IngressStrategy(Strategy):
-    """Ingresses."""
+    """A change of the spec raises the generation."""
 
     generation_of = ("spec",)
 

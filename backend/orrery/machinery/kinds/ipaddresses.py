@@ -71,7 +71,7 @@ def address_of(service: Mapping[str, Any], address: str) -> Document:
 
 
 class AddressStrategy(Strategy):
-    """IPAddresses."""
+    """A change of the spec raises the generation."""
 
     generation_of = ("spec",)
 

@@ -48,7 +48,7 @@ _COLUMNS = (NAME, Column("Status", "Active, or Terminating while it is being del
 
 
 class NamespaceStrategy(Strategy):
-    """Namespaces."""
+    """A deleted Namespace stays Terminating until its finalizers are gone."""
 
     def initial_status(self, obj: Document) -> Document:
         spec = obj.get("spec") or {}

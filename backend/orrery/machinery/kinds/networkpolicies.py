@@ -107,7 +107,7 @@ _COLUMNS = (NAME, Column("Pod-Selector", "The Pods that the policy applies to.")
 
 
 class NetworkPolicyStrategy(Strategy):
-    """NetworkPolicies."""
+    """A change of the spec raises the generation."""
 
     generation_of = ("spec",)
 

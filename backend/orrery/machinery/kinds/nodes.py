@@ -166,7 +166,7 @@ _COLUMNS = (
 
 
 class NodeStrategy(Strategy):
-    """Nodes."""
+    """A new Node keeps the status that it is created with."""
 
     def initial_status(self, obj: Document) -> Document:
         return obj if "spec" in obj and "status" in obj else {"spec": {}, "status": {}} | obj

@@ -194,7 +194,7 @@ _COLUMNS = (
 
 
 class PodStrategy(Strategy):
-    """Pods."""
+    """What the API server sets and keeps when a Pod is created, updated or deleted, and its grace period."""
 
     generation_of = ("spec",)
     returns_deleted = True

@@ -24,7 +24,7 @@ def _cells(obj: Mapping[str, Any], now_s: int) -> Cells:
 
 
 class PodTemplateStrategy(Strategy):
-    """PodTemplates."""
+    """A change of the template raises the generation."""
 
     generation_of = ("template",)
 

@@ -147,7 +147,7 @@ _COLUMNS = (
 
 
 class PriorityLevelStrategy(Strategy):
-    """PriorityLevelConfigurations."""
+    """A change of the spec raises the generation."""
 
     generation_of = ("spec",)
 

@@ -64,7 +64,7 @@ _COLUMNS = (
 
 
 class ReplicaSetStrategy(Strategy):
-    """ReplicaSets."""
+    """A change of the spec raises the generation; a new object gets an initial status."""
 
     generation_of = ("spec",)
 

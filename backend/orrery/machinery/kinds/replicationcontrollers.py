@@ -47,7 +47,7 @@ def _cells(controller: Mapping[str, Any], now_s: int) -> list[Any]:
 
 
 class ReplicationControllerStrategy(ReplicaSetStrategy):
-    """ReplicationControllers."""
+    """Like ReplicaSets, but a deletion orphans the Pods by default."""
 
     orphans = True
 

@@ -38,7 +38,7 @@ _COLUMNS = (
 
 
 class ResourceSliceStrategy(Strategy):
-    """ResourceSlices."""
+    """A change of the spec raises the generation."""
 
     generation_of = ("spec",)
 

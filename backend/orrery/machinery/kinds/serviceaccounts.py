@@ -19,7 +19,7 @@ _COLUMNS = (NAME, Column("Secrets", "The number of secrets that it lists."), AGE
 
 
 class ServiceAccountStrategy(Strategy):
-    """ServiceAccounts."""
+    """A deletion returns the deleted object."""
 
     returns_deleted = True
 

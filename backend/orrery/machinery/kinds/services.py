@@ -82,7 +82,7 @@ _COLUMNS = (
 
 
 class ServiceStrategy(Strategy):
-    """Services."""
+    """What the API server sets and keeps when a Service or its status is written."""
 
     create_on_update = True
     returns_deleted = True

@@ -108,7 +108,7 @@ _COLUMNS = (NAME, Column("Ready", "Pods that are ready, of those wanted."), AGE,
 
 
 class StatefulSetStrategy(Strategy):
-    """StatefulSets."""
+    """A change of the spec raises the generation; a new object gets an initial status."""
 
     generation_of = ("spec",)
 

@@ -96,7 +96,7 @@ _COLUMNS = (
 
 
 class StorageClassStrategy(Strategy):
-    """StorageClasses."""
+    """A deletion returns the deleted object."""
 
     returns_deleted = True
 

@@ -36,7 +36,7 @@ def _validate_update(new: Mapping[str, Any], old: Mapping[str, Any]) -> list[Sta
 
 
 class MigrationStrategy(Strategy):
-    """A migration ends once."""
+    """Validates status updates: a migration that has ended cannot change its result."""
 
     def check_status(self, new: Document, old: Document) -> list[StatusCause]:
         causes, conditions = super().check_status(new, old), conditions_of(new)

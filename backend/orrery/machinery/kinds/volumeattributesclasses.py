@@ -32,7 +32,7 @@ def _cells(obj: Mapping[str, Any], now_s: int) -> Cells:
 
 
 class AttributesStrategy(Strategy):
-    """VolumeAttributesClasses."""
+    """A deletion returns the deleted object; forbidden changes are reported before other errors."""
 
     returns_deleted = True
     changes_first = True

@@ -143,7 +143,7 @@ def _cells(configuration: Fields, now_s: int) -> Cells:
 
 
 class WebhookStrategy(Strategy):
-    """Both kinds of configurations."""
+    """For mutating and validating webhooks: a change of them raises the generation; updates need a resourceVersion."""
 
     generation_of = ("webhooks",)
     unconditional_update = False

@@ -129,7 +129,7 @@ class Stats:
     # -- the summary API (stats/v1alpha1)
 
     def summary(self) -> Document:
-        """``/stats/summary``."""
+        """The answer to ``/stats/summary``."""
         machine, host = self._machine, self._process.host
         self._earlier, self._samples = self._samples, {}
         disk = self._filesystem(machine.disk_used_bytes())
@@ -214,7 +214,7 @@ class Stats:
         return "".join(_lines(metric, at_ms) for metric in metrics)
 
     def cadvisor_metrics(self, *, with_times: bool = True) -> str:
-        """``/metrics/cadvisor``."""
+        """The answer to ``/metrics/cadvisor``."""
         metrics = cadvisor.container_metrics(self.pods(), self._process.now_ns, self._machine.hardware)
         at_ms = self._process.wall_ns() // 1_000_000 if with_times else None
         return "".join(_lines(metric, at_ms, "") for metric in metrics)

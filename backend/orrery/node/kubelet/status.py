@@ -219,7 +219,7 @@ def _phase(pod: Pod, inits: list[Status], mains: list[Status], around: StatusInp
 
 
 def _current_phase(pod: Pod, inits: list[Status], mains: list[Status], *, final: bool) -> str:
-    """Source: pkg/kubelet/kubelet_pods.go, getPhase."""
+    """The Pod's phase, by the rules of getPhase in pkg/kubelet/kubelet_pods.go."""
     has_run = any(has_begun(status) for status in mains)
     pending = sidecars_pending = running = waiting = 0
     for container, status in zip(init_containers(pod), inits, strict=True):
