@@ -162,8 +162,6 @@ def test_a_shell_command_works(text: str, server: LiveServer, members: list[int]
         text = text.replace(link, f"link-{number}.yaml")
     endless = r"^(kubectl (?:port-forward .*|.* --watch$|logs .* --follow))(?: +#.*)?$"
     text = re.sub(endless, r"{ timeout 5 \1 || test $? = 124; }", text, flags=re.MULTILINE)
-    if "create deployment web" in text:
-        text = "kubectl delete deployment web --ignore-not-found\n" + text
     done = subprocess.run(
         ["bash", "-c", PREAMBLE + text], cwd=folder, env=environment, capture_output=True, text=True, timeout=120,
         check=False,
