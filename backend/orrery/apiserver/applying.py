@@ -84,7 +84,7 @@ def _wanted(exchange: Exchange, body: Any) -> Document:
 
 
 def check_typed(exchange: Exchange, body: Any, api_version: str, kind: str, schema: Schema | None) -> None:
-    """Whether a body can be applied: its version, and that all fields are known. StatusError 400, 500."""
+    """Whether a body can be applied: its version, and that all fields are known. Raises StatusError 400, 500."""
     given = str(body.get("apiVersion") or "") if isinstance(body, Mapping) else ""
     if given != api_version:
         raise StatusError.bad_request(
@@ -141,7 +141,7 @@ def merge(
     exchange: Exchange, old: Document, entries: Sequence[Document], wanted: Document, mine: Document,
     schema: Schema | None,
 ) -> tuple[Document, list[Document]]:
-    """The object with the applied fields, and its new managers. StatusError 409 for conflicts."""
+    """The object with the applied fields, and its new managers. Raises StatusError 409 for conflicts."""
     last = _last(entries, mine)
     merged = field_merging.merge(old, wanted, schema)
     if last is not None:

@@ -41,7 +41,7 @@ class DeleteOptions:
 
     @classmethod
     def of(cls, document: dict[str, Any]) -> DeleteOptions:
-        """The options that a document carries. StatusError 400, 422."""
+        """The options that a document carries. Raises StatusError 400, 422."""
         grace_s = document.get("gracePeriodSeconds")
         preconditions = document.get("preconditions") or {}
         policy = document.get("propagationPolicy")
@@ -62,7 +62,7 @@ class DeleteOptions:
 
 
 async def delete(exchange: Exchange) -> ApiResponse:
-    """One object. StatusError 403, 404, 409."""
+    """One object. Raises StatusError 403, 404, 409."""
     options = _options(exchange)
     rendering.form_of(exchange)
     return _answer(
@@ -91,7 +91,7 @@ async def delete_named(
     exchange: Exchange, namespace: str, name: str, options: DeleteOptions, *, admitted: bool = False
 ) -> tuple[Document, bool]:
     """Deletes an object, or marks it for deletion. Gives the object and whether it is gone. ``admitted``: admission has
-    seen the request already. StatusError 403, 404, 409."""
+    seen the request already. Raises StatusError 403, 404, 409."""
     resource, strategy, storage = exchange.resource, exchange.strategy, exchange.server.storage
 
     async def work(old: Document, fresh: bool) -> tuple[Document, bool]:

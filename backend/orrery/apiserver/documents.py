@@ -16,7 +16,7 @@ from orrery.machinery.wire import StatusError
 
 
 def content(exchange: Exchange) -> Any:
-    """The body, decoded by its media type. StatusError 400, 413, 415."""
+    """The body, decoded by its media type. Raises StatusError 400, 413, 415."""
     body = exchange.request.body
     if isinstance(body, str):
         body = body.encode()
@@ -33,7 +33,7 @@ def decode(
     old: Document | None = None,
 ) -> Document:
     """A document checked against its kind: types, and unknown fields as ``fieldValidation`` has it. ``old``: the stored
-    version that was patched. StatusError 400."""
+    version that was patched. Raises StatusError 400."""
     if not isinstance(document, dict):
         found = "empty" if document is None else f"a {_json_kind(document)}"
         raise StatusError.bad_request(
@@ -56,7 +56,7 @@ def decode(
 
 
 def _check_repeated(exchange: Exchange, body: bytes, api_version: str, kind: str, validation: str) -> None:
-    """Fields that a JSON body has twice: refused, or warned of. StatusError 400."""
+    """Fields that a JSON body has twice: refused, or warned of. Raises StatusError 400."""
     kind_of_body = media_type(header(exchange.request, "content-type"))
     if not kind_of_body.endswith("json") or kind_of_body == JSON_PATCH:
         return
@@ -79,7 +79,7 @@ def decode_resource(
 
 
 def check_name(exchange: Exchange, document: Document) -> None:
-    """Checks that the document's name and namespace match the path. StatusError 400."""
+    """Checks that the document's name and namespace match the path. Raises StatusError 400."""
     info = exchange.info
     name, namespace = name_of(document), namespace_of(document)
     if name != info.name:

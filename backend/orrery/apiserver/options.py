@@ -22,7 +22,7 @@ def invalid_options(kind: str, *causes: StatusCause) -> StatusError:
 
 
 def check(exchange: Exchange) -> None:
-    """A misspelt option must not write. StatusError 422."""
+    """A misspelt option must not write. Raises StatusError 422."""
     kind = _KINDS.get(exchange.info.verb)
     if kind is None:
         return
@@ -47,7 +47,7 @@ def _of_manager(manager: str) -> list[StatusCause]:
 
 
 def check_patch(exchange: Exchange, *, applies: bool) -> None:
-    """Only an apply can be forced, and it needs a manager. StatusError 422."""
+    """Only an apply can be forced, and it needs a manager. Raises StatusError 422."""
     if applies and not exchange.query("fieldManager"):
         raise invalid_options("PatchOptions", required("fieldManager", "is required for apply patch"))
     if not applies and exchange.query("force"):

@@ -135,7 +135,7 @@ async def _page(exchange: Exchange, chosen: ListSelection, revision: int, limit:
 
 
 def version_number(text: str) -> int:
-    """A resourceVersion; 0 if absent. StatusError 400 if it is not a number."""
+    """A resourceVersion; 0 if absent. Raises StatusError 400 if it is not a number."""
     if not text:
         return 0
     if not text.isascii() or not text.isdecimal():

@@ -105,7 +105,7 @@ class Watcher:
             self._exchange.call.push(f"BOOKMARK {revision}", event, protocol="watch", quiet=True)
 
     def start(self) -> None:
-        """Sends the initial events: the collection, or the changes since a revision. StatusError 410."""
+        """Sends the initial events: the collection, or the changes since a revision. Raises StatusError 410."""
         exchange = self._exchange
         cacher = exchange.server.cacher
         version = exchange.query("resourceVersion")
@@ -147,7 +147,7 @@ class Watcher:
 
 
 async def begin(exchange: Exchange) -> ApiResponse:
-    """The checks before a watch is opened. StatusError 400, 405, 422, 429, 504."""
+    """The checks before a watch is opened. Raises StatusError 400, 405, 422, 429, 504."""
     info, server = exchange.info, exchange.server
     if info.resource is None:
         raise StatusError.unknown_path()

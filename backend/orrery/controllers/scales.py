@@ -11,7 +11,8 @@ from orrery.machinery.wire import StatusError
 
 
 async def scale_path(api: ApiClient, namespace: str, reference: Mapping[str, Any]) -> str:
-    """Where the scale of the object that a reference names would be. StatusError if the cluster has no such kind."""
+    """Where the scale of the object that a reference names would be. Raises StatusError if the cluster has no such
+    kind."""
     version, kind, name = reference.get("apiVersion", ""), reference["kind"], reference["name"]
     built_in = by_kind(version, kind)
     if built_in is not None:
@@ -21,7 +22,7 @@ async def scale_path(api: ApiClient, namespace: str, reference: Mapping[str, Any
 
 
 async def discover(api: ApiClient, version: str, kind: str) -> tuple[str, bool]:
-    """The plural of a kind, and whether it has a scale. StatusError if the cluster has no such kind."""
+    """The plural of a kind, and whether it has a scale. Raises StatusError if the cluster has no such kind."""
     try:
         served = (await api.ask("GET", _root(version))).get("resources") or ()
     except StatusError as error:

@@ -106,7 +106,7 @@ class ImageProfile:
     error_percent: int = 0  # of its answers that are 500
     described: bool = True  # False: its contents are unknown
 
-    def brings(self, client: str) -> bool:
+    def has_client(self, client: str) -> bool:
         """Whether it contains this client."""
         if client == "ping" and self.described:
             return self.base == "busybox"

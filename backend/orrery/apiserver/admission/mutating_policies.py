@@ -37,7 +37,7 @@ async def _admit(write: Write) -> None:
 
 
 async def _apply(write: Write, seen: Write, spec: Fields, reference: Fields | None) -> None:
-    """Changes the object once for each object with parameters. CelError, PatchError, Misconfigured."""
+    """Changes the object once for each parameter object. Raises CelError, PatchError, Misconfigured."""
     ignored = spec.get("failurePolicy") == "Ignore"
     for params in params_of(seen, spec, reference):
         given = {"params": params} if spec.get("paramKind") is not None else {}

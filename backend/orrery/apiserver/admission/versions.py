@@ -20,14 +20,14 @@ _TYPE = ("apiVersion", "kind")
 
 
 async def seen_as(write: Write, version: Resource) -> Write:
-    """A copy of the write in a version of its kind. StatusError 500 if a conversion webhook fails."""
+    """A copy of the write in a version of its kind. Raises StatusError 500 if a conversion webhook fails."""
     new = await _converted(write, write.new, version)
     return replace(write, new=new, old=await _converted(write, write.old, version), version=version)
 
 
 async def take_changes(write: Write, seen: Write, changed: Document) -> None:
-    """Continues the write with what a webhook or policy has made of its copy. PatchError if that is no document of
-    its kind; StatusError 500."""
+    """Continues the write with what a webhook or policy has made of its copy. Raises PatchError if that is no document
+    of its kind; StatusError 500."""
     if changed != seen.new:
         changed = _decoded(seen, changed)
         own = changed.get("kind") == seen.resource.kind  # not the Scale or Binding of a subresource
@@ -37,7 +37,7 @@ async def take_changes(write: Write, seen: Write, changed: Document) -> None:
 
 
 def _decoded(seen: Write, changed: Any) -> Document:
-    """The document without unknown fields. PatchError."""
+    """The document without unknown fields. Raises PatchError."""
     before, custom = seen.obj, seen.resource.custom
     if not isinstance(changed, dict) or any(changed.get(field) != before.get(field) for field in _TYPE):
         raise PatchError("the apiVersion and the kind of an object cannot be changed")
@@ -52,7 +52,7 @@ def _decoded(seen: Write, changed: Any) -> Document:
 
 
 def as_plain(value: Any) -> Any:
-    """The result of a CEL expression as JSON has it. PatchError for other types."""
+    """The result of a CEL expression as JSON has it. Raises PatchError for other types."""
     try:
         return orjson.loads(orjson.dumps(value))
     except orjson.JSONEncodeError as error:

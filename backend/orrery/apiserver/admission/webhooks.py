@@ -106,7 +106,8 @@ async def _validate(write: Write) -> None:
 
 
 async def _ask(write: Write, webhook: Webhook) -> Document | None:
-    """The webhook's answer if it allows the write; None if it was not asked, or failed and may. StatusError."""
+    """The webhook's answer if it allows the write; None if it was skipped, or failed with policy Ignore. Raises
+    StatusError."""
     exchange, name = write.exchange, str(webhook["name"])
     ignored = webhook.get("failurePolicy") == "Ignore"
     try:

@@ -45,7 +45,7 @@ class Authenticator:
         self._webhook = TokenWebhook(server, config.authenticator) if config.authenticator is not None else None
 
     async def authenticate(self, request: ApiRequest) -> User:
-        """The user who sends a request. StatusError 401 if the credentials are wrong."""
+        """The user who sends a request. Raises StatusError 401 if the credentials are wrong."""
         if request.certificate:
             known = self._certificates.get(request.certificate)
             if known is None or not known.is_valid(self._server.process.wall_ns()):

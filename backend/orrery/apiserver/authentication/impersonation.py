@@ -44,7 +44,7 @@ def _kind(plural: str, group: str) -> Resource:
 
 
 async def impersonate(exchange: Exchange, user: User) -> User:
-    """The user as whom a request is handled. StatusError 400, 403."""
+    """The user as whom a request is handled. Raises StatusError 400, 403."""
     headers = exchange.request.headers
     for key, value in headers.items():
         if key[:1] in "iI" and value and key.lower().startswith(PREFIX):

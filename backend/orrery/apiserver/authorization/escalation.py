@@ -30,7 +30,7 @@ _POLICIES = (
 
 
 async def check(exchange: Exchange, new: Document, old: Document | None) -> None:
-    """Checks a new version of a role, an admission policy, or a binding of one. StatusError 403, 404, 422."""
+    """Checks a new version of a role, an admission policy, or a binding of one. Raises StatusError 403, 404, 422."""
     resource = exchange.resource
     if MASTERS in exchange.identity.groups:
         return

@@ -26,7 +26,7 @@ from orrery.machinery.wire import ApiResponse, StatusCause, StatusError
 
 
 def scale_of(obj: Document, custom: CustomKind | None = None) -> Document:
-    """The Scale of a workload, or of a custom resource. StatusError 500 if that has no number of replicas."""
+    """The Scale of a workload, or of a custom resource. Raises StatusError 500 if that has no number of replicas."""
     if custom is not None:
         return _custom_scale(obj, custom.scale)
     spec, status = obj.get("spec") or {}, obj.get("status") or {}
@@ -106,7 +106,7 @@ def _schema() -> Schema | None:
 def _applied(
     exchange: Exchange, old: Document, body: Document, path: Sequence[str]
 ) -> tuple[Document, Sequence[Document]]:
-    """The Scale after a server-side apply, and the new managers of the object. StatusError 409."""
+    """The Scale after a server-side apply, and the new managers of the object. Raises StatusError 409."""
     entries = applying.managers_of(exchange, old)
     now, owns = exchange.server.process.timestamp(), "replicas" in (body.get("spec") or {})
     mine = managed_fields.entry(

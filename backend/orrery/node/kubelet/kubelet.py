@@ -214,9 +214,9 @@ class Kubelet:
 
     def _probe_failed(self, pod: Pod, container: Container, probe: str, output: str) -> None:
         where = f'pod="{key_of(pod)}" podUID="{uid_of(pod)}" containerName="{container["name"]}"'
-        said = output.replace('"', '\\"')
+        escaped = output.replace('"', '\\"')
         kind = probe.capitalize()
-        self.process.log(f'"Probe failed" probeType="{kind}" {where} probeResult="failure" output="{said}"')
+        self.process.log(f'"Probe failed" probeType="{kind}" {where} probeResult="failure" output="{escaped}"')
         self.record(pod, container, "Warning", "Unhealthy", f"{probe.capitalize()} probe failed: {output}")
 
     # -- logs and exec, for the API server
@@ -357,7 +357,7 @@ def _ended_last(status: Mapping[str, Any], name: str, runtime: PodRuntime) -> Co
 
 def _why_waiting(status: dict[str, Any], container: str) -> str:
     """The message of ``kubectl logs`` for a container that has not started."""
-    told = [*(status.get("initContainerStatuses") or ()), *(status.get("containerStatuses") or ())]
-    waiting = [(one.get("state") or {}).get("waiting") or {} for one in told if one.get("name") == container]
+    statuses = [*(status.get("initContainerStatuses") or ()), *(status.get("containerStatuses") or ())]
+    waiting = [(one.get("state") or {}).get("waiting") or {} for one in statuses if one.get("name") == container]
     reason = str((waiting[0].get("reason") if waiting else "") or "ContainerCreating")
     return _PULLING_FAILS.get(reason, reason)

@@ -51,7 +51,7 @@ class Plugins:
             self._on_socket_change(path)
 
     async def call(self, driver: str, kind: str, body: Mapping[str, Any]) -> Any:
-        """Calls a driver. NotRegistered, RpcError."""
+        """Calls a driver. Raises NotRegistered, RpcError."""
         line = self._drivers.get(driver)
         if line is None:
             raise NotRegistered(driver)

@@ -314,7 +314,7 @@ class Shell:
         if name in SHELLS and (added or runs_in(context.image, name)):
             return await self._shell(words, io)
         if name in context.clients:
-            if not added and not context.image.brings(name):
+            if not added and not context.image.has_client(name):
                 raise NotFound(words[0])
             await self.settle()
             return await context.ask(name, tuple(words[1:]), io.out, io.err, self.directory)
@@ -420,7 +420,7 @@ class Shell:
         if any(context.files.read(f"{path}/{name}") for path in _PATH):
             return True
         if bare in context.clients:
-            return context.image.brings(bare)
+            return context.image.has_client(bare)
         if bare in context.image.programs or context.assumes:
             return True
         return (bare in TOOLS or bare in SHELLS) and runs_in(context.image, bare)

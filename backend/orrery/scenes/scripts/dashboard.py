@@ -20,7 +20,7 @@ def _install(run: SceneRun) -> None:
 
 
 def _runs(run: SceneRun) -> bool:
-    """Also the name server, by which the caller finds the dashboard."""
+    """Whether the dashboard, the caller and CoreDNS (to look up the dashboard) are ready."""
     reachable = state.is_reachable(run, "kube-dns:dns", "kube-system") and state.is_reachable(run, NAME, NAME)
     return bool(reachable and state.ready_pods(run, "caller"))
 

@@ -78,7 +78,7 @@ class Api(ApiClient):
     async def connect(
         self, method: str, path: str, query: Mapping[str, str], body: object = None, *, accept: str = "*/*"
     ) -> AsyncIterator[Stream]:
-        """A context whose value is an open stream. StatusError."""
+        """A context manager that opens a stream. Raises StatusError."""
         answer, stream = await self.stream(self.prepare(method, path, query, body, accept=accept))
         try:
             if not answer.ok:

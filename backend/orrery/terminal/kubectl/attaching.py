@@ -32,7 +32,8 @@ _CTRL_C, _CTRL_D = "\x03", "\x04"
 async def converse(
     kubectl: Kubectl, pod: Document, container: str, *, tty: bool, command: list[str] | None = None
 ) -> int:
-    """Runs a command in a container, or attaches to its main program; returns the exit code. Failure, StatusError."""
+    """Runs a command in a container, or attaches to its main program; returns the exit code. Raises Failure,
+    StatusError."""
     invocation, stdin = kubectl.invocation, bool(kubectl.flags["stdin"])
     if tty and stdin and invocation.stdin is not None and not kubectl.flags["quiet"]:
         kubectl.err("Unable to use a TTY - input is not a terminal or the right kind of file\n")

@@ -18,7 +18,7 @@ def flag(method: str) -> Flag:
 
 
 async def send_file(kubectl: Kubectl, method: str) -> int:
-    """Sends the file of ``-f``. Failure, StatusError."""
+    """Sends the file of ``-f``. Raises Failure, StatusError."""
     names = kubectl.flags["filename"]
     if len(names) != 1:
         raise usage(kubectl.verb.name, "--raw can only use a single local file or stdin")

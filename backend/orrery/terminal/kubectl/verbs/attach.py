@@ -31,7 +31,7 @@ async def run(kubectl: Kubectl) -> int:
 
 
 async def attach_when_started(kubectl: Kubectl, pod: Document, container: str) -> None:
-    """Prints what a new container has logged, and attaches to it if it still runs. Failure, StatusError."""
+    """Prints what a new container has logged, and attaches to it if it still runs. Raises Failure, StatusError."""
     state = await wait_for_state(kubectl, pod, container, "running", "terminated")
     logged = await _log(kubectl, pod, container)
     kubectl.out(logged)
@@ -44,7 +44,7 @@ async def attach_when_started(kubectl: Kubectl, pod: Document, container: str) -
 
 
 async def wait_for_state(kubectl: Kubectl, pod: Document, container: str, *wanted: str) -> Document:
-    """The container's state, as soon as it is one of these. Failure, StatusError."""
+    """The container's state, as soon as it is one of these. Raises Failure, StatusError."""
     path, query = PODS.path(namespace_of(pod)), {"fieldSelector": f"metadata.name={name_of(pod)}"}
     try:
         with kubectl.process.timeout(START_NS):

@@ -61,7 +61,7 @@ async def run(kubectl: Kubectl) -> int:
 
 
 async def pod_of(kubectl: Kubectl, word: str) -> Document:
-    """The Pod for POD or TYPE/NAME. Failure, StatusError."""
+    """The Pod for POD or TYPE/NAME. Raises Failure, StatusError."""
     thing = parse_names([word], kubectl.kinds.served)[0] if "/" in word else NamedObject(PODS, word)
     resource, name = thing
     if resource is PODS:
