@@ -2,6 +2,7 @@
 
 import base64
 import json
+import re
 import ssl
 import time
 import urllib.error
@@ -63,6 +64,18 @@ def test_a_token_has_the_permissions_of_its_service_account(server: LiveServer) 
     status, refused = robot("GET", "/api/v1/nodes")
     assert status == 403 and "cannot list resource" in refused["message"]
     assert client(server, f"{token}x")("GET", "/api/v1/nodes")[0] == 401
+
+
+def test_a_review_of_the_kubeconfigs_token_names_the_administrator_and_is_not_recorded(server: LiveServer) -> None:
+    server.real_time()
+    token = yaml.safe_load(server.kubeconfig.read_text())["users"][0]["user"]["token"]
+    reviews = "/apis/authentication.k8s.io/v1/tokenreviews"
+    status = admin(server)("POST", reviews, {"spec": {"token": token}})[1]["status"]
+    assert status["user"]["username"] == "kubernetes-admin"
+    assert not admin(server)("POST", reviews, {"spec": {"token": "x" * len(token)}})[1]["status"].get("authenticated")
+    bodies = re.findall(r'"body": "([^"]*)"', json.dumps(server.get("/api/run/file")[1]))
+    recorded = b"".join(map(base64.b64decode, bodies))
+    assert b"x" * len(token) in recorded and token.encode() not in recorded
 
 
 def test_an_issued_certificate_names_its_user(server: LiveServer, tmp_path: Path) -> None:

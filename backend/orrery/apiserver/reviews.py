@@ -11,7 +11,7 @@ from orrery.apiserver.authorization import Attributes
 from orrery.apiserver.authorization.selectors import of_review, review_causes
 from orrery.apiserver.exchange import Exchange
 from orrery.apiserver.identity import User
-from orrery.apiserver.requests import RequestInfo
+from orrery.apiserver.requests import RequestInfo, header
 from orrery.machinery.objects import Document
 from orrery.machinery.resources import (
     LOCALSUBJECTACCESSREVIEWS,
@@ -25,6 +25,9 @@ from orrery.machinery.resources import (
 )
 from orrery.machinery.validation.causes import invalid
 from orrery.machinery.wire import ApiResponse, StatusCause, StatusError
+
+OWN_TOKEN = "orrery-own-token"
+"""A header of a TokenReview: the token is the sender's own, which the gateway has checked and kept out of the run."""
 
 Handler = Callable[[Exchange], Awaitable[ApiResponse]]
 
@@ -149,7 +152,9 @@ async def review_token(exchange: Exchange) -> ApiResponse:
         raise StatusError.bad_request("token is required for TokenReview in authentication")
     authenticator = exchange.server.authenticator
     try:
-        if authenticator.accounts.is_own(token):
+        if header(exchange.request, OWN_TOKEN):
+            user, valid = exchange.identity, authenticator.accounts.among((authenticator.accounts.issuer,), audiences)
+        elif authenticator.accounts.is_own(token):
             user, valid = authenticator.accounts.user_of(token, audiences)
         else:
             user = await authenticator.user_of(token)

@@ -10,6 +10,7 @@ from collections.abc import Awaitable, Callable, Iterator, MutableMapping, Seque
 from contextlib import contextmanager
 from typing import Any
 
+from orrery.apiserver.reviews import OWN_TOKEN
 from orrery.branches.branch import Branch
 from orrery.branches.connection import RunCall, RunCallFailed, RunLost
 from orrery.branches.run_manager import NotReady
@@ -80,6 +81,8 @@ class Gateway:
             message = f"the request body is larger than the limit of {MAX_BODY} bytes"
             await _answer(send, failure(413, "RequestEntityTooLarge", message))
             return
+        if scope["path"].endswith("/tokenreviews"):
+            scope, body = self._without_our_tokens(scope, body, branch)
         with self._counted(person, branch):
             await self._forward(branch, person, scope, body, receive, send)
 
@@ -153,8 +156,20 @@ class Gateway:
 
     def _is_known(self, authorization: bytes, branch: str) -> bool:
         kind, _, token = authorization.partition(b" ")
-        valid = {self._token, token_for(branch, self._token, self._owner_of(branch))}
-        return kind.lower() == b"bearer" and any(hmac.compare_digest(token.strip(), each.encode()) for each in valid)
+        valid = self._tokens(branch)
+        return kind.lower() == b"bearer" and any(hmac.compare_digest(token.strip(), each) for each in valid)
+
+    def _tokens(self, branch: str) -> tuple[bytes, ...]:
+        return self._token.encode(), token_for(branch, self._token, self._owner_of(branch)).encode()
+
+    def _without_our_tokens(self, scope: Scope, body: bytes, branch: str) -> tuple[Scope, bytes]:
+        """Clients such as kr8s ask who they are with a TokenReview of their token, which the run must not record."""
+        authorization = _authorization(scope)
+        if self._is_known(authorization, branch) and authorization.partition(b" ")[2].strip() in body:
+            scope = {**scope, "headers": [*scope["headers"], (OWN_TOKEN.encode(), b"true")]}
+        for token in self._tokens(branch):
+            body = body.replace(token, b"x" * len(token))  # protobuf has the length in front of it
+        return scope, body
 
     async def _forward(
         self, branch: str, person: str, scope: Scope, body: bytes, receive: Receive, send: Send
