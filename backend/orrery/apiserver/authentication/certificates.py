@@ -62,6 +62,6 @@ def problem(process: Process, found: x509.X509Certificate, purpose: str, authori
             return f"certificate has expired or is not yet valid: current time {now} is {word} {limit}"
     if not found.is_signed_by(cluster_authority(kernel.seed, kernel.epoch_s, authority).key.public):
         return "certificate signed by unknown authority"
-    if purpose not in found.purposes:
+    if found.purposes and purpose not in found.purposes:  # one that names no purpose is good for all
         return "certificate specifies an incompatible key usage"
     return "" if found.subject.common_name else "certificate has no common name"
