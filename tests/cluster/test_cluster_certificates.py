@@ -107,7 +107,7 @@ def _renew_all(terminal: TerminalClient) -> None:
     assert terminal.run("kubeadm certs renew all").count(" renewed\n") == 10
     assert "<invalid>" not in terminal.run("kubeadm certs check-expiration")
     assert terminal.run("kubectl get nodes").count("Ready") == 4
-    ask = "curl -s -S --cacert ca.crt https://cp-1:6443/livez"
+    ask = "curl -s -S --cacert /etc/kubernetes/pki/ca.crt https://cp-1:6443/livez"
     assert "certificate has expired" in terminal.run(ask)
     terminal.run("systemctl restart kube-apiserver")
     terminal.wait(5)

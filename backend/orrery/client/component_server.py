@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 
 from orrery.client.api import ApiClient
-from orrery.client.delegated_access import UserInfo, bearer_token, is_allowed, user_of_token
+from orrery.client.delegated_access import UserInfo, bearer_token, is_allowed, user_of_certificate, user_of_token
 from orrery.kernel import Call, End, Process, RpcError
 from orrery.machinery.health import KINDS, HealthMetrics, health_answer
 from orrery.machinery.metrics import TEXT_TYPE
@@ -19,7 +19,7 @@ from orrery.machinery.wire import ApiRequest, ApiResponse, StatusError
 SCHEDULER_PORT, CONTROLLER_MANAGER_PORT = 10259, 10257
 LOCAL, ANYWHERE = "127.0.0.1", ("0.0.0.0", "::")
 _ANONYMOUS = {"username": "system:anonymous", "groups": ["system:unauthenticated"]}
-_MASTERS, _AUTHENTICATED = "system:masters", "system:authenticated"
+_MASTERS = "system:masters"
 _TEXT = {"Content-Type": "text/plain; charset=utf-8"}
 _ALWAYS_ALLOWED = tuple(f"/{kind}" for kind in KINDS)
 
@@ -96,7 +96,5 @@ class ComponentServer:
 
     async def _user(self, request: ApiRequest) -> UserInfo | None:
         """Who the client's certificate or token names; None: the token is wrong."""
-        if request.user:
-            return {"username": request.user, "groups": [*dict.fromkeys((*request.groups, _AUTHENTICATED))]}
         token = bearer_token(request)
-        return await user_of_token(self._api, token) if token else _ANONYMOUS
+        return user_of_certificate(request) or (await user_of_token(self._api, token) if token else _ANONYMOUS)

@@ -20,6 +20,12 @@ def bearer_token(request: ApiRequest) -> str:
     return token.strip() if kind.lower() == "bearer" else ""
 
 
+def user_of_certificate(request: ApiRequest) -> UserInfo | None:
+    """Whom the client's certificate names; None if it has none."""
+    groups = [*dict.fromkeys((*request.groups, "system:authenticated"))]
+    return {"username": request.user, "groups": groups} if request.user else None
+
+
 async def user_of_token(api: ApiClient, token: str) -> UserInfo | None:
     """The user; None if the token is not valid. Raises StatusError and RpcError."""
     review = await api.create(TOKENREVIEWS, {

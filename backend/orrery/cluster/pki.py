@@ -14,6 +14,8 @@ DIRECTORY = "/etc/kubernetes/pki"
 ETCD_CA_FILE = f"{DIRECTORY}/etcd/ca.crt"
 ETCD_CA, KUBERNETES_CA, FRONT_PROXY_CA = "etcd-ca", "kubernetes", "kubernetes-front-proxy-ca"
 
+OF_A_MEMBER = ("etcd/server.crt", "etcd/peer.crt")
+
 ETCD_TRUST = TrustedAuthorities(clients=ETCD_CA, peers=ETCD_CA)
 APISERVER_TO_ETCD = Certificate("kube-apiserver-etcd-client", ETCD_CA)
 # For people at a terminal who give no file. It names no user, so with authentication enabled they must log in.
@@ -37,7 +39,7 @@ def expires_s(host: Host, file: str, validity_ns: int) -> int:
 def certificate_in(path: str, host: str) -> Certificate | None:
     """The certificate in a file that kubeadm created on a host; None: there is no such file."""
     name = path.removeprefix(DIRECTORY + "/")
-    if name in ("etcd/server.crt", "etcd/peer.crt"):
+    if name in OF_A_MEMBER:
         return Certificate(host, ETCD_CA, (), (host,))
     return _FILES.get(name) if name != path else None
 
@@ -64,3 +66,4 @@ _FILES = {
     ),
     "front-proxy-client.crt": Certificate("front-proxy-client", FRONT_PROXY_CA),
 }
+NAMES = (*_FILES, *OF_A_MEMBER)  # of all certificates in the directory

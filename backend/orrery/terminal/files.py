@@ -11,7 +11,8 @@ import posixpath
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 
-from orrery.kernel import Host, Kernel
+from orrery.cluster import ClusterConfig, pki_files
+from orrery.kernel import Host
 from orrery.node import PodNetwork
 from orrery.node.containerd.host_root import HOST, root_of
 from orrery.node.shell import Folder
@@ -58,8 +59,9 @@ class SessionFiles:
     """The session's own files by absolute path (`own`), on top of the disk of a host. `nodes`: the machines that are
     Nodes."""
 
-    def __init__(self, kernel: Kernel, host: Host, own: dict[str, str], nodes: PodNetwork) -> None:
-        self._kernel = kernel
+    def __init__(self, config: ClusterConfig, host: Host, own: dict[str, str], nodes: PodNetwork) -> None:
+        self._config = config
+        self._kernel = host.kernel
         self.host = host
         self.own = own
         self.directory = HOME
@@ -218,7 +220,8 @@ class SessionFiles:
         yield from (path for path in self.own if path.startswith(prefix))
         yield from self.host.disk.list(prefix)
         computed = ("/etc/hostname", "/etc/hosts", *(f"/proc{path}" for path in self._kernel_files))
-        yield from (path for path in computed if path.startswith(prefix))
+        created = (path for path in pki_files.paths(self._config, self.host) if not self.host.disk.exists(path))
+        yield from (path for path in (*computed, *created) if path.startswith(prefix))
         for path, text in self._for_pods().items():
             if text is not None and path.startswith(prefix) and not self.host.disk.exists(path):
                 yield path
@@ -236,4 +239,4 @@ class SessionFiles:
             names = self._kernel.network.names()
             lines = [f"{host.ip}\t{' '.join(names[host.name])}\n" for host in self._kernel.hosts.values()]
             return "127.0.0.1\tlocalhost\n" + "".join(lines)
-        return None
+        return pki_files.text(self._config, self.host, path)

@@ -46,7 +46,7 @@ class TerminalSession:
         self._kernel: Kernel = services.kernel
         self._tools = tools
         self.columns = 120
-        files = SessionFiles(services.kernel, services.kernel.hosts[host], home, services.pods)
+        files = SessionFiles(services.config, services.kernel.hosts[host], home, services.pods)
         self.shell = ShellState(services, files, {}, [], commands=tools)
         self.shell.variables.update({"HOME": HOME, "USER": "root", "PWD": HOME})
         urls = services.config.external_etcd_urls

@@ -232,3 +232,11 @@ def private_key_der(key: p256.PrivateKey) -> bytes:
     curve = der.element(0xA0, identifier("1.2.840.10045.3.1.7"))
     public = der.element(0xA1, der.bits(key.public.der[-65:]))
     return der.sequence(der.integer(1), der.element(der.OCTET_STRING, key.secret.to_bytes(32, "big")), curve, public)
+
+
+def read_private_key(text: str) -> p256.PrivateKey:
+    """The key in PEM that `private_key_der` has written. Raises Malformed."""
+    parts = der.read(from_pem(PRIVATE_KEY, text)).parts
+    if len(parts) < 2 or len(parts[1].content) != 32:
+        raise Malformed("this is no key of the curve P-256")
+    return p256.PrivateKey(int.from_bytes(parts[1].content, "big"))

@@ -4,7 +4,7 @@
 from __future__ import annotations
 
 from orrery.client import ApiClient
-from orrery.client.delegated_access import VERBS, bearer_token, is_allowed, user_of_token
+from orrery.client.delegated_access import VERBS, bearer_token, is_allowed, user_of_certificate, user_of_token
 from orrery.kernel import RpcError
 from orrery.machinery.wire import ApiRequest, ApiResponse, StatusError
 
@@ -19,10 +19,10 @@ _NOBODY = ApiResponse(401, "Unauthorized")
 async def refusal(api: ApiClient, node: str, request: ApiRequest) -> ApiResponse | None:
     """The answer to a client that may not send this request; None: it may."""
     token = bearer_token(request)
-    if not token:
+    if not token and not request.user:
         return _NOBODY
     try:
-        user = await user_of_token(api, token)
+        user = user_of_certificate(request) or await user_of_token(api, token)
         if user is None:
             return _NOBODY
         verb = VERBS.get(request.method, "")

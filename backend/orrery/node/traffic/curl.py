@@ -150,6 +150,9 @@ class _Transfer:
         )  # fmt: skip
         wanted = replace(wanted, address=options.addresses.get(f"{wanted.host}:{wanted.port}", ""))
         try:
+            if url.scheme == "https":
+                trusted, certificate = tls_options.certificates(options.get, self._execution.read)
+                wanted = replace(wanted, trusted="" if "-k" in options else trusted, certificate=certificate)
             hello = tls_options.client_hello(options.get, options.__contains__, wanted.host)
             wanted = replace(wanted, hello=hello, checks_name="-k" not in options)
             with reported(self._execution, wanted) as attempt, ExitStack() as guards:

@@ -10,7 +10,9 @@ from urllib.parse import SplitResult, parse_qsl, urlsplit
 import orjson
 
 from orrery.client.tls import shake_hands
-from orrery.kernel import Address, ConnectionRefused, ConnectionReset, Host, Process, RpcError, sleep
+from orrery.kernel import SECOND, Address, ConnectionRefused, ConnectionReset, Host, Process, RpcError, sleep
+from orrery.machinery.pki import x509
+from orrery.machinery.pki.authority import Authority, cluster_authority
 from orrery.machinery.pki.tls import ClientHello
 from orrery.machinery.wire import ApiRequest, ApiResponse
 from orrery.node.local_pages import HEALTHZ_PORT
@@ -23,7 +25,8 @@ from orrery.node.traffic.pages import NOT_HTTP, Request
 from orrery.node.traffic.websites import ANSWER_NS, is_site, page_at
 
 _SELF_SIGNED = ("kube-scheduler", "kube-controller-manager")
-SPEAK_THE_API = ("kube-apiserver", "load-balancer", "kubelet", *_SELF_SIGNED)
+_CHECK_CERTIFICATES = ("kube-apiserver", "load-balancer")  # the others are told whom a certificate names
+SPEAK_THE_API = (*_CHECK_CERTIFICATES, "kubelet", *_SELF_SIGNED)
 _SPEAK_PLAIN_HTTP = ("kube-proxy", "etcd")
 _PLAIN = "Client sent an HTTP request to an HTTPS server.\n"
 
@@ -61,6 +64,8 @@ class HttpTarget:
     body: str = ""
     hello: ClientHello | None = None  # set if the client has TLS settings of its own, or checks the server's name
     checks_name: bool = False
+    trusted: str = ""  # the only authorities that the client trusts, as PEM
+    certificate: str = ""  # the client's, as PEM
 
     @property
     def host(self) -> str:
@@ -150,13 +155,15 @@ def listens(host: Host, port: int) -> bool:
 async def ask_process(
     process: Process, wanted: HttpTarget, target: Host, port: int, connected: Callable[[], object]
 ) -> HttpAnswer:
-    """Sends a request to a component, over the API's protocol if it speaks that. The user is anonymous without a token
-    in the headers."""
+    """Sends a request to a component, over the API's protocol if it speaks that. The user is anonymous without a
+    certificate, or a token in the headers."""
     address = Address(target.name, port)
     server, is_https = target.listeners[port].process.name, wanted.url.scheme == "https"
     is_plain = server in _SPEAK_PLAIN_HTTP or port == HEALTHZ_PORT
     speaks = server in SPEAK_THE_API and not is_plain
+    authority = cluster_authority(process.kernel.seed, process.kernel.epoch_s)
     trusts = wanted.trusting and not (server in _SELF_SIGNED and wanted.checks_name)
+    trusts = trusts and (not wanted.trusted or authority.pem.strip() in wanted.trusted)
     if not (is_plain and not is_https) and not (speaks and is_https and trusts):
         end = await process.connect(address)
         connected()
@@ -172,6 +179,10 @@ async def ask_process(
     headers = {"accept": "*/*", "user-agent": wanted.agent, **wanted.headers}
     parameters = dict(parse_qsl(wanted.url.query, keep_blank_values=True))
     request = ApiRequest(wanted.method, wanted.path, parameters, headers, _document(wanted.body))
+    if server in _CHECK_CERTIFICATES:
+        request.certificate = wanted.certificate
+    elif wanted.certificate:
+        request.user, request.groups = _user_in(wanted.certificate, authority, target.wall_ns() // SECOND)
     try:
         response = await channel.call(f"{wanted.method} {wanted.path}", request)
     except ConnectionReset as error:
@@ -186,6 +197,15 @@ async def ask_process(
         raise ConnectionReset("no answer of the API")
     connected()
     return HttpAnswer(response.code, text_of(response), "2")
+
+
+def _user_in(certificate: str, authority: Authority, now_s: int) -> tuple[str, tuple[str, ...]]:
+    """The user and the groups that a valid certificate of this authority names; else nobody."""
+    shown = x509.read_certificate(x509.from_pem(x509.CERTIFICATE, certificate))
+    is_valid = shown.is_signed_by(authority.key.public) and shown.not_before_s <= now_s <= shown.not_after_s
+    if not is_valid or (shown.purposes and x509.CLIENT_AUTH not in shown.purposes):
+        return "", ()
+    return shown.subject.common_name, shown.subject.organizations
 
 
 def _document(body: str) -> object:

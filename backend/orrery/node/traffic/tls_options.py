@@ -1,10 +1,12 @@
-"""curl's options for TLS: versions, and ciphers by OpenSSL's names."""
+"""curl's options for TLS: versions, ciphers by OpenSSL's names, and certificates."""
 
 from __future__ import annotations
 
 from collections.abc import Callable
 
 from orrery.client.tls import AlertReceived, TlsError, Untrusted
+from orrery.machinery.pki import x509
+from orrery.machinery.pki.der import Malformed
 from orrery.machinery.pki.tls import NEW_SUITES, SUITES, VERSIONS, ClientHello
 
 LONG = {"tls-max=": "--tls-max", "tlsv1.2": "--tlsv1.2", "tlsv1.3": "--tlsv1.3", "ciphers=": "--ciphers"}
@@ -24,6 +26,14 @@ class NothingToOffer(TlsError):
     """The options leave no version or no cipher."""
 
 
+class UnusableFile(TlsError):
+    """A file with a certificate or a key. ``exit_code`` is curl's."""
+
+    def __init__(self, exit_code: int, message: str) -> None:
+        super().__init__(message)
+        self.exit_code = exit_code
+
+
 def client_hello(get: Callable[[str], str], has: Callable[[str], bool], host: str) -> ClientHello | None:
     """What curl offers with its options; None if there are none for TLS. Raises NothingToOffer."""
     if not any(has(option) for option in (*LONG.values(), "--cacert")):
@@ -41,8 +51,33 @@ def client_hello(get: Callable[[str], str], has: Callable[[str], bool], host: st
     return ClientHello(host, versions, (*(NEW_SUITES if VERSIONS[-1] in versions else ()), *suites))
 
 
+def certificates(get: Callable[[str], str], read: Callable[[str], str | None]) -> tuple[str, str]:
+    """The authorities of ``--cacert`` and the client's certificate as PEM, or "". Raises UnusableFile."""
+    authority, path = get("--cacert"), get("-E")
+    trusted = read(authority) if authority else ""
+    if trusted is None:
+        raise UnusableFile(77, f"error setting certificate file: {authority}")
+    if not path:
+        return trusted, ""
+    text, key_path = read(path) or "", get("--key") or path
+    try:
+        shown = x509.read_certificate(x509.from_pem(x509.CERTIFICATE, text))
+    except Malformed:
+        raise UnusableFile(58, f"could not load PEM client certificate from {path}") from None
+    key = read(key_path) or ""
+    try:
+        fits = x509.read_private_key(key).public.der == shown.key
+    except Malformed:
+        fits = "PRIVATE KEY-----" in key  # the simulation cannot check keys of other types
+    if not fits:
+        raise UnusableFile(58, f"unable to set private key file: '{key_path}' type PEM")
+    return trusted, text
+
+
 def failure(error: TlsError) -> tuple[int, str]:
     """curl's exit code and message."""
+    if isinstance(error, UnusableFile):
+        return error.exit_code, str(error).replace("{", "{{").replace("}", "}}")
     if isinstance(error, Untrusted) and "has expired" in str(error):
         return 60, "SSL certificate problem: certificate has expired"
     if isinstance(error, Untrusted):

@@ -1,7 +1,7 @@
 """kubeadm certs: when the certificates of a control plane expire, and new ones. (kubeadm token: kubeadm_token.py)
 
 A new cluster has the kubeconfigs of its components as files. Its other certificates follow from the configuration, and
-become files when they are renewed. A program uses a new certificate after its next start. API servers reject expired
+are stored when they are renewed. A program uses a new certificate after its next start. API servers reject expired
 client certificates, and clients that check an API server's certificate (curl, kubectl --server) an expired one.
 """
 
@@ -10,11 +10,11 @@ from __future__ import annotations
 from datetime import UTC, datetime
 from typing import NamedTuple
 
-from orrery.cluster import pki
+from orrery.cluster import pki, pki_files
 from orrery.cluster.kubeconfig import KUBECONFIG_PATH, certificate_in, kubeconfig
 from orrery.kernel import SECOND, Address, localized
-from orrery.machinery.pki import p256, x509
-from orrery.machinery.pki.authority import VALID_S, cluster_authority
+from orrery.machinery.pki import x509
+from orrery.machinery.pki.authority import VALID_S
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import ShellState
 from orrery.terminal.options import UsageError
@@ -150,15 +150,7 @@ def _renew(shell: ShellState, entry: _Entry) -> None:
     services, host = shell.services, shell.host
     kernel, config, now_s = services.kernel, services.config, host.wall_ns() // SECOND
     if entry.subject is None:
-        authority = cluster_authority(kernel.seed, kernel.epoch_s, _SIGNERS[entry.authority])
-        known = pki.certificate_in(f"{pki.DIRECTORY}/{entry.file}", host.name)
-        assert known is not None
-        subject = x509.CertificateSubject(known.common_name, known.organisations, known.names)
-        key = p256.key_from(kernel.seed, entry.file).public.der
-        purposes = (x509.CLIENT_AUTH,) if "client" in entry.name else (x509.SERVER_AUTH, x509.CLIENT_AUTH)
-        lifetime_s = config.certificate_validity_ns // SECOND
-        made = authority.sign(subject, key, now_s, lifetime_s, purposes)
-        host.disk.write(f"{pki.DIRECTORY}/{entry.file}", x509.pem(x509.CERTIFICATE, made).encode())
+        host.disk.write(f"{pki.DIRECTORY}/{entry.file}", pki_files.issue(config, host, entry.file, now_s).encode())
         return
     server = None if entry.name == _ADMIN else Address(host.name, config.endpoint.port)
     host.disk.write(entry.file, kubeconfig(kernel, config, entry.subject, server, now_s=now_s))

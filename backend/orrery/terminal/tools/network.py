@@ -97,7 +97,9 @@ async def curl(shell: ShellState, invocation: Invocation) -> int:
         )
     line = " ".join(invocation.arguments)
     process.start_flow(kind="request", title=f"curl {line}"[:120], subject=line.rpartition(" ")[2][:80])
-    execution = Execution(process, invocation.arguments, invocation.stdout, invocation.stderr, process.host.ip)
+    execution = Execution(
+        process, invocation.arguments, invocation.stdout, invocation.stderr, process.host.ip, read=shell.files.text
+    )
     return await run_curl(services.pods)(execution)
 
 
@@ -164,6 +166,6 @@ async def ssh(shell: ShellState, invocation: Invocation) -> int:
     if tool is None:
         invocation.stderr(f"-sh: {words[0]}: command not found\n")
         return 127
-    there = replace(shell, files=SessionFiles(kernel, host, shell.files.own, shell.services.pods))
+    there = replace(shell, files=SessionFiles(shell.services.config, host, shell.files.own, shell.services.pods))
     process = invocation.process if tool.on_client else shell.services.shell_on(host.name)
     return await tool.run(there, replace(invocation, arguments=tuple(words[1:]), process=process))

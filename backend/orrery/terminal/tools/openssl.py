@@ -6,12 +6,18 @@ import base64
 from collections.abc import Awaitable, Callable
 from datetime import UTC, datetime
 
+from orrery.kernel import SECOND
 from orrery.machinery.pki import der, p256, x509
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import InputError, ShellState
 from orrery.terminal.options import UsageError
 
-_VALUED = ("-out", "-in", "-key", "-subj", "-algorithm", "-pkeyopt", "-name", "-days", "-config", "-hex", "-base64")
+_VALUED = (
+    "-out", "-in", "-key", "-subj", "-algorithm", "-pkeyopt", "-name", "-days", "-config", "-hex", "-base64", "-ext",
+    "-CA", "-CAkey",
+)  # fmt: skip
+_DAY_S = 24 * 3600
+_PURPOSES = {x509.SERVER_AUTH: "TLS Web Server Authentication", x509.CLIENT_AUTH: "TLS Web Client Authentication"}
 _NAMES = ("CN", "O")
 
 
@@ -35,21 +41,20 @@ async def _req(shell: ShellState, invocation: Invocation, options: dict[str, str
     if "-new" in options:
         if "-key" not in options:
             raise UsageError("name the key: openssl req -new -key FILE -subj /CN=USER/O=GROUP")
-        data = x509.from_pem(x509.PRIVATE_KEY, _text(shell, options["-key"]))
-        parts = der.read(data).parts
-        if len(parts) < 2 or len(parts[1].content) != 32:
-            raise der.Malformed("this is no key of the curve P-256")
-        made = x509.request(_subject(options.get("-subj", "")), p256.PrivateKey(parts[1].number))
+        made = x509.request(_subject(options.get("-subj", "")), x509.read_private_key(_text(shell, options["-key"])))
         _put(shell, invocation, options, x509.pem(x509.REQUEST, made))
         return
-    text = _text(shell, options.get("-in", ""))
+    text = await _input(shell, invocation, options)
     subject = x509.read_request(x509.from_pem(x509.REQUEST, text)).subject
     invocation.stdout(f"subject={_shown(subject)}\n" if {"-subject", "-text"} & {*options} else "")
     invocation.stdout("" if "-noout" in options else text)
 
 
 async def _x509(shell: ShellState, invocation: Invocation, options: dict[str, str]) -> None:
-    text = _text(shell, options.get("-in", ""))
+    text = await _input(shell, invocation, options)
+    if "-req" in options:
+        _put(shell, invocation, options, _signed(shell, text, options))
+        return
     found = x509.read_certificate(x509.from_pem(x509.CERTIFICATE, text))
     shown = {
         "-serial": f"serial={found.serial:X}", "-issuer": f"issuer=CN={found.issuer}",
@@ -57,9 +62,52 @@ async def _x509(shell: ShellState, invocation: Invocation, options: dict[str, st
         "-subject": f"subject={_shown(found.subject)}",
     }  # fmt: skip
     wanted = {*options} | ({"-startdate", "-enddate"} if "-dates" in options else set())
-    lines = [line for name, line in shown.items() if name in wanted or "-text" in options]
+    lines = [line for name, line in shown.items() if name in wanted]
+    extensions = _extensions(found)
+    lines += [line for name in options.get("-ext", "").split(",") for line in extensions.get(name, ())]
+    if "-text" in options:
+        lines += [*_described(found), *(f"            {line}" for each in extensions.values() for line in each)]
     invocation.stdout("".join(f"{line}\n" for line in lines))
     invocation.stdout("" if "-noout" in options else text)
+
+
+def _signed(shell: ShellState, text: str, options: dict[str, str]) -> str:
+    """The certificate for a request."""
+    days = options.get("-days", "30")
+    if "-CA" not in options or "-CAkey" not in options or not days.isdecimal() or len(days) > 5:
+        raise UsageError("name the authority: openssl x509 -req -in FILE -CA FILE -CAkey FILE -days 30")
+    asked = x509.read_request(x509.from_pem(x509.REQUEST, text))
+    authority = x509.read_certificate(x509.from_pem(x509.CERTIFICATE, _text(shell, options["-CA"])))
+    key = x509.read_private_key(_text(shell, options["-CAkey"]))
+    if key.public.der != authority.key:
+        raise InputError("CA certificate and CA private key do not match")
+    now_s = shell.host.wall_ns() // SECOND
+    return x509.pem(x509.CERTIFICATE, x509.issue(
+        asked.subject, asked.key, authority.subject.common_name, key, not_before_s=now_s,
+        not_after_s=now_s + int(days) * _DAY_S,
+    ))  # fmt: skip
+
+
+def _described(found: x509.X509Certificate) -> list[str]:
+    return [
+        "Certificate:", "    Data:", "        Version: 3 (0x2)",
+        f"        Serial Number: {found.serial} (0x{found.serial:x})", "        Signature Algorithm: ecdsa-with-SHA256",
+        f"        Issuer: CN={found.issuer}", "        Validity",
+        f"            Not Before: {_date(found.not_before_s)}", f"            Not After : {_date(found.not_after_s)}",
+        f"        Subject: {_shown(found.subject)}", "        X509v3 extensions:",
+    ]  # fmt: skip
+
+
+def _extensions(found: x509.X509Certificate) -> dict[str, tuple[str, str]]:
+    """The lines of each, by its name for ``-ext``."""
+    subject = found.subject
+    names = [*(f"DNS:{name}" for name in subject.dns_names), *(f"IP Address:{ip}" for ip in subject.addresses)]
+    known = {
+        "extendedKeyUsage": ("Extended Key Usage:", [_PURPOSES[purpose] for purpose in found.purposes]),
+        "basicConstraints": ("Basic Constraints: critical", [f"CA:{str(found.is_authority).upper()}"]),
+        "subjectAltName": ("Subject Alternative Name:", names),
+    }
+    return {name: (f"X509v3 {title}", f"    {', '.join(items)}") for name, (title, items) in known.items() if items}
 
 
 async def _rand(shell: ShellState, invocation: Invocation, options: dict[str, str]) -> None:
@@ -68,6 +116,16 @@ async def _rand(shell: ShellState, invocation: Invocation, options: dict[str, st
         raise UsageError("say how many bytes, up to 4096: openssl rand -hex 16")
     data = bytes.fromhex(invocation.process.random.hex(2 * int(size)))
     invocation.stdout((base64.b64encode(data).decode() if "-base64" in options else data.hex()) + "\n")
+
+
+async def _input(shell: ShellState, invocation: Invocation, options: dict[str, str]) -> str:
+    """The file of ``-in``, or what is piped in."""
+    if "-in" in options or invocation.stdin is None:
+        return _text(shell, options.get("-in", ""))
+    pieces = []
+    while (piece := await invocation.stdin.piece()) is not None:
+        pieces.append(piece)
+    return "".join(pieces)
 
 
 def _text(shell: ShellState, path: str) -> str:
