@@ -4,6 +4,7 @@ from collections import Counter
 from collections.abc import Iterator
 from typing import TypeVar
 
+import orjson
 import pytest
 from aetcd.rpc import rpc_pb2
 
@@ -90,6 +91,9 @@ def test_a_request_passes_the_stages_in_order_and_ends_with_its_response(fresh: 
     assert stages[4:] == ["mutating admission", "validation", "validating admission", "storage"]
     assert made.stages[0].reason.startswith("client certificate CN=kubernetes-admin")
     assert made.code == 201
+    logs = (host.disk.read("/var/log/audit.log") or b"" for host in fresh.simulation.kernel.hosts.values())
+    entries = [orjson.loads(line) for log in logs for line in log.splitlines() if b'"name":"late"' in line]
+    assert {entry["level"] for entry in entries if entry["verb"] == "create"} == {made.audit_level}
     assert made.ended_ns is not None and made.decided_ns is not None
     assert made.started_ns < made.decided_ns < made.ended_ns
 

@@ -49,6 +49,8 @@ class Auditor:
         process = self._process
         self._metrics.count(exchange, response.code)
         status = response.body if response.code >= 400 and isinstance(response.body, dict) else None
+        stage = STARTED if exchange.call.streaming or response.code == 401 else COMPLETE
+        level = self._log(exchange, stage, response)
         if process.tracing:
             event = RequestAudited(
                 call=exchange.call.number,
@@ -62,9 +64,9 @@ class Auditor:
                 reason=status.get("reason", "") if status is not None else "",
                 latency_ns=process.now_ns - exchange.started_ns,
                 quiet=exchange.quiet,
+                level=level,
             )
             process.emit(event)
-        self._log(exchange, STARTED if exchange.call.streaming or response.code == 401 else COMPLETE, response)
 
     def note_ended(self, exchange: Exchange, response: ApiResponse) -> None:
         """Logs the end of a watch or another stream."""
@@ -76,13 +78,15 @@ class Auditor:
         if RECEIVED not in self._policy.omitted:
             self._log(exchange, RECEIVED, None)
 
-    def _log(self, exchange: Exchange, stage: str, response: ApiResponse | None) -> None:
+    def _log(self, exchange: Exchange, stage: str, response: ApiResponse | None) -> str:
+        """Returns the level at which it was logged."""
         if not self._path or exchange.quiet:
-            return
+            return NONE
         level = self._level(exchange, stage)
         if level != NONE:
             self._metrics.audited.add()
             self._write(_entry(exchange, stage, level, response))
+        return level
 
     def _level(self, exchange: Exchange, stage: str) -> str:
         info, user = exchange.info, exchange.sender or exchange.identity

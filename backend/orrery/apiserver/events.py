@@ -109,7 +109,7 @@ class AccessRefused(TraceEvent):
 
 @event("RequestAudited")
 class RequestAudited(TraceEvent):
-    """A request was answered. ``call`` joins it with the request's messages."""
+    """A request was answered. ``call`` joins it with the request's messages. ``level``: that in the audit log."""
 
     call: int
     verb: str
@@ -122,6 +122,7 @@ class RequestAudited(TraceEvent):
     reason: str
     latency_ns: int
     quiet: bool
+    level: str
 
 
 @event("WatchChanged")

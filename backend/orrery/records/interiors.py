@@ -38,6 +38,24 @@ class RequestPart(Model):
     code: int | None = None     # None: not answered yet
     reason: str = ""
     ended_ns: int | None = None
+    audit_level: str = ""       # at which the audit log has the answer; "None": it does not
+
+
+class HandshakeStep(Model):
+    sender: str                 # "client" or "server"
+    name: str                   # "ClientHello", "Certificate", …
+    fields: tuple[str, ...]
+
+
+class HandshakePart(Model):
+    """One of an API server's last TLS handshakes."""
+
+    kind: Literal["handshake"] = "handshake"
+    t_ns: int
+    client: str                 # the name in its certificate; "" if it has none
+    version: str
+    refused: str                # why; "" if it succeeded
+    messages: tuple[HandshakeStep, ...]
 
 
 class AnswerCount(Model):
@@ -304,7 +322,7 @@ class PodDetailPart(Model):
 InteriorPart = Annotated[
     RequestPart | AnswersPart | WatchCachePart | PriorityLevelPart | StorePart | KeysPart | WritesPart
     | EtcdClientsPart | ControllerPart | PodWorkerPart | SandboxPart | ImagePart | ServiceRulesPart | ProxyPart
-    | BackendPart | PodDetailPart,
+    | BackendPart | PodDetailPart | HandshakePart,
     Field(discriminator="kind"),
 ]
 

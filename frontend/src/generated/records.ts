@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 657d233e9ccc53bbf6c5bb4142cc2ccfd9713188b3cfe146716b9bbff8801faa
+// schema sha256 385249fab6d81a611a20edab166e777bfd1b158415f2effb8518ccf1717e3256
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -914,7 +914,8 @@ export interface InteriorRecord {
     | ServiceRulesPart
     | ProxyPart
     | BackendPart
-    | PodDetailPart;
+    | PodDetailPart
+    | HandshakePart;
   type: "interior";
 }
 /**
@@ -924,6 +925,7 @@ export interface InteriorRecord {
  * via the `definition` "RequestPart".
  */
 export interface RequestPart {
+  audit_level: string;
   by_cluster: boolean;
   code: number | null;
   decided_ns: number | null;
@@ -1272,6 +1274,29 @@ export interface VolumeView {
   name: string;
   source: string;
   state: "" | "staged" | "published";
+}
+/**
+ * One of an API server's last TLS handshakes.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "HandshakePart".
+ */
+export interface HandshakePart {
+  client: string;
+  kind: "handshake";
+  messages: HandshakeStep[];
+  refused: string;
+  t_ns: number;
+  version: string;
+}
+/**
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "HandshakeStep".
+ */
+export interface HandshakeStep {
+  fields: string[];
+  name: string;
+  sender: string;
 }
 /**
  * Random faults, drawn from a seed, until chaos is stopped.

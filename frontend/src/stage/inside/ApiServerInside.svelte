@@ -11,6 +11,7 @@
   import { durationText } from '../../text/format';
   import { t } from '../../text/index.svelte';
   import { chooseEvent } from './goto';
+  import Handshakes from './Handshakes.svelte';
   import { Items } from './items';
   import { answerRows, cellsOf, lanesOf, type Mark, placeOf, refusalFirst, shownRequest, stageKey, STAGES } from './pipeline';
   import Section from './Section.svelte';
@@ -24,6 +25,9 @@
   const requests = $derived(items.all('request'));
   const shown = $derived(shownRequest(requests, route.choice?.kind === 'event' ? route.choice.id : null));
   const lanes = $derived(lanesOf(requests, shown, most));
+  const handshakes = $derived(items.all('handshake').toSorted((a, b) => b.part.t_ns - a.part.t_ns));
+  /** The results of a person's request, or of a refused one, need the place below the pipeline. */
+  const handshakesFirst = $derived(route.choice?.kind !== 'event' && (!shown || (shown.part.by_cluster && (shown.part.code ?? 0) < 400)));
   const answers = $derived(answerRows(items.one('answers')));
   const counted = $derived(answers.reduce((sum, row) => sum + row.total, 0));
   const kinds = $derived(items.parts('watch-cache').sort((a, b) => b.watching - a.watching || b.objects - a.objects));
@@ -81,6 +85,7 @@
         {/each}
       </div>
     </Section>
+  {#if handshakesFirst}<Handshakes {handshakes} />{/if}
   <div class="parts grid items-start gap-16">
     {#if shown}
       <Section title={t('inside.verdicts')} note="{shown.part.verb} {what(shown.part)}">
@@ -89,10 +94,8 @@
             <li class="verdict grid break-anywhere gap-8 pad-4-0" class:text-red={verdict.verdict === 'deny'}>
               <Icon name={MARKS[verdict.verdict]} size={1.1} tone={verdict.verdict === 'deny' ? 'red-ink' : verdict.verdict === 'changed' ? 'amber' : 'ok'} />
               <b>{t(`inside.stage.${stageKey(verdict.stage)}`)}</b>
-              <div>
-                {verdict.reason || t(`inside.mark.${verdict.verdict}`)}
-                {#if verdict.stage === 'authorization' && shown.part.refusal}<div class="text-ink above-4" data-testid="checked-rules"><CheckedRules judgement={shown.part.refusal} /></div>{/if}
-              </div>
+              <span>{verdict.reason || t(`inside.mark.${verdict.verdict}`)}</span>
+              {#if verdict.stage === 'authorization' && shown.part.refusal}<div class="rules text-ink" data-testid="checked-rules"><CheckedRules judgement={shown.part.refusal} /></div>{/if}
             </li>
           {/each}
           {#if shown.part.code !== null}
@@ -100,6 +103,13 @@
               <Icon name={shown.part.code < 400 ? 'tick' : 'cross'} size={1.1} tone={shown.part.code < 400 ? 'ok' : 'red-ink'} /><b>{t('inside.answer')}</b>
               <span class="mono">{shown.part.code} {shown.part.reason}</span>
             </li>
+            {@const level = shown.part.audit_level}
+            {#if level}
+              <li class="verdict grid break-anywhere gap-8 pad-4-0" data-testid="audit-level">
+                <Icon name={level === 'None' ? 'minus' : 'tick'} size={1.1} tone={level === 'None' ? 'muted' : 'ok'} /><b>{t('inside.audit')}</b>
+                <span>{level === 'None' ? t('inside.notAudited') : t('inside.audited', { level })}</span>
+              </li>
+            {/if}
           {/if}
         </ol>
       </Section>
@@ -134,6 +144,7 @@
       </table>
     </Section>
   </div>
+  {#if !handshakesFirst}<Handshakes {handshakes} />{/if}
 </div>
 
 <style>
@@ -255,6 +266,10 @@
 
   .verdict {
     grid-template-columns: 1.3rem 8.5rem minmax(0, 1fr);
+  }
+
+  .rules {
+    grid-column: 2 / -1;
   }
 
   .num {

@@ -14,6 +14,7 @@ const BASE: RequestPart = {
   decided_ns: null,
   stages: [],
   refusal: null,
+  audit_level: '',
   code: null,
   reason: '',
   ended_ns: null,

@@ -1,0 +1,43 @@
+<!-- An API server's last TLS handshakes. Each message of one can be opened. -->
+<script lang="ts">
+  import { clockText } from '../../text/format';
+  import { t } from '../../text/index.svelte';
+  import type { Item } from './items';
+  import Section from './Section.svelte';
+
+  /** Newest first. */
+  const { handshakes }: { handshakes: readonly Item<'handshake'>[] } = $props();
+  let chosen = $state('');
+  let opened = $state<number | null>(null);
+  const shown = $derived(handshakes.find(({ id }) => id === chosen) ?? handshakes[0]);
+  const messages = $derived(shown?.part.messages ?? []);
+  /** At first, the message that decides. */
+  const at = $derived(opened !== null && opened < messages.length ? opened : messages.findLastIndex(({ name }) => name === 'Certificate' || name === 'Alert'));
+  const message = $derived(messages[at]);
+</script>
+
+{#if shown}
+  <Section title={t('inside.handshake')} hue="blue" note={shown.part.version}>
+    <div class="flex wrapping items-center gap-6" data-testid="handshake">
+      <select class="mono client" aria-label={t('inside.handshake')} value={shown.id} onchange={(event) => ([chosen, opened] = [event.currentTarget.value, null])}>
+        {#each handshakes as { id, part } (id)}<option value={id}>{part.client || t('inside.noCertificate')} · {clockText(part.t_ns)}</option>{/each}
+      </select>
+      {#each messages as { sender, name }, i (i)}
+        <button class="button small mono" class:text-red={name === 'Alert'} aria-pressed={i === at} onclick={() => ([chosen, opened] = [shown.id, i])}>{sender === 'client' ? `${name} →` : `← ${name}`}</button>
+      {/each}
+    </div>
+    {#if message}
+      <p class="break-anywhere" data-testid="handshake-message">
+        <b>{t(message.sender === 'client' ? 'inside.fromClient' : 'inside.fromServer', { name: message.name })}</b>
+        <span class="mono">{message.fields.join(' · ')}</span>
+      </p>
+    {/if}
+    {#if shown.part.refused}<p class="text-red break-anywhere">{shown.part.refused}</p>{/if}
+  </Section>
+{/if}
+
+<style>
+  .client {
+    max-width: 25rem;
+  }
+</style>
