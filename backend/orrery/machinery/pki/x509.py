@@ -116,7 +116,7 @@ def _extension(kind: bytes, content: bytes, critical: bytes = b"") -> bytes:
 
 
 def read_certificate(data: bytes) -> X509Certificate:
-    """Raises Malformed."""
+    """Parses a certificate in DER. Raises Malformed."""
     try:
         content, _, signature = der.read(data).parts
         fields = [part for part in content.parts if part.tag != 0xA0]
@@ -144,7 +144,7 @@ def is_issued_with(data: bytes, key: bytes) -> bool:
 
 
 def read_request(data: bytes) -> CertificateRequest:
-    """Raises Malformed."""
+    """Parses a certificate signing request in DER. Raises Malformed."""
     try:
         content, algorithm, signature = der.read(data).parts
         _, subject, key, *others = content.parts

@@ -122,7 +122,7 @@ def _expanded(url: str) -> list[str]:
 
 
 class _Transfer:
-    """One URL."""
+    """The download of one URL."""
 
     def __init__(self, network: PodNetwork, execution: Execution, options: _Options) -> None:
         self._network = network

@@ -146,7 +146,7 @@ def _put(shell: ShellState, invocation: Invocation, options: dict[str, str], tex
 
 
 def _subject(text: str) -> x509.CertificateSubject:
-    """``/CN=jane/O=developers``."""
+    """Parses a subject such as ``/CN=jane/O=developers``."""
     pairs = [part.partition("=") for part in text.split("/") if part]
     if not pairs or any(name not in _NAMES for name, _, _ in pairs):
         raise UsageError("name the user, and groups if you like: -subj /CN=jane/O=developers")
