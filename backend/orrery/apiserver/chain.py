@@ -114,7 +114,8 @@ async def serve(server: ApiServer, call: Call) -> object:
     finally:
         if exchange.ticket is not None and server.process.alive:
             server.flow_control.leave(exchange.ticket)
-    if exchange.flow is not None and not exchange.quiet:
+    if exchange.flow is not None and not exchange.quiet and (exchange.traced or not exchange.identity.is_component):
+        # Components do not read these headers.
         response.headers = {**response.headers, **exchange.flow.headers, "Audit-Id": exchange.audit_id}
     if exchange.warnings:
         texts = ", ".join(f'299 - "{_quoted(text)}"' for text in exchange.warnings)

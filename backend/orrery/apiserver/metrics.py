@@ -41,7 +41,7 @@ class ServerMetrics:
     def __init__(self, server: ApiServer) -> None:
         self._server = server
         self._kernel = server.process.kernel
-        self._series: dict[tuple[Labels, bool, int, bool], _Series] = {}
+        self._series: dict[tuple[object, ...], _Series] = {}  # by all that the labels depend on
         metrics, self.health = Metrics(), HealthMetrics()
         self.all = metrics
         self.text = metrics.text
@@ -93,18 +93,21 @@ class ServerMetrics:
 
     def count(self, exchange: Exchange, code: int) -> None:
         """Counts an answered request."""
-        streaming = exchange.call.streaming
-        key = (_target(exchange.info), exchange.dry_run, code, streaming)
+        info, streaming = exchange.info, exchange.call.streaming
+        resource = info.resource
+        kind = _path_label(info) if resource is None else (resource.group, resource.version, resource.plural)
+        key = (kind, info.verb, info.subresource, not info.name, not info.namespace, exchange.dry_run, code, streaming)
         series = self._series.get(key)
         if series is None:
-            if len(self._series) >= MAX_SERIES:
-                key = (_OTHER, *key[1:])
-            series = self._series[key] = self._series_of(*key)
+            is_full = len(self._series) >= MAX_SERIES
+            series = self._series_of(_OTHER if is_full else _target(info), exchange.dry_run, code, streaming)
+            if not is_full:
+                self._series[key] = series
         labels, observe_duration, observe_objective = series
         requests = self._requests.values
         requests[labels] = requests.get(labels, 0) + 1
         if code == TOO_MANY or (code == TIMED_OUT and not streaming):
-            self._terminations.add(*key[0], "apiserver", str(code))
+            self._terminations.add(labels[0], *labels[2:])
         duration_ns, ticket = self._kernel.now_ns - exchange.started_ns, exchange.ticket
         observe_duration(duration_ns)
         if ticket is not None and ticket.started_ns > ticket.arrived_ns:
@@ -138,11 +141,15 @@ def _ignore(duration_ns: int) -> None:
     """Streams have no duration."""
 
 
+def _path_label(info: RequestInfo) -> str:
+    return f"/{info.path.strip('/').partition('/')[0]}"
+
+
 def _target(info: RequestInfo) -> Labels:
     """The labels for a request's verb and kind."""
     resource = info.resource
     if resource is None:
-        return (info.verb.upper(), "", "", "", f"/{info.path.strip('/').partition('/')[0]}", "")
+        return (info.verb.upper(), "", "", "", _path_label(info), "")
     verb = "CONNECT" if info.subresource in _STREAMS else _VERBS.get(info.verb, info.verb.upper())
     scope = "resource" if info.name or verb == "POST" else "namespace" if info.namespace else "cluster"
     return (verb, resource.group, resource.version, resource.plural, info.subresource, scope)

@@ -69,7 +69,9 @@ def _without_version(obj: Document) -> Document:
     metadata = obj["metadata"]
     if "resourceVersion" not in metadata:
         return obj
-    return {**obj, "metadata": {key: value for key, value in metadata.items() if key != "resourceVersion"}}
+    metadata = metadata.copy()
+    del metadata["resourceVersion"]
+    return {**obj, "metadata": metadata}
 
 
 def _json(obj: Document) -> bytes:
@@ -276,9 +278,12 @@ class Storage:
     ) -> Document:
         """Stores a new version over the one that was read. Raises Changed or KeyTaken."""
         key = resource.key(namespace, name).encode()
-        conditions = [Compare(key, "mod", "=", resource_version_of(old))] + _unclaimed(claims)
-        stored = await self._stored(resource, new)
-        writes: list[Op] = [self._put(resource, key, stored, lease), *self._claim(claims, key), *_release(released)]
+        conditions = [Compare(key, "mod", "=", resource_version_of(old))]
+        stored = resource.stored(new) if resource.custom is None else await self._stored(resource, new)
+        writes: list[Op] = [self._put(resource, key, stored, lease)]
+        if claims or released:
+            conditions += _unclaimed(claims)
+            writes += [*self._claim(claims, key), *_release(released)]
         response = await self.etcd.txn(conditions, writes, _reads(key, claims), quiet=quiet)
         if response.succeeded:
             return await self._written(resource, new, stored, response.revision)

@@ -62,6 +62,8 @@ START_PAUSE_NS = 1 * MILLISECOND
 KEEPALIVE_NS = 30 * SECOND
 KEEPALIVE_TIMEOUT_NS = 10 * SECOND
 
+_READS = frozenset((Range,))
+
 
 class Client:
     """Every call raises EtcdError; the codes "Unavailable" and "DeadlineExceeded" mean that the outcome is unknown."""
@@ -129,7 +131,7 @@ class Client:
     ) -> TxnResponse:
         """Carry out `success` if all comparisons hold, else `failure`, atomically."""
         body = Txn(tuple(compare), tuple(success), tuple(failure))
-        repeatable = {Range}.issuperset(map(type, (*success, *failure)))
+        repeatable = _READS.issuperset(map(type, success)) and _READS.issuperset(map(type, failure))
         response: TxnResponse = await self._call("Txn", body, repeatable=repeatable, quiet=quiet)
         return response
 

@@ -11,7 +11,8 @@ _packer = msgpack.Packer()
 
 
 def pack(value: object) -> bytes:
-    return bytes(_packer.pack(value))
+    packed: bytes = _packer.pack(value)
+    return packed
 
 
 def packer(default: Callable[[Any], object]) -> Callable[[object], bytes]:

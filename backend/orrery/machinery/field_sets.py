@@ -29,7 +29,7 @@ _METADATA_NOT_OWNED = (
 )  # fmt: skip
 _KEY_DEFAULTS = {"protocol": "TCP"}
 _MAP_TYPE = "x-kubernetes-map-type"
-_LABELS = frozenset(("labels", "annotations"))
+_LABELS = frozenset(("labels", "annotations", "generateName"))
 _POD_SPEC = reference_to("io.k8s.api.core.v1.PodSpec")
 # Fields that Go writes also when they are empty: structs without a pointer, on the way down from the object itself.
 _THERE_AT_ONCE = (
@@ -50,7 +50,9 @@ def created(obj: Mapping[str, Any], schema: Schema | None) -> Fields:
     fields: Fields = {}
     for key, value in _ownable(obj):
         if key == "metadata" and _LABELS.issuperset(value):
-            fields["f:metadata"] = _of_labels(tuple([(name, tuple(value[name])) for name in value]))
+            fields["f:metadata"] = _of_labels(
+                tuple([(name, () if name == "generateName" else tuple(value[name])) for name in value])
+            )
         elif is_pod and key == "spec":
             fields["f:spec"] = _of_pod_spec(value)
         else:
@@ -60,7 +62,7 @@ def created(obj: Mapping[str, Any], schema: Schema | None) -> Fields:
 
 @lru_cache(maxsize=1_000)  # most objects have the same few keys
 def _of_labels(given: tuple[tuple[str, tuple[str, ...]], ...]) -> Fields:
-    """The fields of metadata with nothing but labels and annotations, given their keys."""
+    """The fields of metadata with nothing but labels, annotations and generateName, given their keys."""
     return {f"f:{name}": {".": {}, **{f"f:{key}": {} for key in keys}} if keys else {} for name, keys in given}
 
 

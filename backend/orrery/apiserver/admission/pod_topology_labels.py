@@ -6,22 +6,23 @@ Source: ``plugin/pkg/admission/podtopologylabels``.
 from __future__ import annotations
 
 from orrery.apiserver.admission.plugin import CREATE, AdmissionPlugin, Write
-from orrery.machinery.objects import dig, labels_of, node_name_of, put
+from orrery.machinery.objects import labels_of, node_name_of, put
 from orrery.machinery.resources import NODES
 
-LABELS = ("topology.kubernetes.io/zone", "topology.kubernetes.io/region")
+LABELS = frozenset(("topology.kubernetes.io/zone", "topology.kubernetes.io/region"))
 
 
 async def _admit(write: Write) -> None:
     """Also of a Binding, whose labels the Pod gets."""
-    binding = write.exchange.info.subresource == "binding"
-    name = dig(write.obj, "target", "name", default="") if binding else node_name_of(write.obj)
+    obj = write.obj
+    name = (obj.get("target") or {}).get("name") if write.exchange.info.subresource else node_name_of(obj)
     if not name:
         return
     node = write.exchange.server.cacher.find(NODES, "", name)
-    found = {key: value for key, value in labels_of(node or {}).items() if key in LABELS}
-    if found:
-        write.new = put(write.obj, "metadata", "labels", value={**found, **labels_of(write.obj)})
+    labels = labels_of(node or {})
+    if not LABELS.isdisjoint(labels):
+        found = {key: value for key, value in labels.items() if key in LABELS}
+        write.new = put(obj, "metadata", "labels", value={**found, **labels_of(obj)})
 
 
 PLUGIN = AdmissionPlugin(

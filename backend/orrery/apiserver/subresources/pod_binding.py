@@ -2,20 +2,15 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from orrery.apiserver import documents, revising, writing
 from orrery.apiserver.admission import CREATE
 from orrery.apiserver.exchange import Exchange
 from orrery.machinery.objects import (
     Document,
-    annotations_of,
     conditions_of,
     is_deleting,
-    labels_of,
     meta,
     node_name_of,
-    put,
     set_condition,
     uid_of,
 )  # fmt: skip
@@ -44,10 +39,10 @@ async def bind(exchange: Exchange) -> ApiResponse:
         causes.append(StatusCause("FieldValueRequired", "Required value", "target.name"))
     if causes:
         raise StatusError.invalid_kind("", "Binding", info.name, causes)
-    binding = await writing.admit(exchange, CREATE, binding)
+    sent = meta(await writing.admit(exchange, CREATE, binding))
 
     async def change(pod: Document) -> Document:
-        uid = meta(binding).get("uid")
+        uid = sent.get("uid")
         if uid and uid != uid_of(pod):
             raise _conflict(
                 info.name, f"Precondition failed: UID in precondition: {uid}, UID in object meta: {uid_of(pod)}"
@@ -56,23 +51,15 @@ async def bind(exchange: Exchange) -> ApiResponse:
             raise _conflict(info.name, f"pod {info.name} is being deleted, cannot be assigned to a host")
         if node_name_of(pod):
             raise _conflict(info.name, f'pod {info.name} is already assigned to node "{node_name_of(pod)}"')
-        bound = put(pod, "spec", "nodeName", value=node)
-        for field, own, added in (
-            ("annotations", annotations_of(pod), annotations_of(binding)),
-            ("labels", labels_of(pod), labels_of(binding)),
-        ):
-            if added:
-                bound = put(bound, "metadata", field, value={**own, **added})
-        condition: dict[str, Any] = {"type": "PodScheduled", "status": "True", "lastProbeTime": None}
-        condition["observedGeneration"] = meta(pod).get("generation", 1)
-        now = exchange.server.process.timestamp()
-        conditions = [
-            {key: value for key, value in known.items() if value is not None}
-            for known in set_condition(conditions_of(pod), condition, now)
-        ]
+        metadata = meta(pod)
+        for field in ("annotations", "labels"):
+            if added := sent.get(field):
+                metadata = {**metadata, field: {**(metadata.get(field) or {}), **added}}
+        condition = {"type": "PodScheduled", "status": "True", "observedGeneration": metadata.get("generation", 1)}
+        conditions = set_condition(conditions_of(pod), condition, exchange.server.process.timestamp())
         status = {**(pod.get("status") or {}), "conditions": conditions}
         status.pop("nominatedNodeName", None)  # it waits for none any more
-        return {**bound, "status": status}
+        return {**pod, "metadata": metadata, "spec": {**pod["spec"], "nodeName": node}, "status": status}
 
     await revising.revise(exchange, change)
     return ApiResponse(201, status_success())

@@ -184,8 +184,10 @@ class Cache:
 
 def _same_for_scheduling(old: Object, new: Object) -> bool:
     before, after = old["metadata"], new["metadata"]
-    same = all(before.get(name) == after.get(name) for name in ("labels", "deletionTimestamp"))
-    return same and bool(old["spec"] == new["spec"])
+    return bool(
+        before.get("labels") == after.get("labels") and old["spec"] == new["spec"]
+        and before.get("deletionTimestamp") == after.get("deletionTimestamp")
+    )  # fmt: skip
 
 
 def _zone_of(node: NodeInfo) -> tuple[str, str]:
