@@ -138,7 +138,7 @@ async def serve(server: ApiServer, call: Call) -> object:
 
 
 async def authenticate(exchange: Exchange) -> None:
-    """TLS, authentication and impersonation. StatusError 401, 403."""
+    """TLS, authentication and impersonation. Raises StatusError 401, 403."""
     request = exchange.request
     if exchange.traced:
         exchange.stage = "TLS"
@@ -153,7 +153,8 @@ async def authenticate(exchange: Exchange) -> None:
 
 
 async def authorize(exchange: Exchange) -> None:
-    """Whether the user may do this. StatusError 403, and 500 if a webhook that might allow it does not answer."""
+    """Whether the user may do this. Raises StatusError 403, and 500 if a webhook that might allow it does not
+    answer."""
     user, info, request = exchange.identity, exchange.info, exchange.request
     if exchange.traced:
         exchange.record(PASS, exchange.server.flow_control.verdict(exchange))

@@ -87,7 +87,7 @@ def _of_query(info: RequestInfo, request: ApiRequest) -> RequestInfo:
 
 
 def timeout_ns(request: ApiRequest, most_ns: int) -> int:
-    """The request's ``timeout`` (``32s``), limited by the server's own. StatusError 400."""
+    """The request's ``timeout`` (``32s``), limited by the server's own. Raises StatusError 400."""
     text = request.query.get("timeout", "") if request.query else ""
     if not text or text == "0":
         return most_ns

@@ -39,7 +39,7 @@ _NEW = (*_KEPT[:4], "resourceVersion", "managedFields")  # what a new object can
 
 
 async def create(exchange: Exchange) -> ApiResponse:
-    """A new object: 201. StatusError 400, 403, 404 (its namespace), 409, 422."""
+    """A new object: 201. Raises StatusError 400, 403, 404 (its namespace), 409, 422."""
     rendering.form_of(exchange)
     exchange.stage = "decoding"
     return await create_object(exchange, documents.decode_resource(
@@ -77,7 +77,7 @@ async def create_object(exchange: Exchange, obj: Document, *, managers: list[Doc
 
 
 def _placed(exchange: Exchange, obj: Document) -> Document:
-    """The object with the namespace of the path, without one if its kind has none. StatusError 400 if it names
+    """The object with the namespace of the path, without one if its kind has none. Raises StatusError 400 if it names
     another."""
     metadata = obj["metadata"]
     namespace = exchange.info.namespace if exchange.resource.namespaced else ""
@@ -147,7 +147,7 @@ async def _insert(exchange: Exchange, obj: Document) -> Document:
 
 
 async def update(exchange: Exchange) -> ApiResponse:
-    """Replaces a whole object, or its status. StatusError 400, 403, 404, 409, 422."""
+    """Replaces a whole object, or its status. Raises StatusError 400, 403, 404, 409, 422."""
     resource, info, strategy = exchange.resource, exchange.info, exchange.strategy
     rendering.form_of(exchange)
     exchange.stage = "decoding"
@@ -176,7 +176,7 @@ async def update(exchange: Exchange) -> ApiResponse:
 
 
 async def patch(exchange: Exchange) -> ApiResponse:
-    """Applies a patch of one of three types. StatusError as for an update, and 415."""
+    """Applies a patch of one of three types. Raises StatusError as for an update, and 415."""
     resource = exchange.resource
     rendering.form_of(exchange)
     exchange.stage = "decoding"
@@ -247,7 +247,8 @@ def _writer(exchange: Exchange, fields: field_sets.Fields) -> Document:
 
 
 def _kept(exchange: Exchange, obj: Document, old: Document) -> Document:
-    """The new version with the fields that only the server writes. StatusError 409 if the uid is another object's."""
+    """The new version with the fields that only the server writes. Raises StatusError 409 if the uid is another
+    object's."""
     stored = old["metadata"]
     given = uid_of(obj)
     if given and given != stored["uid"]:
@@ -274,7 +275,7 @@ def _without_empty(metadata: Document) -> Document:
 
 
 async def mutate(write: Write) -> None:
-    """Lets the mutating admission plugins change the object. StatusError of the one that refuses it."""
+    """Lets the mutating admission plugins change the object. Raises StatusError of the one that refuses it."""
     exchange = write.exchange
     exchange.stage = "mutating admission"
     changed: list[str] = []
@@ -300,7 +301,8 @@ def _check(exchange: Exchange, causes: list[StatusCause], name: str) -> None:
 
 
 async def admit(exchange: Exchange, operation: str, document: Document) -> Document:
-    """Both stages for a request that stores nothing itself, as an Eviction. StatusError."""
+    """Runs mutating and validating admission for a request that stores nothing, such as an Eviction. Raises
+    StatusError."""
     write = Write(exchange, operation, document)
     await mutate(write)
     await validate(write)
@@ -309,7 +311,7 @@ async def admit(exchange: Exchange, operation: str, document: Document) -> Docum
 
 
 async def validate(write: Write) -> None:
-    """Asks the validating admission plugins. StatusError of the one that refuses the object."""
+    """Asks the validating admission plugins. Raises StatusError of the one that refuses the object."""
     exchange = write.exchange
     exchange.stage = "validating admission"
     plugins = admission.validating(write)

@@ -13,7 +13,7 @@ LABELS = frozenset(("topology.kubernetes.io/zone", "topology.kubernetes.io/regio
 
 
 async def _admit(write: Write) -> None:
-    """Also of a Binding, whose labels the Pod gets."""
+    """Also admits Bindings, whose labels are copied to the Pod."""
     obj = write.obj
     name = (obj.get("target") or {}).get("name") if write.exchange.info.subresource else node_name_of(obj)
     if not name:
