@@ -47,7 +47,9 @@ _ONLY_DEBIAN = frozenset((
     "userdel", "groupadd", "groupdel", "join", "stdbuf",
 ))  # fmt: skip
 # In no image, unless its contents are unknown.
-_EXTRA = ("vim", "nano", "systemctl", "journalctl", "crictl", "apparmor_parser", "aa-status", "gosu", "su-exec", "ss")
+_EXTRA = (
+    "vim", "nano", "systemctl", "journalctl", "crictl", "apparmor_parser", "aa-status", "gosu", "su-exec", "ss", "jq",
+)  # fmt: skip
 
 
 _MANAGERS = {

@@ -23,6 +23,7 @@ from orrery.node.shell.files import DENIED, MISSING, ContainerFiles
 from orrery.node.shell.flow import Closed
 from orrery.node.shell.host_tools import HOST_TOOLS
 from orrery.node.shell.identity import READ, shown_mode
+from orrery.node.shell.jq import jq
 from orrery.node.shell.kernel_tools import KERNEL_TOOLS
 from orrery.node.shell.packages import PACKAGE_TOOLS, move_program
 from orrery.node.shell.paths import PATH_TOOLS, human_size
@@ -353,7 +354,7 @@ TOOLS: Mapping[str, Tool] = {
     "basename": prints(lambda shell, words: f"{words[-1].rstrip('/').rpartition('/')[2]}\n"),
     "clear": prints(lambda shell, words: "\x1b[H\x1b[J"), "cp": _copy, "date": prints(_date),
     "dirname": prints(lambda shell, words: f"{words[-1].rstrip('/').rpartition('/')[0] or '/'}\n"), "env": _env,
-    "expr": prints(_expr), "find": _find, "hostname": prints(_hostname), "ls": _ls,
+    "expr": prints(_expr), "find": _find, "hostname": prints(_hostname), "jq": jq, "ls": _ls,
     "md5sum": _digest, "mkdir": _mkdir, "mv": _copy, "printenv": _printenv, "rm": _rm,
     "rmdir": _rm, "seq": prints(_seq), "sha1sum": _digest, "sha256sum": _digest, "sha512sum": _digest,
     "sync": _short, "tar": tar, "tee": _tee,
