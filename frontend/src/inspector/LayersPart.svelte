@@ -17,8 +17,8 @@
       <summary>{t(`layer.${layer.name}`)}</summary>
       <Facts>
         {#each layer.facts as fact, i (i)}
-          <dt>{tryText(`layer.key.${fact.key}`, fact.key)}</dt>
-          <dd class="mono" class:text-red={bad(fact.key)}>
+          <dt class:wide={fact.key === 'matched'}>{tryText(`layer.key.${fact.key}`, fact.key)}</dt>
+          <dd class="mono" class:wide={fact.key === 'matched'} class:text-red={bad(fact.key)}>
             {fact.text}
             {#if fact.ns !== null}
               {#if fact.key === 'latency'}{durationText(fact.ns)}
@@ -33,6 +33,11 @@
 </section>
 
 <style>
+  /* A printed rule needs both columns. */
+  .wide {
+    grid-column: 1 / -1;
+  }
+
   details {
     padding: var(--space-6) var(--space-12);
     border: var(--stroke) solid var(--line);
