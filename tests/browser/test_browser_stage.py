@@ -88,3 +88,9 @@ def test_a_small_screen_shows_the_whole_decision_and_leads_to_the_rules_of_a_pro
     stage.part("component-worker-1/kube-proxy").click()
     stage.part("look-inside").click()
     stage.part("proxy-costs").wait_for()
+
+
+def test_the_panel_of_a_node_names_its_zone(stage: Stage) -> None:
+    stage.open()
+    stage.part("host-worker-4").locator("button.title").click()
+    assert stage.text("inspector-zone") == "zone-b"

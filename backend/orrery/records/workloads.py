@@ -26,6 +26,7 @@ class NodeRecord(Model):
     memory_requested_bytes: int
     pods: int
     images: tuple[str, ...] = ()
+    zone: str = ""
 
 
 class ContainerView(Model):

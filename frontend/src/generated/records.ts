@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 385249fab6d81a611a20edab166e777bfd1b158415f2effb8518ccf1717e3256
+// schema sha256 e70798bcb73292874c544b2ebcf2ebe9002bc8a43ae709d57f346dc90da14b6b
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -340,6 +340,7 @@ export interface NodeRecord {
   taints: string[];
   type: "node";
   unschedulable: boolean;
+  zone: string;
 }
 /**
  * This interface was referenced by `Records`'s JSON-Schema

@@ -35,6 +35,7 @@
       <dt>{t('inspect.node')}</dt>
       <dd class:text-red={node.ready !== 'True'}>{node.ready === 'True' ? t('node.ready') : t('node.notReady')} <span class="muted">{ago(node.ready_since_ns)}</span></dd>
       {#if node.lease_renewed_ns !== null}<dt>{t('node.lease')}</dt><dd>{ago(node.lease_renewed_ns)}</dd>{/if}
+      {#if node.zone}<dt>{t('node.zone')}</dt><dd class="mono" data-testid="inspector-zone">{node.zone}</dd>{/if}
       <dt>{t('node.cpu')}</dt>
       <dd class="mono">{cpuText(node.cpu_requested_milli)} / {cpuText(node.cpu_milli)}</dd>
       <dt>{t('node.memory')}</dt>

@@ -168,6 +168,7 @@ class Workloads:
             lease_renewed_ns=lease.changed_ns if lease else None,
             unschedulable=bool(dig(node, "spec", "unschedulable", default=False)),
             taints=tuple(taint_text(taint) for taint in dig(node, "spec", "taints", default=[])),
+            zone=str(dig(node, "metadata", "labels", "topology.kubernetes.io/zone", default="")),
             cpu_milli=milli(allocatable.get("cpu", "0")), memory_bytes=units(allocatable.get("memory", "0")),
             pods_max=units(allocatable.get("pods", "0")),
             cpu_requested_milli=sum(_requests(p, "cpu", milli) for p in active),

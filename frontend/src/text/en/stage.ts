@@ -17,6 +17,7 @@ export const stage = {
   'node.more': '+{count} more',
   'node.tile': '{name}: {state}, {pods} {pods|Pod|Pods}. {looks}',
   'node.pods': 'Pods',
+  'node.zone': 'zone',
   'node.taints': 'taints',
   'node.lease': 'lease renewed',
   'node.images': 'images',
