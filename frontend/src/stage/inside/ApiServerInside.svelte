@@ -134,7 +134,7 @@
         <tbody>
           {#each answers as row (row.verb)}
             <tr>
-              <td class="mono nowrap">{row.verb.replace('collection', '')}{#if row.verb.endsWith('collection')}<br />collection{/if}</td>
+              <td class="mono nowrap">{#each row.verb.split(/(?=collection)/) as word (word)}<div>{word}</div>{/each}</td>
               <td>{#each row.counts as { code, count } (code)}<span class="count mono nowrap gap-6 inline-flex text-{code < 400 ? 'ok' : 'red'}">{code}<b class="text-ink weight-500">× {count}</b></span>{/each}</td>
               <td class="num mono nowrap text-end">{row.total}</td>
             </tr>
