@@ -6,6 +6,8 @@ import pytest
 from run_viewer import POD, RunViewer
 
 from orrery.cluster import default_config
+from orrery.host.calls import OpenCall
+from orrery.host.kubernetes_requests import KubernetesRequests
 from orrery.kernel import SECOND, Kernel, MessageReceived, MessageSent, localized
 from orrery.records import Batch, PodRecord
 from orrery.run.actions.user_actions import ResponseHandler
@@ -30,6 +32,16 @@ def test_a_live_run_starts_with_a_ready_cluster() -> None:
     assert {r.role for r in seat.snapshot.records if r.type == "host"} == {
         "client", "load-balancer", "control-plane", "worker", "outside",
     }
+
+
+def test_a_client_that_gives_up_while_the_clock_is_paused_is_no_error() -> None:
+    run = RunViewer().live_run
+    run.pace.pause()
+    call = OpenCall(1, {}, "", lambda data: None)
+    KubernetesRequests(run).serve(call)
+    assert run.waiting_requests == 1
+    call.on_cancel()
+    assert run.waiting_requests == 0
 
 
 def test_an_idle_cluster_runs_in_real_time() -> None:

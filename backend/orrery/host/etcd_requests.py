@@ -110,7 +110,7 @@ class _EtcdCall:
 def etcd_http(run: LiveRun, call: OpenCall) -> None:
     """Ends with status, content type and body."""
     work = Work(_answer_http(run, **call.arguments))
-    work.when_done(lambda: call.end(list(work.result())))
+    work.then(lambda answer: call.end(list(answer)))
     call.on_cancel = work.cancel
 
 

@@ -36,7 +36,7 @@ class KubernetesRequests:
 
     def serve(self, call: OpenCall) -> None:
         work = Work(self._forward(call))
-        work.when_done(work.result)  # raises what went wrong
+        work.then(lambda _: None)  # raises what went wrong
         call.on_cancel = work.cancel
 
     async def _forward(self, call: OpenCall) -> None:

@@ -70,6 +70,10 @@ class Work(Promise[T]):
             self._coroutine.close()
             self.fail(WorkCancelled())
 
+    def then(self, take: Callable[[T], object]) -> None:
+        """Passes the result on, or raises what went wrong. Being cancelled is no error."""
+        self.when_done(lambda: isinstance(self._error, WorkCancelled) or take(self.result()))
+
     def _proceed(self) -> None:
         if self.done:
             return
