@@ -46,7 +46,7 @@ async def become_participant(classroom: Classroom, client: httpx.AsyncClient, br
     """Makes the client's person a participant with a branch."""
     await client.get("/")
     person = (await client.get("/api/access")).json()["person"]
-    classroom.people.find(client.cookies["orrery-person"], "").role = ClassRole.PARTICIPANT
+    classroom.people.find(client.cookies["orrery-person-8000"], "").role = ClassRole.PARTICIPANT
     classroom.runs.branches[branch].owner = person
 
 
@@ -97,23 +97,35 @@ def test_a_participant_acts_only_in_a_branch_of_their_own() -> None:
     assert acted == {("b1", "/fault")}
 
 
+def test_a_second_server_on_the_machine_leaves_the_role_alone() -> None:
+    first, second = Classroom(), Classroom()
+
+    async def visit(client: httpx.AsyncClient) -> None:
+        await client.post("/api/access/presenter", json={"secret": first.secrets[-1]})
+        async with httpx.AsyncClient(transport=httpx.ASGITransport(second.app), cookies=client.cookies.jar) as other:
+            assert "set-cookie" in (await other.get("http://10.0.0.5:8001/")).headers
+        assert (await client.get("/api/access")).json()["role"] == "presenter"
+
+    browse(first.app, visit, URL)
+
+
 def test_the_private_address_makes_a_presenter_once() -> None:
     classroom = Classroom()
 
     async def visit(client: httpx.AsyncClient) -> None:
         await client.get("/")
-        before = client.cookies["orrery-person"]
+        before = client.cookies["orrery-person-8000"]
         assert (await client.get("/api/access")).json()["role"] == "viewer"
         assert (await client.post("/api/access/presenter", json={"secret": "guess"})).status_code == 403
         secret = classroom.secrets[-1]
         made = await client.post("/api/access/presenter", json={"secret": secret})
         assert made.json()["role"] == "presenter"
         assert "httponly" in made.headers["set-cookie"].lower() and "samesite=lax" in made.headers["set-cookie"].lower()
-        assert client.cookies["orrery-person"] != before and not classroom.people.knows(before)
+        assert client.cookies["orrery-person-8000"] != before and not classroom.people.knows(before)
         assert (await client.post("/api/fault", json={})).status_code == 200
         assert (await client.post("/api/access/presenter", json={"secret": secret})).status_code == 403
         assert len(classroom.secrets) == 2 and classroom.secrets[1] != secret
-        token = client.cookies["orrery-person"]
+        token = client.cookies["orrery-person-8000"]
         assert (await client.post("/api/access/leave")).json()["role"] == "viewer"
         assert not classroom.people.knows(token)
         assert (await client.post("/api/fault", json={})).status_code == 403

@@ -55,6 +55,7 @@ def test_over_https_the_cookie_is_secure_and_http_is_not_used_again() -> None:
         assert "max-age=31536000" in page.headers["strict-transport-security"]
         await client.post("/api/access/presenter", json={"secret": secrets[0]})
         assert (await client.get("/api/access")).json()["role"] == "presenter"
+        assert 'lang="ko"' in (await client.get("/", headers={"cookie": "__Host-orrery=ko.dark"})).text
 
     browse(application(FakeRuns(), PUBLIC, people), visit, "https://10.0.0.5")
 

@@ -42,7 +42,7 @@ def bundle(static: Path) -> dict[str, Any] | None:
 def preferences(request: Request) -> tuple[str, str]:
     """Language and theme, chosen as the page does: from its address, then the cookie, then the browser's language. An
     empty theme means the system's, which only the browser knows."""
-    left = request.cookies.get("orrery", "").split(".")
+    left = (request.cookies.get("__Host-orrery") or request.cookies.get("orrery", "")).split(".")
     asked = request.query_params
     korean = request.headers.get("accept-language", "").startswith("ko")
     languages = [asked.get("lang"), *left, "ko" if korean else "en"]

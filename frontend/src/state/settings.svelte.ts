@@ -104,7 +104,8 @@ class Settings {
       // Without storage the settings are lost on reload.
     }
     // The server needs them for the prerendered frame, before the script runs.
-    document.cookie = `orrery=${language}.${theme ?? ''}; path=/; max-age=31536000; samesite=strict`;
+    const cookie = `orrery=${language}.${theme ?? ''}; path=/; max-age=31536000; samesite=strict`;
+    document.cookie = location.protocol === 'https:' ? `__Host-${cookie}; secure` : cookie;
   }
 }
 

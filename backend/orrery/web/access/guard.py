@@ -142,16 +142,23 @@ def address_of(connection: HTTPConnection) -> str:
 
 def token_of(connection: HTTPConnection) -> str:
     """The token in the cookie; "" if there is none."""
-    return connection.cookies.get(SECURE_COOKIE) or connection.cookies.get(COOKIE, "")
+    cookies, port = connection.cookies, _port_in_name(connection)
+    return cookies.get(SECURE_COOKIE + port) or cookies.get(COOKIE + port, "")
 
 
 def give_token(request: Request, response: Response, token: str) -> None:
     """Sets the cookie. An empty token deletes it."""
     is_secure = request.url.scheme == "https"
     response.set_cookie(
-        SECURE_COOKIE if is_secure else COOKIE, token, max_age=COOKIE_S if token else 0, httponly=True,
-        secure=is_secure, samesite="lax",
+        (SECURE_COOKIE if is_secure else COOKIE) + _port_in_name(request), token, max_age=COOKIE_S if token else 0,
+        httponly=True, secure=is_secure, samesite="lax",
     )
+
+
+def _port_in_name(connection: HTTPConnection) -> str:
+    """Browsers keep cookies by host, not by port: a second server on this machine would replace those of the first."""
+    port = connection.headers.get("host", "").rpartition(":")[2]
+    return f"-{port}" if port.isascii() and port.isdecimal() else ""
 
 
 def _check_origin(connection: HTTPConnection) -> None:
