@@ -106,6 +106,9 @@ def test_a_class_follows_the_presenter_and_a_student_makes_a_branch(
     presenter = enter(f"present={secret}")
     presenter.wait("the address for viewers", lambda: presenter.part("role").count())
     assert secret not in presenter.page.url
+    presenter.part("invite").click()
+    assert "Other devices cannot connect" in presenter.text("invitation-closed")
+    presenter.page.keyboard.press("Escape")
     viewer = enter()
     presenter.go("raft")
     viewer.wait("the viewer follows", lambda: "#/raft" in viewer.page.url)
@@ -113,6 +116,13 @@ def test_a_class_follows_the_presenter_and_a_student_makes_a_branch(
     viewer.wait("and then looks around", lambda: viewer.part("follow").get_attribute("aria-pressed") == "false")
     viewer.part("follow").click()
     viewer.wait("the viewer follows again", lambda: "#/raft" in viewer.page.url)
+    viewer.part("paste-yaml").click()
+    with presenter.page.expect_response(lambda answer: "/events" in (answer.request.post_data or "")):
+        presenter.go("events")
+    viewer.page.wait_for_timeout(500)
+    assert "#/raft" in viewer.page.url, "the page does not change while somebody types"
+    viewer.page.keyboard.press("Escape")
+    viewer.wait("the viewer catches up", lambda: "#/events" in viewer.page.url)
     presenter.go("stage")
     viewer.part("own-branch").click()
     viewer.part("own-branch-name").fill("Minji")
@@ -122,6 +132,9 @@ def test_a_class_follows_the_presenter_and_a_student_makes_a_branch(
     viewer.wait("a participant can act there", viewer.part("run-deployment").count)
     viewer.part("run-deployment").click()
     viewer.wait("the Pods appear in the branch", lambda: len(viewer.pods("web-")) == 3, 60)
+    viewer.page.reload()
+    viewer.wait("the page stays in the branch", lambda: len(viewer.pods("web-")) == 3)
+    assert viewer.part("follow").get_attribute("aria-pressed") == "false"
     use_kubectl(viewer, tmp_path / "kubeconfig")
     assert presenter.pods("web-") == presenter.pods("mine") == []
     assert presenter.errors == viewer.errors == []

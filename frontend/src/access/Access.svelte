@@ -3,8 +3,10 @@
   import { untrack } from 'svelte';
   import Dialog from '../parts/Dialog.svelte';
   import { attempt } from '../shell/actions';
+  import { currentPlace } from '../shell/place';
   import { store } from '../state/store.svelte';
   import { t } from '../text/index.svelte';
+  import type { PresenterView } from '../wire';
   import { access } from './access.svelte';
   import { follow, viewHere, ViewSender } from './following';
 
@@ -13,15 +15,32 @@
   const presents = $derived(access.view.is_class && access.view.role === 'presenter');
   const follows = $derived(access.view.is_class && access.view.role !== 'presenter' && access.following);
   const shownBranch = $derived(store.run?.branch);
+  let isFirst = true;
+  let isPostponed = false;
+  /** Counts the dialogs after which the page catches up with the presenter. */
+  let closed = $state(0);
 
   $effect(() => {
     if (presents) sender.show(viewHere());
   });
   $effect(() => {
-    const wanted = store.presented;
-    // Once more when the branch has arrived, for the instant in it.
-    if (follows && wanted && shownBranch) untrack(() => follow(wanted));
+    if (!isFirst || !follows || !shownBranch) return;
+    isFirst = false;
+    // A page that is opened or reloaded in the person's own branch stays there.
+    if (access.actsHere) access.following = false;
   });
+  $effect(() => {
+    const wanted = store.presented;
+    void closed;
+    // Once more when the branch has arrived, for the instant in it.
+    if (follows && wanted && shownBranch) untrack(() => followUnlessBusy(wanted));
+  });
+
+  /** The page does not change below an open dialog: somebody may be typing there. */
+  function followUnlessBusy(wanted: PresenterView): void {
+    isPostponed = currentPlace().dialog !== null;
+    if (!isPostponed) follow(wanted);
+  }
 
   /** People who look around by themselves stop following. */
   function lookAround(event: Event): void {
@@ -31,13 +50,17 @@
   }
 </script>
 
-<svelte:window onpointerdowncapture={lookAround} onkeydowncapture={lookAround} />
+<svelte:window onpointerdowncapture={lookAround} onkeydowncapture={lookAround} onclosecapture={() => isPostponed && closed++} />
 
 {#if presents}
   <Dialog bind:open={access.inviting} title={t('access.invite')} width={40} testid="invitation">
-    <p class="address text-20" data-testid="invitation-address">{access.view.address}</p>
-    {#if access.inviting}<img src="/api/access/code.svg" alt={access.view.address} />{/if}
-    <p>{t('access.scan')}</p>
+    {#if access.view.address}
+      <p class="address text-20" data-testid="invitation-address">{access.view.address}</p>
+      {#if access.inviting}<img src="/api/access/code.svg" alt={access.view.address} />{/if}
+      <p>{t('access.scan')}</p>
+    {:else}
+      <p data-testid="invitation-closed">{t('access.unreachable')}</p>
+    {/if}
     {#snippet actions()}
       <button class="button" data-testid="stop-presenting" onclick={() => attempt(access.leave())}>{t('access.stop')}</button>
       <!-- svelte-ignore a11y_autofocus -->

@@ -80,7 +80,7 @@
     <button class="button primary" disabled={busy} data-testid="run-begin">{t(others ? 'runs.beginAnyway' : 'runs.begin')}</button>
     <span class="muted">{t('runs.beginHint')}</span>
   </form>
-  {#if others}<p class="notice" role="alert" data-testid="run-warning">{t('runs.others', { pages: others.pages, branches: others.branches })}{#if others.clients} {t('runs.clients')}{/if}</p>{/if}
+  {#if others}<p class="notice" role="alert" data-testid="run-warning">{t('runs.others', { pages: others.pages, branches: others.branches })} {#if others.clients}{t('runs.clients')}{/if}</p>{/if}
   {#if wrong}<p class="notice red" role="alert">{wrong}</p>{/if}
   <h3>{t('runs.earlier')}</h3>
   <div class="scroll">
