@@ -2,13 +2,18 @@
 
 import asyncio
 import json
+import signal
+import socket
+import subprocess
 from pathlib import Path
 
 import pytest
 
+from orrery.branches.branch import Branch
 from orrery.branches.run_manager import RunManager
 from orrery.branches.run_store import RunStore
 from orrery.cluster import parse
+from orrery.host.checkpoints import Checkpoint
 from orrery.kernel import SECOND
 
 CLUSTER = "apiVersion: orrery.dev/v1\nkind: Cluster\ncontrolPlanes: 1\nworkers: 1\n"
@@ -45,6 +50,42 @@ def test_checkpoints_and_repeated_runs_have_the_same_digest(tmp_path: Path) -> N
             manager.close()
 
     asyncio.run(asyncio.wait_for(run(), 120))
+
+
+def test_a_branch_keeps_its_past_when_a_new_main_run_begins(tmp_path: Path) -> None:
+    async def made(branch: Branch) -> Branch:
+        assert branch.making is not None
+        await branch.making
+        return branch
+
+    async def run() -> None:
+        manager = RunManager(5, parse(CLUSTER), RunStore(tmp_path), "real-time")
+        try:
+            main = await manager.begin()
+            await main.connection.request("POST", "/control", "", b'{"action":"mode","mode":"fastest"}')
+            while main.now_ns < main.begun_ns + 20 * SECOND:
+                await asyncio.sleep(0.01)
+            t_ns = main.begun_ns + 20 * SECOND
+            own = await made(manager.fork("main", t_ns, "own"))
+            digest = (await made(manager.fork(own.id, t_ns - SECOND, "before"))).digest
+            await manager.begin(6)
+            assert own.parent is None
+            assert (await made(manager.fork(own.id, t_ns - SECOND, "after"))).digest == digest
+            own.owner = "p1"
+            manager.rename(own.id, "mine")
+            assert own.folder.header().run.name == "mine" and not own.folder.header().named, "it can be deleted"
+        finally:
+            manager.close()
+
+    asyncio.run(asyncio.wait_for(run(), 120))
+
+
+def test_a_checkpoint_that_does_not_answer_is_given_up(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("orrery.host.checkpoints.ANSWER_S", 0.01)
+    ours, theirs = socket.socketpair()
+    with ours, theirs, subprocess.Popen(["sleep", "60"]) as process:
+        assert not Checkpoint(0, 0.0, process.pid, ours).resume("key")
+        assert process.wait() == -signal.SIGKILL
 
 
 def test_the_number_of_branches_is_limited(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -4,14 +4,16 @@ import asyncio
 import os
 import resource
 import signal
+import subprocess
 import sys
 from collections.abc import Awaitable, Callable
 from pathlib import Path
 
 import pytest
 
+from orrery.branches import watchdog
 from orrery.branches.branch import Branch
-from orrery.branches.connection import RunCallFailed
+from orrery.branches.connection import RunCallFailed, RunLost
 from orrery.branches.recovery import TRIES, Recovery
 from orrery.branches.run_manager import RunManager
 from orrery.branches.run_store import RunStore
@@ -64,6 +66,47 @@ def test_a_run_whose_process_ends_twice_at_the_same_step_stops_before_the_last_a
         assert b'"inputs":1,' in reply.body
 
     play(tmp_path, act)
+
+
+def test_a_stopped_process_is_reported_and_replaced(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(watchdog, "LOOK_S", 0.05)
+
+    async def act(manager: RunManager, main: Branch) -> None:
+        await crash_host(main, "worker-1")
+        told: list[bool] = []
+        manager.on_silence = lambda: told.append(main.is_silent)
+        first = await manager.processes.general()
+        assert main.process is not None
+        for process in (main.process, first):
+            os.kill(process.number, signal.SIGSTOP)
+        with pytest.raises(RunLost):
+            await asyncio.wait_for(main.connection.request("GET", "/run"), WAIT_S)
+        assert told[-2:] == [True, False]
+        await until(lambda: main.state == "ready")
+        assert "did not answer" in main.message
+        assert b'"inputs":1,' in (await main.connection.request("GET", "/run")).body
+
+    play(tmp_path, act)
+
+
+def test_a_silent_process_that_computes_is_not_ended(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(watchdog, "LOOK_S", 0.001)
+    monkeypatch.setattr(watchdog, "IDLE", 3)
+
+    async def watch(process: int) -> None:
+        watching = watchdog.Watchdog(lambda: None, lambda: None)
+        watching.begin(process)
+        await until(lambda: watching.is_silent)
+        await asyncio.sleep(0.2)
+        assert not watching.has_ended_it
+        watching.hear()
+        assert not watching.is_silent
+
+    with subprocess.Popen(["sh", "-c", "while :; do :; done"]) as busy:
+        try:
+            asyncio.run(watch(busy.pid))
+        finally:
+            busy.kill()
 
 
 def test_no_action_is_left_out_if_the_process_ends_before_it_is_repeated(tmp_path: Path) -> None:

@@ -2,9 +2,11 @@
 
 connection      calls to one run, for programs that use asyncio
 run_process     starts a run's process and connects with it
+watchdog        notices a process that does not answer
 feed            the batches of a run, for any number of pages
 branch          one branch: its run, its origin and its state
 recovery        how a run goes on after its process has ended by itself
+announcer       tells the runs about all branches
 run_manager     all branches of the server
 scene_branches  a branch for each scene
 server_state    what a server writes down about its branches, for the time after a crash

@@ -105,6 +105,11 @@ class Branch:
         return 0 if self.feed is None else len(self.feed.listeners)
 
     @property
+    def is_silent(self) -> bool:
+        """Its process has not answered for seconds."""
+        return self.process is not None and self.process.watchdog.is_silent
+
+    @property
     def is_unused(self) -> bool:
         """No page shows it, and no client waits for anything."""
         return self.state == "ready" and self.feed is not None and not self.feed.listeners and self.connection.is_idle

@@ -19,6 +19,7 @@ class Owner(Protocol):
     """Who has the branches."""
 
     on_branches_ended: Callable[[], object]
+    on_silence: Callable[[], object]
 
     async def opened(self, branch: Branch) -> None:
         """The branch's process has opened its run, or has failed to."""
@@ -74,6 +75,7 @@ class BranchStarter:
                 break
             branch.process = process
             process.on_news = lambda name, data: self._take_news(branch, name, data)
+            process.on_silence = lambda: self._owner.on_silence()
             try:
                 opened = await process.connection.ask("open", {
                     "folder": await process.open_folder(branch.folder), "branch": branch.id, "name": branch.name,
@@ -99,8 +101,9 @@ class BranchStarter:
 
     async def _recover(self, branch: Branch) -> None:
         """Prepares another start of a run whose process has ended by itself."""
+        has_hung = branch.process is not None and branch.process.watchdog.has_ended_it
         try:
-            branch.message = await asyncio.to_thread(branch.recovery.prepare)
+            branch.message = await asyncio.to_thread(branch.recovery.prepare, has_hung=has_hung)
         except (RunCallFailed, OSError, ValueError) as error:
             branch.state, branch.message = "failed", error_message(error)
 

@@ -13,10 +13,11 @@ import logging
 import time
 from collections.abc import Callable
 
+from orrery.branches.announcer import Announcer
 from orrery.branches.branch import MAIN, Branch
 from orrery.branches.branch_starter import BranchStarter
 from orrery.branches.connection import RunLost
-from orrery.branches.feed import Batches, RecordedFeed
+from orrery.branches.feed import Batches
 from orrery.branches.memory import checkpoint_bytes, is_enough_for_a_branch
 from orrery.branches.run_process import RunProcesses
 from orrery.branches.run_store import RunStore, cannot_store
@@ -41,7 +42,8 @@ class NotReady(LookupError):
 
 class RunManager:
     """Branches by id. `store` keeps their runs; `address` is the server's; `checkpoint_memory`: bytes for copies of
-    earlier instants on each machine. `on_branches_ended` is called when a page may have to show another run."""
+    earlier instants on each machine. `on_branches_ended` is called when a page may have to show another run,
+    and `on_silence` when the process of a branch stops answering, or answers again."""
 
     def __init__(
         self, seed: int, config: ClusterConfig, store: RunStore, pace: Mode = "cinematic", address: str = "",
@@ -60,7 +62,9 @@ class RunManager:
         self._announced_s = 0.0
         self.processes = processes or RunProcesses()
         self.on_branches_ended: Callable[[], object] = lambda: None
+        self.on_silence: Callable[[], object] = lambda: None
         self.branches: dict[str, Branch] = {}
+        self._announcer = Announcer(lambda: self.branches, self.views, self._settings_of)
         self._starter = BranchStarter(self.processes, pace, sources_of(config.scheduler_plugins), self)
 
     # -- finding a run
@@ -131,6 +135,9 @@ class RunManager:
             raise RunLost(main.message)
         earlier = self.branches.get(MAIN)
         self.branches = {MAIN: main} | {key: branch for key, branch in self.branches.items() if key != MAIN}
+        for branch in self.branches.values():
+            if branch.parent == MAIN:  # its past is not that of the new run
+                branch.parent = None
         self.announce()
         if earlier is not None:
             self._end(earlier)
@@ -224,10 +231,11 @@ class RunManager:
         return branch
 
     def rename(self, branch_id: str, name: str) -> None:
+        """That of a participant can still be deleted: otherwise a class could fill the disk."""
         branch = self.known(branch_id)
         if name.strip():
             branch.name = name.strip()
-            branch.folder.rename(branch.name)
+            branch.folder.rename(branch.name, keep=not branch.owner)
         self.announce()
 
     def rename_run(self, run: str, name: str) -> None:
@@ -310,7 +318,7 @@ class RunManager:
         """The branch whose process has computed this instant of a branch's past."""
         while branch.forked_ns is not None and t_ns <= branch.forked_ns:
             parent = self.branches.get(branch.parent or "")
-            if parent is None or parent.state != "ready":
+            if parent is None or parent.state != "ready" or parent.recovery.has_left_out:
                 break
             branch = parent
         return branch
@@ -345,17 +353,15 @@ class RunManager:
     def announce(self) -> None:
         """Tells all runs about the branches, for their viewers."""
         self._announced_s = time.monotonic()
-        views = [view.model_dump_json() for view in self.views()]
-        playing = sum(branch.state == "ready" for branch in self.branches.values())
-        for branch in self.branches.values():
-            if isinstance(branch.feed, RecordedFeed):
-                branch.feed.announce(self.views())
-            if branch.state == "ready" and not branch.connection.is_lost:
-                branch.connection.call("branches", {
-                    "branches": views, "name": branch.name, "plays_unwatched": branch.id in (MAIN, self._clients),
-                    "checkpoint_bytes": self._checkpoint_bytes * self.processes.machines // playing,
-                })
+        self._announcer.announce()
         self._keep_state()
+
+    def _settings_of(self, branch: Branch) -> dict[str, object]:
+        playing = sum(each.state == "ready" for each in self.branches.values())
+        return {
+            "name": branch.name, "plays_unwatched": branch.id in (MAIN, self._clients),
+            "checkpoint_bytes": self._checkpoint_bytes * self.processes.machines // playing,
+        }
 
     def _keep_state(self) -> None:
         """Writes down the branches, so that they are there again after a crash."""

@@ -10,15 +10,19 @@ import secrets
 import shutil
 import tempfile
 from collections.abc import Callable
+from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
 from orrery.branches.connection import RunConnection, RunLost
 from orrery.branches.first_process import FirstProcess, begin
+from orrery.branches.watchdog import Watchdog
+from orrery.host.protocol import Kind, pack
 from orrery.host.run_folder import RunFolder
 
 CHECK_S = 0.2
 START_S = 60.0  # for a process to connect; a busy machine needs a while
+PING = pack(Kind.CALL, 0, "ping", {}, "")  # no call has this number: nobody waits for the answer
 
 log = logging.getLogger("orrery.branches")
 
@@ -26,12 +30,15 @@ News = Callable[[str, Any], object]
 
 
 class ProcessLink(asyncio.Protocol):
-    """A connected process. `on_news` gets what its run tells; `on_end` is called when the process ends by itself."""
+    """A connected process. `on_news` gets what its run tells; `on_end` is called when the process ends by itself,
+    and `on_silence` when it stops answering, or answers again."""
 
     def __init__(self, greet: "Callable[[ProcessLink, str], object]") -> None:
         self.connection = RunConnection(self._write, self._take)
         self.on_news: News = lambda name, data: None
         self.on_end: Callable[[], object] = lambda: None
+        self.on_silence: Callable[[], object] = lambda: None
+        self.watchdog = Watchdog(lambda: self._write(PING), lambda: self.on_silence())
         self.number = 0  # of the process in the operating system
         self.came_from_checkpoint = False
         self._greet = greet
@@ -41,6 +48,7 @@ class ProcessLink(asyncio.Protocol):
     def end(self) -> None:
         """Ends the process."""
         self._is_ended = True
+        self.watchdog.end_if_silent()
         self._transport.close()
 
     async def open_folder(self, folder: RunFolder) -> str:
@@ -52,9 +60,11 @@ class ProcessLink(asyncio.Protocol):
         self._transport = transport
 
     def data_received(self, data: bytes) -> None:
+        self.watchdog.hear()
         self.connection.receive(data)
 
     def connection_lost(self, error: Exception | None) -> None:
+        self.watchdog.stop()
         self.connection.lose()
         if not self._is_ended:
             self.on_end()
@@ -95,10 +105,11 @@ class RunProcesses:
         first = await self.general()
         key = secrets.token_urlsafe(16)
         connected = self._expect(key)
-        if not await first.connection.ask("fork", {"key": key}):
-            self._expected.pop(key)
-            return await self._execute()
-        return await self._connected(connected)
+        with suppress(RunLost):
+            if await first.connection.ask("fork", {"key": key}):
+                return await self._connected(connected)
+        self._expected.pop(key, None)
+        return await self._execute()
 
     async def resume(self, run: ProcessLink, t_ns: int) -> ProcessLink | None:
         """A copy of a run at an earlier instant, the last before `t_ns` that its process has kept; None if there is
@@ -123,7 +134,7 @@ class RunProcesses:
     async def _execute(self) -> ProcessLink:
         if self._server is None:
             loop = asyncio.get_running_loop()
-            self._server = await loop.create_unix_server(lambda: ProcessLink(self._welcome), self._address)
+            self._server = await loop.create_unix_server(lambda: ProcessLink(self._watch), self._address)
         process, self._early = self._early or begin(self._folder), None
         connected = self._expect(process.key)
         while not connected.done() and process.process.poll() is None:
@@ -148,6 +159,11 @@ class RunProcesses:
                 return await connected
         except TimeoutError:
             raise RunLost("the run's process did not start in time") from None
+
+    def _watch(self, process: ProcessLink, key: str) -> None:
+        """A process of this machine has connected."""
+        process.watchdog.begin(process.number)
+        self._welcome(process, key)
 
     def _welcome(self, process: ProcessLink, key: str) -> None:
         expected = self._expected.pop(key, None)

@@ -11,6 +11,7 @@ distance from the present.
 
 import contextlib
 import os
+import signal
 import socket
 import sys
 from collections.abc import Callable, Iterator
@@ -24,6 +25,7 @@ FAR_S = 6.0  # computing time between two checkpoints further back, where it may
 MAX_KEPT = 40  # each is a process with a socket
 SIZE = 100 << 20  # of a checkpoint, where the system does not tell
 PIECE = 4096
+ANSWER_S = 3.0  # for a checkpoint to fork; the run waits meanwhile
 
 
 class Resumed(BaseException):
@@ -45,10 +47,15 @@ class Checkpoint:
         self._orders = orders
 
     def resume(self, key: str) -> bool:
-        """Lets a copy play on; False if the checkpoint has ended."""
+        """Lets a copy play on; False if the checkpoint has ended, or does not answer."""
         try:
+            self._orders.settimeout(ANSWER_S)
             self._orders.sendall(key.encode().ljust(PIECE))
             return self._orders.recv(1) == b"+"
+        except TimeoutError:
+            with contextlib.suppress(ProcessLookupError):
+                os.kill(self.process, signal.SIGKILL)
+            return False
         except OSError:
             return False
 

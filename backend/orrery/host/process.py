@@ -86,7 +86,9 @@ class RunProcess:
         self._pipe = pipe
         self._messages = Messages()
         self._state, self._problem = None, ""
-        self._server = CallServer({"open": self._open, "http": answer_general, "fork": _fork}, pipe.send)
+        self._server = CallServer(
+            {"open": self._open, "http": answer_general, "fork": _fork, "ping": OpenCall.end}, pipe.send
+        )
 
     def _release(self) -> None:
         """Closes what belongs to the process that this one was copied from."""

@@ -150,11 +150,12 @@ class RunFolder:
     def write_header(self, header: RunHeader) -> None:
         replace_file(self.path / "run.json", header.model_dump_json().encode())
 
-    def rename(self, name: str) -> None:
-        """A person gives the run a name; "" takes it away."""
+    def rename(self, name: str, *, keep: bool = True) -> None:
+        """A person gives the run a name; "" takes it away. `keep`: the name protects it from being deleted."""
         header = self.header()
+        named = bool(name) and (keep or header.named)
         self.write_header(
-            header.model_copy(update={"named": bool(name), "run": header.run.model_copy(update={"name": name})})
+            header.model_copy(update={"named": named, "run": header.run.model_copy(update={"name": name})})
         )
 
     def leave_out_last(self) -> InputDocument | None:

@@ -32,7 +32,12 @@ def add(api: APIRouter, manager: RunManager) -> None:
             reply = await branch.connection.request(
                 request.method, f"/{path}", request.url.query, body, person=str(person_of(request))
             )
-        except (RunCallFailed, RunLost) as error:
+        except RunLost:
+            raise Refusal(503, localized(
+                "the run was interrupted before it answered; when it continues, check whether this has had an effect",
+                "응답하기 전에 실행이 중단되었습니다. 실행이 이어지면 작업이 반영되었는지 확인하세요.",
+            )) from None
+        except RunCallFailed as error:
             raise Refusal(
                 503, localized("the run cannot answer: {error}", "실행이 응답할 수 없습니다: {error}", error=str(error))
             ) from None

@@ -1,0 +1,54 @@
+"""Tells the runs about all branches, for their pages.
+
+With a branch for each student, telling every run about every change takes more time than the simulations. So only the
+runs whose pages may wait for a change are told at once; the others hear of several changes together, a moment later.
+"""
+
+import asyncio
+from collections.abc import Callable, Mapping, Sequence
+
+from orrery.branches.branch import MAIN, Branch
+from orrery.branches.feed import RecordedFeed
+from orrery.records import BranchView
+
+FEW = 8  # branches: up to this number, all are told at once
+LATER_S = 2.0
+
+
+class Announcer:
+    """`branches` and `views` give the present ones; `settings` gives what a branch's run must know about itself."""
+
+    def __init__(
+        self, branches: Callable[[], Mapping[str, Branch]], views: Callable[[], Sequence[BranchView]],
+        settings: Callable[[Branch], Mapping[str, object]],
+    ) -> None:
+        self._branches = branches
+        self._views = views
+        self._settings = settings
+        self._known: Mapping[str, tuple[object, ...]] = {}  # what each branch was like at the last announcement
+        self._later: asyncio.TimerHandle | None = None
+
+    def announce(self) -> None:
+        """Something about a branch has changed."""
+        branches = self._branches()
+        views = self._views()
+        known = {view.id: (view.state, view.name, view.clients, view.progress) for view in views}
+        changed = [branch for branch in branches.values() if known[branch.id] != self._known.get(branch.id)]
+        self._known = known
+        urgent = {MAIN, *(branch.id for branch in changed), *(branch.parent for branch in changed)}
+        told = [branch for branch in branches.values() if len(branches) <= FEW or branch.id in urgent]
+        self._tell(told, views)
+        if len(told) < len(branches) and self._later is None:
+            self._later = asyncio.get_running_loop().call_later(LATER_S, self._tell_all)
+
+    def _tell_all(self) -> None:
+        self._later = None
+        self._tell(list(self._branches().values()), self._views())
+
+    def _tell(self, branches: Sequence[Branch], views: Sequence[BranchView]) -> None:
+        texts = [view.model_dump_json() for view in views]
+        for branch in branches:
+            if isinstance(branch.feed, RecordedFeed):
+                branch.feed.announce(views)
+            if branch.state == "ready" and branch.process is not None and not branch.connection.is_lost:
+                branch.connection.call("branches", {"branches": texts, **self._settings(branch)})

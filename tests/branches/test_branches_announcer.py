@@ -1,0 +1,36 @@
+"""In a class with many branches, a change is told at once only to the runs whose pages may wait for it."""
+
+import asyncio
+from pathlib import Path
+
+import pytest
+
+from orrery.branches.announcer import Announcer
+from orrery.branches.branch import MAIN, Branch
+from orrery.branches.run_process import ProcessLink
+from orrery.host.run_folder import RunFolder
+
+
+def test_other_runs_hear_of_several_changes_together(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("orrery.branches.announcer.LATER_S", 0.0)
+    told: list[str] = []
+    branches = {name: Branch(name, name, RunFolder(tmp_path), 1) for name in (MAIN, *(f"b{n}" for n in range(40)))}
+    for name, branch in branches.items():
+        branch.state, branch.process = "ready", ProcessLink(lambda link, key: None)
+        branch.connection.write = lambda data, name=name: told.append(name)  # type: ignore[misc]
+    branches["b9"].parent = "b2"
+
+    async def run() -> None:
+        announcer = Announcer(
+            lambda: branches, lambda: [each.view(clients=False) for each in branches.values()], lambda branch: {}
+        )
+        announcer.announce()
+        told.clear()
+        for name in ("first", "second"):
+            branches["b9"].name = name
+            announcer.announce()
+        assert told == [MAIN, "b2", "b9"] * 2
+        await asyncio.sleep(0.01)
+        assert told[6:] == list(branches)
+
+    asyncio.run(run())
