@@ -81,6 +81,9 @@ IN_THE_TERMINAL = {
     "kubectl apply": "{} -f examples/ingress-nginx.yaml",
     "bash FILE": "echo date > /tmp/a; {}",
     "kubectl exec -it POD -- sh": "{} -c date",
+    "kubectl cp": "{} --help",  # only a real kubectl copies: test_clients_streams.py
+    "ab -n 100 -c 5 http://web/": "kubectl run ab --image=httpd --restart=Never --attach --rm -- {}",
+    "load -qps 10 -t 0 -timeout 1s http://web": "kubectl run fortio --image=fortio/fortio -- {}",
     "kubectl get": "{} pods",
     "cloud delete worker-2": "{}; kubectl wait --for=delete node/worker-2 --timeout=3m; " + AVAILABLE,
     "kubectl top": "{} nodes",
