@@ -1,7 +1,13 @@
 """Runs outlast the server: a lecture continues after `kill -9`, and earlier runs can be opened from the page."""
 
+import os
+import shutil
+import signal
+import subprocess
+from contextlib import suppress
 from pathlib import Path
 
+import pytest
 from browser_stage import Stage
 from live_server import LiveServer
 from playwright.sync_api import Browser
@@ -37,6 +43,27 @@ def test_a_lecture_continues_after_the_server_was_killed(chromium: Browser, tmp_
         live.page.close()
         past.page.close()
         again.close()
+
+
+@pytest.mark.skipif(shutil.which("pgrep") is None, reason="finds the processes of runs with pgrep")
+def test_the_page_says_that_a_run_does_not_answer(stage: Stage) -> None:
+    stage.open()
+    first = _children(stage.server.process.pid)
+    runs = [run for each in first for run in _children(each)]
+    for run in runs:
+        os.kill(run, signal.SIGSTOP)
+    try:
+        stage.wait("the page says so", stage.part("run-silent").count)
+    finally:
+        for run in runs:
+            with suppress(ProcessLookupError):
+                os.kill(run, signal.SIGCONT)
+    stage.wait("the run answers again", lambda: stage.part("run-silent").count() == 0)
+
+
+def _children(process: int) -> list[int]:
+    found = subprocess.run(["pgrep", "-P", str(process)], capture_output=True, text=True, check=False)
+    return list(map(int, found.stdout.split()))
 
 
 def test_a_new_run_asks_first_and_the_earlier_one_can_be_opened_and_deleted(stage: Stage, chromium: Browser) -> None:

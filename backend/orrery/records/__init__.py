@@ -53,7 +53,16 @@ from orrery.records.consensus import (
 from orrery.records.event_details import EventBrief, EventView, Fact, FlowReply, Layer
 from orrery.records.events import EventPage, EventRow, LogPage, LogRow
 from orrery.records.flows import FlowKind, FlowRecord, Mark, MarkKind, MessageOutcome, MessageView
-from orrery.records.frames import Batch, Hello, PageVisibility, Record, RecordChange, RecordSnapshot, ServerFrame
+from orrery.records.frames import (
+    Batch,
+    Hello,
+    PageVisibility,
+    Record,
+    RecordChange,
+    RecordSnapshot,
+    ServerFrame,
+    SilentBranches,
+)
 from orrery.records.interiors import (
     AlarmView,
     AnswerCount,
@@ -372,6 +381,7 @@ __all__ = [
     "SequenceStep",
     "PageVisibility",
     "ServerFrame",
+    "SilentBranches",
     "ServiceRulesPart",
     "SettingsRecord",
     "RecordSnapshot",

@@ -91,6 +91,12 @@ class Batch(Model):
     branches: tuple[BranchView, ...] | None = None  # present when they changed
 
 
+class SilentBranches(Model):
+    """The branches whose processes do not answer now. It comes from the server: such a run sends no batches."""
+    type: Literal["silent"] = "silent"
+    branches: tuple[str, ...]
+
+
 class Hello(Model):
     """Page to server, first frame: the last frame that it has, to continue after a lost connection."""
     type: Literal["hello"] = "hello"
@@ -106,4 +112,4 @@ class PageVisibility(Model):
     seen: bool
 
 
-ServerFrame = Annotated[RecordSnapshot | Batch | PresenterView, Field(discriminator="type")]
+ServerFrame = Annotated[RecordSnapshot | Batch | PresenterView | SilentBranches, Field(discriminator="type")]

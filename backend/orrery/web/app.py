@@ -56,6 +56,7 @@ def create_app(
     app.state.manager = manager
     viewers = Viewers(manager, MAX_VIEWERS)
     manager.on_branches_ended = viewers.branch_ended
+    manager.on_silence = viewers.tell_silence
 
     def owner_of(branch_id: str) -> str | None:
         branch = manager.branches.get(branch_id or MAIN)

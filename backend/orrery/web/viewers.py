@@ -15,7 +15,7 @@ from pydantic import ValidationError
 from orrery.branches.connection import RunLost
 from orrery.branches.feed import Batches, PageBatch
 from orrery.branches.run_manager import RunManager
-from orrery.records import Hello, PageVisibility
+from orrery.records import Hello, PageVisibility, SilentBranches
 from orrery.web.access.people import Person
 
 MAX_WAITING = 200
@@ -39,7 +39,7 @@ class Viewer:
         self._is_hidden = False
         self.behind = False  # it lost batches and needs a snapshot
         self.run_has_ended = False  # another run has begun
-        self._presented = ""  # what the presenter looks at, if that was not sent yet
+        self._notices: dict[str, str] = {}  # frames of the server that were not sent yet: the latest of each type
 
     def follow(self, feed: Batches | None) -> None:
         """Listens to this run instead of the previous one; None: to no run."""
@@ -75,14 +75,14 @@ class Viewer:
             self._waiting.append(batch)
         self._woken.set()
 
-    def present(self, text: str) -> None:
-        """The presenter looks at something else."""
-        self._presented = text
+    def tell(self, kind: str, text: str) -> None:
+        """A frame that does not come from the run."""
+        self._notices[kind] = text
         self._woken.set()
 
-    def take_presented(self) -> str:
-        text, self._presented = self._presented, ""
-        return text
+    def take_notices(self) -> list[str]:
+        notices, self._notices = self._notices, {}
+        return list(notices.values())
 
     def branch_ended(self) -> None:
         self.run_has_ended = self.behind = True
@@ -113,7 +113,16 @@ class Viewers:
         """Shows all pages what the presenter looks at."""
         self._presented = text
         for viewer in self._viewers:
-            viewer.present(text)
+            viewer.tell("presenter", text)
+
+    def tell_silence(self) -> None:
+        """Tells all pages which branches do not answer."""
+        text = self._silent().model_dump_json()
+        for viewer in self._viewers:
+            viewer.tell("silent", text)
+
+    def _silent(self) -> SilentBranches:
+        return SilentBranches(branches=tuple(each.id for each in self._manager.branches.values() if each.is_silent))
 
     async def serve(self, socket: WebSocket, person: Person) -> None:
         """Serves one accepted websocket until it is closed."""
@@ -125,7 +134,7 @@ class Viewers:
             return
         viewer = Viewer()
         if self._presented:
-            viewer.present(self._presented)
+            viewer.tell("presenter", self._presented)
         self._viewers.append(viewer)
         listening = asyncio.ensure_future(_until_closed(socket, viewer))
         playing = asyncio.ensure_future(self._play(socket, viewer, hello))
@@ -142,6 +151,8 @@ class Viewers:
         branch = hello.branch
         run_id, seen = hello.run, hello.seq
         try:
+            if (silent := self._silent()).branches:  # before a snapshot that may not come
+                await socket.send_text(silent.model_dump_json())
             while True:
                 feed = await self._find(branch)
                 viewer.follow(feed)
@@ -159,8 +170,8 @@ class Viewers:
                         if seen is None or batch.seq > seen:
                             await _send(socket, batch, hello)
                             seen = batch.seq
-                    if presented := viewer.take_presented():
-                        await socket.send_text(presented)
+                    for notice in viewer.take_notices():
+                        await socket.send_text(notice)
                 if not viewer.run_has_ended:
                     run_id = None  # too slow: it needs a snapshot
                     await asyncio.sleep(SNAPSHOT_DELAY_S)

@@ -1,11 +1,11 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 e70798bcb73292874c544b2ebcf2ebe9002bc8a43ae709d57f346dc90da14b6b
+// schema sha256 6290cead64d95b0bf439a06cee7994e7e075a516ee3e673b576871814c541cb9
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
  * via the `definition` "ServerFrame".
  */
-export type ServerFrame = RecordSnapshot | Batch | PresenterView;
+export type ServerFrame = RecordSnapshot | Batch | PresenterView | SilentBranches;
 
 export interface Records {
   [k: string]: unknown;
@@ -2490,6 +2490,16 @@ export interface SequenceStep {
   t_ns: number;
   target: string;
   type: string;
+}
+/**
+ * The branches whose processes do not answer now. It comes from the server: such a run sends no batches.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "SilentBranches".
+ */
+export interface SilentBranches {
+  branches: string[];
+  type: "silent";
 }
 /**
  * Somebody whom a binding names: GET /api/rights/subjects.

@@ -1,6 +1,7 @@
 <!-- Above the view: what happens to the run on the screen, and the branches that this page is creating. -->
 <script lang="ts">
   import Icon from '../parts/Icon.svelte';
+  import { currentBranch } from '../state/currentBranch.svelte';
   import { store } from '../state/store.svelte';
   import { localize, t } from '../text/index.svelte';
   import { attempt } from './actions';
@@ -49,6 +50,8 @@
 <div class="notices grid absolute justify-center gap-8">
   {#if store.connection === 'lost'}
     <p class="lost aligned pad-6-16" role="alert" data-testid="connection-lost">{t('app.lost')}</p>
+  {:else if store.silent.includes(currentBranch.id)}
+    <p class="aligned pad-6-16" role="alert" data-testid="run-silent">{t('run.silent')}</p>
   {:else if restoring}
     <p class="aligned gap-12 pad-6-16" role="status" data-testid="run-restoring">
       <span>{t('run.restoring', { percent: Math.floor(restoring.progress * 100) })}</span>

@@ -69,6 +69,8 @@ export class Store {
   branches = $state.raw<readonly BranchView[]>([]);
   /** In a class: what the presenter looks at. */
   presented = $state.raw<PresenterView | null>(null);
+  /** The branches whose processes do not answer now. */
+  silent = $state.raw<readonly string[]>([]);
   /** The last change of the run on the screen that the user has not asked for. */
   change = $state.raw<RunChange | null>(null);
   /** Instants from here on can be shown. */
@@ -136,7 +138,10 @@ export class Store {
 
   connect(url: string): void {
     this.socket = new FrameSocket(url, {
-      hello: () => ({ type: 'hello', run: this.run?.id ?? null, seq: this.seq, branch: currentBranch.id, packs: canUnpack }),
+      hello: () => {
+        this.silent = []; // the server says it again
+        return { type: 'hello', run: this.run?.id ?? null, seq: this.seq, branch: currentBranch.id, packs: canUnpack };
+      },
       frame: (frame) => this.take(frame),
       state: (state) => {
         if (this.connection !== state) this.connection = state;
@@ -157,6 +162,7 @@ export class Store {
 
   take(frame: ServerFrame): void {
     if (frame.type === 'presenter') this.presented = frame;
+    else if (frame.type === 'silent') this.silent = frame.branches;
     else if (frame.type === 'snapshot') this.begin(frame);
     else this.goOn(frame);
   }

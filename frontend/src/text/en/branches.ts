@@ -24,6 +24,7 @@ export const branches = {
   'branch.looking': 'on the screen',
   'branch.name': 'Branch name',
   'branch.elsewhere': 'Real clients are on branch {name}',
+  'run.silent': 'The run does not answer. If it hangs, the server restarts it at the same moment.',
   'run.restoring': 'Preparing the run to continue: {percent} %. You can already look at its past.',
   'run.continued': 'The run continues.',
   'run.restored': 'The server was restarted. The run continues where it was.',
