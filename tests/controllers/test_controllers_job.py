@@ -26,6 +26,7 @@ def test_a_job_ends_when_enough_pods_have_succeeded() -> None:
     lab = JobLab()
     made = lab.apply(job(completions=3, parallelism=2))
     assert made["spec"]["selector"] == {"matchLabels": {"batch.kubernetes.io/controller-uid": uid_of(made)}}
+    assert made["metadata"]["labels"] == made["spec"]["template"]["metadata"]["labels"]
     assert lab.ended() == "CompletionsReached"
     status = lab.status()
     assert (status["succeeded"], status["ready"], status["terminating"]) == (3, 0, 0)

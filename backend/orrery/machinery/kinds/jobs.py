@@ -217,7 +217,8 @@ class JobStrategy(Strategy):
         spec = put(spec, "template", "metadata", "labels", value=labels)
         selector = spec.get("selector") or {}
         chosen = {**(selector.get("matchLabels") or {}), CONTROLLER_UID: uid_of(obj)}
-        return {**obj, "spec": {**spec, "selector": {**selector, "matchLabels": chosen}}}
+        metadata = {**obj["metadata"], "labels": labels_of(obj) or labels}  # the default, as in `_fill_defaults`
+        return {**obj, "metadata": metadata, "spec": {**spec, "selector": {**selector, "matchLabels": chosen}}}
 
 
 JOBS = Resource(
