@@ -61,7 +61,7 @@ class Branch:
         return self.process.connection
 
     def take_news(self, name: str, data: Any) -> None:
-        """What its run tells."""
+        """Handles a notification from the run's process, such as a batch of records or a new state."""
         if name == "batch":
             if isinstance(self.feed, Feed):
                 self.feed.take(*data)

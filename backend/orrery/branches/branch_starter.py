@@ -16,7 +16,7 @@ log = logging.getLogger("orrery.branches")
 
 
 class Owner(Protocol):
-    """Who has the branches."""
+    """What the starter needs from the manager of the branches."""
 
     on_branches_ended: Callable[[], object]
     on_silence: Callable[[], object]

@@ -178,7 +178,7 @@ class RunManager:
             self.store.forget_server(self.branches[MAIN].folder)
 
     def close(self) -> None:
-        """The server has stopped."""
+        """Stops all branches and their processes when the server has stopped."""
         self.stop()
         for branch in self.branches.values():
             branch.stop()

@@ -100,7 +100,7 @@ class RunProcess:
             self._journal = None
 
     def serve(self) -> None:
-        """Until the connection ends."""
+        """Runs the simulation and answers the server until the connection closes."""
         while not self._pipe.is_closed:
             received = self._pipe.receive(self._wait_s())
             self._begin_step()
