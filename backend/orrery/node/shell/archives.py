@@ -45,6 +45,9 @@ async def tar(shell: Shell, words: list[str], io: Io) -> int:
     """Creates, lists or extracts an archive."""
     options = _Options(words[1:])
     folder, name = shell.path(options.values["C"]), options.values["f"]
+    if not shell.context.files.is_folder(folder):
+        io.err(f"tar: can't change directory to '{options.values['C']}': No such file or directory\n")
+        return 1
     if "c" in options.flags:
         return _create(shell, options, folder, name, io)
     given = await io.stdin.rest() if name == "-" else shell.context.files.read(shell.path(name))
