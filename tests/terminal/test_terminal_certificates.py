@@ -2,11 +2,15 @@
 
 from __future__ import annotations
 
+import base64
 from collections.abc import Iterator
 
 import pytest
 from cryptography import x509
-from cryptography.hazmat.primitives.serialization import load_pem_private_key
+from cryptography.hazmat.primitives.asymmetric.ec import ECDSA
+from cryptography.hazmat.primitives.asymmetric.utils import encode_dss_signature
+from cryptography.hazmat.primitives.hashes import SHA256
+from cryptography.hazmat.primitives.serialization import load_pem_private_key, load_pem_public_key
 from terminal_client import TerminalClient, fresh
 
 PKI = "/etc/kubernetes/pki"
@@ -28,6 +32,16 @@ def test_each_certificate_fits_its_key_and_is_signed_by_its_authority(terminal: 
         authority = "etcd/ca" if "etcd" in path else "front-proxy-ca" if "front" in path else "ca"
         certificate.verify_directly_issued_by(found[f"{PKI}/{authority}.crt"])
     assert "No such file" in terminal.run(f"ssh worker-1 cat {PKI}/ca.key")
+    assert terminal.run(f"ssh worker-1 cat {PKI}/ca.crt") == terminal.run(f"cat {PKI}/ca.crt")
+
+
+def test_the_key_of_service_accounts_has_signed_their_tokens(terminal: TerminalClient) -> None:
+    public = load_pem_public_key(terminal.run(f"cat {PKI}/sa.pub").encode())
+    assert load_pem_private_key(terminal.run(f"cat {PKI}/sa.key").encode(), None).public_key() == public
+    signed, _, signature = terminal.run("kubectl create token default").strip().rpartition(".")
+    pair = base64.urlsafe_b64decode(f"{signature}==")
+    encoded = encode_dss_signature(int.from_bytes(pair[:32]), int.from_bytes(pair[32:]))
+    public.verify(encoded, signed.encode(), ECDSA(SHA256()))
 
 
 def test_the_api_servers_certificate_has_the_names_that_it_answers_to(terminal: TerminalClient) -> None:

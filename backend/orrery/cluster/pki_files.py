@@ -1,4 +1,4 @@
-"""The files in /etc/kubernetes/pki of a control plane, as X.509 certificates and keys in PEM.
+"""The files in /etc/kubernetes/pki, as X.509 certificates and keys in PEM.
 
 They follow from the seed and the configuration, and are computed when somebody reads them: signing is slow, and most
 runs never need them. A certificate that was renewed is a file on the disk.
@@ -11,6 +11,7 @@ from ipaddress import IPv4Network, ip_address
 from orrery.cluster import pki
 from orrery.cluster.config import ClusterConfig
 from orrery.kernel import SECOND, Host
+from orrery.machinery.account_secrets import signing_key
 from orrery.machinery.pki import p256, x509
 from orrery.machinery.pki.authority import cluster_authority
 
@@ -22,7 +23,12 @@ def paths(config: ClusterConfig, host: Host) -> list[str]:
     is_control_plane = any(one.name == host.name for one in config.control_planes)
     has_etcd = any(one.name == host.name for one in config.etcd_hosts)
     names = [name for name in pki.NAMES if is_control_plane or (has_etcd and name.startswith("etcd/"))]
-    return [f"{pki.DIRECTORY}/{file}" for name in names for file in (name, pki.key_file(name))]
+    files = [file for name in names for file in (name, pki.key_file(name))]
+    if is_control_plane:
+        files += ["sa.key", "sa.pub"]
+    elif any(one.name == host.name for one in config.workers):
+        files.append("ca.crt")
+    return [f"{pki.DIRECTORY}/{file}" for file in files]
 
 
 def text(config: ClusterConfig, host: Host, path: str) -> str | None:
@@ -32,7 +38,11 @@ def text(config: ClusterConfig, host: Host, path: str) -> str | None:
     name = path.removeprefix(f"{pki.DIRECTORY}/")
     if name.endswith(".crt"):
         return issue(config, host, name, host.kernel.epoch_s)
-    return x509.pem(x509.PRIVATE_KEY, x509.private_key_der(_key(host, name.removesuffix(".key") + ".crt")))
+    is_of_accounts = name.startswith("sa.")
+    key = signing_key(host.kernel.seed) if is_of_accounts else _key(host, name.removesuffix(".key") + ".crt")
+    if name.endswith(".pub"):
+        return x509.pem(x509.PUBLIC_KEY, key.public.der)
+    return x509.pem(x509.PRIVATE_KEY, x509.private_key_der(key))
 
 
 def issue(config: ClusterConfig, host: Host, name: str, now_s: int) -> str:
