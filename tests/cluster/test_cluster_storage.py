@@ -10,6 +10,7 @@ import yaml
 from cluster_lab import ClusterLab
 
 from orrery.cluster import default_config
+from orrery.controllers import Reconciled
 from orrery.machinery.objects import annotations_of, dig, find_condition, labels_of, name_of, node_name_of
 from orrery.machinery.resources import (
     CSINODES,
@@ -35,6 +36,8 @@ class Lab(ClusterLab):
     def __init__(self, *, driver: bool = True) -> None:
         config = default_config()
         super().__init__(config.replace(control_planes=config.control_planes[:1]), seed=5)
+        self.reports: list[Reconciled] = []
+        self.kernel.trace.subscribe(lambda event: self.reports.append(event) if isinstance(event, Reconciled) else None)
         if driver:
             self.make(*yaml.safe_load_all(EXAMPLE.read_text()))
             workers = len(config.workers)
@@ -48,6 +51,9 @@ class Lab(ClusterLab):
 
     def get(self, resource: Resource, name: str, namespace: str = "") -> Object:
         return dict(self.ask(lambda api: api.get(resource, name, namespace)))
+
+    def actions_of(self, controller: str) -> list[str]:
+        return [action for report in self.reports if report.controller == controller for action in report.actions]
 
     def pod(self, name: str = "web") -> Object:
         return self.get(PODS, name, "default")
@@ -119,6 +125,7 @@ def test_a_volume_is_attached_to_the_node_before_its_pod_starts(lab: Lab) -> Non
         "source": {"persistentVolumeName": lab.claim()["spec"]["volumeName"]},
     }  # fmt: skip
     assert attachment["status"] == {"attached": True}
+    assert lab.actions_of("csi-attacher") == ["asked the driver to attach it"]
     reasons = list(lab.events_of("web"))
     assert reasons.index("SuccessfulAttachVolume") < reasons.index("Started")
     assert "FailedMount" not in reasons
@@ -308,6 +315,10 @@ def test_a_snapshot_becomes_a_new_volume_with_the_old_data(snapshots: Lab) -> No
     assert _log(lab, "after") == "old\n"
     lab.ask(lambda api: api.delete(VOLUMESNAPSHOTS, "monday", "default"))
     lab.until(lambda: not lab.objects(VOLUMESNAPSHOTCONTENTS) and not lab.objects(VOLUMESNAPSHOTS, "default"))
+    assert {*lab.actions_of("csi-snapshotter")} == {
+        "asked the driver to take a snapshot", "asked the driver to delete the snapshot",
+    }
+    assert "asked the driver to detach it" in lab.actions_of("csi-attacher")
 
 
 def test_a_snapshot_that_exists_can_be_imported(snapshots: Lab) -> None:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from orrery.controllers import reports
 from orrery.controllers.certificates import RequestController, problem
 from orrery.controllers.controller import cached
 from orrery.kernel import HOUR, SECOND, localized
@@ -86,4 +87,9 @@ class CertificateCleaner(RequestController):
         if left_ns > 0:
             self.queue.add_after(key, left_ns + SECOND)
             return
+        observed = (
+            localized("the request has had no certificate for a day", "요청에 하루 동안 인증서가 발급되지 않음")
+            if is_open else localized("the request was answered an hour ago", "요청이 처리된 지 1시간 지남")
+        )
+        self.acted(key, observed=observed, difference=reports.MUST_BE_DELETED, actions=[reports.DELETED_IT])
         await self.api.delete(CERTIFICATESIGNINGREQUESTS, key)

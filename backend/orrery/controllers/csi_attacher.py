@@ -12,8 +12,8 @@ from orrery.client import ApiClient
 from orrery.controllers.config import ControllerManagerConfig
 from orrery.controllers.controller import Controller, Informers, cached
 from orrery.controllers.csi_provisioner import Ask
-from orrery.kernel import SECOND, Process, RpcError
-from orrery.machinery.objects import annotations_of, dig, is_deleting, meta
+from orrery.kernel import SECOND, Process, RpcError, localized
+from orrery.machinery.objects import annotations_of, dig, is_deleting, meta, name_of
 from orrery.machinery.resources import CSINODES, PERSISTENTVOLUMES, VOLUMEATTACHMENTS
 from orrery.machinery.volumes import annotated
 
@@ -69,6 +69,7 @@ class Attacher(Controller):
                 if not dig(attachment, "status", "attached"):
                     await self._attach(attachment, finalizers)
             elif self.finalizer in finalizers:
+                self._report_detaching(attachment)
                 await self._call_driver("ControllerUnpublishVolume", attachment, self._node_id(attachment))
                 await self._write(attachment, [each for each in finalizers if each != self.finalizer])
         except RpcError as error:
@@ -77,11 +78,26 @@ class Attacher(Controller):
             self._tries.pop(key, None)
 
     async def _attach(self, attachment: Document, finalizers: list[str]) -> None:
-        node_id = self._node_id(attachment)
+        node_id, node = self._node_id(attachment), dig(attachment, "spec", "nodeName")
+        self.acted(
+            name_of(attachment),
+            observed=localized("the volume is needed on {node}", "{node}에 볼륨이 필요함", node=node),
+            difference=localized("it is not attached there", "그 노드에 연결되어 있지 않음"),
+            actions=[localized("asked the driver to attach it", "드라이버에 연결 요청")],
+        )
         if self.finalizer not in finalizers:
             attachment = await self._write(annotated(attachment, {NODE_ID: node_id}), [*finalizers, self.finalizer])
         await self._call_driver("ControllerPublishVolume", attachment, node_id)
         await self.api.update(VOLUMEATTACHMENTS, {**attachment, "status": {"attached": True}}, "status")
+
+    def _report_detaching(self, attachment: Document) -> None:
+        node = dig(attachment, "spec", "nodeName")
+        self.acted(
+            name_of(attachment),
+            observed=localized("the volume is no longer needed on {node}", "{node}에 볼륨이 더는 필요 없음", node=node),
+            difference=localized("it may still be attached there", "그 노드에 아직 연결되어 있을 수 있음"),
+            actions=[localized("asked the driver to detach it", "드라이버에 연결 해제 요청")],
+        )
 
     def _node_id(self, attachment: Document) -> str:
         """The driver's name for the node: from its CSINode, or as noted when the volume was attached."""

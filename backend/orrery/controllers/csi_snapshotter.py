@@ -11,7 +11,7 @@ from orrery.client import ApiClient
 from orrery.controllers.config import ControllerManagerConfig
 from orrery.controllers.controller import Controller, Informers
 from orrery.controllers.csi_provisioner import Ask
-from orrery.kernel import Process, RpcError
+from orrery.kernel import Process, RpcError, localized
 from orrery.machinery.objects import dig, is_deleting, meta, name_of
 from orrery.machinery.snapshots import VOLUMESNAPSHOTCONTENTS
 
@@ -51,6 +51,11 @@ class Snapshotter(Controller):
         handle = dig(content, "status", "snapshotHandle")
         if is_deleting(content):
             if handle and dig(content, "spec", "deletionPolicy") == "Delete":
+                self.acted(
+                    key, observed=localized("the content is being deleted", "콘텐츠가 삭제되는 중"),
+                    difference=localized("its snapshot must be deleted too", "스냅샷도 삭제해야 함"),
+                    actions=[localized("asked the driver to delete the snapshot", "드라이버에 스냅샷 삭제 요청")],
+                )  # fmt: skip
                 await self.ask("DeleteSnapshot", {"snapshot_id": handle})
             if FINALIZER in finalizers:
                 await self._write(content, [each for each in finalizers if each != FINALIZER])
@@ -62,6 +67,15 @@ class Snapshotter(Controller):
     async def _take(self, content: Document) -> None:
         """Lets the driver take the snapshot, or find the one that the content names."""
         given, source = dig(content, "spec", "source", "snapshotHandle"), dig(content, "spec", "source", "volumeHandle")
+        self.acted(
+            name_of(content),
+            observed=localized("the content is bound to a VolumeSnapshot", "콘텐츠가 VolumeSnapshot에 바인딩됨"),
+            difference=localized("its status names no snapshot", "상태에 스냅샷이 없음"),
+            actions=[
+                localized("asked the driver to find the snapshot", "드라이버에 스냅샷 조회 요청") if given
+                else localized("asked the driver to take a snapshot", "드라이버에 스냅샷 생성 요청")
+            ],
+        )
         try:
             answer = await (
                 self.ask("ListSnapshots", {"snapshot_id": given}) if given else self.ask("CreateSnapshot", {

@@ -10,6 +10,7 @@
   import ContainerCard from './ContainerCard.svelte';
   import { chooseObject } from './goto';
   import { Items } from './items';
+  import Loops from './Loops.svelte';
   import Section from './Section.svelte';
 
   const { id }: { id: string } = $props();
@@ -22,6 +23,9 @@
   const sandboxes = $derived(runtime.parts('sandbox').filter((part) => part.uid === id));
   const sandbox = $derived(sandboxes.find((part) => part.state === 'ready') ?? sandboxes.at(-1));
   const images = $derived(new Map(runtime.parts('image').map((image) => [image.image, image])));
+  // A program in a Pod is a process of the node that is named after the Pod, or after the Pod and its container.
+  const processes = $derived(pod ? [pod.name, ...pod.containers.map((container) => `${pod.name}.${container.name}`)] : []);
+  const loops = $derived(processes.flatMap((name) => new Items(interior.values(), `${node}/${name}`).parts('controller')));
   const ORDER = ['PodScheduled', 'PodReadyToStartContainers', 'Initialized', 'ContainersReady', 'Ready'];
   const place = (type: string) => (ORDER.indexOf(type) + 100) % 100;
   const conditions = $derived(Object.entries(detail?.conditions ?? {}).sort(([a], [b]) => place(a) - place(b)));
@@ -90,6 +94,9 @@
       </div>
     </div>
 
+    {#if loops.length > 0}
+      <Section title={t('inside.loops')} note={loops.length} hue="green"><Loops {loops} /></Section>
+    {/if}
     {#if detail && detail.volumes.length > 0}
       <Section title={t('inside.volumes')} note={detail.volumes.length} hue="green">
         <ul class="volumes">

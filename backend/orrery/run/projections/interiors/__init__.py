@@ -24,8 +24,9 @@ class Interiors:
 
     def __init__(self, store: RecordStore, objects: Objects) -> None:
         self._members = EtcdMembers(store)
+        self._loops = ControllerManagers(store)
         self.kinds: tuple[InteriorProjection, ...] = (
-            ApiServers(store), self._members, ControllerManagers(store),
+            ApiServers(store), self._members, self._loops,
             Kubelets(store, objects), Runtimes(store), Proxies(store), LoadBalancers(store), PodDetails(store, objects),
         )
         self._of_process = {name: kind for kind in self.kinds for name in kind.names}
@@ -50,6 +51,7 @@ class Interiors:
             kind.started(event)
 
     def _exited(self, event: ProcessExited) -> None:
+        self._loops.exited(event)
         kind = self._of_process.get(event.source.rpartition("/")[2])
         if kind is not None:
             kind.exited(event)

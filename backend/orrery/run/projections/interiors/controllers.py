@@ -1,4 +1,4 @@
-"""Inside a controller manager: each control loop with its queue, current keys and last reconciliations."""
+"""Inside a controller manager or a Pod: each control loop with its queue, current keys and last reconciliations."""
 
 from collections import deque
 from dataclasses import dataclass, field
@@ -27,7 +27,7 @@ class _Loop:
 
 
 class ControllerManagers(InteriorProjection):
-    names = ("kube-controller-manager",)
+    """A process of any name can have control loops, because those in Pods are named after their Pod."""
 
     def __init__(self, store: RecordStore) -> None:
         super().__init__(store)
