@@ -37,6 +37,17 @@ def test_only_the_newest_file_of_a_full_log_is_shown(terminal: TerminalClient) -
     assert lines[-1] == "199" and len(lines) < 25
 
 
+def test_older_files_have_the_time_of_their_rotation_and_the_oldest_are_deleted(terminal: TerminalClient) -> None:
+    terminal.run("kubectl run busy --image=busybox --restart=Never -- sh -c 'seq 100 150; sleep 3; seq 151 299'")
+    terminal.wait(10)
+    read = "kubectl exec agent -- sh -c 'cd /log/pods/default_busy_*/busy; {}'".format
+    assert re.fullmatch(r"0\.log\n(0\.log\.20260101-\d{6}\.gz\n){3}0\.log\.20260101-\d{6}\n", terminal.run(read("ls")))
+    kept = re.findall(r"stdout F (\d+)", terminal.run(read("zcat *.gz; cat 0.log.*[0-9] 0.log")))
+    assert kept == [str(number) for number in range(192, 300)]
+    terminal.run("kubectl delete pod busy; sleep 5")
+    assert "busy" not in terminal.run("kubectl exec agent -- find /log/pods")
+
+
 def test_an_agent_reads_the_logs_of_its_node_until_their_pod_is_gone(terminal: TerminalClient) -> None:
     read = "kubectl exec agent -- sh -c"
     last = terminal.run(f"{read} 'tail -n 1 /log/pods/default_early_*/early/0.log'")

@@ -4,6 +4,7 @@
 from __future__ import annotations
 
 from collections import deque
+from collections.abc import Callable
 from dataclasses import dataclass, field
 
 from orrery.kernel import Host, Process
@@ -26,14 +27,15 @@ class Log:
     ended_ns: int | None = None
     process: Process | None = None  # of a program that runs as itself, and keeps its own
     begun: str = ""  # an unfinished line
-    files: int = 1
+    rotated: list[tuple[int, int]] = field(default_factory=list)  # when each older file began and ended
+    on_rotation: Callable[[], object] | None = None
     first_ns: int = 0  # when the newest file began
     file_bytes: int = 0  # of the newest file
 
     @property
     def size_bytes(self) -> int:
         """The size of all its files."""
-        return (self.files - 1) * self.most_bytes + self.file_bytes
+        return len(self.rotated) * self.most_bytes + self.file_bytes
 
     def write(self, text: str, at_ns: int = 0) -> None:
         """Adds text. No two lines have the same time, so that a reader can continue after the last one."""
@@ -42,9 +44,16 @@ class Log:
             last_ns = self.written[-1][0] if self.written else 0
             time_ns = max(at_ns or self.host.wall_ns(), last_ns + 1)
             if self.file_bytes >= self.most_bytes:
-                self.files, self.first_ns, self.file_bytes = min(self.most_files, self.files + 1), time_ns, 0
+                self._rotate(time_ns)
             self.file_bytes += len(line) + _PREFIX_BYTES
             self.written.append((time_ns, line))
+
+    def _rotate(self, time_ns: int) -> None:
+        self.rotated.append((self.first_ns, time_ns))
+        del self.rotated[: max(0, len(self.rotated) + 1 - self.most_files)]
+        self.first_ns, self.file_bytes = time_ns, 0
+        if self.on_rotation is not None:
+            self.on_rotation()
 
     def lines(self, *, after_ns: int = -1) -> list[tuple[int, str]]:
         """The lines of the newest file with their times; ``after_ns``: those after that time, of every file."""

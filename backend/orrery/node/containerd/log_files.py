@@ -2,9 +2,14 @@
 
 from __future__ import annotations
 
+import gzip
+from collections.abc import Callable, Iterable
+from datetime import UTC, datetime
+from functools import partial
 from typing import TYPE_CHECKING
 
 from orrery.kernel import SECOND
+from orrery.machinery.byte_text import bytes_of, text_of
 from orrery.machinery.time import format_time
 from orrery.node.containerd.log import Log
 from orrery.node.shell.folders import LiveFolder
@@ -14,10 +19,11 @@ if TYPE_CHECKING:
 
 
 class LogFiles:
-    """The log of each container by its ID. Only the newest file of a log is shown, once the node has a folder."""
+    """The log of each container by its ID. Its files are shown once the node has a folder."""
 
     def __init__(self) -> None:
         self._logs: dict[str, tuple[Log, tuple[str, ...]]] = {}
+        self._shown: dict[str, tuple[str, ...]] = {}  # the paths of each log's files
         self._root: LiveFolder | None = None
 
     def get(self, container_id: str) -> Log | None:
@@ -33,27 +39,55 @@ class LogFiles:
                 f"/var/log/containers/{launch.pod}_{launch.namespace}_{launch.container}-{running.id}.log",
             )
         self._logs[running.id] = running.log, paths
-        self._show(running.log, paths)
+        self._show(running.id)
 
     def remove(self, container_id: str) -> None:
-        _, paths = self._logs.pop(container_id, (None, ()))
-        if self._root is not None:
-            for path in paths:
-                self._root.pop(path, None)
-                self._root.live.pop(path, None)
+        log, _ = self._logs.pop(container_id, (None, ()))
+        if log is not None:
+            log.on_rotation = None
+        self._hide(container_id)
 
     def show_in(self, root: LiveFolder) -> None:
         """From now on the files are in the node's root folder."""
         self._root = root
-        for log, paths in self._logs.values():
-            self._show(log, paths)
+        for container_id in self._logs:
+            self._show(container_id)
 
-    def _show(self, log: Log, paths: tuple[str, ...]) -> None:
+    def _show(self, container_id: str) -> None:
+        log, paths = self._logs[container_id]
+        if self._root is None or not paths:
+            return
+        self._hide(container_id)
+        files = dict.fromkeys(paths, lambda: _text(log.lines())) | _rotated_files(log, paths[0])
+        self._root.update(dict.fromkeys(files, ""))
+        self._root.live.update(files)
+        self._shown[container_id] = tuple(files)
+        log.on_rotation = partial(self._show, container_id)
+
+    def _hide(self, container_id: str) -> None:
         if self._root is not None:
-            self._root.update(dict.fromkeys(paths, ""))
-            self._root.live.update(dict.fromkeys(paths, lambda: _text(log)))
+            for path in self._shown.pop(container_id, ()):
+                self._root.pop(path, None)
+                self._root.live.pop(path, None)
 
 
-def _text(log: Log) -> str:
+def _rotated_files(log: Log, path: str) -> dict[str, Callable[[], str]]:
+    """The older files, named after the second of their rotation. All but the newest of them are compressed.
+    Of several rotations in one second, the earlier ones get earlier seconds."""
+    files: dict[str, Callable[[], str]] = {}
+    second = log.first_ns // SECOND + 1
+    for first_ns, end_ns in reversed(log.rotated):
+        second = min(second - 1, end_ns // SECOND)
+        name = f"{path}.{datetime.fromtimestamp(second, UTC):%Y%m%d-%H%M%S}{'.gz' if files else ''}"
+        files[name] = partial(_rotated_text, log, first_ns, end_ns, compressed=bool(files))
+    return files
+
+
+def _rotated_text(log: Log, first_ns: int, end_ns: int, *, compressed: bool) -> str:
+    text = _text(entry for entry in log.written if first_ns <= entry[0] < end_ns)
+    return text_of(gzip.compress(bytes_of(text), mtime=0)) if compressed else text
+
+
+def _text(lines: Iterable[tuple[int, str]]) -> str:
     """In the format of CRI: time, stream, F for a full line, and the line."""
-    return "".join(f"{format_time(at_ns)[:-1]}.{at_ns % SECOND:09d}Z stdout F {line}\n" for at_ns, line in log.lines())
+    return "".join(f"{format_time(at_ns)[:-1]}.{at_ns % SECOND:09d}Z stdout F {line}\n" for at_ns, line in lines)
