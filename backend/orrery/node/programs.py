@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING
 from orrery.client import ApiClient
 from orrery.client.component_server import SCHEDULER_PORT
 from orrery.kernel import Address, Process
+from orrery.node.shell.identity import ROOT, Identity
 
 if TYPE_CHECKING:
     from orrery.node.traffic.dns import DnsAnswer, DnsQuery
@@ -84,6 +85,7 @@ class Execution:
     image: str = ""
     read: Callable[[str], str | None] = lambda path: None
     write: Callable[[str, str], str] = lambda path, text: "Read-only file system"
+    user: Identity = ROOT
 
 
 Command = Callable[[Execution], Awaitable[int]]

@@ -8,6 +8,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from orrery.kernel import localized
+from orrery.node.runtimes import unit_of
 from orrery.terminal import kubectl, static_pod_names
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import ShellState, Tool
@@ -19,6 +20,7 @@ from orrery.terminal.tools import (
     cloud,
     containers,
     copying,
+    docker,
     interfaces,
     kubeadm,
     listing,
@@ -76,11 +78,16 @@ def _hosts(shell: ShellState, words: list[str], current: str) -> list[str]:
     return [name for name in shell.services.kernel.hosts if name.startswith(current)] if not words else []
 
 
+def _unit_names(processes: list[str], current: str) -> list[str]:
+    units = [unit_of(name) for name in dict.fromkeys(processes) if name in DESCRIPTIONS]
+    return [unit for unit in units if unit.startswith(current)]
+
+
 def _units(shell: ShellState, words: list[str], current: str) -> list[str]:
     flags = ["-u", "-f", "-n", "--since", "--until", "-o", "-p", "-r", "--no-pager", "--merge"]
     if words and words[-1] in ("-u", "--unit"):
         units = [p.name for host in shell.services.kernel.hosts.values() for p in host.processes.values()]
-        return [unit for unit in dict.fromkeys(units) if unit in DESCRIPTIONS and unit.startswith(current)]
+        return _unit_names(units, current)
     return [flag for flag in flags if flag.startswith(current)]
 
 
@@ -95,7 +102,7 @@ def _services(shell: ShellState, words: list[str], current: str) -> list[str]:
             for verb in ("status", "start", "stop", "restart", "is-active", "list-units")
             if verb.startswith(current)
         ]
-    return [name for name in shell.host.processes if name in DESCRIPTIONS and name.startswith(current)]
+    return _unit_names([*shell.host.processes], current)
 
 
 def _capture(shell: ShellState, words: list[str], current: str) -> list[str]:
@@ -299,6 +306,15 @@ COMMANDS: dict[str, Tool] = {
         ),
         "host",
         _runtime,
+    ),
+    "docker": Tool(
+        docker.docker,
+        localized(
+            "queries Docker Engine, on a node that has it: ps, images, info, version",
+            "Docker Engine이 있는 노드에서 조회: ps, images, info, version",
+        ),
+        "host",
+        docker.complete,
     ),
     "ping": Tool(
         network.ping,

@@ -9,6 +9,7 @@ from dataclasses import dataclass
 
 from orrery.kernel import Event, HostStarted, Kernel, LogLine, ProcessExited, ProcessStarted, TraceEvent
 from orrery.kernel.packed_list import PackedList
+from orrery.node.runtimes import unit_of
 
 MAX_LINES = 4000
 PID_FIRST = 612
@@ -119,7 +120,8 @@ class HostJournals:
     def _systemd(self, source: str, text: str, priority: int = 6) -> None:
         host, _, unit = source.partition("/")
         if unit in DESCRIPTIONS:
-            self._write(host, unit, "systemd", priority, text.format(unit=unit, description=DESCRIPTIONS[unit]))
+            line = text.format(unit=unit_of(unit), description=DESCRIPTIONS[unit])
+            self._write(host, unit, "systemd", priority, line)
 
     def _write(self, host_name: str, unit: str, identifier: str, priority: int, text: str) -> None:
         host = self._kernel.hosts.get(host_name)

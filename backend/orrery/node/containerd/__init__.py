@@ -4,7 +4,7 @@
 runs programs in a container; ``streaming``, ``forwarding`` and ``console`` connect clients of ``kubectl exec``,
 ``port-forward`` and ``attach``; ``store`` is the data on disk; ``reports`` tells others about changes;
 ``image_service`` and ``pull`` fetch images; ``network`` runs the CNI plugins; ``cdi`` adds the devices that a container
-claims.
+claims; ``launching`` works out what a container will run.
 
 A ``running`` container has ``contents`` (files, limits, user), a ``log`` and a ``meter`` of what it uses.
 ``namespaces``: what containers share; ``proc_files``, ``container_files``: what the kernel shows of them, and

@@ -11,6 +11,7 @@ from orrery.node.containerd.machine import Machine
 from orrery.node.containerd.pull import pull
 from orrery.node.containerd.store import Store, StoredImage
 from orrery.node.images import PAUSE, parse_reference
+from orrery.node.runtime_errors import pull_failure
 from orrery.node.runtimes import RuntimeKind, is_unknown_short_name
 
 Body = Mapping[str, Any]
@@ -45,7 +46,10 @@ class ImageService:
         if is_for_windows(reference) and self._machine.system != "windows":
             why = f'failed to pull and unpack image "{reference}": no match for platform in manifest: not found'
             raise RpcFailure("NotFound", why)
-        stored = await pull(self._process, self._registry, self._store, reference, login)
+        try:
+            stored = await pull(self._process, self._registry, self._store, reference, login)
+        except RpcFailure as failure:
+            raise pull_failure(self._kind, reference, failure) from None
         self._machine.image_bytes = self._store.image_bytes
         return stored
 

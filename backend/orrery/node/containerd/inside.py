@@ -167,7 +167,7 @@ async def execute(
         nonlocal cause
         execution = Execution(
             process, arguments, out, err, running.ip, running.launch.pod, running.launch.image,
-            running.interior.files.read, write,
+            running.interior.files.read, write, running.interior.files.user,
         )  # fmt: skip
         codes.append(await machine.commands[name](execution))
         cause = kernel.cause

@@ -8,15 +8,16 @@ from itertools import count
 from typing import Any, NoReturn, cast
 
 from orrery.kernel import MILLISECOND, SECOND, Call, Event, Process, RpcFailure, TimeoutExpired, sleep
-from orrery.node.behaviour import behaviour_of, failing
-from orrery.node.commands import for_client, forbidden, missing, not_started
+from orrery.node.behaviour import behaviour_of
+from orrery.node.commands import for_client, not_started
 from orrery.node.containerd.cdi import with_devices
 from orrery.node.containerd.confinement import confinement_of
-from orrery.node.containerd.contents import ContainerContents, contents_of, identity_of
+from orrery.node.containerd.contents import ContainerContents, identity_of
 from orrery.node.containerd.forwarding import PortForwarder, to_containers
 from orrery.node.containerd.host_root import HOST
 from orrery.node.containerd.image_service import IMAGE_CALLS, ImageService
-from orrery.node.containerd.inside import context, run_in
+from orrery.node.containerd.inside import run_in
+from orrery.node.containerd.launching import plan_launch
 from orrery.node.containerd.machine import Machine, Running
 from orrery.node.containerd.network import CniPlugins
 from orrery.node.containerd.reports import StateReports
@@ -35,12 +36,11 @@ from orrery.node.cri import (
     SandboxStatus,
 )
 from orrery.node.images import PAUSE
-from orrery.node.nginx import is_nginx, sites_of
 from orrery.node.programs import Launch
 from orrery.node.registry import RegistryConfig
+from orrery.node.runtime_errors import creation_failure, start_failure
 from orrery.node.runtimes import CONTAINERD, RuntimeKind
-from orrery.node.shell import Io, LineInput, NotFound, Shell
-from orrery.node.startup import port_problem, startup_problem
+from orrery.node.shell import Io, LineInput, NotFound
 
 _LOST_POWER_CODE = 255
 _IDS = 65536  # users in a user namespace
@@ -213,7 +213,8 @@ class Containerd:
         image = self._images.find(str(body["image"]))
         body = with_devices(body, self._machine.folders.get(HOST))
         await sleep(20 * MILLISECOND + process.random.below(15 * MILLISECOND))
-        security = body.get("security") or {}
+        security = self.kind.with_defaults(body.get("security") or {})
+        body = {**body, "security": security}
         confinement_of(self._machine, security, self.kind.apparmor)
         user = identity_of(security, image.profile)
         container = ContainerStatus(
@@ -221,6 +222,10 @@ class Containerd:
             image.reference, image.image_id, CREATED, process.wall_ns(), runtime=self.kind.scheme,
             user=(user.uid, *user.all_groups),
         )  # fmt: skip
+        if self.kind.checks_at_creation:
+            problem = plan_launch(self._machine, self.kind, sandbox, container, body, image.profile).problem
+            if problem:
+                raise RpcFailure("Unknown", creation_failure(problem, process.timestamp()))
         try:
             await self._store.put_container(container)
         except BaseException:
@@ -242,32 +247,11 @@ class Containerd:
         if sandbox is None or sandbox.state != SANDBOX_READY:
             raise RpcFailure("Unknown", f'sandbox container "{container.sandbox_id}" is not running')
         profile = self._images.find(container.image).profile
-        machine = self._machine
-        confinement = confinement_of(machine, config.get("security") or {}, self.kind.apparmor)
-        interior = contents_of(
-            config, profile, sandbox, machine.folders, machine.hardware, machine.namespaces, confinement,
-            machine.kernel_files,
-        )  # fmt: skip
-        behaviour = behaviour_of(
-            interior.image, tuple(config["command"]), tuple(config["args"]), interior.ports, interior.environment
+        behaviour, launch, interior, problem = plan_launch(
+            self._machine, self.kind, sandbox, container, config, profile
         )
-        if is_nginx(profile) and not behaviour.runs and behaviour.ports:
-            ports = tuple(port for site in sites_of(interior.files) for port in site.ports)
-            behaviour = replace(behaviour, ports=ports)
-        last_words = "" if behaviour.runs or behaviour.program else startup_problem(profile, interior.files)
-        if not last_words and not behaviour.runs and not behaviour.program:
-            others = [(each.interior.image, each.behaviour) for each in machine.every() if each.ip == sandbox.ip]
-            last_words = port_problem(profile, behaviour.ports or (), others)
-        if last_words:
-            behaviour = failing(behaviour, last_words)
-        launch = Launch(
-            behaviour.program[1:], sandbox.namespace, sandbox.name, container.name,
-            str(config.get("account", "default")), container.image, dict(config.get("files") or ()),
-        )  # fmt: skip
-        if "execve" in confinement.blocked:
-            self._fail_start(container, f'exec: "{(behaviour.argv or ("",))[0]}": operation not permitted')
-        if behaviour.runs:
-            self._check(container, Running(process.host, container.id, "", sandbox.ip, behaviour, launch, interior))
+        if problem:
+            self._fail_start(container, problem)
         self._machine.start(container.id, container.pod_uid, sandbox.ip, behaviour, launch, interior)
         await self._store.put_container(replace(container, state=RUNNING, started_ns=process.wall_ns()))
         if self._machine.running(container.id) is not None:
@@ -276,23 +260,12 @@ class Containerd:
         else:
             self._note_exit(container.id)
 
-    def _check(self, container: ContainerStatus, unborn: Running) -> None:
-        """Raises RpcFailure if the image does not contain the container's program."""
-        argv, files = unborn.behaviour.argv, unborn.interior.files
-        denied = bool(argv) and "/" in argv[0] and files.read(argv[0]) is not None and not files.can_run(argv[0])
-        if argv and not denied and Shell(context(self._machine, unborn), {}).has(argv[0], alone=True):
-            return
-        self._fail_start(container, forbidden(argv) if denied else missing(argv))
-
     def _fail_start(self, container: ContainerStatus, problem: str) -> NoReturn:
         """Ends a container whose program cannot begin. Raises RpcFailure."""
-        message = (
-            "failed to create containerd task: failed to create shim task: OCI runtime create failed: "
-            f"runc create failed: unable to start container process: error during container init: {problem}: unknown"
-        )
         now_ns = self._process.wall_ns()
+        code, reason, message = start_failure(self.kind, problem)
         self._reports.set_container(
-            replace(container, state=EXITED, exit_code=128, reason="StartError", message=message, finished_ns=now_ns)
+            replace(container, state=EXITED, exit_code=code, reason=reason, message=message, finished_ns=now_ns)
         )
         self._reports.send_event("CONTAINER_STOPPED_EVENT", container.id, container.pod_uid)
         raise RpcFailure("Unknown", message)

@@ -28,6 +28,7 @@ from orrery.node.kubelet.view import (
     is_started,
     restarts_after,
 )
+from orrery.node.runtime_errors import CANNOT_RUN, START_ERROR
 
 Status = dict[str, Any]
 
@@ -165,7 +166,7 @@ def _container_status(
 
 def _starts_again(pod: Pod, container: Container, ended: ContainerStatus) -> bool:
     """A container that failed to start only waits if its restart policy gives it another attempt."""
-    return ended.reason != "StartError" or restarts_after(pod, container, ended.exit_code)
+    return ended.reason not in (START_ERROR, CANNOT_RUN) or restarts_after(pod, container, ended.exit_code)
 
 
 def _reported(pod: Pod, name: str) -> Status:

@@ -13,6 +13,7 @@ import orjson
 
 from orrery.kernel import SECOND, Host, Process
 from orrery.node.images import ImageProfile
+from orrery.node.runtimes import process_of, unit_of
 from orrery.node.shell.context import Io
 from orrery.node.shell.flow import NotFound
 from orrery.node.shell.profiles import MAX_PROFILES, apparmor_profiles
@@ -64,7 +65,7 @@ def _host(shell: Shell, io: Io) -> Host | None:
 
 
 def _unit(host: Host, name: str) -> Process | None:
-    return host.processes.get(name.removesuffix(".service"))
+    return host.processes.get(process_of(name))
 
 
 def _time(time_ns: int, form: str) -> str:
@@ -103,7 +104,8 @@ def _status(host: Host, process: Process) -> str:
     )
     name = process.name
     recent = "".join(_line(host, name, line) for line in [*process.output][-_LINES_USUAL:])
-    return f"* {name}.service - {name}\n     Loaded: loaded (/lib/systemd/system/{name}.service; enabled)\n     " + (
+    unit = f"{unit_of(name)}.service"
+    return f"* {unit} - {name}\n     Loaded: loaded (/lib/systemd/system/{unit}; enabled)\n     " + (
         f"Active: {state}\n\n{recent}"
     )
 
@@ -121,7 +123,7 @@ async def _journalctl(shell: Shell, words: list[str], io: Io) -> int:
     process = _unit(host, unit[1]) if unit is not None else None
     lines = [*process.output] if process is not None else []
     lines = lines[-int(count[1]):] if count is not None else lines
-    name = unit[1].removesuffix(".service") if unit is not None else ""
+    name = process_of(unit[1]) if unit is not None else ""
     io.out("".join(_line(host, name, line) for line in lines) or "-- No entries --\n")
     return 0
 

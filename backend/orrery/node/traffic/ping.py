@@ -14,6 +14,7 @@ from orrery.node.traffic.names import Unresolved, address_of
 from orrery.node.traffic.network import PodNetwork
 
 _ECHO_PORT = 7  # nothing listens there
+_ALLOWED_GROUPS = "/proc/sys/net/ipv4/ping_group_range"
 _OPTION = re.compile(r"-([cwW])(\d{1,6})?")
 
 
@@ -31,9 +32,20 @@ def ping(network: PodNetwork) -> Command:
             execution.stderr(f"ping: bad address '{names[0]}'\n")
             return 1
         execution.stdout(f"PING {names[0]} ({ip}): 56 data bytes\n")
+        if not _is_allowed(execution):
+            execution.stderr("ping: permission denied (are you root?)\n")
+            return 1
         return await _repeat(network, execution, ip, names[0], options)
 
     return run
+
+
+def _is_allowed(execution: Execution) -> bool:
+    """It needs the capability NET_RAW, or a group in the range that the kernel allows to send echo requests."""
+    allowed = re.fullmatch(r"\s*(\d{1,10})\s+(\d{1,10})\s*", execution.read(_ALLOWED_GROUPS) or "")
+    return execution.user.can("NET_RAW") or (
+        allowed is not None and any(int(allowed[1]) <= group <= int(allowed[2]) for group in execution.user.all_groups)
+    )
 
 
 def _read(arguments: tuple[str, ...]) -> tuple[dict[str, int], list[str]]:

@@ -9,6 +9,7 @@ from datetime import UTC, datetime
 import orjson
 
 from orrery.kernel import SECOND, Process, localized
+from orrery.node.runtimes import process_of, unit_of
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import ShellState
 from orrery.terminal.journal import DESCRIPTIONS, JournalEntry
@@ -69,7 +70,7 @@ async def journalctl(shell: ShellState, invocation: Invocation) -> int:
     if output not in _OUTPUTS:
         raise UsageError(f"Unknown output '{output}'.")
     journal = shell.services.journal
-    units = [unit.removesuffix(".service") for unit in options.all("unit")]
+    units = [process_of(unit) for unit in options.all("unit")]
     hosts = _hosts(shell, invocation, options, units)
     keeps = _filter(shell, options, units)
     found = [entry for entry in journal.entries(hosts) if keeps(entry)]
@@ -201,7 +202,7 @@ def line_of(entry: JournalEntry, output: str = "short", *, coloured: bool = Fals
                 "SYSLOG_IDENTIFIER": entry.identifier,
                 "_PID": str(entry.pid),
                 "MESSAGE": text,
-                "_SYSTEMD_UNIT": f"{entry.unit}.service",
+                "_SYSTEMD_UNIT": f"{unit_of(entry.unit)}.service",
             }
         ).decode()
     stamps = {
@@ -233,7 +234,7 @@ async def systemctl(shell: ShellState, invocation: Invocation) -> int:
     )
     verb, names = (
         (options.rest[0] if options.rest else "list-units"),
-        [n.removesuffix(".service") for n in options.rest[1:]],
+        [process_of(n) for n in options.rest[1:]],
     )
     if verb in ("list-units", "list-unit-files"):
         _list_units(shell, invocation)
@@ -242,7 +243,7 @@ async def systemctl(shell: ShellState, invocation: Invocation) -> int:
     for name in names or ([""] if verb == "status" else []):
         process = shell.host.processes.get(name)
         if process is None or name not in DESCRIPTIONS:
-            invocation.stderr(f"Unit {name}.service could not be found.\n")
+            invocation.stderr(f"Unit {unit_of(name)}.service could not be found.\n")
             code = 4
         elif verb == "status":
             code = max(code, _status(shell, invocation, process, options.number("lines", 10)))
@@ -269,8 +270,8 @@ def _status(shell: ShellState, invocation: Invocation, process: Process, most: i
         (shell.host.wall_ns() - shell.services.kernel.now_ns + process.started_ns) // SECOND, UTC
     )
     state = "active (running)" if alive else "inactive (dead)" if process.kept_down else "activating (auto-restart)"
-    invocation.stdout(f"{mark(dot)} {name}.service - {DESCRIPTIONS[name]}\n")
-    invocation.stdout(f"     Loaded: loaded (/lib/systemd/system/{name}.service; enabled; preset: enabled)\n")
+    invocation.stdout(f"{mark(dot)} {unit_of(name)}.service - {DESCRIPTIONS[name]}\n")
+    invocation.stdout(f"     Loaded: loaded (/lib/systemd/system/{unit_of(name)}.service; enabled; preset: enabled)\n")
     since = f" since {started:%a %Y-%m-%d %H:%M:%S} UTC" if alive else ""
     invocation.stdout(f"     Active: {mark(state)}{since}\n")
     if alive:
@@ -287,6 +288,5 @@ def _list_units(shell: ShellState, invocation: Invocation) -> None:
     for process in shell.host.processes.values():
         if process.name in DESCRIPTIONS:
             active, sub = ("active", "running") if process.alive else ("failed", "failed")
-            invocation.stdout(
-                f"  {process.name + '.service':<34} loaded {active:<8} {sub:<8} {DESCRIPTIONS[process.name]}\n"
-            )
+            unit = f"{unit_of(process.name)}.service"
+            invocation.stdout(f"  {unit:<34} loaded {active:<8} {sub:<8} {DESCRIPTIONS[process.name]}\n")

@@ -1,0 +1,73 @@
+"""Works out what a container will run, and whether its program can begin."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import replace
+from typing import Any, NamedTuple
+
+from orrery.node.behaviour import Behaviour, behaviour_of, failing
+from orrery.node.commands import forbidden, missing
+from orrery.node.containerd.confinement import confinement_of
+from orrery.node.containerd.contents import ContainerContents, contents_of
+from orrery.node.containerd.inside import context
+from orrery.node.containerd.machine import Machine, Running
+from orrery.node.cri import ContainerStatus, SandboxStatus
+from orrery.node.images import ImageProfile
+from orrery.node.nginx import is_nginx, sites_of
+from orrery.node.programs import Launch
+from orrery.node.runtimes import RuntimeKind
+from orrery.node.shell import Shell
+from orrery.node.startup import port_problem, startup_problem
+
+
+class LaunchPlan(NamedTuple):
+    """``problem``: runc's message if the program cannot begin."""
+
+    behaviour: Behaviour
+    launch: Launch
+    interior: ContainerContents
+    problem: str
+
+
+def plan_launch(
+    machine: Machine, kind: RuntimeKind, sandbox: SandboxStatus, container: ContainerStatus,
+    config: Mapping[str, Any], profile: ImageProfile,
+) -> LaunchPlan:
+    """``config``: the CreateContainer request. Raises RpcFailure if a security profile does not exist."""
+    confinement = confinement_of(machine, config.get("security") or {}, kind.apparmor)
+    interior = contents_of(
+        config, profile, sandbox, machine.folders, machine.hardware, machine.namespaces, confinement,
+        machine.kernel_files,
+    )  # fmt: skip
+    behaviour = behaviour_of(
+        interior.image, tuple(config["command"]), tuple(config["args"]), interior.ports, interior.environment
+    )
+    if is_nginx(profile) and not behaviour.runs and behaviour.ports:
+        ports = tuple(port for site in sites_of(interior.files) for port in site.ports)
+        behaviour = replace(behaviour, ports=ports)
+    last_words = "" if behaviour.runs or behaviour.program else startup_problem(profile, interior.files)
+    if not last_words and not behaviour.runs and not behaviour.program:
+        others = [(each.interior.image, each.behaviour) for each in machine.every() if each.ip == sandbox.ip]
+        last_words = port_problem(profile, behaviour.ports or (), others)
+    if last_words:
+        behaviour = failing(behaviour, last_words)
+    launch = Launch(
+        behaviour.program[1:], sandbox.namespace, sandbox.name, container.name,
+        str(config.get("account", "default")), container.image, dict(config.get("files") or ()),
+    )  # fmt: skip
+    problem = ""
+    if "execve" in confinement.blocked:
+        problem = f'exec: "{(behaviour.argv or ("",))[0]}": operation not permitted'
+    elif behaviour.runs:
+        unborn = Running(machine.host, container.id, "", sandbox.ip, behaviour, launch, interior)
+        problem = _exec_problem(machine, unborn)
+    return LaunchPlan(behaviour, launch, interior, problem)
+
+
+def _exec_problem(machine: Machine, unborn: Running) -> str:
+    """runc's message if the image does not contain the container's program, or it may not run."""
+    argv, files = unborn.behaviour.argv, unborn.interior.files
+    if argv and "/" in argv[0] and files.read(argv[0]) is not None and not files.can_run(argv[0]):
+        return forbidden(argv)
+    return "" if argv and Shell(context(machine, unborn), {}).has(argv[0], alone=True) else missing(argv)

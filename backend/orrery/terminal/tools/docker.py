@@ -1,0 +1,192 @@
+"""docker: what Docker Engine knows on a node that has it. It knows no Pods: the adapter (dockershim, today cri-dockerd)
+makes a pause container for each sandbox, and writes the Pod into the names of containers."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from typing import NamedTuple
+
+from orrery.kernel import RpcError, localized
+from orrery.node import cri
+from orrery.node.containerd.machine import Machine
+from orrery.node.images import PAUSE, parse_reference
+from orrery.node.runtimes import DOCKER, familiar
+from orrery.node.shell.kernel import LINUX
+from orrery.terminal.command import Invocation
+from orrery.terminal.context import ShellState
+from orrery.terminal.options import ParsedOptions, UsageError, read
+from orrery.terminal.tools.containers import _ago as ago
+from orrery.terminal.tools.containers import _call as call_runtime
+
+_FLAGS = {"all": False, "quiet": False, "no-trunc": False, "filter": True, "version": False}
+_SHORT = {"a": "all", "q": "quiet", "f": "filter", "v": "version"}
+_LONG_FORMS = {"container ls": "ps", "container ps": "ps", "image ls": "images", "system info": "info"}
+_NO_DAEMON = "Cannot connect to the Docker daemon at unix:///var/run/docker.sock. Is the docker daemon running?\n"
+_PRODUCT, _API_VERSION = "Docker Engine - Community", "1.52"
+_COMMAND_WIDTH = 20
+
+
+class _Container(NamedTuple):
+    """``state``: created, running or exited."""
+
+    id: str
+    image: str
+    command: str
+    created_ns: int
+    state: str
+    status: str
+    name: str
+
+
+class _Engine(NamedTuple):
+    machine: Machine
+    containers: list[_Container]
+    images: list[cri.Image]
+
+
+async def docker(shell: ShellState, invocation: Invocation) -> int:
+    host = invocation.process.host
+    node = shell.services.pods.nodes.get(host.name)
+    if node is None or DOCKER.process not in host.processes:
+        invocation.stderr(shell.translated(localized(
+            "docker: command not found. Only a worker with runtime: docker has it; on other nodes, use crictl.",
+            "docker: command not found. runtime: docker인 워커에만 있습니다. 다른 노드에서는 crictl을 쓰세요.",
+        )) + "\n")  # fmt: skip
+        return 127
+    options = read(invocation.arguments, _FLAGS, _SHORT)
+    if "version" in options:
+        invocation.stdout(f"Docker version {DOCKER.version}\n")
+        return 0
+    words = " ".join(options.rest)
+    show = _COMMANDS.get(_LONG_FORMS.get(words, words))
+    if show is None:
+        raise UsageError(f"{words or 'no command'}: it is one of {', '.join(_COMMANDS)}")
+    channel = invocation.process.dial(cri.address(host.name), protocol=cri.PROTOCOL)
+    try:
+        sandboxes = await call_runtime(channel, "ListPodSandbox")
+        containers = await call_runtime(channel, "ListContainers")
+        images = await call_runtime(channel, "ListImages")
+    except RpcError:
+        invocation.stderr(_NO_DAEMON)
+        return 1
+    finally:
+        channel.close()
+    every = [
+        *(_pause_container(invocation, sandbox) for sandbox in sandboxes),
+        *(_container(invocation, node.machine, container) for container in containers),
+    ]
+    show(invocation, options, _Engine(node.machine, sorted(every, key=lambda each: -each.created_ns), images))
+    return 0
+
+
+def complete(shell: ShellState, words: list[str], current: str) -> list[str]:
+    return [] if words else [name for name in _COMMANDS if name.startswith(current)]
+
+
+def _name(container: str, pod: str, uid: str, attempt: int) -> str:
+    namespace, _, name = pod.partition("/")
+    return f"k8s_{container}_{name}_{namespace}_{uid}_{attempt}"
+
+
+def _up(invocation: Invocation, since_ns: int) -> str:
+    return f"Up {ago(invocation, since_ns).removesuffix(' ago')}"
+
+
+def _pause_container(invocation: Invocation, sandbox: cri.SandboxStatus) -> _Container:
+    is_up = sandbox.state == cri.SANDBOX_READY
+    return _Container(
+        sandbox.id, PAUSE, "/pause", sandbox.created_ns, "running" if is_up else "exited",
+        _up(invocation, sandbox.created_ns) if is_up else "Exited (0)",
+        _name("POD", sandbox.pod, sandbox.pod_uid, sandbox.attempt),
+    )  # fmt: skip
+
+
+def _container(invocation: Invocation, machine: Machine, container: cri.ContainerStatus) -> _Container:
+    """Its command is known only while it runs."""
+    running = machine.running(container.id)
+    status = {
+        cri.RUNNING: _up(invocation, container.started_ns),
+        cri.EXITED: f"Exited ({container.exit_code}) {ago(invocation, container.finished_ns)}",
+    }.get(container.state, "Created")
+    return _Container(
+        container.id, familiar(container.image), " ".join(running.behaviour.argv) if running else "",
+        container.created_ns, container.state.removeprefix("CONTAINER_").lower(), status,
+        _name(container.name, container.pod, container.pod_uid, container.attempt),
+    )  # fmt: skip
+
+
+def _ps(invocation: Invocation, options: ParsedOptions, engine: _Engine) -> None:
+    wanted: dict[str, list[str]] = {}
+    for given in options.all("filter"):
+        field, _, value = given.partition("=")
+        if field not in ("name", "id", "status"):
+            raise UsageError(f"invalid filter '{field}': it is one of name, id, status")
+        wanted.setdefault(field, []).append(value)
+    kept = [
+        each for each in engine.containers
+        if each.state in wanted.get("status", [each.state if "all" in options else "running"])
+        and any(part in each.name for part in wanted.get("name", [""]))
+        and each.id.startswith(tuple(wanted.get("id", [""])))
+    ]  # fmt: skip
+    whole = "no-trunc" in options
+    rows = [
+        (each.id if whole else each.id[:12], each.image, _quoted(each.command, whole=whole),
+         ago(invocation, each.created_ns), each.status, "", each.name)
+        for each in kept
+    ]  # fmt: skip
+    if "quiet" in options:
+        invocation.stdout("".join(f"{row[0]}\n" for row in rows))
+    else:
+        _table(invocation, [("CONTAINER ID", "IMAGE", "COMMAND", "CREATED", "STATUS", "PORTS", "NAMES"), *rows])
+
+
+def _quoted(command: str, *, whole: bool) -> str:
+    line = command.replace("\n", "\\n")
+    return f'"{line}"' if whole or len(line) <= _COMMAND_WIDTH else f'"{line[: _COMMAND_WIDTH - 1]}…"'
+
+
+def _images(invocation: Invocation, options: ParsedOptions, engine: _Engine) -> None:
+    if "filter" in options:
+        raise UsageError("images: --filter is not simulated")
+    rows = []
+    for image in engine.images:
+        reference, size = parse_reference(image.reference), image.size_bytes
+        rows.append((
+            familiar(f"{reference.registry}/{reference.repository}"), reference.tag or "<none>",
+            image.image_id if "no-trunc" in options else image.image_id.removeprefix("sha256:")[:12],
+            f"{size / 1e9:.3g}GB" if size >= 1e9 else f"{size / 1e6:.3g}MB" if size >= 1e6 else f"{size / 1e3:.3g}kB",
+        ))  # fmt: skip
+    if "quiet" in options:
+        invocation.stdout("".join(f"{row[2]}\n" for row in sorted(rows)))
+    else:
+        _table(invocation, [("REPOSITORY", "TAG", "IMAGE ID", "SIZE"), *sorted(rows)])
+
+
+def _info(invocation: Invocation, options: ParsedOptions, engine: _Engine) -> None:
+    count, running = len(engine.containers), sum(each.state == "running" for each in engine.containers)
+    invocation.stdout(
+        f"Client: {_PRODUCT}\n Version:    {DOCKER.version}\n Context:    default\n\n"
+        f"Server:\n Containers: {count}\n  Running: {running}\n  Paused: 0\n  Stopped: {count - running}\n"
+        f" Images: {len(engine.images)}\n Server Version: {DOCKER.version}\n Storage Driver: overlay2\n"
+        " Cgroup Driver: systemd\n Cgroup Version: 2\n Default Runtime: runc\n"
+        f" Kernel Version: {LINUX.release}\n OSType: {engine.machine.system}\n CPUs: {engine.machine.hardware.cpus}\n"
+        f" Name: {engine.machine.host.name}\n Live Restore Enabled: {str(not DOCKER.ends_containers).lower()}\n"
+    )
+
+
+def _version(invocation: Invocation, options: ParsedOptions, engine: _Engine) -> None:
+    facts = {"Version:": DOCKER.version, "API version:": _API_VERSION, "OS/Arch:": f"{engine.machine.system}/amd64"}
+    client, server = ("".join(f"{gap + name:<20}{value}\n" for name, value in facts.items()) for gap in (" ", "  "))
+    invocation.stdout(f"Client: {_PRODUCT}\n{client}\nServer: {_PRODUCT}\n Engine:\n{server}")
+
+
+def _table(invocation: Invocation, rows: Sequence[Sequence[str]]) -> None:
+    """Columns three wider than their widest cell, at least ten."""
+    widths = [max(10, *(len(cell) + 3 for cell in column)) for column in zip(*rows, strict=True)]
+    for row in rows:
+        invocation.stdout("".join(cell.ljust(width) for cell, width in zip(row, widths, strict=True)).rstrip() + "\n")
+
+
+_COMMANDS: dict[str, Callable[[Invocation, ParsedOptions, _Engine], None]] = {
+    "ps": _ps, "images": _images, "info": _info, "version": _version,
+}  # fmt: skip

@@ -1,0 +1,107 @@
+"""What a user sees of containerd, CRI-O and Docker Engine.
+
+Sources: CRI-O's default capabilities and ``drop_infra_ctr`` in crio.conf(5); the names that cri-dockerd gives.
+"""
+
+import re
+
+import kube
+import pytest
+from terminal_client import TerminalClient
+
+from orrery.cluster.load import parse
+from orrery.run.simulation import Simulation
+
+CONFIG = """
+apiVersion: orrery.dev/v1
+kind: Cluster
+controlPlanes: 1
+workers: [{name: usual}, {name: crio, runtime: cri-o}, {name: moby, runtime: docker}]
+"""
+NODES = ("usual", "crio", "moby")
+SLEEPS = {"image": "busybox", "command": ["sleep", "inf"]}
+
+
+@pytest.fixture(scope="module")
+def terminal() -> TerminalClient:
+    terminal = TerminalClient(Simulation(7, parse(CONFIG)))
+    raw = kube.container(**SLEEPS, securityContext={"capabilities": {"add": ["NET_RAW"]}})
+    pods = [kube.pod("raw", raw, nodeName="crio")]
+    for node in NODES:
+        pods += [
+            kube.pod(node, kube.container("main", **SLEEPS), nodeName=node, hostPID=True),
+            kube.pod(f"typo-{node}", kube.container(image="busybox", command=["slep"]), nodeName=node,
+                     restartPolicy="Never"),
+            kube.pod(f"tag-{node}", kube.container(image="docker.io/library/nginx:nosuch"), nodeName=node),
+        ]  # fmt: skip
+    for pod in pods:
+        assert "created" in terminal.run(f"kubectl create -f - <<'EOF'\n{pod}\nEOF")
+    terminal.wait(10)
+    return terminal
+
+
+def on(terminal: TerminalClient, node: str, line: str) -> str:
+    terminal.run(f"ssh {node}")
+    printed = terminal.run(line)
+    terminal.run("exit")
+    return printed
+
+
+def test_cri_o_grants_fewer_capabilities_so_ping_needs_net_raw(terminal: TerminalClient) -> None:
+    granted = [terminal.run(f"kubectl exec {node} -- grep CapEff /proc/self/status").split()[1] for node in NODES]
+    assert granted == ["00000000a80425fb", "00000000000005fb", "00000000a80425fb"]
+    ip = terminal.run("kubectl get pod usual -o jsonpath={.status.podIP}")
+    assert "ping: permission denied (are you root?)" in terminal.run(f"kubectl exec crio -- ping -c 1 {ip}")
+    for pod in ("raw", "moby"):
+        assert "1 packets received" in terminal.run(f"kubectl exec {pod} -- ping -c 1 {ip}")
+
+
+@pytest.mark.parametrize(("node", "reason", "words"), [
+    ("usual", "StartError", "failed to create containerd task"),
+    ("crio", "CreateContainerError", r'exec: \"slep\": executable file not found in $PATH"'),
+    ("moby", "ContainerCannotRun", "failed to create task for container"),
+])  # fmt: skip
+def test_a_missing_program_is_reported_differently(
+    terminal: TerminalClient, node: str, reason: str, words: str
+) -> None:
+    assert reason in terminal.run(f"kubectl get pod typo-{node}")
+    assert words in terminal.run(f"kubectl describe pod typo-{node}")
+
+
+@pytest.mark.parametrize(("node", "words"), [
+    ("usual", "failed to resolve reference"),
+    ("crio", "reading manifest nosuch in docker.io/library/nginx: manifest unknown"),
+    ("moby", "Error response from daemon: manifest for nginx:nosuch not found"),
+])  # fmt: skip
+def test_a_missing_tag_is_reported_differently(terminal: TerminalClient, node: str, words: str) -> None:
+    assert words in terminal.run(f"kubectl describe pod tag-{node}")
+
+
+def test_docker_lists_a_pause_container_for_each_pod(terminal: TerminalClient) -> None:
+    query = "{.metadata.uid} {.status.containerStatuses[0].containerID}"
+    uid, uri = terminal.run(f"kubectl get pod moby -o jsonpath='{query}'").split()
+    header, main, pause = on(terminal, "moby", "docker ps -f name=_moby_").splitlines()
+    assert header.startswith("CONTAINER ID   IMAGE")
+    assert main.startswith(uri.removeprefix("docker://")[:12]) and main.endswith(f"k8s_main_moby_default_{uid}_0")
+    assert re.search(r'busybox:latest +"sleep inf" +\d+ seconds ago +Up \d+ seconds', main)
+    assert '"/pause"' in pause and pause.endswith(f"k8s_POD_moby_default_{uid}_0")
+    assert "Exited (127)" not in on(terminal, "moby", "docker ps")
+    assert "Exited (127)" in on(terminal, "moby", "docker container ls -a")
+    running = len(on(terminal, "moby", "docker ps -q").split())
+    assert f"Running: {running}\n  Paused: 0\n  Stopped: 2\n" in on(terminal, "moby", "docker info")
+    assert re.search(r"\nbusybox +latest +[0-9a-f]{12} ", on(terminal, "moby", "docker images"))
+    assert " Engine:\n  Version:          29.1.0\n" in on(terminal, "moby", "docker version")
+
+
+def test_docker_refuses_what_it_cannot_do(terminal: TerminalClient) -> None:
+    assert "command not found" in on(terminal, "crio", "docker ps")
+    assert "one of ps, images" in on(terminal, "moby", "docker run nginx")
+    assert "invalid filter 'colour'" in on(terminal, "moby", "docker ps -f colour")
+
+
+def test_docker_is_a_service_of_its_node(terminal: TerminalClient) -> None:
+    assert "docker.service - Docker Application Container Engine" in on(terminal, "moby", "systemctl status docker")
+    assert "docker.service could not be found" in on(terminal, "crio", "systemctl status docker")
+    assert "Cannot connect to the Docker daemon" in on(terminal, "moby", "systemctl stop docker; docker ps")
+    assert "Exited (137)" in on(terminal, "moby", "systemctl start docker.service; sleep 1; docker ps -a")
+    assert "Started docker.service" in on(terminal, "moby", "journalctl -u docker")
