@@ -75,7 +75,7 @@ def test_a_stopped_process_is_reported_and_replaced(tmp_path: Path, monkeypatch:
         await crash_host(main, "worker-1")
         told: list[bool] = []
         manager.on_silence = lambda: told.append(main.is_silent)
-        first = await manager.processes.general()
+        first = await manager.processes.fork_server()
         assert main.process is not None
         for process in (main.process, first):
             os.kill(process.number, signal.SIGSTOP)

@@ -153,12 +153,13 @@ async def review_token(exchange: Exchange) -> ApiResponse:
     authenticator = exchange.server.authenticator
     try:
         if header(exchange.request, OWN_TOKEN):
-            user, valid = exchange.identity, authenticator.accounts.among((authenticator.accounts.issuer,), audiences)
+            user = exchange.identity
+            valid = authenticator.accounts.matching_audiences((authenticator.accounts.issuer,), audiences)
         elif authenticator.accounts.is_own(token):
             user, valid = authenticator.accounts.user_of(token, audiences)
         else:
             user = await authenticator.user_of(token)
-            valid = authenticator.accounts.among((authenticator.accounts.issuer,), audiences)
+            valid = authenticator.accounts.matching_audiences((authenticator.accounts.issuer,), audiences)
     except Invalid as error:
         return _answer(exchange, spec, {"user": {}, "error": f"[invalid bearer token, {error}]"})
     return _answer(exchange, spec, {"authenticated": True, "user": user.document(), "audiences": valid})

@@ -94,7 +94,7 @@ class RunProcesses:
         self._server: asyncio.Server | None = None
         self._first: asyncio.Future[ProcessLink] | None = None
 
-    async def general(self) -> ProcessLink:
+    async def fork_server(self) -> ProcessLink:
         """The process that runs are forked from."""
         if self._first is None or (self._first.done() and self._has_ended(self._first)):
             self._first = asyncio.ensure_future(self._execute())
@@ -102,7 +102,7 @@ class RunProcesses:
 
     async def start(self) -> ProcessLink:
         """A new process without a run. Raises RunLost."""
-        first = await self.general()
+        first = await self.fork_server()
         key = secrets.token_urlsafe(16)
         connected = self._expect(key)
         with suppress(RunLost):

@@ -80,7 +80,7 @@ def create_app(
         language, theme = preferences(request)
         known = {"bundle": bundle(static), "version": __version__, "language": language, "theme": theme}
         response = templates.TemplateResponse(request, "page.html", known)
-        guard.greet(request, response)
+        guard.give_token(request, response)
         return response
 
     @app.get("/explain")

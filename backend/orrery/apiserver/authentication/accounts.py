@@ -87,17 +87,17 @@ class AccountTokens:
         except tokens.InvalidToken as error:
             raise Invalid(str(error)) from None
         if claims["iss"] == account_secrets.ISSUER:
-            valid = self.among((self.issuer,), audiences)
+            valid = self.matching_audiences((self.issuer,), audiences)
             return self._user_of_secret(claims), valid
         now_s = self._server.process.wall_ns() // SECOND
         if now_s > claims["exp"] + LEEWAY_S:
             raise Invalid("service account token has expired")
         if now_s < claims["nbf"] - LEEWAY_S:
             raise Invalid("service account token is not valid yet")
-        valid = self.among(claims["aud"], audiences)
+        valid = self.matching_audiences(claims["aud"], audiences)
         return self._user(claims), valid
 
-    def among(self, own: Sequence[str], audiences: Sequence[str]) -> list[str]:
+    def matching_audiences(self, own: Sequence[str], audiences: Sequence[str]) -> list[str]:
         """Those of the audiences (by default the API server) that are a token's own. Raises Invalid if none is."""
         wanted = audiences or (self.issuer,)
         valid = [audience for audience in wanted if audience in own]

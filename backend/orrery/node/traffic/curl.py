@@ -173,7 +173,7 @@ class _Transfer:
         except TlsError as error:
             return self._fail(*tls_options.failure(error), wanted)
         except RpcError as error:
-            code, words = next((told for kind, told in _FAILURES.items() if isinstance(error, kind)), (56, str(error)))
+            code, words = next((pair for kind, pair in _FAILURES.items() if isinstance(error, kind)), (56, str(error)))
             return self._fail(code, words, wanted)
         if answer.location and "-L" in options and redirects:
             return await self.run(answer.location, limit_ns, connect_ns, redirects - 1)

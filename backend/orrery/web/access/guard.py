@@ -107,7 +107,7 @@ class Guard:
         """The person who sent the request."""
         return self.people.find(token_of(connection), address_of(connection))
 
-    def greet(self, request: Request, response: Response) -> None:
+    def give_token(self, request: Request, response: Response) -> None:
         """Gives a page that is new here a token of its own, so that people behind one address are told apart."""
         if self._tells_apart and not self.people.knows(token_of(request)):
             give_token(request, response, self.people.admit(address_of(request)))
