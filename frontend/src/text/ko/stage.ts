@@ -17,7 +17,7 @@ export const stage = {
   'node.more': '외 {count}개',
   'node.tile': '{name}: {state}, Pod {pods}개. {looks}',
   'node.pods': 'Pod',
-  'node.zone': '영역',
+  'node.zone': '존',
   'node.taints': '테인트',
   'node.lease': '리스 갱신',
   'node.images': '이미지',
