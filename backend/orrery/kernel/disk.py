@@ -106,6 +106,7 @@ class Disk:
         self.used_bytes = 0
         self._files: dict[str, _File] = {}
         self._mapped: dict[str, tuple[Process, Callable[[int], object]]] = {}
+        self._watched: list[tuple[str, Callable[[str], object]]] = []
         self._damages: list[_Damage] = []
         self._harmed: set[str] = set()  # files that lost more in the last power cut than on a healthy disk
         self._busy_until_ns = 0
@@ -192,12 +193,24 @@ class Disk:
         file = self._files.pop(path, None)
         if file is not None:
             self._files[new] = file
+            self._changed(path)
+            self._changed(new)
 
     def delete(self, path: str) -> None:
         file = self._files.pop(path, None)
         if file is not None:
             self.used_bytes -= file.size_bytes
             self._tell_lost_damage()
+            self._changed(path)
+
+    def watch(self, prefix: str, changed: Callable[[str], object]) -> None:
+        """Calls back with the path when a file that begins with `prefix` is replaced, renamed or deleted."""
+        self._watched.append((prefix, changed))
+
+    def _changed(self, path: str) -> None:
+        for prefix, changed in self._watched:
+            if path.startswith(prefix):
+                changed(path)
 
     async def sync(self, path: str) -> None:
         """Wait until the file's present content is durable. The disk does one sync at a time."""
@@ -330,6 +343,7 @@ class Disk:
         file.records, file.synced = [*records], 0
         file.changed_ns = self._host.kernel.now_ns
         self._tell_lost_damage()
+        self._changed(path)
 
     def _charge(self, size_bytes: int) -> None:
         if self.full or self.used_bytes + size_bytes > self.profile.capacity_bytes:

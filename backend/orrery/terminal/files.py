@@ -12,15 +12,14 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 
 from orrery.cluster import ClusterConfig, pki_files
-from orrery.kernel import Host
+from orrery.kernel import DiskFull, Host
 from orrery.node import PodNetwork
-from orrery.node.containerd.host_root import HOST, root_of
+from orrery.node.containerd.host_root import HOST, MANIFESTS, root_of
 from orrery.node.shell import Folder
 
 HOME = "/root"
 WRITABLE = (HOME, "/tmp")
 FOR_PODS = ("/mnt/", "/srv/", "/data/", "/opt/", "/home/")  # where people put files for hostPath volumes
-MANIFESTS = "/etc/kubernetes/manifests"  # of static Pods; the directory also exists when it is empty
 REMOVABLE = ("/root/", "/tmp/", "/var/backups/", "/var/lib/etcd", "/etc/default/", f"{MANIFESTS}/")
 MAX_FILES = 64
 MAX_BYTES = 512 << 10
@@ -136,6 +135,9 @@ class SessionFiles:
             return
         if path in ("/", *WRITABLE) or self.is_directory(path):
             raise OSError("Is a directory")
+        if posixpath.dirname(path) == MANIFESTS and self.host.name in self._nodes.nodes:
+            self._write_manifest(path, text)
+            return
         if path.startswith(FOR_PODS) and self.host.name in self._nodes.nodes:
             if not self.is_directory(path.rpartition("/")[0]):
                 raise OSError("No such file or directory")
@@ -148,6 +150,19 @@ class SessionFiles:
             raise OSError("No space left on device")
         self.own[path] = text
         self._changed_ns[path] = self._kernel.now_ns
+
+    def _write_manifest(self, path: str, text: str) -> None:
+        """Those of the control plane's components are read-only, because changing them would have no effect."""
+        disk = self.host.disk
+        is_control_plane = any(each.name == self.host.name for each in self._config.control_planes)
+        if is_control_plane and posixpath.basename(path).removesuffix(".yaml") in self.host.processes:
+            raise OSError("Read-only file system")
+        if len(text) > MAX_BYTES or (not disk.exists(path) and len(disk.list(f"{MANIFESTS}/")) >= MAX_FILES):
+            raise OSError("No space left on device")
+        try:
+            disk.install(path, text.encode(errors="replace"))
+        except DiskFull:
+            raise OSError("No space left on device") from None
 
     def make_directory(self, path: str, *, parents: bool = False) -> None:
         """Raises OSError. Elsewhere than in the Node's directories for Pods, one exists as soon as it has a file."""

@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 import hashlib
+from contextlib import suppress
 from typing import TYPE_CHECKING
 
-from orrery.kernel import Host
+from orrery.kernel import DiskFull, Host
 from orrery.node.shell.folders import Folder, LiveFolder, normal
 from orrery.node.shell.identity import FilePermissions
 
@@ -13,9 +14,10 @@ if TYPE_CHECKING:
     from orrery.node.containerd.machine import Machine
 
 HOST = "host"  # its key among a machine's folders
+MANIFESTS = "/etc/kubernetes/manifests"  # of static Pods
 _SHOWN = ("/etc/", "/var/lib/kubelet/")
 _FOLDERS = (
-    "/boot", "/dev", "/etc/cni/net.d", "/etc/kubernetes/manifests", "/home", "/lib/modules", "/mnt", "/opt/cni/bin",
+    "/boot", "/dev", "/etc/cni/net.d", MANIFESTS, "/home", "/lib/modules", "/mnt", "/opt/cni/bin",
     "/proc", "/root", "/run/containerd", "/srv", "/sys/fs/bpf", "/sys/fs/cgroup", "/tmp", "/usr/bin", "/usr/lib",
     "/var/lib/containerd", "/var/lib/kubelet/device-plugins", "/var/lib/kubelet/plugins",
     "/var/lib/kubelet/plugins_registry", "/var/lib/kubelet/pods", "/var/log/containers", "/var/log/pods", "/var/run",
@@ -23,6 +25,32 @@ _FOLDERS = (
 SOCKETS = ("/run/containerd/containerd.sock", "/var/run/containerd/containerd.sock")
 DEVICES = ("/dev/null", "/dev/zero", "/dev/random", "/dev/urandom", "/dev/fuse", "/dev/net/tun")
 _LARGEST = 64 * 1024
+
+
+class HostRoot(LiveFolder):
+    """The manifests in it are files of the host's disk, where the kubelet reads them."""
+
+    host: Host
+
+    def __setitem__(self, path: str, text: str | None) -> None:
+        if text is None or not path.startswith(f"{MANIFESTS}/"):
+            super().__setitem__(path, text)
+            return
+        with suppress(DiskFull):  # writers ask for space before
+            self.host.disk.install(path, text.encode(errors="replace"))
+
+    def __delitem__(self, path: str) -> None:
+        super().__delitem__(path)
+        if path.startswith(f"{MANIFESTS}/"):
+            self.host.disk.delete(path)
+
+    def follow_disk(self, path: str) -> None:
+        """Shows a file as the disk has it now."""
+        data = self.host.disk.read(path)
+        if data is None:
+            self.pop(path, None)
+        else:
+            super().__setitem__(path, data.decode("utf-8", "replace"))
 
 
 def machine_id(host: Host) -> str:
@@ -58,7 +86,9 @@ def root_of(machine: Machine) -> Folder:
     if HOST not in machine.folders:
         plain = host_root(machine.host)
         live = {f"/proc{path}": read for path, read in machine.kernel_files.live.items()}
-        machine.folders[HOST] = folder = LiveFolder(live, plain.access[""], plain)
+        machine.folders[HOST] = folder = HostRoot(live, plain.access[""], plain)
+        folder.host = machine.host
+        machine.host.disk.watch(f"{MANIFESTS}/", folder.follow_disk)
         folder.access |= plain.access
         machine.logs.show_in(folder)
     return machine.folders[HOST]

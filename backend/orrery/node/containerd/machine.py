@@ -14,7 +14,7 @@ from orrery.machinery.time import format_time
 from orrery.node.behaviour import Behaviour
 from orrery.node.containerd.container_files import container_files
 from orrery.node.containerd.contents import ContainerContents
-from orrery.node.containerd.host_root import HOST
+from orrery.node.containerd.host_root import HOST, MANIFESTS
 from orrery.node.containerd.inside import SIGKILL_CODE, run_main
 from orrery.node.containerd.load_averages import LoadAverages
 from orrery.node.containerd.log import Log
@@ -78,6 +78,8 @@ class Machine:
         self.image_bytes = 0  # set by containerd
         self.memory = OutOfMemoryKiller(self)
         self.on_shutdown: Callable[[], Awaitable[None]] | None = None  # set by a kubelet that ends its Pods before
+        self.on_manifests: Callable[[], object] = lambda: None  # set by the kubelet: a static Pod's file has changed
+        host.disk.watch(f"{MANIFESTS}/", lambda path: self.on_manifests())
 
     def power_off(self, *, reboot: bool) -> None:
         """Shuts the machine down, as somebody has asked on it."""

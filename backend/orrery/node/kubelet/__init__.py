@@ -30,6 +30,7 @@ image_collector  deletes unused images
 pressure        evicts Pods when memory or disk run short; ``eviction``: which first (pure); ``oom_score`` (pure)
 shutdown        ends Pods before the machine powers off
 static          a control plane's static Pods; ``static_pods``: their manifests and mirror Pods (pure)
+manifest_pods   the static Pods that people add; ``manifest_file`` reads one (pure)
 server          logs and exec for the API server
 view            the sandboxes and containers of one Pod
 

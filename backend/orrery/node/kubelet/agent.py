@@ -89,7 +89,7 @@ class NodeAgent:
         return self._nodes.cache.get("", self._config.node_name) or self.node
 
     @property
-    def _is_deleted(self) -> bool:
+    def is_deleted(self) -> bool:
         return self._nodes.has_synced and self._nodes.cache.get("", self._config.node_name) is None
 
     async def read(self) -> Document:
@@ -163,7 +163,7 @@ class NodeAgent:
             self._lease = await self._api.get(LEASES, name, LEASE_NAMESPACE, quiet=True)
             return await self._renew()
         except StatusError as error:
-            if error.code != 404 or self._is_deleted:
+            if error.code != 404 or self.is_deleted:
                 raise
         owner = {"apiVersion": "v1", "kind": "Node", "name": name, "uid": uid_of(self.node)}
         self._lease = await self._api.create(

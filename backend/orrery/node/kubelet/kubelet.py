@@ -29,6 +29,7 @@ from orrery.node.kubelet.environment import Environments
 from orrery.node.kubelet.hooks import Hooks
 from orrery.node.kubelet.image_collector import ImageCollector
 from orrery.node.kubelet.lifecycle import SYNC
+from orrery.node.kubelet.manifest_pods import ManifestPods
 from orrery.node.kubelet.metrics import KubeletMetrics
 from orrery.node.kubelet.mounts import Mounts
 from orrery.node.kubelet.plugins import Plugins
@@ -42,7 +43,7 @@ from orrery.node.kubelet.server import ContainerTarget, KubeletServer, Lines
 from orrery.node.kubelet.shutdown import NOT_READY, ShutdownManager
 from orrery.node.kubelet.starter import Starter
 from orrery.node.kubelet.static import StaticPods
-from orrery.node.kubelet.static_pods import StaticPod, is_mirror, manifest
+from orrery.node.kubelet.static_pods import StaticPod, is_mirror, manifest, uid_on_node
 from orrery.node.kubelet.stats import Stats
 from orrery.node.kubelet.status_manager import StatusManager
 from orrery.node.kubelet.stopper import Stopper
@@ -110,8 +111,12 @@ class Kubelet:
         self._pods = Informer(api, PODS, field_selector=f"spec.nodeName={config.node_name}")
         self._static = StaticPods(process, api, static, self._pods, config.node_name, lambda: self._agent.node)
         self._static.record = self.record
+        self._manifests = ManifestPods(
+            self, static, self._pods, lambda: None if self._agent.is_deleted else self._agent.latest
+        )
 
     async def run(self) -> None:
+        self._machine.on_manifests = lambda: None  # it was that of the previous kubelet
         self.runtime.on_change = self._on_runtime_change
         self.runtime.on_health = self._agent.report_soon
         self.runtime.start()
@@ -132,6 +137,8 @@ class Kubelet:
         self._pods.add_handlers(self._added, self._updated, self._deleted)
         self._pods.start()
         await self._pods.synced()
+        self._machine.on_manifests = self._manifests.folder_changed
+        self._manifests.read()
         self._end_orphans()
         await self.process.event().wait()
 
@@ -143,6 +150,7 @@ class Kubelet:
 
     def _added(self, pod: Pod) -> None:
         if is_mirror(pod):
+            self._manifests.mirror_changed(pod)
             return
         uid = uid_of(pod)
         self._log_change("ADD", pod)
@@ -152,11 +160,12 @@ class Kubelet:
         worker.update(pod)
 
     def _updated(self, old: Pod, new: Pod) -> None:
-        if is_mirror(new):
-            return
         if uid_of(old) != uid_of(new):
             self._deleted(old)
             self._added(new)
+            return
+        if is_mirror(new):
+            self._manifests.mirror_changed(new)
             return
         worker = self.workers.get(uid_of(new))
         if is_deleting(new) and not is_deleting(old):
@@ -171,6 +180,7 @@ class Kubelet:
 
     def _deleted(self, pod: Pod) -> None:
         if is_mirror(pod):
+            self._manifests.mirror_changed(pod)
             return
         self._log_change("REMOVE", pod)
         worker = self.workers.get(uid_of(pod))
@@ -202,6 +212,7 @@ class Kubelet:
         self.prober.remove(worker.uid)
         self.starter.forget(worker.pod)
         self.devices.forget(worker.pod)
+        self._manifests.forget(worker)
 
     # -- changes in the runtime
 
@@ -226,9 +237,10 @@ class Kubelet:
         pod = self._pods.cache.get(wanted.namespace, wanted.pod)
         if pod is None:
             raise RpcFailure("NotFound", f'pod "{wanted.pod}" does not exist')
-        runtime = self.runtime.pod(uid_of(pod))
+        uid = uid_on_node(pod)
+        runtime = self.runtime.pod(uid)
         if wanted.previous:
-            found = _ended_last(self.statuses.status_of(uid_of(pod)) or {}, wanted.container, runtime)
+            found = _ended_last(self.statuses.status_of(uid) or {}, wanted.container, runtime)
             if found is None:
                 raise RpcFailure(
                     "BadRequest", f'previous terminated container "{wanted.container}" in pod "{wanted.pod}" not found'
@@ -238,7 +250,7 @@ class Kubelet:
         if found is not None and found.state == CREATED:
             found = runtime.before(wanted.container)  # the one that has ended, until the next one runs
         if found is None:
-            why = _why_waiting(self.statuses.status_of(uid_of(pod)) or {}, wanted.container)
+            why = _why_waiting(self.statuses.status_of(uid) or {}, wanted.container)
             raise RpcFailure(
                 "BadRequest", f'container "{wanted.container}" in pod "{wanted.pod}" is waiting to start: {why}'
             )
@@ -294,7 +306,9 @@ class Kubelet:
 
     def _current(self, uid: str) -> Pod | None:
         worker = self.workers.get(uid)
-        return None if worker is None or worker.removed else worker.pod
+        if worker is None or worker.removed:
+            return None
+        return self._manifests.mirror(worker.pod) if self._manifests.runs(worker) else worker.pod
 
     def _beside(self, worker: PodWorker) -> list[tuple[Pod, Demand]]:
         """The other Pods on this node, with what they request."""

@@ -14,13 +14,16 @@ from typing import Any, NamedTuple
 import orjson
 
 from orrery.kernel import SECOND
+from orrery.machinery.objects import annotations_of, uid_of
 from orrery.machinery.time import go_duration
+from orrery.node.containerd.host_root import MANIFESTS
 from orrery.node.kubelet.backoff import FIRST_NS, MAX_NS
 
 Document = dict[str, Any]
 
 NAMESPACE = "kube-system"
-MANIFESTS = "/etc/kubernetes/manifests"
+HASH, SOURCE, _MIRROR = "kubernetes.io/config.hash", "kubernetes.io/config.source", "kubernetes.io/config.mirror"
+TOLERATION = {"effect": "NoExecute", "operator": "Exists"}  # no taint evicts a static Pod
 PRIORITY = 2000001000
 PROBE_TIMEOUT_S, LIVENESS_FAILURES, READINESS_FAILURES = 15, 8, 3
 
@@ -84,7 +87,12 @@ def failed_starts(down_s: int) -> tuple[int, int]:
 
 def is_mirror(pod: Mapping[str, Any]) -> bool:
     """Whether a Pod is a mirror Pod."""
-    return "kubernetes.io/config.mirror" in ((pod.get("metadata") or {}).get("annotations") or {})
+    return _MIRROR in ((pod.get("metadata") or {}).get("annotations") or {})
+
+
+def uid_on_node(pod: Mapping[str, Any]) -> str:
+    """The UID that the kubelet and the runtime know: for a mirror Pod, that of its static Pod."""
+    return annotations_of(pod).get(_MIRROR) or uid_of(pod)
 
 
 def manifest(pod: StaticPod) -> Document:
@@ -143,21 +151,29 @@ def mirror(pod: StaticPod, node: Mapping[str, Any], now: str) -> Document:
     name = node["metadata"]["name"]
     document = manifest(pod)
     digest = hashlib.md5(orjson.dumps([name, document]), usedforsecurity=False).hexdigest()
-    spec = document["spec"]
+    annotations = {**dict(pod.annotations), HASH: digest, SOURCE: "file"}
+    metadata = {**document["metadata"], "name": f"{pod.component}-{name}", "annotations": annotations}
+    spec = {**document["spec"], "nodeName": name, "tolerations": [TOLERATION]}
+    return mirror_of({"metadata": metadata, "spec": spec}, node, now)
+
+
+def mirror_of(pod: Mapping[str, Any], node: Mapping[str, Any], now: str) -> Document:
+    """The mirror Pod of a static Pod that has its name on the node, and its checksum."""
+    own, annotations = pod["metadata"], pod["metadata"]["annotations"]
+    others = {key: value for key, value in annotations.items() if key != SOURCE}
     return {
-        **document,
+        "apiVersion": "v1", "kind": "Pod",
         "metadata": {
-            "name": f"{pod.component}-{name}", "namespace": NAMESPACE, "labels": document["metadata"]["labels"],
+            "name": own["name"], "namespace": own["namespace"], "labels": own["labels"],
             "annotations": {
-                **dict(pod.annotations),
-                "kubernetes.io/config.hash": digest, "kubernetes.io/config.mirror": digest,
-                "kubernetes.io/config.seen": now, "kubernetes.io/config.source": "file",
+                **others, _MIRROR: annotations[HASH], "kubernetes.io/config.seen": now, SOURCE: annotations[SOURCE],
             },
             "ownerReferences": [{
-                "apiVersion": "v1", "controller": True, "kind": "Node", "name": name, "uid": node["metadata"]["uid"],
+                "apiVersion": "v1", "controller": True, "kind": "Node", "name": node["metadata"]["name"],
+                "uid": node["metadata"]["uid"],
             }],
         },
-        "spec": {**spec, "nodeName": name, "tolerations": [{"effect": "NoExecute", "operator": "Exists"}]},
+        "spec": pod["spec"],
     }
 
 

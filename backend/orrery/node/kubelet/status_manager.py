@@ -62,7 +62,7 @@ class StatusManager:
     def __init__(self, process: Process, api: ApiClient, current: Callable[[str], Pod | None]) -> None:
         self._process = process
         self._api = api
-        self._current = current  # the newest watched version of a Pod, by UID
+        self._current = current  # the newest watched version of a Pod, or of its mirror Pod, by UID
         self._wanted: dict[str, Status] = {}
         self._reported: dict[str, Pod] = {}  # the Pod in the API server's answer to the last report
         self._final: dict[str, bool] = {}  # Pods that are completely removed
@@ -92,9 +92,10 @@ class StatusManager:
         self._final[uid_of(pod)] = True
         self._enqueue(uid_of(pod))
 
-    def reconcile(self, pod: Pod) -> None:
-        """Called for each new version of the Pod: if somebody else changed the status, it is reported again."""
-        uid = uid_of(pod)
+    def reconcile(self, pod: Pod, uid: str = "") -> None:
+        """Called for each new version of the Pod: if somebody else changed the status, it is reported again. ``uid``:
+        that of the static Pod behind a mirror Pod."""
+        uid = uid or uid_of(pod)
         wanted, reported = self._wanted.get(uid), self._reported.get(uid)
         if wanted is None or uid in self._due:
             return
@@ -137,13 +138,13 @@ class StatusManager:
         if wanted is not None:
             patch = status_patch(pod.get("status") or {}, wanted)
             if patch:
-                body = {"metadata": {"uid": uid}, "status": patch}
+                body = {"metadata": {"uid": uid_of(pod)}, "status": patch}
                 pod = await self._api.patch(
                     PODS, name_of(pod), body, namespace_of(pod), type="strategic", subresource="status"
                 )
                 self._reported[uid] = pod
         if self._final.get(uid) and is_deleting(pod):
-            await self._api.delete(PODS, name_of(pod), namespace_of(pod), grace_period_s=0, uid=uid)
+            await self._api.delete(PODS, name_of(pod), namespace_of(pod), grace_period_s=0, uid=uid_of(pod))
 
     def _newest(self, uid: str) -> Pod | None:
         """The newer of the last answered and the last watched version; None if the Pod is gone."""

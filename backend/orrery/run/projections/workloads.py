@@ -19,6 +19,7 @@ from orrery.machinery.objects import controller_of, dig, find_condition, is_dele
 from orrery.machinery.quantity import milli, units
 from orrery.machinery.resources import LEASES, NODES, PODS
 from orrery.node.events import ContainerChanged
+from orrery.node.kubelet.static_pods import uid_on_node
 from orrery.node.runtimes import runtime_of
 from orrery.records import ContainerView, NodeRecord, PodPhase, PodRecord, Readiness
 from orrery.run.projections.handlers import Handlers
@@ -100,7 +101,7 @@ class Workloads:
         node = dig(pod, "spec", "nodeName")
         scheduled = find_condition(pod, "PodScheduled") or {}
         containers = containers_of(pod)
-        actual, running = self._hosted.look(node, stored.name, uid) if node else (None, 0)
+        actual, running = self._hosted.look(node, stored.name, uid_on_node(pod)) if node else (None, 0)
         return PodRecord(
             id=f"pod/{uid}", uid=uid, namespace=stored.namespace, name=stored.name, node=node,
             phase=cast(PodPhase, dig(pod, "status", "phase", default="Pending")), status=pod_status(pod),

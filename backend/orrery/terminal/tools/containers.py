@@ -41,9 +41,12 @@ _SHORT = {
 async def crictl(shell: ShellState, invocation: Invocation) -> int:
     options = read(invocation.arguments, _FLAGS, _SHORT)
     name = options.rest[0] if options.rest else ""
-    ask = {"ps": _ps, "pods": _pods, "images": _images, "image": _images, "info": _info, "inspect": _inspect}.get(name)
+    ask = {
+        "ps": _ps, "pods": _pods, "images": _images, "image": _images, "info": _info, "inspect": _inspect,
+        "stop": _stop,
+    }.get(name)  # fmt: skip
     if ask is None:
-        raise UsageError(f"{name or 'no command'}: it is one of ps, pods, images, inspect, info")
+        raise UsageError(f"{name or 'no command'}: it is one of ps, pods, images, inspect, info, stop")
     channel = invocation.process.dial(cri.address(invocation.process.host.name), protocol=cri.PROTOCOL)
     try:
         return await ask(invocation, options, channel)
@@ -186,6 +189,25 @@ async def _inspect(invocation: Invocation, options: Any, channel: Channel) -> in
         }
     }
     invocation.stdout(orjson.dumps(document, option=orjson.OPT_INDENT_2).decode() + "\n")
+    return 0
+
+
+async def _stop(invocation: Invocation, options: Any, channel: Channel) -> int:
+    """Kills containers, after SIGTERM and ``--timeout`` seconds if that is given."""
+    timeout = options.last("timeout") or "0"
+    if len(options.rest) < 2 or not all(options.rest):
+        raise UsageError("stop: ID cannot be empty")
+    if not timeout.isdecimal() or len(timeout) > 6:
+        raise UsageError(f'invalid value "{timeout}" for flag -timeout: parse error')
+    containers: list[cri.ContainerStatus] = await _call(channel, "ListContainers")
+    for wanted in options.rest[1:]:
+        found = next((c for c in containers if c.id.startswith(wanted)), None)
+        if found is None:
+            invocation.stderr(f'FATA[0000] stopping the container "{wanted}": rpc error: code = NotFound\n')
+            return 1
+        body = {"container_id": found.id, "timeout_s": int(timeout)}
+        await channel.call("StopContainer", body, timeout_ns=(int(timeout) + 10) * SECOND)
+        invocation.stdout(f"{wanted}\n")
     return 0
 
 
