@@ -41,6 +41,26 @@ case $1 in
 esac
 """
 
+_QUEUE_WORKER = r"""
+ask() { redis-cli -h redis "$@"; }
+count() { waiting=$(ask llen job2) && taken=$(ask llen job2:processing) || exit 1; left=$((waiting + taken)); }
+id=$(echo "$(hostname) $(date)" | md5sum)
+echo "Worker with sessionID: ${id:0:8}-${id:8:4}-${id:12:4}-${id:16:4}-${id:20:12}"
+count
+if [ $left = 0 ]; then echo "Initial queue state: empty=True"; else echo "Initial queue state: empty=False"; fi
+while [ $left != 0 ]; do
+  item=$(ask rpoplpush job2 job2:processing) || exit 1
+  if [ -n "$item" ]; then
+    echo "Working on $item"; sleep 10
+    ask lrem job2:processing 1 "$item" > /dev/null || exit 1
+  else
+    sleep 2; echo "Waiting for work"
+  fi
+  count
+done
+echo "Queue empty, exiting"
+"""
+
 _WORKER = """#!/usr/bin/env python
 import sys
 import time
@@ -79,6 +99,7 @@ IMAGE_FILES["kubernetes-zookeeper"] = {
 IMAGE_FILES["cassandra"] = {"/usr/bin/nodetool": _NODETOOL, "/ready-probe.sh": "nc -w 2 localhost 9042\n"}
 IMAGE_FILES["fluentd-gcp"] = {"/run.sh": _RUN_FLUENTD}
 IMAGE_FILES["job-wq-1"] = {"/worker.py": _WORKER}
+IMAGE_FILES["job-wq-2"] = {"/worker.sh": _QUEUE_WORKER}
 
 _DISTRIBUTIONS = {
     "alpine": ("Alpine Linux", "alpine", "3.22.2", "Alpine Linux v3.22"),

@@ -229,6 +229,8 @@ CATALOGUE: tuple[ImageProfile, ...] = (
     ImageProfile("docker.io/library/job-wq-1", 45 * MIB, server=False, shell=True, ready_ns=0,  # built in a tutorial
                  cmd=("/bin/sh", "-c", "/usr/bin/amqp-consume --url=$BROKER_URL -q $QUEUE -c 1 /worker.py"),
                  tools=("amqp-consume", "python")),
+    ImageProfile("docker.io/library/job-wq-2", 360 * MIB, server=False, shell=True, ready_ns=0,  # likewise
+                 cmd=("/bin/sh", "/worker.sh"), tools=("redis-cli", "python")),
     _server("docker.io/library/traefik", 55, "traefik", (80, 8080), 600, base="busybox"),
     _server("docker.io/library/haproxy", 41, "haproxy", (80,), 200, user="haproxy"),
     _server("docker.io/library/wordpress", 240, "apache2-foreground", (80,), 1500),
@@ -256,8 +258,8 @@ CATALOGUE: tuple[ImageProfile, ...] = (
     _server("gcr.io/google-samples/node-hello", 180, "node server.js", (8080,), 600),
     _server("gcr.io/google-samples/hello-go-gke", 6, "hello-go-gke", (80,), 80, base="busybox"),
     _server("gcr.io/google-samples/hello-frontend", 50, "nginx -g daemon_off", (80,), 350, clients=("curl",)),
-    *(_server(f"{where}/gb-redis-follower", 45, "redis-server", (6379,), 300, tools=("redis-cli",), log=_REDIS_LOG)
-      for where in _SAMPLES),
+    *(_server(f"{where}/gb-redis-follower", 45, "redis-server --replicaof redis-leader 6379", (6379,), 300,
+              tools=("redis-cli",), log=_REDIS_LOG) for where in _SAMPLES),
     _general("gcr.io/google-samples/xtrabackup", 90, "bash", "", tools=("xtrabackup", "xbstream", "ncat", "mysql")),
     _server("registry.k8s.io/kubernetes-zookeeper", 95, "java QuorumPeerMain", (2181, 2888, 3888), 900,
             tools=("ps", "nc", "pkill", "java", "zkCli.sh"), user="1000"),

@@ -302,7 +302,8 @@ COMMANDS: dict[str, Tool] = {
     "crictl": Tool(
         containers.crictl,
         localized(
-            "queries the container runtime (CRI): ps, pods, images", "컨테이너 런타임 조회(CRI): ps, pods, images",
+            "talks to the container runtime (CRI): ps, pods, images, stop",
+            "컨테이너 런타임 조회·제어(CRI): ps, pods, images, stop",
         ),
         "host",
         _runtime,

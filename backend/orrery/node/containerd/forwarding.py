@@ -15,8 +15,9 @@ from orrery.node.containerd.machine import Machine, Running
 from orrery.node.databases.postgres_wire import PostgresConnection
 from orrery.node.databases.redis_wire import RedisConnection
 from orrery.node.images import parse_reference
+from orrery.node.traffic.errands import run_errand
 from orrery.node.traffic.http_text import ReceivedRequest, RequestReader, response_text
-from orrery.node.traffic.pages import NOT_HTTP, HttpPage, Request, page, speaks_http
+from orrery.node.traffic.pages import NOT_HTTP, HttpPage, Request, page, passed_on, speaks_http
 
 LOCALHOST = "127.0.0.1"
 _ONLY = "port-forward into the simulation carries plain HTTP, Redis and PostgreSQL; use kubectl exec instead"
@@ -74,7 +75,7 @@ def to_containers(machine: Machine, pod_uid: str) -> Connect:
         server = listening(port)
         if server is None:
             return None
-        connection = _connection(server, number, port, write)
+        connection = _connection(machine, server, number, port, write)
 
         async def take(text: str) -> bool:
             return listening(port) is server and await connection(text)
@@ -84,7 +85,7 @@ def to_containers(machine: Machine, pod_uid: str) -> Connect:
     return connect
 
 
-def _connection(server: Running, number: int, port: int, write: Write) -> Connection:
+def _connection(machine: Machine, server: Running, number: int, port: int, write: Write) -> Connection:
     """A connection in the protocol of the container's program. Raises NotSimulated."""
     name = parse_reference(server.launch.image).repository.rpartition("/")[2]
     if name in (*databases.REDIS, "postgres"):
@@ -97,7 +98,10 @@ def _connection(server: Running, number: int, port: int, write: Write) -> Connec
         asked = Request(source=source, method=request.method, path=request.path, host=request.host, body=request.body)
         if port in server.handlers:
             return next(iter(await server.answer(port, asked)), None)
-        return page(server, port, asked)
+        first = page(server, port, asked)
+        if first is None or not first.asks:
+            return first
+        return passed_on(server, asked, first, await run_errand(machine, server, first.asks))
 
     return HttpConnection(answer, write, server.host.wall_ns).take
 

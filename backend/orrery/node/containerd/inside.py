@@ -43,6 +43,7 @@ def context(machine: Machine, running: Running, *, main: bool = False, assumes: 
         served = server(interior.image, argv, interior.ports)
         running.behaviour = replace(served, ready_ns=after_ns + served.ready_ns)
         running.meter.replace(host.kernel.now_ns, load_of(interior.image, interior.memory_bytes))
+        machine.serve(running)
         machine.memory.check()
 
     def hold(cpu_milli: int, memory_bytes: int, growth: int) -> None:

@@ -22,8 +22,10 @@ from orrery.node.containerd.log_files import LogFiles
 from orrery.node.containerd.machine_files import machine_files
 from orrery.node.containerd.namespaces import MachineNamespaces
 from orrery.node.containerd.out_of_memory import OutOfMemoryKiller
+from orrery.node.containerd.process_list import replace_worker
 from orrery.node.containerd.running import Running
 from orrery.node.csi import Sockets
+from orrery.node.databases.redis_replica import follow_leader
 from orrery.node.programs import Command, Launch, Program
 from orrery.node.shell import Folder, Hardware
 from orrery.node.shell.profiles import Profile
@@ -203,9 +205,15 @@ class Machine:
             self._run(running, program, launch)
         elif behaviour.runs:
             running.tasks.append(kernel.spawn(self._run_shell(running), name=f"{launch.pod} {launch.container}"))
+        else:
+            self.serve(running)
         if behaviour.run_ns is not None:
             self._end_at(running, kernel.now_ns + behaviour.run_ns, behaviour.exit_code)
         self.memory.check()
+
+    def serve(self, running: Running) -> None:
+        """A container's imitated server has started: begins what it does without a request."""
+        follow_leader(self, running)
 
     async def _run_shell(self, running: Running) -> None:
         """Runs the main program. It has no process on the host, so an error in it must not end anything else."""
@@ -271,6 +279,8 @@ class Machine:
     def signal(self, container_id: str, signal: str, *, is_first: bool = True) -> None:
         """A signal from inside a container to a main program. Process 1 ignores signals without a handler."""
         running = self.running(container_id)
+        if running is not None and signal == "HUP":
+            replace_worker(self, running)
         if running is not None and not is_first and (signal == "KILL" or not running.behaviour.handles_sigterm):
             if signal == "KILL" or running.shell is None or not running.shell.take(signal):
                 self._end(running, _SIGNAL_CODES.get(signal, SIGKILL_CODE), self._boots)

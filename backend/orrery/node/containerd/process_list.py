@@ -41,7 +41,15 @@ def visible_processes(machine: Machine, running: Running) -> list[VisibleProcess
         ]
         first = 100 * len(system) + 200
     shown = (_of(each, first + _STEP * at, on_node=shares == "node") for at, each in enumerate(containers))
-    return found + [process for processes in shown for process in processes]
+    return sorted([*found, *(process for processes in shown for process in processes)], key=lambda each: each.pid)
+
+
+def replace_worker(machine: Machine, running: Running) -> None:
+    """What nginx does on SIGHUP. The new worker has the highest number, and one that no container will get."""
+    seen = visible_processes(machine, running)
+    own = [each.pid for each in seen if each.container == running.id]
+    if len(own) > 1:
+        running.worker_after = ((seen[-1].pid - own[0]) // _STEP + 1) * _STEP + 1
 
 
 def _of(running: Running, number: int, *, on_node: bool = False) -> list[VisibleProcess]:
@@ -57,4 +65,5 @@ def _of(running: Running, number: int, *, on_node: bool = False) -> list[Visible
     if not main.command.startswith("nginx: master"):
         return [main]
     uid = main.uid + (0 if running.interior.files.user.uid else _NGINX_USER)
-    return [main, main._replace(pid=number + _STEP - 1, uid=uid, cpu_s=0, command="nginx: worker process")]
+    worker = number + (running.worker_after or _STEP - 1)
+    return [main, main._replace(pid=worker, uid=uid, cpu_s=0, command="nginx: worker process")]

@@ -15,6 +15,7 @@ from orrery.node.shell import Shell
 from orrery.node.usage import PAUSE, SHELL, ProgramLoad, load_of, process_load
 
 if TYPE_CHECKING:
+    from orrery.node.databases.redis import Replication
     from orrery.node.traffic.pages import HttpPage, Request
 
 
@@ -24,6 +25,7 @@ class Running:
     __slots__ = (
         "behaviour", "commands", "console", "handlers", "host", "id", "interior", "ip", "launch", "log", "meter",
         "pod_uid", "process", "receivers", "scripts", "shell", "started_ns", "stopping", "tasks", "timer", "waiting",
+        "replication", "worker_after",
     )  # fmt: skip
 
     def __init__(
@@ -53,6 +55,8 @@ class Running:
         self.handlers: dict[int, Handler] = {}  # by port: what its program answers there
         self.receivers: dict[int, QueryHandler] = {}  # the same for UDP
         self.scripts: dict[int, str] = {}  # by port: the script whose output is the answer
+        self.replication: Replication | None = None  # of Redis
+        self.worker_after = 0  # after a reload of nginx: how much higher its worker's number is than its own
 
     def accepts(self, port: int) -> bool:
         """Whether a connection to the port is accepted now."""

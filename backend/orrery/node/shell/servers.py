@@ -110,6 +110,8 @@ async def _nginx(shell: Shell, words: list[str], io: Io) -> int:
     elif "-s" in words:
         if words[-1] in ("quit", "stop"):
             shell.context.signal("TERM", 0)
+        elif words[-1] == "reload":
+            shell.context.signal("HUP", 0)
     else:
         return await shell.serve(words)
     return 0

@@ -24,13 +24,13 @@ from orrery.kernel import (
     Unreachable,
     sleep,
 )
-from orrery.node.containerd.inside import execute, run_script
 from orrery.node.containerd.machine import Running
 from orrery.node.policies import Direction, NewConnection
 from orrery.node.proxy import Netfilter
 from orrery.node.proxy.conntrack import Key
+from orrery.node.traffic.errands import run_errand
 from orrery.node.traffic.network import Balancer, PodNetwork
-from orrery.node.traffic.pages import SCRIPT, HttpPage, Request, Segment, encrypted, page, passed_on
+from orrery.node.traffic.pages import HttpPage, Request, Segment, encrypted, page, passed_on
 
 EPHEMERAL_FIRST, EPHEMERAL_COUNT = 32768, 28232
 SYN_RETRY_NS = 1 * SECOND
@@ -325,14 +325,7 @@ class PodConnection:
             self._kernel.spawn(self._serve(server, request, answers), name=f"request {request.path}")
 
     async def _run_at(self, server: Running, command: tuple[str, ...]) -> str | None:
-        """The output of a command of the server's machine, run in its container; None if it fails."""
-        printed: list[str] = []
-        machine = self._network.nodes[server.host.name].machine
-        if command[0] == SCRIPT:
-            code = await run_script(machine, server, command[1], printed.append)
-        else:
-            code = await execute(machine, server, command[0], command[1:], printed.append, len)
-        return None if code else "".join(printed)
+        return await run_errand(self._network.nodes[server.host.name].machine, server, command)
 
     async def _pass_on(self, server: Running, request: Request, answer: HttpPage) -> None:
         text = await self._run_at(server, answer.asks)

@@ -15,7 +15,7 @@ from orrery.node.databases import answer as answer_of_database
 from orrery.node.databases.protocol import COMMAND
 from orrery.node.images import Reference, parse_reference
 from orrery.node.nginx import error_page, is_nginx, site_at
-from orrery.node.traffic import access_reviews, admission, extension, httpbin, serving_certificate, wordpress
+from orrery.node.traffic import access_reviews, admission, extension, guestbook, httpbin, serving_certificate, wordpress
 from orrery.node.traffic.encryption import speaks_tls
 
 if TYPE_CHECKING:
@@ -101,6 +101,8 @@ def passed_on(running: Running, request: Request, first: HttpPage, output: str |
     code, text, location = (first.code, output, "") if output is not None else (502, "502 Bad Gateway\n", "")
     if first.server == wordpress.IMAGE:
         code, text, location = wordpress.answer(request.path, request.host, output)
+    if first.server == guestbook.IMAGE:
+        code, text = guestbook.answer(first.asks[1], output)
     return replace(first, code=int(code), text=text, location=location, asks=())
 
 
@@ -159,6 +161,8 @@ def _answer(running: Running, port: int, request: Request) -> HttpPage | None:
         return HttpPage(code=code, text=page_text, server=name)
     if name == wordpress.IMAGE and _needs_database(request.path):
         return HttpPage(code=code, text="", server=name, asks=wordpress.query(running.interior.environment, running.ip))
+    if name == guestbook.IMAGE and (asks := guestbook.query(running.interior.environment, request.path)):
+        return HttpPage(code=code, text="", server=name, asks=asks)
     if name == extension.IMAGE:
         code, text = extension.answer(running.behaviour.argv, request.path)
         return HttpPage(code=code, text=text, server=name)
@@ -185,13 +189,6 @@ def _unknown(running: Running, reference: Reference, request: Request) -> str:
 def _hello_app(running: Running, reference: Reference, request: Request) -> str:
     version = reference.tag if reference.tag[:1].isdigit() else "1.0"
     return f"Hello, world!\nVersion: {version}.0\nHostname: {running.launch.pod}\n"
-
-
-def _guestbook(running: Running, reference: Reference, request: Request) -> str:
-    return (
-        "<html>\n<head><title>Guestbook</title></head>\n<body><h2>Guestbook</h2>\n"
-        '<input name="msg" placeholder="Messages"><button>Submit</button></body>\n</html>\n'
-    )
 
 
 def _bootcamp(running: Running, reference: Reference, request: Request) -> str:
@@ -244,7 +241,8 @@ _SPEAKS_FIRST = ("mysql", "mariadb", "memcached")
 _PAGES: dict[str, Make] = {
     access_reviews.ISSUER: _issuer,
     "hello-app": _hello_app, "hello-go-gke": lambda running, reference, request: '{"message":"Hello"}\n',
-    "node-hello": lambda running, reference, request: "Hello Kubernetes!", "gb-frontend": _guestbook,
+    "node-hello": lambda running, reference, request: "Hello Kubernetes!",
+    guestbook.IMAGE: lambda running, reference, request: guestbook.PAGE,
     "kubernetes-bootcamp": _bootcamp, "http-echo": _http_echo, "agnhost": _agnhost, "whoami": _whoami,
     "serve_hostname": _serve_hostname, "echoserver": _echoserver,
 }  # fmt: skip

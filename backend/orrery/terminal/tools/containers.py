@@ -1,4 +1,4 @@
-"""crictl: queries the container runtime of this host over CRI, as the kubelet does."""
+"""crictl: talks to the container runtime of this host over CRI, as the kubelet does."""
 
 from __future__ import annotations
 

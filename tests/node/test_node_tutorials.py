@@ -1,0 +1,100 @@
+"""Examples of the Kubernetes documentation: the guestbook, a work queue in Redis, signals between containers."""
+
+import re
+
+import pytest
+from terminal_client import TerminalClient
+
+from orrery.cluster import default_config
+from orrery.node.containerd.forwarding import to_containers
+from orrery.run.simulation import Simulation
+
+SAMPLES = "us-docker.pkg.dev/google-samples/containers/gke"
+
+
+@pytest.fixture(scope="module")
+def terminal() -> TerminalClient:
+    config = default_config()
+    config = config.replace(control_planes=config.control_planes[:1], workers=config.workers[:1])
+    client = TerminalClient(Simulation(7, config))
+    client.run("kubectl rollout status -n kube-system deployment/coredns", limit_s=60)
+    for name, image in (("redis-follower", f"{SAMPLES}/gb-redis-follower:v2"), ("redis-leader", "redis:6.0.5"),
+                        ("redis", "redis:6.0.5"), ("frontend", f"{SAMPLES}/gb-frontend:v5")):  # fmt: skip
+        port = 6379 if "redis" in name else 80
+        client.run(f"kubectl run {name} --image {image}; kubectl expose pod {name} --port {port}")
+    client.wait(30)
+    return client
+
+
+def guestbook(terminal: TerminalClient, query: str) -> str:
+    return terminal.run(f"kubectl exec frontend -- curl -s 'frontend/guestbook.php?{query}'", limit_s=60).strip()
+
+
+def test_the_guestbook_writes_to_the_leader_and_reads_from_the_follower(terminal: TerminalClient) -> None:
+    follower = "kubectl exec redis-follower -- redis-cli"
+    assert guestbook(terminal, "cmd=get") == '{"data": ""}'
+    assert guestbook(terminal, "cmd=set&value=hi%20there") == '{"message": "Updated"}'
+    assert guestbook(terminal, "cmd=get") == '{"data": "hi there"}'
+    assert "READONLY" in terminal.run(f"{follower} set a b")
+    assert "connected_slaves:1" in terminal.run("kubectl exec redis-leader -- redis-cli info replication")
+
+    terminal.run("kubectl delete pod redis-leader; sleep 15")
+    assert "master_link_status:down" in terminal.run(f"{follower} info replication")
+    assert "Connection refused [tcp://redis-leader:6379]" in guestbook(terminal, "cmd=set&value=lost")
+    assert guestbook(terminal, "cmd=get") == '{"data": "hi there"}'
+
+    terminal.run("kubectl run redis-leader --image redis:6.0.5; sleep 12")
+    assert guestbook(terminal, "cmd=get") == '{"data": ""}'  # the new leader is empty
+    guestbook(terminal, "cmd=set&value=again")
+    assert guestbook(terminal, "cmd=get") == '{"data": "again"}'
+
+
+def test_the_guestbook_reaches_redis_behind_port_forward(terminal: TerminalClient) -> None:
+    uid = terminal.run("kubectl get pod frontend -o jsonpath='{.metadata.uid}'").strip()
+    machine, written = terminal.simulation.cluster.pods.nodes["worker-1"].machine, list[str]()
+    connection = to_containers(machine, uid)(1, 80, written.append)
+    assert connection is not None
+
+    async def browse() -> None:
+        await connection("GET /guestbook.php?cmd=get HTTP/1.1\r\nHost: localhost\r\n\r\n")
+
+    terminal.simulation.kernel.spawn(browse(), name="browser")
+    terminal.wait(1)
+    assert '{"data": "' in "".join(written)
+
+
+def test_a_redis_that_a_script_starts_can_be_a_replica(terminal: TerminalClient) -> None:
+    terminal.run("kubectl exec redis -- redis-cli set early bird")
+    terminal.run("kubectl run copy --image redis:6.0.5 -- sh -c 'redis-server --replicaof redis 6379'; sleep 5")
+    copied = terminal.run("kubectl exec copy -- redis-cli get early")
+    terminal.run("kubectl exec redis -- redis-cli del early")
+    assert copied == "bird\n" and terminal.run("kubectl exec copy -- redis-cli dbsize") == "0\n"
+
+
+def test_two_workers_share_a_queue_and_end_when_it_is_empty(terminal: TerminalClient) -> None:
+    terminal.run("kubectl exec redis -- redis-cli rpush job2 apple banana 'ripe fig'")
+    job = (
+        "{apiVersion: batch/v1, kind: Job, metadata: {name: work}, spec: {parallelism: 2, template: {spec: "
+        "{restartPolicy: OnFailure, containers: [{name: c, image: gcr.io/mine/job-wq-2}]}}}}"
+    )
+    terminal.run(f"echo '{job}' | kubectl apply -f -")
+    assert "met" in terminal.run("kubectl wait job/work --for=condition=Complete --timeout=90s", limit_s=100)
+    log = terminal.run("kubectl logs -l job-name=work --tail=50")
+    assert sorted(re.findall("Working on (.*)", log)) == ["apple", "banana", "ripe fig"]
+    assert len({*re.findall(r"sessionID: ([0-9a-f-]{36})\n", log)}) == log.count("Queue empty, exiting") == 2
+    assert terminal.run("kubectl exec redis -- redis-cli dbsize") == "0\n"
+
+
+def test_nginx_starts_a_new_worker_on_sighup(terminal: TerminalClient) -> None:
+    pod = (
+        "{apiVersion: v1, kind: Pod, metadata: {name: pair}, spec: {shareProcessNamespace: true, containers: "
+        "[{name: nginx, image: nginx}, {name: shell, image: busybox, command: [sleep, 1h]}]}}"
+    )
+    terminal.run(f"echo '{pod}' | kubectl apply -f -; sleep 15")
+    workers = []
+    for command in ("shell -- true", "shell -- kill -HUP 8", "nginx -- nginx -s reload"):
+        listed = terminal.run(f"kubectl exec pair -c {command}; kubectl exec pair -c shell -- ps ax")
+        assert re.search(r" 8 root .* nginx: master", listed)
+        workers += [int(number) for number in re.findall(r"(\d+) 101 .* nginx: worker", listed)]
+    assert len(workers) == 3 and workers[0] < workers[1] < workers[2]
+    assert not terminal.simulation.kernel.faults.bugs
