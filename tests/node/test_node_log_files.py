@@ -44,6 +44,7 @@ def test_older_files_have_the_time_of_their_rotation_and_the_oldest_are_deleted(
     assert re.fullmatch(r"0\.log\n(0\.log\.20260101-\d{6}\.gz\n){3}0\.log\.20260101-\d{6}\n", terminal.run(read("ls")))
     kept = re.findall(r"stdout F (\d+)", terminal.run(read("zcat *.gz; cat 0.log.*[0-9] 0.log")))
     assert kept == [str(number) for number in range(192, 300)]
+    assert terminal.run("ssh worker-1 'ls -R /var/log/pods'").count(".gz") >= 3
     terminal.run("kubectl delete pod busy; sleep 5")
     assert "busy" not in terminal.run("kubectl exec agent -- find /log/pods")
 

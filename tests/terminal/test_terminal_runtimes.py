@@ -26,7 +26,7 @@ SLEEPS = {"image": "busybox", "command": ["sleep", "inf"]}
 def terminal() -> TerminalClient:
     terminal = TerminalClient(Simulation(7, parse(CONFIG)))
     raw = kube.container(**SLEEPS, securityContext={"capabilities": {"add": ["NET_RAW"]}})
-    pods = [kube.pod("raw", raw, nodeName="crio")]
+    pods = [kube.pod("raw", raw, nodeName="crio", shareProcessNamespace=True)]
     for node in NODES:
         pods += [
             kube.pod(node, kube.container("main", **SLEEPS), nodeName=node, hostPID=True),
@@ -75,6 +75,28 @@ def test_a_missing_program_is_reported_differently(
 ])  # fmt: skip
 def test_a_missing_tag_is_reported_differently(terminal: TerminalClient, node: str, words: str) -> None:
     assert words in terminal.run(f"kubectl describe pod tag-{node}")
+
+
+def test_cri_o_runs_a_pause_process_only_for_a_pod_that_shares_its_processes(terminal: TerminalClient) -> None:
+    assert terminal.run("kubectl exec usual -- ps").count("/pause") > 1
+    assert terminal.run("kubectl exec crio -- ps").count("/pause") == 1
+    assert "/pause" in terminal.run("kubectl exec raw -- ps")
+
+
+def test_logs_are_files_of_a_node_that_no_pod_has_mounted(terminal: TerminalClient) -> None:
+    assert "default_raw_" in on(terminal, "crio", "ls /var/log/pods")
+
+
+def test_a_pod_that_mounts_the_socket_of_docker_starts_only_there(terminal: TerminalClient) -> None:
+    mounts = kube.container(**SLEEPS, volumeMounts=[{"name": "v", "mountPath": "/docker.sock"}])
+    volumes = [{"name": "v", "hostPath": {"path": "/var/run/docker.sock", "type": "Socket"}}]
+    for node in ("usual", "moby"):
+        pod = kube.pod(f"ci-{node}", mounts, nodeName=node, volumes=volumes)
+        terminal.run(f"kubectl create -f - <<'EOF'\n{pod}\nEOF")
+    terminal.wait(5)
+    assert "Running" in terminal.run("kubectl get pod ci-moby")
+    assert "/var/run/docker.sock is not a socket file" in terminal.run("kubectl describe pod ci-usual")
+    assert on(terminal, "crio", "ls /var/run/crio") == "crio.sock\n"
 
 
 def test_docker_lists_a_pause_container_for_each_pod(terminal: TerminalClient) -> None:

@@ -32,6 +32,7 @@ class RuntimeKind:
     sysctls: tuple[tuple[str, str], ...] = ()  # of a Pod's network, where they differ from the usual
     always_pauses: bool = True  # every Pod has a pause process
     checks_at_creation: bool = False  # a program that cannot begin fails CreateContainer, not StartContainer
+    more_sockets: tuple[str, ...] = ()  # that are not for the kubelet
 
     def with_defaults(self, security: Mapping[str, Any]) -> Mapping[str, Any]:
         """A container's security settings on top of the runtime's own."""
@@ -42,6 +43,12 @@ class RuntimeKind:
         }  # fmt: skip
 
     @property
+    def socket_files(self) -> list[str]:
+        """Its sockets on the node, where /var/run is the same as /run."""
+        paths = (path.removeprefix("/var") for path in (self.socket, *self.more_sockets))
+        return [begin + path for path in paths for begin in ("", "/var")]
+
+    @property
     def reported(self) -> str:
         """``containerRuntimeVersion`` in the Node's status."""
         return f"{self.scheme}://{self.version}"
@@ -50,7 +57,7 @@ class RuntimeKind:
 CONTAINERD = RuntimeKind("containerd", "containerd", "2.2.0", "/run/containerd/containerd.sock")
 DOCKER = RuntimeKind(
     "dockerd", "docker", "29.1.0", "/var/run/cri-dockerd.sock", extra_ns=8 * MILLISECOND, ends_containers=True,
-    apparmor="docker-default",
+    apparmor="docker-default", more_sockets=("/run/docker.sock", CONTAINERD.socket),
 )
 RUNTIMES = {
     "containerd": CONTAINERD,

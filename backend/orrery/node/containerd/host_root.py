@@ -7,6 +7,7 @@ from contextlib import suppress
 from typing import TYPE_CHECKING
 
 from orrery.kernel import DiskFull, Host
+from orrery.node.runtimes import RUNTIMES, kind_on
 from orrery.node.shell.folders import Folder, LiveFolder, normal
 from orrery.node.shell.identity import FilePermissions
 
@@ -18,11 +19,11 @@ MANIFESTS = "/etc/kubernetes/manifests"  # of static Pods
 _SHOWN = ("/etc/", "/var/lib/kubelet/")
 _FOLDERS = (
     "/boot", "/dev", "/etc/cni/net.d", MANIFESTS, "/home", "/lib/modules", "/mnt", "/opt/cni/bin",
-    "/proc", "/root", "/run/containerd", "/srv", "/sys/fs/bpf", "/sys/fs/cgroup", "/tmp", "/usr/bin", "/usr/lib",
+    "/proc", "/root", "/run", "/srv", "/sys/fs/bpf", "/sys/fs/cgroup", "/tmp", "/usr/bin", "/usr/lib",
     "/var/lib/containerd", "/var/lib/kubelet/device-plugins", "/var/lib/kubelet/plugins",
     "/var/lib/kubelet/plugins_registry", "/var/lib/kubelet/pods", "/var/log/containers", "/var/log/pods", "/var/run",
 )  # fmt: skip
-SOCKETS = ("/run/containerd/containerd.sock", "/var/run/containerd/containerd.sock")
+_SOCKETS = frozenset(path for kind in RUNTIMES.values() for path in kind.socket_files)
 DEVICES = ("/dev/null", "/dev/zero", "/dev/random", "/dev/urandom", "/dev/fuse", "/dev/net/tun")
 _LARGEST = 64 * 1024
 
@@ -69,7 +70,7 @@ def host_root(host: Host) -> Folder:
         "/etc/hostname": f"{host.name}\n", "/etc/hosts": f"127.0.0.1\tlocalhost\n{host.ip}\t{host.name}\n",
         "/etc/machine-id": f"{machine_id(host)}\n",
         "/etc/os-release": 'PRETTY_NAME="Debian GNU/Linux 13 (trixie)"\nNAME="Debian GNU/Linux"\nID=debian\n',
-        **dict.fromkeys(_FOLDERS),
+        **dict.fromkeys(_FOLDERS), **dict.fromkeys(kind_on(host).socket_files, ""),
     }  # fmt: skip
     for begin in _SHOWN:
         for path in host.disk.list(begin):
@@ -108,8 +109,9 @@ def host_path_problem(root: Folder, path: str, kind: str) -> str:
             f"{path} is not a file" if kind == "FileOrCreate" and is_folder else ""
         )
     names = {
-        "Directory": (is_folder, "a directory"), "File": (is_file, "a file"),
-        "Socket": (path in SOCKETS, "a socket file"), "CharDevice": (path in DEVICES, "a character device"),
+        "Directory": (is_folder, "a directory"), "File": (is_file and path not in _SOCKETS, "a file"),
+        "Socket": (is_file and path in _SOCKETS, "a socket file"),
+        "CharDevice": (path in DEVICES, "a character device"),
         "BlockDevice": (path == "/dev/vda", "a block device"),
     }
     holds, what = names.get(kind, (True, ""))

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from orrery.client.process_usage import process_cpu_ns
 from orrery.kernel import SECOND
+from orrery.node.runtimes import kind_on
 from orrery.node.shell.context import VisibleProcess
 
 if TYPE_CHECKING:
@@ -30,6 +31,9 @@ def visible_processes(machine: Machine, running: Running) -> list[VisibleProcess
     if shares == "container":
         return _of(running, 1)
     containers = machine.every() if shares == "node" else machine.answering(running.pod_uid)
+    if not kind_on(machine.host).always_pauses:
+        shared = {each.pod_uid for each in containers if each.interior.processes == "pod"}
+        containers = [each for each in containers if each.launch.container or each.pod_uid in shared]
     first = 1
     found: list[VisibleProcess] = []
     if shares == "node":

@@ -75,13 +75,13 @@ def _no_runtime(shell: ShellState) -> str:
     ))
 
 
-async def _call(channel: Channel, kind: str, **body: Any) -> Any:
+async def call_runtime(channel: Channel, kind: str, **body: Any) -> Any:
     return await channel.call(kind, body, timeout_ns=2 * SECOND, quiet=True)
 
 
 async def _ps(invocation: Invocation, options: Any, channel: Channel) -> int:
-    containers: list[cri.ContainerStatus] = await _call(channel, "ListContainers")
-    sandboxes: list[cri.SandboxStatus] = await _call(channel, "ListPodSandbox")
+    containers: list[cri.ContainerStatus] = await call_runtime(channel, "ListContainers")
+    sandboxes: list[cri.SandboxStatus] = await call_runtime(channel, "ListPodSandbox")
     pods = {sandbox.id: sandbox for sandbox in sandboxes}
     kept = [
         c
@@ -97,7 +97,7 @@ async def _ps(invocation: Invocation, options: Any, channel: Channel) -> int:
         [
             c.id[:13],
             _image(c),
-            _ago(invocation, c.created_ns),
+            ago(invocation, c.created_ns),
             c.state.removeprefix("CONTAINER_").capitalize(),
             c.name,
             str(c.attempt),
@@ -114,7 +114,7 @@ async def _ps(invocation: Invocation, options: Any, channel: Channel) -> int:
 
 
 async def _pods(invocation: Invocation, options: Any, channel: Channel) -> int:
-    sandboxes: list[cri.SandboxStatus] = await _call(channel, "ListPodSandbox")
+    sandboxes: list[cri.SandboxStatus] = await call_runtime(channel, "ListPodSandbox")
     kept = [
         s
         for s in sorted(sandboxes, key=lambda s: -s.created_ns)
@@ -128,7 +128,7 @@ async def _pods(invocation: Invocation, options: Any, channel: Channel) -> int:
     rows = [
         [
             s.id[:13],
-            _ago(invocation, s.created_ns),
+            ago(invocation, s.created_ns),
             "Ready" if s.state == cri.SANDBOX_READY else "NotReady",
             s.name,
             s.namespace,
@@ -142,7 +142,7 @@ async def _pods(invocation: Invocation, options: Any, channel: Channel) -> int:
 
 
 async def _images(invocation: Invocation, options: Any, channel: Channel) -> int:
-    images: list[cri.Image] = await _call(channel, "ListImages")
+    images: list[cri.Image] = await call_runtime(channel, "ListImages")
     rows = []
     for image in sorted(images, key=lambda image: image.reference):
         repository, _, tag = image.reference.rpartition(":")
@@ -153,7 +153,7 @@ async def _images(invocation: Invocation, options: Any, channel: Channel) -> int
 
 
 async def _info(invocation: Invocation, options: Any, channel: Channel) -> int:
-    status = await _call(channel, "Status")
+    status = await call_runtime(channel, "Status")
     conditions = [
         {"type": "RuntimeReady", "status": status["runtime_ready"], "reason": "", "message": ""},
         {"type": "NetworkReady", "status": status["network_ready"], "reason": "", "message": ""},
@@ -166,7 +166,7 @@ async def _info(invocation: Invocation, options: Any, channel: Channel) -> int:
 async def _inspect(invocation: Invocation, options: Any, channel: Channel) -> int:
     if len(options.rest) != 2:
         raise UsageError("inspect: ID cannot be empty")
-    containers: list[cri.ContainerStatus] = await _call(channel, "ListContainers")
+    containers: list[cri.ContainerStatus] = await call_runtime(channel, "ListContainers")
     found = next((c for c in containers if c.id.startswith(options.rest[1])), None)
     if found is None:
         invocation.stderr(
@@ -199,7 +199,7 @@ async def _stop(invocation: Invocation, options: Any, channel: Channel) -> int:
         raise UsageError("stop: ID cannot be empty")
     if not timeout.isdecimal() or len(timeout) > 6:
         raise UsageError(f'invalid value "{timeout}" for flag -timeout: parse error')
-    containers: list[cri.ContainerStatus] = await _call(channel, "ListContainers")
+    containers: list[cri.ContainerStatus] = await call_runtime(channel, "ListContainers")
     for wanted in options.rest[1:]:
         found = next((c for c in containers if c.id.startswith(wanted)), None)
         if found is None:
@@ -215,7 +215,7 @@ def _image(container: cri.ContainerStatus) -> str:
     return container.image_id.removeprefix("sha256:")[:13]
 
 
-def _ago(invocation: Invocation, then_ns: int) -> str:
+def ago(invocation: Invocation, then_ns: int) -> str:
     """An age as crictl prints it (go-units HumanDuration)."""
     seconds = max(0, invocation.process.wall_ns() - then_ns) // SECOND
     if seconds < 1:

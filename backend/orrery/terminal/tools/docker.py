@@ -15,8 +15,7 @@ from orrery.node.shell.kernel import LINUX
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import ShellState
 from orrery.terminal.options import ParsedOptions, UsageError, read
-from orrery.terminal.tools.containers import _ago as ago
-from orrery.terminal.tools.containers import _call as call_runtime
+from orrery.terminal.tools.containers import ago, call_runtime
 
 _FLAGS = {"all": False, "quiet": False, "no-trunc": False, "filter": True, "version": False}
 _SHORT = {"a": "all", "q": "quiet", "f": "filter", "v": "version"}

@@ -8,6 +8,7 @@ from ipaddress import IPv4Address, IPv4Network
 
 from orrery.kernel import SECOND, Address, ConnectionRefused, RpcError, Unreachable, localized, sleep
 from orrery.node import curl as run_curl
+from orrery.node.containerd.host_root import root_of
 from orrery.node.policies import explain
 from orrery.node.programs import Execution
 from orrery.node.traffic.fetch import parse
@@ -153,6 +154,8 @@ async def ssh(shell: ShellState, invocation: Invocation) -> int:
     except RpcError:
         invocation.stderr(f"ssh: connect to host {name} port 22: Connection timed out\n")
         return 255
+    if (node := shell.services.pods.nodes.get(host.name)) is not None:
+        root_of(node.machine)  # from now on the node has its files, such as /var/log/pods
     words = options.rest[1:]
     if not words:
         shell.next_host = host.name
