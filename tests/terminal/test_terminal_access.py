@@ -59,8 +59,8 @@ def test_a_service_account_has_the_permissions_of_its_bindings() -> None:
     assert "in group 'authentication.k8s.io'" in terminal.run(f"kubectl auth can-i create tokenreviews {robot}")
     assert "system:serviceaccounts:default" in terminal.run(f"kubectl auth whoami {robot}")
     assert terminal.run(f"kubectl get pods --token={token} --as=root") == (
-        'Error from server (Forbidden): users "root" is forbidden: User "system:serviceaccount:default:robot" cannot '
-        'impersonate resource "users" in API group "" at the cluster scope\n'
+        'Error from server (Forbidden): pods is forbidden: User "system:serviceaccount:default:robot" cannot '
+        'impersonate-on:user-info:list resource "pods" in API group "" in the namespace "default"\n'
     )
 
 

@@ -3,6 +3,7 @@ for that user and for each group, uid and extra value (``endpoints/filters/imper
 
 Constrained impersonation comes first. It needs two permissions of one mode: ``impersonate:user-info`` for the user, and
 ``impersonate-on:user-info:list`` for the request. The other modes are for ServiceAccounts and Nodes.
+If no mode allows it, the answer is the refusal of the first.
 
 Several values of one header are separated by line feeds.
 """
@@ -26,6 +27,7 @@ from orrery.apiserver.identity import (
     account_groups,
 )
 from orrery.apiserver.requests import RequestInfo, extra_of, header
+from orrery.machinery.go_json import compact_json
 from orrery.machinery.resource import Resource
 from orrery.machinery.wire import StatusError
 
@@ -53,14 +55,17 @@ async def impersonate(exchange: Exchange, user: User) -> User:
         return user
     wanted = _wanted(exchange)
     exchange.sender = user
+    first: StatusError | None = None
     for mode in _modes(user, wanted):
         action = exchange.info._replace(verb=f"impersonate-on:{mode}:{exchange.info.verb}")
-        if await _refusal(exchange, user, (action, *_needed(wanted, mode))) is None:
+        error = await _refusal(exchange, user, (action, *_needed(wanted, mode)))
+        first = first or error
+        if error is None:
             exchange.constraint = f"impersonate:{mode}"
             return _completed(wanted._replace(groups=(NODES_GROUP,)) if mode in _OF_NODES else wanted)
     error = await _refusal(exchange, user, _needed(wanted, ""))
     if error is not None:
-        raise error
+        raise first or error
     return _completed(wanted)
 
 
@@ -93,8 +98,15 @@ def _wanted(exchange: Exchange) -> User:
     extra = extra_of(request, _EXTRA)
     uid = header(request, f"{PREFIX}uid")
     if not name:
-        raise StatusError.bad_request(f"requested {[*groups, uid, *extra]} without impersonating a user")
+        values = ", ".join(f"{compact_json(key)}:{_go_strings(listed)}" for key, listed in extra)
+        shown = f'Name:"", UID:{compact_json(uid)}, Groups:{_go_strings(groups)}, Extra:map[string][]string'
+        shown += f"{{{values}}}" if values else "(nil)"
+        raise StatusError.bad_request(f"requested &user.DefaultInfo{{{shown}}} without impersonating a user name")
     return User(name, groups, uid, extra)
+
+
+def _go_strings(values: tuple[str, ...]) -> str:
+    return f"[]string{{{', '.join(map(compact_json, values))}}}" if values else "[]string(nil)"
 
 
 def _needed(wanted: User, mode: str) -> Iterator[RequestInfo]:
