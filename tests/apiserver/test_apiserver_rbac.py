@@ -209,3 +209,17 @@ def test_the_rules_of_a_user_come_from_all_authorizers() -> None:
     assert status["incomplete"] and status["evaluationError"].startswith("webhook authorizer does not support")
     code, _, message = lab.fails("GET", "/api/v1/secrets", who=JANE)
     assert code == 500 and message.endswith('service "authz" not found')
+
+
+def test_a_watch_by_the_deprecated_path_sends_only_what_the_path_names(lab: Lab) -> None:
+    maps = "/api/v1/watch/namespaces/default/configmaps"
+    for name in ("a", "b"):
+        lab.ok("POST", "/api/v1/namespaces/default/configmaps", {"metadata": {"name": name}})
+    assert lab.watch(maps).take(2) == [("ADDED", "a"), ("ADDED", "b")]
+    grant(lab, "one", rule("watch", "", "configmaps", "b"), rule("watch", "", "pods/log"))
+    watch = lab.watch(f"{maps}/b", who=JANE)
+    assert watch.take(1) == [("ADDED", "b")] and watch.is_silent()
+    assert lab.watch(f"{maps}/b", who=JANE, query={"fieldSelector": "metadata.name=a"}).response.code == 400
+    assert lab.watch(maps, who=JANE).response.code == 403
+    assert lab.watch("/api/v1/watch/namespaces/default/pods/web/log", who=JANE).response.code == 404
+    assert lab.fails("DELETE", f"{maps}/a")[0] == 404

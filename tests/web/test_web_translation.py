@@ -217,3 +217,8 @@ def test_a_run_with_real_clients_can_be_replayed_exactly(cluster: Cluster) -> No
 
 def _text(unix_s: float) -> str:
     return f"{datetime.fromtimestamp(int(unix_s), UTC):%Y-%m-%dT%H:%M:%S}Z"
+
+
+def test_the_deprecated_path_of_a_watch_opens_a_stream(cluster: Cluster) -> None:
+    event = cluster.ask("GET", "/api/v1/watch/namespaces/default?timeoutSeconds=1")
+    assert (event["type"], event["object"]["metadata"]["name"]) == ("ADDED", "default")

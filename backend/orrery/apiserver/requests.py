@@ -12,7 +12,7 @@ from urllib.parse import unquote
 from orrery.machinery.resource import Resource
 from orrery.machinery.served import BUILT_IN, ServedKinds
 from orrery.machinery.time import parse_go_duration
-from orrery.machinery.wire import ApiRequest, StatusError
+from orrery.machinery.wire import ApiRequest, StatusError, is_watch_path
 
 _NAMED = {"GET": "get", "PUT": "update", "PATCH": "patch", "DELETE": "delete", "POST": "create", "HEAD": "get"}
 _COLLECTION = {"GET": "list", "POST": "create", "DELETE": "deletecollection", "HEAD": "list"}
@@ -111,6 +111,14 @@ def _read(method: str, path: str, kinds: ServedKinds) -> RequestInfo:
         group, version, rest = parts[1], parts[2], parts[3:]
     else:
         return RequestInfo(method.lower(), path)
+    if is_watch_path(path):
+        return _watched(_target(method, path, (group, version), rest[1:], kinds))
+    return _target(method, path, (group, version), rest, kinds)
+
+
+def _target(method: str, path: str, api: tuple[str, str], rest: list[str], kinds: ServedKinds) -> RequestInfo:
+    """Reads the parts of a path that follow its group and version."""
+    group, version = api
     namespace = ""
     if rest[0] == "namespaces" and len(rest) > 2 and rest[2] not in ("status", "finalize"):
         namespace, rest = rest[1], rest[2:]
@@ -131,6 +139,13 @@ def _read(method: str, path: str, kinds: ServedKinds) -> RequestInfo:
         namespace = name
     beyond = f"/{path.partition('/proxy/')[2]}" if proxies else ""
     return RequestInfo(verb, path, resource, subresource, namespace, name, beyond=beyond)
+
+
+def _watched(read: RequestInfo) -> RequestInfo:
+    """The watch of what the same path without ``watch`` would read. Only whole objects can be watched."""
+    if read.verb not in ("get", "list") or read.subresource or not read.plural:
+        return RequestInfo(read.verb, read.path, known=False)
+    return read._replace(verb="watch")
 
 
 def header(request: ApiRequest, name: str) -> str:

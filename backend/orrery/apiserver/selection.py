@@ -6,11 +6,11 @@ from collections.abc import Mapping
 from typing import Any
 
 from orrery.apiserver.exchange import Exchange
-from orrery.machinery.fields import FieldSelector, parse_field_selector
-from orrery.machinery.objects import meta
+from orrery.machinery.fields import FieldSelector, FieldTerm, parse_field_selector
+from orrery.machinery.objects import meta, name_of
 from orrery.machinery.resources import Resource
 from orrery.machinery.selectors import EVERYTHING, LabelSelector, parse_label_selector
-from orrery.machinery.wire import StatusError
+from orrery.machinery.wire import StatusError, is_watch_path
 
 
 class ListSelection:
@@ -42,4 +42,10 @@ def selection(exchange: Exchange) -> ListSelection:
         fields = parse_field_selector(resource, exchange.query("fieldSelector"))
     except ValueError as error:
         raise StatusError.bad_request(str(error)) from error
+    name = exchange.info.name
+    if name and exchange.info.verb == "watch" and is_watch_path(exchange.info.path):
+        if fields.is_empty:
+            fields = FieldSelector((FieldTerm("metadata.name", name, True, name_of),))
+        elif fields.required("metadata.name") != name:
+            raise StatusError.bad_request("fieldSelector metadata.name doesn't match requested name")
     return ListSelection(resource, exchange.info.namespace, labels, fields)

@@ -6,6 +6,7 @@ A body is a document (inside the cluster) or bytes (from outside). Errors are ``
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, NamedTuple
@@ -14,6 +15,13 @@ if TYPE_CHECKING:
     from orrery.machinery.resource import Resource
 
 _DEADLINE = "request did not complete within requested timeout - context deadline exceeded"
+
+_WATCH_PATH = re.compile(r"/(api|apis/[^/]+)/[^/]+/watch/+[^/]")
+
+
+def is_watch_path(path: str) -> bool:
+    """Whether a path is the deprecated form of a watch, such as ``/api/v1/watch/pods``."""
+    return _WATCH_PATH.match(path) is not None
 
 
 @dataclass(slots=True)

@@ -13,7 +13,7 @@ from orrery.client import ApiClient
 from orrery.kernel import Address, Kernel, Process, RpcError, RpcFailure, Task, localized
 from orrery.kernel.faults import BadArgument, find_fault
 from orrery.machinery.resources import DEPLOYMENTS, Resource, by_kind, by_name
-from orrery.machinery.wire import ApiRequest, ApiResponse, StatusError, status_failure
+from orrery.machinery.wire import ApiRequest, ApiResponse, StatusError, is_watch_path, status_failure
 from orrery.records import ApplyResult
 from orrery.run.actions.apply import apply_document, failed
 from orrery.run.actions.chaos import Chaos
@@ -219,7 +219,7 @@ class UserActions:
             payload["user"], tuple(payload["groups"]), certificate=payload.get("certificate", ""),
         )
         followed = "follow" if path.endswith("/log") else "watch"
-        watching = payload["query"].get(followed) in ("1", "true", "True")
+        watching = payload["query"].get(followed) in ("1", "true", "True") or is_watch_path(path)
         work = self._watch(number, request) if watching else self._send(number, request)
         self._requests[number] = self._client.spawn(work, name=f"{method} {path}")
 
