@@ -59,8 +59,9 @@ def definition() -> dict[str, Any]:
     }  # fmt: skip
 
 
-def server(name: str = "a", **spec: str) -> dict[str, Any]:
-    return {"kind": "Server", "metadata": {"name": name}, "spec": spec or {"address": "db:5432"}}
+def server(name: str = "a", version: str = "v1", **spec: str) -> dict[str, Any]:
+    typed = {"apiVersion": f"example.com/{version}", "kind": "Server"}
+    return {**typed, "metadata": {"name": name}, "spec": spec or {"address": "db:5432"}}
 
 
 @pytest.fixture
@@ -81,7 +82,7 @@ def test_reads_and_writes_of_the_other_version_are_converted(lab: Lab, webhook: 
     lab.ok("POST", V1, server())
     assert not [call for call in webhook.calls if call[0].endswith("v1")]
     assert lab.ok("GET", f"{V2}/a")["spec"] == {"host": "db", "port": "5432"}
-    made = lab.ok("POST", V2, server("b", host="web", port="80"))
+    made = lab.ok("POST", V2, server("b", "v2", host="web", port="80"))
     assert (made["apiVersion"], made["spec"]) == ("example.com/v2", {"host": "web", "port": "80"})
     assert lab.ok("GET", f"{V1}/b")["spec"] == {"address": "web:80"}
     patched = lab.ok("PATCH", f"{V2}/a", {"spec": {"port": "1"}}, content_type=MERGE)

@@ -175,3 +175,11 @@ def test_an_update_names_its_version_and_a_status_changes_no_metadata(lab: Lab) 
     patch = {"metadata": {"finalizers": ["example.com/hold"]}, "status": {"replicas": 1}}
     changed = lab.ok("PATCH", f"{CRONTABS}/a/status", patch, content_type=MERGE)
     assert changed["status"] == {"replicas": 1} and "finalizers" not in changed["metadata"]
+
+
+def test_a_custom_resource_must_name_its_kind_and_version(lab: Lab) -> None:
+    for field, why in (("kind", "Object 'Kind' is missing in '{"), ("apiVersion", "the API version in the data ()")):
+        code, _, message = lab.fails("POST", CRONTABS, {k: v for k, v in crontab("a").items() if k != field})
+        assert code == 400 and why in message
+    lab.ok("POST", CRONTABS, crontab("a"))
+    assert lab.watch("/apis/example.com/v1/watch/crontabs").take(1) == [("ADDED", "a")]

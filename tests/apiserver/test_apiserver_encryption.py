@@ -161,7 +161,8 @@ def test_custom_resources_are_encrypted_by_name_or_group() -> None:
         lab.ok("POST", "/apis/apiextensions.k8s.io/v1/customresourcedefinitions",
                {"metadata": {"name": "notes.example.com"}, "spec": spec})  # fmt: skip
         lab.settle(1)
-        lab.ok("POST", "/apis/example.com/v1/notes", {"metadata": {"name": "a"}, "text": "hidden"})
+        note = {"apiVersion": "example.com/v1", "kind": "Note", "metadata": {"name": "a"}, "text": "hidden"}
+        lab.ok("POST", "/apis/example.com/v1/notes", note)
         assert stored(lab, "/registry/example.com/notes/a").startswith(b"k8s:enc:aescbc:v1:key1:")
         assert lab.ok("GET", "/apis/example.com/v1/notes/a")["text"] == "hidden"
 

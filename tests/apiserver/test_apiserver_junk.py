@@ -198,8 +198,9 @@ def test_an_integer_beyond_64_bits_is_refused_where_no_schema_has_checked_it() -
     })  # fmt: skip
     lab.settle(2)
     path = "/apis/example.org/v1/namespaces/default/things"
-    assert lab.fails("POST", path, {"metadata": {"name": "a"}, "size": huge})[0] == 400
-    lab.ok("POST", path, {"metadata": {"name": "a"}})
+    thing = {"apiVersion": "example.org/v1", "kind": "Thing", "metadata": {"name": "a"}}
+    assert lab.fails("POST", path, {**thing, "size": huge})[0] == 400
+    lab.ok("POST", path, thing)
     change = {"size": -huge}
     assert lab.fails("PATCH", f"{path}/a", change, content_type="application/merge-patch+json")[0] == 400
     a_pod = pod("a", metadata={"annotations": {"size": huge}})

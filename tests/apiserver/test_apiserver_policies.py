@@ -118,5 +118,6 @@ def test_another_version_of_a_custom_kind_does_not_escape_a_policy(lab: Lab) -> 
     lab.ok("POST", definitions, {"metadata": {"name": "bees.example.com"}, "spec": spec})
     rules = {"resourceRules": [{**RULE, "apiGroups": ["example.com"]}]}
     bind(lab, {"expression": "false", "messageExpression": "string(object.apiVersion)"}, matchConstraints=rules)
-    message = lab.fails("POST", "/apis/example.com/v2/bees", {"metadata": {"name": "maya"}})[2]
+    bee = {"apiVersion": "example.com/v2", "kind": "Bee", "metadata": {"name": "maya"}}
+    message = lab.fails("POST", "/apis/example.com/v2/bees", bee)[2]
     assert message.endswith("denied request: example.com/v1")

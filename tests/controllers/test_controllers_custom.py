@@ -39,11 +39,15 @@ def gardens(lab: ClusterLab) -> Resource:
     return kinds_of(lab.ask(lambda api: api.get(CUSTOMRESOURCEDEFINITIONS, "gardens.example.com")))[0]
 
 
+def garden_of(kind: Resource) -> dict[str, object]:
+    return {"apiVersion": kind.api_version, "kind": kind.kind, "metadata": {"name": "a"}}
+
+
 def test_what_a_custom_resource_owns_goes_with_it_and_the_other_way_round(lab: ClusterLab, gardens: Resource) -> None:
-    garden = lab.ask(lambda api: api.create(gardens, {"metadata": {"name": "a"}}, "default"))
+    garden = lab.ask(lambda api: api.create(gardens, garden_of(gardens), "default"))
     owned = {"metadata": {"name": "tree", "ownerReferences": owned_by(garden)}}
     tree = lab.ask(lambda api: api.create(CONFIGMAPS, owned, "default"))
-    leaf = {"metadata": {"name": "leaf", "ownerReferences": owned_by(tree)}}
+    leaf = garden_of(gardens) | {"metadata": {"name": "leaf", "ownerReferences": owned_by(tree)}}
     lab.ask(lambda api: api.create(gardens, leaf, "default"))
     lab.run(5)
     assert [name_of(one) for one in lab.objects(gardens, "default")] == ["a", "leaf"]
@@ -55,7 +59,7 @@ def test_what_a_custom_resource_owns_goes_with_it_and_the_other_way_round(lab: C
 
 def test_a_namespace_takes_its_custom_resources_along(lab: ClusterLab, gardens: Resource) -> None:
     lab.ask(lambda api: api.create(NAMESPACES, {"metadata": {"name": "park"}}))
-    lab.ask(lambda api: api.create(gardens, {"metadata": {"name": "a"}}, "park"))
+    lab.ask(lambda api: api.create(gardens, garden_of(gardens), "park"))
     lab.ask(lambda api: api.delete(NAMESPACES, "park"))
     lab.run(30)
     with pytest.raises(StatusError, match="not found"):

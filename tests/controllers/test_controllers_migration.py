@@ -40,7 +40,8 @@ def test_custom_resources_get_the_present_version(lab: ClusterLab) -> None:
         return lab.ask(lambda api: api.get(CUSTOMRESOURCEDEFINITIONS, GARDENS))  # type: ignore[no-any-return]
 
     (kind,) = kinds_of(definition())
-    made = lab.ask(lambda api: api.create(kind, {"metadata": {"name": "a"}}, "default"))
+    garden = {"apiVersion": kind.api_version, "kind": kind.kind, "metadata": {"name": "a"}}
+    made = lab.ask(lambda api: api.create(kind, garden, "default"))
     (old,) = definition()["spec"]["versions"]
     spec = {**definition()["spec"], "versions": [{**old, "storage": False}, {**old, "name": "v2"}]}
     lab.ask(lambda api: api.update(CUSTOMRESOURCEDEFINITIONS, {**definition(), "spec": spec}))

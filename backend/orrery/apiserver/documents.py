@@ -9,10 +9,13 @@ from orrery.apiserver.requests import header
 from orrery.machinery import schema
 from orrery.machinery.bodies import decode_body, media_type, repeated_fields
 from orrery.machinery.custom.kinds import CustomKind
+from orrery.machinery.go_json import compact_json
 from orrery.machinery.objects import Document, name_of, namespace_of
 from orrery.machinery.patch import JSON_PATCH
 from orrery.machinery.resources import Resource
 from orrery.machinery.wire import StatusError
+
+_SUMMARY_LONGEST = 30
 
 
 def content(exchange: Exchange) -> Any:
@@ -41,6 +44,8 @@ def decode(
         )
     given_version, given_kind = document.get("apiVersion"), document.get("kind")
     if given_version != api_version or given_kind != kind:
+        if custom is not None:
+            _require_kind(document, api_version, kind)
         _check_kind(given_version, given_kind, api_version, kind)
         document = {**document, "apiVersion": api_version, "kind": kind}
     validation = exchange.query("fieldValidation") or schema.WARN
@@ -92,11 +97,28 @@ def check_name(exchange: Exchange, document: Document) -> None:
         )
 
 
+def _require_kind(document: Document, api_version: str, kind: str) -> None:
+    """Only built-in kinds get their kind and version from the path."""
+    if not document.get("kind"):
+        text = compact_json(document)
+        summary = text if len(text) <= _SUMMARY_LONGEST else f"{text[:_SUMMARY_LONGEST]} ..."
+        raise StatusError.bad_request(
+            f"the object provided is unrecognized (must be of type {kind}): "
+            f"Object 'Kind' is missing in '{text}' ({summary})"
+        )
+    if not document.get("apiVersion"):
+        raise _other_version("", api_version)
+
+
+def _other_version(given: Any, expected: str) -> StatusError:
+    return StatusError.bad_request(
+        f"the API version in the data ({given}) does not match the expected API version ({expected})"
+    )
+
+
 def _check_kind(given_version: Any, given_kind: Any, api_version: str, kind: str) -> None:
     if given_version and given_version != api_version:
-        raise StatusError.bad_request(
-            f"the API version in the data ({given_version}) does not match the expected API version ({api_version})"
-        )
+        raise _other_version(given_version, api_version)
     if given_kind and given_kind != kind:
         version = api_version.rpartition("/")[2]
         raise StatusError.bad_request(
