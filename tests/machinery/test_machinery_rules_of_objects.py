@@ -71,13 +71,27 @@ CASES: list[tuple[Resource, str, list[str]]] = [
     ]),
     (r.HORIZONTALPODAUTOSCALERS, "{spec: {minReplicas: 0, scaleTargetRef: {kind: Deployment, name: web}}}", [
         "spec.maxReplicas: Required value: must be set and greater than 0",
+        'spec.scaleTargetRef.apiVersion: Invalid value: "": apiVersion must specify API group',
         "spec.metrics: Forbidden: must specify at least one Object or External metric to support scaling to zero "
         "replicas",
     ]),
-    (r.HORIZONTALPODAUTOSCALERS, "{spec: {maxReplicas: 2, scaleTargetRef: {kind: Deployment, name: web}, metrics: ["
-                                 "{type: Pods, pods: {metric: {name: m}, target: {type: Value, value: 0}}}]}}", [
+    (r.HORIZONTALPODAUTOSCALERS, "{spec: {maxReplicas: 2, scaleTargetRef: {kind: ReplicationController, name: web}, "
+                                 "metrics: [{type: Pods, "
+                                 "pods: {metric: {name: m}, target: {type: Value, value: 0}}}]}}", [
         'spec.metrics[0].pods.target.value: Invalid value: "0": must be positive',
         "spec.metrics[0].pods.target.averageValue: Required value: must specify a positive target averageValue",
+    ]),
+    (r.PRIORITYLEVELCONFIGURATIONS, "{spec: {type: Limited, limited: {limitResponse: {type: Queue, queuing: "
+                                    "{queues: 16, handSize: 16}}}}}", [
+        "spec.limited.limitResponse.queuing.handSize: Invalid value: 16: required entropy bits of deckSize 16 and "
+        "handSize 16 should not be greater than 60",
+    ]),
+    (r.RESOURCECLAIMTEMPLATES, "{spec: {metadata: {name: a}, spec: {devices: {requests: [{name: gpu, exactly: "
+                               "{deviceClassName: gpu, tolerations: [{key: hot, value: 'yes'}]}}]}}}}", [
+        "spec.metadata.name: Forbidden: cannot be set",
+    ]),
+    (r.DEVICETAINTRULES, "{spec: {deviceSelector: {pool: ''}, taint: {key: hot}}}", [
+        "spec.deviceSelector.pool: Required value", "spec.taint.effect: Required value",
     ]),
     # storage
     (r.STORAGECLASSES, "{provisioner: a.b, parameters: {'': x}, allowedTopologies: [{matchLabelExpressions: [{key: a, "
@@ -264,3 +278,21 @@ def test_definitions_with_formats_that_nothing_checks_are_warned_of() -> None:
     definition = {"kind": "CustomResourceDefinition", "metadata": {}, "spec": {"versions": [version]}}
     assert warnings_of(definition) == ['unrecognized format "colour"']
     assert warnings_of(definition, definition) == []
+
+
+def test_an_autoscaler_that_was_stored_without_the_group_of_its_target_can_be_changed() -> None:
+    kind = r.HORIZONTALPODAUTOSCALERS
+    old = obj(kind, "{spec: {maxReplicas: 2, scaleTargetRef: {kind: Deployment, name: web}}}")
+    assert validate_update(kind, put(old, "spec", "maxReplicas", value=3), old) == []
+    other = put(old, "spec", "scaleTargetRef", "apiVersion", value="v1")
+    assert [cause.field for cause in validate_update(kind, other, old)] == ["spec.scaleTargetRef.apiVersion"]
+
+
+def test_a_new_allocation_must_name_requests_of_its_claim_and_whole_devices() -> None:
+    old = obj(r.RESOURCECLAIMS, "{spec: {devices: {requests: [{name: gpu, exactly: {deviceClassName: gpu}}]}}}")
+    good = {"request": "gpu", "driver": "example.com", "pool": "rack/one", "device": "gpu-0"}
+    results = [good, {**good, "request": "nic"}, {**good, "pool": ""}]
+    new = put(old, "status", "allocation", "devices", "results", value=results)
+    assert [cause.field for cause in validate_status(r.RESOURCECLAIMS, new, old)] == [
+        "status.allocation.devices.results[1].request", "status.allocation.devices.results[2].pool",
+    ]

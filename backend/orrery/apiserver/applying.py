@@ -23,6 +23,7 @@ from orrery.machinery.definitions import Schema, field_schema
 from orrery.machinery.go_json import compact_json
 from orrery.machinery.managed_fields import APPLY, BEFORE, UPDATE, Conflict
 from orrery.machinery.objects import Document, annotations_of, drop, meta, name_of, put, uid_of
+from orrery.machinery.strategy import ALL_METADATA
 from orrery.machinery.wire import ApiResponse, StatusError
 
 MEDIA_TYPE = "application/apply-patch+yaml"
@@ -44,6 +45,9 @@ async def apply(exchange: Exchange) -> ApiResponse:
     version = meta(wanted).get("resourceVersion", "")
     if exchange.info.subresource in _OF_STATUS:
         fields = {"f:status": field_sets.fields_in(wanted.get("status"), field_schema(schema, "status"))}
+        kept = exchange.strategy.kept_by_status
+        if metadata := {key: value for key, value in meta(wanted).items() if key in ALL_METADATA and key not in kept}:
+            fields |= field_sets.owned({"metadata": metadata}, schema)
     else:
         fields = field_sets.owned(wanted, schema)
     now = exchange.server.process.timestamp()

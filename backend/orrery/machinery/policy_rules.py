@@ -12,7 +12,7 @@ from orrery.machinery.cel.types import DYN, RESERVED, CelType, object_of
 from orrery.machinery.columns import AGE, NAME, UNSET, Cells, Column, age
 from orrery.machinery.defaults import part_of, set_defaults
 from orrery.machinery.objects import Document, dig, name_of
-from orrery.machinery.strategy import Strategy
+from orrery.machinery.strategy import ALL_METADATA, Strategy
 from orrery.machinery.validation import names
 from orrery.machinery.validation.causes import by_rule, duplicate, forbidden, invalid, named, not_supported, required
 from orrery.machinery.validation.placement import label_selector
@@ -32,6 +32,7 @@ class PolicyStrategy(Strategy):
 
     generation_of = ("spec",)
     unconditional_update = False
+    kept_by_status = ALL_METADATA
 
 
 def policy_defaults(policy: Document) -> None:

@@ -16,6 +16,8 @@ from orrery.machinery.wire import StatusCause
 if TYPE_CHECKING:
     from orrery.machinery.resource import Resource
 
+ALL_METADATA = ("labels", "annotations", "finalizers", "ownerReferences")  # that clients can change
+
 
 class Strategy:
     """The strategy of most kinds.
@@ -26,6 +28,7 @@ class Strategy:
     ``expires``: the API server deletes the object after its ``event_ttl_s``.
     ``changes_first``: an answer names forbidden changes before the other errors of the new version.
     ``orphans``: a deletion that names no propagation policy keeps what the object owns; ``orphan_warning`` says so.
+    ``kept_by_status``: the metadata that a write to ``status`` cannot change.
     """
 
     generation_of: tuple[str, ...] = ()
@@ -37,6 +40,7 @@ class Strategy:
     changes_first = False
     orphans = False
     orphan_warning = ""
+    kept_by_status: tuple[str, ...] = ()
 
     def __init__(self, resource: Resource) -> None:
         self.resource = resource
@@ -80,9 +84,9 @@ class Strategy:
         return new
 
     def prepare_for_status(self, new: Document, old: Document) -> Document:
-        """The new version for a write to ``status``: all other fields, labels and owners too, stay as they were."""
+        """The new version for a write to ``status``: the spec and ``kept_by_status`` stay as they were."""
         metadata = {**meta(new)}
-        for field in ("labels", "ownerReferences"):
+        for field in self.kept_by_status:
             if field in meta(old):
                 metadata[field] = meta(old)[field]
             else:

@@ -27,7 +27,7 @@ PEOPLE: dict[str, Rules] = {
     ),
     "system:public-info-viewer": (paths("get", HEALTH),),
     "system:monitoring": (
-        paths("get", "/healthz /healthz/* /livez /livez/* /metrics /metrics/slis /readyz /readyz/*"),
+        paths("get", "/flagz /healthz /healthz/* /livez /livez/* /metrics /metrics/slis /readyz /readyz/* /statusz"),
         rule("get", "nodes/metrics"),
     ),
     "system:service-account-issuer-discovery": (

@@ -7,7 +7,7 @@ from typing import Any
 
 from orrery.machinery.custom.ratcheting import is_kept
 from orrery.machinery.objects import Document, drop, meta
-from orrery.machinery.strategy import Strategy
+from orrery.machinery.strategy import ALL_METADATA, Strategy
 from orrery.machinery.validation import metadata
 from orrery.machinery.wire import StatusCause
 
@@ -16,6 +16,7 @@ class CustomStrategy(Strategy):
     """The generation rises with every change outside of metadata and, if it is a subresource, the status."""
 
     unconditional_update = False
+    kept_by_status = ALL_METADATA
 
     def prepare_for_create(self, obj: Document) -> Document:
         obj = drop(obj, "status") if self.has_status else obj

@@ -10,7 +10,7 @@ from orrery.machinery.columns import AGE, NAME, Cells, Column, age
 from orrery.machinery.defaults import set_defaults
 from orrery.machinery.objects import Document, dig, find_condition, name_of
 from orrery.machinery.resource import Resource, status_of
-from orrery.machinery.strategy import Strategy
+from orrery.machinery.strategy import ALL_METADATA, Strategy
 from orrery.machinery.validation import names
 from orrery.machinery.validation.causes import invalid, not_supported, required
 from orrery.machinery.wire import StatusCause
@@ -78,6 +78,7 @@ class ApiServiceStrategy(Strategy):
     """A group and version that the API server itself serves is available at once."""
 
     unconditional_update = False
+    kept_by_status = ALL_METADATA
 
     def initial_status(self, obj: Document) -> Document:
         return super().initial_status(obj) if _is_remote(obj) else _available(obj)

@@ -100,6 +100,7 @@ class DeploymentStrategy(Strategy):
     """A change of the spec or of the annotations raises the generation."""
 
     generation_of = ("spec", "metadata.annotations")
+    kept_by_status = ("labels",)
 
 
 DEPLOYMENTS = Resource(

@@ -10,7 +10,7 @@ from orrery.machinery.defaults import part_of, set_defaults
 from orrery.machinery.flow_control import EXEMPT, FLOW_SCHEMAS, fixed_spec
 from orrery.machinery.objects import Document, dig, find_condition, name_of
 from orrery.machinery.resource import Resource, status_of
-from orrery.machinery.strategy import Strategy
+from orrery.machinery.strategy import ALL_METADATA, Strategy
 from orrery.machinery.validation import names, statuses
 from orrery.machinery.validation.causes import by_rule, forbidden, invalid, not_supported, required
 from orrery.machinery.wire import StatusCause
@@ -178,6 +178,7 @@ class FlowSchemaStrategy(Strategy):
     """A change of the spec raises the generation."""
 
     generation_of = ("spec",)
+    kept_by_status = ALL_METADATA
 
 
 FLOWSCHEMAS = Resource(

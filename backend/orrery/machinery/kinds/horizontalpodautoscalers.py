@@ -60,7 +60,8 @@ def _validate(obj: Object) -> list[StatusCause]:
         causes.append(invalid("spec.maxReplicas", most, "must be greater than or equal to 1"))
     if most < least:
         causes.append(invalid("spec.maxReplicas", most, "must be greater than or equal to `minReplicas`"))
-    causes += metrics.referenced(spec.get("scaleTargetRef") or {}, "spec.scaleTargetRef")
+    target = spec.get("scaleTargetRef") or {}
+    causes += metrics.referenced(target, "spec.scaleTargetRef", core=target.get("kind") == "ReplicationController")
     causes += metrics.listed(spec.get("metrics") or (), "spec.metrics", SOURCES)
     if spec.get("minReplicas") == 0 and not any(one.get("type") in _COUNTED_WITHOUT_PODS for one in spec["metrics"]):
         detail = "must specify at least one Object or External metric to support scaling to zero replicas"

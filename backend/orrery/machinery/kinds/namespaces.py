@@ -18,12 +18,13 @@ from orrery.machinery.validation.metadata import finalizer
 from orrery.machinery.wire import StatusCause
 
 FINALIZER = "kubernetes"
+_NAME_LABEL = "kubernetes.io/metadata.name"
 
 
 def _fill_defaults(namespace: Document) -> None:
     name = part_of(namespace, "metadata").get("name")
     if name:
-        part_of(namespace["metadata"], "labels")["kubernetes.io/metadata.name"] = name
+        part_of(namespace["metadata"], "labels")[_NAME_LABEL] = name
     set_defaults(part_of(namespace, "status"), phase="Active")
 
 
@@ -60,6 +61,10 @@ class NamespaceStrategy(Strategy):
     def prepare_for_update(self, new: Document, old: Document) -> Document:
         new = super().prepare_for_update(new, old)
         return {**new, "spec": old["spec"]} if "spec" in old else drop(new, "spec")
+
+    def prepare_for_status(self, new: Document, old: Document) -> Document:
+        """Policies select namespaces by the label with their name, so it cannot be changed."""
+        return put(super().prepare_for_status(new, old), "metadata", "labels", _NAME_LABEL, value=name_of(old))
 
     def mark_deleted(self, obj: Document, now: str) -> Document:
         return put(obj, "status", "phase", value="Terminating")

@@ -14,7 +14,7 @@ from orrery.machinery.objects import Document, conditions_of, dig, drop, name_of
 from orrery.machinery.pki import x509
 from orrery.machinery.pki.der import Malformed
 from orrery.machinery.resource import Resource, status_of
-from orrery.machinery.strategy import Strategy
+from orrery.machinery.strategy import ALL_METADATA, Strategy
 from orrery.machinery.validation import names
 from orrery.machinery.validation.causes import invalid, not_supported, too_long, unchanged
 from orrery.machinery.validation.metadata import user_annotations
@@ -92,6 +92,8 @@ _COLUMNS = (
 
 class PodCertificateStrategy(Strategy):
     """A request is answered once."""
+
+    kept_by_status = ALL_METADATA
 
     def check_status(self, new: Document, old: Document) -> list[StatusCause]:
         causes, conditions = super().check_status(new, old), conditions_of(new)

@@ -198,6 +198,7 @@ class PodStrategy(Strategy):
 
     generation_of = ("spec",)
     returns_deleted = True
+    kept_by_status = ("ownerReferences",)
 
     def prepare_for_create(self, obj: Document) -> Document:
         return super().prepare_for_create(pod_specs.with_shared(with_label_keys(_with_whole(obj))))

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from math import comb, log2
+from math import log2
 from typing import Any
 
 from orrery.machinery.columns import AGE, NAME, NONE, Cells, Column, age
@@ -11,7 +11,7 @@ from orrery.machinery.defaults import set_defaults
 from orrery.machinery.flow_control import EXEMPT, PRIORITY_LEVELS, fixed_spec
 from orrery.machinery.objects import Document, dig, drop, name_of
 from orrery.machinery.resource import Resource, status_of
-from orrery.machinery.strategy import Strategy
+from orrery.machinery.strategy import ALL_METADATA, Strategy
 from orrery.machinery.validation import statuses
 from orrery.machinery.validation.causes import forbidden, invalid, required
 from orrery.machinery.validation.pod_fields import choice
@@ -107,24 +107,14 @@ def _queuing(queuing: Fields, path: str) -> list[StatusCause]:
     queues, hand = queuing.get("queues", 0), queuing.get("handSize", 0)
     if queues > _MAX_QUEUES:
         causes.append(invalid(f"{path}.queues", queues, f"must not be greater than {_MAX_QUEUES}"))
-    elif hand > queues:
+    if hand > max(queues, 0):
         causes.append(invalid(f"{path}.handSize", hand, f"should not be greater than queues ({queues})"))
-    elif not causes and _entropy_bits(queues, hand) > _HASH_BITS:
+    elif hand > 0 and hand * log2(queues) > _HASH_BITS:
         detail = (
             f"required entropy bits of deckSize {queues} and handSize {hand} should not be greater than {_HASH_BITS}"
         )
         causes.append(invalid(f"{path}.handSize", hand, detail))
     return causes
-
-
-def _entropy_bits(queues: int, hand: int) -> int:
-    """How many bits choose a hand of queues in some order."""
-    if hand * log2(queues - hand + 1 or 1) > _HASH_BITS:  # at least that many, and no huge numbers are computed
-        return _HASH_BITS + 1
-    ordered = comb(queues, hand)
-    for factor in range(2, hand + 1):
-        ordered *= factor
-    return (ordered - 1).bit_length()
 
 
 def _cells(level: Fields, now_s: int) -> Cells:
@@ -150,6 +140,7 @@ class PriorityLevelStrategy(Strategy):
     """A change of the spec raises the generation."""
 
     generation_of = ("spec",)
+    kept_by_status = ALL_METADATA
 
 
 PRIORITYLEVELCONFIGURATIONS = Resource(

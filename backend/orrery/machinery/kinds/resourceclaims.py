@@ -9,8 +9,9 @@ from orrery.machinery.columns import AGE, NAME, Cells, Column, age
 from orrery.machinery.defaults import set_defaults
 from orrery.machinery.objects import Document, dig, is_deleting, name_of
 from orrery.machinery.resource import Resource, status_of
+from orrery.machinery.strategy import ALL_METADATA, Strategy
 from orrery.machinery.validation.causes import forbidden, required, unchanged
-from orrery.machinery.validation.devices import claim_spec, each
+from orrery.machinery.validation.devices import allocation, claim_spec, each
 from orrery.machinery.wire import StatusCause
 
 _MAX_USERS = 256
@@ -28,6 +29,8 @@ def fill_claim_spec(spec: Document) -> None:
                 set_defaults(one, allocationMode="ExactCount")
                 if one["allocationMode"] == "ExactCount":
                     set_defaults(one, count=1)
+                for toleration in one.get("tolerations") or ():
+                    set_defaults(toleration, operator="Equal")
 
 
 def _validate(obj: Mapping[str, Any]) -> list[StatusCause]:
@@ -55,6 +58,8 @@ def _validate_status(new: Mapping[str, Any], old: Mapping[str, Any]) -> list[Sta
         causes.append(forbidden(path, detail))
     if status.get("allocation") is not None and dig(old, "status", "allocation") is not None:
         causes += unchanged(new, old, "status.allocation")
+    elif status.get("allocation") is not None:
+        causes += allocation(status["allocation"], "status.allocation", new.get("spec") or {})
     return causes
 
 
@@ -68,6 +73,12 @@ def state(claim: Mapping[str, Any]) -> str:
 
 def _cells(claim: Mapping[str, Any], now_s: int) -> Cells:
     return [name_of(claim), state(claim), age(claim, now_s)]
+
+
+class ResourceClaimStrategy(Strategy):
+    """A write to the status changes nothing else."""
+
+    kept_by_status = ALL_METADATA
 
 
 RESOURCECLAIMS = Resource(
@@ -84,4 +95,5 @@ RESOURCECLAIMS = Resource(
     validate_update=validate_same_spec,
     columns=(NAME, Column("State", "Whether devices are allocated, and reserved for a Pod."), AGE),
     cells=_cells,
+    strategy=ResourceClaimStrategy,
 )

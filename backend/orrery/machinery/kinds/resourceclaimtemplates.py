@@ -9,6 +9,7 @@ from orrery.machinery.kinds.resourceclaims import fill_claim_spec, validate_same
 from orrery.machinery.objects import Document, dig
 from orrery.machinery.resource import Resource
 from orrery.machinery.validation.devices import claim_spec
+from orrery.machinery.validation.metadata import of_template
 from orrery.machinery.wire import StatusCause
 
 
@@ -17,7 +18,8 @@ def _fill_defaults(template: Document) -> None:
 
 
 def _validate(obj: Mapping[str, Any]) -> list[StatusCause]:
-    return claim_spec(dig(obj, "spec", "spec", default={}), "spec.spec")
+    causes = of_template(dig(obj, "spec", "metadata", default={}), "spec.metadata")
+    return causes + claim_spec(dig(obj, "spec", "spec", default={}), "spec.spec")
 
 
 RESOURCECLAIMTEMPLATES = Resource(

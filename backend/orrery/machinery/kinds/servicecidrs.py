@@ -8,7 +8,7 @@ from typing import Any
 from orrery.machinery.columns import AGE, NAME, Cells, Column, age
 from orrery.machinery.objects import Document, dig, meta, name_of
 from orrery.machinery.resource import Resource, status_of
-from orrery.machinery.strategy import Strategy
+from orrery.machinery.strategy import ALL_METADATA, Strategy
 from orrery.machinery.validation import addresses
 from orrery.machinery.validation.causes import IMMUTABLE, by_rule, invalid, required
 from orrery.machinery.wire import StatusCause
@@ -48,6 +48,7 @@ class CidrStrategy(Strategy):
     """ServiceCIDRs, which are ready as soon as they exist: the API servers read them from their watch cache."""
 
     generation_of = ("spec",)
+    kept_by_status = ALL_METADATA
 
     def initial_status(self, obj: Document) -> Document:
         ready = {

@@ -8,7 +8,7 @@ from typing import Any
 from orrery.machinery.columns import NAME, Column
 from orrery.machinery.objects import Document, condition_is_true, conditions_of, dig, name_of
 from orrery.machinery.resource import Resource, status_of
-from orrery.machinery.strategy import Strategy
+from orrery.machinery.strategy import ALL_METADATA, Strategy
 from orrery.machinery.validation import names
 from orrery.machinery.validation.causes import IMMUTABLE, invalid, required, unchanged
 from orrery.machinery.wire import StatusCause
@@ -37,6 +37,8 @@ def _validate_update(new: Mapping[str, Any], old: Mapping[str, Any]) -> list[Sta
 
 class MigrationStrategy(Strategy):
     """Validates status updates: a migration that has ended cannot change its result."""
+
+    kept_by_status = ALL_METADATA
 
     def check_status(self, new: Document, old: Document) -> list[StatusCause]:
         causes, conditions = super().check_status(new, old), conditions_of(new)

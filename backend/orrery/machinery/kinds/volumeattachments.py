@@ -8,6 +8,7 @@ from typing import Any
 from orrery.machinery.columns import AGE, NAME, Cells, Column, age
 from orrery.machinery.objects import dig, name_of
 from orrery.machinery.resource import Resource, status_of
+from orrery.machinery.strategy import ALL_METADATA, Strategy
 from orrery.machinery.validation import names
 from orrery.machinery.validation.causes import by_rule, forbidden, invalid, required, too_long, unchanged
 from orrery.machinery.validation.volume_sources import driver_name
@@ -73,6 +74,12 @@ _COLUMNS = (
 )
 
 
+class AttachmentStrategy(Strategy):
+    """A write to the status changes nothing else."""
+
+    kept_by_status = ALL_METADATA
+
+
 VOLUMEATTACHMENTS = Resource(
     group="storage.k8s.io",
     version="v1",
@@ -86,4 +93,5 @@ VOLUMEATTACHMENTS = Resource(
     validate_update=_validate_update,
     columns=_COLUMNS,
     cells=_cells,
+    strategy=AttachmentStrategy,
 )

@@ -70,7 +70,7 @@ def validate_parts(
 
 def validate_status(resource: Resource, new: Mapping[str, Any], old: Mapping[str, Any]) -> list[StatusCause]:
     """The checks of a write that changes only the status."""
-    check, causes = resource.validate_status, metadata.on_update(new, old)
+    check, causes = resource.validate_status, metadata.on_update(new, old) + metadata.changed(resource, new, old)
     if check is None:
         return causes
     return causes + without_tolerated(resource, check(new, old), new, old, lambda stored: check(stored, stored))

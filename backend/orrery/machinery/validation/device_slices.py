@@ -9,7 +9,7 @@ from typing import Any
 from orrery.machinery import quantity
 from orrery.machinery.validation import names
 from orrery.machinery.validation.causes import by_rule, forbidden, invalid, named, required, too_long, unchanged
-from orrery.machinery.validation.devices import driver, each, qualified_name, repeated, taint
+from orrery.machinery.validation.devices import driver, each, pool_name, qualified_name, repeated, taint
 from orrery.machinery.validation.placement import node_selector
 from orrery.machinery.wire import StatusCause
 
@@ -26,7 +26,7 @@ _NOT_OF_DEVICE = (
     "ResourceSlice spec"
 )
 _MAX_DEVICES, _MAX_SHARED = 128, 64
-_MAX_ATTRIBUTES, _VALUE_LONGEST, _POOL_LONGEST = 32, 64, 253
+_MAX_ATTRIBUTES, _VALUE_LONGEST = 32, 64
 _MAX_COUNTER_SETS, _MAX_CONSUMED, _MAX_COUNTERS = 8, 2, 32
 _MAX_TAINTS, _MAX_CONDITIONS, _MAX_AMOUNTS = 16, 4, 10
 _VERSION = re.compile(
@@ -68,10 +68,7 @@ def changes(new: Fields, old: Fields) -> list[StatusCause]:
 
 def _pool(pool: Fields) -> list[StatusCause]:
     name, count, generation = pool.get("name") or "", pool.get("resourceSliceCount", 0), pool.get("generation", 0)
-    causes = [] if name else [required("spec.pool.name")]
-    causes += [too_long("spec.pool.name", _POOL_LONGEST)] if len(name) > _POOL_LONGEST else []
-    for part in name.split("/") if name else ():
-        causes += by_rule("spec.pool.name", part, names.subdomain)
+    causes = pool_name(name, "spec.pool.name")
     if count <= 0:
         causes.append(invalid("spec.pool.resourceSliceCount", count, "must be greater than zero"))
     if generation < 0:

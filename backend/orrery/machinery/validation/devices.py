@@ -22,6 +22,7 @@ from orrery.machinery.validation.causes import (
     too_long,
     too_many,
 )
+from orrery.machinery.validation.placement import node_selector
 from orrery.machinery.validation.pod_fields import choice
 from orrery.machinery.wire import StatusCause
 
@@ -34,6 +35,7 @@ Check = Callable[[Any, str], list[StatusCause]]
 _MAX = 32  # requests, selectors, constraints, configurations
 _EXPRESSION_LONGEST = 10 * 1024
 _DRIVER_LONGEST, _ATTRIBUTE_LONGEST, _IDENTIFIER_LONGEST = 63, 64, 32
+_POOL_LONGEST = 253
 _COST_LIMIT = 1_000_000
 _MAX_TOLERATIONS = 16
 TAINT_EFFECTS = ("NoExecute", "NoSchedule", "None")
@@ -62,13 +64,7 @@ def repeated(values: Sequence[Any], path: str) -> list[StatusCause]:
 def claim_spec(spec: Fields, path: str) -> list[StatusCause]:
     """The spec of a ResourceClaim or of its template."""
     devices, path = spec.get("devices") or {}, f"{path}.devices"
-    requests = devices.get("requests") or ()
-    known = [request.get("name") for request in requests]
-    known += [
-        f"{request.get('name')}/{inner.get('name')}"
-        for request in requests
-        for inner in request.get("firstAvailable") or ()
-    ]
+    requests, known = devices.get("requests") or (), _request_names(spec)
 
     def constraint(one: Fields, at: str) -> list[StatusCause]:
         causes = _references(one, at, known)
@@ -85,14 +81,44 @@ def claim_spec(spec: Fields, path: str) -> list[StatusCause]:
     return causes + each(devices.get("config"), f"{path}.config", _MAX, configuration)
 
 
-def _references(one: Fields, path: str, known: Sequence[Any]) -> list[StatusCause]:
-    def reference(name: str, at: str) -> list[StatusCause]:
-        parts = name.split("/") if name.count("/") < 2 else ()
-        causes = [cause for part in parts for cause in by_rule(at, part, names.label)]
-        return causes if name in known else [*causes, invalid(at, name, _REFERENCE)]
+def allocation(given: Fields, path: str, spec: Fields) -> list[StatusCause]:
+    """The devices that were chosen for a claim with this spec."""
+    devices, known = given.get("devices") or {}, _request_names(spec)
 
-    listed = one.get("requests") or ()
-    return each(listed, f"{path}.requests", _MAX, reference) + repeated(listed, f"{path}.requests")
+    def result(one: Fields, at: str) -> list[StatusCause]:
+        causes = _reference(one.get("request") or "", f"{at}.request", known)
+        causes += driver(one.get("driver") or "", f"{at}.driver") + pool_name(one.get("pool") or "", f"{at}.pool")
+        return causes + by_rule(f"{at}.device", one.get("device") or "", names.label)
+
+    def configuration(one: Fields, at: str) -> list[StatusCause]:
+        causes = choice(one.get("source") or "", ("FromClaim", "FromClass"), f"{at}.source")
+        return causes + _references(one, at, known) + device_configuration(one, at)
+
+    causes = each(devices.get("results"), f"{path}.devices.results", _MAX, result)
+    causes += each(devices.get("config"), f"{path}.devices.config", 2 * _MAX, configuration)
+    nodes = given.get("nodeSelector")
+    return causes if nodes is None else causes + node_selector(nodes, f"{path}.nodeSelector")
+
+
+def _request_names(spec: Fields) -> list[Any]:
+    """The names of a claim's requests and of their alternatives."""
+    requests = (spec.get("devices") or {}).get("requests") or ()
+    return [request.get("name") for request in requests] + [
+        f"{request.get('name')}/{inner.get('name')}"
+        for request in requests
+        for inner in request.get("firstAvailable") or ()
+    ]
+
+
+def _references(one: Fields, path: str, known: Sequence[Any]) -> list[StatusCause]:
+    listed, path = one.get("requests") or (), f"{path}.requests"
+    return each(listed, path, _MAX, lambda name, at: _reference(name, at, known)) + repeated(listed, path)
+
+
+def _reference(name: str, path: str, known: Sequence[Any]) -> list[StatusCause]:
+    parts = name.split("/") if name.count("/") < 2 else ()
+    causes = [cause for part in parts for cause in by_rule(path, part, names.label)]
+    return causes if name in known else [*causes, invalid(path, name, _REFERENCE)]
 
 
 def _request(request: Fields, path: str) -> list[StatusCause]:
@@ -229,3 +255,11 @@ def driver(name: str, path: str) -> list[StatusCause]:
         return [required(path)]
     causes = [too_long(path, _DRIVER_LONGEST)] if len(name) > _DRIVER_LONGEST else []
     return causes + [invalid(path, name, problem) for problem in names.subdomain(name.lower())]
+
+
+def pool_name(name: str, path: str) -> list[StatusCause]:
+    """The name of a pool: subdomains, separated by slashes."""
+    if not name:
+        return [required(path)]
+    causes = [too_long(path, _POOL_LONGEST)] if len(name) > _POOL_LONGEST else []
+    return causes + [cause for part in name.split("/") for cause in by_rule(path, part, names.subdomain)]

@@ -16,6 +16,7 @@ if TYPE_CHECKING:
 _ANNOTATIONS_LIMIT_BYTES = 256 * 1024
 _ORPHAN, _FOREGROUND = "orphan", "foregroundDeletion"
 _LOOSE_GROUPS = ("apiextensions.k8s.io", "apiregistration.k8s.io")  # served by servers of their own
+_TEMPLATE_METADATA = ("annotations", "labels")
 _OWN_FINALIZERS = ("kubernetes", _ORPHAN, _FOREGROUND)
 
 
@@ -41,6 +42,18 @@ def on_create(resource: Resource, obj: Mapping[str, Any]) -> list[StatusCause]:
             causes += [invalid("metadata.namespace", namespace, problem) for problem in problems]
     elif metadata.get("namespace"):
         causes.append(forbidden("metadata.namespace", "not allowed on this type"))
+    return _changeable(resource, metadata, causes)
+
+
+def changed(resource: Resource, new: Mapping[str, Any], old: Mapping[str, Any]) -> list[StatusCause]:
+    """The metadata that a write to a subresource changes."""
+    stored = meta(old)
+    different = {field: value for field, value in meta(new).items() if value != stored.get(field)}
+    return _changeable(resource, different, []) if different else []
+
+
+def _changeable(resource: Resource, metadata: Mapping[str, Any], causes: list[StatusCause]) -> list[StatusCause]:
+    """Adds the errors of labels, annotations, owners and finalizers to ``causes``."""
     causes += names.labels("metadata.labels", metadata.get("labels"))
     if annotations := metadata.get("annotations"):
         causes += annotation_causes(annotations, "metadata.annotations")
@@ -79,6 +92,16 @@ def annotation_causes(given: Mapping[str, str], field: str) -> list[StatusCause]
         causes += [invalid(field, key, problem) for problem in names.qualified(key.lower())]
         size_bytes += len(key.encode()) + len(value.encode())
     return [*causes, too_long(field, _ANNOTATIONS_LIMIT_BYTES)] if size_bytes > _ANNOTATIONS_LIMIT_BYTES else causes
+
+
+def of_template(metadata: Mapping[str, Any], path: str) -> list[StatusCause]:
+    """The metadata in the template of a claim: only labels and annotations."""
+    causes = annotation_causes(metadata.get("annotations") or {}, f"{path}.annotations")
+    causes += names.labels(f"{path}.labels", metadata.get("labels"))
+    return causes + [
+        forbidden(f"{path}.{field}", "cannot be set")
+        for field, value in metadata.items() if value and field not in _TEMPLATE_METADATA
+    ]  # fmt: skip
 
 
 def user_annotations(given: Mapping[str, str], field: str) -> list[StatusCause]:

@@ -17,13 +17,15 @@ _TARGETS = ("Utilization", "Value", "AverageValue")
 _ORDER = ("Object", "External", "Pods", "Resource", "ContainerResource")
 
 
-def referenced(reference: Fields, path: str) -> Iterator[StatusCause]:
-    """The object that is scaled or measured."""
+def referenced(reference: Fields, path: str, *, core: bool = True) -> Iterator[StatusCause]:
+    """The object that is scaled or measured. ``core``: it may be of the group without a name."""
     for field in ("kind", "name"):
         yield from named(f"{path}.{field}", reference.get(field) or "", names.path_segment)
     version = reference.get("apiVersion") or ""
     if version.count("/") > 1:
         yield invalid(f"{path}.apiVersion", version, f"unexpected GroupVersion string: {version}")
+    elif not core and not version.rpartition("/")[0]:
+        yield invalid(f"{path}.apiVersion", version, "apiVersion must specify API group")
 
 
 def listed(metrics: Sequence[Fields], path: str, sources: Mapping[str, str]) -> Iterator[StatusCause]:

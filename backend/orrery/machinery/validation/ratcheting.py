@@ -65,6 +65,7 @@ _BY_KIND: dict[str, tuple[Tolerated, ...]] = {
     ),
     "persistentvolumes": (_kind_of(rf"^spec\.nodeAffinity\..*{_LABEL_VALUE}"),),
     "persistentvolumeclaims": (_SELECTOR, _same(r"^spec\.dataSource(Ref)?\.apiGroup")),
+    "horizontalpodautoscalers.autoscaling": (_same(r"^spec\.scaleTargetRef\.apiVersion"),),
     "poddisruptionbudgets.policy": (_SELECTOR,),
     "networkpolicies.networking.k8s.io": (_kind_of(rf"Selector\..*{_LABEL_VALUE}", r"^spec\.podSelector"),),
     "ingresses.networking.k8s.io": (_kind_of(r"^spec\.tls\[\d+\]\.secretName"),),

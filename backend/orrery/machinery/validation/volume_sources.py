@@ -18,7 +18,7 @@ from orrery.machinery.validation.causes import (
     required,
     too_long,
 )
-from orrery.machinery.validation.metadata import annotation_causes
+from orrery.machinery.validation.metadata import of_template
 from orrery.machinery.validation.pod_fields import PULL_POLICIES, choice
 from orrery.machinery.validation.projected_files import downward, items, projected, relative_path
 from orrery.machinery.validation.references import no_backsteps
@@ -50,7 +50,6 @@ _PORTAL_DETAIL = (
     "Total length of <volume name>:<iscsi.targetPortal> must be under 64 characters if iscsi.initiatorName is "
     "specified."
 )
-_TEMPLATE_METADATA = ("annotations", "labels")
 _SHOWN = {"gcePersistentDisk": "persistentDisk"}  # in errors
 _SHOWN_AS_OTHER = {"cephfs": "cephFS", "downwardAPI": "downwarAPI"}
 _OWN_DOMAINS = (".kubernetes.io", ".k8s.io")
@@ -114,13 +113,7 @@ def _ephemeral(given: Source, path: str) -> list[StatusCause]:
     template, where = given.get("volumeClaimTemplate"), f"{path}.volumeClaimTemplate"
     if template is None:
         return [required(where)]
-    metadata = template.get("metadata") or {}
-    causes = annotation_causes(metadata.get("annotations") or {}, f"{where}.metadata.annotations")
-    causes += names.labels(f"{where}.metadata.labels", metadata.get("labels"))
-    causes += [
-        forbidden(f"{where}.metadata.{field}", "cannot be set")
-        for field, value in metadata.items() if value and field not in _TEMPLATE_METADATA
-    ]  # fmt: skip
+    causes = of_template(template.get("metadata") or {}, f"{where}.metadata")
     return causes + claim_spec(template.get("spec") or {}, f"{where}.spec")
 
 
