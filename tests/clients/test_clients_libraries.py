@@ -104,8 +104,9 @@ def test_kr8s_finds_and_changes_objects(client: Client, server: LiveServer) -> N
 
 def test_kr8s_forwards_a_port(server: LiveServer) -> None:
     server.real_time(5)
-    pod = Pod.gen(name="forwarded", image="nginx:1.27")
-    pod.api = kr8s.api(kubeconfig=str(server.kubeconfig))
+    container = {"name": "web", "image": "nginx:1.27", "readinessProbe": {"tcpSocket": {"port": 80}}}
+    manifest = {"metadata": {"name": "forwarded"}, "spec": {"containers": [container]}}
+    pod = Pod(manifest, api=kr8s.api(kubeconfig=str(server.kubeconfig)))
     pod.create()
     pod.wait("condition=Ready", timeout=60)
     with pod.portforward(80, free_port()) as port, urlopen(f"http://127.0.0.1:{port}", timeout=30) as answer:
