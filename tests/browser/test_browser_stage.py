@@ -90,6 +90,14 @@ def test_a_small_screen_shows_the_whole_decision_and_leads_to_the_rules_of_a_pro
     stage.part("proxy-costs").wait_for()
 
 
+def test_the_first_screen_names_pods_numbers_and_zones(stage: Stage) -> None:
+    stage.open()
+    names = stage.page.locator("[data-testid^='pod-coredns'] .clip")
+    stage.wait("CoreDNS is named", lambda: names.all_inner_texts() == ["coredns", "coredns"])
+    assert re.search(r"requests\s+\d+", stage.text("component-cp-1/kube-apiserver"))
+    assert stage.text("place-worker-4") == "zone-b"
+
+
 def test_the_panel_of_a_node_names_its_zone(stage: Stage) -> None:
     stage.open()
     stage.part("host-worker-4").locator("button.title").click()

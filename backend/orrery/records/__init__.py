@@ -201,6 +201,7 @@ from orrery.records.time import (
 from orrery.records.workloads import (
     ActualState,
     ContainerView,
+    LoadRecord,
     NodeRecord,
     ObjectRecord,
     PodPhase,
@@ -303,6 +304,7 @@ __all__ = [
     "LeaseView",
     "LectureStep",
     "LinkRecord",
+    "LoadRecord",
     "LogEntry",
     "LogPage",
     "LogRow",

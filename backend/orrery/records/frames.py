@@ -28,7 +28,7 @@ from orrery.records.scheduling import (
     SchedulerRecord,
 )
 from orrery.records.time import BranchView, Pace, PlaybackSegment, RunInfo
-from orrery.records.workloads import NodeRecord, ObjectRecord, PodRecord
+from orrery.records.workloads import LoadRecord, NodeRecord, ObjectRecord, PodRecord
 
 Record = Annotated[
     HostRecord
@@ -54,7 +54,8 @@ Record = Annotated[
     | ChaosRecord
     | FaultRecord
     | SettingsRecord
-    | OutageRecord,
+    | OutageRecord
+    | LoadRecord,
     Field(discriminator="type"),
 ]
 

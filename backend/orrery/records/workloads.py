@@ -27,6 +27,15 @@ class NodeRecord(Model):
     pods: int
     images: tuple[str, ...] = ()
     zone: str = ""
+    os: str = ""                # "linux", "windows"
+
+
+class LoadRecord(Model):
+    """curl, wget or load generators keep sending requests."""
+    type: Literal["load"] = "load"
+    id: str = "load"
+    server: str                 # where a recent one went
+    until_ns: int               # the load is over then, unless more requests end
 
 
 class ContainerView(Model):

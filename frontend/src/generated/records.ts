@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 6290cead64d95b0bf439a06cee7994e7e075a516ee3e673b576871814c541cb9
+// schema sha256 6cab0f5b4ba2a5b4c1d1468ec2e79a7e79f5b94da1ef2f5e743460911830980a
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -194,6 +194,7 @@ export interface RecordChange {
         | FaultRecord
         | SettingsRecord
         | OutageRecord
+        | LoadRecord
       )
     | null;
   t_ns: number;
@@ -333,6 +334,7 @@ export interface NodeRecord {
   memory_bytes: number;
   memory_requested_bytes: number;
   name: string;
+  os: string;
   pods: number;
   pods_max: number;
   ready: "True" | "False" | "Unknown";
@@ -1360,6 +1362,18 @@ export interface OutageRecord {
   why: Words;
 }
 /**
+ * curl, wget or load generators keep sending requests.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "LoadRecord".
+ */
+export interface LoadRecord {
+  id: string;
+  server: string;
+  type: "load";
+  until_ns: number;
+}
+/**
  * An important event on the timeline. The page has a sentence for each kind.
  *
  * This interface was referenced by `Records`'s JSON-Schema
@@ -2272,6 +2286,7 @@ export interface RecordSnapshot {
     | FaultRecord
     | SettingsRecord
     | OutageRecord
+    | LoadRecord
   )[];
   run: RunInfo;
   seq: number;

@@ -82,7 +82,7 @@ class Narrator {
     if (next) return this.sayHop(next, ns);
     // Otherwise another sentence would appear briefly between two messages of a flow.
     if (holds && this.saidMs < 2 * readingMs(this.current.text)) return;
-    this.sayRest();
+    this.sayRest(ns);
   }
 
   /** Events since the last call: faults first, then repairs, then the rest. */
@@ -123,8 +123,8 @@ class Narrator {
     this.hop = message;
   }
 
-  private sayRest(): void {
-    const rest = currentSituation(table, store.pace.paused);
+  private sayRest(ns: number): void {
+    const rest = currentSituation(table, store.pace.paused, ns);
     this.say({ text: situationSentence(rest), tone: rest.bad ? 'bad' : 'calm', protocol: null }, null);
   }
 

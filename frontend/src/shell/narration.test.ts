@@ -108,6 +108,13 @@ it('does not show a past event for minutes', () => {
   expect(narration()).toBe('The cluster is idle: only heartbeats and lease renewals.');
 });
 
+it('does not call the cluster idle while clients send requests', () => {
+  tell(1000, { records: [{ type: 'load', id: 'load', server: 'web', until_ns: now + 5000 * MS }], pace: { focus: null } });
+  expect(narration()).toBe('Clients are sending requests, most recently to web.');
+  tell(6000, { pace: { focus: null } });
+  expect(narration()).toBe('The cluster is ready.');
+});
+
 it('reports faults before other events', () => {
   tell(300, { marks: [mark(4, 'no-leader', 'cp-1/etcd'), mark(5, 'pod-running', 'default/web-1')], records: [raft('follower')] });
   expect(narration()).toBe('etcd has no leader: writes must wait.');

@@ -65,8 +65,8 @@ export interface Situation {
   sentence?: Words;
 }
 
-/** What to say while nothing happens: the worst problem, or that the cluster is idle. */
-export function currentSituation(table: Tables, paused: boolean): Situation {
+/** What to say while nothing happens: the worst problem, that clients send requests, or that the cluster is idle. */
+export function currentSituation(table: Tables, paused: boolean, ns: number): Situation {
   const wrong: Omit<Situation, 'bad' | 'more'>[] = [];
   const add = (key: TextKey, subject = '', args = {}) => wrong.push({ key, subject, args });
   if (!hasLeader(table)) add('say.no-leader');
@@ -85,6 +85,8 @@ export function currentSituation(table: Tables, paused: boolean): Situation {
   if (outage) return { key: 'say.quiet', subject: '', args: {}, bad: true, more: 0, sentence: outage.what };
   const [first] = wrong;
   if (first) return { ...first, bad: true, more: wrong.length - 1 };
+  const load = table('load').get('load');
+  if (!paused && load && ns < load.until_ns) return { key: 'say.load', subject: '', args: { server: load.server }, bad: false, more: 0 };
   const used = [...table('object').values()].some((object) => object.resource === 'deployments') || [...table('pod').values()].some((pod) => pod.namespace === 'default');
   return { key: paused ? 'say.paused' : used ? 'say.quiet' : 'say.ready', subject: '', args: {}, bad: false, more: 0 };
 }

@@ -9,7 +9,7 @@
   import HostProblems from './HostProblems.svelte';
   import { justRepaired } from './justRepaired.svelte';
   import { rem } from './units';
-  import type { ComponentBox, HostLook } from './layout';
+  import { CLOUD_MANAGER, type ComponentBox, type HostLook } from './layout';
   import LogStrip from './LogStrip.svelte';
 
   const { box, look, record }: { box: ComponentBox; look: HostLook; record: ComponentRecord } = $props();
@@ -28,11 +28,12 @@
   });
   const hue = $derived(record.name === 'etcd' ? 'var(--violet)' : small ? 'transparent' : 'var(--blue)');
   // So narrow that only the role's icon is shown.
-  const tiny = $derived(box.slim && box.w < (record.leader === null || record.name === 'etcd' ? 132 : 176));
+  const tiny = $derived(box.slim && box.w < (record.leader === null || record.name === 'etcd' ? 132 : record.name === CLOUD_MANAGER ? 240 : 176));
   // So low that the role's icon is in the corner.
   const flat = $derived(record.leader !== null && !box.slim && box.h / box.k < 40);
   const name = $derived.by(() => {
-    if (record.name === 'kube-apiserver' && box.w < (state !== 'running' ? 260 : box.slim ? 152 : 0)) return record.name.replace('kube-', '');
+    if (record.name === 'kube-apiserver' && box.w < (state !== 'running' ? 260 : box.slim ? 152 : 232)) return record.name.replace('kube-', '');
+    if (record.name === CLOUD_MANAGER && box.w < 184) return t('cloud.slim');
     return box.slim && record.name === 'registry' ? t('registry.slim') : componentName(record);
   });
   const address = $derived(store.table('host').get(`host/${record.host}`)?.ip ?? '');
@@ -87,7 +88,7 @@
     <span class="row aligned between min-w-0 gap-8">
       <span class="name clip aligned weight-650 gap-4">{name}</span>
       {#if role}<span class="role inline-aligned min-w-0 nowrap muted gap-4"><Icon name={mark} size={0.95} /><span class:sr={tiny}>{role}</span></span>
-      {:else if record.name === 'kube-apiserver' && !box.slim}<span class="count mono muted">{record.requests}</span>{/if}
+      {:else if record.name === 'kube-apiserver' && !box.slim}<span class="count flex nowrap muted" class:two-lines={box.w < 320}><span>{t('api.requests')}</span> <span class="mono">{record.requests}</span></span>{/if}
     </span>
     {#if look === 'client' || (look === 'outside' && box.w >= 136 && box.h >= 48)}<span class="clip mono muted">{address}</span>{/if}
   {/if}
@@ -118,6 +119,18 @@
 
   .slim .row {
     gap: var(--space-4);
+  }
+
+  .count {
+    align-items: baseline;
+    column-gap: var(--space-4);
+    line-height: 1;
+  }
+
+  .two-lines {
+    flex-direction: column;
+    align-items: flex-end;
+    margin-block: -0.25rem;
   }
 
   .manager {

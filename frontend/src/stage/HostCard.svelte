@@ -31,6 +31,7 @@
   });
   const healed = justRepaired(() => !record.up || unready);
   const mismatch = $derived(worker ? hostMismatch(record, node) : '');
+  const place = $derived([node?.os === 'windows' ? 'Windows' : '', node?.zone ?? ''].filter(Boolean).join(' · '));
 </script>
 
 <div
@@ -71,7 +72,8 @@
     </div>
   {/if}
   <HostProblems host={record} />
-  {#if hidden > 0}<span class="hidden muted absolute on-card">{t('node.more', { count: hidden })}</span>{/if}
+  {#if hidden > 0}<span class="hidden muted absolute on-card">{t('node.more', { count: hidden })}</span>
+  {:else if place}<span class="place clip muted absolute on-card rounded-card" title={place} data-testid="place-{record.name}">{place}</span>{/if}
 </div>
 
 <style>
@@ -102,6 +104,20 @@
 
   .broken .bars {
     opacity: 0.35;
+  }
+
+  /* On the lower edge, so that it takes no room from the Pods. The host's problems need the same edge and come first. */
+  .place {
+    right: 0.75rem;
+    bottom: -0.7rem;
+    max-width: calc(100% - 1.5rem);
+    padding: 0 0.45rem;
+    border: var(--stroke) solid var(--line);
+    line-height: 1.2rem;
+  }
+
+  :global(.ails) ~ .place {
+    display: none;
   }
 
   .hidden {

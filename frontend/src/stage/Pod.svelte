@@ -60,6 +60,9 @@
   {:else if place.size === 'medium'}
     <span class="icon hue"><Icon name={POD_LOOKS[look].icon} size={1.2} /></span>
     <span class="clip weight-600 tight max-w-full">{short.suffix || short.app}</span><span class="sr">{word}</span>
+  {:else if place.size === 'line'}
+    <span class="aligned min-w-0 gap-4"><span class="icon hue"><Icon name={POD_LOOKS[look].icon} size={1} /></span><span class="clip weight-600 tight">{short.app}</span></span>
+    <span class="sr">{short.suffix} {word}</span>
   {:else}
     <span class="icon hue"><Icon name={POD_LOOKS[look].icon} size={place.size === 'small' ? 1.2 : 0.9} /></span>
   {/if}

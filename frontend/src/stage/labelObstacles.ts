@@ -7,7 +7,7 @@ export function labelObstacles(layout: StageLayout, pods: readonly PodPlace[]): 
   for (const host of layout.hosts) {
     const { x, y, w, h, k, look } = host;
     if (look === 'tile') boxes.push({ x, y, w, h });
-    else if (look === 'worker') boxes.push({ x, y, w, h: 112 * k });
+    else if (look === 'worker') boxes.push({ x, y, w, h: 112 * k }, { x, y: y + h - 12 * k, w, h: 24 * k }); // the lower edge names the zone
     else if (look === 'control-plane' || look === 'etcd') boxes.push({ x, y, w, h: TITLE });
   }
   for (const box of layout.components.values()) if (!box.inTile) boxes.push(box);

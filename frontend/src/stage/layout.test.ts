@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { PodRecord } from '../wire';
-import { type Box, fitStage, layoutStage } from './layout';
+import { type Box, CLOUD_MANAGER, fitStage, layoutStage } from './layout';
 import { placeAt, routeOf } from './path';
 import { hasWorkloadPods, placePods, podMismatch, podLook, shortPodName } from './pods';
 import { Router } from './routes';
@@ -51,6 +51,29 @@ describe.each([...ROOMS, LOW_ROOM])('in a window of $w by $h', (room) => {
       const scale = Math.min(room.w / layout.width, room.h / layout.height);
       expect(scale, `${control} control planes, ${workers} workers, ${external} etcd hosts`).toBeGreaterThan(0.999);
     }
+  });
+
+  it.each([1, 3, 5])('with a cloud and %i control planes: each has a card for the cloud controllers, and the cloud covers no line', (control) => {
+    const { hosts, components } = topology(control, 4);
+    const add = (host: string, name: string) => components.push({ ...components[0]!, id: `${host}/${name}`, host, name });
+    hosts.push({ ...hosts.find(({ role }) => role === 'outside')!, name: 'cloud', order: 1 });
+    add('cloud', 'cloud-api');
+    for (const { name, role } of hosts) if (role === 'control-plane') add(name, CLOUD_MANAGER);
+    const layout = fitStage(hosts, components, { ...room, workloadPods: true }, 'far');
+    const cards = [...layout.components.values()].filter((box) => !box.inTile);
+    expect(cards.filter(({ name }) => name === CLOUD_MANAGER)).toHaveLength(control);
+    expect(firstOverlap([...cards, ...layout.podAreas.values()])).toBeUndefined();
+    expect(cards.filter((box) => !inside(box, layout.hosts.find(({ name }) => name === box.host)!))).toEqual([]);
+    const cloud = layout.components.get('cloud/cloud-api')!;
+    expect([...layout.risers.values()].filter((x) => x > cloud.x && x < cloud.x + cloud.w)).toEqual([]);
+  });
+
+  it('leads the messages of a Pod on a control plane past the cards there', () => {
+    const { hosts, components } = topology(3, 4);
+    components.push({ ...components[0]!, id: 'cp-1/coredns', host: 'cp-1', name: 'coredns' });
+    const layout = fitStage(hosts, components, room, 'far');
+    const corners = new Router(layout).toTrunk(layout.components.get('cp-1/coredns')!)!;
+    expect(Math.max(...corners.map(({ x }) => x))).toBeLessThan(layout.components.get('cp-1/etcd')!.x);
   });
 
   it('splits workers into pages before anything gets too small to read', () => {
@@ -215,6 +238,7 @@ describe('Pods', () => {
       expect(wide.height / room.h).toBeLessThan(1.01);
       const { places } = placePods(wide, [own, guest]);
       expect(places.map((place) => place.pod)).toEqual([guest]);
+      expect(places[0]!.size).toBe('line');
       const cards = [...wide.components.values()].filter((box) => box.host === 'cp-1' && !box.inTile);
       expect(cards.filter((box) => overlaps(box, places[0]!))).toEqual([]);
     }

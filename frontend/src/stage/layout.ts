@@ -97,6 +97,9 @@ const NARROWEST = 150;
 const NARROWEST_ETCD = 106;
 /** A row of small Pods and the space below it. */
 const STRIP = 34;
+export const CLOUD_MANAGER = 'cloud-controller-manager';
+/** Its row, above scheduler and controllers. */
+const CLOUD_ROW = 32;
 
 /** Maximum width of a card: very wide cards are hard to read. */
 export const widest = (n: number) => (n <= 1 ? 640 : n === 2 ? 540 : 420);
@@ -135,6 +138,7 @@ export function layoutStage(
   const left = byRole('client').length + byRole('load-balancer').length > 0;
   const has = (host: string, name: string) => components.some((c) => c.host === host && c.name === name);
   const stacked = control.some((host) => has(host.name, 'etcd'));
+  const cloudRow = control.some((host) => has(host.name, CLOUD_MANAGER)) ? CLOUD_ROW + 6 : 0;
 
   const leftW = left ? between(room.w < 800 ? 124 : 156, room.w * 0.15, 232) : 0;
   const cpX = PAD + (left ? leftW + 40 : 0);
@@ -145,7 +149,7 @@ export function layoutStage(
   const slim = control.length > 0 && rowW(control.length) < WIDE;
   const slimEtcd = rowW(etcdHosts.length) < WIDE;
 
-  const base = TOP + (etcdHosts.length > 0 ? 168 : 0) + (stacked ? 112 : 0) + (slim ? 222 : 196) + 102 + 200;
+  const base = TOP + (etcdHosts.length > 0 ? 168 : 0) + (stacked ? 112 : 0) + cloudRow + (slim ? 222 : 196) + 102 + 200;
   const roomy = between(0, (room.h - base) / 240, 1.4);
   const size = low
     ? { etcd: slim || slimEtcd ? 72 : 54, manager: 32, api: 34, gutter: 10 }
@@ -159,7 +163,7 @@ export function layoutStage(
   const etcdRow = etcdHosts.length > 0 ? TITLE + size.etcd + 12 : 0;
   const controlY = TOP + (etcdRow > 0 ? etcdRow + 24 : 0);
   const strip = room.workloadPods ? STRIP + 8 : 0;
-  const controlH = TITLE + strip + (stacked ? size.etcd + size.gutter : 0) + managers + size.gutter + 4 + size.api + 12;
+  const controlH = TITLE + strip + (stacked ? size.etcd + size.gutter : 0) + cloudRow + managers + size.gutter + 4 + size.api + 12;
   const trunkY = controlY + (control.length > 0 ? controlH : 0) + (low ? 18 : 26 + 6 * roomy);
   const gridBelow = (band: number) => gridOf(workers.length, { w: width - 2 * PAD, h: room.h - PAD - trunkY - band }, low);
   const cards = gridBelow(low ? 64 : 76 + 32 * roomy);
@@ -219,6 +223,8 @@ export function layoutStage(
       put(`${host.name}/etcd`, { x, y, w: inner, h: size.etcd }, slim);
       y += size.etcd + size.gutter;
     }
+    put(`${host.name}/${CLOUD_MANAGER}`, { x, y, w: inner, h: CLOUD_ROW }, true);
+    y += cloudRow;
     const half = slim ? inner : (inner - 14) / 2;
     const second = slim ? { x, y: y + size.manager + 6 } : { x: x + half + 14, y };
     put(`${host.name}/kube-scheduler`, { x, y, w: half, h: size.manager }, slim);
@@ -270,11 +276,13 @@ function placeOutside(
   const room = result.width - PAD - riser - 14;
   const fits = room >= (at.tiles ? 80 : 112);
   const w = fits ? Math.min(156, room) : 148;
-  const right = fits ? result.width - PAD : riser - 14;
-  outside.forEach((host, i) => {
-    const box = { x: right - (i + 1) * w - i * 16, y: at.trunkY + 12, w, h: Math.min(54, at.band - 36) };
-    onlyComponent(result, host, components, 'outside', box);
-  });
+  let right = result.width - PAD;
+  for (const host of outside) {
+    const covers = right > riser && right - w < riser + 13;
+    if (covers) right = riser - 14;
+    onlyComponent(result, host, components, 'outside', { x: right - w, y: at.trunkY + 12, w, h: Math.min(54, at.band - 36) });
+    right -= w + 16;
+  }
 }
 
 /** A host with a single process is drawn as that process; further processes share the card. */

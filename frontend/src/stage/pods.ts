@@ -2,7 +2,7 @@
 import type { PodRecord } from '../wire';
 import type { Box, HostBox, StageLayout } from './layout';
 
-export type PodSize = 'huge' | 'large' | 'medium' | 'small' | 'tiny';
+export type PodSize = 'huge' | 'large' | 'medium' | 'line' | 'small' | 'tiny';
 
 export interface PodPlace extends Box {
   pod: PodRecord;
@@ -49,6 +49,8 @@ const SIZES: Form[] = [
 ];
 /** Sizes that show the Pod's name. */
 const NAMED = SIZES.slice(0, 4);
+/** The strip of a control plane is one line high: icon and name stand side by side. */
+const IN_STRIP: Form[] = [{ size: 'line', minW: 98, maxW: 148, h: 34, gap: 6 }, ...SIZES.slice(NAMED.length)];
 const WAITING = SIZES.filter(({ size }) => size !== 'huge' && size !== 'tiny');
 const PITCHES = [24, 20, 17, 14, 12, 10, 8.5, 7.2];
 
@@ -83,7 +85,7 @@ export function placePods(layout: StageLayout, pods: readonly PodRecord[]): PodP
       if (tile.dots.length < own.length) found.hidden.set(host.name, own.length - tile.dots.length);
       continue;
     }
-    const form = fitting(host, area, SIZES.slice(largest)) ?? SIZES.at(-1)!;
+    const form = fitting(host, area, controls.has(host.name) ? IN_STRIP : SIZES.slice(largest)) ?? SIZES.at(-1)!;
     const shown = pack(own, area, form, host.k, found.places);
     if (shown < own.length) found.hidden.set(host.name, own.length - shown);
   }

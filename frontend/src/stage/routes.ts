@@ -4,7 +4,7 @@
  * Every component is connected to the trunk. Some pairs have a shorter route: scheduler and controllers to their API server,
  * API server to etcd, etcd members to each other, kubelet to runtime, and the registry to the workers.
  */
-import { between, type Box, type ComponentBox, type HostBox, PAD, type StageLayout } from './layout';
+import { between, type Box, CLOUD_MANAGER, type ComponentBox, type HostBox, PAD, type StageLayout } from './layout';
 import { type Point, type Route, reversed, routeOf } from './path';
 
 const cx = (box: Box) => box.x + box.w / 2;
@@ -152,6 +152,8 @@ export class Router {
       const [over, beside] = [host.y - 5, right(host) + 8];
       return [{ x: cx(box), y: box.y }, { x: cx(box), y: over }, { x: beside, y: over }, { x: beside, y }];
     }
+    // A program without a card, such as CoreDNS: from the host's name down the margin.
+    if (box.inTile) return [{ x: host.x + 6, y: bottom(box) }, { x: host.x + 6, y }];
     if (box.name === 'kube-apiserver') return [{ x: cx(box), y: bottom(box) }, { x: cx(box), y }];
     const gutterY = box.name === 'etcd' ? this.layout.gutters.etcdY : this.layout.gutters.controlY;
     const x = cx(box) < cx(host) ? host.x + 7 : right(host) - 7;
@@ -197,7 +199,9 @@ export class Router {
 
   private toStore(from: ComponentBox, to: ComponentBox, host: HostBox): Point[] {
     // If etcd has hosts of its own: past the name of the API server's host, which has the kubelet next to it.
-    const aside = from.slim || !this.layout.components.has(`${host.name}/etcd`);
+    // The cloud's controllers take a whole row, so the line passes beside them too.
+    const runs = (name: string) => this.layout.components.has(`${host.name}/${name}`);
+    const aside = from.slim || !runs('etcd') || runs(CLOUD_MANAGER);
     const x = aside ? right(host) - 6 : cx(from);
     const start = aside ? [{ x: right(from), y: cy(from) }, { x, y: cy(from) }] : [{ x, y: from.y }];
     if (Math.abs(x - cx(to)) < 1) return [...start, { x, y: bottom(to) }];

@@ -1,6 +1,6 @@
 /** The permanent lines of the stage, each with the hosts and components at its ends. */
 import { RUNTIMES } from '../parts/runtimes';
-import type { ComponentBox, StageLayout } from './layout';
+import { CLOUD_MANAGER, type ComponentBox, type StageLayout } from './layout';
 import { type Point, type Route, routeOf } from './path';
 import type { Router } from './routes';
 
@@ -40,7 +40,7 @@ export function wiresOf(layout: StageLayout, router: Router): Wire[] {
     toTrunk(api);
     const own = named('etcd', api.host)[0] ?? nearest(members, api);
     if (own) join('etcd', api, own);
-    for (const name of ['kube-scheduler', 'kube-controller-manager']) {
+    for (const name of ['kube-scheduler', 'kube-controller-manager', CLOUD_MANAGER]) {
       for (const box of named(name, api.host)) join('api', box, api);
     }
   }

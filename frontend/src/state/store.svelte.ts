@@ -47,6 +47,7 @@ const TYPES: RecordType[] = [
   'fault',
   'settings',
   'outage',
+  'load',
 ];
 const NO_PACE: Pace = { mode: 'cinematic', paused: false, factor: 1, rate: 0, focus: null, waiting_requests: 0 };
 

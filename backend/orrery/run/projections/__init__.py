@@ -31,6 +31,7 @@ from orrery.run.projections.etcd_cluster import EtcdClusterView, standby_members
 from orrery.run.projections.flows import Flows
 from orrery.run.projections.handlers import handlers_of
 from orrery.run.projections.interiors import Interiors
+from orrery.run.projections.load import RequestLoad
 from orrery.run.projections.machines import Machines
 from orrery.run.projections.marks import Marks
 from orrery.run.projections.metrics import MetricSamples
@@ -78,6 +79,7 @@ class Projections:
         self.logs = self._add(ComponentLogs, kernel)
         self.observations = self._add(Observations)
         self.metrics = self._add(MetricSamples, self.objects, self.machines)
+        self._add(RequestLoad, store)
         self.workloads = self._add(Workloads, store, cluster, self.objects, self.machines)
         self.scheduling = self._add(Scheduling, store, self.workloads, self.objects)
         self.flows = self._add(Flows, store)

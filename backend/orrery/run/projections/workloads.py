@@ -29,7 +29,7 @@ from orrery.run.projections.pod_processes import PodProcesses
 from orrery.run.record_store import RecordStore
 from orrery.scheduler.reporting.describe import taint_text
 
-_LEADER_LEASES = ("kube-scheduler", "kube-controller-manager")
+_LEADER_LEASES = ("kube-scheduler", "kube-controller-manager", "cloud-controller-manager")
 
 
 class Workloads:
@@ -170,6 +170,7 @@ class Workloads:
             unschedulable=bool(dig(node, "spec", "unschedulable", default=False)),
             taints=tuple(taint_text(taint) for taint in dig(node, "spec", "taints", default=[])),
             zone=str(dig(node, "metadata", "labels", "topology.kubernetes.io/zone", default="")),
+            os=str(dig(node, "metadata", "labels", "kubernetes.io/os", default="")),
             cpu_milli=milli(allocatable.get("cpu", "0")), memory_bytes=units(allocatable.get("memory", "0")),
             pods_max=units(allocatable.get("pods", "0")),
             cpu_requested_milli=sum(_requests(p, "cpu", milli) for p in active),

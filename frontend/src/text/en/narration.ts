@@ -23,6 +23,7 @@ export const narration = {
 
   'say.ready': 'The cluster is ready.',
   'say.quiet': 'The cluster is idle: only heartbeats and lease renewals.',
+  'say.load': 'Clients are sending requests, most recently to {server}.',
   'say.paused': 'Paused. Click anything to inspect it.',
   'say.request': '{subject}: a request arrives at the API server.',
   'say.deploy': 'Deployment {subject} requested.',

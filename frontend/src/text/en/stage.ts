@@ -7,6 +7,8 @@ export const stage = {
   'caption.api': 'Kubernetes API',
 
   'registry.slim': 'Registry',
+  'cloud.slim': 'cloud',
+  'api.requests': 'requests',
   'etcd.commit': 'commit {commit}',
 
   'node.ready': 'Ready',

@@ -23,6 +23,7 @@ export const narration = {
 
   'say.ready': '클러스터가 준비되었습니다.',
   'say.quiet': '유휴 상태입니다. 하트비트와 리스 갱신만 오갑니다.',
+  'say.load': '클라이언트가 요청을 보내고 있습니다. 최근 대상: {server}',
   'say.paused': '일시 정지했습니다. 보고 싶은 것을 클릭하세요.',
   'say.request': 'API 서버에 요청이 들어왔습니다: {subject}',
   'say.deploy': 'Deployment {subject} 생성을 요청했습니다.',

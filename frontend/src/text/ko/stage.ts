@@ -7,6 +7,8 @@ export const stage = {
   'caption.api': 'Kubernetes API',
 
   'registry.slim': '레지스트리',
+  'cloud.slim': '클라우드',
+  'api.requests': '요청',
   'etcd.commit': '커밋 {commit}',
 
   'node.ready': 'Ready',

@@ -182,7 +182,7 @@ class Lesson {
 
   /** The problem in the cluster that may be holding up the next message; null: none found. */
   get problem(): ReturnType<typeof currentSituation> | null {
-    const found = this.stuck ? currentSituation((type) => store.table(type), false) : null;
+    const found = this.stuck ? currentSituation((type) => store.table(type), false, store.second * 1e9) : null;
     return found?.bad ? found : null;
   }
 

@@ -1,0 +1,28 @@
+"""Whether clients keep sending requests to an application, so that the page does not call the cluster idle."""
+
+from orrery.kernel import SECOND
+from orrery.node.events import RequestEnded
+from orrery.records import LoadRecord
+from orrery.run.projections.handlers import Handlers
+from orrery.run.record_store import RecordStore
+
+PAUSE_NS = 5 * SECOND  # requests that end further apart are single ones, not load
+
+
+class RequestLoad:
+    """Renews the record at most once a virtual second, however many requests there are."""
+
+    def __init__(self, store: RecordStore) -> None:
+        self._store = store
+        self._ended_ns = -PAUSE_NS
+        self._renew_ns = 0
+
+    def handlers(self) -> Handlers:
+        return {RequestEnded: self._request_ended}
+
+    def _request_ended(self, event: RequestEnded) -> None:
+        now_ns, before_ns = event.time_ns, self._ended_ns
+        self._ended_ns = now_ns
+        if now_ns - before_ns < PAUSE_NS and now_ns >= self._renew_ns:
+            self._renew_ns = now_ns + SECOND
+            self._store.touch(now_ns, "load", lambda: LoadRecord(server=event.server, until_ns=now_ns + PAUSE_NS))
