@@ -13,6 +13,14 @@ from live_server import LiveServer
 from playwright.sync_api import Browser
 
 
+def _time_at_rest(stage: Stage) -> int:
+    """The time on the clock once it no longer changes."""
+    earlier_ns = -1
+    while earlier_ns != (earlier_ns := stage.now_ns()):
+        stage.page.wait_for_timeout(1000)
+    return earlier_ns
+
+
 def test_a_lecture_continues_after_the_server_was_killed(chromium: Browser, tmp_path: Path) -> None:
     killed = LiveServer(tmp_path)
     try:
@@ -25,7 +33,7 @@ def test_a_lecture_continues_after_the_server_was_killed(chromium: Browser, tmp_
         past.open()
         past.part("previous-milestone").click()
         past.wait("the past is shown", past.part("back-to-live").count)
-        seen_ns, before_ns = past.now_ns(), live.now_ns()
+        seen_ns, before_ns = _time_at_rest(past), live.now_ns()
     finally:
         killed.process.kill()
         killed.process.wait()

@@ -25,6 +25,7 @@ from orrery.terminal.commands import COMMANDS
 READ_ONLY = ("docker", "make", "orrery", "pip", "ray")
 
 NEITHER = {
+    "cannot impersonate-on:user-info:list": "an error message",
     "kill -9": "the sentence is about the process of the server",
     "kubeadm config print init-defaults": "a real kubeadm makes the file that the sentence is about",
     "line 10, scheduler.profiles[0].plugins.score.enabled[0].name: there is no plugin ImageLocalty; did you mean "
@@ -36,7 +37,8 @@ apiVersion: orrery.dev/v1
 kind: Cluster
 cloud: {}
 standbyEtcd: 1
-workers: [{name: worker-1}, {name: worker-2}, {name: worker-3}, {name: worker-4, os: windows}]
+workers:
+  [{name: worker-1}, {name: worker-2}, {name: worker-3}, {name: worker-4, os: windows}, {name: old, runtime: docker}]
 """
 PROXY = """
 apiVersion: orrery.dev/v1
@@ -87,6 +89,7 @@ IN_THE_TERMINAL = {
     "kubectl get": "{} pods",
     "cloud delete worker-2": "{}; kubectl wait --for=delete node/worker-2 --timeout=3m; " + AVAILABLE,
     "kubectl top": "{} nodes",
+    "docker ps": "ssh old {}",
     "hnsdiag list loadbalancers": "ssh worker-4 {}",
     "sed -i": IN_A_CONTAINER + " s/a/b/ /etc/hostname",
     "ls -l": IN_A_CONTAINER,
@@ -128,6 +131,10 @@ def terminal_on(cluster: str) -> TerminalClient:
     return terminal
 
 
+def is_only_read(command: str) -> bool:
+    return program(command) in READ_ONLY and command not in IN_THE_TERMINAL
+
+
 def problem(terminal: TerminalClient, line: str) -> str:
     """What is wrong with a command, or nothing. One that does not end by itself is interrupted."""
     terminal.printed = ""
@@ -150,7 +157,7 @@ def test_commands_work_in_the_terminal() -> None:
     wrong = {line: problem(terminal, line) for line in PREPARED.strip().splitlines()}
     terminal.wait(40)
     for command in sorted(quoted_commands(), key=REMOVES_A_NODE.__contains__):
-        if program(command) in READ_ONLY or command in {*NEITHER, *KUBE_PROXY, *BY_REAL_CLIENTS}:
+        if is_only_read(command) or command in {*NEITHER, *KUBE_PROXY, *BY_REAL_CLIENTS}:
             continue
         line = IN_THE_TERMINAL.get(command, "{}").replace("{}", command)
         for placeholder, value in PLACEHOLDERS.items():
@@ -167,7 +174,7 @@ def test_the_rules_of_kube_proxy_are_printed(command: str) -> None:
 
 def test_commands_outside_the_simulation_have_valid_options() -> None:
     for command in quoted_commands():
-        if program(command) in READ_ONLY and (program(command) != "ray" or find_spec("ray")):
+        if is_only_read(command) and (program(command) != "ray" or find_spec("ray")):
             name, *arguments = shlex.split(command.replace("…", "").replace("COMMAND", "run"))
             with suppress(click.MissingParameter, click.exceptions.Exit):  # a sentence may leave out arguments
                 check(name, arguments)
