@@ -20,7 +20,7 @@ KINDS = (CLUSTERROLEBINDINGS, CLUSTERROLES, ROLEBINDINGS, ROLES)
 _MAX_KEPT = 1024
 _MAX_ACTIONS = 256  # remembered for each user and namespace
 
-_Candidate = tuple[Sequence[str], AuthorizationDecision]  # the names to which a rule is limited, and its decision
+_Candidate = tuple[PolicyRule, AuthorizationDecision]  # a rule, and the decision if it allows a request
 
 
 class PolicySource(Protocol):
@@ -66,8 +66,8 @@ class RbacAuthorizer:
             if len(grants.by_action) >= _MAX_ACTIONS:
                 grants.by_action.clear()
             candidates = grants.by_action[unnamed] = _candidates(grants, action)
-        for names, decision in candidates:
-            if not names or action.name in names:
+        for rule, decision in candidates:
+            if "resourceNames" not in rule or allows(rule, action):
                 return decision
         if not grants.errors:
             return NO_OPINION
@@ -123,7 +123,7 @@ def _candidates(grants: Grants, action: RequestedAction) -> list[_Candidate]:
     for rule, source in grants.rules:
         names = (rule.get("resourceNames") or ()) if action.resource else ()
         if allows(rule, action._replace(name=names[0]) if names else action):
-            found.append((names, AuthorizationDecision(True, f"RBAC: allowed by {source}", RBAC)))
+            found.append((rule, AuthorizationDecision(True, f"RBAC: allowed by {source}", RBAC)))
     return found
 
 
