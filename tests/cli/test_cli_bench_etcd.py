@@ -1,4 +1,4 @@
-"""The etcd benchmark compares with the first release, adjusted for the speed of the machine."""
+"""The etcd benchmark compares with stored figures, adjusted for the speed of the machine."""
 
 from __future__ import annotations
 

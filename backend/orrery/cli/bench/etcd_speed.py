@@ -1,6 +1,6 @@
-"""Measures etcd's members, store and watches, compared with the first release and with a real etcd.
+"""Measures etcd's members, store and watches, compared with a simple prototype and with a real etcd.
 
-`baseline.json` contains the first release's figures and the speed of a plain Python loop on that machine. Both sides
+`baseline.json` contains the prototype's figures and the speed of a plain Python loop on that machine. Both sides
 are divided by the speed of this loop, so that figures from different machines can be compared.
 `python -m orrery.cli.bench.etcd_speed` prints the figures of the current code, for the next baseline.
 
@@ -126,7 +126,7 @@ def span(client: int, count: int) -> tuple[int, int]:
 
 
 def reads() -> tuple[int, float]:
-    """Linearizable ranges that clients ask the members for. The first release has no such figure."""
+    """Linearizable ranges that clients ask the members for. The prototype has no such figure."""
     kernel, process, hosts = _cluster()
     clients = [Client(process, [Address(hosts[number % 3], CLIENT_PORT)]) for number in range(CLIENTS)]
     left = 1

@@ -58,7 +58,7 @@ def resident_bytes() -> int:
 
 
 def read_baseline(file: str) -> dict[str, Any]:
-    """The figures of the first release, from a file in this folder."""
+    """The figures of an earlier version, from a file in this folder."""
     loaded: dict[str, Any] = json.loads(Path(__file__).with_name(file).read_text())
     return loaded
 
@@ -66,7 +66,7 @@ def read_baseline(file: str) -> dict[str, Any]:
 def beside_baseline(
     titles: Mapping[str, tuple[str, str]], figures: Mapping[str, float], before: Mapping[str, Any]
 ) -> list[BenchRow]:
-    """Each figure with the estimated one of the first release on this machine."""
+    """Each figure with the estimated one of the earlier version on this machine."""
     machine = figures["yardstick"] / before["figures"]["yardstick"]
     return [
         BenchRow(title, unit, figures[name], before["figures"][name] * machine)

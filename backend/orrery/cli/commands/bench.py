@@ -46,7 +46,7 @@ def command(
     cluster   the idle default cluster: with and without its trace, and virtual seconds a second
     memory    of a run after 10,000 reads by etcd clients, and after four virtual hours with chaos; takes ten minutes
               at full size
-    etcd      writes through three members, the store and watches, compared with the first release and a real etcd;
+    etcd      writes through three members, the store and watches, compared with a simple prototype and a real etcd;
               test runs of Raft a second
     api       requests to one API server, compared with the first release: get, create, patch, a list of 5,000 Pods,
               and 1,000 watches
@@ -125,7 +125,7 @@ def _etcd(repetitions: int, progress: Progress) -> Iterator[str]:
     figures = etcd_speed.measure_all(repetitions, report)
     before = measure.read_baseline(etcd_speed.BASELINE)
     rows = measure.beside_baseline(etcd_speed.FIGURES, figures, before)
-    yield measure.table("etcd, compared with the first release", "now", "then", rows)
+    yield measure.table("etcd, compared with the simple prototype before the first release", "now", "then", rows)
     target_row = measure.BenchRow(*etcd_speed.raft_tests_beside_target(figures, before), target=1)
     yield measure.table("Raft under random faults: tests per second, compared with the target",
                         "this core", "wanted", [target_row])  # fmt: skip
