@@ -25,8 +25,9 @@ def a_worker_is_isolated() -> list[BrokenInvariant]:
 
 
 def a_worker_is_lost() -> list[BrokenInvariant]:
-    """Until its Pods are deleted, while they still run there."""
-    return _observed(ScriptedFault(0, "isolate", ("worker-1", ""), 420 * SECOND))
+    """Until its Pods are deleted, while they still run there. Tries each worker: not all have a StatefulSet's Pod."""
+    results = (_observed(ScriptedFault(0, "isolate", (worker, ""), 420 * SECOND)) for worker in WORKERS)
+    return next(filter(None, results), [])
 
 
 def all_workers_are_isolated() -> list[BrokenInvariant]:
