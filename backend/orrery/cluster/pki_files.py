@@ -6,7 +6,7 @@ runs never need them. A certificate that was renewed is a file on the disk.
 
 from __future__ import annotations
 
-from ipaddress import IPv4Network, ip_address
+from ipaddress import IPv4Network
 
 from orrery.cluster import pki
 from orrery.cluster.config import ClusterConfig
@@ -14,6 +14,7 @@ from orrery.kernel import SECOND, Host
 from orrery.machinery.account_secrets import signing_key
 from orrery.machinery.pki import p256, x509
 from orrery.machinery.pki.authority import cluster_authority
+from orrery.machinery.pki.tls import is_address
 
 _SERVICE = ("kubernetes", "kubernetes.default", "kubernetes.default.svc", "kubernetes.default.svc.cluster.local")
 
@@ -60,7 +61,7 @@ def issue(config: ClusterConfig, host: Host, name: str, now_s: int) -> str:
         purposes = (x509.SERVER_AUTH,)
     elif name in pki.OF_A_MEMBER:
         names, purposes = pki.etcd_member(host.name, host.ip).names, (x509.SERVER_AUTH, x509.CLIENT_AUTH)
-    addresses = tuple(dict.fromkeys(filter(_is_address, names)))
+    addresses = tuple(dict.fromkeys(filter(is_address, names)))
     dns_names = tuple(dict.fromkeys(one for one in names if one not in addresses))
     subject = x509.CertificateSubject(known.common_name, known.organisations, dns_names, addresses)
     lifetime_s = config.certificate_validity_ns // SECOND
@@ -73,11 +74,3 @@ def _key(host: Host, name: str) -> p256.PrivateKey:
     if known.common_name == known.authority:
         return cluster_authority(host.kernel.seed, host.kernel.epoch_s, known.authority).key
     return p256.key_from(host.kernel.seed, name)
-
-
-def _is_address(name: str) -> bool:
-    try:
-        ip_address(name)
-    except ValueError:
-        return False
-    return True

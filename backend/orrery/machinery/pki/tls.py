@@ -89,9 +89,9 @@ def in_order(suites: Sequence[str]) -> tuple[str, ...]:
 
 def wrong_name(names: Sequence[str], host: str) -> str:
     """Why a certificate with these names is not valid for a host, in Go's words; ``""`` if it is."""
-    addresses = [name for name in names if _is_address(name)]
+    addresses = [name for name in names if is_address(name)]
     others = [name for name in names if name not in addresses]
-    if _is_address(host):
+    if is_address(host):
         if host in addresses:
             return ""
         if not addresses:
@@ -105,7 +105,8 @@ def wrong_name(names: Sequence[str], host: str) -> str:
     return f"x509: certificate is valid for {', '.join(others)}, not {host}"
 
 
-def _is_address(name: str) -> bool:
+def is_address(name: str) -> bool:
+    """Whether a name in a certificate is an IP address."""
     try:
         ip_address(name)
     except ValueError:
