@@ -9,6 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from itertools import pairwise
+from math import ceil
 from typing import Any
 
 import kube
@@ -27,6 +28,7 @@ from orrery.machinery.time import parse_time
 Write = tuple[float, dict[str, Any] | None]
 STUCK = "deployments/default/stuck"
 LOST = "worker-2"
+MUTE = ("mute-1", "mute-2")  # Nodes without a kubelet
 FAILS = kube.container(image="busybox", command=["sh", "-c", "exit 1"])
 
 
@@ -35,10 +37,13 @@ class Timeline(ClusterLab):
 
     def __init__(self) -> None:
         self.writes: dict[str, list[Write]] = {}
+        self.check_s = 0.0  # of the last check that found a silent node
         super().__init__(default_config().replace(control_planes=control_plane_hosts(1)))
 
     def _mark(self, event: Any) -> None:
         super()._mark(event)
+        if event.TYPE == "FlowStarted" and "is silent" in event.title:
+            self.check_s = self.now_s
         if type(event) is EtcdApplied:
             for key, value, _, _ in event.puts:
                 if value.startswith("{"):
@@ -67,6 +72,7 @@ def timeline() -> Timeline:
     for kind, obj in (
         (PODS, kube.pod("orphan", nodeName="nowhere")),
         (PODS, kube.pod("lost", nodeName=LOST)),
+        *((NODES, {"metadata": {"name": name}}) for name in MUTE),
         (JOBS, kube.thing("Job", "fails", version="batch/v1", spec={"backoffLimit": 3, "template": template})),
         (JOBS, kube.thing("Job", "ends", version="batch/v1", spec={"ttlSecondsAfterFinished": 60, "template": ends})),
         (DEPLOYMENTS, kube.workload("Deployment", "stuck", kube.container(image="nosuch"))),
@@ -98,19 +104,40 @@ def recorded_s(timestamp: str) -> float:
     return parse_time(timestamp) / SECOND - DEFAULT_EPOCH_S
 
 
+def next_check(run: Timeline, at_s: float, period_s: int) -> float:
+    """When a controller with this period first looks after a time. The controllers have started together, soon after
+    their election, and a whole number of periods before any check of the nodes."""
+    elected_s = next(each.time_ns for each in run.marks if "controller-manager" in getattr(each, "lease", "")) / SECOND
+    began_s = elected_s + (run.check_s - elected_s) % 5
+    return began_s + ceil((at_s - began_s) / period_s) * period_s
+
+
+def startup(run: Timeline) -> list[float]:
+    """Checks are 5 s apart; the first one after a minute marks a Node that has never reported."""
+    key = f"minions/{MUTE[0]}"
+    created_s = recorded_s(dig(run.of(key)[0][1], "metadata", "creationTimestamp"))
+    return [run.first(key, node_is("Unknown")) - next_check(run, created_s, 5)]
+
+
+def is_tainted(node: dict[str, Any]) -> bool:
+    return any(taint["effect"] == "NoExecute" for taint in dig(node, "spec", "taints", default=()))
+
+
+def eviction_rate(run: Timeline) -> list[float]:
+    """Between the taints of two Nodes that failed together."""
+    return gaps(sorted(run.first(f"minions/{name}", is_tainted) for name in MUTE))
+
+
 def silence(run: Timeline) -> list[float]:
-    """From the check that saw the last heartbeat. The checks are 5 s apart, and one of them marks the node."""
+    """From the check that saw the last heartbeat."""
     last_s = [at_s for at_s, _ in run.of(f"leases/kube-node-lease/{LOST}")][-1]
     marked_s = run.first(f"minions/{LOST}", node_is("Unknown"))
-    return [(marked_s - last_s) // 5 * 5]
+    return [marked_s - next_check(run, last_s, 5)]
 
 
 def toleration(run: Timeline) -> list[float]:
-    def tainted(node: dict[str, Any]) -> bool:
-        return any(taint["effect"] == "NoExecute" for taint in node["spec"].get("taints", ()))
-
     deleted_s = run.first("pods/default/lost", lambda pod: "deletionTimestamp" in pod["metadata"])
-    return [deleted_s - run.first(f"minions/{LOST}", tainted)]
+    return [deleted_s - run.first(f"minions/{LOST}", is_tainted)]
 
 
 def orphans(run: Timeline) -> list[float]:
@@ -120,7 +147,7 @@ def orphans(run: Timeline) -> list[float]:
 
 def quarantine(run: Timeline) -> list[float]:
     """From the check that first missed the Pod's Node. The checks are 20 s apart."""
-    return [(run.gone("pods/default/orphan") - run.of("pods/default/orphan")[0][0]) // 20 * 20]
+    return [run.gone("pods/default/orphan") - next_check(run, run.of("pods/default/orphan")[0][0], 20)]
 
 
 def time_to_live(run: Timeline) -> list[float]:
@@ -135,11 +162,6 @@ def job_retries(run: Timeline) -> list[float]:
     states = [dig(writes[-1][1], "status", "containerStatuses", 0, "state") for writes in pods]
     ends = [state["terminated"]["finishedAt"] for state in states]
     return [writes[0][0] - recorded_s(end) for end, writes in zip(ends, pods[1:], strict=False)]
-
-
-def node_status(run: Timeline) -> list[float]:
-    """Between the last reports of a node that does not change."""
-    return gaps([at_s for at_s, _ in run.of("minions/worker-1")])[-1:]
 
 
 def autoscaler(run: Timeline) -> list[float]:
@@ -163,19 +185,19 @@ JITTER_S = 0.005  # by which two such writes differ
 @pytest.mark.parametrize(
     ("measured", "documented", "requests"),
     [
-        (renewals("leases/kube-node-lease/worker-1"), [10] * 4, 1),
-        (node_status, [300], 1),
         (renewals("leases/kube-system/kube-controller-manager"), [2] * 4, 0),
-        (silence, [50], 0),
+        (silence, [50], 1),
+        (startup, [60], 1),
+        (eviction_rate, [10], 1),
         (toleration, [300], 2),
         (orphans, [20], 0),
-        (quarantine, [40], 0),
+        (quarantine, [40], 3),
         (job_retries, [10, 20, 40], 1),
         (time_to_live, [60], 3),
         (deadline, [600 + 1], 1),  # the controller looks one second after the deadline
         (autoscaler, [15] * 3, 0),
     ],
-    ids=["node lease", "node status", "leader's lease", "grace period", "toleration", "Pod collection", "quarantine",
+    ids=["leader's lease", "grace period", "startup", "eviction rate", "toleration", "Pod collection", "quarantine",
          "Job", "TTL", "progress deadline", "autoscaler"],
 )  # fmt: skip
 def test_a_time_is_the_documented_one(

@@ -50,20 +50,11 @@ def test_events_report_when_the_node_is_cordoned_and_uncordoned(lab: KubeletLab)
 
 def test_the_node_lease_is_renewed_every_ten_seconds_and_owned_by_the_node(lab: KubeletLab) -> None:
     first = lab.do(lab.api.get(LEASES, "worker-1", "kube-node-lease"))
-    lab.run(10)
+    lab.run(10.5)
     second = lab.do(lab.api.get(LEASES, "worker-1", "kube-node-lease"))
     assert first["spec"]["renewTime"] < second["spec"]["renewTime"]
     assert second["spec"]["leaseDurationSeconds"] == 40
     assert second["metadata"]["ownerReferences"][0]["name"] == "worker-1"
-
-
-def test_an_unchanged_status_is_reported_every_five_minutes(lab: KubeletLab) -> None:
-    lab.run(30)
-    version = lab.node()["metadata"]["resourceVersion"]
-    lab.run(200)
-    assert lab.node()["metadata"]["resourceVersion"] == version
-    lab.run(110)
-    assert lab.node()["metadata"]["resourceVersion"] != version
 
 
 def test_a_node_is_not_ready_while_its_runtime_is_down(lab: KubeletLab) -> None:

@@ -221,6 +221,7 @@ def test_remains_of_an_earlier_boot_go_but_not_the_pods_files(lab: KubeletLab) -
         lab.fault("restart-host", host="worker-1")
         lab.run(40)
         assert lab.lines("boots") == [str(times)]
+    lab.run(30)
     assert len(lab.kubelet.runtime.pod(lab.see("boots")["metadata"]["uid"]).sandboxes) == 2
 
 

@@ -12,6 +12,9 @@ import pytest
 from kubelet_lab import KubeletLab
 
 from orrery.kernel import SECOND
+from orrery.machinery.objects import find_condition
+from orrery.machinery.resources import CONFIGMAPS, PODS
+from orrery.node.kubelet.lifecycle import TERMINATING
 
 DEAF = "trap '' TERM; sleep inf"
 
@@ -40,6 +43,93 @@ def gaps(times: list[float]) -> list[float]:
 def waits(ends: list[float], begins: list[float]) -> list[float]:
     """From each end to the next begin."""
     return [min(later) - end for end in ends if (later := [begin for begin in begins if begin > end])]
+
+
+def is_jittered(found: list[float], seconds: float, percent: int) -> bool:
+    """Whether the times are longer by up to so many percent, and spread over half of that."""
+    extra = seconds * percent / 100
+    return seconds <= min(found) < max(found) - extra / 2 and max(found) <= seconds + extra + 0.01
+
+
+@pytest.fixture(scope="module")
+def idle() -> KubeletLab:
+    """Twenty minutes with a Pod that reads a ConfigMap in each sync."""
+    lab = KubeletLab()
+    lab.do(lab.api.create(CONFIGMAPS, kube.thing("ConfigMap", "settings")))
+    lab.pod("reads", volumes=[{"name": "settings", "configMap": {"name": "settings"}}])
+    lab.run(1200)
+    return lab
+
+
+def asked(lab: KubeletLab, method: str, path: str) -> list[float]:
+    """When the kubelet sent such requests to the API server."""
+    return [each.time_ns / SECOND for each in lab.traced("MessageSent") if each.source == "worker-1/kubelet"
+            and getattr(each.body, "method", "") == method and each.body.path.endswith(path)]  # fmt: skip
+
+
+def test_the_lease_is_renewed_every_ten_seconds_with_a_jitter(idle: KubeletLab) -> None:
+    assert is_jittered(gaps(asked(idle, "PUT", "/leases/worker-1")), 10, 4)
+
+
+def test_a_pod_is_synced_every_minute_with_a_jitter(idle: KubeletLab) -> None:
+    assert is_jittered(gaps(asked(idle, "GET", "/configmaps/settings"))[1:], 60, 50)
+
+
+def test_an_unchanged_status_is_reported_by_the_first_check_after_five_minutes(idle: KubeletLab) -> None:
+    """After a change, the first report comes up to half of that sooner or later."""
+    first, *later = [gap for gap in gaps(asked(idle, "PATCH", "/nodes/worker-1/status")) if gap > 30]
+    assert 150 <= first <= 460.4 and not 300 <= first <= 310.4
+    assert len(later) >= 2 and all(300 <= gap <= 310.4 for gap in later)
+
+
+def test_a_new_annotation_updates_mounted_files_at_once() -> None:
+    lab = KubeletLab()
+    lab.do(lab.api.create(CONFIGMAPS, kube.thing("ConfigMap", "settings", data={"level": "old"})))
+    waits = script("until grep new /etc/app/level; do sleep 1; done; sleep inf",
+                   volumeMounts=[{"name": "settings", "mountPath": "/etc/app"}])  # fmt: skip
+    lab.pod("reads", waits, volumes=[{"name": "settings", "configMap": {"name": "settings"}}])
+    lab.until("reads", "Running")
+    lab.do(lab.api.patch(CONFIGMAPS, "settings", {"data": {"level": "new"}}, "default", type="merge"))
+    lab.run(20)
+    assert lab.lines("reads") == []
+    lab.do(lab.api.patch(PODS, "reads", {"metadata": {"annotations": {"a": "b"}}}, "default", type="merge"))
+    lab.run(2)
+    assert lab.lines("reads") == ["new"]
+
+
+def test_a_deadline_also_ends_a_pod_that_waits_for_a_restart() -> None:
+    lab = KubeletLab()
+    lab.pod("crashes", script("exit 1"), activeDeadlineSeconds=100)
+    lab.run(110)
+    (ended_s,) = [each.time_ns / SECOND for each in lab.traced("PodWorkerChanged") if each.state == TERMINATING]
+    assert [ended_s] == exactly([20 + 100]), "the Pod's startTime is in whole seconds"
+
+
+def test_a_restarted_kubelet_keeps_pods_ready_and_spreads_their_probes() -> None:
+    lab, names = KubeletLab(), [f"web-{number}" for number in range(6)]
+    probes = {"readinessProbe": {"httpGet": {"port": 80}}, "startupProbe": {"tcpSocket": {"port": 80}}}
+    for name in names:
+        lab.pod(name, kube.container(**probes))
+    lab.run(30)
+    before = [lab.see(name) for name in names]
+    assert all((find_condition(pod, "Ready") or {})["status"] == "True" for pod in before)
+    lab.fault("crash-process", component="worker-1/kubelet")
+    lab.seen.clear()
+    lab.fault("restart-process", component="worker-1/kubelet")
+    lab.run(21)
+    assert [lab.see(name) for name in names] == before
+    times = sent(lab, "GET :80/")
+    assert times[5] - times[0] > 3 and [times[6] - times[0]] == exactly([10])
+
+
+def test_the_remains_of_evicted_pods_are_collected_every_minute() -> None:
+    lab = KubeletLab()
+    for name in ("first", "second"):
+        lab.pod(name, script(f"fallocate -l 9M /x; {DEAF}", resources={"limits": {"ephemeral-storage": "1Mi"}}))
+        lab.run(60)
+    assert sent(lab, "RemoveContainer") == pytest.approx([60, 120], abs=0.01)
+    assert not lab.kubelet.runtime.pods
+    assert lab.container("first")["state"]["terminated"]["exitCode"] == 137
 
 
 def test_restarts_wait_twice_as_long_each_time_up_to_five_minutes() -> None:

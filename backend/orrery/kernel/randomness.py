@@ -42,6 +42,10 @@ class RandomStream:
         """An integer in [low, high]."""
         return low + self.below(high - low + 1)
 
+    def jittered(self, span: int, percent: int) -> int:
+        """A duration, longer by up to so many percent (apimachinery's ``wait.Jitter``)."""
+        return span + self.below(span * percent // 100 + 1)
+
     def chance(self, probability: float) -> bool:
         """True with the given probability; 0 and 1 use no draw."""
         if probability <= 0.0:

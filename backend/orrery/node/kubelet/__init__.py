@@ -26,7 +26,7 @@ agent           registers the Node, renews its lease, reports its status
 node_status     the Node's status (pure)
 stats           what containers use, for metrics-server and eviction; ``cadvisor``: for Prometheus; ``use_events``: for
                 the page; ``metrics``: what the kubelet counts; ``configz``: its settings
-image_collector  deletes unused images
+image_collector  deletes unused images; ``container_collector``: ended containers and old sandboxes
 pressure        evicts Pods when memory or disk run short; ``eviction``: which first (pure); ``oom_score`` (pure)
 shutdown        ends Pods before the machine powers off
 static          a control plane's static Pods; ``static_pods``: their manifests and mirror Pods (pure)

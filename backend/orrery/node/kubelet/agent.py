@@ -19,6 +19,7 @@ from orrery.node.kubelet.node_status import NODE_EVENTS, changes, initial_node, 
 LEASE_NAMESPACE = "kube-node-lease"
 _REGISTER_FIRST_NS = 100 * 1_000_000
 _MAX_REGISTER_NS = 7 * SECOND
+_JITTER_PERCENT = 4  # of the intervals of lease and status
 _RETRIES = 5  # of one status report
 
 Document = dict[str, Any]
@@ -49,7 +50,7 @@ class NodeAgent:
         self._nodes = Informer(api, NODES, field_selector=f"metadata.name={config.node_name}")
         self._ids = machine_id(process.host), boot_id(process.host)
         self._lease: Document | None = None
-        self._reported_ns = 0
+        self._report_due_ns = 0  # of a status that has not changed
         self._reported: dict[str, str] = {}  # conditions already reported by events
         self._cordoned = False
         self._update = process.event()
@@ -141,7 +142,7 @@ class NodeAgent:
             try:
                 await self._renew()
                 retry_ns = 200 * 1_000_000
-                await sleep(config.lease_interval_ns)
+                await sleep(self._process.random.jittered(config.lease_interval_ns, _JITTER_PERCENT))
             except (StatusError, RpcError) as error:
                 self._process.log(f"Failed to update lease: {error}", level="error")
                 if isinstance(error, StatusError) and error.code in (404, 409):
@@ -198,7 +199,8 @@ class NodeAgent:
             await self._pause()
 
     async def _pause(self) -> None:
-        timer = self._process.call_later(self._config.status_interval_ns, self._update.set)
+        pause_ns = self._process.random.jittered(self._config.status_interval_ns, _JITTER_PERCENT)
+        timer = self._process.call_later(pause_ns, self._update.set)
         await self._update.wait()
         timer.cancel()
 
@@ -230,12 +232,14 @@ class NodeAgent:
             message = f"Node {name} has been rebooted, boot id: {booted}"
             self.record("Warning", "Rebooted", message)
         patch = changes(known.get("status") or {}, status)
-        due = self._process.now_ns - self._reported_ns >= self._config.report_interval_ns
-        if not patch and not due:
+        if not patch and self._process.now_ns < self._report_due_ns:
             return
+        pause_ns = self._config.report_interval_ns
+        if patch or not self._report_due_ns:  # nodes that change together do not keep reporting together
+            pause_ns = pause_ns // 2 + self._process.random.below(pause_ns)
         patch["conditions"] = status["conditions"]
         self.node = await self._api.patch(NODES, name, {"status": patch}, type="strategic", subresource="status")
-        self._reported_ns = self._process.now_ns
+        self._report_due_ns = self._process.now_ns + pause_ns
 
     def _status(self, images: list[Image], known: Mapping[str, Any] | None) -> Document:
         process = self._process

@@ -23,6 +23,7 @@ from orrery.node.kubelet.agent import NodeAgent
 from orrery.node.kubelet.client_certificate import ClientCertificate
 from orrery.node.kubelet.config import KubeletConfig
 from orrery.node.kubelet.configz import written_configuration
+from orrery.node.kubelet.container_collector import ContainerCollector
 from orrery.node.kubelet.devices import DeviceManager
 from orrery.node.kubelet.ending import Ending
 from orrery.node.kubelet.environment import Environments
@@ -35,7 +36,7 @@ from orrery.node.kubelet.mounts import Mounts
 from orrery.node.kubelet.plugins import Plugins
 from orrery.node.kubelet.preemption import PREEMPTED, make_room
 from orrery.node.kubelet.pressure import PressureManager
-from orrery.node.kubelet.probes import Prober
+from orrery.node.kubelet.probes import ERRORED, ProbeOutcome, Prober
 from orrery.node.kubelet.resizing import ContainerResizer
 from orrery.node.kubelet.resource_claims import ResourceClaims
 from orrery.node.kubelet.runtime import Runtime
@@ -47,7 +48,7 @@ from orrery.node.kubelet.static_pods import StaticPod, is_mirror, manifest, uid_
 from orrery.node.kubelet.stats import Stats
 from orrery.node.kubelet.status_manager import StatusManager
 from orrery.node.kubelet.stopper import Stopper
-from orrery.node.kubelet.view import Container, Pod, PodRuntime, grace_period_s
+from orrery.node.kubelet.view import Container, Pod, PodRuntime, container_status, grace_period_s
 from orrery.node.kubelet.volumes import VolumeManager
 from orrery.node.kubelet.worker import PodWorker, orphan
 
@@ -101,6 +102,7 @@ class Kubelet:
         self._certificate = ClientCertificate(process, api, self.metrics.renew_errors)
         self._stats = Stats(process, machine, self.runtime, config.node_name, static)
         self.images = ImageCollector(self, machine)
+        self.containers = ContainerCollector(self)
         self._pressure = PressureManager(self, machine, self._stats)
         self._agent.pressure = self._pressure.conditions
         self._shutdown = ShutdownManager(self, machine)
@@ -125,6 +127,7 @@ class Kubelet:
         self.runtime.start()
         self._certificate.start()
         self.images.start()
+        self.containers.start()
         self._pressure.start()
         await self._agent.register()
         self._agent.start()
@@ -227,12 +230,15 @@ class Kubelet:
         elif self._pods.has_synced:
             self._end_orphan(uid)
 
-    def _probe_failed(self, pod: Pod, container: Container, probe: str, output: str) -> None:
+    def _probe_failed(self, pod: Pod, container: Container, probe: str, answer: ProbeOutcome) -> None:
         where = f'pod="{key_of(pod)}" podUID="{uid_of(pod)}" containerName="{container["name"]}"'
+        output, kind = answer.output, probe.capitalize()
+        if answer.is_error:
+            self.record(pod, container, "Warning", "Unhealthy", f"{kind} probe {ERRORED}: {output}")
+            return
         escaped = output.replace('"', '\\"')
-        kind = probe.capitalize()
         self.process.log(f'"Probe failed" probeType="{kind}" {where} probeResult="failure" output="{escaped}"')
-        self.record(pod, container, "Warning", "Unhealthy", f"{probe.capitalize()} probe failed: {output}")
+        self.record(pod, container, "Warning", "Unhealthy", f"{kind} probe failed: {output}")
 
     # -- logs and exec, for the API server
 
@@ -254,7 +260,11 @@ class Kubelet:
         if found is not None and found.state == CREATED:
             found = runtime.before(wanted.container)  # the one that has ended, until the next one runs
         if found is None:
-            why = _why_waiting(self.statuses.status_of(uid) or {}, wanted.container)
+            state = container_status(self.statuses.status_of(uid) or {}, wanted.container).get("state") or {}
+            if "terminated" in state:
+                raise RpcFailure("BadRequest", f'container "{wanted.container}" in pod "{wanted.pod}" is terminated')
+            reason = str(dig(state, "waiting", "reason") or "ContainerCreating")
+            why = _PULLING_FAILS.get(reason, reason)
             raise RpcFailure(
                 "BadRequest", f'container "{wanted.container}" in pod "{wanted.pod}" is waiting to start: {why}'
             )
@@ -371,14 +381,5 @@ def _group_of(pod: Pod, container: Container) -> str:
 
 def _ended_last(status: Mapping[str, Any], name: str, runtime: PodRuntime) -> ContainerStatus | None:
     """The container that the Pod's status names as the last one that ended."""
-    known = (*(status.get("initContainerStatuses") or ()), *(status.get("containerStatuses") or ()))
-    last = next((each["lastState"].get("terminated") for each in known if each["name"] == name), None)
+    last = dig(container_status(status, name), "lastState", "terminated")
     return next((c for c in runtime.containers if last is not None and c.uri == last.get("containerID")), None)
-
-
-def _why_waiting(status: dict[str, Any], container: str) -> str:
-    """The message of ``kubectl logs`` for a container that has not started."""
-    statuses = [*(status.get("initContainerStatuses") or ()), *(status.get("containerStatuses") or ())]
-    waiting = [(one.get("state") or {}).get("waiting") or {} for one in statuses if one.get("name") == container]
-    reason = str((waiting[0].get("reason") if waiting else "") or "ContainerCreating")
-    return _PULLING_FAILS.get(reason, reason)

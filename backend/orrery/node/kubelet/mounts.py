@@ -44,7 +44,7 @@ class NotMounted(Exception):
 
 
 class Mounts:
-    """The mounted files. Changes of a ConfigMap reach running containers within a minute."""
+    """The mounted files. Changes of a ConfigMap reach running containers with the next sync of their Pod."""
 
     def __init__(
         self, api: ApiClient, machine: Machine, interval_ns: int, allocatable: Callable[[], Mapping[str, str]],
@@ -93,10 +93,10 @@ class Mounts:
         if uid in self._read_ns:  # otherwise the Pod has been deleted
             self._known[uid] = found
 
-    def refresh(self, pod: Pod, running: Iterable[ContainerStatus]) -> None:
-        """Updates mounted files in running containers, in the background."""
+    def refresh(self, pod: Pod, running: Iterable[ContainerStatus], *, at_once: bool = False) -> None:
+        """Updates mounted files in running containers, in the background: once in an interval, or ``at_once``."""
         process, uid = self._api.process, uid_of(pod)
-        is_due = process.now_ns - self._read_ns.get(uid, -self._interval_ns) >= self._interval_ns
+        is_due = at_once or process.now_ns - self._read_ns.get(uid, -self._interval_ns) >= self._interval_ns
         if is_due and (self._tokens.is_due(pod) or any(map(_can_change, (pod.get("spec") or {}).get("volumes") or ()))):
             self._read_ns[uid] = process.now_ns
             process.spawn(self._refresh(pod, tuple(running)), name=f"volumes of {name_of(pod)}")

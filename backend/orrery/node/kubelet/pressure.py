@@ -187,6 +187,7 @@ class PressureManager:
     async def _delete_unused_images(self) -> bool:
         """Returns whether there were any."""
         try:
+            await self._kubelet.containers.collect()
             return await self._kubelet.images.delete_unused()
         except RpcError as error:
             self._process.log(f'"Eviction manager: failed to delete unused images" err="{error}"', level="error")

@@ -12,6 +12,7 @@ from typing import Any, NamedTuple
 from orrery.kernel import (
     NO_CAUSE,
     SECOND,
+    DeadlineExceeded,
     Event,
     Host,
     Message,
@@ -23,28 +24,31 @@ from orrery.kernel import (
     sleep,
 )
 from orrery.machinery.metrics import Metrics
-from orrery.machinery.objects import key_of, name_of, namespace_of, uid_of
+from orrery.machinery.objects import condition_is_true, key_of, name_of, namespace_of, uid_of
 from orrery.node.containerd.machine import Machine, Running
 from orrery.node.cri import RUNNING, ContainerStatus
 from orrery.node.events import ProbeResult
-from orrery.node.kubelet.runtime import Runtime
-from orrery.node.kubelet.view import Container, Pod
+from orrery.node.kubelet.environment import expanded
+from orrery.node.kubelet.runtime import Runtime, described
+from orrery.node.kubelet.view import Container, Pod, container_status
 from orrery.node.traffic.encryption import speaks_tls
 from orrery.node.traffic.pages import Request
 
 PROBES = ("startup", "liveness", "readiness")
+ERRORED = "errored and resulted in unknown state"
 _SLACK_NS = 2 * SECOND  # after which the runtime should have ended a command that took too long
 
 
 class ProbeOutcome(NamedTuple):
-    """The result of one probe."""
+    """The result of one probe. ``is_error``: it could not be made, and does not count."""
 
     success: bool
     output: str
+    is_error: bool = False
 
 
-# pod, container, probe, output
-OnFailure = Callable[[Pod, Container, str, str], object]
+# pod, container, probe, result
+OnFailure = Callable[[Pod, Container, str, ProbeOutcome], object]
 
 
 class Prober:
@@ -60,6 +64,7 @@ class Prober:
         self._machine = machine
         self._on_change = on_change
         self._on_failure = on_failure
+        self._began_ns = process.wall_ns()
         self._loops: dict[tuple[str, str], Task] = {}
         self._containers: dict[str, list[str]] = {}  # by Pod
         self.metrics = Metrics()
@@ -79,6 +84,8 @@ class Prober:
             if status is None or status.state != RUNNING:
                 continue
             running.append(status.id)
+            if status.started_ns < self._began_ns and status.id not in self._containers.get(uid, ()):
+                self._adopt(pod, status)
             for probe in PROBES:
                 spec = container.get(f"{probe}Probe")
                 key = (status.id, probe)
@@ -91,6 +98,14 @@ class Prober:
             if container_id not in running:
                 self._forget(container_id)
         self._containers[uid] = running
+
+    def _adopt(self, pod: Pod, status: ContainerStatus) -> None:
+        """A container of the previous kubelet stays started and ready until its probes say otherwise."""
+        reported = container_status(pod.get("status") or {}, status.name)
+        if reported.get("containerID") == status.uri and reported.get("started"):
+            self.verdicts[status.id, "startup"] = True
+            if reported.get("ready") and condition_is_true(pod, "Ready"):
+                self.verdicts[status.id, "readiness"] = True
 
     def probe_now(self, uid: str) -> None:
         """The Pod's status is reported: containers that are not ready yet are probed at once."""
@@ -119,16 +134,25 @@ class Prober:
         self, pod: Pod, container: Container, status: ContainerStatus, probe: str, spec: Mapping[str, Any]
     ) -> None:
         key = (status.id, probe)
+        if probe == "startup" and key in self.verdicts:
+            return
         period_ns = int(spec.get("periodSeconds") or 10) * SECOND
+        if status.started_ns < self._began_ns:  # a restarted kubelet does not send all probes at once
+            await sleep(self._process.random.below(period_ns))
         since_ns = self._process.wall_ns() - status.started_ns
         await sleep(max(0, int(spec.get("initialDelaySeconds") or 0) * SECOND - since_ns))
         run, last, due_ns = 0, None, self._process.now_ns
         while True:
             self._process.kernel.cause = NO_CAUSE
-            if self._process.now_ns >= due_ns:  # otherwise it is probed out of turn
-                due_ns += ((self._process.now_ns - due_ns) // period_ns + 1) * period_ns
+            due_ns = min(due_ns, self._process.now_ns)  # a probe out of turn begins a new period
+            due_ns += ((self._process.now_ns - due_ns) // period_ns + 1) * period_ns
             if probe == "startup" or self._has_started(container, status):
                 answer = await self._try(pod, status, container, spec)
+                if not answer.success:
+                    self._on_failure(pod, container, probe, answer)
+                if answer.is_error:
+                    await sleep(max(0, due_ns - self._process.now_ns))
+                    continue
                 self._results.add(
                     str(container["name"]), namespace_of(pod), name_of(pod), uid_of(pod), probe.capitalize(),
                     "successful" if answer.success else "failed",
@@ -136,8 +160,6 @@ class Prober:
                 run = run + 1 if answer.success == last else 1
                 last = answer.success
                 needed = int(spec.get("successThreshold" if last else "failureThreshold") or (1 if last else 3))
-                if not last:
-                    self._on_failure(pod, container, probe, answer.output)
                 if run >= needed and self.verdicts.get(key) != last:
                     self._decide(pod, container, key, probe, answer)
                     if probe == "startup" or (probe == "liveness" and not last):
@@ -185,12 +207,14 @@ class Prober:
         self, pod: Pod, status: ContainerStatus, container: Container, spec: Mapping[str, Any]
     ) -> ProbeOutcome:
         if spec.get("exec"):
-            return await self._exec(status, spec)
+            return await self._exec(status, container, spec)
         get = spec.get("httpGet")
         socket = get or spec.get("tcpSocket") or spec.get("grpc") or {}
         host = str(socket.get("host") or "")
         ip = host or self._pod_ip(uid_of(pod))
-        port, path = _port(container, socket.get("port")), str((get or {}).get("path") or "/")
+        port, path = _port(container, socket.get("port")), _path(get or {})
+        if not port:
+            return ProbeOutcome(False, f'strconv.Atoi: parsing "{socket.get("port")}": invalid syntax', is_error=True)
         limit_s = int(spec.get("timeoutSeconds") or 1)
         try:
             with self._process.timeout(limit_s * SECOND):
@@ -225,7 +249,7 @@ class Prober:
 
     async def get(self, pod: Pod, container: Container, http: Mapping[str, Any]) -> bool:
         """Sends a hook's HTTP request to a container; returns whether it answered."""
-        port, path = _port(container, http.get("port")), str(http.get("path") or "/")
+        port, path = _port(container, http.get("port")), _path(http)
         target = str(http.get("host") or "")
         return await self._request(pod, port, path, "GET", target, _host_header(http)) is not None
 
@@ -278,8 +302,9 @@ class Prober:
         await back.wait()
         return codes[0]
 
-    async def _exec(self, status: ContainerStatus, spec: Mapping[str, Any]) -> ProbeOutcome:
-        command = list((spec.get("exec") or {}).get("command") or ())
+    async def _exec(self, status: ContainerStatus, container: Container, spec: Mapping[str, Any]) -> ProbeOutcome:
+        written = {str(each["name"]): str(each.get("value") or "") for each in container.get("env") or ()}
+        command = [expanded(str(word), written) for word in spec["exec"].get("command") or ()]
         limit_ns = int(spec.get("timeoutSeconds") or 1) * SECOND
         try:
             reply = await self._runtime.call(
@@ -287,8 +312,9 @@ class Prober:
                 timeout_s=limit_ns // SECOND,
             )  # fmt: skip
         except RpcError as error:
-            if isinstance(error, RpcFailure) and error.code != "DeadlineExceeded":
-                return ProbeOutcome(False, error.message)
+            is_late = isinstance(error, RpcFailure) and error.code == "DeadlineExceeded"
+            if not is_late and not isinstance(error, DeadlineExceeded):
+                return ProbeOutcome(False, described(error), is_error=True)
             shown = " ".join(map(str, command))
             return ProbeOutcome(False, f'command timed out: "{shown}" timed out after {limit_ns // SECOND}s')
         return ProbeOutcome(reply["exit_code"] == 0, str(reply["output"] or reply.get("errors", "")))
@@ -299,7 +325,11 @@ class Prober:
 
 
 def _url(http: Mapping[str, Any], ip: str, port: int) -> str:
-    return f"{str(http.get('scheme') or 'HTTP').lower()}://{ip}:{port}{http.get('path') or '/'}"
+    return f"{str(http.get('scheme') or 'HTTP').lower()}://{ip}:{port}{_path(http)}"
+
+
+def _path(http: Mapping[str, Any]) -> str:
+    return "/" + str(http.get("path") or "").removeprefix("/")
 
 
 def _speaks_grpc(program: Running) -> bool:

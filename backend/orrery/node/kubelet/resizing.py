@@ -13,7 +13,7 @@ from orrery.machinery.objects import dig, meta
 from orrery.node.kubelet.actions import ContainerKill
 from orrery.node.kubelet.admission import demand_of
 from orrery.node.kubelet.limits import limits_of
-from orrery.node.kubelet.starter import described
+from orrery.node.kubelet.runtime import described
 from orrery.node.kubelet.status import WHOLE_POD
 from orrery.node.kubelet.view import Container, Pod, containers, init_containers
 

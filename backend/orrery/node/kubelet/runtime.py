@@ -35,6 +35,14 @@ def operation(method: str) -> str:
     return sub(r"(?<!^)([A-Z])", r"_\1", method.replace("PodSandbox", "Podsandbox")).lower()
 
 
+def described(error: RpcError) -> str:
+    """An error of the runtime as gRPC's clients print it."""
+    if isinstance(error, RpcFailure):
+        return f"rpc error: code = {error.code} desc = {error.message}"
+    when = "Error while dialing: " if isinstance(error, ConnectionRefused) else ""
+    return f'rpc error: code = Unavailable desc = connection error: desc = "transport: {when}{error}"'
+
+
 class Runtime:
     """``pods``: the runtime's sandboxes and containers by Pod UID. ``on_change`` is called for each changed Pod."""
 

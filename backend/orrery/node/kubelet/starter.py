@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Awaitable, Callable, Mapping
 from typing import Any, NamedTuple
 
-from orrery.kernel import ConnectionRefused, Event, Process, RpcError, RpcFailure
+from orrery.kernel import Event, Process, RpcError, RpcFailure
 from orrery.machinery.objects import name_of, namespace_of, uid_of
 from orrery.machinery.resource_claims import ClaimProblem
 from orrery.machinery.time import go_duration
@@ -21,7 +21,7 @@ from orrery.node.kubelet.limits import limits_of
 from orrery.node.kubelet.mounts import Mounts, NotMounted, file_volumes, rights, version_of
 from orrery.node.kubelet.oom_score import oom_score
 from orrery.node.kubelet.resource_claims import RETRY_NS, ResourceClaims
-from orrery.node.kubelet.runtime import Runtime
+from orrery.node.kubelet.runtime import Runtime, described
 from orrery.node.kubelet.security import security_of
 from orrery.node.kubelet.view import Container, Pod, grace_period_s, is_changed
 from orrery.node.kubelet.volume_folders import folders, locked, propagation
@@ -45,14 +45,6 @@ class _Pulled(NamedTuple):
     took_ns: int
     waited_ns: int
     size_bytes: int
-
-
-def described(error: RpcError) -> str:
-    """An error of the runtime as gRPC's clients print it."""
-    if isinstance(error, RpcFailure):
-        return f"rpc error: code = {error.code} desc = {error.message}"
-    when = "Error while dialing: " if isinstance(error, ConnectionRefused) else ""
-    return f'rpc error: code = Unavailable desc = connection error: desc = "transport: {when}{error}"'
 
 
 class Starter:

@@ -19,6 +19,7 @@ from orrery.node.kubelet.view import (
     Pod,
     PodRuntime,
     Verdicts,
+    container_status,
     containers,
     ephemeral_containers,
     init_containers,
@@ -131,7 +132,7 @@ def _container_status(
     blocked = around.waiting.get(name)
     result: Status = {"name": name, "image": str(container.get("image", "")), "imageID": "", "lastState": {}}
     before: ContainerStatus | None = None
-    reported = _reported(pod, name)
+    reported = container_status(pod.get("status") or {}, name)
     if latest is None and "terminated" in (reported.get("state") or {}):
         return reported  # its remains are gone
     if latest is None:
@@ -150,6 +151,8 @@ def _container_status(
             result["state"] = _state(latest)
     if before is not None and before.state == EXITED:
         result["lastState"] = _state(before)
+    elif latest is not None and reported.get("containerID") == latest.uri and "waiting" not in reported["state"]:
+        result["lastState"] = reported.get("lastState") or {}  # that container has been removed
     started = latest is not None and is_started(container, latest, verdicts)
     result["ready"] = _is_ready(container, latest, started, verdicts, initial=container in init_containers(pod))
     result["restartCount"] = latest.attempt if latest is not None else 0
@@ -167,13 +170,6 @@ def _container_status(
 def _starts_again(pod: Pod, container: Container, ended: ContainerStatus) -> bool:
     """A container that failed to start only waits if its restart policy gives it another attempt."""
     return ended.reason not in (START_ERROR, CANNOT_RUN) or restarts_after(pod, container, ended.exit_code)
-
-
-def _reported(pod: Pod, name: str) -> Status:
-    """The last reported status of a container."""
-    status = pod.get("status") or {}
-    known = (*(status.get("initContainerStatuses") or ()), *(status.get("containerStatuses") or ()))
-    return next((each for each in known if each["name"] == name), {})
 
 
 def _is_ready(

@@ -80,6 +80,12 @@ def all_containers(pod: Pod) -> list[Container]:
     return [*init_containers(pod), *containers(pod), *ephemeral_containers(pod)]
 
 
+def container_status(status: Mapping[str, Any], name: str) -> dict[str, Any]:
+    """What a Pod's status says about a container; empty if nothing."""
+    groups = ("initContainerStatuses", "containerStatuses", "ephemeralContainerStatuses")
+    return next((each for group in groups for each in status.get(group) or () if each["name"] == name), {})
+
+
 def is_sidecar(container: Container) -> bool:
     """Whether an init container keeps running (restartPolicy: Always)."""
     return container.get("restartPolicy") == "Always"

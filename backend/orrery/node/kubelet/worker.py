@@ -1,7 +1,7 @@
 """One worker for each Pod: it compares, decides (``actions``), acts through the runtime, and reports the status.
 
-It wakes when the Pod changes, when the runtime or a probe reports something, when a back-off ends, and once a minute.
-``lifecycle`` defines the phases of a Pod.
+It wakes when the Pod changes, when the runtime or a probe reports something, when a back-off ends, and every 60 to 90
+seconds. ``lifecycle`` defines the phases of a Pod.
 """
 
 from __future__ import annotations
@@ -26,11 +26,12 @@ from orrery.node.events import PodWorkerChanged
 from orrery.node.kubelet.actions import PodActions, compute_actions, restarts_all
 from orrery.node.kubelet.admission import demand_of, port_mappings
 from orrery.node.kubelet.ending import OVERDUE, Ending
-from orrery.node.kubelet.eviction import limits_storage
+from orrery.node.kubelet.eviction import EVICTED, limits_storage
 from orrery.node.kubelet.lifecycle import SYNC, TERMINATED, TERMINATING, after
 from orrery.node.kubelet.resizing import given_resources, resources_of
+from orrery.node.kubelet.runtime import described
 from orrery.node.kubelet.runtime_classes import handler_of
-from orrery.node.kubelet.starter import NotStarted, described
+from orrery.node.kubelet.starter import NotStarted
 from orrery.node.kubelet.status import CONDITIONS, StatusInputs, is_terminal, pod_status, rejected_status
 from orrery.node.kubelet.view import Pod, PodRuntime, all_containers, containers, grace_period_s, init_containers
 
@@ -40,6 +41,7 @@ if TYPE_CHECKING:
 Step = Callable[[], Awaitable[None]]
 
 _ERROR_BACKOFF_NS = 10 * SECOND
+_JITTER_PERCENT = 50  # of the time between two syncs, also after an error
 _AFTER_ERROR_NS = 1 * SECOND
 _ORPHAN_GRACE_S = 1
 _FOR_EVER_NS = 1 << 62
@@ -74,6 +76,7 @@ class PodWorker:
         self._start_time = str(status.get("startTime") or self._process.timestamp())
         self._seen_ns = self._process.now_ns
         self._kind = "create"  # of the next sync, in metrics
+        self._relabelled = False  # its labels or annotations have changed since the last sync
         self._busy = False
         self._overtaken = False
         self._process.emit(PodWorkerChanged(pod=key_of(pod), uid=self.uid, state=SYNC))
@@ -81,6 +84,11 @@ class PodWorker:
         self.wake()
 
     # -- changes
+
+    @property
+    def is_evicted(self) -> bool:
+        """Whether the node has evicted the Pod, and its last status is set."""
+        return self._concluded and (self._kubelet.statuses.status_of(self.uid) or {}).get("reason") == EVICTED
 
     def wake(self) -> None:
         """Something has changed: syncs the Pod again, with the current cause."""
@@ -94,6 +102,7 @@ class PodWorker:
         if is_deleting(pod) and (self.state == SYNC or not is_deleting(old) or grace_s < (self.grace_s or 0)):
             self._end("deleted", grace_s)
         elif _inputs(old) != _inputs(pod):
+            self._relabelled |= _labelling(old) != _labelling(pod)
             self._kind = "update" if self._kind == "sync" else self._kind
             self.wake()
 
@@ -164,7 +173,11 @@ class PodWorker:
             await step()
         except RpcError as error:
             self._process.log(f'Error syncing pod "{key_of(self.pod)}", skipping: {described(error)}', level="error")
-            self._again_at(self._process.now_ns + _ERROR_BACKOFF_NS)
+            self._again_at(self._after(_ERROR_BACKOFF_NS))
+
+    def _after(self, span_ns: int) -> int:
+        """The time of a later sync."""
+        return self._process.now_ns + self._process.random.jittered(span_ns, _JITTER_PERCENT)
 
     def _again_at(self, time_ns: int) -> None:
         if self._timer is not None:
@@ -206,31 +219,30 @@ class PodWorker:
             runtime = kubelet.runtime.pod(self.uid)
             current = runtime.since(self._begun_ns)
         actions = compute_actions(self.pod, current, kubelet.prober.verdicts)
-        retry_ns = self._process.now_ns + min(kubelet.config.sync_interval_ns, left_ns)
+        latest_ns = min(self._after(kubelet.config.sync_interval_ns), self._process.now_ns + left_ns)
+        retry_ns = latest_ns
         try:
             await self._tidy(runtime)
             await self._act(actions, kubelet.runtime.pod(self.uid))
-            kubelet.mounts.refresh(self.pod, runtime.running)
             kubelet.volumes.reconstruct(self.pod)
             kubelet.volumes.expand(self.pod)
         except NotStarted as stop:
-            retry_ns = stop.retry_ns or self._process.now_ns + _ERROR_BACKOFF_NS
+            retry_ns = stop.retry_ns or self._after(_ERROR_BACKOFF_NS)
             self._not_before_ns = self._process.now_ns + _AFTER_ERROR_NS
         except RpcError as error:
             self._process.log(f'Error syncing pod "{key_of(self.pod)}", skipping: {described(error)}', level="error")
-            retry_ns = self._process.now_ns + _ERROR_BACKOFF_NS
+            retry_ns = self._after(_ERROR_BACKOFF_NS)
             self._not_before_ns = self._process.now_ns + _AFTER_ERROR_NS
+        if runtime.running:
+            kubelet.mounts.refresh(self.pod, runtime.running, at_once=self._relabelled)
+        self._relabelled = False
         self._report(kubelet.runtime.pod(self.uid))
-        self._again_at(max(retry_ns, self._not_before_ns))
+        self._again_at(max(min(retry_ns, latest_ns), self._not_before_ns))
 
     async def _tidy(self, runtime: PodRuntime) -> None:
-        """Removes all ended containers but the last one of each name, and the sandboxes that this empties."""
+        """Removes all ended containers but the last one of each name."""
         for container in runtime.superseded:
             await self._kubelet.runtime.call("RemoveContainer", container_id=container.id)
-        left = self._kubelet.runtime.pod(self.uid)
-        for sandbox in left.sandboxes:
-            if sandbox != left.sandbox and not any(c.sandbox_id == sandbox.id for c in left.containers):
-                await self._kubelet.runtime.call("RemovePodSandbox", sandbox_id=sandbox.id)
 
     def _until_deadline_ns(self) -> int:
         """The rest of the Pod's activeDeadlineSeconds; unlimited if it has none."""
@@ -374,7 +386,11 @@ def _inputs(pod: Pod) -> tuple[object, ...]:
     spec = pod.get("spec") or {}
     gates = [each["conditionType"] for each in spec.get("readinessGates") or ()]
     met = [each["type"] for each in conditions_of(pod) if each["type"] in gates and each["status"] == "True"]
-    return spec, meta(pod).get("labels"), met
+    return spec, _labelling(pod), met
+
+
+def _labelling(pod: Pod) -> tuple[object, ...]:
+    return meta(pod).get("labels"), meta(pod).get("annotations")
 
 
 def orphan(runtime: PodRuntime) -> Pod | None:
