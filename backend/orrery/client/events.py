@@ -38,6 +38,15 @@ class TlsHandshake(TraceEvent):
     server: str = ""
 
 
+@event("LoopStarted")
+class LoopStarted(TraceEvent):
+    """A control loop has begun to work. ``watches``: kinds; ``compares``: what it compares with what."""
+
+    controller: str
+    watches: list[str]
+    compares: str
+
+
 @event("Reconciled")
 class Reconciled(TraceEvent):
     """A controller found a difference and acted: what it saw, what was missing, what it did. Not traced if there was

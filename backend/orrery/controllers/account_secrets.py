@@ -19,6 +19,7 @@ class AccountSecrets(Controller):
     """Keys are Secrets."""
 
     name = "serviceaccount-token"
+    compares = localized("token Secrets with their ServiceAccounts", "토큰 Secret과 그 ServiceAccount")
     account = None  # the others' identities depend on it
     workers = 1
 

@@ -46,6 +46,9 @@ class AttachDetachController(Controller):
     """Keys are nodes."""
 
     name = "attachdetach"
+    compares = localized(
+        "the volumes that a node's Pods use with those attached to it", "노드의 Pod가 쓰는 볼륨과 그 노드에 연결된 볼륨"
+    )
     component = "attachdetach-controller"
     workers = 1
 

@@ -31,6 +31,9 @@ class BootstrapSigner(Controller):
     """The only key is the ConfigMap."""
 
     name = "bootstrap-signer"
+    compares = localized(
+        "bootstrap tokens with the signatures in cluster-info", "부트스트랩 토큰과 cluster-info의 서명"
+    )
     account = "bootstrap-signer"
     workers = 1
 

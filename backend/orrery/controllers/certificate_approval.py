@@ -30,6 +30,9 @@ _KINDS = (
 
 class CertificateApprover(RequestController):
     name = "certificatesigningrequest-approving"
+    compares = localized(
+        "a kubelet's certificate request with what its user may ask for", "kubelet의 인증서 요청과 요청자의 권한"
+    )
 
     async def sync(self, key: str) -> None:
         found = cached(self._requests.cache, key)
@@ -74,6 +77,9 @@ class CertificateCleaner(RequestController):
     """Deletes requests that have been answered for an hour, or pending for a day."""
 
     name = "certificatesigningrequest-cleaner"
+    compares = localized(
+        "the age of certificate requests with how long they are kept", "인증서 요청의 경과 시간과 보관 기간"
+    )
 
     async def sync(self, key: str) -> None:
         found = cached(self._requests.cache, key)

@@ -16,6 +16,10 @@ class ClusterRoleAggregationController(Controller):
     """Keys are ClusterRoles with an ``aggregationRule``."""
 
     name = "clusterrole-aggregation"
+    compares = localized(
+        "a ClusterRole's rules with those of the roles that it selects",
+        "ClusterRole의 규칙과 그것이 선택한 롤들의 규칙",
+    )
     workers = 1
 
     def start(self) -> None:

@@ -15,7 +15,7 @@ from typing import Any
 from orrery.client import ApiClient, EventRecorder, Informer, InformerCache, WorkQueue
 from orrery.client.informer import IndexFunction
 from orrery.controllers.config import ControllerManagerConfig
-from orrery.controllers.events import Reconciled, WorkChanged
+from orrery.controllers.events import LoopStarted, Reconciled, WorkChanged
 from orrery.kernel import Process, RpcError
 from orrery.machinery.objects import controller_of, key_of, labels_of, namespace_of
 from orrery.machinery.resources import Resource
@@ -26,14 +26,22 @@ WORKERS = 5
 
 
 class Informers:
-    """One informer for each kind, shared by all controllers of a manager."""
+    """One informer for each kind, shared by all controllers of a manager. ``kinds``: those asked for here."""
 
     def __init__(self, api: ApiClient) -> None:
         self._api = api
         self._by_resource: dict[Resource, Informer] = {}
+        self.kinds: dict[str, None] = {}
+
+    def shared(self) -> Informers:
+        """The same informers for one controller, with ``kinds`` of its own."""
+        other = Informers(self._api)
+        other._by_resource = self._by_resource
+        return other
 
     def of(self, resource: Resource, **indexes: IndexFunction) -> Informer:
         """The informer of a kind, with additional indexes by name."""
+        self.kinds[resource.kind] = None
         informer = self._by_resource.get(resource)
         if informer is None:
             informer = self._by_resource[resource] = Informer(self._api, resource)
@@ -50,11 +58,13 @@ class Informers:
 
 
 class Controller(ABC):
-    """One control loop. Subclasses set ``name``, and define ``start`` and ``sync``. ``component`` is the source of its
-    events, if that is not its name. ``account`` is the ServiceAccount in ``kube-system`` whose permissions it has, if
-    that is not its name with ``-controller``; None: it has the manager's own."""
+    """One control loop. Subclasses set ``name`` and ``compares`` (what with what, for the page), and define ``start``
+    and ``sync``. ``component`` is the source of its events, if that is not its name. ``account`` is the ServiceAccount
+    in ``kube-system`` whose permissions it has, if that is not its name with ``-controller``; None: it has the
+    manager's own."""
 
     name = ""
+    compares: str = ""
     component = ""
     account: str | None = ""
     workers = WORKERS
@@ -67,7 +77,7 @@ class Controller(ABC):
         self.config = config
         self.queue: WorkQueue[str] = WorkQueue(process)
         self.recorder = EventRecorder(api, component=self.component or f"{self.name}-controller")
-        self.informers = informers
+        self.informers = informers.shared()
 
     @abstractmethod
     def start(self) -> None:
@@ -79,6 +89,8 @@ class Controller(ABC):
 
     def run(self) -> None:
         """Starts the workers; called once the informers have synced."""
+        started = LoopStarted(controller=self.name, watches=[*self.informers.kinds], compares=self.compares)
+        self.process.emit(started, follow=False)
         for number in range(self.workers):
             self.process.spawn(self._work(), name=f"{self.name}-{number}")
 

@@ -39,6 +39,9 @@ class Attacher(Controller):
     """Keys are VolumeAttachments."""
 
     name = "csi-attacher"
+    compares = localized(
+        "VolumeAttachments with what the driver has attached", "VolumeAttachment와 드라이버가 연결한 볼륨"
+    )
     driver = ""
     ask: Ask
 

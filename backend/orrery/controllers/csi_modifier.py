@@ -29,6 +29,9 @@ class Modifier(Controller):
     """Keys are claims."""
 
     name = "csi-modifier"
+    compares = localized(
+        "the VolumeAttributesClass of a claim with that of its volume", "클레임과 볼륨의 VolumeAttributesClass"
+    )
     driver = ""
     ask: Ask
 

@@ -16,7 +16,7 @@ from orrery.client import ApiClient, LeaderElector
 from orrery.controllers import reports
 from orrery.controllers.config import ControllerManagerConfig
 from orrery.controllers.controller import Controller, Informers, cached
-from orrery.kernel import SECOND, Process, RpcError
+from orrery.kernel import SECOND, Process, RpcError, localized
 from orrery.machinery import quantity
 from orrery.machinery.objects import annotations_of, dig, is_deleting, labels_of, meta, name_of, namespace_of, uid_of
 from orrery.machinery.resources import (
@@ -79,6 +79,9 @@ class Provisioner(Controller):
     """Keys are claims ("namespace/name") and volumes (a name alone)."""
 
     name = "csi-provisioner"
+    compares = localized(
+        "the claims of its driver with the volumes that exist", "이 드라이버의 클레임과 실제로 있는 볼륨"
+    )
     driver = ""
 
     def serve(self, driver: str, identity: str, ask: Ask) -> None:

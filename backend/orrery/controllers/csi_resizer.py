@@ -64,6 +64,9 @@ class VolumeResizer(Controller):
     """Keys are claims."""
 
     name = "csi-resizer"
+    compares = localized(
+        "the size that a claim requests with the size of its volume", "클레임이 요청한 크기와 볼륨의 크기"
+    )
     driver = ""
     ask: Ask
 

@@ -36,6 +36,9 @@ class Snapshotter(Controller):
     """Keys are VolumeSnapshotContents."""
 
     name = "csi-snapshotter"
+    compares = localized(
+        "VolumeSnapshotContents with the driver's snapshots", "VolumeSnapshotContent와 드라이버의 스냅샷"
+    )
     driver = ""
     ask: Ask
 

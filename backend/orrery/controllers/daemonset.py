@@ -36,6 +36,10 @@ class DaemonSetController(Controller):
     """Keys are DaemonSets."""
 
     name = "daemonset"
+    compares = localized(
+        "the nodes that match a DaemonSet with those that run its Pod",
+        "DaemonSet에 맞는 노드와 그 Pod가 실행 중인 노드",
+    )
     workers = 2
     account = "daemon-set-controller"
 

@@ -41,6 +41,9 @@ class DeploymentController(Controller):
     """Keys are Deployments."""
 
     name = "deployment"
+    compares = localized(
+        "a Deployment's template and replicas with its ReplicaSets", "Deployment의 템플릿·레플리카 수와 그 ReplicaSet"
+    )
 
     def start(self) -> None:
         self._deployments = self.informers.of(DEPLOYMENTS)

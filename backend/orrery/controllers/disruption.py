@@ -64,6 +64,10 @@ class DisruptionController(Controller):
     """Keys are budgets, and Pods with the condition DisruptionTarget: both are synced for any such name."""
 
     name = "disruption"
+    compares = localized(
+        "the healthy Pods of a budget with the number that it requires",
+        "정상 Pod 수와 PodDisruptionBudget이 요구하는 수",
+    )
     component = "controllermanager"
     workers = 1
 

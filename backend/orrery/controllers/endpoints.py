@@ -47,6 +47,7 @@ class EndpointsController(ServicePodsController):
     """Keys are Services."""
 
     name = "endpoints"
+    compares = localized("the Pods that a Service selects with its Endpoints", "서비스가 선택한 Pod와 그 Endpoints")
     account = "endpoint-controller"
     component = "endpoint-controller"
 

@@ -25,7 +25,7 @@ from orrery.controllers.own_writes import LOOK_AGAIN_NS, OwnWrites
 from orrery.controllers.services import ServicePodsController, has_endpoints, hostname_of, ports_of
 from orrery.controllers.trigger_times import TriggerTimes, stamped
 from orrery.controllers.zone_hints import NoHints, allocate, capacity_of, is_automatic
-from orrery.kernel import SECOND
+from orrery.kernel import SECOND, localized
 from orrery.machinery.objects import (
     dig,
     is_deleting,
@@ -48,6 +48,9 @@ class EndpointSliceController(ServicePodsController):
     """Keys are Services."""
 
     name = "endpointslice"
+    compares = localized(
+        "the Pods that a Service selects with its EndpointSlices", "서비스가 선택한 Pod와 그 EndpointSlice"
+    )
     component = "endpoint-slice-controller"
 
     def start(self) -> None:

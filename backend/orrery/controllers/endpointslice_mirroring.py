@@ -40,6 +40,9 @@ class EndpointSliceMirroringController(Controller):
     """Keys are Endpoints, which are named like their Service."""
 
     name = "endpointslicemirroring"
+    compares = localized(
+        "Endpoints that users wrote with their EndpointSlices", "사용자가 쓴 Endpoints와 그 EndpointSlice"
+    )
     component = "endpoint-slice-mirroring-controller"
 
     def start(self) -> None:

@@ -28,6 +28,7 @@ class EphemeralVolumeController(Controller):
     """Keys are Pods."""
 
     name = "ephemeral-volume"
+    compares = localized("the ephemeral volumes of Pods with their claims", "Pod의 임시 볼륨과 그 클레임")
     component = "ephemeral_volume"
     workers = 1
 

@@ -42,6 +42,9 @@ class GarbageCollector(Controller):
     """Keys are "plural.group:namespace/name"."""
 
     name = "garbage-collector"
+    compares = localized(
+        "the owners that an object names with those that exist", "오브젝트에 적힌 소유자와 실제로 있는 소유자"
+    )
     workers = 20
     account = "generic-garbage-collector"
 

@@ -45,6 +45,9 @@ class JobController(Controller):
     """Keys are Jobs, existing ones and those that left Pods behind."""
 
     name = "job"
+    compares = localized(
+        "the running and finished Pods of a Job with those that it needs", "Job의 실행 중이거나 끝난 Pod 수와 필요한 수"
+    )
 
     def start(self) -> None:
         self._jobs = self.informers.of(JOBS)

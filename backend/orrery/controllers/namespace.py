@@ -30,6 +30,9 @@ class NamespaceController(Controller):
     """Keys are namespaces."""
 
     name = "namespace"
+    compares = localized(
+        "a namespace that is being deleted with what is left in it", "삭제 중인 네임스페이스와 그 안에 남은 오브젝트"
+    )
     workers = 10
 
     def start(self) -> None:

@@ -15,6 +15,7 @@ from typing import Any
 
 from orrery.controllers import node_taints as taints
 from orrery.controllers.controller import Controller
+from orrery.controllers.events import ZonesChanged
 from orrery.kernel import NO_CAUSE, SECOND, localized
 from orrery.machinery.objects import (
     condition_is_true,
@@ -53,6 +54,7 @@ class NodeLifecycleController(Controller):
     """Keys are nodes."""
 
     name = "node-lifecycle"
+    compares = localized("a Node's heartbeats with its conditions and taints", "노드의 하트비트와 그 컨디션·테인트")
     account = "node-controller"
     component = "node-controller"
     workers = 1
@@ -65,7 +67,8 @@ class NodeLifecycleController(Controller):
         self._silent: dict[str, None] = {}  # nodes for which the event RegisteredNode was emitted
         self._tainted_ns: dict[str, int] = {}  # by zone: when NoExecute was last put on one of its nodes
         self._was_all_down = False
-        self._nodes.add_handlers(self.enqueue, self._node_updated)
+        self._zones: dict[str, tuple[int, int]] = {}  # as last reported
+        self._nodes.add_handlers(self.enqueue, self._node_updated, self.enqueue)
 
     def run(self) -> None:
         super().run()
@@ -134,11 +137,18 @@ class NodeLifecycleController(Controller):
     # -- tainting them
 
     async def sync(self, key: str) -> None:
+        self._report_zones()
         node = self._nodes.cache.get("", key)
         if node is None:
             return
         self._listen(node)
         if labels := taints.stale_labels(node):
+            self.acted(
+                key,
+                observed=localized("labels for its system and architecture", "운영체제와 아키텍처 레이블이 있음"),
+                difference=localized("their beta labels are missing or differ", "베타 레이블이 없거나 값이 다름"),
+                actions=[localized("set {labels}", "{labels} 설정", labels=[*labels])],
+            )
             node = await self.api.patch(NODES, key, {"metadata": {"labels": labels}}, type="merge")
         if key in self._silent and not _is_unknown(node):
             node = await self._mark_unknown(node)
@@ -149,6 +159,20 @@ class NodeLifecycleController(Controller):
                 if taints.evicts(_taints_of(other)):
                     self.enqueue(other)
         await self._taint(node)
+
+    def _report_zones(self) -> None:
+        """Traces the state and the eviction rate of each zone, if its nodes have changed."""
+        if not self.process.tracing:
+            return
+        nodes = self._nodes.cache.list()
+        counts = taints.count_by_zone(nodes)
+        if counts == self._zones:
+            return
+        self._zones, evicts = counts, not taints.all_down(nodes)
+        self.process.emit(ZonesChanged(controller=self.name, zones=[
+            (zone, *both, taints.zone_state(*both), (taints.eviction_period_ns(*both) or 0) if evicts else 0)
+            for zone, both in sorted(counts.items())
+        ]), follow=False)  # fmt: skip
 
     async def _mark_unknown(self, node: Document) -> Document:
         now = self.process.timestamp()
@@ -179,9 +203,14 @@ class NodeLifecycleController(Controller):
 
     async def _mark_pods_not_ready(self, node: Document) -> None:
         now = self.process.timestamp()
-        for pod in self._pods.cache.by_index("node", name_of(node)):
-            if not pod_is_ready(pod):
-                continue
+        pods = [pod for pod in self._pods.cache.by_index("node", name_of(node)) if pod_is_ready(pod)]
+        self.acted(
+            name_of(node),
+            observed=_readiness(node),
+            difference=localized("its Pods still count as ready", "그 노드의 Pod가 아직 준비됨으로 표시됨"),
+            actions=[localized("marked {pod} not ready", "{pod} 준비 안 됨으로 표시", pod=name_of(p)) for p in pods],
+        )
+        for pod in pods:
             conditions = set_condition(conditions_of(pod), {"type": "Ready", "status": "False"}, now)
             try:
                 await self.api.patch(
@@ -207,10 +236,9 @@ class NodeLifecycleController(Controller):
             return
         if taints.evicts(wanted) and not taints.evicts(there):
             self._tainted_ns[taints.zone_of(node)] = self.process.now_ns
-        ready = find_condition(node, "Ready") or {}
         self.acted(
             name,
-            observed=localized("Ready is {status}", "Ready 컨디션이 {status}", status=ready.get("status", "missing")),
+            observed=_readiness(node),
             difference=localized("its taints do not match that", "테인트가 이와 다름"),
             actions=[
                 *(
@@ -231,9 +259,7 @@ class NodeLifecycleController(Controller):
     def _evict_in_ns(self, node: Document) -> int:
         """How long until this node may get the NoExecute taint, or until the next check; 0 for now."""
         zone = taints.zone_of(node)
-        nodes = [one for one in self._nodes.cache.list() if taints.zone_of(one) == zone and taints.counts_for_zone(one)]
-        ready = sum(1 for other in nodes if condition_is_true(other, "Ready"))
-        period_ns = taints.eviction_period_ns(ready, len(nodes) - ready)
+        period_ns = taints.eviction_period_ns(*taints.count_by_zone(self._nodes.cache.list()).get(zone, (0, 0)))
         if period_ns is None:
             return taints.EVICTION_PERIOD_NS
         last_ns = self._tainted_ns.get(zone)
@@ -244,6 +270,11 @@ class NodeLifecycleController(Controller):
         self.recorder.event(reference, "Normal", reason, message)
 
 
+def _readiness(node: Document) -> str:
+    status = (find_condition(node, "Ready") or {}).get("status", "missing")
+    return localized("Ready is {status}", "Ready 컨디션이 {status}", status=status)
+
+
 def _is_unknown(node: Document) -> bool:
     return (find_condition(node, "Ready") or {}).get("status") == "Unknown"
 
@@ -252,7 +283,8 @@ def _relevant_parts(node: Document) -> tuple[Any, ...]:
     """The parts of a node that matter here."""
     return (
         [(c["type"], c["status"]) for c in conditions_of(node)], dig(node, "spec", "taints"),
-        dig(node, "spec", "unschedulable"), is_deleting(node), taints.stale_labels(node),
+        dig(node, "spec", "unschedulable"), is_deleting(node), taints.stale_labels(node), taints.zone_of(node),
+        taints.counts_for_zone(node),
     )
 
 

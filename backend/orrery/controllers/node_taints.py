@@ -44,10 +44,26 @@ def eviction_period_ns(ready: int, not_ready: int) -> int | None:
     While most of a zone is down, evictions are slow or, in a small zone, stop: the nodes may be healthy. If a whole
     zone is down and others are not, its Pods are moved at the normal rate.
     """
-    nodes = ready + not_ready
-    if ready and not_ready > 2 and not_ready / nodes >= UNHEALTHY_SHARE:
-        return SECONDARY_PERIOD_NS if nodes > LARGE_ZONE else None
+    if zone_state(ready, not_ready) == "PartialDisruption":
+        return SECONDARY_PERIOD_NS if ready + not_ready > LARGE_ZONE else None
     return EVICTION_PERIOD_NS
+
+
+def zone_state(ready: int, not_ready: int) -> str:
+    """Kubernetes' word for the health of a zone."""
+    if not_ready and not ready:
+        return "FullDisruption"
+    return "PartialDisruption" if not_ready > 2 and not_ready / (ready + not_ready) >= UNHEALTHY_SHARE else "Normal"
+
+
+def count_by_zone(nodes: list[Document]) -> dict[str, tuple[int, int]]:
+    """For each zone, how many of its nodes are ready, and how many are not."""
+    counts: dict[str, tuple[int, int]] = {}
+    for node in filter(counts_for_zone, nodes):
+        zone, is_ready = zone_of(node), condition_is_true(node, "Ready")
+        ready, not_ready = counts.get(zone, (0, 0))
+        counts[zone] = ready + is_ready, not_ready + (not is_ready)
+    return counts
 
 
 def all_down(nodes: list[Document]) -> bool:

@@ -66,6 +66,9 @@ class PersistentVolumeBinder(Controller):
     """Keys are claims ("namespace/name") and volumes (a name alone)."""
 
     name = "persistentvolume-binder"
+    compares = localized(
+        "claims with the volumes that fit them or are bound to them", "클레임과, 그에 맞거나 바인딩된 볼륨"
+    )
     account = "persistent-volume-binder"
     component = "persistentvolume-controller"
     workers = 1

@@ -19,6 +19,9 @@ class PodCertificateCleaner(Controller):
     """Keys are requests."""
 
     name = "podcertificaterequest-cleaner"
+    compares = localized(
+        "the age of PodCertificateRequests with how long they are kept", "PodCertificateRequest의 경과 시간과 보관 기간"
+    )
     account = "podcertificaterequestcleaner"
     workers = 1
 

@@ -42,6 +42,9 @@ class PodGarbageCollector(Controller):
     """Keys are Pods to delete at once."""
 
     name = "pod-garbage-collector"
+    compares = localized(
+        "Pods with their Nodes, and the number of ended Pods with its limit", "Pod와 그 노드, 끝난 Pod 수와 그 한도"
+    )
     account = "pod-garbage-collector"
     workers = 1
 

@@ -47,6 +47,7 @@ class ReplicaSetController(Controller):
     """Keys are ReplicaSets."""
 
     name = "replicaset"
+    compares = localized("a ReplicaSet's replicas with the Pods that it has", "ReplicaSet의 레플리카 수와 실제 Pod 수")
     resource: Resource = REPLICASETS
 
     def start(self) -> None:
@@ -181,6 +182,10 @@ class ReplicationController(ReplicaSetController):
     """The ReplicaSet controller, applied to the older kind. Keys are ReplicationControllers."""
 
     name = "replication"
+    compares = localized(
+        "a ReplicationController's replicas with the Pods that it has",
+        "ReplicationController의 레플리카 수와 실제 Pod 수",
+    )
     resource = REPLICATIONCONTROLLERS
 
 

@@ -51,6 +51,9 @@ class ResourceClaimController(Controller):
     """Keys are Pods, and claims with the prefix ``claim:``."""
 
     name = "resource-claim"
+    compares = localized(
+        "the devices that Pods ask for with their ResourceClaims", "Pod가 요청한 장치와 그 ResourceClaim"
+    )
     component = "resource_claim"
 
     def start(self) -> None:

@@ -27,6 +27,9 @@ class ResourceQuotaController(Controller):
     """Keys are ResourceQuotas."""
 
     name = "resourcequota"
+    compares = localized(
+        "what a namespace uses with the status of its ResourceQuotas", "네임스페이스의 사용량과 ResourceQuota의 상태"
+    )
 
     def start(self) -> None:
         self._quotas = self.informers.of(RESOURCEQUOTAS)

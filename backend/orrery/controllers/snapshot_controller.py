@@ -58,6 +58,9 @@ class SnapshotController(Controller):
     """Keys are VolumeSnapshots."""
 
     name = "snapshot"
+    compares = localized(
+        "VolumeSnapshots with their VolumeSnapshotContents", "VolumeSnapshot과 그 VolumeSnapshotContent"
+    )
 
     def start(self) -> None:
         self._snapshots: Informer = self.informers.of(VOLUMESNAPSHOTS)

@@ -46,6 +46,10 @@ class StatefulSetController(Controller):
     """Keys are StatefulSets."""
 
     name = "statefulset"
+    compares = localized(
+        "a StatefulSet's replicas and template with its Pods and claims",
+        "StatefulSet의 레플리카 수·템플릿과 그 Pod·클레임",
+    )
 
     def start(self) -> None:
         self._sets = self.informers.of(STATEFULSETS)

@@ -27,6 +27,7 @@ class StorageMigrationController(Controller):
     """Keys are kinds: ``deployments.apps``."""
 
     name = "storage-version-migrator"
+    compares = localized("requested migrations with those that are done", "요청된 마이그레이션과 끝난 마이그레이션")
     workers = 1
 
     def start(self) -> None:

@@ -33,6 +33,9 @@ class TaintEvictionController(Controller):
     """Keys are Pods. ``_since_ns``: by Pod uid, since when its node has been tainted."""
 
     name = "taint-eviction"
+    compares = localized(
+        "a node's NoExecute taints with the tolerations of its Pods", "노드의 NoExecute 테인트와 Pod의 톨러레이션"
+    )
     account = "node-controller"
 
     def start(self) -> None:

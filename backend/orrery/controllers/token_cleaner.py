@@ -27,6 +27,9 @@ class TokenCleaner(Controller):
     """Keys are Secrets with a bootstrap token."""
 
     name = "token-cleaner"
+    compares = localized(
+        "the expiry of bootstrap tokens with the current time", "부트스트랩 토큰의 만료 시각과 현재 시각"
+    )
     account = "token-cleaner"
     workers = 1
 

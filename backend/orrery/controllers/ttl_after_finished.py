@@ -22,6 +22,10 @@ class TtlAfterFinishedController(Controller):
     """Keys are finished Jobs with a time to live."""
 
     name = "ttl-after-finished"
+    compares = localized(
+        "the time since a Job finished with its ttlSecondsAfterFinished",
+        "Job이 끝난 뒤 지난 시간과 ttlSecondsAfterFinished",
+    )
 
     def start(self) -> None:
         self._jobs = self.informers.of(JOBS)

@@ -23,6 +23,9 @@ class VolumeProtection(Controller):
     """Keys are claims ("namespace/name") and volumes (a name alone)."""
 
     name = "volume-protection"
+    compares = localized(
+        "claims and volumes that are being deleted with those in use", "삭제 중인 클레임·볼륨과 사용 중인 클레임·볼륨"
+    )
     account = "pvc-protection-controller"
     workers = 1
 

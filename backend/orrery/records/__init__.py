@@ -85,6 +85,8 @@ from orrery.records.interiors import (
     LayerView,
     LeaseView,
     LookupCost,
+    LoopsPart,
+    LoopView,
     PodDetailPart,
     PodWorkerPart,
     PolicyDecisionsPart,
@@ -105,6 +107,8 @@ from orrery.records.interiors import (
     WatchCachePart,
     WritesPart,
     WriteView,
+    ZonesPart,
+    ZoneView,
 )
 from orrery.records.machines import (
     ChaosRecord,
@@ -272,6 +276,10 @@ __all__ = [
     "ContainerView",
     "ControlRequest",
     "ControllerPart",
+    "LoopsPart",
+    "LoopView",
+    "ZonesPart",
+    "ZoneView",
     "ElectionCount",
     "Cut",
     "DecisionRecord",

@@ -178,7 +178,38 @@ class ControllerPart(Model):
     failed: int                 # failed ones
     last_key: str               # the last key that it processed
     last_ns: int
-    acts: tuple[ReconciledView, ...]    # the last two, newest first
+    acts: tuple[ReconciledView, ...]    # the last five, newest first
+    acted: int = 0              # how often it has found a difference
+    failure: str = ""           # the key and error of a failed reconciliation that has not succeeded since
+
+
+class LoopView(Model):
+    name: str
+    watches: tuple[str, ...]    # kinds
+    compares: DisplayText
+
+
+class LoopsPart(Model):
+    """All control loops of a process, also those that have had nothing to do."""
+
+    kind: Literal["loops"] = "loops"
+    loops: tuple[LoopView, ...]
+
+
+class ZoneView(Model):
+    name: str                   # "" for nodes without a zone
+    ready: int
+    not_ready: int
+    state: str                  # Normal, PartialDisruption, FullDisruption
+    eviction_period_ns: int     # between two nodes; 0: no evictions
+
+
+class ZonesPart(Model):
+    """The zones as the node lifecycle controller judges them."""
+
+    kind: Literal["zones"] = "zones"
+    controller: str
+    zones: tuple[ZoneView, ...]
 
 
 # -- a worker's processes
@@ -395,7 +426,7 @@ InteriorPart = Annotated[
     RequestPart | AnswersPart | WatchCachePart | PriorityLevelPart | StorePart | KeysPart | WritesPart
     | EtcdClientsPart | ControllerPart | PodWorkerPart | SandboxPart | ImagePart | ServiceRulesPart | ProxyPart
     | BackendPart | PodDetailPart | HandshakePart | KubeletAnswerPart | ClientCertificatePart | DevicesPart
-    | PolicyDecisionsPart,
+    | PolicyDecisionsPart | LoopsPart | ZonesPart,
     Field(discriminator="kind"),
 ]
 

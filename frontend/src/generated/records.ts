@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 d369996eb55c31a1e660822fbbd0eef216250c99487386491668245737fd800e
+// schema sha256 622ba7b3cd91a2a58aeef27a73b58c8a3f7942d8975c5b18a39aab93b0321783
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -968,7 +968,9 @@ export interface InteriorRecord {
     | KubeletAnswerPart
     | ClientCertificatePart
     | DevicesPart
-    | PolicyDecisionsPart;
+    | PolicyDecisionsPart
+    | LoopsPart
+    | ZonesPart;
   type: "interior";
 }
 /**
@@ -1123,8 +1125,10 @@ export interface EtcdWatchView {
  * via the `definition` "ControllerPart".
  */
 export interface ControllerPart {
+  acted: number;
   acts: ReconciledView[];
   failed: number;
+  failure: string;
   kind: "controller";
   last_key: string;
   last_ns: number;
@@ -1436,6 +1440,47 @@ export interface PolicyDecisionView {
   other: string;
   reason: Words | string;
   t_ns: number;
+}
+/**
+ * All control loops of a process, also those that have had nothing to do.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "LoopsPart".
+ */
+export interface LoopsPart {
+  kind: "loops";
+  loops: LoopView[];
+}
+/**
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "LoopView".
+ */
+export interface LoopView {
+  compares: Words | string;
+  name: string;
+  watches: string[];
+}
+/**
+ * The zones as the node lifecycle controller judges them.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "ZonesPart".
+ */
+export interface ZonesPart {
+  controller: string;
+  kind: "zones";
+  zones: ZoneView[];
+}
+/**
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "ZoneView".
+ */
+export interface ZoneView {
+  eviction_period_ns: number;
+  name: string;
+  not_ready: number;
+  ready: number;
+  state: string;
 }
 /**
  * Random faults, drawn from a seed, until chaos is stopped.

@@ -51,6 +51,7 @@ class CloudNodeController(CloudController):
     """Keys are Nodes with the taint ``uninitialized``."""
 
     name = "cloud-node"
+    compares = localized("each new Node with its machine in the cloud", "새 노드와 클라우드에 있는 그 머신")
 
     def start(self) -> None:
         super().start()
@@ -93,6 +94,9 @@ class CloudNodeLifecycleController(CloudController):
     """Keys are Nodes that are not ready: it asks the cloud whether their machines still exist."""
 
     name = "cloud-node-lifecycle"
+    compares = localized(
+        "each Node that is not ready with the state of its machine", "준비되지 않은 노드와 그 머신의 상태"
+    )
 
     def start(self) -> None:
         super().start()

@@ -17,6 +17,7 @@ class RouteController(CloudController):
     """Keys are Nodes."""
 
     name = "route"
+    compares = localized("the Pod networks of Nodes with the cloud's routes", "노드의 Pod 네트워크와 클라우드의 라우트")
 
     def start(self) -> None:
         super().start()

@@ -33,6 +33,10 @@ class ServiceController(CloudController):
     """Keys are Services."""
 
     name = "service"
+    compares = localized(
+        "Services of type LoadBalancer with the cloud's load balancers",
+        "LoadBalancer 타입 서비스와 클라우드의 로드 밸런서",
+    )
 
     def start(self) -> None:
         super().start()

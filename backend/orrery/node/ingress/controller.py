@@ -13,7 +13,7 @@ from typing import Any
 import orjson
 
 from orrery.client import ApiClient, EventRecorder, Informer
-from orrery.client.events import Reconciled, WorkChanged
+from orrery.client.events import LoopStarted, Reconciled, WorkChanged
 from orrery.kernel import SECOND, Process, RpcError, TimeoutExpired, localized, sleep
 from orrery.machinery.objects import annotations_of, dig, key_of, labels_of, namespace_of
 from orrery.machinery.resources import ENDPOINTSLICES, INGRESSCLASSES, INGRESSES, SERVICES
@@ -64,6 +64,10 @@ class IngressController:
         for informer in (self._ingresses, self._classes, self._services, self._slices):
             informer.start()
             await informer.synced()
+        self._process.emit(LoopStarted(
+            controller=_LOOP, watches=[kind.kind for kind in (INGRESSES, INGRESSCLASSES, SERVICES, ENDPOINTSLICES)],
+            compares=localized("the Ingresses of its class with nginx's rules", "담당 클래스의 Ingress와 nginx의 규칙"),
+        ), follow=False)  # fmt: skip
         self._launch.serve(HTTP, self._plain)
         self._launch.serve(HTTPS, self._secure)
         self._launch.serve(WEBHOOK, self._review)

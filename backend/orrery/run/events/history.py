@@ -25,7 +25,7 @@ from orrery.apiserver.events import (
     WatchChanged,
 )
 from orrery.client.events import TlsHandshake
-from orrery.controllers.events import WorkChanged
+from orrery.controllers.events import LoopStarted, WorkChanged, ZonesChanged
 from orrery.etcd.events import EtcdWatchChanged
 from orrery.kernel import Kernel, LogLine, MessageReceived, MessageSent, TraceEvent, encode
 from orrery.records import EventBrief, EventView
@@ -44,7 +44,7 @@ MAX_CHAIN = 200
 # Events that accompany every step, and are no steps themselves.
 UPKEEP = (
     AccessRefused, TlsHandshake, RequestReceived, RequestQueued, PriorityLevelChanged, WatchChanged, WatchCacheChanged,
-    EtcdWatchChanged, WorkChanged,
+    EtcdWatchChanged, WorkChanged, LoopStarted, ZonesChanged,
 )
 MAX_EFFECTS = 50
 MAX_FOLLOWED = 400  # events that are followed for the effects of one event

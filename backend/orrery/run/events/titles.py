@@ -21,7 +21,7 @@ from orrery.apiserver.events import (
 )
 from orrery.client.events import CacheSynced, LeadershipChanged, TlsHandshake
 from orrery.cluster.events import BackendChanged
-from orrery.controllers.events import Reconciled, WorkChanged
+from orrery.controllers.events import LoopStarted, Reconciled, WorkChanged, ZonesChanged
 from orrery.kernel import (
     MILLISECOND,
     SECOND,
@@ -366,6 +366,11 @@ TITLES: dict[type[TraceEvent], Callable[[Any], str]] = {
         "{controller}: {key} {change}", controller=e.controller, key=e.key, change=_word(e.change)
     ),
     Reconciled: _reconciled,
+    LoopStarted: lambda e: localized("started the loop {name}", "{name} 루프 시작됨", name=e.controller),
+    ZonesChanged: lambda e: localized(
+        "{normal} of {count} zones are normal", "존 {count}개 중 {normal}개 정상", count=len(e.zones),
+        normal=sum(state == "Normal" for _, _, _, state, _ in e.zones),
+    ),
     AlertsNotified: lambda e: localized(
         "notified {receiver}: {alerts} {status}", "{receiver}에 알림: {alerts} {status}", receiver=e.receiver,
         alerts=", ".join(e.names), status=e.status,

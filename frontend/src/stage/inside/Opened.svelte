@@ -35,6 +35,10 @@
     margin-top: var(--space-16);
   }
 
+  .body {
+    container-type: size;
+  }
+
   .content {
     container: inside / inline-size;
   }

@@ -10,6 +10,7 @@
   import ContainerCard from './ContainerCard.svelte';
   import { chooseObject } from './goto';
   import { Items } from './items';
+  import { loopsOf } from './loops';
   import Loops from './Loops.svelte';
   import Section from './Section.svelte';
 
@@ -26,7 +27,7 @@
   const images = $derived(new Map(runtime.parts('image').map((image) => [image.image, image])));
   // A program in a Pod is a process of the node that is named after the Pod, or after the Pod and its container.
   const processes = $derived(pod ? [pod.name, ...pod.containers.map((container) => `${pod.name}.${container.name}`)] : []);
-  const loops = $derived(processes.flatMap((name) => new Items(interior.values(), `${node}/${name}`).parts('controller')));
+  const loops = $derived(processes.flatMap((name) => loopsOf(new Items(interior.values(), `${node}/${name}`))));
   const ORDER = ['PodScheduled', 'PodReadyToStartContainers', 'Initialized', 'ContainersReady', 'Ready'];
   const place = (type: string) => (ORDER.indexOf(type) + 100) % 100;
   const conditions = $derived(Object.entries(detail?.conditions ?? {}).sort(([a], [b]) => place(a) - place(b)));

@@ -34,7 +34,7 @@ const FACTS: Record<string, (record: ComponentRecord, items: Items) => Facts> = 
     const loops = items.parts('controller');
     if (!record.leader) return [];
     return [
-      [t('inside.loops'), loops.length],
+      [t('inside.loops'), items.one('loops')?.loops.length ?? loops.length],
       [t('inside.inQueue'), loops.reduce((sum, loop) => sum + loop.waiting, 0)],
       [t('inside.inWork'), loops.reduce((sum, loop) => sum + loop.working.length, 0)],
     ];
