@@ -17,6 +17,7 @@ from orrery.machinery.resources import (
     PODCERTIFICATEREQUESTS,
 )
 from orrery.machinery.time import format_time
+from orrery.node.kubelet.dns import ClusterDns
 
 
 @pytest.fixture(scope="module")
@@ -181,3 +182,49 @@ def test_a_pod_with_a_new_sandbox_has_only_its_new_address(lab: KubeletLab) -> N
     lab.run(40)
     status = lab.see("moved")["status"]
     assert status["podIPs"] == [{"ip": status["podIP"]}] and status["podIP"] != before
+
+
+def test_a_full_host_name_has_the_clusters_domain_and_at_most_64_characters() -> None:
+    lab = KubeletLab(dns=ClusterDns(domain="example.org"))
+    assert output(lab, "hostname", hostname="a", subdomain="b", setHostnameAsFQDN=True) == [
+        "a.b.default.svc.example.org"
+    ]
+    lab.pod("long", hostname="a" * 40, subdomain="b", setHostnameAsFQDN=True)
+    lab.run(5)
+    assert lab.word("long") == "ContainerCreating"
+    assert lab.events("long")[0].endswith("is too long (64 characters is the max, 66 characters requested)")
+
+
+def test_a_fourth_name_server_is_left_out_with_a_warning(lab: KubeletLab) -> None:
+    lab.pod("servers", dnsConfig={"nameservers": ["1.1.1.1", "2.2.2.2", "3.3.3.3"]})
+    lab.until("servers", "Running")
+    assert lab.reasons("servers")[0] == "DNSConfigForming"
+    assert lab.events("servers")[0].endswith("the applied nameserver line is: 10.96.0.10 1.1.1.1 2.2.2.2")
+
+
+def test_variables_show_the_pods_limit_a_terminal_and_a_given_home(lab: KubeletLab) -> None:
+    limit = {"name": "MOST", "valueFrom": {"resourceFieldRef": {"resource": "limits.memory", "divisor": "1Mi"}}}
+    container = {"env": [limit, {"name": "HOME", "value": "/data"}], "tty": True}
+    shown = output(lab, "echo $MOST $HOME $TERM", container, resources={"limits": {"memory": "100Mi"}})
+    assert shown == ["100 /data xterm"]
+
+
+def test_capabilities_may_be_written_in_lower_case(lab: KubeletLab) -> None:
+    context = {"securityContext": {"capabilities": {"drop": ["all"], "add": ["chown"]}}}
+    assert output(lab, "grep CapEff /proc/1/status", context) == ["CapEff:\t0000000000000001"]
+
+
+def test_an_image_that_is_named_by_its_digest_has_that_as_its_id(lab: KubeletLab) -> None:
+    image = f"docker.io/library/nginx@sha256:{'ab' * 32}"
+    lab.pod("pinned", kube.container(image=image))
+    lab.until("pinned", "Running")
+    assert lab.container("pinned")["imageID"] == image
+
+
+def test_a_host_port_is_only_open_at_its_address(lab: KubeletLab) -> None:
+    addresses = {8001: "", 8002: "10.0.0.21", 8003: "127.0.0.1"}
+    ports = [{"containerPort": port - 7000, "hostPort": port, "hostIP": ip} for port, ip in addresses.items()]
+    lab.pod("ports", kube.container(ports=ports))
+    lab.until("ports", "Running")
+    ip = lab.see("ports")["status"]["podIP"]
+    assert [lab.machine.forwarded(port) for port in addresses] == [(ip, 1001), (ip, 1002), None]

@@ -101,3 +101,9 @@ class Image:
     image_id: str
     size_bytes: int
     user: str = ""  # the user that it runs as; "" is root
+
+
+def by_digest(reference: str, image_id: str) -> str:
+    """The name of an image with its digest in place of its tag."""
+    folder, slash, name = reference.partition("@")[0].rpartition("/")
+    return f"{folder}{slash}{name.partition(':')[0]}@{image_id}"

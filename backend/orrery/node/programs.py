@@ -51,7 +51,7 @@ class Launch:
     account: str = "default"
     image: str = ""
     files: Mapping[str, str] = field(default_factory=dict)
-    host_ports: Mapping[int, int] = field(default_factory=dict)  # of a sandbox: the host's ports that lead to the Pod's
+    host_ports: Mapping[str, int] = field(default_factory=dict)  # of a sandbox: from the host to the Pod
     serve: Callable[[int, Handler], object] = lambda port, handler: None
     close: Callable[[int], object] = lambda port: None
     receive: Callable[[int, QueryHandler], object] = lambda port, handler: None

@@ -59,7 +59,9 @@ class ContainerContents:
     def variables(self) -> dict[str, str]:
         """The environment variables of every program in it."""
         home = "/root" if self.files.user.uid == 0 else "/"
-        return {"PATH": PATH, "HOSTNAME": self.hostname, **self.environment, "HOME": home}
+        terminal = {"TERM": "xterm"} if self.tty else {}
+        given = {"PATH": PATH, "HOSTNAME": self.hostname, **terminal, **self.environment}
+        return {**given, "HOME": given.get("HOME") or home}
 
 
 def contents_of(
@@ -137,7 +139,9 @@ def identity_of(security: Mapping[str, Any], profile: ImageProfile) -> Identity:
 
 def _capabilities(security: Mapping[str, Any]) -> frozenset[str]:
     every = frozenset(CAPABILITIES)
-    add, drop = ({str(name).removeprefix("CAP_") for name in security.get(kind) or ()} for kind in ("add", "drop"))
+    add, drop = (
+        {str(name).upper().removeprefix("CAP_") for name in security.get(kind) or ()} for kind in ("add", "drop")
+    )
     kept = frozenset[str]() if "ALL" in drop else DEFAULT_CAPABILITIES - drop
     return every if security.get("privileged") or "ALL" in add else kept | (add & every)
 

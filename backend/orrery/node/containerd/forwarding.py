@@ -96,14 +96,19 @@ def _connection(machine: Machine, server: Running, number: int, port: int, write
     async def answer(request: ReceivedRequest) -> HttpPage | None:
         source = f"{LOCALHOST}:{40000 + number}"
         asked = Request(source=source, method=request.method, path=request.path, host=request.host, body=request.body)
-        if port in server.handlers:
-            return next(iter(await server.answer(port, asked)), None)
-        first = page(server, port, asked)
-        if first is None or not first.asks:
-            return first
-        return passed_on(server, asked, first, await run_errand(machine, server, first.asks))
+        return await answer_of(machine, server, port, asked)
 
     return HttpConnection(answer, write, server.host.wall_ns).take
+
+
+async def answer_of(machine: Machine, server: Running, port: int, request: Request) -> HttpPage | None:
+    """What a container answers to a client on its machine; None: it closes the connection."""
+    if port in server.handlers:
+        return next(iter(await server.answer(port, request)), None)
+    first = page(server, port, request)
+    if first is None or not first.asks:
+        return first
+    return passed_on(server, request, first, await run_errand(machine, server, first.asks))
 
 
 def _to_database(server: Running, name: str, write: Write) -> Connection:

@@ -333,11 +333,11 @@ class Machine:
         return [running for running in self._running.values() if running.ip == ip]
 
     def forwarded(self, port: int) -> tuple[str, int] | None:
-        """The Pod's address and port that a port of the host leads to (the CNI plugin ``portmap``)."""
+        """The Pod's address and port that a port at the host's address leads to (the CNI plugin ``portmap``)."""
         self._forget_earlier_boots()
         return next(
-            ((each.ip, each.launch.host_ports[port]) for each in self._running.values()
-             if port in each.launch.host_ports), None,
+            ((each.ip, each.launch.host_ports[key]) for each in self._running.values()
+             for key in (f":{port}", f"{self.host.ip}:{port}") if key in each.launch.host_ports), None,
         )  # fmt: skip
 
     def execute(self, running: Running, name: str, main: Callable[[Process], Awaitable[object]]) -> Process:

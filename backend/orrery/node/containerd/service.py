@@ -366,10 +366,10 @@ class Containerd:
         running = self._running(self._container(str(body["container_id"])), "exec in")
         command = [str(word) for word in body["command"]] or [""]
         await sleep(25 * MILLISECOND + self._process.random.below(15 * MILLISECOND))
+        image = running.interior.image
+        assumes = not by_person and (image.server or not image.described)  # a server may have tools that are not listed
         try:
-            return await run_in(
-                self._process, self._machine, running, command, io, assumes=not by_person, on_start=on_start
-            )
+            return await run_in(self._process, self._machine, running, command, io, assumes=assumes, on_start=on_start)
         except NotFound:
             raise not_started(command, f"{running.id} {self._process.now_ns}") from None
 

@@ -19,7 +19,7 @@ mounts          files of ConfigMaps and Secrets; ``certificates``; ``volume_fold
 security        security contexts (pure)
 environment     environment variables
 hooks           postStart and preStop
-probes          liveness, readiness, startup
+probes          liveness, readiness, startup; ``probe_checks``: one probe
 runtime         CRI calls, and the runtime's sandboxes and containers
 status_manager  reports Pods' statuses, completes deletions
 agent           registers the Node, renews its lease, reports its status

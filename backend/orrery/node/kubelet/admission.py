@@ -149,11 +149,11 @@ def _has_port_conflict(pod: Pod, others: list[Pod]) -> bool:
     )
 
 
-def port_mappings(pod: Pod) -> dict[int, int]:
-    """The TCP ports of the host that lead to the Pod's ports."""
+def port_mappings(pod: Pod) -> dict[str, int]:
+    """The TCP ports of the host that lead to the Pod's ports, as ``10.0.0.21:80``, or ``:80`` for every address."""
     ports = [port for container in containers(pod) for port in container.get("ports") or ()]
     return {
-        int(port["hostPort"]): int(port["containerPort"]) for port in ports
+        f"{_host_ip(port)}:{port['hostPort']}": int(port["containerPort"]) for port in ports
         if port.get("hostPort") and (port.get("protocol") or "TCP") == "TCP"
     }  # fmt: skip
 
@@ -162,8 +162,8 @@ def _host_ports(pod: Pod) -> list[tuple[str, int, str]]:
     """(address, port, protocol) of each port that the Pod's containers open on the host; "": every address."""
     lasting = [*containers(pod), *(c for c in init_containers(pod) if c.get("restartPolicy") == "Always")]
     ports = [port for container in lasting for port in container.get("ports") or () if port.get("hostPort")]
-    return [
-        ("" if (ip := str(port.get("hostIP") or "")) in _EVERYWHERE else ip, int(port["hostPort"]),
-         str(port.get("protocol") or "TCP"))
-        for port in ports
-    ]  # fmt: skip
+    return [(_host_ip(port), int(port["hostPort"]), str(port.get("protocol") or "TCP")) for port in ports]
+
+
+def _host_ip(port: Mapping[str, Any]) -> str:
+    return "" if (ip := str(port.get("hostIP") or "")) in _EVERYWHERE else ip

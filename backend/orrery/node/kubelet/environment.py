@@ -67,13 +67,15 @@ def _lines(values: Mapping[str, str]) -> str:
 
 
 def resource_value(pod: Pod, container: Container, reference: Object, allocatable: Mapping[str, str]) -> str:
-    """The value of a ``resourceFieldRef``, rounded up. Without a limit, the node's allocatable amount."""
+    """The value of a ``resourceFieldRef``, rounded up. Without a limit, the Pod's, or the node's allocatable
+    amount."""
     wanted = reference.get("containerName")
     if wanted:
         container = next((c for c in [*init_containers(pod), *containers(pod)] if c["name"] == wanted), container)
     kind, _, name = str(reference.get("resource", "")).partition(".")
     resources = (container.get("resources") or {}).get(kind) or {}
-    amount = resources.get(name) or (allocatable.get(name, "0") if kind == "limits" else "0")
+    most = dig(pod, "spec", "resources", "limits", name) or allocatable.get(name, "0")
+    amount = resources.get(name) or (most if kind == "limits" else "0")
     divisor = str(reference.get("divisor") or "1")
     unit = quantity.nano(divisor if quantity.nano(divisor) > 0 else "1")
     return str(-(-quantity.nano(amount) // unit))

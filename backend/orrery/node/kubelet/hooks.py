@@ -10,7 +10,9 @@ from orrery.node.cri import ContainerStatus
 from orrery.node.kubelet.runtime import Runtime
 from orrery.node.kubelet.view import Container, Pod
 
-Get = Callable[[Pod, Container, Mapping[str, Any]], Awaitable[bool]]
+Get = Callable[[Pod, Container, Mapping[str, Any]], Awaitable[str]]
+
+HOOK_ERROR = "PostStartHookError"
 
 
 class HookFailed(Exception):
@@ -18,7 +20,7 @@ class HookFailed(Exception):
 
 
 class Hooks:
-    """``get`` sends an HTTP request to a container and returns whether it answered."""
+    """``get`` sends an HTTP request to a container and returns why there was no answer; "" if there was one."""
 
     def __init__(self, runtime: Runtime, get: Get) -> None:
         self._runtime = runtime
@@ -26,12 +28,15 @@ class Hooks:
 
     async def run(self, pod: Pod, container: Container, status: ContainerStatus, hook: Mapping[str, Any]) -> None:
         """Runs a ``postStart`` or ``preStop`` hook. Raises HookFailed."""
-        if hook.get("sleep"):
+        if hook.get("sleep") is not None:
             await sleep(int(hook["sleep"].get("seconds") or 0) * SECOND)
         elif hook.get("exec"):
             await self._exec(status, [str(word) for word in hook["exec"].get("command") or ()])
-        elif hook.get("httpGet") and not await self._get(pod, container, hook["httpGet"]):
-            raise HookFailed("connection refused")
+        elif hook.get("httpGet"):
+            if problem := await self._get(pod, container, hook["httpGet"]):
+                raise HookFailed(problem)
+        else:  # the API accepts tcpSocket
+            raise HookFailed("invalid handler: tcpSocket")
 
     async def _exec(self, status: ContainerStatus, command: list[str]) -> None:
         try:

@@ -36,7 +36,8 @@ from orrery.node.kubelet.mounts import Mounts
 from orrery.node.kubelet.plugins import Plugins
 from orrery.node.kubelet.preemption import PREEMPTED, make_room
 from orrery.node.kubelet.pressure import PressureManager
-from orrery.node.kubelet.probes import ERRORED, ProbeOutcome, Prober
+from orrery.node.kubelet.probe_checks import ERRORED, ProbeChecks, ProbeOutcome
+from orrery.node.kubelet.probes import Prober
 from orrery.node.kubelet.resizing import ContainerResizer
 from orrery.node.kubelet.resource_claims import ResourceClaims
 from orrery.node.kubelet.runtime import Runtime
@@ -68,8 +69,9 @@ class Kubelet:
         self.workers: dict[str, PodWorker] = {}
         self.runtime = Runtime(process)
         self.statuses = StatusManager(process, api, self._current)
+        checks = ProbeChecks(process, self.runtime, machine, config.version)
         self.prober = Prober(
-            process, self.runtime, machine, on_change=self._on_runtime_change, on_failure=self._probe_failed
+            process, self.runtime, checks, on_change=self._on_runtime_change, on_failure=self._probe_failed
         )
         self.devices = DeviceManager(process, lambda: self._agent.report_soon())
         self.claims = ResourceClaims(api, config.node_name, self._on_runtime_change)
@@ -79,7 +81,7 @@ class Kubelet:
             api, self._plugins, machine, config.node_name, lambda: labels_of(self._agent.node),
             lambda: self._agent.latest, self._recorder,
         )
-        self.hooks = Hooks(self.runtime, self.prober.get)
+        self.hooks = Hooks(self.runtime, checks.get)
         self.stopper = Stopper(self)
         self.resizer = ContainerResizer(self)
         self._services = Informer(api, SERVICES, quiet=True)
@@ -89,7 +91,7 @@ class Kubelet:
         self.mounts = Mounts(api, machine, config.sync_interval_ns, self._allocatable, config.dns, self.volumes.data)
         self.starter = Starter(
             process, self.runtime, self.mounts, self.volumes, environments, self.hooks, self.record, config,
-            self.devices, self.claims,
+            self.devices, self.claims, self.stopper,
         )
         self._agent = NodeAgent(process, api, config, self.runtime, self._recorder)
         self._agent.volumes_in_use = lambda: self.volumes.in_use
@@ -235,6 +237,9 @@ class Kubelet:
         output, kind = answer.output, probe.capitalize()
         if answer.is_error:
             self.record(pod, container, "Warning", "Unhealthy", f"{kind} probe {ERRORED}: {output}")
+            return
+        if answer.is_warning:
+            self.record(pod, container, "Warning", "ProbeWarning", f"{kind} probe warning: {output}")
             return
         escaped = output.replace('"', '\\"')
         self.process.log(f'"Probe failed" probeType="{kind}" {where} probeResult="failure" output="{escaped}"')

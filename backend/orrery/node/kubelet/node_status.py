@@ -9,7 +9,7 @@ from typing import Any
 
 from orrery.machinery import quantity
 from orrery.machinery.objects import find_condition
-from orrery.node.cri import Image
+from orrery.node.cri import Image, by_digest
 from orrery.node.kubelet.config import KubeletConfig
 from orrery.node.shell.kernel import LINUX
 
@@ -152,8 +152,8 @@ def _largest_first(images: Sequence[Image]) -> list[Image]:
 
 
 def _image(image: Image) -> Document:
-    repository = image.reference.partition("@")[0].rpartition(":")[0]
-    return {"names": [f"{repository}@{image.image_id}", image.reference], "sizeBytes": image.size_bytes}
+    names = dict.fromkeys((by_digest(image.reference, image.image_id), image.reference))
+    return {"names": [*names], "sizeBytes": image.size_bytes}
 
 
 def _node_info(config: KubeletConfig, machine_id: str, boot_id: str) -> Document:

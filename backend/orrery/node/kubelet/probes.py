@@ -1,51 +1,30 @@
 """Liveness, readiness and startup probes: one loop for each probe of each running container.
 
-HTTP and TCP probes go to the Pod's address on this host as background messages, like heartbeats. Exec probes are calls
-to the runtime. Only changed results are reported.
+Only changed results are reported. ``probe_checks`` makes the single probes.
 """
 
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from typing import Any, NamedTuple
+from typing import Any
 
 from orrery.kernel import (
     NO_CAUSE,
     SECOND,
-    DeadlineExceeded,
     Event,
-    Host,
-    Message,
     Process,
-    RpcError,
-    RpcFailure,
     Task,
-    TimeoutExpired,
     sleep,
 )
 from orrery.machinery.metrics import Metrics
 from orrery.machinery.objects import condition_is_true, key_of, name_of, namespace_of, uid_of
-from orrery.node.containerd.machine import Machine, Running
 from orrery.node.cri import RUNNING, ContainerStatus
 from orrery.node.events import ProbeResult
-from orrery.node.kubelet.environment import expanded
-from orrery.node.kubelet.runtime import Runtime, described
+from orrery.node.kubelet.probe_checks import ProbeChecks, ProbeOutcome
+from orrery.node.kubelet.runtime import Runtime
 from orrery.node.kubelet.view import Container, Pod, container_status
-from orrery.node.traffic.encryption import speaks_tls
-from orrery.node.traffic.pages import Request
 
 PROBES = ("startup", "liveness", "readiness")
-ERRORED = "errored and resulted in unknown state"
-_SLACK_NS = 2 * SECOND  # after which the runtime should have ended a command that took too long
-
-
-class ProbeOutcome(NamedTuple):
-    """The result of one probe. ``is_error``: it could not be made, and does not count."""
-
-    success: bool
-    output: str
-    is_error: bool = False
-
 
 # pod, container, probe, result
 OnFailure = Callable[[Pod, Container, str, ProbeOutcome], object]
@@ -55,13 +34,13 @@ class Prober:
     """``verdicts``: the results by (container id, probe). ``on_change`` is called with the Pod's UID."""
 
     def __init__(
-        self, process: Process, runtime: Runtime, machine: Machine, *, on_change: Callable[[str], object],
+        self, process: Process, runtime: Runtime, checks: ProbeChecks, *, on_change: Callable[[str], object],
         on_failure: OnFailure,
     ) -> None:
         self.verdicts: dict[tuple[str, str], bool] = {}
         self._process = process
         self._runtime = runtime
-        self._machine = machine
+        self._checks = checks
         self._on_change = on_change
         self._on_failure = on_failure
         self._began_ns = process.wall_ns()
@@ -147,8 +126,8 @@ class Prober:
             due_ns = min(due_ns, self._process.now_ns)  # a probe out of turn begins a new period
             due_ns += ((self._process.now_ns - due_ns) // period_ns + 1) * period_ns
             if probe == "startup" or self._has_started(container, status):
-                answer = await self._try(pod, status, container, spec)
-                if not answer.success:
+                answer = await self._checks.run(pod, status, container, spec)
+                if not answer.success or answer.is_warning:
                     self._on_failure(pod, container, probe, answer)
                 if answer.is_error:
                     await sleep(max(0, due_ns - self._process.now_ns))
@@ -200,155 +179,3 @@ class Prober:
 
     def _startup_pending(self, container: Container, status: ContainerStatus) -> bool:
         return self.verdicts.get((status.id, "startup")) is None
-
-    # -- one probe
-
-    async def _try(
-        self, pod: Pod, status: ContainerStatus, container: Container, spec: Mapping[str, Any]
-    ) -> ProbeOutcome:
-        if spec.get("exec"):
-            return await self._exec(status, container, spec)
-        get = spec.get("httpGet")
-        socket = get or spec.get("tcpSocket") or spec.get("grpc") or {}
-        host = str(socket.get("host") or "")
-        ip = host or self._pod_ip(uid_of(pod))
-        port, path = _port(container, socket.get("port")), _path(get or {})
-        if not port:
-            return ProbeOutcome(False, f'strconv.Atoi: parsing "{socket.get("port")}": invalid syntax', is_error=True)
-        limit_s = int(spec.get("timeoutSeconds") or 1)
-        try:
-            with self._process.timeout(limit_s * SECOND):
-                method = "GET" if get else "connect"
-                code = await self._request(pod, port, path, method, host, _host_header(get or {}))
-        except TimeoutExpired:
-            why = "context deadline exceeded (Client.Timeout exceeded while awaiting headers)"
-            text = f'Get "{_url(get, ip, port)}": {why}' if get else f"dial tcp {ip}:{port}: i/o timeout"
-            return ProbeOutcome(False, text)
-        if spec.get("grpc"):
-            if code is not None and any(_speaks_grpc(one) for one in self._servers(pod, host) if one.accepts(port)):
-                return ProbeOutcome(True, "")
-            await sleep(limit_s * SECOND)  # the client tries to connect until then
-            why = f"within {limit_s}s: context deadline exceeded"
-            return ProbeOutcome(False, f'timeout: failed to connect service "{ip}:{port}" {why}')
-        if code is not None and get:
-            return self._http_outcome(pod, get, host, port, code)
-        if code is not None:
-            return ProbeOutcome(True, "")
-        refused = f"dial tcp {ip}:{port}: connect: connection refused"
-        return ProbeOutcome(False, f'Get "{_url(get, ip, port)}": {refused}' if get else refused)
-
-    def _http_outcome(self, pod: Pod, http: Mapping[str, Any], host: str, port: int, code: int) -> ProbeOutcome:
-        """The result for an HTTP status, if client and server agree on TLS."""
-        server = next((one for one in self._servers(pod, host) if one.accepts(port)), None)
-        encrypts, secure = None if server is None else speaks_tls(server, port), http.get("scheme") == "HTTPS"
-        if secure and encrypts is False:
-            url = _url(http, host or self._pod_ip(uid_of(pod)), port)
-            return ProbeOutcome(False, f'Get "{url}": http: server gave HTTP response to HTTPS client')
-        code = 400 if encrypts and not secure else code
-        return ProbeOutcome(200 <= code < 400, f"HTTP probe failed with statuscode: {code}")
-
-    async def get(self, pod: Pod, container: Container, http: Mapping[str, Any]) -> bool:
-        """Sends a hook's HTTP request to a container; returns whether it answered."""
-        port, path = _port(container, http.get("port")), _path(http)
-        target = str(http.get("host") or "")
-        return await self._request(pod, port, path, "GET", target, _host_header(http)) is not None
-
-    def _servers(self, pod: Pod, target: str) -> list[Running]:
-        """The containers at an address on this machine, or those of the Pod. Probes come from the node, so that
-        ``localhost`` is the node."""
-        if not target:
-            return self._machine.answering(uid_of(pod))
-        return self._machine.at(self._process.host.ip if target in ("localhost", "127.0.0.1") else target)
-
-    async def _request(self, pod: Pod, port: int, path: str, method: str, target: str, header: str) -> int | None:
-        """Requests a path at a port and returns the status; None: nothing listens there. ``target``: another address
-        than the Pod's; ``header``: another Host header than the address."""
-        process = self._process
-        network, host = process.kernel.network, process.host
-        there, call = f"{host.name}/{name_of(pod)}", network.next_call()
-        codes: list[int | None] = []
-        back = Event(process.kernel)
-
-        def arrived(asked: Message, _: Host) -> None:
-            network.trace_received(asked)
-            servers = self._servers(pod, target)
-            program = next((one for one in servers if port in one.handlers), None)
-            if program is None:
-                answers = (each.http_status(port, path) for each in servers)
-                reply(next((code for code in answers if code is not None), None))
-            elif method == "GET":
-                process.spawn(ask(program), name=f"probe of {there}")
-            else:
-                reply(200)
-
-        async def ask(program: Running) -> None:
-            pages = await program.answer(port, Request(method=method, path=path, host=header or program.ip))
-            reply(pages[0].code if pages and pages[0] is not None else None)
-
-        def reply(code: int | None) -> None:
-            codes.append(code)
-            outcome = "refused" if codes[0] is None else str(codes[0]) if method == "GET" else "accepted"
-            answer = network.make(there, process.id, "probe", outcome, None, True, "response", call)
-            network.post(host, host, answer, answered)
-
-        def answered(answer: Message, _: Host) -> None:
-            network.trace_received(answer)
-            back.set()
-
-        kind = f"GET :{port}{path}" if method == "GET" else f"connect :{port}"
-        network.post(
-            host, host, network.make(process.id, there, "probe", kind, None, True, "request", call), arrived
-        )
-        await back.wait()
-        return codes[0]
-
-    async def _exec(self, status: ContainerStatus, container: Container, spec: Mapping[str, Any]) -> ProbeOutcome:
-        written = {str(each["name"]): str(each.get("value") or "") for each in container.get("env") or ()}
-        command = [expanded(str(word), written) for word in spec["exec"].get("command") or ()]
-        limit_ns = int(spec.get("timeoutSeconds") or 1) * SECOND
-        try:
-            reply = await self._runtime.call(
-                "ExecSync", quiet=True, timeout_ns=limit_ns + _SLACK_NS, container_id=status.id, command=command,
-                timeout_s=limit_ns // SECOND,
-            )  # fmt: skip
-        except RpcError as error:
-            is_late = isinstance(error, RpcFailure) and error.code == "DeadlineExceeded"
-            if not is_late and not isinstance(error, DeadlineExceeded):
-                return ProbeOutcome(False, described(error), is_error=True)
-            shown = " ".join(map(str, command))
-            return ProbeOutcome(False, f'command timed out: "{shown}" timed out after {limit_ns // SECOND}s')
-        return ProbeOutcome(reply["exit_code"] == 0, str(reply["output"] or reply.get("errors", "")))
-
-    def _pod_ip(self, uid: str) -> str:
-        sandbox = self._runtime.pod(uid).ready_sandbox
-        return sandbox.ip if sandbox is not None else ""
-
-
-def _url(http: Mapping[str, Any], ip: str, port: int) -> str:
-    return f"{str(http.get('scheme') or 'HTTP').lower()}://{ip}:{port}{_path(http)}"
-
-
-def _path(http: Mapping[str, Any]) -> str:
-    return "/" + str(http.get("path") or "").removeprefix("/")
-
-
-def _speaks_grpc(program: Running) -> bool:
-    """Whether a server answers gRPC health checks. Those of unknown images do."""
-    image = program.interior.image
-    return not image.described or image.name.endswith(("/etcd", "/agnhost"))
-
-
-def _host_header(http: Mapping[str, Any]) -> str:
-    """The Host header that a request sets; "" if none."""
-    headers = {str(each["name"]).lower(): str(each.get("value") or "") for each in http.get("httpHeaders") or ()}
-    return headers.get("host", "")
-
-
-def _port(container: Container, port: object) -> int:
-    """A port by number or by its name in the container; 0 if there is no such name."""
-    if isinstance(port, int):
-        return port
-    for declared in container.get("ports") or ():
-        if declared.get("name") == port:
-            return int(declared["containerPort"])
-    return int(str(port)) if str(port).isdecimal() else 0

@@ -11,19 +11,22 @@ from orrery.machinery.resource_claims import ClaimProblem
 from orrery.machinery.time import go_duration
 from orrery.node.cri import EXITED, SandboxStatus
 from orrery.node.images import parse_reference
+from orrery.node.kubelet.actions import ContainerKill
 from orrery.node.kubelet.backoff import Backoff
 from orrery.node.kubelet.config import KubeletConfig
 from orrery.node.kubelet.credentials import PullSecrets
 from orrery.node.kubelet.devices import DeviceManager, NoDevices
+from orrery.node.kubelet.dns import domain_name, hostname
 from orrery.node.kubelet.environment import Environments, NoEnvironment, expanded
-from orrery.node.kubelet.hooks import HookFailed, Hooks
+from orrery.node.kubelet.hooks import HOOK_ERROR, HookFailed, Hooks
 from orrery.node.kubelet.limits import limits_of
 from orrery.node.kubelet.mounts import Mounts, NotMounted, file_volumes, rights, version_of
 from orrery.node.kubelet.oom_score import oom_score
 from orrery.node.kubelet.resource_claims import RETRY_NS, ResourceClaims
 from orrery.node.kubelet.runtime import Runtime, described
 from orrery.node.kubelet.security import security_of
-from orrery.node.kubelet.view import Container, Pod, grace_period_s, is_changed
+from orrery.node.kubelet.stopper import Stopper
+from orrery.node.kubelet.view import Container, Pod, is_changed
 from orrery.node.kubelet.volume_folders import folders, locked, propagation
 from orrery.node.kubelet.volumes import VolumeManager
 
@@ -53,10 +56,11 @@ class Starter:
     def __init__(
         self, process: Process, runtime: Runtime, mounts: Mounts, volumes: VolumeManager, environments: Environments,
         hooks: Hooks, record: Recorder, config: KubeletConfig, devices: DeviceManager,
-        claims: ResourceClaims,
+        claims: ResourceClaims, stopper: Stopper,
     ) -> None:
         self._devices = devices
         self._claims = claims
+        self._stopper = stopper
         self._process = process
         self._environments = environments
         self._secrets = PullSecrets(environments.api, self._no_secrets)
@@ -105,11 +109,8 @@ class Starter:
             name = str(container["name"])
             self._process.log(f'"Failed to execute PostStartHook" containerName="{name}" err="{error}"', level="error")
             self._record(pod, container, "Warning", "FailedPostStartHook", "PostStartHook failed")
-            self._record(pod, container, "Normal", "Killing", "FailedPostStartHook")
-            await self._runtime.call(
-                "StopContainer", timeout_ns=None, container_id=container_id, timeout_s=grace_period_s(pod)
-            )
-            raise NotStarted("PostStartHookError", str(error)) from None
+            await self._stopper.stop(pod, [ContainerKill(status, "FailedPostStartHook")])
+            raise NotStarted(HOOK_ERROR, str(error)) from None
 
     async def prepare(self, pod: Pod) -> None:
         """Sets up the Pod's volumes, before its sandbox is created. Raises NotStarted."""
@@ -254,6 +255,7 @@ class Starter:
             self._record(pod, container, "Warning", "Failed", f"Error: {error}")
             raise NotStarted("CreateContainerConfigError", str(error)) from None
         files, claims = self._mounts.files(pod, container, variables), self._volumes.data
+        domain = self._config.dns.domain
         try:
             reply: dict[str, str] = await self._runtime.call(
                 "CreateContainer", sandbox_id=sandbox.id, name=name,
@@ -267,8 +269,8 @@ class Starter:
                 rights=rights(pod, container, [path for path, _ in files]),
                 security=security_of(pod, container, seccomp_default=self._config.seccomp_default),
                 pids_most=self._config.pids_most, directory=str(container.get("workingDir") or ""),
-                hosts=_aliases(spec), domain_name=_domain_name(pod),
-                account=str(spec.get("serviceAccountName") or "default"), hostname=_hostname(pod),
+                hosts=_aliases(spec), domain_name=domain_name(pod, domain),
+                account=str(spec.get("serviceAccountName") or "default"), hostname=hostname(pod, domain),
                 **limits_of(pod, container),
                 oom_score=oom_score(pod, container, self._memory_bytes),
                 message_path=str(container.get("terminationMessagePath") or ""),
@@ -304,25 +306,6 @@ class Starter:
 
 def _title(pod: Pod) -> str:
     return f"{name_of(pod)}_{namespace_of(pod)}({uid_of(pod)})"
-
-
-def _hostname(pod: Pod) -> str:
-    spec = pod.get("spec") or {}
-    if spec.get("hostnameOverride"):
-        return str(spec["hostnameOverride"])
-    if spec.get("hostNetwork"):
-        return str(spec.get("nodeName"))
-    return _domain_name(pod) if spec.get("setHostnameAsFQDN") and spec.get("subdomain") else _short_name(pod)
-
-
-def _short_name(pod: Pod) -> str:
-    return str((pod.get("spec") or {}).get("hostname") or name_of(pod))[:63].rstrip("-.")
-
-
-def _domain_name(pod: Pod) -> str:
-    """The Pod's name in the cluster's domain; "" if it has none."""
-    subdomain = (pod.get("spec") or {}).get("subdomain")
-    return f"{_short_name(pod)}.{subdomain}.{namespace_of(pod)}.svc.cluster.local" if subdomain else ""
 
 
 def _aliases(spec: Mapping[str, Any]) -> tuple[tuple[str, ...], ...]:

@@ -10,9 +10,10 @@ from orrery.machinery.objects import conditions_of, is_deleting, meta, set_condi
 from orrery.machinery.pod_resources import qos_class
 from orrery.machinery.restarts import ALL
 from orrery.machinery.time import format_time
-from orrery.node.cri import CREATED, EXITED, RUNNING, ContainerStatus
+from orrery.node.cri import CREATED, EXITED, RUNNING, ContainerStatus, by_digest
 from orrery.node.kubelet.ending import Ending
 from orrery.node.kubelet.final_status import has_begun, with_lost
+from orrery.node.kubelet.hooks import HOOK_ERROR
 from orrery.node.kubelet.status_details import user_of, volume_mounts_of
 from orrery.node.kubelet.view import (
     Container,
@@ -93,8 +94,7 @@ def pod_status(pod: Pod, runtime: PodRuntime, verdicts: Verdicts, around: Status
     status["containerStatuses"] = mains
     if ephemeral_containers(pod):
         status["ephemeralContainerStatuses"] = [
-            {**_container_status(pod, c, runtime, verdicts, around, "ContainerCreating"), "ready": False}
-            for c in ephemeral_containers(pod)
+            _ephemeral(_container_status(pod, c, runtime, verdicts, around, default)) for c in ephemeral_containers(pod)
         ]
     generation = meta(pod).get("generation")
     found = _conditions(pod, runtime, phase, initialized, inits, mains, around)
@@ -140,12 +140,12 @@ def _container_status(
         result["state"] = {"waiting": _waiting(reason, message)}
     else:
         result["image"] = latest.image
-        result["imageID"] = f"{latest.image.rpartition(':')[0]}@{latest.image_id}"
+        result["imageID"] = by_digest(latest.image, latest.image_id)
         result["containerID"] = latest.uri
         before = runtime.before(name)
         if latest.state == CREATED:
             result["state"] = {"waiting": _waiting(*(blocked or (default, "")))}
-        elif latest.state == EXITED and blocked is not None and _starts_again(pod, container, latest):
+        elif latest.state == EXITED and blocked is not None and _starts_again(pod, container, latest, blocked[0]):
             result["state"], before = {"waiting": _waiting(*blocked)}, latest
         else:
             result["state"] = _state(latest)
@@ -167,9 +167,15 @@ def _container_status(
     return result
 
 
-def _starts_again(pod: Pod, container: Container, ended: ContainerStatus) -> bool:
+def _ephemeral(status: Status) -> Status:
+    """An ephemeral container has no probes, which would say that it has started or is ready."""
+    return {key: value for key, value in status.items() if key != "started"} | {"ready": False}
+
+
+def _starts_again(pod: Pod, container: Container, ended: ContainerStatus, why: str) -> bool:
     """A container that failed to start only waits if its restart policy gives it another attempt."""
-    return ended.reason not in (START_ERROR, CANNOT_RUN) or restarts_after(pod, container, ended.exit_code)
+    failed = why == HOOK_ERROR or ended.reason in (START_ERROR, CANNOT_RUN)
+    return not failed or restarts_after(pod, container, ended.exit_code)
 
 
 def _is_ready(

@@ -25,6 +25,7 @@ from orrery.node.cri import SandboxStatus
 from orrery.node.events import PodWorkerChanged
 from orrery.node.kubelet.actions import PodActions, compute_actions, restarts_all
 from orrery.node.kubelet.admission import demand_of, port_mappings
+from orrery.node.kubelet.dns import hostname_problem, omissions
 from orrery.node.kubelet.ending import OVERDUE, Ending
 from orrery.node.kubelet.eviction import EVICTED, limits_storage
 from orrery.node.kubelet.lifecycle import SYNC, TERMINATED, TERMINATING, after
@@ -286,6 +287,13 @@ class PodWorker:
     async def _create_sandbox(self, attempt: int) -> SandboxStatus | None:
         spec = self.pod.get("spec") or {}
         runtime, ports = self._kubelet.runtime, {} if spec.get("hostNetwork") else port_mappings(self.pod)
+        dns = self._kubelet.config.dns
+        for message in omissions(self.pod, dns) if spec.get("dnsConfig") else ():
+            self._kubelet.record(self.pod, None, "Warning", "DNSConfigForming", message)
+        if problem := hostname_problem(self.pod, dns.domain):
+            message = f"Failed to create pod sandbox: {problem}"
+            self._kubelet.record(self.pod, None, "Warning", "FailedCreatePodSandBox", message)
+            raise NotStarted("ContainerCreating", "")
         try:
             await runtime.call(
                 "RunPodSandbox", namespace=namespace_of(self.pod), name=name_of(self.pod), uid=self.uid,

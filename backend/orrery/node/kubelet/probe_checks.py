@@ -1,0 +1,234 @@
+"""Makes one probe, or the HTTP request of a hook (``pkg/probe``).
+
+HTTP and TCP probes go to the Pod's address on this host as background messages, like heartbeats. Exec probes are calls
+to the runtime.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any, NamedTuple
+
+from orrery.kernel import (
+    SECOND,
+    DeadlineExceeded,
+    Event,
+    Host,
+    Message,
+    Process,
+    RpcError,
+    RpcFailure,
+    TimeoutExpired,
+    sleep,
+)
+from orrery.machinery.objects import name_of, uid_of
+from orrery.node.containerd.forwarding import answer_of
+from orrery.node.containerd.machine import Machine, Running
+from orrery.node.cri import ContainerStatus
+from orrery.node.kubelet.environment import expanded
+from orrery.node.kubelet.runtime import Runtime, described
+from orrery.node.kubelet.view import Container, Pod
+from orrery.node.traffic.encryption import speaks_tls
+from orrery.node.traffic.pages import NOT_HTTP, HttpPage, Request
+
+ERRORED = "errored and resulted in unknown state"
+_SLACK_NS = 2 * SECOND  # after which the runtime should have ended a command that took too long
+_MAX_REQUESTS = 10  # of one probe that is redirected
+_SOURCE_PORT = 41000
+_ACCEPTED = HttpPage(code=200, text="")
+_CLOSED = HttpPage(code=-1, text="EOF")  # the server has closed the connection without an answer
+
+
+class ProbeOutcome(NamedTuple):
+    """The result of one probe. ``is_error``: it could not be made, and does not count. ``is_warning``: it succeeded,
+    but the output is worth an event."""
+
+    success: bool
+    output: str
+    is_error: bool = False
+    is_warning: bool = False
+
+
+class ProbeChecks:
+    """``version``: the kubelet's, such as v1.37.0."""
+
+    def __init__(self, process: Process, runtime: Runtime, machine: Machine, version: str) -> None:
+        self._process = process
+        self._runtime = runtime
+        self._machine = machine
+        self._release = ".".join(version.removeprefix("v").split(".")[:2])
+
+    async def run(
+        self, pod: Pod, status: ContainerStatus, container: Container, spec: Mapping[str, Any]
+    ) -> ProbeOutcome:
+        """One probe of a container."""
+        if spec.get("exec"):
+            return await self._exec(status, container, spec)
+        get = spec.get("httpGet")
+        socket = get or spec.get("tcpSocket") or spec.get("grpc") or {}
+        host, port = str(socket.get("host") or ""), _port(container, socket.get("port"))
+        if not port:
+            return ProbeOutcome(False, f'strconv.Atoi: parsing "{socket.get("port")}": invalid syntax', is_error=True)
+        ip, limit_s = host or self._pod_ip(uid_of(pod)), int(spec.get("timeoutSeconds") or 1)
+        try:
+            with self._process.timeout(limit_s * SECOND):
+                if get:
+                    return await self._http(pod, get, port)
+                is_open = await self._send(pod, host, port, None) is not None
+        except TimeoutExpired:
+            why = "context deadline exceeded (Client.Timeout exceeded while awaiting headers)"
+            text = f'Get "{_url(get, ip, port)}": {why}' if get else f"dial tcp {ip}:{port}: i/o timeout"
+            return ProbeOutcome(False, text)
+        if not spec.get("grpc"):
+            return ProbeOutcome(is_open, "" if is_open else _refused(ip, port))
+        if is_open and any(_speaks_grpc(one) for one in self._servers(pod, host) if one.accepts(port)):
+            return ProbeOutcome(True, "")
+        await sleep(limit_s * SECOND)  # the client tries to connect until then
+        why = f"within {limit_s}s: context deadline exceeded"
+        return ProbeOutcome(False, f'timeout: failed to connect service "{ip}:{port}" {why}')
+
+    async def get(self, pod: Pod, container: Container, http: Mapping[str, Any]) -> str:
+        """Sends a hook's HTTP request to a container. Returns why there was no answer, or "": any status will do."""
+        port, host = _port(container, http.get("port")), str(http.get("host") or "")
+        ip = host or self._pod_ip(uid_of(pod))
+        answer = await self._send(pod, host, port, self._request(http, ip, port, "kube-lifecycle"))
+        problem = _problem(answer, ip, port)
+        return f'Get "{_url(http, ip, port)}": {problem}' if problem else ""
+
+    async def _http(self, pod: Pod, http: Mapping[str, Any], port: int) -> ProbeOutcome:
+        """Follows redirects to the same server; one to another server counts as a success."""
+        host = str(http.get("host") or "")
+        ip, secure = host or self._pod_ip(uid_of(pod)), http.get("scheme") == "HTTPS"
+        server = next((one for one in self._servers(pod, host) if one.accepts(port)), None)
+        encrypts = None if server is None else speaks_tls(server, port)
+        for _ in range(_MAX_REQUESTS):
+            agrees = encrypts in (None, secure)
+            request = self._request(http, ip, port, "kube-probe")
+            answer = await self._send(pod, host, port, request if agrees else None)
+            problem = _problem(answer, ip, port)
+            if not problem and secure and not agrees:
+                problem = "http: server gave HTTP response to HTTPS client"
+            if answer is None or problem:
+                return ProbeOutcome(False, f'Get "{_url(http, ip, port)}": {problem}')
+            code = answer.code if agrees else 400
+            if not 300 <= code < 400:
+                return ProbeOutcome(code < 400, f"HTTP probe failed with statuscode: {code}")
+            path = answer.location.removeprefix(f"{'https' if secure else 'http'}://{request.host}")
+            if not path.startswith("/"):
+                return ProbeOutcome(True, f"Probe terminated redirects, Response body: {answer.text}", is_warning=True)
+            http = {**http, "path": path}
+        return ProbeOutcome(False, f'Get "{_path(http)}": stopped after {_MAX_REQUESTS} redirects')
+
+    def _request(self, http: Mapping[str, Any], ip: str, port: int, program: str) -> Request:
+        headers = {str(each["name"]).lower(): str(each.get("value") or "") for each in http.get("httpHeaders") or ()}
+        return Request(
+            source=f"{self._process.host.ip}:{_SOURCE_PORT}", method="GET", path=_path(http),
+            host=headers.get("host") or f"{ip}:{port}", agent=headers.get("user-agent", f"{program}/{self._release}"),
+            authorization=headers.get("authorization", ""),
+        )  # fmt: skip
+
+    def _servers(self, pod: Pod, target: str) -> list[Running]:
+        """The containers at an address on this machine, or those of the Pod. Probes come from the node, so that
+        ``localhost`` is the node."""
+        if not target:
+            return self._machine.answering(uid_of(pod))
+        return self._machine.at(self._process.host.ip if target in ("localhost", "127.0.0.1") else target)
+
+    async def _send(self, pod: Pod, target: str, port: int, request: Request | None) -> HttpPage | None:
+        """Connects to a port and sends the request, if there is one; None: nothing listens there. ``target``: another
+        address than the Pod's."""
+        process = self._process
+        network, host = process.kernel.network, process.host
+        there, call = f"{host.name}/{name_of(pod)}", network.next_call()
+        pages: list[HttpPage | None] = []
+        back = Event(process.kernel)
+
+        def arrived(asked: Message, _: Host) -> None:
+            network.trace_received(asked)
+            server = next((one for one in self._servers(pod, target) if one.accepts(port)), None)
+            if server is None or request is None:
+                reply(None if server is None else _ACCEPTED)
+            else:
+                process.spawn(ask(server, request), name=f"probe of {there}")
+
+        async def ask(server: Running, wanted: Request) -> None:
+            found = await answer_of(self._machine, server, port, wanted)
+            if found is not None and port not in server.handlers:
+                await sleep(server.wait_ns() + found.delay_ns)
+            reply(found or _CLOSED)
+
+        def reply(found: HttpPage | None) -> None:
+            pages.append(found)
+            outcome = "refused" if found is None else "accepted" if request is None else str(found.code)
+            outcome = "closed" if found is _CLOSED else outcome
+            answer = network.make(there, process.id, "probe", outcome, None, True, "response", call)
+            network.post(host, host, answer, answered)
+
+        def answered(answer: Message, _: Host) -> None:
+            network.trace_received(answer)
+            back.set()
+
+        kind = f"connect :{port}" if request is None else f"GET :{port}{request.path}"
+        network.post(
+            host, host, network.make(process.id, there, "probe", kind, None, True, "request", call), arrived
+        )
+        await back.wait()
+        return pages[0]
+
+    async def _exec(self, status: ContainerStatus, container: Container, spec: Mapping[str, Any]) -> ProbeOutcome:
+        written = {str(each["name"]): str(each.get("value") or "") for each in container.get("env") or ()}
+        command = [expanded(str(word), written) for word in spec["exec"].get("command") or ()]
+        limit_ns = int(spec.get("timeoutSeconds") or 1) * SECOND
+        try:
+            reply = await self._runtime.call(
+                "ExecSync", quiet=True, timeout_ns=limit_ns + _SLACK_NS, container_id=status.id, command=command,
+                timeout_s=limit_ns // SECOND,
+            )  # fmt: skip
+        except RpcError as error:
+            is_late = isinstance(error, RpcFailure) and error.code == "DeadlineExceeded"
+            if not is_late and not isinstance(error, DeadlineExceeded):
+                return ProbeOutcome(False, described(error), is_error=True)
+            shown = " ".join(map(str, command))
+            return ProbeOutcome(False, f'command timed out: "{shown}" timed out after {limit_ns // SECOND}s')
+        return ProbeOutcome(reply["exit_code"] == 0, str(reply["output"] or reply.get("errors", "")))
+
+    def _pod_ip(self, uid: str) -> str:
+        sandbox = self._runtime.pod(uid).ready_sandbox
+        return sandbox.ip if sandbox is not None else ""
+
+
+def _refused(ip: str, port: int) -> str:
+    return f"dial tcp {ip}:{port}: connect: connection refused"
+
+
+def _problem(answer: HttpPage | None, ip: str, port: int) -> str:
+    """Why there is no HTTP answer, in the words of Go's client; "" if there is one."""
+    if answer is None:
+        return _refused(ip, port)
+    if answer.code == NOT_HTTP:
+        return "net/http: HTTP/1.x transport connection broken: malformed HTTP response"
+    return answer.text if answer is _CLOSED else ""
+
+
+def _url(http: Mapping[str, Any], ip: str, port: int) -> str:
+    return f"{str(http.get('scheme') or 'HTTP').lower()}://{ip}:{port}{_path(http)}"
+
+
+def _path(http: Mapping[str, Any]) -> str:
+    return "/" + str(http.get("path") or "").removeprefix("/")
+
+
+def _speaks_grpc(program: Running) -> bool:
+    """Whether a server answers gRPC health checks. Those of unknown images do."""
+    image = program.interior.image
+    return not image.described or image.name.endswith(("/etcd", "/agnhost"))
+
+
+def _port(container: Container, port: object) -> int:
+    """A port by number or by its name in the container; 0 if there is no such name."""
+    if isinstance(port, int):
+        return port
+    for declared in container.get("ports") or ():
+        if declared.get("name") == port:
+            return int(declared["containerPort"])
+    return int(str(port)) if str(port).isdecimal() else 0
