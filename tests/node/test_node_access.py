@@ -44,3 +44,37 @@ def test_a_service_account_needs_a_right_on_the_node(lab: KubeletLab) -> None:
     lab.run(1)
     codes = {path: ask(lab, path, token).code for path in ("/metrics/resource", "/stats/summary", "/exec/a/b/c")}
     assert codes == {"/metrics/resource": 200, "/stats/summary": 403, "/exec/a/b/c": 403}
+
+
+def test_answers_about_rights_are_reused_for_thirty_seconds_or_five_minutes() -> None:
+    lab = KubeletLab(anonymous=True)
+    rules = [{"apiGroups": [""], "resources": ["nodes/proxy"], "verbs": ["get"]}]
+    lab.do(lab.api.create(CLUSTERROLES, {"metadata": {"name": "open"}, "rules": rules}))
+
+    def codes_around(seconds: int) -> list[int]:
+        lab.run(seconds - 0.2)
+        before = ask(lab, "/logs-of-nothing").code
+        lab.run(0.2)
+        return [before, ask(lab, "/logs-of-nothing").code]
+
+    assert ask(lab, "/logs-of-nothing").code == 403
+    lab.do(lab.api.create(CLUSTERROLEBINDINGS, {
+        "metadata": {"name": "open"}, "roleRef": {"apiGroup": GROUP, "kind": "ClusterRole", "name": "open"},
+        "subjects": [{"apiGroup": GROUP, "kind": "User", "name": "system:anonymous"}],
+    }))  # fmt: skip
+    assert codes_around(30) == [403, 404]
+    lab.do(lab.api.delete(CLUSTERROLEBINDINGS, "open"))
+    assert codes_around(300) == [404, 403]
+
+
+def test_a_token_is_reviewed_once_in_two_minutes() -> None:
+    lab, counts = KubeletLab(), []
+    for seconds in (0, 119.8, 0.2):
+        lab.run(seconds)
+        ask(lab, "/pods", "nonsense")
+        counts.append(sum("/tokenreviews" in getattr(each.body, "path", "") for each in lab.traced("MessageSent")))
+    assert counts == [1, 1, 2]
+
+
+def test_a_kubelet_can_be_open_to_everybody() -> None:
+    assert ask(KubeletLab(anonymous=True, allows_all=True), "/pods").code == 200

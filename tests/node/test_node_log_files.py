@@ -32,20 +32,23 @@ def terminal() -> TerminalClient:
     return terminal
 
 
-def test_only_the_newest_file_of_a_full_log_is_shown(terminal: TerminalClient) -> None:
-    lines = terminal.run("kubectl logs early").split()
-    assert lines[-1] == "199" and len(lines) < 25
-
-
-def test_older_files_have_the_time_of_their_rotation_and_the_oldest_are_deleted(terminal: TerminalClient) -> None:
-    terminal.run("kubectl run busy --image=busybox --restart=Never -- sh -c 'seq 100 150; sleep 3; seq 151 299'")
+def test_the_log_of_an_ended_container_is_not_rotated(terminal: TerminalClient) -> None:
     terminal.wait(10)
+    assert len(terminal.run("kubectl logs early").split()) == 100
+
+
+def test_full_logs_are_rotated_every_ten_seconds_and_the_oldest_are_deleted(terminal: TerminalClient) -> None:
+    script = "for n in 1 2 3 4 5 6; do seq ${n}00 ${n}99; sleep 10; done; echo 700; sleep inf"
+    terminal.run(f"kubectl run busy --image=busybox -- sh -c '{script}'")
+    terminal.wait(70)
+    assert terminal.run("kubectl logs busy") == "700\n", "only the newest file is shown"
     read = "kubectl exec agent -- sh -c 'cd /log/pods/default_busy_*/busy; {}'".format
-    assert re.fullmatch(r"0\.log\n(0\.log\.20260101-\d{6}\.gz\n){3}0\.log\.20260101-\d{6}\n", terminal.run(read("ls")))
+    names = terminal.run(read("ls"))
+    assert re.fullmatch(r"0\.log\n(0\.log\.20260101-\d{5}0\.gz\n){3}0\.log\.20260101-\d{5}0\n", names)
     kept = re.findall(r"stdout F (\d+)", terminal.run(read("zcat *.gz; cat 0.log.*[0-9] 0.log")))
-    assert kept == [str(number) for number in range(192, 300)]
+    assert kept == [str(number) for number in range(300, 701)]
     assert terminal.run("ssh worker-1 'ls -R /var/log/pods'").count(".gz") >= 3
-    terminal.run("kubectl delete pod busy; sleep 5")
+    terminal.run("kubectl delete pod busy --now; sleep 5")
     assert "busy" not in terminal.run("kubectl exec agent -- find /log/pods")
 
 

@@ -58,7 +58,7 @@ def test_pods_end_in_the_order_of_their_priorities() -> None:
 def test_a_kubelet_configuration_applies_to_all_nodes() -> None:
     text = (
         "apiVersion: kubelet.config.k8s.io/v1beta1\nkind: KubeletConfiguration\nmaxPods: 50\nshutdownGracePeriod: 30s\n"
-        "evictionHard: {memory.available: 500Mi, nodefs.inodesFree: 5%}\nclusterDomain: cluster.local\n"
+        "evictionHard: {memory.available: 500Mi, nodefs.inodesFree: 5%}\ncgroupDriver: systemd\n"
     )
     assert parse(text).kubelet == {
         "pods_most": 50, "shutdown_ns": 30 * SECOND,

@@ -9,7 +9,14 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 
 from orrery.client.api import ApiClient
-from orrery.client.delegated_access import UserInfo, bearer_token, is_allowed, user_of_certificate, user_of_token
+from orrery.client.delegated_access import (
+    ANONYMOUS,
+    AccessReviews,
+    CacheTimes,
+    UserInfo,
+    bearer_token,
+    user_of_certificate,
+)
 from orrery.client.tls import TlsEndpoint
 from orrery.kernel import Call, End, Process, RpcError
 from orrery.machinery.health import KINDS, HealthMetrics, health_answer
@@ -19,7 +26,6 @@ from orrery.machinery.wire import ApiRequest, ApiResponse, StatusError
 
 SCHEDULER_PORT, CONTROLLER_MANAGER_PORT = 10259, 10257
 LOCAL, ANYWHERE = "127.0.0.1", ("0.0.0.0", "::")
-_ANONYMOUS = {"username": "system:anonymous", "groups": ["system:unauthenticated"]}
 _MASTERS = "system:masters"
 _TEXT = {"Content-Type": "text/plain; charset=utf-8"}
 _ALWAYS_ALLOWED = tuple(f"/{kind}" for kind in KINDS)
@@ -48,7 +54,7 @@ class ComponentServer:
         metrics: Mapping[str, Callable[[], str]], configz: Callable[[], Mapping[str, object]],
     ) -> None:
         self._process = process
-        self._api = api
+        self._reviews = AccessReviews(api, CacheTimes())
         self._health = health
         self._results = HealthMetrics()
         self._metrics = {**metrics, "/metrics/slis": self._results.text}
@@ -93,11 +99,11 @@ class ComponentServer:
         verb, path = request.method.lower(), request.path
         if path in _ALWAYS_ALLOWED or _MASTERS in user["groups"]:
             return None
-        if await is_allowed(self._api, user, nonResourceAttributes={"verb": verb, "path": path}):
+        if await self._reviews.is_allowed(user, nonResourceAttributes={"verb": verb, "path": path}):
             return None
         return StatusError.of(403, "Forbidden", f'forbidden: User "{user["username"]}" cannot {verb} path "{path}"', {})
 
     async def _user(self, request: ApiRequest) -> UserInfo | None:
         """Who the client's certificate or token names; None: the token is wrong."""
         token = bearer_token(request)
-        return user_of_certificate(request) or (await user_of_token(self._api, token) if token else _ANONYMOUS)
+        return user_of_certificate(request) or (await self._reviews.user_of_token(token) if token else ANONYMOUS)

@@ -24,6 +24,7 @@ from orrery.cluster.config import API_PORT, NODE_MASK, ClusterConfig, HostConfig
 from orrery.cluster.extender import EXTENDER, scheduler_extender
 from orrery.cluster.joining import joining_objects
 from orrery.cluster.kubeconfig import KUBECONFIG_PATH, certificate_in, client_certificate, kubeconfig
+from orrery.cluster.kubelets import configured
 from orrery.cluster.loadbalancer import LoadBalancer
 from orrery.cluster.proxying import proxy_objects
 from orrery.cluster.scheduling import CONFIG_PATH, scheduler_config, second_scheduler
@@ -310,7 +311,7 @@ def _add_node(
     if cluster.config.cloud is not None:  # as with kubelet --cloud-provider=external
         kubelet_config = replace(kubelet_config, taints=(*kubelet_config.taints, UNINITIALIZED))
     config, name, pod_cidr = cluster.config, kubelet_config.node_name, kubelet_config.pod_cidr
-    kubelet_config = replace(kubelet_config, **config.kubelet)
+    kubelet_config = configured(kubelet_config, config.kubelet)
     machine = Machine(cluster.kernel.hosts[name])
     cluster.pods.overlay = config.network_plugin == "flannel"
     machine.hardware = replace(kubelet_config.hardware, pod_mtu=cluster.pods.mtu)

@@ -5,12 +5,16 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Mapping
+from dataclasses import replace
 from typing import Any
 
 from orrery.cluster.document import Field
 from orrery.kernel import HOUR, MINUTE, SECOND
 from orrery.machinery.quantity import units
-from orrery.node.kubelet.config import ShutdownPeriod
+from orrery.machinery.time import duration_setting
+from orrery.node.kubelet.backoff import MAX_NS
+from orrery.node.kubelet.config import KubeletConfig, ShutdownPeriod
+from orrery.node.kubelet.configz import NEVER_VERIFY, VERIFY
 from orrery.node.kubelet.eviction import DEFAULTS, SIGNALS
 
 GROUP = "kubelet.config.k8s.io"
@@ -20,11 +24,33 @@ KIND = "KubeletConfiguration"
 _MAX_PODS = 1000
 _YEAR_NS = 365 * 24 * HOUR
 _CPUS = re.compile(r"\d{1,3}(-\d{1,3})?(,\d{1,3}(-\d{1,3})?)*")
+_EFFECTS = ("NoSchedule", "PreferNoSchedule", "NoExecute")
+_VERIFYING = (VERIFY, "NeverVerifyAllowlistedImages", "AlwaysVerify")  # alike here, because no image is preloaded
 _RESERVED = ("cpu", "memory", "ephemeral-storage", "pid")
 
-# The fields of ``KubeletConfig`` that simple settings set.
+# The fields of ``KubeletConfig`` that simple settings set. After a dot follows a part of a field.
 _SIMPLE: Mapping[str, tuple[str, Callable[[Field], Any]]] = {
     "allowedUnsafeSysctls": ("unsafe_sysctls", lambda field: tuple(one.text() for one in field.list())),
+    "authentication.anonymous.enabled": ("anonymous", Field.flag),
+    "authentication.webhook.cacheTTL": ("access_times.token_ns", Field.span_ns),
+    "authorization.mode": ("allows_all", lambda field: field.choice("Webhook", "AlwaysAllow") != "Webhook"),
+    "authorization.webhook.cacheAuthorizedTTL": ("access_times.allowed_ns", Field.span_ns),
+    "authorization.webhook.cacheUnauthorizedTTL": ("access_times.denied_ns", Field.span_ns),
+    "clusterDNS": ("dns.server", lambda field: field.list()[0].ip()),
+    "clusterDomain": ("dns.domain", Field.name),
+    "containerLogMonitorInterval": ("log_check_ns", lambda field: field.span_ns(3 * SECOND)),
+    "cpuCFSQuota": ("cpu_quota", Field.flag),
+    "crashLoopBackOff.maxContainerRestartPeriod": ("restart_most_ns", lambda field: field.span_ns(SECOND, MAX_NS)),
+    "enableDebuggingHandlers": ("debugging", Field.flag),
+    "imagePullCredentialsVerificationPolicy": (
+        "verifies_pulls", lambda field: field.choice(NEVER_VERIFY, *_VERIFYING) != NEVER_VERIFY
+    ),
+    "maxParallelImagePulls": ("pulls_most", lambda field: field.integer(1)),
+    "nodeLeaseDurationSeconds": ("lease_duration_s", lambda field: field.integer(0, 24 * 3600) or 40),
+    "nodeStatusMaxImages": ("status_images", lambda field: field.integer(-1)),
+    "podsPerCore": ("pods_per_core", lambda field: field.integer(0)),
+    "registerWithTaints": ("taints", lambda field: taints_of(field)),
+    "runtimeRequestTimeout": ("runtime_timeout_ns", lambda field: field.span_ns(SECOND, 24 * HOUR)),
     "containerLogMaxFiles": ("log_files", lambda field: field.integer(2, 10_000)),
     "containerLogMaxSize": ("log_bytes", lambda field: max(1, units(field.amount()))),
     "evictionMaxPodGracePeriod": ("eviction_grace_s", lambda field: field.integer(0, 24 * 3600)),
@@ -58,21 +84,29 @@ _FLAGS = {
     "kube-reserved": ("kubeReserved", "="), "max-pods": ("maxPods", ""), "pod-max-pids": ("podPidsLimit", ""),
     "reserved-cpus": ("reservedSystemCPUs", ""), "seccomp-default": ("seccompDefault", ""),
     "serialize-image-pulls": ("serializeImagePulls", ""), "sync-frequency": ("syncFrequency", ""),
-    "system-reserved": ("systemReserved", "="),
+    "system-reserved": ("systemReserved", "="), "cluster-dns": ("clusterDNS", ","),
+    "cluster-domain": ("clusterDomain", ""), "cpu-cfs-quota": ("cpuCFSQuota", ""), "pods-per-core": ("podsPerCore", ""),
+    "enable-debugging-handlers": ("enableDebuggingHandlers", ""), "node-status-max-images": ("nodeStatusMaxImages", ""),
+    "node-status-update-frequency": ("nodeStatusUpdateFrequency", ""),
+    "runtime-request-timeout": ("runtimeRequestTimeout", ""),
 }  # fmt: skip
 
 
 def kubelet_settings(document: Field) -> dict[str, Any]:
-    """The fields of ``KubeletConfig`` that a document sets. Most of its more than 100 settings have no effect. Raises
+    """What a document sets, for ``configured``. Many of its more than 100 settings have no effect. Raises
     ConfigError."""
     found: dict[str, Any] = {}
     pods, cpus = document.get("maxPods"), document.get("reservedSystemCPUs")
     if pods is not None and pods.value:
         found["pods_most"] = pods.integer(1, _MAX_PODS)
     for key, (name, read) in _SIMPLE.items():
-        field = document.get(key)
+        field = _given(document, key)
         if field is not None:
             found[name] = read(field)
+    if "status_interval_ns" in found:
+        found.setdefault("report_interval_ns", found["status_interval_ns"])
+    if found.get("pulls_most", 1) > 1 and found.setdefault("serialize_image_pulls", False):
+        raise document.error("maxParallelImagePulls cannot be above 1 while serializeImagePulls is true")
     if found.get("critical_ns", 0) > found.get("shutdown_ns", 0):
         raise document.error("shutdownGracePeriodCriticalPods is a part of shutdownGracePeriod and cannot be longer")
     if found.get("shutdown_periods") and found.get("shutdown_ns"):
@@ -91,6 +125,45 @@ def kubelet_settings(document: Field) -> dict[str, Any]:
             raise cpus.error(f"{cpus.value!r} is not a list of CPUs; write for example 0-1,3")
         found["reserved_cpus"] = str(cpus.value)
     return found | _eviction(document)
+
+
+def _given(document: Field, path: str) -> Field | None:
+    """A setting, unless it is missing, empty or ``0s``, which all mean the default."""
+    field: Field | None = document
+    for name in path.split("."):
+        field = field.get(name) if field is not None else None
+    if field is None or field.value in ("", []):
+        return None
+    is_zero = isinstance(field.value, str) and field.value.endswith("s") and duration_setting(field.value) == 0
+    return None if is_zero else field
+
+
+def configured(node: KubeletConfig, settings: Mapping[str, Any]) -> KubeletConfig:
+    """The configuration of a node with the settings for all nodes."""
+
+    def parts(name: str) -> dict[str, Any]:
+        return {key.partition(".")[2]: value for key, value in settings.items() if key.startswith(f"{name}.")}
+
+    whole = {key: value for key, value in settings.items() if "." not in key}
+    return replace(node, **whole | {
+        "dns": replace(node.dns, **parts("dns")), "access_times": node.access_times._replace(**parts("access_times")),
+        "taints": (*node.taints, *whole.get("taints", ())),
+    })  # fmt: skip
+
+
+def taints_of(field: Field) -> tuple[dict[str, str], ...]:
+    """The taints that a node registers with."""
+    return tuple(map(_taint, field.list()))
+
+
+def _taint(taint: Field) -> dict[str, str]:
+    result = {"key": taint.need("key", "dedicated").text()}
+    value = taint.get("value")
+    if value is not None:
+        result["value"] = value.text()
+    result["effect"] = taint.need("effect", "NoSchedule").choice(*_EFFECTS)
+    taint.done()
+    return result
 
 
 def _periods(field: Field) -> tuple[ShutdownPeriod, ...]:

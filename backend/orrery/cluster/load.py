@@ -68,7 +68,6 @@ _VERSIONS: dict[str, tuple[str, ...]] = {
 }  # fmt: skip
 EXAMPLES = Path(__file__).parent / "examples"
 
-_EFFECTS = ("NoSchedule", "PreferNoSchedule", "NoExecute")
 
 
 def load(path: Path) -> ClusterConfig:
@@ -244,19 +243,9 @@ def _worker(item: Field, number: int) -> WorkerConfig:
     if labels is not None:
         values["labels"] = {key: label.text() for key, label in labels.items()}
     if taints is not None:
-        values["taints"] = tuple(_taint(taint) for taint in taints.list())
+        values["taints"] = kubelets.taints_of(taints)
     item.done()
     return WorkerConfig(**values)
-
-
-def _taint(taint: Field) -> dict[str, str]:
-    result = {"key": taint.need("key", "dedicated").text()}
-    value = taint.get("value")
-    if value is not None:
-        result["value"] = value.text()
-    result["effect"] = taint.need("effect", "NoSchedule").choice(*_EFFECTS)
-    taint.done()
-    return result
 
 
 def _etcd(etcd: Field, config: ClusterConfig) -> ClusterConfig:

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from orrery.node.containerd.confinement import Confinement
-from orrery.node.containerd.log import FILE_BYTES, MAX_FILES
+from orrery.node.containerd.log import CHECK_NS, FILE_BYTES, MAX_FILES
 from orrery.node.containerd.namespaces import MachineNamespaces
 from orrery.node.containerd.proc_files import NAMESPACE_LINKS, proc_files, shared
 from orrery.node.cri import SandboxStatus
@@ -53,7 +53,7 @@ class ContainerContents:
     message_from_log: bool = False  # if it fails without a termination message, the end of its log is one
     pids_most: int = 0  # processes in its Pod; 0: no limit
     attempt: int = 0  # how often it was started before
-    log_limits: tuple[int, int] = (FILE_BYTES, MAX_FILES)
+    log_limits: tuple[int, int, int] = (FILE_BYTES, MAX_FILES, CHECK_NS)
     shared_memory: SharedMemory = field(default_factory=SharedMemory)
 
     def variables(self) -> dict[str, str]:
@@ -115,7 +115,7 @@ def contents_of(
         is_sandboxed=sandbox.is_sandboxed, first_id=sandbox.first_id, shared_memory=ipc.segments,
         pids_most=int(config.get("pids_most") or 0), pod_memory_bytes=int(config.get("pod_memory_bytes") or 0),
         message_from_log=bool(config.get("message_from_log")), attempt=int(config.get("attempt") or 0),
-        log_limits=config.get("log_limits") or (FILE_BYTES, MAX_FILES),
+        log_limits=config.get("log_limits") or (FILE_BYTES, MAX_FILES, CHECK_NS),
     )  # fmt: skip
 
 

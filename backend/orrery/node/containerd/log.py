@@ -1,5 +1,6 @@
-"""The log of a container. The kubelet begins a new file when the last one is full, and keeps a few
-(``containerLogMaxSize``, ``containerLogMaxFiles``); ``kubectl logs`` shows the newest file."""
+"""The log of a container. The kubelet begins a new file when a check finds the last one full, and keeps a few
+(``containerLogMaxSize``, ``containerLogMaxFiles``, ``containerLogMonitorInterval``); ``kubectl logs`` shows the newest
+file."""
 
 from __future__ import annotations
 
@@ -8,11 +9,12 @@ from collections import deque
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field
 
-from orrery.kernel import Host, Process
+from orrery.kernel import SECOND, Host, Process
 
 MAX_LINES = 10_000  # kept of a container's log
 FILE_BYTES = 10 << 20
 MAX_FILES = 5
+CHECK_NS = 10 * SECOND
 _TAIL_LINES, _TAIL_CHARACTERS = 80, 2048
 _PREFIX_BYTES = 42  # of each line: time, stream, tag
 _KLOG = re.compile(r"[IWEF]\d{4} \d\d:")  # Kubernetes' programs write such lines to standard error
@@ -30,13 +32,14 @@ class Log:
     host: Host
     most_bytes: int = FILE_BYTES  # of one file
     most_files: int = MAX_FILES
+    check_ns: int = CHECK_NS  # between two checks of its size
     written: deque[tuple[int, str]] = field(default_factory=lambda: deque(maxlen=MAX_LINES))
     errors: list[int] = field(default_factory=list)  # the times of the lines from standard error
     ended_ns: int | None = None
     process: Process | None = None  # of a program that runs as itself, and keeps its own
     begun: str = ""  # an unfinished line
     begun_is_error: bool = False
-    rotated: list[tuple[int, int]] = field(default_factory=list)  # when each older file began and ended
+    rotated: list[tuple[int, int, int]] = field(default_factory=list)  # begin, end and size of each older file
     on_rotation: Callable[[], object] | None = None
     first_ns: int = 0  # when the newest file began
     file_bytes: int = 0  # of the newest file
@@ -44,7 +47,7 @@ class Log:
     @property
     def size_bytes(self) -> int:
         """The size of all its files."""
-        return len(self.rotated) * self.most_bytes + self.file_bytes
+        return sum(size for _, _, size in self.rotated) + self.file_bytes
 
     def write(self, text: str, at_ns: int = 0, *, is_error: bool = False) -> None:
         """Adds text. No two lines have the same time, so that a reader can continue after the last one."""
@@ -53,9 +56,11 @@ class Log:
         for line in lines:
             last_ns = self.written[-1][0] if self.written else 0
             time_ns = max(at_ns or self.host.wall_ns(), last_ns + 1)
-            if self.file_bytes >= self.most_bytes:
-                self._rotate(time_ns)
+            had_room = self.file_bytes < self.most_bytes
             self.file_bytes += len(line) + _PREFIX_BYTES
+            if had_room and self.file_bytes >= self.most_bytes and self.ended_ns is None:
+                kernel = self.host.kernel
+                kernel.call_at((kernel.now_ns // self.check_ns + 1) * self.check_ns, self._rotate)
             self.written.append((time_ns, line))
             if is_error:
                 self.errors.append(time_ns)
@@ -73,8 +78,12 @@ class Log:
             is_error = at_ns in errors or (is_program and is_klog(line))
             yield at_ns, "stderr" if is_error else "stdout", line
 
-    def _rotate(self, time_ns: int) -> None:
-        self.rotated.append((self.first_ns, time_ns))
+    def _rotate(self) -> None:
+        """The check that finds the file full. Logs of ended containers stay as they are."""
+        if self.ended_ns is not None:
+            return
+        time_ns = max(self.host.wall_ns(), self.written[-1][0] + 1)
+        self.rotated.append((self.first_ns, time_ns, self.file_bytes))
         del self.rotated[: max(0, len(self.rotated) + 1 - self.most_files)]
         self.first_ns, self.file_bytes = time_ns, 0
         if self.on_rotation is not None:

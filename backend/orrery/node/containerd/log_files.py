@@ -74,13 +74,10 @@ class LogFiles:
 
 
 def _rotated_files(log: Log, path: str) -> dict[str, Callable[[], str]]:
-    """The older files, named after the second of their rotation. All but the newest of them are compressed.
-    Of several rotations in one second, the earlier ones get earlier seconds."""
+    """The older files, named after the second of their rotation. All but the newest of them are compressed."""
     files: dict[str, Callable[[], str]] = {}
-    second = log.first_ns // SECOND + 1
-    for first_ns, end_ns in reversed(log.rotated):
-        second = min(second - 1, end_ns // SECOND)
-        name = f"{path}.{datetime.fromtimestamp(second, UTC):%Y%m%d-%H%M%S}{'.gz' if files else ''}"
+    for first_ns, end_ns, _ in reversed(log.rotated):
+        name = f"{path}.{datetime.fromtimestamp(end_ns // SECOND, UTC):%Y%m%d-%H%M%S}{'.gz' if files else ''}"
         files[name] = partial(_rotated_text, log, first_ns, end_ns, compressed=bool(files))
     return files
 

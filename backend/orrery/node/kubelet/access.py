@@ -3,10 +3,10 @@
 
 from __future__ import annotations
 
-from orrery.client import ApiClient
-from orrery.client.delegated_access import VERBS, bearer_token, is_allowed, user_of_certificate, user_of_token
+from orrery.client.delegated_access import ANONYMOUS, VERBS, AccessReviews, bearer_token, user_of_certificate
 from orrery.kernel import RpcError
 from orrery.machinery.wire import ApiRequest, ApiResponse, StatusError
+from orrery.node.kubelet.config import KubeletConfig
 
 _SUBRESOURCES = {
     "stats": ["stats"], "metrics": ["metrics"], "logs": ["log"], "checkpoint": ["checkpoint"],
@@ -16,20 +16,22 @@ _SUBRESOURCES = {
 _NOBODY = ApiResponse(401, "Unauthorized")
 
 
-async def refusal(api: ApiClient, node: str, request: ApiRequest) -> ApiResponse | None:
+async def refusal(reviews: AccessReviews, config: KubeletConfig, request: ApiRequest) -> ApiResponse | None:
     """The answer to a client that may not send this request; None: it may."""
-    token = bearer_token(request)
-    if not token and not request.user:
+    token, node = bearer_token(request), config.node_name
+    if not token and not request.user and not config.anonymous:
         return _NOBODY
     try:
-        user = user_of_certificate(request) or await user_of_token(api, token)
+        user = user_of_certificate(request) or (await reviews.user_of_token(token) if token else ANONYMOUS)
         if user is None:
             return _NOBODY
+        if config.allows_all:
+            return None
         verb = VERBS.get(request.method, "")
         wanted = _SUBRESOURCES.get(request.path.strip("/").partition("/")[0], ["proxy"])
         for part in wanted:
             attributes = {"verb": verb, "version": "v1", "resource": "nodes", "name": node, "subresource": part}
-            if await is_allowed(api, user, resourceAttributes=attributes):
+            if await reviews.is_allowed(user, resourceAttributes=attributes):
                 return None
     except (StatusError, RpcError):
         return _NOBODY

@@ -1,6 +1,6 @@
 """Exponential back-off by key, as client-go's ``flowcontrol.Backoff``: 10 s, doubled, 300 s at most.
 
-The back-off of a key resets after twice the maximum without use.
+The back-off of a key resets after twice the maximum without use, unless ``reset_ns`` says otherwise.
 """
 
 from __future__ import annotations
@@ -14,8 +14,9 @@ MAX_NS = 300 * SECOND
 class Backoff:
     """``since_ns`` is when the failure happened: a container ended, a pull failed."""
 
-    def __init__(self, first_ns: int = FIRST_NS, most_ns: int = MAX_NS) -> None:
-        self._first_ns = first_ns
+    def __init__(self, first_ns: int = FIRST_NS, most_ns: int = MAX_NS, reset_ns: int = 0) -> None:
+        self._first_ns = min(first_ns, most_ns)
+        self._reset_ns = reset_ns or 2 * most_ns
         self._most_ns = most_ns
         self._entries: dict[str, tuple[int, int]] = {}  # back-off, last update
 
@@ -45,4 +46,4 @@ class Backoff:
             del self._entries[key]
 
     def _expired(self, last_ns: int, since_ns: int) -> bool:
-        return since_ns - last_ns > 2 * self._most_ns
+        return since_ns - last_ns > self._reset_ns

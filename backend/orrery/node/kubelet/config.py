@@ -6,13 +6,17 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
+from orrery.client.delegated_access import CacheTimes
 from orrery.kernel import MINUTE, SECOND
 from orrery.machinery import quantity
-from orrery.node.containerd.log import FILE_BYTES, MAX_FILES
+from orrery.node.containerd.log import CHECK_NS, FILE_BYTES, MAX_FILES
 from orrery.node.kubelet import eviction
+from orrery.node.kubelet.backoff import MAX_NS
 from orrery.node.kubelet.dns import ClusterDns
 from orrery.node.runtimes import CONTAINERD
 from orrery.node.shell import Hardware
+
+ACCESS_TIMES = CacheTimes(token_ns=2 * MINUTE, allowed_ns=5 * MINUTE, denied_ns=30 * SECOND)
 
 
 class ShutdownPeriod(NamedTuple):
@@ -38,11 +42,21 @@ class KubeletConfig:
     os: str = "linux"
     runtime_version: str = CONTAINERD.reported
     lease_duration_s: int = 40
-    lease_interval_ns: int = 10 * SECOND
     status_interval_ns: int = 10 * SECOND
     report_interval_ns: int = 5 * MINUTE
     sync_interval_ns: int = MINUTE
+    runtime_timeout_ns: int = 2 * MINUTE
+    restart_most_ns: int = MAX_NS  # the longest back-off of a container that crashes
     serialize_image_pulls: bool = True
+    pulls_most: int = 0  # at one time, unless they are serialized; 0: no limit
+    verifies_pulls: bool = True  # an image that needed a login is only for Pods that have one
+    pods_per_core: int = 0  # a further limit; 0: none
+    status_images: int = 50  # how many the Node's status lists; -1: all
+    cpu_quota: bool = True  # CPU limits are enforced
+    debugging: bool = True  # it serves logs, exec, attach and port-forward
+    anonymous: bool = False  # its API takes clients without a token or a certificate
+    allows_all: bool = False  # its API does not ask what a client may do
+    access_times: CacheTimes = ACCESS_TIMES
     shutdown_ns: int = 0  # how long a shutdown of the machine may wait for its Pods, ...
     critical_ns: int = 0  # ... of which this is for the critical ones
     shutdown_periods: tuple[ShutdownPeriod, ...] = ()  # replace the two above
@@ -64,7 +78,17 @@ class KubeletConfig:
     seccomp_default: bool = False  # containers without a seccomp profile get the runtime's
     log_bytes: int = FILE_BYTES  # of a container's log, before it begins a new file
     log_files: int = MAX_FILES
+    log_check_ns: int = CHECK_NS
     dns: ClusterDns = ClusterDns()
+
+    @property
+    def lease_interval_ns(self) -> int:
+        return self.lease_duration_s * SECOND // 4
+
+    @property
+    def pod_capacity(self) -> int:
+        """How many Pods the node takes."""
+        return min(self.pods_most, self.pods_per_core * self.hardware.cpus) if self.pods_per_core else self.pods_most
 
     @property
     def hardware(self) -> Hardware:

@@ -9,14 +9,18 @@ from orrery.machinery.quantity import format_bytes
 from orrery.machinery.time import go_duration
 from orrery.node.kubelet.config import KubeletConfig
 
+VERIFY, NEVER_VERIFY = "NeverVerifyPreloadedImages", "NeverVerify"
+
 
 def written_configuration(config: KubeletConfig) -> dict[str, Any]:
     """A ``KubeletConfiguration``."""
+    token, allowed, denied = map(go_duration, config.access_times)
     spans = {
         "evictionPressureTransitionPeriod": config.eviction_transition_ns, "imageMaximumGCAge": config.image_most_ns,
         "imageMinimumGCAge": config.image_least_ns, "nodeStatusReportFrequency": config.report_interval_ns,
         "nodeStatusUpdateFrequency": config.status_interval_ns, "shutdownGracePeriod": config.shutdown_ns,
         "shutdownGracePeriodCriticalPods": config.critical_ns, "syncFrequency": config.sync_interval_ns,
+        "runtimeRequestTimeout": config.runtime_timeout_ns, "containerLogMonitorInterval": config.log_check_ns,
     }  # fmt: skip
     optional = {
         "allowedUnsafeSysctls": list(config.unsafe_sysctls), "evictionSoft": dict(config.eviction_soft),
@@ -24,6 +28,8 @@ def written_configuration(config: KubeletConfig) -> dict[str, Any]:
         "evictionMaxPodGracePeriod": config.eviction_grace_s, "evictionMinimumReclaim": dict(config.eviction_reclaim),
         "kubeReserved": dict(config.kube_reserved), "reservedSystemCPUs": config.reserved_cpus,
         "seccompDefault": config.seccomp_default, "systemReserved": dict(config.system_reserved),
+        "maxParallelImagePulls": config.pulls_most, "podsPerCore": config.pods_per_core,
+        "registerWithTaints": [dict(taint) for taint in config.taints],
         "shutdownGracePeriodByPodPriority": [
             {"priority": priority, "shutdownGracePeriodSeconds": span_ns // SECOND}
             for priority, span_ns in config.shutdown_periods
@@ -37,6 +43,13 @@ def written_configuration(config: KubeletConfig) -> dict[str, Any]:
         "containerLogMaxSize": format_bytes(config.log_bytes), "containerLogMaxFiles": config.log_files,
         "imageGCHighThresholdPercent": config.image_high_percent,
         "imageGCLowThresholdPercent": config.image_low_percent,
+        "cpuCFSQuota": config.cpu_quota, "enableDebuggingHandlers": config.debugging,
+        "nodeStatusMaxImages": config.status_images,
+        "crashLoopBackOff": {"maxContainerRestartPeriod": go_duration(config.restart_most_ns)},
+        "imagePullCredentialsVerificationPolicy": VERIFY if config.verifies_pulls else NEVER_VERIFY,
+        "authentication": {"anonymous": {"enabled": config.anonymous}, "webhook": {"enabled": True, "cacheTTL": token}},
+        "authorization": {"mode": "AlwaysAllow" if config.allows_all else "Webhook",
+                          "webhook": {"cacheAuthorizedTTL": allowed, "cacheUnauthorizedTTL": denied}},
         **{name: go_duration(span_ns) for name, span_ns in spans.items()},
         **{name: value for name, value in optional.items() if value},
     }  # fmt: skip

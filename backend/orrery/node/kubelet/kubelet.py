@@ -22,7 +22,6 @@ from orrery.node.kubelet.admission import Demand, demand_of, refusal, resize_ref
 from orrery.node.kubelet.agent import NodeAgent
 from orrery.node.kubelet.client_certificate import ClientCertificate
 from orrery.node.kubelet.config import KubeletConfig
-from orrery.node.kubelet.configz import written_configuration
 from orrery.node.kubelet.container_collector import ContainerCollector
 from orrery.node.kubelet.devices import DeviceManager
 from orrery.node.kubelet.ending import Ending
@@ -67,7 +66,7 @@ class Kubelet:
         self.api = api
         self.config = config
         self.workers: dict[str, PodWorker] = {}
-        self.runtime = Runtime(process)
+        self.runtime = Runtime(process, config.runtime_timeout_ns)
         self.statuses = StatusManager(process, api, self._current)
         checks = ProbeChecks(process, self.runtime, machine, config.version)
         self.prober = Prober(
@@ -113,7 +112,7 @@ class Kubelet:
         self._server = KubeletServer(
             process, api, self._lines, self._connect, lambda: self._pods.cache.list(), self._stats,
             metrics={"/metrics": self.metrics.text, "/metrics/probes": self.prober.metrics.text},
-            configz=lambda: {"kubeletconfig": written_configuration(config)},
+            config=config,
         )
         self._pods = Informer(api, PODS, field_selector=f"spec.nodeName={config.node_name}")
         self._static = StaticPods(process, api, static, self._pods, config.node_name, lambda: self._agent.node)

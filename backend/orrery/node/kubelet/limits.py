@@ -9,12 +9,12 @@ from orrery.machinery.objects import dig
 from orrery.node.kubelet.view import Container, Pod
 
 
-def limits_of(pod: Pod, container: Container) -> dict[str, Any]:
-    """For the runtime; 0: no limit."""
+def limits_of(pod: Pod, container: Container, *, cpu_quota: bool) -> dict[str, Any]:
+    """For the runtime; 0: no limit. ``cpu_quota``: whether the node enforces CPU limits."""
     own = (container.get("resources") or {}).get("limits") or {}
     whole = dig(pod, "spec", "resources", "limits", default=None) or {}
     shared = quantity.units(whole.get("memory") or 0)
     return {
         "memory_bytes": quantity.units(own.get("memory") or 0) or shared, "pod_memory_bytes": shared,
-        "cpu_milli": quantity.milli(own.get("cpu") or whole.get("cpu") or 0),
+        "cpu_milli": quantity.milli(own.get("cpu") or whole.get("cpu") or 0) if cpu_quota else 0,
     }  # fmt: skip

@@ -15,7 +15,6 @@ from orrery.node.shell.kernel import LINUX
 
 Document = dict[str, Any]
 
-_MAX_IMAGES = 50  # nodeStatusMaxImages
 _HEALTHY = (
     ("MemoryPressure", "KubeletHasSufficientMemory", "kubelet has sufficient memory available"),
     ("DiskPressure", "KubeletHasNoDiskPressure", "kubelet has no disk pressure"),
@@ -76,14 +75,15 @@ def node_status(
     """The current status. ``ids``: of the machine and of its boot; ``errors``: why the node is not ready; ``old``: the
     Node as last read."""
     storage, left = quantity.units(config.storage), config.allocatable
+    pods, listed = config.pod_capacity, None if config.status_images < 0 else config.status_images
     return {
         "addresses": [{"type": "InternalIP", "address": ip}, {"type": "Hostname", "address": config.node_name}],
-        "allocatable": dict(_amounts(f"{left['cpu']}m", left["memory"], left["ephemeral-storage"], config.pods_most)),
-        "capacity": dict(_amounts(config.cpu, quantity.units(config.memory), storage, config.pods_most)),
+        "allocatable": dict(_amounts(f"{left['cpu']}m", left["memory"], left["ephemeral-storage"], pods)),
+        "capacity": dict(_amounts(config.cpu, quantity.units(config.memory), storage, pods)),
         "conditions": _conditions(pressure, errors, old or {}, now),
         "daemonEndpoints": {"kubeletEndpoint": {"Port": 10250}},
         **(_FEATURES if config.os == "linux" else {}),
-        "images": [_image(image) for image in _largest_first(images)[:_MAX_IMAGES]],
+        "images": [_image(image) for image in _largest_first(images)[:listed]],
         "nodeInfo": _node_info(config, *ids),
     }
 

@@ -82,7 +82,7 @@ class ContainerResizer:
                 kill = ContainerKill(status, f"Container {status.name} resize requires restart")
                 await self._kubelet.stopper.stop(worker.pod, [kill])
                 continue
-            limits = limits_of(worker.pod, container)
+            limits = limits_of(worker.pod, container, cpu_quota=self._kubelet.config.cpu_quota)
             try:
                 await self._kubelet.runtime.call("UpdateContainerResources", container_id=status.id, **limits)
             except RpcError as error:

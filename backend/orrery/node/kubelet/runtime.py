@@ -8,8 +8,21 @@ from functools import lru_cache
 from re import sub
 from typing import Any
 
-from orrery.kernel import NO_CAUSE, SECOND, Call, ConnectionRefused, Process, RpcError, RpcFailure, relay, sleep
+from orrery.kernel import (
+    HOUR,
+    NO_CAUSE,
+    SECOND,
+    Call,
+    ConnectionRefused,
+    DeadlineExceeded,
+    Process,
+    RpcError,
+    RpcFailure,
+    relay,
+    sleep,
+)
 from orrery.machinery.metrics import DEFAULT_BOUNDS, Histogram
+from orrery.machinery.time import go_duration
 from orrery.node.cri import PROTOCOL, ContainerEvent, ContainerStatus, Image, SandboxStatus, address
 from orrery.node.kubelet.view import NOTHING, PodRuntime
 from orrery.node.runtimes import kind_on
@@ -18,8 +31,11 @@ _RETRY_NS = 1 * SECOND
 _HEALTH_INTERVAL_NS = 5 * SECOND
 _RELIST_NS = 60 * SECOND
 _CALLS_S = tuple(0.005 * 2.5**number for number in range(14))
+_DOWN = "container runtime is down"
 _DOWN_AFTER_NS = 30 * SECOND
-_CALL_TIMEOUT_NS = 120 * SECOND
+_STALE_AFTER_NS = 180 * SECOND
+_NO_PINGS_NS = 24 * HOUR  # a call to a runtime that hangs ends only with its timeout
+_USUAL = -1  # as a timeout: runtimeRequestTimeout, and twice that for a new sandbox
 
 # Names of the runtime's events in the kubelet's log; others are not logged.
 _LOGGED_TYPES = {
@@ -39,6 +55,8 @@ def described(error: RpcError) -> str:
     """An error of the runtime as gRPC's clients print it."""
     if isinstance(error, RpcFailure):
         return f"rpc error: code = {error.code} desc = {error.message}"
+    if isinstance(error, DeadlineExceeded):
+        return "rpc error: code = DeadlineExceeded desc = context deadline exceeded"
     when = "Error while dialing: " if isinstance(error, ConnectionRefused) else ""
     return f'rpc error: code = Unavailable desc = connection error: desc = "transport: {when}{error}"'
 
@@ -46,13 +64,14 @@ def described(error: RpcError) -> str:
 class Runtime:
     """``pods``: the runtime's sandboxes and containers by Pod UID. ``on_change`` is called for each changed Pod."""
 
-    def __init__(self, process: Process) -> None:
+    def __init__(self, process: Process, timeout_ns: int) -> None:
         self.pods: dict[str, PodRuntime] = {}
         self.on_change: Callable[[str], object] = lambda uid: None
         self.on_health: Callable[[], object] = lambda: None
         self.listed = process.event()
         self._process = process
-        self._channel = process.dial(address(process.host.name), protocol=PROTOCOL)
+        self._timeout_ns = timeout_ns
+        self._channel = process.dial(address(process.host.name), protocol=PROTOCOL, keepalive_ns=_NO_PINGS_NS)
         self.calls: dict[str, int] = {}  # by method
         self.failures: dict[str, int] = {}
         self.durations = Histogram(_CALLS_S)
@@ -74,16 +93,20 @@ class Runtime:
         """Why the node cannot run Pods; empty if it can."""
         if self._healthy_ns is None:
             return ["container runtime status check may not have completed yet"]
-        if self._process.now_ns - self._healthy_ns > _DOWN_AFTER_NS:
-            return ["container runtime is down"]
-        return []
+        silent_ns = self._process.now_ns - self._healthy_ns
+        if silent_ns > _STALE_AFTER_NS:
+            seen = f"pleg was last seen active {go_duration(silent_ns)} ago"
+            return [_DOWN, f"PLEG is not healthy: {seen}; threshold is {go_duration(_STALE_AFTER_NS)}"]
+        return [_DOWN] if silent_ns > _DOWN_AFTER_NS else []
 
     async def call(
-        self, kind: str, *, quiet: bool = False, timeout_ns: int | None = _CALL_TIMEOUT_NS, **body: Any
+        self, kind: str, *, quiet: bool = False, timeout_ns: int | None = _USUAL, **body: Any
     ) -> Any:
         """One CRI call. Raises RpcError; RpcFailure has the runtime's own message."""
         self.calls[kind] = self.calls.get(kind, 0) + 1
         begin_ns = self._process.now_ns
+        if timeout_ns == _USUAL:
+            timeout_ns = self._timeout_ns * (2 if kind == "RunPodSandbox" else 1)
         try:
             answer = await self._channel.call(kind, body, quiet=quiet, timeout_ns=timeout_ns)
         except RpcError as error:

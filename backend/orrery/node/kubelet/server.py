@@ -14,6 +14,7 @@ from functools import partial
 from typing import Any
 
 from orrery.client import ApiClient
+from orrery.client.delegated_access import AccessReviews
 from orrery.client.tls import TlsEndpoint
 from orrery.kernel import MILLISECOND, Call, Process, RpcFailure, sleep
 from orrery.machinery.health import HealthMetrics
@@ -23,6 +24,8 @@ from orrery.machinery.wire import ApiRequest, ApiResponse
 from orrery.node.events import KubeletAnswered
 from orrery.node.kubelet import serving_certificate
 from orrery.node.kubelet.access import refusal
+from orrery.node.kubelet.config import KubeletConfig
+from orrery.node.kubelet.configz import written_configuration
 from orrery.node.kubelet.stats import Stats
 from orrery.node.local_pages import HEALTHZ_PORT, TEXT, serve_locally
 
@@ -51,21 +54,20 @@ Connect = Callable[[Call, ContainerTarget, dict[str, Any]], Awaitable[None]]
 
 class KubeletServer:
     """Serves a kubelet's API. ``lines`` and ``connect`` raise RpcFailure with the kubelet's message.
-    ``pods`` are those of this node, ``stats`` what they use; ``metrics`` has the text of further pages by path, and
-    ``configz`` the settings."""
+    ``pods`` are those of this node, ``stats`` what they use; ``metrics`` has the text of further pages by path."""
 
     def __init__(
         self, process: Process, api: ApiClient, lines: Callable[[ContainerTarget], Lines], connect: Connect,
         pods: Callable[[], Sequence[Mapping[str, Any]]], stats: Stats, *, metrics: Mapping[str, Callable[[], str]],
-        configz: Callable[[], Mapping[str, object]],
+        config: KubeletConfig,
     ) -> None:
-        self._api = api
+        self._reviews = AccessReviews(api, config.access_times)
         self._health = HealthMetrics()
         self._metrics = {
             "/metrics/cadvisor": stats.cadvisor_metrics, "/metrics/resource": stats.resource_metrics,
             "/metrics/slis": self._health.text, **metrics,
         }
-        self._configz = configz
+        self._config = config
         self._process = process
         self._pods = pods
         self._stats = stats
@@ -83,7 +85,7 @@ class KubeletServer:
             return self._tls.answer(body)
         if isinstance(body, ApiRequest):  # of another client than the API server
             request = self._tls.identified(call.peer, body)
-            return await refusal(self._api, self._process.host.name, request) or self._page(body.path)
+            return await refusal(self._reviews, self._config, request) or self._page(body.path)
         if not isinstance(body, dict):
             return ApiResponse(400, "Bad Request")
         if self._tls.refusal(call.peer, call.certificate.pem if call.certificate else ""):
@@ -92,6 +94,8 @@ class KubeletServer:
             raise RpcFailure("Unauthorized", "Unauthorized")
         if "path" in body:
             return self._page(str(body["path"]).partition("?")[0])
+        if not self._config.debugging:
+            raise RpcFailure("MethodNotAllowed", "Debug endpoints are disabled.")
         wanted = ContainerTarget(body["namespace"], body["pod"], body["container"], bool(body.get("previous")))
         if body.get("stream"):
             await self._connect(call, wanted, body)
@@ -117,7 +121,7 @@ class KubeletServer:
             self._note(path, text)
             return ApiResponse(200, text, {"Content-Type": TEXT_TYPE})
         if path == "/configz":
-            return ApiResponse(200, dict(self._configz()))
+            return ApiResponse(200, {"kubeletconfig": written_configuration(self._config)})
         if path.rstrip("/") in ("/pods", "/runningpods"):
             return ApiResponse(200, {"kind": "PodList", "apiVersion": "v1", "metadata": {}, "items": [*self._pods()]})
         if path.rstrip("/") in ("/stats", "/stats/summary"):

@@ -5,14 +5,14 @@ from __future__ import annotations
 from collections.abc import Awaitable, Callable, Mapping
 from typing import Any, NamedTuple
 
-from orrery.kernel import Event, Process, RpcError, RpcFailure
+from orrery.kernel import Process, RpcError, RpcFailure
 from orrery.machinery.objects import name_of, namespace_of, uid_of
 from orrery.machinery.resource_claims import ClaimProblem
 from orrery.machinery.time import go_duration
 from orrery.node.cri import EXITED, SandboxStatus
 from orrery.node.images import parse_reference
 from orrery.node.kubelet.actions import ContainerKill
-from orrery.node.kubelet.backoff import Backoff
+from orrery.node.kubelet.backoff import MAX_NS, Backoff
 from orrery.node.kubelet.config import KubeletConfig
 from orrery.node.kubelet.credentials import PullSecrets
 from orrery.node.kubelet.devices import DeviceManager, NoDevices
@@ -69,12 +69,14 @@ class Starter:
         self._mounts = mounts
         self._runtime = runtime
         self._record = record
-        self._crashes = Backoff()
+        self._crashes = Backoff(most_ns=config.restart_most_ns, reset_ns=2 * MAX_NS)
         self._pulls = Backoff()
         self._config = config
-        self._serialize = config.serialize_image_pulls
+        self._pulls_most = 1 if config.serialize_image_pulls else config.pulls_most
         self._memory_bytes = config.hardware.memory_bytes
-        self._pulling: Event | None = None
+        self._pulling = 0
+        self._pull_ended = process.event()
+        self._logins: dict[str, list[str]] = {}  # by image: those that it was pulled with; "": none was needed
         self._failures: dict[str, tuple[int, str]] = {}  # when a pull failed, and the message
 
     def forget(self, pod: Pod) -> None:
@@ -170,7 +172,7 @@ class Starter:
             self._record(pod, container, "Warning", "InspectFailed", message)
             self._record(pod, container, "Warning", "Failed", "Error: InvalidImageName")
             raise NotStarted("InvalidImageName", message) from None
-        present = await self._is_present(pod, container, image)
+        present = await self._is_present(pod, container, image) and await self._may_use(pod, image)
         if present and policy != "Always":
             message = f'Container image "{image}" already present on machine and can be accessed by the pod'
             self._record(pod, container, "Normal", "Pulled", message)
@@ -190,6 +192,12 @@ class Starter:
             self._record(pod, container, "Warning", "InspectFailed", message)
             self._record(pod, container, "Warning", "Failed", "Error: ImageInspectError")
             raise NotStarted("ImageInspectError", message) from None
+
+    async def _may_use(self, pod: Pod, image: str) -> bool:
+        """Whether the Pod may use an image on the node without showing the registry that it could pull it."""
+        reference = parse_reference(image)
+        logins = self._logins.get(str(reference), [""])
+        return "" in logins or not self._config.verifies_pulls or await self._secrets.login(pod, reference) in logins
 
     async def _pull(self, pod: Pod, container: Container, image: str) -> None:
         key, now_ns = f"{uid_of(pod)}/{image}", self._process.now_ns
@@ -228,17 +236,20 @@ class Starter:
     async def _pull_in_turn(self, image: str, login: str) -> _Pulled:
         asked_ns = self._process.now_ns
         cause = self._process.kernel.cause
-        while self._serialize and self._pulling is not None:
-            await self._pulling.wait()
+        while 0 < self._pulls_most <= self._pulling:
+            await self._pull_ended.wait()
         self._process.kernel.cause = cause
-        turn = self._pulling = self._process.event()
+        self._pulling += 1
         begin_ns = self._process.now_ns
         try:
             reply: dict[str, Any] = await self._runtime.call("PullImage", timeout_ns=None, image=image, login=login)
         finally:
-            if self._pulling is turn:
-                self._pulling = None
-            turn.set()
+            self._pulling -= 1
+            ended, self._pull_ended = self._pull_ended, self._process.event()
+            ended.set()
+        logins = self._logins.setdefault(str(parse_reference(image)), [])
+        if login not in logins:
+            logins.append(login)
         now_ns = self._process.now_ns
         return _Pulled(now_ns - begin_ns, now_ns - asked_ns, int(reply["size_bytes"]))
 
@@ -271,13 +282,13 @@ class Starter:
                 pids_most=self._config.pids_most, directory=str(container.get("workingDir") or ""),
                 hosts=_aliases(spec), domain_name=domain_name(pod, domain),
                 account=str(spec.get("serviceAccountName") or "default"), hostname=hostname(pod, domain),
-                **limits_of(pod, container),
+                **limits_of(pod, container, cpu_quota=self._config.cpu_quota),
                 oom_score=oom_score(pod, container, self._memory_bytes),
                 message_path=str(container.get("terminationMessagePath") or ""),
                 message_from_log=container.get("terminationMessagePolicy") == "FallbackToLogsOnError",
                 stdin=bool(container.get("stdin")), stdin_once=bool(container.get("stdinOnce")),
                 tty=bool(container.get("tty")), target=str(container.get("targetContainerName") or ""),
-                log_limits=(self._config.log_bytes, self._config.log_files),
+                log_limits=(self._config.log_bytes, self._config.log_files, self._config.log_check_ns),
                 cdi_devices=self._claims.devices_of(pod, container),
             )  # fmt: skip
         except RpcError as error:

@@ -2,6 +2,7 @@
 
 from orrery.cluster import Cluster
 from orrery.cluster.config import API_PORT
+from orrery.cluster.kubelets import configured
 from orrery.cluster.loadbalancer import CHECK_INTERVAL_NS, FALL, RISE
 from orrery.etcd import CLIENT_PORT
 from orrery.node import KubeletConfig
@@ -9,7 +10,7 @@ from orrery.records import SettingsRecord
 
 
 def settings_of(cluster: Cluster) -> SettingsRecord:
-    kubelet = KubeletConfig(node_name="", pod_cidr="")
+    kubelet = configured(KubeletConfig(node_name="", pod_cidr=""), cluster.config.kubelet)
     etcd = cluster.config.etcd_flags.timing()
     return SettingsRecord(
         api_port=API_PORT, etcd_port=CLIENT_PORT,
