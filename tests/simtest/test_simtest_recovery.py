@@ -5,6 +5,7 @@ One cluster is booted; each case then happens to a forked copy of it.
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from itertools import combinations, cycle, product
 
 import pytest
@@ -15,13 +16,17 @@ from orrery.simtest.cluster.add_ons import ADD_ONS, AddOnTrial
 from orrery.simtest.cluster.recovery import COMPONENTS, KINDS, PAIRS, Fault, RecoveryTrial
 from orrery.simtest.cluster.world import ClusterWorld
 
+
+def in_all_ways(pairs: Iterable[tuple[str, str]]) -> list[tuple[Fault, Fault]]:
+    return [((a, of_a), (b, of_b)) for a, b in pairs for of_a, of_b in product(KINDS, KINDS)]
+
+
 SINGLE = [*product(COMPONENTS, KINDS)]
-DOUBLE = [((a, of_a), (b, of_b)) for a, b in PAIRS for of_a, of_b in product(KINDS, KINDS)]
-ADD_ON_PAIRS = [*combinations(ADD_ONS, 2), *product(ADD_ONS, COMPONENTS)]
-WITH_ADD_ONS = [  # each pair with one combination of faults
+DOUBLE = in_all_ways(PAIRS)
+WITH_ADD_ONS = [
     (("metrics-server", "hung"), ("etcd", "disconnected")),  # the API servers cannot write that it is unavailable
     *((fault,) for fault in product(ADD_ONS, KINDS)),
-    *(tuple(zip(pair, kinds, strict=True)) for pair, kinds in zip(ADD_ON_PAIRS, cycle(product(KINDS, KINDS)))),
+    *in_all_ways([*combinations(ADD_ONS, 2), *product(ADD_ONS, COMPONENTS)]),
 ]
 
 
