@@ -60,9 +60,10 @@ def test_a_rewritten_path_can_use_parts_of_the_old_one() -> None:
     assert routes.find("x", "/other") is None
 
 
-def curl(lab: ClusterLab, *arguments: str) -> tuple[int, str]:
-    """Runs curl on the client, outside the cluster: its exit code and output."""
-    client, printed, codes = lab.cluster.client, list[str](), list[int]()
+def curl(lab: ClusterLab, *arguments: str, host: str = "") -> tuple[int, str]:
+    """Runs curl on a node, or on the client outside the cluster: its exit code and output."""
+    client = lab.cluster.client.kernel.hosts[host].processes["kubelet"] if host else lab.cluster.client
+    printed, codes = list[str](), list[int]()
 
     async def work() -> None:
         execution = Execution(client, ("-sS", *arguments), printed.append, printed.append, client.host.ip)
@@ -108,6 +109,11 @@ def test_the_controller_forwards_requests_by_host_and_redirects_to_https() -> No
     ]
     assert any(event["reason"] == "Sync" for event in lab.objects(EVENTS, "default"))
     assert not dig(lab.objects(INGRESSES)[0], "status", "loadBalancer", "ingress"), "its Service has no address"
+    (pod,) = lab.objects(PODS, "ingress-nginx")
+    page = curl(lab, f"http://{pod['status']['podIP']}:10254/metrics", host="worker-1")[1].splitlines()
+    (failed,) = [line for line in page if line.startswith("nginx_ingress_controller_requests{") and '"503"' in line]
+    assert failed.endswith('host="gone.example",ingress="web",method="GET",namespace="default",path="/",'
+                           'service="nothing",status="503"} 1')  # fmt: skip
 
 
 ADMISSION = """

@@ -76,3 +76,30 @@ def test_every_component_counts_its_health_checks() -> None:
         series = f'kubernetes_healthchecks_total{{name="{name}",status="success",type="{kind}"}}'
         total = re.search(rf"^{re.escape(series)} (\d+)$", page, re.MULTILINE)
         assert total is not None and int(total[1]) >= 2, "the load balancer asks too"
+
+
+def test_series_have_the_labels_of_the_real_components() -> None:
+    terminal = fresh()
+    terminal.wait(10)
+    parts = terminal.simulation.cluster.parts
+    text = "".join(part.metrics.text() for key, part in parts.items() if key.endswith(("apiserver", "manager")))  # type: ignore[attr-defined]
+    for series in (
+        'apiserver_storage_objects{resource="deployments.apps"} 1',
+        'apiserver_longrunning_requests{component="apiserver",group="",resource="pods",scope="cluster",subresource="",'
+        'verb="WATCH",version="v1"} ',
+        'apiserver_request_total{code="200",component="",dry_run="",group="",resource="",scope="",subresource="/readyz"',
+        'workqueue_depth{name="endpoint_slice"} 0',
+    ):
+        assert f"\n{series}" in text
+    executing = 'apiserver_flowcontrol_current_executing_requests{flow_schema="[a-z-]+",priority_level="[a-z-]+"} 1\n'
+    assert re.search(executing, terminal.run("kubectl get --raw /metrics")), "this request itself"
+
+
+def test_a_lost_node_is_counted_for_its_zone() -> None:
+    terminal = fresh()
+    terminal.run("ssh worker-1 systemctl stop kubelet")
+    terminal.wait(70)
+    parts = terminal.simulation.cluster.parts
+    text = "".join(part.metrics.text() for key, part in parts.items() if key.endswith("manager"))  # type: ignore[attr-defined]
+    for name, count in (("zone_size", 7), ("unhealthy_nodes_in_zone", 1), ("evictions_total", 1)):
+        assert sum(map(int, re.findall(rf"^node_collector_{name}{{.*}} (\d+)$", text, re.MULTILINE))) == count

@@ -11,6 +11,7 @@ alertmanager/   notifies people about them
 settings        reads the configuration files of both
 http_errors     errors of their requests
 events          trace events
+usage_metrics   what metrics-server counts about itself
 usage_store     what metrics-server remembers: usage between two measurements
 programs        which program an executable's name starts
 manifests/      their objects, with the names that a real cluster has; ``documents`` reads them

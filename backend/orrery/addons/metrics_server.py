@@ -12,6 +12,7 @@ from urllib.parse import parse_qs, urlsplit
 import orjson
 
 from orrery.addons.exposition import parse
+from orrery.addons.usage_metrics import UsageMetrics
 from orrery.addons.usage_store import Scrape, Usage, UsageStore, scrape
 from orrery.client import ApiClient, Informer
 from orrery.kernel import NO_CAUSE, SECOND, Address, Channel, Fatal, Process, RpcError, sleep
@@ -31,7 +32,7 @@ Document = dict[str, Any]
 
 
 class MetricsServer:
-    """``run`` is the main coroutine of the program."""
+    """``run`` is the main coroutine of the program. The object answers its requests; ``text`` is its metrics."""
 
     def __init__(self, process: Process, api: ApiClient, launch: Launch) -> None:
         self._process = process
@@ -41,11 +42,13 @@ class MetricsServer:
         self._store = UsageStore()
         self._channels: dict[str, Channel] = {}
         self._ready = False
+        self._metrics = UsageMetrics(process, api, self._store)
+        self.text = self._metrics.text
 
     async def run(self) -> None:
         resolution_ns = _duration(self._launch)
         port = self._launch.flag("secure-port") or str(PORT)
-        self._launch.serve(int(port), self.answer)
+        self._launch.serve(int(port), self)
         self._process.log(f'"Serving securely" address="[::]:{port}"')
         for informer in (self._nodes, self._pods):
             informer.start()
@@ -62,7 +65,9 @@ class MetricsServer:
         found: dict[str, Scrape] = {}
 
         async def read(node: Document) -> None:
+            begin_ns = self._process.now_ns
             answer = await self._read(node)
+            self._metrics.count_request(name_of(node), begin_ns, succeeded=answer is not None)
             if answer is not None:
                 found[name_of(node)] = answer
 
@@ -95,11 +100,13 @@ class MetricsServer:
 
     # -- the API
 
-    async def answer(self, request: Request) -> HttpPage:
+    async def __call__(self, request: Request) -> HttpPage:
         """Answers a request, most of which come from the API servers."""
         parts = urlsplit(request.path)
         if parts.path in ("/livez", "/healthz"):
             return HttpPage(code=200, text="ok")
+        if parts.path == "/metrics":
+            return HttpPage(code=200, text=self.text())
         if parts.path == "/readyz":
             return HttpPage(code=200, text="ok") if self._ready else HttpPage(
                 code=500, text="[-]metric-storage-ready failed: no metrics to serve\nreadyz check failed\n"

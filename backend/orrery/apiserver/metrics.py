@@ -21,11 +21,12 @@ if TYPE_CHECKING:
 _DURATIONS_S = (0.005, 0.025, 0.05, 0.1, 0.2, 0.4, 0.6, 0.8, 1, 1.25, 1.5, 2, 3, 4, 5, 6, 8, 10, 15, 20, 30, 45, 60)
 _OBJECTIVES_S = (0.05, 0.1, 0.2, 0.4, 0.6, 0.8, 1, 1.25, 1.5, 2, 3, 4, 5, 6, 8, 10, 15, 20, 30, 45, 60)
 _LIFETIMES_S = tuple(
-    minutes * 60 for minutes in (0, 30, 60, 120, 360, 720, 1440, 2880, 5760, 10080, 43200, 129600, 259200, 525600)
+    minutes * 60 for minutes in (0, 30, 60, 120, 360, 720, 1440, 2880, 5760, 10080, 43200, 129600, 259200, 518400)
 )
 TOO_MANY, TIMED_OUT = 429, 504
 _VERBS = {"get": "GET", "list": "LIST", "watch": "WATCH", "create": "POST", "update": "PUT", "patch": "PATCH",
           "delete": "DELETE", "deletecollection": "DELETECOLLECTION"}  # fmt: skip
+_HEALTH_PATHS = ("/healthz", "/livez", "/readyz")  # their series name no component
 _STREAMS = ("exec", "attach", "portforward", "log", "proxy")
 _OF_KIND = ("group", "version", "resource", "subresource", "scope")
 MAX_SERIES = 5_000  # types of requests; clients can invent paths, so further ones are counted together
@@ -84,10 +85,10 @@ class ServerMetrics:
         )  # fmt: skip
         self.audited = metrics.counter("apiserver_audit_event_total", "Counter of audit events generated.")
         metrics.gauge("apiserver_longrunning_requests", "Gauge of all active long-running apiserver requests.",
-                      "verb", "group", "resource", read=self._watches)  # fmt: skip
-        for name in ("apiserver_resource_objects", "apiserver_storage_objects"):
-            metrics.gauge(name, "Number of stored objects at the time of last check split by kind.",
-                          "group", "resource", read=self._objects)  # fmt: skip
+                      "verb", *_OF_KIND, "component", read=self._watches)  # fmt: skip
+        stored = "Number of stored objects at the time of last check split by kind."
+        metrics.gauge("apiserver_resource_objects", stored, "group", "resource", read=self._objects)
+        metrics.gauge("apiserver_storage_objects", stored, "resource", read=self._objects_by_full_name)
         add_build_info(metrics, server.config.version)
         add_process_metrics(metrics, server.process)
 
@@ -116,18 +117,18 @@ class ServerMetrics:
 
     def _series_of(self, target: Labels, dry_run: bool, code: int, streaming: bool) -> _Series:
         verb, *rest = target
-        labels = (verb, "All" if dry_run else "", *rest, "apiserver")
+        component = "" if rest[3] in _HEALTH_PATHS else "apiserver"
+        labels = (verb, "All" if dry_run else "", *rest, component)
         if streaming:
             return (*labels, str(code)), _ignore, _ignore
-        return (*labels, str(code)), self._durations.observer(*labels), self._objectives.observer(*target, "apiserver")
+        return (*labels, str(code)), self._durations.observer(*labels), self._objectives.observer(*target, component)
 
     def count_certificate(self, until_ns: int) -> None:
         """A client has shown a certificate that is valid until then."""
         self._expiration.observe(until_ns - self._server.process.wall_ns())
 
     def _watches(self) -> Mapping[Labels, float]:
-        watched = [watcher.resource for watcher in self._server.watchers.values()]
-        return Numbers(("WATCH", resource.group, resource.plural) for resource in watched)
+        return Numbers((*_target(watcher.info), "apiserver") for watcher in self._server.watchers.values())
 
     def _services(self) -> Mapping[Labels, float]:
         services = self._server.cacher.listed(APISERVICES)
@@ -136,13 +137,17 @@ class ServerMetrics:
     def _objects(self) -> Mapping[Labels, float]:
         return {(kind.group, kind.plural): len(self._server.cacher.stored(kind)) for kind in RESOURCES}
 
+    def _objects_by_full_name(self) -> Mapping[Labels, float]:
+        return {(f"{plural}.{group}".rstrip("."),): count for (group, plural), count in self._objects().items()}
+
 
 def _ignore(duration_ns: int) -> None:
     """Streams have no duration."""
 
 
 def _path_label(info: RequestInfo) -> str:
-    return f"/{info.path.strip('/').partition('/')[0]}"
+    first = info.path.strip("/").partition("/")[0]
+    return first if first in ("api", "apis") else f"/{first}"
 
 
 def _target(info: RequestInfo) -> Labels:

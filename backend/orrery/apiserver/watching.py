@@ -18,7 +18,7 @@ from orrery.apiserver.events import WatchChanged
 from orrery.apiserver.exchange import Exchange
 from orrery.apiserver.options import invalid_options
 from orrery.apiserver.reading import announce, version_number
-from orrery.apiserver.requests import is_true
+from orrery.apiserver.requests import RequestInfo, is_true
 from orrery.apiserver.selection import ListSelection, selection
 from orrery.apiserver.storage import with_version
 from orrery.kernel import NO_CAUSE, SECOND, Event, TimeoutExpired
@@ -48,6 +48,11 @@ class Watcher:
         self.bookmarks = is_true(exchange.query("allowWatchBookmarks"))
         self.ended = Event(exchange.server.process.kernel)
         self.sent_revision = 0
+
+    @property
+    def info(self) -> RequestInfo:
+        """What the client asked for."""
+        return self._exchange.info
 
     @property
     def resource(self) -> Resource:

@@ -7,7 +7,14 @@ from collections.abc import Callable, Mapping
 from orrery.client.api import ApiClient
 from orrery.client.process_usage import process_cpu_ns, process_memory_bytes
 from orrery.kernel import SECOND, Process
+from orrery.machinery.discovery import version_document
 from orrery.machinery.metrics import Labels, Metrics
+
+_BUILD = {
+    "build_date": "buildDate", "compiler": "compiler", "git_commit": "gitCommit", "git_tree_state": "gitTreeState",
+    "git_version": "gitVersion", "go_version": "goVersion", "major": "major", "minor": "minor", "platform": "platform",
+}  # fmt: skip
+"""By label: the key in the answer to ``/version``."""
 
 
 def component_metrics(
@@ -48,12 +55,12 @@ def add_process_metrics(metrics: Metrics, process: Process) -> None:
 
 def add_build_info(metrics: Metrics, version: str) -> None:
     """The version of Kubernetes, by which alerts find components of another one."""
-    major, minor, *_ = version.removeprefix("v").split(".")
+    build = version_document(version)
     metrics.gauge(
         "kubernetes_build_info",
         "A metric with a constant '1' value labeled by major, minor, git version, git commit, git tree state, build "
         "date, Go version, and compiler from which Kubernetes was built, and platform on which it is running.",
-        "git_version", "major", "minor", "platform", read=lambda: {(version, major, minor, "linux/amd64"): 1},
+        *_BUILD, read=lambda: {tuple(build[key] for key in _BUILD.values()): 1},
     )  # fmt: skip
 
 

@@ -6,8 +6,9 @@ from collections.abc import Callable, Mapping, Sequence
 
 from orrery.client import ApiClient, WorkQueue, component_metrics
 from orrery.controllers.controller import Controller
+from orrery.controllers.node_lifecycle import NodeLifecycleController, ZoneState
 from orrery.kernel import SECOND, Process
-from orrery.machinery.metrics import Histogram, Labels, Metrics
+from orrery.machinery.metrics import Histogram, Labels, Metrics, Read
 
 _QUEUES: Mapping[str, tuple[str, str, Callable[[WorkQueue[str]], float]]] = {
     "workqueue_adds_total": ("counter", "Total number of adds handled by workqueue", lambda queue: queue.adds),
@@ -31,6 +32,35 @@ _DURATIONS: Mapping[str, tuple[str, Callable[[WorkQueue[str]], Histogram]]] = {
         "How long in seconds processing an item from workqueue takes.", lambda queue: queue.works,
     ),
 }  # fmt: skip
+_ZONES: Mapping[str, tuple[str, str, Callable[[ZoneState], float]]] = {
+    "zone_size": ("gauge", "Gauge measuring number of registered Nodes per zones.", lambda zone: zone.size),
+    "zone_health": (
+        "gauge", "Gauge measuring percentage of healthy nodes per zone.", lambda zone: 100 * zone.ready / zone.size,
+    ),
+    "unhealthy_nodes_in_zone": (
+        "gauge", "Gauge measuring number of not Ready Nodes per zones.", lambda zone: zone.size - zone.ready,
+    ),
+    "evictions_total": (
+        "counter", "Number of Node evictions that happened since current instance of NodeController started.",
+        lambda zone: zone.evictions,
+    ),
+}  # fmt: skip
+_QUEUE_NAMES = {
+    "certificatesigningrequest-signing": "certificate", "clusterrole-aggregation": "ClusterRoleAggregator",
+    "endpoints": "endpoint", "endpointslice": "endpoint_slice", "endpointslicemirroring": "endpoint_slice_mirroring",
+    "ephemeral-volume": "ephemeral_volume", "garbage-collector": "garbage_collector_attempt_to_delete",
+    "horizontal-pod-autoscaler": "horizontalpodautoscaler", "node-lifecycle": "node_lifecycle_controller",
+    "persistentvolume-binder": "claims", "persistentvolume-expander": "volume_expand",
+    "pod-garbage-collector": "orphaned_pods_nodes", "replication": "replicationmanager",
+    "resource-claim": "resource_claim", "resourcequota": "resourcequota_primary",
+    "root-ca-certificate-publisher": "root_ca_cert_publisher", "taint-eviction": "noexec_taint_pod",
+    "ttl-after-finished": "ttl_jobs_to_delete", "volume-protection": "pvcprotection",
+}  # fmt: skip
+"""By controller: what Kubernetes calls its main queue, if that is another name."""
+
+
+def _queue_name(controller: Controller) -> str:
+    return _QUEUE_NAMES.get(controller.name, controller.name)
 
 
 def manager_metrics(
@@ -41,10 +71,10 @@ def manager_metrics(
     metrics = component_metrics(process, api, leads, version)
 
     def read(value: Callable[[WorkQueue[str]], float]) -> Mapping[Labels, float]:
-        return {(one.name,): value(one.queue) for one in controllers()}
+        return {(_queue_name(one),): value(one.queue) for one in controllers()}
 
     def durations(value: Callable[[WorkQueue[str]], Histogram]) -> Mapping[str, Histogram]:
-        return {one.name: value(one.queue) for one in controllers()}
+        return {_queue_name(one): value(one.queue) for one in controllers()}
 
     for name, (kind, help_text, value) in _QUEUES.items():
         metrics.gauge(name, help_text, "name", kind=kind, read=lambda value=value: read(value))  # type: ignore[misc]
@@ -56,4 +86,18 @@ def manager_metrics(
         "running_managed_controllers", "Indicates where instances of a controller are currently running",
         "manager", "name", read=lambda: {(process.name, f"{one.name}-controller"): 1 for one in controllers()},
     )  # fmt: skip
+    _add_zones(metrics, lambda: [one for one in controllers() if isinstance(one, NodeLifecycleController)])
     return metrics
+
+
+def _add_zones(metrics: Metrics, running: Callable[[], Sequence[NodeLifecycleController]]) -> None:
+    def read(value: Callable[[ZoneState], float]) -> Read:
+        return lambda: {(_zone_label(name),): value(zone) for one in running() for name, zone in one.zones().items()}
+
+    for name, (kind, help_text, value) in _ZONES.items():
+        metrics.gauge(f"node_collector_{name}", help_text, "zone", kind=kind, read=read(value))
+
+
+def _zone_label(zone: str) -> str:
+    """Kubernetes separates region and zone by a null character; a colon is easier to type in a query."""
+    return "" if zone == "/" else zone.replace("/", ":")

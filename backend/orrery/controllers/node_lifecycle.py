@@ -11,7 +11,7 @@ Source: Kubernetes, pkg/controller/nodelifecycle.
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, NamedTuple
 
 from orrery.controllers import node_taints as taints
 from orrery.controllers.controller import Controller
@@ -50,6 +50,14 @@ class _Health:
     uid: str
 
 
+class ZoneState(NamedTuple):
+    """How many nodes a zone has, how many are ready, and how often one got the taint that evicts its Pods."""
+
+    size: int
+    ready: int
+    evictions: int
+
+
 class NodeLifecycleController(Controller):
     """Keys are nodes."""
 
@@ -66,6 +74,7 @@ class NodeLifecycleController(Controller):
         self._health: dict[str, _Health] = {}
         self._silent: dict[str, None] = {}  # nodes for which the event RegisteredNode was emitted
         self._tainted_ns: dict[str, int] = {}  # by zone: when NoExecute was last put on one of its nodes
+        self._evictions: dict[str, int] = {}  # by zone: how often that happened
         self._was_all_down = False
         self._zones: dict[str, tuple[int, int]] = {}  # as last reported
         self._nodes.add_handlers(self.enqueue, self._node_updated, self.enqueue)
@@ -235,7 +244,9 @@ class NodeLifecycleController(Controller):
         if sorted(had) == sorted(has):
             return
         if taints.evicts(wanted) and not taints.evicts(there):
-            self._tainted_ns[taints.zone_of(node)] = self.process.now_ns
+            zone = taints.zone_of(node)
+            self._tainted_ns[zone] = self.process.now_ns
+            self._evictions[zone] = self._evictions.get(zone, 0) + 1
         self.acted(
             name,
             observed=_readiness(node),
@@ -264,6 +275,13 @@ class NodeLifecycleController(Controller):
             return taints.EVICTION_PERIOD_NS
         last_ns = self._tainted_ns.get(zone)
         return 0 if last_ns is None else max(0, last_ns + period_ns - self.process.now_ns)
+
+    def zones(self) -> dict[str, ZoneState]:
+        """The zones that have nodes."""
+        ready: dict[str, list[bool]] = {}
+        for node in filter(taints.counts_for_zone, self._nodes.cache.list()):
+            ready.setdefault(taints.zone_of(node), []).append(condition_is_true(node, "Ready"))
+        return {zone: ZoneState(len(each), sum(each), self._evictions.get(zone, 0)) for zone, each in ready.items()}
 
     def _record_event(self, node: Document, reason: str, message: str) -> None:
         reference = {"kind": "Node", "apiVersion": "v1", "name": name_of(node), "uid": uid_of(node)}

@@ -104,7 +104,9 @@ class MemberMetrics:
         )  # fmt: skip
         self.fsync = self._durations("disk_wal_fsync", "The latency distributions of fsync called by WAL.")
         self.commit = self._durations("disk_backend_commit", "The latency distributions of commit called by backend.")
-        self.snapshot = self._durations("disk_backend_snapshot", "The latency distribution of backend snapshots.")
+        self.snapshot = self._durations(
+            "disk_backend_snapshot", "The latency distribution of backend snapshots.", first_s=0.01, buckets=17
+        )
         self.defragment = self._durations(
             "disk_backend_defrag", "The latency distribution of backend defragmentation.", first_s=0.1, buckets=13
         )

@@ -39,6 +39,7 @@ spec:
           args:
             - /nginx-ingress-controller
             - --controller-class=k8s.io/ingress-nginx
+            - --enable-metrics=true
             - --publish-service=ingress-nginx/ingress-nginx-controller
           ports: [{name: http, containerPort: 80}, {name: https, containerPort: 443}]
           readinessProbe: {httpGet: {path: /healthz, port: 10254}}

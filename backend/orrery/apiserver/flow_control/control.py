@@ -153,6 +153,7 @@ class FlowControl:
             self._needed.set()
         if ticket is None:
             raise self._reject(flow, "queue-full" if level.queues else "concurrency-limit")
+        ticket.schema = flow.schema
         if ticket.started_ns < 0:
             return False
         self.metrics.begun(flow)

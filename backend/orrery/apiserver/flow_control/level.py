@@ -33,11 +33,14 @@ def deal(flow: str, queues: int, hand_size: int) -> tuple[int, ...]:
 class Ticket:
     """A request in a level. ``begun``: set when it gets its seats; None: it got them at once."""
 
-    __slots__ = ("arrived_ns", "begun", "hand", "level", "lingers_ns", "queue", "seats", "served", "started_ns")
+    __slots__ = (
+        "arrived_ns", "begun", "hand", "level", "lingers_ns", "queue", "schema", "seats", "served", "started_ns",
+    )  # fmt: skip
 
     def __init__(self, level: PriorityLevel, hand: Sequence[int], seats: int, lingers_ns: int, now_ns: int) -> None:
         self.level = level
         self.hand = hand
+        self.schema = ""  # the name of its FlowSchema
         self.seats = seats
         self.lingers_ns = lingers_ns  # how long the seats are taken after the answer
         self.arrived_ns = now_ns
@@ -89,6 +92,11 @@ class PriorityLevel:
     def executing(self) -> int:
         """How many requests have seats."""
         return len(self._executing)
+
+    @property
+    def tickets(self) -> list[Ticket]:
+        """The requests that are executing."""
+        return [*self._executing]
 
     @property
     def active_queues(self) -> int:

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable, Mapping
 from typing import TYPE_CHECKING
 
 from orrery.machinery.metrics import Labels, Metrics, Read
 
 if TYPE_CHECKING:
     from orrery.apiserver.flow_control.control import FlowControl, RequestFlow
+    from orrery.apiserver.flow_control.level import Ticket
 
 _WAITS_S = (0.0, 0.005, 0.02, 0.05, 0.1, 0.2, 0.5, 1.0, 2.0, 5.0, 10.0, 15.0, 30.0)
 _PREFIX = "apiserver_flowcontrol"
@@ -17,9 +19,6 @@ _OF_LEVELS = (
     ("lower_limit_seats", "Configured lower bound on number of execution seats available to each level", "least"),
     ("upper_limit_seats", "Configured upper bound on number of execution seats available to each level", "most"),
     ("current_limit_seats", "Current derived number of execution seats available to each priority level", "limit"),
-    ("current_executing_seats", "Concurrency (number of seats) occupied by the currently executing requests", "in_use"),
-    ("current_executing_requests", "Number of requests in initial (for a WATCH) or any (for a non-WATCH) execution "
-     "stage", "executing"),
 )
 
 
@@ -48,6 +47,23 @@ class FlowMetrics:
 
         for name, text, attribute in _OF_LEVELS:
             metrics.gauge(f"{_PREFIX}_{name}", text, "priority_level", read=of_levels(attribute))
+
+        def executing(amount: Callable[[Ticket], int]) -> Mapping[Labels, float]:
+            found = dict.fromkeys(self._dispatched.values, 0)
+            for level in control.levels.values():
+                for ticket in level.tickets:
+                    labels = (level.name, ticket.schema)
+                    found[labels] = found.get(labels, 0) + amount(ticket)
+            return found
+
+        metrics.gauge(
+            f"{_PREFIX}_current_executing_requests", "Number of requests in initial (for a WATCH) or any (for a "
+            "non-WATCH) execution stage", *_BOTH, read=lambda: executing(lambda ticket: 1),
+        )  # fmt: skip
+        metrics.gauge(
+            f"{_PREFIX}_current_executing_seats", "Concurrency (number of seats) occupied by the currently executing "
+            "requests", *_BOTH, read=lambda: executing(lambda ticket: ticket.seats),
+        )  # fmt: skip
 
     def begun(self, flow: RequestFlow, waited_ns: int = 0) -> None:
         """A request has its seats."""

@@ -2,6 +2,7 @@
 
 routing     which backend a request is for (pure functions)
 controller  the program: follows Ingresses, and forwards requests to the Pods of their Services
+metrics     what it counts
 certgen     kube-webhook-certgen, the Jobs that create the certificate of the controller's admission webhook
 """
 

@@ -1,7 +1,8 @@
 """nginx-ingress-controller: forwards requests from outside to the Pods that Ingresses name.
 
 It sends them to the Pods themselves, in turn, not to the Service's address. Flags with an effect:
-``--controller-class``, ``--ingress-class``, ``--publish-service``, ``--watch-ingress-without-class``. """
+``--controller-class``, ``--enable-metrics``, ``--ingress-class``, ``--publish-service``,
+``--watch-ingress-without-class``."""
 
 from __future__ import annotations
 
@@ -18,6 +19,7 @@ from orrery.kernel import SECOND, Process, RpcError, TimeoutExpired, localized, 
 from orrery.machinery.objects import annotations_of, dig, key_of, labels_of, namespace_of
 from orrery.machinery.resources import ENDPOINTSLICES, INGRESSCLASSES, INGRESSES, SERVICES
 from orrery.machinery.wire import StatusError
+from orrery.node.ingress.metrics import IngressMetrics
 from orrery.node.ingress.routing import Backend, IngressPath, IngressRules, build_routes
 from orrery.node.programs import Launch
 from orrery.node.traffic.connection import PodConnection
@@ -26,7 +28,7 @@ from orrery.node.traffic.pages import HttpPage, Request
 
 Object = Mapping[str, Any]
 
-HTTP, HTTPS, WEBHOOK = 80, 443, 8443
+HTTP, HTTPS, WEBHOOK, METRICS = 80, 443, 8443, 10254
 CLASS_ANNOTATION = "kubernetes.io/ingress.class"
 CONNECT_NS, READ_NS = 5 * SECOND, 60 * SECOND  # proxy-connect-timeout, proxy-read-timeout
 SERVICE_LABEL = "kubernetes.io/service-name"
@@ -53,6 +55,7 @@ class IngressController:
         self._services = Informer(api, SERVICES)
         self._slices = Informer(api, ENDPOINTSLICES, indexes={"service": _service_of})
         self._events = EventRecorder(api, component="nginx-ingress-controller")
+        self._metrics = IngressMetrics(process, launch, self._class)
         self._synced: dict[str, int] = {}  # the generation of each Ingress that an Event told about
         self._turns: dict[Backend, int] = {}
         self._wake = process.event()
@@ -71,13 +74,17 @@ class IngressController:
         self._launch.serve(HTTP, self._plain)
         self._launch.serve(HTTPS, self._secure)
         self._launch.serve(WEBHOOK, self._review)
+        if {"--enable-metrics", "--enable-metrics=true"} & {*self._launch.arguments}:
+            self._launch.serve(METRICS, self._metrics)
         self._wake.set()
         while True:
             await self._wake.wait()
             self._wake.clear()
             self._process.kernel.cause = self._cause
             mine = [ingress for ingress in self._ingresses.cache.list() if self._is_mine(ingress)]
-            self.routes = build_routes(mine)
+            before, self.routes = self.routes, build_routes(mine)
+            if before != self.routes:
+                self._metrics.count_reload()
             for ingress in mine:
                 await self._report(ingress)
             await sleep(_RELOAD_NS)
@@ -173,7 +180,13 @@ class IngressController:
 
     async def _forward(self, request: Request, host: str) -> HttpPage:
         path = request.path.partition("?")[0]
-        route = self.routes.find(host, path)
+        route, begin_ns = self.routes.find(host, path), self._process.now_ns
+        page = await self._answer(request, route)
+        if route is not None and host in self.routes.hosts:  # clients can invent other hosts without end
+            self._metrics.count_request(host, route, request.method, page.code, self._process.now_ns - begin_ns)
+        return page
+
+    async def _answer(self, request: Request, route: IngressPath | None) -> HttpPage:
         backend = route.backend if route is not None else self.routes.default
         if backend is None:
             return self._log(request, "", "", _page(404))
