@@ -69,9 +69,9 @@ IN_THE_PIPELINE = {
 # part of that card, and what the records say there.
 ON_THE_STAGE = {
     "ARCH-05": ("cloud-controller-manager", "loop-service", "load balancer"),
-    "ARCH-09": ("coredns-", "", "Running"),
-    "ARCH-10": ("kubernetes-dashboard-", "", "Running"),
-    "ARCH-11": ("prometheus-", "", "Running"),
+    "ARCH-09": ("coredns-", "names", '"client":"caller","name":"hello.shop[^}]*"code":"NXDOMAIN"'),
+    "ARCH-10": ("kubernetes-dashboard-", "dashboard", r'"code":403.*"rows":\[\["kube-system","coredns"'),
+    "ARCH-11": ("prometheus-", "alerts", '"name":"NodeDown","state":"firing"'),
     "KLET-07": ("hungry", "usage", '"uses":{"hungry":"cpu '),
     "KLET-10": ("writer", "volumes", '"state":"published"'),
     "KLET-11": ("kubelet", "logs", '"path":"/containerLogs/default/clock/clock","count":1'),
@@ -79,7 +79,7 @@ ON_THE_STAGE = {
     "KLET-13": ("careful", "security", '"read_only":true'),
     "KLET-14": ("kubelet", "https", r'"groups":\["system:nodes"\],"expires_ns":\d+,"renewed_ns":\d'),
     "KLET-18": ("kubelet", "devices", r'"name":"gpu1","healthy":true,"uid":"\w'),
-    "PROXY-04": ("coredns-", "", "Running"),
+    "PROXY-04": ("coredns-", "names", '"name":"hello.shop'),
     "PROXY-08": ("kube-proxy", "", '"mode":"ipvs","services"'),
     "PROXY-09": ("kube-proxy", "", '"mode":"userspace"'),
     "PROXY-10": ("kube-proxy", "", '"mode":"kernelspace"'),
@@ -124,11 +124,13 @@ class FocusChecker:
                 self._note_place(record, focus)
 
     def _note_place(self, record_id: str, focus: SceneFocus) -> None:
-        """A card shows its own records, and that of a Pod also its sandbox."""
+        """A card shows its own records, and that of a Pod also those of its sandbox and its program."""
         records = self.run.store.records
+        process = "/".join(str(getattr(records[record_id], field, "")) for field in ("node", "name"))
         parts = [
             each.part for each in records.values() if isinstance(each, InteriorRecord)
-            and (each.of == record_id or (each.part.kind == "sandbox" and f"pod/{each.part.uid}" == record_id))
+            and (each.of in (record_id, process)
+                 or (each.part.kind == "sandbox" and f"pod/{each.part.uid}" == record_id))
         ]
         text = " ".join(each.model_dump_json() for each in (records[record_id], *parts))
         self.places.append((getattr(records[record_id], "name", ""), focus.marks, text))

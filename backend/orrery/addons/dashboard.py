@@ -6,12 +6,15 @@ stays signed in by its address.
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+from dataclasses import dataclass
 from html import escape
 from urllib.parse import parse_qs, quote, urlsplit
 
 import yaml
 
 from orrery.addons import html
+from orrery.addons.events import DashboardPageServed, DashboardStarted
 from orrery.addons.html import HtmlLink
 from orrery.client import ApiClient
 from orrery.kernel import Process, RpcError
@@ -38,6 +41,24 @@ HTTP, HTTPS = 9090, 8443
 TABLE = "application/json;as=Table;v=v1;g=meta.k8s.io"
 KINDS = (DEPLOYMENTS, STATEFULSETS, DAEMONSETS, JOBS, PODS, SERVICES, CONFIGMAPS, EVENTS, NODES, NAMESPACES)
 _NAME = "Kubernetes Dashboard"
+_ROWS_TRACED = 6
+
+
+@dataclass(frozen=True, slots=True)
+class _Content:
+    """What a page shows. ``code``: the API server's answer, 0 if there was none."""
+
+    title: str
+    code: int
+    error: str = ""
+    columns: Sequence[str] = ()
+    rows: Sequence[Sequence[str | HtmlLink]] = ()
+    manifest: str = ""
+
+    def html(self) -> str:
+        if self.error:
+            return html.paragraph(f"{self.code}: {self.error}" if self.code else self.error)
+        return f"<pre>{escape(self.manifest)}</pre>" if self.manifest else html.table(self.columns, self.rows)
 
 
 class Dashboard:
@@ -54,6 +75,7 @@ class Dashboard:
         port = int(self._launch.flag("port") or HTTPS) if secure else int(self._launch.flag("insecure-port") or HTTP)
         self._launch.serve(port, self.answer)
         self._process.log(f"Serving {'' if secure else 'in'}securely on HTTP{'S' if secure else ''} port: {port}")
+        self._process.emit(DashboardStarted(port=port, secure=secure), follow=False)
         await self._process.event().wait()
 
     def _has(self, flag: str) -> bool:
@@ -78,10 +100,15 @@ class Dashboard:
             return HttpPage(code=404, text=_page("Not found", namespace))
         show = self._object if query.get("name") else self._list
         try:
-            return HttpPage(code=200, text=await show(api, kind, namespace, query.get("name", "")))
+            content = await show(api, kind, namespace, query.get("name", ""))
         except RpcError as error:
-            text = html.paragraph(f"The API server does not answer: {error}")
-            return HttpPage(code=500, text=_page("Error", namespace, text))
+            content = _Content("Error", 0, f"The API server does not answer: {error}")
+        self._process.emit(DashboardPageServed(
+            client=who, path=f"/{wanted}", user=api.user or "token", code=content.code,
+            heading=content.error or content.title, columns=[*content.columns], count=len(content.rows),
+            rows=[[*map(_text, row)] for row in content.rows[:_ROWS_TRACED]],
+        ), follow=False)  # fmt: skip
+        return HttpPage(code=200 if content.code else 500, text=_page(content.title, namespace, content.html()))
 
     def _with_token(self, token: str) -> ApiClient:
         headers = {"authorization": f"Bearer {token}"}
@@ -93,10 +120,10 @@ class Dashboard:
         text = html.paragraph("Enter a token, for example from: kubectl create token NAME")
         return html.document(_NAME, (), "Sign in", text, html.form("deployments", "token", "Sign in"), *skip)
 
-    async def _list(self, api: ApiClient, kind: Resource, namespace: str, _: str) -> str:
+    async def _list(self, api: ApiClient, kind: Resource, namespace: str, _: str) -> _Content:
         answer = await api.send("GET", kind.path(namespace if kind.namespaced else ""), accept=TABLE)
         if not answer.ok:
-            return _page(kind.kind, namespace, _refusal(answer))
+            return _refusal(kind.kind, answer)
         body = answer.body
         assert isinstance(body, dict)
         shown = [place for place, column in enumerate(body["columnDefinitions"]) if not column.get("priority")]
@@ -107,14 +134,18 @@ class Dashboard:
             cells = [str(row["cells"][place]) for place in shown]
             address = f"{kind.plural}?namespace={inside}&name={quote(name)}"
             rows.append([inside, *(HtmlLink(address, cell) if cell == name else cell for cell in cells)])
-        return _page(f"{kind.kind}s", namespace, html.table(["Namespace", *titles], rows))
+        return _Content(f"{kind.kind}s", answer.code, columns=["Namespace", *titles], rows=rows)
 
-    async def _object(self, api: ApiClient, kind: Resource, namespace: str, name: str) -> str:
+    async def _object(self, api: ApiClient, kind: Resource, namespace: str, name: str) -> _Content:
         answer = await api.send("GET", kind.path(namespace if kind.namespaced else "", name))
         if not answer.ok:
-            return _page(name, namespace, _refusal(answer))
+            return _refusal(name, answer)
         text = yaml.dump(answer.body, Dumper=ObjectDumper, sort_keys=False, allow_unicode=True)
-        return _page(f"{kind.kind} {name}", namespace, f"<pre>{escape(text)}</pre>")
+        return _Content(f"{kind.kind} {name}", answer.code, manifest=text)
+
+
+def _text(cell: str | HtmlLink) -> str:
+    return cell.text if isinstance(cell, HtmlLink) else cell
 
 
 def _page(title: str, namespace: str, *parts: str) -> str:
@@ -122,6 +153,6 @@ def _page(title: str, namespace: str, *parts: str) -> str:
     return html.document(_NAME, [*links, HtmlLink("deployments?logout=1", "Sign out")], title, *parts)
 
 
-def _refusal(answer: ApiResponse) -> str:
+def _refusal(title: str, answer: ApiResponse) -> _Content:
     message = answer.body.get("message", "") if isinstance(answer.body, dict) else str(answer.body)
-    return html.paragraph(f"{answer.code}: {message}")
+    return _Content(title, answer.code, message or "refused")

@@ -110,6 +110,14 @@ class DevicesChanged(TraceEvent):
     devices: list[tuple[str, str, bool, str]]
 
 
+@event("DraDevicesChanged")
+class DraDevicesChanged(TraceEvent):
+    """The devices of DRA drivers that a kubelet knows. Each has its driver, its name, whether it is healthy (None: the
+    driver does not say), and the uid of a Pod for which it is prepared, or ""."""
+
+    devices: list[tuple[str, str, bool | None, str]]
+
+
 @event("NetworkPluginCalled")
 class NetworkPluginCalled(TraceEvent):
     """The runtime ran the CNI plugin on its host (``command``: ADD or DEL) and got this answer."""

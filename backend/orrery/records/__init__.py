@@ -26,6 +26,18 @@ from orrery.records.actions import (
     ScaleRequest,
     TimingRequest,
 )
+from orrery.records.addons import (
+    AlertsPart,
+    AlertView,
+    DashboardPageView,
+    DashboardPart,
+    NamesPart,
+    NameView,
+    NotificationsPart,
+    NotificationView,
+    ScrapeJobView,
+    TargetsPart,
+)
 from orrery.records.base import DisplayText, Model, ProtocolName, Words
 from orrery.records.consensus import (
     CastVote,
@@ -276,6 +288,16 @@ __all__ = [
     "ContainerView",
     "ControlRequest",
     "ControllerPart",
+    "AlertsPart",
+    "AlertView",
+    "DashboardPageView",
+    "DashboardPart",
+    "NamesPart",
+    "NameView",
+    "NotificationsPart",
+    "NotificationView",
+    "ScrapeJobView",
+    "TargetsPart",
     "LoopsPart",
     "LoopView",
     "ZonesPart",

@@ -8,6 +8,7 @@ from typing import Annotated, Literal
 
 from pydantic import Field
 
+from orrery.records.addons import AlertsPart, DashboardPart, NamesPart, NotificationsPart, TargetsPart
 from orrery.records.base import DisplayText, Model
 from orrery.records.rights import Judgement
 
@@ -260,10 +261,12 @@ class DeviceView(Model):
     name: str
     healthy: bool
     uid: str                    # of the Pod that has it; "": it is free
+    dra: bool = False           # offered by a DRA driver, whose name is `resource`
+    unknown: bool = False       # its driver does not report its health
 
 
 class DevicesPart(Model):
-    """The devices that plugins offer to a kubelet."""
+    """The devices that plugins and DRA drivers offer to a kubelet."""
 
     kind: Literal["devices"] = "devices"
     devices: tuple[DeviceView, ...]     # the first 16
@@ -413,10 +416,11 @@ class PolicyDecisionView(Model):
     allowed: bool
     reason: DisplayText
     t_ns: int
+    policies: tuple[str, ...] = ()      # the one that allowed it, or those that isolate a Pod and do not allow it
 
 
 class PolicyDecisionsPart(Model):
-    """What NetworkPolicies last decided about a Pod's connections, newest first."""
+    """What NetworkPolicies last decided about a Pod's connections: drops first, then the newest."""
 
     kind: Literal["policy-decisions"] = "policy-decisions"
     decisions: tuple[PolicyDecisionView, ...]
@@ -426,7 +430,8 @@ InteriorPart = Annotated[
     RequestPart | AnswersPart | WatchCachePart | PriorityLevelPart | StorePart | KeysPart | WritesPart
     | EtcdClientsPart | ControllerPart | PodWorkerPart | SandboxPart | ImagePart | ServiceRulesPart | ProxyPart
     | BackendPart | PodDetailPart | HandshakePart | KubeletAnswerPart | ClientCertificatePart | DevicesPart
-    | PolicyDecisionsPart | LoopsPart | ZonesPart,
+    | PolicyDecisionsPart | LoopsPart | ZonesPart | NamesPart | DashboardPart | TargetsPart | AlertsPart
+    | NotificationsPart,
     Field(discriminator="kind"),
 ]
 

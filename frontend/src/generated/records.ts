@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 622ba7b3cd91a2a58aeef27a73b58c8a3f7942d8975c5b18a39aab93b0321783
+// schema sha256 75f7f8bc78c9722c6f47e5d15bee458ea536ff5d297f5fc6a961f52efc1731f5
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -96,6 +96,27 @@ export interface Words {
 export interface AlarmView {
   alarm: string;
   member: string;
+}
+/**
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "AlertView".
+ */
+export interface AlertView {
+  name: string;
+  state: string;
+  summary: string;
+}
+/**
+ * The active alerts of a Prometheus.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "AlertsPart".
+ */
+export interface AlertsPart {
+  alerts: AlertView[];
+  count: number;
+  kind: "alerts";
+  rules: number;
 }
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -970,7 +991,12 @@ export interface InteriorRecord {
     | DevicesPart
     | PolicyDecisionsPart
     | LoopsPart
-    | ZonesPart;
+    | ZonesPart
+    | NamesPart
+    | DashboardPart
+    | TargetsPart
+    | AlertsPart
+    | NotificationsPart;
   type: "interior";
 }
 /**
@@ -1399,7 +1425,7 @@ export interface ClientCertificatePart {
   user: string;
 }
 /**
- * The devices that plugins offer to a kubelet.
+ * The devices that plugins and DRA drivers offer to a kubelet.
  *
  * This interface was referenced by `Records`'s JSON-Schema
  * via the `definition` "DevicesPart".
@@ -1414,13 +1440,15 @@ export interface DevicesPart {
  * via the `definition` "DeviceView".
  */
 export interface DeviceView {
+  dra: boolean;
   healthy: boolean;
   name: string;
   resource: string;
   uid: string;
+  unknown: boolean;
 }
 /**
- * What NetworkPolicies last decided about a Pod's connections, newest first.
+ * What NetworkPolicies last decided about a Pod's connections: drops first, then the newest.
  *
  * This interface was referenced by `Records`'s JSON-Schema
  * via the `definition` "PolicyDecisionsPart".
@@ -1438,6 +1466,7 @@ export interface PolicyDecisionView {
   destination: string;
   direction: string;
   other: string;
+  policies: string[];
   reason: Words | string;
   t_ns: number;
 }
@@ -1481,6 +1510,99 @@ export interface ZoneView {
   not_ready: number;
   ready: number;
   state: string;
+}
+/**
+ * The last questions that a CoreDNS has answered, newest first. A repeated question is listed once.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "NamesPart".
+ */
+export interface NamesPart {
+  kind: "names";
+  names: NameView[];
+}
+/**
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "NameView".
+ */
+export interface NameView {
+  client: string;
+  code: string;
+  count: number;
+  name: string;
+  records: string[];
+  t_ns: number;
+  types: string[];
+}
+/**
+ * Where a dashboard listens, and its last pages, newest first.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "DashboardPart".
+ */
+export interface DashboardPart {
+  kind: "dashboard";
+  pages: DashboardPageView[];
+  port: number;
+  secure: boolean;
+}
+/**
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "DashboardPageView".
+ */
+export interface DashboardPageView {
+  client: string;
+  code: number;
+  columns: string[];
+  count: number;
+  heading: string;
+  path: string;
+  rows: string[][];
+  t_ns: number;
+  user: string;
+}
+/**
+ * The targets of a Prometheus, by job.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "TargetsPart".
+ */
+export interface TargetsPart {
+  jobs: ScrapeJobView[];
+  kind: "targets";
+}
+/**
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "ScrapeJobView".
+ */
+export interface ScrapeJobView {
+  count: number;
+  errors: {
+    [k: string]: string;
+  };
+  job: string;
+  up: number;
+}
+/**
+ * The last notifications of an Alertmanager, newest first.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "NotificationsPart".
+ */
+export interface NotificationsPart {
+  kind: "notifications";
+  notifications: NotificationView[];
+}
+/**
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "NotificationView".
+ */
+export interface NotificationView {
+  names: string[];
+  receiver: string;
+  status: string;
+  summary: string;
+  t_ns: number;
 }
 /**
  * Random faults, drawn from a seed, until chaos is stopped.

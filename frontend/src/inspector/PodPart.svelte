@@ -3,6 +3,7 @@
   import { store } from '../state/store.svelte';
   import { clockText, secondsText } from '../text/format';
   import { t } from '../text/index.svelte';
+  import PodActivity from '../stage/inside/PodActivity.svelte';
   import PodMismatch from '../stage/PodMismatch.svelte';
   import { podMismatch, podLook } from '../stage/pods';
   import Actions from './Actions.svelte';
@@ -38,6 +39,7 @@
   {/if}
   {#if pending && decision}<DecisionPart record={decision} pending />{/if}
   <Actions choice={{ kind: 'pod', id: uid }} />
+  <PodActivity {pod} />
   <Facts>
     <dt>{t('inspect.phase')}</dt><dd>{pod.phase}</dd>
     <dt>{t('inspect.node')}</dt>

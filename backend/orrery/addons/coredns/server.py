@@ -8,6 +8,7 @@ from orrery.addons.coredns.corefile import CorefileError, ServerBlock, parse
 from orrery.addons.coredns.metrics import GO_VERSION, MISSING, VERSION, DnsMetrics
 from orrery.addons.coredns.plugins import AskServer, PluginChain, Question, ServiceCaches, covers
 from orrery.addons.coredns.services import service_of
+from orrery.addons.events import NameAnswered
 from orrery.client import ApiClient
 from orrery.kernel import MILLISECOND, NO_CAUSE, SECOND, Fatal, Process, sleep
 from orrery.node.programs import Handler, Launch
@@ -114,6 +115,15 @@ class CoreDns:
 
     async def answer(self, query: DnsQuery, source: str) -> DnsAnswer:
         """Answers the questions of a query, as if each had come alone."""
+        answer = await self._look_up(query, source)
+        if self._process.tracing:
+            self._process.emit(NameAnswered(
+                client=source.rpartition(":")[0] or source, name=query.name, types=query.types, code=answer.code,
+                records=[record.data for record in answer.records],
+            ), follow=False)  # fmt: skip
+        return answer
+
+    async def _look_up(self, query: DnsQuery, source: str) -> DnsAnswer:
         name = query.name.lower()
         chain = next((one for one in self._chains if any(covers(zone, name) for zone in one.block.zones)), None)
         if chain is None:

@@ -7,6 +7,7 @@ from urllib.parse import parse_qs, urlsplit
 
 import orjson
 
+from orrery.addons.events import AlertsChanged, TargetsChanged
 from orrery.addons.exposition import lines, series_of
 from orrery.addons.prometheus import pages
 from orrery.addons.prometheus.alerts import Alerts, RuleAlert
@@ -42,6 +43,8 @@ class Prometheus:
         self._errors: dict[ScrapeTarget, str] = {}  # of the last time; "" if it answered
         self._configuration = PrometheusConfig((), (), 0)
         self._targets = Targets(api, ())
+        self._traced_errors: dict[ScrapeTarget, str] = {}
+        self._traced_alerts: list[tuple[str, str, str]] | None = None
 
     async def run(self) -> None:
         path = self._launch.flag("config.file") or FILE
@@ -57,6 +60,7 @@ class Prometheus:
         managers = self._configuration.alertmanagers
         self._targets = Targets(self._api, (*self._configuration.jobs, *managers))
         self._notifier = AlertSender(self._process, self._scraper, self._launch.pod, self._configuration.evaluation_ns)
+        self._trace_alerts()
         await self._targets.start()
         async with self._process.task_group() as group:
             for job in self._configuration.jobs:
@@ -77,6 +81,7 @@ class Prometheus:
                                    self._now_ms())  # fmt: skip
             for gone in [each for each in self._errors if each.labels["job"] == job.name and each not in targets]:
                 del self._errors[gone], self._known[gone]
+            self._trace_targets()
             await sleep(max(SECOND, begin_ns + job.interval_ns - self._process.now_ns))
 
     async def _read(self, target: ScrapeTarget) -> None:
@@ -108,6 +113,23 @@ class Prometheus:
                 due = [*self._alerts.take_due(group, self._now_ms())]
                 if due:
                     self._notifier.send(due, self._alertmanagers())
+            self._trace_alerts()
+
+    def _trace_targets(self) -> None:
+        if self._errors != self._traced_errors:
+            self._traced_errors = dict(self._errors)
+            found = [(one.labels["job"], one.labels.get("instance", one.url), why) for one, why in self._errors.items()]
+            self._process.emit(TargetsChanged(targets=found), follow=False)
+
+    def _trace_alerts(self) -> None:
+        rules = [rule for group in self._configuration.groups for rule in group.rules if rule.alert]
+        alerts: list[tuple[str, str, str]] = [
+            (rule.alert, one.state, one.annotations.get("summary") or one.labels.get("instance", ""))
+            for rule in rules for one in self._alerts.of(rule)
+        ]  # fmt: skip
+        if alerts != self._traced_alerts:
+            self._traced_alerts = alerts
+            self._process.emit(AlertsChanged(rules=len(rules), alerts=alerts), follow=False)
 
     def _alertmanagers(self) -> list[ScrapeTarget]:
         return [target for each in self._configuration.alertmanagers for target in self._targets.of(each)]

@@ -26,6 +26,7 @@ from orrery.machinery.resource_claims import (
 from orrery.machinery.resources import RESOURCECLAIMS, RESOURCESLICES
 from orrery.machinery.wire import StatusError
 from orrery.node.csi import SocketConnection, grpc_error_text
+from orrery.node.events import DraDevicesChanged
 from orrery.node.kubelet.view import Container, Pod
 
 CALL_NS = 45 * SECOND
@@ -49,6 +50,8 @@ class ResourceClaims:
         self._drivers: dict[str, SocketConnection] = {}
         self._health: dict[str, dict[str, bool]] = {}  # by driver, and pool/device
         self._claims: dict[str, Prepared] = orjson.loads(self._process.disk.read(CHECKPOINT) or b"{}")
+        self._shown: list[tuple[str, str, bool | None, str]] = []
+        self._show()
 
     @property
     def pods(self) -> list[str]:
@@ -85,7 +88,24 @@ class ResourceClaims:
                 self._process.log(f'"Deleting ResourceSlices failed" driverName="{name}" err="{error}"', "error")
                 await sleep(RETRY_NS)
 
+    def _show(self) -> None:
+        """Traces the devices that drivers report or Pods still have, if something has changed."""
+        users = {
+            (driver, f"{device['pool']}/{device['device']}"): next(iter(claim["pods"]), "")
+            for claim in self._claims.values() for driver, devices in claim["drivers"].items()
+            for device in devices or ()
+        }  # fmt: skip
+        health = {(driver, name): works for driver, known in self._health.items() for name, works in known.items()}
+        found = [
+            (driver, name.rpartition("/")[2], health.get((driver, name)), users.get((driver, name), ""))
+            for driver, name in health | users
+        ]
+        if found != self._shown:
+            self._shown = found
+            self._process.emit(DraDevicesChanged(devices=found), follow=False)
+
     def _tell_users(self, driver: str) -> None:
+        self._show()
         for claim in self._claims.values():
             for uid in claim["pods"] if driver in claim["drivers"] else ():
                 self._on_health(uid)
@@ -210,6 +230,7 @@ class ResourceClaims:
 
     def _save(self) -> None:
         """Keeps the claims for the next kubelet."""
+        self._show()
         try:
             self._process.disk.write(CHECKPOINT, kept_json(self._claims))
         except DiskFull:

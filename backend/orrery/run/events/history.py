@@ -16,6 +16,7 @@ from typing import Any
 
 import orjson
 
+from orrery.addons.events import NameAnswered
 from orrery.apiserver.events import (
     AccessRefused,
     PriorityLevelChanged,
@@ -44,7 +45,7 @@ MAX_CHAIN = 200
 # Events that accompany every step, and are no steps themselves.
 UPKEEP = (
     AccessRefused, TlsHandshake, RequestReceived, RequestQueued, PriorityLevelChanged, WatchChanged, WatchCacheChanged,
-    EtcdWatchChanged, WorkChanged, LoopStarted, ZonesChanged,
+    EtcdWatchChanged, WorkChanged, LoopStarted, ZonesChanged, NameAnswered,
 )
 MAX_EFFECTS = 50
 MAX_FOLLOWED = 400  # events that are followed for the effects of one event

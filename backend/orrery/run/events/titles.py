@@ -8,7 +8,6 @@ from collections.abc import Callable
 from dataclasses import fields
 from typing import Any
 
-from orrery.addons.events import AlertsNotified
 from orrery.apiserver.events import (
     AccessRefused,
     PriorityLevelChanged,
@@ -49,6 +48,7 @@ from orrery.node.events import (
     ContainerChanged,
     ContainersMeasured,
     DevicesChanged,
+    DraDevicesChanged,
     ImagePulled,
     KubeletAnswered,
     NetworkPluginCalled,
@@ -64,6 +64,7 @@ from orrery.node.events import (
 from orrery.node.policies import explained
 from orrery.records import DisplayText
 from orrery.records.texts import localize
+from orrery.run.events.addon_titles import ADDON_TITLES
 from orrery.run.events.etcd_titles import ETCD_TITLES, Parts, some, watch_title
 from orrery.scheduler.events import (
     BindingEnded,
@@ -371,10 +372,7 @@ TITLES: dict[type[TraceEvent], Callable[[Any], str]] = {
         "{normal} of {count} zones are normal", "존 {count}개 중 {normal}개 정상", count=len(e.zones),
         normal=sum(state == "Normal" for _, _, _, state, _ in e.zones),
     ),
-    AlertsNotified: lambda e: localized(
-        "notified {receiver}: {alerts} {status}", "{receiver}에 알림: {alerts} {status}", receiver=e.receiver,
-        alerts=", ".join(e.names), status=e.status,
-    ),
+    **ADDON_TITLES,
     SchedulerStarted: lambda e: localized(
         "schedules Pods with profile {profile}", "{profile} 프로필의 Pod를 스케줄링", profile=e.profile,
     ),
@@ -391,14 +389,14 @@ TITLES: dict[type[TraceEvent], Callable[[Any], str]] = {
     ContainerChanged: _of_pod,
     ContainersMeasured: lambda e: localized(
         "{pod} uses cpu {cpu}m, memory {memory}Mi", "{pod} 사용량: cpu {cpu}m, 메모리 {memory}Mi", pod=e.pod,
-        cpu=sum(cpu for cpu, _ in e.used.values()), memory=sum(memory for _, memory in e.used.values()),
+        cpu=sum(cpu for cpu, _ in e.used.values()), memory=sum(memory for _, memory in e.used.values()) or "<1",
     ),
     KubeletAnswered: lambda e: localized("{path}: {lines} lines", "{path}: {lines}줄", path=e.path, lines=e.lines),
     ClientCertificateLoaded: lambda e: localized("uses the certificate of {user}", "{user} 인증서 사용", user=e.user),
-    DevicesChanged: lambda e: localized(
+    **dict.fromkeys((DevicesChanged, DraDevicesChanged), lambda e: localized(
         "{healthy} of {count} devices are healthy", "장치 {count}개 중 {healthy}개 정상", count=len(e.devices),
-        healthy=sum(healthy for _, _, healthy, _ in e.devices),
-    ),
+        healthy=sum(bool(healthy) for _, _, healthy, _ in e.devices),
+    )),
     RequestEnded: lambda e: localized(
         "request to {server}: {outcome}", "{server} 요청: {outcome}", server=e.server, outcome=e.outcome
     ),

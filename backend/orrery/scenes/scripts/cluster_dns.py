@@ -1,5 +1,6 @@
 """CoreDNS: a Pod finds a Service by its name, searches, and finds nothing while the name server is away."""
 
+from orrery.addons.events import NameAnswered
 from orrery.kernel import MINUTE, MessageSent, localized
 from orrery.machinery.objects import labels_of, pod_is_ready, uid_of
 from orrery.machinery.resources import DEPLOYMENTS, PODS, SERVICES
@@ -42,6 +43,12 @@ def _questions(run: SceneRun) -> list[str]:
             if event.protocol == "dns"]
 
 
+def _last_asked(run: SceneRun) -> str:
+    """The Pod of CoreDNS that has answered last."""
+    name = trace.events(run, NameAnswered)[-1].source.partition("/")[2]
+    return f"pod:{uid_of(state.stored(run, PODS, name, 'kube-system') or {})}"
+
+
 def _scale(replicas: int) -> Do:
     path, patch = DEPLOYMENTS.path("kube-system", "coredns"), {"spec": {"replicas": replicas}}
     return Do(f"scale CoreDNS to {replicas}",
@@ -57,6 +64,7 @@ SCENE = Scene(
     ),
     steps=(
         Do("listen", lambda run: trace.listen(run, MessageSent, skip_heartbeats=True)),
+        Do("listen for answers", lambda run: trace.listen(run, NameAnswered)),
         Do("make a Service and a caller", _make),
         Wait("they run", lambda run: state.ready_pods(run, "caller") and state.ready_pods(run, "hello"), 2 * MINUTE),
         Wait("CoreDNS is ready", _answers, 2 * MINUTE),
@@ -82,6 +90,8 @@ SCENE = Scene(
         say("Nobody has the name hello.shop: there is no such namespace. The Pod has tried all search domains.",
             "hello.shop이라는 이름은 없습니다. 그런 네임스페이스가 없기 때문입니다. 검색 도메인을 모두 시도했습니다.",
             focus.terminals("search")),
+        say("Each Pod of CoreDNS lists the names that it was asked for, and its answers.",
+            "CoreDNS의 Pod마다 받은 질의와 그 응답이 나옵니다.", focus.inside(_last_asked, focus.part("names"))),
         _scale(0),
         Wait("CoreDNS is gone", lambda run: not _servers(run), MINUTE),
         *_type("without"),

@@ -48,6 +48,9 @@ SCENE = Scene(
         say("Its role, view, does not include nodes. So the API server refuses, and the page shows the error.",
             "대시보드의 Role인 view로는 노드를 볼 수 없습니다. API 서버가 거부하고, 페이지에는 그 오류가 나옵니다.",
             focus.terminals("nodes")),
+        say("The Pod's card shows the last pages, and how to open the dashboard in your browser.",
+            "Pod의 카드에 최근 페이지와, 대시보드를 브라우저에서 여는 방법이 나옵니다.",
+            focus.inside(focus.pods(NAME), focus.part("dashboard"))),
         Do("close the terminals", lambda run: terminal.close(run, *LINES)),
     ),
 )

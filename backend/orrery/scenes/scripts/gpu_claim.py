@@ -7,7 +7,8 @@ from orrery.machinery.objects import dig, name_of
 from orrery.machinery.resource_claims import created_claims, device_of, results_of
 from orrery.machinery.resources import DEVICECLASSES, RESOURCECLAIMS, RESOURCECLAIMTEMPLATES, RESOURCESLICES
 from orrery.node.dra_offer import DRIVER
-from orrery.scenes import focus, manifests, state
+from orrery.node.events import DraDevicesChanged
+from orrery.scenes import focus, manifests, state, trace
 from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
 
 NAME, TEMPLATE, TRAINER = "gpu-driver", "large-gpu", "trainer"
@@ -69,6 +70,11 @@ def _break(run: SceneRun) -> None:
     run.actions.fault("break-gpu", host=node, device=device)
 
 
+def _kubelet_knows(run: SceneRun) -> bool:
+    reports = trace.events(run, DraDevicesChanged, source=f"{run.notes['node']}/kubelet")
+    return any(healthy is False for report in reports for _, _, healthy, _ in report.devices)
+
+
 def _is_offered(run: SceneRun) -> bool:
     slices = [found.document for found in run.projections.objects.all_of(RESOURCESLICES)]
     return {dig(each, "spec", "nodeName") for each in slices} >= {*state.workers(run)}
@@ -97,6 +103,7 @@ SCENE = Scene(
         say("The scheduler has allocated a GPU, and thereby chosen the node. The claim's status names both.",
             "스케줄러가 GPU를 할당하면서 노드도 정해졌습니다. 클레임의 status에 둘 다 나옵니다.",
             focus.view("objects/yaml", _claim)),
+        Do("listen", lambda run: trace.listen(run, DraDevicesChanged)),
         Do("break that GPU", _break),
         say("Now the GPU breaks. Its driver taints it, as a broken node would be tainted.",
             "이제 GPU가 고장 납니다. 드라이버가 노드의 테인트처럼 GPU에 테인트를 붙입니다.",
@@ -106,5 +113,9 @@ SCENE = Scene(
         say("The Pod was evicted. Its successor claims a GPU too, and gets one that works.",
             "Pod는 축출되었습니다. 새 Pod도 GPU를 요청했고, 작동하는 GPU를 받았습니다.",
             focus.stage(focus.pods(TRAINER))),
+        Wait("the kubelet knows", _kubelet_knows, MINUTE),
+        say("The driver has also told the kubelet which GPU is broken.",
+            "드라이버는 어느 GPU가 고장 났는지 kubelet에도 알렸습니다.",
+            focus.inside(lambda run: f"component:{run.notes['node']}/kubelet", focus.part("devices"))),
     ),
 )

@@ -40,9 +40,10 @@
   <Section title={t('inside.devices')} hue="orange" note={devices?.count ?? ''} part="devices">
     {#each devices?.devices ?? [] as device (`${device.resource} ${device.name}`)}
       <p class="aligned wrapping gap-4-8">
-        <Icon name={device.healthy ? 'tick' : 'cross'} size={1.1} tone={device.healthy ? 'ok' : 'red-ink'} />
+        <Icon name={device.unknown ? 'question' : device.healthy ? 'tick' : 'cross'} size={1.1} tone={device.unknown ? 'grey' : device.healthy ? 'ok' : 'red-ink'} />
         <b class="mono">{device.name}</b><span class="mono muted">{device.resource}</span>
-        {#if !device.healthy}<span class="text-red">{t('inside.unhealthy')}</span>{/if}
+        {#if device.dra}<span class="tag">{t('inside.dra')}</span>{/if}
+        {#if device.unknown}<span class="muted">{t('inside.healthUnknown')}</span>{:else if !device.healthy}<span class="text-red">{t('inside.unhealthy')}</span>{/if}
         {#if device.uid}<PodLink uid={device.uid} />{:else if device.healthy}<span>{t('inside.free')}</span>{/if}
       </p>
     {:else}<p class="muted">{t('inside.noDevices')}</p>{/each}

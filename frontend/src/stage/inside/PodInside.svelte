@@ -4,14 +4,15 @@
   import { route } from '../../state/route.svelte';
   import { store } from '../../state/store.svelte';
   import { durationText, secondsText } from '../../text/format';
-  import { localize, t } from '../../text/index.svelte';
+  import { t } from '../../text/index.svelte';
   import { open } from '../opened.svelte';
   import PodMismatch from '../PodMismatch.svelte';
   import ContainerCard from './ContainerCard.svelte';
   import { chooseObject } from './goto';
-  import { Items } from './items';
+  import { Items, processesOf } from './items';
   import { loopsOf } from './loops';
   import Loops from './Loops.svelte';
+  import PodActivity from './PodActivity.svelte';
   import Section from './Section.svelte';
 
   const { id }: { id: string } = $props();
@@ -19,15 +20,12 @@
   const node = $derived(pod?.node ?? '');
   const interior = $derived(store.table('interior'));
   const detail = $derived(new Items(interior.values(), `pod/${id}`).one('pod-detail'));
-  const decisions = $derived(new Items(interior.values(), `pod/${id}`).one('policy-decisions')?.decisions ?? []);
   const runtime = $derived(new Items(interior.values(), `${node}/${RUNTIMES.find((name) => store.table('component').has(`${node}/${name}`)) ?? ''}`));
   const worker = $derived(new Items(interior.values(), `${node}/kubelet`).parts('pod-worker').find((part) => part.uid === id));
   const sandboxes = $derived(runtime.parts('sandbox').filter((part) => part.uid === id));
   const sandbox = $derived(sandboxes.find((part) => part.state === 'ready') ?? sandboxes.at(-1));
   const images = $derived(new Map(runtime.parts('image').map((image) => [image.image, image])));
-  // A program in a Pod is a process of the node that is named after the Pod, or after the Pod and its container.
-  const processes = $derived(pod ? [pod.name, ...pod.containers.map((container) => `${pod.name}.${container.name}`)] : []);
-  const loops = $derived(processes.flatMap((name) => loopsOf(new Items(interior.values(), `${node}/${name}`))));
+  const loops = $derived((pod ? processesOf(pod) : []).flatMap((process) => loopsOf(new Items(interior.values(), process))));
   const ORDER = ['PodScheduled', 'PodReadyToStartContainers', 'Initialized', 'ContainersReady', 'Ready'];
   const place = (type: string) => (ORDER.indexOf(type) + 100) % 100;
   const conditions = $derived(Object.entries(detail?.conditions ?? {}).sort(([a], [b]) => place(a) - place(b)));
@@ -69,6 +67,7 @@
       {/if}
     </dl>
 
+    <PodActivity {pod} />
     {#if loops.length > 0}
       <Section title={t('inside.loops')} note={loops.length} hue="green"><Loops {loops} /></Section>
     {/if}
@@ -101,17 +100,6 @@
       </div>
     </div>
 
-    {#if decisions.length > 0}
-      <Section title={t('inside.policies')} hue="pink" part="policies">
-        {#each decisions as decision (`${decision.direction} ${decision.other}`)}
-          <p class="aligned wrapping gap-0-8">
-            <Icon name={decision.allowed ? 'tick' : 'cross'} size={1.1} tone={decision.allowed ? 'ok' : 'red-ink'} />
-            <b class="mono">{decision.direction} {decision.other}</b><span class="mono muted">{decision.destination}</span>
-            <span class="break-anywhere" class:text-red={!decision.allowed}>{localize(decision.reason)}</span><span class="muted">{ago(decision.t_ns)}</span>
-          </p>
-        {/each}
-      </Section>
-    {/if}
     {#if detail && detail.volumes.length > 0}
       <Section title={t('inside.volumes')} note={detail.volumes.length} hue="green" part="volumes">
         <ul class="volumes">

@@ -1,5 +1,5 @@
 /** The items of a component or Pod by kind, at the instant on the screen. */
-import type { InteriorRecord } from '../../wire';
+import type { InteriorRecord, PodRecord } from '../../wire';
 
 export type Part = InteriorRecord['part'];
 export type PartKind = Part['kind'];
@@ -10,13 +10,16 @@ export interface Item<K extends PartKind> {
   part: PartOf<K>;
 }
 
-/** All items of one component or Pod. */
+/** A program in a Pod is a process of the node that is named after the Pod, or after the Pod and its container. */
+export const processesOf = ({ node, name, containers }: PodRecord): string[] => [`${node}/${name}`, ...containers.map((container) => `${node}/${name}.${container.name}`)];
+
+/** All items of one component or Pod, or of several. */
 export class Items {
   private readonly byKind = new Map<PartKind, Item<PartKind>[]>();
 
-  constructor(records: Iterable<InteriorRecord>, of: string) {
+  constructor(records: Iterable<InteriorRecord>, ...of: string[]) {
     for (const record of records) {
-      if (record.of !== of) continue;
+      if (!of.includes(record.of)) continue;
       const item = { id: record.id, part: record.part };
       const known = this.byKind.get(record.part.kind);
       if (known) known.push(item);

@@ -6,6 +6,7 @@ that it kept only in memory disappear.
 
 from orrery.kernel import HostCrashed, ProcessExited, ProcessStarted
 from orrery.run.projections.handlers import Handlers
+from orrery.run.projections.interiors.addons import Addons
 from orrery.run.projections.interiors.apiserver import ApiServers
 from orrery.run.projections.interiors.containerd import Runtimes
 from orrery.run.projections.interiors.controllers import ControllerManagers
@@ -27,8 +28,9 @@ class Interiors:
         self._members = EtcdMembers(store)
         self._loops = ControllerManagers(store)
         self._handshakes = Handshakes(store)
+        self._addons = Addons(store, objects)
         self.kinds: tuple[InteriorProjection, ...] = (
-            ApiServers(store), self._members, self._loops, self._handshakes,
+            ApiServers(store), self._members, self._loops, self._handshakes, self._addons,
             Kubelets(store, objects), Runtimes(store), Proxies(store), LoadBalancers(store), PodDetails(store, objects),
         )
         self._of_process = {name: kind for kind in self.kinds for name in kind.names}
@@ -55,6 +57,7 @@ class Interiors:
     def _exited(self, event: ProcessExited) -> None:
         self._loops.exited(event)
         self._handshakes.exited(event)
+        self._addons.exited(event)
         kind = self._of_process.get(event.source.rpartition("/")[2])
         if kind is not None:
             kind.exited(event)

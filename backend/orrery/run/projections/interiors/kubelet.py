@@ -6,7 +6,14 @@ from dataclasses import dataclass, field
 from orrery.etcd.events import EtcdApplied
 from orrery.kernel import ProcessExited
 from orrery.machinery.resources import PODS
-from orrery.node.events import ClientCertificateLoaded, DevicesChanged, KubeletAnswered, PodWorkerChanged, ProbeResult
+from orrery.node.events import (
+    ClientCertificateLoaded,
+    DevicesChanged,
+    DraDevicesChanged,
+    KubeletAnswered,
+    PodWorkerChanged,
+    ProbeResult,
+)
 from orrery.records import ClientCertificatePart, DevicesPart, DeviceView, KubeletAnswerPart, PodWorkerPart, ProbeView
 from orrery.run.projections.handlers import Handlers
 from orrery.run.projections.interiors.interior import InteriorProjection
@@ -35,6 +42,7 @@ class Kubelets(InteriorProjection):
         super().__init__(store)
         self._workers: dict[str, dict[str, _Worker]] = {}  # by component, by the Pod's uid
         self._asked: dict[str, dict[str, int]] = {}  # by component and path: how often; the last one comes last
+        self._devices: dict[str, dict[bool, list[DeviceView]]] = {}  # by component, and whether they are of DRA
         self._objects = objects
         objects.watch(self._stored)
 
@@ -42,9 +50,11 @@ class Kubelets(InteriorProjection):
         return {
             PodWorkerChanged: self._worker_changed, ProbeResult: self._probed, KubeletAnswered: self._answered,
             ClientCertificateLoaded: self._certificate_loaded, DevicesChanged: self._devices_changed,
+            DraDevicesChanged: self._devices_changed,
         }
 
     def exited(self, event: ProcessExited) -> None:
+        self._devices.pop(event.source, None)
         paths = (f"answer{path}" for path in self._asked.pop(event.source, {}))
         for item in (*self._workers.pop(event.source, {}), *paths, "certificate", "devices"):
             self._touch(event.time_ns, event.source, item, lambda: None)
@@ -65,11 +75,20 @@ class Kubelets(InteriorProjection):
             renewed_ns=event.time_ns if event.renewed else None,
         ))
 
-    def _devices_changed(self, event: DevicesChanged) -> None:
-        self._touch(event.time_ns, event.source, "devices", lambda: DevicesPart(count=len(event.devices), devices=tuple(
-            DeviceView(resource=resource, name=name, healthy=healthy, uid=holder.partition("/")[0])
-            for resource, name, healthy, holder in event.devices[:DEVICES_SHOWN]
-        )))
+    def _devices_changed(self, event: DevicesChanged | DraDevicesChanged) -> None:
+        known, dra = self._devices.setdefault(event.source, {}), isinstance(event, DraDevicesChanged)
+        known[dra] = [
+            DeviceView(
+                resource=resource, name=name, healthy=bool(healthy), uid=holder.partition("/")[0], dra=dra,
+                unknown=healthy is None,
+            )
+            for resource, name, healthy, holder in event.devices
+        ]
+        devices = [*known.get(False, ()), *known.get(True, ())]
+        if len(devices) > DEVICES_SHOWN:  # those that are broken or in use matter most
+            devices.sort(key=lambda device: (device.healthy, not device.uid))
+        self._touch(event.time_ns, event.source, "devices", lambda: DevicesPart(
+            count=len(devices), devices=tuple(devices[:DEVICES_SHOWN])))
 
     def _worker_changed(self, event: PodWorkerChanged) -> None:
         workers = self._workers.setdefault(event.source, {})

@@ -20,10 +20,11 @@ from orrery.run.record_store import RecordStore
 PROBES = ("startup", "liveness", "readiness")
 REASON_LONGEST = 200
 SHOWN = 8  # volumes, and probes
-DECISIONS_KEPT = 4
+DECISIONS_KEPT = 4  # drops, and as many allowed connections
 
 Document = Mapping[str, Any]
 MountState = Literal["", "staged", "published"]
+Decisions = dict[tuple[str, str, str], PolicyDecided]  # by direction, other end and destination; the newest last
 _STATES: dict[str, MountState] = {"staged": "staged", "published": "published", "unpublished": "staged"}
 
 
@@ -33,7 +34,7 @@ class PodDetails(InteriorProjection):
         self._objects = objects
         self._mounted: dict[str, dict[str, MountState]] = {}  # by the Pod's uid and the PersistentVolume
         self._used: dict[str, dict[str, str]] = {}  # by the Pod's uid and the container
-        self._decided: dict[str, dict[tuple[str, str], PolicyDecided]] = {}  # by uid, direction and the other end
+        self._decided: dict[str, Decisions] = {}  # by uid
         objects.watch(self._changed)
 
     def handlers(self) -> Handlers:
@@ -42,23 +43,33 @@ class PodDetails(InteriorProjection):
         }
 
     def _policy_decided(self, event: PolicyDecided) -> None:
-        namespace, _, name = event.pod.partition("/")
+        """The Pod at the other end shows drops too, and that they have ended."""
+        self._keep_decision(event, event.pod, event.direction, event.other)
+        self._keep_decision(event, event.other, "Egress" if event.direction == "Ingress" else "Ingress", event.pod)
+
+    def _keep_decision(self, event: PolicyDecided, pod: str, direction: str, other: str) -> None:
+        namespace, _, name = pod.partition("/")
         stored = self._objects.get(PODS, namespace, name)
         if stored is None:
             return
-        decided, key = self._decided.setdefault(_uid(stored), {}), (event.direction, event.other)
+        decided, key = self._decided.setdefault(_uid(stored), {}), (direction, other, event.destination)
         before = decided.get(key)
+        if event.policy and (before.pod if before is not None else pod) != event.pod:
+            return  # that one end allows it says nothing about the other end
         if before is not None and before.policy == event.policy and event.time_ns - before.time_ns < SECOND:
             return  # under load the record changes once a second
         decided.pop(key, None)
         decided[key] = event
-        if len(decided) > DECISIONS_KEPT:
-            del decided[next(iter(decided))]
-        self._touch(event.time_ns, f"pod/{_uid(stored)}", "policies", lambda: PolicyDecisionsPart(
-            decisions=tuple(map(_decision, reversed(decided.values())))))
+        for old in [each for each, one in decided.items() if bool(one.policy) == bool(event.policy)][:-DECISIONS_KEPT]:
+            del decided[old]
+        self._touch(event.time_ns, f"pod/{_uid(stored)}", "policies", lambda: PolicyDecisionsPart(decisions=tuple(
+            sorted((_decision(one, *ends[:2]) for ends, one in reversed(decided.items())), key=lambda one: one.allowed)
+        )))
 
     def _measured(self, event: ContainersMeasured) -> None:
-        self._used[event.uid] = {name: f"cpu {cpu}m, memory {memory}Mi" for name, (cpu, memory) in event.used.items()}
+        self._used[event.uid] = {
+            name: f"cpu {cpu}m, memory {memory or '<1'}Mi" for name, (cpu, memory) in event.used.items()
+        }
         self._show_if_known(event)
 
     def _volume_changed(self, event: VolumeChanged) -> None:
@@ -110,11 +121,11 @@ def _uid(stored: Stored) -> str:
     return str(stored.document["metadata"]["uid"])
 
 
-def _decision(event: PolicyDecided) -> PolicyDecisionView:
+def _decision(event: PolicyDecided, direction: str, other: str) -> PolicyDecisionView:
     return PolicyDecisionView(
-        other=event.other, direction=event.direction, destination=event.destination, allowed=bool(event.policy),
+        other=other, direction=direction, destination=event.destination, allowed=bool(event.policy),
         reason=localize(explained(event.direction, event.pod, event.policy, event.rule, event.missed)),
-        t_ns=event.time_ns,
+        t_ns=event.time_ns, policies=(event.policy,) if event.policy else tuple(event.missed),
     )
 
 

@@ -1,0 +1,29 @@
+"""Titles of the trace events of add-ons."""
+
+from collections.abc import Callable
+from typing import Any
+
+from orrery.addons.events import (
+    AlertsChanged,
+    AlertsNotified,
+    DashboardPageServed,
+    DashboardStarted,
+    NameAnswered,
+    TargetsChanged,
+)
+from orrery.kernel import TraceEvent, localized
+
+ADDON_TITLES: dict[type[TraceEvent], Callable[[Any], str]] = {
+    NameAnswered: lambda e: f"{e.name} → {e.records[0] if e.records else e.code}",
+    DashboardStarted: lambda e: localized("serves pages at port {port}", "{port} 포트에서 페이지 제공", port=e.port),
+    DashboardPageServed: lambda e: localized("served the page {path}", "{path} 페이지 제공", path=e.path),
+    TargetsChanged: lambda e: localized(
+        "{up} of {count} targets are up", "수집 대상 {count}개 중 {up}개 정상", count=len(e.targets),
+        up=sum(not error for _, _, error in e.targets),
+    ),
+    AlertsChanged: lambda e: localized("active alerts: {count}", "활성 알림 {count}개", count=len(e.alerts)),
+    AlertsNotified: lambda e: localized(
+        "notified {receiver}: {alerts} {status}", "{receiver}에 알림: {alerts} {status}", receiver=e.receiver,
+        alerts=", ".join(e.names), status=e.status,
+    ),
+}
