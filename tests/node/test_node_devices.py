@@ -12,6 +12,10 @@ from orrery.node.device_plugin import device_plugin
 
 @pytest.fixture(scope="module")
 def lab() -> KubeletLab:
+    return with_plugin()
+
+
+def with_plugin() -> KubeletLab:
     lab = KubeletLab()
     lab.machine.programs["device-plugin"] = device_plugin(lab.machine)
     lab.pod("plugin", kube.container("main", image="orrery.dev/device-plugin:v1.0.0"))
@@ -49,6 +53,33 @@ def test_each_container_gets_a_device_of_its_own(lab: KubeletLab) -> None:
     for name in ("one", "two"):
         lab.delete(name, 1)
         lab.until(name, "gone")
+
+
+def test_devices_are_free_again_when_an_init_container_or_a_pod_has_ended(lab: KubeletLab) -> None:
+    brief = {**user(), "command": ["true"], "resources": {"limits": {"orrery.dev/gpu": "2"}}}
+    for name in ("first", "second"):
+        lab.pod(name, brief, initContainers=[{**brief, "name": "init"}], restartPolicy="Never")
+        lab.until(name, "Completed", 20)
+
+
+def test_a_pod_shows_the_health_of_its_device_and_has_it_after_a_reboot() -> None:
+    lab = with_plugin()
+    lab.pod("user", user())
+    lab.until("user", "Running")
+    lab.fault("crash-host", host="worker-1")
+    lab.fault("restart-host", host="worker-1")
+    lab.run(30)
+    assert lab.lines("user") == ["gpu0"] and lab.container("user")["restartCount"] == 1
+    for health in ("Healthy", "Unhealthy"):
+        devices = [{"resourceID": "gpu0", "health": health}]
+        assert lab.container("user")["allocatedResourcesStatus"] == [{"name": "orrery.dev/gpu", "resources": devices}]
+        if health == "Healthy":
+            lab.delete("plugin", 1)
+            lab.until("plugin", "gone")
+    lab.run(299)
+    assert amounts(lab) == ("2", "0")
+    lab.run(1)
+    assert amounts(lab) == ("0", "0")
 
 
 def test_a_broken_device_is_not_allocatable(lab: KubeletLab) -> None:

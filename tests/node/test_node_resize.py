@@ -59,6 +59,11 @@ def test_a_resize_waits_for_resources_or_can_never_happen(lab: KubeletLab) -> No
     assert event.startswith('ResizeInfeasible: Pod resize Infeasible: {"containers":') and why in event
     assert resized(lab, "two", "600m", "128Mi")["allocatedResources"]["cpu"] == "600m"
     assert find_condition(lab.see("two"), "PodResizePending") is None
+    assert resized(lab, "two", "2", "128Mi")["allocatedResources"]["cpu"] == "600m"
+    lab.delete("one")
+    lab.until("one", "gone")
+    lab.run(1)
+    assert lab.container("two")["allocatedResources"]["cpu"] == "2", "as soon as there is room"
 
 
 def test_a_resize_policy_can_demand_a_restart(lab: KubeletLab) -> None:

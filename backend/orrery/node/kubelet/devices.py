@@ -3,18 +3,20 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
+from typing import Any
 
 import orjson
 
-from orrery.kernel import SECOND, DiskFull, Process, RpcError
+from orrery.kernel import MINUTE, SECOND, DiskFull, Process, RpcError
 from orrery.kernel.kept_json import kept_json
 from orrery.machinery import quantity
 from orrery.machinery.objects import dig, uid_of
 from orrery.node.csi import SocketConnection
 from orrery.node.events import DevicesChanged
-from orrery.node.kubelet.view import Container, Pod
+from orrery.node.kubelet.view import Container, Pod, init_containers, is_sidecar
 
 CALL_NS = 10 * SECOND
+LOST_NS = 5 * MINUTE  # after which the devices of a plugin that has ended no longer count as capacity
 CHECKPOINT = "/var/lib/kubelet/device-plugins/kubelet_internal_checkpoint"
 
 
@@ -23,7 +25,7 @@ class NoDevices(Exception):
 
 
 class DeviceManager:
-    """By resource: its devices, and who has them. ``on_change`` is called when the node's capacity has changed."""
+    """By resource: its devices, and who has them. ``on_change`` is called when devices or their health have changed."""
 
     def __init__(self, process: Process, on_change: Callable[[], object]) -> None:
         self._process = process
@@ -59,18 +61,43 @@ class DeviceManager:
                 del self._plugins[resource]
                 self._show()
                 self._on_change()
+                self._process.call_later(LOST_NS, self._lose, resource, self._known.get(resource))
+
+    def _lose(self, resource: str, listed: dict[str, bool] | None) -> None:
+        if resource not in self._plugins and self._known.get(resource) is listed:
+            self._known[resource] = {}
+            self._show()
+            self._on_change()
+
+    def health_of(self, pod: Pod, container: Container) -> list[dict[str, Any]]:
+        """The container's devices for its status."""
+        given = self._given.get(f"{uid_of(pod)}/{container['name']}", {}) if self._given else {}
+        return [
+            {"name": name, "resources": [{"resourceID": each, "health": self._health(name, each)} for each in devices]}
+            for name, devices in given.items()
+        ]
+
+    def _health(self, resource: str, device: str) -> str:
+        if device not in self._known.get(resource, {}):
+            return "Unknown"
+        return "Healthy" if self._known[resource][device] and resource in self._plugins else "Unhealthy"
+
+    @property
+    def pods(self) -> list[str]:
+        """The UIDs of the Pods that have devices."""
+        return [*dict.fromkeys(key.partition("/")[0] for key in self._given)]
 
     async def allocate(self, pod: Pod, container: Container) -> dict[str, str]:
         """Gives a container its devices; returns environment variables that name them. Raises NoDevices."""
+        key, variables = f"{uid_of(pod)}/{container['name']}", dict[str, str]()
         wanted = {
             name: quantity.units(amount) for name, amount in dig(container, "resources", "limits", default={}).items()
-            if name in self._known
+            if name in self._known or name in self._given.get(key, {})
         }
-        key, variables = f"{uid_of(pod)}/{container['name']}", dict[str, str]()
         for resource, count in wanted.items():
             given = self._given.get(key, {})
             if resource not in given:
-                self._given[key] = {**given, resource: self._free(resource, count)}
+                self._given[key] = {**given, resource: self._free(resource, count, pod)}
                 self._save()
             variables |= await self._ask(resource, self._given[key][resource])
         return variables
@@ -90,12 +117,18 @@ class DeviceManager:
         self._show()
         try:
             self._process.disk.write(CHECKPOINT, kept_json(self._given))
+            self._process.spawn(self._process.disk.sync(CHECKPOINT), name="device checkpoint")
         except DiskFull:
             self._process.log('"Failed to write device plugin checkpoint" err="no space left on device"', level="error")
 
-    def _free(self, resource: str, wanted: int) -> list[str]:
-        taken = {device for given in self._given.values() for device in given.get(resource, ())}
-        free = [device for device, healthy in self._known[resource].items() if healthy and device not in taken]
+    def _free(self, resource: str, wanted: int, pod: Pod) -> list[str]:
+        """Devices for a container: first those of its Pod's init containers, which have ended by now."""
+        ended = [f"{uid_of(pod)}/{each['name']}" for each in init_containers(pod) if not is_sidecar(each)]
+        taken = {device for holder, given in self._given.items() if holder not in ended
+                 for device in given.get(resource, ())}  # fmt: skip
+        earlier = [device for holder in ended for device in self._given.get(holder, {}).get(resource, ())]
+        healthy = [device for device, works in self._known[resource].items() if works]
+        free = [device for device in dict.fromkeys((*earlier, *healthy)) if device not in taken]
         if len(free) < wanted:
             raise NoDevices(
                 f"requested number of devices unavailable for {resource}. Requested: {wanted}, Available: {len(free)}"

@@ -72,7 +72,7 @@ class Kubelet:
         self.prober = Prober(
             process, self.runtime, checks, on_change=self._on_runtime_change, on_failure=self._probe_failed
         )
-        self.devices = DeviceManager(process, lambda: self._agent.report_soon())
+        self.devices = DeviceManager(process, self._on_devices_change)
         self.claims = ResourceClaims(api, config.node_name, self._on_runtime_change)
         self._plugins = Plugins(process, api, machine.sockets, lambda: self._agent.node, self.devices, self.claims)
         self._recorder = EventRecorder(api, component="kubelet", host=config.node_name)
@@ -213,13 +213,19 @@ class Kubelet:
             self.workers[uid] = worker = PodWorker(self, pod)
             worker.remove(orphan=True)
 
+    def release(self, worker: PodWorker) -> None:
+        """A Pod has ended: others can have its devices, and the room for a resize."""
+        self.devices.forget(worker.pod)
+        for other in self.workers.values():
+            if other.resizing:
+                other.wake()
+
     def forget(self, worker: PodWorker) -> None:
         """Forgets a Pod that is gone both here and at the API server."""
         self.workers.pop(worker.uid, None)
         self.statuses.forget(worker.uid)
         self.prober.remove(worker.uid)
         self.starter.forget(worker.pod)
-        self.devices.forget(worker.pod)
         self._manifests.forget(worker)
 
     # -- changes in the runtime
@@ -230,6 +236,12 @@ class Kubelet:
             worker.wake()
         elif self._pods.has_synced:
             self._end_orphan(uid)
+
+    def _on_devices_change(self) -> None:
+        self._agent.report_soon()
+        for uid in self.devices.pods:
+            if uid in self.workers:
+                self.workers[uid].wake()
 
     def _probe_failed(self, pod: Pod, container: Container, probe: str, answer: ProbeOutcome) -> None:
         where = f'pod="{key_of(pod)}" podUID="{uid_of(pod)}" containerName="{container["name"]}"'

@@ -34,7 +34,15 @@ from orrery.node.kubelet.runtime import described
 from orrery.node.kubelet.runtime_classes import handler_of
 from orrery.node.kubelet.starter import NotStarted
 from orrery.node.kubelet.status import CONDITIONS, StatusInputs, is_terminal, pod_status, rejected_status
-from orrery.node.kubelet.view import Pod, PodRuntime, all_containers, containers, grace_period_s, init_containers
+from orrery.node.kubelet.view import (
+    Container,
+    Pod,
+    PodRuntime,
+    all_containers,
+    containers,
+    grace_period_s,
+    init_containers,
+)
 
 if TYPE_CHECKING:
     from orrery.node.kubelet.kubelet import Kubelet
@@ -333,6 +341,7 @@ class PodWorker:
         if not self.removed and not self._concluded:
             self._report(runtime, final=True)
             self._concluded = True
+        kubelet.release(self)
         await kubelet.volumes.tear_down(self.uid, key_of(self.pod))
         if not self.removed:
             kubelet.statuses.finish(self.pod)
@@ -350,7 +359,7 @@ class PodWorker:
             now=self._process.timestamp(), host_ip=self._process.host.ip, start_time=self._start_time,
             waiting=self._waiting, ending=self._ending, final=final, given=self.given, resizing=self.resizing,
             restarting=restarts_all(self.pod, runtime.since(self._begun_ns)),
-            devices=self._kubelet.claims.health_of,
+            devices=self._devices_of,
         )  # fmt: skip
         if self._ending is not None and not self._ending.admitted:
             status = rejected_status(self.pod, self._ending, around)
@@ -368,6 +377,9 @@ class PodWorker:
         self._kubelet.statuses.set(self.pod, _with_phase(status, known.get("phase")) if held else status)
         self._kubelet.prober.probe_now(self.uid)
         return status
+
+    def _devices_of(self, pod: Pod, container: Container) -> list[dict[str, Any]]:
+        return [*self._kubelet.devices.health_of(pod, container), *self._kubelet.claims.health_of(pod, container)]
 
     def _count_start(self) -> None:
         """All containers run for the first time."""
