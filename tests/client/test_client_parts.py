@@ -8,7 +8,7 @@ import pytest
 from apiserver_lab import Lab
 
 from orrery.client import ApiClient, CacheSynced, Informer, LeaderElector, LeadershipChanged, WorkQueue
-from orrery.kernel import MILLISECOND, SECOND, Address, Call, Cause, DeadlineExceeded, Process, sleep
+from orrery.kernel import MILLISECOND, SECOND, Address, Call, Cause, DeadlineExceeded, MessageSent, Process, sleep
 from orrery.machinery.resources import CONFIGMAPS, EVENTS, LEASES
 from orrery.machinery.wire import ApiResponse, StatusError
 
@@ -364,6 +364,23 @@ def test_a_leader_that_cannot_renew_steps_down_before_another_leads() -> None:
         lab.settle(0.1)
         overlaps += len(candidates.leaders) > 1
     assert overlaps == 0 and len(candidates.leaders) == 1 and candidates.leaders != [first]
+
+
+def test_a_leader_steps_down_after_ten_seconds_and_its_lease_lasts_fifteen() -> None:
+    lab = Lab()
+    candidates, sent = Candidates(lab), lab.collect(MessageSent)
+    lab.settle(10.5)
+    first = candidates.leaders[0]
+    renewed_s = max(each.time_ns for each in sent if each.target == first and each.part == "response") / SECOND
+    lab.kernel.faults.apply("cut-link", a=first.partition("/")[0], b="cp-1")
+    lab.settle(30)
+    down, up = candidates.changes[-2:]
+    assert down.time_ns / SECOND - renewed_s == pytest.approx(10, abs=0.001)
+    # The next leader counts from its first look at that renewal, and takes over with its first look after 15 s.
+    looks = [each.time_ns / SECOND for each in sent if each.target == up.source and each.part == "response"]
+    seen_s = min(at_s for at_s in looks if at_s > renewed_s)
+    due_s = min(at_s for at_s in looks if at_s >= seen_s + 15)
+    assert up.time_ns / SECOND == pytest.approx(due_s, abs=0.01)
 
 
 def test_leader_election_tolerates_clock_skew() -> None:

@@ -9,8 +9,15 @@ import pytest
 from test_cluster_storage import Lab, a_claim, a_pod
 
 from orrery.kernel import MessageSent
-from orrery.machinery.objects import name_of, node_name_of
-from orrery.machinery.resources import DAEMONSETS, NODES, PERSISTENTVOLUMECLAIMS, PERSISTENTVOLUMES, PODS
+from orrery.machinery.objects import is_deleting, name_of, node_name_of
+from orrery.machinery.resources import (
+    DAEMONSETS,
+    NODES,
+    PERSISTENTVOLUMECLAIMS,
+    PERSISTENTVOLUMES,
+    PODS,
+    VOLUMEATTACHMENTS,
+)
 
 UP = ["CreateVolume", "ControllerPublishVolume", "NodeStageVolume", "NodePublishVolume"]
 DOWN = ["NodeUnpublishVolume", "NodeUnstageVolume", "ControllerUnpublishVolume", "DeleteVolume"]
@@ -82,8 +89,12 @@ def test_volumes_stay_attached_to_a_dead_node_for_six_minutes_unless_it_is_marke
         taint = {"key": "node.kubernetes.io/out-of-service", "value": "nodeshutdown", "effect": "NoExecute"}
         taints = [*lab.get(NODES, node)["spec"].get("taints", ()), taint]
         lab.ask(lambda api: api.patch(NODES, node, {"spec": {"taints": taints}}, type="merge"))
-    took_s = lab.until(lambda: lab.phase("next") == "Running", 420)
-    assert took_s < 30 if is_marked else 330 < took_s < 380
+    else:
+        lab.run(359.9)
+        assert not any(map(is_deleting, lab.objects(VOLUMEATTACHMENTS))) and lab.done() == UP
+        lab.run(0.1)
+        assert any(map(is_deleting, lab.objects(VOLUMEATTACHMENTS)))
+    lab.until(lambda: lab.phase("next") == "Running", 30)
 
 
 def test_without_a_registered_driver_nothing_is_attached_and_an_event_reports_it() -> None:

@@ -21,7 +21,7 @@ from orrery.cluster import default_config
 from orrery.cluster.config import control_plane_hosts
 from orrery.etcd.events import EtcdApplied
 from orrery.kernel import DEFAULT_EPOCH_S, SECOND
-from orrery.machinery.objects import dig, find_condition
+from orrery.machinery.objects import condition_is_true, dig, find_condition
 from orrery.machinery.resources import DEPLOYMENTS, HORIZONTALPODAUTOSCALERS, JOBS, NODES, PODS
 from orrery.machinery.time import parse_time
 
@@ -35,15 +35,18 @@ FAILS = kube.container(image="busybox", command=["sh", "-c", "exit 1"])
 class Timeline(ClusterLab):
     """`writes` has the versions of each object by key, None for its deletion, with their times in seconds."""
 
-    def __init__(self) -> None:
+    def __init__(self, **kubelet: Any) -> None:
         self.writes: dict[str, list[Write]] = {}
+        self.syncs: dict[str, list[float]] = {}  # by key: when a controller began to work on it
         self.check_s = 0.0  # of the last check that found a silent node
-        super().__init__(default_config().replace(control_planes=control_plane_hosts(1)))
+        super().__init__(default_config().replace(control_planes=control_plane_hosts(1), kubelet=kubelet))
 
     def _mark(self, event: Any) -> None:
         super()._mark(event)
         if event.TYPE == "FlowStarted" and "is silent" in event.title:
             self.check_s = self.now_s
+        if event.TYPE == "WorkChanged" and event.change == "taken":
+            self.syncs.setdefault(event.key, []).append(self.now_s)
         if type(event) is EtcdApplied:
             for key, value, _, _ in event.puts:
                 if value.startswith("{"):
@@ -80,6 +83,11 @@ def timeline() -> Timeline:
                                               spec={"maxReplicas": 3, "scaleTargetRef": target})),
     ):  # fmt: skip
         lab.ask(lambda api, kind=kind, obj=obj: api.create(kind, obj))
+    claim = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
+    lab.make(
+        kube.thing("ResourceQuota", "quota", spec={"hard": {"secrets": "9"}}),
+        kube.thing("PersistentVolumeClaim", "unbound", spec={**claim, "storageClassName": ""}),
+    )
     lab.run(20)
     lab.make(kube.pod("later", nodeName="elsewhere"))
     lab.fault("crash-host", host=LOST)
@@ -150,6 +158,11 @@ def quarantine(run: Timeline) -> list[float]:
     return [run.gone("pods/default/orphan") - next_check(run, run.of("pods/default/orphan")[0][0], 20)]
 
 
+def resyncs(name: str) -> Callable[[Timeline], list[float]]:
+    """Between a controller's last looks at an object that does not change."""
+    return lambda run: gaps(next(times for key, times in run.syncs.items() if key.endswith(name)))[-1:]
+
+
 def time_to_live(run: Timeline) -> list[float]:
     key = "jobs/default/ends"
     complete = next(found for _, job in run.of(key) if (found := find_condition(job or {}, "Complete")))
@@ -196,9 +209,11 @@ JITTER_S = 0.005  # by which two such writes differ
         (time_to_live, [60], 3),
         (deadline, [600 + 1], 1),  # the controller looks one second after the deadline
         (autoscaler, [15] * 3, 0),
+        (resyncs("default/unbound"), [15], 0),
+        (resyncs("default/quota"), [300], 0),
     ],
     ids=["leader's lease", "grace period", "startup", "eviction rate", "toleration", "Pod collection", "quarantine",
-         "Job", "TTL", "progress deadline", "autoscaler"],
+         "Job", "TTL", "progress deadline", "autoscaler", "volume binder", "quota"],
 )  # fmt: skip
 def test_a_time_is_the_documented_one(
     timeline: Timeline, measured: Callable[[Timeline], list[float]], documented: list[float], requests: int
@@ -208,3 +223,24 @@ def test_a_time_is_the_documented_one(
     assert len(found) == len(documented), found
     late = [seconds - wanted for seconds, wanted in zip(found, documented, strict=True)]
     assert min(late) >= -JITTER_S and max(late) <= requests * REQUEST_S + JITTER_S, found
+
+
+def test_pressure_taints_a_node_at_once_and_until_five_minutes_after_the_eviction() -> None:
+    run = Timeline(eviction_hard={"pid.available": "32500"})
+    forks = kube.container(image="busybox", command=["sh", "-c", "for i in $(seq 30); do sleep 999 & done; wait"])
+    names = [f"forks-{number}" for number in range(6)]
+    run.make(*(kube.pod(name, forks, nodeName=LOST) for name in names))
+    run.run(360)
+
+    def changes(holds: Callable[[dict[str, Any]], bool]) -> list[float]:
+        states = [(at_s, holds(node or {})) for at_s, node in run.of(f"minions/{LOST}")]
+        return [at_s for (_, before), (at_s, now) in pairwise(states) if now != before]
+
+    begun_s, ended_s = changes(lambda node: condition_is_true(node, "PIDPressure"))
+    tainted = changes(lambda node: "node.kubernetes.io/pid-pressure" in str(node.get("spec")))
+    assert tainted == pytest.approx([begun_s, ended_s], abs=2 * REQUEST_S)
+    evicted = [pod for pod in run.pods() if pod["status"].get("reason") == "Evicted"]
+    assert 0 < len(evicted) < len(names) and "low on resource: pids" in evicted[0]["status"]["message"]
+    # After each eviction the kubelet checks again 3 s later, when the Pod has ended, and then every 10 s.
+    last_seen_s = begun_s + 3 * (len(evicted) - 1)
+    assert ended_s - last_seen_s == pytest.approx(303, abs=REQUEST_S)
