@@ -4,18 +4,16 @@ from __future__ import annotations
 
 from orrery.addons.alertmanager import Alertmanager, Pager
 from orrery.addons.coredns import CoreDns
-from orrery.addons.coredns.plugins import Question
+from orrery.addons.coredns.forward import READ_NS, Question
 from orrery.addons.dashboard import Dashboard
 from orrery.addons.metrics_server import MetricsServer
 from orrery.addons.prometheus import Prometheus, Scraper
 from orrery.addons.proportional_autoscaler import ProportionalAutoscaler
-from orrery.kernel import SECOND, Address, ConnectionRefused, Process
+from orrery.kernel import Address, Process
 from orrery.node import PodNetwork
 from orrery.node.programs import Launch, Program, account_client
 from orrery.node.traffic.datagram import ask_name_server
 from orrery.node.traffic.dns import DnsAnswer, DnsQuery
-
-FORWARD_NS = 5 * SECOND
 
 
 def addon_programs(endpoint: Address, network: PodNetwork) -> dict[str, Program]:
@@ -28,10 +26,8 @@ def addon_programs(endpoint: Address, network: PodNetwork) -> dict[str, Program]
     async def coredns(process: Process, launch: Launch) -> int:
         async def ask(server: str, question: Question) -> DnsAnswer | None:
             query = DnsQuery(question.name, (question.kind,))
-            try:
-                return await ask_name_server(network, process, launch.ip, server, query, FORWARD_NS)
-            except ConnectionRefused:
-                return None
+            ip = launch.ip if server.startswith("127.") else server
+            return await ask_name_server(network, process, launch.ip, ip, query, READ_NS)
 
         await CoreDns(process, account_client(process, endpoint, launch, "coredns"), launch, ask).run()
         return 0

@@ -104,6 +104,7 @@ class Informer:
         self.cache = InformerCache()
         self.resource = resource
         self.last_version = 0  # the newest resourceVersion that was seen
+        self.error_prefix = f"watch of {resource.plural}"  # in the log
         self._api = api
         self._process = api.process
         self._namespace = namespace
@@ -163,14 +164,14 @@ class Informer:
                     relist = error.message
                     self._version = ""  # the server's cache may be just as old: read from etcd
                     continue
-                self._process.log(f"watch of {self.resource.plural}: {error}", level="warning")
+                self._process.log(f"{self.error_prefix}: {error}", level="warning")
                 relist = relist or ("the list was refused" if not self.has_synced else "")
             except StreamEnded:
                 pass  # the server ends every watch after some time: continue from the last version
             except (RpcError, TimeoutExpired) as error:
                 lost = self._process.kernel.cause.parent  # the cause of the next request is what broke the connection
                 if isinstance(error, TlsError):
-                    self._process.log(f"watch of {self.resource.plural}: {error}", level="warning")
+                    self._process.log(f"{self.error_prefix}: {error}", level="warning")
             await self._back_off()
 
     async def _list(self, relisted: str) -> None:

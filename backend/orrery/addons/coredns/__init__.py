@@ -3,6 +3,7 @@
 server      the program: receives queries, and runs the plugins on each
 corefile    its configuration file
 plugins     what each plugin does with a query, in the order of CoreDNS
+forward     the plugin that asks other name servers
 metrics     what it counts
 services    the records of Services, endpoints and Pods: the plugin ``kubernetes``
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
@@ -32,18 +32,49 @@ class Directive:
     name: str
     arguments: tuple[str, ...] = ()
     options: tuple[Directive, ...] = ()
+    place: str = ""  # file and line
 
     def option(self, name: str) -> Directive | None:
         return next((one for one in self.options if one.name == name), None)
 
+    def check_options(self, known: Collection[str]) -> None:
+        """Raises CorefileError if the block has another option."""
+        for option in self.options:
+            if option.name not in known:
+                raise self.error(f"unknown property '{option.name}'", option)
+
+    def value(self, name: str) -> str | None:
+        """The only argument of an option; None without the option. Raises CorefileError."""
+        option = self.option(name)
+        if option is not None and len(option.arguments) != 1:
+            raise self.wrong_count(option)
+        return None if option is None else option.arguments[0]
+
+    def number(self, name: str) -> int | None:
+        """The number that an option has; None without the option. Raises CorefileError."""
+        text = self.value(name)
+        if text is not None and not re.fullmatch("[0-9]{1,18}", text):
+            raise self.error(f'strconv.Atoi: parsing "{text}": invalid syntax')
+        return None if text is None else int(text)
+
+    def wrong_count(self, line: Directive) -> CorefileError:
+        last = (line.name, *line.arguments)[-1]
+        return self.error(f"Wrong argument count or unexpected line ending after '{last}'", line)
+
+    def error(self, message: str, line: Directive | None = None) -> CorefileError:
+        """A complaint of this plugin, about one of its lines or about none."""
+        where = "" if line is None else f"{line.place} - Error during parsing: "
+        return CorefileError(f"plugin/{self.name}: {where}{message}")
+
 
 @dataclass(frozen=True, slots=True)
 class ServerBlock:
-    """``zones`` end with a dot; "." is the root."""
+    """``zones`` end with a dot; "." is the root. ``forwards``: this plugin may come several times."""
 
     zones: tuple[str, ...]
     port: int = 53
     plugins: dict[str, Directive] = field(default_factory=dict)
+    forwards: tuple[Directive, ...] = ()
 
 
 def parse(text: str, path: str) -> list[ServerBlock]:
@@ -55,19 +86,25 @@ def parse(text: str, path: str) -> list[ServerBlock]:
             raise reader.error(words[-1], f"Expected '{{' after {words[-1].text!r}")
         keys = [key for word in words[:-1] for key in word.text.split(",") if key]
         ports = {int(port) for key in keys for _, colon, port in [key.rpartition(":")] if colon and port.isdecimal()}
-        plugins = {}
+        directives = []
         for directive, token in reader.block(words[-1]):
             if directive.name not in PLUGINS:
                 raise reader.error(token, f"Unknown directive '{directive.name}'")
-            plugins[directive.name] = directive
+            directives.append(directive)
+        plugins, forwards = {one.name: one for one in directives}, [one for one in directives if one.name == "forward"]
         zones = tuple(zone_of(key.removeprefix("dns://").rpartition(":")[0] if ":" in key else key) for key in keys)
-        blocks.append(ServerBlock(zones, ports.pop() if ports else 53, plugins))
+        blocks.append(ServerBlock(zones, ports.pop() if ports else 53, plugins, tuple(forwards)))
     return blocks
 
 
 def zone_of(name: str) -> str:
     """A name in lower case with a dot at its end."""
     return f"{name.lower().rstrip('.')}."
+
+
+def covers(zone: str, name: str) -> bool:
+    """Whether a name belongs to a zone."""
+    return zone == "." or name == zone or name.endswith(f".{zone}")
 
 
 class _Reader:
@@ -100,5 +137,5 @@ class _Reader:
             opens = words[-1].text == "{"
             name, *arguments = [word.text for word in (words[:-1] if opens else words)]
             options = tuple(one for one, _ in self.block(words[-1])) if opens else ()
-            yield Directive(name, tuple(arguments), options), words[0]
+            yield Directive(name, tuple(arguments), options, f"{self._path}:{words[0].line}"), words[0]
         raise self.error(begin, "Unexpected EOF, expecting '}'")

@@ -46,6 +46,29 @@ class DnsMetrics:
         self._lookups = metrics.counter("coredns_cache_requests_total", "The count of cache requests.", *cache)
         self._hits = metrics.counter("coredns_cache_hits_total", "The count of cache hits.", *cache, "type")
         self._misses = metrics.counter("coredns_cache_misses_total", "The count of cache misses.", *cache)
+        self.all_down = metrics.counter(
+            "coredns_forward_healthcheck_broken_total",
+            "Counter of the number of complete failures of the healthchecks.",
+        )
+        self.rejects = metrics.counter(
+            "coredns_forward_max_concurrent_rejects_total",
+            "Counter of the number of queries rejected because the concurrent queries were at maximum.",
+        )
+        self._forwarded = metrics.histogram(
+            "coredns_proxy_request_duration_seconds", "Histogram of the time each request took.",
+            "proxy_name", "to", "rcode", bounds=_DURATIONS_S,
+        )  # fmt: skip
+        self._failures = metrics.counter(
+            "coredns_proxy_healthcheck_failures_total", "Counter of the number of failed healthchecks.",
+            "proxy_name", "to",
+        )  # fmt: skip
+
+    def count_forwarded(self, server: str, code: str, took_ns: int) -> None:
+        self._forwarded.observe(took_ns, "forward", f"{server}:{DNS_PORT}", code)
+
+    def count_failure(self, server: str) -> None:
+        """Another name server has not answered."""
+        self._failures.add("forward", f"{server}:{DNS_PORT}")
 
     def count_answer(self, zone: str, kind: str, code: str, took_ns: int) -> None:
         self._requests.add(_SERVER, zone, "", "udp", "1", kind)

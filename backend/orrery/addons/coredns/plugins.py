@@ -3,73 +3,91 @@
 from __future__ import annotations
 
 from collections.abc import Awaitable, Callable
-from typing import NamedTuple
+from dataclasses import replace
 
-from orrery.addons.coredns.corefile import CorefileError, Directive, ServerBlock, zone_of
+from orrery.addons.coredns.corefile import CorefileError, Directive, ServerBlock, covers, zone_of
+from orrery.addons.coredns.forward import Forwarder, PluginFailure, Question
 from orrery.addons.coredns.metrics import DnsMetrics
 from orrery.addons.coredns.services import ServiceRecords
 from orrery.client import ApiClient, Informer
-from orrery.kernel import MILLISECOND, SECOND, Process, sleep
-from orrery.machinery.resources import ENDPOINTSLICES, NAMESPACES, SERVICES
-from orrery.node.traffic.datagram import of_machines
-from orrery.node.traffic.dns import NOERROR, NXDOMAIN, REFUSED, SERVFAIL, DnsAnswer, DnsQuery, DnsRecord
+from orrery.kernel import SECOND, Process
+from orrery.machinery.resource import Resource
+from orrery.machinery.resources import ENDPOINTSLICES, NAMESPACES, PODS, SERVICES
+from orrery.node.traffic.dns import NOERROR, NXDOMAIN, SERVFAIL, DnsAnswer, DnsRecord
 
 CACHE_S, MAX_CACHE = 3600, 9984  # the longest time and the most answers that `cache` keeps by default
-UPSTREAM_NS = 10 * MILLISECOND  # until the name servers outside answer
+MAX_TTL_S = 3600
 _MAX_LINKS = 7  # CNAME records that are followed
-
-
-class Question(NamedTuple):
-    """A name with a dot at its end, and one type."""
-
-    name: str
-    kind: str
-
+_POD_MODES = ("disabled", "verified", "insecure")
+_KUBERNETES_OPTIONS = (
+    "apiserver_burst", "apiserver_max_inflight", "apiserver_qps", "endpoint", "endpoint_pod_names", "fallthrough",
+    "ignore", "kubeconfig", "labels", "multicluster", "namespace_labels", "namespaces", "noendpoints", "pods",
+    "startup_timeout", "tls", "ttl",
+)  # fmt: skip
 
 Ask = Callable[[Question], Awaitable[DnsAnswer]]
-AskServer = Callable[[str, Question], Awaitable[DnsAnswer | None]]
-"""Asks another name server by its IP address; None: it does not answer."""
+"""Raises PluginFailure."""
 
 
 class ServiceCaches:
     """The objects that the plugin ``kubernetes`` has cached, shared by all server blocks."""
 
     def __init__(self, api: ApiClient, by_service: Callable[[dict[str, object]], list[str]]) -> None:
-        self.services = Informer(api, SERVICES, quiet=True)
-        self.slices = Informer(api, ENDPOINTSLICES, indexes={"service": by_service}, quiet=True)
-        self.namespaces = Informer(api, NAMESPACES, quiet=True)
+        self._api = api
+        self._all: list[Informer] = []
+        self._pods: Informer | None = None
+        self.services = self._add(SERVICES)
+        self.slices = self._add(ENDPOINTSLICES)
+        self.slices.cache.add_index("service", by_service)
+        self.namespaces = self._add(NAMESPACES)
+
+    def _add(self, resource: Resource) -> Informer:
+        informer = Informer(self._api, resource, quiet=True)
+        informer.error_prefix = f"[ERROR] plugin/kubernetes: Failed to watch: failed to list *v1.{resource.kind}"
+        self._all.append(informer)
+        return informer
+
+    def pods(self) -> Informer:
+        """Pods are only watched if a configuration needs them."""
+        if self._pods is None:
+            self._pods = self._add(PODS)
+        return self._pods
 
     def start(self) -> None:
-        for informer in (self.services, self.slices, self.namespaces):
+        for informer in self._all:
             informer.start()
 
     @property
     def have_synced(self) -> bool:
-        return self.services.has_synced and self.slices.has_synced and self.namespaces.has_synced
+        return all(informer.has_synced for informer in self._all)
 
 
 class PluginChain:
     """Answers questions for the zones of one server block."""
 
     def __init__(
-        self, process: Process, block: ServerBlock, caches: ServiceCaches, ask_server: AskServer, metrics: DnsMetrics
+        self, process: Process, block: ServerBlock, caches: ServiceCaches, forwarders: list[Forwarder],
+        metrics: DnsMetrics,
     ) -> None:
         self.block = block
+        self.forwarders = forwarders
         self._metrics = metrics
         self._process = process
         self._caches = caches
-        self._ask_server = ask_server
         self._cached: dict[Question, tuple[int, DnsAnswer]] = {}
         self._asks = self._built()
 
     async def answer(self, question: Question) -> DnsAnswer:
-        """The answer, with the addresses to which a CNAME record leads."""
+        """The answer, with the addresses to which a CNAME record leads. Raises PluginFailure."""
         found = await self._asks(question)
         records, last = list(found.records), found
         for _ in range(_MAX_LINKS):
             if question.kind not in ("A", "AAAA") or not last.records or last.records[-1].type != "CNAME":
                 break
-            last = await self._asks(Question(last.records[-1].data, question.kind))
+            try:
+                last = await self._asks(Question(last.records[-1].data, question.kind))
+            except PluginFailure:
+                break
             records += last.records
         if "loadbalance" in self.block.plugins:
             records = self._shuffled(records)
@@ -85,7 +103,12 @@ class PluginChain:
         return [*links, *others]
 
     def _built(self) -> Ask:
-        asks: Ask = _refuse
+        last = next((name for name in reversed(_ORDER) if name in self.block.plugins), "errors")
+
+        async def nobody(question: Question) -> DnsAnswer:
+            raise PluginFailure(f"plugin/{last}: no next plugin found")
+
+        asks: Ask = nobody
         for name, make in reversed(_ORDER.items()):
             directive = self.block.plugins.get(name)
             if directive is not None:
@@ -96,6 +119,8 @@ class PluginChain:
 
     def _cache(self, directive: Directive, then: Ask) -> Ask:
         most_s = int(directive.arguments[0]) if directive.arguments and directive.arguments[0].isdecimal() else CACHE_S
+        if not most_s:
+            raise directive.error("cache TTL can not be zero or negative: 0")
         zones = [zone_of(word) for word in directive.arguments if not word.isdecimal()] or self.block.zones
         disabled = {
             (option.arguments[0], zone_of(zone)) for option in directive.options if option.name == "disable"
@@ -107,7 +132,8 @@ class PluginChain:
             until_ns, known = self._cached.get(question, (0, None))
             if known is not None and until_ns > now_ns:
                 self._metrics.count_lookup(",".join(zones), "success" if known.records else "denial")
-                return known
+                left_s = -((now_ns - until_ns) // SECOND)
+                return replace(known, records=tuple(one._replace(ttl=left_s) for one in known.records))
             self._metrics.count_lookup(",".join(zones), "")
             answer = await then(question)
             which = "success" if answer.code == NOERROR and answer.records else "denial"
@@ -149,22 +175,26 @@ class PluginChain:
             if question.name in known:
                 records = (DnsRecord(question.name, "A", known[question.name], 3600),) if question.kind == "A" else ()
                 return DnsAnswer(NOERROR, records, own=True)
-            return await then(question) if falls_through else DnsAnswer(NXDOMAIN, own=True)
+            return await then(question) if falls_through else DnsAnswer(SERVFAIL)
 
         return ask
 
     def _kubernetes(self, directive: Directive, then: Ask) -> Ask:
         zones = [zone_of(word) for word in directive.arguments] or [*self.block.zones]
-        pods, ttl = directive.option("pods"), directive.option("ttl")
+        directive.check_options(_KUBERNETES_OPTIONS)
+        pods, ttl = directive.value("pods") or "disabled", directive.number("ttl")
+        if pods not in _POD_MODES:
+            raise directive.error(f"wrong value for pods: {pods},  must be one of: {', '.join(_POD_MODES)}")
+        if ttl is not None and ttl > MAX_TTL_S:
+            raise directive.error(f"ttl must be in range [0, {MAX_TTL_S}]: {ttl}", directive.option("ttl"))
         through = directive.option("fallthrough")
         falls = [zone_of(zone) for zone in through.arguments or (".",)] if through is not None else []
-        primary = next(zone for zone in zones if not zone.endswith("arpa."))
+        primary = next((zone for zone in zones if not zone.endswith("arpa.")), "cluster.local.")
         caches = self._caches
         records = ServiceRecords(
-            primary, caches.services, caches.slices, caches.namespaces,
-            pods=pods.arguments[0] if pods is not None else "disabled",
-            ttl=int(ttl.arguments[0]) if ttl is not None else 5,
+            primary, caches.services, caches.slices, caches.namespaces, pods=pods, ttl=5 if ttl is None else ttl,
             pod_names=directive.option("endpoint_pod_names") is not None,
+            known_pods=caches.pods() if pods == "verified" else None,
         )  # fmt: skip
 
         async def ask(question: Question) -> DnsAnswer:
@@ -172,7 +202,7 @@ class PluginChain:
             if zone is None:
                 return await then(question)
             if not caches.have_synced:
-                return DnsAnswer(SERVFAIL)
+                return DnsAnswer(SERVFAIL, own=True, zone=records.soa())
             answer = records.answer(question.name, question.kind) if zone == primary else records.reverse(question.name)
             if answer is None or answer.code == NXDOMAIN:
                 if any(covers(fall, question.name) for fall in falls):
@@ -183,35 +213,11 @@ class PluginChain:
         return ask
 
     def _forward(self, directive: Directive, then: Ask) -> Ask:
-        """To the name servers of the node, which know the machines; or to others by address."""
-        zone, *servers = directive.arguments
-        zone = zone_of(zone) if zone != "." else "."
-
         async def ask(question: Question) -> DnsAnswer:
-            if not covers(zone, question.name):
-                return await then(question)
-            for server in servers:
-                if server.startswith("/"):
-                    return await self._outside(question)
-                answer = await self._ask_server(server.removeprefix("dns://").partition(":")[0], question)
-                if answer is not None:
-                    return answer
-            return DnsAnswer(SERVFAIL)
+            forwarder = next((one for one in self.forwarders if one.takes(question.name)), None)
+            return await (then(question) if forwarder is None else forwarder.ask(question))
 
         return ask
-
-    async def _outside(self, question: Question) -> DnsAnswer:
-        await sleep(UPSTREAM_NS)
-        return of_machines(self._process, DnsQuery(question.name, (question.kind,)))
-
-
-async def _refuse(question: Question) -> DnsAnswer:
-    return DnsAnswer(REFUSED)
-
-
-def covers(zone: str, name: str) -> bool:
-    """Whether a name belongs to a zone."""
-    return zone == "." or name == zone or name.endswith(f".{zone}")
 
 
 _ORDER: dict[str, Callable[[PluginChain, Directive, Ask], Ask]] = {

@@ -4,18 +4,21 @@ from __future__ import annotations
 
 import hashlib
 
-from orrery.addons.coredns.corefile import CorefileError, ServerBlock, parse
+from orrery.addons.coredns.corefile import CorefileError, ServerBlock, covers, parse
+from orrery.addons.coredns.forward import AskServer, Forwarder, PluginFailure, Question
 from orrery.addons.coredns.metrics import GO_VERSION, MISSING, VERSION, DnsMetrics
-from orrery.addons.coredns.plugins import AskServer, PluginChain, Question, ServiceCaches, covers
+from orrery.addons.coredns.plugins import PluginChain, ServiceCaches
 from orrery.addons.coredns.services import service_of
 from orrery.addons.events import NameAnswered
 from orrery.client import ApiClient
 from orrery.kernel import MILLISECOND, NO_CAUSE, SECOND, Fatal, Process, sleep
 from orrery.node.programs import Handler, Launch
-from orrery.node.traffic.dns import DNS_PORT, REFUSED, DnsAnswer, DnsQuery, DnsRecord
+from orrery.node.traffic.dns import DNS_PORT, MACHINE_SERVER, REFUSED, SERVFAIL, DnsAnswer, DnsQuery, DnsRecord
 from orrery.node.traffic.pages import HttpPage, Request
 
 RELOAD_NS = 30 * SECOND
+STARTUP_NS = 5 * SECOND  # until it warns that it has not heard from the API
+_CODES = {SERVFAIL: 2, REFUSED: 5}
 _ADDRESSES = {"health": ":8080", "ready": ":8181", "prometheus": "localhost:9153"}  # unless the plugin is given one
 _USUAL = ".:53 {\n    whoami\n    log\n}\n"  # without a Corefile
 _TOOK_NS = MILLISECOND // 5
@@ -35,6 +38,9 @@ class CoreDns:
         self._metrics = DnsMetrics(process)
         self._answered = 0
         self._ports: list[int] = []  # for HTTP
+        self._probes: dict[str, int] = {}  # the names that the plugin loop has asked for, and how often each arrived
+        self._looped = process.event()
+        self._last_words = ""
 
     async def run(self) -> None:
         self._text = self._read()
@@ -44,14 +50,24 @@ class CoreDns:
             raise Fatal(str(error)) from None
         if self._has("kubernetes"):
             self._caches.start()
+            self._process.call_later(STARTUP_NS, self._warn_if_unsynced)
         self._launch.receive(DNS_PORT, self.answer)
         self._listen()
         self._greet()
+        self._look_for_loops()
+        self._process.spawn(self._follow_file(), name="reload")
+        await self._looped.wait()
+        raise Fatal(self._last_words)
+
+    def _warn_if_unsynced(self) -> None:
+        if not self._caches.have_synced:
+            self._process.log("[WARNING] plugin/kubernetes: starting server with unsynced Kubernetes API", "warning")
+
+    async def _follow_file(self) -> None:
         while self._has("reload"):
             await sleep(RELOAD_NS + self._process.random.below(RELOAD_NS // 2))
             self._process.kernel.cause = NO_CAUSE
             self._reload()
-        await self._process.event().wait()
 
     def _read(self) -> str:
         text = self._launch.read(self._path)
@@ -62,7 +78,11 @@ class CoreDns:
     def _start(self, text: str) -> list[PluginChain]:
         """The server blocks of a configuration, the most specific zones first."""
         blocks: list[ServerBlock] = parse(text, self._path)
-        chains = [PluginChain(self._process, block, self._caches, self._ask_server, self._metrics) for block in blocks]
+        chains = [
+            PluginChain(self._process, block, self._caches, [
+                Forwarder(self._process, self._launch, one, self._ask_server, self._metrics) for one in block.forwards
+            ], self._metrics) for block in blocks
+        ]  # fmt: skip
         return sorted(chains, key=lambda chain: -max(len(zone) for zone in chain.block.zones))
 
     def _has(self, plugin: str) -> bool:
@@ -109,7 +129,34 @@ class CoreDns:
             self._caches.start()
         self._listen()
         self._greet()
+        self._look_for_loops()
         self._process.log("[INFO] Reloading complete")
+
+    # -- the plugin loop
+
+    def _look_for_loops(self) -> None:
+        """Asks itself for a random name. The name server outside the cluster never passes a question back."""
+        self._probes.clear()
+        for chain in self._chains:
+            servers = {server for forwarder in chain.forwarders for server in forwarder.servers}
+            if "loop" in chain.block.plugins and chain.block.zones and servers - {MACHINE_SERVER}:
+                first, second = (self._process.random.below(1 << 31) for _ in range(2))
+                name = f"{first}.{second}.{chain.block.zones[0].lstrip('.')}"
+                self._probes[name] = 0
+                self._process.spawn(self._probe(name), name="loop")
+
+    async def _probe(self, name: str) -> None:
+        await self.answer(DnsQuery(name, ("HINFO",)), "127.0.0.1:0")
+
+    def _count_probe(self, name: str, source: str) -> None:
+        self._probes[name] += 1
+        if self._probes[name] > 2:
+            zone = name.split(".", 2)[2] or "."
+            self._last_words = (
+                f'[FATAL] plugin/loop: Loop ({source} -> :{DNS_PORT}) detected for zone "{zone}", '
+                f'see https://coredns.io/plugins/loop#troubleshooting. Query: "HINFO {name}"'
+            )
+            self._looped.set()
 
     # -- queries
 
@@ -128,11 +175,13 @@ class CoreDns:
         chain = next((one for one in self._chains if any(covers(zone, name) for zone in one.block.zones)), None)
         if chain is None:
             return DnsAnswer(REFUSED)
+        if name in self._probes:
+            self._count_probe(name, source)
         await sleep(_TOOK_NS)
         answers = []
         for kind in query.types:
             begin_ns = self._process.now_ns
-            answer = await chain.answer(Question(name, kind))
+            answer = await self._answer_one(chain, Question(name, kind))
             answers.append(answer)
             zone = next(zone for zone in chain.block.zones if covers(zone, name))
             took_ns = self._process.now_ns - begin_ns + _TOOK_NS
@@ -140,16 +189,27 @@ class CoreDns:
             if "prometheus" in chain.block.plugins:
                 self._metrics.count_answer(zone, kind, answer.code, took_ns)
             if "log" in chain.block.plugins:
-                flags = "qr,aa,rd" if answer.own else "qr,rd,ra"
-                question = f'"{kind} IN {query.name} udp {len(name) + 16} false 512"'
+                flags = ",".join(answer.flags)
+                question = f'"{kind} IN {query.name} udp {len(name) + 17} false 512"'
                 self._process.log(
                     f"[INFO] {source} - {self._answered} {question} {answer.code} {flags} "
                     f"{size(query.name, answer)} {took_ns / SECOND:.9f}s"
                 )
+            if answer.code in _CODES:
+                break  # the other questions would fail at the same time
         first = answers[0]
         records: dict[DnsRecord, None] = dict.fromkeys(record for one in answers for record in one.records)
         extra = tuple(record for one in answers for record in one.extra)
         return DnsAnswer(first.code, tuple(records), first.own, None if records else first.zone, extra)
+
+    async def _answer_one(self, chain: PluginChain, question: Question) -> DnsAnswer:
+        try:
+            return await chain.answer(question)
+        except PluginFailure as failure:
+            if "errors" in chain.block.plugins:
+                asked = f"{_CODES[failure.code]} {question.name} {question.kind}"
+                self._process.log(f"[ERROR] plugin/errors: {asked}: {failure}", "error")
+            return DnsAnswer(failure.code)
 
     # -- health
 

@@ -33,12 +33,13 @@ class ServiceRecords:
 
     def __init__(
         self, zone: str, services: Informer, slices: Informer, namespaces: Informer, *, pods: str = "disabled",
-        ttl: int = 5, pod_names: bool = False,
+        ttl: int = 5, pod_names: bool = False, known_pods: Informer | None = None,
     ) -> None:
         self.zone = zone
         self.ttl = ttl
         self._pods = pods
         self._pod_names = pod_names
+        self._known_pods = known_pods
         self._services = services.cache
         self._slices = slices.cache
         self._namespaces = namespaces.cache
@@ -109,7 +110,10 @@ class ServiceRecords:
     def _pod(self, name: str, kind: str, rest: list[str], namespace: str) -> DnsAnswer:
         """``10-244-1-5.default.pod.cluster.local``: in the mode "insecure" nobody checks whether the Pod exists."""
         ip = rest[0].replace("-", ".")
-        if self._pods != "insecure" or len(rest) != 1 or not _is_address(ip):
+        if self._pods == "disabled" or len(rest) != 1 or not _is_address(ip):
+            return self._nothing(NXDOMAIN)
+        known = self._known_pods
+        if known is not None and all(dig(pod, "status", "podIP") != ip for pod in known.cache.list(namespace)):
             return self._nothing(NXDOMAIN)
         return self._found(name, kind, self._addresses(name, [ip]))
 

@@ -4,7 +4,8 @@ network     Pod addresses and routes
 connection  one connection to a Pod, through the rules of the nodes on its way
 pages       HTTP answers of well-known images; ``admission``: of admission webhooks; ``wordpress``, ``httpbin``,
             ``guestbook``; ``errands``: what a server asks others for an answer
-names       the resolver; ``datagram``: one query, ``dns``: queries and answers, ``lookups``: nslookup, dig, getent
+names       the resolver; ``datagram``: one query, ``dns``: queries and answers
+lookups     nslookup, host, getent; ``dig``: dig
 fetch       one HTTP request
 curl, wget, ping  the commands; ``load``: hey, fortio and ab; ``outcomes``: how their requests end
 http_text   HTTP as text, for port forwarding; ``proxying``: requests through the API server

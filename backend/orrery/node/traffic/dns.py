@@ -42,6 +42,13 @@ class DnsAnswer:
     zone: DnsRecord | None = None
     extra: tuple[DnsRecord, ...] = ()
 
+    @property
+    def flags(self) -> tuple[str, ...]:
+        """The bits of its header. "ra": the server has asked others."""
+        if self.own:
+            return ("qr", "aa", "rd")
+        return ("qr", "rd") if self.code in (SERVFAIL, REFUSED) else ("qr", "rd", "ra")
+
     def of(self, kind: str) -> list[str]:
         """The data of all records of a type."""
         return [record.data for record in self.records if record.type == kind]

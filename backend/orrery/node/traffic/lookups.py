@@ -1,4 +1,4 @@
-"""Programs that ask name servers: nslookup, dig, host, getent.
+"""Programs that ask name servers: nslookup, host, getent, and the list of all.
 
 nslookup differs by image. That of busybox 1.28 and older uses the C library; newer ones ask by themselves, and use the
 search list only for names without a dot; all others are BIND's.
@@ -8,36 +8,26 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable
-from datetime import UTC, datetime
-from ipaddress import AddressValueError, IPv4Address
+from dataclasses import replace
 
-from orrery.kernel import MILLISECOND, SECOND
 from orrery.node.images import parse_reference
 from orrery.node.programs import Command, Execution
-from orrery.node.traffic.dns import DNS_PORT, NOERROR, DnsAnswer, DnsRecord
-from orrery.node.traffic.names import ADDRESSES, Resolver, Unresolved, address_of
+from orrery.node.traffic.dig import TYPES, bind_resolver, dig, first_existing, is_address, no_server, reverse_name
+from orrery.node.traffic.dns import DNS_PORT, NOERROR, NXDOMAIN, REFUSED, SERVFAIL, DnsAnswer
+from orrery.node.traffic.names import ADDRESSES, CONNECTION_REFUSED, Resolver, Unresolved, address_of
 from orrery.node.traffic.network import PodNetwork
 
-TYPES = ("A", "AAAA", "CNAME", "MX", "NS", "PTR", "SOA", "SRV", "TXT", "ANY")
 _NO_SERVER = ";; connection timed out; no servers could be reached\n\n"
 _WORDS = {
     "CNAME": "canonical name =", "NS": "nameserver =", "PTR": "name =", "SRV": "service =", "TXT": "text =",
 }  # fmt: skip
+_HOST_WORDS = {
+    "A": "has address", "CNAME": "is an alias for", "NS": "name server", "PTR": "domain name pointer",
+    "TXT": "descriptive text",
+}  # fmt: skip
+_NUMBERS = {SERVFAIL: 2, NXDOMAIN: 3, REFUSED: 5}
 _TYPE_OPTION = re.compile(r"-(?:type|ty|querytype|query|q)=(\w+)")
 _OLD_BUSYBOX = re.compile(r"1\.(?:\d|1\d|2[0-8])(?:\D.*)?")
-
-
-def reverse_name(ip: str) -> str:
-    """``10.96.0.1`` is ``1.0.96.10.in-addr.arpa.``"""
-    return f"{'.'.join(reversed(ip.split('.')))}.in-addr.arpa."
-
-
-def _is_address(text: str) -> bool:
-    try:
-        IPv4Address(text)
-    except AddressValueError:
-        return False
-    return True
 
 
 def _bare(name: str) -> str:
@@ -71,27 +61,28 @@ class _NsLookup:
         self._network = network
         self._execution = execution
         self._resolver = Resolver(network, execution)
-        self._name = reverse_name(name) if _is_address(name) else name
-        self._types = (kind,) if kind else ("PTR",) if _is_address(name) else ADDRESSES
+        self._name = reverse_name(name) if is_address(name) else name
+        self._types = (kind,) if kind else ("PTR",) if is_address(name) else ADDRESSES
         self._server = server
 
     async def run(self) -> int:
         image = parse_reference(self._execution.image) if self._execution.image else None
         is_busybox = image is not None and image.repository.rpartition("/")[2] in ("busybox", "alpine")
-        if self._server and not _is_address(self._server):
+        if self._server and not is_address(self._server):
             self._server = await address_of(self._network, self._execution, self._server)
         if image is not None and is_busybox and _OLD_BUSYBOX.fullmatch(image.tag):
             return await self._old_busybox()
         return await (self._busybox() if is_busybox else self._bind())
 
     async def _bind(self) -> int:
-        """Tries the search list until a name exists."""
-        config, out = self._resolver.config, self._execution.stdout
-        answer, server, name = DnsAnswer(), "", self._name
-        for name in config.candidates(self._name):
-            answer, server = await self._resolver.query(name, self._types, server=self._server)
-            if answer.code == NOERROR:
-                break
+        out, resolver = self._execution.stdout, bind_resolver(self._network, self._execution)
+        try:
+            name, answer, server = await first_existing(resolver, self._name, self._types, self._server)
+        except Unresolved:
+            out(f"{no_server(self._execution)}\n")
+            return 1
+        if answer.code == SERVFAIL:
+            out(f";; Got SERVFAIL reply from {server}\n")
         out(f"Server:\t\t{server}\nAddress:\t{server}#{DNS_PORT}\n\n")
         if answer.code != NOERROR:
             out(f"** server can't find {_bare(name)}: {answer.code}\n\n")
@@ -107,6 +98,8 @@ class _NsLookup:
         names, out, code = [f"{_bare(self._name)}."], self._execution.stdout, 0
         if "." not in _bare(self._name) and self._resolver.config.search:
             names = [f"{self._name}.{domain.rstrip('.')}." for domain in self._resolver.config.search]
+        self._resolver.config = replace(self._resolver.config, timeout_s=5, attempts=1)
+        self._resolver.on_error = self._complain
         for place, (kind, name) in enumerate((kind, name) for kind in self._types for name in names):
             answer, server = await self._resolver.query(name, (kind,), server=self._server)
             if not place:
@@ -114,8 +107,14 @@ class _NsLookup:
             if answer.code != NOERROR:
                 out(f"** server can't find {_bare(name)}: {answer.code}\n")
                 code = 1
+            elif not answer.own:
+                out("Non-authoritative answer:\n")
             out(f"{_listed(answer, dots=False)}\n")
         return code
+
+    def _complain(self, server: str, reason: str) -> None:
+        if reason == CONNECTION_REFUSED:
+            self._execution.stderr(f"nslookup: write to '{server}': Connection refused\n")
 
     async def _old_busybox(self) -> int:
         out, server = self._execution.stdout, self._server or next(iter(self._resolver.config.servers), "")
@@ -131,7 +130,10 @@ class _NsLookup:
 
     async def _known_as(self, ip: str) -> str:
         """The name of an address, after a space."""
-        answer, _ = await self._resolver.query(reverse_name(ip), ("PTR",), server=self._server)
+        try:
+            answer, _ = await self._resolver.query(reverse_name(ip), ("PTR",), server=self._server)
+        except Unresolved:
+            return ""
         names = answer.of("PTR")
         return f" {_bare(names[0])}" if names else ""
 
@@ -147,111 +149,39 @@ def _listed(answer: DnsAnswer, *, dots: bool) -> str:
     return "".join(lines)
 
 
-# -- dig
-
-
-def dig(network: PodNetwork) -> Command:
-    """The command with ``@SERVER``, ``-x``, ``-t``, ``-b ADDRESS#PORT``, ``+short``, ``+search`` and
-    ``+noall +answer``."""
-
-    async def run(execution: Execution) -> int:
-        words, flags, server, kind, name = list(execution.arguments), set[str](), "", "A", "."
-        client_port = 0
-        while words:
-            word = words.pop(0)
-            if word.startswith("@"):
-                server = word[1:]
-            elif word.startswith("+"):
-                flags.add(word[1:])
-            elif word == "-x" and words and _is_address(words[0]):
-                name, kind = reverse_name(words.pop(0)), "PTR"
-            elif word == "-b" and words:
-                port = words.pop(0).partition("#")[2] or "0"
-                if not port.isdecimal() or len(port) > 5 or int(port) > 65535:
-                    execution.stderr(f"dig: invalid port number '{port}'\n")
-                    return 1
-                client_port = int(port)
-            elif word == "-t" and words:
-                kind = words.pop(0).upper()
-            elif word.upper() in TYPES:
-                kind = word.upper()
-            elif not word.startswith("-") and word != "IN":
-                name = word
-        return await _dig(network, execution, name, kind, server, flags, client_port)
-
-    return run
-
-
-async def _dig(
-    network: PodNetwork, execution: Execution, name: str, kind: str, server: str, flags: set[str], client_port: int
-) -> int:
-    resolver, begin_ns = Resolver(network, execution, client_port), execution.process.now_ns
-    brief = "short" in flags or "noall" in flags
-    if not brief:
-        execution.stdout(f"\n; <<>> DiG 9.18.41 <<>> {' '.join(execution.arguments)}\n;; global options: +cmd\n")
-    try:
-        if server and not _is_address(server):
-            server = await address_of(network, execution, server)
-        names = [*resolver.config.candidates(name)] if "search" in flags else [f"{_bare(name)}."]
-        for name in names:
-            answer, by = await resolver.query(name, (kind,), server=server)
-            if answer.code == NOERROR:
-                break
-    except Unresolved:
-        execution.stdout(_NO_SERVER.rstrip("\n") + "\n")
-        return 9
-    if "short" in flags:
-        execution.stdout("".join(f"{record.data}\n" for record in answer.records))
-    elif "noall" in flags:
-        execution.stdout(_section(answer.records) if "answer" in flags else "")
-    else:
-        took_ms = (execution.process.now_ns - begin_ns) // MILLISECOND
-        execution.stdout(_report(execution, name, kind, answer, by, took_ms))
-    return 0
-
-
-def _section(records: tuple[DnsRecord, ...]) -> str:
-    return "".join(f"{one.name}\t{one.ttl}\tIN\t{one.type}\t{one.data}\n" for one in records)
-
-
-def _report(execution: Execution, name: str, kind: str, answer: DnsAnswer, server: str, took_ms: int) -> str:
-    authority = (answer.zone,) if answer.zone is not None else ()
-    flags = "qr aa rd" if answer.own else "qr rd ra"
-    number = execution.process.random.below(1 << 16)
-    when = datetime.fromtimestamp(execution.process.wall_ns() // SECOND, UTC)
-    counts = f"ANSWER: {len(answer.records)}, AUTHORITY: {len(authority)}, ADDITIONAL: {len(answer.extra) + 1}"
-    parts = [
-        ";; Got answer:\n"
-        f";; ->>HEADER<<- opcode: QUERY, status: {answer.code}, id: {number}\n;; flags: {flags}; QUERY: 1, {counts}\n",
-        f";; OPT PSEUDOSECTION:\n; EDNS: version: 0, flags:; udp: 1232\n;; QUESTION SECTION:\n;{name}\t\tIN\t{kind}\n",
-    ]
-    titles = (("ANSWER", answer.records), ("AUTHORITY", authority), ("ADDITIONAL", answer.extra))
-    parts += [f";; {title} SECTION:\n{_section(records)}" for title, records in titles if records]
-    size = 40 + len(name) + sum(len(one.name) + 10 + len(one.data) for one in (*answer.records, *authority))
-    parts.append(
-        f";; Query time: {took_ms} msec\n;; SERVER: {server}#{DNS_PORT}({server}) (UDP)\n"
-        f";; WHEN: {when:%a %b %d %H:%M:%S} UTC {when.year}\n;; MSG SIZE  rcvd: {size}\n"
-    )
-    return "\n".join(parts) + "\n"
-
-
 # -- host, getent
 
 
 def host(network: PodNetwork) -> Command:
-    """BIND's ``host NAME``."""
+    """BIND's ``host [-t TYPE] NAME [SERVER]``."""
 
     async def run(execution: Execution) -> int:
-        names = [word for word in execution.arguments if not word.startswith("-")]
-        if not names:
+        words, kind, out = list(execution.arguments), "", execution.stdout
+        if "-t" in words[:-1]:
+            kind = words.pop(words.index("-t") + 1).upper()
+        names = [word for word in words if not word.startswith("-")]
+        if not names or kind not in ("", *TYPES):
             execution.stderr("Usage: host [-t type] name [server]\n")
             return 1
+        name, server = (*names, "")[:2]
+        if is_address(name):
+            name, kind = reverse_name(name), "PTR"
+        resolver = bind_resolver(network, execution, tries=2)
         try:
-            full, answer = await Resolver(network, execution).search(names[0])
-        except Unresolved as error:
-            execution.stdout(f"Host {names[0]} not found: 3(NXDOMAIN)\n" if error.answered else _NO_SERVER[:-1])
+            ip = server and await address_of(network, execution, server)
+            full, answer, _ = await first_existing(resolver, name, (kind,) if kind else ADDRESSES, ip)
+        except Unresolved:
+            out(no_server(execution))
             return 1
-        execution.stdout("".join(f"{_bare(full)} has address {ip}\n" for ip in answer.of("A")))
+        if server:
+            out(f"Using domain server:\nName: {server}\nAddress: {ip}#{DNS_PORT}\nAliases: \n\n")
+        if answer.code != NOERROR:
+            out(f"Host {name} not found: {_NUMBERS[answer.code]}({answer.code})\n")
+            return 1
+        for record in answer.records:
+            out(f"{_bare(record.name)} {_HOST_WORDS.get(record.type, f'has {record.type} record')} {record.data}\n")
+        if kind and not answer.records:
+            out(f"{_bare(full)} has no {kind} record\n")
         return 0
 
     return run
@@ -268,7 +198,7 @@ def getent(network: PodNetwork) -> Command:
             return 1
         database, name = execution.arguments
         resolver = Resolver(network, execution)
-        known = name if _is_address(name) else resolver.in_hosts_file(name)
+        known = name if is_address(name) else resolver.in_hosts_file(name)
         full, ips = name, [known]
         if not known:
             try:

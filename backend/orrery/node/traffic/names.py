@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from ipaddress import AddressValueError, IPv4Address
 
@@ -15,6 +15,7 @@ from orrery.node.traffic.websites import address_of_site
 
 MAX_SERVERS = 3
 MAX_NDOTS, MAX_TIMEOUT_S, MAX_ATTEMPTS = 15, 30, 5
+CONNECTION_REFUSED = "connection refused"
 ADDRESSES = ("A", "AAAA")
 
 
@@ -70,12 +71,14 @@ def read_config(text: str) -> ResolverConfig:
 
 
 class Resolver:
-    """The resolver of one container, or of a machine."""
+    """The resolver of one container, or of a machine. ``on_error`` gets the server and the reason of each try that has
+    no answer."""
 
     def __init__(self, network: PodNetwork, execution: Execution, client_port: int = 0) -> None:
         self._network = network
         self._client_port = client_port
         self._execution = execution
+        self.on_error: Callable[[str, str], object] = lambda server, reason: None
         self.config = read_config(execution.read("/etc/resolv.conf") or "")
 
     async def query(self, name: str, types: tuple[str, ...], *, server: str = "") -> tuple[DnsAnswer, str]:
@@ -90,7 +93,10 @@ class Resolver:
                         self._client_port,
                     )
                 except ConnectionRefused:
+                    self.on_error(address, CONNECTION_REFUSED)
                     continue
+                if answer is None:
+                    self.on_error(address, "timed out")
                 if answer is not None and answer.code in (NOERROR, NXDOMAIN):
                     return answer, address
                 if answer is not None:
