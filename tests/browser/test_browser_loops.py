@@ -57,7 +57,7 @@ def _pod(stage: Stage, prefix: str) -> str:
 
 def _acts(stage: Stage, loop: str, action: str) -> None:
     """Waits until the open card shows the three steps of a loop, each with a text, and this action."""
-    steps = stage.part(f"loop-{loop}").locator(".act").first.locator(".step > span")
+    steps = stage.part(f"loop-{loop}").locator(".act", has_text=action).first.locator(".step > span")
     stage.wait(f"{loop}: {action}", lambda: action in "".join(steps.all_inner_texts()[2:]), 60)
     labels = steps.locator("b").all_inner_texts()
     assert len(labels) == 3
@@ -92,6 +92,6 @@ def test_the_loops_of_the_controller_manager_and_of_pods_show_their_steps(stage:
     assert stage.server.post("/api/fault", {"fault": "crash-host", "host": "worker-4"})[0] == 200
     _acts(stage, "node-lifecycle", "unreachable")
     stage.part("open-loop-node-lifecycle").click()
-    assert "0.1/s" in stage.text("zones") and "set its conditions to Unknown" in stage.text("loop-node-lifecycle")
+    assert "0.1 nodes/s" in stage.text("zones") and "set its conditions to Unknown" in stage.text("loop-node-lifecycle")
     stage.part("open-loop-cronjob").click()
     assert all(words in stage.text("loop-cronjob") for words in ("CronJob, Job", "schedule", "No difference"))

@@ -24,7 +24,7 @@
   <Facts>
     <dt>{t('inspect.state')}</dt>
     <dd data-testid="inspector-state" class:text-red={state !== 'running'}>
-      {t(`state.${state}`)}{#if state === 'running' && record.leader !== null}<span class="muted"> · </span>{raft ? t(`raft.${raft.role}`) : t(record.leader ? 'state.leader' : 'state.standby')}{/if}
+      {t(`state.${state}`)}{#if state === 'running' && record.leader !== null}<span class="muted">{' · '}</span>{raft ? t(`raft.${raft.role}`) : t(record.leader ? 'state.leader' : 'state.standby')}{/if}
     </dd>
     <dt>{t('inspect.since')}</dt>
     <dd>{secondsText(store.second * 1e9 - record.since_ns)}</dd>

@@ -5,6 +5,7 @@
  * first, then the newest message in focus. While nothing happens, it names the worst problem or says that the cluster is
  * idle.
  */
+import { settings } from '../state/settings.svelte';
 import { store } from '../state/store.svelte';
 import type { Mark, MessageView, MessageOutcome, Protocol } from '../wire';
 import { readingMs } from './reading';
@@ -38,6 +39,9 @@ class Narrator {
   private holds: ((ns: number) => boolean) | null = null;
   /** The message that the sentence describes. */
   private hop: MessageView | null = null;
+  /** Makes the current sentence again, when the language changes. */
+  private words = () => '';
+  private language = settings.language;
   private saidMs = 0;
   private news: Mark | null = null;
   private newsMs = 0;
@@ -66,6 +70,8 @@ class Narrator {
   }
 
   private look(ns: number): void {
+    if (this.language !== settings.language) this.current = { ...this.current, text: this.words() };
+    this.language = settings.language;
     const from = this.lookedNs < 0 || ns < this.lookedNs ? ns - JUST_NS : this.lookedNs;
     this.lookedNs = ns;
     this.hear(from, ns);
@@ -113,22 +119,24 @@ class Narrator {
 
   private sayMark(mark: Mark): void {
     this.news = null;
-    this.say({ text: markSentence(mark), tone: toneOf(mark), protocol: null }, (ns) => isStillTrue(mark, table, marksAfter(mark, ns)));
+    this.say(() => markSentence(mark), { tone: toneOf(mark), protocol: null }, (ns) => isStillTrue(mark, table, marksAfter(mark, ns)));
   }
 
   private sayHop(message: MessageView, ns: number): void {
     const outcome = outcomeAt(message, ns);
     const tone = outcome?.state === 'dropped' ? 'bad' : 'busy';
-    this.say({ text: hopSentence(message, outcome), tone, protocol: message.protocol }, (now) => outcomeAt(message, now) === outcome);
+    this.say(() => hopSentence(message, outcome), { tone, protocol: message.protocol }, (now) => outcomeAt(message, now) === outcome);
     this.hop = message;
   }
 
   private sayRest(ns: number): void {
     const rest = currentSituation(table, store.pace.paused, ns);
-    this.say({ text: situationSentence(rest), tone: rest.bad ? 'bad' : 'calm', protocol: null }, null);
+    this.say(() => situationSentence(rest), { tone: rest.bad ? 'bad' : 'calm', protocol: null }, null);
   }
 
-  private say(next: Sentence, holds: Narrator['holds']): void {
+  private say(words: () => string, look: Omit<Sentence, 'text'>, holds: Narrator['holds']): void {
+    const next = { ...look, text: words() };
+    this.words = words;
     this.holds = holds;
     this.hop = null;
     if (next.text === this.current.text && next.tone === this.current.tone) return;

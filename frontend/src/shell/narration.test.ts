@@ -123,3 +123,19 @@ it('reports faults before other events', () => {
 it('allows more time for Korean syllables than for Latin letters', () => {
   expect(readingMs('호스트 worker-1이 꺼져 있습니다.')).toBeGreaterThan(readingMs('worker-1 is down now, all'));
 });
+
+it('keeps the spelling of a Pod at the start of a sentence', () => {
+  tell(200, { messages: [message(1, 'worker-1/shop:curl', 'worker-1/web', 'traffic', 'GET /')] });
+  expect(narration()).toMatch(/^shop/);
+  tell(9000);
+  tell(200, { messages: [message(2, 'outside/load-balancer', 'cp-1/kube-apiserver', 'api', 'GET pods')] });
+  expect(narration()).toMatch(/^The load balancer/);
+});
+
+it('changes the language of the current sentence at once', () => {
+  tell(200, { messages: [message(1, 'outside/load-balancer', 'cp-1/kube-apiserver', 'api', 'GET pods')] });
+  expect(narration()).toContain('load balancer');
+  settings.language = 'ko';
+  pass(100);
+  expect(narration()).toContain('로드 밸런서');
+});

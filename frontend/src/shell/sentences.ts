@@ -56,7 +56,12 @@ function objectName({ object, resource }: Hop): string {
   return t(name ? 'hop.kind.one' : 'hop.kind.all', { kind: store.run?.kinds?.[resource] ?? resource, name });
 }
 
-const capital = (text: string) => (settings.language === 'en' && !/^(etcd|kube|containerd|crio|dockerd|csi)/.test(text) ? text.charAt(0).toUpperCase() + text.slice(1) : text);
+/** Words for a sender start a sentence with a capital: "The load balancer". Names of Pods and programs keep their spelling. */
+function capital(text: string, sender: string): string {
+  const name = role(sender) || (sender.endsWith('/shell') ? 'shell' : sender);
+  const isWord = name === 'kube-apiserver' || ['shell', 'outside'].includes(name) || tryText(`name.${name}`, name) !== name;
+  return settings.language === 'en' && isWord && text.startsWith(endName(sender)) ? text.charAt(0).toUpperCase() + text.slice(1) : text;
+}
 
 /** `outcome`: why the message was lost or delayed; null if it was not. */
 export function hopSentence(message: MessageView, outcome: MessageOutcome | null = null): string {
@@ -75,6 +80,7 @@ export function hopSentence(message: MessageView, outcome: MessageOutcome | null
       object: objectName(found),
       answer: found.answer ? t(found.answer) : '',
     }),
+    message.source,
   );
 }
 

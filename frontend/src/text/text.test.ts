@@ -73,13 +73,23 @@ function literals(node: unknown, found: string[]): void {
   for (const [key, child] of Object.entries(node)) if (key !== 'css' && key !== 'instance' && key !== 'module') literals(child, found);
 }
 
+/** Svelte removes spaces at the start and end of an element or block, so the words around them run together. */
+function lostSpaces(node: unknown): string[] {
+  if (node === null || typeof node !== 'object') return [];
+  const { type, nodes = [] } = node as { type?: string; nodes?: Node[] };
+  const textOf = (edge?: Node) => (edge?.type === 'Text' ? edge.data! : '');
+  const edges = type === 'Fragment' ? [/^ +(?![\n ]).*/.exec(textOf(nodes[0])), /^.* $/.exec(textOf(nodes.at(-1)))] : [];
+  return [...edges.flatMap((found) => (found ? [found[0]] : [])), ...Object.values(node).flatMap(lostSpaces)];
+}
+
 describe('components', () => {
   const components = [...sources].filter(([name]) => name.endsWith('.svelte'));
 
-  it.each(components)('%s contains no text of its own', (_, source) => {
+  it.each(components)('%s contains no text of its own, and loses no spaces', (_, source) => {
     const found: string[] = [];
-    literals(parse(source, { modern: true }).fragment, found);
-    expect(found).toEqual([]);
+    const { fragment } = parse(source, { modern: true });
+    literals(fragment, found);
+    expect([...found, ...lostSpaces(fragment)]).toEqual([]);
   });
 });
 

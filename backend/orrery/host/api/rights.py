@@ -302,4 +302,4 @@ def _kind(live_run: LiveRun, resource: str) -> Resource:
 def _resources_of(rule: Mapping[str, Any]) -> tuple[str, ...]:
     groups = rule.get("apiGroups") or ("",)
     resources = [f"{name}.{group}" if group else name for name in rule.get("resources") or () for group in groups]
-    return (*resources, *(rule.get("nonResourceURLs") or ()))
+    return (*resources, *("/*" if path == "*" else path for path in rule.get("nonResourceURLs") or ()))

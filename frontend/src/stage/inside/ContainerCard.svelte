@@ -34,7 +34,7 @@
   <h4 class="aligned gap-8 text-18">
     <Icon name={tone === 'ok' ? 'tick' : tone === 'red-ink' ? 'cross' : 'arc'} size={1.2} {tone} />
     <span class="mono clip">{container.name}</span>
-    <span class="hue push-end nowrap text-16">{#if stale}{t('truth.belief')} {/if}{container.reason || t(`inside.state.${container.state}`)}{#if container.state === 'running'}{' · '}{t(container.ready ? 'inside.ready' : 'inside.notReady')}{/if}</span>
+    <span class="hue push-end nowrap text-16">{#if stale}{t('truth.belief')}{' '}{/if}{container.reason || t(`inside.state.${container.state}`)}{#if container.state === 'running'}{' · '}{t(container.ready ? 'inside.ready' : 'inside.notReady')}{/if}</span>
   </h4>
   <Facts>
     <dt>{t('inside.inRuntime')}</dt>

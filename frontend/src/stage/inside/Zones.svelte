@@ -13,10 +13,10 @@
     {#each zones as zone, i (i)}
       {@const normal = zone.state === 'Normal'}
       <tr>
-        <td class="mono">{zone.name || t('inside.noZone')}</td>
+        <td class="mono nowrap">{zone.name || t('inside.noZone')}</td>
         <td class="mono">{zone.ready}/{zone.ready + zone.not_ready}</td>
-        <td><span class="inline-aligned mono gap-4" class:text-ok={normal} class:text-red={!normal}><Icon name={normal ? 'tick' : 'cross'} size={1.1} />{zone.state}</span></td>
-        <td>{zone.eviction_period_ns > 0 ? t('inside.evictsEvery', { seconds: zone.eviction_period_ns / 1e9, rate: 1e9 / zone.eviction_period_ns }) : t('inside.evictsNot')}</td>
+        <td><span class="inline-aligned nowrap mono gap-4" class:text-ok={normal} class:text-red={!normal}><Icon name={normal ? 'tick' : 'cross'} size={1.1} />{zone.state}</span></td>
+        <td class="keep-words">{zone.eviction_period_ns > 0 ? t('inside.evictsEvery', { rate: 1e9 / zone.eviction_period_ns }) : t('inside.evictsNot')}</td>
       </tr>
     {/each}
   </tbody>

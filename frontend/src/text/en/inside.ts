@@ -115,9 +115,9 @@ export const inside = {
   'inside.actedCount': 'acted {count} {count|time|times}',
   'inside.zone': 'zone',
   'inside.noZone': '(no zone)',
-  'inside.zoneReady': 'ready nodes',
+  'inside.zoneReady': 'ready',
   'inside.evictionRate': 'eviction rate',
-  'inside.evictsEvery': '{rate}/s: one node in {seconds} s',
+  'inside.evictsEvery': '{rate} nodes/s',
   'inside.evictsNot': '0: stopped, the network may be at fault',
   'inside.retries': '{count} failed {count|attempt was|attempts were} retried',
 

@@ -115,9 +115,9 @@ export const inside = {
   'inside.actedCount': '조치 {count}회',
   'inside.zone': '존',
   'inside.noZone': '(존 없음)',
-  'inside.zoneReady': '준비된 노드',
+  'inside.zoneReady': '준비됨',
   'inside.evictionRate': '축출 속도',
-  'inside.evictsEvery': '{rate}/s: {seconds}초에 노드 하나',
+  'inside.evictsEvery': '초당 노드 {rate}개',
   'inside.evictsNot': '0: 네트워크 문제일 수 있어 중단',
   'inside.retries': '실패 후 재시도 {count}회',
 

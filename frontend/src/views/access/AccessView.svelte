@@ -1,5 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
+  import LongName from '../../parts/LongName.svelte';
   import { api } from '../../state/api';
   import { currentBranch } from '../../state/currentBranch.svelte';
   import { settings } from '../../state/settings.svelte';
@@ -52,8 +53,8 @@
     <label class="pad-8-16"><span class="sr">{t('rights.search')}</span><input class="w-full" type="search" bind:value={draft.search} placeholder={t('rights.search')} maxlength="200" data-testid="rights-search" /></label>
     <div class="scroll grow relative min-h-0">
       {#each shown as item (idOf(item))}
-        <button class="list-row between" aria-pressed={item === subject} data-testid="subject-{item.name}" onclick={() => ([draft.chosen, draft.groups] = [idOf(item), ''])}>
-          <span class="min-w-0 mono break-anywhere text-start">{#if item.namespace}{item.namespace}/<wbr />{/if}{item.name}</span><span class="muted nowrap">{t(found.includes(item) ? `rights.kind.${item.kind}` : 'rights.newUser')}</span>
+        <button class="list-row between wrapping subject" aria-pressed={item === subject} data-testid="subject-{item.name}" onclick={() => ([draft.chosen, draft.groups] = [idOf(item), ''])}>
+          <span class="min-w-0 mono break-anywhere text-start"><LongName text={item.namespace ? `${item.namespace}/${item.name}` : item.name} /></span><span class="muted nowrap">{t(found.includes(item) ? `rights.kind.${item.kind}` : 'rights.newUser')}</span>
         </button>
       {:else}
         <p class="empty muted" role="status">{failed ? t('app.failed') : t(subjects ? 'rights.nobody' : 'inspect.loading')}</p>
@@ -75,7 +76,11 @@
     grid-template-rows: minmax(0, 1fr);
   }
 
+  .subject {
+    row-gap: 0;
+  }
+
   .narrow {
-    grid-template-columns: 14rem minmax(0, 1fr);
+    grid-template-columns: 18rem minmax(0, 1fr);
   }
 </style>

@@ -1,8 +1,9 @@
 <script lang="ts">
+  import LongName from '../../parts/LongName.svelte';
   import { api } from '../../state/api';
   import { t } from '../../text/index.svelte';
   import type { GrantedRule, Subject } from '../../wire';
-  import { byResource, may, otherVerbs, VERBS } from './rights';
+  import { byResource, may, otherVerbs, VERBS, WILDCARDS } from './rights';
 
   const { subject, namespace, version }: { subject: Subject; namespace: string; version: number } = $props();
   let permissions = $state.raw<GrantedRule[]>([]);
@@ -37,10 +38,15 @@
     </thead>
     <tbody>
       {#each rows as row (row.resource + row.names.join())}
+        {@const wildcard = Object.hasOwn(WILDCARDS, row.resource) ? WILDCARDS[row.resource] : undefined}
         <tr>
-          <td class="mono keep-words">{#each row.resource.split('.') as part, i (i)}{#if i > 0}.<wbr />{/if}{part}{/each}{#if row.names.length > 0}<span class="muted"> {row.names.join(', ')}</span>{/if}{#if otherVerbs(row).length > 0}<span class="muted"> ({otherVerbs(row).join(', ')})</span>{/if}</td>
+          <td class="keep-words" class:mono={!wildcard}>
+            {#if wildcard}{t(wildcard)}{:else}<LongName text={row.resource} />{/if}
+            {#if row.names.length > 0}<span class="muted"><LongName text={row.names.join(', ')} /></span>{/if}
+            {#if otherVerbs(row).length > 0}<span class="muted">({otherVerbs(row).join(', ')})</span>{/if}
+          </td>
           {#each VERBS as verb (verb)}<td class="text-center text-ok">{#if may(row, verb)}<span aria-hidden="true">✓</span><span class="sr">{t('rights.yes')}</span>{/if}</td>{/each}
-          <td class="muted">{row.sources.join('; ')}</td>
+          <td class="muted"><LongName text={row.sources.join('; ')} /></td>
         </tr>
       {:else}
         <tr><td colspan={VERBS.length + 2} class="muted">{t('rights.none')}</td></tr>
@@ -53,5 +59,6 @@
   td:first-child,
   td:last-child {
     min-width: 13.5rem;
+    overflow-wrap: normal;
   }
 </style>

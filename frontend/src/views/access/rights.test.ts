@@ -13,6 +13,12 @@ it('collects what is allowed on a resource, and keeps permissions for certain na
   expect(web && [may(web, 'delete'), otherVerbs(web)]).toEqual([true, []]);
 });
 
+it('shows all resources and all paths as one row, if the same binding allows the same on both', () => {
+  const all = permission(['*'], ['*.*']);
+  expect(byResource([all, permission(['*'], ['/*'])]).map((row) => row.resource)).toEqual(['**']);
+  expect(byResource([all, permission(['get'], ['/*'])]).map((row) => row.resource)).toEqual(['*.*', '/*']);
+});
+
 it('lists people before the components of the system', () => {
   const all = [subject('User', 'system:kube-scheduler'), subject('ServiceAccount', 'coredns', 'kube-system'), subject('User', 'jane'), subject('Group', 'teachers')];
   expect(findSubjects(all, '').map(({ name }) => name)).toEqual(['teachers', 'jane', 'coredns', 'system:kube-scheduler']);

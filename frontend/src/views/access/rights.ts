@@ -1,4 +1,5 @@
 /** What the Access view shows about permissions, and the requests that it composes. */
+import type { TextKey } from '../../text/index.svelte';
 import type { ComposedRequest, GrantedRule, Subject } from '../../wire';
 
 export const VERBS = ['get', 'list', 'watch', 'create', 'update', 'patch', 'delete', 'deletecollection'] as const;
@@ -9,6 +10,14 @@ const ON_COLLECTIONS: readonly string[] = ['list', 'watch', 'create', 'deletecol
 const WITH_BODY: readonly string[] = ['create', 'update', 'patch'];
 /** What everybody may do. */
 const FOR_ALL = /ClusterRole "system:(discovery|public-info-viewer|basic-user)"/;
+const [ALL_RESOURCES, ALL_PATHS] = ['*.*', '/*'];
+/** What the wildcards of rules mean. "*" alone is only about the core API group. */
+export const WILDCARDS: Record<string, TextKey | undefined> = {
+  [ALL_RESOURCES]: 'rights.allResources',
+  [ALL_PATHS]: 'rights.allPaths',
+  '*': 'rights.allOfCore',
+  '**': 'rights.everything',
+};
 export type Verb = (typeof VERBS)[number];
 
 /** One row of the table: what is allowed on a resource, and by which bindings. */
@@ -30,6 +39,12 @@ export function byResource(permissions: readonly GrantedRule[]): ResourceRights[
       if (!row.sources.includes(source)) row.sources.push(source);
       rows.set(key, row);
     }
+  }
+  const [resources, paths] = [ALL_RESOURCES, ALL_PATHS].map((all) => rows.get(JSON.stringify([all, []])));
+  const grantOf = (row: ResourceRights) => JSON.stringify([[...row.verbs].sort(), row.sources]);
+  if (resources && paths && grantOf(resources) === grantOf(paths)) {
+    resources.resource = '**';
+    rows.delete(JSON.stringify([ALL_PATHS, []]));
   }
   const place = ({ resource, sources }: ResourceRights) => Number(resource.startsWith('/')) + 2 * Number(sources.every((source) => FOR_ALL.test(source)));
   return [...rows.values()].sort((a, b) => place(a) - place(b) || a.resource.localeCompare(b.resource));
