@@ -225,6 +225,35 @@ def test_remains_of_an_earlier_boot_go_but_not_the_pods_files(lab: KubeletLab) -
     assert len(lab.kubelet.runtime.pod(lab.see("boots")["metadata"]["uid"]).sandboxes) == 2
 
 
+def test_every_init_container_runs_again_after_a_reboot(lab: KubeletLab) -> None:
+    mount = {"volumeMounts": [{"name": "order", "mountPath": "/order"}]}
+    inits = [script(f"echo {name} >> /order/names", name, **mount) for name in "abc"]
+    lab.pod("again", script("cat /order/names; sleep inf", **mount), initContainers=inits,
+            volumes=[{"name": "order", "emptyDir": {}}])  # fmt: skip
+    lab.until("again", "Running")
+    lab.fault("crash-host", host="worker-1")
+    lab.fault("restart-host", host="worker-1")
+    lab.run(20)
+    assert lab.lines("again") == [*"abcabc"]
+
+
+def test_a_failed_liveness_probe_restarts_a_container_that_then_exits_with_zero(lab: KubeletLab) -> None:
+    probe = {"exec": {"command": ["false"]}, "failureThreshold": 1, "initialDelaySeconds": 10}
+    lab.pod("polite", script("trap 'exit 0' TERM; sleep 99 & wait", livenessProbe=probe), restartPolicy="OnFailure")
+    lab.until("polite", "Running")
+    lab.run(12)
+    assert (lab.word("polite"), lab.container("polite")["restartCount"]) == ("Running", 1)
+
+
+def test_a_pod_that_is_deleted_during_a_back_off_keeps_its_exit_code(lab: KubeletLab) -> None:
+    lab.pod("looping", script("exit 3"))
+    lab.do(lab.api.patch(PODS, "looping", {"metadata": {"finalizers": ["example.com/keep"]}}, "default", type="merge"))
+    lab.until("looping", "CrashLoopBackOff")
+    lab.delete("looping")
+    lab.run(3)
+    assert lab.container("looping")["state"]["terminated"]["exitCode"] == 3
+
+
 def test_a_grpc_probe_of_a_web_server_fails(lab: KubeletLab) -> None:
     for name, image, port in (("http", "nginx", 80), ("grpc", "registry.k8s.io/etcd:3.6.6-0", 2379)):
         probe = {"grpc": {"port": port}, "timeoutSeconds": 2}

@@ -94,14 +94,10 @@ def _with_new_sandbox(pod: Pod, runtime: PodRuntime) -> PodActions:
 
 def _next_init_container(pod: Pod, runtime: PodRuntime, verdicts: Verdicts, actions: PodActions) -> None:
     """The next init container follows the last one that has started; sidecars before it must keep running."""
-    sandbox = runtime.ready_sandbox
-    assert sandbox is not None
     inits, begun = init_containers(pod), False
     for number in reversed(range(len(inits))):
         container = inits[number]
-        status = runtime.latest(str(container["name"]))
-        if status is not None and status.sandbox_id != sandbox.id and not is_done(container, status, verdicts):
-            status = None  # of an earlier sandbox
+        status = runtime.current(str(container["name"]))
         if begun and not is_sidecar(container):
             continue
         if status is None or status.state != RUNNING:
@@ -111,6 +107,8 @@ def _next_init_container(pod: Pod, runtime: PodRuntime, verdicts: Verdicts, acti
                 return
             if begun or (status is not None and not is_done(container, status, verdicts)):
                 actions.start.insert(0, str(container["name"]))
+        elif is_sidecar(container) and is_changed(container, status):
+            _replace(status, actions)
         elif reason := _probe_failure(container, status, verdicts):
             actions.kill.append(ContainerKill(status, reason))
         if not begun and is_done(container, status, verdicts) and number + 1 < len(inits):
@@ -137,14 +135,21 @@ def _main_container(
         if should_restart(pod, container, status):
             actions.start.append(name)
         return
-    if is_changed(container, status):  # it is restarted regardless of the restart policy
-        actions.kill.append(ContainerKill(status, f"Container {name} definition changed, will be restarted"))
-        actions.start.append(name)
+    if is_changed(container, status):
+        _replace(status, actions)
         return
     reason = _probe_failure(container, status, verdicts)
     if reason:
         restarts = restarts_after(pod, container, KILLED_CODE)
         actions.kill.append(ContainerKill(status, f"{reason}, will be restarted" if restarts else reason))
+        if restarts:  # whatever its exit code will be
+            actions.start.append(name)
+
+
+def _replace(status: ContainerStatus, actions: PodActions) -> None:
+    """A container with another image is restarted regardless of the restart policy."""
+    actions.kill.append(ContainerKill(status, f"Container {status.name} definition changed, will be restarted"))
+    actions.start.append(status.name)
 
 
 def _probe_failure(container: Container, status: ContainerStatus, verdicts: Verdicts) -> str:

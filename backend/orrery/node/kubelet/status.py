@@ -13,7 +13,6 @@ from orrery.machinery.time import format_time
 from orrery.node.cri import CREATED, EXITED, RUNNING, ContainerStatus, by_digest
 from orrery.node.kubelet.ending import Ending
 from orrery.node.kubelet.final_status import has_begun, with_lost
-from orrery.node.kubelet.hooks import HOOK_ERROR
 from orrery.node.kubelet.status_details import user_of, volume_mounts_of
 from orrery.node.kubelet.view import (
     Container,
@@ -24,13 +23,13 @@ from orrery.node.kubelet.view import (
     containers,
     ephemeral_containers,
     init_containers,
+    is_changed,
     is_done,
     is_initialized,
     is_sidecar,
     is_started,
     restarts_after,
 )
-from orrery.node.runtime_errors import CANNOT_RUN, START_ERROR
 
 Status = dict[str, Any]
 
@@ -145,7 +144,7 @@ def _container_status(
         before = runtime.before(name)
         if latest.state == CREATED:
             result["state"] = {"waiting": _waiting(*(blocked or (default, "")))}
-        elif latest.state == EXITED and blocked is not None and _starts_again(pod, container, latest, blocked[0]):
+        elif latest.state == EXITED and blocked is not None and _starts_again(pod, container, latest):
             result["state"], before = {"waiting": _waiting(*blocked)}, latest
         else:
             result["state"] = _state(latest)
@@ -172,10 +171,9 @@ def _ephemeral(status: Status) -> Status:
     return {key: value for key, value in status.items() if key != "started"} | {"ready": False}
 
 
-def _starts_again(pod: Pod, container: Container, ended: ContainerStatus, why: str) -> bool:
-    """A container that failed to start only waits if its restart policy gives it another attempt."""
-    failed = why == HOOK_ERROR or ended.reason in (START_ERROR, CANNOT_RUN)
-    return not failed or restarts_after(pod, container, ended.exit_code)
+def _starts_again(pod: Pod, container: Container, ended: ContainerStatus) -> bool:
+    """An ended container only waits if it gets another attempt."""
+    return not is_deleting(pod) and (restarts_after(pod, container, ended.exit_code) or is_changed(container, ended))
 
 
 def _is_ready(
@@ -335,7 +333,7 @@ def _initialization(phase: str, initialized: bool, pod: Pod, runtime: PodRuntime
         return {"type": "Initialized", "status": "True", "reason": "PodCompleted"}
     if initialized:
         return {"type": "Initialized", "status": "True"}
-    left = [c["name"] for c in init_containers(pod) if not is_done(c, runtime.latest(str(c["name"])), {})]
+    left = [c["name"] for c in init_containers(pod) if not is_done(c, runtime.current(str(c["name"])), {})]
     return {
         "type": "Initialized",
         "status": "False",

@@ -39,6 +39,11 @@ class PodRuntime:
         mine = (c for c in self.containers if c.name == name)
         return max(mine, key=lambda c: (c.attempt, c.created_ns), default=None)
 
+    def current(self, name: str) -> ContainerStatus | None:
+        """The newest container of that name, unless the Pod has got another sandbox since."""
+        found, sandbox = self.latest(name), self.ready_sandbox
+        return found if found is None or sandbox is None or found.sandbox_id == sandbox.id else None
+
     def before(self, name: str) -> ContainerStatus | None:
         """The previous container of that name."""
         mine = sorted((c for c in self.containers if c.name == name), key=lambda c: (c.attempt, c.created_ns))
@@ -127,12 +132,12 @@ def is_done(container: Container, status: ContainerStatus | None, verdicts: Verd
 
 
 def is_initialized(pod: Pod, runtime: PodRuntime, verdicts: Verdicts) -> bool:
-    """Whether all init containers are done. If a main container exists, they were."""
+    """Whether all init containers are done. If a main container exists, they were. In a new sandbox they run again."""
     if any(runtime.latest(str(c["name"])) is not None for c in containers(pod)) and runtime.ready_sandbox is not None:
         newest = runtime.ready_sandbox
         if any(c.sandbox_id == newest.id and _is_main(pod, c.name) for c in runtime.containers):
             return True
-    return all(is_done(c, runtime.latest(str(c["name"])), verdicts) for c in init_containers(pod))
+    return all(is_done(c, runtime.current(str(c["name"])), verdicts) for c in init_containers(pod))
 
 
 def _is_main(pod: Pod, name: str) -> bool:
