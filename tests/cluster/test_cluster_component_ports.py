@@ -67,6 +67,14 @@ def test_metrics_and_settings_need_a_permission() -> None:
     assert read(terminal, f"{MANAGER}/nowhere").startswith("{"), "a path without a permission is forbidden"
 
 
+def test_a_component_asks_again_for_a_permission_after_ten_seconds() -> None:
+    terminal = fresh(host="cp-1")
+    asked = f"curl -sk {SCHEDULER}/metrics -o /dev/null -w '%{{http_code}} '"
+    grant = "kubectl create clusterrolebinding all --clusterrole=cluster-admin --user=system:anonymous > /dev/null"
+    script = f"{asked}; sleep 9.5; {grant}; {asked}; sleep 0.5; {asked}"
+    assert terminal.run(script).split() == ["403", "403", "200"]
+
+
 def test_the_scheduler_counts_what_it_does() -> None:
     terminal = reader()
     terminal.run("kubectl create deployment web --image=nginx --replicas=3")

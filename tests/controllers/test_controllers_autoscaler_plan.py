@@ -77,6 +77,16 @@ def test_cpu_usage_counts_from_a_full_window_after_a_new_pod_became_ready() -> N
                 cpu(1, pods, samples, 50)
 
 
+@pytest.mark.parametrize(("age_s", "ready_for_s", "counts"), [
+    (299, 100, False), (300, 100, True), (OLD, 29, False), (OLD, 30, True),
+])  # fmt: skip
+def test_an_unready_pod_counts_after_five_minutes_unless_it_turned_unready_in_its_first_thirty_seconds(
+    age_s: int, ready_for_s: int, counts: bool
+) -> None:
+    pods = [pod("a"), pod("b", age_s=age_s, ready=False, ready_s=age_s - ready_for_s)]
+    assert cpu(2, pods, usage(a=200, b=200), 50).replicas == (4 if counts else 2)
+
+
 def test_ended_pods_and_those_that_are_being_deleted_do_not_count() -> None:
     gone = pod("b", metadata={"name": "b", "deletionTimestamp": format_time(NOW)})
     failed = pod("c", status={"phase": "Failed"})

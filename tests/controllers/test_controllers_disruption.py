@@ -83,16 +83,17 @@ def test_the_disruption_target_condition_is_reset_if_the_pod_is_not_deleted(lab:
     pod = next(pod for pod in lab.pods() if "deletionTimestamp" not in pod["metadata"])
     event_messages = {"type": "DisruptionTarget", "status": "True", "reason": "PreemptionByScheduler",
             "lastTransitionTime": lab.cluster.client.timestamp()}  # fmt: skip
-    patch = {"status": {"conditions": [event_messages]}}
+    patch, due_s = {"status": {"conditions": [event_messages]}}, int(lab.now_s) + 120
     lab.ask(lambda api: api.patch(PODS, name_of(pod), patch, "default", type="strategic", subresource="status"))
 
     def status() -> str:
         found = find_condition(lab.ask(lambda api: api.get(PODS, name_of(pod), "default")), "DisruptionTarget")
         return found["status"] if found else ""
 
-    lab.run(100)
+    lab.run(due_s - 0.1 - lab.now_s)
     assert status() == "True"
-    lab.until(lambda: status() == "False", 60)
+    lab.run(0.15)
+    assert status() == "False"
 
 
 def test_percentages_are_rounded_up() -> None:

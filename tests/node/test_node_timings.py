@@ -53,10 +53,12 @@ def is_jittered(found: list[float], seconds: float, percent: int) -> bool:
 
 @pytest.fixture(scope="module")
 def idle() -> KubeletLab:
-    """Twenty minutes with a Pod that reads a ConfigMap in each sync."""
+    """Twenty minutes with a Pod that reads a ConfigMap in each sync, and has a token for ten minutes."""
     lab = KubeletLab()
     lab.do(lab.api.create(CONFIGMAPS, kube.thing("ConfigMap", "settings")))
-    lab.pod("reads", volumes=[{"name": "settings", "configMap": {"name": "settings"}}])
+    token = {"sources": [{"serviceAccountToken": {"path": "token", "expirationSeconds": 600}}]}
+    lab.pod("reads", volumes=[{"name": "settings", "configMap": {"name": "settings"}},
+                              {"name": "token", "projected": token}])  # fmt: skip
     lab.run(1200)
     return lab
 
@@ -73,6 +75,26 @@ def test_the_lease_is_renewed_every_ten_seconds_with_a_jitter(idle: KubeletLab) 
 
 def test_a_pod_is_synced_every_minute_with_a_jitter(idle: KubeletLab) -> None:
     assert is_jittered(gaps(asked(idle, "GET", "/configmaps/settings"))[1:], 60, 50)
+
+
+def test_a_token_is_renewed_by_the_first_sync_after_four_fifths_of_its_life(idle: KubeletLab) -> None:
+    first, second, *_ = asked(idle, "POST", "/default/token")
+    due_s = min(at_s for at_s in asked(idle, "GET", "/configmaps/settings") if at_s > first + 480)
+    assert second == pytest.approx(due_s, abs=0.01)
+
+
+def test_the_runtime_counts_as_down_thirty_seconds_after_its_last_answer() -> None:
+    lab = KubeletLab()
+    lab.run(1)
+    lab.seen.clear()
+    lab.run(5)
+    (checked_s,) = sent(lab, "Status")
+    lab.fault("crash-process", component="worker-1/containerd")
+    errors = []
+    for after_s in (29.99, 30.01):
+        lab.run(checked_s + after_s - lab.kernel.now_ns / SECOND)
+        errors.append(lab.kubelet.runtime.errors())
+    assert errors == [[], ["container runtime is down"]]
 
 
 def test_an_unchanged_status_is_reported_by_the_first_check_after_five_minutes(idle: KubeletLab) -> None:
