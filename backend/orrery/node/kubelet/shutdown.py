@@ -68,9 +68,11 @@ class ShutdownManager:
         self._kubelet.report_node()
         running = [(int(dig(each.pod, "spec", "priority", default=0) or 0), each)
                    for each in workers if each.state == SYNC]  # fmt: skip
+        end_ns = process.now_ns + sum(period.span_ns for period in self._periods)
         for period, group in zip(self._periods, grouped(self._periods, running), strict=True):
             if group:
                 await self._end(group, period.span_ns)
+        await sleep(max(0, min(SECOND, end_ns - process.now_ns)))  # for their last status
 
     async def _end(self, workers: list[PodWorker], limit_ns: int) -> None:
         """Ends the Pods of one group, and waits until they are gone or the time is over."""
@@ -79,5 +81,4 @@ class ShutdownManager:
             worker.fail(_ENDED, min(grace_period_s(worker.pod), limit_ns // SECOND))
         end_ns = kubelet.process.now_ns + limit_ns
         while kubelet.process.now_ns < end_ns and any(kubelet.runtime.pod(each.uid).running for each in workers):
-            await sleep(SECOND)
-        await sleep(SECOND)  # for their last status
+            await sleep(SECOND // 10)
