@@ -168,3 +168,20 @@ def test_a_stale_conntrack_entry_loses_queries_until_kube_proxy_deletes_it() -> 
     assert dig(terminal, ask) == ["10.96.0.1"]
     assert " 1 flow entries have been deleted" in terminal.run(f"ssh {node} conntrack -D --sport 5300")
     assert "dport=5300" not in terminal.run(f"ssh {node} conntrack -L")
+
+
+def test_queries_from_before_a_services_rules_are_lost_until_kube_proxy_deletes_the_entry() -> None:
+    terminal = small()
+    run_pods(terminal, utils="registry.k8s.io/e2e-test-images/agnhost:2.53")
+    node, ask = field(terminal, "pod utils", ".spec.nodeName"), f"@10.96.0.53 kubernetes.{SUFFIX}"
+    terminal.run(f"kubectl exec utils -- dig -b 0.0.0.0#5300 {ask}", limit_s=60)
+    assert "[UNREPLIED] src=10.96.0.53 " in terminal.run(f"ssh {node} conntrack -L --sport 5300")
+    terminal.run("""kubectl apply -n kube-system -f - <<EOF
+apiVersion: v1
+kind: Service
+metadata: {name: dns}
+spec: {clusterIP: 10.96.0.53, externalIPs: [192.0.2.53], selector: {k8s-app: kube-dns},
+       ports: [{port: 53, protocol: UDP}]}
+EOF""")
+    terminal.wait(3)
+    assert dig(terminal, f"-b 0.0.0.0#5300 {ask}") == ["10.96.0.1"]

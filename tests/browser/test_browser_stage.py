@@ -90,7 +90,7 @@ def test_a_small_screen_shows_the_whole_decision_and_leads_to_the_rules_of_a_pro
     stage.part("proxy-costs").wait_for()
     costs = stage.part("proxy-costs").get_by_role("img").get_attribute("aria-label") or ""
     at_most = {line.partition(":")[0]: line.split()[-1] for line in costs.split("; ")}
-    assert at_most == {"iptables": "10,000", "userspace": "10,000", "nftables": "1", "ipvs": "1", "kernelspace": "1"}
+    assert at_most == {"iptables": "10,014", "userspace": "10,001", "nftables": "14", "ipvs": "15", "kernelspace": "1"}
 
 
 def test_the_first_screen_names_pods_numbers_and_zones(stage: Stage) -> None:

@@ -1,19 +1,20 @@
 """kube-proxy's modes: how they choose endpoints, and how the real tools would print their rules."""
 
+from collections import Counter
 from collections.abc import Iterator
 from typing import Any
 from uuid import UUID
 
 import pytest
-from test_node_rules import endpoint, service, slice_of
+from test_node_rules import endpoint, saved, service, slice_of
 from test_node_traffic import TrafficLab
 
 from orrery.kernel import SECOND, Kernel
 from orrery.node.proxy import Netfilter, PacketVerdict, ProxyConfig, RuleTable, build_rules, hns, ipvs, nft
-from orrery.node.proxy.iptables import save
+from orrery.node.proxy.costs import COMPARED, counted_steps, lookup_steps
+from orrery.node.proxy.hashing import maglev_table, sip_hash
 
 IPS = ["10.244.1.2", "10.244.2.2", "10.244.3.2"]
-PODS = "10.244.0.0/16"
 
 
 def rules(*ips: str, **spec: Any) -> RuleTable:
@@ -64,10 +65,23 @@ def test_which_schedulers_spread_the_short_connections_of_one_client(scheduler: 
     assert len({*short_connections(Node(rules(*IPS), mode="ipvs", scheduler=scheduler), range(1, 30))}) == used
 
 
-def test_maglev_moves_only_the_clients_of_a_removed_endpoint() -> None:
-    before, after = (short_connections(Node(rules(*ips), mode="ipvs", scheduler="mh"), range(1, 30))
-                     for ips in (IPS, IPS[:2]))  # fmt: skip
-    assert {old for old, new in zip(before, after, strict=True) if old != new} == {IPS[2]}
+def test_maglev_shares_its_slots_evenly_and_moves_few_when_an_endpoint_goes() -> None:
+    endpoints = tuple(jump.endpoint for jump in rules(*IPS).services["default/web:http"].jumps)
+    before, after = maglev_table(endpoints), maglev_table(endpoints[:2])
+    assert sorted(Counter(before).values()) == [1364, 1364, 1365]
+    assert sum(old not in (new, 2) for old, new in zip(before, after, strict=True)) < len(before) // 100
+    assert sip_hash(0x03020100, 0x0706050403020100, 0x0F0E0D0C0B0A0908) == 0x88D38328, "SipHash-1-3's test vector"
+
+
+def test_source_hashing_deals_out_256_buckets_from_the_last_endpoint_on() -> None:
+    node = Node(rules(*IPS), mode="ipvs", scheduler="sh")
+    assert [node.ask(f"0.0.0.{n}").ip for n in (0, 1, 2)] == [IPS[2], IPS[1], IPS[2]], "the buckets 0, 97 and 195"
+
+
+@pytest.mark.parametrize("mode", COMPARED)
+def test_the_chart_has_the_steps_that_a_packet_takes_through_the_rules(mode: str) -> None:
+    assert [lookup_steps(mode, n) for n in (3, 10, 300)] == [counted_steps(mode, n) for n in (3, 10, 300)]
+    assert counted_steps(mode, 300) - counted_steps(mode, 10) == (290 if mode in ("iptables", "userspace") else 0)
 
 
 def test_each_virtual_server_counts_its_own_connections_and_drains_removed_endpoints() -> None:
@@ -90,7 +104,7 @@ def test_ipvs_without_local_endpoints_serves_only_clients_in_the_cluster() -> No
 def test_a_service_that_is_only_local_has_no_chain_for_the_cluster() -> None:
     table = build_rules([service(internalTrafficPolicy="Local")], [slice_of(
         endpoint(IPS[0], "worker-1"), endpoint(IPS[1], "worker-2"))], "worker-1")  # fmt: skip
-    text = save(table, PODS)
+    text = saved(table, "nat")
     assert IPS[0] in text and IPS[1] not in text and "KUBE-SVC-" not in text
 
 
@@ -126,7 +140,7 @@ def test_ipvsadm_lists_a_virtual_server_for_each_address() -> None:
 
 def test_iptables_save_leads_from_the_address_to_the_pod() -> None:
     table = rules(*IPS[:2])
-    text, rule = save(table, PODS, only="nat"), table.services["default/web:http"]
+    text, rule = saved(table, "nat"), table.services["default/web:http"]
     external = rule.chain.replace("-SVC-", "-EXT-")
     for line in (
         f'-A KUBE-SERVICES -d 10.96.0.10/32 -p tcp -m comment --comment "default/web:http cluster IP" -m tcp '
@@ -141,6 +155,18 @@ def test_iptables_save_leads_from_the_address_to_the_pod() -> None:
     chains = [line.split()[0][1:] for line in text.splitlines() if line.startswith(":")]
     used = {line.rpartition("-j ")[2].split()[0] for line in text.splitlines() if " -j KUBE-" in line}
     assert used <= {*chains}, "every rule leads to a chain that exists"
+
+
+def test_iptables_prints_probabilities_as_the_kernel_keeps_them_and_chains_by_name() -> None:
+    text = saved(rules(*IPS), "nat")
+    chains = [line.split()[1] for line in text.splitlines() if line.startswith("-A KUBE-")]
+    assert "--probability 0.33333333349 " in text and chains == sorted(chains)
+
+
+def test_nft_prints_values_in_its_own_way() -> None:
+    kept = {"sessionAffinity": "ClientIP", "sessionAffinityConfig": {"clientIP": {"timeoutSeconds": 3690}}}
+    text = nft.ruleset(rules(IPS[0], loadBalancerSourceRanges=["192.0.2.7/32"], **kept), "", "10.0.0.21", ProxyConfig())
+    assert "timeout 1h1m30s\n" in text and "ip saddr != 192.0.2.7 drop\n" in text and text.endswith("\t}\n}\n")
 
 
 def test_nft_prints_maps_and_one_chain_for_a_service() -> None:
@@ -195,6 +221,34 @@ def test_datagrams_follow_their_entry_until_kube_proxy_deletes_it() -> None:
     assert node.ask(protocol="UDP", client_port=5000).ip != first.ip
     node.kernel.run_for(31 * SECOND)
     assert node.netfilter.conntrack.entries(node.kernel.now_ns) == []
+
+
+@pytest.mark.parametrize(("mode", "lost"), [("iptables", True), ("userspace", True), ("ipvs", False)])
+def test_an_entry_from_before_the_rules_leads_nowhere_until_kube_proxy_deletes_it(mode: str, lost: bool) -> None:
+    items = slice_of(endpoint(IPS[0]))
+    items["ports"][0]["protocol"] = "UDP"
+    table = build_rules([service(ports=[{"name": "http", "port": 80, "protocol": "UDP"}])], [items], "worker-1")
+    node, flow = Node(table, mode=mode), ("10.244.1.9", "10.96.0.10", 80, "UDP")
+    for port in (5000, 5001):
+        node.netfilter.track(("UDP", "10.244.1.9", port, "10.96.0.10", 80), "10.96.0.10", 80)
+    for _ in range(3):  # each datagram extends it
+        node.kernel.run_for(20 * SECOND)
+        assert (node.netfilter.route(*flow, client_port=5000) is None) == lost
+    assert node.netfilter.route(*flow, client_port=5001) is not None, "that one has expired"
+    node.netfilter.restore(table)
+    assert node.ask(protocol="UDP", client_port=5000).ip == IPS[0]
+    node.netfilter.restore(RuleTable())
+    assert node.ask(protocol="UDP", client_port=5000).ip == IPS[0], "a deleted Service keeps its entries"
+
+
+def test_datagrams_that_go_on_with_answers_are_remembered_longer() -> None:
+    node, key = Node(RuleTable()), ("UDP", "10.244.1.9", 5000, "10.244.2.2", 53)
+    for expected in ("udp      17 30 ", "udp      17 120 "):
+        node.netfilter.track(key, "10.244.2.2", 53)
+        node.netfilter.note(key, "UDP")
+        (line,) = (entry.line(node.kernel.now_ns) for entry in node.netfilter.conntrack.entries(node.kernel.now_ns))
+        assert line.startswith(expected) and ("[ASSURED]" in line) == ("120" in expected)
+        node.kernel.run_for(3 * SECOND)
 
 
 @pytest.fixture

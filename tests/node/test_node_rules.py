@@ -4,11 +4,14 @@ from typing import Any
 
 import kube
 
-from orrery.node.proxy import Endpoint, RuleTable, build_rules, choose
-from orrery.node.proxy.iptables import save
+from orrery.node.proxy import Endpoint, ProxyConfig, RuleTable, build_rules, choose
+from orrery.node.proxy.iptables import save, tables
 from orrery.node.proxy.rules import changed
 
-PODS = "10.244.0.0/16"
+
+def saved(table: RuleTable, name: str, **config: Any) -> str:
+    """One table of iptables on the node 10.0.0.21."""
+    return save({name: tables(table, "10.0.0.21", ProxyConfig(**config))[name]})
 
 
 def service(name: str = "web", ip: str = "10.96.0.10", **spec: Any) -> Any:
@@ -53,13 +56,33 @@ def test_endpoints_of_several_slices_are_merged() -> None:
     assert [j.endpoint.ip for j in table.services["default/web:http"].jumps] == IPS[:2]
 
 
+def test_only_the_first_ipv4_address_of_an_endpoint_counts() -> None:
+    others = [slice_of(endpoint(ip)) | {"addressType": kind} for ip, kind in (("fd00::1", "IPv6"), ("a.b", "FQDN"))]
+    items = [slice_of({"addresses": IPS[:2]}, endpoint("10.244.1.20")), *others]
+    rules = build_rules([service(externalIPs=["2001:db8::1"])], items, "n").services["default/web:http"]
+    assert [jump.endpoint.ip for jump in rules.jumps] == ["10.244.1.20", IPS[0]], "in the order of their texts"
+    assert not rules.is_external
+
+
+def test_source_ranges_are_networks_that_exclude_somebody() -> None:
+    def sources(*blocks: str, balancer: str = "203.0.113.50") -> list[str]:
+        obj = service(loadBalancerSourceRanges=[*blocks])
+        obj["status"] = {"loadBalancer": {"ingress": [{"ip": balancer}]}}
+        text = saved(build_rules([obj], [slice_of(endpoint(IPS[0]))], "n"), "nat")
+        return [line.split()[3] for line in text.splitlines() if line.startswith("-A KUBE-FW-") and " -s " in line]
+
+    assert sources(" 192.0.2.7/24", "fd00::/8") == ["192.0.2.0/24"]
+    assert sources("10.0.0.0/24") == ["10.0.0.0/24", "203.0.113.50/32"], "the node may send from that address"
+    assert sources("192.0.2.0/24", "0.0.0.0/0") == sources("192.0.2.0/24", balancer="") == []
+
+
 def test_a_service_without_endpoints_rejects_packets() -> None:
     table = build_rules([service()], [], "worker-1")
     assert route(table, "10.96.0.10", 80, 0.5) is None
     assert (
         '-A KUBE-SERVICES -d 10.96.0.10/32 -p tcp -m comment --comment "default/web:http has no endpoints" '
         "-m tcp --dport 80 -j REJECT --reject-with icmp-port-unreachable\n"
-    ) in save(table, PODS, only="filter")
+    ) in saved(table, "filter")
 
 
 def test_an_address_without_a_service_matches_no_rule() -> None:
@@ -72,7 +95,7 @@ def test_endpoints_that_are_not_ready_get_no_traffic() -> None:
 
 
 def test_terminating_endpoints_are_used_while_none_is_ready() -> None:
-    leaving = endpoint(IPS[0], ready=False, serving=True, terminating=True)
+    leaving = endpoint(IPS[0], ready=False, terminating=True)  # it serves unless it says otherwise
     assert route(build_rules([service()], [slice_of(leaving)], "n"), "10.96.0.10", 80, 0.1) is not None
 
 
@@ -86,7 +109,7 @@ def test_an_internal_policy_of_local_drops_packets_without_a_local_endpoint_but_
     items = [slice_of(endpoint(IPS[0], "worker-1"))]
     table = build_rules([service(internalTrafficPolicy="Local", externalIPs=["192.0.2.80"])], items, "worker-2")
     rules = table.services["default/web:http"]
-    assert rules.jumps == () and rules.exist and "has no local endpoints" in save(table, PODS, only="filter")
+    assert rules.jumps == () and rules.exist and "has no local endpoints" in saved(table, "filter")
     assert [jump.endpoint.ip for jump in rules.cluster] == IPS[:1]
 
 

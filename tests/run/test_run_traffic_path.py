@@ -3,6 +3,7 @@
 from service_lab import POLICY, with_service
 
 from orrery.kernel import MessageDropped, MessageSent, TraceEvent
+from orrery.node.events import ServiceRouted
 from orrery.run.events.history import EventHistory
 from orrery.run.events.traffic_path import hops_and_rules
 
@@ -30,7 +31,8 @@ EOF""")
              and event.protocol == "traffic"]  # fmt: skip
     facts = [*hops_and_rules(asked[0], history)]
     chains = [fact.text.split()[1].removeprefix("KUBE-").partition("-")[0] for fact in facts if fact.key == "matched"]
-    assert chains == ["PREROUTING", "SERVICES", "NODEPORTS", "EXT", "MARK", "EXT", "SVC", "SEP", *["POSTROUTING"] * 3]
+    assert chains[:8] == ["PREROUTING", "SERVICES", "NODEPORTS", "EXT", "MARK", "EXT", "SVC", "SEP"]
+    assert chains[8:] == ["FORWARD"] * 3 + ["POSTROUTING"] * 3
     facts = [fact for fact in facts if fact.key != "matched"]
     assert [fact.key for fact in facts] == ["hop", "service", "rule", "chance", "dnat", "hop", "policy"]
     assert facts[0].text == f"client/kubectl → {other}" and facts[5].text == f"{other} → {node}/{pod}"
@@ -43,3 +45,10 @@ EOF""")
     lost = {event.message for event in seen if isinstance(event, MessageDropped)}
     visible = [event for event in seen if isinstance(event, MessageSent) and event.message in lost and not event.quiet]
     assert visible[0].part == "syn" and [*hops_and_rules(visible[0], history)][-1].text == "default/deny"
+
+    address = terminal.run("kubectl get svc web -o jsonpath='{.spec.clusterIP}'")
+    terminal.run(f"ssh {other} curl -m 1 {address}:81")
+    closed = [event for event in seen if isinstance(event, ServiceRouted)][-1]
+    view = history.explain(closed.id)
+    assert view is not None and f"{address}:81: no Service has" in str(view.title)
+    assert [fact.text for fact in view.layers[0].facts] == [f"{address}:81 → ACCEPT", *closed.rules]

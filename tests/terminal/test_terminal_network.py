@@ -17,7 +17,16 @@ def test_rules_connections_and_refusals_can_be_looked_up() -> None:
     assert on_node.run("iptables -t nat -S KUBE-NONE") == "iptables: No chain/target/match by that name.\n"
     assert "TIME_WAIT src=10.244." in on_node.run("conntrack -L") and f"dst={address} " in on_node.run("conntrack -L")
     assert "mode iptables here: iptables-save" in on_node.run("ipvsadm -Ln")
-    assert on_node.run("iptables-save").count("COMMIT") == 2
+    assert on_node.run("iptables-save").count("COMMIT") == 3
+    listed = on_node.run("iptables -t nat -nL KUBE-POSTROUTING --line-numbers").splitlines()
+    assert listed[0] == "Chain KUBE-POSTROUTING (1 references)"
+    assert listed[2] == "1    RETURN     all  --  0.0.0.0/0            0.0.0.0/0            mark match ! 0x4000/0x4000"
+    assert "/* default/web cluster IP */ tcp dpt:http\n" in on_node.run("iptables -t nat -L")
+    pod, its_node = terminal.run("kubectl get pod -l app=web -o wide --no-headers").split()[5:7]
+    terminal.run(f"kubectl exec c -- curl -s {pod}:8080; kubectl exec c -- curl -sk https://10.96.0.1")
+    for host in (node, its_node):
+        assert "TIME_WAIT" in terminal.run(f"ssh {host} conntrack -L -d {pod}"), "also without a Service"
+    assert "[ASSURED]" in on_node.run("conntrack -L -d 10.96.0.1")
 
     terminal.run(POLICY)
     terminal.wait(2)
@@ -75,6 +84,8 @@ def test_kube_proxy_reads_its_configmap_when_it_is_restarted() -> None:
     assert "Type: hash:ip,port\n" in listed and "References: 3\n" in listed and "\n10.96.0.1,tcp:443\n" in listed
     assert terminal.run("ipset list").count("Members:") == len(terminal.run("ipset list -n").split()) == 17
     assert "does not exist" in terminal.run("ipset list NONE") and "only list" in terminal.run("ipset")
+    change("ipvs\\niptables: {masqueradeAll: true}")
+    assert "! -s" not in terminal.run("iptables -t nat -S KUBE-SERVICES")
     change("ipv5")
     assert 'Invalid value: "ipv5": must be iptables,ipvs,nftables or blank' in terminal.run("journalctl -u kube-proxy")
     assert "TCP  10.96.0.1:443 rr" in terminal.run("ipvsadm -Ln"), "the old rules stay"
@@ -91,6 +102,15 @@ def test_an_external_ip_works_from_outside_only_if_it_leads_to_a_node() -> None:
     assert "Hello" in outside.run(f"curl -m 1 {node}") and "Hello" not in outside.run("curl -m 1 198.51.100.7")
     assert "Hello" in terminal.run("kubectl exec c -- curl -s -m 1 198.51.100.7")
     assert "Hello" in terminal.run("ssh worker-2 curl -m 1 198.51.100.7")
+
+    assert outside.run(f"ip route add 198.51.100.0/24 via {node}") == ""
+    assert f"198.51.100.0/24 via {node} dev eth0" in outside.run("ip route")
+    assert "Hello" in outside.run("curl -m 1 198.51.100.7") and "timed out" in outside.run("curl -m 1 198.51.100.8")
+    for wrong, problem in ((f"198.51.100.0/24 via {node}", "File exists"), (f"a via {node}", "valid prefix"),
+                           ("1.1.1.1 via 9.9.9.9", "invalid gateway"), ("1.1.1.1", "Usage")):  # fmt: skip
+        assert problem in outside.run(f"ip route add {wrong}")
+    outside.run("ip route del 198.51.100.0/24")
+    assert "Hello" not in outside.run("curl -m 1 198.51.100.7")
 
 
 def test_a_host_port_leads_to_the_pod() -> None:

@@ -15,7 +15,7 @@ from orrery.machinery.rbac import GROUP as RBAC
 from orrery.machinery.time import go_duration
 from orrery.node import ProxyConfig
 from orrery.node.proxy import MODES, SCHEDULERS
-from orrery.node.proxy.config import IPTABLES, KERNELSPACE, USERSPACE, metrics_host
+from orrery.node.proxy.config import IPTABLES, KERNELSPACE, USERSPACE, masquerade_section, metrics_host
 from orrery.node.proxy.health import METRICS_PORT
 from orrery.node.proxy.proxy import CONFIG_FILE, CONFIG_MAP
 
@@ -40,7 +40,7 @@ def proxy_config(document: Field) -> ProxyConfig:
     if mode is not None and chosen == KERNELSPACE:
         raise mode.error("kernelspace is for Windows nodes, which use it anyway; add workers: [{os: windows}]")
     chosen = chosen or IPTABLES
-    periods = {}
+    periods, masquerades = {}, False
     for section in ("iptables", "ipvs", "nftables"):
         found = document.get(section)
         if found is None:
@@ -48,6 +48,9 @@ def proxy_config(document: Field) -> ProxyConfig:
         period = found.get("minSyncPeriod")
         if period is not None:
             periods[section] = period.span_ns(0, 10 * MINUTE)
+        every = found.get("masqueradeAll") if section == masquerade_section(chosen) else None
+        if every is not None:
+            masquerades = every.flag()
         scheduler = found.get("scheduler") if section == "ipvs" else None
         if scheduler is not None and scheduler.value:
             config = ProxyConfig(scheduler=scheduler.choice(*SCHEDULERS))
@@ -55,7 +58,7 @@ def proxy_config(document: Field) -> ProxyConfig:
     document.done()
     period_ns = periods.get(chosen) or config.min_sync_period_ns
     return ProxyConfig(
-        mode=chosen, scheduler=config.scheduler, min_sync_period_ns=period_ns,
+        mode=chosen, scheduler=config.scheduler, min_sync_period_ns=period_ns, masquerade_all=masquerades,
         metrics_address=metrics_host(str(metrics.value or "") if metrics is not None else ""),
     )
 
@@ -78,6 +81,8 @@ def proxy_objects(config: ClusterConfig) -> tuple[dict[str, Any], ...]:
         "ipvs": {"scheduler": settings.scheduler}, "metricsBindAddress": f"{settings.metrics_address}:{METRICS_PORT}",
     }  # fmt: skip
     document.setdefault(settings.mode, {})["minSyncPeriod"] = go_duration(settings.min_sync_period_ns)
+    if settings.masquerade_all:
+        document.setdefault(masquerade_section(settings.mode), {})["masqueradeAll"] = True
     account = {"kind": "ServiceAccount", "name": CONFIG_MAP, "namespace": "kube-system"}
     return (
         {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {**name, "labels": {"app": CONFIG_MAP}},

@@ -182,8 +182,9 @@ class ServiceRouted(TraceEvent):
     """A node's kernel applied kube-proxy's rules to a new connection to a Service (``source``: the node).
 
     ``verdict`` DNAT: to ``endpoint``, chosen at random from ``among`` or ``kept`` for this client by ClientIP affinity.
-    REJECT: the Service has no endpoint. DROP: it has none on this node, but the traffic policy is Local.
-    ``rules``: those that matched, as the mode's tool prints them.
+    REJECT: the Service has no endpoint. DROP: it has none on this node, but the traffic policy is Local; or the client
+    is not in its source ranges. ACCEPT: the packet goes on unchanged. ``service`` "": none has this address and port.
+    ``chain`` "conntrack": a datagram followed its entry. ``rules``: those that matched, as the mode's tool prints them.
     """
 
     service: str

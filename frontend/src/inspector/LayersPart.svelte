@@ -17,8 +17,9 @@
       <summary>{t(`layer.${layer.name}`)}</summary>
       <Facts>
         {#each layer.facts as fact, i (i)}
-          <dt class:wide={fact.key === 'matched'}>{tryText(`layer.key.${fact.key}`, fact.key)}</dt>
-          <dd class="mono" class:wide={fact.key === 'matched'} class:text-red={bad(fact.key)}>
+          {@const rule = fact.key === 'matched'}
+          {#if !rule || layer.facts[i - 1]?.key !== fact.key}<dt class:wide={rule}>{tryText(`layer.key.${fact.key}`, fact.key)}</dt>{/if}
+          <dd class="mono" class:wide={rule} class:leading-tight={rule} class:text-red={bad(fact.key)}>
             {fact.text}
             {#if fact.ns !== null}
               {#if fact.key === 'latency'}{durationText(fact.ns)}
@@ -36,6 +37,11 @@
   /* A printed rule needs both columns. */
   .wide {
     grid-column: 1 / -1;
+  }
+
+  dd.wide {
+    padding-left: var(--space-8);
+    border-left: var(--stroke-strong) solid var(--line);
   }
 
   details {

@@ -3,11 +3,12 @@
 proxy       the process: follows Services and EndpointSlices, and writes the rules at most once a second
 config      its modes
 rules       turns Services and EndpointSlices into rules (pure functions); ``endpoints``: which endpoints a node uses
-netfilter   the node's kernel, which applies the rules; ``conntrack``: the connections that it has translated
+netfilter   the node's kernel, which applies the rules; ``conntrack``: the connections that it knows
 health      tells load balancers whether the node has endpoints of a Service
-schedulers  how IPVS chooses an endpoint
+schedulers  how IPVS chooses an endpoint; ``hashing``: the tables of sh, dh and mh
 naming      what the rules are called in each mode; ``costs``: how long the kernel searches for them
-iptables, ipvs, nft, hns   print the rules as the real tools do; ``matched``: those that one packet matched
+iptables, ipvs, nft, hns   print the rules as the real tools do; ``iptables_list``: as ``iptables -L``
+matched     sends a packet through the printed rules (``walk``, ``walk_iptables``, ``walk_nft``) and lists its matches
 """
 
 from orrery.node.proxy.config import MODES, SCHEDULERS, ProxyConfig

@@ -20,7 +20,8 @@ DEFAULT_PERIOD_NS = 1 * SECOND
 @dataclass(frozen=True, slots=True)
 class ProxyConfig:
     """``mode``: how the rules are applied; ``scheduler``: how IPVS chooses endpoints. Rules are written at most once in
-    ``min_sync_period_ns``. Metrics are shown at ``metrics_address``."""
+    ``min_sync_period_ns``. Metrics are shown at ``metrics_address``. ``masquerade_all``: also the packets of Pods to a
+    cluster IP get the node's address."""
 
     mode: str = IPTABLES
     scheduler: str = "rr"
@@ -29,6 +30,7 @@ class ProxyConfig:
     service_cidr: str = "10.96.0.0/12"
     metrics_address: str = LOCAL
     version: str = f"v{KUBERNETES_VERSION}"
+    masquerade_all: bool = False
 
 
 def changed_config(old: ProxyConfig, document: Any) -> ProxyConfig:
@@ -51,7 +53,13 @@ def changed_config(old: ProxyConfig, document: Any) -> ProxyConfig:
     return replace(
         old, mode=mode, scheduler=scheduler, min_sync_period_ns=period_ns or DEFAULT_PERIOD_NS,
         metrics_address=metrics_host(str(settings.get("metricsBindAddress") or "")),
+        masquerade_all=(settings.get(masquerade_section(mode)) or {}).get("masqueradeAll") is True,
     )
+
+
+def masquerade_section(mode: str) -> str:
+    """The section whose ``masqueradeAll`` applies: IPVS masquerades with iptables."""
+    return NFTABLES if mode == NFTABLES else IPTABLES
 
 
 def metrics_host(address: str) -> str:

@@ -52,10 +52,10 @@ def usable(slices: Iterable[Object], port_name: str, protocol: str, place: Place
     near = _preferred([each for each in found if each.ready], place)
     cluster = near or [each for each in found if not each.ready]
     here = [each for each in found if each.endpoint.node == place.node]
-    local = [each for each in here if each.ready] or here
+    here = [each for each in here if each.ready] or here
     return UsableEndpoints(
-        sorted(each.endpoint for each in cluster), sorted(each.endpoint for each in local), bool(found),
-        [each.endpoint for each in found],
+        sorted((each.endpoint for each in cluster), key=str), sorted((each.endpoint for each in here), key=str),
+        bool(found), [each.endpoint for each in found],
     )
 
 
@@ -71,17 +71,17 @@ def _preferred(ready: list[CandidateEndpoint], place: Place) -> list[CandidateEn
 def _candidates(slices: Iterable[Object], port_name: str, protocol: str) -> list[CandidateEndpoint]:
     found: dict[Endpoint, CandidateEndpoint] = {}
     for item in slices:
-        for port in item.get("ports") or ():
+        for port in item.get("ports") or () if item.get("addressType", "IPv4") == "IPv4" else ():
             if str(port.get("name") or "") != port_name or str(port.get("protocol") or "TCP") != protocol:
                 continue
             for entry in item.get("endpoints") or ():
                 conditions, hints = entry.get("conditions") or {}, entry.get("hints") or {}
                 ready = conditions.get("ready") is not False
-                if not ready and not (conditions.get("serving") and conditions.get("terminating")):
+                if not ready and not (conditions.get("serving") is not False and conditions.get("terminating")):
                     continue
                 nodes, zones = (tuple(str(one.get("name")) for one in hints.get(key) or ())
                                 for key in ("forNodes", "forZones"))  # fmt: skip
-                for address in entry.get("addresses") or ():
+                for address in (entry.get("addresses") or ())[:1]:  # the others have no defined meaning
                     endpoint = Endpoint(str(address), int(port.get("port") or 0), str(entry.get("nodeName") or ""))
                     if ready or endpoint not in found:
                         found[endpoint] = CandidateEndpoint(endpoint, ready, nodes, zones)

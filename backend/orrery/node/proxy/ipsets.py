@@ -4,11 +4,10 @@ With them, the number of iptables rules does not grow with the number of Service
 
 from __future__ import annotations
 
-from ipaddress import ip_address, ip_network
 from typing import NamedTuple
 from zlib import crc32
 
-from orrery.node.proxy.rules import CLUSTER_IP, EXTERNAL_IP, Destination, RuleTable, ServiceRules
+from orrery.node.proxy.rules import CLUSTER_IP, EXTERNAL_IP, Destination, RuleTable, ServiceRules, is_in
 
 
 class SetType(NamedTuple):
@@ -101,10 +100,6 @@ def _balancer_entries(service: ServiceRules, to: Destination, node_ip: str) -> l
         if is_in(node_ip, block):
             found.append(("KUBE-LOAD-BALANCER-SOURCE-IP", f"{_key(to)},{to.ip}"))
     return found
-
-
-def is_in(ip: str, block: str) -> bool:
-    return ip_address(ip) in ip_network(block, strict=False)
 
 
 def contains(sets: Members, name: str, source: str, to: Destination) -> bool:

@@ -9,16 +9,30 @@ from __future__ import annotations
 from collections.abc import Iterable
 from zlib import crc32
 
+from orrery.node.proxy.config import ProxyConfig
 from orrery.node.proxy.rules import BALANCER_IP, CLUSTER_IP, Destination, Jump, RuleTable, ServiceRules
 
 MARK_MASQ = "KUBE-MARK-MASQ"
-_FILTER_CHAINS = ("KUBE-EXTERNAL-SERVICES", "KUBE-FORWARD", "KUBE-NODEPORTS", "KUBE-PROXY-FIREWALL", "KUBE-SERVICES")
-_NAT_CHAINS = (MARK_MASQ, "KUBE-NODEPORTS", "KUBE-POSTROUTING", "KUBE-SERVICES")
+LOOPBACK = "127.0.0.0/8"
+_CANARY = "KUBE-PROXY-CANARY"  # an empty chain, by which kube-proxy notices that a table was flushed
+_BUILT_IN = {
+    "mangle": ("PREROUTING", "INPUT", "FORWARD", "OUTPUT", "POSTROUTING"),
+    "filter": ("INPUT", "FORWARD", "OUTPUT"),
+    "nat": ("PREROUTING", "INPUT", "OUTPUT", "POSTROUTING"),
+}
+_FILTER_CHAINS = ("KUBE-EXTERNAL-SERVICES", "KUBE-FIREWALL", "KUBE-FORWARD", "KUBE-NODEPORTS", _CANARY,
+                  "KUBE-PROXY-FIREWALL", "KUBE-SERVICES")  # fmt: skip
+_NAT_CHAINS = (MARK_MASQ, "KUBE-NODEPORTS", "KUBE-POSTROUTING", _CANARY, "KUBE-SERVICES")
+_PROBABILITY_STEPS = 1 << 31  # the kernel keeps a probability as a whole number
 _NEW = "-m conntrack --ctstate NEW"
-FORWARD_MARKED = (
-    '-A KUBE-FORWARD -m comment --comment "kubernetes forwarding rules" -m mark --mark 0x4000/0x4000 -j ACCEPT'
+FORWARD_ACCEPTED = (
+    '-A KUBE-FORWARD -m comment --comment "kubernetes forwarding rules" -m mark --mark 0x4000/0x4000 -j ACCEPT',
+    '-A KUBE-FORWARD -m comment --comment "kubernetes forwarding conntrack rule" -m conntrack --ctstate '
+    "RELATED,ESTABLISHED -j ACCEPT",
 )
 _FILTER_BASE = (
+    "-A INPUT -j KUBE-FIREWALL",
+    "-A OUTPUT -j KUBE-FIREWALL",
     f'-A INPUT {_NEW} -m comment --comment "kubernetes load balancer firewall" -j KUBE-PROXY-FIREWALL',
     '-A INPUT -m comment --comment "kubernetes health check service ports" -j KUBE-NODEPORTS',
     f'-A INPUT {_NEW} -m comment --comment "kubernetes externally-visible service portals" -j KUBE-EXTERNAL-SERVICES',
@@ -28,7 +42,10 @@ _FILTER_BASE = (
     f'-A FORWARD {_NEW} -m comment --comment "kubernetes externally-visible service portals" -j KUBE-EXTERNAL-SERVICES',
     f'-A OUTPUT {_NEW} -m comment --comment "kubernetes load balancer firewall" -j KUBE-PROXY-FIREWALL',
     f'-A OUTPUT {_NEW} -m comment --comment "kubernetes service portals" -j KUBE-SERVICES',
-    FORWARD_MARKED,
+    f'-A KUBE-FIREWALL ! -s {LOOPBACK} -d {LOOPBACK} -m comment --comment "block incoming localnet connections" '
+    "-m conntrack ! --ctstate RELATED,ESTABLISHED,DNAT -j DROP",
+    "-A KUBE-FORWARD -m conntrack --ctstate INVALID -m nfacct --nfacct-name  ct_state_invalid_dropped_pkts -j DROP",
+    *FORWARD_ACCEPTED,
 )
 NAT_BASE = (
     '-A PREROUTING -m comment --comment "kubernetes service portals" -j KUBE-SERVICES',
@@ -40,19 +57,36 @@ NAT_BASE = (
     '-A KUBE-POSTROUTING -m comment --comment "kubernetes service traffic requiring SNAT" -j MASQUERADE --random-fully',
 )
 
-
-def save(table: RuleTable, cluster_cidr: str, *, only: str = "") -> str:
-    """Both tables; ``only``: nat or filter."""
-    found = "" if only == "nat" else table_text("filter", *_filter(table))
-    return found if only == "filter" else found + table_text("nat", *_nat(table, cluster_cidr))
+Tables = dict[str, dict[str, list[str]]]
+"""The rules by table and chain, in the order in which iptables prints them."""
 
 
-def table_text(name: str, chains: Iterable[str], rules: Iterable[str]) -> str:
-    built_in = ("INPUT", "FORWARD", "OUTPUT") if name == "filter" else ("PREROUTING", "INPUT", "OUTPUT", "POSTROUTING")
-    return "\n".join([
-        f"*{name}", *(f":{chain} ACCEPT [0:0]" for chain in built_in), *(f":{chain} - [0:0]" for chain in chains),
-        *rules, "COMMIT", "",
-    ])  # fmt: skip
+def tables(table: RuleTable, node_ip: str, config: ProxyConfig) -> Tables:
+    """Those of the mode iptables."""
+    return {
+        **by_chain("mangle", [_CANARY], ()), **by_chain("filter", *_filter(table)),
+        **by_chain("nat", *_nat(table, node_ip, config)),
+    }  # fmt: skip
+
+
+def by_chain(name: str, chains: Iterable[str], rules: Iterable[str]) -> Tables:
+    """One table."""
+    found: dict[str, list[str]] = {chain: [] for chain in (*_BUILT_IN[name], *sorted(chains))}
+    for rule in rules:
+        found[rule.split(" ", 2)[1]].append(rule)
+    return {name: found}
+
+
+def is_built_in(chain: str) -> bool:
+    return not chain.startswith("KUBE-")
+
+
+def save(found: Tables) -> str:
+    lines: list[str] = []
+    for name, chains in found.items():
+        lines += [f"*{name}", *(f":{chain} {'ACCEPT' if is_built_in(chain) else '-'} [0:0]" for chain in chains),
+                  *(rule for rules in chains.values() for rule in rules), "COMMIT"]  # fmt: skip
+    return "".join(f"{line}\n" for line in lines)
 
 
 def _filter(table: RuleTable) -> tuple[list[str], list[str]]:
@@ -65,7 +99,7 @@ def _filter(table: RuleTable) -> tuple[list[str], list[str]]:
             if not (service.jumps if inside else _external(service)):
                 chain = "KUBE-SERVICES" if inside else "KUBE-EXTERNAL-SERVICES"
                 rules.append(f"-A {chain} {_to(destination, f'{service.name} {lacking}')} -j {target}")
-            if kind == BALANCER_IP and service.sources:
+            if kind == BALANCER_IP and service.sources and service.exist:
                 why = f"{service.name} traffic not accepted by {service.chain.replace('-SVC-', '-FW-')}"
                 rules.append(f"-A KUBE-PROXY-FIREWALL {_to(destination, why)} -j DROP")
         if service.node_port and not _external(service):
@@ -91,12 +125,12 @@ def _to(destination: Destination, comment: str) -> str:
     return f'-d {destination.ip}/32 -p {protocol} -m comment --comment "{comment}" -m {protocol} --dport {port}'
 
 
-def _nat(table: RuleTable, cluster_cidr: str) -> tuple[list[str], list[str]]:
+def _nat(table: RuleTable, node_ip: str, config: ProxyConfig) -> tuple[list[str], list[str]]:
     chains, entries, ports, rules = [*_NAT_CHAINS], list[str](), list[str](), list[str]()
     for service in table.services.values():
         if not service.every:
             continue
-        svc, svl, ext, fw = (service.chain.replace("-SVC-", f"-{kind}-") for kind in ("SVC", "SVL", "EXT", "FW"))
+        svc, svl, ext, fw = _chains_of(service)
         for destination, kind in service.destinations:
             target = (svl if service.internal_local else svc) if kind == CLUSTER_IP else ext
             target = fw if kind == BALANCER_IP and service.sources else target
@@ -104,9 +138,11 @@ def _nat(table: RuleTable, cluster_cidr: str) -> tuple[list[str], list[str]]:
                 entries.append(f"-A KUBE-SERVICES {_to(destination, f'{service.name} {kind}')} -j {target}")
         if service.node_port:
             protocol = service.protocol.lower()
-            ports.append(f'-A KUBE-NODEPORTS -p {protocol} -m comment --comment "{service.name}" '
-                         f"-m {protocol} --dport {service.node_port} -j {ext}")  # fmt: skip
-        own = _service(service, cluster_cidr, svc, svl, ext, fw)
+            match = f'-p {protocol} -m comment --comment "{service.name}" -m {protocol} --dport {service.node_port}'
+            counted = "-m nfacct --nfacct-name  localhost_nps_accepted_pkts"
+            ports += [f"-A KUBE-NODEPORTS -d {LOOPBACK} {match} {counted} -j {ext}",
+                      f"-A KUBE-NODEPORTS {match} -j {ext}"]  # fmt: skip
+        own = _service(service, node_ip, config)
         chains += dict.fromkeys(rule.split(" ", 2)[1] for rule in own)
         rules += own
     last = (
@@ -116,9 +152,14 @@ def _nat(table: RuleTable, cluster_cidr: str) -> tuple[list[str], list[str]]:
     return chains, [*NAT_BASE, *ports, *entries, last, *rules]
 
 
-def _service(service: ServiceRules, cluster_cidr: str, svc: str, svl: str, ext: str, fw: str) -> list[str]:
+def _chains_of(service: ServiceRules) -> list[str]:
+    return [service.chain.replace("-SVC-", f"-{kind}-") for kind in ("SVC", "SVL", "EXT", "FW")]
+
+
+def _service(service: ServiceRules, node_ip: str, config: ProxyConfig) -> list[str]:
     """The chains of one Service port."""
-    name, rules = service.name, list[str]()
+    name, rules, cluster_cidr = service.name, list[str](), config.cluster_cidr
+    svc, svl, ext, fw = _chains_of(service)
     if service.is_external:
         about = f"{name} external destinations"
         if service.external_local:
@@ -136,11 +177,12 @@ def _service(service: ServiceRules, cluster_cidr: str, svc: str, svl: str, ext: 
             ]
     if service.sources:
         about = f'-m comment --comment "{name} loadbalancer IP"'
-        rules += [f"-A {fw} -s {block} {about} -j {ext}" for block in service.sources]
+        rules += [f"-A {fw} -s {block} {about} -j {ext}" for block in service.allowed_sources(node_ip)]
         rules.append(f'-A {fw} -m comment --comment "other traffic to {name} will be dropped by KUBE-PROXY-FIREWALL"')
     if service.jumps:
         where = _to(service.destinations[0][0], f"{name} cluster IP")
-        rules.append(f"-A {svl if service.internal_local else svc} ! -s {cluster_cidr} {where} -j {MARK_MASQ}")
+        clients = "" if config.masquerade_all else f"! -s {cluster_cidr} "
+        rules.append(f"-A {svl if service.internal_local else svc} {clients}{where} -j {MARK_MASQ}")
     rules += _balancing(service, svc, service.cluster)
     if service.internal_local or service.external_local:
         rules += _balancing(service, svl, service.local)
@@ -161,27 +203,33 @@ def _balancing(service: ServiceRules, chain: str, jumps: Iterable[Jump]) -> list
         for jump in jumps if service.affinity_s
     ]  # fmt: skip
     for jump in jumps:
-        chance = f"-m statistic --mode random --probability {jump.probability:.11f} " if jump.probability < 1 else ""
+        stored = round(round(jump.probability, 10) * _PROBABILITY_STEPS) / _PROBABILITY_STEPS
+        chance = f"-m statistic --mode random --probability {stored:.11f} " if jump.probability < 1 else ""
         rules.append(f'-A {chain} -m comment --comment "{service.name} -> {jump.endpoint}" {chance}-j {jump.chain}')
     return rules
 
 
-def save_userspace(table: RuleTable) -> str:
-    """The mode userspace redirects packets to ports at which kube-proxy itself listens."""
-    chains, rules = ("KUBE-NODEPORT-CONTAINER", "KUBE-NODEPORT-HOST", "KUBE-PORTALS-CONTAINER", "KUBE-PORTALS-HOST"), [
-        '-A PREROUTING -m comment --comment "handle ClusterIPs; NOTE: this must be before the NodePort rules" '
-        "-j KUBE-PORTALS-CONTAINER",
-        '-A OUTPUT -m comment --comment "handle ClusterIPs; NOTE: this must be before the NodePort rules" '
-        "-j KUBE-PORTALS-HOST",
-    ]  # fmt: skip
-    for service in table.services.values():
-        protocol, port = service.protocol.lower(), proxy_port(service.name)
-        for destination, _ in service.destinations:
-            rules.append(f"-A KUBE-PORTALS-CONTAINER {_to(destination, service.name)} -j REDIRECT --to-ports {port}")
-        if service.node_port:
-            rules.append(f'-A KUBE-NODEPORT-CONTAINER -p {protocol} -m comment --comment "{service.name}" '
-                         f"-m {protocol} --dport {service.node_port} -j REDIRECT --to-ports {port}")  # fmt: skip
-    return table_text("nat", chains, rules)
+def userspace_tables(table: RuleTable, node_ip: str) -> Tables:
+    """The mode userspace sends packets to ports at which kube-proxy itself listens. The node's own packets have other
+    chains than those that arrive."""
+    chains, rules = list[str](), list[str]()
+    for hook, sender in (("PREROUTING", "CONTAINER"), ("OUTPUT", "HOST")):
+        portals, ports = f"KUBE-PORTALS-{sender}", f"KUBE-NODEPORT-{sender}"
+        chains += [portals, ports]
+        rules += [
+            f'-A {hook} -m comment --comment "handle ClusterIPs; NOTE: this must be before the NodePort rules" '
+            f"-j {portals}",
+            f'-A {hook} -m addrtype --dst-type LOCAL -m comment --comment "handle service NodePorts; NOTE: this must '
+            f'be the last rule in the chain" -j {ports}',
+        ]
+        for service in table.services.values():
+            protocol, port = service.protocol.lower(), proxy_port(service.name)
+            target = f"DNAT --to-destination {node_ip}:{port}" if sender == "HOST" else f"REDIRECT --to-ports {port}"
+            rules += [f"-A {portals} {_to(to, service.name)} -j {target}" for to, _ in service.destinations]
+            if service.node_port:
+                rules.append(f'-A {ports} -p {protocol} -m comment --comment "{service.name}" '
+                             f"-m {protocol} --dport {service.node_port} -j {target}")  # fmt: skip
+    return by_chain("nat", chains, rules)
 
 
 def proxy_port(service: str) -> int:

@@ -23,7 +23,7 @@ class Connections:
     def __init__(self, entries: Iterable[Tracked] = ()) -> None:
         self.active: Counter[tuple[Destination, Endpoint]] = Counter()
         self.inactive: Counter[tuple[Destination, Endpoint]] = Counter()
-        for entry in entries:
+        for entry in (each for each in entries if each.service):
             protocol, _, _, ip, port = entry.key
             counter = self.active if entry.state == "ESTABLISHED" else self.inactive
             counter[Destination(ip, port, protocol), entry.endpoint] += 1
@@ -36,6 +36,12 @@ def real_servers(service: ServiceRules, kind: str) -> tuple[Jump, ...]:
     return (service.local if is_local else ()) or service.cluster
 
 
+def virtual_server(to: Destination, service: ServiceRules, scheduler: str) -> str:
+    flags = " (mh-port)" if scheduler == "mh" else ""
+    persistent = f" persistent {service.affinity_s}" if service.affinity_s else ""
+    return f"{to.protocol:<4} {to.ip}:{to.port} {scheduler}{flags}{persistent}"
+
+
 def listing(table: RuleTable, node_ip: str, scheduler: str, entries: Iterable[Tracked] = ()) -> str:
     """``entries``: the node's connections. A removed endpoint stays with the weight 0 while it has some over TCP."""
     known = Connections(entries)
@@ -44,9 +50,7 @@ def listing(table: RuleTable, node_ip: str, scheduler: str, entries: Iterable[Tr
                 for service in table.services.values() if service.node_port]  # fmt: skip
     lines: list[str] = []
     for to, kind, service in sorted(servers, key=lambda one: (one[0].protocol, ip_address(one[0].ip).packed, one[0])):
-        flags = " (mh-port)" if scheduler == "mh" else ""
-        persistent = f" persistent {service.affinity_s}" if service.affinity_s else ""
-        lines.append(f"{to.protocol:<4} {to.ip}:{to.port} {scheduler}{flags}{persistent}")
+        lines.append(virtual_server(to, service, scheduler))
         weights = {one: 0 for server, one in (*known.active, *known.inactive) if server == to and to.protocol == "TCP"}
         weights |= {jump.endpoint: 1 for jump in real_servers(service, kind)}
         lines += (

@@ -3,23 +3,24 @@ machine loses power."""
 
 from __future__ import annotations
 
-from functools import cache, lru_cache
-from ipaddress import IPv4Address, IPv4Network, IPv6Network, ip_network
 from typing import NamedTuple
 
 from orrery.kernel import SECOND, Host
 from orrery.node.events import ServiceRouted
 from orrery.node.proxy import hns
-from orrery.node.proxy.config import IPVS, KERNELSPACE, NFTABLES, USERSPACE, ProxyConfig
-from orrery.node.proxy.conntrack import Conntrack, Key
+from orrery.node.proxy.config import IPTABLES, IPVS, KERNELSPACE, NFTABLES, USERSPACE, ProxyConfig
+from orrery.node.proxy.conntrack import Conntrack, Key, Tracked
+from orrery.node.proxy.endpoints import Endpoint
 from orrery.node.proxy.iptables import proxy_port
 from orrery.node.proxy.ipvs import Connections, real_servers
 from orrery.node.proxy.matched import RoutedPacket, matched_rules
 from orrery.node.proxy.naming import rule_names
-from orrery.node.proxy.rules import BALANCER_IP, CLUSTER_IP, Destination, Jump, RuleTable, ServiceRules, choose
+from orrery.node.proxy.rules import BALANCER_IP, CLUSTER_IP, Destination, Jump, RuleTable, ServiceRules, choose, is_in
 from orrery.node.proxy.schedulers import VirtualServers
 
+CONNTRACK = "conntrack"  # in place of a chain: a packet followed its entry
 _NO_RULES = RuleTable()
+_NODE_PORTS = range(30000, 32768)
 
 
 class PacketVerdict(NamedTuple):
@@ -41,7 +42,7 @@ class Netfilter:
         self.config = ProxyConfig()
         self._host = host
         self._table = _NO_RULES
-        self._boots = host.boots
+        self._boots = self._tracks_since = host.boots
         self._recent: dict[tuple[str, str], int] = {}  # expiry of ClientIP affinity, by chain and client
         self._conntrack = Conntrack()
         self._virtual = VirtualServers()
@@ -53,14 +54,14 @@ class Netfilter:
 
     @property
     def conntrack(self) -> Conntrack:
-        """The connections that it has translated."""
-        if self._boots != self._host.boots:
-            self._conntrack = Conntrack()
+        """The connections that have passed it."""
+        if self._tracks_since != self._host.boots:
+            self._conntrack, self._tracks_since = Conntrack(), self._host.boots
         return self._conntrack
 
     def restore(self, table: RuleTable, config: ProxyConfig | None = None) -> None:
         """Replaces the rules: iptables-restore, nft or ipvsadm."""
-        self.delete_stale(table)  # before the machine counts as configured since its last start
+        self.delete_stale(table)
         if self._recent:
             kept = {jump.chain for service in table.services.values() if service.affinity_s for jump in service.every}
             now_ns = self._host.kernel.now_ns
@@ -69,38 +70,47 @@ class Netfilter:
         self._table, self._boots, self.config = table, self._host.boots, config or self.config
 
     def delete_stale(self, table: RuleTable) -> None:
-        """Deletes the UDP entries that lead to no serving endpoint. Traffic policies and termination do not count, so
-        that a client keeps its endpoint as it would over TCP."""
-        services = table.services
-        self.conntrack.delete(lambda entry: entry.state == "UDP" and (
-            entry.service not in services or entry.endpoint not in services[entry.service].serving
-        ))
+        """Deletes the UDP entries to a Service's address that lead to no serving endpoint. Traffic policies and
+        termination do not count, so that a client keeps its endpoint as it would over TCP."""
+
+        def is_stale(entry: Tracked) -> bool:
+            protocol, _, _, ip, port = entry.key
+            found = table.match(ip, port, protocol, at_node=ip == self._host.ip) if protocol == "UDP" else None
+            return found is not None and all(entry.endpoint[:2] != each[:2] for each in found[0].serving)
+
+        self.conntrack.delete(is_stale)
+
+    def track(self, key: Key, ip: str, port: int) -> None:
+        """A first packet that no Service's rule has translated goes on to this address."""
+        now_ns = self._host.kernel.now_ns
+        if self.conntrack.udp(key, now_ns) is None:
+            self.conntrack.add(key, Endpoint(ip, port, ""), "", now_ns)
 
     def route(
         self, client_ip: str, ip: str, port: int, protocol: str = "TCP", *, client_port: int = 0, at_node: bool = False,
         from_outside: bool = False,
     ) -> PacketVerdict | None:
-        """Decides about a new connection, or a datagram. ``at_node``: it is addressed to this machine. None: no rule
-        matches it. What the caller does next is caused by the decision."""
+        """Decides about a new connection, or a datagram. ``at_node``: it is addressed to this machine. None: it goes on
+        unchanged. What the caller does next is caused by the decision."""
         key, now_ns = (protocol, client_ip, client_port, ip, port), self._host.kernel.now_ns
+        to, found = Destination(ip, port, protocol), self.table.match(ip, port, protocol, at_node=at_node)
         known = self.conntrack.udp(key, now_ns) if client_port else None
-        if known is not None:
-            return PacketVerdict("DNAT", known.endpoint.ip, known.endpoint.port, bool(known.masqueraded))
-        found = self.table.match(ip, port, protocol, at_node=at_node)
+        if known is not None and (known.service or (found and self.config.mode not in (IPVS, KERNELSPACE))):
+            return self._follow(known, found[0] if found else None)
         if found is None:
-            closed = "" if at_node else self.closed(ip)
-            return PacketVerdict(closed) if closed else None
+            return self._without_service(RoutedPacket(client_ip, to))
         service, kind = found
         jumps = self._endpoints(service, kind, from_outside=from_outside)
         kept = self._remembered(service, jumps, client_ip)
         jump = kept or (self._choose(key, jumps) if jumps else None)
-        if kind == BALANCER_IP and not _may_use(service, client_ip):
-            jump, verdict = None, PacketVerdict("DROP")
+        if kind == BALANCER_IP and not service.allows(client_ip) and self._has_firewall(service, client_ip):
+            jump = jump if self.config.mode == IPVS and client_ip == self._host.ip else None
+            verdict = PacketVerdict("DROP")
         elif jump is None:
-            refuses = self.config.mode == IPVS and not real_servers(service, kind)
-            verdict = PacketVerdict("DROP" if service.exist and not refuses else "REJECT")
+            verdict = PacketVerdict(self._without_endpoint(service, kind, leaves=client_ip == self._host.ip != ip))
         else:
             hides = client_ip == jump.endpoint.ip or self._hides(service, kind, client_ip)
+            hides &= jump.endpoint.ip != self._host.ip or client_ip == self._host.ip  # it has to be sent on
             proxied = proxy_port(service.name) if self.config.mode == USERSPACE else 0
             verdict = PacketVerdict("DNAT", jump.endpoint.ip, jump.endpoint.port, hides or bool(proxied), proxied)
             if service.affinity_s:
@@ -108,11 +118,53 @@ class Netfilter:
             if client_port:
                 masqueraded = self._host.ip if verdict.masquerades else ""
                 self.conntrack.add(key, jump.endpoint, service.name, now_ns, masqueraded)
-        local = service.internal_local if kind == CLUSTER_IP else service.external_local and from_outside
-        to = Destination(ip, port, protocol)
-        packet = RoutedPacket(service, to, kind, client_ip, local, jump, kept is not None, verdict.masquerades)
-        self._trace(packet, verdict, len(jumps))
-        return verdict
+        chain, endpoint_chain = rule_names(self.config, service, jump)
+        self._trace(
+            service, RoutedPacket(client_ip, to, jump, kept is not None), verdict, service.name, chain,
+            endpoint_chain=endpoint_chain if verdict.ip else "", among=len(jumps),
+        )  # fmt: skip
+        return None if verdict.action == "ACCEPT" else verdict
+
+    def _follow(self, entry: Tracked, service: ServiceRules | None) -> PacketVerdict | None:
+        """A datagram goes where the first one from its port went, even if that was before the Service had rules."""
+        (protocol, client_ip, _, ip, port), there = entry.key, entry.endpoint
+        packet = RoutedPacket(
+            client_ip, Destination(ip, port, protocol), tracked=Destination(there.ip, there.port, protocol),
+            answered=entry.answered,
+        )  # fmt: skip
+        if entry.service:
+            verdict = PacketVerdict("DNAT", there.ip, there.port, bool(entry.masqueraded))
+        else:
+            verdict = PacketVerdict(self.closed(ip) or "ACCEPT")
+        name, line = service.name if service else entry.service, entry.line(self._host.kernel.now_ns)
+        self._trace(service, packet, verdict, name, CONNTRACK, before=(" ".join(line.split()),))
+        return None if verdict.action == "ACCEPT" else verdict
+
+    def _without_service(self, packet: RoutedPacket) -> PacketVerdict | None:
+        """No Service has the packet's address and port. It is traced if it seems to be meant for one."""
+        (ip, port, _), table = packet.to, self.table
+        if ip == self._host.ip:
+            is_meant, closed = port in _NODE_PORTS, ""
+        else:
+            is_meant, closed = ip in table.addresses or is_in(ip, self.config.service_cidr), self.closed(ip)
+        if is_meant and table.services:
+            owner = table.services[table.addresses[ip][0]] if ip in table.addresses else None
+            self._trace(owner, packet, PacketVerdict(closed or "ACCEPT"), "", "")
+        return PacketVerdict(closed) if closed else None
+
+    def _has_firewall(self, service: ServiceRules, client_ip: str) -> bool:
+        """Whether the node applies loadBalancerSourceRanges; otherwise only the load balancer does."""
+        if self.config.mode == IPTABLES or (self.config.mode == IPVS and client_ip == self._host.ip):
+            return service.exist
+        return self.config.mode in (IPVS, NFTABLES)
+
+    def _without_endpoint(self, service: ServiceRules, kind: str, *, leaves: bool) -> str:
+        """What happens to a packet that gets no endpoint. ``leaves``: it is the node's own, for another address."""
+        if self.config.mode == IPVS:
+            return "DROP" if real_servers(service, kind) else "REJECT"
+        if self.config.mode == IPTABLES and leaves and kind != CLUSTER_IP:
+            return "ACCEPT"  # the chain OUTPUT rejects only cluster IPs
+        return "DROP" if service.exist or self.config.mode == KERNELSPACE else "REJECT"  # Windows has no rule for it
 
     def _endpoints(self, service: ServiceRules, kind: str, *, from_outside: bool) -> tuple[Jump, ...]:
         """Those that can get a new connection. With the policy Local, a client outside gets no answer from another
@@ -128,20 +180,20 @@ class Netfilter:
     def _hides(self, service: ServiceRules, kind: str, client_ip: str) -> bool:
         """Whether the answer might not return through this node unless the client's address is replaced."""
         if kind == CLUSTER_IP:
-            return not _is_in(client_ip, self.config.cluster_cidr)
+            return self.config.masquerade_all or not is_in(client_ip, self.config.cluster_cidr)
         return not service.external_local or (client_ip == self._host.ip and self.config.mode != IPVS)
 
     def closed(self, ip: str) -> str:
         """What happens to packets for a port that no Service has at this address: REJECT, DROP, or "" for nothing
         special. IPVS binds the addresses of Services to the node, so its other ports have to be protected."""
-        kind = self.table.addresses.get(ip)
+        _, kind = self.table.addresses.get(ip, ("", None))
         if self.config.mode == IPVS:
-            return "REJECT" if kind is not None else ""
+            return "REJECT" if kind is not None and ip != self._host.ip else ""
         if self.config.mode != NFTABLES:
             return ""
         if kind == CLUSTER_IP:
             return "REJECT"
-        is_service = kind is None and IPv4Address(ip) in _network(self.config.service_cidr)
+        is_service = kind is None and is_in(ip, self.config.service_cidr)
         return "DROP" if is_service and self.table.services else ""
 
     def note(self, key: Key, state: str) -> None:
@@ -162,31 +214,19 @@ class Netfilter:
         now_ns = self._host.kernel.now_ns
         return next((jump for jump in jumps if self._recent.get((jump.chain, client_ip), 0) > now_ns), None)
 
-    def _trace(self, packet: RoutedPacket, verdict: PacketVerdict, among: int) -> None:
-        kernel, jump = self._host.kernel, packet.jump
-        chain, endpoint = rule_names(self.config, packet.service, jump)
+    def _trace(
+        self, rules: ServiceRules | None, packet: RoutedPacket, verdict: PacketVerdict, service: str, chain: str, *,
+        endpoint_chain: str = "", among: int = 0, before: tuple[str, ...] = (),
+    ) -> None:  # fmt: skip
+        host, kernel = self._host, self._host.kernel
         number = kernel.trace.emit(
             ServiceRouted(
-                source=self._host.name, service=packet.service.name, client=packet.client_ip,
+                source=host.name, service=service, client=packet.client_ip,
                 destination=f"{packet.to.ip}:{packet.to.port}", chain=chain, verdict=verdict.action,
-                endpoint=str(jump.endpoint) if jump else "", endpoint_chain=endpoint, among=among, kept=packet.kept,
-                rules=matched_rules(self.config, self._host.ip, packet),
+                endpoint=f"{verdict.ip}:{verdict.port}" if verdict.ip else "", endpoint_chain=endpoint_chain,
+                among=among, kept=packet.kept,
+                rules=before + matched_rules(rules, host.name, host.ip, self.config, packet),
             )
         )  # fmt: skip
         if number:
             kernel.cause = kernel.cause._replace(parent=number)
-
-
-@cache
-def _network(cidr: str) -> IPv4Network | IPv6Network:
-    return ip_network(cidr, strict=False)
-
-
-@lru_cache(maxsize=1024)
-def _is_in(ip: str, cidr: str) -> bool:
-    return IPv4Address(ip) in _network(cidr)
-
-
-def _may_use(service: ServiceRules, client_ip: str) -> bool:
-    """Whether loadBalancerSourceRanges allow a client."""
-    return not service.sources or any(_is_in(client_ip, block) for block in service.sources)

@@ -9,12 +9,15 @@ import base64
 import hashlib
 from collections.abc import Iterable, Sequence
 from functools import lru_cache
+from ipaddress import IPv4Network, collapse_addresses
 
 from orrery.node.proxy.config import ProxyConfig
-from orrery.node.proxy.rules import BALANCER_IP, CLUSTER_IP, Jump, RuleTable, ServiceRules
+from orrery.node.proxy.rules import CLUSTER_IP, Jump, RuleTable, ServiceRules
 
 _SERVICE_KEY = "ipv4_addr . inet_proto . inet_service"
 _NODE_PORT_KEY = "inet_proto . inet_service"
+_PROTOCOL_NUMBERS = {"tcp": 6, "udp": 17, "sctp": 132}
+_MARK = "meta mark set meta mark | 0x00004000"
 
 
 def chain_of(kind: str, service: ServiceRules, jump: Jump | None = None) -> str:
@@ -33,19 +36,37 @@ def ruleset(table: RuleTable, node: str, node_ip: str, config: ProxyConfig) -> s
     """The table of kube-proxy. ``node``: the name of this one."""
     services = [*table.services.values()]
     lines = ["table ip kube-proxy {", '\tcomment "rules for kube-proxy"', *_sets(services, node, node_ip),
-             *_maps(services), *_base(config)]  # fmt: skip
+             *_maps(services), *_affinity_sets(services), *_base(config)]  # fmt: skip
     for service in services:
-        lines += _chains(service, config.cluster_cidr)
-    return "\n".join([*lines, "}"]) + "\n"
+        lines += _chains(service, node_ip, config.cluster_cidr)
+    return "\n".join([*lines[:-1], "}"]) + "\n"
 
 
 def _block(head: str, *lines: str) -> list[str]:
     return [f"\t{head} {{", *(f"\t\t{line}" for line in lines), "\t}", ""]
 
 
-def _elements(elements: Iterable[str]) -> list[str]:
-    found = [*elements]
-    return [f"elements = {{ {(',' + chr(10) + chr(9) * 2 + ' ' * 13).join(found)} }}"] if found else []
+def _elements(elements: Iterable[str], in_a_line: int = 1) -> list[str]:
+    found = sorted(elements, key=_order)
+    lines = ",\n\t\t\t     ".join(", ".join(found[at : at + in_a_line]) for at in range(0, len(found), in_a_line))
+    return [f"elements = {{ {lines} }}"] if found else []
+
+
+def _order(element: str) -> list[int]:
+    """nft sorts a key of several parts from its end, also within an address."""
+    parts = [part.partition(" ")[0] for part in element.split(" . ")]
+    numbers = [_PROTOCOL_NUMBERS.get(each) or int(each) for part in parts for each in part.split(".")]
+    return numbers[::-1] if parts[1:] else numbers
+
+
+def _duration(seconds: int) -> str:
+    parts = ((seconds // 86400, "d"), (seconds // 3600 % 24, "h"), (seconds // 60 % 60, "m"), (seconds % 60, "s"))
+    return "".join(f"{count}{unit}" for count, unit in parts if count)
+
+
+def _ranges(blocks: Iterable[str]) -> str:
+    found = [str(block).removesuffix("/32") for block in collapse_addresses(map(IPv4Network, blocks))]
+    return f"{{ {', '.join(found)} }}" if len(found) > 1 else found[0]
 
 
 def _sets(services: Sequence[ServiceRules], node: str, node_ip: str) -> list[str]:
@@ -54,17 +75,19 @@ def _sets(services: Sequence[ServiceRules], node: str, node_ip: str) -> list[str
         f"{jump.endpoint.ip} . {jump.endpoint.ip} . {service.protocol.lower()} . {jump.endpoint.port}": None
         for service in services for jump in service.every if jump.endpoint.node == node
     }  # a Pod that reaches itself through its Service
-    kept = [line for service in services if service.affinity_s for jump in service.every
-            for line in _block(f"set {chain_of('affinity', service, jump)}", "type ipv4_addr", "flags dynamic,timeout",
-                               f"timeout {service.affinity_s}s")]  # fmt: skip
     return [
-        *_block("set cluster-ips", "type ipv4_addr", 'comment "Active ClusterIPs"', *_elements(addresses)),
+        *_block("set cluster-ips", "type ipv4_addr", 'comment "Active ClusterIPs"', *_elements(addresses, 2)),
         *_block("set nodeport-ips", "type ipv4_addr", 'comment "IPs that accept NodePort traffic"',
                 *_elements([node_ip])),
         *_block("set hairpin-connections", "type ipv4_addr . ipv4_addr . inet_proto . inet_service",
                 'comment "service hairpin connections"', *_elements(own)),
-        *kept,
     ]  # fmt: skip
+
+
+def _affinity_sets(services: Sequence[ServiceRules]) -> list[str]:
+    return [line for service in services if service.affinity_s for jump in service.every
+            for line in _block(f"set {chain_of('affinity', service, jump)}", "type ipv4_addr", "size 65535",
+                               "flags dynamic,timeout", f"timeout {_duration(service.affinity_s)}")]  # fmt: skip
 
 
 def _maps(services: Sequence[ServiceRules]) -> list[str]:
@@ -96,8 +119,7 @@ def _maps(services: Sequence[ServiceRules]) -> list[str]:
         ("firewall-ips", _SERVICE_KEY, "destinations that are subject to LoadBalancerSourceRanges", [
             f"{destination.ip} . {destination.protocol.lower()} . {destination.port} : "
             f"goto {chain_of('firewall', service)}"
-            for service in services if service.sources
-            for destination, kind in service.destinations if kind == BALANCER_IP]),
+            for service in services if service.sources for destination in service.balancers]),
     ) for line in _block(f"map {name}", f"type {key} : verdict", f'comment "{comment}"', *_elements(elements))
     ]  # fmt: skip
 
@@ -107,7 +129,8 @@ def _base(config: ProxyConfig) -> list[str]:
     hooks = (("nat-prerouting", "nat", "prerouting", "dstnat", ("jump services",)),
              ("nat-output", "nat", "output", "-100", ("jump services",)),
              ("nat-postrouting", "nat", "postrouting", "srcnat", ("jump masquerading",)),
-             ("filter-prerouting-pre-dnat", "filter", "prerouting", "-110", ("ct state new jump firewall-check",)),
+             ("filter-prerouting-pre-dnat", "filter", "prerouting", "dstnat - 10",
+              ("ct state new jump firewall-check",)),
              ("filter-output-pre-dnat", "filter", "output", "-110", ("ct state new jump firewall-check",)),
              ("filter-input", "filter", "input", "filter",
               ("ct state new jump nodeport-endpoints-check", "ct state new jump service-endpoints-check")),
@@ -121,7 +144,8 @@ def _base(config: ProxyConfig) -> list[str]:
     return [
         *found,
         *_block("chain services",
-                f"ip daddr @cluster-ips ip saddr != {config.cluster_cidr} meta mark set meta mark | 0x00004000 "
+                f'ip daddr @cluster-ips {_MARK} comment "masquerade all clusterIP traffic"' if config.masquerade_all
+                else f"ip daddr @cluster-ips ip saddr != {config.cluster_cidr} {_MARK} "
                 'comment "masquerade clusterIP traffic from outside cluster"',
                 "ip daddr . meta l4proto . th dport vmap @service-ips",
                 "ip daddr @nodeport-ips meta l4proto . th dport vmap @service-nodeports"),
@@ -140,7 +164,7 @@ def _base(config: ProxyConfig) -> list[str]:
     ]  # fmt: skip
 
 
-def _chains(service: ServiceRules, cluster_cidr: str) -> list[str]:
+def _chains(service: ServiceRules, node_ip: str, cluster_cidr: str) -> list[str]:
     """The chains of a Service port."""
     found: list[str] = []
     own, external = chain_of("service", service), chain_of("external", service)
@@ -149,19 +173,18 @@ def _chains(service: ServiceRules, cluster_cidr: str) -> list[str]:
     if service.local and (service.internal_local or service.external_local):
         found += _block(f"chain {chain_of('local', service)}", *_balancing(service, service.local))
     if service.is_external and service.cluster:
-        rules = ['meta mark set meta mark | 0x00004000 comment "masquerade"']
+        rules = [f'{_MARK} comment "masquerade"']
         if service.external_local:
             rules = [
                 f'ip saddr {cluster_cidr} goto {own} comment "short-circuit pod traffic"',
-                'fib saddr type local meta mark set meta mark | 0x00004000 comment "masquerade local traffic"',
+                f'fib saddr type local {_MARK} comment "masquerade local traffic"',
                 f'fib saddr type local goto {own} comment "short-circuit local traffic"',
             ]
         target = chain_of("local", service) if service.external_local else own
         found += _block(f"chain {external}", *rules, *([f"goto {target}"] if service.local or target == own else []))
     if service.sources:
-        found += _block(
-            f"chain {chain_of('firewall', service)}", f"ip saddr != {{ {', '.join(service.sources)} }} drop"
-        )
+        allowed = _ranges(service.allowed_sources(node_ip))
+        found += _block(f"chain {chain_of('firewall', service)}", f"ip saddr != {allowed} drop")
     for jump in service.every if service.affinity_s else ():
         found += _block(
             f"chain {chain_of('endpoint', service, jump)}",
@@ -178,5 +201,7 @@ def _balancing(service: ServiceRules, jumps: Sequence[Jump]) -> list[str]:
                 for jump in jumps]  # fmt: skip
         chains = ", ".join(f"{at} : goto {chain_of('endpoint', service, jump)}" for at, jump in enumerate(jumps))
         return [*kept, f"numgen random mod {len(jumps)} vmap {{ {chains} }}"]
+    if len(jumps) == 1:
+        return [f"meta l4proto {protocol} dnat to {jumps[0].endpoint}"]
     targets = ", ".join(f"{at} : {jump.endpoint.ip} . {jump.endpoint.port}" for at, jump in enumerate(jumps))
-    return [f"meta l4proto {protocol} dnat ip addr . port to numgen random mod {len(jumps)} map {{ {targets} }}"]
+    return [f"meta l4proto {protocol} dnat ip to numgen random mod {len(jumps)} map {{ {targets} }}"]

@@ -9,8 +9,10 @@ from __future__ import annotations
 import base64
 import hashlib
 from collections.abc import Callable, Iterable, Mapping
+from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import lru_cache
+from ipaddress import IPv4Address, IPv4Network, ip_network
 from typing import Any, NamedTuple
 
 from orrery.machinery.objects import key_of, labels_of, namespace_of
@@ -74,6 +76,18 @@ class ServiceRules:
         return tuple({jump.chain: jump for jump in used}.values())
 
     @property
+    def balancers(self) -> list[Destination]:
+        return [destination for destination, kind in self.destinations if kind == BALANCER_IP]
+
+    def allows(self, client_ip: str) -> bool:
+        """Whether a client may use the load balancer's address."""
+        return not self.sources or any(is_in(client_ip, block) for block in self.sources)
+
+    def allowed_sources(self, node_ip: str) -> list[str]:
+        """The ranges in a node's rules. The node's own packets can have the load balancer's address as source."""
+        return [*self.sources, *(f"{to.ip}/32" for to in self.balancers if self.allows(node_ip))]
+
+    @property
     def is_external(self) -> bool:
         """Whether clients outside the cluster can use it."""
         return bool(self.node_port) or len(self.destinations) > 1
@@ -99,7 +113,7 @@ class RuleTable:
     services: dict[str, ServiceRules] = field(default_factory=dict)
     entries: dict[Destination, tuple[str, str]] = field(default_factory=dict)  # the Service port's name, and the kind
     node_ports: dict[tuple[int, str], str] = field(default_factory=dict)
-    addresses: dict[str, str] = field(default_factory=dict)  # of Services, with their kinds
+    addresses: dict[str, tuple[str, str]] = field(default_factory=dict)  # the same by address, whatever the port
 
     def match(
         self, ip: str, port: int, protocol: str = "TCP", *, at_node: bool = False
@@ -130,15 +144,21 @@ def build_rules(services: Iterable[Object], slices: Iterable[Object], node: str,
         owner = labels_of(item).get(SERVICE_LABEL)
         if owner:
             by_service.setdefault(f"{namespace_of(item)}/{owner}", []).append(item)
-    table, place = RuleTable(), Place(node, zone)
-    for service in sorted(services, key=key_of):
-        for rules in _service(service, by_service.get(key_of(service), []), place):
-            table.services[rules.name] = rules
-            for destination, kind in rules.destinations:
-                table.entries[destination] = (rules.name, kind)
-                table.addresses[destination.ip] = kind
-            if rules.node_port:
-                table.node_ports[rules.node_port, rules.protocol] = rules.name
+    place = Place(node, zone)
+    return table_of(
+        rules for service in sorted(services, key=key_of)
+        for rules in _service(service, by_service.get(key_of(service), []), place)
+    )  # fmt: skip
+
+
+def table_of(services: Iterable[ServiceRules]) -> RuleTable:
+    table = RuleTable()
+    for rules in services:
+        table.services[rules.name] = rules
+        for destination, kind in rules.destinations:
+            table.entries[destination] = table.addresses[destination.ip] = (rules.name, kind)
+        if rules.node_port:
+            table.node_ports[rules.node_port, rules.protocol] = rules.name
     return table
 
 
@@ -166,6 +186,11 @@ def changed(
     return result
 
 
+@lru_cache(maxsize=4096)
+def is_in(ip: str, block: str) -> bool:
+    return IPv4Address(ip) in ip_network(block, strict=False)
+
+
 @lru_cache(maxsize=8192)  # the nodes of a cluster need the same names again and again
 def chain_name(prefix: str, *parts: str) -> str:
     """The chain of a Service port or endpoint: a hash, as kube-proxy makes it."""
@@ -182,8 +207,10 @@ def _service(service: Object, slices: list[Object], place: Place) -> Iterable[Se
     affinity_s = int(affinity.get("timeoutSeconds") or 10800) if spec.get("sessionAffinity") == "ClientIP" else 0
     internal_local = spec.get("internalTrafficPolicy") == "Local"
     external_local = spec.get("externalTrafficPolicy") == "Local"
-    addresses = [(cluster_ip, CLUSTER_IP), *((ip, EXTERNAL_IP) for ip in spec.get("externalIPs") or ()),
-                 *((ip, BALANCER_IP) for ip in _balancers(service))]  # fmt: skip
+    outside = [*((ip, EXTERNAL_IP) for ip in spec.get("externalIPs") or ()),
+               *((ip, BALANCER_IP) for ip in _balancers(service))]  # fmt: skip
+    addresses = [(cluster_ip, CLUSTER_IP), *((ip, kind) for ip, kind in outside if ":" not in ip)]
+    sources = _sources(spec) if addresses[-1][1] == BALANCER_IP else ()
     for port in spec.get("ports") or ():
         protocol = str(port.get("protocol") or "TCP")
         name = key_of(service) + (f":{port['name']}" if port.get("name") else "")
@@ -200,10 +227,19 @@ def _service(service: Object, slices: list[Object], place: Place) -> Iterable[Se
             exist=endpoints.exist,
             internal_local=internal_local,
             external_local=external_local,
-            sources=tuple(str(block).strip() for block in spec.get("loadBalancerSourceRanges") or ()),
+            sources=sources,
             health_port=int(spec.get("healthCheckNodePort") or 0) if external_local else 0,
             serving=tuple(endpoints.serving),
         )
+
+
+def _sources(spec: Object) -> tuple[str, ...]:
+    """The IPv4 ranges among ``loadBalancerSourceRanges``; none if one of them contains every address."""
+    blocks = []
+    for text in spec.get("loadBalancerSourceRanges") or ():
+        with suppress(ValueError):
+            blocks.append(IPv4Network(str(text).strip(), strict=False))
+    return tuple(map(str, blocks)) if all(block.prefixlen for block in blocks) else ()
 
 
 def _balancers(service: Object) -> Iterable[str]:

@@ -4,11 +4,10 @@ them, so that the weighted schedulers do the same as the others. """
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from hashlib import sha256
-from zlib import crc32
 
 from orrery.node.proxy.conntrack import Key
 from orrery.node.proxy.endpoints import Endpoint
+from orrery.node.proxy.hashing import bucket, maglev_slot, maglev_table
 from orrery.node.proxy.ipvs import Connections
 from orrery.node.proxy.rules import Destination, Jump
 
@@ -25,13 +24,14 @@ class VirtualServers:
         """The endpoint for a new connection. ``count`` gives the connections that the node knows."""
         protocol, client, client_port, ip, port = key
         server = Destination(ip, port, protocol)
+        listed = jumps[::-1]  # the kernel puts each endpoint that kube-proxy adds before the others
         if scheduler in ("sh", "dh"):
-            return jumps[crc32((client if scheduler == "sh" else ip).encode()) % len(jumps)]
-        if scheduler == "mh":  # with the flag mh-port. When an endpoint goes, only its own clients move.
-            return max(jumps, key=lambda jump: sha256(f"{client}:{client_port} {jump.endpoint}".encode()).digest())
+            return listed[bucket(client if scheduler == "sh" else ip) % len(listed)]
+        if scheduler == "mh":  # with the flag mh-port
+            return listed[maglev_table(tuple(jump.endpoint for jump in listed))[maglev_slot(client, client_port)]]
         last = self._last.get(server)
         if scheduler in ("rr", "wrr"):
-            chosen = next((jump for jump in jumps if last is not None and jump.endpoint > last), jumps[0])
+            chosen = next((jump for jump in jumps if last is not None and str(jump.endpoint) > str(last)), jumps[0])
         else:
             chosen = _least_busy(scheduler, server, jumps, count(), last)
         self._last[server] = chosen.endpoint

@@ -92,6 +92,7 @@ class PodConnection:
         self._tracked: list[tuple[Netfilter, Key]] = []  # its entries in the tables of the nodes on its way
         self._refused: list[Direction] = []  # by NetworkPolicies, so far
         self._answering = self._balancing = False
+        self._gateway: Host | None = None  # of a route that somebody has added
 
     def aim(self) -> Host | None:
         """Applies the rules of the sending machine, and returns the machine at the destination; None: there is no
@@ -100,7 +101,11 @@ class PodConnection:
         action = self._translate(here, at_node=self.ip == here.ip)
         if action == "REJECT":
             raise ConnectionRefused(f"dial tcp {self.ip}:{self.port}: connect: connection refused")
-        return None if action == "DROP" else self._network.host_of(self.ip, here)
+        if action == "DROP":
+            return None
+        target = self._network.host_of(self.ip, here)
+        self._gateway = self._network.gateway(self.ip, here) if target is None else None
+        return target or self._gateway
 
     async def open(self, target: Host | None) -> None:
         """Connects. Raises ConnectionRefused, or Unreachable: at once if a machine reports it, otherwise after a
@@ -144,6 +149,11 @@ class PodConnection:
         if self._server is not None and self._process.alive:
             self._call = 0
             self._forward(0, len(self._way) - 1, _FIN)
+
+    def answered_directly(self) -> None:
+        """The request was answered without ``open``: by a process of a machine, or by a website."""
+        self._note("ESTABLISHED")
+        self._note("TIME_WAIT")
 
     def _note(self, state: str) -> None:
         """The nodes on the way see that the connection was established or closed."""
@@ -266,14 +276,15 @@ class PodConnection:
                 self._balancing = True
                 self._kernel.spawn(self._balance(balancer), name=f"load balancer {self.ip}")
             return
-        if self._server is None and (balancer or self.ip == host.ip) and host is not self._process.host:
-            action = self._translate(host, at_node=True)
+        passes = host is self._gateway and here == 1 and self._network.owner_of(self.ip) is not host
+        if self._server is None and (balancer or passes or self.ip == host.ip) and host is not self._process.host:
+            action = self._translate(host, at_node=not passes)
             if action == "REJECT":
                 self._back(_RST)
                 return
-            if action == "DROP" or (balancer and not action):
-                return
             target = self._network.host_of(self.ip, host)
+            if action == "DROP" or (balancer and not action) or (passes and target is None):
+                return
             if target is not None and (self.ip != host.ip or target is not host):
                 self._cause = self._kernel.cause
                 self._way.append(self._stop(target))
@@ -294,6 +305,11 @@ class PodConnection:
         if not there and self.ip != host.ip:
             self._kernel.call_at(self._kernel.now_ns + NO_NEIGHBOUR_NS, self._host_unreachable, host, host.boots)
             return
+        node = self._network.nodes.get(host.name)
+        if node is not None and all(netfilter is not node.netfilter for netfilter, _ in self._tracked):
+            key = ("TCP", self._source_at(host), self._port, self.ip, self.port)
+            node.netfilter.track(key, self.ip, self.port)
+            self._tracked.append((node.netfilter, key))
         self._server = next((one for one in there if one.accepts(self.port)), None)
         self._back(_RST if self._server is None else _SYN_ACK)
 
@@ -364,17 +380,18 @@ class PodConnection:
         node = self._network.nodes.get(host.name)
         if node is None:
             return ""
-        outside = self._client_ip != host.ip and not self._network.is_pod(self._client_ip)
+        outside = self._network.is_outside(self._client_ip, host)
         key = ("TCP", self._client_ip, self._port, self.ip, self.port)
+        self._tracked.append((node.netfilter, key))
         verdict = node.netfilter.route(
             self._client_ip, self.ip, self.port, client_port=self._port, at_node=at_node, from_outside=outside
         )
         if verdict is None:
             mapped = node.machine.forwarded(self.port) if at_node else None
             self.ip, self.port = mapped or (self.ip, self.port)
+            node.netfilter.track(key, self.ip, self.port)
             return "DNAT" if mapped else ""
         if verdict.action == "DNAT":
-            self._tracked.append((node.netfilter, key))
             self.ip, self.port = verdict.ip, verdict.port
             if verdict.proxied:
                 return self._through_proxy(host, verdict.proxied)

@@ -1,6 +1,6 @@
 """One UDP query to a name server, and its answer.
 
-It takes the same way as a connection: kube-proxy's rules of the sending machine, NetworkPolicies, the Pod network. A
+It takes the same way as a connection: kube-proxy's rules of each node on it, NetworkPolicies, the Pod network. A
 lost packet is not sent again: the resolver asks anew after its timeout.
 """
 
@@ -11,6 +11,8 @@ from zlib import crc32
 from orrery.kernel import MILLISECOND, ConnectionRefused, Host, Message, Process, Unreachable, sleep
 from orrery.node.containerd.machine import Running
 from orrery.node.policies import NewConnection
+from orrery.node.proxy import Netfilter
+from orrery.node.proxy.conntrack import Key
 from orrery.node.traffic.connection import EPHEMERAL_COUNT, EPHEMERAL_FIRST
 from orrery.node.traffic.dns import DNS_PORT, MACHINE_SERVER, NXDOMAIN, DnsAnswer, DnsQuery, DnsRecord
 from orrery.node.traffic.network import PodNetwork
@@ -69,7 +71,8 @@ class _Exchange:
         self._kernel = process.kernel
         self._client_ip = client_ip
         self._query = query
-        self._server = ""
+        self._way = [(process.host, process.id)]  # the machines that it has reached, and its name on each
+        self._tracked: list[tuple[Netfilter, Key]] = []
         self._call = process.kernel.network.next_call()
         self._port = port or EPHEMERAL_FIRST + crc32(f"{process.id}/{self._call}".encode()) % EPHEMERAL_COUNT
 
@@ -78,23 +81,38 @@ class _Exchange:
         self.done.set()
 
     def send(self, server: str) -> None:
-        here, ip, port = self._process.host, server, DNS_PORT
-        self._server = server
-        node = self._network.nodes.get(here.name)
-        if node is not None:
-            verdict = node.netfilter.route(self._client_ip, ip, port, "UDP", client_port=self._port)
-            if verdict is not None and verdict.action == "REJECT":
-                self.done.set()
-                return
-            if verdict is not None and verdict.action == "DNAT":
-                ip, port = verdict.ip, verdict.port
-        flow, there = NewConnection(self._client_ip, ip, port, "UDP"), self._network.host_of(ip, here)
-        leaves = self._client_ip == here.ip or not self._network.refusal(here, "Egress", flow)
-        if there is not None and leaves:
-            self._post(here, there, f"{there.name}/{self._pod_at(there, ip)}".rstrip("/"), flow)
+        here = self._process.host
+        flow = self._routed(here, NewConnection(self._client_ip, server, DNS_PORT, "UDP"))
+        if flow is None:
+            return
+        there = self._network.host_of(flow.target, here) or self._network.gateway(flow.target, here)
+        own = flow._replace(source=self._client_ip)
+        if (self._client_ip == here.ip or not self._network.refusal(here, "Egress", own)) and there is not None:
+            self._post(there, own if there is here else flow)
 
-    def _post(self, here: Host, there: Host, target: str, flow: NewConnection) -> None:
-        network = self._kernel.network
+    def _routed(self, host: Host, flow: NewConnection) -> NewConnection | None:
+        """The packet after the rules of a machine; None if they refuse it."""
+        node = self._network.nodes.get(host.name)
+        if node is None:
+            return flow
+        key = ("UDP", flow.source, self._port, flow.target, flow.port)
+        self._tracked.append((node.netfilter, key))
+        verdict = node.netfilter.route(
+            flow.source, flow.target, flow.port, "UDP", client_port=self._port, at_node=flow.target == host.ip,
+            from_outside=self._network.is_outside(flow.source, host),
+        )  # fmt: skip
+        if verdict is None:
+            node.netfilter.track(key, flow.target, flow.port)
+            return flow
+        if verdict.action == "DNAT":
+            return NewConnection(host.ip if verdict.masquerades else flow.source, verdict.ip, verdict.port, "UDP")
+        if verdict.action == "REJECT":
+            self._reply(len(self._way) - 1, None)
+        return None
+
+    def _post(self, there: Host, flow: NewConnection) -> None:
+        network, (here, sender) = self._kernel.network, self._way[-1]
+        target = f"{there.name}/{self._pod_at(there, flow.target)}".rstrip("/")
 
         def arrived(message: Message, host: Host) -> None:
             reason = self._network.refusal(host, "Ingress", flow)
@@ -102,37 +120,48 @@ class _Exchange:
                 network.trace_dropped(message, "target", reason)
                 return
             network.trace_received(message)
-            server = next((one for one in self._at(host, flow.target) if flow.port in one.receivers), None)
-            if server is None or server.process is None:
-                if host.ip == flow.target or self._at(host, flow.target):
-                    self._reply(host, here, target, None)  # ICMP: port unreachable
+            self._way.append((host, target))
+            routed = flow if host is here else self._routed(host, flow)
+            if routed is None:
                 return
-            server.process.spawn(self._work(server, flow.port, host, here, target), name=f"query {self._query.name}")
+            further = self._network.host_of(routed.target, host) if len(self._way) == 2 else None
+            if further is not None and (further is not host or routed != flow):
+                self._post(further, routed)  # the node's rules have changed it, or the node is the client's gateway
+            else:
+                self._deliver(host, routed)
 
-        asked = network.make(
-            self._process.id, target, "dns", str(self._query), self._query, False, "request", self._call
-        )
+        asked = network.make(sender, target, "dns", str(self._query), self._query, False, "request", self._call)
         network.post(here, there, asked, arrived)
 
-    async def _work(self, server: Running, port: int, host: Host, here: Host, target: str) -> None:
-        answer = await server.receivers[port](self._query, f"{self._client_ip}:{self._port}")
-        self._reply(host, here, target, answer)
+    def _deliver(self, host: Host, flow: NewConnection) -> None:
+        server = next((one for one in self._at(host, flow.target) if flow.port in one.receivers), None)
+        if server is not None and server.process is not None:
+            server.process.spawn(self._work(server, flow), name=f"query {self._query.name}")
+        elif host.ip == flow.target or self._at(host, flow.target):
+            self._reply(len(self._way) - 1, None)  # ICMP: port unreachable
 
-    def _reply(self, host: Host, here: Host, target: str, answer: DnsAnswer | None) -> None:
-        network = self._kernel.network
-        kind = "port unreachable" if answer is None else shown(answer)
-        message = network.make(target, self._process.id, "dns", kind, answer, False, "response", self._call)
+    async def _work(self, server: Running, flow: NewConnection) -> None:
+        answer = await server.receivers[flow.port](self._query, f"{flow.source}:{self._port}")
+        self._reply(len(self._way) - 1, answer)
 
-        def arrived(message: Message, _: Host) -> None:
-            network.trace_received(message)
-            node = self._network.nodes.get(here.name)
-            if node is not None and answer is not None:
-                node.netfilter.note(("UDP", self._client_ip, self._port, self._server, DNS_PORT), "UDP")
+    def _reply(self, at: int, answer: DnsAnswer | None) -> None:
+        """Sends the answer back from a machine on the way."""
+        if at == 0:
+            for netfilter, key in self._tracked if answer is not None else ():
+                netfilter.note(key, "UDP")
             if not self.over and not self.done.is_set():
                 self.answer, self.cause = answer, self._kernel.cause
                 self.done.set()
+            return
+        network, (there, target), (here, sender) = self._kernel.network, *self._way[at - 1 : at + 1]
+        kind = "port unreachable" if answer is None else shown(answer)
 
-        network.post(host, here, message, arrived)
+        def arrived(message: Message, _: Host) -> None:
+            network.trace_received(message)
+            self._reply(at - 1, answer)
+
+        message = network.make(sender, target, "dns", kind, answer, False, "response", self._call)
+        network.post(here, there, message, arrived)
 
     def _at(self, host: Host, ip: str) -> list[Running]:
         node = self._network.nodes.get(host.name)

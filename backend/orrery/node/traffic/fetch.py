@@ -115,10 +115,13 @@ async def fetch(
     connection = PodConnection(network, process, execution.ip, ip, wanted.port)
     target = connection.aim()
     if target is not None and connection.ip == target.ip and listens(target, connection.port) and connection.leaves():
-        return await ask_process(process, wanted, target, connection.port, lambda: connected(ip))
+        answer = await ask_process(process, wanted, target, connection.port, lambda: connected(ip))
+        connection.answered_directly()
+        return answer
     if is_site(ip) and connection.leaves():
         await sleep(ANSWER_NS)
         connected(ip)
+        connection.answered_directly()
         return HttpAnswer(200, page_at(ip), certificate=wanted.host)
     await connection.open(target)
     connected(ip)

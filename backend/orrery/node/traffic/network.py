@@ -53,6 +53,17 @@ class PodNetwork:
         self.routes: Mapping[str, str] | None = None
         self.overlay = False
         self.dropped: deque[tuple[int, str, PolicyDecision]] = deque(maxlen=DROPS_KEPT)  # time, node
+        self._added: dict[tuple[str, int], dict[IPv4Network, str]] = {}  # by host and boot
+
+    def added_routes(self, host: Host) -> dict[IPv4Network, str]:
+        """The gateways that people have given a machine with ``ip route add``, until it restarts."""
+        return self._added.setdefault((host.name, host.boots), {})
+
+    def gateway(self, ip: str, sender: Host) -> Host | None:
+        """The machine to which the most specific of these routes leads."""
+        routes = self._added.get((sender.name, sender.boots), {})
+        block = max((each for each in routes if IPv4Address(ip) in each), key=lambda each: each.prefixlen, default=None)
+        return None if block is None else self.host_of(routes[block], sender)
 
     @property
     def mtu(self) -> int:
@@ -86,6 +97,10 @@ class PodNetwork:
         """Whether an address belongs to the Pod network."""
         address = IPv4Address(ip)
         return any(address in node.pods for node in self.nodes.values())
+
+    def is_outside(self, client_ip: str, node: Host) -> bool:
+        """Whether a node treats a client as one outside the cluster."""
+        return client_ip != node.ip and not self.is_pod(client_ip)
 
     def refusal(self, host: Host, direction: Direction, flow: NewConnection, *, again: bool = False) -> str:
         """Why a node drops the first packet of a connection out of a Pod (Egress) or into one (Ingress); "" if it does

@@ -143,7 +143,7 @@ class EventHistory:
             event=event.id, t_ns=event.time_ns, type=event.TYPE, source=event.source, flow=event.flow,
             title=self.brief(event).title, fields=_fields(event), causes=tuple(self._causes(event)),
             effects=tuple(self._consequences(event)), answer=answer, latency_ns=latency_ns,
-            layers=layers(event, self, self._kernel) if isinstance(event, MessageSent) else (),
+            layers=layers(event, self, self._kernel),
         )
 
     def brief(self, event: TraceEvent) -> EventBrief:

@@ -8,13 +8,14 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import TYPE_CHECKING, Any
 
-from orrery.kernel import Kernel, MessageDelayed, MessageDropped, MessageSent
+from orrery.kernel import Kernel, MessageDelayed, MessageDropped, MessageSent, TraceEvent
 from orrery.kernel.trace import json_of
 from orrery.machinery.wire import ApiRequest, ApiResponse
+from orrery.node.events import ServiceRouted
 from orrery.node.traffic.pages import HttpPage, Request
 from orrery.records import Fact, Layer
 from orrery.run.events.labels import name_of
-from orrery.run.events.traffic_path import hops_and_rules
+from orrery.run.events.traffic_path import hops_and_rules, service_rules
 
 if TYPE_CHECKING:
     from orrery.run.events.history import EventHistory
@@ -22,8 +23,13 @@ if TYPE_CHECKING:
 HEADERS = ("user-agent", "content-type", "accept")
 
 
-def layers(event: MessageSent, history: EventHistory, kernel: Kernel) -> tuple[Layer, ...]:
-    """The layers, the lowest first. A datagram has no connection and no call."""
+def layers(event: TraceEvent, history: EventHistory, kernel: Kernel) -> tuple[Layer, ...]:
+    """The layers, the lowest first. A datagram has no connection and no call. Of the other events, only a Service
+    rule has one."""
+    if isinstance(event, ServiceRouted):
+        return (Layer(name="way", facts=tuple(service_rules(event, linked=False))),)
+    if not isinstance(event, MessageSent):
+        return ()
     found = [
         Layer(name="link", facts=tuple(_link(event, history, kernel))),
         Layer(name="connection", facts=tuple(_connection(event, history, kernel))),

@@ -62,6 +62,7 @@ from orrery.node.events import (
     VolumeChanged,
 )
 from orrery.node.policies import explained
+from orrery.node.proxy.netfilter import CONNTRACK
 from orrery.records import DisplayText
 from orrery.records.texts import localize
 from orrery.run.events.addon_titles import ADDON_TITLES
@@ -275,6 +276,20 @@ def _link(event: LinkChanged) -> str:
 
 
 def _routed(event: ServiceRouted) -> str:
+    if not event.service:
+        return localized(
+            "{destination}: no Service has this address and port",
+            "{destination}: 이 주소와 포트를 쓰는 서비스 없음",
+            destination=event.destination,
+        )
+    if event.chain == CONNTRACK:
+        return f"{event.service} → {event.endpoint or event.destination} ({CONNTRACK})"
+    if event.verdict == "DROP" and event.among:
+        return localized(
+            "{service}: DROP, {client} is not in loadBalancerSourceRanges",
+            "{service}: DROP, {client}은(는) loadBalancerSourceRanges에 없음",
+            service=event.service, client=event.client,
+        )
     if event.verdict != "DNAT":
         return localized(
             "{service}: {verdict}, no endpoint",

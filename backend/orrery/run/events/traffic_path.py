@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 
 from orrery.kernel import MessageSent, TraceEvent
 from orrery.node.events import PolicyDecided, ServiceRouted
+from orrery.node.proxy.netfilter import CONNTRACK
 from orrery.records import Fact
 
 if TYPE_CHECKING:
@@ -17,8 +18,8 @@ NEAR = 16  # causes between a request and the first rule that it matched
 
 
 def hops_and_rules(event: MessageSent, history: EventHistory) -> Iterator[Fact]:
-    """The facts about a request, or about a connection that was dropped."""
-    if event.protocol != "traffic" or event.part not in ("request", "syn"):
+    """The facts about a request or a DNS query, or about a connection that was dropped."""
+    if event.protocol not in ("traffic", "dns") or event.part not in ("request", "syn"):
         return
     hops = [
         each for each in history.flow_events(event.flow)
@@ -44,14 +45,27 @@ def _causes(event: MessageSent, history: EventHistory) -> Iterator[ServiceRouted
             return  # of an earlier request
 
 
+def service_rules(event: ServiceRouted, *, linked: bool = True) -> Iterator[Fact]:
+    """What kube-proxy's rules did with a packet on one node. ``linked``: with a link to the event."""
+    link = event.id if linked else None
+    if event.service:
+        yield Fact(key="service", text=f"{event.service} ({event.destination})")
+        outcome = event.endpoint_chain or event.verdict
+        yield Fact(key="tracked" if event.chain == CONNTRACK else "rule", text=f"{event.chain} → {outcome}", event=link)
+    else:
+        yield Fact(key="noService", text=f"{event.destination} → {event.verdict}", event=link)
+    yield from (Fact(key="matched", text=line) for line in event.rules)
+    if not event.rules:
+        yield Fact(key="unmatched", text=event.destination)
+    if event.endpoint and event.chain != CONNTRACK:
+        yield Fact(key="chance", text="ClientIP" if event.kept else f"1/{event.among}")
+    if event.endpoint:
+        yield Fact(key="dnat", text=event.endpoint)
+
+
 def _rule(rule: TraceEvent) -> Iterator[Fact]:
     if isinstance(rule, ServiceRouted):
-        yield Fact(key="service", text=f"{rule.service} ({rule.destination})")
-        yield Fact(key="rule", text=f"{rule.chain} → {rule.endpoint_chain or rule.verdict}", event=rule.id)
-        yield from (Fact(key="matched", text=line) for line in rule.rules)
-        if rule.endpoint:
-            yield Fact(key="chance", text="ClientIP" if rule.kept else f"1/{rule.among}")
-            yield Fact(key="dnat", text=rule.endpoint)
+        yield from service_rules(rule)
     elif isinstance(rule, PolicyDecided):
         policies = f"{rule.policy} ({rule.rule})" if rule.policy else ", ".join(rule.missed)
         yield Fact(key="policy" if rule.policy else "refused", text=policies, event=rule.id)

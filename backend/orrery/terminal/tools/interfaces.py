@@ -1,7 +1,9 @@
-"""`ip addr`, `ip link` and `ip route`: the network interfaces of a host, with those that the network plugin adds."""
+"""`ip addr`, `ip link` and `ip route`: the network interfaces of a host, with those that the network plugin adds.
+``ip route add`` gives it a gateway for addresses that it has no route to."""
 
 from __future__ import annotations
 
+from ipaddress import IPv4Address, IPv4Network
 from typing import NamedTuple
 
 from orrery.kernel import Host
@@ -49,22 +51,54 @@ def routes(host: Host, network: PodNetwork) -> list[str]:
             found.append(f"{node.pods} via {first} dev {TUNNEL} onlink")
         elif network.routes is None:  # otherwise the cloud has them
             found.append(f"{node.pods} via {node.host.ip} dev eth0")
+    added = sorted(network.added_routes(host).items())
+    found += (f"{str(block).removesuffix('/32')} via {gateway} dev eth0" for block, gateway in added)
     return found
 
 
 async def ip(shell: ShellState, invocation: Invocation) -> int:
-    what = next((word for word in invocation.arguments if not word.startswith("-")), "?")
+    what, *more = [word for word in invocation.arguments if not word.startswith("-")] or ["?"]
     brief = "-br" in invocation.arguments or "-brief" in invocation.arguments
     host, network, with_address = shell.host, shell.services.pods, "address".startswith(what)
     if with_address or "link".startswith(what):
         for number, each in enumerate(interfaces(host, network), start=1):
             invocation.stdout(_brief(each, with_address) if brief else _long(number, each, with_address))
+    elif "route".startswith(what) and more[:1] in (["add"], ["del"], ["delete"]):
+        problem = _change_route(host, network, more)
+        invocation.stderr(problem and f"{problem}\n")
+        return 0 if not problem else 1 if "expected" in problem or "Usage" in problem else 2
     elif "route".startswith(what):
         invocation.stdout("".join(f"{route}\n" for route in routes(host, network)))
     else:
         invocation.stderr("Usage: ip [ -br ] { addr | link | route }\n")
         return 255
     return 0
+
+
+def _change_route(host: Host, network: PodNetwork, words: list[str]) -> str:
+    """``add PREFIX via GATEWAY`` or ``del PREFIX``. Returns what is wrong, in the words of ip."""
+    gateway = words[words.index("via") + 1] if "via" in words[:-1] else ""
+    if len(words) < 2 or (words[0] == "add" and not gateway):
+        return "Usage: ip route { add PREFIX via ADDRESS | del PREFIX }"
+    try:
+        block = IPv4Network("0.0.0.0/0" if words[1] == "default" else words[1], strict=False)
+    except ValueError:
+        return f'Error: any valid prefix is expected rather than "{words[1]}".'
+    if words[1] != "default" and words[1].partition("/")[0] != str(block.network_address):
+        return "Error: Invalid prefix for given prefix length."
+    added = network.added_routes(host)
+    if words[0] != "add":
+        return "" if added.pop(block, "") else "RTNETLINK answers: No such process"
+    try:
+        is_neighbour = IPv4Address(gateway) in IPv4Network(f"{host.ip}/24", strict=False)
+    except ValueError:
+        return f'Error: inet address is expected rather than "{gateway}".'
+    if not is_neighbour:
+        return "Error: Nexthop has invalid gateway."
+    if block in added:
+        return "RTNETLINK answers: File exists"
+    added[block] = gateway
+    return ""
 
 
 def _brief(one: Interface, with_address: bool) -> str:

@@ -123,9 +123,10 @@ async def dropped(shell: ShellState, invocation: Invocation) -> int:
 
 
 def _is_service(shell: ShellState, url: str) -> bool:
-    """Whether a URL has the address of a Service."""
+    """Whether a URL has the address of a Service, to which nobody has added a route."""
     try:
-        return IPv4Address(parse(url).hostname) in IPv4Network(shell.services.config.service_subnet)
+        ip, services = IPv4Address(parse(url).hostname), shell.services
+        return ip in IPv4Network(services.config.service_subnet) and services.pods.gateway(str(ip), shell.host) is None
     except ValueError:
         return False
 

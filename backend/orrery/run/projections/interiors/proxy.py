@@ -11,7 +11,7 @@ from orrery.run.projections.interiors.interior import InteriorProjection
 from orrery.run.record_store import RecordStore
 
 ENDPOINTS_SHOWN = 8
-COMPARED_SERVICES = (100, 1_000, 10_000)
+COMPARED_SERVICES = (10, 100, 1_000, 10_000)
 
 
 class Proxies(InteriorProjection):
