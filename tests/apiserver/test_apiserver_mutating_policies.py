@@ -59,10 +59,12 @@ def test_errors_refuse_the_write_unless_they_are_ignored(lab: Lab) -> None:
     atomic = "Object{spec: Object.spec{containers: [Object.spec.containers{name: 'app', args: ['x']}]}}"
     bind(lab, atomic)
     assert lab.fails("POST", PODS, pod()) == (
-        422, "Invalid",
-        "pods \"web\" is forbidden: policy 'sidecars' with binding 'everywhere' denied request: error applying patch: "
+        403, "Invalid",
+        "policy 'sidecars' with binding 'everywhere' denied request: error applying patch: "
         "invalid ApplyConfiguration: may not mutate atomic arrays, maps or structs: .spec.containers[0].args",
     )  # fmt: skip
+    (cause,) = lab.call("POST", PODS, pod()).body["details"]["causes"]
+    assert cause["message"].endswith(".spec.containers[0].args"), "kubectl prints only the causes"
     ignoring = policy(atomic, failurePolicy="Ignore")
     lab.ok("PATCH", f"{POLICIES}/sidecars", ignoring, content_type="application/merge-patch+json")
     lab.settle(1)

@@ -68,8 +68,8 @@ async def _mutated(write: Write, mutation: Fields, names: Mapping[str, Any]) -> 
 def _denied(write: Write, policy: Document, binding: Document, why: str) -> StatusError:
     message = f"policy '{name_of(policy)}' with binding '{name_of(binding)}' denied request: {why}"
     named = name_of(write.new or {}) or write.exchange.info.name
-    error = StatusError.forbidden(write.exchange.resource, named, message)
-    return StatusError.of(422, "Invalid", error.message, error.status.get("details"))
+    details = StatusError.forbidden(write.exchange.resource, named, message).status.get("details") or {}
+    return StatusError.of(403, "Invalid", message, {**details, "causes": [{"message": message}]})  # kubectl shows these
 
 
 PLUGIN = AdmissionPlugin(
