@@ -1,6 +1,7 @@
 """Certificates and signatures in plain Python, where ``cryptography`` is missing; see `engine.CryptoEngine`.
 
-It writes the same bytes as library.py. Of others' signatures it accepts only P-256 and RSA (PKCS #1 v1.5) with SHA-256.
+It writes the same bytes as library.py. Of others' signatures it accepts only Ed25519, and P-256 and RSA (PKCS #1 v1.5)
+with SHA-256.
 """
 
 from __future__ import annotations
@@ -9,7 +10,7 @@ import hashlib
 from collections.abc import Iterable
 from ipaddress import ip_address
 
-from orrery.machinery.pki import curve, der
+from orrery.machinery.pki import curve, der, ed25519
 from orrery.machinery.pki.contents import ENCIPHERMENT, PURPOSES, SIGNATURE, CertificateSubject, X509Certificate
 from orrery.machinery.pki.der import Element, identifier
 
@@ -154,6 +155,8 @@ def is_certificate_signed(data: bytes, key: bytes) -> bool:
     if algorithm.whole == _ECDSA_SHA256:
         return verifies(key, signature, content)
     kind, value = der.read(key).parts
+    if algorithm.whole == kind.whole == ed25519.ALGORITHM:
+        return ed25519.verifies(value.content[1:], signature, content)
     if kind.parts[0].whole != _RSA or algorithm.parts[0].whole != _RSA_SHA256:
         return False
     modulus, exponent = (part.number for part in der.read(value.content[1:]).parts)

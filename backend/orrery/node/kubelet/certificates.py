@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 from orrery.client import ApiClient
 from orrery.machinery.kinds.podcertificaterequests import ISSUED, state_of
 from orrery.machinery.objects import conditions_of, dig, labels_of, name_of, namespace_of, node_name_of, uid_of
-from orrery.machinery.pki import der, p256, x509
+from orrery.machinery.pki import der, ed25519, p256, x509
 from orrery.machinery.resources import CLUSTERTRUSTBUNDLES, NODES, PODCERTIFICATEREQUESTS, SERVICEACCOUNTS
 from orrery.machinery.selectors import from_object
 from orrery.machinery.time import parse_time
@@ -20,13 +20,12 @@ from orrery.machinery.wire import StatusError
 Object = Mapping[str, Any]
 _BLOCK = re.compile(r"-----BEGIN CERTIFICATE-----\n.*?-----END CERTIFICATE-----", re.DOTALL)
 _CURVE = der.sequence(der.identifier("1.2.840.10045.2.1"), der.identifier("1.2.840.10045.3.1.7"))
-_KEY_TYPE = "ECDSAP256"  # the only one that is simulated
 
 
 class _Credentials(NamedTuple):
     """``request`` is the name of the PodCertificateRequest; ``chain`` "": it has not been answered."""
 
-    key: p256.PrivateKey
+    key: bytes  # PKCS #8
     request: str
     chain: str = ""
     renew_ns: int = 0
@@ -55,14 +54,12 @@ class PodCertificates:
                 del self._next[place]
         if known is None:
             return None
-        key = x509.pem("PRIVATE KEY", _pkcs8(known.key))
+        key = x509.pem("PRIVATE KEY", known.key)
         found = dict(zip(paths, (key + known.chain, key, known.chain), strict=True))
         return {path: text for path, text in found.items() if path}
 
     async def _ask(self, pod: Object, source: Object) -> _Credentials:
-        if source.get("keyType") != _KEY_TYPE:
-            raise LookupError(f"the simulation only has keys of type {_KEY_TYPE}")
-        key = p256.key_from(self._api.process.random.hex(64))
+        key, signed = _new_key(str(source.get("keyType")), self._api.process.random.hex(64))
         account, node = str(dig(pod, "spec", "serviceAccountName") or "default"), node_name_of(pod) or ""
         made = await self._api.create(PODCERTIFICATEREQUESTS, {
             "apiVersion": PODCERTIFICATEREQUESTS.api_version, "kind": PODCERTIFICATEREQUESTS.kind,
@@ -74,7 +71,7 @@ class PodCertificates:
                 "nodeName": node, "nodeUID": uid_of(await self._api.get(NODES, node)),
                 "maxExpirationSeconds": source.get("maxExpirationSeconds"),
                 "unverifiedUserAnnotations": source.get("userAnnotations"),
-                "stubPKCS10Request": base64.b64encode(x509.request(x509.CertificateSubject(""), key)).decode(),
+                "stubPKCS10Request": base64.b64encode(signed).decode(),
             },
         })  # fmt: skip
         return _Credentials(key, name_of(made))
@@ -115,6 +112,16 @@ async def trust_bundle(api: ApiClient, source: Object) -> dict[str, str]:
             "combination of signerName and labelSelector matched zero ClusterTrustBundles"))  # fmt: skip
     blocks = {block for each in found for block in _BLOCK.findall(str(dig(each, "spec", "trustBundle") or ""))}
     return {str(source["path"]): "".join(f"{block}\n" for block in sorted(blocks))}
+
+
+def _new_key(kind: str, seed: str) -> tuple[bytes, bytes]:
+    """A private key, and a request that is signed with it. Raises LookupError."""
+    if kind == "ED25519":
+        return ed25519.private_key_info(bytes.fromhex(seed)), ed25519.request(bytes.fromhex(seed))
+    if kind != "ECDSAP256":
+        raise LookupError("the simulation only has keys of the types ECDSAP256 and ED25519")
+    key = p256.key_from(seed)
+    return _pkcs8(key), x509.request(x509.CertificateSubject(""), key)
 
 
 def _pkcs8(key: p256.PrivateKey) -> bytes:
