@@ -9,6 +9,7 @@ NOERROR, NXDOMAIN, SERVFAIL, REFUSED = "NOERROR", "NXDOMAIN", "SERVFAIL", "REFUS
 DNS_PORT = 53
 MACHINE_SERVER = "10.0.0.1"
 """The name server outside the cluster, in the machines' own resolv.conf: it knows the machines, and a few websites."""
+MACHINE_RESOLV_CONF = f"nameserver {MACHINE_SERVER}\n"
 
 
 class DnsRecord(NamedTuple):

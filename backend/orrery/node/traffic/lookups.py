@@ -28,6 +28,10 @@ _HOST_WORDS = {
 _NUMBERS = {SERVFAIL: 2, NXDOMAIN: 3, REFUSED: 5}
 _TYPE_OPTION = re.compile(r"-(?:type|ty|querytype|query|q)=(\w+)")
 _OLD_BUSYBOX = re.compile(r"1\.(?:\d|1\d|2[0-8])(?:\D.*)?")
+_OLD_IMAGES = (  # each of their tags has an old busybox
+    "registry.k8s.io/busybox", "k8s.gcr.io/busybox", "gcr.io/google-containers/busybox",
+    "gcr.io/google_containers/busybox", "docker.io/radial/busyboxplus",
+)  # fmt: skip
 
 
 def _bare(name: str) -> str:
@@ -67,10 +71,11 @@ class _NsLookup:
 
     async def run(self) -> int:
         image = parse_reference(self._execution.image) if self._execution.image else None
-        is_busybox = image is not None and image.repository.rpartition("/")[2] in ("busybox", "alpine")
+        name = image.repository.rpartition("/")[2] if image is not None else ""
+        is_busybox = name in ("busybox", "busyboxplus", "alpine", "curl")
         if self._server and not is_address(self._server):
             self._server = await address_of(self._network, self._execution, self._server)
-        if image is not None and is_busybox and _OLD_BUSYBOX.fullmatch(image.tag):
+        if image and (image.name in _OLD_IMAGES or (name == "busybox" and _OLD_BUSYBOX.fullmatch(image.tag))):
             return await self._old_busybox()
         return await (self._busybox() if is_busybox else self._bind())
 

@@ -9,7 +9,7 @@ from ipaddress import AddressValueError, IPv4Address
 from orrery.kernel import SECOND, ConnectionRefused, RpcError, Unreachable
 from orrery.node.programs import Execution
 from orrery.node.traffic.datagram import ask_name_server
-from orrery.node.traffic.dns import NOERROR, NXDOMAIN, DnsAnswer, DnsQuery
+from orrery.node.traffic.dns import NOERROR, NXDOMAIN, SERVFAIL, DnsAnswer, DnsQuery
 from orrery.node.traffic.network import PodNetwork
 from orrery.node.traffic.websites import address_of_site
 
@@ -20,7 +20,7 @@ ADDRESSES = ("A", "AAAA")
 
 
 class Unresolved(RpcError):
-    """The name does not resolve. ``answered`` False: no name server answered."""
+    """The name does not resolve. ``answered`` False: no name server answered, or one has failed."""
 
     def __init__(self, name: str, *, answered: bool = True) -> None:
         super().__init__(name)
@@ -107,11 +107,13 @@ class Resolver:
 
     async def search(self, name: str, types: tuple[str, ...] = ADDRESSES) -> tuple[str, DnsAnswer]:
         """The first full name that has records of these types, with its answer. Raises Unresolved."""
+        has_failed = False
         for candidate in self.config.candidates(name):
             answer, _ = await self.query(candidate, types)
             if any(record.type in types for record in answer.records):
                 return candidate, answer
-        raise Unresolved(name)
+            has_failed |= answer.code == SERVFAIL
+        raise Unresolved(name, answered=not has_failed)
 
     def in_hosts_file(self, name: str) -> str:
         """The address of a name in /etc/hosts; "" if it is not there."""

@@ -1,8 +1,10 @@
-"""wget as in busybox, the client in the smallest images."""
+"""wget: that of GNU in the images of Debian, Ubuntu and Fedora, and that of busybox in all others."""
 
 from __future__ import annotations
 
+import re
 from dataclasses import replace
+from datetime import UTC, datetime
 from getopt import GetoptError, gnu_getopt
 
 from orrery.kernel import SECOND, ConnectionRefused, RpcError, TimeoutExpired, Unreachable
@@ -15,6 +17,7 @@ from orrery.node.traffic.outcomes import reported
 
 _USAGE = "Usage: wget [-qS] [-O FILE] [-T SEC] [--spider] URL...\n"
 _LONG = ["spider", "timeout=", "output-document=", "header=", "post-data=", "no-check-certificate", "quiet"]
+_SHORT = {"--timeout": "-T", "--output-document": "-O", "--quiet": "-q"}
 _LATE_NS = 900 * SECOND
 
 
@@ -24,7 +27,7 @@ def wget(network: PodNetwork) -> Command:
     async def run(execution: Execution) -> int:
         try:
             found, urls = gnu_getopt(list(execution.arguments), "cqSO:T:U:Y:", _LONG)
-            options = {{"--timeout": "-T", "--output-document": "-O"}.get(name, name): value for name, value in found}
+            options = {_SHORT.get(name, name): value for name, value in found}
             limit_ns = int(options.get("-T", "0")) * SECOND or _LATE_NS
             body = options.get("--post-data", "")
             method = "HEAD" if "--spider" in options else "POST" if body else "GET"
@@ -33,47 +36,109 @@ def wget(network: PodNetwork) -> Command:
         except (GetoptError, ValueError, IndexError):
             execution.stderr(_USAGE)
             return 1
-        tried = [wanted.host]
-
-        def show(ip: str) -> None:
-            tried.append(ip)
-            if "-q" not in options:
-                execution.stderr(f"Connecting to {wanted.host} ({ip}:{wanted.port})\n")
-
+        is_gnu = re.search("^ID=(debian|ubuntu|fedora)$", execution.read("/etc/os-release") or "", re.MULTILINE)
+        report = (_GnuReport if is_gnu else _Report)(execution, wanted, is_quiet="-q" in options)
         try:
             with reported(execution, wanted) as attempt:
                 ip = await address_of(network, execution, wanted.host)  # -T does not limit the lookup
                 with execution.process.timeout(limit_ns):
-                    answer = await fetch(network, execution, replace(wanted, address=ip), trying=show)
+                    answer = await fetch(network, execution, replace(wanted, address=ip), trying=report.trying)
                 attempt.code = answer.code
         except (RpcError, TimeoutExpired) as error:
-            execution.stderr(f"wget: {_failure(error, wanted, tried[-1])}\n")
-            return 1
-        return _show(execution, answer, options, wanted)
+            return report.failed(error)
+        return report.answered(answer) or _keep(execution, answer, options, wanted, report)
 
     return run
 
 
-def _failure(error: BaseException, wanted: HttpTarget, ip: str) -> str:
-    if isinstance(error, Unresolved):
-        return f"bad address '{wanted.url.netloc}'"
-    if isinstance(error, ConnectionRefused):
-        return f"can't connect to remote host ({ip}): Connection refused"
-    if isinstance(error, Unreachable):
-        reason = "No route to host" if "no route" in str(error) else "Connection timed out"
-        return f"can't connect to remote host ({ip}): {reason}"
-    if isinstance(error, TimeoutExpired):
-        return "download timed out"
-    return "TLS error from peer" if isinstance(error, NotTls) else "error getting response"
+class _Report:
+    """What busybox prints. The methods with a result give the exit code."""
 
+    def __init__(self, execution: Execution, wanted: HttpTarget, *, is_quiet: bool) -> None:
+        self._execution = execution
+        self._wanted = wanted
+        self._ip = wanted.host
+        self.tell = len if is_quiet else execution.stderr
 
-def _show(execution: Execution, answer: HttpAnswer, options: dict[str, str], wanted: HttpTarget) -> int:
-    if answer.code >= 400:
-        execution.stderr(f"wget: server returned error: HTTP/{answer.version} {answer.code} {answer.reason}\n")
+    def trying(self, ip: str) -> None:
+        self._ip = ip
+        self.tell(f"Connecting to {self._wanted.host} ({ip}:{self._wanted.port})\n")
+
+    def failed(self, error: BaseException) -> int:
+        if isinstance(error, Unresolved):
+            text = f"bad address '{self._wanted.url.netloc}'"
+        elif isinstance(error, ConnectionRefused | Unreachable):
+            text = f"can't connect to remote host ({self._ip}): {_not_connected(error)}"
+        elif isinstance(error, TimeoutExpired):
+            text = "download timed out"
+        else:
+            text = "TLS error from peer" if isinstance(error, NotTls) else "error getting response"
+        self._execution.stderr(f"wget: {text}\n")
         return 1
+
+    def answered(self, answer: HttpAnswer) -> int:
+        if answer.code < 400:
+            return 0
+        self._execution.stderr(f"wget: server returned error: HTTP/{answer.version} {answer.code} {answer.reason}\n")
+        return 1
+
+    def saved(self, path: str, size: int) -> None:
+        self.tell(f"saving to '{path}'\n'{path}' saved\n")
+
+
+class _GnuReport(_Report):
+    """What GNU wget prints, without its progress bar. With ``-q`` it does not even print errors."""
+
+    @property
+    def _now(self) -> str:
+        return f"{datetime.fromtimestamp(self._execution.process.wall_ns() // SECOND, UTC):%Y-%m-%d %H:%M:%S}"
+
+    def _begin(self, result: str) -> None:
+        host = self._wanted.host
+        self.tell(f"--{self._now}--  {self._wanted.url.scheme}://{self._wanted.url.netloc}{self._wanted.path}\n")
+        if result != host:
+            self.tell(f"Resolving {host} ({host})... {result}\n")
+
+    def trying(self, ip: str) -> None:
+        host = self._wanted.host
+        self._begin(ip)
+        self.tell(f"Connecting to {ip if ip == host else f'{host} ({host})|{ip}|'}:{self._wanted.port}... ")
+
+    def failed(self, error: BaseException) -> int:
+        if isinstance(error, Unresolved):
+            why = "Name or service not known" if error.answered else "Temporary failure in name resolution"
+            self._begin(f"failed: {why}.")
+            self.tell(f"wget: unable to resolve host address '{self._wanted.host}'\n")
+        elif isinstance(error, ConnectionRefused | Unreachable | TimeoutExpired):
+            self.tell(f"failed: {_not_connected(error)}.\n")
+        else:
+            why = "Unable to establish SSL connection." if isinstance(error, NotTls) else "No data received."
+            self.tell(f"connected.\n{why}\n")
+        return 4
+
+    def answered(self, answer: HttpAnswer) -> int:
+        self.tell(f"connected.\nHTTP request sent, awaiting response... {answer.code} {answer.reason}\n")
+        if answer.code < 400:
+            return 0
+        self.tell(f"{self._now} ERROR {answer.code}: {answer.reason}.\n\n")
+        return 8
+
+    def saved(self, path: str, size: int) -> None:
+        self.tell(f"Saving to: '{path}'\n\n{self._now} - '{path}' saved [{size}/{size}]\n\n")
+
+
+def _not_connected(error: BaseException) -> str:
+    if isinstance(error, ConnectionRefused):
+        return "Connection refused"
+    return "No route to host" if "no route" in str(error) else "Connection timed out"
+
+
+def _keep(
+    execution: Execution, answer: HttpAnswer, options: dict[str, str], wanted: HttpTarget, report: _Report
+) -> int:
+    """Prints or saves the answer."""
     if "--spider" in options:
-        if "-q" not in options:
-            execution.stderr("remote file exists\n")
+        report.tell("remote file exists\n")
         return 0
     if options.get("-O") == "-":
         execution.stdout(answer.text)
@@ -84,6 +149,5 @@ def _show(execution: Execution, answer: HttpAnswer, options: dict[str, str], wan
     if problem:
         execution.stderr(f"wget: can't open '{path}': {problem}\n")
         return 1
-    if "-q" not in options:
-        execution.stderr(f"saving to '{path}'\n'{path}' saved\n")
+    report.saved(path, len(answer.text.encode()))
     return 0
