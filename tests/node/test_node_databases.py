@@ -131,6 +131,7 @@ def test_zookeeper_passes_a_change_on(terminal: TerminalClient) -> None:
     assert "Node already exists: /fruit" in terminal.run("kubectl exec keeper-1 -- zkCli.sh create /fruit pear")
     assert "Node does not exist: /a" in terminal.run("kubectl exec keeper-1 -- zkCli.sh create /a/b pear")
     assert terminal.run("kubectl exec keeper-1 -- cat /var/lib/zookeeper/data/myid") == "2\n"
+    assert "maxSessionTimeout=40000" in terminal.run("kubectl exec keeper-1 -- cat /opt/zookeeper/conf/zoo.cfg")
 
 
 def test_a_job_takes_its_work_from_a_queue(terminal: TerminalClient) -> None:
@@ -179,3 +180,14 @@ def test_wordpress_needs_the_database_that_mysql_creates_at_its_start(terminal: 
     assert "302 Found" in terminal.run("kubectl exec blog -- curl -si localhost")
     assert "WordPress &rsaquo; Installation" in terminal.run("kubectl exec blog -- curl -sL localhost")
     assert "Error establishing a database connection" in terminal.run("kubectl exec locked-out -- curl -s localhost")
+
+
+def test_mongodb_answers_a_ping(terminal: TerminalClient) -> None:
+    terminal.run("kubectl run documents --image=mongo:7 --port=27017; kubectl expose pod documents")
+    terminal.run("kubectl wait --for=condition=Ready pod/documents", limit_s=90)
+    terminal.wait(5)
+    ping = "kubectl exec documents -- mongosh --eval 'db.runCommand({ping: 1})'"
+    assert terminal.run(ping) == terminal.run(f"{ping} mongodb://me:secret@documents/shop") == "{ ok: 1 }\n"
+    assert "ECONNREFUSED 127.0.0.1:27018" in terminal.run(f"{ping} --port 27018")
+    assert "ENOTFOUND nowhere" in terminal.run(f"{ping} --host nowhere")
+    assert "Waiting for connections" in terminal.run("kubectl logs documents")

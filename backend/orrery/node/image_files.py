@@ -14,6 +14,14 @@ for option in "$@"; do
     --server_port=*) server=$value ;;
     --election_port=*) election=$value ;;
     --tick_time=*) tick=$value ;;
+    --data_log_dir=*) log=$value ;;
+    --init_limit=*) init=$value ;;
+    --sync_limit=*) sync=$value ;;
+    --max_client_cnxns=*) clients=$value ;;
+    --min_session_timeout=*) shortest=$value ;;
+    --max_session_timeout=*) longest=$value ;;
+    --snap_retain_count=*) snapshots=$value ;;
+    --purge_interval=*) purge=$value ;;
   esac
 done
 name=$(hostname -s); domain=$(hostname -d); number=${name##*-}
@@ -21,7 +29,10 @@ if ! [ "$number" -ge 0 ]; then echo "Failed to parse name and ordinal of Pod"; e
 mkdir -p $data; mkdir -p $conf
 echo $((number + 1)) > $data/myid
 {
-  echo "clientPort=$client"; echo "dataDir=$data"; echo "tickTime=$tick"; echo "initLimit=10"; echo "syncLimit=5"
+  echo "clientPort=$client"; echo "dataDir=$data"; echo "dataLogDir=${log:-/var/lib/zookeeper/log}"
+  echo "tickTime=$tick"; echo "initLimit=${init:-10}"; echo "syncLimit=${sync:-5}"; echo "maxClientCnxns=${clients:-60}"
+  echo "minSessionTimeout=${shortest:-$((tick * 2))}"; echo "maxSessionTimeout=${longest:-$((tick * 20))}"
+  echo "autopurge.snapRetainCount=${snapshots:-3}"; echo "autopurge.purgeInterval=${purge:-0}"
   for at in $(seq 1 $servers); do echo "server.$at=${name%-*}-$((at - 1)).$domain:$server:$election"; done
 } > $conf/zoo.cfg
 echo "$(date '+%Y-%m-%d %H:%M:%S') [myid:$((number + 1))] - INFO  [main:QuorumPeerMain] - Starting quorum peer"
@@ -95,6 +106,10 @@ IMAGE_FILES = {
 IMAGE_FILES |= dict.fromkeys(("nginx-slim", "nginxhttps"), IMAGE_FILES["nginx"])
 IMAGE_FILES["kubernetes-zookeeper"] = {
     "/usr/bin/start-zookeeper": _START_ZOOKEEPER, "/usr/bin/zookeeper-ready": "nc -w 2 localhost ${1:-2181}\n",
+    "/usr/etc/zookeeper/log4j.properties": (
+        "log4j.rootLogger=CONSOLE\nlog4j.appender.CONSOLE=org.apache.log4j.ConsoleAppender\n"
+        "log4j.appender.CONSOLE.Threshold=INFO\n"
+    ),
 }
 IMAGE_FILES["cassandra"] = {"/usr/bin/nodetool": _NODETOOL, "/ready-probe.sh": "nc -w 2 localhost 9042\n"}
 IMAGE_FILES["fluentd-gcp"] = {"/run.sh": _RUN_FLUENTD}

@@ -177,7 +177,10 @@ CATALOGUE: tuple[ImageProfile, ...] = (
            tools=("mysqladmin", "mysql", "gosu")),
     _mysql("docker.io/library/mariadb", 122, "mariadbd", 6000, "MARIADB", stop_ns=1_200_000_000,
            tools=("mariadb-admin", "mariadb", "mysql", "gosu")),
-    _server("docker.io/library/mongo", 290, "mongod", (27017,), 3000, stop_ns=700_000_000, tools=("gosu",)),
+    _server("docker.io/library/mongo", 290, "mongod", (27017,), 3000, stop_ns=700_000_000,
+            tools=("mongo", "mongosh", "gosu"), log=(
+                '{"t":{"$date":"{time}"},"s":"I","c":"NETWORK","ctx":"listener","msg":"Waiting for connections"}',
+            )),
     _server("docker.io/library/rabbitmq", 104, "rabbitmq-server", (5672, 15672), 9000,
             stop_ns=2_500_000_000),
     _server("registry.k8s.io/fluentd-gcp", 87, "fluentd", (), 2000),

@@ -36,6 +36,8 @@ def answer(running: Running, name: str, body: str) -> DatabaseReply | None:
         return rabbitmq.answer(running, body)
     if name in ("zookeeper", "kubernetes-zookeeper"):
         return zookeeper.answer(running, body)
+    if name == "mongo":
+        return DatabaseReply('{"ok": 1}') if '"mongo"' in body else None  # it only says that it is there
     if name == "postgres":
         return postgres.answer(running, body)
     return mysql.answer(running, body) if name in ("mysql", "mariadb") else None

@@ -1,4 +1,5 @@
-"""Clients of databases: mysql, redis-cli; and the programs that copy a MySQL server: xtrabackup, xbstream, ncat."""
+"""Clients of databases: mysql, redis-cli, mongosh; and the programs that copy a MySQL server: xtrabackup, xbstream,
+ncat."""
 
 from __future__ import annotations
 
@@ -269,6 +270,27 @@ def _bare(value: Any) -> str:
     return str(value["status"]) if isinstance(value, dict) else "" if value is None else str(value)
 
 
+# -- MongoDB
+
+
+async def _mongo(shell: Shell, words: list[str], io: Io) -> int:
+    """``mongosh [URL] [--host HOST] [--port PORT] --eval SCRIPT``. Of all scripts only ``ping`` is simulated."""
+    line = " ".join(words[1:])
+    place = re.search(r"(?:mongodb://(?:\S*@)?|--host[ =])([\w.-]+)(?::(\d{1,5}))?", line)
+    given = re.search(r"--port[ =](\d{1,5})", line)
+    host, port = place[1] if place else "127.0.0.1", given[1] if given else (place and place[2]) or "27017"
+    code, answer = await send(shell, host, port, "ping", {"mongo": "ping"})
+    if answer is None:
+        why = f"getaddrinfo ENOTFOUND {host}" if code == UNRESOLVED else f"connect ECONNREFUSED {host}:{port}"
+        io.err(f"MongoNetworkError: {why}\n")
+        return 1
+    if "ping" in line:
+        io.out("1\n" if ".ok" in line else "{ ok: 1 }\n")
+    else:
+        io.err(f"{words[0]}: the server answers, but only the command ping is simulated\n")
+    return 0
+
+
 # -- ZooKeeper
 
 
@@ -290,5 +312,5 @@ async def _zookeeper(shell: Shell, words: list[str], io: Io) -> int:
 DATABASE_CLIENTS: Mapping[str, Tool] = {
     "mysql": _mysql, "mariadb": _mysql, "mysqladmin": _mysqladmin, "mariadb-admin": _mysqladmin, "redis-cli": _redis,
     "xtrabackup": _xtrabackup, "xbstream": _xbstream, "ncat": _ncat,
-    "zkCli.sh": _zookeeper,
+    "zkCli.sh": _zookeeper, "mongo": _mongo, "mongosh": _mongo,
 }  # fmt: skip

@@ -97,6 +97,7 @@ async def _kill(shell: Shell, words: list[str], io: Io) -> int:
 async def _pidof(shell: Shell, words: list[str], io: Io) -> int:
     """pidof and pgrep."""
     found = [str(each.pid) for each in shell.context.processes() if _name(each) in words[1:]]
+    found = found[:1] if "-o" in words else found[-1:] if "-n" in words else found  # the oldest, the newest
     separator = " " if words[0].endswith("pidof") else "\n"
     io.out(f"{separator.join(found)}\n" if found else "")
     return int(not found)
