@@ -6,6 +6,7 @@ import kube
 from simulation_lab import SimulationLab
 
 from orrery.apiserver import ApiServer, ApiServerConfig
+from orrery.apiserver.admission_config import AdmissionConfig
 from orrery.client import ApiClient
 from orrery.etcd import EtcdMember
 from orrery.kernel import SECOND, Address, Kernel, Process, TraceEvent
@@ -30,7 +31,9 @@ class KubeletLab(SimulationLab):
         self.worker = self.kernel.add_host("worker-1", ip="10.0.0.21", role="worker")
         far = self.kernel.add_host("registry", ip="203.0.113.10", role="outside")
         client = self.kernel.add_host("client", ip="10.0.0.200", role="client")
-        api = ApiServerConfig(etcd_endpoints=(Address("cp-1", 2379),))
+        api = ApiServerConfig(  # the kubelet itself gets to refuse a resize that is too large
+            etcd_endpoints=(Address("cp-1", 2379),), admission=AdmissionConfig(disabled=("PodResizeValidator",))
+        )
         control.add_process("etcd", lambda process: EtcdMember(process, ["cp-1"]).run())
         control.add_process("kube-apiserver", lambda process: ApiServer(process, api).run())
         far.add_process("registry", lambda process: ImageRegistry(process, RegistryConfig()).run())

@@ -22,7 +22,7 @@ KIND = "AdmissionConfiguration"
 API_VERSION = "apiserver.config.k8s.io/v1"
 _ENABLE, _DISABLE = "enable-admission-plugins", "disable-admission-plugins"
 _NEEDED = (events.NAME, images.NAME)
-_WITHOUT_EFFECT = ("AlwaysAdmit", "NodeDeclaredFeatureValidator", "PodGroupProtection", "PodResizeValidator")
+_WITHOUT_EFFECT = ("AlwaysAdmit", "NodeDeclaredFeatureValidator", "PodGroupProtection")
 _TTL_S = {"allowTTL": 300, "denyTTL": 30}
 
 
