@@ -14,6 +14,7 @@ from orrery.node.images import ImageProfile
 from orrery.node.shell import ContainerFiles, Context, Io, LineInput, NotFound, Shell
 from orrery.node.shell.builtins import BUILTINS
 from orrery.node.shell.flow import Closed
+from orrery.node.shell.host_tools import NODE_IMAGE
 from orrery.node.shell.identity import FilePermissions
 from orrery.terminal.command import InputStream, Invocation
 from orrery.terminal.context import ShellState, Tool
@@ -45,10 +46,11 @@ _MORE = (
     "[", ".", "source", "eval", "read", "unset", "command", "type", "which", "complete", "sh",
     "basename", "dirname", "printenv", "expr",
     "fold", "nl", "rev", "tac", "egrep", "fgrep", "more", "md5sum", "sha1sum", "sha512sum", "nohup", "time", "yes",
+    "sudo", "apparmor_parser", "aa-status",
 )  # fmt: skip
 _OWN = ("env", "set", "declare")  # those that print or set the session's variables, when in a script
 _PROGRAMS = ("head", *_SUMMARIES, *_SHELL_SUMMARIES, *_MORE, *_OWN)
-_HOST = ImageProfile("host", 0, base="scratch", tools=_PROGRAMS)
+_HOST = ImageProfile(NODE_IMAGE.name, 0, base="scratch", tools=_PROGRAMS)
 
 
 class _HostFiles(ContainerFiles):
@@ -139,6 +141,8 @@ class _Surroundings:
             state.services.kernel, host.name, host.ip, _HostFiles(state.files), _HOST, host.wall_ns, _no_client,
             commands=dict.fromkeys((*names, *state.aliases), self.run), directory=state.files.directory,
         )  # fmt: skip
+        if (node := state.services.pods.nodes.get(host.name)) is not None:
+            context = replace(context, profiles=node.machine.profiles)
         shell = Shell(context, {}, "-sh")
         shell.variables = state.variables
         shell.exported = dict.fromkeys(name for name in state.variables if name.isidentifier())

@@ -58,7 +58,7 @@ async def _chroot(shell: Shell, words: list[str], io: Io) -> int:
 def _host(shell: Shell, io: Io) -> Host | None:
     """The node; None outside a chroot into it."""
     host = shell.context.kernel.hosts.get(shell.context.hostname)
-    if shell.context.image is not NODE_IMAGE or host is None:
+    if shell.context.image.name != NODE_IMAGE.name or host is None:
         io.err("System has not been booted with systemd as init system (PID 1). Can't operate.\n")
         return None
     return host

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
+from itertools import dropwhile
 from typing import TYPE_CHECKING
 
 from orrery.kernel import SECOND, TimeoutExpired, timeout
@@ -21,6 +22,12 @@ async def _runner(shell: Shell, words: list[str], io: Io) -> int:
     while rest and (rest[0].startswith("-") or rest[0].isdecimal()):
         rest = rest[1:]
     return await shell.dispatch(rest, io, last=True) if rest else 125
+
+
+async def _sudo(shell: Shell, words: list[str], io: Io) -> int:
+    """Runs another command as the same user: on the machines, that is root."""
+    rest = [*dropwhile(lambda word: word.startswith("-"), words[1:])]
+    return await shell.dispatch(rest, io, last=False) if rest else 0
 
 
 async def _time(shell: Shell, words: list[str], io: Io) -> int:
@@ -96,6 +103,6 @@ async def _watch(shell: Shell, words: list[str], io: Io) -> int:
 
 
 RUNNERS: Mapping[str, Tool] = {
-    **dict.fromkeys(("nice", "nohup", "ionice", "setsid", "stdbuf", "taskset"), _runner),
+    **dict.fromkeys(("nice", "nohup", "ionice", "setsid", "stdbuf", "taskset"), _runner), "sudo": _sudo,
     "time": _time, "timeout": _timeout, "watch": _watch, "xargs": _xargs,
 }

@@ -1,4 +1,4 @@
-"""ping, curl, ssh, dropped: over the simulated network, with its faults and delays."""
+"""ping, curl, nslookup, dig, ssh, dropped: over the simulated network, with its faults and delays."""
 
 from __future__ import annotations
 
@@ -11,12 +11,14 @@ from orrery.node import curl as run_curl
 from orrery.node.containerd.host_root import root_of
 from orrery.node.policies import explain
 from orrery.node.programs import Execution
+from orrery.node.traffic import LOOKUPS
 from orrery.node.traffic.fetch import parse
 from orrery.terminal import grammar
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import ShellState
 from orrery.terminal.files import ReadableFiles, SessionFiles
 from orrery.terminal.options import UsageError, read
+from orrery.terminal.scripts import UNLISTED
 
 _ECHO_PORT = 7  # no process listens there: the other host refuses the connection after one round trip
 
@@ -98,10 +100,24 @@ async def curl(shell: ShellState, invocation: Invocation) -> int:
         )
     line = " ".join(invocation.arguments)
     process.start_flow(kind="request", title=f"curl {line}"[:120], subject=line.rpartition(" ")[2][:80])
-    execution = Execution(
+    return await run_curl(services.pods)(_on_machine(shell, invocation))
+
+
+def _on_machine(shell: ShellState, invocation: Invocation) -> Execution:
+    process = invocation.process
+    return Execution(
         process, invocation.arguments, invocation.stdout, invocation.stderr, process.host.ip, read=shell.files.text
     )
-    return await run_curl(services.pods)(execution)
+
+
+async def nslookup(shell: ShellState, invocation: Invocation) -> int:
+    """Asks the machine's name server, or the one that is named."""
+    return await LOOKUPS["nslookup"](shell.services.pods)(_on_machine(shell, invocation))
+
+
+async def dig(shell: ShellState, invocation: Invocation) -> int:
+    """Like ``nslookup``, with the whole answer."""
+    return await LOOKUPS["dig"](shell.services.pods)(_on_machine(shell, invocation))
 
 
 async def dropped(shell: ShellState, invocation: Invocation) -> int:
@@ -166,7 +182,7 @@ async def ssh(shell: ShellState, invocation: Invocation) -> int:
     elif len(words) == 1 and " " in words[0]:
         words, last, _ = grammar.split_words(words[0])
         words = [*words, last] if last else words
-    tool = shell.commands.get(words[0])
+    tool = shell.commands.get(words[0]) or UNLISTED.get(words[0])
     if tool is None:
         invocation.stderr(f"-sh: {words[0]}: command not found\n")
         return 127
