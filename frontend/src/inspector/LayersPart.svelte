@@ -7,6 +7,8 @@
   import type { Layer } from '../wire';
 
   const { layers }: { layers: Layer[] } = $props();
+  /** The parts of a printed rule that stand out: where it is, and what it does. */
+  const CHAIN_OR_TARGET = /(^-A \S+|^-> \S+|-j .*|\b(?:(?:jump|goto) [^\s,]+|dnat .*|masquerade fully-random|(?:drop|reject)(?= comment|$)))/;
   const bad = (key: string) => ['held', 'dropped', 'refused'].includes(key);
 </script>
 
@@ -20,7 +22,8 @@
           {@const rule = fact.key === 'matched'}
           {#if !rule || layer.facts[i - 1]?.key !== fact.key}<dt class:wide={rule}>{tryText(`layer.key.${fact.key}`, fact.key)}</dt>{/if}
           <dd class="mono" class:wide={rule} class:leading-tight={rule} class:text-red={bad(fact.key)}>
-            {fact.text}
+            {#if rule}{#each fact.text.split(CHAIN_OR_TARGET) as piece, at (at)}<span class:muted={at % 2 === 0} class:weight-600={at % 2 === 1}>{piece}</span>{/each}
+            {:else}{fact.text}{/if}
             {#if fact.ns !== null}
               {#if fact.key === 'latency'}{durationText(fact.ns)}
               {:else}<button class="link" onclick={() => store.scrubTo(fact.ns!)}>{clockText(fact.ns)}</button>{#if fact.ns > store.ns}{' '}<span class="later text-brass">{t('inspect.later')}</span>{/if}{/if}

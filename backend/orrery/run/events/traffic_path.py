@@ -54,13 +54,13 @@ def service_rules(event: ServiceRouted, *, linked: bool = True) -> Iterator[Fact
         yield Fact(key="tracked" if event.chain == CONNTRACK else "rule", text=f"{event.chain} → {outcome}", event=link)
     else:
         yield Fact(key="noService", text=f"{event.destination} → {event.verdict}", event=link)
-    yield from (Fact(key="matched", text=line) for line in event.rules)
-    if not event.rules:
-        yield Fact(key="unmatched", text=event.destination)
     if event.endpoint and event.chain != CONNTRACK:
         yield Fact(key="chance", text="ClientIP" if event.kept else f"1/{event.among}")
     if event.endpoint:
         yield Fact(key="dnat", text=event.endpoint)
+    yield from (Fact(key="matched", text=line) for line in event.rules)
+    if not event.rules:
+        yield Fact(key="unmatched", text=event.destination)
 
 
 def _rule(rule: TraceEvent) -> Iterator[Fact]:
