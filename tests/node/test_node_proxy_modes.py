@@ -101,6 +101,11 @@ def test_ipvs_without_local_endpoints_serves_only_clients_in_the_cluster() -> No
     assert {node.ask(ip="203.0.113.50").ip for _ in range(3)} == {IPS[0]}
 
 
+def test_userspace_ignores_the_external_traffic_policy() -> None:
+    node = Node(rules(IPS[1], externalTrafficPolicy="Local"), mode="userspace")
+    assert node.ask("192.0.2.7", "203.0.113.50", from_outside=True).ip == IPS[1]
+
+
 def test_a_service_that_is_only_local_has_no_chain_for_the_cluster() -> None:
     table = build_rules([service(internalTrafficPolicy="Local")], [slice_of(
         endpoint(IPS[0], "worker-1"), endpoint(IPS[1], "worker-2"))], "worker-1")  # fmt: skip
@@ -185,8 +190,8 @@ def test_nft_prints_maps_and_one_chain_for_a_service() -> None:
 ])  # fmt: skip
 def test_other_ports_of_a_cluster_ip_are_closed(mode: str, wrong_port: str | None, no_service: str | None) -> None:
     netfilter = Node(rules(*IPS), mode=mode).netfilter
-    found = [netfilter.route("10.244.1.9", ip, 81) for ip in ("10.96.0.10", "10.96.7.7", "10.244.1.2")]
-    assert [verdict and verdict.action for verdict in found] == [wrong_port, no_service, None]
+    found = [netfilter.route("10.244.1.9", ip, 81) for ip in ("10.96.0.10", "10.96.7.7", "10.244.1.2", "cp-1")]
+    assert [verdict and verdict.action for verdict in found] == [wrong_port, no_service, None, None]
 
 
 def test_only_allowed_clients_reach_the_load_balancers_address() -> None:

@@ -76,6 +76,8 @@ def test_kube_proxy_reads_its_configmap_when_it_is_restarted() -> None:
         terminal.run("systemctl restart kube-proxy")
         terminal.wait(4)
 
+    change("nftables")
+    assert terminal.run("nft list tables") == "table ip kube-proxy\n"
     change("ipvs")
     assert "TCP  10.96.0.1:443 rr" in terminal.run("ipvsadm -Ln")
     assert "--match-set KUBE-CLUSTER-IP dst,dst -j KUBE-MARK-MASQ" in terminal.run("iptables -t nat -S KUBE-SERVICES")

@@ -169,6 +169,8 @@ class Netfilter:
     def _endpoints(self, service: ServiceRules, kind: str, *, from_outside: bool) -> tuple[Jump, ...]:
         """Those that can get a new connection. With the policy Local, a client outside gets no answer from another
         node, even where IPVS lists one."""
+        if self.config.mode == USERSPACE:  # it is older than traffic policies
+            return service.cluster or service.local
         if kind != CLUSTER_IP and service.external_local and from_outside:
             return service.local
         if self.config.mode == IPVS:

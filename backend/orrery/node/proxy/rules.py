@@ -188,7 +188,11 @@ def changed(
 
 @lru_cache(maxsize=4096)
 def is_in(ip: str, block: str) -> bool:
-    return IPv4Address(ip) in ip_network(block, strict=False)
+    """False also for a name or an IPv6 address."""
+    try:
+        return IPv4Address(ip) in ip_network(block, strict=False)
+    except ValueError:
+        return False
 
 
 @lru_cache(maxsize=8192)  # the nodes of a cluster need the same names again and again

@@ -13,6 +13,7 @@ from orrery.node.containerd.network import NO_ADDRESSES
 from orrery.node.events import PolicyDecided
 from orrery.node.policies import Direction, Kindnetd, NewConnection, PolicyDecision, explain
 from orrery.node.proxy.netfilter import Netfilter
+from orrery.node.proxy.rules import is_in
 
 DROPS_KEPT = 50
 ETHERNET_MTU = 1500
@@ -62,7 +63,7 @@ class PodNetwork:
     def gateway(self, ip: str, sender: Host) -> Host | None:
         """The machine to which the most specific of these routes leads."""
         routes = self._added.get((sender.name, sender.boots), {})
-        block = max((each for each in routes if IPv4Address(ip) in each), key=lambda each: each.prefixlen, default=None)
+        block = max((each for each in routes if is_in(ip, str(each))), key=lambda each: each.prefixlen, default=None)
         return None if block is None else self.host_of(routes[block], sender)
 
     @property

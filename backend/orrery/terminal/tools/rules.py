@@ -125,7 +125,9 @@ async def nft_(shell: ShellState, invocation: Invocation) -> int:
     if found is None:
         return 0
     text = nft.ruleset(found.table, shell.host.name, shell.host.ip, found.config)
-    if words[1] in ("chain", "map", "set"):
+    if words[1] == "tables":
+        text = f"{text.partition(' {')[0]}\n"
+    elif words[1] in ("chain", "map", "set"):
         begin = text.find(f"\t{words[1]} {words[-1]} {{\n")
         if begin < 0:
             invocation.stderr("Error: No such file or directory\n")
