@@ -65,6 +65,7 @@ def test_a_load_balancer_reports_changes_and_goes_even_without_its_finalizer() -
         lab.ask(lambda api: api.patch(SERVICES, "web", patch, "default", type="merge"))
         lab.run(2)
 
+    lab.until(lambda: all("providerID" in node["spec"] for node in lab.objects(NODES)))
     lab.ask(lambda api: api.create(SERVICES, kube.service("web", ports=[{"port": 80}])))
     change({"spec": {"type": "LoadBalancer"}})
     lab.until(lambda: "EnsuredLoadBalancer" in events())

@@ -22,9 +22,10 @@ _DURATIONS_S = tuple(10.0**exponent for exponent in range(-8, 4))
 
 
 class WorkQueue(Generic[K]):
-    """Keys in the order in which they were added."""
+    """Keys in the order in which they were added. ``backoff_ns``: the first and the longest delay of a retry."""
 
-    def __init__(self, process: Process) -> None:
+    def __init__(self, process: Process, backoff_ns: tuple[int, int] = (BACKOFF_FIRST_NS, MAX_BACKOFF_NS)) -> None:
+        self._backoff_ns = backoff_ns
         self._process = process
         self._queue: deque[K] = deque()
         self._dirty: dict[K, Cause] = {}  # to process, with its cause
@@ -73,7 +74,8 @@ class WorkQueue(Generic[K]):
         now_ns = self._process.now_ns
         earliest_ns = now_ns - RETRIES_AT_ONCE * RETRY_EVERY_NS
         self._retries_until_ns = max(self._retries_until_ns, earliest_ns) + RETRY_EVERY_NS
-        delay_ns = min(BACKOFF_FIRST_NS << min(failures, 40), MAX_BACKOFF_NS)
+        first_ns, longest_ns = self._backoff_ns
+        delay_ns = min(first_ns << min(failures, 40), longest_ns)
         self.add_after(key, max(delay_ns, self._retries_until_ns - now_ns))
 
     def forget(self, key: K) -> None:

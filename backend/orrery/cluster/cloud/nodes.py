@@ -12,15 +12,24 @@ from typing import Any
 from orrery.client import ApiClient
 from orrery.cluster.cloud.client import CloudController
 from orrery.cluster.cloud.provider import NOT_FOUND
-from orrery.kernel import SECOND, RpcFailure, localized
-from orrery.machinery.objects import condition_is_true, dig, name_of, uid_of
+from orrery.kernel import MINUTE, SECOND, RpcError, RpcFailure, localized
+from orrery.machinery.objects import condition_is_true, dig, labels_of, name_of
 from orrery.machinery.resources import NODES
+from orrery.machinery.wire import StatusError
 
 UNINITIALIZED = {"key": "node.cloudprovider.kubernetes.io/uninitialized", "value": "true", "effect": "NoSchedule"}
 """The taint of a Node that the cloud has not confirmed yet (kubelet --cloud-provider=external)."""
 
 SHUTDOWN = {"key": "node.cloudprovider.kubernetes.io/shutdown", "effect": "NoSchedule"}
 MONITOR_NS = 5 * SECOND  # --node-monitor-period
+ADDRESSES_NS = 5 * MINUTE  # --node-status-update-frequency
+
+# What the cloud says about a machine, with its old label and its current one. If they differ, the old one counts.
+_LABELS = {
+    "type": ("beta.kubernetes.io/instance-type", "node.kubernetes.io/instance-type"),
+    "region": ("failure-domain.beta.kubernetes.io/region", "topology.kubernetes.io/region"),
+    "zone": ("failure-domain.beta.kubernetes.io/zone", "topology.kubernetes.io/zone"),
+}
 
 Document = dict[str, Any]
 _NOTHING: Mapping[str, str] = MappingProxyType({})
@@ -43,57 +52,96 @@ async def set_taints(
     await api.patch(NODES, name_of(node), {"metadata": metadata, "spec": {**spec, "taints": taints or None}})
 
 
-def _reference(node: Mapping[str, Any]) -> Document:
-    return {"kind": "Node", "apiVersion": "v1", "name": name_of(node), "uid": uid_of(node)}
+def _is_new(node: Mapping[str, Any]) -> bool:
+    return _without(_taints(node), UNINITIALIZED) != _taints(node)
+
+
+def _wrong_labels(node: Mapping[str, Any]) -> dict[str, str]:
+    """The labels that differ from their old forms, with the right values."""
+    labels = labels_of(node)
+    return {new: labels[old] for old, new in _LABELS.values() if old in labels and labels.get(new) != labels[old]}
+
+
+def _addresses(node: Mapping[str, Any]) -> list[Document]:
+    return list(dig(node, "status", "addresses", default=()))
+
+
+def _machine_of(node: Mapping[str, Any]) -> Document:
+    """How the cloud finds a Node's machine: by ``providerID``, or by the name if there is none."""
+    return {"name": name_of(node), "id": dig(node, "spec", "providerID", default="")}
 
 
 class CloudNodeController(CloudController):
-    """Keys are Nodes with the taint ``uninitialized``."""
+    """Keys are Nodes with the taint ``uninitialized``, and those whose labels or addresses were changed.
+
+    Kubernetes compares the addresses of all Nodes every five minutes; this controller only those that have changed."""
 
     name = "cloud-node"
     compares = localized("each new Node with its machine in the cloud", "새 노드와 클라우드에 있는 그 머신")
 
     def start(self) -> None:
         super().start()
+        self._due_ns: dict[str, int] = {}  # when a Node's addresses are compared with the cloud's
         self._nodes = self.informers.of(NODES)
-        self._nodes.add_handlers(self.enqueue, lambda _, new: self.enqueue(new))
+        self._nodes.add_handlers(self._seen, self._updated)
 
-    def enqueue(self, obj: Mapping[str, Any]) -> None:
-        if _without(_taints(obj), UNINITIALIZED) != _taints(obj):
-            super().enqueue(obj)
+    def _seen(self, node: Document) -> None:
+        if _is_new(node) or _wrong_labels(node):
+            self.enqueue(node)
+
+    def _updated(self, old: Document, new: Document) -> None:
+        self._seen(new)
+        if _addresses(old) != _addresses(new) and not _is_new(new):
+            now_ns = self.process.now_ns
+            self._due_ns.setdefault(name_of(new), now_ns + ADDRESSES_NS - now_ns % ADDRESSES_NS)
+            self.enqueue(new)
 
     async def sync(self, key: str) -> None:
         node = self._nodes.cache.get("", key)
-        if node is None or _without(_taints(node), UNINITIALIZED) == _taints(node):
-            return
-        machine = await self.call("DescribeInstance", name=key)
+        if node is None:
+            self._due_ns.pop(key, None)
+        elif _is_new(node):
+            await self._initialize(node)
+        elif labels := _wrong_labels(node):
+            await self.api.patch(NODES, key, {"metadata": {"labels": labels}})
+            self.queue.add(key)  # its addresses may be due as well
+        elif self._due_ns.get(key, 0) > self.process.now_ns:
+            self.queue.add_after(key, self._due_ns[key] - self.process.now_ns)
+        elif self._due_ns.pop(key, 0):
+            try:
+                await self._set_addresses(node, await self.call("DescribeInstance", **_machine_of(node)))
+            except (RpcError, StatusError):
+                self._due_ns[key] = self.process.now_ns + ADDRESSES_NS
+                raise
+
+    async def _initialize(self, node: Document) -> None:
+        machine = await self.call("DescribeInstance", **_machine_of(node))
         self.acted(
-            key,
+            name_of(node),
             observed=localized("a new Node", "새 노드"),
             difference=localized("its zone and addresses are missing", "존과 주소가 없음"),
             actions=[localized("set zone {zone}", "존 {zone} 설정", zone=machine["zone"])],
         )
+        node = await self._set_addresses(node, machine)
+        labels = {label: machine[field] for field, both in _LABELS.items() for label in both}
+        await set_taints(self.api, node, _without(_taints(node), UNINITIALIZED), labels, providerID=machine["id"])
+        self.node_event(node, "Normal", "Synced", "Node synced successfully")
+
+    async def _set_addresses(self, node: Document, machine: Document) -> Document:
         addresses = [
             {"type": "InternalIP", "address": machine["ip"]}, {"type": "ExternalIP", "address": machine["externalIP"]},
-            {"type": "Hostname", "address": key},
+            {"type": "Hostname", "address": machine["name"]},
         ]  # fmt: skip
-        node = await self.api.patch(
-            NODES, key, {"status": {"addresses": addresses}}, type="strategic", subresource="status"
-        )
-        labels = {
-            "node.kubernetes.io/instance-type": machine["type"], "topology.kubernetes.io/region": machine["region"],
-            "topology.kubernetes.io/zone": machine["zone"],
-        }  # fmt: skip
-        await set_taints(
-            self.api, node, _without(_taints(node), UNINITIALIZED), labels, providerID=machine["id"]
-        )
-        self.recorder.event(_reference(node), "Normal", "Synced", "Node synced successfully")
+        if addresses == _addresses(node):
+            return node
+        return await self.api.patch(NODES, name_of(node), {"status": {"addresses": addresses}}, subresource="status")
 
 
 class CloudNodeLifecycleController(CloudController):
     """Keys are Nodes that are not ready: it asks the cloud whether their machines still exist."""
 
     name = "cloud-node-lifecycle"
+    backoff_ns = (MONITOR_NS, MONITOR_NS)
     compares = localized(
         "each Node that is not ready with the state of its machine", "준비되지 않은 노드와 그 머신의 상태"
     )
@@ -109,7 +157,7 @@ class CloudNodeLifecycleController(CloudController):
 
     async def sync(self, key: str) -> None:
         node = self._nodes.cache.get("", key)
-        if node is None or not dig(node, "spec", "providerID"):
+        if node is None:
             return
         taints = _without(_taints(node), SHUTDOWN)
         if condition_is_true(node, "Ready"):
@@ -117,7 +165,7 @@ class CloudNodeLifecycleController(CloudController):
                 await set_taints(self.api, node, taints)
             return
         try:  # it asks every few seconds during a whole outage, so the page treats the question like a heartbeat
-            machine = await self.call("DescribeInstance", quiet=True, name=key)
+            machine = await self.call("DescribeInstance", quiet=True, **_machine_of(node))
         except RpcFailure as error:
             if error.code != NOT_FOUND:
                 raise
@@ -142,5 +190,9 @@ class CloudNodeLifecycleController(CloudController):
             actions=[localized("deleted the Node", "노드 삭제")],
         )
         message = f"Deleting node {name} because it does not exist in the cloud provider"
-        self.recorder.event(_reference(node), "Normal", "DeletingNode", message)
-        await self.api.delete(NODES, name)
+        self.node_event(node, "Normal", "DeletingNode", message)
+        try:
+            await self.api.delete(NODES, name)
+        except (StatusError, RpcError) as error:
+            self.node_event(node, "Warning", "DeletingNodeFailed", f"Failed deleting node {name}: {error}")
+            raise

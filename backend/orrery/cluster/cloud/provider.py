@@ -31,6 +31,11 @@ class Instance:
     zone: str
     kind: str
 
+    @property
+    def id(self) -> str:
+        """The ``providerID`` of its Node."""
+        return f"orrery://{self.zone}/{self.name}"
+
 
 class Cloud:
     """``run`` is the main coroutine of the API's process."""
@@ -56,7 +61,7 @@ class Cloud:
         answers: dict[str, Callable[[Process, Body], Awaitable[object]]] = {
             "DescribeInstance": self._describe, "ListInstances": self._list, "TerminateInstance": self._terminate,
             "EnsureLoadBalancer": self._ensure, "DeleteLoadBalancer": self._delete,
-            "ListLoadBalancers": self._balancers,
+            "GetLoadBalancer": self._exists, "ListLoadBalancers": self._balancers,
             "CreateRoute": self._create_route, "DeleteRoute": self._delete_route, "ListRoutes": self._list_routes,
         }  # fmt: skip
 
@@ -70,7 +75,13 @@ class Cloud:
     # -- machines
 
     async def _describe(self, process: Process, body: Body) -> object:
-        return self._shown(process, self._instance(body["name"]))
+        """A machine by its ID, or else by its name."""
+        if not body.get("id"):
+            return self._shown(process, self._instance(body["name"]))
+        found = self.instances.get(str(body["id"]).rpartition("/")[2])
+        if found is None or found.id != body["id"]:
+            raise RpcFailure(NOT_FOUND, f"instance {body['id']} not found")
+        return self._shown(process, found)
 
     def _instance(self, name: str) -> Instance:
         found = self.instances.get(name)
@@ -81,7 +92,7 @@ class Cloud:
     def _shown(self, process: Process, instance: Instance) -> Body:
         up = process.kernel.hosts[instance.name].up
         return {
-            "name": instance.name, "id": f"orrery://{instance.zone}/{instance.name}", "ip": instance.ip,
+            "name": instance.name, "id": instance.id, "ip": instance.ip,
             "externalIP": instance.external_ip, "zone": instance.zone, "region": self.settings.region,
             "type": instance.kind, "state": "running" if up else "stopped",
         }  # fmt: skip
@@ -106,6 +117,10 @@ class Cloud:
         if balancer is None:
             balancer = self.balancers[name] = CloudLoadBalancer(process, name, str(body["service"]), self._free(body))
             self._network.balancers[balancer.ip] = balancer
+        elif body.get("wantedIP") not in (None, "", balancer.ip):
+            ip = self._free(body)
+            self._network.balancers[ip] = self._network.balancers.pop(balancer.ip)
+            balancer.ip = ip
         health_port = int(body.get("healthPort") or HEALTHZ_PORT)
         balancer.change(tuple(body["ports"]), tuple(body["nodes"]), health_port)
         return {"ip": balancer.ip}
@@ -128,6 +143,9 @@ class Cloud:
             self._network.balancers.pop(balancer.ip, None)
         return {}
 
+    async def _exists(self, process: Process, body: Body) -> object:
+        return body["name"] in self.balancers
+
     async def _balancers(self, process: Process, body: Body) -> object:
         return [
             {"service": each.service, "ip": each.ip, "ports": each.ports, "nodes": each.nodes}
@@ -137,13 +155,14 @@ class Cloud:
     # -- routes
 
     async def _create_route(self, process: Process, body: Body) -> object:
-        self.routes[str(body["cidr"])] = str(body["node"])
+        self.routes[str(body["cidr"])] = self._instance(body["node"]).name
         return {}
 
     async def _delete_route(self, process: Process, body: Body) -> object:
-        for cidr in [cidr for cidr, node in self.routes.items() if node == body["node"]]:
-            del self.routes[cidr]
+        if self.routes.get(body["cidr"]) == body["node"]:
+            del self.routes[body["cidr"]]
         return {}
 
     async def _list_routes(self, process: Process, body: Body) -> object:
-        return dict(self.routes)
+        """All routes, or those to one machine."""
+        return {cidr: node for cidr, node in self.routes.items() if body.get("node") in (None, node)}

@@ -5,28 +5,45 @@ Source: Kubernetes, staging/src/k8s.io/cloud-provider/controllers/service.
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
+from contextlib import contextmanager
 from typing import Any
 
 from orrery.cluster.cloud.client import CloudController
 from orrery.controllers.controller import cached
-from orrery.kernel import RpcError, localized
+from orrery.kernel import SECOND, RpcError, localized
 from orrery.machinery.objects import annotations_of, dig, is_deleting, key_of, labels_of, name_of, namespace_of, uid_of
 from orrery.machinery.resources import NODES, SERVICES
+from orrery.machinery.wire import StatusError
 
 FINALIZER = "service.kubernetes.io/load-balancer-cleanup"
 EXCLUDED = "node.kubernetes.io/exclude-from-external-load-balancers"
 SCALED_DOWN = "ToBeDeletedByClusterAutoscaler"  # a taint
 _NO_NODES = ("Warning", "UnAvailableLoadBalancer", "There are no available nodes for LoadBalancer")
-# The fields of a Service that concern its load balancer, each with the reason of the event about a change.
+_DELETED = ("Normal", "DeletedLoadBalancer", "Deleted load balancer")
+_FALSE = ("0", "f", "F", "false", "False", "FALSE")
+_NAMES_SHOWN = 20
+# What concerns a Service's load balancer, each with the reason of the event about a change.
 _SETTINGS = {
     "loadBalancerSourceRanges": "LoadBalancerSourceRanges", "ports": "", "sessionAffinity": "",
-    "sessionAffinityConfig": "", "loadBalancerIP": "LoadbalancerIP", "externalIPs": "ExternalIP",
-    "externalTrafficPolicy": "ExternalTrafficPolicy", "healthCheckNodePort": "HealthCheckNodePort",
+    "sessionAffinityConfig": "", "loadBalancerIP": "LoadbalancerIP", "externalIPs": "ExternalIP", "annotations": "",
+    "uid": "UID", "externalTrafficPolicy": "ExternalTrafficPolicy", "healthCheckNodePort": "HealthCheckNodePort",
     "ipFamilies": "IPFamilies",
 }  # fmt: skip
 
 Document = dict[str, Any]
+
+
+class _Failed(RpcError):
+    """A step of a sync has failed; the message says which."""
+
+
+@contextmanager
+def _step(what: str) -> Iterator[None]:
+    try:
+        yield
+    except (RpcError, StatusError) as error:
+        raise _Failed(f"failed to {what}: {error}") from None
 
 
 class ServiceController(CloudController):
@@ -37,13 +54,15 @@ class ServiceController(CloudController):
         "Services of type LoadBalancer with the cloud's load balancers",
         "LoadBalancer 타입 서비스와 클라우드의 로드 밸런서",
     )
+    backoff_ns = (5 * SECOND, 300 * SECOND)
 
     def start(self) -> None:
         super().start()
         self._services = self.informers.of(SERVICES)
         self._nodes = self.informers.of(NODES)
         self._ensured: dict[str, Document] = {}  # what the cloud was asked for last
-        self._settings: dict[str, list[Any]] = {}  # those of the Service at that time
+        self._known: dict[str, Document] = {}  # the Service at that time
+        self._complete: dict[str, None] = {}  # those whose last sync has succeeded
         self._services.add_handlers(self._seen, self._service_updated, self._seen)
         self._nodes.add_handlers(self._node_changed, self._node_updated, self._node_changed)
 
@@ -52,56 +71,62 @@ class ServiceController(CloudController):
             self.enqueue(service)
 
     def _service_updated(self, old: Document, new: Document) -> None:
-        if change := _change(old, new):
+        """Other changes, such as the controller's own, must not cut short the delay after a failure."""
+        change = _change(old, new)
+        if change is not None and change[0]:
             self.recorder.event(new, "Normal", *change)
-        self._seen(new)
+        if change is not None or not _is_wanted(new):
+            self._seen(new)
 
     def _node_changed(self, *nodes: Document) -> None:
-        for key in self._ensured:
+        for key in self._complete:
             self.queue.add(key)
 
     def _node_updated(self, old: Document, new: Document) -> None:
-        if (EXCLUDED in labels_of(old)) != (EXCLUDED in labels_of(new)):
+        if _is_excluded(old) != _is_excluded(new) or _provider_id(old) != _provider_id(new):
             self._node_changed()
 
     async def sync(self, key: str) -> None:
-        service, before = cached(self._services.cache, key), self._ensured.get(key)
-        if before is not None and (service is None or before["name"] != _balancer_name(service)):
-            await self._delete(key, before["name"])  # somebody has removed the finalizer
+        service, known = cached(self._services.cache, key), self._known.get(key)
+        if known is not None and (service is None or uid_of(known) != uid_of(service)):
+            await self._clean_up(key, known)
         if service is None:
             return
-        if _is_wanted(service):
-            await self._ensure(key, service)
-        elif _is_protected(service) or key in self._ensured:
-            await self._remove(key, service)
+        try:
+            if _is_wanted(service):
+                await self._ensure(key, service)
+            elif _is_protected(service) or key in self._ensured:
+                await self._remove(key, service)
+        except _Failed as error:
+            self.recorder.event(service, "Warning", "SyncLoadBalancerFailed", f"Error syncing load balancer: {error}")
+            raise
 
-    async def _ensure(self, key: str, service: Document) -> None:
-        spec, before = service["spec"], self._ensured.get(key)
-        local = spec.get("externalTrafficPolicy") == "Local"
-        wanted: Document = {
+    def _wanted(self, key: str, service: Document) -> Document:
+        """What the cloud is asked for."""
+        spec, nodes = service["spec"], sorted(filter(_takes_traffic, self._nodes.cache.list()), key=name_of)
+        return {
             "name": _balancer_name(service), "service": key,
             "ports": [port["port"] for port in spec.get("ports") or ()], "wantedIP": spec.get("loadBalancerIP") or "",
-            "nodes": sorted(name_of(node) for node in self._nodes.cache.list() if _takes_traffic(node)),
-            "healthPort": spec.get("healthCheckNodePort") if local else None,
+            "nodes": [*map(name_of, nodes)], "instances": [*map(_provider_id, nodes)],
+            "healthPort": spec.get("healthCheckNodePort") if spec.get("externalTrafficPolicy") == "Local" else None,
         }  # fmt: skip
-        settings = [annotations_of(service), *(spec.get(field) for field in _SETTINGS)]
-        if before is not None and settings == self._settings.get(key):
-            if wanted != before:
-                await self._update_nodes(key, service, before, wanted)
+
+    async def _ensure(self, key: str, service: Document) -> None:
+        before, wanted = self._ensured.get(key), self._wanted(key, service)
+        is_same = key in self._complete and _change(self._known[key], service) is None
+        if before and is_same and (wanted == before or await self._update_nodes(key, service, before, wanted)):
             return
+        self._complete.pop(key, None)
+        self.recorder.event(service, "Normal", "EnsuringLoadBalancer", "Ensuring load balancer")
         if not _is_protected(service):
             finalizers = [*(service["metadata"].get("finalizers") or ()), FINALIZER]
-            await self._patch(service, {"metadata": {"finalizers": finalizers}})
-        self.recorder.event(service, "Normal", "EnsuringLoadBalancer", "Ensuring load balancer")
+            with _step("add load balancer cleanup finalizer"):
+                await self._patch(service, {"metadata": {"finalizers": finalizers}})
         if not wanted["nodes"]:
             self.recorder.event(service, *_NO_NODES)
-        try:
+        with _step("ensure load balancer"):
             answer = await self.call("EnsureLoadBalancer", **wanted)
-        except RpcError as error:
-            self._sync_failed(service, f"failed to ensure load balancer: {error}")
-            raise
-        self._ensured[key] = wanted
-        self._settings.pop(key, None)
+        self._ensured[key], self._known[key] = wanted, service
         if before is None:
             self.acted(
                 key,
@@ -111,28 +136,30 @@ class ServiceController(CloudController):
             )
         else:
             self._report_update(key, before, wanted)
-        ingress = [{"ip": answer["ip"], "ipMode": "VIP"}]
-        if dig(service, "status", "loadBalancer", "ingress") != ingress:
-            await self._patch(service, {"status": {"loadBalancer": {"ingress": ingress}}}, "status")
-        self._settings[key] = settings  # only now, so that a failed write of the status is repeated
         self.recorder.event(service, "Normal", "EnsuredLoadBalancer", "Ensured load balancer")
+        await self._set_status(service, [{"ip": answer["ip"], "ipMode": "VIP"}])
+        self._complete[key] = None
+        if self._wanted(key, service) != wanted:  # Nodes have changed meanwhile
+            self.queue.add(key)
 
-    async def _update_nodes(self, key: str, service: Document, before: Document, wanted: Document) -> None:
+    async def _update_nodes(self, key: str, service: Document, before: Document, wanted: Document) -> bool:
+        """Returns whether that has worked; otherwise the whole load balancer is ensured again."""
+        names = wanted["nodes"]
         try:
             await self.call("EnsureLoadBalancer", **wanted)
         except RpcError as error:
-            message = f"Error updating load balancer with new hosts {_go_list(wanted['nodes'])}: {error}"
+            more = [f"<{len(names) - _NAMES_SHOWN} more>"] if len(names) > _NAMES_SHOWN else []
+            message = (f"Error updating load balancer with new hosts {_go_list(names[:_NAMES_SHOWN] + more)} "
+                       f"[node names limited, total number of nodes: {len(names)}], error: {error}")  # fmt: skip
             self.recorder.event(service, "Warning", "UpdateLoadBalancerFailed", message)
-            raise
+            return False
         self._ensured[key] = wanted
         self._report_update(key, before, wanted)
-        if wanted["nodes"]:
+        if names:
             self.recorder.event(service, "Normal", "UpdatedLoadBalancer", "Updated load balancer with new hosts")
         else:
             self.recorder.event(service, *_NO_NODES)
-
-    def _sync_failed(self, service: Document, problem: str) -> None:
-        self.recorder.event(service, "Warning", "SyncLoadBalancerFailed", f"Error syncing load balancer: {problem}")
+        return True
 
     def _report_update(self, key: str, before: Document, wanted: Document) -> None:
         self.acted(
@@ -150,28 +177,50 @@ class ServiceController(CloudController):
 
     async def _remove(self, key: str, service: Document) -> None:
         """The Service is being deleted, or has another type now."""
-        self.recorder.event(service, "Normal", "DeletingLoadBalancer", "Deleting load balancer")
-        try:
-            await self._delete(key, _balancer_name(service))
-        except RpcError as error:
-            self._sync_failed(service, f"failed to delete load balancer: {error}")
-            raise
-        self.recorder.event(service, "Normal", "DeletedLoadBalancer", "Deleted load balancer")
+        self._complete.pop(key, None)
+        with _step("check if load balancer exists before cleanup"):
+            exists = await self.call("GetLoadBalancer", name=_balancer_name(service))
+        if exists:
+            with _step("delete load balancer"):
+                await self._delete(key, service)
+        self._forget(key)
         if not is_deleting(service):
-            await self._patch(service, {"status": {"loadBalancer": None}}, "status")
-        others = [each for each in service["metadata"].get("finalizers") or () if each != FINALIZER]
-        await self._patch(service, {"metadata": {"finalizers": others or None}})
+            await self._set_status(service, None)
+        if _is_protected(service):
+            others = [each for each in service["metadata"]["finalizers"] if each != FINALIZER]
+            with _step("remove load balancer cleanup finalizer"):
+                await self._patch(service, {"metadata": {"finalizers": others or None}})
+        self.recorder.event(service, *_DELETED)
 
-    async def _delete(self, key: str, name: str) -> None:
-        await self.call("DeleteLoadBalancer", name=name)
-        self._ensured.pop(key, None)
-        self._settings.pop(key, None)
+    async def _clean_up(self, key: str, service: Document) -> None:
+        """The Service is gone already, because somebody has removed its finalizer."""
+        try:
+            await self._delete(key, service)
+        except RpcError as error:
+            message = f"Error deleting load balancer: {error}"
+            self.recorder.event(service, "Warning", "DeleteLoadBalancerFailed", message)
+            raise
+        self._forget(key)
+        self.recorder.event(service, *_DELETED)
+
+    def _forget(self, key: str) -> None:
+        for known in (self._ensured, self._known, self._complete):
+            known.pop(key, None)
+
+    async def _delete(self, key: str, service: Document) -> None:
+        self.recorder.event(service, "Normal", "DeletingLoadBalancer", "Deleting load balancer")
+        await self.call("DeleteLoadBalancer", name=_balancer_name(service))
         self.acted(
             key,
             observed=localized("the Service is deleted or has another type", "서비스가 삭제되거나 유형이 바뀜"),
             difference=localized("it needs no load balancer any more", "로드 밸런서가 더는 필요 없음"),
             actions=[localized("deleted the load balancer", "로드 밸런서 삭제")],
         )
+
+    async def _set_status(self, service: Document, ingress: list[Document] | None) -> None:
+        if dig(service, "status", "loadBalancer", "ingress") != ingress:
+            with _step("update load balancer status"):
+                await self._patch(service, {"status": {"loadBalancer": {"ingress": ingress}}}, "status")
 
     async def _patch(self, service: Document, patch: Document, subresource: str = "") -> None:
         await self.api.patch(SERVICES, name_of(service), patch, namespace_of(service), subresource=subresource)
@@ -193,9 +242,17 @@ def _balancer_name(service: Document) -> str:
     return f"a{uid_of(service).replace('-', '')}"[:32]
 
 
+def _provider_id(node: Document) -> str:
+    return str(dig(node, "spec", "providerID", default=""))
+
+
+def _is_excluded(node: Document) -> bool:
+    return labels_of(node).get(EXCLUDED, "false") not in _FALSE
+
+
 def _takes_traffic(node: Document) -> bool:
     is_leaving = any(taint.get("key") == SCALED_DOWN for taint in dig(node, "spec", "taints", default=()))
-    return EXCLUDED not in labels_of(node) and not is_deleting(node) and not is_leaving
+    return not _is_excluded(node) and not is_deleting(node) and not is_leaving
 
 
 def _go_list(items: Iterable[str] | None) -> str:
@@ -203,15 +260,19 @@ def _go_list(items: Iterable[str] | None) -> str:
 
 
 def _change(old: Document, new: Document) -> tuple[str, str] | None:
-    """The reason and the message of the event about the first change that concerns a load balancer, if it has one."""
+    """The first change that concerns a load balancer, if there is one: the reason and the message of its event. Both
+    are empty if it has no event."""
     if _has_type(old) != _has_type(new):
         return "Type", f"{old['spec'].get('type')} -> {new['spec'].get('type')}"
     if not _has_type(new):
         return None
-    field = next((one for one in _SETTINGS if old["spec"].get(one) != new["spec"].get(one)), "")
-    before, after, reason = old["spec"].get(field), new["spec"].get(field), _SETTINGS.get(field)
-    if not reason:
+    was, now = ({**one["spec"], "annotations": annotations_of(one), "uid": uid_of(one)} for one in (old, new))
+    field = next((one for one in _SETTINGS if was.get(one) != now.get(one)), "")
+    if not field:
         return None
+    before, after, reason = was.get(field), now.get(field), _SETTINGS[field]
+    if not reason:
+        return "", ""
     if field == "loadBalancerSourceRanges":
         return reason, f"{_go_list(before)} -> {_go_list(after)}"
     if field in ("externalIPs", "ipFamilies"):
@@ -219,4 +280,5 @@ def _change(old: Document, new: Document) -> tuple[str, str] | None:
         if len(before) != len(after):
             return reason, f"Count: {len(before)} -> {len(after)}"
         return reason, f"Added: {next((b for a, b in zip(before, after, strict=True) if a != b), '')}"
-    return reason, f"{before or ''} -> {after or ''}"
+    unset = 0 if field == "healthCheckNodePort" else ""
+    return reason, f"{before or unset} -> {after or unset}"
