@@ -51,7 +51,9 @@ roleRef: {kind: ClusterRole, name: csi-node, apiGroup: rbac.authorization.k8s.io
 apiVersion: storage.k8s.io/v1
 kind: CSIDriver
 metadata: {name: csi.orrery.dev}
-spec: {attachRequired: true}
+spec:
+  attachRequired: true
+  volumeLifecycleModes: [Persistent, Ephemeral]
 ---
 apiVersion: storage.k8s.io/v1
 kind: StorageClass
@@ -118,7 +120,7 @@ spec:
       containers:
         - name: csi-provisioner
           image: registry.k8s.io/sig-storage/csi-provisioner:v6.0.0
-          args: [--driver-name=csi.orrery.dev]
+          args: [--driver-name=csi.orrery.dev, --default-fstype=ext4]
           volumeMounts:
             - {name: socket-dir, mountPath: /csi}
           resources:

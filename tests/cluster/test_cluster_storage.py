@@ -272,6 +272,21 @@ def test_an_unused_volume_recovers_from_a_refused_size_and_is_resized_for_its_ne
     assert _expansion(lab, "idle") == ("2Gi", None, []) and str(2 << 20) in _log(lab, "measurer")
 
 
+def test_a_file_system_that_cannot_grow_is_reported_and_tried_again_later(lab: Lab) -> None:
+    lab.make(a_claim("huge"), a_pod("holder", "huge"))
+    lab.until(lambda: lab.phase("holder") == "Running")
+    _request(lab, "huge", "20Ti")
+    lab.until(lambda: _expansion(lab, "huge")[1] == "NodeResizeInfeasible", 70)
+    error = find_condition(lab.claim("huge"), "NodeResizeError") or {}
+    assert error["message"].startswith("failed to expand pvc with ") and "code = OutOfRange" in error["message"]
+    assert "NodeExpandVolume failed" in lab.events_of("holder")["VolumeResizeFailed"]
+    lab.make(_writer("still", "huge", "df /data", nodeName=node_name_of(lab.pod("holder"))))
+    lab.until(lambda: lab.phase("still") == "Succeeded", 20)
+    assert str(1 << 20) in _log(lab, "still")
+    assert lab.until(lambda: _expansion(lab, "huge")[1] == "NodeResizePending", 310, 5) > 270
+    lab.ask(lambda api: api.delete(PODS, "holder", "default"))
+
+
 def test_a_block_volume_grows_without_a_kubelet(lab: Lab) -> None:
     main = kube.container(volumeDevices=[{"name": "data", "devicePath": "/dev/data"}])
     volumes = [{"name": "data", "persistentVolumeClaim": {"claimName": "raw"}}]

@@ -178,13 +178,15 @@ def test_a_running_container_sees_changes_of_its_config_map(lab: KubeletLab) -> 
 
 
 @pytest.mark.parametrize(("items", "why"), [
-    ([], 'configmap "mapless" not found'), ([{"key": "k", "path": "p"}], "references non-existent config key: k"),
+    ([], 'configmap "mapless" not found'),
+    ([{"key": "k", "path": "p"}], "configmap references non-existent config key: k"),
 ])  # fmt: skip
 def test_a_pod_has_no_ip_before_its_volumes_are_mounted(lab: KubeletLab, items: list[Any], why: str) -> None:
     name = "keyless" if items else "mapless"
     if items:
         config_map(lab, name, other="1")
-    lab.pod(name, shell("sleep 600"), volumes=[{"name": "c", "configMap": {"name": name, "items": items}}])
+    main = {**shell("sleep 600"), "volumeMounts": [{"name": "c", "mountPath": "/c"}]}
+    lab.pod(name, main, volumes=[{"name": "c", "configMap": {"name": name, "items": items}}])
     lab.run(10)
     status = lab.see(name)["status"]
     assert lab.word(name) == "ContainerCreating" and not status.get("podIP")

@@ -106,7 +106,8 @@ def test_a_volume_without_a_file_system_is_a_device(lab: KubeletLab) -> None:
 ])  # fmt: skip
 def test_a_volume_without_a_plugin_is_not_mounted(lab: KubeletLab, source: dict[str, Any], problem: str) -> None:
     name = next(iter(source)).lower()
-    lab.pod(name, script("ls"), volumes=[{"name": "data", **source}])
+    mounts = [{"name": "data", "mountPath": "/data"}]
+    lab.pod(name, script("ls", volumeMounts=mounts), volumes=[{"name": "data", **source}])
     lab.run(3)
     assert lab.word(name) == "ContainerCreating" and problem in lab.events(name)[0]
 

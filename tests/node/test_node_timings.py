@@ -57,8 +57,9 @@ def idle() -> KubeletLab:
     lab = KubeletLab()
     lab.do(lab.api.create(CONFIGMAPS, kube.thing("ConfigMap", "settings")))
     token = {"sources": [{"serviceAccountToken": {"path": "token", "expirationSeconds": 600}}]}
-    lab.pod("reads", volumes=[{"name": "settings", "configMap": {"name": "settings"}},
-                              {"name": "token", "projected": token}])  # fmt: skip
+    main = kube.container(volumeMounts=[{"name": name, "mountPath": f"/{name}"} for name in ("settings", "token")])
+    lab.pod("reads", main, volumes=[{"name": "settings", "configMap": {"name": "settings"}},
+                                    {"name": "token", "projected": token}])  # fmt: skip
     lab.run(1200)
     return lab
 

@@ -47,14 +47,15 @@ def storage_programs(machine: Machine, endpoint: Address) -> dict[str, Program]:
 
 def _provisioner(machine: Machine, endpoint: Address) -> Program:
     """csi-provisioner, with the permissions of its Pod's ServiceAccount. Flags: ``--driver-name``,
-    ``--leader-election``."""
+    ``--leader-election``, ``--default-fstype``."""
 
     async def main(process: Process, launch: Launch) -> int:
         api = account_client(process, endpoint, launch, "csi-provisioner")
         elects = any(each in ("--leader-election", "--leader-election=true") for each in launch.arguments)
         namespace = launch.namespace if elects else ""
         ask = _driver(process, machine, launch)
-        await provision(process, api, ask, launch.flag("driver-name") or DRIVER, launch.pod, namespace)
+        driver, fs_type = launch.flag("driver-name") or DRIVER, launch.flag("default-fstype") or ""
+        await provision(process, api, ask, driver, launch.pod, namespace, fs_type)
         return 1  # its lease was lost
 
     return main

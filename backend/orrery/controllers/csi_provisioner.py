@@ -47,20 +47,22 @@ Ask = Callable[[str, Mapping[str, Any]], Awaitable[Any]]
 
 ATTACHED_NS = 1 * SECOND  # then the deletion of a volume that was still attached is retried
 FINALIZER = "external-provisioner.volume.kubernetes.io/finalizer"
+FS_TYPE = "csi.storage.k8s.io/fstype"  # a parameter of a class
 ZONE = "topology.kubernetes.io/zone"
 HOSTNAME = "kubernetes.io/hostname"
 
 
 async def provision(
-    process: Process, api: ApiClient, ask: Ask, driver: str, identity: str, lease_namespace: str
+    process: Process, api: ApiClient, ask: Ask, driver: str, identity: str, lease_namespace: str, fs_type: str = ""
 ) -> None:
     """The program: provisions for ``driver`` until it is stopped. With a ``lease_namespace`` it uses leader
-    election."""
+    election. ``fs_type``: the file system of volumes whose class names none."""
 
     async def work() -> None:
         informers = Informers(api)
         provisioner = Provisioner(process, api, informers, ControllerManagerConfig())
         provisioner.serve(driver, identity, ask)
+        provisioner.fs_type = fs_type
         provisioner.start()
         await informers.start()
         process.log(f'"Started provisioner controller" component="{driver}_{identity}"')
@@ -83,6 +85,7 @@ class Provisioner(Controller):
         "the claims of its driver with the volumes that exist", "이 드라이버의 클레임과 실제로 있는 볼륨"
     )
     driver = ""
+    fs_type = ""
 
     def serve(self, driver: str, identity: str, ask: Ask) -> None:
         """Sets the driver, and the identity that events show."""
@@ -258,6 +261,9 @@ class Provisioner(Controller):
                 "volumeAttributes": {"storage.kubernetes.io/csiProvisionerIdentity": self.component},
             },
         }  # fmt: skip
+        fs_type = dig(storage_class, "parameters", FS_TYPE) or self.fs_type
+        if fs_type and made["volumeMode"] != "Block":
+            made["csi"]["fsType"] = fs_type
         if spec.get("volumeAttributesClassName"):
             made["volumeAttributesClassName"] = spec["volumeAttributesClassName"]
         if storage_class.get("mountOptions"):

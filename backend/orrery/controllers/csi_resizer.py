@@ -23,8 +23,10 @@ from orrery.machinery.expansion import (
     FOR_NODE,
     IN_CONTROLLER,
     INFEASIBLE,
+    NODE_INFEASIBLE,
     PENDING,
     RESIZING,
+    after_error,
     allocated_to,
     expanded_to,
     in_step,
@@ -39,8 +41,6 @@ from orrery.machinery.volumes import capacity_of, requested_by, volume_name_of
 
 Document = dict[str, Any]
 
-_UNCERTAIN = ("Canceled", "DeadlineExceeded", "Unavailable", "ResourceExhausted", "Aborted")  # codes of gRPC
-_HOPELESS = ("InvalidArgument", "OutOfRange", "NotFound")
 _SLOW_RETRY_NS = 5 * MINUTE
 WAITS_FOR_NODE = "Waiting for user to (re-)start a pod to finish file system resize of volume on node."
 
@@ -87,6 +87,8 @@ class VolumeResizer(Controller):
         if waits_for_node(claim):
             return  # a newer request waits too, until the kubelet has set the size
         size = _next_size(claim, volume)
+        if progress_of(claim) == NODE_INFEASIBLE:  # the volume has grown, so a kubelet has to try again
+            self._refused.setdefault(key, (size, self.process.now_ns + _SLOW_RETRY_NS))
         refused_size, again_ns = self._refused.pop(key, ("", 0))
         if size == refused_size and again_ns > self.process.now_ns:
             self._refused[key] = size, again_ns
@@ -134,12 +136,10 @@ class VolumeResizer(Controller):
 
     async def _fail(self, key: str, claim: Document, error: str) -> None:
         """Writes the driver's error into the status, unless the volume may still be growing."""
-        code = error.partition("code = ")[2].partition(" ")[0]
-        if code in _UNCERTAIN:
-            return
-        claim = with_condition(claim, FAILED, self.process.timestamp(), f"failed to expand pvc with {error}")
-        await self._write(in_step(claim, INFEASIBLE) if code in _HOPELESS else claim)
-        if code in _HOPELESS:
+        failed = after_error(claim, error, self.process.timestamp(), on_node=False)
+        if failed is not claim:
+            await self._write(failed)
+        if progress_of(failed) == INFEASIBLE:
             self._refused[key] = allocated_to(claim), self.process.now_ns + _SLOW_RETRY_NS
 
     async def _write(self, claim: Document) -> Document:
@@ -149,6 +149,7 @@ class VolumeResizer(Controller):
 def _next_size(claim: Document, volume: Document) -> str:
     """What the claim requests; but an expansion whose result is unknown is finished first, and no volume shrinks."""
     is_open = progress_of(claim) == IN_CONTROLLER and find_condition(claim, FAILED) is None
+    is_open |= progress_of(claim) == NODE_INFEASIBLE
     size = (is_open and allocated_to(claim)) or requested_by(claim)
     return max(size, capacity_of(volume), key=quantity.nano)
 

@@ -14,7 +14,11 @@ Object = Mapping[str, Any]
 
 RESIZING, PENDING, FAILED = "Resizing", "FileSystemResizePending", "ControllerResizeError"  # conditions
 IN_CONTROLLER, INFEASIBLE = "ControllerResizeInProgress", "ControllerResizeInfeasible"
-FOR_NODE, ON_NODE = "NodeResizePending", "NodeResizeInProgress"
+FOR_NODE, ON_NODE, NODE_INFEASIBLE = "NodeResizePending", "NodeResizeInProgress", "NodeResizeInfeasible"
+NODE_FAILED = "NodeResizeError"  # a condition
+
+_UNCERTAIN = ("Canceled", "DeadlineExceeded", "Unavailable", "ResourceExhausted", "Aborted")  # codes of gRPC
+_HOPELESS = ("InvalidArgument", "OutOfRange", "NotFound")
 
 
 def progress_of(claim: Object) -> str:
@@ -43,12 +47,22 @@ def with_condition(claim: Document, kind: str, now: str, message: str = "") -> D
     return put(claim, "status", "conditions", value=set_condition(conditions_of(claim), condition, now))
 
 
+def after_error(claim: Document, error: str, now: str, *, on_node: bool) -> Document:
+    """The claim after a driver's error; the same claim if the volume may still be growing."""
+    code = error.partition("code = ")[2].partition(" ")[0]
+    if code in _UNCERTAIN:
+        return claim
+    claim = with_condition(claim, NODE_FAILED if on_node else FAILED, now, f"failed to expand pvc with {error}")
+    return in_step(claim, NODE_INFEASIBLE if on_node else INFEASIBLE) if code in _HOPELESS else claim
+
+
 def without_progress(claim: Document) -> Document:
     """The claim without the step and the conditions of an expansion."""
     steps = dig(claim, "status", "allocatedResourceStatuses", default={})
+    own = (RESIZING, PENDING, FAILED, NODE_FAILED)
     status = {
         **claim["status"],
-        "conditions": [one for one in conditions_of(claim) if one["type"] not in (RESIZING, PENDING, FAILED)],
+        "conditions": [one for one in conditions_of(claim) if one["type"] not in own],
         "allocatedResourceStatuses": {name: step for name, step in steps.items() if name != "storage"},
     }
     return {**claim, "status": {name: value for name, value in status.items() if value}}

@@ -59,6 +59,7 @@ _SHORT_MODES = {
 
 TOKEN_VOLUME = "kube-api-access-"  # how the name of the volume with a Pod's token begins
 _ANYWHERE = ("name", "projected", "configMap", "secret", "emptyDir", "downwardAPI", "hostPath", "image")
+_CAN_BE_READ_ONLY = ("persistentVolumeClaim", "nfs", "iscsi", "fc", "csi", "flexVolume")
 
 
 def access_modes_text(modes: Any) -> str:
@@ -127,6 +128,19 @@ def claims_of(pod: Object) -> Iterator[tuple[str, bool]]:
         name = claim_name(pod, volume)
         if name:
             yield name, volume.get("ephemeral") is not None
+
+
+def used_volumes(pod: Object) -> list[Object]:
+    """The Pod's volumes that one of its containers mounts. The kubelet does not set up the others."""
+    spec = pod.get("spec") or {}
+    if not spec.get("volumes"):
+        return []
+    names = {
+        use.get("name") for group in ("initContainers", "containers", "ephemeralContainers")
+        for each in spec.get(group) or () for field in ("volumeMounts", "volumeDevices")
+        for use in each.get(field) or ()
+    }  # fmt: skip
+    return [volume for volume in spec["volumes"] if volume.get("name") in names]
 
 
 def uses_storage(spec: Object) -> bool:
@@ -241,7 +255,7 @@ def disk_name(source: Object) -> str:
 
 def is_read_only(volume: Object) -> bool:
     """Whether the source of a Pod's volume makes all its mounts read-only."""
-    return any(dig(volume, kind, "readOnly") for kind in ("persistentVolumeClaim", "nfs", "iscsi", "fc"))
+    return any(dig(volume, kind, "readOnly") for kind in _CAN_BE_READ_ONLY)
 
 
 def attached_to(node: Object | None) -> list[str]:

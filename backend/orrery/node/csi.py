@@ -31,6 +31,8 @@ PROTOCOL = "csi"
 QUIET_NS = 24 * HOUR  # local sockets have no keepalive: a call to a hung process fails at its deadline
 KUBELET = "/var/lib/kubelet"
 REGISTRY = f"{KUBELET}/plugins_registry/"
+CONTEXT = "csi.storage.k8s.io/"  # begins what the kubelet adds to a volume's attributes
+TOKENS = f"{CONTEXT}serviceAccount.tokens"
 _FIRST_PORT = 10_100  # here, each socket file stands for a port of its host
 
 

@@ -15,7 +15,7 @@ from typing import Any
 
 from orrery.kernel import MILLISECOND, Call, Fatal, Process, RpcFailure, sleep
 from orrery.node.containerd.machine import NETWORK, Machine
-from orrery.node.csi import PROTOCOL, node_socket, shared_socket
+from orrery.node.csi import PROTOCOL, TOKENS, node_socket, shared_socket
 from orrery.node.programs import Launch, Program
 from orrery.node.shell import Folder
 
@@ -27,6 +27,7 @@ Topology = Callable[[Process, Launch], Awaitable[Segments]]
 DRIVER = "csi.orrery.dev"
 MAX_VOLUMES = 25  # on one node
 MAX_BYTES = 64 << 40  # to which a volume can grow
+SMALL_FILE_SYSTEM_BYTES = 16 << 40  # one that was made smaller has 32-bit block numbers, and cannot grow further
 MUTABLE = ("iops", "throughput")  # what a VolumeAttributesClass may set
 _TAKES_NS = {
     "CreateVolume": 600 * MILLISECOND, "DeleteVolume": 300 * MILLISECOND,
@@ -91,7 +92,7 @@ def _mount(machine: Machine, kind: str, body: Body) -> dict[str, Any]:
         case "NodeStageVolume":
             machine.mounts[staged] = volume
         case "NodePublishVolume":
-            if machine.mounts.get(staged) != volume:
+            if staged and machine.mounts.get(staged) != volume:  # a volume in a Pod's spec is not staged
                 raise RpcFailure("FailedPrecondition", f"volume {volume} is not staged at {staged}")
             machine.mounts[target] = volume
         case "NodeExpandVolume":
@@ -99,6 +100,8 @@ def _mount(machine: Machine, kind: str, body: Body) -> dict[str, Any]:
                 raise RpcFailure("NotFound", f"volume {volume} is not mounted at {body['volume_path']}")
             folder = machine.network_storage.get(NETWORK + volume)
             if folder is not None and folder.grown_bytes:
+                if folder.capacity_bytes <= SMALL_FILE_SYSTEM_BYTES < folder.grown_bytes:
+                    raise RpcFailure("OutOfRange", "resize2fs: New size too large to be expressed in 32 bits")
                 folder.capacity_bytes, folder.grown_bytes = folder.grown_bytes, 0
         case "NodeUnpublishVolume":
             machine.mounts.pop(target, None)
@@ -184,5 +187,8 @@ async def _work(process: Process, kind: str, body: Body) -> None:
     took_ns = _TAKES_NS.get(kind)
     if took_ns is None:
         raise RpcFailure("Unimplemented", f"unknown method {kind}")
-    process.log(f'"{kind}" volume="{body.get("volume_id") or body.get("name")}"')
+    context = "".join(f' {name}="{"***" if name == TOKENS else value}"'
+                      for name, value in (body.get("volume_context") or {}).items())  # fmt: skip
+    secrets = f' secrets="{",".join(body["secrets"])}"' if body.get("secrets") else ""
+    process.log(f'"{kind}" volume="{body.get("volume_id") or body.get("name")}"{context}{secrets}')
     await sleep(took_ns + process.random.below(took_ns // 4))

@@ -384,6 +384,7 @@ COMMANDS: dict[str, Tool] = {
     "uniq": Tool(text.uniq, localized("merges repeated lines", "연속된 같은 줄을 하나로 합치기"), "files"),
     **TEXT_COMMANDS,
     "tee": Tool(text.tee, localized("also writes the output to a file", "출력을 파일에도 저장"), "files"),
+    "chmod": Tool(listing.chmod, localized("changes the permissions of a file", "파일 권한 바꾸기"), "files"),
     "mkdir": Tool(listing.mkdir, localized("makes a directory", "디렉터리 만들기"), "files"),
     "touch": Tool(listing.touch, localized("creates an empty file", "빈 파일 만들기"), "files"),
     "rm": Tool(listing.rm, localized("deletes files: rm -r DIRECTORY", "파일 삭제: rm -r 디렉터리"), "files"),

@@ -14,12 +14,13 @@ from dataclasses import dataclass
 from orrery.cluster import ClusterConfig, pki_files
 from orrery.kernel import DiskFull, Host
 from orrery.node import PodNetwork
-from orrery.node.containerd.host_root import HOST, MANIFESTS, root_of
-from orrery.node.shell import Folder
+from orrery.node.containerd.host_root import FLEX_DRIVERS, HOST, MANIFESTS, root_of
+from orrery.node.shell import ContainerFiles, Folder
+from orrery.node.shell.accounts import changed_mode
 
 HOME = "/root"
 WRITABLE = (HOME, "/tmp")
-FOR_PODS = ("/mnt/", "/srv/", "/data/", "/opt/", "/home/")  # where people put files for hostPath volumes
+FOR_PODS = ("/mnt/", "/srv/", "/data/", "/opt/", "/home/", f"{FLEX_DRIVERS}/")  # for hostPath volumes, and drivers
 REMOVABLE = ("/root/", "/tmp/", "/var/backups/", "/var/lib/etcd", "/etc/default/", f"{MANIFESTS}/")
 MAX_FILES = 64
 MAX_BYTES = 512 << 10
@@ -184,6 +185,21 @@ class SessionFiles:
             self._made[path] = None
             path = posixpath.dirname(path)
 
+    def change_mode(self, path: str, mode: str) -> None:
+        """Raises OSError, or ValueError for an invalid mode. Only the Node's files for Pods have permissions."""
+        path = self.resolve(path)
+        if not self.exists(path) and not self.is_directory(path):
+            raise OSError("No such file or directory")
+        files = ContainerFiles(None, {"": self._for_pods()})
+        old = files.access(path)
+        new = changed_mode(old.mode, mode)
+        if new is None:
+            raise ValueError(mode)
+        if f"{path}/".startswith(FOR_PODS):
+            files.set_access(path, old._replace(mode=new))
+        elif not path.startswith(WRITABLE):
+            raise OSError("Read-only file system")
+
     def remove(self, path: str, *, recursive: bool = False) -> None:
         """Deletes a file of the session, or one in the REMOVABLE directories of the disk. Raises OSError."""
         path = self.resolve(path)
@@ -203,6 +219,7 @@ class SessionFiles:
         for each in doomed:
             self.own.pop(each, None)
             self._for_pods().pop(each, None)
+            self._for_pods().access.pop(each, None)
             self.host.disk.delete(each)
 
     def entries(self, directory: str) -> list[DirectoryEntry]:

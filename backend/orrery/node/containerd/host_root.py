@@ -17,11 +17,12 @@ if TYPE_CHECKING:
 
 HOST = "host"  # its key among a machine's folders
 MANIFESTS = "/etc/kubernetes/manifests"  # of static Pods
+FLEX_DRIVERS = "/usr/libexec/kubernetes/kubelet-plugins/volume/exec"
 _LOGS = "/var/log/"
 _SHOWN = ("/etc/", "/var/lib/kubelet/")
 _FOLDERS = (
     "/boot", "/dev", "/etc/cni/net.d", MANIFESTS, "/home", "/lib/modules", "/mnt", "/opt/cni/bin",
-    "/proc", "/root", "/run", "/srv", "/sys/fs/bpf", "/sys/fs/cgroup", "/tmp", "/usr/bin", "/usr/lib",
+    "/proc", "/root", "/run", "/srv", "/sys/fs/bpf", "/sys/fs/cgroup", "/tmp", "/usr/bin", "/usr/lib", FLEX_DRIVERS,
     "/var/lib/containerd", "/var/lib/kubelet/device-plugins", "/var/lib/kubelet/plugins",
     "/var/lib/kubelet/plugins_registry", "/var/lib/kubelet/pods", "/var/log/containers", "/var/log/pods", "/var/run",
 )  # fmt: skip

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import replace
+from functools import partial
 from typing import TYPE_CHECKING
 
 from orrery.kernel import Event, Process, Task
@@ -89,7 +90,29 @@ def context(machine: Machine, running: Running, *, main: bool = False, assumes: 
         power_off=lambda reboot: machine.power_off(reboot=reboot),
         memory_in_use=machine.memory_bytes, directory=interior.directory, is_sandboxed=interior.is_sandboxed,
         can_fork=can_fork, shared_memory=interior.shared_memory, profiles=machine.profiles,
+        reach=partial(_reach, machine, running) if machine.file_servers else None,
     )  # fmt: skip
+
+
+async def _reach(machine: Machine, running: Running, path: str) -> bool:
+    """Waits while the server of a path does not answer, if it has one; returns False if that has timed out."""
+    folder = running.interior.files.folder_at(path)
+    server = next((each for key, each in machine.file_servers.items() if machine.folders.get(key) is folder), None)
+    if server is None or server.answers():
+        return True
+    results, over = list[bool](), Event(machine.host.kernel)
+
+    async def main(process: Process) -> None:
+        results.append(await server.reconnect(process))
+
+    process = machine.execute(running, "nfs", main)
+    process.on_end = lambda reason: over.set()
+    try:
+        await over.wait()
+    finally:
+        process.end("killed")
+        machine.host.forget(process)
+    return results == [True]
 
 
 async def run_main(machine: Machine, running: Running) -> int:

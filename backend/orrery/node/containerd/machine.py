@@ -29,6 +29,7 @@ from orrery.node.csi import Sockets
 from orrery.node.databases.redis_replica import follow_leader
 from orrery.node.programs import Command, Launch, Program
 from orrery.node.shell import Folder, Hardware
+from orrery.node.shell.file_servers import FileServer
 from orrery.node.shell.profiles import Profile
 from orrery.node.usage import system_load
 
@@ -74,6 +75,7 @@ class Machine:
         self.mounts: dict[str, str] = {}  # by path: the volume that is mounted there
         self.folders: dict[str, Folder] = {}  # the contents of writable volumes
         self.network_storage: dict[str, Folder] = {}  # of volumes that other machines can mount too; set by the builder
+        self.file_servers: dict[str, FileServer] = {}  # of NFS, by the key of their folders
         self.pod_network: PodNetwork | None = None  # once it has joined one
         self._running: dict[str, Running] = {}
         self._exits: dict[str, ContainerExit] = {}

@@ -11,7 +11,8 @@ starter         starts one container: back-off, image, create, start; ``credenti
 stopper         stops containers: hooks, grace periods, and their order
 resizing        gives running containers other resources
 backoff         exponential back-off by key (pure)
-volumes         mounts the volumes of Pods' claims; ``claims`` finds them; ``storage_servers``: NFS and iSCSI
+volumes         mounts the volumes of Pods' claims; ``claims`` finds them; ``storage_servers``: NFS and iSCSI;
+                ``flex_volumes``: drivers that are scripts; ``csi_requests``: what CSI drivers are told
 devices         GPUs and other devices that plugins offer; ``resource_claims``: those that Pods claim
 plugins         registered CSI drivers and device plugins; ``csi_node``: the CSINode; ``csi_calls``: calls to drivers
 limits          what a container may use; ``volume_plugins``: volumes that a node cannot mount (pure)

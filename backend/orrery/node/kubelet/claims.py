@@ -11,7 +11,7 @@ from typing import Any
 from orrery.client import ApiClient
 from orrery.kernel import RpcError
 from orrery.machinery.objects import dig, is_deleting, name_of, namespace_of, uid_of
-from orrery.machinery.resources import CSIDRIVERS, PERSISTENTVOLUMECLAIMS, PERSISTENTVOLUMES, VOLUMEATTACHMENTS
+from orrery.machinery.resources import PERSISTENTVOLUMECLAIMS, PERSISTENTVOLUMES, VOLUMEATTACHMENTS
 from orrery.machinery.selectors import node_selector
 from orrery.machinery.volumes import attachment_name, made_for, volume_name_of
 from orrery.machinery.wire import StatusError
@@ -42,17 +42,8 @@ class VolumeClaims:
             raise NotMounted(f'MountVolume.NodeAffinity check failed for volume "{bound}" : {problem}')
         return there
 
-    async def is_attached(self, volume: Mapping[str, Any], driver: str) -> bool:
-        """Whether the volume is attached to this node, if it needs to be. Waiting for it is not an error."""
-        try:
-            found = await self._api.get(CSIDRIVERS, driver)
-            if dig(found, "spec", "attachRequired") is False:
-                return True
-        except StatusError as error:
-            if error.code != 404:
-                return False
-        except RpcError:
-            return False
+    async def is_attached(self, volume: Mapping[str, Any]) -> bool:
+        """Whether a CSI driver has attached the volume to this node. Waiting for it is not an error."""
         try:
             attachment = await self._api.get(VOLUMEATTACHMENTS, attachment_name(volume, self._node))
         except (StatusError, RpcError):

@@ -47,7 +47,11 @@ UNSTAGE = CsiStep(
 
 
 class CsiCallFailed(Exception):
-    """A step failed; the message is the kubelet's."""
+    """A step failed; the message is the kubelet's, and ``why`` its end."""
+
+    def __init__(self, step: CsiStep, volume: str, why: str) -> None:
+        super().__init__(f'{step.title} for volume "{volume}" : {why}')
+        self.why = why
 
 
 async def call_driver(plugins: Plugins, driver: str, step: CsiStep, volume: str, body: Mapping[str, Any]) -> None:
@@ -59,9 +63,7 @@ async def call_driver(plugins: Plugins, driver: str, step: CsiStep, volume: str,
         lead = step.failed
         await plugins.call(driver, step.kind, body)
     except NotRegistered as error:
-        raise CsiCallFailed(
-            f'{step.title} for volume "{volume}" : kubernetes.io/csi: {step.missing}: {error}'
-        ) from None
+        raise CsiCallFailed(step, volume, f"kubernetes.io/csi: {step.missing}: {error}") from None
     except RpcError as error:
         why = f"kubernetes.io/csi: {lead}: {grpc_error_text(error)}" if lead else grpc_error_text(error)
-        raise CsiCallFailed(f'{step.title} for volume "{volume}" : {why}') from None
+        raise CsiCallFailed(step, volume, why) from None

@@ -41,6 +41,11 @@ def expanded(text: str, variables: Mapping[str, str]) -> str:
     return _REFERENCE.sub(one, text)
 
 
+def referenced(text: str) -> list[str]:
+    """The names in a text's ``$(NAME)``."""
+    return [found[1] for found in _REFERENCE.finditer(text) if found[1] is not None]
+
+
 def field_value(pod: Pod, path: str, ips: Mapping[str, str]) -> str:
     """The value of a ``fieldRef``; ``ips``: podIP and hostIP. NoEnvironment if it is invalid."""
     keyed = _KEYED.fullmatch(path)

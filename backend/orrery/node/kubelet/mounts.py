@@ -9,9 +9,12 @@ from typing import Any
 
 from orrery.client import ApiClient
 from orrery.kernel import SECOND, Process, RpcError
-from orrery.machinery.objects import name_of, namespace_of, uid_of
+from orrery.machinery import quantity
+from orrery.machinery.byte_text import text_of
+from orrery.machinery.objects import dig, name_of, namespace_of, uid_of
+from orrery.machinery.pod_resources import total
 from orrery.machinery.resources import CONFIGMAPS, SECRETS, Resource
-from orrery.machinery.volumes import TOKEN_VOLUME
+from orrery.machinery.volumes import TOKEN_VOLUME, used_volumes
 from orrery.machinery.wire import StatusError
 from orrery.node.containerd.machine import Machine
 from orrery.node.cri import ContainerStatus
@@ -23,10 +26,11 @@ from orrery.node.kubelet.plugins import MAX_RETRY_NS, RETRY_FIRST_NS
 from orrery.node.kubelet.security import fs_group
 from orrery.node.kubelet.tokens import PodTokens
 from orrery.node.kubelet.view import Container, Pod, all_containers
-from orrery.node.kubelet.volume_folders import VolumeData, prepare, sub_path
+from orrery.node.kubelet.volume_folders import VolumeData, make_sub_paths, prepare, sub_path
 
 RETRY_NS = 2 * SECOND  # while a volume is not attached yet
 _SOURCES: Mapping[str, tuple[Resource, str]] = {"configMap": (CONFIGMAPS, "name"), "secret": (SECRETS, "secretName")}
+_NO_KEY = {"configMap": "configmap references non-existent config key", "secret": "references non-existent secret key"}
 
 _USUAL_MODE = 0o644
 
@@ -78,13 +82,13 @@ class Mounts:
     async def _read(self, pod: Pod, uid: str, quiet: bool) -> None:
         self._read_ns[uid] = self._api.process.now_ns
         if uid not in self._known:
-            problem = prepare(self._machine, pod, self._data)
+            problem = prepare(self._machine, pod, self._data, lambda: self._memory_bytes(pod))
             if problem:
                 raise NotMounted(problem)
         try:
             found = {
                 str(volume.get("name")): await self._volume(pod, volume, quiet)
-                for volume in (pod.get("spec") or {}).get("volumes") or () if _has_files(volume)
+                for volume in used_volumes(pod) if _has_files(volume)
             }
         except NotMounted:
             if uid not in self._known:
@@ -92,6 +96,18 @@ class Mounts:
             return
         if uid in self._read_ns:  # otherwise the Pod has been deleted
             self._known[uid] = found
+
+    def _memory_bytes(self, pod: Pod) -> int:
+        """The Pod's memory limit, if it has one, but at most what the node can give to Pods."""
+        own = dig(pod, "spec", "resources", "limits", "memory")
+        has_limit = own or all(dig(each, "resources", "limits", "memory") for each in pod["spec"]["containers"])
+        limit_bytes = quantity.units(total(pod, "limits").get("memory", 0)) if has_limit else 0
+        node_bytes = quantity.units(self._allocatable().get("memory", 0))
+        return min(limit_bytes or node_bytes, node_bytes)
+
+    def sub_path_problem(self, pod: Pod, container: Container, variables: Mapping[str, str]) -> str:
+        """Creates what a container mounts by subPath. Returns the error message, or ""."""
+        return make_sub_paths(self._machine, pod, container, variables, self._data)
 
     def refresh(self, pod: Pod, running: Iterable[ContainerStatus], *, at_once: bool = False) -> None:
         """Updates mounted files in running containers, in the background: once in an interval, or ``at_once``."""
@@ -127,7 +143,7 @@ class Mounts:
         self._failures.forget(uid_of(pod))
         self._known.pop(uid_of(pod), None)
         self._read_ns.pop(uid_of(pod), None)
-        self._tokens.forget(pod)
+        self._tokens.forget(uid_of(pod))
         self._certificates.forget(pod)
 
     async def _volume(self, pod: Pod, volume: Mapping[str, Any], quiet: bool) -> dict[str, str]:
@@ -190,9 +206,10 @@ class Mounts:
         except RpcError as error:
             raise LookupError(str(error)) from None
         data = stored.get("data") or {}
-        if resource is SECRETS:
-            return {key: base64.b64decode(value).decode("utf-8", "replace") for key, value in data.items()}
-        return {key: str(value) for key, value in data.items()}
+        plain, encoded = ({}, data) if resource is SECRETS else (data, stored.get("binaryData") or {})
+        return {key: str(value) for key, value in plain.items()} | {
+            key: text_of(base64.b64decode(value)) for key, value in encoded.items()
+        }
 
 
 def _can_change(volume: Mapping[str, Any]) -> bool:
@@ -211,7 +228,7 @@ def _chosen(content: Mapping[str, str], source: Mapping[str, Any], kind: str) ->
         return dict(content)
     for item in items:
         if item["key"] not in content and not source.get("optional"):
-            raise LookupError(f"references non-existent {kind.removesuffix('Map')} key: {item['key']}")
+            raise LookupError(f"{_NO_KEY[kind]}: {item['key']}")
     return {str(item["path"]): content[item["key"]] for item in items if item["key"] in content}
 
 
@@ -264,5 +281,5 @@ def rights(pod: Pod, container: Container, files: Iterable[str]) -> tuple[tuple[
         for path in files:
             if path == where or path.startswith(f"{where}/"):
                 mode = int(own.get(path[len(where) + 1:], usual))
-                found[path] = group, mode | 0o040 * bool(group)
+                found[path] = group, mode | 0o440 * bool(group)
     return tuple((path, *each) for path, each in found.items() if each != (0, _USUAL_MODE))

@@ -9,9 +9,11 @@ from orrery.machinery.objects import dig
 from orrery.node.kubelet.view import Container, Pod
 
 
-def security_of(pod: Pod, container: Container, *, seccomp_default: bool = False) -> dict[str, Any]:
+def security_of(
+    pod: Pod, container: Container, *, seccomp_default: bool = False, of_volumes: tuple[int, ...] = ()
+) -> dict[str, Any]:
     """For the runtime: ``uid`` and ``gid`` are None where the image's apply. ``seccomp_default``: without a profile,
-    the runtime's own applies."""
+    the runtime's own applies. ``of_volumes``: further groups."""
     whole, own = _context(pod), container.get("securityContext") or {}
     merged = {**whole, **{key: value for key, value in own.items() if value is not None}}
     capabilities, groups = own.get("capabilities") or {}, whole.get("supplementalGroups") or ()
@@ -19,7 +21,7 @@ def security_of(pod: Pod, container: Container, *, seccomp_default: bool = False
     spec = pod.get("spec") or {}
     return {
         "uid": merged.get("runAsUser"), "gid": merged.get("runAsGroup"),
-        "groups": tuple(dict.fromkeys((*([fs_group(pod)] if fs_group(pod) else ()), *groups))),
+        "groups": tuple(dict.fromkeys((*([fs_group(pod)] if fs_group(pod) else ()), *groups, *of_volumes))),
         "add": tuple(capabilities.get("add") or ()), "drop": tuple(capabilities.get("drop") or ()),
         "privileged": bool(own.get("privileged")),
         "seccomp": str(profile.get("type") or ("RuntimeDefault" if seccomp_default else "Unconfined")),

@@ -9,6 +9,7 @@ from orrery.kernel import Process, RpcError, RpcFailure
 from orrery.machinery.objects import name_of, namespace_of, uid_of
 from orrery.machinery.resource_claims import ClaimProblem
 from orrery.machinery.time import go_duration
+from orrery.machinery.volumes import used_volumes
 from orrery.node.cri import EXITED, SandboxStatus
 from orrery.node.images import parse_reference
 from orrery.node.kubelet.actions import ContainerKill
@@ -27,7 +28,7 @@ from orrery.node.kubelet.runtime import Runtime, described
 from orrery.node.kubelet.security import security_of
 from orrery.node.kubelet.stopper import Stopper
 from orrery.node.kubelet.view import Container, Pod, is_changed
-from orrery.node.kubelet.volume_folders import folders, locked, propagation
+from orrery.node.kubelet.volume_folders import folders, locked, propagation, volume_groups
 from orrery.node.kubelet.volumes import VolumeManager
 
 # pod, container or None, type, reason, message
@@ -117,7 +118,7 @@ class Starter:
     async def prepare(self, pod: Pod) -> None:
         """Sets up the Pod's volumes, before its sandbox is created. Raises NotStarted."""
         await self._mounted(pod, self._volumes.set_up(pod))
-        for volume in (pod.get("spec") or {}).get("volumes") or ():
+        for volume in used_volumes(pod):
             if (source := volume.get("image")) is not None:
                 image = {"image": source.get("reference"), "imagePullPolicy": source.get("pullPolicy")}
                 await self._ensure_image(pod, {"name": volume["name"], **image})
@@ -262,6 +263,8 @@ class Starter:
             variables = await self._environments.of(pod, container, sandbox.ip)
             variables |= await self._devices.allocate(pod, container)
             await self._check_user(pod, container)
+            if problem := self._mounts.sub_path_problem(pod, container, variables):
+                raise NoEnvironment(problem)
         except (NoEnvironment, NoDevices) as error:
             self._record(pod, container, "Warning", "Failed", f"Error: {error}")
             raise NotStarted("CreateContainerConfigError", str(error)) from None
@@ -278,7 +281,9 @@ class Starter:
                 propagation=propagation(container), locked=locked(pod, container, claims),
                 volumes=file_volumes(pod, container), version=version_of(self._process),
                 rights=rights(pod, container, [path for path, _ in files]),
-                security=security_of(pod, container, seccomp_default=self._config.seccomp_default),
+                security=security_of(
+                    pod, container, seccomp_default=self._config.seccomp_default, of_volumes=volume_groups(pod, claims)
+                ),
                 pids_most=self._config.pids_most, directory=str(container.get("workingDir") or ""),
                 hosts=_aliases(spec), domain_name=domain_name(pod, domain),
                 account=str(spec.get("serviceAccountName") or "default"), hostname=hostname(pod, domain),

@@ -17,6 +17,7 @@ _RENEWED_PERCENT = 80  # of the lifetime
 class _Token(NamedTuple):
     text: str
     renew_ns: int
+    ends: str
 
 
 class PodTokens:
@@ -43,14 +44,21 @@ class PodTokens:
         path = SERVICEACCOUNTS.path(namespace_of(pod), account, "token")
         answer = await self._api.ask("POST", path, None, body, quiet=True)
         now_ns, end_ns = process.wall_ns(), parse_time(answer["status"]["expirationTimestamp"])
-        self._known[key] = _Token(answer["status"]["token"], now_ns + (end_ns - now_ns) * _RENEWED_PERCENT // 100)
+        renew_ns = now_ns + (end_ns - now_ns) * _RENEWED_PERCENT // 100
+        self._known[key] = _Token(answer["status"]["token"], renew_ns, answer["status"]["expirationTimestamp"])
         return self._known[key].text
+
+    async def for_driver(self, pod: Mapping[str, Any], driver: str, request: Mapping[str, Any]) -> dict[str, str]:
+        """A token for one of a CSIDriver's ``tokenRequests``, with its end. Raises StatusError, RpcError."""
+        path = f"/{driver}/{request.get('audience')}"  # no file of a volume has an absolute path
+        text = await self.get(pod, {**request, "path": path})
+        return {"token": text, "expirationTimestamp": self._known[uid_of(pod), path].ends}
 
     def is_due(self, pod: Mapping[str, Any]) -> bool:
         """Whether one of the Pod's tokens should be renewed."""
         now_ns, uid = self._api.process.wall_ns(), uid_of(pod)
         return any(token.renew_ns <= now_ns for (owner, _), token in self._known.items() if owner == uid)
 
-    def forget(self, pod: Mapping[str, Any]) -> None:
-        for key in [key for key in self._known if key[0] == uid_of(pod)]:
+    def forget(self, uid: str) -> None:
+        for key in [key for key in self._known if key[0] == uid]:
             del self._known[key]

@@ -9,7 +9,7 @@ from __future__ import annotations
 from orrery.client import ApiClient, EventRecorder
 from orrery.kernel import RpcError
 from orrery.machinery import quantity
-from orrery.machinery.expansion import ON_NODE, allocated_to, expanded_to, in_step, waits_for_node
+from orrery.machinery.expansion import ON_NODE, after_error, allocated_to, expanded_to, in_step, waits_for_node
 from orrery.machinery.objects import dig, name_of, namespace_of, uid_of
 from orrery.machinery.resources import PERSISTENTVOLUMECLAIMS, PERSISTENTVOLUMES
 from orrery.machinery.volumes import capacity_of, volume_name_of
@@ -68,10 +68,15 @@ class VolumeExpander:
         volume = await self._api.get(PERSISTENTVOLUMES, volume_name_of(claim))
         source, size = dig(volume, "spec", "csi", default={}), allocated_to(claim) or capacity_of(volume)
         claim = await self._api.update(PERSISTENTVOLUMECLAIMS, in_step(claim, ON_NODE), "status")
-        await call_driver(self._plugins, str(source.get("driver")), EXPAND, name_of(volume), {
-            "volume_id": source.get("volumeHandle"), "capacity_range": {"required_bytes": quantity.units(size)},
-            "volume_path": f"{pod_folder(uid_of(pod), name_of(volume))}/mount",
-        })  # fmt: skip
+        try:
+            await call_driver(self._plugins, str(source.get("driver")), EXPAND, name_of(volume), {
+                "volume_id": source.get("volumeHandle"), "capacity_range": {"required_bytes": quantity.units(size)},
+                "volume_path": f"{pod_folder(uid_of(pod), name_of(volume))}/mount",
+            })  # fmt: skip
+        except CsiCallFailed as error:
+            if (failed := after_error(claim, error.why, self._api.process.timestamp(), on_node=True)) != claim:
+                await self._api.update(PERSISTENTVOLUMECLAIMS, failed, "status")
+            raise
         message = f'MountVolume.NodeExpandVolume succeeded for volume "{name_of(volume)}" {self._node}'
         for involved in (pod, claim):
             self._recorder.event(involved, "Normal", "FileSystemResizeSuccessful", message)

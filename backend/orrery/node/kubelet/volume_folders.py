@@ -2,16 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from typing import Any, NamedTuple
 
 from orrery.machinery import quantity
-from orrery.machinery.objects import dig, namespace_of, uid_of
-from orrery.machinery.volumes import claim_name, disk_name, is_read_only
+from orrery.machinery.objects import annotations_of, dig, namespace_of, uid_of
+from orrery.machinery.volumes import claim_name, disk_name, is_read_only, used_volumes
 from orrery.node.containerd.host_root import HOST, host_path_problem, root_of
 from orrery.node.containerd.machine import NETWORK, Machine
 from orrery.node.images import parse_reference, profile_of
-from orrery.node.kubelet.environment import expanded
+from orrery.node.kubelet.environment import expanded, referenced
 from orrery.node.kubelet.security import fs_group
 from orrery.node.kubelet.storage_servers import export_of
 from orrery.node.kubelet.view import Container, Pod
@@ -19,8 +19,10 @@ from orrery.node.shell.folders import Folder, normal, size_of
 from orrery.node.shell.identity import FilePermissions
 
 PROVISIONED = "/tmp/hostpath_pv"
+GROUP_ANNOTATION = "pv.beta.kubernetes.io/gid"
 DEVICE = "/device"  # the file in a folder that stands for a whole volume without a file system
 _FIRST_INODES, _BYTES_OF_INODE = 11, 16 << 10  # of ext4
+_SETGID, _SHARED_FOLDER = 0o2000, 0o2770
 FILE_SOURCES = ("configMap", "secret", "projected", "downwardAPI")
 """The kinds of volumes with files from the API server."""
 
@@ -35,14 +37,18 @@ class MountPoint(NamedTuple):
 
 
 class VolumeData(NamedTuple):
-    """Where the data of a PersistentVolume is: the folder's key, and the part of it. ``is_block``: it is a device.
-    ``capacity_bytes``: of a file system of its own. ``is_export``: of an NFS server, so fsGroup does not apply."""
+    """Where the data of a volume is: the folder's key, and the part of it. ``is_block``: it is a device.
+    ``capacity_bytes``: of a file system of its own. ``takes_group``: fsGroup applies, unless it is read-only.
+    ``mode``: of a new folder. ``group``: one that the Pods which use it become members of."""
 
     key: str
     part: str = ""
     is_block: bool = False
     capacity_bytes: int = 0
-    is_export: bool = False
+    takes_group: bool = False
+    is_read_only: bool = False
+    mode: int = 0o755
+    group: int | None = None
 
 
 class VolumeUse(NamedTuple):
@@ -57,24 +63,53 @@ class VolumeUse(NamedTuple):
 
 
 Claims = Mapping[str, VolumeData]
-"""By namespace and name of a claim."""
+"""By namespace and name of a claim; for what a driver has mounted for one Pod, by ``own_key``."""
+
+
+def own_key(pod: Pod, volume: Mapping[str, Any]) -> str:
+    """The key of a volume as one Pod has it."""
+    return f"{uid_of(pod)}/{volume.get('name')}"
 
 
 def data_of(volume: Mapping[str, Any]) -> VolumeData:
+    """The data of a PersistentVolume."""
+    spec, group = volume["spec"], annotations_of(volume).get(GROUP_ANNOTATION, "")
+    return _place_of(volume)._replace(
+        is_read_only=bool(dig(spec, "csi", "readOnly")) or "ro" in (spec.get("mountOptions") or ()),
+        group=int(group) if group.isascii() and group.isdecimal() and len(group) < 11 else None,
+    )
+
+
+def _place_of(volume: Mapping[str, Any]) -> VolumeData:
     """A folder of the node, or one that every node can reach. All nodes share the folder of the provisioner for
-    hostPath volumes, so that a Pod finds its files on each of them."""
+    hostPath volumes, so that a Pod finds its files on each of them; as in minikube, everybody may write there."""
     spec = volume["spec"]
     is_block = spec.get("volumeMode") == "Block"
     capacity_bytes = 0 if is_block else quantity.units(dig(spec, "capacity", "storage", default=0))
     if str(dig(spec, "hostPath", "path")).startswith(f"{PROVISIONED}/"):
-        return VolumeData(NETWORK + uid_of(volume), capacity_bytes=capacity_bytes)
+        return VolumeData(NETWORK + uid_of(volume), capacity_bytes=capacity_bytes, mode=0o777)
     for kind in ("hostPath", "local"):
         if spec.get(kind) is not None:
-            return VolumeData(HOST, normal(str(spec[kind].get("path") or "/")), is_block)
+            return VolumeData(HOST, normal(str(spec[kind].get("path") or "/")), is_block, takes_group=kind == "local")
     handle, nfs = dig(spec, "csi", "volumeHandle") or disk_name(spec), spec.get("nfs")
     if nfs is not None:
-        return VolumeData(NETWORK + export_of(nfs), is_export=True)  # others may use the same export
-    return VolumeData(NETWORK + str(handle or uid_of(volume)), DEVICE if is_block else "", is_block, capacity_bytes)
+        return VolumeData(NETWORK + export_of(nfs))  # others may use the same export
+    key = NETWORK + str(handle or uid_of(volume))
+    return VolumeData(key, DEVICE if is_block else "", is_block, capacity_bytes, takes_group=True)
+
+
+def path_problem(machine: Machine, name: str, source: Mapping[str, Any], data: VolumeData) -> str:
+    """Why the node's folder of a volume cannot be mounted; "" if it can. ``source``: the Pod's volume, or the spec of
+    a PersistentVolume."""
+    if data.key != HOST or data.is_block:
+        return ""
+    if source.get("local") is not None:
+        missing = host_path_problem(root_of(machine), data.part, "Directory")
+        return missing and (
+            f'MountVolume.NewMounter initialization failed for volume "{name}" : path "{data.part}" does not exist'
+        )
+    problem = host_path_problem(root_of(machine), data.part, dig(source, "hostPath", "type", default=""))
+    return problem and f'MountVolume.SetUp failed for volume "{name}" : hostPath type check failed: {problem}'
 
 
 def use_of(machine: Machine, namespace: str, claim: str, data: VolumeData) -> VolumeUse:
@@ -112,7 +147,7 @@ def locked(pod: Pod, container: Container, claims: Claims) -> tuple[str, ...]:
     """The paths that are mounted read-only. Volumes with files from the API server or from an image always are."""
     volumes = (pod.get("spec") or {}).get("volumes") or ()
     writable = {str(each.get("name")) for each in volumes if _data(pod, each, claims).key and each.get("image") is None}
-    read_only = {str(each.get("name")) for each in volumes if is_read_only(each)}
+    read_only = {str(each.get("name")) for each in volumes if _is_locked(each, _data(pod, each, claims))}
     mounts = container.get("volumeMounts") or ()
     paths = tuple(
         normal(str(mount.get("mountPath") or "/")) for mount in mounts
@@ -120,6 +155,16 @@ def locked(pod: Pod, container: Container, claims: Claims) -> tuple[str, ...]:
         or (mount.get("name") not in writable and not sub_path(mount, {}))
     )
     return (*paths, "/") if (container.get("securityContext") or {}).get("readOnlyRootFilesystem") else paths
+
+
+def _is_locked(volume: Mapping[str, Any], data: VolumeData) -> bool:
+    return data.is_read_only or is_read_only(volume)
+
+
+def volume_groups(pod: Pod, claims: Claims) -> tuple[int, ...]:
+    """The groups that the annotations of the Pod's PersistentVolumes add to its containers."""
+    found = (_data(pod, volume, claims).group for volume in used_volumes(pod) if claim_name(pod, volume))
+    return tuple(group for group in found if group is not None)
 
 
 def propagation(container: Container) -> tuple[tuple[str, str], ...]:
@@ -134,59 +179,102 @@ def sub_path(mount: Mapping[str, Any], variables: Mapping[str, str]) -> str:
     return "" if part == "/" else part
 
 
+def make_sub_paths(
+    machine: Machine, pod: Pod, container: Container, variables: Mapping[str, str], claims: Claims
+) -> str:
+    """Creates the folders that the container mounts by subPath, with the permissions of their volumes. Returns the
+    error message, or ""."""
+    for mount in container.get("volumeMounts") or ():
+        if not mount.get("subPath") and not mount.get("subPathExpr"):
+            continue
+        if problem := _expression_problem(str(mount.get("subPathExpr") or ""), variables):
+            return problem
+        volume = next((each for each in used_volumes(pod) if each.get("name") == mount.get("name")), {})
+        data = _data(pod, volume, claims)
+        folder, path = machine.folders.get(data.key), normal(data.part).rstrip("/")
+        if folder is None or volume.get("image") is not None:
+            continue
+        top = folder.access.get(path, folder.access[""])
+        for name in sub_path(mount, variables).split("/")[1:]:
+            path += f"/{name}"
+            if path not in folder and not any(other.startswith(f"{path}/") for other in folder):
+                folder[path] = None
+                folder.access[path] = FilePermissions(0, top.gid if top.mode & _SETGID else 0, top.mode)
+    return ""
+
+
+def _expression_problem(expression: str, variables: Mapping[str, str]) -> str:
+    if missing := sorted({name for name in referenced(expression) if not variables.get(name)}):
+        return f"missing value for {', '.join(missing)}"
+    path = expanded(expression, variables)
+    if path.startswith("/"):
+        return f"error SubPath `{path}` must not be an absolute path"
+    return f"unable to provision SubPath `{path}`: must not contain '..'" if ".." in path.split("/") else ""
+
+
 def _data(pod: Pod, volume: Mapping[str, Any], claims: Claims) -> VolumeData:
     """Where a volume's data is; without a key if it has none."""
-    claim = claim_name(pod, volume)
-    if claim:
+    if (own := claims.get(own_key(pod, volume))) is not None:
+        return own
+    if claim := claim_name(pod, volume):
         return claims.get(f"{namespace_of(pod)}/{claim}", VolumeData(""))
     if volume.get("hostPath") is not None:
         return VolumeData(HOST, str(volume["hostPath"].get("path") or ""))
     if volume.get("nfs") is not None:
-        return VolumeData(NETWORK + export_of(volume["nfs"]), is_export=True)
+        return VolumeData(NETWORK + export_of(volume["nfs"]))
     if disk := disk_name(volume):
-        return VolumeData(NETWORK + disk)
+        return VolumeData(NETWORK + disk, takes_group=True)
+    if volume.get("emptyDir") is not None:
+        return VolumeData(own_key(pod, volume), takes_group=True, mode=0o777)
     is_writable = not any(volume.get(kind) is not None for kind in FILE_SOURCES)
-    return VolumeData(f"{uid_of(pod)}/{volume.get('name')}" if is_writable else "")
+    return VolumeData(own_key(pod, volume) if is_writable else "")
 
 
-def prepare(machine: Machine, pod: Pod, claims: Claims) -> str:
-    """Creates the Pod's writable folders, or gives them to its fsGroup. Returns the error message, or ""."""
+def prepare(machine: Machine, pod: Pod, claims: Claims, memory_bytes: Callable[[], int]) -> str:
+    """Creates the Pod's writable folders, or gives them to its fsGroup. Returns the error message, or "".
+    ``memory_bytes``: the most that a volume in memory can hold."""
     group, once = fs_group(pod), dig(pod, "spec", "securityContext", "fsGroupChangePolicy") == "OnRootMismatch"
-    for volume in (pod.get("spec") or {}).get("volumes") or ():
+    for volume in used_volumes(pod):
         data, own = _data(pod, volume, claims), volume.get("emptyDir")
-        key, begin, is_block, capacity_bytes, is_export = data
-        if not key:
+        if not data.key:
             continue
-        folder = machine.folders.get(key)
-        if folder is None and key == HOST:
-            folder = root_of(machine)
-        elif volume.get("image") is not None:
-            folder = machine.folders[key] = Folder(profile_of(parse_reference(volume["image"]["reference"])).files)
-        elif folder is None:
-            folder = Folder(top=FilePermissions(mode=0o777 if own is not None else 0o755))
-            if key.startswith(NETWORK):
-                folder = machine.network_storage.setdefault(key, folder)
-            machine.folders[key] = folder
+        folder = _folder_of(machine, volume, data)
         if not folder.grown_bytes:  # otherwise the driver resizes it
-            folder.capacity_bytes = capacity_bytes or folder.capacity_bytes
-        if is_block:
-            folder.setdefault(begin, "")
-            folder.access.setdefault(begin, FilePermissions(mode=0o660))
-        elif key == HOST and begin not in folder and volume.get("hostPath") is None:
-            folder[begin] = None
-            folder.access[begin] = FilePermissions(mode=0o777)  # as provisioners of local volumes do
-        elif volume.get("hostPath") is not None:
-            path, kind = volume["hostPath"]["path"], volume["hostPath"].get("type") or ""
-            problem = host_path_problem(folder, path, kind)
-            if problem:
-                return f'MountVolume.SetUp failed for volume "{volume["name"]}" : hostPath type check failed: {problem}'
+            folder.capacity_bytes = data.capacity_bytes or folder.capacity_bytes
+        if data.is_block:
+            folder.setdefault(data.part, "")
+            folder.access.setdefault(data.part, FilePermissions(mode=0o660))
+            continue
+        if volume.get("hostPath") is not None and (problem := path_problem(machine, volume["name"], volume, data)):
+            return problem
         if own is not None:
             folder.in_memory = own.get("medium") == "Memory"
             folder.limit_bytes = quantity.units(own.get("sizeLimit") or 0)
-        top = folder.access[""]
-        is_done = once and top.gid == group and top.mode & 0o2070 == 0o2070
-        if group and key != HOST and not is_export and not is_done:
-            for path, old in folder.access.items():
-                mode = old.mode | (0o2070 if old.mode & 0o100 else 0o060)
-                folder.access[path] = FilePermissions(old.uid, group, mode)
+            if folder.in_memory:
+                folder.limit_bytes = min(folder.limit_bytes or memory_bytes(), memory_bytes())
+        if group and data.takes_group and not _is_locked(volume, data):
+            _give_to_group(folder, data.part, group, once=once and own is None)
     return ""
+
+
+def _folder_of(machine: Machine, volume: Mapping[str, Any], data: VolumeData) -> Folder:
+    if data.key == HOST:
+        return root_of(machine)
+    if volume.get("image") is not None:
+        machine.folders[data.key] = Folder(profile_of(parse_reference(volume["image"]["reference"])).files)
+    elif data.key not in machine.folders:
+        made = Folder(top=FilePermissions(mode=data.mode))
+        is_shared = data.key.startswith(NETWORK)
+        machine.folders[data.key] = machine.network_storage.setdefault(data.key, made) if is_shared else made
+    return machine.folders[data.key]
+
+
+def _give_to_group(folder: Folder, top: str, group: int, *, once: bool) -> None:
+    """Lets a group read and write everything below ``top``. ``once``: unless that has the right permissions."""
+    above = folder.access.get(top, folder.access[""])
+    if once and above.gid == group and above.mode & _SHARED_FOLDER == _SHARED_FOLDER:
+        return
+    for path in (top, *(each for each in folder if each.startswith(f"{top}/"))):
+        is_folder = dict.get(folder, path) is None
+        old = folder.access.get(path, above if is_folder else FilePermissions(mode=0o644))
+        folder.access[path] = FilePermissions(old.uid, group, old.mode | (_SHARED_FOLDER if is_folder else 0o660))

@@ -13,7 +13,7 @@ _NO_GIT = (
     "`GitRepoVolumeDriver`"
 )
 _WITHOUT_PLUGIN = (
-    "cephfs", "flexVolume", "flocker", "glusterfs", "photonPersistentDisk", "quobyte", "rbd", "scaleIO", "storageos",
+    "cephfs", "flocker", "glusterfs", "photonPersistentDisk", "quobyte", "rbd", "scaleIO", "storageos",
 )  # fmt: skip
 
 
@@ -23,14 +23,22 @@ def mount_problem(volume: Mapping[str, Any], has_driver: Callable[[str], bool]) 
     if volume.get("gitRepo") is not None:
         return f'MountVolume.SetUp failed for volume "{name}" : {_NO_GIT}'
     if any(volume.get(kind) is not None for kind in _WITHOUT_PLUGIN):
-        why = f'failed to get Plugin from volumeSpec for volume "{name}" err=no volume plugin matched'
-        return _unprocessed(name, why)
+        return no_plugin(name)
+    if volume.get("mountOptions") and any(volume.get(kind) is not None for kind in ("hostPath", "flexVolume")):
+        return (f'MountVolume.MountOptionSupport check failed for volume "{name}" : mount options are not supported '
+                "for this volume type")  # fmt: skip
     driver = next((driver for kind, driver in _MIGRATED.items() if volume.get(kind) is not None), "")
     driver = driver or str((volume.get("csi") or {}).get("driver") or "")
     if driver and not has_driver(driver):
         return (f'MountVolume.SetUp failed for volume "{name}" : kubernetes.io/csi: mounter.SetUpAt failed to get CSI '
                 f"client: driver name {driver} not found in the list of registered CSI drivers")  # fmt: skip
     return ""
+
+
+def no_plugin(volume: str) -> str:
+    """The message for a volume of a kind that the kubelet does not know."""
+    why = f'failed to get Plugin from volumeSpec for volume "{volume}" err=no volume plugin matched'
+    return _unprocessed(volume, why)
 
 
 def mode_problem(pod: Mapping[str, Any], volume: str, *, is_block: bool) -> str:

@@ -234,7 +234,7 @@ class PodWorker:
             await self._tidy(runtime)
             await self._act(actions, kubelet.runtime.pod(self.uid))
             kubelet.volumes.reconstruct(self.pod)
-            kubelet.volumes.expand(self.pod)
+            kubelet.volumes.refresh(self.pod)
         except NotStarted as stop:
             retry_ns = stop.retry_ns or self._after(_ERROR_BACKOFF_NS)
             self._not_before_ns = self._process.now_ns + _AFTER_ERROR_NS

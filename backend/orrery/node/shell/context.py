@@ -76,7 +76,8 @@ class Context:
     main program). ``hold`` takes CPU (thousandths of a core), memory, and memory that grows each second, or
     returns them (negative); ``spend`` uses CPU time once. ``assumes``: unknown programs belong to the image and
     succeed; otherwise they are not found. ``open_ports``: the Pod's, with the programs that listen there.
-    ``commands``: more commands, which hide others of the same name."""
+    ``commands``: more commands, which hide others of the same name. ``reach`` waits for the server of a path, if
+    the container mounts folders of servers; False: it has timed out."""
 
     kernel: Kernel
     hostname: str
@@ -104,6 +105,7 @@ class Context:
     is_sandboxed: bool = False  # the kernel is gVisor, not the machine's
     can_fork: Callable[[], bool] = lambda: True  # whether there may be one more process
     shared_memory: SharedMemory = field(default_factory=SharedMemory)
+    reach: Callable[[str], Awaitable[bool]] | None = None
     commands: Mapping[str, Tool] = field(default_factory=dict)
     profiles: dict[str, Profile] = field(default_factory=dict)  # of AppArmor, which the machine's kernel has
 

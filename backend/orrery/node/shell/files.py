@@ -278,6 +278,10 @@ class ContainerFiles:
         given = any(name.startswith(f"{path}/") for name in self._given)
         return given or any(where == path for where, _ in self._mounts)
 
+    def folder_at(self, path: str) -> Folder:
+        """The mounted folder that a path is in, or the container's own."""
+        return self._place(self.real(path))[0]
+
     def exists(self, path: str) -> bool:
         return self._size(path) is not None or self.is_folder(path)
 

@@ -16,6 +16,7 @@ from orrery.node.shell.builtins import BUILTINS, PROGRAMS
 from orrery.node.shell.context import Context, Io, Write
 from orrery.node.shell.conversation import SIGINT_CODE, converse
 from orrery.node.shell.expansion import Expansion
+from orrery.node.shell.file_servers import IO_ERROR, files_answer
 from orrery.node.shell.files import DENIED
 from orrery.node.shell.flow import AssumedToWork, Break, Closed, NotFound, Return, ShellExit
 from orrery.node.shell.inputs import Interrupted, LineInput, LiveInput
@@ -293,6 +294,9 @@ class Shell:
         context, name = self.context, words[0].rpartition("/")[2]
         if words[0] in self.functions:
             return await self._call(self.functions[words[0]], words, io)
+        if context.reach is not None and not await files_answer(self, words):
+            io.err(f"{name}: {IO_ERROR}\n")
+            return 1
         if name in context.commands:
             return await context.commands[name](self, words, io)
         added = name in context.files.programs

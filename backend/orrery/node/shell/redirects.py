@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 from orrery.node.shell import grammar
 from orrery.node.shell.applets import runs_in
 from orrery.node.shell.context import Io, Write
+from orrery.node.shell.file_servers import IO_ERROR
 from orrery.node.shell.inputs import LineInput
 from orrery.node.shell.servers import why_not_connected
 from orrery.node.shell.tool import RANDOM_DEVICES, random_text
@@ -35,6 +36,8 @@ async def redirected(shell: Shell, redirect: grammar.Redirect, io: Io) -> tuple[
     path = shell.path(target)
     if socket := _SOCKET.fullmatch(path):
         return await _connected(shell, socket, redirect, io)
+    if shell.context.reach is not None and not await shell.context.reach(path):
+        return io, f"can't open {target}: {IO_ERROR}"
     if redirect.mode in ("<", "<>"):
         text = "" if path == "/dev/null" else random_text(shell) if path in RANDOM_DEVICES else \
             shell.context.files.read(path)  # fmt: skip

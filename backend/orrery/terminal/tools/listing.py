@@ -147,6 +147,23 @@ async def mkdir(shell: ShellState, invocation: Invocation) -> int:
     return 0
 
 
+async def chmod(shell: ShellState, invocation: Invocation) -> int:
+    if len(invocation.arguments) < 2:
+        invocation.stderr("chmod: missing operand\n")
+        return 1
+    mode, *paths = invocation.arguments
+    for path in paths:
+        try:
+            shell.files.change_mode(path, mode)
+        except OSError as error:
+            invocation.stderr(f"chmod: changing permissions of '{path}': {error}\n")
+            return 1
+        except ValueError:
+            invocation.stderr(f"chmod: invalid mode: '{mode}'\n")
+            return 1
+    return 0
+
+
 async def touch(shell: ShellState, invocation: Invocation) -> int:
     for path in invocation.arguments:
         try:

@@ -1,0 +1,233 @@
+"""What each kind of volume does for a container. Sources: "Volumes" in Kubernetes' documentation, and pkg/volume."""
+
+import base64
+from pathlib import Path
+from typing import Any
+
+import kube
+import pytest
+import yaml
+from terminal_client import fresh
+from test_cluster_storage_servers import Lab, small_lab
+
+from orrery.machinery.objects import name_of, node_name_of
+from orrery.machinery.resources import CSIDRIVERS, PODS, SERVICES
+from orrery.machinery.wire import ApiRequest
+from orrery.node.containerd.host_root import FLEX_DRIVERS, root_of
+from orrery.node.shell.identity import FilePermissions
+
+EXAMPLES = Path(__file__).parents[2] / "examples"
+DRIVER = "csi.orrery.dev"
+GROUP = {"securityContext": {"fsGroup": 2000}}
+OWNER = "stat -c '%g %a' ."
+ON_FIRST = {"required": {"nodeSelectorTerms": [{"matchExpressions": [
+    {"key": "kubernetes.io/hostname", "operator": "In", "values": ["worker-1"]}]}]}}  # fmt: skip
+
+
+@pytest.fixture(scope="module")
+def lab() -> Lab:
+    lab = small_lab()
+    lab.make(*yaml.safe_load_all((EXAMPLES / "storage.yaml").read_text()))
+    lab.run(20)
+    return lab
+
+
+def node_files(lab: Lab, node: str = "worker-1") -> Any:
+    return root_of(lab.cluster.pods.nodes[node].machine)
+
+
+def fails(lab: Lab, name: str, message: str) -> None:
+    lab.until(lambda: message in lab.events(name), 20)
+    assert lab.phase(name) == "Pending"
+    lab.delete(name)
+
+
+def set_driver(lab: Lab, **spec: Any) -> None:
+    """Replaces the example's CSIDriver; nothing has to be attached."""
+    lab.ask(lambda api: api.delete(CSIDRIVERS, DRIVER))
+    driver = {"metadata": {"name": DRIVER}, "spec": {"attachRequired": False, **spec}}
+    lab.ask(lambda api: api.create(CSIDRIVERS, driver))
+
+
+def driver_log(lab: Lab) -> str:
+    pod = next(name_of(each) for each in lab.objects(PODS, "kube-system")
+               if name_of(each).startswith("csi-node") and node_name_of(each) == "worker-1")  # fmt: skip
+    path, query = PODS.path("kube-system", pod, "log"), {"container": "csi-driver"}
+    request = ApiRequest("GET", path, query, {}, None, "admin", ("system:masters",))
+    return str(lab.ask(lambda api: api.request(request)).body)
+
+
+@pytest.mark.parametrize(("name", "source", "is_claimed", "expected"), [
+    ("empty", {"emptyDir": {}}, False, "2000 2777"),
+    ("host", {"hostPath": {"path": "/srv/inline"}}, False, "0 755"),
+    ("host-pv", {"hostPath": {"path": "/srv/claimed"}}, True, "0 755"),
+    ("provisioned", {"hostPath": {"path": "/tmp/hostpath_pv/1"}}, True, "0 777"),
+    ("local", {"local": {"path": "/srv/disk"}, "nodeAffinity": ON_FIRST}, True, "2000 2775"),
+    ("disk", {"fc": {"wwids": ["1"]}}, False, "2000 2775"),
+    ("locked", {"fc": {"wwids": ["2"], "readOnly": True}}, False, "0 755"),
+])  # fmt: skip
+def test_only_some_volumes_are_given_to_the_group(
+    lab: Lab, name: str, source: dict[str, Any], is_claimed: bool, expected: str
+) -> None:
+    node_files(lab)["/srv/disk"] = None
+    lab.start(name, 1, lab.claim(name, source) if is_claimed else source, OWNER, **GROUP)
+    assert lab.output(name) == f"{expected}\n"
+
+
+@pytest.mark.parametrize(("name", "policy", "fs_type", "mode", "group"), [
+    ("usual", "ReadWriteOnceWithFSType", "ext4", "ReadWriteOnce", "2000"),
+    ("untyped", "ReadWriteOnceWithFSType", "", "ReadWriteOnce", "0"),
+    ("many", "ReadWriteOnceWithFSType", "ext4", "ReadWriteMany", "0"),
+    ("file", "File", "", "ReadWriteMany", "2000"), ("none", "None", "ext4", "ReadWriteOnce", "0"),
+])  # fmt: skip
+def test_the_policy_of_a_csi_driver_decides_about_the_group(
+    lab: Lab, name: str, policy: str, fs_type: str, mode: str, group: str
+) -> None:
+    set_driver(lab, fsGroupPolicy=policy)
+    source = lab.claim(name, {"csi": {"driver": DRIVER, "volumeHandle": name, "fsType": fs_type}}, mode)
+    lab.start(name, 1, source, OWNER, **GROUP)
+    assert lab.output(name).split()[0] == group
+
+
+def test_a_csi_driver_gets_what_its_object_asks_for(lab: Lab) -> None:
+    inline = {"csi": {"driver": DRIVER, "volumeAttributes": {"size": "1"}, "nodePublishSecretRef": {"name": "key"}}}
+    set_driver(lab)
+    lab.start("inline", 1, inline, "touch file; ls")
+    refusal = f'volume mode "Ephemeral" not supported by driver {DRIVER} (only supports ["Persistent"])'
+    lab.until(lambda: refusal in lab.events("inline"), 10)
+    set_driver(lab, volumeLifecycleModes=["Ephemeral"], podInfoOnMount=True, requiresRepublish=True,
+               tokenRequests=[{"audience": "vault"}])  # fmt: skip
+    lab.until(lambda: "fetching NodePublishSecretRef default/key failed" in lab.events("inline"), 10)
+    lab.make(kube.thing("Secret", "key", stringData={"password": "x"}))
+    assert lab.output("inline") == "file\n"
+
+    def calls() -> list[str]:
+        return [line for line in driver_log(lab).splitlines() if 'volume="csi-' in line]
+
+    before = len(calls())
+    for part in ('size="1"', 'pod.name="inline"', 'ephemeral="true"', 'tokens="***"', 'secrets="password"'):
+        assert part in calls()[0]
+    lab.run(65)
+    assert len(calls()) > before and all("NodePublishVolume" in line for line in calls())
+    lab.delete("inline")
+    lab.until(lambda: "NodeUnpublishVolume" in calls()[-1], 10)
+
+
+@pytest.mark.parametrize(("name", "source", "message"), [
+    ("no-disk", {"local": {"path": "/srv/none"}, "nodeAffinity": ON_FIRST}, 'path "/srv/none" does not exist'),
+    ("typed", {"hostPath": {"path": "/srv/none", "type": "Directory"}}, "/srv/none is not a directory"),
+    ("options", {"hostPath": {"path": "/srv"}, "mountOptions": ["ro"]}, "mount options are not supported"),
+])  # fmt: skip
+def test_a_persistent_volume_that_cannot_be_mounted(lab: Lab, name: str, source: dict[str, Any], message: str) -> None:
+    lab.start(name, 1, lab.claim(name, source))
+    fails(lab, name, message)
+
+
+def test_a_volume_for_one_pod_is_not_mounted_for_a_second_one_on_its_node(lab: Lab) -> None:
+    source = lab.claim("single", {"hostPath": {"path": "/srv/single"}}, "ReadWriteOncePod")
+    lab.start("owner", 1, source)
+    lab.output("owner")
+    lab.start("second", 1, source)
+    lab.until(lambda: "is already in use by another pod" in lab.events("second"), 10)
+    lab.delete("owner")
+    lab.output("second")
+
+
+def test_a_persistent_volume_can_add_a_group_and_be_read_only(lab: Lab) -> None:
+    source = {"nfs": {"server": "10.0.0.9", "path": "/team"}, "mountOptions": ["ro"]}
+    lab.start("team", 1, lab.claim("team", source, annotations={"pv.beta.kubernetes.io/gid": "1234"}), "id -G; touch x")
+    output = lab.output("team")
+    assert "1234" in output and "Read-only file system" in output
+
+
+def test_binary_data_sub_paths_memory_and_a_volume_that_no_container_mounts(lab: Lab) -> None:
+    lab.make(kube.thing("ConfigMap", "binary", binaryData={"raw": base64.b64encode(b"\xff\x00a").decode()}))
+    mounts = [{"name": "binary", "mountPath": "/binary"}, {"name": "memory", "mountPath": "/memory"},
+              {"name": "parts", "mountPath": "/all"},
+              {"name": "parts", "mountPath": "/part", "subPathExpr": "logs/$(WHO)"}]  # fmt: skip
+    script = "base64 /binary/raw; ls /all/logs; df /memory | tail -1 | awk '{print $2}'; sleep inf"
+    volumes = [
+        {"name": "binary", "configMap": {"name": "binary"}}, {"name": "memory", "emptyDir": {"medium": "Memory"}},
+        {"name": "parts", "emptyDir": {}}, {"name": "unused", "secret": {"secretName": "missing"}},
+    ]  # fmt: skip
+    for name, who in (("parts", "me"), ("unset", ""), ("escape", "../..")):
+        main = kube.container(image="busybox", command=["sh", "-c", script], volumeMounts=mounts,
+                              env=[{"name": "WHO", "value": who}], resources={"limits": {"memory": "64Mi"}})
+        lab.make(kube.pod(name, main, volumes=volumes))
+    assert lab.output("parts") == f"/wBh\nme\n{64 << 10}\n"
+    fails(lab, "unset", "Error: missing value for WHO")
+    fails(lab, "escape", "unable to provision SubPath `logs/../..`: must not contain '..'")
+
+
+def test_a_daemon_set_installs_a_flex_driver(lab: Lab) -> None:
+    lab.make(*({**each, "metadata": {**each["metadata"], "namespace": "default"}}
+               for each in yaml.safe_load_all((EXAMPLES / "flexvolume.yaml").read_text())))  # fmt: skip
+    assert lab.output("flex-user") == "visit\n"
+    node = node_name_of(lab.ask(lambda api: api.get(PODS, "flex-user", "default")))
+    source = lab.claim("flex", {"flexVolume": {"driver": "example.com/share", "options": {"name": "visits"}}})
+    lab.start("flex-next", int(node[-1]), source, f"cat log; {OWNER}", **GROUP)
+    assert lab.output("flex-next") == "visit\n2000 2775\n"
+    lab.delete("flex-next")
+    lab.until(lambda: "flex-next" not in map(name_of, lab.pods()), 10)
+    assert sum("example.com~share" in path for path in lab.cluster.pods.nodes[node].machine.mounts) == 1
+
+
+@pytest.mark.parametrize(("name", "mount", "message"), [
+    ("failure", """echo '{"status": "Failure", "message": "no"}'""",
+     "mount command failed, status: Failure, reason: no"),
+    ("silent", "true", "unexpected end of JSON input"),
+    ("chatty", "echo mounting", "invalid character 'm' looking for beginning of value"),
+    ("code", """echo '{"status": "Success"}'; exit 3""", "exit status 3"),
+    ("list", "echo '[1]'", "mount command failed, status: , reason: "),
+])  # fmt: skip
+def test_the_errors_of_a_flex_driver_are_events(lab: Lab, name: str, mount: str, message: str) -> None:
+    files, path = node_files(lab), f"{FLEX_DRIVERS}/acme~{name}/{name}"
+    files[path] = f"""#!/bin/sh\nif [ $1 = init ]; then echo '{{"status": "Success"}}'; else {mount}; fi\n"""
+    files.access[path] = FilePermissions()
+    lab.start(name, 1, {"flexVolume": {"driver": f"acme/{name}"}})
+    fails(lab, name, f'MountVolume.SetUp failed for volume "data" : {message}')
+
+
+def test_a_flex_driver_can_be_installed_in_the_terminal() -> None:
+    terminal, folder = fresh(), f"{FLEX_DRIVERS}/acme~hello"
+    main = kube.container(image="busybox", command=["cat", "/data/who"],
+                          volumeMounts=[{"name": "data", "mountPath": "/data"}])  # fmt: skip
+    volumes = [{"name": "data", "flexVolume": {"driver": "acme/hello"}}]
+    pod = kube.pod("user", main, volumes=volumes, nodeName="worker-1", restartPolicy="Never")
+    script = """[ $1 = mount ] && echo "$3" | jq -r '."kubernetes.io/pod.name"' > $2/who
+    echo '{"status": "Success"}'"""
+    for line in (f"kubectl apply -f - <<'EOF'\n{yaml.safe_dump(pod)}EOF", "ssh worker-1", f"mkdir -p {folder}",
+                 f"cat > {folder}/hello <<'EOF'\n#!/bin/sh\n{script}\nEOF"):  # fmt: skip
+        terminal.run(line)
+    terminal.wait(3)
+    assert "hello: permission denied" in terminal.run("journalctl -u kubelet")
+    assert "invalid mode" in terminal.run(f"chmod +q {folder}/hello")
+    terminal.run(f"chmod +x {folder}/hello")
+    terminal.run("exit")
+    terminal.wait(20)
+    assert terminal.run("kubectl logs user").strip() == "user"
+
+
+def test_files_of_a_server_that_is_gone_wait_until_it_is_back(lab: Lab) -> None:
+    lab.make(kube.thing("Service", "nfs", spec={"selector": {"app": "nfs"}, "ports": [{"port": 2049}]}))
+    ip = lab.ask(lambda api: api.get(SERVICES, "nfs", "default"))["spec"]["clusterIP"]
+
+    def serve(name: str) -> None:
+        server = kube.pod(name, kube.container(image="acme/nfs:1", ports=[{"containerPort": 2049}]))
+        lab.make({**server, "metadata": {**server["metadata"], "labels": {"app": "nfs"}}})
+
+    serve("server-1")
+    lab.start("hard", 1, {"nfs": {"server": ip, "path": "/"}}, "while echo x >> log; do echo wrote; sleep 1; done")
+    soft = lab.claim("soft", {"nfs": {"server": "worker-3", "path": "/srv"}, "mountOptions": ["soft"]})
+    lab.start("soft", 1, soft, "while ls; do sleep 1; done")
+    lab.output("hard"), lab.output("soft")
+    lab.delete("server-1")
+    lab.fault("crash-host", host="worker-3")
+    lab.run(10)
+    before = lab.output("hard")
+    lab.run(165)
+    assert lab.output("soft") == ""
+    lab.run(10)
+    assert lab.output("soft") == "ls: Input/output error\n" and lab.output("hard") == before
+    serve("server-2")
+    lab.until(lambda: len(lab.output("hard")) > len(before), 150, 5)
