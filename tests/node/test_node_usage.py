@@ -78,3 +78,23 @@ def test_a_database_needs_a_minimum_of_memory(lab: KubeletLab) -> None:
     lab.pod("small", kube.container("main", image="mysql:8", env=env, resources={"limits": {"memory": "100Mi"}}))
     lab.until("small", "OOMKilled")
     lab.delete("small")
+
+
+def test_a_busy_node_divides_its_cpu_by_requests() -> None:
+    lab = KubeletLab()
+    for name, request in (("small", "500m"), ("large", "1500m")):
+        resources = {"requests": {"cpu": request}}
+        lab.pod(name, kube.container(image="polinux/stress", command=["stress", "--cpu", "4"], resources=resources))
+        lab.until(name, "Running")
+
+    def cores() -> dict[str, float]:
+        meters = {each.launch.pod: each.meter for each in lab.machine.every() if each.launch.container}
+        lab.run(1)
+        before = {name: meter.cpu_ns(lab.kernel.now_ns) for name, meter in meters.items()}
+        lab.run(1)
+        return {name: (meter.cpu_ns(lab.kernel.now_ns) - before[name]) / SECOND for name, meter in meters.items()}
+
+    assert cores() == pytest.approx({"small": 1, "large": 3}, rel=0.05)
+    lab.delete("large", 1)
+    lab.until("large", "gone")
+    assert cores() == pytest.approx({"small": 4}, rel=0.05)

@@ -50,6 +50,7 @@ class ContainerContents:
     is_sandboxed: bool = False
     first_id: int = 0
     pod_memory_bytes: int = 0  # the limit of its whole Pod; 0: none
+    cpu_request_milli: int = 0  # its weight on a busy machine
     message_from_log: bool = False  # if it fails without a termination message, the end of its log is one
     pids_most: int = 0  # processes in its Pod; 0: no limit
     attempt: int = 0  # how often it was started before
@@ -77,9 +78,10 @@ def contents_of(
     names = "\t".join(dict.fromkeys(filter(None, (str(config.get("domain_name") or ""), hostname))))
     status = f"{user.process_status}Cpus_allowed_list:\t0-{hardware.cpus - 1}\n"
     propagation = [(path, str(mode)) for path, mode in config.get("propagation") or ()]
+    on_node = security.get("network") == "node"
     limit = str(config.get("pids_most") or "max")
     given = {"/sys/fs/cgroup/pids.max": f"{limit}\n"} | (
-        etc_files(hostname, f"{sandbox.ip}\t{names}", config.get("hosts") or ()) | files
+        etc_files(hostname, f"{sandbox.ip}\t{names}", config.get("hosts") or (), of_node=on_node) | files
         | proc_files(security, sandbox, namespaces, status, confinement.profile.title, propagation)
     )
     ipc, network = (shared(security, kind, sandbox, namespaces) for kind in ("ipc", "network"))
@@ -116,6 +118,7 @@ def contents_of(
         pids_most=int(config.get("pids_most") or 0), pod_memory_bytes=int(config.get("pod_memory_bytes") or 0),
         message_from_log=bool(config.get("message_from_log")), attempt=int(config.get("attempt") or 0),
         log_limits=config.get("log_limits") or (FILE_BYTES, MAX_FILES, CHECK_NS),
+        cpu_request_milli=int(config.get("cpu_request_milli") or 0),
     )  # fmt: skip
 
 
@@ -146,15 +149,15 @@ def _capabilities(security: Mapping[str, Any]) -> frozenset[str]:
     return every if security.get("privileged") or "ALL" in add else kept | (add & every)
 
 
-def etc_files(hostname: str, own: str, hosts: Sequence[Sequence[str]] = ()) -> dict[str, str]:
+def etc_files(hostname: str, own: str, hosts: Sequence[Sequence[str]] = (), *, of_node: bool = False) -> dict[str, str]:
     """The files that the kubelet and the runtime create in every container. ``own``: its line in the hosts file;
-    ``hosts``: further addresses, each with its names."""
+    ``hosts``: further addresses, each with its names. ``of_node``: it is in the host's network."""
     aliases = "".join("\t".join(line) + "\n" for line in hosts)
+    head = "# Kubernetes-managed hosts file (host network).\n127.0.0.1\tlocalhost\n" if of_node else (
+        "# Kubernetes-managed hosts file.\n127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\n"
+        "fe00::0\tip6-localnet\nfe00::0\tip6-mcastprefix\nfe00::1\tip6-allnodes\nfe00::2\tip6-allrouters\n"
+    )
     return {
         "/etc/hostname": f"{hostname}\n",
-        "/etc/hosts": (
-            "# Kubernetes-managed hosts file.\n127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\n"
-            "fe00::0\tip6-localnet\nfe00::0\tip6-mcastprefix\nfe00::1\tip6-allnodes\nfe00::2\tip6-allrouters\n"
-            f"{own}\n" + (f"\n# Entries added by HostAliases.\n{aliases}" if aliases else "")
-        ),
+        "/etc/hosts": f"{head}{own}\n" + (f"\n# Entries added by HostAliases.\n{aliases}" if aliases else ""),
     }

@@ -49,6 +49,8 @@ def context(machine: Machine, running: Running, *, main: bool = False, assumes: 
 
     def hold(cpu_milli: int, memory_bytes: int, growth: int) -> None:
         running.meter.hold(host.kernel.now_ns, cpu_milli, memory_bytes, growth)
+        if cpu_milli:
+            machine.cpu.divide()
         machine.memory.check()
 
     def open_ports() -> list[tuple[int, str]]:

@@ -15,6 +15,7 @@ from orrery.machinery.time import format_time
 from orrery.node.behaviour import Behaviour
 from orrery.node.containerd.container_files import container_files
 from orrery.node.containerd.contents import ContainerContents
+from orrery.node.containerd.cpu_shares import CpuSharing
 from orrery.node.containerd.host_root import HOST, MANIFESTS
 from orrery.node.containerd.inside import SIGKILL_CODE, run_main
 from orrery.node.containerd.load_averages import LoadAverages
@@ -86,6 +87,7 @@ class Machine:
         self.kernel_files = machine_files(self)  # in /proc
         self.image_bytes = 0  # set by containerd
         self.memory = OutOfMemoryKiller(self)
+        self.cpu = CpuSharing(self)
         self.on_shutdown: Callable[[], Awaitable[None]] | None = None  # set by a kubelet that ends its Pods before
         self.on_manifests: Callable[[], object] = lambda: None  # set by the kubelet: a static Pod's file has changed
         host.disk.watch(f"{MANIFESTS}/", lambda path: self.on_manifests())
@@ -216,6 +218,7 @@ class Machine:
             self.serve(running)
         if behaviour.run_ns is not None:
             self._end_at(running, kernel.now_ns + behaviour.run_ns, behaviour.exit_code)
+        self.cpu.containers_changed()
         self.memory.check()
 
     def serve(self, running: Running) -> None:
@@ -371,6 +374,7 @@ class Machine:
         if running.process is not None:
             running.process.end("exited" if code == 0 else f"exit code {code}")
         self._kill(running)
+        self.cpu.containers_changed()
         running.log.ended_ns = self.host.wall_ns()
         message = (running.interior.files.read(running.interior.message_path) or "")[:_MAX_MESSAGE]
         if code and not message and running.interior.message_from_log:

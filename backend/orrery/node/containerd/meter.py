@@ -8,6 +8,7 @@ from orrery.node.usage import ProgramLoad
 
 PERIOD_NS = SECOND // 10  # in which a container may use its limit (cpu.cfs_period_us)
 _SLICE_NS = SECOND // 1000  # the least that a program uses in a period in which it runs
+_NO_SHARE = 1 << 40
 MAX_WAITING_NS = 10 * SECOND  # requests beyond this are dropped
 
 
@@ -16,13 +17,14 @@ class Meter:
     wait."""
 
     __slots__ = (
-        "_at_ns", "_averages", "_burst_ns", "_held_bytes", "_milli", "_throttled", "_used_ns", "_waiting_ns", "growth",
-        "limit_milli", "load", "started_ns",
+        "_at_ns", "_averages", "_burst_ns", "_held_bytes", "_milli", "_share_milli", "_throttled", "_used_ns",
+        "_waiting_ns", "growth", "limit_milli", "load", "started_ns",
     )  # fmt: skip
 
     def __init__(self, now_ns: int, load: ProgramLoad, limit_milli: int) -> None:
         self.load = load
         self.limit_milli = limit_milli
+        self._share_milli = _NO_SHARE  # the most that it gets of a busy machine
         self.growth = 0  # bytes a second that a leak adds
         self._milli = 0  # of CPU that commands use, in addition to the load
         self._held_bytes = 0  # memory that commands use
@@ -32,6 +34,11 @@ class Meter:
         self._burst_ns = 0  # since when it has wanted more than its limit without a pause, ...
         self._throttled = 0  # ... and the periods in which it was stopped before that
         self._waiting_ns = 0  # CPU time that requests and commands still need
+
+    @property
+    def wanted_milli(self) -> int:
+        """The CPU that it would use all the time on an idle machine."""
+        return min(self.limit_milli, self.load.cpu_milli + self._milli)
 
     def cpu_ns(self, now_ns: int) -> int:
         """The CPU time used so far. Reading changes nothing."""
@@ -74,6 +81,11 @@ class Meter:
         self._advance(now_ns)
         self.limit_milli = cpu_milli
 
+    def share(self, now_ns: int, cpu_milli: int | None) -> None:
+        """Other containers leave it this much CPU; None: enough."""
+        self._advance(now_ns)
+        self._share_milli = cpu_milli or _NO_SHARE
+
     def hold(self, now_ns: int, cpu_milli: int, memory_bytes: int, growth: int = 0) -> None:
         """A command begins to use CPU and memory, or stops (negative amounts)."""
         self._advance(now_ns)
@@ -89,14 +101,14 @@ class Meter:
 
     def wait_ns(self, now_ns: int) -> int:
         """How long the requests and commands take that wait."""
-        return self._state(now_ns)[1] * 1000 // max(1, self.limit_milli - self._milli)
+        return self._state(now_ns)[1] * 1000 // max(1, min(self._share_milli, self.limit_milli - self._milli))
 
     def _state(self, now_ns: int) -> tuple[int, int, int]:
         """The CPU time used, the CPU time that is waited for, and the memory that commands hold."""
         passed_ns = max(0, now_ns - self._at_ns)
-        steady = min(self.limit_milli, self.load.cpu_milli + self._milli)
-        served_ns = min(self._waiting_ns, (self.limit_milli - steady) * passed_ns // 1000)
-        used_ns = self._used_ns + steady * passed_ns // 1000 + served_ns
+        wanted = self.wanted_milli
+        served_ns = min(self._waiting_ns, min(self._share_milli, self.limit_milli - wanted) * passed_ns // 1000)
+        used_ns = self._used_ns + min(self._share_milli, wanted) * passed_ns // 1000 + served_ns
         return used_ns, self._waiting_ns - served_ns, self._held_bytes + self.growth * passed_ns // SECOND
 
     def _advance(self, now_ns: int) -> None:

@@ -295,6 +295,8 @@ class Containerd:
         running.interior.pod_memory_bytes = int(body.get("pod_memory_bytes") or 0)
         running.interior.cpu_milli = min(cores, int(body["cpu_milli"]) or cores)
         running.meter.limit(self._process.now_ns, running.interior.cpu_milli)
+        running.interior.cpu_request_milli = int(body.get("cpu_request_milli") or 0)
+        self._machine.cpu.divide()
         self._machine.memory.check()
 
     async def _remove_container(self, body: Body) -> None:

@@ -14,7 +14,9 @@ def limits_of(pod: Pod, container: Container, *, cpu_quota: bool) -> dict[str, A
     own = (container.get("resources") or {}).get("limits") or {}
     whole = dig(pod, "spec", "resources", "limits", default=None) or {}
     shared = quantity.units(whole.get("memory") or 0)
+    requested = dig(container, "resources", "requests", "cpu") or dig(pod, "spec", "resources", "requests", "cpu")
     return {
+        "cpu_request_milli": quantity.milli(requested or 0),
         "memory_bytes": quantity.units(own.get("memory") or 0) or shared, "pod_memory_bytes": shared,
         "cpu_milli": quantity.milli(own.get("cpu") or whole.get("cpu") or 0) if cpu_quota else 0,
     }  # fmt: skip
