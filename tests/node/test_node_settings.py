@@ -75,6 +75,21 @@ def test_node_and_lease_show_the_settings(terminal: TerminalClient) -> None:
     assert shown["authorization"]["webhook"] == {"cacheAuthorizedTTL": "7s", "cacheUnauthorizedTTL": "30s"}
 
 
+def test_a_user_sees_images_collected_and_pods_ended_before_a_reboot() -> None:
+    settings = "imageGCHighThresholdPercent: 8\nimageGCLowThresholdPercent: 7\nimageMinimumGCAge: 1s\n"
+    terminal = TerminalClient(Simulation(7, parse(f"{SMALL}{HEAD}{settings}shutdownGracePeriod: 30s")))
+    terminal.run("kubectl run web --image=nginx; kubectl run big --image=mysql; sleep 20; kubectl delete pod big")
+    before = terminal.run("ssh worker-1 'crictl images; df -h'")
+    terminal.wait(600)
+    after = terminal.run("ssh worker-1 'crictl images; df -h'")
+    assert "mysql" in before and "mysql" not in after and "nginx" in after
+    assert [re.findall(r"40G +(\S+)", text) for text in (before, after)] == [["3.3G"], ["3.1G"]]
+    terminal.run("ssh worker-1 systemctl reboot")
+    terminal.wait(40)
+    assert terminal.run("kubectl get pod web -o jsonpath={.status.reason}") == "Terminated"
+    assert "has been rebooted" in terminal.run("kubectl get events --field-selector reason=Rebooted")
+
+
 def test_without_debugging_handlers_there_are_no_logs() -> None:
     terminal = TerminalClient(Simulation(7, parse(f"{SMALL}{HEAD}enableDebuggingHandlers: false")))
     terminal.run("kubectl run web --image=nginx; sleep 10")

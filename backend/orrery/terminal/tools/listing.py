@@ -178,6 +178,8 @@ async def df(shell: ShellState, invocation: Invocation) -> int:
     read(invocation.arguments, {"human-readable": False}, {"h": "human-readable"})
     disk = shell.host.disk
     total, used = disk.profile.capacity_bytes, disk.used_bytes
+    if (node := shell.services.pods.nodes.get(shell.host.name)) is not None:  # with its images and containers
+        total, used = node.machine.hardware.disk_bytes, node.machine.disk_used_bytes()
     row = f"{_human(total):>5} {_human(used):>5} {_human(max(0, total - used)):>5} {-(-100 * used // total):>3}%"
     invocation.stdout(f"Filesystem       Size  Used Avail Use% Mounted on\n/dev/vda1       {row} /\n")
     return 0

@@ -239,6 +239,8 @@ async def systemctl(shell: ShellState, invocation: Invocation) -> int:
     if verb in ("list-units", "list-unit-files"):
         _list_units(shell, invocation)
         return 0
+    if verb in ("poweroff", "halt", "reboot"):
+        return _power_off(shell, invocation, reboot=verb == "reboot")
     code = 0
     for name in names or ([""] if verb == "status" else []):
         process = shell.host.processes.get(name)
@@ -257,6 +259,17 @@ async def systemctl(shell: ShellState, invocation: Invocation) -> int:
         else:
             raise UsageError(f"Unknown command verb '{verb}'.")
     return code
+
+
+def _power_off(shell: ShellState, invocation: Invocation, *, reboot: bool) -> int:
+    node = shell.services.pods.nodes.get(shell.host.name)
+    if node is None:
+        only = localized("only Nodes shut down here; use a fault for other hosts",
+                         "여기서는 노드만 종료할 수 있습니다. 다른 호스트에는 장애 주입을 사용하세요")  # fmt: skip
+        invocation.stderr(f"systemctl: {shell.translated(only)}\n")
+        return 1
+    node.machine.power_off(reboot=reboot)
+    return 0
 
 
 def _status(shell: ShellState, invocation: Invocation, process: Process, most: int) -> int:
