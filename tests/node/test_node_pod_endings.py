@@ -9,6 +9,7 @@ from kubelet_lab import KubeletLab
 from orrery.kernel import SECOND
 from orrery.machinery.objects import find_condition
 from orrery.machinery.resources import PODS
+from orrery.node import cri
 from orrery.node.traffic.pages import HttpPage, Request
 
 
@@ -252,6 +253,17 @@ def test_a_pod_that_is_deleted_during_a_back_off_keeps_its_exit_code(lab: Kubele
     lab.delete("looping")
     lab.run(3)
     assert lab.container("looping")["state"]["terminated"]["exitCode"] == 3
+
+
+def test_restarts_are_still_counted_if_somebody_removes_the_container(lab: KubeletLab) -> None:
+    lab.pod("removed", script("sleep inf"))
+    lab.until("removed", "Running")
+    runtime = lab.client.dial(cri.address("worker-1"), protocol=cri.PROTOCOL)
+    for count in (1, 2):
+        container_id = lab.container("removed")["containerID"].removeprefix("containerd://")
+        lab.do(runtime.call("RemoveContainer", {"container_id": container_id}))
+        lab.run(15)
+        assert (lab.word("removed"), lab.container("removed")["restartCount"]) == ("Running", count)
 
 
 def test_a_grpc_probe_of_a_web_server_fails(lab: KubeletLab) -> None:

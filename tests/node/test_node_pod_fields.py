@@ -15,6 +15,7 @@ from orrery.machinery.resources import (
     PERSISTENTVOLUMECLAIMS,
     PERSISTENTVOLUMES,
     PODCERTIFICATEREQUESTS,
+    PODS,
 )
 from orrery.machinery.time import format_time
 from orrery.node.kubelet.dns import ClusterDns
@@ -229,3 +230,21 @@ def test_a_host_port_is_only_open_at_its_address(lab: KubeletLab) -> None:
     lab.until("ports", "Running")
     ip = lab.see("ports")["status"]["podIP"]
     assert [lab.machine.forwarded(port) for port in addresses] == [(ip, 1001), (ip, 1002), None]
+
+
+def test_a_pod_in_the_hosts_network_gets_its_hosts_file(lab: KubeletLab) -> None:
+    assert output(lab, "cat /etc/hosts", hostNetwork=True) == [
+        "# Kubernetes-managed hosts file (host network).", "127.0.0.1\tlocalhost", "10.0.0.21\tworker-1",
+    ]  # fmt: skip
+
+
+def test_a_sidecar_that_never_starts_can_get_another_image(lab: KubeletLab) -> None:
+    probe = {"tcpSocket": {"port": 80}, "failureThreshold": 99, "periodSeconds": 1}
+    sidecar = kube.container("side", image="redis", restartPolicy="Always", startupProbe=probe)
+    lab.pod("stuck", initContainers=[sidecar])
+    lab.run(10)
+    assert lab.word("stuck") == "Init:0/1"
+    change = {"spec": {"initContainers": [{"name": "side", "image": "nginx"}]}}
+    lab.do(lab.api.patch(PODS, "stuck", change, "default", type="strategic"))
+    lab.run(10)
+    assert lab.see("stuck")["status"]["initContainerStatuses"][0]["started"]

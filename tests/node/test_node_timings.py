@@ -226,6 +226,18 @@ def test_a_soft_threshold_its_grace_periods_and_the_transition_period() -> None:
     assert [ended_s - evicted_s] == exactly([300 + 6])
 
 
+def test_a_shutdown_gives_usual_and_critical_pods_their_parts_of_its_grace_period() -> None:
+    lab = KubeletLab(shutdown_ns=30 * SECOND, critical_ns=10 * SECOND)
+    lab.pod("usual", script(DEAF))
+    lab.pod("critical", script(DEAF), priorityClassName="system-node-critical")
+    lab.run(10)
+    begun_s = lab.kernel.now_ns / SECOND
+    lab.machine.power_off(reboot=False)
+    lab.run(40)
+    (off,) = lab.traced("HostCrashed")
+    assert gaps([begun_s, *sent(lab, "StopContainer"), off.time_ns / SECOND]) == exactly([0, 20, 10])
+
+
 def test_unused_images_are_looked_for_every_five_minutes() -> None:
     lab = KubeletLab()
     lab.fault("fill-disk", host="worker-1")

@@ -12,8 +12,6 @@ from orrery.node.kubelet.view import Container, Pod
 
 Get = Callable[[Pod, Container, Mapping[str, Any]], Awaitable[str]]
 
-HOOK_ERROR = "PostStartHookError"
-
 
 class HookFailed(Exception):
     """The message is what the kubelet logs."""

@@ -10,7 +10,7 @@ from orrery.machinery.objects import name_of, namespace_of, uid_of
 from orrery.machinery.resource_claims import ClaimProblem
 from orrery.machinery.time import go_duration
 from orrery.machinery.volumes import used_volumes
-from orrery.node.cri import EXITED, SandboxStatus
+from orrery.node.cri import EXITED, ContainerStatus, SandboxStatus
 from orrery.node.images import parse_reference
 from orrery.node.kubelet.actions import ContainerKill
 from orrery.node.kubelet.backoff import MAX_NS, Backoff
@@ -19,7 +19,7 @@ from orrery.node.kubelet.credentials import PullSecrets
 from orrery.node.kubelet.devices import DeviceManager, NoDevices
 from orrery.node.kubelet.dns import domain_name, hostname
 from orrery.node.kubelet.environment import Environments, NoEnvironment, expanded
-from orrery.node.kubelet.hooks import HOOK_ERROR, HookFailed, Hooks
+from orrery.node.kubelet.hooks import HookFailed, Hooks
 from orrery.node.kubelet.limits import limits_of
 from orrery.node.kubelet.mounts import Mounts, NotMounted, file_volumes, rights, version_of
 from orrery.node.kubelet.oom_score import oom_score
@@ -27,7 +27,7 @@ from orrery.node.kubelet.resource_claims import RETRY_NS, ResourceClaims
 from orrery.node.kubelet.runtime import Runtime, described
 from orrery.node.kubelet.security import security_of
 from orrery.node.kubelet.stopper import Stopper
-from orrery.node.kubelet.view import Container, Pod, is_changed
+from orrery.node.kubelet.view import Container, Pod, container_status, is_changed
 from orrery.node.kubelet.volume_folders import folders, locked, propagation, volume_groups
 from orrery.node.kubelet.volumes import VolumeManager
 
@@ -113,7 +113,7 @@ class Starter:
             self._process.log(f'"Failed to execute PostStartHook" containerName="{name}" err="{error}"', level="error")
             self._record(pod, container, "Warning", "FailedPostStartHook", "PostStartHook failed")
             await self._stopper.stop(pod, [ContainerKill(status, "FailedPostStartHook")])
-            raise NotStarted(HOOK_ERROR, str(error)) from None
+            raise NotStarted("PostStartHookError", str(error)) from None
 
     async def prepare(self, pod: Pod) -> None:
         """Sets up the Pod's volumes, before its sandbox is created. Raises NotStarted."""
@@ -273,7 +273,7 @@ class Starter:
         try:
             reply: dict[str, str] = await self._runtime.call(
                 "CreateContainer", sandbox_id=sandbox.id, name=name,
-                attempt=last.attempt + 1 if last is not None else 0, image=str(container.get("image", "")),
+                attempt=_attempt(pod, name, last), image=str(container.get("image", "")),
                 command=tuple(expanded(str(word), variables) for word in container.get("command") or ()),
                 args=tuple(expanded(str(word), variables) for word in container.get("args") or ()),
                 ports=tuple(int(port["containerPort"]) for port in container.get("ports") or ()),
@@ -318,6 +318,14 @@ class Starter:
                 f"container has runAsNonRoot and image has non-numeric user ({image.user}), cannot verify user is "
                 f"non-root {which}"
             )
+
+
+def _attempt(pod: Pod, name: str, last: ContainerStatus | None) -> int:
+    """How often a container was started before, even if somebody has removed the last one."""
+    if last is not None:
+        return last.attempt + 1
+    reported = container_status(pod.get("status") or {}, name)
+    return int(reported.get("restartCount") or 0) + 1 if reported.get("containerID") else 0
 
 
 def _title(pod: Pod) -> str:
