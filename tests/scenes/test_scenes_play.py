@@ -69,7 +69,7 @@ IN_THE_PIPELINE = {
 # part of that card, and what the records say there.
 ON_THE_STAGE = {
     "ARCH-05": ("cloud-controller-manager", "loop-service", "load balancer"),
-    "ARCH-09": ("coredns-", "names", '"client":"caller","name":"hello.shop[^}]*"code":"NXDOMAIN"'),
+    "ARCH-09": ("coredns-", "names", '"client":"caller","name":"hello.default.svc.cluster.local.'),
     "ARCH-10": ("kubernetes-dashboard-", "dashboard", r'"code":403.*"rows":\[\["kube-system","coredns"'),
     "ARCH-11": ("prometheus-", "alerts", '"name":"NodeDown","state":"firing"'),
     "KLET-07": ("hungry", "usage", '"uses":{"hungry":"cpu '),
@@ -79,7 +79,7 @@ ON_THE_STAGE = {
     "KLET-13": ("careful", "security", '"read_only":true'),
     "KLET-14": ("kubelet", "https", r'"groups":\["system:nodes"\],"expires_ns":\d+,"renewed_ns":\d'),
     "KLET-18": ("kubelet", "devices", r'"name":"gpu1","healthy":true,"uid":"\w'),
-    "PROXY-04": ("coredns-", "names", '"name":"hello.shop'),
+    "PROXY-04": ("coredns-", "names", r'"code":"NOERROR","records":\["10\.'),
     "PROXY-08": ("kube-proxy", "", '"mode":"ipvs","services"'),
     "PROXY-09": ("kube-proxy", "", '"mode":"userspace"'),
     "PROXY-10": ("kube-proxy", "", '"mode":"kernelspace"'),

@@ -47,16 +47,18 @@ class AccountSecrets(Controller):
         if account is None or annotations.get(ACCOUNT_UID, uid_of(account)) != uid_of(account):
             await self.api.delete(SECRETS, name_of(secret), namespace_of(secret), uid=uid_of(secret))
             actions: list[str] = [reports.DELETED_IT]
+            difference = localized("its ServiceAccount is gone", "서비스 어카운트가 없음")
         elif "token" not in (secret.get("data") or {}):
             kernel = self.process.kernel
             authority = cluster_authority(kernel.seed, kernel.epoch_s).pem
             await self.api.update(SECRETS, filled(secret, account, signing_key(kernel.seed), authority))
             actions = [localized("wrote the token", "토큰 기록")]
+            difference = localized("it has no token", "토큰이 없음")
         else:
             return
         self.acted(
             key,
             observed=localized("a Secret for the token of a ServiceAccount", "서비스 어카운트 토큰용 Secret"),
-            difference=localized("its account is gone, or it has no token", "서비스 어카운트나 토큰이 없음"),
+            difference=difference,
             actions=actions,
         )

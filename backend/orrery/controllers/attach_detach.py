@@ -14,6 +14,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
+from orrery.controllers import reports
 from orrery.controllers.attached_disks import SHARED_MODES, DiskUse, disks_of
 from orrery.controllers.controller import Controller
 from orrery.controllers.node_taints import is_out_of_service
@@ -181,6 +182,11 @@ class AttachDetachController(Controller):
             return
         self._disks[key] = [*dict.fromkeys([*before, *disks])]  # until the write is known to have succeeded
         if node is not None and (disks != before or disks != attached_to(node)):
+            self.acted(
+                key, observed=localized("its Pods use {count} disks", "Pod가 디스크 {count}개 사용", count=len(disks)),
+                difference=reports.STATUS_IS_OLD,
+                actions=[localized("listed them as attached", "연결된 디스크로 기록")],
+            )  # fmt: skip
             status = {"volumesAttached": [{"name": disk, "devicePath": ""} for disk in disks] or None}
             await self.api.patch(NODES, key, {"status": status}, type="merge", subresource="status")
         self._disks[key] = disks

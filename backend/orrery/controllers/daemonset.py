@@ -83,20 +83,18 @@ class DaemonSetController(Controller):
             self.queue.add_after(key, LOOK_AGAIN_NS)
             return
         namespace = namespace_of(daemon_set)
-        pods = await claim(self.api, DAEMONSETS, daemon_set, PODS, self._pods.cache.list(namespace))
+        pods = await claim(self, DAEMONSETS, daemon_set, PODS, self._pods.cache.list(namespace))
         if any(uid_of(pod) in self._control.deleted for pod in pods):
             self.queue.add_after(key, LOOK_AGAIN_NS)
             return
-        known = await claim(
-            self.api, DAEMONSETS, daemon_set, CONTROLLERREVISIONS, self._revisions.cache.list(namespace)
-        )
-        present = await revisions.keep(self.api, DAEMONSETS, daemon_set, known)
+        known = await claim(self, DAEMONSETS, daemon_set, CONTROLLERREVISIONS, self._revisions.cache.list(namespace))
+        present = await revisions.keep(self, DAEMONSETS, daemon_set, known)
         self._written_revisions.note(key, present)
         digest = labels_of(present).get(plan.HASH, "")
         failure = await self._manage(key, daemon_set, pods, digest)
         if failure is None:
             used = {f"{name_of(daemon_set)}-{labels_of(pod).get(plan.HASH)}" for pod in pods}
-            await revisions.forget(self.api, daemon_set, known, used)
+            await revisions.forget(self, daemon_set, known, used)
         await self._update_status(key, daemon_set, pods, digest)
         if failure is not None:
             raise failure

@@ -13,7 +13,7 @@ from orrery.controllers import deployment_plan as plan
 from orrery.controllers import deployment_status, reports
 from orrery.controllers.controller import Controller, cached, follow_owned, is_of_terminating_namespace
 from orrery.controllers.own_writes import LOOK_AGAIN_NS, OwnWrites
-from orrery.controllers.ownership import adoption, check_may_adopt, release
+from orrery.controllers.ownership import adoption, check_may_adopt, release, report_adoption, report_release
 from orrery.kernel import localized
 from orrery.machinery.objects import (
     annotations_of,
@@ -101,13 +101,27 @@ class DeploymentController(Controller):
                 if matches:
                     claimed.append(rs)
                 elif not is_deleting(deployment):
+                    report_release(self, deployment, rs)
                     await self._patch_set(deployment, rs, release(rs, deployment))
             elif matches and controller_of(rs) is None and not is_deleting(rs) and not is_deleting(deployment):
                 if not adopts:
                     await check_may_adopt(self.api, DEPLOYMENTS, deployment)
                     adopts = True
+                report_adoption(self, deployment, rs)
                 claimed.append(await self._patch_set(deployment, rs, adoption(rs, deployment)))
         return claimed
+
+    def _report_update(self, deployment: Document, rs: Document) -> None:
+        self.acted(
+            key_of(deployment),
+            observed=localized(
+                "{name} is revision {number}", "{name}: 리비전 {number}", name=name_of(rs), number=plan.revision(rs)
+            ),
+            difference=localized(
+                "its annotations or minReadySeconds are out of date", "어노테이션이나 minReadySeconds가 뒤처져 있음"
+            ),
+            actions=[localized("updated it", "갱신")],
+        )
 
     async def _patch_set(self, deployment: Document, rs: Document, patch: Document) -> Document:
         changed = await self.api.patch(REPLICASETS, name_of(rs), patch, namespace_of(rs), type="strategic")
@@ -129,6 +143,7 @@ class DeploymentController(Controller):
             if name_of(rs) in sizes:
                 await self._resize(key, deployment, rs, sizes[name_of(rs)])
             elif plan.replicas(rs) and any(annotations_of(rs).get(k) != v for k, v in wanted.items()):
+                self._report_update(deployment, rs)
                 await self._patch_set(deployment, rs, {"metadata": {"annotations": wanted}})
         if dig(deployment, "spec", "paused"):
             await self._forget_history(deployment, old)
@@ -195,6 +210,7 @@ class DeploymentController(Controller):
         annotations = plan.set_annotations(deployment, new, max((plan.revision(rs) for rs in old), default=0) + 1)
         least_s = dig(deployment, "spec", "minReadySeconds", default=0)
         if annotations != annotations_of(new) or dig(new, "spec", "minReadySeconds", default=0) != least_s:
+            self._report_update(deployment, new)
             new = await self._update_set(deployment, {
                 **new, "metadata": {**meta(new), "annotations": annotations},
                 "spec": {**new["spec"], "minReadySeconds": least_s},
@@ -284,6 +300,10 @@ class DeploymentController(Controller):
 
     async def _forget_history(self, deployment: Document, old: list[Document]) -> None:
         for rs in plan.surplus_history(deployment, old):
+            self.acted(
+                key_of(deployment), observed=reports.old_revisions(len(old)), difference=reports.BEYOND_HISTORY,
+                actions=[reports.deleted(name_of(rs))],
+            )  # fmt: skip
             await self.api.delete(REPLICASETS, name_of(rs), namespace_of(rs), uid=uid_of(rs))
 
     # -- events and status

@@ -63,6 +63,11 @@ class EndpointsController(ServicePodsController):
         if service is None:
             self._times.forget(key)
             if there is not None and labels_of(there).get(MANAGED_BY) == MANAGER:
+                self.acted(
+                    key, observed=localized("the Service is gone", "서비스가 없어짐"),
+                    difference=localized("its Endpoints are still there", "Endpoints가 남아 있음"),
+                    actions=[reports.DELETED_IT],
+                )  # fmt: skip
                 await self.api.delete(ENDPOINTS, name_of(there), namespace_of(there))
             return
         if is_deleting(service) or not has_endpoints(service):

@@ -279,7 +279,7 @@ class GarbageCollector(Controller):
                 "{finalizer} 파이널라이저가 삭제를 막음",
                 finalizer=finalizer,
             ),
-            actions=[localized("removed the finalizer", "파이널라이저 제거")],
+            actions=[reports.REMOVED_FINALIZER],
         )
         await self.api.patch(resource, name_of(obj), patch, namespace_of(obj), type="merge")
 

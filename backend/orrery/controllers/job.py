@@ -80,7 +80,7 @@ class JobController(Controller):
         if job["spec"].get("managedBy") not in (None, OUR_NAME):
             return
         job = {"apiVersion": "batch/v1", "kind": "Job", **job}
-        pods = await claim(self.api, JOBS, job, PODS, self._pods.cache.list(namespace_of(job)))
+        pods = await claim(self, JOBS, job, PODS, self._pods.cache.list(namespace_of(job)))
         if any(uid_of(pod) in self._control.deleted for pod in pods):
             self.queue.add_after(key, LOOK_AGAIN_NS)
             return
@@ -97,6 +97,12 @@ class JobController(Controller):
 
     async def release(self, key: str, pod: Document) -> None:
         """Removes the finalizer of a Pod."""
+        self.acted(
+            key,
+            observed=localized("the Job is done with {pod}", "Job에 더는 필요 없는 {pod}", pod=name_of(pod)),
+            difference=localized("a finalizer still keeps it for counting", "집계용 파이널라이저가 남아 있음"),
+            actions=[reports.REMOVED_FINALIZER],
+        )
         patch = {"metadata": {"uid": uid_of(pod), "$deleteFromPrimitiveList/finalizers": [plan.FINALIZER]}}
         try:
             written = await self.api.patch(PODS, name_of(pod), patch, namespace_of(pod), type="strategic")

@@ -14,11 +14,15 @@ from collections.abc import Iterable
 from typing import Any
 
 from orrery.client import ApiClient
+from orrery.controllers.controller import Controller
+from orrery.controllers.reports import RELEASED_IT
+from orrery.kernel import localized
 from orrery.machinery.objects import (
     controller_of,
     dig,
     is_controlled_by,
     is_deleting,
+    key_of,
     labels_of,
     name_of,
     namespace_of,
@@ -53,12 +57,30 @@ def release(obj: Document, owner: Document) -> Document:
     return {"metadata": {"uid": uid_of(obj), "ownerReferences": [{"$patch": "delete", "uid": uid_of(owner)}]}}
 
 
+def report_adoption(controller: Controller, owner: Document, obj: Document) -> None:
+    controller.acted(
+        key_of(owner),
+        observed=localized("{name} has no owner", "소유자 없는 {name}", name=name_of(obj)),
+        difference=localized("the selector matches it", "셀렉터에 해당함"),
+        actions=[localized("adopted it", "소유자로 등록")],
+    )
+
+
+def report_release(controller: Controller, owner: Document, obj: Document) -> None:
+    controller.acted(
+        key_of(owner),
+        observed=localized("{name} has other labels", "{name}의 레이블이 바뀜", name=name_of(obj)),
+        difference=localized("the selector no longer matches it", "더는 셀렉터에 해당하지 않음"),
+        actions=[RELEASED_IT],
+    )
+
+
 async def claim(
-    api: ApiClient, owners: Resource, owner: Document, resource: Resource, objects: Iterable[Document]
+    controller: Controller, owners: Resource, owner: Document, resource: Resource, objects: Iterable[Document]
 ) -> list[Document]:
     """The objects that belong to the owner (with apiVersion and kind): those it controls, and orphans that match its
     selector, which it adopts. Owned objects that no longer match are released."""
-    selector = from_object(dig(owner, "spec", "selector"))
+    api, selector = controller.api, from_object(dig(owner, "spec", "selector"))
     going = is_deleting(owner)
     claimed: list[Document] = []
     adopts = False
@@ -68,12 +90,14 @@ async def claim(
             if matches:
                 claimed.append(obj)
             elif not going:
+                report_release(controller, owner, obj)
                 patch = release(obj, owner)
                 await api.patch(resource, name_of(obj), patch, namespace_of(obj), type="strategic")
         elif matches and controller_of(obj) is None and not going and not is_deleting(obj):
             if not adopts:
                 await check_may_adopt(api, owners, owner)
                 adopts = True
+            report_adoption(controller, owner, obj)
             patch = adoption(obj, owner)
             claimed.append(await api.patch(resource, name_of(obj), patch, namespace_of(obj), type="strategic"))
     return claimed

@@ -309,6 +309,10 @@ class PersistentVolumeBinder(Controller):
             if dig(volume, "status", "phase") not in ("Released", "Failed"):
                 await self._release(key, volume, reference)
             elif host_path.is_to_be_deleted(volume) and not is_deleting(volume):
+                self.acted(
+                    key, observed=reports.CLAIM_IS_GONE, difference=reports.MUST_BE_DELETED,
+                    actions=[reports.DELETED_IT],
+                )  # fmt: skip
                 await self.api.delete(PERSISTENTVOLUMES, key, uid=uid_of(volume))
         elif not volume_name_of(claim):
             self.queue.add(key_of(claim))
@@ -342,6 +346,11 @@ class PersistentVolumeBinder(Controller):
 
     async def _unbind(self, volume: Document) -> None:
         """The claim was bound to another volume: this one is free again."""
+        self.acted(
+            name_of(volume), observed=localized("its claim has another volume", "클레임에 다른 볼륨이 있음"),
+            difference=localized("it is still reserved for that claim", "아직 그 클레임에 예약되어 있음"),
+            actions=[localized("made it available", "사용 가능으로 변경")],
+        )  # fmt: skip
         freed = annotated(volume, {BOUND_BY_CONTROLLER_ANNOTATION: None})
         spec = {field: value for field, value in freed["spec"].items() if field != "claimRef"}
         await self._volume_phase(await self.api.update(PERSISTENTVOLUMES, {**freed, "spec": spec}), "Available")

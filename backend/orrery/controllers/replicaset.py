@@ -11,7 +11,7 @@ from typing import Any
 from orrery.controllers import reports
 from orrery.controllers.controller import Controller, cached, follow_owned
 from orrery.controllers.own_writes import LOOK_AGAIN_NS
-from orrery.controllers.ownership import adoption, check_may_adopt, release
+from orrery.controllers.ownership import adoption, check_may_adopt, release, report_adoption, report_release
 from orrery.controllers.pod_control import PodControl
 from orrery.controllers.pods import available_in_ns, deletion_order, pod_from_template
 from orrery.kernel import localized
@@ -21,7 +21,6 @@ from orrery.machinery.objects import (
     dig,
     is_controlled_by,
     is_deleting,
-    key_of,
     labels_of,
     meta,
     name_of,
@@ -108,22 +107,12 @@ class ReplicaSetController(Controller):
         return active, terminating
 
     async def _adopt(self, replica_set: Document, pod: Document) -> Document:
-        self.acted(
-            key_of(replica_set),
-            observed=localized("{pod} has no owner", "소유자 없는 {pod}", pod=name_of(pod)),
-            difference=localized("the selector matches it", "셀렉터에 해당함"),
-            actions=[localized("adopted it", "소유자로 등록")],
-        )
+        report_adoption(self, replica_set, pod)
         patch = adoption(pod, self._typed(replica_set))
         return await self.api.patch(PODS, name_of(pod), patch, namespace_of(pod), type="strategic")
 
     async def _release(self, replica_set: Document, pod: Document) -> None:
-        self.acted(
-            key_of(replica_set),
-            observed=localized("{pod} has other labels", "{pod}의 레이블이 바뀜", pod=name_of(pod)),
-            difference=localized("the selector no longer matches it", "더는 셀렉터에 해당하지 않음"),
-            actions=[reports.RELEASED_IT],
-        )
+        report_release(self, replica_set, pod)
         patch = release(pod, replica_set)
         await self.api.patch(PODS, name_of(pod), patch, namespace_of(pod), type="strategic")
 

@@ -7,6 +7,7 @@ CLAIM_IS_GONE = localized("the claim of the volume is gone", "볼륨의 클레�
 DELETED_IT = localized("deleted it", "삭제")
 HAS_NO_VOLUME = localized("the claim has no volume", "클레임에 볼륨이 없음")
 IS_SERVED_HERE = localized("this provisioner serves its class", "이 프로비저너의 StorageClass")
+BEYOND_HISTORY = localized("that is more than revisionHistoryLimit", "revisionHistoryLimit보다 많음")
 NO_CLAIM = localized("it has no claim", "클레임이 없음")
 MUST_BE_DELETED = localized("it must be deleted", "삭제해야 함")
 ONE_IS_NEEDED = localized("one is needed", "하나가 필요함")
@@ -14,6 +15,7 @@ SLICES_DIFFER = localized("its EndpointSlices do not match that", "EndpointSlice
 STATUS_IS_OLD = localized("the status is out of date", "상태가 뒤처져 있음")
 WROTE_STATUS = localized("wrote the status", "상태 기록")
 VOLUME_IS_SMALLER = localized("its volume is smaller", "볼륨이 더 작음")
+REMOVED_FINALIZER = localized("removed the finalizer", "파이널라이저 제거")
 RELEASED_IT = localized("released it", "소유 관계 해제")
 
 
@@ -27,6 +29,10 @@ def created(name: str) -> LocalizedText:
 
 def deleted(name: str) -> LocalizedText:
     return localized("deleted {object}", "{object} 삭제", object=name)
+
+
+def old_revisions(count: int) -> LocalizedText:
+    return localized("{count} old revisions", "이전 리비전 {count}개", count=count)
 
 
 def has_pods(count: int) -> LocalizedText:

@@ -45,6 +45,7 @@ Document = dict[str, Any]
 
 CLAIM = "claim:"
 MAX_BASE = 57  # of a generated name: it gets five more characters
+_POD_IS_DONE = localized("a Pod of the claim has ended", "클레임을 쓰던 Pod가 끝남")
 
 
 class ResourceClaimController(Controller):
@@ -147,6 +148,12 @@ class ResourceClaimController(Controller):
         for name in created_claims(pod):
             claim = self._claims.cache.get(namespace_of(pod), name)
             if claim is not None and allocation_of(claim) is not None and not is_reserved_for(claim, pod):
+                self.acted(
+                    key_of(pod),
+                    observed=localized("it has a node, and uses {claim}", "노드가 있고 {claim} 사용", claim=name),
+                    difference=localized("the claim is not reserved for it", "클레임이 이 Pod에 예약되지 않음"),
+                    actions=[localized("reserved it", "예약")],
+                )
                 reserved = [*consumers_of(claim), consumer(pod)]
                 await self.api.update(RESOURCECLAIMS, put(claim, "status", "reservedFor", value=reserved), "status")
 
@@ -164,6 +171,10 @@ class ResourceClaimController(Controller):
             return
         pod = self._pods.cache.get(namespace_of(claim), owner["name"])
         if pod is not None and (uid_of(pod) != owner["uid"] or is_done(pod)):
+            self.acted(
+                CLAIM + key_of(claim), observed=_POD_IS_DONE, difference=reports.MUST_BE_DELETED,
+                actions=[reports.DELETED_IT],
+            )  # fmt: skip
             await self.api.delete(RESOURCECLAIMS, name_of(claim), namespace_of(claim), uid=uid_of(claim))
 
     async def _is_used_by(self, claim: Document, entry: Document) -> bool:
@@ -174,6 +185,11 @@ class ResourceClaimController(Controller):
 
     async def _reduce(self, claim: Document, valid: list[Document], has_finalizer: bool) -> Document:
         if valid:
+            self.acted(
+                CLAIM + key_of(claim), observed=_POD_IS_DONE,
+                difference=localized("the claim is still reserved for it", "클레임이 아직 그 Pod에 예약되어 있음"),
+                actions=[localized("removed the reservation", "예약 해제")],
+            )  # fmt: skip
             return await self.api.update(RESOURCECLAIMS, put(claim, "status", "reservedFor", value=valid), "status")
         freed = drop(claim, "status", "reservedFor")
         if has_finalizer:
@@ -188,6 +204,11 @@ class ResourceClaimController(Controller):
             )
         left = [each for each in meta(freed).get("finalizers") or () if each != FINALIZER]
         if has_finalizer:
+            self.acted(
+                CLAIM + key_of(claim), observed=localized("the claim has no devices", "클레임에 장치가 없음"),
+                difference=localized("a finalizer still protects it", "파이널라이저가 아직 보호하고 있음"),
+                actions=[reports.REMOVED_FINALIZER],
+            )  # fmt: skip
             freed = await self.api.update(RESOURCECLAIMS, put(freed, "metadata", "finalizers", value=left))
         return freed
 

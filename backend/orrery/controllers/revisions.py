@@ -14,11 +14,15 @@ from typing import Any
 import orjson
 
 from orrery.client import ApiClient
+from orrery.controllers import reports
+from orrery.controllers.controller import Controller
 from orrery.controllers.pods import template_hash
+from orrery.kernel import localized
 from orrery.machinery.objects import (
     annotations_of,
     dig,
     is_controlled_by,
+    key_of,
     labels_of,
     name_of,
     namespace_of,
@@ -75,15 +79,20 @@ def revision_for(owner: Document, number: int) -> Document:
     }
 
 
-async def keep(api: ApiClient, owners: Resource, owner: Document, revisions: list[Document]) -> Document:
+async def keep(controller: Controller, owners: Resource, owner: Document, revisions: list[Document]) -> Document:
     """Ensures that the current template has a revision, with the highest number."""
     present, old = present_and_old(owner, revisions)
     number = max(map(revision_of, old), default=0) + 1
+    if present is not None and revision_of(present) >= number:
+        return present
+    controller.acted(
+        key_of(owner), observed=reports.old_revisions(len(old)),
+        difference=localized("the template is not the newest revision", "템플릿이 최신 리비전이 아님"),
+        actions=[localized("kept it as revision {number}", "리비전 {number}(으로/로) 기록", number=number)],
+    )  # fmt: skip
     if present is None:
-        return await _make(api, owners, owner, number)
-    if revision_of(present) < number:
-        return await api.update(CONTROLLERREVISIONS, {**present, "revision": number})
-    return present
+        return await _make(controller.api, owners, owner, number)
+    return await controller.api.update(CONTROLLERREVISIONS, {**present, "revision": number})
 
 
 async def _make(api: ApiClient, owners: Resource, owner: Document, number: int) -> Document:
@@ -102,9 +111,15 @@ async def _make(api: ApiClient, owners: Resource, owner: Document, number: int) 
     raise StatusError.already_exists(CONTROLLERREVISIONS, name_of(wanted))
 
 
-async def forget(api: ApiClient, owner: Document, revisions: list[Document], used: Collection[str]) -> None:
+async def forget(controller: Controller, owner: Document, revisions: list[Document], used: Collection[str]) -> None:
     """Deletes the oldest revisions beyond ``revisionHistoryLimit``, except those with ``used`` names."""
     _, old = present_and_old(owner, revisions)
     surplus = len(old) - int(dig(owner, "spec", "revisionHistoryLimit", default=10))
-    for revision in [each for each in old if name_of(each) not in used][: max(0, surplus)]:
-        await api.delete(CONTROLLERREVISIONS, name_of(revision), namespace_of(revision), uid=uid_of(revision))
+    unused = [each for each in old if name_of(each) not in used][: max(0, surplus)]
+    if unused:
+        controller.acted(
+            key_of(owner), observed=reports.old_revisions(len(old)), difference=reports.BEYOND_HISTORY,
+            actions=[reports.deleted(name_of(each)) for each in unused],
+        )  # fmt: skip
+    for each in unused:
+        await controller.api.delete(CONTROLLERREVISIONS, name_of(each), namespace_of(each), uid=uid_of(each))

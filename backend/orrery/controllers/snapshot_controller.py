@@ -119,6 +119,12 @@ class SnapshotController(Controller):
             chosen = dig(snapshot, "spec", "volumeSnapshotClassName")
             spec = {**content["spec"], "volumeSnapshotRef": reference,
                     **({"volumeSnapshotClassName": chosen} if chosen else {})}  # fmt: skip
+            self.acted(
+                key_of(snapshot),
+                observed=localized("a content names this snapshot", "이 스냅샷을 가리키는 콘텐츠가 있음"),
+                difference=localized("the content is not bound to it", "콘텐츠가 바인딩되지 않음"),
+                actions=[localized("bound the content", "콘텐츠 바인딩")],
+            )
             content = await self.api.update(VOLUMESNAPSHOTCONTENTS, {**content, "spec": spec})
         await self._report(snapshot, content)
 
@@ -141,6 +147,11 @@ class SnapshotController(Controller):
             many = f"{len(usual)} default snapshot classes were found"
             why = problem or (many if usual else "cannot find default snapshot class")
             raise _Refused("SetDefaultSnapshotClassFailed", f"Failed to set default snapshot class with error {why}")
+        self.acted(
+            key_of(snapshot), observed=localized("the snapshot names no class", "스냅샷에 클래스가 없음"),
+            difference=reports.ONE_IS_NEEDED,
+            actions=[localized("chose the default, {name}", "기본 클래스 {name} 선택", name=name_of(usual[0]))],
+        )  # fmt: skip
         spec = {**snapshot["spec"], "volumeSnapshotClassName": name_of(usual[0])}
         return await self.api.update(VOLUMESNAPSHOTS, {**snapshot, "spec": spec})
 
@@ -250,6 +261,12 @@ class SnapshotController(Controller):
         await self.api.update(VOLUMESNAPSHOTS, changed, "status")
         self.recorder.event(snapshot, "Warning", reason, message)
 
+    def _report_deletion(self, snapshot: Document, action: str) -> None:
+        self.acted(
+            key_of(snapshot), observed=localized("the snapshot is being deleted", "스냅샷 삭제 중"),
+            difference=localized("its content is still there", "콘텐츠가 남아 있음"), actions=[action],
+        )  # fmt: skip
+
     async def _delete(self, snapshot: Document) -> None:
         """Deletes the content if its policy says so, and then lets the snapshot go."""
         try:
@@ -262,11 +279,13 @@ class SnapshotController(Controller):
             self.queue.add_rate_limited(key_of(snapshot))
             return
         if content is not None and annotations_of(content).get(BEING_DELETED) != "yes":
+            self._report_deletion(snapshot, localized("marked {name}", "{name}에 표시", name=name_of(content)))
             marks = {**annotations_of(content), BEING_DELETED: "yes"}
             changed = {**content, "metadata": {**meta(content), "annotations": marks}}
             content = await self.api.update(VOLUMESNAPSHOTCONTENTS, changed)
         deletes = content is not None and dig(content, "spec", "deletionPolicy") == "Delete"
         if content is not None and deletes and not is_deleting(content):
+            self._report_deletion(snapshot, reports.deleted(name_of(content)))
             await self.api.delete(VOLUMESNAPSHOTCONTENTS, name_of(content))
         await self._protect(VOLUMESNAPSHOTS, snapshot, without=(SOURCE,) if deletes else (SOURCE, BOUND))
 
@@ -287,6 +306,14 @@ class SnapshotController(Controller):
         after = [each for each in dict.fromkeys((*before, *more)) if each not in without]
         if after == before or (is_deleting(obj) and len(after) > len(before)):
             return obj
+        self.acted(
+            key_of(obj),
+            observed=localized("{kind} with {count} finalizers", "파이널라이저가 {count}개인 {kind}", kind=kind.kind,
+                               count=len(before)),
+            difference=localized("a snapshot depends on it", "스냅샷에 필요함") if more
+            else localized("no snapshot depends on it any more", "더는 스냅샷에 필요하지 않음"),
+            actions=[localized("added a finalizer", "파이널라이저 추가") if more else reports.REMOVED_FINALIZER],
+        )  # fmt: skip
         return await self.api.update(kind, {**obj, "metadata": {**meta(obj), "finalizers": after}})
 
 

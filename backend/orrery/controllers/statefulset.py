@@ -19,6 +19,7 @@ from orrery.kernel import localized
 from orrery.machinery.objects import (
     dig,
     is_deleting,
+    key_of,
     labels_of,
     name_of,
     namespace_of,
@@ -81,13 +82,12 @@ class StatefulSetController(Controller):
             return
         namespace = namespace_of(stateful_set)
         members = [pod for pod in self._pods.cache.list(namespace) if plan.is_member(stateful_set, pod)]
-        pods = await claim(self.api, STATEFULSETS, stateful_set, PODS, members)
+        pods = await claim(self, STATEFULSETS, stateful_set, PODS, members)
         if any(uid_of(pod) in self._control.deleted for pod in pods):
             self.queue.add_after(key, LOOK_AGAIN_NS)
             return
-        known = await claim(
-            self.api, STATEFULSETS, stateful_set, CONTROLLERREVISIONS, self._revisions.cache.list(namespace)
-        )
+        kept = self._revisions.cache.list(namespace)
+        known = await claim(self, STATEFULSETS, stateful_set, CONTROLLERREVISIONS, kept)
         rollout = await self._rollout(key, stateful_set, known)
         failure: Exception | None = None
         if not is_deleting(stateful_set):
@@ -97,10 +97,10 @@ class StatefulSetController(Controller):
             raise failure
         used = {labels_of(pod).get(revisions.HASH, "") for pod in pods}
         used |= {name_of(rollout.current), name_of(rollout.update)}
-        await revisions.forget(self.api, stateful_set, known, used)
+        await revisions.forget(self, stateful_set, known, used)
 
     async def _rollout(self, key: str, stateful_set: Document, known: list[Document]) -> plan.Rollout:
-        update = await revisions.keep(self.api, STATEFULSETS, stateful_set, known)
+        update = await revisions.keep(self, STATEFULSETS, stateful_set, known)
         self._written_revisions.note(key, update)
         name = dig(stateful_set, "status", "currentRevision")
         return plan.Rollout(next((each for each in known if name_of(each) == name), update), update)
@@ -147,11 +147,22 @@ class StatefulSetController(Controller):
             elif not uid_of(pod):
                 usable = usable and not is_deleting(found) and not plan.is_stale(found, pod)
             elif (owners := plan.claim_owners(stateful_set, pod, found)) != owners_of(found):
+                self.acted(
+                    key_of(stateful_set),
+                    observed=localized("the claim {claim}", "클레임 {claim}", claim=name_of(found)),
+                    difference=localized("its owners do not match the retention policy", "소유자가 보존 정책과 다름"),
+                    actions=[localized("changed its owners", "소유자 변경")],
+                )
                 await self.api.update(PERSISTENTVOLUMECLAIMS, put(found, "metadata", "ownerReferences", value=owners))
         return usable
 
     async def _create_claim(self, stateful_set: Document, pod: Document, wanted: Document) -> None:
         what = f"Claim {name_of(wanted)} Pod {name_of(pod)} in StatefulSet {name_of(stateful_set)}"
+        if uid_of(pod):  # for a new Pod, this is part of its creation
+            self.acted(
+                key_of(stateful_set), observed=localized("{pod} exists", "{pod} 있음", pod=name_of(pod)),
+                difference=reports.NO_CLAIM, actions=[reports.created_claim(name_of(wanted))],
+            )  # fmt: skip
         try:
             await self.api.create(PERSISTENTVOLUMECLAIMS, wanted)
         except StatusError as error:

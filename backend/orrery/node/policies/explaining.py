@@ -19,14 +19,14 @@ def explained(
     """Says why NetworkPolicies allowed or denied a connection, from the fields of a trace event."""
     if policy:
         return localized(
-            "allowed by NetworkPolicy {policy}, rule {rule}", "네트워크 정책 {policy}의 규칙 {rule}이 허용",
+            "allowed by NetworkPolicy {policy}, rule {rule}", "네트워크 정책 {policy}의 규칙 {rule}(이/가) 허용",
             policy=policy, rule=rule,
         )  # fmt: skip
     reasons = [_why(direction, name, found) for name, found in missed.items()]
     if direction == "Ingress":
         return localized(
             "no NetworkPolicy allows this connection to {pod} ({reasons})",
-            "{pod}(으)로 오는 이 연결을 허용하는 네트워크 정책이 없음({reasons})", pod=pod, reasons=reasons,
+            "{pod}(으로/로) 오는 이 연결을 허용하는 네트워크 정책이 없음({reasons})", pod=pod, reasons=reasons,
         )
     return localized(
         "no NetworkPolicy allows this connection from {pod} ({reasons})",
@@ -43,7 +43,7 @@ def _why(direction: str, policy: str, missed: Sequence[str]) -> LocalizedText:
 
 def _miss(direction: str, number: int, found: str) -> LocalizedText:
     if found == PORT:
-        return localized("rule {number} is for other ports", "규칙 {number}은 다른 포트용", number=number)
+        return localized("rule {number} is for other ports", "규칙 {number}(은/는) 다른 포트용", number=number)
     if direction == "Ingress":
-        return localized("rule {number} is for other clients", "규칙 {number}은 다른 클라이언트용", number=number)
-    return localized("rule {number} is for other destinations", "규칙 {number}은 다른 목적지용", number=number)
+        return localized("rule {number} is for other clients", "규칙 {number}(은/는) 다른 클라이언트용", number=number)
+    return localized("rule {number} is for other destinations", "규칙 {number}(은/는) 다른 목적지용", number=number)
