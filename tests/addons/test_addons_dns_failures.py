@@ -1,4 +1,4 @@
-"""How name resolution fails. The texts are those of a real CoreDNS, BIND 9.18 and busybox."""
+"""How name resolution fails. The texts are those of a real CoreDNS, BIND 9.18, glibc and busybox."""
 
 import json
 import re
@@ -47,6 +47,9 @@ def test_a_dropped_query_times_out_for_each_try(terminal: TerminalClient) -> Non
         ("utils", f"dig +short {NAME}", 15, f"{error * 3};; no servers could be reached\n"),
         ("utils", f"dig +short +tries=1 +time=2 {NAME}", 2, f"{error};; no servers could be reached\n"),
         ("utils", "host kubernetes", 10, f"{error * 2};; no servers could be reached\n"),
+        ("box", "wget -qO- kubernetes", 20, "wget: bad address 'kubernetes'\n"),
+        ("box", "wget -qO- example.com.", 10, "wget: bad address 'example.com.'\n"),
+        ("utils", "curl -sS kubernetes", 5, "curl: (6) Could not resolve host: kubernetes\n"),  # Alpine has musl
         ("box", "nslookup kubernetes", 5, ";; connection timed out; no servers could be reached\n"),
     ):
         begin_ns = kernel.now_ns

@@ -132,6 +132,9 @@ def test_zookeeper_passes_a_change_on(terminal: TerminalClient) -> None:
     assert "Node does not exist: /a" in terminal.run("kubectl exec keeper-1 -- zkCli.sh create /a/b pear")
     assert terminal.run("kubectl exec keeper-1 -- cat /var/lib/zookeeper/data/myid") == "2\n"
     assert "maxSessionTimeout=40000" in terminal.run("kubectl exec keeper-1 -- cat /opt/zookeeper/conf/zoo.cfg")
+    assert terminal.run("kubectl exec keeper-1 -- zookeeper-ready 2181") == ""
+    assert terminal.run("kubectl exec keeper-1 -- rm /opt/zookeeper/bin/zookeeper-ready") == ""
+    assert "exit code 127" in terminal.run("kubectl exec keeper-1 -- zookeeper-ready 2181")
 
 
 def test_a_job_takes_its_work_from_a_queue(terminal: TerminalClient) -> None:

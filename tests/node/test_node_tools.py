@@ -100,7 +100,7 @@ def test_ping_reaches_pods_and_reports_lost_packets(lab: KubeletLab) -> None:
     ip = lab.see("web")["status"]["podIP"]
     script = f"ping -c 2 {ip}; ping -c 1 -W 2 10.244.1.99; ping -c 1 nobody"
     lab.pod("client", {"name": "main", "image": "busybox", "command": ["sh", "-c", script]}, restartPolicy="Never")
-    lab.run(20)
+    lab.run(30)
     path, admins = PODS.path("default", "client", "log"), ("system:masters",)
     request = ApiRequest("GET", path, {}, {}, None, "kubernetes-admin", admins)
     written = str(lab.do(lab.api.request(request)).body)

@@ -105,7 +105,9 @@ IMAGE_FILES = {
 }
 IMAGE_FILES |= dict.fromkeys(("nginx-slim", "nginxhttps"), IMAGE_FILES["nginx"])
 IMAGE_FILES["kubernetes-zookeeper"] = {
-    "/usr/bin/start-zookeeper": _START_ZOOKEEPER, "/usr/bin/zookeeper-ready": "nc -w 2 localhost ${1:-2181}\n",
+    "/usr/bin/start-zookeeper": _START_ZOOKEEPER,
+    "/usr/bin/zookeeper-ready": '/opt/zookeeper/bin/zookeeper-ready "$@"\n',
+    "/opt/zookeeper/bin/zookeeper-ready": "nc -w 2 localhost ${1:-2181}\n",
     "/usr/etc/zookeeper/log4j.properties": (
         "log4j.rootLogger=CONSOLE\nlog4j.appender.CONSOLE=org.apache.log4j.ConsoleAppender\n"
         "log4j.appender.CONSOLE.Threshold=INFO\n"

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from ipaddress import AddressValueError, IPv4Address
 
 from orrery.kernel import SECOND, ConnectionRefused, RpcError, Unreachable
@@ -107,9 +107,16 @@ class Resolver:
 
     async def search(self, name: str, types: tuple[str, ...] = ADDRESSES) -> tuple[str, DnsAnswer]:
         """The first full name that has records of these types, with its answer. Raises Unresolved."""
-        has_failed = False
-        for candidate in self.config.candidates(name):
-            answer, _ = await self.query(candidate, types)
+        has_failed, is_musl = False, "\nID=alpine\n" in (self._execution.read("/etc/os-release") or "")
+        if is_musl:  # all its tries share one timeout
+            self.config = replace(self.config, attempts=1)
+        for place, candidate in enumerate(self.config.candidates(name)):
+            try:
+                answer, _ = await self.query(candidate, types)
+            except Unresolved:  # glibc gives up the search list, but still tries the name as it is
+                if is_musl or f"{name.rstrip('.')}." in [*self.config.candidates(name)][: place + 1]:
+                    raise
+                return await self.search(f"{name}.", types)
             if any(record.type in types for record in answer.records):
                 return candidate, answer
             has_failed |= answer.code == SERVFAIL
