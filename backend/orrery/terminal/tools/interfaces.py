@@ -51,8 +51,11 @@ def routes(host: Host, network: PodNetwork) -> list[str]:
             found.append(f"{node.pods} via {first} dev {TUNNEL} onlink")
         elif network.routes is None:  # otherwise the cloud has them
             found.append(f"{node.pods} via {node.host.ip} dev eth0")
-    added = sorted(network.added_routes(host).items())
-    found += (f"{str(block).removesuffix('/32')} via {gateway} dev eth0" for block, gateway in added)
+    for block, gateway in sorted(network.added_routes(host).items()):
+        if block.prefixlen:
+            found.append(f"{str(block).removesuffix('/32')} via {gateway} dev eth0")
+        else:
+            found.insert(0, f"default via {gateway} dev eth0")
     return found
 
 
