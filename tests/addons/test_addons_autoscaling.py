@@ -66,16 +66,16 @@ def test_the_walkthrough_scales_up_under_load_and_down_five_minutes_later(termin
     assert events(terminal, "SuccessfulRescale")[-1] == "New size: 1; reason: All metrics below target"
 
 
+def test_metrics_server_counts_its_requests_to_kubelets(terminal: TerminalClient) -> None:
+    pod = rows(terminal, "get endpoints metrics-server -n kube-system")["metrics-server"][0]
+    page = terminal.run(f"ssh worker-1 curl -sk https://{pod}/metrics")
+    assert 'metrics_server_storage_points{type="node"} 3\n' in page
+    assert 'metrics_server_kubelet_request_duration_seconds_count{node="worker-2"} ' in page
+
+
 def test_without_metrics_server_the_autoscaler_says_why_it_does_nothing(terminal: TerminalClient) -> None:
     terminal.run("kubectl scale -n kube-system deployment metrics-server --replicas=0")
     terminal.wait(50)
     why = "the server is currently unable to handle the request (get pods.metrics.k8s.io)"
     assert why in terminal.run("kubectl describe hpa php-apache")
     assert "MissingEndpoints" in terminal.run("kubectl get apiservice v1beta1.metrics.k8s.io")
-
-
-def test_metrics_server_counts_its_requests_to_kubelets(terminal: TerminalClient) -> None:
-    pod = rows(terminal, "get endpoints metrics-server -n kube-system")["metrics-server"][0]
-    page = terminal.run(f"ssh worker-1 curl -sk https://{pod}/metrics")
-    assert 'metrics_server_storage_points{type="node"} 3\n' in page
-    assert 'metrics_server_kubelet_request_duration_seconds_count{node="worker-2"} ' in page

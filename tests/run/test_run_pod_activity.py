@@ -1,5 +1,6 @@
 """The records of what a Pod does: drops by NetworkPolicies, the work of add-ons, and the devices that it has."""
 
+import re
 from typing import Any, TypeVar
 
 from orrery.addons import documents
@@ -12,6 +13,7 @@ from orrery.records import (
     InteriorRecord,
     NamesPart,
     NotificationsPart,
+    PodDetailPart,
     PodRecord,
     PolicyDecisionsPart,
     TargetsPart,
@@ -103,6 +105,13 @@ def test_prometheus_shows_targets_and_alerts_and_reports_only_changes() -> None:
     assert kubelets.up == kubelets.count - 1 and len(kubelets.errors) == 1
     (sent,) = _after(run, 0, NotificationsPart).values()
     assert any("NodeDown" in one.names for one in sent.notifications)
+
+
+def test_a_simulated_program_uses_memory_like_any_server() -> None:
+    details = _after(_start(*documents("monitoring"), *documents("dashboard")), 40, PodDetailPart)
+    used = {name: use for part in details.values() for name, use in part.uses.items()}
+    assert {"prometheus", "kubernetes-dashboard", "coredns"} < used.keys() and used["prometheus"].endswith(" 70Mi")
+    assert all(re.search(r"memory [1-9]\d+Mi", use) for use in used.values()), used
 
 
 def test_a_kubelet_shows_the_devices_of_dra_drivers_with_their_health_and_pods() -> None:

@@ -121,5 +121,6 @@ def _load(behaviour: Behaviour, launch: Launch, interior: ContainerContents) -> 
     if not launch.container:
         return PAUSE
     if behaviour.program:
-        return process_load(behaviour.program[0])
+        known = process_load(behaviour.program[0])
+        return known if known.memory_bytes else load_of(interior.image, interior.memory_bytes)._replace(request_ns=0)
     return SHELL if behaviour.runs else load_of(interior.image, interior.memory_bytes)

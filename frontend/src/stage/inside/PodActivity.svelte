@@ -1,6 +1,7 @@
 <!-- What a Pod does: the work of an add-on, and what NetworkPolicies decided. Shown in its card and in the side panel. -->
 <script lang="ts">
   import Ago from '../../parts/Ago.svelte';
+  import LongName from '../../parts/LongName.svelte';
   import { shortObject } from '../../parts/names';
   import { store } from '../../state/store.svelte';
   import { t } from '../../text/index.svelte';
@@ -50,7 +51,7 @@
     <div class="findings grid gap-8">
       {#each jobs as job (job.job)}
         <Finding tone={job.up === job.count ? 'ok' : 'red-ink'} title={job.job} note={t('inside.targetsUp', { up: job.up, count: job.count })}>
-          {#each Object.entries(job.errors) as [instance, error] (instance)}<p><span class="mono">{instance}</span> <span class="muted">{error}</span></p>{/each}
+          {#each Object.entries(job.errors) as [instance, error] (instance)}<p><span class="mono">{instance}</span> <span class="muted"><LongName text={error} /></span></p>{/each}
           {@render more(job.count - job.up, Object.keys(job.errors).length)}
         </Finding>
       {/each}

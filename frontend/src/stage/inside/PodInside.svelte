@@ -1,6 +1,7 @@
 <script lang="ts">
   import { RUNTIMES } from '../../parts/runtimes';
   import Icon from '../../parts/Icon.svelte';
+  import LongName from '../../parts/LongName.svelte';
   import { route } from '../../state/route.svelte';
   import { store } from '../../state/store.svelte';
   import { durationText, secondsText } from '../../text/format';
@@ -103,7 +104,7 @@
     {#if detail && detail.volumes.length > 0}
       <Section title={t('inside.volumes')} note={detail.volumes.length} hue="green" part="volumes">
         <ul class="volumes">
-          {#each detail.volumes as volume (volume.name)}<li class="grid break-anywhere gap-16 pad-4-0"><b class="mono">{volume.name}</b><span class="mono">{volume.source}</span><span class="muted mono">{volume.mounts.join(', ') || t('inside.notMounted')}</span>{#if volume.state}<span class="state text-amber from-second" class:whole={volume.state === 'published'} data-testid="volume-state">{t(`inside.volume.${volume.state}`)}</span>{/if}</li>{/each}
+          {#each detail.volumes as volume (volume.name)}<li class="grid break-anywhere pad-4-0"><b class="mono">{volume.name}</b><span class="mono">{volume.source}</span><span class="muted mono"><LongName text={volume.mounts.join(', ') || t('inside.notMounted')} /></span>{#if volume.state}<span class="state text-amber from-second" class:whole={volume.state === 'published'} data-testid="volume-state">{t(`inside.volume.${volume.state}`)}</span>{/if}</li>{/each}
         </ul>
       </Section>
     {/if}
@@ -160,5 +161,6 @@
 
   .volumes li {
     grid-template-columns: minmax(0, 1fr) minmax(0, 1fr) minmax(0, 1.4fr);
+    column-gap: var(--space-16);
   }
 </style>
