@@ -183,6 +183,12 @@ const CSI: Record<string, TextKey> = {
   DeleteVolume: 'csi.DeleteVolume',
   ControllerPublishVolume: 'csi.ControllerPublishVolume',
   ControllerUnpublishVolume: 'csi.ControllerUnpublishVolume',
+  NodeExpandVolume: 'csi.NodeExpandVolume',
+  ControllerExpandVolume: 'csi.ControllerExpandVolume',
+  ControllerModifyVolume: 'csi.ControllerModifyVolume',
+  CreateSnapshot: 'csi.CreateSnapshot',
+  DeleteSnapshot: 'csi.DeleteSnapshot',
+  ListSnapshots: 'csi.ListSnapshots',
 };
 
 const EVENTS: Record<string, TextKey> = {

@@ -115,9 +115,10 @@ def _kind_and_image(event: MessageSent) -> str:
 
 
 def _csi(event: MessageSent) -> str:
-    """A request with its volume; a response without."""
+    """A request with its volume or snapshot; a response without."""
     body: Any = event.body
-    volume = (body.get("volume_id") or body.get("name")) if isinstance(body, Mapping) else None
+    names = body if isinstance(body, Mapping) else {}
+    volume = names.get("volume_id") or names.get("name") or names.get("snapshot_id")
     return f"{event.kind} {volume}" if volume and event.part == "request" else event.kind
 
 
