@@ -159,6 +159,31 @@ def test_binary_data_sub_paths_memory_and_a_volume_that_no_container_mounts(lab:
     fails(lab, "escape", "unable to provision SubPath `logs/../..`: must not contain '..'")
 
 
+def test_who_sees_a_mount_below_a_volume_and_who_may_write_there(lab: Lab) -> None:
+    def start(name: str, script: str, *, privileged: bool = False, **mount: Any) -> None:
+        main = kube.container(image="busybox", command=["sh", "-c", f"cd /mnt; {script}; sleep inf"],
+                              volumeMounts=[{"name": "mnt", "mountPath": "/mnt", **mount}],
+                              securityContext={"privileged": privileged})  # fmt: skip
+        lab.make(kube.pod(name, main, volumes=[{"name": "mnt", "hostPath": {"path": "/mnt"}}], nodeName="worker-2"))
+        lab.output(name)
+
+    watch = "until cat shared/file own/file 2>/dev/null | grep .; do sleep 1; done"
+    mounts = "mount -t tmpfs -o size=1m tmpfs"
+    start("private", watch)
+    start("follower", watch, mountPropagation="HostToContainer")
+    start("powerless", f"mkdir shared own; {mounts} own")
+    start("alone", f"{mounts} own; echo own > own/file; umount own; ls own; umount own", privileged=True)
+    start("sharer", f"{mounts} shared; echo shared > shared/file", privileged=True, mountPropagation="Bidirectional")
+    start("shallow", "touch shared/x x; grep /mnt/shared /proc/mounts", readOnly=True)
+    start("deep", "touch shared/y", readOnly=True, recursiveReadOnly="Enabled")
+    assert {name: lab.output(name) for name in ("private", "follower", "powerless", "alone", "shallow", "deep")} == {
+        "private": "", "follower": "shared\n", "powerless": "mount: permission denied (are you root?)\n",
+        "alone": "umount: can't unmount own: Invalid argument\n",
+        "shallow": "touch: x: Read-only file system\ntmpfs /mnt/shared tmpfs rw,relatime 0 0\n",
+        "deep": "touch: shared/y: Read-only file system\n",
+    }  # fmt: skip
+
+
 def test_a_daemon_set_installs_a_flex_driver(lab: Lab) -> None:
     lab.make(*({**each, "metadata": {**each["metadata"], "namespace": "default"}}
                for each in yaml.safe_load_all((EXAMPLES / "flexvolume.yaml").read_text())))  # fmt: skip

@@ -10,6 +10,7 @@ from orrery.node.containerd.confinement import Confinement
 from orrery.node.containerd.log import CHECK_NS, FILE_BYTES, MAX_FILES
 from orrery.node.containerd.namespaces import MachineNamespaces
 from orrery.node.containerd.proc_files import NAMESPACE_LINKS, proc_files, shared
+from orrery.node.containerd.propagation import Bind, binds_of, show_mounts
 from orrery.node.cri import SandboxStatus
 from orrery.node.images import ImageProfile
 from orrery.node.shell import ContainerFiles, Folder, Hardware
@@ -17,7 +18,6 @@ from orrery.node.shell.context import SharedMemory
 from orrery.node.shell.files import FileRules
 from orrery.node.shell.identity import CAPABILITIES, DEFAULT_CAPABILITIES, FilePermissions, Identity
 from orrery.node.shell.kernel import GVISOR
-from orrery.node.shell.system import mounts as mounted_in
 from orrery.node.shell.users import accounts_in, groups_in, groups_of
 
 PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
@@ -55,6 +55,7 @@ class ContainerContents:
     pids_most: int = 0  # processes in its Pod; 0: no limit
     attempt: int = 0  # how often it was started before
     log_limits: tuple[int, int, int] = (FILE_BYTES, MAX_FILES, CHECK_NS)
+    binds: tuple[Bind, ...] = ()
     shared_memory: SharedMemory = field(default_factory=SharedMemory)
 
     def variables(self) -> dict[str, str]:
@@ -77,7 +78,7 @@ def contents_of(
     mounts, files = config.get("mounts") or (), dict(config.get("files") or ())
     names = "\t".join(dict.fromkeys(filter(None, (str(config.get("domain_name") or ""), hostname))))
     status = f"{user.process_status}Cpus_allowed_list:\t0-{hardware.cpus - 1}\n"
-    propagation = [(path, str(mode)) for path, mode in config.get("propagation") or ()]
+    propagation = [(path, str(mode)) for path, mode, _ in config.get("propagation") or ()]
     on_node = security.get("network") == "node"
     limit = str(config.get("pids_most") or "max")
     given = {"/sys/fs/cgroup/pids.max": f"{limit}\n"} | (
@@ -105,8 +106,7 @@ def contents_of(
     )
     volumes = {path: folders.setdefault(volume, Folder()) for path, volume, _ in mounts}
     seen = ContainerFiles(given, kernel | volumes, profile.files, rules)
-    table = "".join(f"{' '.join(each)} 0 0\n" for each in mounted_in(seen))
-    seen.replace((), {f"/proc/{process}/mounts": table for process in ("1", "self")} | {"/proc/mounts": table})
+    show_mounts(seen, binds := binds_of(config), namespaces.mounts)
     return ContainerContents(
         profile, hostname, dict(config.get("env") or ()), seen, tuple(config["ports"]),
         memory_bytes=int(config.get("memory_bytes") or 0),
@@ -116,6 +116,7 @@ def contents_of(
         processes=str(security.get("processes") or "container"), directory=str(config.get("directory") or "/"),
         is_sandboxed=sandbox.is_sandboxed, first_id=sandbox.first_id, shared_memory=ipc.segments,
         pids_most=int(config.get("pids_most") or 0), pod_memory_bytes=int(config.get("pod_memory_bytes") or 0),
+        binds=binds,
         message_from_log=bool(config.get("message_from_log")), attempt=int(config.get("attempt") or 0),
         log_limits=config.get("log_limits") or (FILE_BYTES, MAX_FILES, CHECK_NS),
         cpu_request_milli=int(config.get("cpu_request_milli") or 0),

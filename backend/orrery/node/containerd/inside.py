@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING
 from orrery.kernel import Event, Process, Task
 from orrery.node.behaviour import server
 from orrery.node.containerd.process_list import visible_processes
+from orrery.node.containerd.propagation import change_mount
 from orrery.node.programs import Execution
 from orrery.node.shell import Context, Interrupted, Io, LineInput, LiveInput, NotFound, Shell, Write
 from orrery.node.usage import load_of
@@ -92,6 +93,7 @@ def context(machine: Machine, running: Running, *, main: bool = False, assumes: 
         power_off=lambda reboot: machine.power_off(reboot=reboot),
         memory_in_use=machine.memory_bytes, directory=interior.directory, is_sandboxed=interior.is_sandboxed,
         can_fork=can_fork, shared_memory=interior.shared_memory, profiles=machine.profiles,
+        mount=partial(change_mount, machine, running),
         reach=partial(_reach, machine, running) if machine.file_servers else None,
     )  # fmt: skip
 

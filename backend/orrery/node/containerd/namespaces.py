@@ -65,6 +65,7 @@ class MachineNamespaces:
     def __init__(self) -> None:
         self.kernel = _parameters(_MACHINE)  # /proc/sys
         self.host = Namespaces({kind: _FIRST + at for at, kind in enumerate(KINDS)})
+        self.mounts: dict[tuple[str, str], Folder] = {}  # below volumes, by the key of their folder and the path in it
         self._of_pods: dict[str, Namespaces] = {}
         self._count = 0
 

@@ -167,10 +167,13 @@ def volume_groups(pod: Pod, claims: Claims) -> tuple[int, ...]:
     return tuple(group for group in found if group is not None)
 
 
-def propagation(container: Container) -> tuple[tuple[str, str], ...]:
-    """The path of each mount, and whether mounts below it are seen on the other side."""
-    return tuple((str(each.get("mountPath")), str(each.get("mountPropagation") or "None"))
-                 for each in container.get("volumeMounts") or ())  # fmt: skip
+def propagation(container: Container) -> tuple[tuple[str, str, bool], ...]:
+    """The path of each mount, whether mounts below it are seen on the other side, and whether they are read-only."""
+    return tuple(
+        (normal(str(each.get("mountPath"))), str(each.get("mountPropagation") or "None"),
+         each.get("recursiveReadOnly") in ("Enabled", "IfPossible"))
+        for each in container.get("volumeMounts") or ()
+    )  # fmt: skip
 
 
 def sub_path(mount: Mapping[str, Any], variables: Mapping[str, str]) -> str:

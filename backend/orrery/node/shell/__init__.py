@@ -13,7 +13,7 @@ servers       server programs, and clients such as redis-cli that check them
 files         the files that a container sees; ``folders``: those that can be mounted; ``profiles``: AppArmor and
               seccomp (pure); ``identity``: its user, and permissions (pure); ``accounts``: id, chmod;
               ``users``: those that the container knows; ``switching``: su, useradd
-file_servers  commands wait while an NFS server is gone
+file_servers  commands wait while an NFS server is gone; ``mounting``: mount and umount
 kernel_tools  sysctl, ipcs; ``kernel``: its version
 stress        programs that use CPU time and memory; ``host_tools``: chroot into a node, and its commands
 context       what the container provides to a shell

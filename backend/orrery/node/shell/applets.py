@@ -18,7 +18,7 @@ _COMMON = frozenset("""
 blkid chattr chrt cksum dpkg dpkg-deb expand factor flock fsck fstrim getopt hostid
 install last link logger login logname losetup lsattr mesg mkfifo mknod mkswap nologin nsenter
 passwd patch pivot_root renice run-parts script setarch shred start-stop-daemon sum
-swapoff swapon tsort umount unexpand unlink unshare wall who
+swapoff swapon tsort unexpand unlink unshare wall who
 """.split())  # noqa: SIM905
 _RARE = frozenset("""
 acpid adjtimex arp arping ascii bc beep blkdiscard blockdev bootchartd brctl bunzip2 bzcat bzip2 cal chat chpasswd

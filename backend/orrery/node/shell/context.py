@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple, Protocol
 from orrery.kernel import Kernel, Task
 from orrery.node.images import ImageProfile
 from orrery.node.shell.files import ContainerFiles
+from orrery.node.shell.folders import Folder
 from orrery.node.shell.inputs import LineInput
 from orrery.node.shell.profiles import Profile
 
@@ -105,6 +106,7 @@ class Context:
     is_sandboxed: bool = False  # the kernel is gVisor, not the machine's
     can_fork: Callable[[], bool] = lambda: True  # whether there may be one more process
     shared_memory: SharedMemory = field(default_factory=SharedMemory)
+    mount: Callable[[str, Folder | None], object] = _nothing  # None unmounts
     reach: Callable[[str], Awaitable[bool]] | None = None
     commands: Mapping[str, Tool] = field(default_factory=dict)
     profiles: dict[str, Profile] = field(default_factory=dict)  # of AppArmor, which the machine's kernel has

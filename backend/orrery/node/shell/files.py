@@ -67,6 +67,8 @@ class ContainerFiles:
         self.on_memory: Callable[[int], object] = lambda size: None  # called when files in memory grow or shrink
         self.programs: dict[str, str] = {}  # those that differ from the image's: what each is; "" if it is gone
         self._rules = rules
+        self._locked = set(rules.locked)
+        self.added: set[str] = set()  # where programs have mounted something
         self._given = LiveFolder({}, _FOLDER, given)
         self._mounts = sorted((mounts or {}).items(), key=lambda item: -len(item[0]))
         self._own = Folder(own, _FOLDER)
@@ -88,11 +90,22 @@ class ContainerFiles:
             self._links.pop(path, None)
             self._others[path] = other
 
+    def mount(self, path: str, folder: Folder | None, *, is_locked: bool = False) -> None:
+        """Mounts a folder where no volume is, or with None unmounts it."""
+        if path in self.added:
+            self._mounts[:] = [each for each in self._mounts if each[0] != path]
+            self._locked.discard(path)
+            self.added.remove(path)
+        if folder is not None and all(where != path for where, _ in self._mounts):
+            self._mounts[:] = sorted((*self._mounts, (path, folder)), key=lambda item: -len(item[0]))
+            self._locked.update([path] * is_locked)
+            self.added.add(path)
+
     def rooted(self, path: str) -> ContainerFiles:
         """The files as ``chroot`` shows them, for a mounted folder."""
         folder, part = self._place(self.real(path))
         kernel = {where: each for where, each in self._mounts if where.startswith("/proc")}
-        rules = FileRules(self.user, locked=self._rules.locked - {"/"}, parts={"": part.rstrip("/")})
+        rules = FileRules(self.user, locked=frozenset(self._locked - {"/"}), parts={"": part.rstrip("/")})
         return ContainerFiles(None, {"": folder, **kernel}, rules=rules)
 
     def _elsewhere(self, path: str) -> tuple[ContainerFiles, str] | None:
@@ -189,10 +202,10 @@ class ContainerFiles:
         """Whether a path is on a file system that is mounted read-only."""
         if path in self._given or path == self._rules.open_file:
             return path in self._given
-        places = {*self._rules.locked, *(where for where, _ in self._mounts)}
+        places = {*self._locked, *(where for where, _ in self._mounts)}
         on = [where for where in places if path == where or path.startswith(f"{where.rstrip('/')}/")]
         place = max(on, key=len, default="")
-        return place in self._rules.locked and not (place == "/" and path.startswith(_KERNEL))
+        return place in self._locked and not (place == "/" and path.startswith(_KERNEL))
 
     def refusal(self, path: str) -> str:
         """Why nothing can be created or removed at a path; "" if it can."""
@@ -386,7 +399,7 @@ class ContainerFiles:
         parents = {path.rpartition("/")[0] for path in self._given if not path.startswith(_KERNEL)} - {"/etc"}
         given = dict.fromkeys(sorted(parents), MountedFolder(writable=False, in_memory=True))
         folders = {
-            where: MountedFolder(where not in self._rules.locked, folder.in_memory,
+            where: MountedFolder(where not in self._locked, folder.in_memory,
                                  folder.limit_bytes if folder.in_memory else folder.capacity_bytes)
             for where, folder in self._mounts if not where.startswith("/proc") and self.kind(where) == "d"
         }  # fmt: skip
@@ -400,7 +413,7 @@ class ContainerFiles:
     @property
     def is_locked(self) -> bool:
         """Whether the root file system is read-only."""
-        return "/" in self._rules.locked
+        return "/" in self._locked
 
     @property
     def own_bytes(self) -> int:

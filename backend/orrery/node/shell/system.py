@@ -85,13 +85,6 @@ def mounts(files: ContainerFiles) -> list[tuple[str, str, str, str]]:
     return found
 
 
-def _mount(shell: Shell, words: list[str]) -> str:
-    return "".join(
-        f"{device} on {folder} type {kind} ({options})\n"
-        for device, folder, kind, options in mounts(shell.context.files)
-    )
-
-
 def _uptime(shell: Shell, words: list[str]) -> str:
     files = shell.context.files
     minutes = int((files.read("/proc/uptime") or "0").partition(".")[0]) // 60
@@ -305,7 +298,7 @@ def _ss(shell: Shell, words: list[str]) -> str:
 
 
 SYSTEM_TOOLS: Mapping[str, Tool] = {
-    "free": prints(_free), "df": prints(_df), "mount": prints(_mount), "uptime": prints(_uptime),
+    "free": prints(_free), "df": prints(_df), "uptime": prints(_uptime),
     "uname": prints(_uname), "arch": prints(lambda shell, words: "x86_64\n"), "top": _top,
     "dmesg": _dmesg,
     "lscpu": prints(_lscpu), "getconf": _getconf, "tty": _tty, "stty": _stty, "mountpoint": _mountpoint,

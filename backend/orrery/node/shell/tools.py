@@ -25,6 +25,7 @@ from orrery.node.shell.host_tools import HOST_TOOLS
 from orrery.node.shell.identity import READ, shown_mode
 from orrery.node.shell.jq import jq
 from orrery.node.shell.kernel_tools import KERNEL_TOOLS
+from orrery.node.shell.mounting import MOUNT_TOOLS
 from orrery.node.shell.packages import PACKAGE_TOOLS, move_program
 from orrery.node.shell.paths import PATH_TOOLS, human_size
 from orrery.node.shell.processes import PROCESS_TOOLS
@@ -350,6 +351,7 @@ async def _short(shell: Shell, words: list[str], io: Io) -> int:
 
 TOOLS: Mapping[str, Tool] = {
     **APPLETS, **dict.fromkeys(EDITORS, _edit), **SERVERS, **PROCESS_TOOLS, **PATH_TOOLS, **SYSTEM_TOOLS, **HOGS,
+    **MOUNT_TOOLS,
     **ACCOUNT_TOOLS, **COLUMN_TOOLS, **HOST_TOOLS, **PACKAGE_TOOLS, **KERNEL_TOOLS, **RUNNERS, **SWITCHING_TOOLS,
     "basename": prints(lambda shell, words: f"{words[-1].rstrip('/').rpartition('/')[2]}\n"),
     "clear": prints(lambda shell, words: "\x1b[H\x1b[J"), "cp": _copy, "date": prints(_date),

@@ -1,0 +1,70 @@
+"""File systems that containers mount below their volumes, and who else sees them (``mountPropagation``).
+
+A mount reaches the machine only from a Bidirectional volume. A container sees the machine's mounts that exist when it
+is created; later ones only in volumes that are HostToContainer or Bidirectional.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+from orrery.node.shell import ContainerFiles, Folder
+from orrery.node.shell.system import mounts
+
+if TYPE_CHECKING:
+    from orrery.node.containerd.machine import Machine, Running
+
+
+class Bind(NamedTuple):
+    """A volume in a container: ``part`` of the folder ``key`` is at ``path``. ``is_recursive``: mounts below it are
+    read-only, too."""
+
+    path: str
+    key: str
+    part: str
+    propagation: str = "None"
+    is_recursive: bool = False
+
+    def place_of(self, key: str, inner: str) -> str:
+        """Where a path of a folder is in the container; "" if this volume does not contain it."""
+        is_inside = key == self.key and inner.startswith(f"{self.part}/")
+        return self.path + inner.removeprefix(self.part) if is_inside else ""
+
+
+def binds_of(config: Mapping[str, Any]) -> tuple[Bind, ...]:
+    """The volumes of a CreateContainer request."""
+    more = {path: rest for path, *rest in config.get("propagation") or ()}
+    return tuple(Bind(path, key, part, *more.get(path, ())) for path, key, part in config.get("mounts") or ())
+
+
+def show_mounts(files: ContainerFiles, binds: Iterable[Bind], shared: Mapping[tuple[str, str], Folder]) -> None:
+    """Gives a new container the machine's mounts below its volumes."""
+    for bind in binds:
+        for (key, inner), folder in shared.items():
+            if path := bind.place_of(key, inner):
+                files.mount(path, folder, is_locked=bind.is_recursive)
+    _update_table(files)
+
+
+def change_mount(machine: Machine, running: Running, path: str, folder: Folder | None) -> None:
+    """A container mounts a folder at a path, or with None unmounts what is there."""
+    seen = [(running.interior.files, path)]
+    above = [bind for bind in running.interior.binds if path.startswith(f"{bind.path}/")]
+    own = max(above, key=lambda bind: len(bind.path), default=None)
+    if own is not None and own.propagation == "Bidirectional":
+        place = own.key, own.part + path.removeprefix(own.path)
+        if folder is None:
+            machine.namespaces.mounts.pop(place, None)
+        else:
+            machine.namespaces.mounts[place] = folder
+        seen += [(each.interior.files, bind.place_of(*place)) for each in machine.every()
+                 for bind in each.interior.binds if bind.propagation != "None" and bind.place_of(*place)]  # fmt: skip
+    for files, where in seen:
+        files.mount(where, folder)
+        _update_table(files)
+
+
+def _update_table(files: ContainerFiles) -> None:
+    table = "".join(f"{' '.join(each)} 0 0\n" for each in mounts(files))
+    files.replace((), dict.fromkeys(("/proc/1/mounts", "/proc/self/mounts", "/proc/mounts"), table))
