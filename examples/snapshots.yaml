@@ -3,10 +3,10 @@
 # - snapshot-controller: creates the content of each snapshot
 # - csi-snapshotter: has the driver take the snapshot
 #
-# Apply it twice: the VolumeSnapshotClass at the end needs its definition, so the first time kubectl reports "no matches for kind".
+# A VolumeSnapshotClass needs its definition from this file, so it has a file of its own.
 #
 #   kubectl apply -f examples/snapshots.yaml
-#   kubectl apply -f examples/snapshots.yaml
+#   kubectl apply -f examples/snapshot-class.yaml
 ---
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
@@ -44,6 +44,11 @@ spec:
                   properties:
                     persistentVolumeClaimName: {type: string}
                     volumeSnapshotContentName: {type: string}
+                  x-kubernetes-validations:
+                    - rule: has(self.volumeSnapshotContentName) != has(self.persistentVolumeClaimName)
+                      message: exactly one of volumeSnapshotContentName and persistentVolumeClaimName must be set
+                    - rule: self == oldSelf
+                      message: source is immutable
             status:
               type: object
               properties:
@@ -79,7 +84,30 @@ spec:
         openAPIV3Schema:
           type: object
           properties:
-            spec: {type: object, x-kubernetes-preserve-unknown-fields: true}
+            spec:
+              type: object
+              required: [deletionPolicy, driver, source, volumeSnapshotRef]
+              properties:
+                deletionPolicy: {type: string, enum: [Delete, Retain]}
+                driver: {type: string}
+                sourceVolumeMode: {type: string}
+                volumeSnapshotClassName: {type: string}
+                source:
+                  type: object
+                  properties: {snapshotHandle: {type: string}, volumeHandle: {type: string}}
+                  x-kubernetes-validations:
+                    - rule: has(self.volumeHandle) != has(self.snapshotHandle)
+                      message: exactly one of volumeHandle and snapshotHandle must be set
+                volumeSnapshotRef:
+                  type: object
+                  required: [name, namespace]
+                  properties:
+                    apiVersion: {type: string}
+                    kind: {type: string}
+                    name: {type: string}
+                    namespace: {type: string}
+                    resourceVersion: {type: string}
+                    uid: {type: string}
             status:
               type: object
               properties:
@@ -111,6 +139,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
+          required: [deletionPolicy, driver]
           properties:
             driver: {type: string}
             deletionPolicy: {type: string, enum: [Delete, Retain]}
@@ -168,11 +197,3 @@ spec:
         - name: csi-driver
           image: orrery.dev/csi-driver:v1.0.0
           args: [controller]
----
-apiVersion: snapshot.storage.k8s.io/v1
-kind: VolumeSnapshotClass
-metadata:
-  name: usual
-  annotations: {snapshot.storage.kubernetes.io/is-default-class: "true"}
-driver: csi.orrery.dev
-deletionPolicy: Delete

@@ -79,7 +79,7 @@ def test_the_loops_of_the_controller_manager_and_of_pods_show_their_steps(stage:
     _acts(stage, "horizontal-pod-autoscaler", "left the replicas")  # it has scaled to 2, and has no metrics
     _acts(stage, "ttl-after-finished", "delet")
     stage.save_screenshots("loops-manager")
-    for text in (snapshots, CLAIM.replace("SIZE", "2Gi"), SNAPSHOT):  # the class needs its definition
+    for text in ((ROOT / "examples" / "snapshot-class.yaml").read_text(), CLAIM.replace("SIZE", "2Gi"), SNAPSHOT):
         _apply(stage, text)
     _open(stage, resizer)
     _acts(stage, "csi-resizer", "expanded pvc-")

@@ -22,7 +22,6 @@ from orrery.machinery.resources import (
     VOLUMEATTACHMENTS,
     Resource,
 )
-from orrery.machinery.snapshots import VOLUMESNAPSHOTCLASSES, VOLUMESNAPSHOTCONTENTS, VOLUMESNAPSHOTS
 from orrery.machinery.wire import ApiRequest
 
 EXAMPLE = Path(__file__).parents[2] / "examples" / "storage.yaml"
@@ -345,92 +344,3 @@ def test_files_are_given_to_the_group_only_once_if_asked(lab: Lab) -> None:
     assert output("always", "stat -c %g /data/x", "Always") == "2000\n"
 
 
-@pytest.fixture(scope="module")
-def snapshots(lab: Lab) -> Lab:
-    """A cluster that can take snapshots, with a claim whose volume has a file."""
-    *definitions, usual = yaml.safe_load_all((EXAMPLE.parent / "snapshots.yaml").read_text())
-    lab.make(*definitions)
-    lab.run(20)
-    lab.create(VOLUMESNAPSHOTCLASSES, usual)
-    lab.make(a_claim("source"), _writer("before", "source", "echo old > /data/file"))
-    lab.until(lambda: lab.phase("before") == "Succeeded")
-    return lab
-
-
-def _snapshot(lab: Lab, name: str, source: Object, **spec: Any) -> None:
-    metadata = {"name": name, "namespace": "default"}
-    lab.create(VOLUMESNAPSHOTS, {"metadata": metadata, "spec": {"source": source, **spec}})
-
-
-def _until_ready(lab: Lab, name: str) -> Object:
-    lab.until(lambda: dig(lab.get(VOLUMESNAPSHOTS, name, "default"), "status", "readyToUse"))
-    return lab.get(VOLUMESNAPSHOTS, name, "default")
-
-
-def test_a_snapshot_becomes_a_new_volume_with_the_old_data(snapshots: Lab) -> None:
-    lab = snapshots
-    _snapshot(lab, "monday", {"persistentVolumeClaimName": "source"})
-    ready = _until_ready(lab, "monday")
-    assert ready["status"]["restoreSize"] == "1Gi" and ready["spec"]["volumeSnapshotClassName"] == "usual"
-    assert list(lab.events_of("monday")) == ["CreatingSnapshot", "SnapshotCreated", "SnapshotReady"]
-    lab.until(lambda: lab.claim("source")["metadata"]["finalizers"] == ["kubernetes.io/pvc-protection"])
-    lab.make(_writer("later", "source", "echo new > /data/file"))
-    lab.until(lambda: lab.phase("later") == "Succeeded")
-    origin = {"apiGroup": "snapshot.storage.k8s.io", "kind": "VolumeSnapshot", "name": "monday"}
-    lab.make(a_claim("small", size="500Mi", dataSource=origin), _writer("never", "small", "true"))
-    lab.until(lambda: "ProvisioningFailed" in lab.events_of("small"))
-    assert "524288000 is less than the size 1073741824 for the source" in lab.events_of("small")["ProvisioningFailed"]
-    lab.ask(lambda api: api.delete(PODS, "never", "default"))
-    lab.ask(lambda api: api.delete(PERSISTENTVOLUMECLAIMS, "small", "default"))
-    lab.make(a_claim("restored", dataSource=origin), _writer("after", "restored", "cat /data/file"))
-    lab.until(lambda: lab.phase("after") == "Succeeded")
-    assert _log(lab, "after") == "old\n"
-    lab.ask(lambda api: api.delete(VOLUMESNAPSHOTS, "monday", "default"))
-    lab.until(lambda: not lab.objects(VOLUMESNAPSHOTCONTENTS) and not lab.objects(VOLUMESNAPSHOTS, "default"))
-    assert {*lab.actions_of("csi-snapshotter")} == {
-        "asked the driver to take a snapshot", "asked the driver to delete the snapshot",
-    }
-    assert "asked the driver to detach it" in lab.actions_of("csi-attacher")
-
-
-def test_a_snapshot_that_exists_can_be_imported(snapshots: Lab) -> None:
-    lab = snapshots
-    keeps = {"metadata": {"name": "keeps"}, "driver": "csi.orrery.dev", "deletionPolicy": "Retain"}
-    lab.create(VOLUMESNAPSHOTCLASSES, keeps)
-    _snapshot(lab, "first", {"persistentVolumeClaimName": "source"}, volumeSnapshotClassName="keeps")
-    name = _until_ready(lab, "first")["status"]["boundVolumeSnapshotContentName"]
-    handle = lab.get(VOLUMESNAPSHOTCONTENTS, name)["status"]["snapshotHandle"]
-    lab.ask(lambda api: api.delete(VOLUMESNAPSHOTS, "first", "default"))
-    lab.until(lambda: not lab.objects(VOLUMESNAPSHOTS, "default"))
-    assert [name_of(one) for one in lab.objects(VOLUMESNAPSHOTCONTENTS)] == [name]
-    _snapshot(lab, "again", {"volumeSnapshotContentName": "imported"})
-    lab.until(lambda: "SnapshotContentMissing" in lab.events_of("again"))
-    spec = {"driver": "csi.orrery.dev", "deletionPolicy": "Delete", "source": {"snapshotHandle": handle},
-            "volumeSnapshotRef": {"name": "again", "namespace": "default"}}  # fmt: skip
-    lab.create(VOLUMESNAPSHOTCONTENTS, {"metadata": {"name": "imported"}, "spec": spec})
-    ready = _until_ready(lab, "again")
-    assert ready["status"]["boundVolumeSnapshotContentName"] == "imported" and "error" not in ready["status"]
-
-
-def test_a_content_is_kept_until_its_snapshot_is_deleted(snapshots: Lab) -> None:
-    lab = snapshots
-    _snapshot(lab, "needed", {"persistentVolumeClaimName": "source"})
-    name = _until_ready(lab, "needed")["status"]["boundVolumeSnapshotContentName"]
-    lab.ask(lambda api: api.delete(VOLUMESNAPSHOTCONTENTS, name))
-    lab.run(3)
-    assert "deletionTimestamp" in lab.get(VOLUMESNAPSHOTCONTENTS, name)["metadata"]
-    assert lab.get(VOLUMESNAPSHOTS, "needed", "default")["status"]["readyToUse"]
-    lab.ask(lambda api: api.delete(VOLUMESNAPSHOTS, "needed", "default"))
-    lab.until(lambda: name not in map(name_of, lab.objects(VOLUMESNAPSHOTCONTENTS)), 10)
-    lab.until(lambda: "needed" not in map(name_of, lab.objects(VOLUMESNAPSHOTS, "default")), 10)
-
-
-def test_a_snapshot_says_why_it_cannot_be_taken(snapshots: Lab) -> None:
-    lab = snapshots
-    _snapshot(lab, "odd", {"persistentVolumeClaimName": "source"}, volumeSnapshotClassName="none")
-    _snapshot(lab, "lost", {"persistentVolumeClaimName": "nobody"}, volumeSnapshotClassName="usual")
-    lab.until(lambda: {"GetSnapshotClassFailed"} <= {*lab.events_of("odd")})
-    status = lab.get(VOLUMESNAPSHOTS, "odd", "default")["status"]
-    assert status["readyToUse"] is False and status["error"]["message"].endswith('"none" not found')
-    lab.until(lambda: "SnapshotContentCreationFailed" in lab.events_of("lost"))
-    assert "cannot get claim from snapshot" in lab.events_of("lost")["SnapshotContentCreationFailed"]

@@ -14,6 +14,7 @@ from typing import Any
 
 from orrery.client import ApiClient, EventRecorder, Informer, InformerCache, WorkQueue
 from orrery.client.informer import IndexFunction
+from orrery.client.workqueue import BACKOFF_FIRST_NS, MAX_BACKOFF_NS
 from orrery.controllers.config import ControllerManagerConfig
 from orrery.controllers.events import LoopStarted, Reconciled, WorkChanged
 from orrery.kernel import Process, RpcError
@@ -68,6 +69,7 @@ class Controller(ABC):
     component = ""
     account: str | None = ""
     workers = WORKERS
+    backoff_ns = (BACKOFF_FIRST_NS, MAX_BACKOFF_NS)  # the first and the longest delay of a retry
 
     def __init__(
         self, process: Process, api: ApiClient, informers: Informers, config: ControllerManagerConfig
@@ -75,7 +77,7 @@ class Controller(ABC):
         self.process = process
         self.api = api
         self.config = config
-        self.queue: WorkQueue[str] = WorkQueue(process)
+        self.queue: WorkQueue[str] = WorkQueue(process, self.backoff_ns)
         self.recorder = EventRecorder(api, component=self.component or f"{self.name}-controller")
         self.informers = informers.shared()
 

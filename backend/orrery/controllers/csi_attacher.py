@@ -11,7 +11,7 @@ from typing import Any
 from orrery.client import ApiClient
 from orrery.controllers.config import ControllerManagerConfig
 from orrery.controllers.controller import Controller, Informers, cached
-from orrery.controllers.csi_provisioner import Ask
+from orrery.controllers.csi_provisioner import RETRY_NS, Ask
 from orrery.kernel import SECOND, Process, RpcError, localized
 from orrery.machinery.objects import annotations_of, dig, is_deleting, meta, name_of
 from orrery.machinery.resources import CSINODES, PERSISTENTVOLUMES, VOLUMEATTACHMENTS
@@ -44,6 +44,7 @@ class Attacher(Controller):
     )
     driver = ""
     ask: Ask
+    backoff_ns = RETRY_NS
 
     def start(self) -> None:
         self._attachments = self.informers.of(VOLUMEATTACHMENTS)

@@ -11,7 +11,7 @@ from __future__ import annotations
 from typing import Any
 
 from orrery.controllers.controller import Controller, cached
-from orrery.controllers.csi_provisioner import Ask
+from orrery.controllers.csi_provisioner import RETRY_NS, Ask
 from orrery.kernel import MINUTE, RpcError, localized
 from orrery.machinery.objects import conditions_of, dig, is_deleting, name_of, set_condition
 from orrery.machinery.resources import PERSISTENTVOLUMECLAIMS, PERSISTENTVOLUMES, VOLUMEATTRIBUTESCLASSES
@@ -34,6 +34,7 @@ class Modifier(Controller):
     )
     driver = ""
     ask: Ask
+    backoff_ns = RETRY_NS
 
     def start(self) -> None:
         self._claims = self.informers.of(PERSISTENTVOLUMECLAIMS)

@@ -16,9 +16,19 @@ from orrery.client import ApiClient, LeaderElector
 from orrery.controllers import reports
 from orrery.controllers.config import ControllerManagerConfig
 from orrery.controllers.controller import Controller, Informers, cached
-from orrery.kernel import SECOND, Process, RpcError, localized
+from orrery.kernel import MINUTE, SECOND, Process, RpcError, localized
 from orrery.machinery import quantity
-from orrery.machinery.objects import annotations_of, dig, is_deleting, labels_of, meta, name_of, namespace_of, uid_of
+from orrery.machinery.objects import (
+    annotations_of,
+    dig,
+    is_deleting,
+    key_of,
+    labels_of,
+    meta,
+    name_of,
+    namespace_of,
+    uid_of,
+)
 from orrery.machinery.resources import (
     NODES,
     PERSISTENTVOLUMECLAIMS,
@@ -27,7 +37,7 @@ from orrery.machinery.resources import (
     VOLUMEATTACHMENTS,
     VOLUMEATTRIBUTESCLASSES,
 )
-from orrery.machinery.snapshots import VOLUMESNAPSHOTCONTENTS, VOLUMESNAPSHOTS
+from orrery.machinery.snapshots import ALLOW_MODE_CHANGE, VOLUMESNAPSHOTCONTENTS, VOLUMESNAPSHOTS
 from orrery.machinery.volumes import (
     PROVISIONED_BY_ANNOTATION,
     PROVISIONER_ANNOTATION,
@@ -45,6 +55,7 @@ Document = dict[str, Any]
 Ask = Callable[[str, Mapping[str, Any]], Awaitable[Any]]
 """One call to the driver: its name and its request. RpcError, whose message is for people."""
 
+RETRY_NS = (1 * SECOND, 5 * MINUTE)  # of all sidecars: --retry-interval-start and --retry-interval-max
 ATTACHED_NS = 1 * SECOND  # then the deletion of a volume that was still attached is retried
 FINALIZER = "external-provisioner.volume.kubernetes.io/finalizer"
 FS_TYPE = "csi.storage.k8s.io/fstype"  # a parameter of a class
@@ -86,6 +97,7 @@ class Provisioner(Controller):
     )
     driver = ""
     fs_type = ""
+    backoff_ns = RETRY_NS
 
     def serve(self, driver: str, identity: str, ask: Ask) -> None:
         """Sets the driver, and the identity that events show."""
@@ -132,12 +144,12 @@ class Provisioner(Controller):
         message = f'External provisioner is provisioning volume for claim "{key}"'
         self.recorder.event(claim, "Normal", "Provisioning", message)
         try:
-            tie, source = self._place(claim, storage_class), await self._source_of(claim)
+            tie = self._place(claim, storage_class)
         except LookupError as error:
             await self._failed(claim, storage_class, str(error))
             return
         try:
-            handle = await self._make(name, claim, tie, source)
+            handle = await self._make(name, claim, tie, await self._source_of(claim))
         except RpcError as error:
             message = f'failed to provision volume with StorageClass "{name_of(storage_class)}": {error}'
             self.recorder.event(claim, "Warning", "ProvisioningFailed", message)
@@ -158,32 +170,59 @@ class Provisioner(Controller):
         )
 
     async def _source_of(self, claim: Document) -> str | None:
-        """The handle of the snapshot or volume whose data the new volume gets. Raises LookupError if it is not
-        ready."""
+        """The handle of the snapshot or volume whose data the new volume gets. Raises RpcError if it cannot be used."""
         source = dig(claim, "spec", "dataSource")
         if source is None:
             return None
         kind, name = source.get("kind"), str(source.get("name"))
-        if kind == "PersistentVolumeClaim":
-            other = self._claims.cache.get(namespace_of(claim), name) or {}
-            volume = self._volumes.cache.get("", volume_name_of(other)) or {}
-            handle = dig(volume, "spec", "csi", "volumeHandle")
-        else:
-            try:
-                snapshot = await self.api.get(VOLUMESNAPSHOTS, name, namespace_of(claim))
-                content = dig(snapshot, "status", "boundVolumeSnapshotContentName", default="")
-                ready = dig(snapshot, "status", "readyToUse")
-                found = await self.api.get(VOLUMESNAPSHOTCONTENTS, content) if ready else {}
-            except StatusError as error:
-                raise LookupError(f"error getting handle for DataSource Type {kind} by Name {name}: {error}") from None
-            handle = dig(found, "status", "snapshotHandle")
-            wanted, least = quantity.units(requested_by(claim)), int(dig(found, "status", "restoreSize") or 0)
-            if wanted < least:
-                why = f"requested volume size {wanted} is less than the size {least} for the source snapshot {name}"
-                raise LookupError(f"error getting handle for DataSource Type {kind} by Name {name}: {why}")
-        if not handle:
+        try:
+            if kind == "PersistentVolumeClaim":
+                return self._original_of(claim, name)
+            return await self._snapshot_of(claim, name)
+        except (LookupError, StatusError) as error:
+            raise RpcError(f"error getting handle for DataSource Type {kind} by Name {name}: {error}") from None
+
+    def _original_of(self, claim: Document, name: str) -> str:
+        """Raises LookupError."""
+        other = self._claims.cache.get(namespace_of(claim), name)
+        if other is None:
+            raise LookupError(f'error getting PVC {name} (namespace "{namespace_of(claim)}") from api server: '
+                              f'persistentvolumeclaim "{name}" not found')  # fmt: skip
+        if (phase := dig(other, "status", "phase")) != "Bound":
+            raise LookupError(f"the PVC DataSource {name} must have a status of Bound.  Got {phase}")
+        wanted, least = (quantity.units(requested_by(each)) for each in (claim, other))
+        if wanted < least:
+            raise LookupError("error, new PVC request must be greater than or equal in size to the specified PVC data "
+                              f"source, requested {wanted} but source is {least}")  # fmt: skip
+        volume = self._volumes.cache.get("", volume_name_of(other))
+        if dig(volume, "spec", "csi", "driver") != self.driver:
+            raise LookupError("claim in dataSource not bound or invalid")
+        mode, old_mode = (dig(each, "spec", "volumeMode") for each in (claim, volume))
+        if mode != old_mode:
+            raise LookupError("the source PVC and destination PVCs must have the same volume mode for cloning.  "
+                              f'Source is {old_mode}, but new PVC requested {mode}')  # fmt: skip
+        return str(dig(volume, "spec", "csi", "volumeHandle"))
+
+    async def _snapshot_of(self, claim: Document, name: str) -> str:
+        """Raises LookupError, StatusError."""
+        snapshot = await self.api.get(VOLUMESNAPSHOTS, name, namespace_of(claim))
+        if not dig(snapshot, "status", "readyToUse"):
+            raise LookupError(f"snapshot {name} is not Ready")
+        bound = dig(snapshot, "status", "boundVolumeSnapshotContentName", default="")
+        content = await self.api.get(VOLUMESNAPSHOTCONTENTS, bound)
+        handle = dig(content, "status", "snapshotHandle")
+        if not handle or dig(content, "spec", "driver") != self.driver:
+            raise LookupError("snapshot in dataSource not bound or invalid")
+        wanted, least = quantity.units(requested_by(claim)), int(dig(content, "status", "restoreSize") or 0)
+        if wanted < least:
             raise LookupError(
-                f"error getting handle for DataSource Type {kind} by Name {name}: snapshot {name} is not Ready"
+                f"requested volume size {wanted} is less than the size {least} for the source snapshot {name}"
+            )
+        is_converted = dig(content, "spec", "sourceVolumeMode") not in (None, dig(claim, "spec", "volumeMode"))
+        if is_converted and annotations_of(content).get(ALLOW_MODE_CHANGE) != "true":
+            raise LookupError(
+                f"requested volume {key_of(claim)} modifies the mode of the source volume but does not have permission "
+                f"to do so. {ALLOW_MODE_CHANGE} annotation is not present on snapshotcontent {bound}"
             )
         return str(handle)
 
@@ -211,8 +250,7 @@ class Provisioner(Controller):
         """Emits an event, and removes the selected node from the claim, so that the scheduler chooses again."""
         message = f'failed to provision volume with StorageClass "{name_of(storage_class)}": {why}'
         self.recorder.event(claim, "Warning", "ProvisioningFailed", message)
-        if SELECTED_NODE_ANNOTATION in annotations_of(claim):
-            await self.api.update(PERSISTENTVOLUMECLAIMS, annotated(claim, {SELECTED_NODE_ANNOTATION: None}))
+        await self.api.update(PERSISTENTVOLUMECLAIMS, annotated(claim, {SELECTED_NODE_ANNOTATION: None}))
 
     def _place(self, claim: Document, storage_class: Document) -> tuple[str, str] | None:
         """The label and value of the nodes that can reach the volume; None for all nodes. Raises LookupError if there

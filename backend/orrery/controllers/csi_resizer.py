@@ -15,7 +15,7 @@ from orrery.controllers import reports
 from orrery.controllers.config import ControllerManagerConfig
 from orrery.controllers.controller import Controller, Informers, cached
 from orrery.controllers.csi_modifier import Modifier
-from orrery.controllers.csi_provisioner import Ask
+from orrery.controllers.csi_provisioner import RETRY_NS, Ask
 from orrery.kernel import MINUTE, Process, RpcError, localized
 from orrery.machinery import quantity
 from orrery.machinery.expansion import (
@@ -69,6 +69,7 @@ class VolumeResizer(Controller):
     )
     driver = ""
     ask: Ask
+    backoff_ns = RETRY_NS
 
     def start(self) -> None:
         self._claims = self.informers.of(PERSISTENTVOLUMECLAIMS)

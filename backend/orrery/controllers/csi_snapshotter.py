@@ -10,10 +10,10 @@ from typing import Any
 from orrery.client import ApiClient
 from orrery.controllers.config import ControllerManagerConfig
 from orrery.controllers.controller import Controller, Informers
-from orrery.controllers.csi_provisioner import Ask
+from orrery.controllers.csi_provisioner import RETRY_NS, Ask
 from orrery.kernel import Process, RpcError, localized
 from orrery.machinery.objects import annotations_of, dig, is_deleting, meta, name_of
-from orrery.machinery.snapshots import BEING_DELETED, VOLUMESNAPSHOTCONTENTS
+from orrery.machinery.snapshots import BEING_DELETED, VOLUMESNAPSHOTCONTENTS, has_one_source
 
 Document = dict[str, Any]
 
@@ -25,6 +25,7 @@ async def take_snapshots(process: Process, api: ApiClient, ask: Ask, driver: str
     informers = Informers(api)
     snapshotter = Snapshotter(process, api, informers, ControllerManagerConfig())
     snapshotter.driver, snapshotter.ask = driver, ask
+    snapshotter.recorder = type(snapshotter.recorder)(api, component=f"csi-snapshotter {driver}")
     snapshotter.start()
     await informers.start()
     process.log(f'"Starting CSI snapshotter" driver="{driver}"')
@@ -41,6 +42,7 @@ class Snapshotter(Controller):
     )
     driver = ""
     ask: Ask
+    backoff_ns = RETRY_NS
 
     def start(self) -> None:
         self._contents = self.informers.of(VOLUMESNAPSHOTCONTENTS)
@@ -69,7 +71,7 @@ class Snapshotter(Controller):
                     raise
             if FINALIZER in finalizers:
                 await self._write(content, [each for each in finalizers if each != FINALIZER])
-        elif not handle and is_bound:
+        elif not handle and is_bound and has_one_source(content):
             if FINALIZER not in finalizers:
                 content = await self._write(content, [*finalizers, FINALIZER])
             await self._take(content)
@@ -97,8 +99,7 @@ class Snapshotter(Controller):
                 f'Failed to create snapshot: failed to take snapshot of the volume {source}: "{error}"'  # fmt: skip
             reason = "SnapshotContentCheckandUpdateFailed" if given else "SnapshotCreationFailed"
             await self._fail(content, reason, message)
-            self.queue.add_rate_limited(name_of(content))
-            return
+            raise
         status = {
             "snapshotHandle": answer["snapshot_id"], "readyToUse": True, "restoreSize": answer["size_bytes"],
             "creationTime": self.process.wall_ns(),

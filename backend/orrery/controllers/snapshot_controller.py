@@ -7,13 +7,16 @@ snapshot. Source: kubernetes-csi/external-snapshotter, pkg/common-controller.
 
 from __future__ import annotations
 
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from typing import Any
 
 from orrery.client import ApiClient, Informer
 from orrery.controllers import reports
 from orrery.controllers.config import ControllerManagerConfig
 from orrery.controllers.controller import Controller, Informers, split
-from orrery.kernel import Process, localized
+from orrery.controllers.csi_provisioner import RETRY_NS
+from orrery.kernel import Process, RpcError, localized
 from orrery.machinery import quantity
 from orrery.machinery.objects import annotations_of, dig, is_deleting, key_of, meta, name_of, namespace_of, uid_of
 from orrery.machinery.resources import PERSISTENTVOLUMECLAIMS, PERSISTENTVOLUMES, Resource
@@ -23,6 +26,7 @@ from orrery.machinery.snapshots import (
     VOLUMESNAPSHOTCLASSES,
     VOLUMESNAPSHOTCONTENTS,
     VOLUMESNAPSHOTS,
+    has_one_source,
 )
 from orrery.machinery.time import format_time
 from orrery.machinery.volumes import volume_name_of
@@ -33,14 +37,32 @@ Document = dict[str, Any]
 _PREFIX = "snapshot.storage.kubernetes.io"
 BOUND, SOURCE = f"{_PREFIX}/volumesnapshot-bound-protection", f"{_PREFIX}/volumesnapshot-as-source-protection"
 OF_CLAIM = f"{_PREFIX}/pvc-as-source-protection"
+_ORIGINS = ("dynamically provisioned", "pre-provisioned")
+_OF_CLASS = ("GetSnapshotClassFailed", "SetDefaultSnapshotClassFailed")  # these leave a snapshot ready
 
 
-class _Refused(Exception):
-    """Why a snapshot cannot be taken, with the reason of its Event."""
+class _Refused(RpcError):
+    """Why a snapshot cannot be taken, with the reason of its Event. ``detail``: the error in other words."""
 
-    def __init__(self, reason: str, message: str) -> None:
+    def __init__(self, reason: str, message: str, detail: str = "") -> None:
         super().__init__(message)
         self.reason = reason
+        self.detail = detail or message
+
+
+@contextmanager
+def _if_denied(report: Callable[[StatusError], object]) -> Iterator[None]:
+    """Reports a failed write, unless the object has only changed meanwhile."""
+    try:
+        yield
+    except StatusError as error:
+        if error.code not in (404, 409):
+            report(error)
+        raise
+
+
+def _refuse(reason: str, message: str) -> None:
+    raise _Refused(reason, message)
 
 
 async def snapshots(process: Process, api: ApiClient) -> None:
@@ -58,6 +80,8 @@ class SnapshotController(Controller):
     """Keys are VolumeSnapshots."""
 
     name = "snapshot"
+    workers = 10
+    backoff_ns = RETRY_NS
     compares = localized(
         "VolumeSnapshots with their VolumeSnapshotContents", "VolumeSnapshot과 그 VolumeSnapshotContent"
     )
@@ -73,8 +97,17 @@ class SnapshotController(Controller):
                                     self._content_changed)  # fmt: skip
 
     def _content_changed(self, content: Document) -> None:
+        if not has_one_source(content) and not is_deleting(content):
+            message = "Exactly one of VolumeHandle and SnapshotHandle should be specified"
+            self._warn(content, "ContentValidationError", message)
         reference = dig(content, "spec", "volumeSnapshotRef", default={})
         self.queue.add(f"{reference.get('namespace')}/{reference.get('name')}")
+        for snapshot in self._snapshots.cache.list():  # also one that the content does not name any more
+            if dig(snapshot, "status", "boundVolumeSnapshotContentName") == name_of(content):
+                self.enqueue(snapshot)
+
+    def _warn(self, obj: Document, reason: str, message: str) -> None:
+        self.recorder.event(obj, "Warning", reason, message)
 
     async def sync(self, key: str) -> None:
         snapshot = self._snapshots.cache.get(*split(key))
@@ -83,7 +116,9 @@ class SnapshotController(Controller):
         claim = self._claims.cache.get(namespace_of(snapshot), _claim_name(snapshot))
         is_protected = claim is not None and OF_CLAIM in _finalizers(claim)
         if claim is not None and is_protected and not self._is_read(claim):
-            await self._protect(PERSISTENTVOLUMECLAIMS, claim, without=(OF_CLAIM,))
+            message = "Error check and remove PVC Finalizer for VolumeSnapshot"
+            with _if_denied(lambda _: self._warn(snapshot, "ErrorPVCFinalizer", message)):
+                await self._protect(PERSISTENTVOLUMECLAIMS, claim, without=(OF_CLAIM,))
             is_protected = False
         try:
             if is_deleting(snapshot) and (not is_protected or _is_ready(snapshot)):
@@ -92,7 +127,7 @@ class SnapshotController(Controller):
                 await self._advance(snapshot, claim)
         except _Refused as problem:
             await self._fail(snapshot, problem.reason, str(problem))
-            self.queue.add_rate_limited(key)
+            raise
 
     def _is_read(self, claim: Document) -> bool:
         """Whether a snapshot of the claim is still being taken."""
@@ -107,26 +142,44 @@ class SnapshotController(Controller):
             raise _Refused("SnapshotValidationError", message)
         if claim_name:
             snapshot = await self._with_class(snapshot, claim)
-        content = self._content_of(snapshot)
+        try:
+            content = self._content_of(snapshot)
+        except _Refused as problem:
+            self._finalizers_failed(snapshot, problem.detail)
+            raise
         deletes = content is not None and dig(content, "spec", "deletionPolicy") == "Delete"
-        snapshot = await self._protect(VOLUMESNAPSHOTS, snapshot, (SOURCE, *((BOUND,) if deletes else ())))
+        with _if_denied(lambda error: self._finalizers_failed(snapshot, _not_updated(snapshot, error))):
+            snapshot = await self._protect(VOLUMESNAPSHOTS, snapshot, (SOURCE, *((BOUND,) if deletes else ())))
         if content is None:
             if content_name or _is_ready(snapshot):
                 raise _Refused("SnapshotContentMissing", "VolumeSnapshotContent is missing")
             content = await self._create(snapshot, claim)
         elif not dig(content, "spec", "volumeSnapshotRef", "uid"):
-            reference = {**content["spec"]["volumeSnapshotRef"], "uid": uid_of(snapshot)}
-            chosen = dig(snapshot, "spec", "volumeSnapshotClassName")
-            spec = {**content["spec"], "volumeSnapshotRef": reference,
-                    **({"volumeSnapshotClassName": chosen} if chosen else {})}  # fmt: skip
-            self.acted(
-                key_of(snapshot),
-                observed=localized("a content names this snapshot", "이 스냅샷을 가리키는 콘텐츠가 있음"),
-                difference=localized("the content is not bound to it", "콘텐츠가 바인딩되지 않음"),
-                actions=[localized("bound the content", "콘텐츠 바인딩")],
-            )
-            content = await self.api.update(VOLUMESNAPSHOTCONTENTS, {**content, "spec": spec})
-        await self._report(snapshot, content)
+            if _is_ready(snapshot):
+                raise _Refused("SnapshotMisbound", "VolumeSnapshotContent is not bound to the VolumeSnapshot correctly")
+            content = await self._bind(snapshot, content)
+        with _if_denied(lambda error: _refuse(
+            "SnapshotStatusUpdateFailed", f"Snapshot status update failed, {_not_updated(snapshot, error)}"
+        )):  # fmt: skip
+            await self._report(snapshot, content)
+
+    def _finalizers_failed(self, snapshot: Document, why: str) -> None:
+        self._warn(snapshot, "SnapshotFinalizerError", f"Failed to check and update snapshot: {why}")
+
+    async def _bind(self, snapshot: Document, content: Document) -> Document:
+        reference = {**content["spec"]["volumeSnapshotRef"], "uid": uid_of(snapshot)}
+        chosen = dig(snapshot, "spec", "volumeSnapshotClassName")
+        spec = {**content["spec"], "volumeSnapshotRef": reference,
+                **({"volumeSnapshotClassName": chosen} if chosen else {})}  # fmt: skip
+        self.acted(
+            key_of(snapshot),
+            observed=localized("a content names this snapshot", "이 스냅샷을 가리키는 콘텐츠가 있음"),
+            difference=localized("the content is not bound to it", "콘텐츠가 바인딩되지 않음"),
+            actions=[localized("bound the content", "콘텐츠 바인딩")],
+        )
+        failed = "Snapshot failed to bind VolumeSnapshotContent"
+        with _if_denied(lambda error: _refuse("SnapshotBindFailed", f"{failed}, {error}")):
+            return await self.api.update(VOLUMESNAPSHOTCONTENTS, {**content, "spec": spec})
 
     async def _with_class(self, snapshot: Document, claim: Document | None) -> Document:
         """The snapshot with its class: the default one of its driver, unless it names another."""
@@ -173,12 +226,15 @@ class SnapshotController(Controller):
         if content is None:
             return None
         if is_given is not bool(dig(content, "spec", "source", "snapshotHandle")):
-            kinds = ("dynamically provisioned", "a pre-provisioned one") if is_given else \
-                ("pre-provisioned", "a dynamically provisioned one")  # fmt: skip
-            raise _Refused("SnapshotContentMismatch", f"VolumeSnapshotContent is {kinds[0]} while expecting {kinds[1]}")
+            found, expected = _ORIGINS if is_given else _ORIGINS[::-1]
+            raise _Refused(
+                "SnapshotContentMismatch",
+                f"VolumeSnapshotContent {'' if is_given else f'{name} '}is {found} while expecting a {expected} one",
+                f"snapshot {key_of(snapshot)} expects a {expected} VolumeSnapshotContent {name} but gets a {found} one",
+            )
         reference = dig(content, "spec", "volumeSnapshotRef", default={})
         wanted = (name_of(snapshot), namespace_of(snapshot))
-        other = reference.get("uid") not in (None, "", uid_of(snapshot))
+        other = reference.get("uid") != uid_of(snapshot) and (reference.get("uid") or not is_given)
         if (reference.get("name"), reference.get("namespace")) != wanted or other:
             message = f"VolumeSnapshotContent [{name}] is bound to a different snapshot"
             raise _Refused("SnapshotContentMisbound", message)
@@ -220,9 +276,11 @@ class SnapshotController(Controller):
                 },
             })  # fmt: skip
         except StatusError as error:
-            if error.reason != "AlreadyExists":
-                raise
-            return await self.api.get(VOLUMESNAPSHOTCONTENTS, name)
+            if error.reason == "AlreadyExists":
+                return await self.api.get(VOLUMESNAPSHOTCONTENTS, name)
+            message = f"Error creating volume snapshot content object for snapshot {key_of(snapshot)}: {error}."
+            self._warn(snapshot, "CreateSnapshotContentFailed", message)
+            raise _Refused("SnapshotContentCreationFailed", f"{failed} {_not_updated(snapshot, error)}") from None
         waits = f"Waiting for a snapshot {key_of(snapshot)} to be created by the CSI driver."
         self.recorder.event(snapshot, "Normal", "CreatingSnapshot", waits)
         self.acted(
@@ -257,9 +315,9 @@ class SnapshotController(Controller):
         if dig(status, "error", "message") == message:
             return
         error = {"time": self.process.timestamp(), "message": message}
-        changed = {**snapshot, "status": {**status, "readyToUse": False, "error": error}}
-        await self.api.update(VOLUMESNAPSHOTS, changed, "status")
-        self.recorder.event(snapshot, "Warning", reason, message)
+        status = {**status, "error": error, **({} if reason in _OF_CLASS else {"readyToUse": False})}
+        self._warn(snapshot, reason, message)
+        await self.api.update(VOLUMESNAPSHOTS, {**snapshot, "status": status}, "status")
 
     def _report_deletion(self, snapshot: Document, action: str) -> None:
         self.acted(
@@ -275,9 +333,8 @@ class SnapshotController(Controller):
             content = None
         if content is not None and self._is_restored(snapshot):
             message = "Snapshot is being used to restore a PVC"
-            self.recorder.event(snapshot, "Warning", "SnapshotDeletePending", message)
-            self.queue.add_rate_limited(key_of(snapshot))
-            return
+            self._warn(snapshot, "SnapshotDeletePending", message)
+            raise RpcError(message)
         if content is not None and annotations_of(content).get(BEING_DELETED) != "yes":
             self._report_deletion(snapshot, localized("marked {name}", "{name}에 표시", name=name_of(content)))
             marks = {**annotations_of(content), BEING_DELETED: "yes"}
@@ -286,7 +343,9 @@ class SnapshotController(Controller):
         deletes = content is not None and dig(content, "spec", "deletionPolicy") == "Delete"
         if content is not None and deletes and not is_deleting(content):
             self._report_deletion(snapshot, reports.deleted(name_of(content)))
-            await self.api.delete(VOLUMESNAPSHOTCONTENTS, name_of(content))
+            message = "Failed to delete snapshot content API object"
+            with _if_denied(lambda _: self._warn(snapshot, "SnapshotContentObjectDeleteError", message)):
+                await self.api.delete(VOLUMESNAPSHOTCONTENTS, name_of(content))
         await self._protect(VOLUMESNAPSHOTS, snapshot, without=(SOURCE,) if deletes else (SOURCE, BOUND))
 
     def _is_restored(self, snapshot: Document) -> bool:
@@ -315,6 +374,10 @@ class SnapshotController(Controller):
             actions=[localized("added a finalizer", "파이널라이저 추가") if more else reports.REMOVED_FINALIZER],
         )  # fmt: skip
         return await self.api.update(kind, {**obj, "metadata": {**meta(obj), "finalizers": after}})
+
+
+def _not_updated(snapshot: Document, error: StatusError) -> str:
+    return f"snapshot controller failed to update {key_of(snapshot)} on API server: {error}"
 
 
 def _claim_name(snapshot: Document) -> str:

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from orrery.client import WorkQueue
 from orrery.cluster.cloud.provider import PORT, PROTOCOL
 from orrery.controllers.controller import Controller
 from orrery.kernel import SECOND, Address
@@ -16,15 +15,12 @@ _LIMIT_NS = 30 * SECOND
 
 
 class CloudController(Controller):
-    """Has the permissions of the manager itself. ``backoff_ns``: its own first and longest delay of a retry."""
+    """Has the permissions of the manager itself."""
 
     account = None
     workers = 1
-    backoff_ns: tuple[int, int] | None = None
 
     def start(self) -> None:
-        if self.backoff_ns is not None:
-            self.queue = WorkQueue(self.process, self.backoff_ns)
         self._channel = self.process.dial(Address(HOST, PORT), protocol=PROTOCOL)
 
     async def call(self, kind: str, *, quiet: bool = False, **body: Any) -> Any:
