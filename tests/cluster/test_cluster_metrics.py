@@ -95,11 +95,15 @@ def test_series_have_the_labels_of_the_real_components() -> None:
     assert re.search(executing, terminal.run("kubectl get --raw /metrics")), "this request itself"
 
 
-def test_a_lost_node_is_counted_for_its_zone() -> None:
+def test_lost_nodes_and_finished_jobs_are_counted() -> None:
     terminal = fresh()
+    terminal.run("kubectl create job quick --image=busybox -- true")
+    terminal.run("kubectl wait --for=condition=Complete job/quick")
     terminal.run("ssh worker-1 systemctl stop kubelet")
     terminal.wait(70)
     parts = terminal.simulation.cluster.parts
     text = "".join(part.metrics.text() for key, part in parts.items() if key.endswith("manager"))  # type: ignore[attr-defined]
+    assert 'job_pods_finished_total{completion_mode="NonIndexed",result="succeeded"} 1\n' in text
+    assert 'jobs_finished_total{completion_mode="NonIndexed",reason="CompletionsReached",result="succeeded"} 1' in text
     for name, count in (("zone_size", 7), ("unhealthy_nodes_in_zone", 1), ("evictions_total", 1)):
         assert sum(map(int, re.findall(rf"^node_collector_{name}{{.*}} (\d+)$", text, re.MULTILINE))) == count

@@ -18,7 +18,7 @@ BACKOFF_FIRST_NS = 5 * MILLISECOND
 MAX_BACKOFF_NS = 1_000 * SECOND
 RETRY_EVERY_NS = 100 * MILLISECOND  # of all keys together, after the first RETRIES_AT_ONCE
 RETRIES_AT_ONCE = 100
-_DURATIONS_S = tuple(10.0**exponent for exponent in range(-8, 4))
+_DURATIONS_S = tuple(10.0**exponent for exponent in range(-8, 2))
 
 
 class WorkQueue(Generic[K]):

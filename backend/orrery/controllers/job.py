@@ -20,6 +20,7 @@ from orrery.controllers.pods import deletion_order
 from orrery.kernel import localized
 from orrery.machinery.job_indexes import indexes_text
 from orrery.machinery.kinds.jobs import OLD_JOB_NAME, is_job_finished
+from orrery.machinery.metrics import Counter
 from orrery.machinery.objects import (
     conditions_of,
     controller_of,
@@ -55,6 +56,7 @@ class JobController(Controller):
         self._control = PodControl(self, self._pods)
         self._written_jobs = OwnWrites(self._jobs)
         self._failures: dict[str, tuple[int, int]] = {}
+        self.finished_pods, self.finished_jobs = Counter(), Counter()  # for the metrics
         self._jobs.add_handlers(self.enqueue, lambda _, new: self.enqueue(new), self.enqueue)
         follow_owned(self._pods, self._pod_changed)
 
@@ -120,6 +122,10 @@ class JobController(Controller):
             return job
         written = await self.api.update(JOBS, {**job, "status": status}, "status")
         self._written_jobs.note(key, written)
+        before = job.get("status") or {}
+        for result in ("succeeded", "failed"):
+            more = int(status.get(result) or 0) - int(before.get(result) or 0)
+            self.finished_pods.add(_mode(job), result, count=max(0, more))
         return {"apiVersion": job["apiVersion"], "kind": job["kind"], **written}
 
     @property
@@ -130,6 +136,10 @@ class JobController(Controller):
     def failures(self) -> dict[str, tuple[int, int]]:
         """By Job: failures since the last success, and the time of the last one."""
         return self._failures
+
+
+def _mode(job: Document) -> str:
+    return "Indexed" if plan.is_indexed(job) else "NonIndexed"
 
 
 class _Sync:
@@ -333,7 +343,8 @@ class _Sync:
                 self.status["failedIndexes"] = indexes_text(self.found.failed_indexes)
 
     def _report_end(self, verdict: plan.JobEnd) -> None:
-        recorder = self.controller.recorder
+        recorder, result = self.controller.recorder, "failed" if verdict.final == "Failed" else "succeeded"
+        self.controller.finished_jobs.add(_mode(self.job), verdict.reason, result)
         if verdict.final == "Failed":
             recorder.event(self.job, "Warning", verdict.reason, verdict.message)
             return

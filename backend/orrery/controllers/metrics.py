@@ -6,9 +6,10 @@ from collections.abc import Callable, Mapping, Sequence
 
 from orrery.client import ApiClient, WorkQueue, component_metrics
 from orrery.controllers.controller import Controller
+from orrery.controllers.job import JobController
 from orrery.controllers.node_lifecycle import NodeLifecycleController, ZoneState
 from orrery.kernel import SECOND, Process
-from orrery.machinery.metrics import Histogram, Labels, Metrics, Read
+from orrery.machinery.metrics import Counter, Histogram, Labels, Metrics, Read
 
 _QUEUES: Mapping[str, tuple[str, str, Callable[[WorkQueue[str]], float]]] = {
     "workqueue_adds_total": ("counter", "Total number of adds handled by workqueue", lambda queue: queue.adds),
@@ -87,7 +88,22 @@ def manager_metrics(
         "manager", "name", read=lambda: {(process.name, f"{one.name}-controller"): 1 for one in controllers()},
     )  # fmt: skip
     _add_zones(metrics, lambda: [one for one in controllers() if isinstance(one, NodeLifecycleController)])
+    _add_jobs(metrics, lambda: [one for one in controllers() if isinstance(one, JobController)])
     return metrics
+
+
+def _add_jobs(metrics: Metrics, running: Callable[[], Sequence[JobController]]) -> None:
+    def read(counter: Callable[[JobController], Counter]) -> Read:
+        return lambda: {labels: count for one in running() for labels, count in counter(one).values.items()}
+
+    metrics.gauge(
+        "job_controller_job_pods_finished_total", "The number of finished Pods that are fully tracked",
+        "completion_mode", "result", kind="counter", read=read(lambda one: one.finished_pods),
+    )  # fmt: skip
+    metrics.gauge(
+        "job_controller_jobs_finished_total", "The number of finished jobs", "completion_mode", "reason", "result",
+        kind="counter", read=read(lambda one: one.finished_jobs),
+    )  # fmt: skip
 
 
 def _add_zones(metrics: Metrics, running: Callable[[], Sequence[NodeLifecycleController]]) -> None:
