@@ -138,8 +138,10 @@ def test_the_limit_of_a_pod_applies_to_all_its_containers_together(lab: KubeletL
     assert ended == [None, "OOMKilled"]
 
 
-def test_a_signer_gives_a_pod_its_certificate(lab: KubeletLab) -> None:
-    source = {"signerName": "example.com/mesh", "keyType": "ECDSAP256", "credentialBundlePath": "bundle.pem"}
+@pytest.mark.parametrize("key_type", ["ECDSAP256", "ED25519"])
+def test_a_signer_gives_a_pod_its_certificate(key_type: str) -> None:
+    lab = KubeletLab()
+    source = {"signerName": "example.com/mesh", "keyType": key_type, "credentialBundlePath": "bundle.pem"}
     volume = {"name": "own", "projected": {"sources": [{"podCertificate": source}]}}
     mounts = [{"name": "own", "mountPath": "/own"}]
     lab.pod("meshed", script("grep BEGIN /own/bundle.pem; sleep 99", volumeMounts=mounts), volumes=[volume])
