@@ -91,6 +91,20 @@ def test_busybox_searches_only_names_without_a_dot(terminal: TerminalClient) -> 
     ]
 
 
+def test_the_steps_of_debug_services_work(terminal: TerminalClient) -> None:
+    run_pods(terminal, google="gcr.io/google-containers/busybox", debian="python:3.12")
+    ip = field(terminal, "svc web", ".spec.clusterIP")
+    assert f"Address 1: {ip} web.{SUFFIX}" in terminal.run("kubectl exec google -- nslookup web.default")
+    assert f"Address: {ip}" in terminal.run(f"ssh worker-1 nslookup web.{SUFFIX} 10.96.0.10")
+    assert "NXDOMAIN" in terminal.run(f"ssh worker-1 dig web.{SUFFIX}"), "a node asks its own name server"
+    assert terminal.run("kubectl exec debian -- wget -O- missing").splitlines()[1:] == [
+        "Resolving missing (missing)... failed: Name or service not known.",
+        "wget: unable to resolve host address 'missing'", "command terminated with exit code 4",
+    ]
+    text = terminal.run("kubectl exec debian -- wget -O- web/none")
+    assert f"Connecting to web (web)|{ip}|:80... connected." in text and text.endswith("exit code 8\n")
+
+
 def test_a_pods_policy_decides_about_its_name_servers(terminal: TerminalClient) -> None:
     terminal.run("kubectl create namespace shop")
     terminal.run("kubectl run -n shop far --image=busybox:1.37 --command -- sleep 9999")

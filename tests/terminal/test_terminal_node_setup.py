@@ -22,7 +22,9 @@ def test_sudo_runs_a_command(terminal: TerminalClient) -> None:
     assert terminal.run("""ssh worker-1 "sudo sh -c 'echo hello > /mnt/data/index.html'" """) == ""
     assert terminal.run("ssh worker-1 sudo -n cat /mnt/data/index.html") == "hello\n"
     assert terminal.run("ssh worker-1 sudo systemctl is-active kubelet") == "active\n"
-    assert "command not found" in terminal.run("ssh worker-1 sudo nothing")
+    assert terminal.run("ssh worker-1 sudo nothing") == "sudo: nothing: command not found\n"
+    assert "not empty" in terminal.run("ssh worker-1 sudo rmdir /mnt/data")
+    assert terminal.run("ssh worker-1 'sudo rm /mnt/data/index.html; sudo rmdir /mnt/data; ls /mnt'") == ""
 
 
 def test_an_apparmor_profile_is_loaded_over_ssh(terminal: TerminalClient) -> None:
@@ -30,3 +32,12 @@ def test_an_apparmor_profile_is_loaded_over_ssh(terminal: TerminalClient) -> Non
     start(terminal, "confined", appArmorProfile={"type": "Localhost", "localhostProfile": "no-write"})
     assert "Permission denied" in terminal.run("kubectl exec confined -- touch /tmp/test")
     assert "no-write" not in terminal.run("ssh worker-2 sudo aa-status")
+
+
+def test_a_seccomp_profile_is_a_file_on_the_node(terminal: TerminalClient) -> None:
+    folder = "/var/lib/kubelet/seccomp/profiles"
+    profile = '{"defaultAction": "SCMP_ACT_ALLOW", "syscalls": [{"names": ["mkdir"], "action": "SCMP_ACT_ERRNO"}]}'
+    terminal.run(f"ssh worker-1 sudo mkdir -p {folder}")
+    assert terminal.run(f"echo '{profile}' | ssh worker-1 'cat > {folder}/own.json'") == ""
+    start(terminal, "filtered", seccompProfile={"type": "Localhost", "localhostProfile": "profiles/own.json"})
+    assert "Operation not permitted" in terminal.run("kubectl exec filtered -- mkdir /tmp/new")

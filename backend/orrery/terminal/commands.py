@@ -335,6 +335,14 @@ COMMANDS: dict[str, Tool] = {
         "host",
         _hosts,
     ),
+    "nslookup": Tool(
+        network.nslookup,
+        localized("asks a name server: nslookup NAME 10.96.0.10", "DNS 조회: nslookup NAME 10.96.0.10"),
+        "host",
+    ),
+    "dig": Tool(
+        network.dig, localized("asks a name server: dig @10.96.0.10 NAME", "DNS 조회: dig @10.96.0.10 NAME"), "host"
+    ),
     "ss": Tool(machine.ss, localized("shows sockets: ss -ltn", "소켓 보기: ss -ltn"), "host"),
     "ip": Tool(interfaces.ip, localized("shows network addresses: ip addr", "네트워크 주소 보기: ip addr"), "host"),
     "ps": Tool(machine.ps, localized("shows the processes on this host", "이 호스트의 프로세스 보기"), "host"),

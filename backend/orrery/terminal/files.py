@@ -17,10 +17,12 @@ from orrery.node import PodNetwork
 from orrery.node.containerd.host_root import FLEX_DRIVERS, HOST, MANIFESTS, root_of
 from orrery.node.shell import ContainerFiles, Folder
 from orrery.node.shell.accounts import changed_mode
+from orrery.node.traffic.dns import MACHINE_RESOLV_CONF
 
 HOME = "/root"
 WRITABLE = (HOME, "/tmp")
-FOR_PODS = ("/mnt/", "/srv/", "/data/", "/opt/", "/home/", f"{FLEX_DRIVERS}/")  # for hostPath volumes, and drivers
+# For hostPath volumes, seccomp profiles, and drivers.
+FOR_PODS = ("/mnt/", "/srv/", "/data/", "/opt/", "/home/", "/var/lib/kubelet/seccomp/", f"{FLEX_DRIVERS}/")
 REMOVABLE = ("/root/", "/tmp/", "/var/backups/", "/var/lib/etcd", "/etc/default/", f"{MANIFESTS}/")
 MAX_FILES = 64
 MAX_BYTES = 512 << 10
@@ -53,6 +55,19 @@ class ReadableFiles(Mapping[str, str]):
 
     def __len__(self) -> int:
         return sum(1 for _ in self)
+
+    def in_directory(self, path: str, *, recursive: bool) -> list[str] | None:
+        """The paths of a directory's files; None if it is no directory."""
+        if not self._files.is_directory(path):
+            return None
+        found: list[str] = []
+        for entry in self._files.entries(path):
+            inner = posixpath.normpath(posixpath.join(path, entry.name))
+            if not entry.is_directory:
+                found.append(inner)
+            elif recursive:
+                found += self.in_directory(inner, recursive=True) or ()
+        return found
 
 
 class SessionFiles:
@@ -209,6 +224,11 @@ class SessionFiles:
         made = [each for each in self._made if each == path or each.startswith(f"{path}/")]
         for each in made:
             del self._made[each]
+        if recursive and path.startswith(FOR_PODS):
+            shared = self._for_pods()
+            made += [each for each, text in shared.items() if text is None and f"{each}/".startswith(f"{path}/")]
+            for each in made:
+                shared.pop(each, None)
         if made and not inside:
             return
         doomed = inside or [path]
@@ -251,7 +271,7 @@ class SessionFiles:
         prefix = directory.rstrip("/") + "/"
         yield from (path for path in self.own if path.startswith(prefix))
         yield from self.host.disk.list(prefix)
-        computed = ("/etc/hostname", "/etc/hosts", *(f"/proc{path}" for path in self._kernel_files))
+        computed = ("/etc/hostname", "/etc/hosts", "/etc/resolv.conf", *(f"/proc{one}" for one in self._kernel_files))
         created = (path for path in pki_files.paths(self._config, self.host) if not self.host.disk.exists(path))
         yield from (path for path in (*computed, *created) if path.startswith(prefix))
         for path, text in self._for_pods().items():
@@ -267,6 +287,8 @@ class SessionFiles:
             return text
         if (text := self._for_pods().get(path)) is not None:
             return text
+        if path == "/etc/resolv.conf":
+            return MACHINE_RESOLV_CONF
         if path == "/etc/hosts":
             names = self._kernel.network.names()
             lines = [f"{host.ip}\t{' '.join(names[host.name])}\n" for host in self._kernel.hosts.values()]

@@ -46,7 +46,7 @@ _MORE = (
     "[", ".", "source", "eval", "read", "unset", "command", "type", "which", "complete", "sh",
     "basename", "dirname", "printenv", "expr",
     "fold", "nl", "rev", "tac", "egrep", "fgrep", "more", "md5sum", "sha1sum", "sha512sum", "nohup", "time", "yes",
-    "sudo", "apparmor_parser", "aa-status",
+    "rmdir", "sudo", "apparmor_parser", "aa-status",
 )  # fmt: skip
 _OWN = ("env", "set", "declare")  # those that print or set the session's variables, when in a script
 _PROGRAMS = ("head", *_SUMMARIES, *_SHELL_SUMMARIES, *_MORE, *_OWN)

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 from orrery.kernel import SECOND, TimeoutExpired, timeout
 from orrery.node.shell.builtins import date, sleep_ns
 from orrery.node.shell.context import Io
+from orrery.node.shell.flow import NotFound
 from orrery.node.shell.tool import Tool
 
 if TYPE_CHECKING:
@@ -27,7 +28,11 @@ async def _runner(shell: Shell, words: list[str], io: Io) -> int:
 async def _sudo(shell: Shell, words: list[str], io: Io) -> int:
     """Runs another command as the same user: on the machines, that is root."""
     rest = [*dropwhile(lambda word: word.startswith("-"), words[1:])]
-    return await shell.dispatch(rest, io, last=False) if rest else 0
+    try:
+        return await shell.dispatch(rest, io, last=False) if rest else 0
+    except NotFound:
+        io.err(f"sudo: {rest[0]}: command not found\n")
+        return 1
 
 
 async def _time(shell: Shell, words: list[str], io: Io) -> int:

@@ -187,6 +187,11 @@ async def _rm(shell: Shell, words: list[str], io: Io) -> int:
     files, forced = shell.context.files, any(re.fullmatch(r"-\w*f\w*", word) for word in words)
 
     def remove(path: str) -> str:
+        if words[0].endswith("rmdir") and files.exists(path):
+            if not files.is_folder(path):
+                return "Not a directory"
+            if files.entries(path, hidden=True):
+                return "Directory not empty"
         problem = files.refusal(path) if files.exists(path) else "" if forced else MISSING
         return problem or ("" if files.remove(path) or forced else MISSING)
 

@@ -1,4 +1,4 @@
-"""Reads ``-f``: files of the working directory, standard input, and manifests of add-ons by their public address. All
+"""Reads ``-f``: files and directories, standard input, and manifests of add-ons by their public address. All
 are YAML or JSON, with several documents or lists."""
 
 from __future__ import annotations
@@ -11,6 +11,7 @@ from orrery.machinery.documents import DocumentError, read_documents
 from orrery.machinery.resources import Resource, by_kind
 from orrery.machinery.served import ServedKinds
 from orrery.terminal.command import Invocation
+from orrery.terminal.files import ReadableFiles
 from orrery.terminal.kubectl.errors import ErrorList, Failure, error
 from orrery.terminal.kubectl.flags import Flag
 from orrery.terminal.kubectl.verb import Kubectl
@@ -23,6 +24,7 @@ FILENAME = Flag(
 RECURSIVE = Flag("recursive", False, "Process the directory used in -f, --filename recursively.", "bool", "R")
 KUSTOMIZE = Flag("kustomize", "", "Process a kustomization directory.", short="k")
 FILES = (FILENAME, RECURSIVE, KUSTOMIZE)
+_EXTENSIONS = (".json", ".yaml", ".yml")
 
 
 class Manifest(NamedTuple):
@@ -48,7 +50,7 @@ async def read(
     document may name another. Failure, Several."""
     manifests: list[Manifest] = []
     errors: list[Exception] = []
-    for name in names:
+    for name in _files(kubectl, names):
         text, source = await read_text(kubectl.invocation, name), "STDIN" if name == "-" else name
         for document in _documents(text, source):
             try:
@@ -64,6 +66,19 @@ async def read(
     if not manifests:
         raise error(f"no objects passed to {noun}" if noun else "no objects passed")
     return manifests
+
+
+def _files(kubectl: Kubectl, names: Sequence[str]) -> list[str]:
+    """The names, with the manifests of a directory in its place. Failure."""
+    files, found = kubectl.invocation.files, list[str]()
+    for name in names:
+        inside = None
+        if isinstance(files, ReadableFiles) and name not in ("", "-"):
+            inside = files.in_directory(name, recursive=bool(kubectl.flags.get("recursive")))
+        found += [name] if inside is None else [path for path in inside if path.endswith(_EXTENSIONS)]
+    if names and not found:
+        raise error(f"error reading [{' '.join(names)}]: recognized file extensions are [{' '.join(_EXTENSIONS)}]")
+    return found
 
 
 class _Partly(Exception):

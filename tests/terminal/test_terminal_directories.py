@@ -1,0 +1,17 @@
+"""``kubectl -f DIRECTORY``."""
+
+from terminal_client import fresh
+
+
+def test_the_manifests_of_a_directory_are_read_in_order() -> None:
+    terminal = fresh()
+    terminal.run("mkdir -p app/more empty; echo hello > app/README.md")
+    for name, path in (("b", "app/b.yml"), ("a", "app/a.yaml"), ("c", "app/more/c.yaml")):
+        terminal.run(f"kubectl create configmap {name} --dry-run=client -o yaml > {path}")
+    assert terminal.run("kubectl create -f ./app") == "configmap/a created\nconfigmap/b created\n"
+    assert terminal.run("kubectl apply -R -f app/").endswith("configmap/c created\n")
+    assert terminal.run("kubectl get -f app --recursive -o name").split() == [f"configmap/{name}" for name in "abc"]
+    assert terminal.run("kubectl delete -f app").count("deleted") == 2
+    assert terminal.run("kubectl apply -f empty") == (
+        "error: error reading [empty]: recognized file extensions are [.json .yaml .yml]\n"
+    )
