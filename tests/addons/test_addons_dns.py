@@ -184,7 +184,7 @@ def test_a_stale_conntrack_entry_loses_queries_until_kube_proxy_deletes_it() -> 
     assert "dport=5300" not in terminal.run(f"ssh {node} conntrack -L")
 
 
-def test_queries_from_before_a_services_rules_are_lost_until_kube_proxy_deletes_the_entry() -> None:
+def test_queries_from_before_a_services_rules_are_lost_and_outsiders_need_a_route() -> None:
     terminal = small()
     run_pods(terminal, utils="registry.k8s.io/e2e-test-images/agnhost:2.53")
     node, ask = field(terminal, "pod utils", ".spec.nodeName"), f"@10.96.0.53 kubernetes.{SUFFIX}"
@@ -199,3 +199,8 @@ spec: {clusterIP: 10.96.0.53, externalIPs: [192.0.2.53], selector: {k8s-app: kub
 EOF""")
     terminal.wait(3)
     assert dig(terminal, f"-b 0.0.0.0#5300 {ask}") == ["10.96.0.1"]
+    outside = f"ssh client dig +short @192.0.2.53 kubernetes.{SUFFIX}"
+    assert "no servers could be reached" in terminal.run(outside, limit_s=60)
+    terminal.run(f"ssh client ip route add 192.0.2.53 via {field(terminal, 'pod utils', '.status.hostIP')}")
+    assert terminal.run(outside) == "10.96.0.1\n"
+    assert "UNREPLIED" not in terminal.run(f"ssh {node} conntrack -L -d 192.0.2.53")
