@@ -59,6 +59,9 @@ export function shortObject(key: string): string {
   return key.replace(/^default\//, '').replace(/^link\//, '').replace('|', ' – ').replace(/-[a-z0-9]{8,10}-([a-z0-9]{5})$/, '-$1');
 }
 
+/** "registry.k8s.io/coredns/coredns:v1.14.2" without registry, folders and version: "coredns". */
+export const programOf = (image: string): string => image.replace(/^.*\//, '').replace(/[:@].*/, '');
+
 /** A Raft member's name, which may be the name of its process. */
 export function memberName(member: string): string {
   return store.table('component').has(member) ? fullName(member) : member;

@@ -2,7 +2,7 @@
 <script lang="ts">
   import Ago from '../../parts/Ago.svelte';
   import LongName from '../../parts/LongName.svelte';
-  import { shortObject } from '../../parts/names';
+  import { programOf, shortObject } from '../../parts/names';
   import { store } from '../../state/store.svelte';
   import { t } from '../../text/index.svelte';
   import type { PodRecord } from '../../wire';
@@ -16,7 +16,7 @@
   const items = $derived(new Items(store.table('interior').values(), pod.id, ...processesOf(pod)));
   const decisions = $derived(items.one('policy-decisions')?.decisions ?? []);
   const names = $derived(items.one('names')?.names ?? []);
-  const isNameServer = $derived(names.length > 0 || pod.containers.some(({ image }) => /(^|\/)coredns(:|@|$)/.test(image)));
+  const isNameServer = $derived(names.length > 0 || pod.containers.some(({ image }) => programOf(image) === 'coredns'));
   const dashboard = $derived(items.one('dashboard'));
   const alerts = $derived(items.one('alerts'));
   const jobs = $derived(items.one('targets')?.jobs ?? []);

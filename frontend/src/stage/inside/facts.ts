@@ -1,4 +1,5 @@
 /** Key figures of a component, for its card inside a host. */
+import { RUNTIMES } from '../../parts/runtimes';
 import { store } from '../../state/store.svelte';
 import { secondsText } from '../../text/format';
 import { t } from '../../text/index.svelte';
@@ -62,6 +63,6 @@ const FACTS: Record<string, (record: ComponentRecord, items: Items) => Facts> = 
 };
 
 export function factsOf(record: ComponentRecord): Facts {
-  const make = FACTS[record.name];
+  const make = FACTS[RUNTIMES.includes(record.name) ? 'containerd' : record.name.replace(/^cloud-(?=controller)/, 'kube-')];
   return make ? make(record, new Items(store.table('interior').values(), record.id)) : [];
 }

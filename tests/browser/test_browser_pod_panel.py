@@ -1,0 +1,38 @@
+"""A click on a Pod shows what it does: which policy dropped its connection, and which names CoreDNS has answered."""
+
+from browser_stage import Stage
+
+OBJECTS = """
+apiVersion: v1
+kind: Pod
+metadata: {name: web, labels: {app: web}}
+spec: {containers: [{name: web, image: "nginx:1.27"}]}
+---
+{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80}]}}
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: {name: only-https}
+spec: {podSelector: {matchLabels: {app: web}}, ingress: [{ports: [{port: 443}]}]}
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: guest}
+spec:
+  containers:
+    - {name: guest, image: curlimages/curl, command: [sh, -c, "while true; do curl -m 1 http://web; sleep 1; done"]}
+"""
+
+
+def test_the_panel_of_a_pod_shows_drops_and_answers(stage: Stage) -> None:
+    stage.open()
+    stage.server.real_time(10)
+    assert stage.server.post("/api/apply", {"text": OBJECTS})[0] == 200
+    stage.wait("both run", lambda: stage.run_all("guest", 1) and stage.run_all("web", 1))
+    stage.page.locator("[data-testid^='pod-coredns']").first.click()
+    stage.wait("the question and who asked", lambda: "asked by guest" in stage.text("inspector"))
+    assert "web.default.svc.cluster.local" in stage.text("inspector")
+    stage.part("pod-guest").click()
+    stage.wait("the rule", lambda: "default/only-https: rule 1 is for other ports" in stage.text("inspector"))
+    stage.part("inspector").get_by_role("button", name="only-https", exact=True).click()
+    stage.wait("the policy is chosen", lambda: stage.part("inspector").get_attribute("data-kind") == "object")
