@@ -8,7 +8,7 @@ import pytest
 from cluster_lab import ClusterLab
 
 from orrery.cluster import default_config
-from orrery.cluster.cloud.services import EXCLUDED
+from orrery.cluster.cloud.services import EXCLUDED, _change
 from orrery.cluster.config import CloudConfig, control_plane_hosts, worker_hosts
 from orrery.kernel import SECOND
 from orrery.machinery.objects import dig, find_condition, labels_of, name_of
@@ -58,8 +58,10 @@ def lab() -> Lab:
 
 
 def test_each_change_of_a_service_has_its_event(lab: Lab) -> None:
+    lab.balancer("foreign", loadBalancerClass="example.com/own")
     lab.balancer("web")
     lab.event("web", "EnsuredLoadBalancer")
+    assert lab.events("foreign") == {}
     ip = max(lab.cluster.pods.balancers).rpartition(".")[0] + ".9"
     for spec, reason, message in (
         ({"loadBalancerSourceRanges": ["10.0.0.0/8"]}, "LoadBalancerSourceRanges", "[] -> [10.0.0.0/8]"),
@@ -78,6 +80,20 @@ def test_each_change_of_a_service_has_its_event(lab: Lab) -> None:
     assert lab.events("web").keys() >= {"DeletingLoadBalancer", "DeletedLoadBalancer"}
     service = lab.ask(lambda api: api.get(SERVICES, "web", "default"))
     assert service["status"] == {"loadBalancer": {}} and not service["metadata"].get("finalizers")
+
+
+@pytest.mark.parametrize(("before", "after", "event"), [
+    ({"externalIPs": ["192.0.2.1"]}, {"externalIPs": ["192.0.2.2"]}, ("ExternalIP", "Added: 192.0.2.2")),
+    ({"ipFamilies": ["IPv4"]}, {"ipFamilies": ["IPv4", "IPv6"]}, ("IPFamilies", "Count: 1 -> 2")),
+    ({}, {"healthCheckNodePort": 30001}, ("HealthCheckNodePort", "0 -> 30001")),
+    ({"metadata": {"uid": "a"}}, {"metadata": {"uid": "b"}}, ("UID", "a -> b")),
+    ({}, {"metadata": {"annotations": {"a": "b"}}, "externalTrafficPolicy": "Local"}, ("", "")),
+    ({}, {"selector": {"app": "other"}}, None),
+])  # fmt: skip
+def test_rare_changes_of_a_service(before: dict[str, Any], after: dict[str, Any], event: Any) -> None:
+    old, new = ({"metadata": each.get("metadata", {}), "spec": {"type": "LoadBalancer", **each}}
+                for each in (before, after))  # fmt: skip
+    assert _change(old, new) == event
 
 
 def test_labels_and_addresses_of_a_node_are_restored(lab: Lab) -> None:
@@ -130,7 +146,8 @@ def test_what_fails_while_the_cloud_is_down_is_done_afterwards() -> None:
     lab = Lab()
     for name in ("kept", "deleted", "forced"):
         lab.balancer(name)
-        lab.event(name, "EnsuredLoadBalancer")
+    assert 9 <= lab.until(lambda: len(lab.cluster.pods.balancers) == 3) <= 10, "one worker, and three seconds for each"
+    lab.run(1)
     lab.fault("crash-process", component="cloud/cloud-api")
     lab.change(SERVICES, "forced", {"metadata": {"finalizers": None}})
     for name in ("deleted", "forced"):

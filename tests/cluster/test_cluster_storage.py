@@ -1,5 +1,6 @@
 """Persistent volume claims in a whole cluster: scheduled, provisioned, bound, mounted, and with errors."""
 
+from collections import Counter
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
@@ -294,6 +295,27 @@ def test_a_block_volume_grows_without_a_kubelet(lab: Lab) -> None:
     _request(lab, "raw", "2Gi")
     lab.run(3)
     assert _expansion(lab, "raw") == ("2Gi", None, []) and "VolumeResizeSuccessful" in lab.events_of("raw")
+    assert lab.events_of("raw-user")["SuccessfulMountVolume"].startswith("MapVolume.MapPodDevice succeeded for volume")
+
+
+def test_the_sidecars_work_on_many_claims_at_once(lab: Lab) -> None:
+    busy, most = Counter[str](), Counter[str]()
+
+    def count(event: Any) -> None:
+        if event.TYPE == "WorkChanged":
+            busy[event.controller] += 1 if event.change == "taken" else -1
+            most[event.controller] = max(most[event.controller], busy[event.controller])
+
+    lab.kernel.trace.subscribe(count)
+    lab.make({"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": {"name": "at-once"},
+              "provisioner": "csi.orrery.dev", "allowVolumeExpansion": True})  # fmt: skip
+    names = [f"many-{number}" for number in range(12)]
+    lab.make(*(a_claim(name, storageClassName="at-once") for name in names))
+    lab.until(lambda: all(lab.claim(name)["status"]["phase"] == "Bound" for name in names), 20, 2)
+    for name in names:
+        _request(lab, name, "2Gi")
+    lab.run(2)
+    assert most["csi-provisioner"] >= 12 and most["csi-resizer"] == 10
 
 
 def _writer(name: str, claim: str, script: str, **spec: Any) -> Object:

@@ -123,6 +123,48 @@ def test_a_persistent_volume_that_cannot_be_mounted(lab: Lab, name: str, source:
     fails(lab, name, message)
 
 
+@pytest.mark.parametrize(("name", "source", "message"), [
+    ("no-parent", {"hostPath": {"path": "/no/file", "type": "FileOrCreate"}}, "open /no/file: no such file"),
+    ("tape", {"emptyDir": {"medium": "Tape"}}, 'unknown storage medium "Tape"'),
+    ("pages", {"emptyDir": {"medium": "HugePages-2Mi"}}, "there is no resource request for huge pages"),
+])  # fmt: skip
+def test_a_volume_that_cannot_be_set_up(lab: Lab, name: str, source: dict[str, Any], message: str) -> None:
+    lab.start(name, 1, source)
+    fails(lab, name, message)
+
+
+def test_what_is_missing_in_a_config_map_is_an_empty_folder_but_in_an_image_an_error(lab: Lab) -> None:
+    volumes = [{"name": "map", "configMap": {"name": "none", "optional": True}},
+               {"name": "image", "image": {"reference": "busybox"}}]  # fmt: skip
+    for name in ("map", "image"):
+        mounts = [{"name": name, "mountPath": "/v/all"}, {"name": name, "mountPath": "/v/part", "subPath": "typo"}]
+        command = ["sh", "-c", "ls /v /v/part; touch /v/part/x; sleep inf"]
+        lab.make(kube.pod(name, kube.container(image="busybox", command=command, volumeMounts=mounts), volumes=volumes))
+    assert lab.output("map") == "/v:\nall\npart\n\n/v/part:\ntouch: /v/part/x: Read-only file system\n"
+    fails(lab, "image", 'failed to ensure image subpath "typo"')
+
+
+@pytest.mark.parametrize(("name", "context", "expected"), [
+    ("anybody", {}, "0 0 644"), ("user", {"runAsUser": 7}, "7 0 600"), ("group", {"fsGroup": 9}, "0 9 640"),
+])  # fmt: skip
+def test_a_token_belongs_to_the_user_or_group_of_its_pod(
+    lab: Lab, name: str, context: dict[str, int], expected: str
+) -> None:
+    source = {"projected": {"sources": [{"serviceAccountToken": {"path": "token"}}]}}
+    lab.start(name, 1, source, "stat -L -c '%u %g %a' token", securityContext=context)
+    assert lab.output(name) == f"{expected}\n"
+
+
+def test_a_reboot_empties_only_volumes_in_memory(lab: Lab) -> None:
+    for name, medium in (("on-disk", ""), ("in-memory", "Memory")):
+        lab.start(name, 4, {"emptyDir": {"medium": medium}}, "echo start >> log; cat log")
+        lab.output(name)
+    lab.fault("crash-host", host="worker-4")
+    lab.kernel.hosts["worker-4"].start()
+    lab.run(30)
+    assert (lab.output("on-disk"), lab.output("in-memory")) == ("start\nstart\n", "start\n")
+
+
 def test_a_volume_for_one_pod_is_not_mounted_for_a_second_one_on_its_node(lab: Lab) -> None:
     source = lab.claim("single", {"hostPath": {"path": "/srv/single"}}, "ReadWriteOncePod")
     lab.start("owner", 1, source)
@@ -135,9 +177,10 @@ def test_a_volume_for_one_pod_is_not_mounted_for_a_second_one_on_its_node(lab: L
 
 def test_a_persistent_volume_can_add_a_group_and_be_read_only(lab: Lab) -> None:
     source = {"nfs": {"server": "10.0.0.9", "path": "/team"}, "mountOptions": ["ro"]}
-    lab.start("team", 1, lab.claim("team", source, annotations={"pv.beta.kubernetes.io/gid": "1234"}), "id -G; touch x")
+    claim = lab.claim("team", source, annotations={"pv.beta.kubernetes.io/gid": "1234"})
+    lab.start("team", 1, claim, "id -G; touch x; mount")
     output = lab.output("team")
-    assert "1234" in output and "Read-only file system" in output
+    assert "1234" in output and "Read-only file system" in output and "10.0.0.9:/team on /data type nfs4 (ro" in output
 
 
 def test_binary_data_sub_paths_memory_and_a_volume_that_no_container_mounts(lab: Lab) -> None:

@@ -44,6 +44,7 @@ class Attacher(Controller):
     )
     driver = ""
     ask: Ask
+    workers = 10
     backoff_ns = RETRY_NS
 
     def start(self) -> None:

@@ -34,6 +34,7 @@ class Modifier(Controller):
     )
     driver = ""
     ask: Ask
+    workers = 10
     backoff_ns = RETRY_NS
 
     def start(self) -> None:

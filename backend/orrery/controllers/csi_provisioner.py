@@ -97,6 +97,7 @@ class Provisioner(Controller):
     )
     driver = ""
     fs_type = ""
+    workers = 100
     backoff_ns = RETRY_NS
 
     def serve(self, driver: str, identity: str, ask: Ask) -> None:

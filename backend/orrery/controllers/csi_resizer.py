@@ -69,6 +69,7 @@ class VolumeResizer(Controller):
     )
     driver = ""
     ask: Ask
+    workers = 10
     backoff_ns = RETRY_NS
 
     def start(self) -> None:

@@ -42,6 +42,7 @@ class Snapshotter(Controller):
     )
     driver = ""
     ask: Ask
+    workers = 10
     backoff_ns = RETRY_NS
 
     def start(self) -> None:

@@ -30,7 +30,6 @@ class EphemeralVolumeController(Controller):
     name = "ephemeral-volume"
     compares = localized("the ephemeral volumes of Pods with their claims", "Pod의 임시 볼륨과 그 클레임")
     component = "ephemeral_volume"
-    workers = 1
 
     def start(self) -> None:
         self._pods = self.informers.of(PODS)

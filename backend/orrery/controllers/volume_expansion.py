@@ -25,7 +25,7 @@ class VolumeExpansionController(Controller):
     compares = localized("the size that a claim requests with the size that it has", "클레임이 요청한 크기와 현재 크기")
     component = "volume_expand"
     account = "expand-controller"
-    workers = 1
+    workers = 10
 
     def start(self) -> None:
         self._claims = self.informers.of(PERSISTENTVOLUMECLAIMS)

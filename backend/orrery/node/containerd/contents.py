@@ -98,7 +98,7 @@ def contents_of(
     masks = not security.get("privileged") and not security.get("unmasked")
     fixed = () if security.get("privileged") and not sandbox.first_id else ("/proc/sys", "/proc/sys/net")
     locked = frozenset((*(config.get("locked") or ()), "/proc", *fixed))
-    permissions = {path: FilePermissions(0, *each) for path, *each in config.get("rights") or ()}
+    permissions = {path: FilePermissions(*each) for path, *each in config.get("rights") or ()}
     rules = FileRules(
         user, identity_of({}, profile).uid, permissions, locked, message_path,
         {path: part for path, _, part in mounts if part}, NAMESPACE_LINKS, confinement.profile, confinement.blocked,

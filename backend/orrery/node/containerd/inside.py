@@ -81,6 +81,7 @@ def context(machine: Machine, running: Running, *, main: bool = False, assumes: 
         if process.container and (other := machine.running(process.container)) is not None:
             interior.files.show(f"/proc/{process.pid}/root", other.interior.files)
     interior.files.on_memory = lambda size: hold(0, size, 0)
+    has_servers = any(bind.key in machine.file_servers for bind in interior.binds)
     interior.files.is_full = machine.is_full
     interior.files.processes = lambda: [each.pid for each in visible_processes(machine, first)]
     return Context(
@@ -94,7 +95,7 @@ def context(machine: Machine, running: Running, *, main: bool = False, assumes: 
         memory_in_use=machine.memory_bytes, directory=interior.directory, is_sandboxed=interior.is_sandboxed,
         can_fork=can_fork, shared_memory=interior.shared_memory, profiles=machine.profiles,
         mount=partial(change_mount, machine, running),
-        reach=partial(_reach, machine, running) if machine.file_servers else None,
+        reach=partial(_reach, machine, running) if has_servers else None,
     )  # fmt: skip
 
 

@@ -402,4 +402,7 @@ class Machine:
             self._past_cpu_ns, self._past_load = 0, LoadAverages(self.host.kernel.now_ns)
             self._exits.clear()
             self.mounts.clear()
+            for folder in self.folders.values():
+                if folder.in_memory:
+                    folder.clear()
             self.namespaces = MachineNamespaces()

@@ -264,10 +264,10 @@ def version_of(process: Process) -> str:
     return f"..{re.sub('[^0-9]', '_', process.timestamp()[:-1])}.{process.wall_ns() % SECOND:09}"
 
 
-def rights(pod: Pod, container: Container, files: Iterable[str]) -> tuple[tuple[str, int, int], ...]:
-    """(path, group, mode) of the mounted files that do not have the usual ones."""
+def rights(pod: Pod, container: Container, files: Iterable[str]) -> tuple[tuple[str, int, int, int], ...]:
+    """(path, owner, group, mode) of the mounted files that do not have the usual ones."""
     volumes = {str(each.get("name")): each for each in (pod.get("spec") or {}).get("volumes") or ()}
-    group, found = fs_group(pod), dict[str, tuple[int, int]]()
+    group, found = fs_group(pod), dict[str, tuple[int, int, int]]()
     for mount in container.get("volumeMounts") or ():
         where, volume = str(mount.get("mountPath") or "").rstrip("/"), volumes.get(str(mount.get("name"))) or {}
         source = next((volume[kind] for kind in (*_SOURCES, "projected", "downwardAPI") if volume.get(kind)), None)
@@ -278,8 +278,19 @@ def rights(pod: Pod, container: Container, files: Iterable[str]) -> tuple[tuple[
             items += [item for each in part.values() for item in each.get("items") or ()]
         own = {str(item.get("path")): item["mode"] for item in items if item.get("mode") is not None}
         usual = _USUAL_MODE if source.get("defaultMode") is None else int(source["defaultMode"])
+        private = [dig(part, "serviceAccountToken", "path") for part in source.get("sources") or ()]
+        user = _only_user(pod) if any(private) else None
         for path in files:
             if path == where or path.startswith(f"{where}/"):
-                mode = int(own.get(path[len(where) + 1:], usual))
-                found[path] = group, mode | 0o440 * bool(group)
-    return tuple((path, *each) for path, each in found.items() if each != (0, _USUAL_MODE))
+                name = path[len(where) + 1:]
+                is_private = name in private and (group or user is not None)
+                owner, mode = (user or 0, 0o600) if is_private else (0, int(own.get(name, usual)))
+                found[path] = owner, group, mode | 0o440 * bool(group)
+    return tuple((path, *each) for path, each in found.items() if each != (0, 0, _USUAL_MODE))
+
+
+def _only_user(pod: Pod) -> int | None:
+    """The user that the Pod names for all its containers, if there is one: it alone may read their tokens."""
+    usual = dig(pod, "spec", "securityContext", "runAsUser")
+    first, *others = (dig(each, "securityContext", "runAsUser", default=usual) for each in all_containers(pod))
+    return first if all(user == first for user in others) else None

@@ -7,6 +7,7 @@ from typing import Any, NamedTuple
 
 from orrery.machinery import quantity
 from orrery.machinery.objects import annotations_of, dig, namespace_of, uid_of
+from orrery.machinery.pod_resources import total
 from orrery.machinery.volumes import claim_name, disk_name, is_read_only, used_volumes
 from orrery.node.containerd.host_root import HOST, host_path_problem, root_of
 from orrery.node.containerd.machine import NETWORK, Machine
@@ -108,7 +109,10 @@ def path_problem(machine: Machine, name: str, source: Mapping[str, Any], data: V
         return missing and (
             f'MountVolume.NewMounter initialization failed for volume "{name}" : path "{data.part}" does not exist'
         )
-    problem = host_path_problem(root_of(machine), data.part, dig(source, "hostPath", "type", default=""))
+    root, kind = root_of(machine), dig(source, "hostPath", "type", default="")
+    if kind == "FileOrCreate" and host_path_problem(root, f"{data.part}/..", "Directory"):
+        return f'MountVolume.SetUp failed for volume "{name}" : open {data.part}: no such file or directory'
+    problem = host_path_problem(root, data.part, kind)
     return problem and f'MountVolume.SetUp failed for volume "{name}" : hostPath type check failed: {problem}'
 
 
@@ -151,8 +155,7 @@ def locked(pod: Pod, container: Container, claims: Claims) -> tuple[str, ...]:
     mounts = container.get("volumeMounts") or ()
     paths = tuple(
         normal(str(mount.get("mountPath") or "/")) for mount in mounts
-        if mount.get("readOnly") or mount.get("name") in read_only
-        or (mount.get("name") not in writable and not sub_path(mount, {}))
+        if mount.get("readOnly") or mount.get("name") in read_only or mount.get("name") not in writable
     )
     return (*paths, "/") if (container.get("securityContext") or {}).get("readOnlyRootFilesystem") else paths
 
@@ -195,12 +198,15 @@ def make_sub_paths(
         volume = next((each for each in used_volumes(pod) if each.get("name") == mount.get("name")), {})
         data = _data(pod, volume, claims)
         folder, path = machine.folders.get(data.key), normal(data.part).rstrip("/")
-        if folder is None or volume.get("image") is not None:
+        if folder is None:
             continue
         top = folder.access.get(path, folder.access[""])
         for name in sub_path(mount, variables).split("/")[1:]:
             path += f"/{name}"
             if path not in folder and not any(other.startswith(f"{path}/") for other in folder):
+                if image := dig(volume, "image", "reference"):
+                    return (f"failed to mount image volume: ImageVolumeMountFailed: failed to ensure image subpath "
+                            f'"{path[1:]}" in "{image}": no such file or directory')  # fmt: skip
                 folder[path] = None
                 folder.access[path] = FilePermissions(0, top.gid if top.mode & _SETGID else 0, top.mode)
     return ""
@@ -251,13 +257,24 @@ def prepare(machine: Machine, pod: Pod, claims: Claims, memory_bytes: Callable[[
         if volume.get("hostPath") is not None and (problem := path_problem(machine, volume["name"], volume, data)):
             return problem
         if own is not None:
-            folder.in_memory = own.get("medium") == "Memory"
+            if problem := _medium_problem(pod, str(own.get("medium") or "")):
+                return f'MountVolume.SetUp failed for volume "{volume["name"]}" : {problem}'
+            folder.in_memory = bool(own.get("medium"))
             folder.limit_bytes = quantity.units(own.get("sizeLimit") or 0)
             if folder.in_memory:
                 folder.limit_bytes = min(folder.limit_bytes or memory_bytes(), memory_bytes())
         if group and data.takes_group and not _is_locked(volume, data):
             _give_to_group(folder, data.part, group, once=once and own is None)
     return ""
+
+
+def _medium_problem(pod: Pod, medium: str) -> str:
+    kind, _, size = medium.partition("-")
+    if kind != "HugePages":
+        return "" if medium in ("", "Memory") else f'unknown storage medium "{medium}"'
+    if any(name.startswith(f"hugepages-{size}") for name in total(pod, "requests")):
+        return ""
+    return f"medium {medium}: hugePages storage requested, but there is no resource request for huge pages"
 
 
 def _folder_of(machine: Machine, volume: Mapping[str, Any], data: VolumeData) -> Folder:
@@ -267,6 +284,7 @@ def _folder_of(machine: Machine, volume: Mapping[str, Any], data: VolumeData) ->
         machine.folders[data.key] = Folder(profile_of(parse_reference(volume["image"]["reference"])).files)
     elif data.key not in machine.folders:
         made = Folder(top=FilePermissions(mode=data.mode))
+        made.export = data.key.removeprefix(NETWORK) if data.key in machine.file_servers else ""
         is_shared = data.key.startswith(NETWORK)
         machine.folders[data.key] = machine.network_storage.setdefault(data.key, made) if is_shared else made
     return machine.folders[data.key]

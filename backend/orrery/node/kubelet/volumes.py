@@ -201,6 +201,8 @@ class VolumeManager:
             persistent = CsiVolume(name, spec, settings, data.is_read_only or is_read_only(volume))
             await self._mount(pod, persistent)
             data = data._replace(takes_group=persistent.takes_group)
+            if data.is_block:
+                self._report_device(pod, name)
             if waits_for_node(found):
                 await self._expander.expand(pod, claim)
         elif problem := mount_problem({**spec, "name": name}, self._plugins.has):
@@ -211,6 +213,12 @@ class VolumeManager:
         await self._mount_flex(pod, volume, name, spec)
         await self._connect(pod, name, spec)
         return name
+
+    def _report_device(self, pod: Pod, name: str) -> None:
+        for path in (f'globalMapPath "{KUBELET}/plugins/kubernetes.io/csi/volumeDevices/{name}/dev"',
+                     f'volumeMapPath "{KUBELET}/pods/{uid_of(pod)}/volumeDevices/kubernetes.io~csi"'):  # fmt: skip
+            message = f'MapVolume.MapPodDevice succeeded for volume "{name}" {path}'
+            self._recorder.event(pod, "Normal", "SuccessfulMountVolume", message)
 
     async def _mount_flex(self, pod: Pod, volume: Mapping[str, Any], name: str, source: Mapping[str, Any]) -> None:
         """Has a FlexVolume driver mount the volume, if it is of that kind. Raises NotMounted."""

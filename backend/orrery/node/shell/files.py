@@ -274,7 +274,9 @@ class ContainerFiles:
             return True
         if rest in folder:
             return folder[rest] is None
-        if any(name.startswith(f"{path}/") for name in (*self._given, *(where for where, _ in self._mounts))):
+        if path in self._locked and path not in self._given:  # a volume without files
+            return True
+        if any(name.startswith(f"{path}/") for name in (*self._given, *self._locked, *dict(self._mounts))):
             return True
         if any(name.startswith(f"{rest}/") for name in folder):
             return True
@@ -385,7 +387,7 @@ class ContainerFiles:
             for where, folder in (*self._mounts, ("", self._own)) for part in (self._rules.parts.get(where, ""),)
             for name in folder if name.startswith(part)
         ]
-        names += [*self._given, *self._links, *(where for where, _ in self._mounts)]
+        names += [*self._given, *self._links, *self._locked, *(where for where, _ in self._mounts)]
         if path == "/":
             names += [f"/{top}" for top in _TOP]
         if path == "/proc":
@@ -400,7 +402,7 @@ class ContainerFiles:
         given = dict.fromkeys(sorted(parents), MountedFolder(writable=False, in_memory=True))
         folders = {
             where: MountedFolder(where not in self._locked, folder.in_memory,
-                                 folder.limit_bytes if folder.in_memory else folder.capacity_bytes)
+                                 folder.limit_bytes if folder.in_memory else folder.capacity_bytes, folder.export)
             for where, folder in self._mounts if not where.startswith("/proc") and self.kind(where) == "d"
         }  # fmt: skip
         return dict(sorted((given | folders).items()))

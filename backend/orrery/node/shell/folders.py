@@ -15,6 +15,7 @@ class MountedFolder(NamedTuple):
     writable: bool
     in_memory: bool = False
     capacity_bytes: int = 0
+    export: str = ""
 
 
 OPEN = FilePermissions(mode=0o777)
@@ -49,6 +50,7 @@ class Folder(dict[str, str | None]):
         self.in_memory = False
         self.limit_bytes = 0
         self.capacity_bytes = 0
+        self.export = ""  # server and path, if it is mounted by NFS
         self.grown_bytes = 0  # the new size of its device, until the file system is resized
 
     def copy(self) -> Folder:

@@ -45,6 +45,8 @@ def _free(shell: Shell, words: list[str]) -> str:
 
 
 def _device(mounted: MountedFolder) -> str:
+    if mounted.export:
+        return mounted.export if "/" in mounted.export else f"{mounted.export}/"
     return "tmpfs" if mounted.in_memory else "/dev/vdb" if mounted.capacity_bytes else "/dev/vda1"
 
 
@@ -80,7 +82,7 @@ def mounts(files: ContainerFiles) -> list[tuple[str, str, str, str]]:
     if files.has_masks:
         found += _MASKS
     for folder, mounted in files.mounted.items():
-        kind = "tmpfs" if mounted.in_memory else "ext4"
+        kind = "tmpfs" if mounted.in_memory else "nfs4" if mounted.export else "ext4"
         found.append((_device(mounted), folder, kind, f"{'rw' if mounted.writable else 'ro'},relatime"))
     return found
 
