@@ -51,7 +51,7 @@ def test_reads_by_etcd_clients_leave_no_objects_behind(monkeypatch: pytest.Monke
         return _objects() - before
 
     growth(reading=True)
-    idle = growth(reading=False)
+    idle = max(0, growth(reading=False))  # it is negative if the history has packed a chunk meanwhile
     assert growth(reading=True) - idle < 500, "a read leaves less than one object"
     assert ended == ["OK"] * 6_000 and len(simulation.kernel.inbox.inputs) == 6_000
     assert recorder.counts["InputTaken"] == 6_000, "the history still has every read"
