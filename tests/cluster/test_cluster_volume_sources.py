@@ -11,7 +11,7 @@ from terminal_client import fresh
 from test_cluster_storage_servers import Lab, small_lab
 
 from orrery.machinery.objects import name_of, node_name_of
-from orrery.machinery.resources import CSIDRIVERS, PODS, SERVICES
+from orrery.machinery.resources import CSIDRIVERS, PERSISTENTVOLUMECLAIMS, PERSISTENTVOLUMES, PODS, SERVICES
 from orrery.machinery.wire import ApiRequest
 from orrery.node.containerd.host_root import FLEX_DRIVERS, root_of
 from orrery.node.shell.identity import FilePermissions
@@ -163,6 +163,27 @@ def test_a_reboot_empties_only_volumes_in_memory(lab: Lab) -> None:
     lab.kernel.hosts["worker-4"].start()
     lab.run(30)
     assert (lab.output("on-disk"), lab.output("in-memory")) == ("start\nstart\n", "start\n")
+
+
+@pytest.mark.parametrize(("name", "policy", "source", "phase", "message"), [
+    ("recycled", "Recycle", {"nfs": {"server": "10.0.0.9", "path": "/old"}}, "Available", "Volume recycled"),
+    ("no-recycler", "Recycle", {"fc": {"wwids": ["7"]}}, "Failed", "No recycler plugin found for the volume!"),
+    ("no-deleter", "Delete", {"fc": {"wwids": ["8"]}}, "Failed", "no deletable volume plugin matched"),
+    ("not-tmp", "Delete", {"hostPath": {"path": "/srv/x"}}, "Failed", "only supports /tmp/.+ but received provided"),
+])  # fmt: skip
+def test_a_volume_without_a_provisioner_is_reclaimed_by_the_controller(
+    lab: Lab, name: str, policy: str, source: dict[str, Any], phase: str, message: str
+) -> None:
+    claim = lab.claim(name, {**source, "persistentVolumeReclaimPolicy": policy})
+    lab.start(name, 1, claim, "mkdir -p a/b; touch a/b/c .hidden")
+    lab.output(name)
+    lab.delete(name)
+    lab.ask(lambda api: api.delete(PERSISTENTVOLUMECLAIMS, name, "default"))
+    lab.until(lambda: message in lab.events(name), 30)
+    assert lab.ask(lambda api: api.get(PERSISTENTVOLUMES, name))["status"]["phase"] == phase
+    if phase == "Available":
+        lab.start("successor", 1, source, "ls -A")
+        assert lab.output("successor") == "" and f"recycler-for-{name}" not in map(name_of, lab.pods())
 
 
 def test_a_volume_for_one_pod_is_not_mounted_for_a_second_one_on_its_node(lab: Lab) -> None:

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from orrery.machinery.objects import annotations_of, dig, name_of, namespace_of, uid_of
+from orrery.machinery.objects import name_of, namespace_of, uid_of
 from orrery.machinery.volumes import BOUND_BY_CONTROLLER_ANNOTATION, PROVISIONED_BY_ANNOTATION, requested_by
 
 Document = dict[str, Any]
@@ -41,9 +41,3 @@ def volume_for(claim: Document, storage_class: Document) -> Document:
             "storageClassName": name_of(storage_class), "volumeMode": spec.get("volumeMode") or "Filesystem",
         },
     }  # fmt: skip
-
-
-def is_to_be_deleted(volume: Document) -> bool:
-    """Whether this provisioner created the volume and must delete it with its claim."""
-    ours = annotations_of(volume).get(PROVISIONED_BY_ANNOTATION) == HOST_PATH
-    return ours and dig(volume, "spec", "persistentVolumeReclaimPolicy") == "Delete"

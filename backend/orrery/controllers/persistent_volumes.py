@@ -11,7 +11,7 @@ A claim gets the smallest matching free volume. If there is none and its class h
 the annotation volume.kubernetes.io/storage-provisioner, and the provisioner creates a volume. With volumeBindingMode
 WaitForFirstConsumer, the scheduler first chooses a volume or a node. When its claim is deleted, a volume becomes
 Released, and the provisioner deletes it if the reclaim policy says so. This controller is itself the provisioner of one
-class (``host_path``).
+class (``host_path``), and deletes or recycles the volumes that have none (``reclaiming``).
 
 Source: Kubernetes, pkg/controller/volume/persistentvolume (syncClaim, syncVolume).
 """
@@ -20,7 +20,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from orrery.controllers import host_path, reports
+from orrery.controllers import host_path, reclaiming, reports
 from orrery.controllers.controller import Controller, cached
 from orrery.kernel import SECOND, localized
 from orrery.machinery import quantity
@@ -33,6 +33,7 @@ from orrery.machinery.objects import (
     namespace_of,
     node_name_of,
     pod_is_terminal,
+    resource_version_of,
     uid_of,
 )
 from orrery.machinery.resources import PERSISTENTVOLUMECLAIMS, PERSISTENTVOLUMES, PODS, STORAGECLASSES
@@ -81,6 +82,12 @@ class PersistentVolumeBinder(Controller):
         self._claims.add_handlers(self.enqueue, lambda _, new: self.enqueue(new), self._claim_gone)
         self._volumes.add_handlers(self._volume_changed, lambda _, new: self._volume_changed(new), self._volume_gone)
         self._classes.add_handlers(lambda _: self._wake_waiting(), lambda _, __: self._wake_waiting())
+        self._pods.add_handlers(None, lambda _, new: self._pod_changed(new), self._pod_changed)
+        self._recycled_ns: dict[str, int] = {}  # when that last failed, by volume
+
+    def _pod_changed(self, pod: Document) -> None:
+        if name_of(pod).startswith(reclaiming.RECYCLER):
+            self.queue.add(name_of(pod).removeprefix(reclaiming.RECYCLER))
 
     def _claim_gone(self, claim: Document) -> None:
         if volume_name_of(claim):
@@ -308,18 +315,14 @@ class PersistentVolumeBinder(Controller):
         if claim is None or uid_of(claim) != reference["uid"]:
             if dig(volume, "status", "phase") not in ("Released", "Failed"):
                 await self._release(key, volume, reference)
-            elif host_path.is_to_be_deleted(volume) and not is_deleting(volume):
-                self.acted(
-                    key, observed=reports.CLAIM_IS_GONE, difference=reports.MUST_BE_DELETED,
-                    actions=[reports.DELETED_IT],
-                )  # fmt: skip
-                await self.api.delete(PERSISTENTVOLUMES, key, uid=uid_of(volume))
+            elif not is_deleting(volume):
+                await self._reclaim(key, volume)
         elif not volume_name_of(claim):
             self.queue.add(key_of(claim))
         elif volume_name_of(claim) == key:
             await self._volume_phase(volume, "Bound")
         elif BOUND_BY_CONTROLLER_ANNOTATION in annotations_of(volume):
-            await self._unbind(volume)
+            await self._unbind(volume, localized("its claim has another volume", "클레임에 다른 볼륨이 있음"))
 
     async def _release(self, key: str, volume: Document, reference: Document) -> None:
         """The claim is gone, at least in the cache: asks the server to be sure."""
@@ -337,6 +340,53 @@ class PersistentVolumeBinder(Controller):
                 actions=[reports.RELEASED_IT],
             )
 
+    async def _reclaim(self, key: str, volume: Document) -> None:
+        policy = dig(volume, "spec", "persistentVolumeReclaimPolicy")
+        if policy == "Recycle":
+            await self._recycle(key, volume)
+        elif policy != "Delete" or reclaiming.is_external(volume):
+            return
+        elif problem := reclaiming.deletion_problem(volume):
+            await self._fail(volume, "VolumeFailedDelete", problem)
+        else:
+            self.acted(
+                key, observed=reports.CLAIM_IS_GONE, difference=reports.MUST_BE_DELETED, actions=[reports.DELETED_IT]
+            )
+            await self.api.delete(PERSISTENTVOLUMES, key, uid=uid_of(volume))
+
+    async def _recycle(self, key: str, volume: Document) -> None:
+        """Has a Pod delete the volume's files, and then offers it to other claims."""
+        wanted = reclaiming.recycler_for(volume)
+        if wanted is None:
+            await self._fail(volume, "VolumeFailedRecycle", "No recycler plugin found for the volume!")
+            return
+        pod = self._pods.cache.get(reclaiming.NAMESPACE, name_of(wanted))
+        left_ns = self._recycled_ns.get(key, -RESYNC_NS) + RESYNC_NS - self.process.now_ns
+        if left_ns > 0:
+            self.queue.add_after(key, left_ns)
+        elif pod is None:
+            if resource_version_of(await self.api.get(PERSISTENTVOLUMES, key)) != resource_version_of(volume):
+                return  # the cache is behind, and another claim may have the volume by now
+            self.acted(
+                key, observed=reports.CLAIM_IS_GONE, difference=localized("it must be emptied", "비워야 함"),
+                actions=[reports.created(name_of(wanted))],
+            )  # fmt: skip
+            await self.api.create(PODS, wanted)
+        elif dig(pod, "status", "phase") == "Succeeded":
+            self._recycled_ns.pop(key, None)
+            await self.api.delete(PODS, name_of(pod), reclaiming.NAMESPACE)
+            await self._unbind(volume, localized("it is empty", "비어 있음"))
+            self.recorder.event(volume, "Normal", "VolumeRecycled", "Volume recycled")
+        elif pod_is_terminal(pod):
+            self._recycled_ns[key] = self.process.now_ns
+            why = dig(pod, "status", "message") or "pod failed, pod.Status.Message unknown"
+            await self.api.delete(PODS, name_of(pod), reclaiming.NAMESPACE)
+            await self._fail(volume, "VolumeFailedRecycle", f"Recycle failed: failed to recycle volume: {why}")
+
+    async def _fail(self, volume: Document, reason: str, message: str) -> None:
+        if await self._volume_phase(volume, "Failed", message=message):
+            self.recorder.event(volume, "Warning", reason, message)
+
     async def _claim_exists(self, reference: Document) -> bool:
         listed, _ = await self.api.list(
             PERSISTENTVOLUMECLAIMS, reference.get("namespace", ""),
@@ -344,21 +394,23 @@ class PersistentVolumeBinder(Controller):
         )  # fmt: skip
         return any(uid_of(claim) == reference["uid"] for claim in listed)
 
-    async def _unbind(self, volume: Document) -> None:
-        """The claim was bound to another volume: this one is free again."""
+    async def _unbind(self, volume: Document, observed: str) -> None:
+        """Frees a volume. If a user has reserved it for a claim, it stays reserved for a claim of that name."""
         self.acted(
-            name_of(volume), observed=localized("its claim has another volume", "클레임에 다른 볼륨이 있음"),
+            name_of(volume), observed=observed,
             difference=localized("it is still reserved for that claim", "아직 그 클레임에 예약되어 있음"),
             actions=[localized("made it available", "사용 가능으로 변경")],
         )  # fmt: skip
         freed = annotated(volume, {BOUND_BY_CONTROLLER_ANNOTATION: None})
         spec = {field: value for field, value in freed["spec"].items() if field != "claimRef"}
+        if BOUND_BY_CONTROLLER_ANNOTATION not in annotations_of(volume):
+            spec["claimRef"] = {field: value for field, value in volume["spec"]["claimRef"].items() if field != "uid"}
         await self._volume_phase(await self.api.update(PERSISTENTVOLUMES, {**freed, "spec": spec}), "Available")
 
-    async def _volume_phase(self, volume: Document, phase: str) -> bool:
+    async def _volume_phase(self, volume: Document, phase: str, **more: str) -> bool:
         if dig(volume, "status", "phase") == phase or is_deleting(volume):
             return False
-        status = {"phase": phase, "lastPhaseTransitionTime": self.process.timestamp()}
+        status = {"phase": phase, "lastPhaseTransitionTime": self.process.timestamp(), **more}
         await self.api.update(PERSISTENTVOLUMES, {**volume, "status": status}, "status")
         return True
 

@@ -266,6 +266,7 @@ CATALOGUE: tuple[ImageProfile, ...] = (
     _general("docker.io/library/busybox", 2, "sh", "wget nslookup", base="busybox"),
     _general("docker.io/library/alpine", 4, "sh", "wget nslookup", base="busybox"),
     _general("docker.io/library/debian", 49, "bash", ""),
+    _general("registry.k8s.io/build-image/debian-base", 27, "sh", ""),
     _general("docker.io/library/ubuntu", 30, "bash", ""),
     _general("docker.io/library/fedora", 80, "bash", "curl"),
     _general("docker.io/library/perl", 340, "perl", "curl wget"),

@@ -246,13 +246,14 @@ async def _digest(shell: Shell, words: list[str], io: Io) -> int:
 
 
 async def _find(shell: Shell, words: list[str], io: Io) -> int:
-    """``-name``, ``-type``, ``-maxdepth`` and ``-exec``."""
+    """``-name``, ``-type``, ``-mindepth``, ``-maxdepth``, ``-exec`` and ``-delete``."""
     files, options = shell.context.files, dict(itertools.pairwise(words))
     first = next((at for at, word in enumerate(words) if at and word.startswith("-")), len(words))
     todo = [(path, 0) for path in words[1:first] or ["."]]
     named, kind, deepest = options.get("-name", "*"), options.get("-type", ""), options.get("-maxdepth", "")
     command = words[words.index("-exec") + 1:] if "-exec" in words else []
     command = command[:next((at for at, word in enumerate(command) if word in (";", "+")), len(command))]
+    least, doomed = options.get("-mindepth", ""), list[str]()
     status = count = 0
     while todo and count < 1000:
         (path, depth), count = todo.pop(0), count + 1
@@ -262,14 +263,24 @@ async def _find(shell: Shell, words: list[str], io: Io) -> int:
             status = 1
             continue
         shown = "l" if files.target(where) is not None else "d" if files.is_folder(where) else "f"
-        if matches(path.rpartition("/")[2], named) and kind in ("", shown):
-            if not command or "-print" in words:
+        if matches(path.rpartition("/")[2], named) and kind in ("", shown) and not (
+            least.isdecimal() and depth < int(least)
+        ):
+            doomed += [path] * ("-delete" in words)
+            if (not command and not doomed) or "-print" in words:
                 io.out(f"{path}\n")
             if command:
                 await shell.dispatch([word.replace("{}", path) for word in command], io, last=False)
         if shown == "d" and not (deepest.isdecimal() and depth >= int(deepest)):
             names = files.entries(where, hidden=True)
             todo = [(f"{path.rstrip('/')}/{name}", depth + 1) for name in names] + todo
+    for path in reversed(doomed):
+        where = shell.path(path)
+        if problem := "Directory not empty" if files.entries(where) else files.refusal(where):
+            io.err(f"find: cannot delete '{path}': {problem}\n")
+            status = 1
+        else:
+            files.remove(where)
     return status
 
 
