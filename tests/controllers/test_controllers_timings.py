@@ -14,6 +14,8 @@ from orrery.cluster.config import CloudConfig, control_plane_hosts
 from orrery.controllers.certificate_approval import CertificateCleaner
 from orrery.kernel import SECOND
 from orrery.machinery.resources import CERTIFICATESIGNINGREQUESTS, EVENTS, SERVICES
+from orrery.node.proxy.conntrack import Conntrack
+from orrery.node.proxy.endpoints import Endpoint
 
 
 def test_events_and_answered_certificate_requests_last_an_hour() -> None:
@@ -59,3 +61,14 @@ def test_the_cloud_is_asked_about_a_silent_node_every_five_seconds(lab: ClusterL
     work = [each for each in seen if each.TYPE == "WorkChanged" and "cloud" in each.source and each.key == "worker-2"]
     pauses = [gap for gap, each in zip(gaps(work), work, strict=False) if each.change == "done"]
     assert len(pauses) >= 2 and pauses == pytest.approx([5] * len(pauses), abs=0.001)
+
+
+@pytest.mark.parametrize(("protocol", "state", "seconds"), [
+    ("TCP", "", 120), ("TCP", "ESTABLISHED", 24 * 3600), ("UDP", "", 30),
+])  # fmt: skip
+def test_a_tracked_connection_is_kept_for_the_time_of_its_state(protocol: str, state: str, seconds: int) -> None:
+    table, key = Conntrack(), (protocol, "10.244.1.9", 40000, "10.96.0.10", 80)
+    table.add(key, Endpoint("10.244.2.2", 80, "worker-2"), "default/web", 0)
+    if state:
+        table.change(key, state, 0)
+    assert [len(table.entries(seconds * SECOND + more_ns)) for more_ns in (-1, 0)] == [1, 0]
