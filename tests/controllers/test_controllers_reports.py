@@ -92,7 +92,7 @@ def _requests() -> Iterator[dict[str, Any]]:
 
 
 def _give_every_loop_work(busy: BusyCluster) -> None:
-    work = _read(HERE / "work_for_every_loop.yaml")
+    work = _read(HERE / "work_for_every_loop.yaml", EXAMPLES / "snapshot-class.yaml")
     busy.apply(*_read(*(EXAMPLES / f"{name}.yaml" for name in ("storage", "snapshots", "gpu"))), then_s=20)
     busy.apply(*work, *_requests(), then_s=30)
     deployment, claim = (next(one for one in work if one["kind"] == k) for k in ("Deployment", "PersistentVolumeClaim"))
@@ -150,3 +150,7 @@ def test_every_loop_says_what_it_watches_and_compares(busy: BusyCluster) -> None
 def test_every_loop_reports_what_it_observed_the_difference_and_its_action(busy: BusyCluster) -> None:
     assert _loops() - {report.controller for report in busy.reports} == set(), "give a new loop work in this file"
     assert [one for one in busy.reports if not all((one.observed, one.difference, one.actions, *one.actions))] == []
+
+
+def test_no_loop_changes_an_object_without_a_report(busy: BusyCluster) -> None:
+    assert busy.unreported == [], "\n".join(map(str, busy.unreported))

@@ -80,16 +80,16 @@ class Modifier(Controller):
         except RpcError as error:
             await self._failed(key, claim, progress, error)
             return
-        spec = {**volume["spec"], "volumeAttributesClassName": wanted}
-        await self.api.update(PERSISTENTVOLUMES, {**volume, "spec": spec})
-        claim = await self._write(claim, modifyVolumeStatus=None, currentVolumeAttributesClassName=wanted)
-        message = f"external resizer modified volume {name_of(claim)} with vac {wanted} successfully"
-        self.recorder.event(claim, "Normal", "VolumeModifySuccessful", message)
         self.acted(
             key, observed=localized("the claim names the class {name}", "클레임의 클래스가 {name}임", name=wanted),
             difference=localized("its volume has other settings", "볼륨의 설정이 다름"),
             actions=[localized("changed {volume}", "{volume} 변경", volume=name)],
         )  # fmt: skip
+        spec = {**volume["spec"], "volumeAttributesClassName": wanted}
+        await self.api.update(PERSISTENTVOLUMES, {**volume, "spec": spec})
+        claim = await self._write(claim, modifyVolumeStatus=None, currentVolumeAttributesClassName=wanted)
+        message = f"external resizer modified volume {name_of(claim)} with vac {wanted} successfully"
+        self.recorder.event(claim, "Normal", "VolumeModifySuccessful", message)
 
     async def _failed(self, key: str, claim: Document, progress: Document, error: RpcError) -> None:
         """The driver may refuse the settings for good; other errors are tried again soon."""

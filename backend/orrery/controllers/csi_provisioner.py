@@ -336,12 +336,16 @@ class Provisioner(Controller):
             return
         if not keeps and not is_deleting(volume):
             await self._ask("DeleteVolume", {"volume_id": dig(volume, "spec", "csi", "volumeHandle", default="")})
+            self.acted(
+                key, observed=reports.CLAIM_IS_GONE, difference=reports.MUST_BE_DELETED, actions=[reports.DELETED_IT]
+            )
             volume = await self.api.delete(PERSISTENTVOLUMES, key)
         there = meta(volume).get("finalizers") or []
         if FINALIZER in there:
+            self.acted(
+                key, observed=localized("the volume is being deleted", "볼륨 삭제 중"),
+                difference=localized("its finalizer is no longer needed", "파이널라이저가 더는 필요 없음"),
+                actions=[reports.REMOVED_FINALIZER],
+            )  # fmt: skip
             left = [each for each in there if each != FINALIZER]
             await self.api.update(PERSISTENTVOLUMES, {**volume, "metadata": {**meta(volume), "finalizers": left}})
-        self.acted(
-            key, observed=reports.CLAIM_IS_GONE, difference=reports.MUST_BE_DELETED,
-            actions=[reports.DELETED_IT],
-        )

@@ -11,4 +11,4 @@
 </script>
 
 <Standby {record} />
-<Loops {loops} />
+{#if loops.length > 0}<Loops {loops} />{/if}

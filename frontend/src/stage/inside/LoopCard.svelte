@@ -12,6 +12,7 @@
   }
 
   const DOTS = 12;
+  const KINDS = 8;
   const { loop, onopen }: Props = $props();
   const { about, work } = $derived(loop);
   const working = $derived(work?.working ?? []);
@@ -26,7 +27,7 @@
   </h3>
   {#if about && !onopen}
     <Facts>
-      <dt>{t('inside.loopWatches')}</dt><dd class="mono">{about.watches.join(', ')}</dd>
+      <dt>{t('inside.loopWatches')}</dt><dd class="mono">{about.watches.slice(0, KINDS).join(', ')}{#if about.watches.length > KINDS}{' '}<span class="muted" title={about.watches.join(', ')}>{t('node.more', { count: about.watches.length - KINDS })}</span>{/if}</dd>
       <dt>{t('inside.loopCompares')}</dt><dd class="keep-words">{localize(about.compares)}</dd>
     </Facts>
   {/if}
@@ -43,7 +44,7 @@
     {#if !onopen}<h4 class="muted weight-600">{t('inside.recentActions')}</h4>{/if}
     <div class="grid gap-8" class:tiles={!onopen}>{#each acts as act (act.event)}<LoopAction {act} />{/each}</div>
   {:else if !work?.failure}
-    <p class="muted break-anywhere">{work?.last_key ? t('inside.noDifference', { key: shortKey(work.last_key) }) : t('inside.nothingToCompare')}</p>
+    <p class="muted break-anywhere">{work?.last_key ? t('inside.noDifference', { key: shortKey(work.last_key) }) : t('inside.noDifferenceYet')}</p>
   {/if}
   {#if work && work.failed > 0}<p class="muted">{t('inside.retries', { count: work.failed })}</p>{/if}
 </section>

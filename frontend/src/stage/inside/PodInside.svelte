@@ -11,8 +11,8 @@
   import ContainerCard from './ContainerCard.svelte';
   import { chooseObject } from './goto';
   import { Items, processesOf } from './items';
+  import LoopCard from './LoopCard.svelte';
   import { loopsOf } from './loops';
-  import Loops from './Loops.svelte';
   import PodActivity from './PodActivity.svelte';
   import Section from './Section.svelte';
 
@@ -70,7 +70,7 @@
 
     <PodActivity {pod} />
     {#if loops.length > 0}
-      <Section title={t('inside.loops')} note={loops.length} hue="green"><Loops {loops} /></Section>
+      <Section title={t('inside.loops')} note={loops.length} hue="green">{#each loops as loop, i (i)}<LoopCard {loop} />{/each}</Section>
     {/if}
 
     <div class="card sandbox grid gap-16" class:none={!sandbox} class:stopped={sandbox && sandbox.state !== 'ready'} data-testid="sandbox">

@@ -106,7 +106,7 @@ export const inside = {
   'inside.differ': 'difference',
   'inside.act': 'action',
   'inside.noDifference': 'No difference. Last checked: {key}',
-  'inside.nothingToCompare': 'No difference: there has been nothing to check yet.',
+  'inside.noDifferenceYet': 'No difference so far.',
   'inside.loopWatches': 'watches',
   'inside.loopCompares': 'compares',
   'inside.loopFails': 'Failed, will retry {error}',

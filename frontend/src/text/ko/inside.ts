@@ -106,7 +106,7 @@ export const inside = {
   'inside.differ': '차이',
   'inside.act': '조치',
   'inside.noDifference': '차이 없음. 마지막 확인 대상: {key}',
-  'inside.nothingToCompare': '차이 없음: 아직 확인할 대상이 없었습니다.',
+  'inside.noDifferenceYet': '지금까지 차이가 없었습니다.',
   'inside.loopWatches': 'watch 대상',
   'inside.loopCompares': '비교 대상',
   'inside.loopFails': '실패, 재시도 예정 {error}',
