@@ -25,6 +25,9 @@ from orrery.terminal.commands import COMMANDS
 READ_ONLY = ("docker", "make", "orrery", "pip", "ray")
 
 NEITHER = {
+    "apt-get install prometheus": "it installs a program on the developer's machine",
+    **dict.fromkeys(("connection refused", "timed out"), "an error message"),
+    "rewrite name": "a line of a Corefile",
     "kill -9": "the sentence is about the process of the server",
     "kubeadm config print init-defaults": "a real kubeadm makes the file that the sentence is about",
     "line 10, scheduler.profiles[0].plugins.score.enabled[0].name: there is no plugin ImageLocalty; did you mean "
@@ -60,6 +63,7 @@ kubectl create ingress shop --class=nginx --rule="shop.example.com/*=web:80"
 kubectl run db --image=mysql:8.4 --env=MYSQL_ROOT_PASSWORD=secret
 kubectl run sql --image=postgres:17 --env=POSTGRES_PASSWORD=secret
 kubectl expose pod db --port=3306
+kubectl run documents --image=mongo:7
 kubectl run cache --image=redis:7
 kubectl expose pod cache --port=6379
 kubectl run privileged --image=busybox --privileged -- sleep infinity
@@ -104,6 +108,7 @@ IN_THE_TERMINAL = {
         "kubectl exec db -- {}",
     "redis-cli -h cache lpush jobs a": "kubectl exec cache -- {}",
     r"psql -U postgres -c '\dt'": "kubectl exec sql -- {}",
+    "mongosh --eval 'db.runCommand({ping: 1})'": "kubectl exec documents -- {}",
     "getent hosts": IN_A_CONTAINER + " web",
     "cat > FILE": "kubectl exec deployment/web -- sh -c 'echo a | {}'",
     "cloud-controller-manager --cloud-provider=orrery": "kubectl run manager --image=my-cloud --command -- {}",

@@ -15,3 +15,5 @@ def test_the_manifests_of_a_directory_are_read_in_order() -> None:
     assert terminal.run("kubectl apply -f empty") == (
         "error: error reading [empty]: recognized file extensions are [.json .yaml .yml]\n"
     )
+    for verb in ("apply", "delete"):
+        assert "cannot build a kustomization" in terminal.run(f"kubectl {verb} -k app")

@@ -66,8 +66,7 @@ async def find(
     words = kubectl.arguments if arguments is None else list(arguments)
     files = flags.get("filename") or ()
     if flags.get("kustomize"):
-        raise error("evalsymlink failure on '" + flags["kustomize"] + "' : lstat " + flags["kustomize"] +
-                    ": no such file or directory")
+        raise error(manifests.NO_KUSTOMIZE)
     if files:
         if words:
             raise error("when paths, URLs, or stdin is provided as input, you may not specify resource arguments as "

@@ -24,6 +24,7 @@ FILENAME = Flag(
 RECURSIVE = Flag("recursive", False, "Process the directory used in -f, --filename recursively.", "bool", "R")
 KUSTOMIZE = Flag("kustomize", "", "Process a kustomization directory.", short="k")
 FILES = (FILENAME, RECURSIVE, KUSTOMIZE)
+NO_KUSTOMIZE = "the terminal's kubectl cannot build a kustomization: use -f, or a real kubectl"
 _EXTENSIONS = (".json", ".yaml", ".yml")
 
 

@@ -43,8 +43,7 @@ async def run(kubectl: Kubectl) -> int:
         raise error(f"Unexpected args: [{' '.join(kubectl.arguments)}]\nSee 'kubectl apply -h' for help and examples")
     if not flags["filename"]:
         if flags["kustomize"]:
-            raise error(f"must build at directory: not a valid directory: evalsymlink failure on '{flags['kustomize']}'"
-                        f" : lstat {flags['kustomize']}: no such file or directory")
+            raise error(manifests.NO_KUSTOMIZE)
         raise error("must specify one of -f and -k")
     if flags["force-conflicts"] and not flags["server-side"]:
         raise error("--force-conflicts only works with --server-side")
