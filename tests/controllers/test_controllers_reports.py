@@ -94,7 +94,7 @@ def _requests() -> Iterator[dict[str, Any]]:
 def _give_every_loop_work(busy: BusyCluster) -> None:
     work = _read(HERE / "work_for_every_loop.yaml", EXAMPLES / "snapshot-class.yaml")
     busy.apply(*_read(*(EXAMPLES / f"{name}.yaml" for name in ("storage", "snapshots", "gpu"))), then_s=20)
-    busy.apply(*work, *_requests(), then_s=30)
+    busy.apply(*_read(EXAMPLES / "snapshot-class.yaml"), *work, *_requests(), then_s=30)
     deployment, claim = (next(one for one in work if one["kind"] == k) for k in ("Deployment", "PersistentVolumeClaim"))
     deployment["spec"]["template"]["spec"]["containers"][0]["image"] = kube.IMAGE
     claim["spec"] |= {"resources": {"requests": {"storage": "2Gi"}}, "volumeAttributesClassName": "gold"}
