@@ -102,6 +102,7 @@ IN_THE_TERMINAL = {
     "curl http://info.cern.ch": IN_A_CONTAINER,
     "cat /proc/self/uid_map": IN_A_CONTAINER,
     "ls -l /proc/self/ns": IN_A_CONTAINER,
+    "mount -t tmpfs": "kubectl exec privileged -- {} none /tmp",
     "sysctl -w": "kubectl exec privileged -- {} kernel.shm_rmid_forced=1",
     'mysql -h db -psecret -e "SELECT * FROM shop.fruit"':
         'kubectl exec db -- mysql -h db -psecret -e "CREATE DATABASE shop; CREATE TABLE shop.fruit (name TEXT)"; '
