@@ -9,7 +9,7 @@ from test_cluster_storage import EXAMPLE, Lab, Object, _log, _writer, a_claim
 
 from orrery.kernel import SECOND
 from orrery.machinery.objects import dig, name_of
-from orrery.machinery.resources import CLUSTERROLES, PERSISTENTVOLUMECLAIMS, PODS, Resource
+from orrery.machinery.resources import CLUSTERROLES, EVENTS, PERSISTENTVOLUMECLAIMS, PODS, Resource
 from orrery.machinery.snapshots import VOLUMESNAPSHOTCLASSES, VOLUMESNAPSHOTCONTENTS, VOLUMESNAPSHOTS
 from orrery.machinery.wire import StatusError
 
@@ -123,6 +123,12 @@ def test_a_snapshot_says_why_it_cannot_be_taken(lab: Lab) -> None:
     assert "readyToUse" not in status and status["error"]["message"].endswith('"none" not found')
     lab.until(lambda: "SnapshotContentCreationFailed" in lab.events_of("lost"))
     assert "cannot get claim from snapshot" in lab.events_of("lost")["SnapshotContentCreationFailed"]
+    _handle_of(lab, "fine")
+    assert len(lab.claim("source")["metadata"]["finalizers"]) == 2, "the failed snapshot still needs the claim"
+    lab.ask(lambda api: api.delete(VOLUMESNAPSHOTS, "odd", "default"))
+    lab.until(lambda: "odd" not in map(name_of, lab.objects(VOLUMESNAPSHOTS, "default")), 5)
+    _handle_of(lab, "last")
+    lab.until(lambda: len(lab.claim("source")["metadata"]["finalizers"]) == 1, 5)
 
 
 def test_a_snapshot_that_fails_is_tried_again_after_growing_delays(lab: Lab) -> None:
@@ -179,6 +185,25 @@ def test_a_claim_waits_for_its_source_and_keeps_its_mode(lab: Lab) -> None:
     assert _log(lab, "cloned") == "file\n"
     lab.ask(lambda api: api.delete(VOLUMESNAPSHOTS, "late", "default"))
     assert _event(lab, "late", "SnapshotDeletePending") == "Snapshot is being used to restore a PVC"
+
+
+def test_a_driver_that_is_gone_and_a_claim_that_cannot_be_released(lab: Lab) -> None:
+    def contents_events() -> set[str]:
+        return {each["reason"] for each in lab.objects(EVENTS, "default") if name_of(each).startswith("snapcontent-")}
+
+    _handle_of(lab, "doomed")
+    pod = next(each for each in lab.objects(PODS, "kube-system") if name_of(each).startswith("snapshots-"))
+    host = lab.kernel.hosts[pod["spec"]["nodeName"]]
+    driver = host.processes[f"{name_of(pod)}.csi-driver"]
+    lab.fault("hang-process", component=driver.id)
+    lab.ask(lambda api: api.delete(VOLUMESNAPSHOTS, "doomed", "default"))
+    _snapshot(lab, "unlucky", OF_SOURCE)
+    lab.until(lambda: contents_events() >= {"SnapshotCreationFailed", "SnapshotDeleteError"}, 30)
+    rules = lab.get(CLUSTERROLES, "snapshots")["rules"]
+    _change(lab, CLUSTERROLES, "snapshots", {"rules": [rules[0], {**rules[1], "verbs": ["list", "watch"]}, *rules[2:]]})
+    driver.crash()
+    assert _event(lab, "unlucky", "ErrorPVCFinalizer") == "Error check and remove PVC Finalizer for VolumeSnapshot"
+    _change(lab, CLUSTERROLES, "snapshots", {"rules": rules})
 
 
 @pytest.mark.parametrize(("denied", "reason", "message"), [

@@ -114,14 +114,12 @@ class SnapshotController(Controller):
         if snapshot is None:
             return
         claim = self._claims.cache.get(namespace_of(snapshot), _claim_name(snapshot))
-        is_protected = claim is not None and OF_CLAIM in _finalizers(claim)
-        if claim is not None and is_protected and not self._is_read(claim):
+        if claim is not None and OF_CLAIM in _finalizers(claim) and not self._is_read(claim):
             message = "Error check and remove PVC Finalizer for VolumeSnapshot"
             with _if_denied(lambda _: self._warn(snapshot, "ErrorPVCFinalizer", message)):
                 await self._protect(PERSISTENTVOLUMECLAIMS, claim, without=(OF_CLAIM,))
-            is_protected = False
         try:
-            if is_deleting(snapshot) and (not is_protected or _is_ready(snapshot)):
+            if is_deleting(snapshot):
                 await self._delete(snapshot)
             else:
                 await self._advance(snapshot, claim)
@@ -131,7 +129,7 @@ class SnapshotController(Controller):
 
     def _is_read(self, claim: Document) -> bool:
         """Whether a snapshot of the claim is still being taken."""
-        return any(_claim_name(one) == name_of(claim) and not _is_ready(one)
+        return any(_claim_name(one) == name_of(claim) and not _is_ready(one) and not is_deleting(one)
                    for one in self._snapshots.cache.list(namespace_of(claim)))  # fmt: skip
 
     async def _advance(self, snapshot: Document, claim: Document | None) -> None:
