@@ -52,7 +52,11 @@ def set_driver(lab: Lab, **spec: Any) -> None:
 def driver_log(lab: Lab) -> str:
     pod = next(name_of(each) for each in lab.objects(PODS, "kube-system")
                if name_of(each).startswith("csi-node") and node_name_of(each) == "worker-1")  # fmt: skip
-    path, query = PODS.path("kube-system", pod, "log"), {"container": "csi-driver"}
+    return log_of(lab, "kube-system", pod, "csi-driver")
+
+
+def log_of(lab: Lab, namespace: str, pod: str, container: str) -> str:
+    path, query = PODS.path(namespace, pod, "log"), {"container": container}
     request = ApiRequest("GET", path, query, {}, None, "admin", ("system:masters",))
     return str(lab.ask(lambda api: api.request(request)).body)
 
@@ -256,6 +260,8 @@ def test_a_daemon_set_installs_a_flex_driver(lab: Lab) -> None:
     source = lab.claim("flex", {"flexVolume": {"driver": "example.com/share", "options": {"name": "visits"}}})
     lab.start("flex-next", int(node[-1]), source, f"cat log; {OWNER}", **GROUP)
     assert lab.output("flex-next") == "visit\n2000 2775\n"
+    lab.fault("restart-process", component=f"{node}/kubelet")
+    lab.run(10)
     lab.delete("flex-next")
     lab.until(lambda: "flex-next" not in map(name_of, lab.pods()), 10)
     assert sum("example.com~share" in path for path in lab.cluster.pods.nodes[node].machine.mounts) == 1
@@ -309,14 +315,21 @@ def test_files_of_a_server_that_is_gone_wait_until_it_is_back(lab: Lab) -> None:
     lab.start("hard", 1, {"nfs": {"server": ip, "path": "/"}}, "while echo x >> log; do echo wrote; sleep 1; done")
     soft = lab.claim("soft", {"nfs": {"server": "worker-3", "path": "/srv"}, "mountOptions": ["soft"]})
     lab.start("soft", 1, soft, "while ls; do sleep 1; done")
+    web = kube.container("web", image="nginx", volumeMounts=[{"name": "data", "mountPath": "/usr/share/nginx/html"}])
+    loop = "while sleep 5; do wget -qO /dev/null localhost/log; done"
+    asks = kube.container("asks", image="busybox", command=["sh", "-c", loop])
+    lab.make(kube.pod("site", web, asks, volumes=[{"name": "data", "nfs": {"server": ip, "path": "/"}}]))
+    lab.until(lambda: lab.phase("site") == "Running" and "GET /log" in log_of(lab, "default", "site", "web"), 30)
     lab.output("hard"), lab.output("soft")
     lab.delete("server-1")
     lab.fault("crash-host", host="worker-3")
     lab.run(10)
-    before = lab.output("hard")
+    before, served = lab.output("hard"), log_of(lab, "default", "site", "web")
     lab.run(165)
     assert lab.output("soft") == ""
     lab.run(10)
     assert lab.output("soft") == "ls: Input/output error\n" and lab.output("hard") == before
+    assert log_of(lab, "default", "site", "web") == served
     serve("server-2")
     lab.until(lambda: len(lab.output("hard")) > len(before), 150, 5)
+    lab.until(lambda: log_of(lab, "default", "site", "web") != served, 150, 5)

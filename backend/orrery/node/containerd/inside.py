@@ -17,6 +17,7 @@ from orrery.node.containerd.process_list import visible_processes
 from orrery.node.containerd.propagation import change_mount
 from orrery.node.programs import Execution
 from orrery.node.shell import Context, Interrupted, Io, LineInput, LiveInput, NotFound, Shell, Write
+from orrery.node.shell.file_servers import FileServer
 from orrery.node.usage import load_of
 
 if TYPE_CHECKING:
@@ -95,15 +96,23 @@ def context(machine: Machine, running: Running, *, main: bool = False, assumes: 
         memory_in_use=machine.memory_bytes, directory=interior.directory, is_sandboxed=interior.is_sandboxed,
         can_fork=can_fork, shared_memory=interior.shared_memory, profiles=machine.profiles,
         mount=partial(change_mount, machine, running),
-        reach=partial(_reach, machine, running) if has_servers else None,
+        reach=partial(reach, machine, running) if has_servers else None,
     )  # fmt: skip
 
 
-async def _reach(machine: Machine, running: Running, path: str) -> bool:
-    """Waits while the server of a path does not answer, if it has one; returns False if that has timed out."""
+def lost_server(machine: Machine, running: Running, path: str) -> FileServer | None:
+    """The server of a container's path, if it has one that does not answer."""
+    if not path or not machine.file_servers:
+        return None
     folder = running.interior.files.folder_at(path)
     server = next((each for key, each in machine.file_servers.items() if machine.folders.get(key) is folder), None)
-    if server is None or server.answers():
+    return None if server is None or server.answers() else server
+
+
+async def reach(machine: Machine, running: Running, path: str) -> bool:
+    """Waits while the server of a path does not answer, if it has one; returns False if that has timed out."""
+    server = lost_server(machine, running, path)
+    if server is None:
         return True
     results, over = list[bool](), Event(machine.host.kernel)
 

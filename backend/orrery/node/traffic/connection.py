@@ -24,7 +24,8 @@ from orrery.kernel import (
     Unreachable,
     sleep,
 )
-from orrery.node.containerd.machine import Running
+from orrery.node.containerd.inside import lost_server, reach
+from orrery.node.containerd.machine import Machine, Running
 from orrery.node.policies import Direction, NewConnection
 from orrery.node.proxy import Netfilter
 from orrery.node.proxy.conntrack import Key
@@ -327,8 +328,12 @@ class PodConnection:
     def _on_request(self, request: Request) -> None:
         """The container that took the connection answers, if it still runs: at once, or when its program is done."""
         host, server = self._way[-1].host, self._server
-        if server is None or self._network.nodes[host.name].machine.running(server.id) is not server:
+        if server is None or (machine := self._network.nodes[host.name].machine).running(server.id) is not server:
             self._back(_RST)
+        elif not self._answering and lost_server(machine, server, server.interior.image.root):
+            self._answering = True
+            self._back(_ACK)
+            self._kernel.spawn(self._wait_for_pages(machine, server, request), name=f"request {request.path}")
         elif not self._answering:
             answers = None if self.port in server.handlers else [page(server, self.port, request)]
             first = answers[0] if answers else None
@@ -345,6 +350,14 @@ class PodConnection:
             self._answering = True
             self._back(_ACK)
             self._kernel.spawn(self._serve(server, request, answers), name=f"request {request.path}")
+
+    async def _wait_for_pages(self, machine: Machine, server: Running, request: Request) -> None:
+        """A web server hangs while its pages are on an NFS server that is gone."""
+        if await reach(machine, server, server.interior.image.root) or machine.running(server.id) is not server:
+            self._answering = False
+            self._on_request(request)
+        else:
+            await self._serve(server, request, [HttpPage(code=500, text="500 Internal Server Error\n")])
 
     async def _run_at(self, server: Running, command: tuple[str, ...]) -> str | None:
         return await run_errand(self._network.nodes[server.host.name].machine, server, command)
