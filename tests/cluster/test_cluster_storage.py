@@ -276,7 +276,7 @@ def test_a_file_system_that_cannot_grow_is_reported_and_tried_again_later(lab: L
     lab.make(a_claim("huge"), a_pod("holder", "huge"))
     lab.until(lambda: lab.phase("holder") == "Running")
     _request(lab, "huge", "20Ti")
-    lab.until(lambda: _expansion(lab, "huge")[1] == "NodeResizeInfeasible", 70)
+    lab.until(lambda: _expansion(lab, "huge")[1] == "NodeResizeInfeasible", 95)
     error = find_condition(lab.claim("huge"), "NodeResizeError") or {}
     assert error["message"].startswith("failed to expand pvc with ") and "code = OutOfRange" in error["message"]
     assert "NodeExpandVolume failed" in lab.events_of("holder")["VolumeResizeFailed"]

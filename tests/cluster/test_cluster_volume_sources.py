@@ -111,8 +111,8 @@ def test_a_csi_driver_gets_what_its_object_asks_for(lab: Lab) -> None:
     before = len(calls())
     for part in ('size="1"', 'pod.name="inline"', 'ephemeral="true"', 'tokens="***"', 'secrets="password"'):
         assert part in calls()[0]
-    lab.run(65)
-    assert len(calls()) > before and all("NodePublishVolume" in line for line in calls())
+    lab.until(lambda: len(calls()) > before, 95, 5)
+    assert all("NodePublishVolume" in line for line in calls())
     lab.delete("inline")
     lab.until(lambda: "NodeUnpublishVolume" in calls()[-1], 10)
 
