@@ -308,7 +308,8 @@ def test_files_of_a_server_that_is_gone_wait_until_it_is_back(lab: Lab) -> None:
     ip = lab.ask(lambda api: api.get(SERVICES, "nfs", "default"))["spec"]["clusterIP"]
 
     def serve(name: str) -> None:
-        server = kube.pod(name, kube.container(image="acme/nfs:1", ports=[{"containerPort": 2049}]))
+        main = kube.container(image="acme/nfs:1", ports=[{"containerPort": 2049}])
+        server = kube.pod(name, main, nodeName="worker-2")
         lab.make({**server, "metadata": {**server["metadata"], "labels": {"app": "nfs"}}})
 
     serve("server-1")
@@ -318,7 +319,8 @@ def test_files_of_a_server_that_is_gone_wait_until_it_is_back(lab: Lab) -> None:
     web = kube.container("web", image="nginx", volumeMounts=[{"name": "data", "mountPath": "/usr/share/nginx/html"}])
     loop = "while sleep 5; do wget -qO /dev/null localhost/log; done"
     asks = kube.container("asks", image="busybox", command=["sh", "-c", loop])
-    lab.make(kube.pod("site", web, asks, volumes=[{"name": "data", "nfs": {"server": ip, "path": "/"}}]))
+    volumes = [{"name": "data", "nfs": {"server": ip, "path": "/"}}]
+    lab.make(kube.pod("site", web, asks, volumes=volumes, nodeName="worker-1"))
     lab.until(lambda: lab.phase("site") == "Running" and "GET /log" in log_of(lab, "default", "site", "web"), 30)
     lab.output("hard"), lab.output("soft")
     lab.delete("server-1")
