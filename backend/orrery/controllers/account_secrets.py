@@ -21,7 +21,6 @@ class AccountSecrets(Controller):
     name = "serviceaccount-token"
     compares = localized("token Secrets with their ServiceAccounts", "토큰 Secret과 그 ServiceAccount")
     account = None  # the others' identities depend on it
-    workers = 1
 
     def start(self) -> None:
         self._accounts = self.informers.of(SERVICEACCOUNTS)

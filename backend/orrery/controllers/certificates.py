@@ -52,7 +52,6 @@ class RequestController(Controller):
     """Keys are CertificateSigningRequests."""
 
     account = "certificate-controller"
-    workers = 1
 
     def start(self) -> None:
         self._requests = self.informers.of(CERTIFICATESIGNINGREQUESTS)

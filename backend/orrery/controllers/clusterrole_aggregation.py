@@ -20,7 +20,6 @@ class ClusterRoleAggregationController(Controller):
         "a ClusterRole's rules with those of the roles that it selects",
         "ClusterRole의 규칙과 그것이 선택한 롤들의 규칙",
     )
-    workers = 1
 
     def start(self) -> None:
         self._roles = self.informers.of(CLUSTERROLES)

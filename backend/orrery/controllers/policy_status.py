@@ -18,7 +18,6 @@ class PolicyStatusController(Controller):
 
     name = "validatingadmissionpolicy-status"
     compares = localized("a policy's expressions with the kinds that it is for", "정책의 표현식과 대상 리소스의 스키마")
-    workers = 1
 
     def start(self) -> None:
         self._policies = self.informers.of(VALIDATINGADMISSIONPOLICIES)
