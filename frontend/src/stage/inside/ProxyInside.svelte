@@ -37,7 +37,7 @@
 </script>
 
 <div class="stacked">
-<Section title={t('inside.rules')} hue="pink" note={proxy ? t(inOrder ? 'inside.rulesNote' : 'inside.rulesWritten', { chains: proxy.chains, rules: proxy.rules, time: secondsText(store.second * 1e9 - proxy.synced_ns) }) : ''}>
+<Section title={t('inside.rules')} hue="pink" note={proxy ? t('inside.rulesWritten', { time: secondsText(store.second * 1e9 - proxy.synced_ns) }) : ''}>
   <p class="muted">{t(HINTS[choice], { mode: proxy?.mode ?? '' })}</p>
   {#each rules as service (service.service)}
     {@const odds = oddsOf(service)}

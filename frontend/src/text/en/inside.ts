@@ -137,7 +137,6 @@ export const inside = {
   'inside.rules': 'Rules',
   'inside.rulesWritten': 'written {time} ago',
   'inside.affinity': 'ClientIP · {time}',
-  'inside.rulesNote': '{chains} chains · {rules} rules · written {time} ago',
   'inside.rulesHint': 'Packets to a Service go to one of its endpoints. A rule’s probability applies to the packets that no earlier rule matched.',
   'inside.rulesHintUserspace': 'In the mode {mode}, kube-proxy itself accepts each connection and forwards it to the endpoints in turn.',
   'inside.rulesHintLeast': 'In the mode {mode}, the kernel finds a Service in one step. This scheduler chooses the endpoint with the fewest connections.',

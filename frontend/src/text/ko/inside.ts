@@ -137,7 +137,6 @@ export const inside = {
   'inside.rules': '규칙',
   'inside.rulesWritten': '{time} 전 기록',
   'inside.affinity': 'ClientIP · {time}',
-  'inside.rulesNote': '체인 {chains}개 · 규칙 {rules}개 · {time} 전 기록',
   'inside.rulesHint': '서비스로 온 패킷을 엔드포인트 하나로 보냅니다. 각 규칙은 앞의 규칙이 남긴 패킷 중 자기 확률만큼 받습니다.',
   'inside.rulesHintUserspace': '{mode} 모드에서는 kube-proxy가 연결을 직접 받아 엔드포인트에 차례로 전달합니다.',
   'inside.rulesHintLeast': '{mode} 모드에서는 커널이 서비스를 한 번에 찾습니다. 이 스케줄러는 연결이 가장 적은 엔드포인트를 고릅니다.',
