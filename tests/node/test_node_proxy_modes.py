@@ -13,6 +13,7 @@ from orrery.kernel import SECOND, Kernel
 from orrery.node.proxy import Netfilter, PacketVerdict, ProxyConfig, RuleTable, build_rules, hns, ipvs, nft
 from orrery.node.proxy.costs import COMPARED, counted_steps, lookup_steps
 from orrery.node.proxy.hashing import maglev_table, sip_hash
+from orrery.terminal.tools.interfaces import interfaces
 
 IPS = ["10.244.1.2", "10.244.2.2", "10.244.3.2"]
 
@@ -271,3 +272,14 @@ def test_in_userspace_mode_kube_proxy_itself_forwards_and_hides_the_client(lab: 
     assert lab.way() == ["worker-1/client:curl worker-1/kube-proxy", "worker-1/kube-proxy worker-2/web-a"]
     proxy.hang()
     assert lab.ask("-m", "2", "10.96.0.10")[0] == 28
+
+
+@pytest.mark.parametrize(("mode", "code"), [("iptables", 0), ("ipvs", 7), ("nftables", 7)])
+def test_node_ports_answer_at_localhost_only_with_iptables(lab: TrafficLab, mode: str, code: int) -> None:
+    lab.rules("10.244.2.2")
+    node = lab.network.nodes["worker-1"]
+    node.netfilter.restore(node.netfilter.table, ProxyConfig(mode=mode))
+    assert lab.ask("localhost:30080", pod=False)[0] == code
+    assert lab.who("10.0.0.21:30080", pod=False) == "web-a"
+    bound = [each.address for each in interfaces(node.host, lab.network) if each.name == "kube-ipvs0"]
+    assert bound == (["10.96.0.10/32"] if mode == "ipvs" else [])

@@ -59,6 +59,11 @@ class Netfilter:
             self._conntrack, self._tracks_since = Conntrack(), self._host.boots
         return self._conntrack
 
+    @property
+    def has_ports_on_loopback(self) -> bool:
+        """Whether the node itself reaches NodePorts at localhost."""
+        return self.config.mode in (IPTABLES, USERSPACE)
+
     def restore(self, table: RuleTable, config: ProxyConfig | None = None) -> None:
         """Replaces the rules: iptables-restore, nft or ipvsadm."""
         self.delete_stale(table)

@@ -95,11 +95,11 @@ class PodConnection:
         self._answering = self._balancing = False
         self._gateway: Host | None = None  # of a route that somebody has added
 
-    def aim(self) -> Host | None:
+    def aim(self, *, loopback: bool = False) -> Host | None:
         """Applies the rules of the sending machine, and returns the machine at the destination; None: there is no
-        route. Raises ConnectionRefused if the rules reject it."""
+        route. ``loopback``: the client has asked for localhost. Raises ConnectionRefused if the rules reject it."""
         here = self._process.host
-        action = self._translate(here, at_node=self.ip == here.ip)
+        action = self._translate(here, at_node=self.ip == here.ip, loopback=loopback)
         if action == "REJECT":
             raise ConnectionRefused(f"dial tcp {self.ip}:{self.port}: connect: connection refused")
         if action == "DROP":
@@ -388,7 +388,7 @@ class PodConnection:
         node = self._network.nodes.get(host.name)
         return [] if node is None else node.machine.at(self.ip)
 
-    def _translate(self, host: Host, *, at_node: bool) -> str:
+    def _translate(self, host: Host, *, at_node: bool, loopback: bool = False) -> str:
         """The verdict of a machine's rules; "" if none applies."""
         node = self._network.nodes.get(host.name)
         if node is None:
@@ -396,8 +396,9 @@ class PodConnection:
         outside = self._network.is_outside(self._client_ip, host)
         key = ("TCP", self._client_ip, self._port, self.ip, self.port)
         self._tracked.append((node.netfilter, key))
+        node_ports = at_node and (not loopback or node.netfilter.has_ports_on_loopback)
         verdict = node.netfilter.route(
-            self._client_ip, self.ip, self.port, client_port=self._port, at_node=at_node, from_outside=outside
+            self._client_ip, self.ip, self.port, client_port=self._port, at_node=node_ports, from_outside=outside
         )
         if verdict is None:
             mapped = node.machine.forwarded(self.port) if at_node else None

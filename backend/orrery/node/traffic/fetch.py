@@ -18,7 +18,7 @@ from orrery.node.local_pages import HEALTHZ_PORT
 from orrery.node.programs import Execution
 from orrery.node.traffic.connection import PodConnection
 from orrery.node.traffic.http_text import text_of
-from orrery.node.traffic.names import address_of
+from orrery.node.traffic.names import address_of, is_loopback
 from orrery.node.traffic.network import PodNetwork
 from orrery.node.traffic.pages import NOT_HTTP, Request
 from orrery.node.traffic.websites import ANSWER_NS, is_site, page_at
@@ -113,7 +113,7 @@ async def fetch(
     trying(ip)
     process = execution.process
     connection = PodConnection(network, process, execution.ip, ip, wanted.port)
-    target = connection.aim()
+    target = connection.aim(loopback=is_loopback(wanted.host))
     if target is not None and connection.ip == target.ip and listens(target, connection.port) and connection.leaves():
         answer = await ask_process(process, wanted, target, connection.port, lambda: connected(ip))
         connection.answered_directly()

@@ -131,10 +131,14 @@ class Resolver:
         return ""
 
 
+def is_loopback(name: str) -> bool:
+    return name == "localhost" or name.startswith("127.")
+
+
 async def address_of(network: PodNetwork, execution: Execution, name: str) -> str:
     """The IP address of a name. Raises Unresolved."""
     try:
-        return execution.ip if name == "localhost" or name.startswith("127.") else str(IPv4Address(name))
+        return execution.ip if is_loopback(name) else str(IPv4Address(name))
     except AddressValueError:
         pass
     if not execution.pod:
@@ -147,6 +151,6 @@ async def address_of(network: PodNetwork, execution: Execution, name: str) -> st
     resolver = Resolver(network, execution)
     known = resolver.in_hosts_file(name)
     if known:
-        return execution.ip if known.startswith("127.") else known
+        return execution.ip if is_loopback(known) else known
     _, answer = await resolver.search(name)
     return next(iter(answer.of("A")))

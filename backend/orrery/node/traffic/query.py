@@ -6,7 +6,7 @@ from orrery.kernel import ConnectionRefused, RpcError, TimeoutExpired
 from orrery.node.databases import QUERY
 from orrery.node.programs import Command, Execution
 from orrery.node.traffic.connection import PodConnection
-from orrery.node.traffic.names import Unresolved, address_of
+from orrery.node.traffic.names import Unresolved, address_of, is_loopback
 from orrery.node.traffic.network import PodNetwork
 from orrery.node.traffic.pages import Request
 
@@ -24,7 +24,7 @@ def query(network: PodNetwork) -> Command:
             with execution.process.timeout(LATEST_NS):
                 ip = await address_of(network, execution, host)
                 connection = PodConnection(network, execution.process, execution.ip, ip, int(port))
-                await connection.open(connection.aim())
+                await connection.open(connection.aim(loopback=is_loopback(host)))
                 try:
                     page = await connection.request(Request(method=QUERY, path=summary, host=host, body=body))
                 finally:

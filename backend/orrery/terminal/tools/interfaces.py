@@ -7,17 +7,18 @@ from ipaddress import IPv4Address, IPv4Network
 from typing import NamedTuple
 
 from orrery.kernel import Host
+from orrery.node.proxy.config import IPVS
 from orrery.node.traffic.network import ETHERNET_MTU, PodNetwork
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import ShellState
 
-BRIDGE, TUNNEL = "cni0", "flannel.1"
+BRIDGE, TUNNEL, SERVICES = "cni0", "flannel.1", "kube-ipvs0"
 _UP = "BROADCAST,MULTICAST,UP,LOWER_UP"
 
 
 class Interface(NamedTuple):
     name: str
-    address: str
+    address: str  # several are separated by spaces
     mtu: int
     state: str = "UP"
     queue: str = "noqueue"
@@ -25,7 +26,8 @@ class Interface(NamedTuple):
 
 
 def interfaces(host: Host, network: PodNetwork) -> list[Interface]:
-    """A node has a bridge for its Pods, and with an overlay the end of the tunnel to the other nodes."""
+    """A node has a bridge for its Pods, and with an overlay the end of the tunnel to the other nodes. In the
+    mode ipvs it also has the addresses of all Services."""
     found = [
         Interface("lo", "127.0.0.1/8", 65536, "UNKNOWN", flags="LOOPBACK,UP,LOWER_UP"),
         Interface("eth0", f"{host.ip}/24", ETHERNET_MTU, queue="fq_codel"),
@@ -36,6 +38,9 @@ def interfaces(host: Host, network: PodNetwork) -> list[Interface]:
         if network.overlay:
             found.append(Interface(TUNNEL, f"{first}/32", network.mtu, "UNKNOWN"))
         found.append(Interface(BRIDGE, f"{first + 1}/{node.pods.prefixlen}", network.mtu))
+    if node is not None and node.netfilter.config.mode == IPVS:
+        bound = " ".join(f"{ip}/32" for ip in node.netfilter.table.addresses if ip != host.ip)
+        found.append(Interface(SERVICES, bound, ETHERNET_MTU, "DOWN", "noop", "BROADCAST,NOARP"))
     return found
 
 
@@ -110,5 +115,6 @@ def _brief(one: Interface, with_address: bool) -> str:
 
 def _long(number: int, one: Interface, with_address: bool) -> str:
     head = f"{number}: {one.name}: <{one.flags}> mtu {one.mtu} qdisc {one.queue} state {one.state} group default"
-    address = f"    inet {one.address} scope {'host' if one.name == 'lo' else 'global'} {one.name}\n"
-    return f"{head} qlen 1000\n{address * with_address}"
+    scope = "host" if one.name == "lo" else "global"
+    addresses = "".join(f"    inet {each} scope {scope} {one.name}\n" for each in one.address.split())
+    return f"{head} qlen 1000\n{addresses * with_address}"
