@@ -12,16 +12,23 @@ from rollout_lab import RolloutLab
 from orrery.cluster import default_config
 from orrery.cluster.config import CloudConfig, control_plane_hosts
 from orrery.controllers.certificate_approval import CertificateCleaner
+from orrery.controllers.job_plan import backoff_ns
+from orrery.controllers.node_lifecycle import NodeLifecycleController
 from orrery.kernel import SECOND
-from orrery.machinery.resources import CERTIFICATESIGNINGREQUESTS, EVENTS, SERVICES
+from orrery.machinery.resources import CERTIFICATESIGNINGREQUESTS, EVENTS, NODES, SERVICES
+from orrery.machinery.time import parse_time
 from orrery.node.proxy.conntrack import Conntrack
 from orrery.node.proxy.endpoints import Endpoint
 
 
+def ask_for_certificate(lab: RolloutLab) -> dict[str, Any]:
+    spec = {"request": certificate_request("jane"), "signerName": "example.com/own", "usages": ["client auth"]}
+    return lab.do(lab.api.create(CERTIFICATESIGNINGREQUESTS, {"metadata": {"name": "jane"}, "spec": spec}))
+
+
 def test_events_and_answered_certificate_requests_last_an_hour() -> None:
     lab = RolloutLab(kinds=(CertificateCleaner,))
-    spec = {"request": certificate_request("jane"), "signerName": "example.com/own", "usages": ["client auth"]}
-    request = lab.do(lab.api.create(CERTIFICATESIGNINGREQUESTS, {"metadata": {"name": "jane"}, "spec": spec}))
+    request = ask_for_certificate(lab)
     denied = {"conditions": [{"type": "Denied", "status": "True", "reason": "No"}]}
     lab.do(lab.api.update(CERTIFICATESIGNINGREQUESTS, {**request, "status": denied}, "approval"))
     about = {"kind": "Pod", "namespace": "default", "name": "web"}
@@ -31,6 +38,38 @@ def test_events_and_answered_certificate_requests_last_an_hour() -> None:
         lab.run(seconds)
         counts.append([len(lab.do(lab.api.list(kind))[0]) for kind in (CERTIFICATESIGNINGREQUESTS, EVENTS)])
     assert counts == [[1, 1], [0, 1], [0, 0]], "events of one minute share a lease of etcd"
+
+
+@pytest.mark.long
+def test_a_pending_certificate_request_lasts_a_day() -> None:
+    lab = RolloutLab(kinds=(CertificateCleaner,))
+    ask_for_certificate(lab)
+    counts = []
+    for seconds in (24 * 3600 - 1, 2.5):
+        lab.run(seconds)
+        counts.append(len(lab.do(lab.api.list(CERTIFICATESIGNINGREQUESTS))[0]))
+    assert counts == [1, 0]
+
+
+def test_a_job_waits_at_most_ten_minutes_for_its_next_pod() -> None:
+    """As in Kubernetes' source; the page "Jobs" still says six."""
+    waits_s = [backoff_ns(failures, 0, 0) / SECOND for failures in range(1, 9)]
+    assert waits_s == [10, 20, 40, 80, 160, 320, 600, 600]
+
+
+def test_in_a_large_zone_that_is_mostly_down_a_node_is_tainted_every_hundred_seconds() -> None:
+    lab = RolloutLab(kinds=(NodeLifecycleController,))
+    names = [f"n{number}" for number in range(51)]
+    for name in names:
+        lab.add_node(name)
+    for _ in range(10):  # only five nodes report
+        for name in names[:5]:
+            ready = {"type": "Ready", "status": "True", "lastHeartbeatTime": lab.client.timestamp()}
+            lab.do(lab.api.patch(NODES, name, {"status": {"conditions": [ready]}}, type="merge", subresource="status"))
+        lab.run(40)
+    taints = [taint for node in lab.do(lab.api.list(NODES))[0] for taint in node["spec"].get("taints", ())]
+    times_ns = sorted(parse_time(taint["timeAdded"]) for taint in taints if taint["effect"] == "NoExecute")
+    assert [(later - earlier) / SECOND for earlier, later in pairwise(times_ns)] == [100] * 3
 
 
 def gaps(events: list[Any]) -> list[float]:
