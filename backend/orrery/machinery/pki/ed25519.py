@@ -1,4 +1,7 @@
-"""Ed25519 in plain Python (RFC 8032), for the keys of Pods. Not for real secrets: its time depends on the key."""
+"""Ed25519 in plain Python (RFC 8032), for the keys of Pods where ``cryptography`` is missing.
+
+Not for real secrets: its time depends on the key.
+"""
 
 from __future__ import annotations
 

@@ -93,6 +93,11 @@ def request(subject: CertificateSubject, secret: int) -> bytes:
     return builder.sign(_private(secret), hashes.SHA256(), ecdsa_deterministic=True).public_bytes(Encoding.DER)
 
 
+def ed25519_request(seed: bytes) -> bytes:
+    key = ed25519.Ed25519PrivateKey.from_private_bytes(seed)
+    return x509.CertificateSigningRequestBuilder(x509.Name([])).sign(key, None).public_bytes(Encoding.DER)
+
+
 def _is_unusual(subject: CertificateSubject) -> bool:
     """Whether the library refuses to write these names."""
     return len(subject.common_name.encode()) > _LONGEST_NAME or not all(map(str.isascii, subject.dns_names))

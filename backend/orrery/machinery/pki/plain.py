@@ -72,6 +72,10 @@ def request(subject: CertificateSubject, secret: int) -> bytes:
     return _signed(secret, der.sequence(der.integer(0), _name(subject), public_key(secret), der.element(0xA0)))
 
 
+def ed25519_request(seed: bytes) -> bytes:
+    return ed25519.request(seed)
+
+
 def _signed(secret: int, content: bytes) -> bytes:
     return der.sequence(content, _ECDSA_SHA256, der.bits(sign(secret, content)))
 

@@ -12,6 +12,7 @@ from orrery.client import ApiClient
 from orrery.machinery.kinds.podcertificaterequests import ISSUED, state_of
 from orrery.machinery.objects import conditions_of, dig, labels_of, name_of, namespace_of, node_name_of, uid_of
 from orrery.machinery.pki import der, ed25519, p256, x509
+from orrery.machinery.pki.engine import engine
 from orrery.machinery.resources import CLUSTERTRUSTBUNDLES, NODES, PODCERTIFICATEREQUESTS, SERVICEACCOUNTS
 from orrery.machinery.selectors import from_object
 from orrery.machinery.time import parse_time
@@ -117,7 +118,7 @@ async def trust_bundle(api: ApiClient, source: Object) -> dict[str, str]:
 def _new_key(kind: str, seed: str) -> tuple[bytes, bytes]:
     """A private key, and a request that is signed with it. Raises LookupError."""
     if kind == "ED25519":
-        return ed25519.private_key_info(bytes.fromhex(seed)), ed25519.request(bytes.fromhex(seed))
+        return ed25519.private_key_info(bytes.fromhex(seed)), engine().ed25519_request(bytes.fromhex(seed))
     if kind != "ECDSAP256":
         raise LookupError("the simulation only has keys of the types ECDSAP256 and ED25519")
     key = p256.key_from(seed)
