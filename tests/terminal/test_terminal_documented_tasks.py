@@ -131,3 +131,25 @@ def test_a_mysql_server_starts_from_the_copy_that_another_one_streams(terminal: 
 def test_echoserver_names_its_client(terminal: TerminalClient) -> None:
     terminal.run("kubectl run echo --image=registry.k8s.io/echoserver:1.10; sleep 5")
     assert "client_address=10.0.0.11\n" in terminal.run(f"curl -s {status(terminal, 'pod/echo')['podIP']}:8080")
+
+
+def test_a_deployment_is_changed_through_its_scale_and_a_saved_configuration(terminal: TerminalClient) -> None:
+    terminal.run("kubectl create deploy pair --image=nginx --dry-run=client -o kyaml > pair.yaml")
+    assert terminal.run("head -3 pair.yaml") == '---\n{\n  apiVersion: "apps/v1",\n'
+    assert terminal.run("cat pair.yaml | kubectl create -f /dev/stdin") == "deployment.apps/pair created\n"
+    assert terminal.run("kubectl replace --save-config -f pair.yaml") == "deployment.apps/pair replaced\n"
+    assert "Warning" not in terminal.run("kubectl apply -f pair.yaml")
+    patch = "kubectl patch deploy pair --subresource=scale --type=merge -p '{\"spec\":{\"replicas\":2}}'"
+    assert terminal.run(patch) == "scale.autoscaling/pair patched\n"
+    terminal.run("kubectl rollout status deploy/pair", limit_s=90)
+    assert terminal.run("kubectl exec deploy/pair -- echo here") == "here\n"
+    assert terminal.run("kubectl logs deploy/pair").startswith("Found 2 pods")
+    terminal.run("kubectl delete deploy pair")
+
+
+def test_openssl_makes_a_certificate_for_a_tls_secret(terminal: TerminalClient) -> None:
+    terminal.run("openssl req -x509 -nodes -days 365 -newkey rsa:2048 -keyout own.key -out own.crt -subj /CN=shop "
+                 "-addext 'subjectAltName = DNS:shop.example,IP:10.0.0.9'")  # fmt: skip
+    assert terminal.run("kubectl create secret tls own --key own.key --cert own.crt") == "secret/own created\n"
+    shown = terminal.run("openssl x509 -in own.crt -noout -issuer -enddate -ext subjectAltName")
+    assert "issuer=CN=shop" in shown and "2027 GMT" in shown and "DNS:shop.example, IP Address:10.0.0.9" in shown

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterator, Sequence
+from functools import reduce
 from typing import Any
 
 from orrery.machinery.go_json import compact_json
@@ -231,13 +232,36 @@ def _subscript(text: str) -> Step:
         return _filter(text[2:-1].strip())
     parts = [part.strip() for part in re.split(r",(?=(?:[^']*'[^']*')*[^']*$)", text)]
     steps = [_one_subscript(part) for part in parts]
-    return lambda values: [found for value in values for step in steps for found in step([value])]
+    return steps[0] if len(steps) == 1 else _union(steps)
+
+
+def _union(steps: Sequence[Step]) -> Step:
+    """All that the first step finds, then all of the second. It is enough that one of them finds its field."""
+
+    def step(values: list[Any]) -> list[Any]:
+        found, missing = list[Any](), list[_Missing]()
+        for each in steps:
+            try:
+                found += each(values)
+            except _Missing as error:
+                missing.append(error)
+        if len(missing) == len(steps):
+            raise missing[0]
+        return found
+
+    return step
+
+
+def _fields(text: str) -> Step:
+    """``['metadata.name']`` is the same as ``.metadata.name``: a dot in a name needs a backslash here, too."""
+    steps = [_field(_unescaped(name)) for name in re.split(r"(?<!\\)\.", text)]
+    return lambda values: reduce(lambda found, step: step(found), steps, values)
 
 
 def _one_subscript(text: str) -> Step:
     quoted = _TOKEN.fullmatch(text)
     if quoted is not None:
-        return _field(_unescaped(quoted.group(1) if quoted.group(1) is not None else quoted.group(2)))
+        return _fields(quoted.group(1) if quoted.group(1) is not None else quoted.group(2))
     match = re.fullmatch(r"(-?\d*)(:(-?\d*))?(:(-?\d*))?", text)
     if match is None or not text:
         raise PathError(f"invalid array index {text}")

@@ -103,7 +103,7 @@ async def read_some(
 
 async def read_text(invocation: Invocation, name: str) -> str:
     """The text of a file, of standard input for "-", or at a public address. Failure."""
-    if name == "-":
+    if name in ("-", "/dev/stdin"):
         lines: list[str] = []
         if invocation.stdin is not None:
             while (line := await invocation.stdin.line()) is not None:

@@ -3,22 +3,25 @@
 from __future__ import annotations
 
 import base64
+import re
 from collections.abc import Awaitable, Callable
 from datetime import UTC, datetime
 
 from orrery.kernel import SECOND
 from orrery.machinery.pki import der, p256, x509
+from orrery.machinery.pki.authority import subject_for
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import InputError, ShellState
 from orrery.terminal.options import UsageError
 
 _VALUED = (
     "-out", "-in", "-key", "-subj", "-algorithm", "-pkeyopt", "-name", "-days", "-config", "-hex", "-base64", "-ext",
-    "-CA", "-CAkey",
+    "-CA", "-CAkey", "-newkey", "-keyout", "-addext",
 )  # fmt: skip
 _DAY_S = 24 * 3600
 _PURPOSES = {x509.SERVER_AUTH: "TLS Web Server Authentication", x509.CLIENT_AUTH: "TLS Web Client Authentication"}
 _NAMES = ("CN", "O")
+_HOST = re.compile(r"(?:DNS|IP):\s*([\w.*:-]{1,253})", re.ASCII)  # in subjectAltName=...
 
 
 def _options(words: tuple[str, ...]) -> dict[str, str]:
@@ -33,21 +36,49 @@ def _options(words: tuple[str, ...]) -> dict[str, str]:
 
 
 async def _genkey(shell: ShellState, invocation: Invocation, options: dict[str, str]) -> None:
+    _new_key(shell, invocation, options)
+
+
+def _new_key(shell: ShellState, invocation: Invocation, options: dict[str, str]) -> p256.PrivateKey:
     key = p256.key_from("openssl", invocation.process.random.hex(64))
     _put(shell, invocation, options, x509.pem(x509.PRIVATE_KEY, x509.private_key_der(key)))
+    return key
 
 
 async def _req(shell: ShellState, invocation: Invocation, options: dict[str, str]) -> None:
-    if "-new" in options:
-        if "-key" not in options:
-            raise UsageError("name the key: openssl req -new -key FILE -subj /CN=USER/O=GROUP")
-        made = x509.request(_subject(options.get("-subj", "")), x509.read_private_key(_text(shell, options["-key"])))
-        _put(shell, invocation, options, x509.pem(x509.REQUEST, made))
+    if {"-new", "-newkey", "-x509"} & {*options}:
+        _put(shell, invocation, options, _new_request(shell, invocation, options))
         return
     text = await _input(shell, invocation, options)
     subject = x509.read_request(x509.from_pem(x509.REQUEST, text)).subject
     invocation.stdout(f"subject={_shown(subject)}\n" if {"-subject", "-text"} & {*options} else "")
     invocation.stdout("" if "-noout" in options else text)
+
+
+def _new_request(shell: ShellState, invocation: Invocation, options: dict[str, str]) -> str:
+    """A request; with ``-x509``, a certificate that is signed with its own key."""
+    if "-key" not in options and "-keyout" not in options:
+        raise UsageError("name the key: openssl req -new -key FILE -subj /CN=USER/O=GROUP")
+    named, hosts = _subject(options.get("-subj", "")), _HOST.findall(options.get("-addext", ""))
+    subject = subject_for(named.common_name, hosts, named.organizations)
+    if "-key" in options:
+        key = x509.read_private_key(_text(shell, options["-key"]))
+    else:
+        key = _new_key(shell, invocation, {"-out": options["-keyout"]})
+    if "-x509" not in options:
+        return x509.pem(x509.REQUEST, x509.request(subject, key))
+    begin_s, end_s = _validity(shell, options)
+    return x509.pem(x509.CERTIFICATE, x509.issue(
+        subject, key.public.der, subject.common_name, key, not_before_s=begin_s, not_after_s=end_s, is_authority=True,
+    ))  # fmt: skip
+
+
+def _validity(shell: ShellState, options: dict[str, str]) -> tuple[int, int]:
+    """From now until the end of ``-days``, in Unix seconds."""
+    days, now_s = options.get("-days", "30"), shell.host.wall_ns() // SECOND
+    if not days.isdecimal() or len(days) > 5:
+        raise UsageError("say for how many days, up to 99999: -days 30")
+    return now_s, now_s + int(days) * _DAY_S
 
 
 async def _x509(shell: ShellState, invocation: Invocation, options: dict[str, str]) -> None:
@@ -73,18 +104,16 @@ async def _x509(shell: ShellState, invocation: Invocation, options: dict[str, st
 
 def _signed(shell: ShellState, text: str, options: dict[str, str]) -> str:
     """The certificate for a request."""
-    days = options.get("-days", "30")
-    if "-CA" not in options or "-CAkey" not in options or not days.isdecimal() or len(days) > 5:
+    if "-CA" not in options or "-CAkey" not in options:
         raise UsageError("name the authority: openssl x509 -req -in FILE -CA FILE -CAkey FILE -days 30")
     asked = x509.read_request(x509.from_pem(x509.REQUEST, text))
     authority = x509.read_certificate(x509.from_pem(x509.CERTIFICATE, _text(shell, options["-CA"])))
     key = x509.read_private_key(_text(shell, options["-CAkey"]))
     if key.public.der != authority.key:
         raise InputError("CA certificate and CA private key do not match")
-    now_s = shell.host.wall_ns() // SECOND
+    begin_s, end_s = _validity(shell, options)
     return x509.pem(x509.CERTIFICATE, x509.issue(
-        asked.subject, asked.key, authority.subject.common_name, key, not_before_s=now_s,
-        not_after_s=now_s + int(days) * _DAY_S,
+        asked.subject, asked.key, authority.subject.common_name, key, not_before_s=begin_s, not_after_s=end_s,
     ))  # fmt: skip
 
 

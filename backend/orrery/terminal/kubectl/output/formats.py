@@ -12,6 +12,7 @@ from orrery.terminal.kubectl.errors import error
 from orrery.terminal.kubectl.flags import Flag, Flags
 from orrery.terminal.kubectl.naming import printed_name
 from orrery.terminal.kubectl.output.columns import parse_columns, print_columns
+from orrery.terminal.kubectl.output.kyaml import dump_kyaml
 from orrery.terminal.kubectl.output.templates import GoTemplate, TemplateError
 from orrery.terminal.kubectl.output.yaml_text import dump_yaml
 
@@ -28,9 +29,14 @@ MANAGED = Flag("show-managed-fields", False, "If true, keep the managedFields wh
 FOR_CHANGES = tuple(name for name in ALLOWED if name not in ("custom-columns", "custom-columns-file", "wide"))
 
 
+def chosen(flags: Flags) -> str:
+    """The value of ``-o``. ``--template`` alone asks for a Go template."""
+    return str(flags["output"]) or ("go-template" if flags.get("template") else "")
+
+
 def printer(flags: Flags, *, allowed: tuple[str, ...] = ALLOWED, headers: bool = True) -> Print | None:
     """How to print objects; None: the command's own way (no ``-o``, or ``wide``). Failure for an unknown format."""
-    text = str(flags["output"])
+    text = chosen(flags)
     if not text or (text == "wide" and "wide" in allowed):
         return None
     name, equals, spec = text.partition("=")
@@ -40,6 +46,8 @@ def printer(flags: Flags, *, allowed: tuple[str, ...] = ALLOWED, headers: bool =
         return lambda obj: dump_json(_shown(obj, flags))
     if name == "yaml" and not equals:
         return _YamlPrinter(flags).print
+    if name == "kyaml" and not equals:
+        return lambda obj: dump_kyaml(_shown(obj, flags))
     if name == "name" and not equals:
         return _names
     if name in ("go-template", "template") and (equals or spec):

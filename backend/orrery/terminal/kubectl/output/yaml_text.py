@@ -26,7 +26,7 @@ def dump_yaml(value: Any) -> str:
     )
 
 
-def _is_plain(text: str) -> bool:
+def is_plain(text: str) -> bool:
     """Whether text without quotes would be read back as text."""
     if not text or text in _WORDS or _BASE_60.fullmatch(text) or _TIME.fullmatch(text):
         return False
@@ -46,7 +46,7 @@ class _KubectlDumper(yaml.SafeDumper):
 
 
 def _text(dumper: yaml.SafeDumper, text: str) -> yaml.ScalarNode:
-    style = "|" if "\n" in text else None if _is_plain(text) else '"'
+    style = "|" if "\n" in text else None if is_plain(text) else '"'
     return yaml.ScalarNode("tag:yaml.org,2002:str", text, style=style)
 
 

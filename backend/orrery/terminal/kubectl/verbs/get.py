@@ -44,7 +44,7 @@ async def run(kubectl: Kubectl) -> int:
         raise error("subresource cannot be used when bulk resources are specified")
     if watches:
         return await _watch(kubectl, things, _printer(kubectl))
-    if flags["output"] not in ("", "wide"):
+    if formats.chosen(flags) not in ("", "wide"):
         return await _print_objects(kubectl, things)
     return await _print_tables(kubectl, things)
 

@@ -46,7 +46,7 @@ async def run(kubectl: Kubectl) -> int:
             return 0
     else:
         try:
-            pods = [await pod_of(kubectl, words[0])]
+            pods = [await pod_of(kubectl, words[0], names_choice=True)]
         except StatusError as problem:
             what = f"error from server ({problem.reason}): {problem.message}"
             raise error(f'{what} in namespace "{kubectl.namespace}"') from None
@@ -60,8 +60,8 @@ async def run(kubectl: Kubectl) -> int:
     return 0
 
 
-async def pod_of(kubectl: Kubectl, word: str) -> Document:
-    """The Pod for POD or TYPE/NAME. Raises Failure, StatusError."""
+async def pod_of(kubectl: Kubectl, word: str, *, names_choice: bool = False) -> Document:
+    """The Pod for POD or TYPE/NAME. ``names_choice``: says which one of several it is. Raises Failure, StatusError."""
     thing = parse_names([word], kubectl.kinds.served)[0] if "/" in word else NamedObject(PODS, word)
     resource, name = thing
     if resource is PODS:
@@ -75,7 +75,7 @@ async def pod_of(kubectl: Kubectl, word: str) -> Document:
     if not pods:
         raise error("timed out waiting for the condition")
     pods.sort(key=lambda pod: (not pod_is_ready(pod), pod["metadata"].get("creationTimestamp", "")))
-    if len(pods) > 1:
+    if len(pods) > 1 and names_choice:
         kubectl.err(f"Found {len(pods)} pods, using pod/{pods[0]['metadata']['name']}\n")
     return pods[0]
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from contextlib import suppress
 
 from orrery.kernel import SECOND
+from orrery.machinery.client_apply import with_last_applied
 from orrery.machinery.objects import meta, put
 from orrery.machinery.wire import StatusError
 from orrery.terminal.kubectl import dryrun, manifests, raw
@@ -36,6 +37,8 @@ async def run(kubectl: Kubectl) -> int:
     listed = await manifests.read(
         kubectl, flags["filename"], kubectl.namespace, enforce=flags.given("namespace"), noun="replace"
     )
+    if flags["save-config"]:
+        listed = [one._replace(document=with_last_applied(one.document)) for one in listed]
     if flags["force"]:
         found = [Found(one.resource, one.namespace, one.name, one.document, one.source) for one in listed]
         await delete_all(kubectl, found, [], flags["grace-period"], flags["timeout"] or GONE_NS, ignores_missing=True)
@@ -71,6 +74,7 @@ VERB = Verb(
     flags=(
         *manifests.FILES, formats.OUTPUT, dryrun.FLAG, raw.flag("PUT"), *DELETING,
         Flag("force", False, "If true, delete the resources and create them again.", "bool"),
+        Flag("save-config", False, "If true, the configuration of the object is saved in its annotation.", "bool"),
     ),
     examples="""
 # Change fields of a pod that cannot be updated: delete it and create it again

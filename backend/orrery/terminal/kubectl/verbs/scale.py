@@ -53,7 +53,8 @@ async def patch(kubectl: Kubectl) -> int:
             teller, item, content, kind=flags["type"], subresource=flags["subresource"], manager="kubectl-patch"
         )
         changed = obj["metadata"].get("resourceVersion") != item.object["metadata"].get("resourceVersion")
-        teller.tell(item.printed, "patched" if changed or teller.dry != "none" else "patched (no change)", obj)
+        printed = formats.name_line(obj) if flags["subresource"] == "scale" else item.printed
+        teller.tell(printed, "patched" if changed or teller.dry != "none" else "patched (no change)", obj)
 
     return await for_each(kubectl, act)
 
