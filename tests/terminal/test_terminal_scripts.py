@@ -22,6 +22,15 @@ def terminal() -> Iterator[TerminalClient]:
         ("if grep -q kind web.yaml; then echo yes; else echo no; fi", "yes\n"),
         ('echo "on $(hostname), `whoami`" ${MISSING:-x}', "on cp-1, root x\n"),
         ("greet() { echo hello $1; }; greet you", "hello you\n"),
+        ("echo $'a\\tb\\'c' '$'x", "a\tb'c $x\n"),
+        ("echo 'job-$ITEM a^b *' | sed \"s/\\$ITEM/x/; s/a^b/y/; s/*$/z/\"", "job-x y z\n"),
+        ("echo ab | grep -c '^ab$'; echo ab | sed 's/\\(^a\\)b*\\(c\\|$\\)/x/'", "1\nx\n"),
+        ("echo eyJhIjoxfQ | base64 -d 2>/dev/null; echo \" $?\"", '{"a":1} 1\n'),
+        ("seq 2 | xargs -i echo n{}", "n1\nn2\n"),
+        ("kubectl get ns default -o json | jq -r .status.phase", "Active\n"),
+        ("kubectl get ns default --template '{{.status.phase}}'", "Active"),
+        ("kubectl get ns -o jsonpath=\"{.items[:2]['none', 'metadata.name', 'kind']}\"",
+         "default kube-node-lease Namespace Namespace"),
         ("seq 3 | tr '\\n' ' ' | cut -d' ' -f2", "2\n"),
         ("printf 'b 2\\na 1\\nb 3\\n' | awk '{print $1}' | sort | uniq -c | sort -rn", "      2 b\n      1 a\n"),
         ("echo -n secret | base64 | tee code.txt; base64 -d code.txt; echo", "c2VjcmV0\nsecret\n"),
@@ -172,3 +181,13 @@ EOF""")
 )
 def test_smaller_commands_of_tutorials_work(terminal: TerminalClient, line: str, printed: str) -> None:
     assert terminal.run(line).startswith(printed)
+
+
+def test_an_array_lasts_until_later_lines(terminal: TerminalClient) -> None:
+    terminal.run("NAMES=($(echo a b))")
+    assert terminal.run("for name in ${NAMES[*]}; do echo $name; done") == "a\nb\n"
+
+
+def test_grep_explains_a_wrong_pattern(terminal: TerminalClient) -> None:
+    printed = terminal.run("grep -E '(' web.yaml")
+    assert "grep: Invalid regular expression" in printed and "unexpected error" not in printed

@@ -46,6 +46,7 @@ class ShellState:
     clear: Callable[[], object] = lambda: None
     commands: dict[str, Tool] = field(default_factory=dict)
     aliases: dict[str, str] = field(default_factory=dict)
+    arrays: dict[str, list[str]] = field(default_factory=dict)
 
     @property
     def host(self) -> Host:

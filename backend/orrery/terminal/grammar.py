@@ -42,7 +42,7 @@ _BLANK = " \t"
 _ENDS = "|&;<>() \t\n"
 _COMPOUND = ("for", "while", "until", "if", "case", "function", "{", "!", "[[")
 _EXPANSION = re.compile(r"(?<!\\)(?:\$\(|`|\$\{(?!\w+\}))")
-_RANGE = re.compile(r"\{-?\d+\.\.-?\d+\}")
+_BASH_WORD = re.compile(r"\{-?\d+\.\.-?\d+\}|\$'")  # a range, or a text with escapes
 _VARIABLE = re.compile(r"\$(?:(\w+|[?$#@!])|\{(\w+)\})")
 
 
@@ -246,7 +246,7 @@ class _LineParser:
                 begin = self._at
                 while self._at < len(text) and text[self._at] not in _ENDS + "'\"\\":
                     self._at += 1
-                    if _EXPANSION.match(text, self._at - 1) or _RANGE.match(text, self._at - 1):
+                    if _EXPANSION.match(text, self._at - 1) or _BASH_WORD.match(text, self._at - 1):
                         raise NeedsScript
                 pieces.append(Piece(text[begin : self._at], ""))
         return tuple(pieces)

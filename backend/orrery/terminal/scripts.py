@@ -28,6 +28,7 @@ _SUMMARIES: dict[str, LocalizedText] = {
     "cut": localized("cuts out columns: cut -d: -f1", "열 잘라 내기: cut -d: -f1"),
     "sed": localized("replaces text: sed 's/a/b/'", "텍스트 바꾸기: sed 's/a/b/'"),
     "tr": localized("replaces or deletes characters", "문자 바꾸기, 삭제"),
+    "jq": localized("filters JSON: jq .spec", "JSON 필터링: jq .spec"),
     "base64": localized("encodes; base64 -d decodes", "인코딩, 디코딩: base64 -d"),
     "diff": localized("compares two files", "두 파일 비교"),
     "find": localized("finds files: find . -name '*.yaml'", "파일 찾기: find . -name '*.yaml'"),
@@ -46,7 +47,7 @@ _MORE = (
     "[", ".", "source", "eval", "read", "unset", "command", "type", "which", "complete", "sh",
     "basename", "dirname", "printenv", "expr",
     "fold", "nl", "rev", "tac", "egrep", "fgrep", "more", "md5sum", "sha1sum", "sha512sum", "nohup", "time", "yes",
-    "rmdir", "sudo", "apparmor_parser", "aa-status",
+    "rmdir", "stat", "sudo", "apparmor_parser", "aa-status",
 )  # fmt: skip
 _OWN = ("env", "set", "declare")  # those that print or set the session's variables, when in a script
 _PROGRAMS = ("head", *_SUMMARIES, *_SHELL_SUMMARIES, *_MORE, *_OWN)
@@ -144,7 +145,7 @@ class _Surroundings:
         if (node := state.services.pods.nodes.get(host.name)) is not None:
             context = replace(context, profiles=node.machine.profiles)
         shell = Shell(context, {}, "-sh")
-        shell.variables = state.variables
+        shell.variables, shell.arrays = state.variables, state.arrays
         shell.exported = dict.fromkeys(name for name in state.variables if name.isidentifier())
         shell.status = int(state.variables.get("?", "0"))
         return shell

@@ -4,7 +4,7 @@ interpreter   runs a script, or one command, in virtual time
 tokens        splits a script into words and operators (pure); ``grammar`` makes a syntax tree of them (pure)
 compound      if, while, for, case; ``redirects``: redirections
 expansion     variables, ``$(...)``, file names; ``arithmetic``, ``conditions``: ``test`` and ``[[`` (pure)
-builtins      the shell's own commands
+builtins      the shell's own commands; ``escapes``: what a backslash means in their texts (pure)
 tools         programs: ls, touch, env, tail -f ...; ``text``: grep, sed, awk and similar filters; ``paths``: programs
               that find and compare files; ``runners``: programs that run others; ``columns``: paste, split and
               similar; ``system``: programs that describe the machine; ``archives``: tar

@@ -12,6 +12,7 @@ from orrery.kernel import SECOND
 from orrery.node.shell.arithmetic import result_of
 from orrery.node.shell.conditions import Comparison, holds
 from orrery.node.shell.context import Io
+from orrery.node.shell.escapes import unescaped
 from orrery.node.shell.expansion import matches
 from orrery.node.shell.flow import Break, NotFound, Return, ShellExit
 from orrery.node.shell.patterns import MAX_LINE, compile_pattern
@@ -24,8 +25,6 @@ Builtin = Callable[["Shell", list[str], Io], Awaitable[int]]
 _UNITS_S = {"": 1, "s": 1, "m": 60, "h": 3600, "d": 86400}
 _SPANS_S = {"sec": 1, "min": 60, "hou": 3600, "day": 86400, "wee": 604800}
 _SPAN = re.compile(r"(\d{0,12})(?:\.(\d*))?([smhd]?)")
-_ESCAPE = re.compile(r"\\(0[0-7]{0,3}|x[0-9a-fA-F]{1,2}|.)", re.DOTALL)
-_ESCAPED = {"n": "\n", "t": "\t", "r": "\r", "a": "\a", "b": "\b", "e": "\x1b", "\\": "\\", "c": ""}
 _LIMITS = {
     "c": ("core file size", "unlimited"), "f": ("file size", "unlimited"), "l": ("max locked memory", "8192"),
     "n": ("open files", "1048576"), "s": ("stack size", "8192"), "t": ("cpu time", "unlimited"),
@@ -47,18 +46,6 @@ def sleep_ns(arguments: list[str]) -> int | None:
         amount_ns = int(match[1] or 0) * SECOND + int(((match[2] or "") + "0" * 9)[:9])
         total_ns += amount_ns * _UNITS_S[match[3]]
     return total_ns
-
-
-def unescaped(text: str) -> str:
-    """A text with its backslash escapes replaced."""
-
-    def one(found: re.Match[str]) -> str:
-        letter = found[1]
-        if letter[0] == "0":
-            return chr(int(letter, 8))
-        return chr(int(letter[1:], 16)) if letter[0] == "x" and len(letter) > 1 else _ESCAPED.get(letter, f"\\{letter}")
-
-    return _ESCAPE.sub(one, text)
 
 
 def _date_in(text: str, now_ns: int) -> int:

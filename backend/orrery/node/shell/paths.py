@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import base64
-import binascii
 import difflib
 import gzip
 import re
@@ -236,9 +235,11 @@ async def _base64(shell: Shell, words: list[str], io: Io) -> int:
         io.err(f"base64: {path}: {MISSING}\n")
         return 1
     if any(word in ("-d", "-D", "--decode") for word in words):
-        try:
-            io.out(text_of(base64.b64decode("".join(text.split()), validate=True)))
-        except binascii.Error:
+        text = "".join(text.split())
+        good = re.split(r"[^A-Za-z0-9+/=]", text, maxsplit=1)[0]  # what comes before a mistake is printed
+        parts = (part[:-1] if len(part) % 4 == 1 else part for part in good.split("="))
+        io.out(text_of(b"".join(base64.b64decode(f"{part}==") for part in parts)))
+        if good != text or len(text) % 4:
             io.err("base64: invalid input\n")
             return 1
         return 0

@@ -40,7 +40,8 @@ def compile_pattern(
 
 
 def _from_basic(pattern: str) -> str:
-    """Converts a basic expression: there, + ? | ( ) { } are ordinary characters unless they follow a backslash."""
+    """Converts a basic expression: there, + ? | ( ) { } are ordinary characters unless they follow a backslash.
+    So are ^ and $ in the middle of it, and * at its beginning."""
     result, i = "", 0
     while i < len(pattern):
         letter = pattern[i]
@@ -55,6 +56,9 @@ def _from_basic(pattern: str) -> str:
                 result += pattern[i : end + 1]
                 i = end + 1
                 continue
-        result += "\\" + letter if letter in "+?|(){}" else letter
+        is_first = i == 0 or pattern.endswith(("\\(", "\\|"), 0, i)
+        is_last = i + 1 == len(pattern) or pattern.startswith(("\\)", "\\|"), i + 1)
+        special = {"^": is_first, "$": is_last, "*": not is_first and result != "^"}
+        result += "\\" + letter if letter in "+?|(){}" or not special.get(letter, True) else letter
         i += 1
     return result

@@ -79,6 +79,8 @@ async def _xargs(shell: Shell, words: list[str], io: Io) -> int:
             value, rest = (flag[2:], rest) if flag[2:] else (rest[0] if rest else "", rest[1:])
             size = max(1, int(value)) if flag[1] == "n" and value.isdecimal() else size
             mark = value if flag[1] == "I" else mark
+        elif flag[1:2] == "i":
+            mark = flag[2:] or "{}"
     text, status, command = await io.stdin.rest(), 0, rest or ["echo"]
     if mark:
         lines = [line.strip() for line in text.splitlines() if line.strip()][:1000]

@@ -2,11 +2,15 @@
 
 from __future__ import annotations
 
+import re
 from typing import NamedTuple
+
+from orrery.node.shell.escapes import unescaped
 
 _OPERATORS = (
     "&&", "||", ";;", "<<<", "<<-", "<<", ">>", "&>", ">&", "<&", "<>", "<", ">", ";", "&", "|", "(", ")", "\n",
 )  # fmt: skip
+_WITH_ESCAPES = re.compile(r"\$'((?:[^'\\]|\\.)*)'", re.DOTALL)
 
 
 class ShellSyntaxError(Exception):
@@ -125,6 +129,9 @@ class Lexer:
                 inner = inside_quotes(script[self._at + 1:end]) or [Part("text", "", True)]
                 parts += [Part("text", plain, False), *inner]
                 plain, self._at = "", end + 1
+            elif script.startswith("$'", self._at) and (found := _WITH_ESCAPES.match(script, self._at)):
+                parts += [Part("text", plain, False), Part("text", unescaped(found[1].replace("\\'", "'")), True)]
+                plain, self._at = "", found.end()
             elif letter in "$`":
                 part, self._at = _expansion(script, self._at, quoted=False)
                 parts += [Part("text", plain, False), part]

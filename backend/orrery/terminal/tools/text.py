@@ -185,16 +185,19 @@ async def grep(shell: ShellState, invocation: Invocation) -> int:
     paths = options.rest if "regexp" in options else options.rest[1:]
     if not patterns:
         raise UsageError("usage: grep [OPTION]... PATTERNS [FILE]...")
-    expressions = [
-        compile_pattern(
-            pattern,
-            extended="extended-regexp" in options or "perl-regexp" in options,
-            fixed="fixed-strings" in options,
-            ignore_case="ignore-case" in options,
-            whole_word="word-regexp" in options,
-        )
-        for pattern in patterns
-    ]
+    try:
+        expressions = [
+            compile_pattern(
+                pattern,
+                extended="extended-regexp" in options or "perl-regexp" in options,
+                fixed="fixed-strings" in options,
+                ignore_case="ignore-case" in options,
+                whole_word="word-regexp" in options,
+            )
+            for pattern in patterns
+        ]
+    except ValueError as error:
+        raise UsageError(str(error)) from None
     after = options.number("after-context", options.number("context", 0))
     before = options.number("before-context", options.number("context", 0))
     most = options.number("max-count", 1 << 60)
