@@ -22,12 +22,14 @@ class EventSeries:
         self.correlator = Correlator()
         self.number = 0
 
-    def say(self, message: str, at_ns: int = 0, *, name: str = "web", reason: str = "Scaled") -> Document | None:
+    def say(
+        self, message: str, at_ns: int = 0, *, name: str = "web", reason: str = "Scaled", type: str = "Normal"
+    ) -> Document | None:
         self.number += 1
         involved = {"kind": "Pod", "namespace": "default", "name": name, "uid": name, "apiVersion": "v1"}
         return self.correlator.observe({
             "metadata": {"name": f"{name}.{self.number}"}, "involvedObject": involved, "source": {"component": "c"},
-            "type": "Normal", "reason": reason, "message": message, "count": 1,
+            "type": type, "reason": reason, "message": message, "count": 1,
             "firstTimestamp": at_ns, "lastTimestamp": at_ns,
         }, at_ns)
 
@@ -69,6 +71,7 @@ def test_events_beyond_an_objects_burst_limit_are_dropped() -> None:
     assert [event is not None for event in said] == [True] * BURST + [False] * 5
     assert series.say("failed", REFILL_NS - SECOND) is None
     assert series.say("failed", name="api") is not None, "each object has its own limit"
+    assert series.say("failed", type="Warning") is not None, "normal events do not use up the limit of warnings"
     late = series.say("failed", REFILL_NS + SECOND)
     assert late is not None and late["count"] == BURST + 7, "dropped events must be counted too"
 

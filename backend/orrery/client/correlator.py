@@ -2,7 +2,7 @@
 
     repeated     equal except for the time: one Event with a higher count
     similar      only the message differs, less than ten minutes apart: from the tenth on, one Event for all of them
-    too many     from one component about one object: 25 at once, then one every five minutes
+    too many     of one type from one component about one object: 25 at once, then one every five minutes
 
 Source: client-go, tools/record/events_cache.go.
 """
@@ -69,7 +69,7 @@ class Correlator:
                 "count": known["count"] + 1,
             }
         _remember(self._counted, key, event)
-        return event if self._may_write(subject, now_ns) else None
+        return event if self._may_write((*subject, event["type"]), now_ns) else None
 
     def _combined(self, subject: _Key, event: Document, now_ns: int) -> tuple[Document, _Key]:
         """The Event, or the one that combines all similar ones; and the key under which it is counted."""
