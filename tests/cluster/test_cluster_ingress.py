@@ -52,6 +52,24 @@ def test_the_most_specific_rule_counts(host: str, path: str, service: str) -> No
     assert route is not None and route.backend.service == service
 
 
+def test_each_host_has_the_default_backend_of_its_own_ingress() -> None:
+    def fallback(service: str) -> dict[str, Any]:
+        return {"service": {"name": service, "port": {"number": 80}}}
+
+    routes = build_routes([
+        ingress("a", ("a.example.com", "/api", "api"), defaultBackend=fallback("first")),
+        ingress("b", ("*.b.example.com", "/api", "api"), defaultBackend=fallback("second")),
+        ingress("c", ("c.example.com", "/api", "api")),
+    ])  # fmt: skip
+    found = [routes.default_for(f"{host}.example.com") for host in ("a", "www.b", "c", "other")]
+    assert [one and one.service for one in found] == ["first", "second", None, "first"]
+
+
+def test_a_wildcard_certificate_redirects_its_hosts_to_https() -> None:
+    routes = build_routes([ingress("a", ("*.example.com", "/", "web"), tls=[{"hosts": ["*.example.com"]}])])
+    assert [routes.redirects(host) for host in ("a.example.com", "a.b.example.com", "")] == [True, False, False]
+
+
 def test_a_rewritten_path_can_use_parts_of_the_old_one() -> None:
     target = {"nginx.ingress.kubernetes.io/rewrite-target": "/$2"}
     routes = build_routes([ingress("a", ("", "/api(/|$)(.*)", "api"), annotations=target)])

@@ -16,7 +16,7 @@ import orjson
 from orrery.client import ApiClient, EventRecorder, Informer
 from orrery.client.events import LoopStarted, Reconciled, WorkChanged
 from orrery.kernel import SECOND, Process, RpcError, TimeoutExpired, localized, sleep
-from orrery.machinery.objects import annotations_of, dig, key_of, labels_of, namespace_of
+from orrery.machinery.objects import annotations_of, dig, key_of, labels_of, namespace_of, uid_of
 from orrery.machinery.resources import ENDPOINTSLICES, INGRESSCLASSES, INGRESSES, SERVICES
 from orrery.machinery.wire import StatusError
 from orrery.node.ingress.metrics import IngressMetrics
@@ -33,6 +33,7 @@ CLASS_ANNOTATION = "kubernetes.io/ingress.class"
 CONNECT_NS, READ_NS = 5 * SECOND, 60 * SECOND  # proxy-connect-timeout, proxy-read-timeout
 SERVICE_LABEL = "kubernetes.io/service-name"
 _LOOP = "ingress"
+_FAKE_CERTIFICATE = "Kubernetes Ingress Controller Fake Certificate"
 _RELOAD_NS = 1 * SECOND  # changes within this time are applied together
 _REASONS = {
     301: "Moved Permanently", 308: "Permanent Redirect", 400: "Bad Request", 404: "Not Found", 502: "Bad Gateway",
@@ -56,7 +57,7 @@ class IngressController:
         self._slices = Informer(api, ENDPOINTSLICES, indexes={"service": _service_of})
         self._events = EventRecorder(api, component="nginx-ingress-controller")
         self._metrics = IngressMetrics(process, launch, self._class)
-        self._synced: dict[str, int] = {}  # the generation of each Ingress that an Event told about
+        self._synced: dict[str, int] = {}  # the generation of each Ingress that an Event told about, by uid
         self._turns: dict[Backend, int] = {}
         self._wake = process.event()
         self._cause = process.kernel.cause  # of the last change
@@ -85,6 +86,7 @@ class IngressController:
             before, self.routes = self.routes, build_routes(mine)
             if before != self.routes:
                 self._metrics.count_reload()
+            self._synced = {uid: self._synced[uid] for uid in map(uid_of, mine) if uid in self._synced}
             for ingress in mine:
                 await self._report(ingress)
             await sleep(_RELOAD_NS)
@@ -109,9 +111,9 @@ class IngressController:
 
     async def _report(self, ingress: Object) -> None:
         """Writes an Event for a new version, and the address at which the Ingress can be reached."""
-        key, generation = key_of(ingress), int(ingress["metadata"].get("generation") or 0)
-        if self._synced.get(key) != generation:
-            self._synced[key] = generation
+        uid, generation = uid_of(ingress), int(ingress["metadata"].get("generation") or 0)
+        if self._synced.get(uid) != generation:
+            self._synced[uid] = generation
             self._acted(
                 ingress, localized("generation {number} is new", "{number}세대는 새 버전임", number=generation),
                 localized("reload nginx with its rules", "이 규칙으로 nginx 다시 로드"),
@@ -171,12 +173,7 @@ class IngressController:
         if not request.secure:
             return _page(400, "The plain HTTP request was sent to HTTPS port")
         page = await self._forward(request, _name(request.host))
-        return replace(page, certificate=self._certificate(_name(request.host)))
-
-    def _certificate(self, host: str) -> str:
-        """The name in the certificate for a host."""
-        known = host if host in self.routes.secure else f"*.{host.partition('.')[2]}"
-        return known if known in self.routes.secure else "Kubernetes Ingress Controller Fake Certificate"
+        return replace(page, certificate=self.routes.certified(_name(request.host)) or _FAKE_CERTIFICATE)
 
     async def _forward(self, request: Request, host: str) -> HttpPage:
         path = request.path.partition("?")[0]
@@ -187,7 +184,7 @@ class IngressController:
         return page
 
     async def _answer(self, request: Request, route: IngressPath | None) -> HttpPage:
-        backend = route.backend if route is not None else self.routes.default
+        backend = route.backend if route is not None else self.routes.default_for(_name(request.host))
         if backend is None:
             return self._log(request, "", "", _page(404))
         endpoints = self._endpoints(backend)
@@ -222,8 +219,8 @@ class IngressController:
         names = [port.get("name") or "" for port in ports if backend.port in (port.get("port"), port.get("name"))]
         found: dict[tuple[str, int], None] = {}
         for item in self._slices.cache.by_index("service", f"{backend.namespace}/{backend.service}"):
-            for port in item.get("ports") or ():
-                for endpoint in item.get("endpoints") or ():
+            for port in (item.get("ports") or ()) if item.get("addressType") == "IPv4" else ():
+                for endpoint in (item.get("endpoints") or ()) if port.get("port") else ():
                     if (port.get("name") or "") in names and dig(endpoint, "conditions", "ready") is not False:
                         found |= dict.fromkeys((ip, int(port["port"])) for ip in endpoint["addresses"])
         return sorted(found)

@@ -1,12 +1,13 @@
 """Which backend of which Ingress a request is for.
 
 The most specific host counts: an exact name, then a wildcard for one label, then rules without a host. Among its paths
-an exact one comes first, then the longest. What matches nothing goes to the default backend. """
+an exact one comes first, then the longest. What matches no path goes to the default backend of the host's Ingress,
+and what matches no host to that of the oldest Ingress that has one."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Container, Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
@@ -63,23 +64,34 @@ def _group(groups: tuple[str | None, ...], number: int) -> str:
 
 @dataclass(slots=True)
 class IngressRules:
-    """The rules of all Ingresses. ``secure``: hosts that have a certificate, with the name of its Secret."""
+    """The rules of all Ingresses. ``secure``: hosts that have a certificate, with the name of its Secret.
+    ``defaults``: the default backends by host, with "" for all other hosts."""
 
     hosts: dict[str, list[IngressPath]] = field(default_factory=dict)
-    default: Backend | None = None
+    defaults: dict[str, Backend] = field(default_factory=dict)
     secure: dict[str, str] = field(default_factory=dict)
     plain: dict[str, None] = field(default_factory=dict)  # hosts that do not redirect to HTTPS
 
     def find(self, host: str, path: str) -> IngressPath | None:
         """The route of a request; None: it is for the default backend."""
-        for name in (host, f"*.{host.partition('.')[2]}", ""):
-            if name in self.hosts:
-                return next((route for route in self.hosts[name] if route.matches(path)), None)
-        return None
+        return next((route for route in self.hosts.get(_known_as(host, self.hosts), ()) if route.matches(path)), None)
+
+    def default_for(self, host: str) -> Backend | None:
+        return self.defaults.get(_known_as(host, self.hosts))
+
+    def certified(self, host: str) -> str:
+        """The name in the certificate for a host; "" if it has none."""
+        return _known_as(host, self.secure)
 
     def redirects(self, host: str) -> bool:
         """Whether plain HTTP requests are redirected to HTTPS."""
-        return host in self.secure and host not in self.plain
+        name = self.certified(host)
+        return bool(name) and name not in self.plain
+
+
+def _known_as(host: str, names: Container[str]) -> str:
+    """The host's own name or its wildcard, whichever is among the names; otherwise ""."""
+    return next((name for name in (host, f"*.{host.partition('.')[2]}") if name in names), "")
 
 
 def build_routes(ingresses: Iterable[Object]) -> IngressRules:
@@ -87,8 +99,9 @@ def build_routes(ingresses: Iterable[Object]) -> IngressRules:
     routes = IngressRules()
     for ingress in sorted(ingresses, key=lambda one: (one["metadata"].get("creationTimestamp", ""), key_of(one))):
         spec, namespace, settings = ingress.get("spec") or {}, namespace_of(ingress), annotations_of(ingress)
-        if spec.get("defaultBackend") and routes.default is None:
-            routes.default = backend_of(namespace, spec["defaultBackend"])
+        if default := backend_of(namespace, spec.get("defaultBackend") or {}):
+            for host in ("", *(rule.get("host") or "" for rule in spec.get("rules") or ())):
+                routes.defaults.setdefault(host, default)
         for rule in spec.get("rules") or ():
             host = rule.get("host") or ""
             known = routes.hosts.setdefault(host, [])
