@@ -45,6 +45,13 @@ def test_replicas_are_kept_within_bounds_without_metrics() -> None:
     lab.until(lambda: lab.get(REPLICASETS)["spec"]["replicas"] == 4, 20)
 
 
+def test_the_version_of_the_target_does_not_matter() -> None:
+    lab = RolloutLab(kinds=(ReplicaSetController, HorizontalPodAutoscalerController))
+    lab.apply(replica_set(1))
+    lab.apply(autoscaler(minReplicas=2, scaleTargetRef={**TARGET, "apiVersion": "apps/v1beta2"}))
+    lab.until(lambda: lab.get(REPLICASETS)["spec"]["replicas"] == 2, 20)
+
+
 def test_a_status_that_cannot_be_written_is_reported(monkeypatch: pytest.MonkeyPatch) -> None:
     async def external(*_: object) -> int:
         await sleep(5 * SECOND)

@@ -194,6 +194,22 @@ def test_deleting_a_namespace_deletes_its_contents_and_reports_what_it_waits_for
     assert len(world.creations) == 2, "no object can be created in a terminating namespace"
 
 
+def test_a_namespace_reports_pods_that_stay_after_their_grace_period() -> None:
+    def failure() -> dict[str, str]:
+        return dict(find_condition(lab.do(lab.api.get(NAMESPACES, "room")), "NamespaceDeletionContentFailure") or {})
+
+    lab = RolloutLab(kinds=(NamespaceController,))  # its kubelet only removes Pods in the namespace default
+    lab.do(lab.api.create(NAMESPACES, {"metadata": {"name": "room"}}))
+    lab.do(lab.api.create(SERVICEACCOUNTS, {"metadata": {"name": "default", "namespace": "room"}}))
+    spec = {"nodeName": "dead", "containers": [{"name": "main", "image": "nginx"}]}
+    lab.do(lab.api.create(PODS, {"metadata": {"name": "web", "namespace": "room"}, "spec": spec}))
+    lab.do(lab.api.delete(NAMESPACES, "room"))
+    lab.run(25)
+    assert failure()["status"] == "False"
+    lab.run(25)
+    assert failure()["message"].endswith("unexpected items still remain in namespace: room for gvr: /v1, Resource=pods")
+
+
 def test_an_empty_namespace_that_another_finalizer_keeps_says_that_it_is_empty() -> None:
     lab = RolloutLab(kinds=(NamespaceController,))
     lab.do(lab.api.create(NAMESPACES, {"metadata": {"name": "kept"}, "spec": {"finalizers": ["example.com/hold"]}}))

@@ -17,6 +17,7 @@ from orrery.controllers.custom_kinds import namespaced_kinds, unavailable_groups
 from orrery.kernel import SECOND, localized
 from orrery.machinery.objects import conditions_of, dig, is_deleting, meta, pod_is_terminal, set_condition
 from orrery.machinery.resources import NAMESPACES, PODS, RESOURCES, Resource
+from orrery.machinery.time import parse_time
 from orrery.machinery.wire import StatusError
 
 Document = dict[str, Any]
@@ -61,6 +62,8 @@ class NamespaceController(Controller):
             actions.extend(action)
             if there:
                 left[resource] = there
+        if is_overdue(namespace, left, self.process.wall_ns()):
+            errors.append(f"unexpected items still remain in namespace: {key} for gvr: /v1, Resource=pods")
         if left or silent or errors:
             listed = ", ".join([*(f"{len(items)} {resource.plural}" for resource, items in left.items()), *silent])
             self.acted(
@@ -108,6 +111,13 @@ def expected_s(left: dict[Resource, list[Document]]) -> int:
         return PATIENCE_S
     waited_for = (pod for pod in pods if not pod_is_terminal(pod))
     return max((int(dig(pod, "spec", "terminationGracePeriodSeconds", default=0)) for pod in waited_for), default=0)
+
+
+def is_overdue(namespace: Document, left: dict[Resource, list[Document]], now_ns: int) -> bool:
+    """Whether Pods are left after their grace period although no finalizer holds them: their node does not answer."""
+    if PODS not in left or any(meta(pod).get("finalizers") for pod in left[PODS]):
+        return False
+    return now_ns >= parse_time(meta(namespace)["deletionTimestamp"]) + expected_s(left) * SECOND
 
 
 def deletion_conditions(

@@ -6,15 +6,16 @@ from collections.abc import Mapping
 from typing import Any
 
 from orrery.client import ApiClient
-from orrery.machinery.resources import by_kind
+from orrery.machinery.resources import RESOURCES, by_kind
 from orrery.machinery.wire import StatusError
 
 
 async def scale_path(api: ApiClient, namespace: str, reference: Mapping[str, Any]) -> str:
     """Where the scale of the object that a reference names would be. Raises StatusError if the cluster has no such
-    kind."""
+    kind. Of a built-in kind, only the group counts, not the version."""
     version, kind, name = reference.get("apiVersion", ""), reference["kind"], reference["name"]
-    built_in = by_kind(version, kind)
+    group = version.rpartition("/")[0]
+    built_in = by_kind(version, kind) or next((r for r in RESOURCES if (r.group, r.kind) == (group, kind)), None)
     if built_in is not None:
         return built_in.path(namespace, name, "scale")
     plural, _ = await discover(api, version, kind)
