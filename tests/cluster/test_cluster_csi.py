@@ -40,6 +40,18 @@ class CsiCallsLab(Lab):
         return [event.kind for event in self.answers if event.kind in (*UP, *DOWN)]
 
 
+def test_the_disk_is_deleted_also_if_its_volume_is_deleted_before_its_claim() -> None:
+    lab = CsiCallsLab()
+    lab.make(a_claim(), a_pod())
+    lab.until(lambda: lab.phase() == "Running", 60, 0.5)
+    volume = lab.claim()["spec"]["volumeName"]
+    lab.ask(lambda api: api.delete(PERSISTENTVOLUMES, volume))
+    lab.ask(lambda api: api.delete(PODS, "web", "default", grace_period_s=0))
+    lab.ask(lambda api: api.delete(PERSISTENTVOLUMECLAIMS, "data", "default"))
+    lab.until(lambda: not lab.objects(PERSISTENTVOLUMES), 60)
+    assert lab.done() == [*UP, *DOWN]
+
+
 def test_a_volume_is_created_attached_staged_and_published_and_removed_in_reverse_order() -> None:
     lab = CsiCallsLab()
     lab.make(a_claim(), a_pod())

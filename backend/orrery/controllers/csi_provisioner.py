@@ -113,8 +113,12 @@ class Provisioner(Controller):
         self._classes = self.informers.of(STORAGECLASSES)
         self._nodes = self.informers.of(NODES)
         self._attachments = self.informers.of(VOLUMEATTACHMENTS)
+        self._destroyed: dict[str, None] = {}  # uids of volumes whose disk the driver has deleted
         for informer in (self._claims, self._volumes):
-            informer.add_handlers(self.enqueue, lambda _, new: self.enqueue(new))
+            informer.add_handlers(self.enqueue, lambda _, new: self.enqueue(new), self._gone)
+
+    def _gone(self, obj: Document) -> None:
+        self._destroyed.pop(uid_of(obj), None)
 
     async def sync(self, key: str) -> None:
         if "/" in key:
@@ -334,12 +338,14 @@ class Provisioner(Controller):
             self.recorder.event(volume, "Warning", "VolumeFailedDelete", message)
             self.queue.add_after(key, ATTACHED_NS)
             return
-        if not keeps and not is_deleting(volume):
+        if not keeps and uid_of(volume) not in self._destroyed:  # also if a user has deleted the object first
             await self._ask("DeleteVolume", {"volume_id": dig(volume, "spec", "csi", "volumeHandle", default="")})
             self.acted(
                 key, observed=reports.CLAIM_IS_GONE, difference=reports.MUST_BE_DELETED, actions=[reports.DELETED_IT]
             )
             volume = await self.api.delete(PERSISTENTVOLUMES, key)
+            if self._volumes.cache.get("", key) is not None:
+                self._destroyed[uid_of(volume)] = None
         there = meta(volume).get("finalizers") or []
         if FINALIZER in there:
             self.acted(

@@ -23,7 +23,6 @@ from typing import Any
 from orrery.controllers import host_path, reclaiming, reports
 from orrery.controllers.controller import Controller, cached
 from orrery.kernel import SECOND, localized
-from orrery.machinery import quantity
 from orrery.machinery.objects import (
     annotations_of,
     dig,
@@ -41,16 +40,18 @@ from orrery.machinery.volumes import (
     BIND_COMPLETED_ANNOTATION,
     BOUND_BY_CONTROLLER_ANNOTATION,
     MIGRATED,
+    OLD_PROVISIONER_ANNOTATION,
+    PROVISIONED_BY_ANNOTATION,
     PROVISIONER_ANNOTATION,
     SELECTED_NODE_ANNOTATION,
     WAIT_FOR_FIRST_CONSUMER,
     annotated,
-    can_hold,
     capacity_of,
     claims_of,
     class_of,
     fitting,
     is_meant_for,
+    mismatch,
     reserved_for,
     volume_name_of,
 )
@@ -80,7 +81,7 @@ class PersistentVolumeBinder(Controller):
         self._classes = self.informers.of(STORAGECLASSES)
         self._pods = self.informers.of(PODS)
         self._claims.add_handlers(self.enqueue, lambda _, new: self.enqueue(new), self._claim_gone)
-        self._volumes.add_handlers(self._volume_changed, lambda _, new: self._volume_changed(new), self._volume_gone)
+        self._volumes.add_handlers(self._volume_changed, self._volume_updated, self._wake_claim_of)
         self._classes.add_handlers(lambda _: self._wake_waiting(), lambda _, __: self._wake_waiting())
         self._pods.add_handlers(None, lambda _, new: self._pod_changed(new), self._pod_changed)
         self._recycled_ns: dict[str, int] = {}  # when that last failed, by volume
@@ -95,20 +96,22 @@ class PersistentVolumeBinder(Controller):
 
     def _volume_changed(self, volume: Document) -> None:
         self.enqueue(volume)
-        reference = dig(volume, "spec", "claimRef")
-        if reference:
-            self.queue.add(f"{reference.get('namespace', '')}/{reference.get('name', '')}")
-        else:
+        self._wake_claim_of(volume)
+        if not dig(volume, "spec", "claimRef"):
             self._wake_waiting()
 
-    def _volume_gone(self, volume: Document) -> None:
+    def _volume_updated(self, old: Document, new: Document) -> None:
+        self._wake_claim_of(old)
+        self._volume_changed(new)
+
+    def _wake_claim_of(self, volume: Document) -> None:
         reference = dig(volume, "spec", "claimRef")
         if reference:
             self.queue.add(f"{reference.get('namespace', '')}/{reference.get('name', '')}")
 
     def _wake_waiting(self) -> None:
         for claim in self._claims.cache.list():
-            if not volume_name_of(claim):
+            if dig(claim, "status", "phase") != "Bound":
                 self.enqueue(claim)
 
     async def sync(self, key: str) -> None:
@@ -132,8 +135,7 @@ class PersistentVolumeBinder(Controller):
     async def _sync_unbound(self, key: str, claim: Document) -> None:
         delayed = self._waits_for_consumer(claim)
         meant, free = fitting(claim, self._volumes.cache.list())
-        of_class = [volume for volume in meant if class_of(volume) == class_of(claim)]
-        found = of_class or ([] if delayed else sorted(free, key=_mode_count))
+        found = meant or ([] if delayed else sorted(free, key=_mode_count))
         if found:
             await self._bind(key, found[0], claim)
             return
@@ -157,7 +159,7 @@ class PersistentVolumeBinder(Controller):
             and any(name == name_of(claim) for name, _ in claims_of(pod))
         ]
         if users:
-            message = f"waiting for pod {users[0]} to be scheduled"
+            message = f"waiting for {'pods' if len(users) > 1 else 'pod'} {','.join(users)} to be scheduled"
             self.recorder.event(claim, "Normal", "WaitForPodScheduled", message)
         else:
             message = "waiting for first consumer to be created before binding"
@@ -176,7 +178,8 @@ class PersistentVolumeBinder(Controller):
             self.recorder.event(claim, "Warning", "ProvisioningFailed", message)
             return
         if annotations_of(claim).get(PROVISIONER_ANNOTATION) != provisioner:
-            await self.api.update(PERSISTENTVOLUMECLAIMS, annotated(claim, {PROVISIONER_ANNOTATION: provisioner}))
+            marks = dict.fromkeys((OLD_PROVISIONER_ANNOTATION, PROVISIONER_ANNOTATION), provisioner)
+            await self.api.update(PERSISTENTVOLUMECLAIMS, annotated(claim, marks))
             self.acted(
                 key,
                 observed=localized("no volume matches the claim", "맞는 볼륨이 없음"),
@@ -219,11 +222,12 @@ class PersistentVolumeBinder(Controller):
 
     async def _sync_named(self, key: str, claim: Document) -> None:
         """Handles a claim that names a volume but is not bound yet."""
+        self.queue.add_after(key, RESYNC_NS)
         volume = self._volumes.cache.get("", volume_name_of(claim))
         if volume is None:
             await self._claim_phase(claim, "Pending")
         elif not dig(volume, "spec", "claimRef"):
-            problem = _mismatch(volume, claim)
+            problem = mismatch(volume, claim)
             if problem:
                 message = f'Cannot bind to requested volume "{name_of(volume)}": {problem}'
                 self.recorder.event(claim, "Warning", "VolumeMismatch", message)
@@ -321,7 +325,12 @@ class PersistentVolumeBinder(Controller):
             self.queue.add(key_of(claim))
         elif volume_name_of(claim) == key:
             await self._volume_phase(volume, "Bound")
-        elif BOUND_BY_CONTROLLER_ANNOTATION in annotations_of(volume):
+        elif PROVISIONED_BY_ANNOTATION in annotations_of(volume) and _policy(volume) == "Delete":
+            if dig(volume, "status", "phase") not in ("Released", "Failed"):  # it was provisioned in vain
+                await self._volume_phase(volume, "Released")
+            elif not is_deleting(volume):
+                await self._reclaim(key, volume)
+        else:
             await self._unbind(volume, localized("its claim has another volume", "클레임에 다른 볼륨이 있음"))
 
     async def _release(self, key: str, volume: Document, reference: Document) -> None:
@@ -341,7 +350,7 @@ class PersistentVolumeBinder(Controller):
             )
 
     async def _reclaim(self, key: str, volume: Document) -> None:
-        policy = dig(volume, "spec", "persistentVolumeReclaimPolicy")
+        policy = _policy(volume)
         if policy == "Recycle":
             await self._recycle(key, volume)
         elif policy != "Delete" or reclaiming.is_external(volume):
@@ -408,27 +417,17 @@ class PersistentVolumeBinder(Controller):
         await self._volume_phase(await self.api.update(PERSISTENTVOLUMES, {**freed, "spec": spec}), "Available")
 
     async def _volume_phase(self, volume: Document, phase: str, **more: str) -> bool:
-        if dig(volume, "status", "phase") == phase or is_deleting(volume):
+        if dig(volume, "status", "phase") == phase:
             return False
         status = {"phase": phase, "lastPhaseTransitionTime": self.process.timestamp(), **more}
         await self.api.update(PERSISTENTVOLUMES, {**volume, "status": status}, "status")
         return True
 
 
+def _policy(volume: Document) -> str:
+    return str(dig(volume, "spec", "persistentVolumeReclaimPolicy"))
+
+
 def _mode_count(volume: Document) -> int:
     """Volumes with fewer access modes are preferred."""
     return len(dig(volume, "spec", "accessModes", default=None) or ())
-
-
-def _mismatch(volume: Document, claim: Document) -> str:
-    """Why a claim cannot use the volume that it names."""
-    if quantity.compare(capacity_of(volume), dig(claim, "spec", "resources", "requests", "storage", default="0")) < 0:
-        return "requested PV is too small"
-    if class_of(volume) != class_of(claim):
-        return "storageClassName does not match"
-    offered = dig(volume, "spec", "accessModes", default=None) or ()
-    if not can_hold(volume, claim):
-        return "incompatible volumeMode"
-    if any(mode not in offered for mode in dig(claim, "spec", "accessModes", default=None) or ()):
-        return "incompatible accessMode"
-    return ""

@@ -36,6 +36,7 @@ BIND_COMPLETED_ANNOTATION = "pv.kubernetes.io/bind-completed"
 BOUND_BY_CONTROLLER_ANNOTATION = "pv.kubernetes.io/bound-by-controller"
 PROVISIONED_BY_ANNOTATION = "pv.kubernetes.io/provisioned-by"
 PROVISIONER_ANNOTATION = "volume.kubernetes.io/storage-provisioner"
+OLD_PROVISIONER_ANNOTATION = "volume.beta.kubernetes.io/storage-provisioner"
 CLAIM_FINALIZER = "kubernetes.io/pvc-protection"
 VOLUME_FINALIZER = "kubernetes.io/pv-protection"
 NO_PROVISIONER = "kubernetes.io/no-provisioner"
@@ -173,11 +174,34 @@ def is_meant_for(volume: Object, claim: Object) -> bool:
 
 
 def can_hold(volume: Object, claim: Object) -> bool:
-    """Whether a volume has the right mode, is large enough and is not being deleted."""
-    modes = [(obj.get("spec") or {}).get("volumeMode") or "Filesystem" for obj in (claim, volume)]
-    if modes[0] != modes[1] or is_deleting(volume):
+    """Whether a volume has the right mode and attributes, is large enough and is not being deleted."""
+    if is_deleting(volume) or not has_volume_mode(volume, claim) or not has_attributes(volume, claim):
         return False
     return quantity.compare(capacity_of(volume), requested_by(claim)) >= 0
+
+
+def has_volume_mode(volume: Object, claim: Object) -> bool:
+    """Whether both are file systems, or both block devices."""
+    return (dig(volume, "spec", "volumeMode") == "Block") == (dig(claim, "spec", "volumeMode") == "Block")
+
+
+def has_attributes(volume: Object, claim: Object) -> bool:
+    """Whether both name the same VolumeAttributesClass, or none."""
+    offered, wanted = (dig(each, "spec", "volumeAttributesClassName") or "" for each in (volume, claim))
+    return offered == wanted
+
+
+def mismatch(volume: Object, claim: Object) -> str:
+    """Why a claim cannot use the volume that it names; ``""`` if it can."""
+    problems = {
+        f'the volume is marked for deletion "{name_of(volume)}"': is_deleting(volume),
+        "requested PV is too small": quantity.compare(capacity_of(volume), requested_by(claim)) < 0,
+        "storageClassName does not match": class_of(volume) != class_of(claim),
+        "volumeAttributesClassName does not match": not has_attributes(volume, claim),
+        "incompatible volumeMode": not has_volume_mode(volume, claim),
+        "incompatible accessMode": not has_modes(volume, claim),
+    }
+    return next((text for text, applies in problems.items() if applies), "")
 
 
 def is_free_for(volume: Object, claim: Object, selector: LabelSelector | None) -> bool:
