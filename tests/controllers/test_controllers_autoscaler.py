@@ -52,6 +52,17 @@ def test_the_version_of_the_target_does_not_matter() -> None:
     lab.until(lambda: lab.get(REPLICASETS)["spec"]["replicas"] == 2, 20)
 
 
+def test_an_invalid_selector_of_a_metric_is_reported() -> None:
+    lab = RolloutLab(kinds=(ReplicaSetController, HorizontalPodAutoscalerController))
+    lab.apply(replica_set(1))
+    named = {"name": "jobs", "selector": {"matchExpressions": [{"key": "queue", "operator": "Like"}]}}
+    metric = {"metric": named, "target": {"type": "Value", "value": "10"}}
+    lab.apply(autoscaler(metrics=[{"type": "External", "external": metric}]))
+    lab.run(2)
+    (message,) = lab.messages("FailedGetExternalMetric")
+    assert message.endswith('"Like" is not a valid label selector operator')
+
+
 def test_a_status_that_cannot_be_written_is_reported(monkeypatch: pytest.MonkeyPatch) -> None:
     async def external(*_: object) -> int:
         await sleep(5 * SECOND)

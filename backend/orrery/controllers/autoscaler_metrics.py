@@ -65,15 +65,23 @@ async def of_object(api: ApiClient, namespace: str, target: Object, metric: Obje
 
 async def external(api: ApiClient, namespace: str, metric: Object) -> int:
     """The sum of an external metric, in thousandths."""
-    name, selector = metric["name"], str(selectors.from_object(metric.get("selector")))
+    name, selector = metric["name"], _selector_of(metric)
     items = await _items(api, EXTERNAL, f"external.metrics.k8s.io/v1beta1/namespaces/{namespace}/{name}",
                          f"{name}.external.metrics.k8s.io", labelSelector=selector)  # fmt: skip
     return sum(quantity.milli(item["value"]) for item in items)
 
 
+def _selector_of(metric: Object) -> str:
+    """The API server does not check it. NoProposal if it is invalid."""
+    try:
+        return str(selectors.from_object(metric.get("selector")))
+    except ValueError as error:
+        raise NoProposal(str(error)) from None
+
+
 async def _custom(api: ApiClient, where: str, metric: Object, plural: str, **query: str) -> Sequence[Object]:
     if metric.get("selector"):
-        query["metricLabelSelector"] = str(selectors.from_object(metric["selector"]))
+        query["metricLabelSelector"] = _selector_of(metric)
     path = f"custom.metrics.k8s.io/v1beta2/{where}/{metric['name']}"
     return await _items(api, CUSTOM, path, f"{plural}.custom.metrics.k8s.io", **query)
 
