@@ -10,7 +10,7 @@ import yaml
 from terminal_client import fresh
 from test_cluster_storage_servers import Lab, small_lab
 
-from orrery.machinery.objects import name_of, node_name_of
+from orrery.machinery.objects import name_of, node_name_of, pod_is_ready
 from orrery.machinery.resources import CSIDRIVERS, PERSISTENTVOLUMECLAIMS, PERSISTENTVOLUMES, PODS, SERVICES
 from orrery.machinery.wire import ApiRequest
 from orrery.node.containerd.host_root import FLEX_DRIVERS, root_of
@@ -317,7 +317,8 @@ def test_files_of_a_server_that_is_gone_wait_until_it_is_back(lab: Lab) -> None:
     soft = lab.claim("soft", {"nfs": {"server": "worker-3", "path": "/srv"}, "mountOptions": ["soft"]})
     lab.start("soft", 1, soft, "while ls; do sleep 1; done")
     web = kube.container("web", image="nginx", volumeMounts=[{"name": "data", "mountPath": "/usr/share/nginx/html"}])
-    loop = "while sleep 5; do wget -qO /dev/null localhost/log; done"
+    web["readinessProbe"] = {"httpGet": {"port": 80, "path": "/log"}}
+    loop = "while sleep 5; do wget -T 1 -qO /dev/null localhost/log; done"
     asks = kube.container("asks", image="busybox", command=["sh", "-c", loop])
     volumes = [{"name": "data", "nfs": {"server": ip, "path": "/"}}]
     lab.make(kube.pod("site", web, asks, volumes=volumes, nodeName="worker-1"))
@@ -332,6 +333,10 @@ def test_files_of_a_server_that_is_gone_wait_until_it_is_back(lab: Lab) -> None:
     lab.run(10)
     assert lab.output("soft") == "ls: Input/output error\n" and lab.output("hard") == before
     assert log_of(lab, "default", "site", "web") == served
+    site = lab.ask(lambda api: api.get(PODS, "site", "default"))
+    assert not pod_is_ready(site), "probes time out too"
+    waiting = [name for name in lab.kernel.hosts["worker-1"].processes if "nfs" in name]
+    assert len(waiting) <= 3, "requests that have been given up do not pile up"
     serve("server-2")
     lab.until(lambda: len(lab.output("hard")) > len(before), 150, 5)
     lab.until(lambda: log_of(lab, "default", "site", "web") != served, 150, 5)

@@ -18,11 +18,13 @@ from orrery.kernel import (
     Process,
     RpcError,
     RpcFailure,
+    Task,
     TimeoutExpired,
     sleep,
 )
 from orrery.machinery.objects import name_of, uid_of
 from orrery.node.containerd.forwarding import answer_of
+from orrery.node.containerd.inside import reach
 from orrery.node.containerd.machine import Machine, Running
 from orrery.node.cri import ContainerStatus
 from orrery.node.kubelet.environment import expanded
@@ -36,6 +38,7 @@ _SLACK_NS = 2 * SECOND  # after which the runtime should have ended a command th
 _MAX_REQUESTS = 10  # of one probe that is redirected
 _SOURCE_PORT = 41000
 _ACCEPTED = HttpPage(code=200, text="")
+_UNREADABLE = HttpPage(code=500, text="")  # its pages are on an NFS server that is gone
 _CLOSED = HttpPage(code=-1, text="EOF")  # the server has closed the connection without an answer
 
 
@@ -141,18 +144,19 @@ class ProbeChecks:
         network, host = process.kernel.network, process.host
         there, call = f"{host.name}/{name_of(pod)}", network.next_call()
         pages: list[HttpPage | None] = []
-        back = Event(process.kernel)
+        back, work = Event(process.kernel), list[Task]()
 
         def arrived(asked: Message, _: Host) -> None:
             network.trace_received(asked)
             server = next((one for one in self._servers(pod, target) if one.accepts(port)), None)
             if server is None or request is None:
                 reply(None if server is None else _ACCEPTED)
-            else:
-                process.spawn(ask(server, request), name=f"probe of {there}")
+            elif not back.is_set():
+                work.append(process.spawn(ask(server, request), name=f"probe of {there}"))
 
         async def ask(server: Running, wanted: Request) -> None:
-            found = await answer_of(self._machine, server, port, wanted)
+            has_pages = await reach(self._machine, server, server.interior.image.root)
+            found = await answer_of(self._machine, server, port, wanted) if has_pages else _UNREADABLE
             if found is not None and port not in server.handlers:
                 await sleep(server.wait_ns() + found.delay_ns)
             reply(found or _CLOSED)
@@ -172,7 +176,12 @@ class ProbeChecks:
         network.post(
             host, host, network.make(process.id, there, "probe", kind, None, True, "request", call), arrived
         )
-        await back.wait()
+        try:
+            await back.wait()
+        finally:
+            back.set()
+            for task in work:  # after a timeout, a server that hangs must not collect them
+                task.kill()
         return pages[0]
 
     async def _exec(self, status: ContainerStatus, container: Container, spec: Mapping[str, Any]) -> ProbeOutcome:

@@ -79,6 +79,7 @@ class VolumeManager:
         self._recorder = recorder
         self._again: dict[str, dict[str, CsiVolume]] = {}  # that are published at each sync, by the Pod's UID and name
         self._owners: dict[str, str] = {}  # of ReadWriteOncePod volumes: the Pod's UID
+        self._users: dict[str, dict[str, None]] = {}  # the UIDs of Pods, by the claims in ``data``
         self._ready: dict[str, None] = {}  # UIDs of Pods whose volumes are all set up
         self._reconstructed: dict[str, None] = {}  # UIDs of Pods whose volumes are being looked for after a restart
         self._mounted: dict[str, dict[str, _Mounted]] = {}  # possibly mounted volumes, by the Pod's UID and the volume
@@ -210,6 +211,7 @@ class VolumeManager:
         elif problem := path_problem(self._machine, name, spec, data):
             raise self._failure(f"{uid}/{name}", problem)
         self.data[f"{namespace_of(pod)}/{claim}"] = data
+        self._users.setdefault(f"{namespace_of(pod)}/{claim}", {})[uid] = None
         await self._mount_flex(pod, volume, name, spec)
         await self._connect(pod, name, spec)
         return name
@@ -313,6 +315,10 @@ class VolumeManager:
         self._owners = {name: owner for name, owner in self._owners.items() if owner != uid}
         for key in [key for key in self.data if key.startswith(f"{uid}/")]:
             del self.data[key]
+        for key, users in [*self._users.items()]:
+            users.pop(uid, None)
+            if not users:
+                del self._users[key], self.data[key]
 
     async def _retry_until_done(self, mounted: _Mounted, step: CsiStep, where: Mapping[str, str]) -> None:
         body, wait_ns = {"volume_id": mounted.handle, **where}, RETRY_FIRST_NS

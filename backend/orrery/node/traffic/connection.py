@@ -20,6 +20,7 @@ from orrery.kernel import (
     Host,
     Message,
     Process,
+    Task,
     Timer,
     Unreachable,
     sleep,
@@ -89,6 +90,7 @@ class PodConnection:
         self._answer: PacketContents | None = None
         self._expects = ""
         self._timer: Timer | None = None
+        self._stalled: Task | None = None  # the request waits for an NFS server
         self._round_trip_ns = 0
         self._tracked: list[tuple[Netfilter, Key]] = []  # its entries in the tables of the nodes on its way
         self._refused: list[Direction] = []  # by NetworkPolicies, so far
@@ -135,9 +137,13 @@ class PodConnection:
         connection. Raises ConnectionReset."""
         self._call = self._kernel.network.next_call()
         asked = PacketContents("traffic", f"{request.method} {request.path}", "request", request)
-        answer = await self._send_until_answered(
-            asked, "response", max(MIN_RETRY_NS, 3 * self._round_trip_ns), DATA_TRIES
-        )
+        try:
+            answer = await self._send_until_answered(
+                asked, "response", max(MIN_RETRY_NS, 3 * self._round_trip_ns), DATA_TRIES
+            )
+        finally:
+            if self._stalled is not None:  # or those that clients have given up would pile up
+                self._stalled.kill()
         if answer is None:
             raise ConnectionReset("connection timed out")
         if answer.part == "reset":
@@ -333,7 +339,8 @@ class PodConnection:
         elif not self._answering and lost_server(machine, server, server.interior.image.root):
             self._answering = True
             self._back(_ACK)
-            self._kernel.spawn(self._wait_for_pages(machine, server, request), name=f"request {request.path}")
+            waiting = self._wait_for_pages(machine, server, request)
+            self._stalled = self._kernel.spawn(waiting, name=f"request {request.path}")
         elif not self._answering:
             answers = None if self.port in server.handlers else [page(server, self.port, request)]
             first = answers[0] if answers else None
