@@ -186,6 +186,14 @@ def test_a_pod_cannot_have_more_processes_than_its_limit() -> None:
     assert lab.lines("forks") == ["3", *["sh: can't fork: Resource temporarily unavailable"] * 2]  # pause is the third
 
 
+def test_a_size_limit_of_zero_is_no_limit() -> None:
+    lab = KubeletLab()
+    writer = {**script("echo hello > /data/a; sleep 99"), "volumeMounts": [{"name": "data", "mountPath": "/data"}]}
+    lab.pod("writer", writer, volumes=[{"name": "data", "emptyDir": {"sizeLimit": "0"}}])
+    lab.run(40)
+    lab.until("writer", "Running")
+
+
 def test_unsafe_kernel_parameters_must_be_allowed() -> None:
     context = {"sysctls": [{"name": "net.core.somaxconn", "value": "1024"}]}
     for allowed, word in ((), "SysctlForbidden"), (("net.core.*",), "Running"):

@@ -150,7 +150,7 @@ def excess(pod: Pod, use: PodUse) -> tuple[str, str]:
     sizes = dict(use.volumes)
     for volume in (pod.get("spec") or {}).get("volumes") or ():
         limit = (volume.get("emptyDir") or {}).get("sizeLimit")
-        if limit and sizes.get(str(volume["name"]), 0) > quantity.units(limit):
+        if 0 < quantity.units(limit or 0) < sizes.get(str(volume["name"]), 0):
             return "emptydirfs.limit", f'Usage of EmptyDir volume "{volume["name"]}" exceeds the limit "{limit}". '
     whole = total(pod, "limits").get(STORAGE)
     if whole and use.disk_bytes > quantity.units(whole):
