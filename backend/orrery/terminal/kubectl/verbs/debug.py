@@ -256,7 +256,7 @@ VERB = Verb(
         _keep("init-containers", "init containers", default=True),
         Flag("env", (), "Environment variables to set in the container.", "strings"),
         Flag("image-pull-policy", "", "The image pull policy for the container."),
-        Flag("profile", "legacy", f"One of {', '.join(PROFILES)}."),
+        Flag("profile", "general", f"One of {', '.join(PROFILES)}."),
         Flag("custom", "", "A file with a partial container spec that customizes the profile."),
         Flag("arguments-only", False, "Pass everything after -- to the container as args, not as its command.", "bool"),
         Flag("stdin", False, "Keep stdin open on the container, even if nothing is attached.", "bool", "i"),
