@@ -75,6 +75,24 @@ def test_services_pods_and_endpoints_have_names(terminal: TerminalClient) -> Non
     assert dig(terminal, "-x", service) == [f"web.{SUFFIX}."]
 
 
+def test_ipv6_addresses_of_name_servers_and_endpoints_are_passed_over(terminal: TerminalClient) -> None:
+    terminal.run("""kubectl apply -f - <<'END'
+{apiVersion: v1, kind: Service, metadata: {name: six}, spec: {clusterIP: None}}
+---
+{apiVersion: discovery.k8s.io/v1, kind: EndpointSlice, addressType: IPv6, endpoints: [{addresses: ["fd00::2"]}],
+ metadata: {name: six, labels: {kubernetes.io/service-name: six}}}
+---
+{apiVersion: v1, kind: Pod, metadata: {name: six}, spec: {dnsPolicy: None,
+ dnsConfig: {nameservers: ["fd00::a", 10.96.0.10]}, containers: [{name: main, image: nginx}]}}
+END""")
+    terminal.run("kubectl wait --for=condition=Ready pod/six")
+    ask = "kubectl exec six -- getent hosts {}.default.svc.cluster.local"
+    assert field(terminal, "svc web", ".spec.clusterIP") in terminal.run(ask.format("web"))
+    assert "exit code 2" in terminal.run(ask.format("six"))
+    spoil = "echo nameserver none > /etc/resolv.conf; echo nothing web >> /etc/hosts"
+    assert "Could not resolve host: web" in terminal.run(f"kubectl exec six -- sh -c '{spoil}; curl -sS web'")
+
+
 def test_short_names_are_searched_and_others_fail(terminal: TerminalClient) -> None:
     assert terminal.run("kubectl exec box -- wget -qO- http://web").startswith("<!DOCTYPE html>")
     assert f"kubernetes.{SUFFIX}" in terminal.run("kubectl exec utils -- getent hosts kubernetes.default")

@@ -56,6 +56,11 @@ def test_endpoints_of_several_slices_are_merged() -> None:
     assert [j.endpoint.ip for j in table.services["default/web:http"].jumps] == IPS[:2]
 
 
+def test_a_port_without_a_number_has_no_endpoints() -> None:
+    item = slice_of(endpoint(IPS[0])) | {"ports": [{"name": "http"}]}
+    assert not build_rules([service()], [item], "n").services["default/web:http"].jumps
+
+
 def test_only_the_first_ipv4_address_of_an_endpoint_counts() -> None:
     others = [slice_of(endpoint(ip)) | {"addressType": kind} for ip, kind in (("fd00::1", "IPv6"), ("a.b", "FQDN"))]
     items = [slice_of({"addresses": IPS[:2]}, endpoint("10.244.1.20")), *others]

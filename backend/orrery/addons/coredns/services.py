@@ -130,11 +130,11 @@ class ServiceRecords:
         return self._found(name, "PTR", [DnsRecord(name, "PTR", each, self.ttl) for each in names]) if names else None
 
     def endpoints(self, service: Object) -> list[ServiceAddress]:
-        """The endpoints that are ready, each once for every port."""
+        """The IPv4 endpoints that are ready, each once for every port."""
         found: list[ServiceAddress] = []
         for one in self._slices.by_index("service", f"{namespace_of(service)}/{name_of(service)}"):
             ports: Iterable[Object] = one.get("ports") or ({},)
-            for endpoint in one.get("endpoints") or ():
+            for endpoint in (one.get("endpoints") or ()) if one.get("addressType") == "IPv4" else ():
                 if dig(endpoint, "conditions", "ready") is False:
                     continue
                 for ip in endpoint["addresses"]:

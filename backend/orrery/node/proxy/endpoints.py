@@ -74,6 +74,8 @@ def _candidates(slices: Iterable[Object], port_name: str, protocol: str) -> list
         for port in item.get("ports") or () if item.get("addressType", "IPv4") == "IPv4" else ():
             if str(port.get("name") or "") != port_name or str(port.get("protocol") or "TCP") != protocol:
                 continue
+            if port.get("port") is None:
+                continue
             for entry in item.get("endpoints") or ():
                 conditions, hints = entry.get("conditions") or {}, entry.get("hints") or {}
                 ready = conditions.get("ready") is not False
@@ -82,7 +84,7 @@ def _candidates(slices: Iterable[Object], port_name: str, protocol: str) -> list
                 nodes, zones = (tuple(str(one.get("name")) for one in hints.get(key) or ())
                                 for key in ("forNodes", "forZones"))  # fmt: skip
                 for address in (entry.get("addresses") or ())[:1]:  # the others have no defined meaning
-                    endpoint = Endpoint(str(address), int(port.get("port") or 0), str(entry.get("nodeName") or ""))
+                    endpoint = Endpoint(str(address), int(port["port"]), str(entry.get("nodeName") or ""))
                     if ready or endpoint not in found:
                         found[endpoint] = CandidateEndpoint(endpoint, ready, nodes, zones)
     return [*found.values()]

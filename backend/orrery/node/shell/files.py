@@ -27,6 +27,7 @@ _USUAL = (
 _TOP = (*_DEEP, "bin", "mnt", "sbin", "tmp")
 _FOR_ALL = ("/tmp", "/var/tmp", "/dev/shm")
 _SYSTEM = ("", "bin", "boot", "dev", "etc", "lib", "lib64", "proc", "root", "sbin", "sys", "usr")  # belong to root
+_NAMING = ("/etc/hosts", "/etc/hostname", "/etc/resolv.conf")  # given, but they can be written
 _KERNEL = ("/dev", "/proc", "/sys")  # not part of the root file system
 
 _FOLDER, _FILE = FilePermissions(mode=0o755), FilePermissions(mode=0o644)
@@ -305,7 +306,9 @@ class ContainerFiles:
         path = self.real(path)
         folder, rest = self._place(path)
         parent = path.rpartition("/")[0] or "/"
-        if self._is_locked(path):
+        if path in _NAMING and path in self._given and not self._locked & {path, "/etc", "/"}:
+            folder, rest = self._given, path
+        elif self._is_locked(path):
             return READ_ONLY
         if not self.is_folder(parent) and not (folder is self._own and parent[1:].partition("/")[0] in _DEEP):
             return "nonexistent directory"

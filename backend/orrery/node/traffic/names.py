@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, replace
-from ipaddress import AddressValueError, IPv4Address
+from ipaddress import AddressValueError, IPv4Address, ip_address
 
 from orrery.kernel import SECOND, ConnectionRefused, RpcError, Unreachable
 from orrery.node.programs import Execution
@@ -50,12 +50,20 @@ class ResolverConfig:
             yield whole
 
 
+def _is_address(text: str) -> bool:
+    try:
+        ip_address(text)
+    except ValueError:
+        return False
+    return True
+
+
 def read_config(text: str) -> ResolverConfig:
     """Reads resolv.conf; like the C library, it ignores what it does not know, and limits numbers."""
     servers, search, options = list[str](), tuple[str, ...](), dict[str, int]()
     for line in text.splitlines():
         match line.split():
-            case ["nameserver", address, *_]:
+            case ["nameserver", address, *_] if _is_address(address):
                 servers.append(address)
             case ["search" | "domain", *domains]:
                 search = tuple(domains)
@@ -126,7 +134,7 @@ class Resolver:
         """The address of a name in /etc/hosts; "" if it is not there."""
         for line in (self._execution.read("/etc/hosts") or "").splitlines():
             ip, *names = line.partition("#")[0].split() or [""]
-            if name in names and ":" not in ip:
+            if name in names and ":" not in ip and _is_address(ip):
                 return ip
         return ""
 

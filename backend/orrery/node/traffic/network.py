@@ -91,13 +91,15 @@ class PodNetwork:
 
     def owner_of(self, ip: str) -> Host | None:
         """The machine with a Pod's address; None if no node has that part of the network."""
-        address = IPv4Address(ip)
+        try:
+            address = IPv4Address(ip)
+        except ValueError:  # a Pod may name an IPv6 address for a host or a name server
+            return None
         return next((node.host for node in self.nodes.values() if address in node.pods), None)
 
     def is_pod(self, ip: str) -> bool:
         """Whether an address belongs to the Pod network."""
-        address = IPv4Address(ip)
-        return any(address in node.pods for node in self.nodes.values())
+        return self.owner_of(ip) is not None
 
     def is_outside(self, client_ip: str, node: Host) -> bool:
         """Whether a node treats a client as one outside the cluster."""
