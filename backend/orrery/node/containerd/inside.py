@@ -18,6 +18,7 @@ from orrery.node.containerd.propagation import change_mount
 from orrery.node.programs import Execution
 from orrery.node.shell import Context, Interrupted, Io, LineInput, LiveInput, NotFound, Shell, Write
 from orrery.node.shell.file_servers import FileServer
+from orrery.node.shell.windows import WINDOWS_SHELLS
 from orrery.node.usage import load_of
 
 if TYPE_CHECKING:
@@ -95,7 +96,7 @@ def context(machine: Machine, running: Running, *, main: bool = False, assumes: 
         power_off=lambda reboot: machine.power_off(reboot=reboot),
         memory_in_use=machine.memory_bytes, directory=interior.directory, is_sandboxed=interior.is_sandboxed,
         can_fork=can_fork, shared_memory=interior.shared_memory, profiles=machine.profiles,
-        mount=partial(change_mount, machine, running),
+        mount=partial(change_mount, machine, running), commands=WINDOWS_SHELLS if machine.system == "windows" else {},
         reach=partial(reach, machine, running) if has_servers else None,
     )  # fmt: skip
 

@@ -40,6 +40,8 @@ def plan_launch(
         config, profile, sandbox, machine.folders, machine.hardware, machine.namespaces, confinement,
         machine.kernel_files,
     )  # fmt: skip
+    if machine.system == "windows":
+        interior.environment = {**_of_windows(config, container.image, interior.hostname), **interior.environment}
     behaviour = behaviour_of(
         interior.image, tuple(config["command"]), tuple(config["args"]), interior.ports, interior.environment
     )
@@ -64,6 +66,13 @@ def plan_launch(
         unborn = Running(machine.host, container.id, "", sandbox.ip, behaviour, launch, interior)
         problem = _exec_problem(machine, unborn)
     return LaunchPlan(behaviour, launch, interior, problem)
+
+
+def _of_windows(config: Mapping[str, Any], image: str, hostname: str) -> dict[str, str]:
+    """The variables that Windows sets. Without ``runAsUserName``, the user is the image's."""
+    usual = "ContainerUser" if "nanoserver" in image else "ContainerAdministrator"
+    user = str((config.get("security") or {}).get("windows_user") or usual)
+    return {"COMPUTERNAME": hostname.upper()[:15], "OS": "Windows_NT", "USERNAME": user.rpartition("\\")[2]}
 
 
 def _exec_problem(machine: Machine, unborn: Running) -> str:

@@ -8,6 +8,8 @@ from typing import Any
 from orrery.machinery.objects import dig
 from orrery.node.kubelet.view import Container, Pod
 
+_WINDOWS_USER = ("windowsOptions", "runAsUserName")
+
 
 def security_of(
     pod: Pod, container: Container, *, seccomp_default: bool = False, of_volumes: tuple[int, ...] = ()
@@ -32,6 +34,7 @@ def security_of(
         "strict_groups": whole.get("supplementalGroupsPolicy") == "Strict",
         "ipc": "node" if spec.get("hostIPC") else "pod", "network": "node" if spec.get("hostNetwork") else "pod",
         "read_only": bool(own.get("readOnlyRootFilesystem")),
+        "windows_user": dig(own, *_WINDOWS_USER, default="") or dig(whole, *_WINDOWS_USER, default=""),
         "processes": _process_namespace(pod),
         "sysctls": tuple((str(each["name"]), str(each["value"])) for each in whole.get("sysctls") or ()),
     }  # fmt: skip

@@ -30,6 +30,7 @@ from orrery.node.kubelet.stopper import Stopper
 from orrery.node.kubelet.view import Container, Pod, container_status, is_changed
 from orrery.node.kubelet.volume_folders import folders, locked, propagation, volume_groups
 from orrery.node.kubelet.volumes import VolumeManager
+from orrery.node.shell.folders import posix_path
 
 # pod, container or None, type, reason, message
 Recorder = Callable[[Pod, Container | None, str, str, str], object]
@@ -268,6 +269,7 @@ class Starter:
         except (NoEnvironment, NoDevices) as error:
             self._record(pod, container, "Warning", "Failed", f"Error: {error}")
             raise NotStarted("CreateContainerConfigError", str(error)) from None
+        container = _with_posix_paths(container) if self._config.os == "windows" else container
         files, claims = self._mounts.files(pod, container, variables), self._volumes.data
         domain = self._config.dns.domain
         try:
@@ -330,6 +332,11 @@ def _attempt(pod: Pod, name: str, last: ContainerStatus | None) -> int:
 
 def _title(pod: Pod) -> str:
     return f"{name_of(pod)}_{namespace_of(pod)}({uid_of(pod)})"
+
+
+def _with_posix_paths(container: Container) -> Container:
+    mounts = container.get("volumeMounts") or ()
+    return {**container, "volumeMounts": [{**each, "mountPath": posix_path(each["mountPath"])} for each in mounts]}
 
 
 def _aliases(spec: Mapping[str, Any]) -> tuple[tuple[str, ...], ...]:

@@ -18,6 +18,7 @@ kernel_tools  sysctl, ipcs; ``kernel``: its version
 stress        programs that use CPU time and memory; ``host_tools``: chroot into a node, and its commands
 context       what the container provides to a shell
 inputs        what commands read; ``terminal``: what a person types; ``conversation``: a shell that reads its commands
+windows       PowerShell and cmd
 patterns      grep patterns, matched in linear time
 
 Unknown programs are not found, as in a real container. Users' own images are assumed to contain every program.

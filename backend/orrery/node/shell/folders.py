@@ -84,6 +84,11 @@ class LiveFolder(Folder):
         return self.live[path]() if path in self.live and path in self else text
 
 
+def posix_path(path: str) -> str:
+    """A path of Windows as the simulation has it: without ``C:``, and with slashes."""
+    return (path[2:] if path[:2] in ("C:", "c:") else path).replace("\\", "/")
+
+
 def normal(path: str) -> str:
     """An absolute path without ``.``, ``..`` and double slashes."""
     parts: list[str] = []
