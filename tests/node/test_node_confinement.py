@@ -152,6 +152,38 @@ def test_a_seccomp_profile_must_exist_and_prevents_system_calls(lab: KubeletLab)
     assert lab.events("blocked")[-1].endswith('exec: "sleep": operation not permitted: unknown')
 
 
+def test_the_node_shows_loaded_profiles_and_logged_system_calls(lab: KubeletLab) -> None:
+    node = {"volumeMounts": [{"name": "node", "mountPath": "/host"}]}
+    volumes = [{"name": "node", "hostPath": {"path": "/"}}]
+    profile = {"defaultAction": "SCMP_ACT_LOG", "syscalls": [{"names": ["futex"], "action": "SCMP_ACT_ALLOW"}]}
+    folder = "/host/var/lib/kubelet/seccomp"
+    output(lab, f"mkdir -p {folder}; echo '{json.dumps(profile)}' > {folder}/log.json", node, volumes=volumes)
+    server = kube.container("main", image="hashicorp/http-echo:1.0", args=["-text=hi"],
+                            readinessProbe={"httpGet": {"path": "/", "port": 5678}})  # fmt: skip
+    lab.pod("logged", server, securityContext={"seccompProfile": {"type": "Localhost", "localhostProfile": "log.json"}})
+    lab.until("logged", "Running")
+    lab.machine.profiles |= apparmor_profiles("profile listed { file, }")
+    lines = output(lab, "sleep 12; cd /host; cat var/log/syslog sys/kernel/security/apparmor/profiles", node,
+                   volumes=volumes)  # fmt: skip
+    calls = [line.partition("syscall=")[2].split()[0] for line in lines if 'comm="http-echo"' in line]
+    assert calls[0] == "59" and "288" in calls and "202" not in calls  # execve, accept4, futex
+    assert "listed (enforce)" in lines
+    (used,) = output(lab, "cat /host/sys/fs/cgroup/kubepods.slice/memory.current", node, volumes=volumes)
+    assert 1 << 20 < int(used) < lab.machine.memory_bytes()
+
+
+@pytest.mark.parametrize("text", ["[]", '{"defaultAction": "SCMP_ACT_LOG", "syscalls": [1]}', "{}"])
+def test_a_malformed_seccomp_profile_is_refused(text: str) -> None:
+    with pytest.raises(ValueError, match="invalid seccomp profile"):
+        blocked_calls(text)
+
+
+def test_the_weight_of_a_container_follows_its_request(lab: KubeletLab) -> None:
+    script = "cat /sys/fs/cgroup/cpu.weight"
+    assert output(lab, script) == ["1"]
+    assert output(lab, script, {"resources": {"requests": {"cpu": "1"}}}) == ["100"]
+
+
 def test_a_profile_that_allows_nothing_blocks_everything() -> None:
     assert blocked_calls('{"defaultAction": "SCMP_ACT_ERRNO"}') == {"chmod", "chown", "mkdir", "execve"}
     assert blocked_calls('{"defaultAction": "SCMP_ACT_LOG"}') == frozenset()

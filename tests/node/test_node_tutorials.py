@@ -30,6 +30,13 @@ def guestbook(terminal: TerminalClient, query: str) -> str:
     return terminal.run(f"kubectl exec frontend -- curl -s 'frontend/guestbook.php?{query}'", limit_s=60).strip()
 
 
+def test_nodetool_lists_the_ring(terminal: TerminalClient) -> None:
+    terminal.run("kubectl run ring --image gcr.io/google-samples/cassandra:v13 --env CASSANDRA_RACK=r1")
+    terminal.run("kubectl wait pod/ring --for=condition=Ready --timeout=90s", limit_s=95)
+    last = terminal.run("kubectl exec ring -- nodetool status").splitlines()[-1]
+    assert re.fullmatch(r"UN +10\.244\S+ +\S+ KiB +32 +100\.0% +[0-9a-f-]{36} +r1", last)
+
+
 def test_the_guestbook_writes_to_the_leader_and_reads_from_the_follower(terminal: TerminalClient) -> None:
     follower = "kubectl exec redis-follower -- redis-cli"
     assert guestbook(terminal, "cmd=get") == '{"data": ""}'

@@ -26,6 +26,8 @@ def terminal() -> Iterator[TerminalClient]:
         ("echo 'job-$ITEM a^b *' | sed \"s/\\$ITEM/x/; s/a^b/y/; s/*$/z/\"", "job-x y z\n"),
         ("echo ab | grep -c '^ab$'; echo ab | sed 's/\\(^a\\)b*\\(c\\|$\\)/x/'", "1\nx\n"),
         ("echo eyJhIjoxfQ | base64 -d 2>/dev/null; echo \" $?\"", '{"a":1} 1\n'),
+        ("w=abc; echo $(( $(echo a b | wc -w) * ${#w} + $((1 + 1)) ))", "8\n"),
+        ("ssh worker-1 'stat -fc %T /sys/fs/cgroup/; cat /sys/module/apparmor/parameters/enabled'", "cgroup2fs\nY\n"),
         ("seq 2 | xargs -i echo n{}", "n1\nn2\n"),
         ("kubectl get ns default -o json | jq -r .status.phase", "Active\n"),
         ("kubectl get ns default --template '{{.status.phase}}'", "Active"),

@@ -44,9 +44,13 @@ case $1 in
   status)
     echo "Datacenter: ${CASSANDRA_DC:-datacenter1}"; echo "======================"
     echo "Status=Up/Down"; echo "|/ State=Normal/Leaving/Joining/Moving"
-    echo "--  Address      Load        Tokens  Rack"
-    for ip in $(getent hosts ${CASSANDRA_SEEDS#*.} | awk '{print $1}'); do
-      echo "UN  $ip   83.57 KiB   32      ${CASSANDRA_RACK:-rack1}"
+    row='%-3s %-13s %-10s %-7s %-17s %-37s %s\n'
+    printf "$row" -- Address Load Tokens 'Owns (effective)' 'Host ID' Rack
+    ring=$(getent hosts ${CASSANDRA_SEEDS#*.} | awk '{print $1}'); ring=${ring:-$(hostname -i)}
+    share=$((1000 / $(echo $ring | wc -w)))
+    for ip in $ring; do
+      id=$(echo $ip | md5sum); id=${id:0:8}-${id:8:4}-${id:12:4}-${id:16:4}-${id:20:12}
+      printf "$row" UN $ip '83.57 KiB' 32 $((share / 10)).$((share % 10))% $id ${CASSANDRA_RACK:-rack1}
     done ;;
   drain) sleep 1 ;;
 esac

@@ -193,7 +193,7 @@ CATALOGUE: tuple[ImageProfile, ...] = (
     _server("docker.io/library/haproxy", 41, "haproxy", (80,), 200, user="haproxy"),
     _server("docker.io/library/wordpress", 240, "apache2-foreground", (80,), 1500),
     _server("docker.io/library/tomcat", 190, "catalina.sh run", (8080,), 4000, stop_ns=700_000_000),
-    _server("docker.io/hashicorp/http-echo", 6, "http-echo", (5678,), 60, base="scratch"),
+    _server("docker.io/hashicorp/http-echo", 6, "", (5678,), 60, base="scratch", entrypoint=("/http-echo",)),
     _server("docker.io/grafana/grafana", 170, "grafana", (3000,), 3000, base="busybox", user="472"),
     ImageProfile("docker.io/kubernetesui/dashboard", 72 * MIB, entrypoint=("/dashboard",), ports=(8443, 9090),
                  ready_ns=500_000_000, base="scratch", user="1001"),

@@ -8,13 +8,14 @@ from __future__ import annotations
 
 import fnmatch
 import posixpath
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass
 
 from orrery.cluster import ClusterConfig, pki_files
 from orrery.kernel import DiskFull, Host
 from orrery.node import PodNetwork
 from orrery.node.containerd.host_root import FLEX_DRIVERS, HOST, MANIFESTS, root_of
+from orrery.node.containerd.machine_files import own_kernel_files
 from orrery.node.shell import ContainerFiles, Folder
 from orrery.node.shell.accounts import changed_mode
 from orrery.node.traffic.dns import MACHINE_RESOLV_CONF
@@ -95,10 +96,10 @@ class SessionFiles:
         return node.machine.folders.get(HOST) or Folder()
 
     @property
-    def _kernel_files(self) -> Folder:
-        """What the Node's kernel shows below /proc."""
+    def _kernel_files(self) -> Mapping[str, Callable[[], str]]:
+        """What the Node's kernel shows below /proc and /sys."""
         node = self._nodes.nodes.get(self.host.name)
-        return node.machine.kernel_files if node is not None else Folder()
+        return own_kernel_files(node.machine) if node is not None else {}
 
     @property
     def room(self) -> int:
@@ -271,7 +272,7 @@ class SessionFiles:
         prefix = directory.rstrip("/") + "/"
         yield from (path for path in self.own if path.startswith(prefix))
         yield from self.host.disk.list(prefix)
-        computed = ("/etc/hostname", "/etc/hosts", "/etc/resolv.conf", *(f"/proc{one}" for one in self._kernel_files))
+        computed = ("/etc/hostname", "/etc/hosts", "/etc/resolv.conf", *self._kernel_files)
         created = (path for path in pki_files.paths(self._config, self.host) if not self.host.disk.exists(path))
         yield from (path for path in (*computed, *created) if path.startswith(prefix))
         for path, text in self._for_pods().items():
@@ -283,8 +284,8 @@ class SessionFiles:
             return self.outputs[path]
         if path == "/etc/hostname":
             return f"{self.host.name}\n"
-        if path.startswith("/proc/") and (text := self._kernel_files.get(path.removeprefix("/proc"))) is not None:
-            return text
+        if path.startswith(("/proc/", "/sys/")) and (read := self._kernel_files.get(path)) is not None:
+            return read()
         if (text := self._for_pods().get(path)) is not None:
             return text
         if path == "/etc/resolv.conf":

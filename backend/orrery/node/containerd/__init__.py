@@ -8,7 +8,8 @@ claims; ``launching`` works out what a container will run.
 
 A ``running`` container has ``contents`` (files, limits, user), a ``log`` and a ``meter`` of what it uses.
 ``namespaces``: what containers share; ``proc_files``, ``container_files``: what the kernel shows of them, and
-``machine_files`` of the machine; ``load_averages`` counts its work; ``confinement``: their profiles.
+``machine_files`` of the machine; ``load_averages`` counts its work; ``confinement``: their profiles,
+and ``seccomp_log`` what these log.
 ``out_of_memory`` is the kernel's killer, ``process_list`` what ``ps`` sees, ``host_root`` the node's own files,
 among them ``log_files``.
 """

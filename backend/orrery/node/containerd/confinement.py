@@ -6,17 +6,19 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from orrery.kernel import RpcFailure
-from orrery.node.shell.profiles import SECCOMP_FOLDER, UNCONFINED, Profile, blocked_calls
+from orrery.node.containerd.seccomp_log import AT_START, FOR_REQUEST
+from orrery.node.shell.profiles import SECCOMP_FOLDER, UNCONFINED, Profile, blocked_calls, logged_calls
 
 if TYPE_CHECKING:
     from orrery.node.containerd.machine import Machine
 
 
 class Confinement(NamedTuple):
-    """``blocked``: what seccomp prevents, such as chmod."""
+    """``blocked``: what seccomp prevents, such as chmod; ``logged``: the system calls that it logs."""
 
     profile: Profile = UNCONFINED
     blocked: frozenset[str] = frozenset()
+    logged: frozenset[str] = frozenset()
 
 
 def confinement_of(machine: Machine, security: Mapping[str, Any], usual_profile: str) -> Confinement:
@@ -39,6 +41,6 @@ def confinement_of(machine: Machine, security: Mapping[str, Any], usual_profile:
     if text is None:
         raise RpcFailure("Unknown", f"{begin}: open {path}: no such file or directory")
     try:
-        return Confinement(profile, blocked_calls(text))
+        return Confinement(profile, blocked_calls(text), logged_calls(text, (*AT_START, *FOR_REQUEST)))
     except ValueError as error:
         raise RpcFailure("Unknown", f"{begin}: decoding seccomp profile failed: {error}") from None

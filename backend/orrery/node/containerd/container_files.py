@@ -2,16 +2,18 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Callable, Mapping
 from typing import TYPE_CHECKING
 
+from orrery.node.containerd.machine_files import CONTROLLERS, memory_statistics
 from orrery.node.containerd.meter import PERIOD_NS
 from orrery.node.containerd.process_list import title_of
+from orrery.node.shell.kernel import CGROUPS
 
 if TYPE_CHECKING:
     from orrery.node.containerd.running import Running
 
-_GROUP = "/sys/fs/cgroup"
 _MICROSECOND = 1000
 _LIMITS = (
     ("Max cpu time", "unlimited", "unlimited", "seconds"), ("Max file size", "unlimited", "unlimited", "bytes"),
@@ -42,7 +44,9 @@ def container_files(running: Running, cpus: int) -> Mapping[str, Callable[[], st
         "cpu.max": lambda: _cpu_limit(running.meter.limit_milli, cpus), "cpu.stat": lambda: _cpu(running, now_ns()),
         "cpuset.cpus.effective": lambda: f"0-{cpus - 1}\n", "memory.current": lambda: f"{memory()}\n",
         "memory.max": lambda: f"{running.interior.memory_bytes or 'max'}\n",
-        "memory.stat": lambda: f"anon {memory()}\nfile 0\ninactive_file 0\nactive_file 0\n",
+        "memory.stat": lambda: memory_statistics(memory()), "memory.swap.max": lambda: "0\n",
+        "cpu.weight": lambda: f"{_weight(running.interior.cpu_request_milli)}\n",
+        "cgroup.controllers": lambda: CONTROLLERS,
         "pids.current": lambda: f"{1 + sum(not task.done for task in running.tasks[1:])}\n",
     }
     return {
@@ -51,7 +55,7 @@ def container_files(running: Running, cpus: int) -> Mapping[str, Callable[[], st
         "/proc/1/maps": lambda: _maps(argv()[0], memory()),
         "/proc/1/oom_score_adj": lambda: f"{running.interior.oom_score}\n",
         **dict.fromkeys(("/proc/1/cgroup", "/proc/self/cgroup"), lambda: "0::/\n"),
-        **{f"{_GROUP}/{file}": read for file, read in group.items()},
+        **{f"{CGROUPS}/{file}": read for file, read in group.items()},
     }
 
 
@@ -65,6 +69,12 @@ def _cpu_limit(milli: int, cpus: int) -> str:
     """How long it may run in each period, in microseconds."""
     period = PERIOD_NS // _MICROSECOND
     return f"{'max' if milli >= 1000 * cpus else milli * period // 1000} {period}\n"
+
+
+def _weight(request_milli: int) -> int:
+    """The kubelet's shares on runc's scale, on which 2, 1024 and 262144 are 1, 100 and 10000."""
+    power = math.log2(min(262144, max(2, request_milli * 1024 // 1000)))
+    return math.ceil(round(math.pow(10, (power * power + 125 * power) / 612 - 7 / 34), 6))
 
 
 def _cpu(running: Running, now_ns: int) -> str:

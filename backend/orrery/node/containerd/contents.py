@@ -56,6 +56,7 @@ class ContainerContents:
     attempt: int = 0  # how often it was started before
     log_limits: tuple[int, int, int] = (FILE_BYTES, MAX_FILES, CHECK_NS)
     binds: tuple[Bind, ...] = ()
+    logged_calls: frozenset[str] = frozenset()  # by seccomp
     shared_memory: SharedMemory = field(default_factory=SharedMemory)
 
     def variables(self) -> dict[str, str]:
@@ -116,7 +117,7 @@ def contents_of(
         processes=str(security.get("processes") or "container"), directory=str(config.get("directory") or "/"),
         is_sandboxed=sandbox.is_sandboxed, first_id=sandbox.first_id, shared_memory=ipc.segments,
         pids_most=int(config.get("pids_most") or 0), pod_memory_bytes=int(config.get("pod_memory_bytes") or 0),
-        binds=binds,
+        binds=binds, logged_calls=confinement.logged,
         message_from_log=bool(config.get("message_from_log")), attempt=int(config.get("attempt") or 0),
         log_limits=config.get("log_limits") or (FILE_BYTES, MAX_FILES, CHECK_NS),
         cpu_request_milli=int(config.get("cpu_request_milli") or 0),

@@ -8,6 +8,7 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from orrery.kernel import DiskFull, Host
+from orrery.node.containerd.machine_files import own_kernel_files
 from orrery.node.runtimes import RUNTIMES, kind_on
 from orrery.node.shell.folders import Folder, LiveFolder, normal
 from orrery.node.shell.identity import FilePermissions
@@ -100,8 +101,7 @@ def root_of(machine: Machine) -> Folder:
     """The folder of a machine, which is made when it is first needed."""
     if HOST not in machine.folders:
         plain = host_root(machine.host)
-        live = {f"/proc{path}": read for path, read in machine.kernel_files.live.items()}
-        machine.folders[HOST] = folder = HostRoot(live, plain.access[""], plain)
+        machine.folders[HOST] = folder = HostRoot(own_kernel_files(machine), plain.access[""], plain)
         folder.host = machine.host
         machine.host.disk.watch(f"{MANIFESTS}/", folder.follow_disk)
         machine.host.disk.watch(_LOGS, folder.follow_log)

@@ -26,6 +26,7 @@ from orrery.node.containerd.namespaces import MachineNamespaces
 from orrery.node.containerd.out_of_memory import OutOfMemoryKiller
 from orrery.node.containerd.process_list import replace_worker
 from orrery.node.containerd.running import Running
+from orrery.node.containerd.seccomp_log import AT_START, log_calls
 from orrery.node.csi import Sockets
 from orrery.node.databases.redis_replica import follow_leader
 from orrery.node.programs import Command, Launch, Program
@@ -200,6 +201,8 @@ class Machine:
         running = Running(self.host, container_id, pod_uid, ip, behaviour, launch, interior)
         if launch.container:
             interior.files.show_live(container_files(running, self.hardware.cpus))
+        if interior.logged_calls:
+            log_calls(running, AT_START)
         self._running[container_id] = running
         log = running.log
         self.logs.add(running)

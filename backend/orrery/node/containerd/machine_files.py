@@ -1,17 +1,19 @@
-"""What the kernel of a machine shows about it in /proc, to its own programs and to all containers."""
+"""What the kernel of a machine shows about it in /proc, to its own programs and to all containers, and in /sys."""
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from typing import TYPE_CHECKING
 
 from orrery.kernel import MILLISECOND, SECOND
 from orrery.node.shell.folders import LiveFolder
 from orrery.node.shell.identity import FilePermissions
-from orrery.node.shell.kernel import LINUX
+from orrery.node.shell.kernel import CGROUPS, LINUX
 
 if TYPE_CHECKING:
     from orrery.node.containerd.machine import Machine
 
+CONTROLLERS = "cpuset cpu io memory hugetlb pids rdma misc\n"  # of control groups
 _TICK_NS = 10 * MILLISECOND  # the unit of /proc/stat
 _FLAGS = (
     "fpu vme de pse tsc msr pae mce cx8 apic sep mtrr pge mca cmov pat pse36 clflush mmx fxsr sse sse2 ss ht syscall "
@@ -27,6 +29,29 @@ def machine_files(machine: Machine) -> LiveFolder:
         "/loadavg": lambda: _load(machine), "/meminfo": lambda: _memory(machine), "/stat": lambda: _stat(machine),
         "/uptime": lambda: _uptime(machine), "/version": lambda: LINUX.text,
     }, FilePermissions(mode=0o555))  # fmt: skip
+
+
+def own_kernel_files(machine: Machine) -> dict[str, Callable[[], str]]:
+    """What the machine's own programs see in /proc and /sys, by path."""
+    return {
+        **{f"/proc{path}": read for path, read in machine.kernel_files.live.items()},
+        f"{CGROUPS}/cgroup.controllers": lambda: CONTROLLERS,
+        f"{CGROUPS}/kubepods.slice/memory.current": lambda: f"{_memory_of_pods(machine)}\n",
+        f"{CGROUPS}/kubepods.slice/memory.stat": lambda: memory_statistics(_memory_of_pods(machine)),
+        "/sys/kernel/security/apparmor/profiles": lambda: "".join(
+            f"{profile.title}\n" for profile in machine.profiles.values()
+        ),
+        "/sys/module/apparmor/parameters/enabled": lambda: "Y\n",
+    }
+
+
+def _memory_of_pods(machine: Machine) -> int:
+    return sum(each.meter.memory_bytes(machine.host.kernel.now_ns) for each in machine.every())
+
+
+def memory_statistics(used_bytes: int) -> str:
+    """``memory.stat`` of a control group."""
+    return f"anon {used_bytes}\nfile 0\ninactive_file 0\nactive_file 0\n"
 
 
 def _cpu(number: int, count: int) -> str:

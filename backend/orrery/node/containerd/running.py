@@ -10,6 +10,7 @@ from orrery.node.containerd.console import Console
 from orrery.node.containerd.contents import ContainerContents
 from orrery.node.containerd.log import Log
 from orrery.node.containerd.meter import Meter
+from orrery.node.containerd.seccomp_log import FOR_REQUEST, log_calls
 from orrery.node.programs import Handler, Launch, QueryHandler
 from orrery.node.shell import Shell
 from orrery.node.usage import PAUSE, SHELL, ProgramLoad, load_of, process_load
@@ -95,6 +96,8 @@ class Running:
         code = self.behaviour.http_status(port, path, after_ns)
         if code is not None:
             self.meter.work(self.host.kernel.now_ns, self.meter.load.request_ns)
+            if self.interior.logged_calls:
+                log_calls(self, FOR_REQUEST)
             percent = self.interior.image.error_percent
             if percent and self.host.kernel.stream(f"{self.host.name}/server-errors").below(100) < percent:
                 return 500

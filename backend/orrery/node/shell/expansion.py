@@ -142,8 +142,10 @@ class Expansion:
             if "RANDOM" in part.text:
                 self._shell.variables["RANDOM"] = self._value("RANDOM") or ""
             try:
-                return str(result_of(part.text, self._shell.variables))
-            except ValueError as error:
+                is_nested = "$(" in part.text or "`" in part.text or "${" in part.text
+                text = await self.text(tuple(inside_quotes(part.text))) if is_nested else part.text
+                return str(result_of(text, self._shell.variables))
+            except (ValueError, ShellSyntaxError, RecursionError) as error:
                 self._io.err(f"{self._shell.name}: {error}\n")
                 raise ShellExit(2) from None
         return await self._variable(part.text)

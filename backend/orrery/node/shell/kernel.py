@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
+CGROUPS = "/sys/fs/cgroup"  # where control groups are mounted
+
 
 class KernelVersion(NamedTuple):
     """``compiler``: what built it, as ``/proc/version`` has it."""

@@ -16,6 +16,7 @@ from orrery.node.shell.context import Io
 from orrery.node.shell.files import MAX_FILE, MISSING
 from orrery.node.shell.folders import normal, zeros
 from orrery.node.shell.identity import shown_mode
+from orrery.node.shell.kernel import CGROUPS
 from orrery.node.shell.tool import Tool, each, paths_of, text_at
 from orrery.node.shell.users import group_name, user_name
 
@@ -97,6 +98,7 @@ async def _ln(shell: Shell, words: list[str], io: Io) -> int:
 
 async def _stat(shell: Shell, words: list[str], io: Io) -> int:
     files = shell.context.files
+    words = [each for word in words for each in (("-f", "-c") if word == "-fc" else (word,))]
     form = next((words[at + 1] for at, word in enumerate(words[:-1]) if word == "-c"), "")
 
     def work(path: str) -> str:
@@ -110,6 +112,8 @@ async def _stat(shell: Shell, words: list[str], io: Io) -> int:
             "U": user_name(files, uid), "G": group_name(files, gid),
             "u": str(uid), "g": str(gid),
         }  # fmt: skip
+        if "-f" in words:
+            facts["T"] = _file_system(normal(path))
         if form:
             io.out(re.sub(r"%(\w)", lambda found: facts.get(found[1], "?"), form) + "\n")
             return ""
@@ -120,6 +124,14 @@ async def _stat(shell: Shell, words: list[str], io: Io) -> int:
         return ""
 
     return each(shell, [words[0], *paths_of(words, "c")], io, work)
+
+
+def _file_system(path: str) -> str:
+    """The type of one of the kernel's own, as ``stat -f`` calls it."""
+    for folder, kind in ((CGROUPS, "cgroup2fs"), ("/proc", "proc"), ("/sys", "sysfs")):
+        if f"{path}/".startswith(f"{folder}/"):
+            return kind
+    return "UNKNOWN"
 
 
 async def _diff(shell: Shell, words: list[str], io: Io) -> int:

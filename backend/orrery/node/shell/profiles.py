@@ -4,7 +4,7 @@ are files on it. Only their rules about files have an effect."""
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from typing import Any, NamedTuple
 
 import orjson
@@ -88,14 +88,28 @@ def _pattern(glob: str) -> re.Pattern[str]:
 
 def blocked_calls(text: str) -> frozenset[str]:
     """What a seccomp profile prevents: chmod, chown, mkdir, execve. Raises ValueError."""
+    usual, named = _actions(text)
+    allowed = {what: [_allows(named.get(call, usual)) for call in calls] for what, calls in _CALLS.items()}
+    return frozenset(what for what, calls in allowed.items() if not (all(calls) if _allows(usual) else any(calls)))
+
+
+def logged_calls(text: str, calls: Iterable[str]) -> frozenset[str]:
+    """Those of the system calls that a seccomp profile logs. Raises ValueError."""
+    usual, named = _actions(text)
+    return frozenset(call for call in calls if named.get(call, usual) == "SCMP_ACT_LOG")
+
+
+def _actions(text: str) -> tuple[str, dict[str, str]]:
+    """A seccomp profile's default action, and the others by system call. Raises ValueError."""
     document: Any = orjson.loads(text)
-    if not isinstance(document, dict) or not isinstance(document.get("defaultAction"), str):
+    try:
+        named = {name: str(each.get("action")) for each in document.get("syscalls") or ()
+                 for name in each.get("names") or [each.get("name")]}  # fmt: skip
+    except (AttributeError, TypeError):
+        raise ValueError("invalid seccomp profile") from None
+    if not isinstance(document.get("defaultAction"), str):
         raise ValueError("invalid seccomp profile")
-    usual = _allows(document["defaultAction"])
-    named = {name: _allows(str(each.get("action"))) for each in document.get("syscalls") or ()
-             for name in each.get("names") or [each.get("name")]}  # fmt: skip
-    allowed = {what: [named.get(call, usual) for call in calls] for what, calls in _CALLS.items()}
-    return frozenset(what for what, calls in allowed.items() if not (all(calls) if usual else any(calls)))
+    return document["defaultAction"], named
 
 
 def _allows(action: str) -> bool:
