@@ -36,6 +36,15 @@ def test_a_volume_belongs_to_the_fs_group_and_so_do_new_files(lab: KubeletLab) -
     ]  # fmt: skip
 
 
+def test_the_fs_group_may_be_that_of_root(lab: KubeletLab) -> None:
+    mount = {"volumeMounts": [{"name": "data", "mountPath": "/data"}]}
+    context = {"runAsUser": 1000, "runAsGroup": 1000, "fsGroup": 0}
+    volumes = [{"name": "data", "emptyDir": {}}]
+    assert output(lab, "id; stat -c %A /data", mount, volumes=volumes, securityContext=context) == [
+        "uid=1000 gid=1000 groups=0(root),1000", "drwxrwsrwx",
+    ]  # fmt: skip
+
+
 def test_another_user_than_root_can_only_write_where_the_permissions_allow_it(lab: KubeletLab) -> None:
     script = "touch /etc/new; touch /tmp/new; echo $?; chown 1 /tmp/new; chmod 600 /tmp/new; stat -c %a /tmp/new"
     assert output(lab, script, securityContext={"runAsUser": 1000}) == [
@@ -121,11 +130,21 @@ def test_an_image_can_be_a_volume(lab: KubeletLab) -> None:
 def test_kernel_parameters_of_the_pod_are_set(lab: KubeletLab) -> None:
     context = {"sysctls": [{"name": "net.ipv4.tcp_keepalive_time", "value": "60"}]}
     assert output(lab, "cat /proc/sys/net/ipv4/tcp_keepalive_time", securityContext=context) == ["60"]
+    context = {"sysctls": [{"name": "net.ipv4.ip_local_reserved_ports"}]}  # the API server accepts it without a value
+    assert output(lab, "echo runs", securityContext=context) == ["runs"]
 
 
 def test_host_aliases_are_in_the_hosts_file(lab: KubeletLab) -> None:
     aliases = [{"ip": "10.1.2.3", "hostnames": ["foo.remote", "bar.remote"]}]
     assert output(lab, "tail -n 1 /etc/hosts", hostAliases=aliases) == ["10.1.2.3\tfoo.remote\tbar.remote"]
+
+
+def test_root_can_change_the_hosts_file_and_the_name_servers(lab: KubeletLab) -> None:
+    script = "echo 10.1.2.3 db >> /etc/hosts; echo nameserver 1.1.1.1 > /etc/resolv.conf"
+    assert output(lab, f"{script}; tail -n 1 /etc/hosts; cat /etc/resolv.conf") == ["10.1.2.3 db", "nameserver 1.1.1.1"]
+    assert output(lab, "echo >> /etc/hosts", securityContext={"runAsUser": 1000}) == [
+        "sh: can't create /etc/hosts: Permission denied"
+    ]
 
 
 def test_containers_can_share_their_processes(lab: KubeletLab) -> None:

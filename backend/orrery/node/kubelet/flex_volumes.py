@@ -114,7 +114,7 @@ class FlexVolumes:
             "pod.name": name_of(pod), "pod.namespace": namespace_of(pod), "pod.uid": uid_of(pod),
             "serviceAccount.name": dig(pod, "spec", "serviceAccountName", default=""),
             **{f"secret/{key}": value for key, value in secrets.items()},
-            **({"mounterArgs.FsGroup": str(fs_group(pod))} if fs_group(pod) else {}),
+            **({"mounterArgs.FsGroup": str(fs_group(pod))} if fs_group(pod) is not None else {}),
         }  # fmt: skip
         return {**{f"kubernetes.io/{key}": value for key, value in own.items()}, **(source.get("options") or {})}
 

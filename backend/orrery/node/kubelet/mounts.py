@@ -283,9 +283,9 @@ def rights(pod: Pod, container: Container, files: Iterable[str]) -> tuple[tuple[
         for path in files:
             if path == where or path.startswith(f"{where}/"):
                 name = path[len(where) + 1:]
-                is_private = name in private and (group or user is not None)
+                is_private = name in private and (group is not None or user is not None)
                 owner, mode = (user or 0, 0o600) if is_private else (0, int(own.get(name, usual)))
-                found[path] = owner, group, mode | 0o440 * bool(group)
+                found[path] = owner, group or 0, mode | 0o440 * (group is not None)
     return tuple((path, *each) for path, each in found.items() if each != (0, 0, _USUAL_MODE))
 
 

@@ -20,10 +20,10 @@ def security_of(
     merged = {**whole, **{key: value for key, value in own.items() if value is not None}}
     capabilities, groups = own.get("capabilities") or {}, whole.get("supplementalGroups") or ()
     profile, apparmor = merged.get("seccompProfile") or {}, merged.get("appArmorProfile") or {}
-    spec = pod.get("spec") or {}
+    spec, group = pod.get("spec") or {}, fs_group(pod)
     return {
         "uid": merged.get("runAsUser"), "gid": merged.get("runAsGroup"),
-        "groups": tuple(dict.fromkeys((*([fs_group(pod)] if fs_group(pod) else ()), *groups, *of_volumes))),
+        "groups": tuple(dict.fromkeys((*(() if group is None else (group,)), *groups, *of_volumes))),
         "add": tuple(capabilities.get("add") or ()), "drop": tuple(capabilities.get("drop") or ()),
         "privileged": bool(own.get("privileged")),
         "seccomp": str(profile.get("type") or ("RuntimeDefault" if seccomp_default else "Unconfined")),
@@ -36,13 +36,13 @@ def security_of(
         "read_only": bool(own.get("readOnlyRootFilesystem")),
         "windows_user": dig(own, *_WINDOWS_USER, default="") or dig(whole, *_WINDOWS_USER, default=""),
         "processes": _process_namespace(pod),
-        "sysctls": tuple((str(each["name"]), str(each["value"])) for each in whole.get("sysctls") or ()),
+        "sysctls": tuple((str(each["name"]), str(each.get("value", ""))) for each in whole.get("sysctls") or ()),
     }  # fmt: skip
 
 
-def fs_group(pod: Pod) -> int:
-    """The group that the Pod's volumes belong to; 0: root."""
-    return int(_context(pod).get("fsGroup") or 0)
+def fs_group(pod: Pod) -> int | None:
+    """The group that the Pod's volumes are given to, if it names one. That may be 0."""
+    return _context(pod).get("fsGroup")
 
 
 def _context(pod: Pod) -> Mapping[str, Any]:

@@ -263,7 +263,7 @@ def prepare(machine: Machine, pod: Pod, claims: Claims, memory_bytes: Callable[[
             folder.limit_bytes = quantity.units(own.get("sizeLimit") or 0)
             if folder.in_memory:
                 folder.limit_bytes = min(folder.limit_bytes or memory_bytes(), memory_bytes())
-        if group and data.takes_group and not _is_locked(volume, data):
+        if group is not None and data.takes_group and not _is_locked(volume, data):
             _give_to_group(folder, data.part, group, once=once and own is None)
     return ""
 
