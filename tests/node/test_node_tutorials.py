@@ -37,6 +37,13 @@ def test_nodetool_lists_the_ring(terminal: TerminalClient) -> None:
     assert re.fullmatch(r"UN +10\.244\S+ +\S+ KiB +32 +100\.0% +[0-9a-f-]{36} +r1", last)
 
 
+def test_ubuntu_has_ps_to_debug_other_containers(terminal: TerminalClient) -> None:
+    terminal.run("kubectl run idle --image=busybox -- sleep 999; sleep 5")
+    terminal.run("kubectl debug idle --image=ubuntu --target=idle -c look -- ps ax")
+    terminal.wait(10)
+    assert "sleep 999" in terminal.run("kubectl logs idle -c look")
+
+
 def test_the_guestbook_writes_to_the_leader_and_reads_from_the_follower(terminal: TerminalClient) -> None:
     follower = "kubectl exec redis-follower -- redis-cli"
     assert guestbook(terminal, "cmd=get") == '{"data": ""}'
