@@ -15,5 +15,8 @@ def test_the_manifests_of_a_directory_are_read_in_order() -> None:
     assert terminal.run("kubectl apply -f empty") == (
         "error: error reading [empty]: recognized file extensions are [.json .yaml .yml]\n"
     )
+    keys = "--dry-run=client -o json | jq -c '.data | keys'"
+    assert terminal.run(f"kubectl create configmap all --from-file=app/ {keys}") == '["README.md","a.yaml","b.yml"]\n'
+    assert "cannot give a key name for a directory" in terminal.run("kubectl create secret generic s --from-file=k=app")
     for verb in ("apply", "delete"):
         assert "cannot build a kustomization" in terminal.run(f"kubectl {verb} -k app")

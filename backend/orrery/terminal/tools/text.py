@@ -212,12 +212,14 @@ async def grep(shell: ShellState, invocation: Invocation) -> int:
                 text = line[:MAX_LINE]
                 hits = [match for expression in expressions for match in expression.finditer(text) if match[0]]
                 matches = bool(hits) or any(expression.search(text) for expression in expressions)
-                if matches == ("invert-match" in options):
+                if matches == ("invert-match" in options) or found >= most:
                     if trailing:
                         trailing -= 1
                         _print_file_name(invocation, path, names, options, number, line, "-")
                     elif before:
                         waiting = [*waiting, (number, line)][-before:]
+                    if found >= most and not trailing:
+                        break
                     continue
                 found += 1
                 if "quiet" in options:
@@ -233,7 +235,7 @@ async def grep(shell: ShellState, invocation: Invocation) -> int:
                 else:
                     spans = [match.span() for match in hits] if "invert-match" not in options else []
                     _print_file_name(invocation, path, names, options, number, line, ":", spans)
-                if found >= most:
+                if found >= most and not trailing:
                     break
         except InputError as error:
             if "no-messages" not in options:

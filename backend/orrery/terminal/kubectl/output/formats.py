@@ -142,4 +142,11 @@ def _template(spec: str) -> Print:
         template = GoTemplate(spec)
     except TemplateError as problem:
         raise error(f"error parsing template {spec}, {problem}") from None
-    return template.render
+
+    def render(obj: Document) -> str:
+        try:
+            return template.render(obj)
+        except TemplateError as problem:
+            raise error(f'error executing template "{spec}": {problem}') from None
+
+    return render

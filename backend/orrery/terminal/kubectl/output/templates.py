@@ -11,7 +11,8 @@ from typing import Any
 from orrery.machinery.go_json import compact_json
 
 _ACTION = re.compile(r"\{\{(-\s)?\s*(.*?)\s*(\s-)?\}\}", re.DOTALL)
-_WORD = re.compile(r'"(?:[^"\\]|\\.)*"|`[^`]*`|\(|\)|\||:=|,|[^\s()|,"`]+')
+_WORD = re.compile(r'"(?:[^"\\]|\\.)*"|`[^`]*`|\(|\)(?:\.[\w.]+)?|\||:=|,|[^\s()|,"`]+')
+_NESTING = {"(": 1, ")": -1}
 _ESCAPES = {"n": "\n", "t": "\t", "r": "\r", "\\": "\\", '"': '"'}
 
 
@@ -36,7 +37,13 @@ class GoTemplate:
         self._root = _parse(text)
 
     def render(self, document: Any) -> str:
-        return "".join(_run(self._root.body, document, {"$": document}))
+        """Raises TemplateError."""
+        try:
+            return "".join(_run(self._root.body, document, {"$": document}))
+        except IndexError:
+            raise TemplateError("template: output:1: unclosed left paren") from None
+        except (TypeError, ValueError) as problem:  # a function has got a wrong argument
+            raise TemplateError(str(problem)) from None
 
 
 def _parse(text: str) -> _Block:
@@ -119,7 +126,7 @@ def _pipeline(words: Sequence[str], dot: Any, names: dict[str, Any]) -> Any:
     commands: list[list[str]] = [[]]
     depth = 0
     for word in words:
-        depth += {"(": 1, ")": -1}.get(word, 0)
+        depth += _NESTING.get(word[0], 0)
         if word == "|" and depth == 0:
             commands.append([])
         else:
@@ -142,9 +149,10 @@ def _command(words: Sequence[str], dot: Any, names: dict[str, Any], piped: list[
         if words[at] == "(":
             depth, end = 1, at + 1
             while depth:
-                depth += {"(": 1, ")": -1}.get(words[end], 0)
+                depth += _NESTING.get(words[end][0], 0)
                 end += 1
-            arguments.append(_pipeline(words[at + 1:end - 1], dot, names))
+            value, fields = _pipeline(words[at + 1:end - 1], dot, names), words[end - 1][1:]  # (...).name
+            arguments.append(_operand(fields, value, names) if fields else value)
             at = end
         else:
             arguments.append(_operand(words[at], dot, names))

@@ -22,6 +22,7 @@ from orrery.machinery.resources import (
 )
 from orrery.machinery.validation import names
 from orrery.machinery.wire import StatusError
+from orrery.terminal.files import ReadableFiles
 from orrery.terminal.kubectl import dryrun
 from orrery.terminal.kubectl.errors import Failure, error, usage
 from orrery.terminal.kubectl.flags import Flag
@@ -128,7 +129,7 @@ def _service_account(kubectl: Kubectl, name: str) -> Document:
 def pairs(kubectl: Kubectl) -> dict[str, str]:
     """The data of ``--from-literal``, ``--from-file`` and ``--from-env-file``."""
     data: dict[str, str] = {}
-    flags = kubectl.flags
+    flags, files = kubectl.flags, kubectl.invocation.files
     whose = f'ConfigMap "{kubectl.arguments[0]}"' if kubectl.verb.word == "configmap" else ""
     for literal in flags["from-literal"]:
         key, equals, value = literal.partition("=")
@@ -140,7 +141,11 @@ def pairs(kubectl: Kubectl) -> dict[str, str]:
     for source in flags["from-file"]:
         key, equals, path = source.partition("=")
         path = path if equals else key
-        data[_unused(data, key if equals else path.rpartition("/")[2], whose)] = _file(kubectl, path)
+        inside = files.in_directory(path, recursive=False) if path and isinstance(files, ReadableFiles) else None
+        if inside is not None and equals:
+            raise error("cannot give a key name for a directory path")
+        for each in [path] if inside is None else inside:
+            data[_unused(data, key if equals else each.rpartition("/")[2], whose)] = _file(kubectl, each)
     for path in flags["from-env-file"]:
         for line in _file(kubectl, path).splitlines():
             key, equals, value = line.strip().partition("=")
@@ -253,7 +258,7 @@ def _tcp(text: str) -> Document:
 COMMON = (formats.OUTPUT, dryrun.FLAG, Flag("save-config", False, "Save the configuration in an annotation.", "bool"))
 DATA = (
     Flag("from-literal", (), "Specify a key and literal value (i.e. mykey=somevalue).", "array"),
-    Flag("from-file", (), "A file, its name being the key, or key=file.", "array"),
+    Flag("from-file", (), "A file, its name being the key, or key=file, or a directory of files.", "array"),
     Flag("from-env-file", (), "A file to read lines of key=val pairs from.", "array"),
     Flag("append-hash", False, "Append a hash to the name.", "bool"),
 )
