@@ -258,7 +258,7 @@ async def _report(server: ApiServer, service: Document, reason: str, message: st
         return
     if status == "False" and old.get("status") == "True":
         server.metrics.unavailable.add(name_of(service), reason)
-    since = old["lastTransitionTime"] if old.get("status") == status else server.process.timestamp()
+    since = (old.get("status") == status and old.get("lastTransitionTime")) or server.process.timestamp()
     condition = {"type": AVAILABLE, "status": status, "lastTransitionTime": since, "reason": reason, "message": message}
     new = {**service, "status": {"conditions": [condition]}}
     try:

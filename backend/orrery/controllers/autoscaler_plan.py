@@ -14,7 +14,7 @@ from typing import Any, NamedTuple
 
 from orrery.kernel import MINUTE, SECOND
 from orrery.machinery import quantity
-from orrery.machinery.objects import dig, find_condition, is_deleting, name_of, pod_phase
+from orrery.machinery.objects import dig, find_condition, is_deleting, name_of, pod_phase, transition_ns
 from orrery.machinery.time import parse_time
 
 Object = Mapping[str, Any]
@@ -91,7 +91,7 @@ def _is_starting(pod: Object, sample: UsageSample, now_ns: int) -> bool:
     if condition is None or not started:
         return True
     begin_ns, is_unready = parse_time(started), condition["status"] == "False"
-    since_ns = parse_time(condition["lastTransitionTime"]) if condition.get("lastTransitionTime") else 0
+    since_ns = transition_ns(condition)
     if begin_ns + CPU_INITIALIZATION_NS > now_ns:
         return is_unready or sample.time_ns < since_ns + sample.window_ns
     return is_unready and begin_ns + READINESS_DELAY_NS > since_ns  # it has never been ready

@@ -33,6 +33,7 @@ from orrery.machinery.objects import (
     pod_is_ready,
     pod_is_terminal,
     set_condition,
+    transition_ns,
     uid_of,
 )
 from orrery.machinery.resources import (
@@ -238,7 +239,7 @@ class DisruptionController(Controller):
         """Resets DisruptionTarget on a Pod that was not deleted after all."""
         condition = find_condition(pod, "DisruptionTarget")
         assert condition is not None
-        due_ns = parse_time(condition["lastTransitionTime"]) + STALE_TIMEOUT_NS
+        due_ns = transition_ns(condition) + STALE_TIMEOUT_NS
         if due_ns > self.process.wall_ns():
             self.queue.add_after(key, due_ns - self.process.wall_ns())
             return

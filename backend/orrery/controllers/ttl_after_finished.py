@@ -11,9 +11,8 @@ from orrery.controllers import reports
 from orrery.controllers.controller import Controller, cached
 from orrery.kernel import SECOND, localized
 from orrery.machinery.kinds.jobs import is_job_finished
-from orrery.machinery.objects import conditions_of, is_deleting, name_of, namespace_of, uid_of
+from orrery.machinery.objects import conditions_of, is_deleting, name_of, namespace_of, transition_ns, uid_of
 from orrery.machinery.resources import JOBS
-from orrery.machinery.time import parse_time
 
 Document = dict[str, Any]
 
@@ -55,4 +54,4 @@ class TtlAfterFinishedController(Controller):
 def finished_ns(job: Document) -> int:
     """When the Job was complete or failed, in unix nanoseconds."""
     ends = (each for each in conditions_of(job) if each["type"] in ("Complete", "Failed") and each["status"] == "True")
-    return max(parse_time(each["lastTransitionTime"]) for each in ends)
+    return max(map(transition_ns, ends))

@@ -4,7 +4,7 @@ those of Pods and Pod templates. The defaults of other kinds are in their module
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from functools import lru_cache
 from typing import TYPE_CHECKING, Any
 
@@ -47,14 +47,31 @@ def apply_defaults(
     return copy
 
 
+def fill_texts(items: Iterable[Document] | None, *fields: str) -> None:
+    """Sets fields that Kubernetes always writes to "" where they are missing."""
+    for item in items or ():
+        for field in fields:
+            item.setdefault(field, "")
+
+
 def apply_status_defaults(resource: Resource, document: Mapping[str, Any], old: Mapping[str, Any]) -> Document:
     """Like `apply_defaults`, for a write to ``status``."""
     filled = apply_defaults(resource, document, old)
-    if resource.kind != "Pod" or resource.custom is not None or not filled.get("status"):
+    if resource.custom is not None or not filled.get("status"):
         return filled
     status: Document = deep_copy(filled["status"])
+    fill_texts(status.get("conditions"), "type", "status")
+    if resource.kind != "Pod":
+        return {**filled, "status": status}
     groups = ("containerStatuses", "initContainerStatuses", "ephemeralContainerStatuses")
-    for part in (status, *(each for group in groups for each in status.get(group) or ())):
+    containers = [each for group in groups for each in status.get(group) or ()]
+    fill_texts(containers, "name", "image", "imageID")
+    for each in containers:
+        for field, zero in (("ready", False), ("restartCount", 0), ("state", {}), ("lastState", {})):
+            each.setdefault(field, zero)
+        for state in (each["state"], each["lastState"]):
+            state.get("terminated", {}).setdefault("exitCode", 0)
+    for part in (status, *containers):
         round_amounts(part, "allocatedResources")
         round_amounts(part.get("resources"), "limits", "requests")
     return {**filled, "status": status}

@@ -8,6 +8,8 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from orrery.machinery.time import parse_time
+
 Document = dict[str, Any]
 
 _EMPTY: dict[str, Any] = {}
@@ -165,6 +167,11 @@ def condition_is_true(obj: Mapping[str, Any], kind: str) -> bool:
     """Whether the condition of this type says ``True``."""
     condition = find_condition(obj, kind)
     return condition is not None and condition.get("status") == "True"
+
+
+def transition_ns(condition: Mapping[str, Any]) -> int:
+    """When a condition last changed, in unix nanoseconds; 0 if it does not say."""
+    return parse_time(condition["lastTransitionTime"]) if condition.get("lastTransitionTime") else 0
 
 
 def set_condition(conditions: Sequence[Mapping[str, Any]], new: Mapping[str, Any], now: str) -> list[Document]:

@@ -187,7 +187,7 @@ def has_volume_mode(volume: Object, claim: Object) -> bool:
 
 def has_attributes(volume: Object, claim: Object) -> bool:
     """Whether both name the same VolumeAttributesClass, or none."""
-    offered, wanted = (dig(each, "spec", "volumeAttributesClassName") or "" for each in (volume, claim))
+    offered, wanted = (str(dig(each, "spec", "volumeAttributesClassName") or "") for each in (volume, claim))
     return offered == wanted
 
 

@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from orrery.machinery.columns import AGE, NAME, NONE, UNKNOWN, Cells, Column, age
-from orrery.machinery.defaults import round_amounts
+from orrery.machinery.defaults import fill_texts, round_amounts
 from orrery.machinery.fields import readers
 from orrery.machinery.objects import Document, annotations_of, dig, find_condition, labels_of, name_of
 from orrery.machinery.resource import PROXY_VERBS, Resource, Subresource, status_of
@@ -45,6 +45,8 @@ def _fill_defaults(node: Document) -> None:
         spec["podCIDRs"] = [first]
     elif listed:
         spec["podCIDR"] = listed[0]
+    fill_texts(status.get("conditions"), "type", "status")
+    fill_texts(status.get("addresses"), "type", "address")
     round_amounts(status, "capacity", "allocatable")
     if status.get("capacity") and status.get("allocatable") is None:
         status["allocatable"] = dict(status["capacity"])

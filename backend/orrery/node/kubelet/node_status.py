@@ -133,7 +133,7 @@ def _conditions(
     result = []
     for kind, status, reason, message in found:
         before = find_condition(old, kind) or {}
-        since = before["lastTransitionTime"] if before.get("status") == status else now
+        since = before.get("lastTransitionTime", now) if before.get("status") == status else now
         result.append(
             {
                 "type": kind, "status": status, "lastHeartbeatTime": now, "lastTransitionTime": since,
