@@ -32,10 +32,14 @@ def terminal() -> TerminalClient:
                        volumeMounts=[{"name": "data", "mountPath": "C:/shared"}]),
     ]  # fmt: skip
     spec = {"containers": containers, "nodeName": worker.name, "securityContext": user("ContainerUser"),
-            "volumes": [{"name": "data", "emptyDir": {}}]}  # fmt: skip
+            "os": {"name": "windows"}, "volumes": [{"name": "data", "emptyDir": {}}]}  # fmt: skip
     client.run(f"kubectl create -f - <<'EOF'\n{orjson.dumps(kube.thing('Pod', 'win', spec=spec)).decode()}\nEOF")
     client.run("kubectl wait pod/win --for=condition=Ready --timeout=60s", limit_s=65)
     return client
+
+
+def test_a_pod_that_names_windows_as_its_system_is_reported_as_running(terminal: TerminalClient) -> None:
+    assert terminal.run("kubectl get pod win -o jsonpath={.status.phase}") == "Running"
 
 
 def test_the_user_of_a_container_overrides_that_of_its_pod(terminal: TerminalClient) -> None:

@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from orrery.machinery.objects import conditions_of, is_deleting, meta, set_condition
+from orrery.machinery.objects import conditions_of, dig, is_deleting, meta, set_condition
 from orrery.machinery.pod_resources import qos_class
 from orrery.machinery.restarts import ALL
 from orrery.machinery.time import format_time
@@ -156,7 +156,9 @@ def _container_status(
     result["ready"] = _is_ready(container, latest, started, verdicts, initial=container in init_containers(pod))
     result["restartCount"] = latest.attempt if latest is not None else 0
     result["started"] = started
-    result |= volume_mounts_of(container) | (user_of(latest) if latest is not None else {})
+    result |= volume_mounts_of(container)
+    if latest is not None and dig(pod, "spec", "os", "name") != "windows":  # the API server refuses a Linux user there
+        result |= user_of(latest)
     if latest is not None:
         given = result["resources"] = around.given.get(name) or {}
         if given.get("requests"):
