@@ -230,3 +230,14 @@ def test_a_write_that_is_denied_is_an_event(lab: Lab, denied: str, reason: str, 
         lab.ask(lambda api: api.delete(VOLUMESNAPSHOTS, name, "default"))
     assert _event(lab, name, reason).startswith(message)
     _change(lab, CLUSTERROLES, "snapshots", {"rules": rules})
+
+
+def test_the_provisioner_reports_that_it_removed_a_selected_node(lab: Lab) -> None:
+    seen: list[Any] = []
+    lab.kernel.trace.subscribe(lambda event: seen.append(event) if event.TYPE == "Reconciled" else None)
+    claim = a_claim("astray")
+    claim["metadata"]["annotations"] = {"volume.kubernetes.io/selected-node": "gone"}
+    lab.make(claim)
+    assert 'node "gone" not found' in _event(lab, "astray", "ProvisioningFailed")
+    lab.run(1)
+    assert "none can be made for gone" in [event.difference for event in seen if event.key == "default/astray"]

@@ -256,6 +256,14 @@ class Provisioner(Controller):
         message = f'failed to provision volume with StorageClass "{name_of(storage_class)}": {why}'
         self.recorder.event(claim, "Warning", "ProvisioningFailed", message)
         await self.api.update(PERSISTENTVOLUMECLAIMS, annotated(claim, {SELECTED_NODE_ANNOTATION: None}))
+        if node := annotations_of(claim).get(SELECTED_NODE_ANNOTATION):
+            self.acted(
+                key_of(claim),
+                observed=reports.HAS_NO_VOLUME,
+                difference=localized("none can be made for {node}", "{node}에서 쓸 볼륨을 만들 수 없음", node=node),
+                actions=[localized("removed the selected node, so that the scheduler chooses again",
+                                   "스케줄러가 다시 고르도록 선택된 노드를 지움")],
+            )  # fmt: skip
 
     def _place(self, claim: Document, storage_class: Document) -> tuple[str, str] | None:
         """The label and value of the nodes that can reach the volume; None for all nodes. Raises LookupError if there
