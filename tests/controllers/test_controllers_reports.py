@@ -35,7 +35,7 @@ def test_both_controllers_of_a_service_report_their_writes() -> None:
     world.make(kube.service())
     world.run(2)
     reports = [(event.controller, event.observed) for event in seen if event.key == "default/web"]
-    assert sorted(reports) == [(name, "1 Pods behind it, 1 ready") for name in ("endpoints", "endpointslice")]
+    assert sorted(reports) == [(name, "1 Pod behind it, 1 ready") for name in ("endpoints", "endpointslice")]
 
 
 @dataclass

@@ -36,16 +36,22 @@ def old_revisions(count: int) -> LocalizedText:
 
 
 def has_pods(count: int) -> LocalizedText:
+    if count == 1:
+        return localized("1 Pod", "Pod 1개")
     return localized("{count} Pods", "Pod {count}개", count=count)
 
 
 def behind_service(count: int, ready: int) -> LocalizedText:
+    if count == 1:
+        return localized("1 Pod behind it, {ready} ready", "연결된 Pod 1개 중 {ready}개 준비됨", ready=ready)
     return localized(
         "{count} Pods behind it, {ready} ready", "연결된 Pod {count}개 중 {ready}개 준비됨", count=count, ready=ready
     )
 
 
 def needs(count: int) -> LocalizedText:
+    if count == 1:
+        return localized("1 is needed", "1개가 필요함")
     return localized("{count} are needed", "{count}개가 필요함", count=count)
 
 

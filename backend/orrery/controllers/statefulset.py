@@ -117,7 +117,7 @@ class StatefulSetController(Controller):
             key,
             observed=reports.has_pods(len(pods)),
             difference=localized(
-                "{count} are needed, with the current template",
+                "it needs {count} with the current template",
                 "현재 템플릿의 Pod {count}개가 필요함",
                 count=len(plan.ordinals(stateful_set)),
             ),
