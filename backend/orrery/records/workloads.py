@@ -67,7 +67,7 @@ class PodRecord(Model):
     restarts: int = 0
     created_ns: int
     flow: int                   # the flow that created it
-    message: str = ""           # why it is pending, from the scheduler
+    message: str = ""           # why it is pending, or why its node has refused or ended it
     scheduler: str = ""         # its spec.schedulerName
     decision: str | None = None # id of its last scheduling decision
 

@@ -110,7 +110,7 @@ class Workloads:
             terminating=is_deleting(pod), ip=dig(pod, "status", "podIP"),
             owner=f"{owner['kind']}/{owner['name']}" if owner else None, containers=containers,
             restarts=sum(container.restarts for container in containers), created_ns=stored.created_ns,
-            flow=stored.flow, message=scheduled.get("message", "") if scheduled.get("status") == "False" else "",
+            flow=stored.flow, message=_notice(pod, scheduled),
             scheduler=dig(pod, "spec", "schedulerName", default=""), decision=self._decisions.get(uid),
         )
 
@@ -176,7 +176,8 @@ class Workloads:
             cpu_requested_milli=sum(_requests(p, "cpu", milli) for p in active),
             memory_requested_bytes=sum(_requests(p, "memory", units) for p in active), pods=len(active),
             images=tuple(
-                names[0] for image in dig(node, "status", "images", default=[]) if (names := image.get("names"))
+                next((name for name in names if "@" not in name), names[0])  # a tag says more than a digest
+                for image in dig(node, "status", "images", default=[]) if (names := image.get("names"))
             ),
         )
 
@@ -212,6 +213,13 @@ def _container(spec: Mapping[str, Any], status: Mapping[str, Any]) -> ContainerV
         reason=str((state.get(kind) or {}).get("reason", "")), ready=bool(status.get("ready")),
         restarts=int(status.get("restartCount") or 0),
     )
+
+
+def _notice(pod: Mapping[str, Any], scheduled: Mapping[str, Any]) -> str:
+    """Why a Pod has no node, or why its node has refused or ended it."""
+    if scheduled.get("status") == "False":
+        return str(scheduled.get("message", ""))
+    return ": ".join(filter(None, (dig(pod, "status", "reason"), dig(pod, "status", "message")))).strip()
 
 
 def _requests(pod: Mapping[str, Any], resource: str, measure: Any) -> int:
