@@ -7,6 +7,7 @@ from shell_lab import ShellLab
 @pytest.mark.parametrize(
     ("image", "script", "expected"),
     [
+        ("debian", "seq -s ' ' 3; seq -w -s, 9 10; seq 0", "1 2 3\n09,10\n"),
         ("debian", "seq 4 | paste -sd,", "1,2,3,4\n"),
         ("debian", "seq 2 > /tmp/a; seq 2 3 > /tmp/b; comm /tmp/a /tmp/b; paste /tmp/a /tmp/b",
          "1\n\t\t2\n\t3\n1\t2\n2\t3\n"),

@@ -330,12 +330,20 @@ def _hostname(shell: Shell, words: list[str]) -> str:
 
 
 def _seq(shell: Shell, words: list[str]) -> str:
-    numbers = [int(word) for word in words[1:] if re.fullmatch(r"-?\d{1,9}", word)]
+    separator, is_padded, numbers, rest = "\n", False, [], iter(words[1:])
+    for word in rest:
+        if word.startswith("-s"):
+            separator = (word[2:] or next(rest, ""))[:20]
+        elif re.fullmatch(r"-?\d{1,9}", word):
+            numbers.append(int(word))
+        is_padded |= word == "-w"
     first, step, end = (
         (1, 1, numbers[0]) if len(numbers) == 1 else (numbers[0], 1, numbers[1]) if len(numbers) == 2
         else (numbers[0], numbers[1] or 1, numbers[2]) if numbers else (1, 1, 0)
     )  # fmt: skip
-    return "".join(f"{each}\n" for each in range(first, end + (1 if step > 0 else -1), step)[:10_000])
+    width = max(len(str(first)), len(str(end))) if is_padded else 0
+    found = [str(each).zfill(width) for each in range(first, end + (1 if step > 0 else -1), step)[:10_000]]
+    return f"{separator.join(found)}\n" if found else ""
 
 
 def _expr(shell: Shell, words: list[str]) -> str:
