@@ -36,3 +36,8 @@ def test_the_panel_of_a_pod_shows_drops_and_answers(stage: Stage) -> None:
     stage.wait("the rule", lambda: "default/only-https: rule 1 is for other ports" in stage.text("inspector"))
     stage.part("inspector").get_by_role("button", name="only-https", exact=True).click()
     stage.wait("the policy is chosen", lambda: stage.part("inspector").get_attribute("data-kind") == "object")
+    gone = {"resource": "networkpolicies", "namespace": "default", "name": "only-https"}
+    assert stage.server.post("/api/delete", gone)[0] == 200
+    stage.part("pod-guest").click()
+    stage.wait("the drop has no link", lambda: "The policy only-https has been deleted" in stage.text("inspector"))
+    assert stage.part("inspector").get_by_role("button", name="only-https", exact=True).count() == 0

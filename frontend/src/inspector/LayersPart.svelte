@@ -8,7 +8,7 @@
 
   const { layers }: { layers: Layer[] } = $props();
   /** The parts of a printed rule that stand out: where it is, and what it does. */
-  const CHAIN_OR_TARGET = /(^-A \S+|^-> \S+|-j .*|\b(?:(?:jump|goto) [^\s,]+|dnat .*|masquerade fully-random|(?:drop|reject)(?= comment|$)))/;
+  const CHAIN_OR_TARGET = /(^-A \S+|^-> \S+|-j .*|\b(?:(?:jump|goto) [^\s,]+|(?<!-)dnat .*|masquerade fully-random|(?:drop|reject)(?= comment|$)))/;
   const bad = (key: string) => ['held', 'dropped', 'refused'].includes(key);
 </script>
 

@@ -13,10 +13,11 @@
   import Section from './Section.svelte';
 
   const { pod }: { pod: PodRecord } = $props();
+  const runs = (program: string) => pod.containers.some(({ image }) => programOf(image) === program);
   const items = $derived(new Items(store.table('interior').values(), pod.id, ...processesOf(pod)));
   const decisions = $derived(items.one('policy-decisions')?.decisions ?? []);
   const names = $derived(items.one('names')?.names ?? []);
-  const isNameServer = $derived(names.length > 0 || pod.containers.some(({ image }) => programOf(image) === 'coredns'));
+  const isNameServer = $derived(names.length > 0 || runs('coredns'));
   const dashboard = $derived(items.one('dashboard'));
   const alerts = $derived(items.one('alerts'));
   const jobs = $derived(items.one('targets')?.jobs ?? []);
@@ -58,11 +59,11 @@
     </div>
   </Section>
 {/if}
-{#if notifications.length > 0}
+{#if notifications.length > 0 || runs('alertmanager')}
   <Section title={t('inside.notifications')} hue="red" part="notifications">
     {#each notifications as sent, i (i)}
       <Finding tone={sent.status === 'firing' ? 'red-ink' : 'ok'} title="{sent.names.join(', ')} → {sent.receiver}" note={sent.status} ns={sent.t_ns}>{sent.summary}</Finding>
-    {/each}
+    {:else}<p class="muted">{t('inside.noNotifications')}</p>{/each}
   </Section>
 {/if}
 

@@ -3,7 +3,7 @@
   import { shortObject } from '../../parts/names';
   import { localize, t } from '../../text/index.svelte';
   import Finding from './Finding.svelte';
-  import { chooseObject } from './goto';
+  import { chooseObject, findObject } from './goto';
   import type { PartOf } from './items';
   import Section from './Section.svelte';
 
@@ -19,7 +19,13 @@
       ns={decision.t_ns}
     >
       <p>{localize(decision.reason)}</p>
-      <p class="flex wrapping gap-0-8">{#each decision.policies ?? [] as policy (policy)}<button class="link mono text-start" onclick={() => chooseObject('networkpolicies', policy)}>{shortObject(policy)}</button>{/each}</p>
+      <p class="flex wrapping gap-0-8">
+        {#each decision.policies ?? [] as policy (policy)}
+          {#if findObject('networkpolicies', policy)}
+            <button class="link mono text-start" onclick={() => chooseObject('networkpolicies', policy)}>{shortObject(policy)}</button>
+          {:else}<span class="muted">{t('inside.policyDeleted', { policy: shortObject(policy) })}</span>{/if}
+        {/each}
+      </p>
     </Finding>
   {/each}
 </Section>

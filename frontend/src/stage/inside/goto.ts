@@ -27,8 +27,14 @@ export function chooseKey(key: string, event: number): void {
   else chooseEvent(event);
 }
 
-export function chooseObject(resource: string, key: string): void {
+/** The record of an object, by "namespace/name" or name; null if it does not exist at this instant. */
+export function findObject(resource: string, key: string): string | null {
   const [namespace, name] = key.includes('/') ? (key.split('/', 2) as [string, string]) : ['', key];
   const id = `object/${resource}/${namespace}/${name}`;
-  if (store.table('object').has(id)) route.choose({ kind: 'object', id });
+  return store.table('object').has(id) ? id : null;
+}
+
+export function chooseObject(resource: string, key: string): void {
+  const id = findObject(resource, key);
+  if (id) route.choose({ kind: 'object', id });
 }

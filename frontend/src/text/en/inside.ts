@@ -194,6 +194,8 @@ export const inside = {
   'inside.targetsUp': '{up} of {count} up',
   'inside.notifications': 'Notifications sent',
   'inside.policies': 'NetworkPolicy decisions',
+  'inside.policyDeleted': 'The policy {policy} has been deleted since.',
+  'inside.noNotifications': 'No notification has been sent yet.',
   'inside.sandboxes': 'Sandboxes',
   'inside.sandbox': 'Pod sandbox',
   'inside.sandboxWord': 'sandbox',
