@@ -251,3 +251,12 @@ def test_pods_are_evicted_while_the_api_server_is_down() -> None:
     lab.fault("crash-host", host="cp-1")
     lab.run(55)
     assert not lab.machine.every()
+
+
+@pytest.mark.parametrize(("limit", "word"), [(0, "Failed"), (100, "Running")])
+def test_only_a_limit_keeps_one_pod_from_taking_all_process_numbers(limit: int, word: str) -> None:
+    lab = KubeletLab(eviction_hard={"pid.available": "10%"}, pids_most=limit)
+    lab.pod("forks", {"name": "main", "image": "polinux/stress", "command": ["stress", "--fork", "40000"]})
+    lab.run(60)
+    assert lab.see("forks")["status"]["phase"] == word
+    assert (condition(lab, "PIDPressure") == "True") == (limit == 0)

@@ -65,11 +65,18 @@ def context(machine: Machine, running: Running, *, main: bool = False, assumes: 
         ]
         return sorted(there)
 
-    def can_fork() -> bool:
-        """Whether the Pod may have one more process."""
+    def free_pids() -> int:
+        """How many more processes the Pod may have: its limit decides, and what the node has left."""
+        left = machine.hardware.pids - machine.process_count()
         there = machine.answering(running.pod_uid)
-        count = sum(max(1, sum(not job.done for job in each.tasks)) for each in there)
-        return not interior.pids_most or count < interior.pids_most
+        count = sum(max(1, sum(not job.done for job in each.tasks)) + each.forked for each in there)
+        return max(0, min(left, interior.pids_most - count) if interior.pids_most else left)
+
+    def fork(count: int) -> int:
+        """Starts as many of these processes as it may, and returns how many; a negative count ends them."""
+        count = min(count, free_pids())
+        running.forked += count
+        return count
 
     def signal(name: str, number: int) -> None:
         seen = {process.pid: process.container for process in visible_processes(machine, first)} if number else {}
@@ -95,7 +102,8 @@ def context(machine: Machine, running: Running, *, main: bool = False, assumes: 
         hardware=machine.hardware, open_ports=open_ports, processes=lambda: visible_processes(machine, first),
         power_off=lambda reboot: machine.power_off(reboot=reboot),
         memory_in_use=machine.memory_bytes, directory=interior.directory, is_sandboxed=interior.is_sandboxed,
-        can_fork=can_fork, shared_memory=interior.shared_memory, profiles=machine.profiles,
+        can_fork=lambda: free_pids() > 0, fork=fork,
+        shared_memory=interior.shared_memory, profiles=machine.profiles,
         mount=partial(change_mount, machine, running), commands=WINDOWS_SHELLS if machine.system == "windows" else {},
         reach=partial(reach, machine, running) if has_servers else None,
     )  # fmt: skip

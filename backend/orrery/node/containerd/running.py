@@ -26,7 +26,7 @@ class Running:
     __slots__ = (
         "behaviour", "commands", "console", "handlers", "host", "id", "interior", "ip", "launch", "log", "meter",
         "pod_uid", "process", "receivers", "scripts", "shell", "started_ns", "stopping", "tasks", "timer", "waiting",
-        "replication", "worker_after",
+        "forked", "replication", "worker_after",
     )  # fmt: skip
 
     def __init__(
@@ -50,6 +50,7 @@ class Running:
         self.shell: Shell | None = None  # that runs its main program
         self.tasks: list[Task] = []  # of its shells
         self.commands: list[Process] = []  # what somebody has run in it, and still runs
+        self.forked = 0  # processes that are only counted, such as the workers of stress --fork
         self.waiting: list[Event] = []  # set when the container ends, for callers that wait for a command
         self.handlers: dict[int, Handler] = {}  # by port: what its program answers there
         self.receivers: dict[int, QueryHandler] = {}  # the same for UDP
@@ -60,7 +61,8 @@ class Running:
     @property
     def process_count(self) -> int:
         """Its main program, the background jobs, and what somebody runs in it."""
-        return 1 + sum(not task.done for task in self.tasks[1:]) + sum(each.alive for each in self.commands)
+        jobs = sum(not task.done for task in self.tasks[1:])
+        return 1 + jobs + self.forked + sum(each.alive for each in self.commands)
 
     def accepts(self, port: int) -> bool:
         """Whether a connection to the port is accepted now."""

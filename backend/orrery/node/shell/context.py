@@ -105,6 +105,7 @@ class Context:
     directory: str = "/"  # in which programs start
     is_sandboxed: bool = False  # the kernel is gVisor, not the machine's
     can_fork: Callable[[], bool] = lambda: True  # whether there may be one more process
+    fork: Callable[[int], int] = lambda count: count  # starts idle processes, or ends them; how many it could
     shared_memory: SharedMemory = field(default_factory=SharedMemory)
     mount: Callable[[str, Folder | None], object] = _nothing  # None unmounts
     reach: Callable[[str], Awaitable[bool]] | None = None

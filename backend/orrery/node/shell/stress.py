@@ -1,4 +1,4 @@
-"""Programs that use CPU time and memory on purpose: stress, stress-ng, and the ``stress`` of the image vish/stress."""
+"""Programs that use CPU time, memory and process IDs on purpose: stress, stress-ng, and that of vish/stress."""
 
 from __future__ import annotations
 
@@ -58,10 +58,16 @@ async def _stress(shell: Shell, words: list[str], io: Io) -> int:
     held = (cpus * _CORE * share // 100 + busy * _CORE, memory, growth)
     number, span = _number(options.get("timeout") or options.get("t") or "", _SPANS)
     shell.context.hold(*held)
+    wanted = _number(options.get("fork", ""), {"": 0})[0]
+    forked = shell.context.fork(wanted) if wanted else 0
+    if forked < wanted:
+        io.err("stress: WARN: [1] fork failed: Resource temporarily unavailable\n")
     try:
         await shell.pause(number * span * SECOND if number else None)
     finally:
         shell.context.hold(*(-amount for amount in held))
+        if forked:
+            shell.context.fork(-forked)
     io.err(f"stress: info: [1] successful run completed in {number * span}s\n")
     return 0
 
