@@ -411,6 +411,8 @@ class PodConnection:
             mapped = node.machine.forwarded(self.port) if at_node else None
             self.ip, self.port = mapped or (self.ip, self.port)
             node.netfilter.track(key, self.ip, self.port)
+            if mapped and host is not self._process.host:  # a hostPort keeps the client's address
+                self._way[-1] = self._way[-1]._replace(sends_as=self._way[0].socket)
             return "DNAT" if mapped else ""
         if verdict.action == "DNAT":
             self.ip, self.port = verdict.ip, verdict.port
