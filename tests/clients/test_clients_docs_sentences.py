@@ -116,6 +116,7 @@ IN_THE_TERMINAL = {
     "stress --cpu 2": "kubectl run cpu --image=polinux/stress -- {}",
     "stress --vm 1 --vm-bytes 250M": "kubectl run memory --image=polinux/stress -- {}",
     "stress --bigheap 1 --bigheap-growth 10M": "kubectl run leak --image=polinux/stress -- {}",
+    "stress --fork 32000": "kubectl run forks --image=polinux/stress -- {}; sleep 10; kubectl delete pod forks --now",
     "kubectl describe": "{} deployment web",
     "kubectl drain": "{} worker-3 --ignore-daemonsets --delete-emptydir-data; " + AVAILABLE,
     "kubectl logs": "{} deployment/web",

@@ -182,7 +182,7 @@ def can_hold(volume: Object, claim: Object) -> bool:
 
 def has_volume_mode(volume: Object, claim: Object) -> bool:
     """Whether both are file systems, or both block devices."""
-    return (dig(volume, "spec", "volumeMode") == "Block") == (dig(claim, "spec", "volumeMode") == "Block")
+    return bool(dig(volume, "spec", "volumeMode") == "Block") == bool(dig(claim, "spec", "volumeMode") == "Block")
 
 
 def has_attributes(volume: Object, claim: Object) -> bool:
