@@ -25,6 +25,7 @@ export function markSentence(mark: Mark): string {
     case 'pod-running':
       return t(has('node') ? 'say.pod-running.node' : 'say.pod-running', args);
     case 'eviction':
+      if (mark.args['shutdown']) return t('say.eviction.shutdown', args);
       return t(has('node') ? 'say.eviction.pod' : 'say.eviction', args);
     case 'node-not-ready':
       return t(mark.args['status'] === 'False' ? 'say.node-not-ready.itself' : 'say.node-not-ready', args);

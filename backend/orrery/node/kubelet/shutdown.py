@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 
 NOT_READY = "node is shutting down"
 CRITICAL = 2_000_000_000  # the priority of system-cluster-critical
-_ENDED = Ending(
+ENDED = Ending(
     "Terminated", "Pod was terminated in response to imminent node shutdown.", disruption="TerminationByKubelet"
 )
 _REFUSED = Ending("NodeShutdown", "Pod was rejected: Pod was rejected as the node is shutting down.", admitted=False)
@@ -78,7 +78,7 @@ class ShutdownManager:
         """Ends the Pods of one group, and waits until they are gone or the time is over."""
         kubelet = self._kubelet
         for worker in workers:
-            worker.fail(_ENDED, min(grace_period_s(worker.pod), limit_ns // SECOND))
+            worker.fail(ENDED, min(grace_period_s(worker.pod), limit_ns // SECOND))
         end_ns = kubelet.process.now_ns + limit_ns
         while kubelet.process.now_ns < end_ns and any(kubelet.runtime.pod(each.uid).running for each in workers):
             await sleep(SECOND // 10)

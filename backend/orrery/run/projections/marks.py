@@ -8,6 +8,7 @@ from orrery.etcd.events import EtcdApplied, RaftStateChanged, VotesCounted
 from orrery.kernel import FlowStarted, ProcessExited, ProcessStarted
 from orrery.machinery.objects import dig, find_condition, pod_is_ready
 from orrery.machinery.resources import DEPLOYMENTS, NODES, PODS
+from orrery.node.kubelet import shutdown
 from orrery.records import Mark, MarkKind
 from orrery.run.projections.handlers import Handlers
 from orrery.run.projections.objects import Objects, Stored
@@ -137,6 +138,7 @@ class Marks:
             self._mark(
                 event.time_ns, event.flow, "eviction", _key(after), prominent=True,
                 node=str(dig(pod, "spec", "nodeName", default="")), reason=str(target.get("reason", "")),
+                shutdown=int(target.get("message") == shutdown.ENDED.message),
             )
 
     # -- scheduling

@@ -227,9 +227,9 @@ def _disruption(nodes: list[dict[str, Any]]) -> OutageRecord | None:
                 what,
                 localized(
                     "{missing} of {size} Nodes in zone {zone} are NotReady. The node lifecycle controller takes this "
-                    "for a network problem and evicts nothing in this zone (partial disruption).",
+                    "for a network problem and starts no more evictions in this zone (partial disruption).",
                     "존 {zone}의 노드 {size}개 중 {missing}개가 NotReady입니다. 이때 노드 수명 주기 컨트롤러는 "
-                    "네트워크 장애로 보고 이 존에서는 축출하지 않습니다(partial disruption).",
+                    "네트워크 장애로 보고 이 존에서는 새 축출을 시작하지 않습니다(partial disruption).",
                     zone=zone.strip("/") or "–",
                     missing=missing,
                     size=len(ready),

@@ -23,7 +23,7 @@
 <section class="card column gap-8 sunken" class:busy={working.length > 0} data-testid="loop-{loop.name}" data-part="loop-{loop.name}">
   <h3 class="flex between gap-12">
     {#if onopen}<button class="link mono text-start" onclick={onopen}>{loop.name}</button>{:else}<span class="mono">{loop.name}</span>{/if}
-    <span class="muted nowrap weight-500 text-16">{t('inside.synced', { count: work?.synced ?? 0 })}</span>
+    <span class="muted nowrap weight-500 text-16">{t('inside.synced', { count: work ? work.synced + work.failed : 0 })}</span>
   </h3>
   {#if about && !onopen}
     <Facts>

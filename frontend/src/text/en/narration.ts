@@ -43,6 +43,7 @@ export const narration = {
   'say.node-not-ready': '{subject} has not renewed its lease: the node is NotReady.',
   'say.node-ready': '{subject} is Ready.',
   'say.eviction': 'Evicting the Pods on {subject}.',
+  'say.eviction.shutdown': '{node} is shutting down, so its kubelet ends {pod}.',
   'say.eviction.pod': 'Evicting {pod} from {node}.',
   'say.scheduled': 'The scheduler has chosen a node for {subject}.',
   'say.scheduled.node': 'The scheduler places {pod} on {node}.',

@@ -43,6 +43,7 @@ export const narration = {
   'say.node-not-ready': '{subject}(이/가) 리스를 갱신하지 않아 NotReady가 되었습니다.',
   'say.node-ready': '{subject}(이/가) Ready입니다.',
   'say.eviction': '{subject}의 Pod를 축출합니다.',
+  'say.eviction.shutdown': '{node} 노드가 종료 중이어서 kubelet이 {pod}(을/를) 끝냅니다.',
   'say.eviction.pod': '{pod}(을/를) {node}에서 축출합니다.',
   'say.scheduled': '스케줄러가 {subject}의 노드를 골랐습니다.',
   'say.scheduled.node': '스케줄러가 {pod}(을/를) {node}에 배정했습니다.',
