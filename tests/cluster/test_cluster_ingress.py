@@ -132,6 +132,12 @@ def test_the_controller_forwards_requests_by_host_and_redirects_to_https() -> No
     (failed,) = [line for line in page if line.startswith("nginx_ingress_controller_requests{") and '"503"' in line]
     assert failed.endswith('host="gone.example",ingress="web",method="GET",namespace="default",path="/",'
                            'service="nothing",status="503"} 1')  # fmt: skip
+    for name, external in (("near", "web.default.svc.cluster.local"), ("site", "example.com"), ("lost", "no.invalid")):
+        apply(lab, kube.thing("Service", name, spec={"type": "ExternalName", "externalName": external}))
+        apply(lab, {**version, **ingress(name, (f"{name}.example", "/", name))})
+    lab.until(lambda: "Hello" in curl(lab, "-H", "Host: near.example", at)[1])
+    lab.until(lambda: "<h1>http://example.com" in curl(lab, "-H", "Host: site.example", at)[1])
+    assert curl(lab, *code, "-H", "Host: lost.example", at)[1] == "503"
 
 
 ADMISSION = """

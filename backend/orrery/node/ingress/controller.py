@@ -21,10 +21,12 @@ from orrery.machinery.resources import ENDPOINTSLICES, INGRESSCLASSES, INGRESSES
 from orrery.machinery.wire import StatusError
 from orrery.node.ingress.metrics import IngressMetrics
 from orrery.node.ingress.routing import Backend, IngressPath, IngressRules, build_routes
-from orrery.node.programs import Launch
+from orrery.node.programs import Execution, Launch
 from orrery.node.traffic.connection import PodConnection
+from orrery.node.traffic.names import Unresolved, address_of
 from orrery.node.traffic.network import PodNetwork
 from orrery.node.traffic.pages import HttpPage, Request
+from orrery.node.traffic.websites import ANSWER_NS, is_site, page_at
 
 Object = Mapping[str, Any]
 
@@ -187,7 +189,7 @@ class IngressController:
         backend = route.backend if route is not None else self.routes.default_for(_name(request.host))
         if backend is None:
             return self._log(request, "", "", _page(404))
-        endpoints = self._endpoints(backend)
+        endpoints = self._endpoints(backend) or await self._external(backend)
         if not endpoints:
             return self._log(request, str(backend), "", _page(503))
         turn = self._turns[backend] = self._turns.get(backend, -1) + 1
@@ -195,10 +197,13 @@ class IngressController:
         return self._log(request, str(backend), f"{ip}:{port}", await self._ask(request, route, ip, port))
 
     async def _ask(self, request: Request, route: IngressPath | None, ip: str, port: int) -> HttpPage:
-        """The answer of a Pod."""
+        """The answer of a Pod, or of a website."""
         path, question, query = request.path.partition("?")
         wanted = (route.rewritten(path) if route is not None else path) + question + query
         connection = PodConnection(self._network, self._process, self._launch.ip, ip, port)
+        if is_site(ip) and connection.leaves():
+            await sleep(ANSWER_NS)
+            return HttpPage(code=200, text=page_at(ip))
         try:
             with self._process.timeout(CONNECT_NS):
                 await connection.open(connection.aim())
@@ -224,6 +229,21 @@ class IngressController:
                     if (port.get("name") or "") in names and dig(endpoint, "conditions", "ready") is not False:
                         found |= dict.fromkeys((ip, int(port["port"])) for ip in endpoint["addresses"])
         return sorted(found)
+
+    async def _external(self, backend: Backend) -> list[tuple[str, int]]:
+        """What the name of an ExternalName Service resolves to. The Service need not list the backend's port."""
+        spec = dig(self._services.cache.get(backend.namespace, backend.service), "spec") or {}
+        if spec.get("type") != "ExternalName":
+            return []
+        listed = (one for one in spec.get("ports") or () if backend.port in (one.get("port"), one.get("name")))
+        port = next((one.get("targetPort") for one in listed), backend.port)
+        launch = self._launch
+        execution = Execution(self._process, (), len, len, launch.ip, launch.pod, launch.image, launch.read)
+        try:
+            ip = await address_of(self._network, execution, spec["externalName"])
+        except Unresolved:
+            return []
+        return [(ip, port)] if isinstance(port, int) else []
 
     def _log(self, request: Request, backend: str, upstream: str, page: HttpPage) -> HttpPage:
         """Writes a line of nginx's access log."""
