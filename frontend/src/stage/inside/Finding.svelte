@@ -33,6 +33,6 @@
   }
 
   .finding > :global(svg) {
-    margin-top: 0.2rem;
+    margin-top: var(--space-4);
   }
 </style>
