@@ -210,7 +210,7 @@ def test_columns_show_what_their_paths_find() -> None:
     obj = {"metadata": {"name": "x"}, "spec": {"items": [{"a": 7}]}, "status": status}
     assert [column.name for column in resource.columns] == ["Name", "Ready", "First", "None"]
     assert resource.cells(obj, 0) == ["x", "True", 7, None]
-    assert paths.first({"a": {"b.c": 1}}, r".a.b\.c") == paths.first({"a": {"b.c": 1}}, ".a['b.c']") == 1
+    assert paths.first({"a": {"b.c": 1}}, r".a.b\.c") == paths.first({"a": {"b.c": 1}}, r".a['b\.c']") == 1
 
 
 def test_discovery_and_openapi_contain_the_custom_kinds_of_one_cluster_only() -> None:
