@@ -6,10 +6,10 @@ their requests are visible on the network.
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Coroutine
 from dataclasses import replace
 from functools import partial
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from orrery.kernel import Event, Process, Task
 from orrery.node.behaviour import server
@@ -118,23 +118,31 @@ def lost_server(machine: Machine, running: Running, path: str) -> FileServer | N
     return None if server is None or server.answers() else server
 
 
-async def reach(machine: Machine, running: Running, path: str) -> bool:
-    """Waits while the server of a path does not answer, if it has one; returns False if that has timed out."""
-    server = lost_server(machine, running, path)
-    if server is None:
-        return True
-    results, over = list[bool](), Event(machine.host.kernel)
-
-    async def main(process: Process) -> None:
-        results.append(await server.reconnect(process))
-
-    process = machine.execute(running, "nfs", main)
+async def _run_to_end(
+    machine: Machine, running: Running, name: str, main: Callable[[Process], Coroutine[Any, Any, None]]
+) -> None:
+    """Runs a process in the container and waits for it. The process is killed if the caller is cancelled."""
+    over = Event(machine.host.kernel)
+    process = machine.execute(running, name, main)
     process.on_end = lambda reason: over.set()
     try:
         await over.wait()
     finally:
         process.end("killed")
         machine.host.forget(process)
+
+
+async def reach(machine: Machine, running: Running, path: str) -> bool:
+    """Waits while the server of a path does not answer, if it has one; returns False if that has timed out."""
+    server = lost_server(machine, running, path)
+    if server is None:
+        return True
+    results = list[bool]()
+
+    async def main(process: Process) -> None:
+        results.append(await server.reconnect(process))
+
+    await _run_to_end(machine, running, "nfs", main)
     return results == [True]
 
 
@@ -182,19 +190,13 @@ async def run_in(
 
 async def run_script(machine: Machine, running: Running, script: str, out: Write) -> int:
     """Runs a script in the container for a client of its server."""
-    codes, over = list[int](), Event(machine.host.kernel)
+    codes = list[int]()
 
     async def main(process: Process) -> None:
         io = Io(out, running.log.write_error, LineInput())
         codes.append(await run_in(process, machine, running, ["sh", "-c", script], io, assumes=False))
 
-    process = machine.execute(running, "sh", main)
-    process.on_end = lambda reason: over.set()
-    try:
-        await over.wait()
-    finally:
-        process.end("killed")
-        machine.host.forget(process)
+    await _run_to_end(machine, running, "sh", main)
     return codes[0] if codes else SIGKILL_CODE
 
 

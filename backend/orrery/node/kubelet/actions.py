@@ -142,7 +142,7 @@ def _main_container(
     if reason:
         restarts = restarts_after(pod, container, KILLED_CODE)
         actions.kill.append(ContainerKill(status, f"{reason}, will be restarted" if restarts else reason))
-        if restarts:  # whatever its exit code will be
+        if restarts:  # even if it then exits with 0
             actions.start.append(name)
 
 

@@ -139,7 +139,7 @@ async def dropped(shell: ShellState, invocation: Invocation) -> int:
 
 
 def _is_service(shell: ShellState, url: str) -> bool:
-    """Whether a URL has the address of a Service, to which nobody has added a route."""
+    """Whether a URL has a Service's address, and this host has no route to it."""
     try:
         ip, services = IPv4Address(parse(url).hostname), shell.services
         return ip in IPv4Network(services.config.service_subnet) and services.pods.gateway(str(ip), shell.host) is None
