@@ -17,7 +17,7 @@
   import Menu from './shell/Menu.svelte';
   import Narration from './shell/Narration.svelte';
   import ViewBar from './shell/ViewBar.svelte';
-  import Guide from './shell/Guide.svelte';
+  import PresentControls from './shell/PresentControls.svelte';
   import RunNotice from './shell/RunNotice.svelte';
   import ShareDialog from './shell/ShareDialog.svelte';
   import { side } from './shell/side.svelte';
@@ -25,7 +25,6 @@
   import Toasts from './shell/Toasts.svelte';
   import TopBar from './shell/TopBar.svelte';
   import YamlDialog from './shell/YamlDialog.svelte';
-  import Stage from './stage/Stage.svelte';
   import { eachFrame } from './state/frames';
   import { currentBranch } from './state/currentBranch.svelte';
   import { route } from './state/route.svelte';
@@ -33,18 +32,20 @@
   import { store } from './state/store.svelte';
   import { t } from './text/index.svelte';
   import { presenter } from './views/scenes/presenter.svelte';
-  import SceneTerminals from './views/scenes/SceneTerminals.svelte';
+  import { presentByAddress } from './views/scenes/playing';
+  import SceneStrip from './views/scenes/SceneStrip.svelte';
+  import LessonSteps from './views/sequence/LessonSteps.svelte';
   import { lesson } from './views/sequence/lesson.svelte';
   import { drawer } from './views/terminal/drawer.svelte';
+  import { LOADS } from './views/registry';
   import ViewPlace from './views/ViewPlace.svelte';
 
   const SLOWEST_FRAME_MS = 250;
   let pasting = $state(false);
   let sharing = $state(false);
 
-  /** A scene's caption or the lecture's messages have their own column, so that they cover nothing. */
-  const guided = $derived(presenter.on || lesson.on);
-  const terminals = $derived(presenter.on && route.view === 'terminal' ? (presenter.record?.terminals ?? []) : []);
+  /** The lecture's sixteen messages have their own column, so that they cover nothing. */
+  const guided = $derived(lesson.on && !presenter.on);
 
   onMount(() => {
     void attempt(access.start());
@@ -54,9 +55,11 @@
     void definitions.load();
     store.connect(`${location.protocol === 'https:' ? 'wss' : 'ws'}://${location.host}/ws`);
     if (code) void attempt(openRun(code));
+    const stopPresenting = presentByAddress();
     const stopFrames = eachFrame((wallMs) => store.frame(Math.min(SLOWEST_FRAME_MS, wallMs)));
     return () => {
       stopFrames();
+      stopPresenting();
       store.disconnect();
       stopRoute();
     };
@@ -67,37 +70,35 @@
 
 <svelte:window onkeydown={keyboard} onpointerdowncapture={pointer} />
 
-<a class="skip on-brass pad-8-16" href="#stage">{t('app.skip')}</a>
-<div class="shell grid" class:full={presentation.full}>
-  {#if presentation.full}
-    {#if !guided}<div class="sentence grid pad-8-16"><Narration /></div>{/if}
-  {:else}
+{#if !presentation.on}<a class="skip on-brass pad-8-16" href="#stage">{t('app.skip')}</a>{/if}
+<div class="shell grid" class:presenting={presentation.on} class:resting={!presentation.hasControls}>
+  {#if !presentation.on}
     <TopBar onpaste={() => (pasting = true)} onshare={() => (sharing = true)} />
     <ViewBar />
   {/if}
   <main class="grid min-w-0 min-h-0 relative one-column" id="stage">
     <RunNotice />
     <div class="place min-h-0 relative" class:two={side.two}>
-      {#if side.two}<div class="part min-w-0 min-h-0 h-full"><Stage /></div>{/if}
-      <!-- Nothing below a scene's terminals takes keyboard input: the keys belong to the presenter. -->
-      <div class="part min-w-0 min-h-0 h-full" class:halved={side.panel && side.under} inert={terminals.length > 0}>
+      {#if side.two}<div class="part min-w-0 min-h-0 h-full">{#await LOADS[route.cluster]() then { default: Picture }}<Picture />{/await}</div>{/if}
+      <div class="part min-w-0 min-h-0 h-full" class:halved={side.panel && side.under}>
         <ViewPlace />
         {#if side.panel && side.under}<aside class="under min-h-0 line-left on-bar line-top"><Panel /></aside>{/if}
       </div>
-      {#if terminals.length > 0}<SceneTerminals {terminals} />{/if}
+      {#if presentation.on}<PresentControls />{/if}
       {#if faultPanel.cutting && route.view === 'stage'}<CutOverlay />{/if}
     </div>
     {#if drawer.open && route.view !== 'terminal'}
       {#await import('./views/terminal/TerminalDrawer.svelte') then { default: TerminalDrawer }}<TerminalDrawer />{/await}
     {/if}
+    {#if presenter.on}<SceneStrip />{:else if presentation.on && !guided}<div class="grid justify-center on-bar pad-16"><Narration /></div>{/if}
   </main>
   {#if guided}
     <aside class="guided min-h-0 line-left on-bar column">
-      <Guide />
-      {#if faultPanel.open}<div class="part min-w-0 min-h-0 h-full grow line-top"><FaultPanel /></div>{:else if side.panel && !side.under && route.choice && route.choice !== presenter.chosen}<div class="part min-w-0 min-h-0 h-full grow line-top"><Panel /></div>{/if}
+      <LessonSteps />
+      {#if faultPanel.open}<div class="part min-w-0 min-h-0 h-full grow line-top"><FaultPanel /></div>{:else if side.panel && !side.under && route.choice}<div class="part min-w-0 min-h-0 h-full grow line-top"><Panel /></div>{/if}
     </aside>
   {:else if faultPanel.open}<aside class="wide min-h-0 line-left on-bar"><FaultPanel /></aside>{:else if side.panel && !side.under}<aside class="min-h-0 line-left on-bar"><Panel /></aside>{/if}
-  {#if !presentation.full}<BottomBar />{/if}
+  {#if !presentation.on}<BottomBar />{/if}
 </div>
 <YamlDialog bind:open={pasting} />
 <ShareDialog bind:open={sharing} />
@@ -109,7 +110,7 @@
 
 <style>
   .shell {
-    height: 100vh;
+    height: 100dvh;
     grid-template:
       'top top top' 3.5rem
       'rail main side' minmax(0, 1fr)
@@ -117,7 +118,7 @@
   }
 
   main {
-    grid-template-rows: minmax(0, 1fr) auto;
+    grid-template-rows: minmax(0, 1fr);
     grid-area: main;
   }
 
@@ -130,13 +131,12 @@
     border-left: var(--stroke) solid var(--line);
   }
 
-  .full {
-    grid-template: 'sentence sentence' auto 'main side' minmax(0, 1fr) / minmax(0, 1fr) auto;
+  .presenting {
+    grid-template: 'main side' minmax(0, 1fr) / minmax(0, 1fr) auto;
   }
 
-  .sentence {
-    grid-area: sentence;
-    justify-content: center;
+  .resting {
+    cursor: none;
   }
 
   .halved {

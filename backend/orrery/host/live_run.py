@@ -22,7 +22,6 @@ from orrery.kernel import Input, Process
 from orrery.pace.controller import PaceController
 from orrery.pace.patience import Patience
 from orrery.records import Batch, BranchView, ControlRequest, Pace, PlaybackSegment, RecordSnapshot, RunInfo
-from orrery.run.events.history import EventHistory
 from orrery.run.frames import to_json
 from orrery.run.record_store import Changes, view
 from orrery.run.simulation import Simulation
@@ -50,9 +49,8 @@ class LiveRun(Simulation):
     ) -> None:
         self.id = secrets.token_hex(6)
         super().__init__(seed, config, epoch_s=epoch_s, on_line=on_line)
-        self.history = EventHistory(self.kernel)
+        _ = self.history  # keeps events from now on
         self.memory = RunMemory(self.kernel)
-        self.projections.object_versions.causes = self.history.causes
         self.pace = PaceController(self.kernel, self.store, self.projections, monotonic)
         self.branch = self.name = "main"
         self.begun_ns = self.kernel.now_ns

@@ -65,6 +65,7 @@ from orrery.records.consensus import (
 )
 from orrery.records.event_details import EventBrief, EventView, Fact, FlowReply, Layer
 from orrery.records.events import EventPage, EventRow, LogPage, LogRow
+from orrery.records.figures import Figure, PictureView
 from orrery.records.flows import FlowKind, FlowRecord, Mark, MarkKind, MessageOutcome, MessageView
 from orrery.records.frames import (
     Batch,
@@ -76,6 +77,7 @@ from orrery.records.frames import (
     ServerFrame,
     SilentBranches,
 )
+from orrery.records.hops import HopRecord
 from orrery.records.interiors import (
     AlarmView,
     AnswerCount,
@@ -237,6 +239,9 @@ from orrery.records.workloads import (
 )
 
 __all__ = [
+    "Figure",
+    "HopRecord",
+    "PictureView",
     "Subject",
     "RuleCheck",
     "GrantedRule",

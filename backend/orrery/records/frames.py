@@ -8,6 +8,7 @@ from orrery.records.access import PresenterView
 from orrery.records.base import Model
 from orrery.records.consensus import QuorumRecord, RaftRecord, SafetyRecord, TimerRecord, TimingRecord
 from orrery.records.flows import FlowRecord, Mark, MessageOutcome, MessageView
+from orrery.records.hops import HopRecord
 from orrery.records.interiors import InteriorRecord
 from orrery.records.machines import (
     ChaosRecord,
@@ -45,6 +46,7 @@ Record = Annotated[
     | QueueRecord
     | SchedulerRecord
     | FlowRecord
+    | HopRecord
     | SceneRecord
     | TimerRecord
     | QuorumRecord

@@ -5,17 +5,20 @@ from typing import Literal
 from pydantic import Field
 
 from orrery.records.base import Model, Words
+from orrery.records.figures import Figure
 
 SceneState = Literal["playing", "done", "failed"]
 
 
 class SceneFocus(Model):
     """What the page opens and highlights for a step of a scene. Names are as in the page's address."""
-    view: str = ""              # the view; "": the Stage
+    view: str = ""              # the view; "": the Machines
     open: str = ""              # the open card: "component:cp-1/etcd", "host:worker-1", "pod:UID"; "": none
     marks: tuple[str, ...] = () # the highlights: as in `open`, "link:ID", "object:object/services/default/web"; or
                                 # "terminal:NOTE", which selects a terminal for `terminals`; in an open API server
                                 # "request:EVENT" and "step:authentication"; in any open card "part:logs"
+    figure: Figure | None = None    # it fills the view "pictures", and stands below any other
+    since_ns: int = 0           # the messages from this instant on stay as arrows
 
 
 class SceneTerminal(Model):
@@ -40,7 +43,8 @@ class SceneRecord(Model):
     terminals: tuple[SceneTerminal, ...] = ()   # the last lines that it has typed, the latest last
     reason: Words | None = None             # why it failed, in one sentence
     presented: bool = False                 # a presenter decides when it continues
-    waits: bool = False                     # the clock is paused until the presenter continues
+    waits: bool = False                     # it stays at this step until the presenter continues
+    interrupted: bool = False               # the presenter has changed the cluster, and the clock runs while it waits
 
 
 class SceneView(Model):

@@ -4,6 +4,7 @@ The server shows one (`orrery.host.live_run`), scenes play on one, and commands 
 """
 
 from collections.abc import Callable
+from functools import cached_property
 from typing import Any
 
 from orrery.cluster import Cluster, ClusterConfig, build
@@ -14,6 +15,7 @@ from orrery.run.actions.chaos import Chaos
 from orrery.run.actions.client_streams import ClientStreams
 from orrery.run.actions.raft_timing import RaftTimingControl
 from orrery.run.actions.user_actions import UserActions
+from orrery.run.events.history import EventHistory
 from orrery.run.projections import Projections
 from orrery.run.record_store import RecordStore
 from orrery.terminal import Terminal
@@ -48,3 +50,10 @@ class Simulation:
         self.notes: dict[str, Any] = {}
         self.projections.begin()
         self.booted = frozenset(self.projections.objects.by_key)  # objects that exist after the boot
+
+    @cached_property
+    def history(self) -> EventHistory:
+        """The recent events with their causes. They are kept from the first use of this on."""
+        history = EventHistory(self.kernel)
+        self.projections.object_versions.causes = history.causes
+        return history

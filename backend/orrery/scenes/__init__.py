@@ -5,6 +5,7 @@ To add a scene, write a file in `scripts/`, named like the scene's id, and add t
 scene             what a scene is: captions, actions, waits and checks
 player            plays a scene on the page; `headless` without one
 scene_run         the run as a scene uses it; `scene_actions` records what a scene changes, to undo it
+interruption      repairs what a presenter has broken in the middle of a scene
 cleanup           deletes the objects of earlier scenes
 failure_reasons   why a scene failed
 atlas             the lecture's concepts, each with the scene that shows it
@@ -87,7 +88,11 @@ CHAPTERS: tuple[Chapter, ...] = (
 
 SCENES: dict[str, Scene] = {scene.id: scene for chapter in CHAPTERS for scene in chapter.scenes}
 
+# Ids of scenes that have become part of another one.
+MERGED: dict[str, str] = {
+}
+
 __all__ = [
-    "CHAPTERS", "SCENES", "Chapter", "PlayResult", "Scene", "SceneFailed", "ScenePlayer", "is_free", "play_paced",
-    "run_headless",
+    "CHAPTERS", "MERGED", "SCENES", "Chapter", "PlayResult", "Scene", "SceneFailed", "ScenePlayer", "is_free",
+    "play_paced", "run_headless",
 ]

@@ -8,7 +8,7 @@ from collections.abc import Iterable
 
 from orrery.kernel import MINUTE
 from orrery.machinery.api_services import AUTOMANAGED
-from orrery.machinery.objects import dig, labels_of, owners_of
+from orrery.machinery.objects import dig, labels_of, owners_of, pod_is_ready, pod_is_terminal
 from orrery.machinery.resources import (
     CONFIGMAPS,
     CSINODES,
@@ -18,6 +18,7 @@ from orrery.machinery.resources import (
     LEASES,
     NODES,
     PERSISTENTVOLUMES,
+    PODS,
     SERVICEACCOUNTS,
     Resource,
 )
@@ -56,10 +57,17 @@ def _is_healthy(run: SceneRun) -> bool:
     )
 
 
+def _has_started(run: SceneRun) -> bool:
+    """Whether CoreDNS and the other add-ons are ready. In a cluster where one cannot start, a minute must do."""
+    pods = [stored.document for stored in run.projections.objects.all_of(PODS) if stored.namespace != "default"]
+    return all(pod_is_ready(pod) or pod_is_terminal(pod) for pod in pods) or run.kernel.now_ns > MINUTE
+
+
 CLEANUP: tuple[Step, ...] = (
     Wait("the cluster is healthy", _is_healthy, 5 * MINUTE, aside=True),
     *_delete_scene_objects(system=False),
     *_delete_scene_objects(system=True),  # last: deleting the rest may need them, such as a CSI driver
+    Wait("the cluster's own Pods have started", _has_started, 2 * MINUTE, aside=True),
 )
 """These steps are over at once in a clean cluster."""
 

@@ -1,7 +1,7 @@
-"""What the page shows with a caption: a view, an open card, and highlights.
+"""What the page shows with a caption: a picture, and its subjects.
 
-A highlight is written as in the page's address, such as "component:cp-1/etcd". A function is called when the caption
-appears.
+A subject is written as in the page's address, such as "component:cp-1/etcd", or is a function that finds it in the run.
+Pictures draw what has happened since the previous caption; with `whole`, since the scene started.
 """
 
 from collections.abc import Callable
@@ -9,10 +9,13 @@ from typing import Any
 
 from orrery.apiserver import RequestAuthorized
 from orrery.apiserver.identity import User
-from orrery.kernel import TraceEvent
+from orrery.kernel import TraceEvent, localized
 from orrery.machinery.resources import PODS, Resource
-from orrery.records import SceneFocus
-from orrery.scenes import state, trace
+from orrery.pictures import PICTURES, Asked
+from orrery.pictures.picture import figure
+from orrery.records import Figure, SceneFocus
+from orrery.records.figures import Panel
+from orrery.scenes import state, terminal, trace
 from orrery.scenes.scene import SceneRun, Show
 
 Mark = str | Callable[[SceneRun], str | list[str]]
@@ -26,8 +29,60 @@ def _ids(run: SceneRun, marks: tuple[Mark, ...]) -> tuple[str, ...]:
     return tuple(dict.fromkeys(found))
 
 
+def _since(run: SceneRun, whole: bool) -> int:
+    return run.started_ns if whole else run.step_ns
+
+
+def overview(*marks: Mark, whole: bool = False) -> Show:
+    """The Overview, with the messages between these subjects. The rest is dimmed."""
+    return lambda run: SceneFocus(view="overview", marks=_ids(run, marks), since_ns=_since(run, whole))
+
+
+def applications(*marks: Mark, whole: bool = False) -> Show:
+    """The Applications that these subjects belong to, with their requests."""
+    return lambda run: SceneFocus(view="applications", marks=_ids(run, marks), since_ns=_since(run, whole))
+
+
+def picture(name: str, *marks: Mark, whole: bool = False) -> Show:
+    """One of `orrery.pictures`."""
+    def show(run: SceneRun) -> SceneFocus:
+        asked = Asked(_ids(run, marks), _since(run, whole))
+        drawn = PICTURES[name].draw(run, asked)
+        return SceneFocus(view=f"pictures/{name}", marks=asked.subjects, since_ns=asked.since_ns, figure=drawn)
+
+    return show
+
+
+def output(note: str, *marked: str, only: str = "") -> Show:
+    """A command that the scene has typed, and its output with the words that matter. `only`: a pattern for the lines
+    to show."""
+    return lambda run: SceneFocus(view="pictures", figure=figure(terminal.listing(run, note, marked, only)))
+
+
+def together(*shows: Show, across: bool = False) -> Show:
+    """Several pictures at once. Only the first may be a view, such as the Overview."""
+    def show(run: SceneRun) -> SceneFocus:
+        found = [each(run) for each in shows]
+        panels = tuple(panel for each in found if each.figure is not None for panel in each.figure.panels)
+        return found[0].model_copy(update={"figure": Figure(panels=panels, across=across)})
+
+    return show
+
+
+def compared(now: Show, *, across: bool = True) -> Show:
+    """A picture of one panel next to that of the previous caption."""
+    def show(run: SceneRun) -> SceneFocus:
+        found = now(run)
+        assert run.before is not None and found.figure is not None, "only figures can be compared"
+        before = Panel(body=run.before.panels[-1].body, title=localized("Before", "이전"))
+        after = Panel(body=found.figure.panels[-1].body, title=localized("After", "이후"))
+        return found.model_copy(update={"figure": figure(before, after, across=across)})
+
+    return show
+
+
 def stage(*marks: Mark) -> Show:
-    """Shows the whole cluster."""
+    """The Machines."""
     return lambda run: SceneFocus(marks=_ids(run, marks))
 
 
@@ -60,7 +115,12 @@ TERMINAL = view("terminal")
 """Shows the last lines that the scene has typed."""
 
 
-# -- highlights
+# -- subjects
+
+
+def last_request(**fields: Any) -> Mark:
+    """The last request with these fields. The scene must collect RequestAuthorized."""
+    return lambda run: f"request:{trace.events(run, RequestAuthorized, **fields)[-1].id}"
 
 
 def step(name: str) -> str:
@@ -74,8 +134,8 @@ def part(name: str) -> str:
 
 
 def beside(app: str, name: str) -> Mark:
-    """The component of that name on the node of the first Pod labelled app=…"""
-    return lambda run: f"component:{state.node_of(state.pods(run, app)[0])}/{name}"
+    """The component of that name on the nodes of the Pods labelled app=…"""
+    return lambda run: [f"component:{state.node_of(pod)}/{name}" for pod in state.pods(run, app)]
 
 
 def pods(app: str) -> Mark:

@@ -18,10 +18,13 @@ FRAME_S = 0.1  # the longest frame of the page
 LONGEST_S = 300.0
 
 
-def run_headless(scene: Scene, run: PlayableRun) -> None:
+def run_headless(
+    scene: Scene, run: PlayableRun, on_caption: Callable[[SceneFocus | None], object] = lambda focus: None
+) -> None:
     """Plays a scene as fast as possible. Raises SceneFailed, naming the step."""
     wall = itertools.count(0.0, 1e3)  # captions take no time to read
-    player = ScenePlayer(scene, run, lambda: next(wall))
+    player = ScenePlayer(scene, run, lambda: next(wall), animated=False)
+    player.on_caption = on_caption
     player.proceed()
     while player.state == "playing":
         run.kernel.run_for(CHECK_EVERY_NS)
@@ -41,14 +44,15 @@ class PlayResult:
 def play_paced(
     scene: Scene, run: PlayableRun, on_caption: Callable[[SceneFocus | None], object] = lambda focus: None
 ) -> PlayResult:
-    """Plays a scene at the page's pace. `on_caption` is called, with what the page shows, when a caption comes up."""
+    """Plays a scene at the page's pace. `on_caption` is called, with what the page shows, when the steps of a caption
+    are over."""
     result = PlayResult()
 
     def clock() -> float:
         return result.seconds
 
     pace = PaceController(run.kernel, run.store, run.projections, clock)
-    player = ScenePlayer(scene, run, clock)
+    player = ScenePlayer(scene, run, clock, animated=False)
     player.on_caption = on_caption
     while player.state == "playing" and result.seconds < LONGEST_S:
         result.seconds += FRAME_S

@@ -1,8 +1,8 @@
 """Plays a scene on the page, step by step.
 
-One caption is shown at a time, for as long as it takes to read. Virtual time pauses if the next caption or action comes
-earlier. So every step happens at the same virtual time as without a page, and the page shows what the caption
-describes. A *presented* scene pauses at each caption until the presenter continues.
+A caption appears with the first step that leads to it, and its picture follows the run. When these steps are over,
+virtual time pauses until the caption has been read or, in a *presented* scene, until the presenter continues. So every
+step happens at the same virtual time as without a page, and the picture shows the state that the caption describes.
 
 When a scene ends, its faults are undone. If it failed or was stopped, its objects are deleted too; otherwise they stay
 until the next scene.
@@ -10,17 +10,23 @@ until the next scene.
 
 import time
 from collections.abc import Callable, Iterator
+from contextlib import suppress
 
-from orrery.kernel import SECOND, LocalizedText, in_korean
+from orrery.etcd.events import EtcdApplied
+from orrery.kernel import SECOND, LocalizedText, MessageReceived, TraceEvent, in_korean
 from orrery.pace.controller import PaceController
 from orrery.records import PlaybackSegment, SceneFocus, SceneRecord, SceneState, SceneTerminal, Words
 from orrery.records.texts import words
+from orrery.run.simulation import CLIENT
 from orrery.scenes import failure_reasons
 from orrery.scenes.cleanup import CLEANUP
-from orrery.scenes.scene import Do, Expect, Say, Scene, Step, Wait
+from orrery.scenes.interruption import Interruption
+from orrery.scenes.scene import START, Do, Expect, Say, Scene, Step, Wait
 from orrery.scenes.scene_run import PlayableRun, SceneContext
 
 READ_AT_LEAST_S = 1.0
+LOOK_AT_LEAST_S = 2.5  # at the finished picture
+REDRAW_S = 0.3
 ENGLISH_PER_S, KOREAN_PER_S = 21.0, 11.0  # characters; slower than plain reading: people also look at the cluster
 MAX_TERMINALS = 3  # shown at a time
 LONG_WAIT_NS = 10 * SECOND  # after this, a wait is checked only each CHECK_RARELY_NS
@@ -33,10 +39,12 @@ def reading_s(text: LocalizedText) -> float:
 
 
 class ScenePlayer:
-    """Plays one scene on one run. `clock` gives wall time, in seconds."""
+    """Plays one scene on one run. `clock` gives wall time, in seconds. `animated`: pictures are also drawn before
+    the steps of their caption are over."""
 
     def __init__(
-        self, scene: Scene, run: PlayableRun, clock: Callable[[], float] = time.monotonic, *, presented: bool = False
+        self, scene: Scene, run: PlayableRun, clock: Callable[[], float] = time.monotonic, *, presented: bool = False,
+        animated: bool = True,
     ) -> None:
         self.scene = scene
         self.state: SceneState = "playing"
@@ -45,9 +53,17 @@ class ScenePlayer:
         self.on_caption: Callable[[SceneFocus | None], object] = lambda focus: None
         self._clock = clock
         self._presented = presented
+        self._animated = animated
+        self._user_actions = run.actions
         self._steps: tuple[Step, ...] = (*CLEANUP, *scene.steps)
         self._step = 0
+        self._first = self._next_caption() if START not in scene.steps else self._steps.index(START)  # not preparation
         self._caption: Say | None = None
+        self._caption_step = -1  # its place in the steps
+        self._inputs: int | None = None  # how many the run had when the caption was reached; None: it is not reached
+        self._interruption: Interruption | None = None
+        self._hurries = False
+        self._redraw_s = 0.0
         self._captions = 0  # shown so far
         self._focus: SceneFocus | None = None
         self._read_s = 0.0  # wall time when the caption has been read
@@ -58,13 +74,29 @@ class ScenePlayer:
         self._timeout_ns: int | None = None  # of the current wait
         self._check_ns = 0  # when to check the current wait again
         self.pauses_time = False  # a caption is being read
+        self.run.notes["stops"] = [run.kernel.trace.subscribe(self._on_event)]
 
     # -- controls
 
     def next(self) -> None:
         """Continues after a caption of a presented scene."""
+        if self._interruption is not None and not self._interruption.is_repaired:
+            self._interruption.repair()
         self._waits_for_presenter = False
         self._touch()
+
+    def hurry(self) -> None:
+        """Plays as fast as possible up to the end of the current caption's steps."""
+        self._hurries = self.state == "playing" and not self._waits_for_presenter
+        self._read_s = 0.0
+
+    def interrupt(self) -> None:
+        """A person is about to change the cluster. A presented scene stays at its step, and time passes."""
+        if self._presented and self.state == "playing" and self._caption is not None:
+            if self._interruption is None or self._interruption.is_repaired:
+                self._interruption = Interruption(self.run, self._user_actions)
+            self._waits_for_presenter, self._hurries = True, False
+            self._touch()
 
     def stop(self) -> None:
         """Ends the scene and deletes its objects."""
@@ -79,13 +111,18 @@ class ScenePlayer:
         """Advances virtual time as `PaceController.advance` does, but pauses while a caption is being read."""
         if not pace.running or self._proceed_at(pace):
             return
-        pace.after_slice = lambda: self._proceed_at(pace)
+        mode = pace.mode
+        pace.after_slice = lambda: self._proceed_at(pace) or self._ends_hurry(pace, mode)
+        if self._hurries or self._is_starting:
+            pace.mode = "fastest"
         try:
             for segment in pace.advance(wall_s, budget_s):
                 yield segment
-                if self._is_paused(pace):
+                if self._is_paused(pace) or self._ends_hurry(pace, mode):
                     return
         finally:
+            if pace.mode != mode:
+                pace.mode, pace.rate = mode, 1.0
             pace.after_slice = lambda: False
 
     def _proceed_at(self, pace: PaceController) -> bool:
@@ -94,6 +131,13 @@ class ScenePlayer:
         if self._is_preparing:
             pace.focus = None
         return self._is_paused(pace)
+
+    def _ends_hurry(self, pace: PaceController, usual: str) -> bool:
+        return pace.mode != usual and not (self._hurries or self._is_starting)
+
+    @property
+    def _is_starting(self) -> bool:
+        return self.state == "playing" and self._caption is None
 
     def _is_paused(self, pace: PaceController) -> bool:
         """A caption delays real clients only for a short time; a presenter delays them like any paused clock."""
@@ -115,27 +159,32 @@ class ScenePlayer:
         while self._is_busy and proceeding:
             try:
                 proceeding = self._take_step()
-            except (ValueError, LookupError, TypeError, AttributeError, AssertionError) as error:
+            except Exception as error:
                 self._fail(repr(error))  # such as an object that does not exist
 
     def _take_step(self) -> bool:
         """Takes one step; False: it has to wait."""
-        step = self._steps[self._step] if self._step < len(self._steps) else None
-        self.pauses_time = self.state == "playing" and (self._waits_for_presenter or (
-            self._clock() < self._read_s and (step is None or isinstance(step, Say | Do))))
-        if self.pauses_time:
+        self.pauses_time = False
+        if self._is_interrupted():
             return False
-        if step is None:
+        if self._step >= len(self._steps):
             self.is_cleaning_up = False
             if self.state == "playing":
                 self._end("done")
             return False
+        step = self._steps[self._step]
+        if self._step == len(CLEANUP) and self._timeout_ns is None:
+            self.run.step_ns = self.run.kernel.now_ns
+        if self.state == "playing" and self._first <= self._step and self._caption_step < self._step:
+            self._begin_caption()
         if isinstance(step, Say):
-            self._show(step)
+            if not self._is_read(step):
+                return False
         elif isinstance(step, Do):
             step.act(self.run)
         elif isinstance(step, Wait):
             if not self._is_over(step):
+                self._redraw()
                 return False
         elif not step.check(self.run):
             self._fail(f"expected: {step.what}")
@@ -144,13 +193,73 @@ class ScenePlayer:
         self._touch()
         return True
 
-    def _show(self, step: Say) -> None:
-        self._caption = step
+    def _is_interrupted(self) -> bool:
+        has_new_input = self._inputs != len(self.run.kernel.inbox.inputs)
+        if self._waits_for_presenter and self._interruption is None and has_new_input:
+            self.interrupt()  # by a command, or by something else that is no fault
+        if self._interruption is None:
+            return False
+        if not self._interruption.is_over():
+            self._redraw()
+            return True
+        self._interruption = self._timeout_ns = None
+        self._touch()
+        return False
+
+    def _next_caption(self) -> int:
+        """The place of the next caption; after the last one, the end of the steps."""
+        steps = self._steps
+        return next((at for at in range(self._step, len(steps)) if isinstance(steps[at], Say)), len(steps))
+
+    def _begin_caption(self) -> None:
+        self._caption_step = self._next_caption()
+        caption = self._steps[self._caption_step] if self._caption_step < len(self._steps) else None
+        if not isinstance(caption, Say):
+            return
+        if any(isinstance(step, Do | Wait) for step in self._steps[self._step : self._caption_step]):
+            self.run.step_ns = self.run.kernel.now_ns
+        if self._caption is None:
+            self.run.started_ns = self.run.step_ns
+        self.run.before = self._focus.figure if self._focus is not None else None
+        self._caption = caption
         self._captions += 1
-        self._focus = step.show(self.run) if step.show is not None else None
-        self._read_s = self._clock() + reading_s(step.text)
-        self._waits_for_presenter = self._presented
-        self.on_caption(self._focus)
+        self._read_s = 0.0 if self._presented else self._clock() + reading_s(caption.text)
+        self._redraw_s = 0.0
+        self._touch()
+
+    def _redraw(self) -> None:
+        """The picture follows the run; the previous one stays while this one's subjects do not exist."""
+        caption = self._caption
+        if not self._animated or self.state != "playing" or caption is None or caption.show is None:
+            return
+        if self._caption_step == len(self._steps) or self._hurries or self._clock() < self._redraw_s:
+            return
+        with suppress(Exception):  # an error that remains at the end of the steps fails the scene
+            self._focus = caption.show(self.run)
+            self._touch()
+        self._redraw_s = self._clock() + REDRAW_S
+
+    def _is_read(self, caption: Say) -> bool:
+        """The steps of a caption are over: its picture stays."""
+        if self._inputs is None:
+            self._inputs = len(self.run.kernel.inbox.inputs)
+            self._focus = caption.show(self.run) if caption.show is not None else None
+            self._waits_for_presenter, self._hurries = self._presented, False
+            if not self._presented:
+                self._read_s = max(self._read_s, self._clock() + LOOK_AT_LEAST_S)
+            self._touch()
+            self.on_caption(self._focus)
+        self.pauses_time = self._waits_for_presenter or self._clock() < self._read_s
+        if not self.pauses_time:
+            self._inputs = None
+        return not self.pauses_time
+
+    def _on_event(self, event: TraceEvent) -> None:
+        """A wait is checked at each write and each answer, so that it ends at the same moment at any pace."""
+        is_answer = type(event) is MessageReceived and event.source == CLIENT
+        is_write = type(event) is EtcdApplied and not event.quiet
+        if (is_answer or is_write) and self._caption is not None and event.time_ns >= self._check_ns:
+            self.run.kernel.stop()
 
     def _is_over(self, wait: Wait) -> bool:
         now_ns = self.run.kernel.now_ns
@@ -181,7 +290,8 @@ class ScenePlayer:
 
     def _end(self, state: SceneState) -> None:
         self.state = state
-        self.pauses_time = self._waits_for_presenter = False
+        self.pauses_time = self._waits_for_presenter = self._hurries = False
+        self._interruption = None
         self._touch()
         self.run.leave()
         self.run.actions.undo_patches()
@@ -210,4 +320,5 @@ class ScenePlayer:
             step=steps if self.state == "done" else max(self._captions - 1, 0),
             say=words(self._caption.text) if self._caption is not None else None, show=self._focus, reason=self._reason,
             terminals=self._terminals(), presented=self._presented, waits=self._waits_for_presenter,
+            interrupted=self._interruption is not None,
         )

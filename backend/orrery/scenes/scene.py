@@ -1,36 +1,34 @@
-"""What a scene is: a list of steps that change a cluster, wait for the effects, and check them."""
+"""What a scene is: a list of steps that change a cluster, wait for the effects, and check them.
+
+A caption stands after the steps that make it true. The page shows it, with its picture, while those steps play, and
+then stays there until it is read. What comes before `START`, or else before the first caption, is preparation.
+"""
 
 from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any, Protocol
 
-from orrery.cluster import Cluster, ClusterConfig
-from orrery.kernel import SECOND, Kernel, LocalizedText, localized
-from orrery.records import SceneFocus
+from orrery.cluster import ClusterConfig
+from orrery.kernel import SECOND, LocalizedText, localized
+from orrery.pictures import PictureRun
+from orrery.records import Figure, SceneFocus
 from orrery.run.actions.user_actions import UserActions
-from orrery.run.projections import Projections
-from orrery.run.record_store import RecordStore
 from orrery.scenes.scene_actions import SceneActions
 from orrery.terminal import Terminal
 
 __all__ = [
-    "Chapter", "Do", "Expect", "Say", "Scene", "SceneFailed", "SceneRun", "Step", "Wait", "say",
+    "START", "Chapter", "Do", "Expect", "Say", "Scene", "SceneFailed", "SceneRun", "Step", "Wait", "say",
 ]
 
 
-class SceneRun(Protocol):
+class SceneRun(PictureRun, Protocol):
     """The run, as the steps of a scene use it. `notes` is what the scene remembers between its steps."""
 
     notes: dict[str, Any]
+    started_ns: int         # when the preparation ended
+    step_ns: int            # when the steps that lead to this caption began
+    before: Figure | None   # the figure of the previous caption
 
-    @property
-    def kernel(self) -> Kernel: ...
-    @property
-    def cluster(self) -> Cluster: ...
-    @property
-    def store(self) -> RecordStore: ...
-    @property
-    def projections(self) -> Projections: ...
     @property
     def actions(self) -> UserActions | SceneActions: ...
     @property
@@ -38,7 +36,8 @@ class SceneRun(Protocol):
 
 
 Show = Callable[[SceneRun], SceneFocus]
-"""What the page opens and highlights with a caption. Called when the caption appears, when everything in it exists."""
+"""What the page shows with a caption. It is also called while the steps before the caption play; until its subjects
+exist, it may raise an error."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -81,6 +80,8 @@ class Expect:
 
 
 Step = Say | Do | Wait | Expect
+
+START = Do("the preparation is over", lambda run: None)
 
 
 @dataclass(frozen=True, slots=True)

@@ -3,30 +3,20 @@
 from collections.abc import Callable
 from typing import Any, Protocol
 
-from orrery.cluster import Cluster
-from orrery.kernel import Kernel
+from orrery.pictures import PictureRun
+from orrery.records import Figure
 from orrery.run.actions.user_actions import UserActions
-from orrery.run.projections import Projections
-from orrery.run.record_store import RecordStore
 from orrery.scenes.scene_actions import SceneActions
 from orrery.scenes.terminal import Screen
 from orrery.terminal import Terminal
 
 
-class PlayableRun(Protocol):
+class PlayableRun(PictureRun, Protocol):
     """What scenes play on: a `Simulation`, or a `LiveRun`. `booted`: the keys of the objects that exist after the
     boot."""
 
     booted: frozenset[str]
 
-    @property
-    def kernel(self) -> Kernel: ...
-    @property
-    def cluster(self) -> Cluster: ...
-    @property
-    def store(self) -> RecordStore: ...
-    @property
-    def projections(self) -> Projections: ...
     @property
     def actions(self) -> UserActions: ...
     @property
@@ -41,9 +31,12 @@ class SceneContext:
         self.cluster = run.cluster
         self.store = run.store
         self.projections = run.projections
+        self.history = run.history
         self.terminal = run.terminal
         self.actions = SceneActions(run.actions, run.kernel, run.projections.objects, scene_id)
         self.notes: dict[str, Any] = {"on-typed": on_typed}
+        self.started_ns = self.step_ns = run.kernel.now_ns
+        self.before: Figure | None = None
 
     @property
     def terminals(self) -> dict[str, Screen]:

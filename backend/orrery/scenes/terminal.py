@@ -4,11 +4,14 @@ import re
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 
+from orrery.pictures.things import shortened
 from orrery.records import SceneTerminal
+from orrery.records.figures import Line, Listing
 from orrery.scenes.scene import Do, SceneRun, Wait
 from orrery.terminal import PromptKind
 
 MAX_OUTPUT = 3_000  # the page gets the last characters of each terminal
+SHOWN_LINES, SHOWN_COLUMNS = 12, 100
 _COLOURS = re.compile(r"\x1b\[[0-9;]*m")
 
 
@@ -56,6 +59,18 @@ def output(run: SceneRun, note: str) -> str:
     """What the terminal has printed so far."""
     screen: Screen = run.notes[note]
     return screen.text
+
+
+def listing(run: SceneRun, note: str, marked: tuple[str, ...] = (), only: str = "") -> Listing:
+    """A command and the end of its output, to be read from the back of a room."""
+    screen: Screen = run.notes[note]
+    lines = [line.rstrip() for line in screen.text.splitlines() if line.strip() and re.search(only, line)]
+    if len(lines) > SHOWN_LINES:
+        lines = ["…", *lines[1 - SHOWN_LINES :]]
+    return Listing(
+        command=shortened(screen.line, SHOWN_COLUMNS), marked=marked,
+        lines=tuple(Line(text=shortened(line, SHOWN_COLUMNS)) for line in lines),
+    )
 
 
 def finished(run: SceneRun, note: str) -> bool:

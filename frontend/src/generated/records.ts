@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 6bae88e7991d19354142a5086ffbf3a4baa24127a0d93c0bf4c10cb30a3611c1
+// schema sha256 95f5aa77f08caea9208f3e74e3a2d82ea6336912c017a6531dde0dd72f827c49
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -176,6 +176,25 @@ export interface ApplyRequest {
   text: string;
 }
 /**
+ * A message, or a relation, between two boxes or borders.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "Arrow".
+ */
+export interface Arrow {
+  count: number;
+  dashed: boolean;
+  faint: boolean;
+  head: boolean;
+  label: Words | string;
+  number: number;
+  refused: boolean;
+  source: string;
+  target: string;
+  tone:
+    "plain" | "ok" | "wait" | "bad" | "unknown" | "leader" | "blue" | "teal" | "green" | "violet" | "orange" | "pink";
+}
+/**
  * An API server behind the load balancer.
  *
  * This interface was referenced by `Records`'s JSON-Schema
@@ -187,6 +206,100 @@ export interface BackendPart {
   reason: Words | string;
   since_ns: number;
   up: boolean;
+}
+/**
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "Bar".
+ */
+export interface Bar {
+  address: string;
+  faint: boolean;
+  kind: Words | string;
+  pins: Pin[];
+  result: Line | null;
+  stretches: Stretch[];
+  title: Words | string;
+}
+/**
+ * A point of an axis.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "Pin".
+ */
+export interface Pin {
+  at: number;
+  label: Words | string;
+  symbol:
+    | ""
+    | "person"
+    | "key"
+    | "lock"
+    | "certificate"
+    | "file"
+    | "disk"
+    | "gear"
+    | "clock"
+    | "bell"
+    | "chip"
+    | "globe"
+    | "shield"
+    | "layers"
+    | "node"
+    | "etcd"
+    | "kube-apiserver"
+    | "kube-scheduler"
+    | "kube-controller-manager"
+    | "kubelet"
+    | "kube-proxy"
+    | "containerd"
+    | "kubectl"
+    | "load-balancer"
+    | "registry"
+    | "cloud-controller-manager";
+  tone:
+    "plain" | "ok" | "wait" | "bad" | "unknown" | "leader" | "blue" | "teal" | "green" | "violet" | "orange" | "pink";
+}
+/**
+ * A few words with a tone. `struck`: crossed out, because it is gone or was replaced.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "Line".
+ */
+export interface Line {
+  address: string;
+  mono: boolean;
+  struck: boolean;
+  text: Words | string;
+  tone:
+    "plain" | "ok" | "wait" | "bad" | "unknown" | "leader" | "blue" | "teal" | "green" | "violet" | "orange" | "pink";
+}
+/**
+ * A part of an axis.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "Stretch".
+ */
+export interface Stretch {
+  end: number;
+  hollow: boolean;
+  label: Words | string;
+  start: number;
+  tone:
+    "plain" | "ok" | "wait" | "bad" | "unknown" | "leader" | "blue" | "teal" | "green" | "violet" | "orange" | "pink";
+}
+/**
+ * Rows on one axis: amounts, times or revisions. `rules` cross all rows; `ticks` stand below them.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "Bars".
+ */
+export interface Bars {
+  form: "bars";
+  high: number;
+  low: number;
+  rows: Bar[];
+  rules: Pin[];
+  ticks: Pin[];
 }
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -251,6 +364,7 @@ export interface RecordChange {
         | QueueRecord
         | SchedulerRecord
         | FlowRecord
+        | HopRecord
         | SceneRecord
         | TimerRecord
         | QuorumRecord
@@ -812,6 +926,26 @@ export interface FlowRecord {
   what: string;
 }
 /**
+ * The messages of one kind between two roles, in one flow. A role is "kubectl", a component of the control plane
+ * without its host ("etcd"), or one of a worker with its host ("worker-1/kubelet").
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "HopRecord".
+ */
+export interface HopRecord {
+  count: number;
+  event: number;
+  failed: boolean;
+  flow: number;
+  id: string;
+  label: Words | string;
+  last_ns: number;
+  protocol: "api" | "watch" | "etcd" | "raft" | "cri" | "cni" | "csi" | "image" | "traffic" | "dns" | "probe" | "tcp";
+  source: string;
+  target: string;
+  type: "hop";
+}
+/**
  * The scene that is being played.
  *
  * This interface was referenced by `Records`'s JSON-Schema
@@ -819,6 +953,7 @@ export interface FlowRecord {
  */
 export interface SceneRecord {
   id: "scene";
+  interrupted: boolean;
   presented: boolean;
   reason: Words | null;
   say: Words | null;
@@ -839,9 +974,194 @@ export interface SceneRecord {
  * via the `definition` "SceneFocus".
  */
 export interface SceneFocus {
+  figure: Figure | null;
   marks: string[];
   open: string;
+  since_ns: number;
   view: string;
+}
+/**
+ * GET /api/picture
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "Figure".
+ */
+export interface Figure {
+  across: boolean;
+  panels: Panel[];
+}
+/**
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "Panel".
+ */
+export interface Panel {
+  body: Graph | Lanes | Bars | Grid | Plot | Listing;
+  title: Words | string;
+}
+/**
+ * Things in columns, from left to right; on a phone from top to bottom. Arrows join neighbouring columns, or
+ * neighbours in one column; longer ones go around what is in between.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "Graph".
+ */
+export interface Graph {
+  arrows: Arrow[];
+  columns: (Box | Border)[][];
+  form: "graph";
+}
+/**
+ * One thing. A box with the same `id` in the next figure moves to its new place, and is marked if it differs.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "Box".
+ */
+export interface Box {
+  address: string;
+  chips: Line[];
+  faint: boolean;
+  id: string;
+  kind: Words | string;
+  lines: Line[];
+  missing: boolean;
+  round: boolean;
+  share: number | null;
+  stack: number;
+  state: Words | string;
+  symbol:
+    | ""
+    | "person"
+    | "key"
+    | "lock"
+    | "certificate"
+    | "file"
+    | "disk"
+    | "gear"
+    | "clock"
+    | "bell"
+    | "chip"
+    | "globe"
+    | "shield"
+    | "layers"
+    | "node"
+    | "etcd"
+    | "kube-apiserver"
+    | "kube-scheduler"
+    | "kube-controller-manager"
+    | "kubelet"
+    | "kube-proxy"
+    | "containerd"
+    | "kubectl"
+    | "load-balancer"
+    | "registry"
+    | "cloud-controller-manager";
+  title: Words | string;
+  tone:
+    "plain" | "ok" | "wait" | "bad" | "unknown" | "leader" | "blue" | "teal" | "green" | "violet" | "orange" | "pink";
+  type: "box";
+}
+/**
+ * A border around things: a node, a zone, a policy.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "Border".
+ */
+export interface Border {
+  address: string;
+  dashed: boolean;
+  faint: boolean;
+  id: string;
+  items: (Box | Border)[];
+  note: Words | string;
+  per_row: number;
+  state: Words | string;
+  title: Words | string;
+  tone:
+    "plain" | "ok" | "wait" | "bad" | "unknown" | "leader" | "blue" | "teal" | "green" | "violet" | "orange" | "pink";
+  type: "border";
+}
+/**
+ * Messages between a few parties, one below the other. An arrow to its own source is a note on that lane.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "Lanes".
+ */
+export interface Lanes {
+  arrows: Arrow[];
+  form: "lanes";
+  lanes: Box[];
+}
+/**
+ * A table of signs and bars.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "Grid".
+ */
+export interface Grid {
+  form: "grid";
+  heads: (Words | string)[];
+  rows: GridRow[];
+}
+/**
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "GridRow".
+ */
+export interface GridRow {
+  cells: Cell[];
+  faint: boolean;
+  tone:
+    "plain" | "ok" | "wait" | "bad" | "unknown" | "leader" | "blue" | "teal" | "green" | "violet" | "orange" | "pink";
+}
+/**
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "Cell".
+ */
+export interface Cell {
+  mono: boolean;
+  share: number | null;
+  text: Words | string;
+  tone:
+    "plain" | "ok" | "wait" | "bad" | "unknown" | "leader" | "blue" | "teal" | "green" | "violet" | "orange" | "pink";
+}
+/**
+ * Values over time, from 0 to `high`. `levels` are horizontal lines, `moments` vertical ones.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "Plot".
+ */
+export interface Plot {
+  curves: Curve[];
+  end: number;
+  form: "plot";
+  high: number;
+  levels: Pin[];
+  moments: Pin[];
+  periods: Stretch[];
+  start: number;
+  ticks: Pin[];
+}
+/**
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "Curve".
+ */
+export interface Curve {
+  name: Words | string;
+  points: number[][];
+  steps: boolean;
+  tone:
+    "plain" | "ok" | "wait" | "bad" | "unknown" | "leader" | "blue" | "teal" | "green" | "violet" | "orange" | "pink";
+}
+/**
+ * A command with its output, or a part of a file. `marked`: the words that matter.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "Listing".
+ */
+export interface Listing {
+  command: string;
+  form: "listing";
+  lines: Line[];
+  marked: string[];
 }
 /**
  * A line that the scene has typed in a terminal, with its output so far.
@@ -2579,6 +2899,26 @@ export interface PageVisibility {
   type?: "seen";
 }
 /**
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "PictureSubject".
+ */
+export interface PictureSubject {
+  id: string;
+  title: Words | string;
+}
+/**
+ * GET /api/pictures: a picture, and what it can show in this cluster now.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "PictureView".
+ */
+export interface PictureView {
+  name: string;
+  subjects: PictureSubject[];
+  text: Words | string;
+  title: Words | string;
+}
+/**
  * The lecture's sixteen steps for one Pod, as far as they have happened.
  *
  * This interface was referenced by `Records`'s JSON-Schema
@@ -2625,6 +2965,7 @@ export interface RecordSnapshot {
     | QueueRecord
     | SchedulerRecord
     | FlowRecord
+    | HopRecord
     | SceneRecord
     | TimerRecord
     | QuorumRecord

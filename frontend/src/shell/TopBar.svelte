@@ -75,11 +75,10 @@
     <button class="button" data-testid="keys" aria-label={t('top.keys')} title={t('top.keys')} onclick={() => (presentation.help = true)}><Icon name="question" /></button>
     <button
       class="button"
-      data-testid="projector"
-      aria-pressed={settings.projector}
-      aria-label={t('top.projector')}
-      title={t('top.projector')}
-      onclick={() => (settings.projector = !settings.projector)}
+      data-testid="present"
+      aria-label={t('top.present')}
+      title={t('top.present')}
+      onclick={() => presentation.set(true)}
     >
       <Icon name="projector" />
     </button>

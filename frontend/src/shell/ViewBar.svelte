@@ -4,7 +4,6 @@
   import { settings } from '../state/settings.svelte';
   import { t } from '../text/index.svelte';
   import { toggleStage } from './toggleStage';
-  import { presentation } from './presentation.svelte';
   import { keyOfView } from './keyboard';
 
   /** Fits all views and both buttons into low windows and with large type. */
@@ -28,8 +27,7 @@
     </a>
   {/each}
   <span class="tools flex gap-6">
-    <button class="muted border rounded" aria-pressed={settings.beside && settings.roomForTwo && route.view !== 'stage'} aria-label={t('top.beside')} title={t('top.beside')} data-testid="beside" onclick={toggleStage}><Icon name="compare" size={1.3} /></button>
-    <button class="muted border rounded" aria-label={t('top.full')} title={t('top.full')} data-testid="full" onclick={() => presentation.toggleFull()}><Icon name="fit" size={1.3} /></button>
+    <button class="muted border rounded" aria-pressed={settings.beside && settings.roomForTwo && !route.isCluster} aria-label={t('top.beside')} title={t('top.beside')} data-testid="beside" onclick={toggleStage}><Icon name="compare" size={1.3} /></button>
   </span>
 </nav>
 

@@ -2,6 +2,7 @@ import { beforeEach, expect, it, vi } from 'vitest';
 import { route, VIEWS } from '../state/route.svelte';
 import { settings } from '../state/settings.svelte';
 import { keyboard, keyOfView, pointer } from './keyboard';
+import { presentation } from './presentation.svelte';
 
 /** A fake focused element with only what `keyboard` reads. */
 function control(tag: string, type = '') {
@@ -19,13 +20,13 @@ function obeys(target: object, key = 'p'): boolean {
 beforeEach(() => {
   vi.stubGlobal('document', { querySelector: () => null });
   obeys(control('body'), 'Tab');
-  settings.projector = false;
+  presentation.on = false;
 });
 
 it.each([['select', ''], ['input', 'range'], ['input', 'checkbox']])('handles shortcuts after a click on a %s %s, except the arrow keys', (tag, type) => {
   expect(obeys(control(tag, type))).toBe(false);
   pointer();
-  expect([obeys(control(tag, type)), settings.projector]).toEqual([true, true]);
+  expect([obeys(control(tag, type)), presentation.on]).toEqual([true, true]);
   expect(obeys(control(tag, type), 'ArrowRight')).toBe(false);
   obeys(control(tag, type), 'Tab');
   expect(obeys(control(tag, type))).toBe(false);
@@ -52,5 +53,5 @@ it('has a separate key for each view, also on a Korean keyboard', () => {
 
 it('recognizes letter keys in any keyboard layout', () => {
   keyboard({ key: 'ㅔ', code: 'KeyP', target: control('body'), preventDefault: vi.fn() } as unknown as KeyboardEvent);
-  expect(settings.projector).toBe(true);
+  expect(presentation.on).toBe(true);
 });

@@ -33,9 +33,9 @@ export const SHORTCUTS: readonly Shortcut[] = [
   { keys: ['[', ']'], word: 'key.timeZoom', act: (event) => timeZoom.by(pressed(event) === '[' ? 1 : -1) },
   { keys: ['End'], word: 'key.live', act: () => store.backToLive() },
   { keys: ['b', '.'], word: 'key.blank', act: () => (presentation.blank = true) },
-  { keys: ['f'], word: 'key.full', act: () => presentation.toggleFull() },
+  { keys: ['v'], word: 'key.picture', act: () => route.nextPicture() },
   { keys: ['s'], word: 'key.beside', act: toggleStage },
-  { keys: ['p'], word: 'key.projector', act: () => (settings.projector = !settings.projector) },
+  { keys: ['p', 'f'], word: 'key.present', act: () => presentation.set(!presentation.on) },
   { keys: ['t'], word: 'key.theme', act: () => (settings.theme = settings.theme === 'dark' ? 'light' : 'dark') },
   { keys: ['l'], word: 'key.language', act: () => (settings.language = settings.language === 'ko' ? 'en' : 'ko') },
   { keys: ['x'], word: 'key.faults', act: () => faultPanel.toggle() },
@@ -93,10 +93,10 @@ export function keyboard(event: KeyboardEvent): void {
 }
 
 function leave(): void {
-  if (presentation.full) presentation.toggleFull();
-  else if (faultPanel.cutting) faultPanel.cut();
+  if (faultPanel.cutting) faultPanel.cut();
   else if (faultPanel.open) faultPanel.toggle();
   else if (route.choice) route.choose(null);
+  else if (presentation.on) presentation.set(false);
   else if (!store.live) store.backToLive();
-  else route.go('stage');
+  else route.go(route.cluster);
 }

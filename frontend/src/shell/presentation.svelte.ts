@@ -1,20 +1,39 @@
-/** Presentation controls: blank screen, full screen, list of keys. */
+/** The layout for presenting, the blank screen, and the list of keys. */
+
+const RESTS_MS = 2500;
 
 class Presentation {
   /** The screen is blank. */
   blank = $state(false);
-  /** Only the view and the sentence are shown. */
-  full = $state(false);
+  /** Only the picture and its caption are shown. */
+  on = $state(false);
   help = $state(false);
+  /** The pointer has moved lately. */
+  private awake = $state(false);
+  private timer: ReturnType<typeof setTimeout> | undefined;
+
+  /** While presenting, controls are there only while they are used. */
+  get hasControls(): boolean {
+    return !this.on || this.awake;
+  }
+
+  wake(): void {
+    if (!this.on) return;
+    this.awake = true;
+    clearTimeout(this.timer);
+    this.timer = setTimeout(() => (document.querySelector('button:focus-visible, [data-stays]:hover') ? this.wake() : (this.awake = false)), RESTS_MS);
+  }
 
   unblank(event: Event): void {
     this.blank = false;
     event.preventDefault();
   }
 
-  toggleFull(): void {
-    this.full = !this.full;
-    const change = this.full ? document.documentElement.requestFullscreen?.() : document.fullscreenElement ? document.exitFullscreen() : undefined;
+  set(on: boolean): void {
+    if (on === this.on) return;
+    this.on = on;
+    this.awake = false;
+    const change = on ? document.documentElement.requestFullscreen?.() : document.fullscreenElement ? document.exitFullscreen() : undefined;
     void change?.catch(() => undefined); // the bars are hidden even if the browser refuses full screen
   }
 }

@@ -5,10 +5,11 @@
 import { faultPanel } from '../faults/panel.svelte';
 import { route, type ViewName } from '../state/route.svelte';
 import { settings } from '../state/settings.svelte';
+import { presenter } from '../views/scenes/presenter.svelte';
 import { presentation } from './presentation.svelte';
 
 /** Minimum width, in units, for a view with the panel next to it. */
-const WIDTHS: Partial<Record<ViewName, number>> = { stage: 1500, terminal: Infinity };
+const WIDTHS: Partial<Record<ViewName, number>> = { overview: 1900, stage: 1500, applications: 1900, pictures: Infinity, terminal: Infinity };
 const WIDTH = 1720;
 /** Minimum width for the stage, a view and the panel in a row. */
 const THREE = 1880;
@@ -21,16 +22,16 @@ class Side {
   /** Opened with its button although the window is narrow. */
   private pinned = $state(false);
 
-  readonly two = $derived(settings.beside && route.view !== 'stage' && settings.roomForTwo);
+  readonly two = $derived(settings.beside && !route.isCluster && !presentation.on && settings.roomForTwo);
   private readonly roomy = $derived(settings.units >= (this.two ? THREE : (WIDTHS[route.view] ?? WIDTH)));
   private readonly asked = $derived.by(() => {
-    if (route.choice === null || TOLD[route.view]?.includes(route.choice.kind)) return false;
-    // On the stage only the panel shows what was clicked.
-    return settings.panel || route.view === 'stage' || this.two;
+    if (route.choice === null || route.choice === presenter.chosen || TOLD[route.view]?.includes(route.choice.kind)) return false;
+    // In a picture of the cluster only the panel shows what was clicked.
+    return settings.panel || route.isCluster || this.two;
   });
   /** The view already shows everything that the panel would. */
   readonly isInView = $derived(route.view === 'explain' || (route.view === 'objects' && !this.asked));
-  readonly panel = $derived(!presentation.full && !faultPanel.open && !this.isInView && (this.asked || this.pinned || (settings.panel && this.roomy)));
+  readonly panel = $derived(!faultPanel.open && !this.isInView && (this.asked || (!presentation.on && !presenter.on && (this.pinned || (settings.panel && this.roomy)))));
   /** Below the view, when stage and view are side by side and there is no room for a third column. */
   readonly under = $derived(this.two && settings.units < THREE);
 

@@ -3,9 +3,9 @@ import { route } from '../state/route.svelte';
 import { settings } from '../state/settings.svelte';
 
 export function toggleStage(): void {
-  if (route.view === 'stage') {
+  if (route.isCluster) {
     settings.beside = true;
     route.go(route.before);
   } else if (settings.roomForTwo) settings.beside = !settings.beside;
-  else route.go('stage');
+  else route.go(route.cluster);
 }

@@ -158,7 +158,7 @@
     animator?.reroute();
   });
   $effect(() => {
-    void [settings.theme, settings.projector];
+    void [settings.theme, settings.rem];
     animator?.restyle();
   });
   $effect(() => {

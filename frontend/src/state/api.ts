@@ -4,7 +4,7 @@ import type {
   AccessView, ApplyReply, BranchView, ChaosRequest, ChapterView, ControlRequest, EventPage, EventView, FaultDefinition, FaultRequest, FlowReply, LogPage, Mark, MetricsReply, ObjectHistory, PresenterView,
   ObjectList, ObjectReply, RunInfo, RunLink, RunList, SceneView,
   ClusterLosses, ConceptView, ErrorDetail, ExplainReply, Pace, SchemaReply, SequenceReply, TryReply, TimingRequest,
-  ComposedReply, ComposedRequest, AccessAnswer, GrantedRule, RequestBody, Subject,
+  Figure, PictureView, ComposedReply, ComposedRequest, AccessAnswer, GrantedRule, RequestBody, Subject,
 } from '../wire';
 import { localize } from '../text/index.svelte';
 import { currentBranch } from './currentBranch.svelte';
@@ -97,6 +97,9 @@ export function apiOf(branch?: string) {
     scenes: () => call<SceneView[]>('GET', '/api/scenes'),
     scene: (id: string, name: string, presented: boolean) => call<BranchView>('POST', '/api/scene', { id, name, presented }),
     sceneNext: () => call<unknown>('POST', '/api/scene/next'),
+    sceneHurry: () => call<unknown>('POST', '/api/scene/hurry'),
+    pictures: (name: string) => call<PictureView[]>('GET', `/api/pictures?${asked({ name })}`),
+    picture: (name: string, subjects: string) => call<Figure>('GET', `/api/picture?${asked({ name, subjects })}`),
     sceneStop: () => call<unknown>('POST', '/api/scene/stop'),
     chapters: async () => (await call<{ chapters: ChapterView[] }>('GET', '/api/recording')).chapters,
     chapter: (number: number) => call<ChapterText>('GET', `/api/recording/${number}`),

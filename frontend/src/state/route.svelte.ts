@@ -1,7 +1,12 @@
 /** The current view and selection. They are kept in the address, so that they can be linked to. */
 
-export const VIEWS = ['stage', 'sequence', 'raft', 'scheduling', 'explain', 'objects', 'events', 'terminal', 'charts', 'compare', 'scenes', 'atlas', 'access'] as const;
+export const VIEWS = ['overview', 'stage', 'applications', 'pictures', 'sequence', 'raft', 'scheduling', 'explain', 'objects', 'events', 'terminal', 'charts', 'compare', 'scenes', 'atlas', 'access'] as const;
 export type ViewName = (typeof VIEWS)[number];
+
+/** The three pictures of the whole cluster. `stage` is that of the machines. */
+export const CLUSTER_PICTURES = ['overview', 'stage', 'applications'] as const;
+export type ClusterPicture = (typeof CLUSTER_PICTURES)[number];
+const isCluster = (view: ViewName): view is ClusterPicture => CLUSTER_PICTURES.some((each) => each === view);
 
 export type Choice =
   | { kind: 'message'; id: number }
@@ -37,12 +42,10 @@ export interface Address {
 const NUMBERED = ['message', 'event', 'flow'];
 const NAMED = ['burst', 'component', 'host', 'link', 'pod', 'decision', 'object'];
 
-/** Parses an address such as `#/raft?pod=…`; unknown views lead to the stage. */
+/** Parses an address such as `#/raft?pod=…`; an empty or unknown one leads to the Overview, or with an open card to the machines. */
 export function parseAddress(hash: string): Address {
   const [path = '', query = ''] = hash.replace(/^#\/?/, '').split('?');
   const [name, wanted] = path.split('/');
-  const view = VIEWS.find((known) => known === name) ?? 'stage';
-  const part = PARTS[view]?.find((known) => known === wanted);
   let choice: Choice | null = null;
   let open: Opened | null = null;
   for (const [kind, value] of new URLSearchParams(query)) {
@@ -51,6 +54,8 @@ export function parseAddress(hash: string): Address {
     else if (NUMBERED.includes(kind) && /^\d+$/.test(value)) choice ??= { kind, id: Number(value) } as Choice;
     else if (NAMED.includes(kind) && value) choice ??= { kind, id: value } as Choice;
   }
+  const view = VIEWS.find((known) => known === name) ?? (open ? 'stage' : 'overview');
+  const part = view === 'pictures' ? wanted : PARTS[view]?.find((known) => known === wanted);
   return { view, choice, open, ...(part ? { part } : {}) };
 }
 
@@ -59,13 +64,15 @@ export function formatAddress({ view, part, choice, open }: Address): string {
   if (open && view === 'stage') asked.set('open', `${open.kind}:${open.id}`);
   if (choice) asked.set(choice.kind, String(choice.id));
   const query = asked.size > 0 ? `?${asked.toString().replaceAll('%3A', ':').replaceAll('%2F', '/')}` : '';
-  return `#/${view === 'stage' ? '' : view}${part ? `/${part}` : ''}${query}`;
+  return `#/${view === 'overview' ? '' : view}${part ? `/${part}` : ''}${query}`;
 }
 
 class RouteState {
-  view = $state<ViewName>('stage');
+  view = $state<ViewName>('overview');
+  /** The picture of the cluster that was shown last. */
+  cluster = $state<ClusterPicture>('overview');
   part = $state('');
-  /** The view that was shown before the stage. */
+  /** The view that was shown before the cluster. */
   before: ViewName = 'sequence';
   choice = $state.raw<Choice | null>(null);
   open = $state.raw<Opened | null>(null);
@@ -76,6 +83,7 @@ class RouteState {
     const read = () => {
       const address = parseAddress(location.hash);
       this.view = address.view;
+      if (isCluster(address.view)) this.cluster = address.view;
       this.part = address.part ?? '';
       this.choice = address.choice;
       if (address.view === 'stage') this.open = address.open ?? null;
@@ -83,6 +91,15 @@ class RouteState {
     read();
     addEventListener('hashchange', read);
     return () => removeEventListener('hashchange', read);
+  }
+
+  get isCluster(): boolean {
+    return isCluster(this.view);
+  }
+
+  /** Shows the next picture of the cluster; from another view, the last one. */
+  nextPicture(): void {
+    this.go(this.isCluster ? CLUSTER_PICTURES[(CLUSTER_PICTURES.indexOf(this.cluster) + 1) % CLUSTER_PICTURES.length]! : this.cluster);
   }
 
   go(view: ViewName): void {
@@ -95,7 +112,8 @@ class RouteState {
   }
 
   set(address: Address): void {
-    if (this.view !== 'stage') this.before = this.view;
+    if (!this.isCluster) this.before = this.view;
+    if (isCluster(address.view)) this.cluster = address.view;
     this.view = address.view;
     this.part = address.part ?? '';
     this.choice = address.choice;

@@ -1,16 +1,16 @@
 /** The user's settings: language, theme, size. They are kept in the browser. */
+import { presentation } from '../shell/presentation.svelte';
 
 export type Language = 'ko' | 'en';
 export type Theme = 'dark' | 'light';
 
 const KEY = 'orrery';
-/** Projector mode has 1477 units at 16:9, from 1920x1080 on. */
+const PHONE_PX = 700;
 const MIN_FOR_TWO = 1470;
 
 interface Kept {
   language?: Language;
   theme?: Theme;
-  projector?: boolean;
   panel?: boolean;
   beside?: boolean;
 }
@@ -23,11 +23,13 @@ function kept(): Kept {
   }
 }
 
-/** Pixels of 16 units: 13 at 1280x720 and below, 16 at 1920x1080, proportional above. */
-export function rootPixels(width: number, height: number, projector: boolean): number {
+/** Pixels of 16 units: 13 at 1280x720 and below, 16 at 1920x1080, proportional above; 15 on a phone. While presenting: 17 at 1280x720. */
+export function rootPixels(width: number, height: number, presenting: boolean): number {
+  if (Math.min(width, height) < PHONE_PX && Math.max(width, height) < 1000) return 15;
+  if (presenting) return Math.max(15, 17 * Math.min(width / 1280, height / 720));
   const by = (value: number, small: number, large: number) =>
     value <= large ? 13 + (3 * (value - small)) / (large - small) : (16 * value) / large;
-  return Math.max(13, Math.min(by(width, 1280, 1920), by(height, 720, 1080))) * (projector ? 1.3 : 1);
+  return Math.max(13, Math.min(by(width, 1280, 1920), by(height, 720, 1080)));
 }
 
 class Settings {
@@ -35,7 +37,6 @@ class Settings {
   /** Null: follows the system's theme. */
   private chosenTheme = $state<Theme | null>(null);
   private systemTheme = $state<Theme>('dark');
-  projector = $state(false);
   panel = $state(true);
   /** The stage is shown next to the current view. */
   beside = $state(false);
@@ -70,7 +71,7 @@ class Settings {
     this.language = pick(query.get('lang'), ['ko', 'en']) ?? saved.language ?? (navigator.language.startsWith('ko') ? 'ko' : 'en');
     this.chosenTheme = pick<Theme>(query.get('theme'), ['dark', 'light']) ?? saved.theme ?? null;
     this.followSystem();
-    this.projector = query.has('projector') || (saved.projector ?? false);
+    presentation.on = query.has('projector');
     this.panel = saved.panel ?? true;
     this.beside = saved.beside ?? false;
     const measure = () => {
@@ -90,16 +91,16 @@ class Settings {
 
   /** Runs in an effect: applies the settings to the page and stores them. */
   apply(): void {
-    this.rem = rootPixels(this.width, this.height, this.projector);
+    this.rem = rootPixels(this.width, this.height, presentation.on);
     const root = document.documentElement;
     root.style.fontSize = `${this.rem}px`;
     root.lang = this.language;
     root.dataset['theme'] = this.theme;
-    root.dataset['projector'] = String(this.projector);
-    const { language, projector, panel, beside } = this;
+    root.dataset['presenting'] = String(presentation.on);
+    const { language, panel, beside } = this;
     const theme = this.chosenTheme ?? undefined;
     try {
-      localStorage.setItem(KEY, JSON.stringify({ language, theme, projector, panel, beside }));
+      localStorage.setItem(KEY, JSON.stringify({ language, theme, panel, beside }));
     } catch {
       // Without storage the settings are lost on reload.
     }

@@ -37,6 +37,7 @@ const TYPES: RecordType[] = [
   'queue',
   'scheduler',
   'flow',
+  'hop',
   'scene',
   'timer',
   'quorum',

@@ -1,11 +1,12 @@
 <script lang="ts">
-  import type { Component } from 'svelte';
-  import Stage from '../stage/Stage.svelte';
+  import { type Component, untrack } from 'svelte';
+  import { glide, remember } from '../figure/moving';
   import { route } from '../state/route.svelte';
   import { t } from '../text/index.svelte';
+  import OverviewView from './overview/OverviewView.svelte';
   import { FIRST, LOADS } from './registry';
 
-  let shown = $state.raw<{ view: string; component: Component }>({ view: FIRST, component: Stage });
+  let shown = $state.raw<{ view: string; component: Component }>({ view: FIRST, component: OverviewView });
   let failed = $state(false);
 
   $effect(() => {
@@ -17,6 +18,15 @@
       },
       () => (failed = route.view === view),
     );
+  });
+  // Things move from one picture to the next. Figures start that themselves; the machines have their places a frame later.
+  const main = () => document.querySelector('main')!;
+  $effect.pre(() => {
+    void route.view;
+    untrack(() => main() && remember(main()));
+  });
+  $effect(() => {
+    if (shown.view === 'stage') requestAnimationFrame(() => requestAnimationFrame(() => glide(main())));
   });
   const View = $derived(shown.component);
 </script>

@@ -5,13 +5,17 @@
 import type { Component } from 'svelte';
 import type { ViewName } from '../state/route.svelte';
 import Stage from '../stage/Stage.svelte';
+import OverviewView from './overview/OverviewView.svelte';
 
 type Load = () => Promise<{ default: Component }>;
 
 /** This view is part of the first bundle; the others are loaded when they are opened. */
-export const FIRST: ViewName = 'stage';
+export const FIRST: ViewName = 'overview';
 
 export const LOADS: Record<ViewName, Load> = {
+  overview: () => Promise.resolve({ default: OverviewView }),
+  applications: () => import('./applications/ApplicationsView.svelte'),
+  pictures: () => import('./pictures/PicturesView.svelte'),
   stage: () => Promise.resolve({ default: Stage }),
   sequence: () => import('./sequence/SequenceView.svelte'),
   raft: () => import('./raft/RaftView.svelte'),

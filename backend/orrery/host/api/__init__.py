@@ -17,6 +17,7 @@ from orrery.host.api import (
     manifest,
     metrics,
     objects,
+    pictures,
     rights,
     run_file,
     scenes,
@@ -26,8 +27,8 @@ from orrery.host.api import (
 from orrery.host.routes import Routes
 
 AREAS = (
-    actions, clock, components, etcd, event_details, events, logs, manifest, metrics, objects, rights, run_file, scenes,
-    sequence, timing,
+    actions, clock, components, etcd, event_details, events, logs, manifest, metrics, objects, pictures, rights,
+    run_file, scenes, sequence, timing,
 )
 
 GENERAL = (explain, losses)

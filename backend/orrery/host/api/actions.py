@@ -33,6 +33,8 @@ routes = Routes()
 @routes.post("/fault")
 def fault(request: FaultRequest, live_run: LiveRun) -> Accepted:
     """Breaks or repairs something."""
+    if live_run.player is not None:
+        live_run.player.interrupt()
     try:
         flow = live_run.actions.fault(request.fault, **fault_arguments(request))
     except BadArgument as error:

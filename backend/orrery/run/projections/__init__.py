@@ -30,6 +30,7 @@ from orrery.run.projections.election_timers import ElectionTimers
 from orrery.run.projections.etcd_cluster import EtcdClusterView, standby_members
 from orrery.run.projections.flows import Flows
 from orrery.run.projections.handlers import handlers_of
+from orrery.run.projections.hops import Hops
 from orrery.run.projections.interiors import Interiors
 from orrery.run.projections.load import RequestLoad
 from orrery.run.projections.machines import Machines
@@ -41,6 +42,7 @@ from orrery.run.projections.outages import Outages
 from orrery.run.projections.pending_work import PendingWork
 from orrery.run.projections.quorum import Quorum
 from orrery.run.projections.rebuilding import GuardedObjects, Rebuilding
+from orrery.run.projections.recent_events import RecentEvents
 from orrery.run.projections.safety import Safety
 from orrery.run.projections.scheduling import Scheduling
 from orrery.run.projections.settings import settings_of
@@ -83,6 +85,8 @@ class Projections:
         self.workloads = self._add(Workloads, store, cluster, self.objects, self.machines)
         self.scheduling = self._add(Scheduling, store, self.workloads, self.objects)
         self.flows = self._add(Flows, store)
+        self.hops = self._add(Hops, store, kernel)
+        self.recent = self._add(RecentEvents)
         self.marks = self._add(Marks, store, self.objects)
         self.pending_work = self._add(PendingWork, kernel, self.objects, self.consensus)
         self.watch_requests = self._add(WatchRequests)
@@ -100,6 +104,7 @@ class Projections:
         """Called after the boot: drops the flows and decisions of the boot, and shows the cluster as it is."""
         self.flows.by_number.clear()
         self.scheduling.forget()
+        self.hops.forget()
         self.machines.show_all()
         self._store.begin()
 

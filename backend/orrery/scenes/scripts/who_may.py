@@ -6,15 +6,20 @@ from orrery.apiserver import RequestAuthorized
 from orrery.kernel import SECOND, localized
 from orrery.machinery.resources import NODES, PODS
 from orrery.scenes import api, focus, trace
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 
 SCHEDULER: api.Identity = ("system:kube-scheduler", ())
 KUBELET: api.Identity = ("system:node:worker-1", ("system:nodes",))
+ANONYMOUS = api.ANONYMOUS[0]
 LABEL = {"metadata": {"labels": {"touched": "yes"}}}
 
 
 def _touch(run: SceneRun, note: str, node: str) -> None:
     api.send(run, note, "PATCH", NODES.path("", node), LABEL, content_type=api.MERGE_PATCH, identity=KUBELET)
+
+
+def _asked(user: str, **fields: str) -> focus.Mark:
+    return focus.last_request(user=user, **fields)
 
 
 def _stage(run: SceneRun, user: str, stage: str) -> tuple[str, str]:
@@ -39,14 +44,12 @@ SCENE = Scene(
     ),
     steps=(
         Do("listen to the verdicts", lambda run: trace.listen(run, RequestAuthorized)),
-        say("An administrator lists the Pods.",
-            "관리자가 Pod 목록을 요청합니다.",
-            focus.stage("component:client/kubectl")),
+        START,
         Do("ask as administrator", lambda run: api.send(run, "admin", "GET", PODS.path("default"))),
         Wait("200", lambda run: api.code(run, "admin") == 200),
-        say("Authentication identified the user, and a ClusterRoleBinding of RBAC allowed the request.",
-            "인증이 사용자를 확인했고, RBAC의 ClusterRoleBinding이 허용했습니다.",
-            focus.inside(focus.judge)),
+        say("An administrator lists the Pods. A ClusterRoleBinding allows it.",
+            "관리자가 Pod 목록을 요청합니다. ClusterRoleBinding이 이를 허용합니다.",
+            focus.picture("request", _asked("kubernetes-admin"), focus.step("authorization"))),
         Expect("authentication named the user",
                lambda run: _stage(run, "kubernetes-admin", "authentication")[0] == "allow"),
         Expect("RBAC allowed it",
@@ -59,7 +62,7 @@ SCENE = Scene(
         Wait("200 for health", lambda run: api.code(run, "health") == 200),
         say("Without a certificate the user is system:anonymous: no access to Pods, only to /livez.",
             "인증서가 없으면 system:anonymous입니다. Pod는 볼 수 없고 /livez만 볼 수 있습니다.",
-            focus.inside(focus.judge)),
+            focus.picture("request", _asked(ANONYMOUS, verb="list"), _asked(ANONYMOUS, path="/livez"))),
         Expect("the refusal names the user", lambda run: 'User "system:anonymous" cannot list resource "pods"'
                in _message(run, "nobody")),
         Do("the scheduler reads a node",
@@ -70,14 +73,14 @@ SCENE = Scene(
         Wait("it may not delete", lambda run: api.code(run, "kill") == 403),
         say("The scheduler may read nodes, but not delete them.",
             "스케줄러는 노드를 읽을 수 있지만 지울 수는 없습니다.",
-            focus.inside(focus.judge)),
+            focus.picture("request", _asked(SCHEDULER[0], verb="get"), _asked(SCHEDULER[0], verb="delete"))),
         Expect("worker-2 is still there", lambda run: NODES.key("", "worker-2") in run.projections.objects.by_key),
         Do("worker-1's kubelet lists all Pods",
            lambda run: api.send(run, "all", "GET", PODS.path(), identity=KUBELET)),
         Wait("403 Forbidden", lambda run: api.code(run, "all") == 403),
         say("For kubelets there is the Node authorizer: a kubelet may list only the Pods of its own node.",
             "kubelet의 요청은 Node authorizer가 판정합니다. 자기 노드의 Pod만 볼 수 있습니다.",
-            focus.inside(focus.judge)),
+            focus.picture("request", _asked(KUBELET[0], verb="list"))),
         Expect("the Node authorizer says why", lambda run: (
             "can only list/watch pods with spec.nodeName field selector" in _message(run, "all"))),
         Do("worker-1's kubelet changes worker-1", lambda run: _touch(run, "own", "worker-1")),
@@ -88,6 +91,6 @@ SCENE = Scene(
             "node .worker-1. (cannot|is not allowed to) modify node .worker-2.", _message(run, "other"))),
         say("The admission plugin NodeRestriction rejects changes to other Nodes.",
             "다른 노드를 고치는 것은 승인 플러그인 NodeRestriction이 거절합니다.",
-            focus.inside(focus.judge)),
+            focus.picture("request", *(_asked(KUBELET[0], name=node) for node in ("worker-1", "worker-2")))),
     ),
 )

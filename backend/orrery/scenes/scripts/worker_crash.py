@@ -2,11 +2,9 @@
 
 from orrery.kernel import MINUTE, SECOND, localized
 from orrery.scenes import focus, manifests, state
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 
-
-def _busiest(run: SceneRun) -> str:
-    return f"host:{state.busiest_worker(run, 'shop')}"
+MANAGER = focus.leader("kube-controller-manager")
 
 
 def _crash(run: SceneRun) -> None:
@@ -31,19 +29,21 @@ SCENE = Scene(
     steps=(
         Do("apply a Deployment of four", lambda run: run.actions.apply([manifests.deployment("shop", replicas=4)])),
         Wait("all four are Ready", lambda run: len(state.ready_pods(run, "shop")) == 4, 120 * SECOND),
-        say("We power off one worker.", "워커 하나의 전원을 끕니다.", focus.stage(_busiest)),
+        START,
         Do("crash the busiest worker", _crash),
-        say("The cluster has not noticed yet. The node turns NotReady after 50 seconds without a heartbeat.",
-            "클러스터는 아직 모릅니다. 하트비트가 50초 동안 없어야 노드가 NotReady가 됩니다.",
-            focus.stage(focus.noted_host("node"))),
+        say("A worker loses power. The API still says that its Pod is running.",
+            "워커 하나의 전원이 꺼집니다. API에는 그 Pod가 아직 실행 중으로 나옵니다.",
+            focus.overview(focus.pods("shop"))),
         Wait("the node is not Ready",
              lambda run: state.node_readiness(run, run.notes["node"]) != "True", 2 * MINUTE),
         Expect("not before the grace period", lambda run: run.kernel.now_ns - run.notes["at_ns"] > 30 * SECOND),
-        say("It is NotReady. Its Pods are evicted after another 300 seconds.",
-            "NotReady입니다. Pod는 300초를 더 기다린 뒤에 축출됩니다.",
-            focus.stage(focus.noted_host("node"))),
+        say("After 50 seconds without a heartbeat, the controller manager marks the node NotReady.",
+            "하트비트가 50초 동안 없으면 컨트롤러 매니저가 노드를 NotReady로 표시합니다.",
+            focus.overview(MANAGER, focus.pods("shop"))),
         Wait("the Pods run elsewhere", _replaced, 8 * MINUTE),
-        say("New Pods run on other nodes.", "다른 노드에서 새 Pod가 실행됩니다.", focus.stage(focus.pods("shop"))),
+        say("After another 300 seconds the Pod is evicted, and a new one runs on another node.",
+            "300초가 더 지나면 Pod가 축출되고, 새 Pod가 다른 노드에서 실행됩니다.",
+            focus.overview(MANAGER, focus.pods("shop"))),
         Do("restart the worker", lambda run: run.actions.fault("restart-host", host=run.notes["node"])),
         Wait("it is Ready again", lambda run: state.node_readiness(run, run.notes["node"]) == "True", 2 * MINUTE),
     ),

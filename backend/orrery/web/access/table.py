@@ -63,6 +63,8 @@ ROUTES: Mapping[str, Need] = {
     "GET /api/components/metrics": Need.LOOK,
     "GET /api/components/{host}/{name}/metrics": Need.LOOK,
     "GET /api/prometheus": Need.LOOK,
+    "GET /api/pictures": Need.LOOK,
+    "GET /api/picture": Need.LOOK,
     "GET /api/objects": Need.LOOK,
     "GET /api/object": Need.LOOK,
     "GET /api/object/history": Need.LOOK,
@@ -90,6 +92,7 @@ ROUTES: Mapping[str, Need] = {
     "POST /api/raft/timing": Need.ACT,
     "POST /api/scene": Need.ACT,
     "POST /api/scene/next": Need.ACT,
+    "POST /api/scene/hurry": Need.ACT,
     "POST /api/scene/stop": Need.ACT,
     # Ports of their own
     "GATEWAY kubernetes": Need.TOKEN,

@@ -7,7 +7,7 @@ from orrery.branches.scene_branches import SceneBranches
 from orrery.kernel import localized
 from orrery.records import BranchView, SceneRequest, SceneView
 from orrery.records.texts import words
-from orrery.scenes import CHAPTERS, SCENES, Chapter, Scene
+from orrery.scenes import CHAPTERS, MERGED, SCENES, Chapter, Scene
 from orrery.web.access.branch_limits import check_branch_limit, owner_for
 from orrery.web.access.people import person_of
 from orrery.web.api.forwarding import branch_of
@@ -24,7 +24,7 @@ def add(api: APIRouter, manager: RunManager) -> None:
     async def scene(asked: SceneRequest, request: Request, branch: str = "") -> BranchView:
         """Plays a scene; returns the branch on which it plays."""
         here = branch_of(manager, branch)
-        wanted = SCENES.get(asked.id)
+        wanted = SCENES.get(MERGED.get(asked.id, asked.id))
         if wanted is None:
             raise ValueError(localized("there is no scene '{scene}'", "{scene} 장면이 없습니다.", scene=asked.id))
         person = person_of(request)

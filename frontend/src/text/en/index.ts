@@ -14,6 +14,7 @@ import { legacy } from './legacy';
 import { names } from './names';
 import { narration } from './narration';
 import { objects } from './objects';
+import { pictures } from './pictures';
 import { raft } from './raft';
 import { rights } from './rights';
 import { scenes } from './scenes';
@@ -40,6 +41,7 @@ export const en = {
   ...names,
   ...narration,
   ...objects,
+  ...pictures,
   ...raft,
   ...rights,
   ...scenes,

@@ -15,6 +15,7 @@ import { legacy } from './legacy';
 import { names } from './names';
 import { narration } from './narration';
 import { objects } from './objects';
+import { pictures } from './pictures';
 import { raft } from './raft';
 import { rights } from './rights';
 import { scenes } from './scenes';
@@ -41,6 +42,7 @@ export const ko: Record<TextKey, string> = {
   ...names,
   ...narration,
   ...objects,
+  ...pictures,
   ...raft,
   ...rights,
   ...scenes,

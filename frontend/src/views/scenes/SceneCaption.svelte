@@ -1,8 +1,9 @@
 <script lang="ts">
-  import IconButton from '../../parts/IconButton.svelte';
-  import Meter from '../../parts/Meter.svelte';
+  /** The strip below the picture: a scene's caption, its progress and its buttons. */
   import { untrack } from 'svelte';
+  import { changes } from '../../figure/changes.svelte';
   import Icon from '../../parts/Icon.svelte';
+  import { presentation } from '../../shell/presentation.svelte';
   import { readingMs } from '../../shell/reading';
   import { camera } from '../../stage/camera.svelte';
   import { spotlight } from '../../stage/inside/spotlight.svelte';
@@ -20,16 +21,28 @@
   const STAYS_MS = 12000;
   const playing = $derived(scene.state === 'playing');
   const text = $derived(scene.say ? localize(scene.say) : '');
-  const marks = $derived(scene.show?.marks.join('|') ?? '');
+  const marks = $derived(presenter.show?.marks.join('|') ?? '');
   /** Changes with each step. A step opens its view only once, so a view that the user opens stays until the next step. */
-  const step = $derived(`${scene.scene} ${scene.say?.en ?? ''} ${JSON.stringify(scene.show)}`);
+  const step = $derived(`${scene.scene} ${scene.step} ${presenter.show?.view} ${presenter.show?.open} ${marks}`);
+  const number = $derived(Math.min(scene.steps, scene.step + 1));
+  const progress = $derived(t(presenter.replay ? 'scene.recorded' : `scene.${scene.state}`, { step: number, steps: scene.steps }));
+  const next = $derived(presenter.replay ? 'scene.next' : !store.live ? 'scene.return' : scene.waits || store.pace.paused ? 'scene.continue' : 'scene.hurry');
+
+  // What has changed is marked as long as the picture is that of the previous step.
+  let last = { number: 0, view: '' };
+  $effect.pre(() => {
+    const now = { number, view: presenter.show?.view ?? '' };
+    if (now.number !== last.number || now.view !== last.view) changes.step(now.view === last.view && now.number === last.number + 1);
+    last = now;
+  });
+  $effect(() => () => changes.step(false));
 
   $effect(() => {
     void step;
     untrack(() => {
       // If the page is opened after the scene has ended, it keeps the view from its address.
-      if (!scene.show || (!playing && !presenter.replay)) return;
-      const place = placeOf(scene.show, (uid) => store.table('pod').get(`pod/${uid}`));
+      if (!presenter.show || (!playing && !presenter.replay)) return;
+      const place = placeOf(presenter.show, (uid) => store.table('pod').get(`pod/${uid}`));
       camera.before = null;
       if (place.view === 'stage' && !place.open && !route.open) camera.home();
       presenter.chosen = place.choice;
@@ -42,85 +55,92 @@
   });
   $effect(() => highlight(marks ? marks.split('|') : []));
   $effect(() => {
-    if (scene.state !== 'done' || presenter.home) return;
+    if (scene.state !== 'done' || scene.presented || presenter.home) return;
     const timer = setTimeout(() => presenter.close(), STAYS_MS + readingMs(text));
     return () => clearTimeout(timer);
   });
   const again = () => play(scene.scene, localize(scene.title), scene.presented);
 </script>
 
-<section class={scene.state} class:replayed={presenter.replay} data-testid="scene" data-state={scene.state} data-waits={scene.waits} aria-label={t('scene.caption')}>
-  <header class="flex between items-start gap-12">
-    <b class="title text-brass text-18">{localize(scene.title)}</b>
-    {#if playing}
-      <IconButton icon="cross" label={t('scene.stop')} data-testid="scene-stop" onclick={() => presenter.stop()} />
-    {:else}
-      <IconButton icon="cross" label={t('toast.close')} data-testid="scene-close" onclick={() => presenter.close()} />
-    {/if}
-  </header>
-  <p class="state aligned muted gap-6">
-    {#if presenter.replay}<Icon name="rewind" size={1} />{t('scene.recorded', { step: Math.min(scene.steps, scene.step + 1), steps: scene.steps })}
-    {:else}{t(`scene.${scene.state}`, { step: Math.min(scene.steps, scene.step + 1), steps: scene.steps })}{/if}
-    {#if presenter.home}{' · '}{t('scenes.own')}{/if}
-  </p>
-  <Meter share={scene.step / Math.max(1, scene.steps)} hue="brass" />
-  {#if text}<p class="say weight-600 leading-wide" data-testid="scene-say" aria-live="polite">{text}</p>{:else if playing}<p class="muted goes aligned gap-6">{t('scene.starting')}</p>{/if}
-  {#if scene.state === 'failed'}<p class="reason flex text-red weight-600 gap-8 leading-wide" role="alert" data-testid="scene-reason"><Icon name="cross" size={1.1} /><span>{scene.reason ? localize(scene.reason) : t('scene.noReason')}</span></p>{/if}
-  <div class="toolbar">
-    <button class="button" disabled={!presenter.hasPrevious} title={t('scene.key.previous')} data-testid="scene-previous" onclick={() => presenter.previous()}><Icon name="back" fill size={1} />{t('scene.previous')}</button>
-    {#if presenter.replay || !store.live}
-      <button class="button primary" title={t('scene.key.next')} data-testid="scene-next" onclick={() => presenter.next()}>{t(presenter.replay ? 'scene.next' : 'scene.return')}<Icon name="step" fill size={1} /></button>
-    {:else if playing && (scene.waits || store.pace.paused)}
-      <button class="button primary" title={t('scene.key.next')} data-testid="scene-next" onclick={() => presenter.next()}>{t('scene.continue')}<Icon name="step" fill size={1} /></button>
-    {:else if playing}
-      <span class="muted goes aligned gap-6" data-testid="scene-goes"><Icon name="arc" size={1.1} />{t('scene.goes')}</span>
-    {:else}
-      <button class="button" class:primary={scene.state === 'failed'} data-testid="scene-again" onclick={again}><Icon name="restart" fill size={1} />{t('scenes.again')}</button>
-      {#if presenter.home}<button class="button" data-testid="scene-home" onclick={() => presenter.goHome()}>{t('scene.home')}</button>{/if}
-    {/if}
+<section class="relative flex items-center on-bar {scene.state}" class:presenting={presentation.on} data-testid="scene" data-state={scene.state} data-waits={scene.waits} data-step={scene.step} data-steps={scene.steps} aria-label={t('scene.caption')}>
+  <div class="words grow min-w-0">
+    {#if !presentation.on}<b class="text-brass">{localize(scene.title)}{#if presenter.home}{' · '}{t('scenes.own')}{/if}</b>{/if}
+    {#if scene.state === 'failed'}<p class="text-red weight-600 text-20" role="alert" data-testid="scene-reason">{scene.reason ? localize(scene.reason) : t('scene.noReason')}</p>
+    {:else if scene.interrupted && scene.waits}<p class="say text-amber weight-600" role="status" data-testid="scene-interrupted">{t('scene.interrupted')}</p>
+    {:else if text}<p class="say weight-650" data-testid="scene-say" aria-live="polite">{text}</p>
+    {:else if playing}<p class="say muted">{t('scene.starting')}</p>{/if}
   </div>
+  <p class="aligned gap-6 muted nowrap" title={progress}>
+    {#if presenter.replay}<Icon name="rewind" size={1} />{:else if playing && !scene.waits}<Icon name="play" fill size={1} />{/if}
+    <span aria-hidden="true">{playing ? `${number}/${scene.steps}` : progress}</span><span class="sr">{progress}</span>
+  </p>
+  {#if presentation.hasControls || !playing}
+    <div class="tools flex gap-8 on-bar" class:floating={presentation.on && playing} data-stays>
+      <button class="button" disabled={!presenter.hasPrevious} aria-label={t('scene.previous')} title={t('scene.key.previous')} data-testid="scene-previous" onclick={() => presenter.previous()}><Icon name="back" fill size={1} /></button>
+      {#if playing || presenter.replay || !store.live}
+        <button class="button" class:primary={next !== 'scene.hurry'} title={t('scene.key.next')} data-testid={next === 'scene.hurry' ? 'scene-hurry' : 'scene-next'} onclick={() => presenter.next()}>{t(next)}<Icon name="step" fill size={1} /></button>
+      {:else}
+        <button class="button" class:primary={scene.state === 'failed'} data-testid="scene-again" onclick={again}><Icon name="restart" fill size={1} />{t('scenes.again')}</button>
+        {#if presenter.home}<button class="button" data-testid="scene-home" onclick={() => presenter.goHome()}>{t('scene.home')}</button>{/if}
+      {/if}
+      <button class="button" aria-label={t(playing ? 'scene.stop' : 'toast.close')} title={t(playing ? 'scene.stop' : 'toast.close')} data-testid={playing ? 'scene-stop' : 'scene-close'} onclick={() => (playing ? presenter.stop() : presenter.close())}><Icon name="cross" size={1} /></button>
+    </div>
+  {/if}
+  <div class="steps absolute flex gap-4" aria-hidden="true">{#each { length: scene.steps }, index (index)}<i class="grow" class:on-brass={index <= scene.step}></i>{/each}</div>
 </section>
 
 <style>
   section {
-    display: grid;
-    gap: var(--space-12);
-    padding: var(--space-16) var(--space-24) var(--space-16);
-    border-top: 0.3rem solid var(--brass);
-    background: var(--card-high);
-    word-break: keep-all;
-    overflow-wrap: anywhere;
-  }
-
-  .replayed {
-    border-top-style: dashed;
-  }
-
-  .failed {
-    border-color: var(--red);
-  }
-
-  .done {
-    border-color: var(--ok);
+    gap: var(--space-16);
+    min-height: 6.2rem;
+    padding: var(--space-6) var(--space-32) var(--space-12);
   }
 
   .say {
+    font-size: var(--text-24);
+    line-height: 1.25;
+  }
+
+  .presenting .say {
     font-size: var(--text-28);
   }
 
-  .reason :global(svg) {
-    flex: none;
-    margin-top: var(--space-4);
-  }
-
-  .toolbar .button {
+  .tools .button {
+    min-width: 2.75rem;
     min-height: 2.75rem;
-    padding: 0 var(--space-16);
   }
 
-  .toolbar .primary {
-    flex: 1;
-    justify-content: center;
-    font-size: var(--text-18);
+  .floating {
+    position: absolute;
+    right: var(--space-4);
+    bottom: 100%;
+    padding: var(--space-8);
+    border-radius: var(--radius);
+  }
+
+  .steps {
+    inset: auto 0 0;
+    height: 0.4rem;
+  }
+
+  i:not(.on-brass) {
+    background: var(--line);
+  }
+
+  @media (max-width: 700px) {
+    section {
+      flex-wrap: wrap;
+      justify-content: space-between;
+      gap: var(--space-6);
+      padding-inline: var(--space-12);
+    }
+
+    .words {
+      flex-basis: 100%;
+    }
+
+    section .words .say {
+      font-size: var(--text-20);
+    }
   }
 </style>

@@ -23,7 +23,7 @@ export function highlight(marks: readonly string[]): () => void {
   let scrolled = false;
   let looks = 0;
   const look = () => {
-    const found = new Set(document.querySelectorAll(`main :is(${selector})`));
+    const found = new Set(document.querySelectorAll(`main :is(${selector}):not(.figure *)`));
     for (const element of marked) if (!found.has(element)) element.removeAttribute('data-marked');
     for (const element of found) if (!marked.has(element)) element.setAttribute('data-marked', '');
     // A part of an open card may be below its edge. Only the card scrolls, never the stage around it.

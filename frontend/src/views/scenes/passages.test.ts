@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import type { PodRecord, SceneRecord } from '../../wire';
 import { passagesOf } from './passages';
-import { choiceOf, placeOf } from './showing';
+import { choiceOf } from '../../figure/addresses';
+import { placeOf } from './showing';
 
 const at = (t: number, say: string | null, more: Partial<SceneRecord> = {}) => ({
   t,

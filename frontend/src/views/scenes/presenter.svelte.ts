@@ -8,10 +8,11 @@ import type { Version } from '../../model/timeline';
 import { attempt, control } from '../../shell/actions';
 import { presentation } from '../../shell/presentation.svelte';
 import { api } from '../../state/api';
-import type { Choice } from '../../state/route.svelte';
+import { type Choice, route } from '../../state/route.svelte';
 import { store } from '../../state/store.svelte';
-import type { SceneRecord } from '../../wire';
+import type { SceneFocus, SceneRecord } from '../../wire';
 import { type Passage, passagesOf, type SceneVersion } from './passages';
+import { figureOfTerminals } from './showing';
 
 const BEGINS_MS = 10_000;
 
@@ -31,6 +32,14 @@ class Presenter {
   chosen = $state.raw<Choice | null>(null);
   /** Whether a caption is on the screen. */
   readonly on = $derived(this.starting !== '' || (this.record !== undefined && keyOf(this.record) !== this.closed));
+
+  /** What the step shows. Recordings of earlier releases have terminals where there are figures now. */
+  readonly show: SceneFocus | null = $derived.by(() => {
+    const { show = null, terminals = [] } = this.on && !this.starting ? (this.record ?? {}) : {};
+    return show?.view === 'terminal' && terminals.length > 0 ? { ...show, view: 'pictures', figure: figureOfTerminals(terminals) } : show;
+  });
+  /** The same, while its view is open. If the presenter interrupts, the pictures of the cluster show everything. */
+  readonly focus: SceneFocus | null = $derived((this.show?.view || 'stage').split('/')[0] === route.view && !(this.record?.interrupted && route.isCluster) ? this.show : null);
 
   /** Handles keys in the capture phase, so that a clicker works wherever the focus is. */
   start(): () => void {
@@ -68,12 +77,13 @@ class Presenter {
     if (this.replay) {
       const { passages, index } = await this.recorded();
       const after = passages[index + 1];
-      if (after && after !== passages.at(-1)) this.show(after);
+      if (after && after !== passages.at(-1)) this.replayStep(after);
       else this.comeBack();
     } else if (!store.live) this.comeBack();
     else if (this.record?.state !== 'playing') this.close();
     else {
       if (store.pace.paused) control({ action: 'play' });
+      else if (!this.record.waits) void attempt(api.sceneHurry());
       if (this.record.waits) void attempt(api.sceneNext());
     }
   }
@@ -91,7 +101,7 @@ class Presenter {
     }
     const { passages, index } = await this.recorded();
     const before = passages[index - 1];
-    if (before) this.show(before);
+    if (before) this.replayStep(before);
   }
 
   comeBack(): void {
@@ -105,12 +115,19 @@ class Presenter {
     const record = store.table('scene').get('scene');
     if (this.replay) this.comeBack();
     if (record) this.closed = keyOf(record);
+    this.leaveLayout();
   }
 
   async stop(): Promise<void> {
     if (this.replay) this.comeBack();
     await attempt(api.sceneStop());
+    this.leaveLayout();
     this.goHome();
+  }
+
+  private leaveLayout(): void {
+    presentation.set(false);
+    if (route.view === 'pictures') route.go(route.cluster);
   }
 
   /** Ends the scene or, if it has ended, closes its caption. */
@@ -137,7 +154,7 @@ class Presenter {
     return { passages, index: find(passages) };
   }
 
-  private show(passage: Passage): void {
+  private replayStep(passage: Passage): void {
     this.replay = passage;
     store.scrubTo(passage.fromNs);
     // If both captions are at the same instant, there is nothing to play.

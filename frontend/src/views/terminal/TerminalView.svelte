@@ -18,7 +18,7 @@
 
   function toDrawer(): void {
     drawer.open = true;
-    route.go('stage');
+    route.go(route.cluster);
   }
 </script>
 

@@ -1,0 +1,32 @@
+"""The last trace events of the types that pictures draw, however long ago they were. Heartbeats are not kept."""
+
+from collections import deque
+from typing import Any, TypeVar
+
+from orrery.apiserver.events import RequestAudited, RequestAuthorized
+from orrery.kernel import TraceEvent
+from orrery.run.projections.handlers import Handlers
+
+E = TypeVar("E", bound=TraceEvent)
+
+# How many of each type.
+KEPT: dict[type[TraceEvent], int] = {
+    RequestAuthorized: 600,
+    RequestAudited: 600,
+}
+
+
+class RecentEvents:
+    def __init__(self) -> None:
+        self._kept: dict[type[TraceEvent], deque[Any]] = {kind: deque(maxlen=most) for kind, most in KEPT.items()}
+
+    def handlers(self) -> Handlers:
+        return dict.fromkeys(KEPT, self._keep)
+
+    def of(self, kind: type[E], since_ns: int = 0) -> list[E]:
+        """The kept events of a type in KEPT from an instant on, oldest first."""
+        return [event for event in self._kept[kind] if event.time_ns >= since_ns]
+
+    def _keep(self, event: TraceEvent) -> None:
+        if not getattr(event, "quiet", False):
+            self._kept[type(event)].append(event)

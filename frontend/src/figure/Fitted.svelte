@@ -1,0 +1,58 @@
+<script lang="ts">
+  /** Draws its content with the largest type that fits, but never smaller than the page's text; then it scrolls. */
+  import { type Snippet, untrack } from 'svelte';
+  import { settings } from '../state/settings.svelte';
+  import { Fit, provideFit } from './fit.svelte';
+  import { glide, remember } from './moving';
+  import './figure.css';
+
+  /** `content`: changes when the content does. `most`: the largest type, in rem. */
+  const { content, label, most = 1.7, fit = new Fit(), children }: { content: unknown; label: string; most?: number; fit?: Fit; children: Snippet } = $props();
+  const UPRIGHT_BELOW_REM = 44;
+  untrack(() => provideFit(fit));
+  let room = $state<HTMLElement>();
+  let width = $state(0);
+  let height = $state(0);
+  let fonts = $state(0);
+  let scrolls = $state(false);
+
+  function fits(element: HTMLElement, size: number): boolean {
+    element.style.fontSize = `${size}px`;
+    return element.scrollWidth <= element.clientWidth && element.scrollHeight <= element.clientHeight;
+  }
+
+  $effect(() => {
+    const loaded = () => (fonts += 1);
+    document.fonts.addEventListener('loadingdone', loaded);
+    return () => document.fonts.removeEventListener('loadingdone', loaded);
+  });
+  $effect.pre(() => {
+    fit.upright = width > 0 && width < UPRIGHT_BELOW_REM * settings.rem && settings.width < settings.height;
+  });
+  $effect.pre(() => {
+    void content;
+    untrack(() => room && remember(room));
+  });
+  $effect(() => {
+    void [content, width, height, fonts, settings.language, fit.upright];
+    if (!room || width === 0) return;
+    room.classList.add('measuring');
+    let [low, high] = [Math.ceil(settings.rem), Math.floor(settings.rem * most)];
+    while (low < high) {
+      const size = Math.ceil((low + high) / 2);
+      if (fits(room, size)) low = size;
+      else high = size - 1;
+    }
+    scrolls = !fits(room, low);
+    room.classList.remove('measuring');
+    fit.em = low;
+    untrack(() => (fit.layouts += 1));
+    glide(room);
+  });
+</script>
+
+<!-- What scrolls must be reachable by keyboard. -->
+<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+<section class="figure h-full w-full" class:scroll={scrolls} class:upright={fit.upright} tabindex={scrolls ? 0 : undefined} aria-label={label} data-testid="figure" data-fits={!scrolls} bind:this={room} bind:offsetWidth={width} bind:offsetHeight={height}>
+  <div class="figure-content column">{@render children()}</div>
+</section>

@@ -1,0 +1,104 @@
+<script lang="ts">
+  import type { Lanes } from '../wire';
+  import ArrowLabel from './ArrowLabel.svelte';
+  import BoxView from './BoxView.svelte';
+  import { useFit } from './fit.svelte';
+  import Sign from './Sign.svelte';
+  import { hueOf } from './tones';
+
+  const { lanes }: { lanes: Lanes } = $props();
+  const fit = useFit();
+  /** A lane has two columns of the grid; its line is between them. */
+  const lineOf = (id: string) => 2 * lanes.lanes.findIndex((lane) => lane.id === id) + 2;
+  const rows = $derived(lanes.arrows.map((arrow) => ({ arrow, from: lineOf(arrow.source), to: lineOf(arrow.target) })).filter(({ from, to }) => from > 0 && to > 0));
+</script>
+
+<div class="lanes grid" class:upright={fit.upright} style:grid-template="auto repeat({rows.length}, minmax(min-content, 3em)) 0.4em / repeat({2 * lanes.lanes.length}, 1fr)">
+  {#each lanes.lanes as lane, index (lane.id)}
+    <div class="head grid" style:grid-column="{2 * index + 1} / span 2"><BoxView box={lane} /></div>
+    <i class="lifeline" style:grid-column={2 * index + 2}></i>
+  {/each}
+  {#each rows as { arrow, from, to }, index (index)}
+    {#if from === to}
+      <div class="note flex middle" style:grid-area="{index + 2} / {from - 1} / span 1 / span 2" style:--hue={hueOf(arrow.tone)}><ArrowLabel {arrow} /></div>
+    {:else}
+      <div class="message relative flex middle" class:back={to < from} class:dashed={arrow.dashed || arrow.refused} style:grid-area="{index + 2} / {Math.min(from, to)} / span 1 / {Math.max(from, to)}" style:--hue={arrow.faint ? 'var(--line-strong)' : hueOf(arrow.tone)} data-arrow="{arrow.source}>{arrow.target}">
+        <ArrowLabel {arrow} />
+        {#if arrow.refused}<span class="end refused absolute circle on-ground flex"><Sign name="cross" /></span>{:else if arrow.head}<i class="end tip absolute"></i>{/if}
+      </div>
+    {/if}
+  {/each}
+</div>
+
+<style>
+  .lanes {
+    --label-width: 26em;
+    align-content: center;
+    row-gap: 0.15em;
+  }
+
+  .upright {
+    --label-width: 9em;
+  }
+
+  .head {
+    grid-row: 1;
+    justify-content: center;
+    padding: 0 0.25em 0.2em;
+  }
+
+  .lifeline {
+    grid-row: 2 / -1;
+    border-left: 0.1em solid var(--line-strong);
+  }
+
+  .note {
+    align-self: center;
+    padding-inline: 0.2em;
+  }
+
+  .note > :global(.fig-label) {
+    max-width: min(var(--label-width), 15em);
+    border: 0.09em solid var(--hue);
+  }
+
+  .message {
+    align-self: end;
+    padding: 0 0.9em;
+    border-bottom: 0.16em solid var(--hue);
+  }
+
+  .message > :global(.fig-label) {
+    width: auto;
+    padding-block: 0;
+    overflow-wrap: normal;
+  }
+
+  .dashed {
+    border-bottom-style: dashed;
+  }
+
+  .end {
+    right: 0;
+    bottom: -0.5em;
+  }
+
+  .back .end {
+    right: auto;
+    left: 0;
+    scale: -1 1;
+  }
+
+  .tip {
+    width: 0.8em;
+    height: 0.84em;
+    background: var(--hue);
+    clip-path: polygon(0 0, 100% 50%, 0 100%);
+  }
+
+  .refused {
+    bottom: -0.8em;
+    padding: 0.1em;
+    border: 0.12em solid var(--hue);
+  }
+</style>

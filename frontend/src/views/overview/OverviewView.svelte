@@ -1,0 +1,259 @@
+<script lang="ts">
+  /** The lecture's diagram: one box for each role, with the messages of the flow in focus, or of a scene's step. */
+  import { untrack } from 'svelte';
+  import ArrowLabel from '../../figure/ArrowLabel.svelte';
+  import ArrowLine from '../../figure/ArrowLine.svelte';
+  import BorderView from '../../figure/BorderView.svelte';
+  import BoxView from '../../figure/BoxView.svelte';
+  import Chips from '../../figure/Chips.svelte';
+  import { Fit } from '../../figure/fit.svelte';
+  import Fitted from '../../figure/Fitted.svelte';
+  import { rectIn } from '../../figure/geometry';
+  import { box, line } from '../../figure/make';
+  import Opener from '../../figure/Opener.svelte';
+  import { route } from '../../state/route.svelte';
+  import { store } from '../../state/store.svelte';
+  import { localize, t } from '../../text/index.svelte';
+  import { presenter } from '../scenes/presenter.svelte';
+  import { type Course, courseOf, exchangesOf } from './arrows';
+  import { overviewOf, Subjects } from './overview';
+
+  const MOST_OTHERS = 20;
+  const fit = new Fit();
+  let root = $state<HTMLElement>();
+  let courses = $state.raw(new Map<string, Course | null>());
+
+  const marks = $derived(presenter.focus?.marks.join(' ') ?? '');
+  const subjects = $derived(new Subjects(marks ? marks.split(' ') : []));
+  const sinceNs = $derived(presenter.focus?.since_ns);
+  const flow = $derived(route.choice?.kind === 'flow' ? route.choice.id : store.pace.focus);
+  const hops = $derived([...store.table('hop').values()].filter((hop) => (sinceNs === undefined ? hop.flow === flow : hop.last_ns >= sinceNs && subjects.hasRole(hop.source) && subjects.hasRole(hop.target))));
+  const exchanges = $derived(exchangesOf(hops));
+  const all = <T,>(table: ReadonlyMap<string, T>) => [...table.values()];
+  // Records change all the time, but seldom in what is drawn here.
+  const text = $derived(JSON.stringify(overviewOf(
+    { hosts: all(store.table('host')), components: all(store.table('component')), nodes: all(store.table('node')), pods: all(store.table('pod')), links: all(store.table('link')), quorum: store.table('quorum').get('quorum') },
+    subjects,
+    new Set(hops.flatMap(({ source, target }) => [source, target])),
+  )));
+  const { client, roles, workers, others, addons, waiting } = $derived(JSON.parse(text) as ReturnType<typeof overviewOf>);
+  const outages = $derived(all(store.table('outage')).map(({ what }) => localize(what)).join(' '));
+  const keyOf = ({ arrow }: (typeof exchanges)[number]) => `${arrow.source}>${arrow.target}`;
+
+  $effect(() => {
+    void [fit.layouts, exchanges];
+    untrack(() => {
+      const within = root;
+      if (!within) return;
+      const things = new Map([...within.querySelectorAll<HTMLElement>('[data-thing]')].map((thing) => [thing.dataset['thing'], thing]));
+      const rectOf = (id: string) => (things.has(id) ? rectIn(things.get(id)!, within) : undefined);
+      courses = new Map(exchanges.map((each) => [keyOf(each), courseOf(each, rectOf, fit.em, fit.upright)]));
+    });
+  });
+</script>
+
+{#if store.table('host').size === 0}
+  <p class="empty muted">{t('app.loading')}</p>
+{:else}
+  <Fitted content={text + outages} label={t('view.overview')} most={1.4} {fit}>
+    <div class="overview relative grid" class:upright={fit.upright} data-testid="overview" bind:this={root}>
+      <div class="plane fig-border plain dashed"></div>
+      <span class="plane-name muted">{t('caption.controlPlane')}</span>
+      {#if addons}<div class="addons"><BoxView box={addons} /></div>{/if}
+      <div class="client grid"><BoxView box={client} /></div>
+      <div class="deciders flex">
+        {#each [roles['kube-scheduler'], roles['kube-controller-manager'], roles['cloud-controller-manager']] as role, index (index)}{#if role}<div class="grid middle"><BoxView box={role} /></div>{/if}{/each}
+      </div>
+      {#if waiting}<div class="waiting"><BoxView box={waiting} /></div>{/if}
+      {#if roles['kube-apiserver']}<div class="api grid"><BoxView box={roles['kube-apiserver']} /></div>{/if}
+      {#if roles.etcd}<div class="etcd grid"><BoxView box={roles.etcd} /></div>{/if}
+      <div class="workers grid">
+        {#each workers as { frame, parts, pods, chips } (frame.id)}
+          <BorderView border={frame}>
+            <div class="parts grid" class:three={parts.length > 2}>{#each parts as part (part.id)}<BoxView box={part} />{/each}</div>
+            <div class="pods flex wrapping content-start grow">{#each pods as pod (pod.id)}<BoxView box={pod} />{/each}<Chips {chips} /></div>
+          </BorderView>
+        {/each}
+        {#if others.length > 0}
+          {@const chips = [...others].sort((a, b) => Number(a.tone === 'ok') - Number(b.tone === 'ok')).slice(0, MOST_OTHERS)}
+          <div class="others grid"><BoxView box={box('others', t('overview.others', { count: others.length }), { stack: others.length, chips: others.length > MOST_OTHERS ? [...chips, line('…')] : chips })} /></div>
+        {/if}
+      </div>
+      {#if outages && subjects.all}<p class="outages text-amber weight-600 text-center" data-testid="outages-brief">{outages}</p>{/if}
+      <svg class="fig-lines cover h-full w-full no-pointer" aria-hidden="true">
+        {#each exchanges as each (keyOf(each))}
+          {#each courses.get(keyOf(each))?.lines ?? [] as points, index (index)}<ArrowLine arrow={each.arrow} {points} />{/each}
+        {/each}
+      </svg>
+      {#each exchanges as each (keyOf(each))}
+        {@const course = courses.get(keyOf(each))}
+        {#if course}
+          <div class="fig-loose" style:translate="calc({course.label.x}px - {course.align.x * 100}%) calc({course.label.y}px - {course.align.y * 100}%)" data-testid="hop-{keyOf(each)}">
+            <ArrowLabel arrow={fit.upright ? { ...each.arrow, label: '' } : each.arrow} />
+            <Opener address="event:{each.event}" name="{each.arrow.number} {localize(each.arrow.label)}" />
+          </div>
+        {/if}
+      {/each}
+    </div>
+  </Fitted>
+{/if}
+
+<style>
+  .overview {
+    --label-width: 13em;
+    flex: 1;
+    grid-template:
+      '. . . . . . .' 1.1em
+      'addons . name deciders waiting waiting .' auto
+      '. . . . . . .' minmax(3.1em, 0.3fr)
+      'client . . api . etcd .' auto
+      '. . . . . . .' 0.7em
+      '. . . . . . .' minmax(3.9em, 0.3fr)
+      'workers workers workers workers workers workers workers' minmax(min-content, 1fr)
+      'outages outages outages outages outages outages outages' auto / auto 1em 11.5em 1fr 6em auto 1.2em;
+  }
+
+  .plane {
+    grid-area: 1 / 3 / 6 / 8;
+    background: none;
+  }
+
+  .plane-name {
+    grid-area: name;
+    margin: -0.6em 0 0 0.8em;
+  }
+
+  .addons {
+    --line-width: 8em;
+    grid-area: 1 / 1 / 4 / 2;
+  }
+
+  .client {
+    grid-area: client;
+    min-height: 3.6em;
+  }
+
+  .deciders {
+    grid-area: deciders;
+    gap: 1.4em;
+  }
+
+  .deciders > div {
+    flex: 1;
+  }
+
+  .waiting {
+    --line-width: 8.5em;
+    grid-area: 2 / 5 / 4 / 7;
+    margin: -0.4em -0.6em 0.8em 1.2em;
+    justify-self: end;
+  }
+
+  .api {
+    grid-area: api;
+  }
+
+  .etcd {
+    grid-area: etcd;
+    min-width: 6em;
+  }
+
+  .workers {
+    grid-area: workers;
+    grid-auto-flow: column;
+    grid-auto-columns: 1fr;
+    gap: 0.6em;
+  }
+
+  .workers :global(.fig-box) {
+    padding: 0.25em 0.45em;
+  }
+
+  .workers :global(.fig-box .fig-title) {
+    font-size: 1em;
+  }
+
+  .parts {
+    grid-template-columns: auto auto;
+    justify-content: space-between;
+    gap: 1.9em;
+  }
+
+  .three {
+    column-gap: 0.4em;
+  }
+
+  .pods {
+    --line-width: 13.5em;
+    gap: 0.4em;
+    padding-top: 0.2em;
+  }
+
+  .pods :global(.fig-chips) {
+    justify-content: start;
+  }
+
+  .others {
+    --line-width: 9em;
+  }
+
+  .outages {
+    grid-area: outages;
+    padding-top: 0.3em;
+  }
+
+  .upright {
+    grid-template:
+      'deciders deciders deciders' auto
+      '. . .' 2.6em
+      'api api api' auto
+      '. . .' 2.8em
+      'client . etcd' auto
+      '. . .' 0.8em
+      'workers workers workers' auto
+      'waiting waiting waiting' auto
+      'addons addons addons' auto
+      'outages outages outages' auto / 1fr 2.2em 1fr;
+    align-content: start;
+    padding: 0.5em 0.5em 0 0;
+  }
+
+  .upright :is(.plane, .plane-name) {
+    display: none;
+  }
+
+  .upright :global(.fig-title) {
+    white-space: normal;
+  }
+
+  .upright :global(.fig-chips) {
+    width: auto;
+  }
+
+  .upright .deciders {
+    gap: 0.9em;
+  }
+
+  .upright .workers {
+    grid-auto-flow: row;
+    grid-template-columns: 1fr 1fr;
+    gap: 0.6em 2.2em;
+  }
+
+  .upright .parts {
+    grid-template-columns: 1fr;
+    gap: 0.3em;
+  }
+
+  .upright .waiting {
+    grid-area: waiting;
+    margin: 0.6em 0 0;
+    justify-self: stretch;
+  }
+
+  .upright .addons {
+    --line-width: 22em;
+    grid-area: addons;
+    margin-top: 0.6em;
+  }
+</style>

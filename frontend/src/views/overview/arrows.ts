@@ -1,0 +1,78 @@
+/** The Overview's arrows: one for each pair of roles and direction, numbered in order. Pure functions. */
+import { middle, type Point, type Rect, straight } from '../../figure/geometry';
+import { arrow } from '../../figure/make';
+import type { Tone } from '../../figure/tones';
+import { groupBy } from '../../model/groupBy';
+import { PROTOCOLS } from '../../stage/protocols';
+import { localize } from '../../text/index.svelte';
+import type { Arrow, HopRecord } from '../../wire';
+
+export interface Exchange {
+  arrow: Arrow;
+  /** The boxes that it joins; several if it stands for several workers. */
+  ends: [source: string, target: string][];
+  /** Its first message. */
+  event: number;
+}
+
+export interface Course {
+  lines: Point[][];
+  /** The label's anchor, and which of its corners or sides is there, as shares of its size. */
+  label: Point;
+  align: Point;
+}
+
+const WORKERS = 'workers';
+const MOST_LABELS = 2;
+const sideOf = (role: string, other: string) => (!role.includes('/') ? role : other.includes('/') ? role.replace(/^.*\/(?!kubelet$).*$/, 'runtime').replace(/^.*\//, '') : WORKERS);
+
+export function exchangesOf(hops: readonly HopRecord[]): Exchange[] {
+  const ordered = [...hops].sort((a, b) => a.event - b.event);
+  const groups = groupBy(ordered, ({ source, target }) => `${sideOf(source, target)}>${sideOf(target, source)}`);
+  return [...groups].map(([key, group], index) => {
+    const last = group.reduce((a, b) => (b.last_ns >= a.last_ns ? b : a));
+    const labels = [...groupBy(group, ({ label }) => localize(label))].filter(([label]) => label).map(([label, same]) => {
+      const count = same.reduce((sum, hop) => sum + hop.count, 0);
+      return count > 1 && last.protocol !== 'etcd' ? `${label}\u00a0×${count}` : label;
+    });
+    const [source = '', target = ''] = key.split('>');
+    const tone = last.failed ? 'bad' : (PROTOCOLS[last.protocol].colour.slice(2) as Tone);
+    const ends = new Map(group.map((hop): [string, [string, string]] => [`${hop.source}>${hop.target}`, [hop.source, hop.target]]));
+    return { arrow: arrow(source, target, { number: index + 1, label: labels.slice(-MOST_LABELS).join('\n'), tone, refused: last.failed }), ends: [...ends.values()], event: group[0]!.event };
+  });
+}
+
+/** `rectOf` finds boxes by their roles, and the frames of workers by "host:NAME". `upright`: the workers stand in two columns. */
+export function courseOf({ arrow: { source, target }, ends }: Exchange, rectOf: (id: string) => Rect | undefined, em: number, upright: boolean): Course | null {
+  const pairs = ends.flatMap(([from, to]) => (rectOf(from) && rectOf(to) ? [{ from, to }] : []));
+  if (pairs.length === 0) return null;
+  if (source === WORKERS || target === WORKERS) {
+    const down = target === WORKERS;
+    const lines = pairs.map(({ from, to }) => {
+      const part = down ? to : from;
+      const way = trunk(rectOf(down ? from : to)!, rectOf(part)!, rectOf(`host:${part.split('/')[0]}`)!, (down ? -0.7 : 0.7) * em, em, upright);
+      return down ? way : way.reverse();
+    });
+    const api = rectOf('kube-apiserver')!;
+    const y = upright ? Math.min(...lines.flat().map((point) => point.y)) + em * 1.3 : api.y + api.h + em * 1.5;
+    return { lines, label: { x: middle(api).x + (down ? -1 : 1) * em * (upright ? 0.2 : 1), y }, align: { x: down ? 1 : 0, y: 0.5 } };
+  }
+  const side = source === 'kubelet' ? 0 : target === 'etcd' || (source !== 'kube-apiserver' && source !== 'etcd') ? -1 : 1;
+  const lines = pairs.map(({ from, to }) => straight(rectOf(from)!, rectOf(to)!, side * em * (upright ? 1 : 0.65)));
+  const [start, end] = lines[0]!;
+  const at = { x: (start.x + end.x) / 2, y: (start.y + end.y) / 2 };
+  const shift = em * 0.35;
+  if (start.y === end.y) return { lines, label: { x: at.x, y: at.y + (side || -1) * shift }, align: { x: 0.5, y: side > 0 ? 0 : 1 } };
+  return { lines, label: { x: at.x + (side || 1) * shift, y: at.y }, align: { x: side < 0 ? 1 : 0, y: 0.5 } };
+}
+
+/** From the API server to a part of a worker. */
+function trunk(api: Rect, part: Rect, frame: Rect, shift: number, em: number, upright: boolean): Point[] {
+  const start = { x: middle(api).x + shift * (upright ? 0.4 : 1), y: api.y + api.h };
+  if (upright) {
+    const y = middle(part).y + shift / 2;
+    return [start, { x: start.x, y }, { x: frame.x < start.x ? frame.x + frame.w : frame.x, y }];
+  }
+  const [x, y] = [middle(part).x + shift, frame.y - em * 1.05 + shift * 0.45];
+  return [start, { x: start.x, y }, { x, y }, { x, y: part.y }];
+}

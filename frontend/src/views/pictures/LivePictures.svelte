@@ -1,0 +1,77 @@
+<script lang="ts">
+  import FigureView from '../../figure/FigureView.svelte';
+  import { presentation } from '../../shell/presentation.svelte';
+  import { api } from '../../state/api';
+  import { route } from '../../state/route.svelte';
+  import { store } from '../../state/store.svelte';
+  import { localize, t } from '../../text/index.svelte';
+  import type { Figure, PictureView } from '../../wire';
+
+  const AGAIN_MS = 1000;
+  let pictures = $state.raw<PictureView[]>([]);
+  let figure = $state.raw<Figure | null>(null);
+  let problem = $state('');
+  let chosen = $state<Record<string, string>>({});
+  const picture = $derived(pictures.find(({ name }) => name === route.part) ?? pictures[0]);
+  const name = $derived(picture?.name ?? route.part);
+  const subject = $derived(chosen[name] ?? '');
+  const run = $derived(store.run?.id);
+
+  $effect(() => {
+    const asked = { name, subject, run };
+    let timer: ReturnType<typeof setTimeout>;
+    let stopped = false;
+    let last = '';
+    async function load(): Promise<void> {
+      try {
+        const listed = await api.pictures(asked.name);
+        if (stopped) return;
+        pictures = listed;
+        const drawn = asked.name ? await api.picture(asked.name, asked.subject) : null;
+        if (stopped) return;
+        if (JSON.stringify(drawn) !== last) figure = drawn;
+        [last, problem] = [JSON.stringify(drawn), ''];
+      } catch (error) {
+        if (stopped) return;
+        [figure, last, problem] = [null, '', (error as Error).message || t('app.failed')];
+      }
+      timer = setTimeout(load, AGAIN_MS);
+    }
+    void load();
+    return () => {
+      stopped = true;
+      clearTimeout(timer);
+    };
+  });
+</script>
+
+<div class="live grid h-full one-column" data-testid="pictures">
+  <div class="flex wrapping items-center gap-8 pad-8-16" class:line-bottom={presentation.hasControls}>
+    {#if presentation.hasControls && picture}
+      <select class="button" aria-label={t('view.pictures')} data-testid="picture-name" value={picture.name} onchange={(event) => route.set({ view: 'pictures', part: event.currentTarget.value, choice: null })}>
+        {#each pictures as each (each.name)}<option value={each.name}>{localize(each.title)}</option>{/each}
+      </select>
+      {#if picture.subjects.length > 0}
+        <select class="button max-w-full" aria-label={t('pictures.subject')} data-testid="picture-subject" value={subject} onchange={(event) => (chosen[name] = event.currentTarget.value)}>
+          <option value="">{t('pictures.latest')}</option>
+          {#each picture.subjects as each, index (index)}<option value={each.id}>{localize(each.title)}</option>{/each}
+        </select>
+      {/if}
+    {/if}
+    {#if picture}<p class="muted">{localize(picture.text)}</p>{/if}
+    {#if !store.live}<p class="text-amber weight-600" role="status">{t('pictures.present')}</p>{/if}
+  </div>
+  <div class="min-h-0">
+    {#if figure && picture}<FigureView {figure} label={localize(picture.title)} />{:else}<p class="empty muted" role="status">{problem || t('app.loading')}</p>{/if}
+  </div>
+</div>
+
+<style>
+  .live {
+    grid-template-rows: auto minmax(0, 1fr);
+  }
+
+  select {
+    min-height: 2.5rem;
+  }
+</style>
