@@ -53,7 +53,7 @@ class Stage:
         for message in frame_in(payload).get("messages", []):
             self.messages[message["id"]] = message
 
-    def open(self, route: str = "", *, language: str = "en", theme: str = "dark") -> None:
+    def open(self, route: str = "stage", *, language: str = "en", theme: str = "dark") -> None:
         self.page.goto(f"{self.server.address}/?lang={language}&theme={theme}#/{route}")
         self.page.get_by_test_id("narration").wait_for()
         self.wait("the cluster is drawn", lambda: self.page.locator("[data-testid^='component-']").count() > 15)
