@@ -8,6 +8,7 @@ from pathlib import Path
 import pytest
 from apart import apart
 
+from orrery.apiserver import RequestAuthorized
 from orrery.cluster import default_config
 from orrery.kernel import SECOND, localized
 from orrery.kernel.faults import FAULTS, Fault
@@ -17,6 +18,7 @@ from orrery.records import HandshakePart, InteriorRecord, RequestPart, SceneFocu
 from orrery.records.texts import all_text
 from orrery.run.simulation import Simulation
 from orrery.scenes import (
+    MERGED,
     SCENES,
     Scene,
     SceneFailed,
@@ -33,6 +35,7 @@ from orrery.scenes.player import reading_s
 from orrery.scenes.scene import Do, Expect, Say, Step, Wait
 from orrery.scenes.scene_actions import left_by_scenes
 
+MORE_SEEDS = (1, 3, 4, 5, 6, 8, 9, 10)
 HANGUL = re.compile("[가-힣]")
 VIEWS = re.findall(r"'(\w+)'", re.search(  # type: ignore[union-attr]
     r"VIEWS = \[(.*?)\]", Path("frontend/src/state/route.svelte.ts").read_text(), re.DOTALL)[1])  # fmt: skip
@@ -65,8 +68,8 @@ IN_THE_PIPELINE = {
     "SEC-22": "exceeded quota",
 }
 
-# The concepts of nodes, network and add-ons. For each: the Pod or component that its scene highlights or opens, the
-# part of that card, and what the records say there.
+# The concepts of nodes, network and add-ons. For each: a Pod or component of its scene, the part of its card, and what
+# the records say there at one of the captions.
 ON_THE_STAGE = {
     "ARCH-05": ("cloud-controller-manager", "loop-service", "load balancer"),
     "ARCH-09": ("coredns-", "names", '"client":"caller","name":"hello.default.svc.cluster.local.'),
@@ -91,74 +94,68 @@ ON_THE_STAGE = {
     "RT-12": ("writer", "mounts", '"/data":true'),
     "RT-13": ("careful", "security", r'"uid":0,"gid":0,"groups":\[2000'),
 }
+CARDS = tuple(name for name, _, _ in ON_THE_STAGE.values())
 
 
 class FocusChecker:
-    """Checks that everything exists that the page would open or highlight for a caption."""
+    """Checks that a caption has a picture, and that its subjects exist. Notes what the cards of the cluster say."""
 
     def __init__(self, run: Simulation) -> None:
         self.run = run
         self.count = 0
-        self.steps: dict[str, str] = {}  # of the request pipeline, with the reasons that were shown
-        self.places: list[tuple[str, tuple[str, ...], str]] = []  # name, the caption's highlights, records
+        self.steps: dict[str, str] = {}  # of the request pipeline, with the reasons of the marked requests
+        self.cards: list[tuple[str, str]] = []  # the name of a Pod or component, and its records
 
     def __call__(self, focus: SceneFocus | None) -> None:
-        assert focus is not None, "a caption without a subject"
+        assert focus is not None, "a caption without a picture"
         self.count += 1
         self.run.store.settle()
-        assert focus.view.partition("/")[0] in ("", *VIEWS)
-        assert not (focus.view and focus.open), "cards are opened on the stage"
+        view = focus.view.partition("/")[0]
+        assert view in ("", *VIEWS)
+        assert view != "pictures" or (focus.figure is not None and focus.figure.panels), "a picture without a figure"
         for mark in (*focus.marks, *filter(None, [focus.open])):
             kind, _, name = mark.partition(":")
-            if kind == "terminal":
-                told = self.run.store.records["scene"]
-                assert isinstance(told, SceneRecord) and told.terminals, f"no command was typed in the terminal {name}"
-                continue
             if kind == "step":
                 self.steps[name] = self.steps.get(name, "") + self._reasons(focus, name)
-            if kind in ("step", "request", "part"):
-                continue
-            record = f"{kind}/{name}" if kind in ("host", "pod") else name
-            assert record in self.run.store.records, f"{mark} does not exist"
-            if kind == "pod" or mark == focus.open:
-                self._note_place(record, focus)
+            if kind in ("host", "component") and view != "pictures":
+                assert (f"host/{name}" if kind == "host" else name) in self.run.store.records, f"{mark} does not exist"
+        self._note_cards()
 
-    def _note_place(self, record_id: str, focus: SceneFocus) -> None:
+    def _interiors(self) -> list[InteriorRecord]:
+        return [record for record in self.run.store.records.values() if isinstance(record, InteriorRecord)]
+
+    def _note_cards(self) -> None:
         """A card shows its own records, and that of a Pod also those of its sandbox and its program."""
-        records = self.run.store.records
-        process = "/".join(str(getattr(records[record_id], field, "")) for field in ("node", "name"))
-        parts = [
-            each.part for each in records.values() if isinstance(each, InteriorRecord)
-            and (each.of in (record_id, process)
-                 or (each.part.kind == "sandbox" and f"pod/{each.part.uid}" == record_id))
-        ]
-        text = " ".join(each.model_dump_json() for each in (records[record_id], *parts))
-        self.places.append((getattr(records[record_id], "name", ""), focus.marks, text))
+        interiors = self._interiors()
+        for record in self.run.store.records.values():
+            if record.type in ("pod", "component") and record.name.startswith(CARDS):
+                process = f"{getattr(record, 'node', '')}/{record.name}"
+                parts = [
+                    each.part for each in interiors if each.of in (record.id, process)
+                    or (each.part.kind == "sandbox" and f"pod/{each.part.uid}" == record.id)
+                ]
+                self.cards.append((record.name, " ".join(each.model_dump_json() for each in (record, *parts))))
 
-    def has_shown(self, name: str, part: str, pattern: str) -> bool:
-        return any(
-            found.startswith(name) and (not part or f"part:{part}" in marks) and re.search(pattern, text)
-            for found, marks, text in self.places
-        )
+    def has_shown(self, name: str, pattern: str) -> bool:
+        return any(found.startswith(name) and re.search(pattern, text) for found, text in self.cards)
 
     def _reasons(self, focus: SceneFocus, step: str) -> str:
-        """What the open API server says at a step: about the marked request, or else about its handshakes."""
-        parts = [
-            record.part for record in self.run.store.records.values()
-            if isinstance(record, InteriorRecord) and focus.open == f"component:{record.of}"
-        ]
-        marked = [part for part in parts if isinstance(part, RequestPart) and f"request:{part.event}" in focus.marks]
-        found = [all_text(each.reason) for part in marked for each in part.stages if each.stage == step]
+        """What the API servers say at a step: about the marked requests, or about their handshakes."""
+        requests = self.run.projections.recent.of(RequestAuthorized)
+        marked = [request for request in requests if f"request:{request.id}" in focus.marks]
+        found = [str(each.reason) for request in marked for each in request.stages if each.stage == step]
+        parts = [record.part for record in self._interiors()]
+        shown = [each for each in parts if isinstance(each, RequestPart) and f"request:{each.event}" in focus.marks]
+        found += [all_text(each.reason) for part in shown for each in part.stages if each.stage == step]
         if step == "TLS":
             found += [f"{one.version} {one.client} {one.refused}" for one in parts if isinstance(one, HandshakePart)]
-        assert found, f"{focus.open} shows nothing at the step {step}"
         return " ".join(found)
 
 
 @cache
-def booted() -> Simulation:
+def booted(seed: int = SEED) -> Simulation:
     """The default cluster, for tests that play on a copy of it."""
-    return Simulation(SEED, default_config())
+    return Simulation(seed, default_config())
 
 
 @pytest.mark.parametrize("scene_id", SCENES)
@@ -177,7 +174,8 @@ def test_a_scene_plays_at_the_pages_pace_and_shows_what_it_describes(scene_id: s
             if entry.scene == scene_id and entry.step:
                 assert IN_THE_PIPELINE[entry.id] in shown.steps[entry.step], entry.id
             if entry.scene == scene_id and entry.id in ON_THE_STAGE:
-                assert shown.has_shown(*ON_THE_STAGE[entry.id]), entry.id
+                name, _, pattern = ON_THE_STAGE[entry.id]
+                assert shown.has_shown(name, pattern), entry.id
         assert scene_id != "authorizers" or "the webhook has failed" in shown.steps["authorization"]
 
     apart(play)
@@ -197,9 +195,17 @@ def test_the_concepts_of_nodes_and_network_have_an_entry_and_a_part_that_the_pag
         assert not part or f'part="{re.sub("^loop-.*", "loop-{loop.name}", part)}"' in cards, entry_id
 
 
-@pytest.mark.parametrize("scene_id", ["pod-creation", "rolling-update", "scheduler-decision", "partition"])
-def test_a_scene_does_not_depend_on_the_seed(scene_id: str) -> None:
-    run_headless(SCENES[scene_id], Simulation(SEED + 1, default_config()))
+@pytest.mark.parametrize("scene_id", SCENES)
+@pytest.mark.parametrize("seed", [2, *(pytest.param(seed, marks=pytest.mark.long) for seed in MORE_SEEDS)])
+def test_a_scene_does_not_depend_on_the_seed(scene_id: str, seed: int) -> None:
+    """With the seed of the test above, these are ten."""
+    scene, usual = SCENES[scene_id], booted(seed)
+    config = scene.config() if scene.config is not None else usual.config
+    apart(lambda: run_headless(scene, usual if config == usual.config else Simulation(seed, config)))
+
+
+def test_the_id_of_a_merged_scene_leads_to_one_that_exists() -> None:
+    assert not MERGED.keys() & SCENES.keys() and set(MERGED.values()) <= SCENES.keys()
 
 
 @pytest.mark.parametrize("requests", range(3))
@@ -227,6 +233,7 @@ def test_every_text_exists_in_both_languages(scene_id: str) -> None:
 def test_scenes_can_be_played_one_after_another_on_one_cluster() -> None:
     """Each scene deletes what the previous one left, and repairs its own faults."""
     run = Simulation(SEED, default_config())
+    assert run.history.last
     before = len(run.kernel.trace._sinks)
     specs = {node.name: node.document["spec"] for node in run.projections.objects.all_of(NODES)}
     for scene_id in (

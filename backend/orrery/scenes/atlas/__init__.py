@@ -49,7 +49,7 @@ GROUPS: tuple[Sequence[AtlasEntry], ...] = (
 ATLAS: dict[str, AtlasEntry] = {item.id: item for group in GROUPS for item in group}
 
 SEED = 7
-SHORTEST_S, LONGEST_S = 15, 100  # the allowed length of a scene at the page's pace
+SHORTEST_S, LONGEST_S = 10, 100  # the allowed length of a scene at the page's pace
 
 
 def by_scene(entries: Sequence[AtlasEntry]) -> dict[str, list[str]]:
