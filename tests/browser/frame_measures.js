@@ -43,6 +43,10 @@
       if (wide > 2 && high > 0.4 * Math.min(one.rect.height, other.rect.height)) problems.push(`covered: ${one.text} by ${other.text}`);
     }
   });
+  const boxes = [...document.querySelectorAll('.fig-box')].map((box) => ({ rect: box.getBoundingClientRect(), name: box.dataset.thing }));
+  boxes.forEach((one, index) => {
+    for (const other of boxes.slice(index + 1)) if (overlap(one.rect, other.rect).every((length) => length > 2)) problems.push(`covered: ${one.name} by ${other.name}`);
+  });
   for (const path of document.querySelectorAll('g[data-arrow] > path')) {
     for (let at = 0; at < path.getTotalLength(); at += 5) {
       const { x, y } = path.getPointAtLength(at).matrixTransform(path.getScreenCTM());

@@ -14,6 +14,12 @@ from importlib import import_module
 from orrery.pictures.picture import Asked, NothingToDraw, Picture, PictureRun
 
 NAMES = (
+    "pod-creation",
+    "replicas",
+    "configuration",
+    "api-groups",
+    "watch",
+    "writers",
     "request",
 )
 

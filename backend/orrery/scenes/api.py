@@ -65,10 +65,10 @@ def create_config_map(run: SceneRun, name: str, **data: str) -> bool:
     return retry(run, name, "POST", CONFIGMAPS.path("default"), manifests.config_map(name, **data))
 
 
-def watch(run: SceneRun, note: str, path: str, *, version: str = "") -> None:
+def watch(run: SceneRun, note: str, path: str, *, version: str = "", identity: Identity = ADMIN_USER) -> None:
     """Opens a watch."""
     query = {"watch": "true", "resourceVersion": version} if version else {"watch": "true"}
-    send(run, note, "GET", path, query=query)
+    send(run, note, "GET", path, query=query, identity=identity)
 
 
 def close_watch(run: SceneRun, note: str) -> None:

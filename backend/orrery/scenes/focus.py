@@ -53,10 +53,10 @@ def picture(name: str, *marks: Mark, whole: bool = False) -> Show:
     return show
 
 
-def output(note: str, *marked: str, only: str = "") -> Show:
+def output(note: str, *marked: str, only: str = "", last: int = 0) -> Show:
     """A command that the scene has typed, and its output with the words that matter. `only`: a pattern for the lines
-    to show."""
-    return lambda run: SceneFocus(view="pictures", figure=figure(terminal.listing(run, note, marked, only)))
+    to show; `last`: only so many of them."""
+    return lambda run: SceneFocus(view="pictures", figure=figure(terminal.listing(run, note, marked, only, last)))
 
 
 def together(*shows: Show, across: bool = False) -> Show:

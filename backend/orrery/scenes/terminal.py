@@ -12,6 +12,7 @@ from orrery.terminal import PromptKind
 
 MAX_OUTPUT = 3_000  # the page gets the last characters of each terminal
 SHOWN_LINES, SHOWN_COLUMNS = 12, 100
+_CREDENTIALS = re.compile(r"( --(endpoints|cacert|cert|key)=\S+){3,}")
 _COLOURS = re.compile(r"\x1b\[[0-9;]*m")
 
 
@@ -61,14 +62,14 @@ def output(run: SceneRun, note: str) -> str:
     return screen.text
 
 
-def listing(run: SceneRun, note: str, marked: tuple[str, ...] = (), only: str = "") -> Listing:
+def listing(run: SceneRun, note: str, marked: tuple[str, ...] = (), only: str = "", last: int = 0) -> Listing:
     """A command and the end of its output, to be read from the back of a room."""
     screen: Screen = run.notes[note]
-    lines = [line.rstrip() for line in screen.text.splitlines() if line.strip() and re.search(only, line)]
+    lines = [line.rstrip() for line in screen.text.splitlines() if line.strip() and re.search(only, line)][-last:]
     if len(lines) > SHOWN_LINES:
         lines = ["…", *lines[1 - SHOWN_LINES :]]
     return Listing(
-        command=shortened(screen.line, SHOWN_COLUMNS), marked=marked,
+        command=shortened(_CREDENTIALS.sub(" …", screen.line), SHOWN_COLUMNS), marked=marked,
         lines=tuple(Line(text=shortened(line, SHOWN_COLUMNS)) for line in lines),
     )
 

@@ -13,7 +13,7 @@
   const rows = $derived(lanes.arrows.map((arrow) => ({ arrow, from: lineOf(arrow.source), to: lineOf(arrow.target) })).filter(({ from, to }) => from > 0 && to > 0));
 </script>
 
-<div class="lanes grid" class:upright={fit.upright} style:grid-template="auto repeat({rows.length}, minmax(min-content, 3em)) 0.4em / repeat({2 * lanes.lanes.length}, 1fr)">
+<div class="lanes grid" class:upright={fit.upright} style:grid-template="auto repeat({rows.length}, auto) 0.4em / repeat({2 * lanes.lanes.length}, minmax(min-content, 1fr))" style:--air="{Math.max(0, Math.min(1.1, (11 - rows.length) * 0.16))}em">
   {#each lanes.lanes as lane, index (lane.id)}
     <div class="head grid" style:grid-column="{2 * index + 1} / span 2"><BoxView box={lane} /></div>
     <i class="lifeline" style:grid-column={2 * index + 2}></i>
@@ -34,7 +34,8 @@
   .lanes {
     --label-width: 26em;
     align-content: center;
-    row-gap: 0.15em;
+    --line-width: 11em;
+    row-gap: calc(0.05em + var(--air));
   }
 
   .upright {
@@ -58,7 +59,9 @@
   }
 
   .note > :global(.fig-label) {
+    flex: none;
     max-width: min(var(--label-width), 15em);
+    padding-block: 0;
     border: 0.09em solid var(--hue);
   }
 

@@ -4,7 +4,8 @@ from collections import deque
 from typing import Any, TypeVar
 
 from orrery.apiserver.events import RequestAudited, RequestAuthorized
-from orrery.kernel import TraceEvent
+from orrery.cluster.events import BackendChanged
+from orrery.kernel import ProcessStarted, TraceEvent
 from orrery.run.projections.handlers import Handlers
 
 E = TypeVar("E", bound=TraceEvent)
@@ -13,6 +14,8 @@ E = TypeVar("E", bound=TraceEvent)
 KEPT: dict[type[TraceEvent], int] = {
     RequestAuthorized: 600,
     RequestAudited: 600,
+    BackendChanged: 50,
+    ProcessStarted: 200,
 }
 
 

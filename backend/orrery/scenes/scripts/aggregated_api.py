@@ -7,12 +7,13 @@ from orrery.kernel import MINUTE, localized
 from orrery.machinery.objects import find_condition
 from orrery.machinery.resources import APISERVICES, PODS
 from orrery.scenes import focus, manifests, state, terminal, trace
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 from orrery.scenes.terminal import output
 
 GROUP, NAME = "weather.example.com", "weather"
 SERVICE = f"v1.{GROUP}"
 LINES = {"forecasts": f"kubectl get --raw /apis/{GROUP}/v1/forecasts", "pods": "kubectl get pods"}
+GROUPS = focus.picture("api-groups")
 _type = terminal.typed(LINES)
 
 
@@ -45,22 +46,17 @@ SCENE = Scene(
     ),
     steps=(
         Do("listen", lambda run: trace.listen(run, RequestAuthorized)),
-        say("We run a small API server in a Pod, and register it with an APIService for one group of kinds.",
-            "작은 API 서버를 Pod로 실행하고, APIService로 그룹 하나를 맡깁니다.",
-            focus.stage("component:client/kubectl")),
         Do("run and register it", lambda run: run.actions.apply(_documents())),
         Wait("it is available", _is_available, 2 * MINUTE),
-        say("The APIService names the group, and the Service that leads to our server.",
-            "APIService에 그룹과, 우리 서버로 이어지는 서비스가 적혀 있습니다.",
-            focus.view("objects", focus.object_(APISERVICES, SERVICE))),
+        START,
+        say("An APIService hands one group of kinds to a server that runs in a Pod.",
+            "APIService가 API 그룹 하나를 Pod에서 실행되는 서버에 맡깁니다.",
+            GROUPS),
         *_type("forecasts"),
         Expect("it answers", lambda run: "seoul" in output(run, "forecasts") and "busan" in output(run, "forecasts")),
-        say("kubectl asks the cluster's API server as always. That server passes the request on to the Pod.",
-            "kubectl은 평소처럼 클러스터의 API 서버에 묻고, API 서버가 요청을 그 Pod로 넘깁니다.",
-            focus.terminals("forecasts")),
-        say("It authenticates and authorizes the request first. Then its handler follows the APIService.",
-            "먼저 인증과 권한 부여를 거친 뒤, 핸들러가 APIService를 따라 요청을 넘깁니다.",
-            focus.request("handler", resource="forecasts")),
+        say("kubectl asks the API server as always, which passes the request on to the Pod.",
+            "kubectl은 평소처럼 API 서버에 요청하고, API 서버가 그 요청을 Pod로 넘깁니다.",
+            focus.picture("api-groups", focus.last_request(resource="forecasts"), focus.step("handler"))),
         Do("delete the Pod", lambda run: run.actions.delete("pods", "default", NAME)),
         Wait("it is gone", lambda run: state.stored(run, PODS, NAME) is None),
         *_type("forecasts"),
@@ -69,7 +65,7 @@ SCENE = Scene(
         Expect("others work", lambda run: "No resources found" in output(run, "pods")),
         say("Without the Pod only its group fails. All other kinds still work.",
             "그 Pod가 없어지면 그 그룹만 실패합니다. 다른 종류는 그대로 동작합니다.",
-            focus.terminals("forecasts", "pods")),
+            GROUPS),
         Do("close the terminals", lambda run: terminal.close(run, *LINES)),
     ),
 )

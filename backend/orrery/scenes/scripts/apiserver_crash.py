@@ -5,11 +5,12 @@ from orrery.cluster.events import BackendChanged
 from orrery.kernel import SECOND, localized
 from orrery.machinery.resources import CONFIGMAPS
 from orrery.scenes import api, focus, manifests, trace
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 
 ALL = CONFIGMAPS.path("default")
 ONE = CONFIGMAPS.path("default", "ledger")
 VISITS = ("visit-1", "visit-2", "visit-3")
+SERVERS = focus.picture("replicas", "role:kube-apiserver")
 
 
 def _servers(run: SceneRun) -> list[str]:
@@ -21,11 +22,6 @@ def _visit(run: SceneRun) -> None:
     """Sends three requests, each over its own connection."""
     for name in VISITS:
         run.actions.apply([manifests.config_map(name, hello="world")])
-
-
-def _answering(run: SceneRun) -> str:
-    """The API server that answered last."""
-    return f"component:{trace.events(run, RequestAudited, resource='configmaps')[-1].source}"
 
 
 def _crash(run: SceneRun) -> None:
@@ -61,34 +57,37 @@ SCENE = Scene(
     ),
     steps=(
         Do("listen", lambda run: trace.listen(run, RequestAudited)),
-        say("Three people connect. The load balancer spreads their connections over the API servers.",
-            "세 사람이 연결합니다. 로드 밸런서가 연결을 API 서버들에 나눕니다.",
-            focus.inside("component:lb/load-balancer")),
+        START,
         Do("three visits", _visit),
-        Wait("all are answered", lambda run: all(
-            CONFIGMAPS.key("default", name) in run.projections.objects.by_key for name in VISITS)),
+        Wait("all are answered", lambda run: len(
+            trace.events(run, RequestAudited, resource="configmaps", verb="create", code=201)) == len(VISITS)),
+        Do("look at the clock", lambda run: run.notes.update(at_ns=run.kernel.now_ns)),
+        Wait("the answers have arrived", lambda run: run.kernel.now_ns > run.notes["at_ns"] + SECOND // 10),
         Expect("more than one server answered", lambda run: len(_servers(run)) >= 2),
+        say("The load balancer spreads the connections over the API servers.",
+            "로드 밸런서가 연결을 여러 API 서버에 나눕니다.",
+            SERVERS),
         Do("write through one of them", lambda run: api.send(
             run, "made", "POST", ALL, manifests.config_map("ledger", balance="100"))),
         Wait("201 Created", lambda run: api.code(run, "made") == 201),
-        say("We crash the API server that has just answered.",
-            "방금 답한 API 서버를 강제 종료합니다.",
-            focus.stage(_answering)),
+        say("One of them stores the ConfigMap ledger in etcd.",
+            "그중 한 서버가 ConfigMap ledger를 etcd에 저장합니다.",
+            SERVERS),
         Do("crash it", _crash),
         Do("ask for what it stored", lambda run: api.send(run, "again", "GET", ONE)),
         Wait("another server answers", _ask_again, 30 * SECOND),
-        say("Another server answered with the same data: the data is in etcd.",
-            "다른 서버가 같은 데이터로 답했습니다. 데이터는 etcd에 있습니다.",
-            focus.stage(focus.all_of("etcd"), _answering)),
+        say("That server crashes. Another one returns the same data, because the data is in etcd.",
+            "그 서버가 중단됩니다. 데이터는 etcd에 있으므로 다른 서버가 같은 데이터로 응답합니다.",
+            SERVERS),
         Expect("it was another", _by_another),
         Expect("the data is the same", lambda run: api.answer(run, "again").body["data"] == {"balance": "100"}),
-        say("After three failed health checks the load balancer takes the dead server out.",
-            "헬스 체크가 세 번 실패하면 로드 밸런서가 죽은 서버를 뺍니다.",
-            focus.inside("component:lb/load-balancer")),
         Wait("the load balancer has taken it out", _is_out, 20 * SECOND),
         Do("write", lambda run: api.send(
             run, "spent", "PATCH", ONE, {"data": {"balance": "90"}}, content_type=api.MERGE_PATCH)),
         Wait("writes go on", lambda run: api.code(run, "spent") == 200),
+        say("After three failed health checks the load balancer takes it out, and writes go on.",
+            "헬스 체크가 세 번 실패하면 로드 밸런서가 그 서버를 제외합니다. 쓰기는 계속됩니다.",
+            SERVERS),
         Do("restart it", lambda run: run.actions.fault("restart-process", component=run.notes["server"])),
         Wait("it is back", lambda run: trace.events(
             run, BackendChanged, backend=run.notes["server"], up=True), 30 * SECOND),

@@ -18,6 +18,7 @@ ASKED = {
     "endpoints": "kubectl get endpoints kube-scheduler -n kube-system -o yaml",
     "lease": "kubectl get lease kube-scheduler -n kube-system -o yaml",
 }
+CONTROL_PLANE = ("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler")
 FOLLOWED = {
     "kubelet": "journalctl --merge -u kubelet -f",
     "packets": "tcpdump -i any port 6443 -n",
@@ -52,7 +53,7 @@ def _nodes_are_told(run: SceneRun) -> bool:
 def _system_is_told(run: SceneRun) -> bool:
     """Whether all Pods of the control plane are listed as running."""
     lines = output(run, "system").splitlines()[1:]
-    wanted = {f"{name}-cp-1" for name in ("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler")}
+    wanted = {f"{name}-cp-1" for name in CONTROL_PLANE}
     return {line.split()[0] for line in lines if " Running " in line} >= wanted
 
 
@@ -81,38 +82,35 @@ SCENE = Scene(
         "강의에 나온 명령을 그대로 입력합니다. 넷은 계속 출력하므로 Deployment가 시작되는 모습을 볼 수 있습니다.",
     ),
     steps=(
-        say("We type the lecture's commands: nodes, system Pods, etcd's health, the scheduler's leader.",
-            "강의의 명령을 입력합니다. 노드, 시스템 Pod, etcd의 상태, 스케줄러의 리더를 묻습니다.",
-            focus.stage("component:client/kubectl")),
         Do("type commands that answer at once", _ask),
         Wait("all have answered", lambda run: all(finished(run, note) for note in ASKED)),
-        say("The state, address and runtime of each node.",
-            "노드의 상태, 주소, 런타임입니다.",
-            focus.terminals("nodes")),
+        say("kubectl get nodes lists the machines that have joined, and whether they are Ready.",
+            "kubectl get nodes는 클러스터에 참여한 머신과 Ready 여부를 보여 줍니다.",
+            focus.together(focus.overview(focus.workers),
+                           focus.output("nodes", "Ready", only="worker", last=2))),
         Expect("the nodes, with address and runtime", _nodes_are_told),
         say("The control plane runs as Pods, too.",
             "컨트롤 플레인도 Pod로 실행됩니다.",
-            focus.terminals("system")),
+            focus.output("system", *CONTROL_PLANE, only="NAME|-cp-1 ")),
         Expect("the control plane's Pods", _system_is_told),
-        say("etcd and the API server are healthy.",
-            "etcd와 API 서버가 정상입니다.",
-            focus.terminals("health", "healthz")),
+        say("etcd and the API server answer their health checks.",
+            "etcd와 API 서버가 헬스 체크에 정상으로 응답합니다.",
+            focus.together(focus.output("health", "is healthy"), focus.output("healthz", "ok"))),
         Expect("etcd is well, asked inside its Pod", lambda run: (
             "https://127.0.0.1:2379 is healthy: successfully committed proposal: took = " in output(run, "health"))),
         Expect("ok", lambda run: output(run, "healthz") == "ok"),
-        say("The scheduler's leader is recorded in a Lease. Until 1.19 it was in Endpoints.",
-            "스케줄러의 리더는 Lease에 있습니다. 1.19까지는 Endpoints에 있었습니다.",
-            focus.terminals("endpoints", "lease")),
+        say("The scheduler's leader is recorded in a Lease, no longer in Endpoints.",
+            "스케줄러의 리더는 이제 Endpoints가 아니라 Lease에 기록됩니다.",
+            focus.together(focus.picture("replicas", "role:kube-scheduler"),
+                           focus.output("lease", "holderIdentity", only="holderIdentity"))),
         Expect("the leader is in a Lease, not in Endpoints", _leader_is_told),
-        say("We follow audit log, kubelet log, packets and etcd keys, and create a Deployment.",
-            "감사 로그, kubelet 로그, 패킷, etcd의 키를 따라가며 Deployment를 만듭니다.",
-            focus.TERMINAL),
         Do("type commands that stream", _follow),
         Do("make a Deployment", lambda run: run.actions.apply([manifests.deployment("typed", replicas=3)])),
         Wait("three Pods are Ready", lambda run: len(state.ready_pods(run, "typed")) == 3),
-        say("This is what they printed while the Deployment started.",
-            "Deployment가 만들어지는 동안 찍힌 것입니다.",
-            focus.terminals("kubelet", "packets", "keys")),
+        say("While Pods start, a watch of etcd prints each write of their keys.",
+            "Pod가 시작되는 동안 etcd의 watch가 그 키에 대한 쓰기를 하나씩 출력합니다.",
+            focus.together(focus.overview(focus.all_of("etcd"), focus.pods("typed")),
+                           focus.output("keys", "/registry/pods", only="^/registry/pods", last=2))),
         Expect("the audit logs have the Pods", lambda run: any(
             '"objectRef":{"resource":"pods","namespace":"default","name":"typed-' in output(run, note)
             for note in _audits(run))),

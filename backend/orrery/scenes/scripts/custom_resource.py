@@ -4,11 +4,11 @@ import re
 from typing import Any
 
 from orrery.apiserver import RequestAuthorized
-from orrery.kernel import localized
-from orrery.machinery.objects import dig, find_condition
+from orrery.kernel import SECOND, localized
+from orrery.machinery.objects import condition_is_true, dig
 from orrery.machinery.resources import CUSTOMRESOURCEDEFINITIONS
-from orrery.scenes import api, focus, state, terminal, trace
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes import api, focus, terminal, trace
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 from orrery.scenes.terminal import output
 
 GROUP = "shop.example.com"
@@ -21,6 +21,7 @@ LINES = {
     "after": "kubectl get backups",
     "etcd": f"etcdctl get --prefix /registry/{GROUP} --keys-only",
 }
+GROUPS = focus.picture("api-groups")
 _type = terminal.typed(LINES)
 
 
@@ -52,8 +53,11 @@ def _definition() -> dict[str, Any]:
 
 
 def _is_established(run: SceneRun) -> bool:
-    stored = state.stored(run, CUSTOMRESOURCEDEFINITIONS, DEFINITION) or {}
-    return (find_condition(stored, "Established") or {}).get("status") == "True"
+    """Whether it has been so for a second, so that all API servers know it."""
+    stored = run.projections.objects.get(CUSTOMRESOURCEDEFINITIONS, "", DEFINITION)
+    return stored is not None and condition_is_true(stored.document, "Established") and (
+        run.kernel.now_ns > stored.changed_ns + SECOND
+    )
 
 
 def _send(run: SceneRun, note: str, **spec: Any) -> None:
@@ -70,36 +74,36 @@ SCENE = Scene(
     ),
     steps=(
         Do("listen", lambda run: trace.listen(run, RequestAuthorized)),
+        START,
         *_type("before"),
+        Do("list Backups", lambda run: api.send(run, "unknown", "GET", PATH)),
+        Wait("404 Not Found", lambda run: api.code(run, "unknown") == 404),
         Expect("the kind is unknown", lambda run: 'have a resource type "backups"' in output(run, "before")),
-        say("We want to store backup plans in Kubernetes. The API server does not know this kind yet.",
-            "백업 계획을 쿠버네티스에 저장하려 합니다. API 서버는 아직 이 종류를 모릅니다.",
-            focus.terminals("before")),
+        say("The API server does not know the kind Backup, and answers 404.",
+            "API 서버는 Backup이라는 종류를 몰라서 404로 응답합니다.",
+            GROUPS),
         Do("create the definition", lambda run: run.actions.apply([_definition()])),
         Wait("the kind is served", _is_established),
         *_type("fields"),
         Expect("its fields are described", lambda run: "keep" in output(run, "fields")),
-        say("A CustomResourceDefinition describes it: its name, its fields, and which values are allowed.",
-            "CustomResourceDefinition에 이름, 필드, 허용되는 값을 적습니다.",
-            focus.terminals("fields")),
+        say("A CustomResourceDefinition adds the kind: its name, its fields and their rules.",
+            "CustomResourceDefinition이 이름, 필드, 규칙과 함께 새 종류를 추가합니다.",
+            GROUPS),
         Do("create a Backup", lambda run: _send(run, "nightly", volume="orders")),
         Wait("201 Created", lambda run: api.code(run, "nightly") == 201),
         Expect("the default was filled in", lambda run: dig(api.answer(run, "nightly").body, "spec", "keep") == 7),
+        say("A Backup is stored in etcd like any object. The default keep: 7 is filled in.",
+            "Backup도 다른 오브젝트처럼 etcd에 저장됩니다. 기본값 keep: 7이 채워집니다.",
+            focus.picture("api-groups", focus.last_request(resource="backups", verb="create"), focus.step("handler"))),
         *_type("after"),
         *_type("etcd"),
         Expect("it can be read", lambda run: re.search(r"nightly +orders +7", output(run, "after"))),
         Expect("it is in etcd", lambda run: f"/registry/{GROUP}/backups/default/nightly" in output(run, "etcd")),
-        say("Now Backups have a path like Pods, and are stored in etcd. The default keep: 7 was filled in.",
-            "이제 Backup도 Pod처럼 경로가 있고 etcd에 저장됩니다. 기본값 keep: 7도 채워졌습니다.",
-            focus.terminals("after", "etcd")),
-        say("One handler serves all custom resources. It takes defaults and checks from the definition.",
-            "커스텀 리소스는 모두 한 핸들러가 처리합니다. 기본값과 검사 규칙은 정의에서 가져옵니다.",
-            focus.request("handler", resource="backups", verb="create")),
         *_type("wrong"),
         Expect("it names the field", lambda run: "spec.keep" in output(run, "wrong")),
-        say("A Backup with keep: 0 is rejected. To act on Backups, you would add a controller that watches them.",
-            "keep: 0인 Backup은 거절됩니다. 실제로 백업하려면 Backup을 watch하는 컨트롤러를 추가합니다.",
-            focus.terminals("wrong")),
+        say("A Backup with keep: 0 breaks a rule of the definition, and is refused.",
+            "keep: 0은 정의의 규칙에 어긋나므로 거부됩니다.",
+            GROUPS),
         Do("close the terminals", lambda run: terminal.close(run, *LINES)),
     ),
 )

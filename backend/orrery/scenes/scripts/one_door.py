@@ -2,9 +2,10 @@
 
 from orrery.kernel import MINUTE, MessageSent, localized
 from orrery.scenes import focus, manifests, state, trace
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 
 API_SERVER, BALANCER, ETCD = "kube-apiserver", "load-balancer", "etcd"
+ROLES = ("kube-scheduler", "kube-controller-manager", ETCD)
 # Messages on a node for its own Pods do not count, nor does opening a connection.
 ELSEWHERE = {"cri", "cni", "csi", "image", "dns", "probe", "tcp"}
 
@@ -46,20 +47,18 @@ SCENE = Scene(
         "Deployment가 만들어지는 동안 오간 메시지를 모두 확인합니다. 컴포넌트끼리 직접 주고받은 메시지는 없습니다.",
     ),
     steps=(
-        say("We create a Deployment and watch every message on the network.",
-            "Deployment를 만들고, 네트워크를 지나는 모든 메시지를 봅니다.",
-            focus.stage("component:client/kubectl")),
+        START,
         Do("listen; apply a Deployment", _begin),
         Wait("three Pods are Ready", lambda run: len(state.ready_pods(run, "visitor")) == 3, 2 * MINUTE),
         Expect("kubectl, controllers, scheduler and kubelets all asked the API server", lambda run: {
             "kubectl", "kube-controller-manager", "kube-scheduler", "kubelet"} <= _callers(run)),
-        say("The scheduler never talks to a kubelet directly, nor a controller to the scheduler.",
-            "스케줄러는 kubelet에 직접 요청하지 않습니다. 컨트롤러도 스케줄러에 직접 요청하지 않습니다.",
-            focus.stage(*map(focus.all_of, ("kube-scheduler", "kube-controller-manager", "kubelet")))),
+        say("The scheduler never calls a kubelet. It writes to the API server, and the kubelet watches it.",
+            "스케줄러는 kubelet을 직접 호출하지 않습니다. API 서버에 쓰면 kubelet이 watch로 받습니다.",
+            focus.overview(focus.all_of("kube-scheduler"), focus.beside("visitor", "kubelet"), focus.pods("visitor"))),
         Expect("no request bypassed it", _through_the_door),
-        say("Everything goes through the API servers. Only they talk to etcd.",
-            "모두 API 서버를 거칩니다. etcd에 접근하는 것도 API 서버뿐입니다.",
-            focus.stage(focus.all_of("kube-apiserver"), focus.all_of("etcd"))),
+        say("All components meet at the API server. It is the only one that talks to etcd.",
+            "모든 컴포넌트는 API 서버에서 만납니다. etcd와 통신하는 것은 API 서버뿐입니다.",
+            focus.overview("component:client/kubectl", *map(focus.all_of, ROLES), focus.beside("visitor", "kubelet"))),
         Expect("only API servers spoke to etcd", lambda run: _talkers_to_etcd(run) == {API_SERVER}),
     ),
 )

@@ -4,7 +4,7 @@ from orrery.kernel import MINUTE, SECOND, MessageSent, TraceEvent, localized
 from orrery.machinery.resources import PODS
 from orrery.run.events.pod_creation import PodCreations, Steps, component, is_message, pod_stored
 from orrery.scenes import api, focus, manifests, state, trace
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Show, Wait, say
 
 POD = "default/solo"
 ALL = PODS.path("default")
@@ -81,6 +81,10 @@ def _judged(run: SceneRun) -> bool:
     return stages.get("authentication") == stages.get("authorization") == "allow"
 
 
+def _messages(first: int, last: int) -> Show:
+    return focus.picture("pod-creation", focus.pod("solo"), *(f"message:{number}" for number in range(first, last + 1)))
+
+
 SCENE = Scene(
     id="pod-creation",
     title=localized("How a Pod is created: sixteen messages", "Pod가 만들어지기까지: 16단계"),
@@ -89,28 +93,24 @@ SCENE = Scene(
         "kubectl의 요청부터 etcd에 Running이 저장될 때까지 주요 메시지를 하나씩 확인합니다.",
     ),
     steps=(
-        say("We restart schedulers and kubelets to see messages 6 and 11: they open their watches before any Pod "
-            "exists.",
-            "스케줄러와 kubelet을 다시 시작합니다. Pod가 생기기 전에 watch를 여는 메시지 6번과 11번을 봅니다.",
-            focus.stage(focus.all_of("kube-scheduler"), focus.all_of("kubelet"))),
         Do("restart schedulers and kubelets", _restart),
         Wait("they watch", _watching, MINUTE, aside=True),
         Do("look at the clock", lambda run: run.notes.update(at_ns=run.kernel.now_ns)),
         Wait("all is quiet", lambda run: run.kernel.now_ns > run.notes["at_ns"] + SECOND),
-        say("Messages 1–5: kubectl requests a Pod. An API server checks the user, stores the Pod in etcd, and answers.",
-            "메시지 1–5: kubectl이 Pod를 요청합니다. API 서버가 인증하고, 권한을 확인하고, etcd에 저장하고, 답합니다.",
-            focus.stage("component:client/kubectl", focus.all_of("kube-apiserver"))),
+        START,
         Do("kubectl creates a Pod", lambda run: api.send(run, "made", "POST", ALL, manifests.pod("solo"))),
         Wait("201 Created", lambda run: api.code(run, "made") == 201),
-        say("Messages 7–10: the scheduler learns of the Pod through its watch and picks a node. An API server stores "
-            "the binding.",
-            "메시지 7–10: 스케줄러가 watch로 Pod를 알게 되어 노드를 고르고, API 서버가 바인딩을 저장합니다.",
-            focus.stage(focus.leader("kube-scheduler"), focus.pods("solo"))),
+        say("kubectl requests a Pod. The API server checks the user, stores the Pod in etcd, and answers.",
+            "kubectl이 Pod를 요청합니다. API 서버가 사용자를 확인하고 etcd에 저장한 뒤 응답합니다.",
+            _messages(1, 5)),
         Wait("it is bound", lambda run: state.pods(run, "solo") and state.node_of(state.pods(run, "solo")[0])),
-        say("Messages 12–16: the kubelet has the runtime create the container, and reports when it runs.",
-            "메시지 12–16: kubelet이 런타임에 컨테이너를 만들게 하고, 시작되면 상태를 알립니다.",
-            focus.stage(focus.pods("solo"))),
+        say("The scheduler sees the Pod through its watch, picks a node, and has the binding stored.",
+            "스케줄러가 watch로 Pod를 받아 노드를 고르고, 바인딩이 저장됩니다.",
+            _messages(6, 10)),
         Wait("Running is stored", _last_message, 2 * MINUTE),
+        say("The kubelet sees its new Pod, has the runtime start the container, and reports Running.",
+            "kubelet이 배정된 Pod를 받아 런타임으로 컨테이너를 시작하고 Running을 보고합니다.",
+            _messages(11, 16)),
         Expect("all sixteen are in the trace", lambda run: sorted(_sequence(run)) == list(range(1, 17))),
         Expect("1 to 5 in order", lambda run: _in_order(run, 1, 2, 3, 4, 5)),
         Expect("the watches were opened before", lambda run: _in_order(run, 6, 1) and _in_order(run, 11, 1)),
@@ -120,8 +120,8 @@ SCENE = Scene(
         Expect("one API server authorized, stored and answered", _one_server_did),
         Expect("the selected node's kubelet did the rest", _one_node_did),
         Wait("it is Ready", lambda run: state.ready_pods(run, "solo")),
-        say("All sixteen messages were sent: first 6 and 11, then the others in order.",
-            "열여섯 메시지가 모두 오갔습니다. 6번과 11번이 먼저이고, 나머지는 순서대로입니다.",
-            focus.view("sequence", focus.pod("solo"))),
+        say("Sixteen steps in all. Everything but the call to the runtime goes through the API server.",
+            "모두 열여섯 단계입니다. 런타임 호출을 빼면 모두 API 서버를 거칩니다.",
+            focus.picture("pod-creation", focus.pod("solo"))),
     ),
 )

@@ -6,9 +6,10 @@ from orrery.client.events import CacheSynced
 from orrery.kernel import MINUTE, SECOND, localized
 from orrery.machinery.resources import CONFIGMAPS
 from orrery.scenes import api, focus, manifests, trace
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 
 ALL = CONFIGMAPS.path("default")
+CLIENT = focus.picture("watch", f"path:{ALL}")
 
 
 def _leave(run: SceneRun) -> None:
@@ -54,22 +55,20 @@ SCENE = Scene(
         "watch를 이어 갈 지점이 너무 오래되면 API 서버는 410으로 답합니다. 클라이언트는 목록을 다시 읽습니다.",
     ),
     steps=(
+        START,
         Do("list", lambda run: api.send(run, "list", "GET", ALL)),
         Wait("the list", lambda run: api.code(run, "list") == 200),
-        say("A client reads a list and goes away. Meanwhile an object is created.",
-            "클라이언트가 목록을 읽고 자리를 비웁니다. 그 사이에 오브젝트가 하나 생깁니다.",
-            focus.stage("component:client/kubectl")),
         Do("leave", _leave),
         Wait("it is stored", lambda run: CONFIGMAPS.key("default", "while-away") in run.projections.objects.by_key),
-        say("We restart all API servers. Past events were only in their memory.",
-            "API 서버를 모두 다시 시작합니다. 지난 이벤트는 메모리에만 있었습니다.",
-            focus.stage(focus.all_of("kube-apiserver"))),
+        say("A client reads the list and goes away. Meanwhile an object is created, which its cache lacks.",
+            "클라이언트가 목록을 읽고 연결을 끊습니다. 그사이 생긴 오브젝트는 캐시에 없습니다.",
+            CLIENT),
         Do("restart all API servers", _crash_all),
         Wait("the old watch is answered 410", _watch_again, MINUTE),
         Expect("its reason is Expired", lambda run: (_gone(run) or {})["reason"] == "Expired"),
-        say("Resuming the old watch fails with 410 Gone, so the client lists again.",
-            "watch를 이어 가려 하면 410 Gone입니다. 그래서 목록을 다시 읽습니다.",
-            focus.stage("component:client/kubectl", focus.all_of("kube-apiserver"))),
+        say("The API servers restart and lose past events. A watch from the old version gets 410 Gone.",
+            "API 서버가 재시작해 지난 이벤트를 잃습니다. 이전 버전부터의 watch는 410 Gone입니다.",
+            CLIENT),
         Do("list again", lambda run: api.send(run, "fresh", "GET", ALL)),
         Wait("the new list", lambda run: api.code(run, "fresh") == 200),
         Expect("nothing is missing", lambda run: "while-away" in _names(run)),
@@ -79,8 +78,8 @@ SCENE = Scene(
             event for event in trace.events(run, CacheSynced) if "too old resource version" in event.relisted
         ], 60 * SECOND),
         Do("close the watch", lambda run: api.close_watch(run, "watch")),
-        say("The new list has the missed object. Components do the same when they get a 410.",
-            "놓친 오브젝트가 새 목록에 있습니다. 컴포넌트들도 410을 받으면 똑같이 합니다.",
-            focus.view("objects/yaml", focus.object_(CONFIGMAPS, "while-away"))),
+        say("So the client lists again, finds the missed object, and watches from the new version.",
+            "그래서 목록을 다시 읽어 놓친 오브젝트를 받고, 새 버전부터 watch합니다.",
+            CLIENT),
     ),
 )

@@ -5,10 +5,11 @@ from typing import Any
 from orrery.kernel import localized
 from orrery.machinery.resources import CONFIGMAPS
 from orrery.scenes import api, focus, manifests, state
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 
 ALL = CONFIGMAPS.path("default")
 ONE = CONFIGMAPS.path("default", "menu")
+MENU = focus.picture("writers", f"path:{ONE}")
 
 
 def _resources(run: SceneRun, note: str) -> list[str]:
@@ -46,34 +47,35 @@ SCENE = Scene(
         Expect("apps/v1 has Deployments and ReplicaSets",
                lambda run: {"deployments", "replicasets"} <= {*_resources(run, "apps")}),
         Expect("OpenAPI names both groups", _openapi_names_groups),
-        say("POST creates an object. The answer is 201 Created.",
-            "POST는 새 오브젝트를 만듭니다. 응답은 201 Created입니다.",
-            focus.stage("component:client/kubectl")),
+        START,
         Do("create", lambda run: api.send(
             run, "made", "POST", ALL, manifests.config_map("menu", soup="doenjang"))),
         Wait("it is created", lambda run: api.code(run, "made") == 201),
         Do("read", lambda run: api.send(run, "read", "GET", ONE)),
         Wait("it is read", lambda run: api.code(run, "read") == 200),
-        say("Here it is. PUT replaces all of it, PATCH changes a part.",
-            "만든 오브젝트입니다. PUT은 전체를 바꾸고, PATCH는 일부만 바꿉니다.",
-            focus.view("objects/yaml", focus.object_(CONFIGMAPS, "menu"))),
+        say("POST creates an object, and GET reads it.",
+            "POST로 오브젝트를 만들고 GET으로 읽습니다.",
+            MENU),
         Do("replace", _replace),
         Wait("it is replaced", lambda run: api.code(run, "replaced") == 200),
+        say("PUT replaces the whole object.",
+            "PUT은 오브젝트 전체를 교체합니다.",
+            MENU),
         Do("patch", lambda run: api.send(
             run, "patched", "PATCH", ONE, {"data": {"rice": "white"}}, content_type=api.MERGE_PATCH)),
         Wait("it is patched", lambda run: api.code(run, "patched") == 200),
         Expect("both changes are there",
                lambda run: api.answer(run, "patched").body["data"] == {"soup": "kimchi", "rice": "white"}),
-        say("Both changes are there. Now DELETE removes it.",
-            "두 변경이 모두 들어 있습니다. 이제 DELETE로 지웁니다.",
-            focus.view("objects/history", focus.object_(CONFIGMAPS, "menu"))),
+        say("PATCH changes a part, and leaves the rest.",
+            "PATCH는 일부만 수정하고 나머지는 그대로 둡니다.",
+            MENU),
         Do("delete", lambda run: api.send(run, "deleted", "DELETE", ONE)),
         Wait("it is deleted", lambda run: api.code(run, "deleted") == 200),
         Do("read again", lambda run: api.send(run, "gone", "GET", ONE)),
         Wait("404 Not Found", lambda run: api.code(run, "gone") == 404),
         Expect("nothing is stored", lambda run: state.stored(run, CONFIGMAPS, "menu") is None),
-        say("Reading it again gives 404 Not Found.",
-            "다시 읽으면 404 Not Found입니다.",
-            focus.stage("component:client/kubectl")),
+        say("DELETE removes it. Another GET gives 404 Not Found.",
+            "DELETE로 삭제합니다. 다시 GET하면 404 Not Found입니다.",
+            MENU),
     ),
 )

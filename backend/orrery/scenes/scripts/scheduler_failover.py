@@ -8,6 +8,7 @@ from orrery.scenes import focus, manifests, state, trace
 from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
 
 NAME = "kube-scheduler"
+SCHEDULERS = focus.picture("replicas", f"role:{NAME}")
 
 
 def _holder(run: SceneRun) -> str:
@@ -50,14 +51,15 @@ SCENE = Scene(
     ),
     steps=(
         Expect("the lease names its holder", lambda run: state.leader_of(run, NAME) == f"{_holder(run)}/{NAME}"),
-        say("We crash the scheduler that holds the lease, and create a Pod at once.",
-            "리스를 쥔 스케줄러를 강제 종료하고, 바로 Pod를 하나 만듭니다.",
-            focus.stage(focus.leader("kube-scheduler"))),
+        say("Of three schedulers only one works: the one that keeps renewing the Lease.",
+            "스케줄러 셋 중 Lease를 계속 갱신하는 하나만 일합니다.",
+            SCHEDULERS),
         Do("crash the leader; make a Pod", _crash),
         Wait("the Pod is stored", lambda run: state.pods(run, "patient-pod"), 30 * SECOND),
-        say("The lease is valid for 15 seconds. Until then no other scheduler may take over, and the Pod waits.",
-            "리스는 15초 동안 유효합니다. 그때까지 다른 스케줄러가 넘겨받을 수 없어 Pod는 기다립니다.",
-            focus.stage(focus.all_of(NAME), focus.pods("patient-pod"))),
+        Wait("half of the lease is over", lambda run: run.kernel.now_ns > run.notes["at_ns"] + 7 * SECOND),
+        say("The leader crashes. Until its Lease runs out, nobody may take over, and a new Pod waits.",
+            "리더가 중단됩니다. Lease가 만료될 때까지 아무도 넘겨받을 수 없어 새 Pod가 기다립니다.",
+            SCHEDULERS),
         Expect("it has no node", lambda run: not state.node_of(state.pods(run, "patient-pod")[0])),
         Wait("another scheduler leads", lambda run: state.leader_of(run, NAME) not in ("", run.notes["leader"]),
              MINUTE),
@@ -66,10 +68,10 @@ SCENE = Scene(
         Wait("the Pod is Ready", lambda run: state.ready_pods(run, "patient-pod"), MINUTE),
         Expect("one new leader, not two", lambda run: len(
             trace.events(run, LeadershipChanged, lease=f"kube-system/{NAME}", leads=True)) == 1),
+        say("Another scheduler takes the Lease, and binds the Pod to a node.",
+            "다른 스케줄러가 Lease를 넘겨받아 Pod를 노드에 바인딩합니다.",
+            focus.picture("replicas", f"role:{NAME}", focus.pods("patient-pod"))),
         Do("restart the old leader", _restart),
         Wait("it stands by", _stands_by),
-        say("Another scheduler has taken the lease and placed the Pod.",
-            "다른 스케줄러가 리스를 넘겨받아 Pod를 배치했습니다.",
-            focus.stage(focus.leader("kube-scheduler"), focus.pods("patient-pod"))),
     ),
 )

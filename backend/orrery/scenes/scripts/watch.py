@@ -2,17 +2,18 @@
 
 import orjson
 
-from orrery.apiserver import RequestAuthorized
 from orrery.etcd import WatchResponse
 from orrery.kernel import SECOND, MessageSent, localized
 from orrery.machinery.resources import CONFIGMAPS, PODS
-from orrery.run.actions.user_actions import ADMIN
-from orrery.scenes import api, focus, manifests, terminal, trace
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.run.actions.user_actions import ADMIN_GROUPS
+from orrery.scenes import api, focus, manifests, trace
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 
 ALL = CONFIGMAPS.path("default")
 ONE = CONFIGMAPS.path("default", "news")
-WATCH = "kubectl get configmaps --watch-only --output-watch-events"
+WATCHER: api.Identity = ("watcher", ADMIN_GROUPS)
+POLLER: api.Identity = ("poller", ADMIN_GROUPS)
+CLIENTS = focus.picture("watch", f"path:{ALL}", f"user:{POLLER[0]}", f"user:{WATCHER[0]}")
 MANY = tuple(f"page-{number}" for number in range(8))
 
 
@@ -22,18 +23,12 @@ def _fill(run: SceneRun) -> None:
 
 def _open(run: SceneRun) -> None:
     run.notes["version"] = api.version_of(run, "list")
-    api.watch(run, "watch", ALL, version=run.notes["version"])
-    terminal.type_line(run, "kubectl", WATCH)
+    api.watch(run, "watch", ALL, version=run.notes["version"], identity=WATCHER)
 
 
-def _is_open(run: SceneRun) -> bool:
-    """Whether the scene's own watch and that of kubectl are open."""
-    return api.code(run, "watch") == 200 and len(trace.events(run, RequestAuthorized, verb="watch", user=ADMIN)) == 2
-
-
-def _printed(run: SceneRun) -> list[str]:
-    """kubectl's line for each change."""
-    return [line.split()[0] for line in terminal.output(run, "kubectl").splitlines()[1:]]
+def _poll(run: SceneRun) -> None:
+    run.notes["polled_ns"] = run.kernel.now_ns
+    api.send(run, "poll", "GET", ALL, identity=POLLER)
 
 
 def _change(run: SceneRun) -> None:
@@ -73,6 +68,11 @@ def _came_through_etcd(run: SceneRun) -> bool:
     )
 
 
+POLL = (
+    Do("poll", _poll),
+    Wait("two seconds", lambda run: api.code(run, "poll") and run.kernel.now_ns > run.notes["polled_ns"] + 2 * SECOND),
+)
+
 SCENE = Scene(
     id="watch",
     title=localized("A watch instead of polling", "폴링 대신 watch"),
@@ -84,38 +84,38 @@ SCENE = Scene(
         Do("fill the collection", _fill),
         Wait("it is full", lambda run: all(
             CONFIGMAPS.key("default", name) in run.projections.objects.by_key for name in MANY)),
-        Do("list once", lambda run: api.send(run, "list", "GET", ALL)),
+        START,
+        Do("listen", lambda run: trace.listen(run, MessageSent)),
+        Do("list once", lambda run: api.send(run, "list", "GET", ALL, identity=WATCHER)),
+        *POLL,
         Wait("the list", lambda run: api.code(run, "list") == 200),
-        say("We list the ConfigMaps once, and open a watch from that list's resourceVersion.",
-            "목록을 한 번 읽고, 그 resourceVersion부터 watch를 엽니다.",
-            focus.stage("component:client/kubectl")),
-        Do("listen", lambda run: trace.listen(run, MessageSent, RequestAuthorized)),
         Do("open a watch", _open),
-        Wait("it is open", _is_open),
+        Wait("it is open", lambda run: api.code(run, "watch") == 200),
+        say("Two clients read the list into their caches. One of them then opens a watch.",
+            "두 클라이언트가 목록을 읽어 캐시에 둡니다. 그중 하나는 이어서 watch를 엽니다.",
+            CLIENTS),
         Do("create", lambda run: api.send(
             run, "made", "POST", ALL, manifests.config_map("news", headline="first"))),
         Wait("ADDED", lambda run: api.event_types(run, "watch") == ["ADDED"]),
+        say("A new object reaches the watcher at once, as one small event. The poller does not have it.",
+            "새 오브젝트는 작은 이벤트로 watch하는 쪽에 바로 도착합니다. 폴링하는 쪽은 아직 모릅니다.",
+            CLIENTS),
+        Do("forget what was heard", trace.clear),
+        *POLL * 5,
+        Expect("no component polled", lambda run: not _polls(run)),
+        say("The poller fetches the whole list again and again, even if nothing changes. The watch is silent.",
+            "폴링은 변경이 없어도 전체 목록을 계속 받아 옵니다. watch는 아무것도 보내지 않습니다.",
+            CLIENTS),
         Do("change", _change),
         Wait("MODIFIED", lambda run: api.event_types(run, "watch") == ["ADDED", "MODIFIED"]),
         Do("delete", lambda run: api.send(run, "gone", "DELETE", ONE)),
         Wait("DELETED", lambda run: api.event_types(run, "watch") == ["ADDED", "MODIFIED", "DELETED"]),
-        Wait("kubectl has printed them", lambda run: _printed(run) == ["ADDED", "MODIFIED", "DELETED"]),
-        say("We created, changed and deleted an object. ADDED, MODIFIED and DELETED arrived in this order.",
-            "오브젝트를 만들고, 고치고, 지웠습니다. ADDED, MODIFIED, DELETED가 순서대로 왔습니다.",
-            focus.terminals("kubectl")),
+        say("A change and a deletion arrive in order. The poller still has the deleted object.",
+            "수정과 삭제가 순서대로 도착합니다. 폴링하는 쪽에는 삭제된 오브젝트가 남아 있습니다.",
+            CLIENTS),
         Expect("in the order of their revisions", _in_order),
         Expect("the API server had it from a watch of etcd", _came_through_etcd),
         Expect("an event is a fraction of the list", _saved),
-        say("For 10 seconds nothing changes, and no client lists again.",
-            "10초 동안 아무 일도 없습니다. 목록을 다시 요청하는 클라이언트도 없습니다.",
-            focus.stage(focus.all_of("kube-apiserver"))),
-        Do("forget what was heard", trace.clear),
-        Do("look at the clock", lambda run: run.notes.update(at_ns=run.kernel.now_ns)),
-        Wait("ten seconds", lambda run: run.kernel.now_ns > run.notes["at_ns"] + 10 * SECOND),
-        Expect("no client polled", lambda run: not _polls(run)),
         Do("close the watch", lambda run: api.close_watch(run, "watch")),
-        Do("Ctrl-C", lambda run: terminal.interrupt(run, "kubectl")),
-        Wait("it has ended", lambda run: terminal.finished(run, "kubectl")),
-        Do("leave", lambda run: terminal.close(run, "kubectl")),
     ),
 )

@@ -88,7 +88,7 @@
       {#each exchanges as each (keyOf(each))}
         {@const course = courses.get(keyOf(each))}
         {#if course}
-          <div class="fig-loose" style:translate="calc({course.label.x}px - {course.align.x * 100}%) calc({course.label.y}px - {course.align.y * 100}%)" data-testid="hop-{keyOf(each)}">
+          <div class="fig-loose" style:translate="calc({course.label.x}px - {course.align.x * 100}%) calc({course.label.y}px - {course.align.y * 100}%)" class:wide={each.arrow.source.endsWith('manager')} data-testid="hop-{keyOf(each)}">
             <ArrowLabel arrow={fit.upright ? { ...each.arrow, label: '' } : each.arrow} />
             <Opener address="event:{each.event}" name="{each.arrow.number} {localize(each.arrow.label)}" />
           </div>
@@ -105,12 +105,16 @@
     grid-template:
       '. . . . . . .' 1.1em
       'addons . name deciders waiting waiting .' auto
-      '. . . . . . .' minmax(3.1em, 0.3fr)
+      '. . . . . . .' minmax(3.7em, 0.3fr)
       'client . . api . etcd .' auto
       '. . . . . . .' 0.7em
       '. . . . . . .' minmax(3.9em, 0.3fr)
       'workers workers workers workers workers workers workers' minmax(min-content, 1fr)
-      'outages outages outages outages outages outages outages' auto / auto 1em 11.5em 1fr 6em auto 1.2em;
+      'outages outages outages outages outages outages outages' auto / max-content 1em 11.5em minmax(min-content, 1fr) 6em max-content 1.2em;
+  }
+
+  .wide {
+    --label-width: 20em;
   }
 
   .plane {

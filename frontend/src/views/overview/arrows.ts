@@ -38,7 +38,7 @@ export function exchangesOf(hops: readonly HopRecord[]): Exchange[] {
     const [source = '', target = ''] = key.split('>');
     const tone = last.failed ? 'bad' : (PROTOCOLS[last.protocol].colour.slice(2) as Tone);
     const ends = new Map(group.map((hop): [string, [string, string]] => [`${hop.source}>${hop.target}`, [hop.source, hop.target]]));
-    return { arrow: arrow(source, target, { number: index + 1, label: labels.slice(-MOST_LABELS).join('\n'), tone, refused: last.failed }), ends: [...ends.values()], event: group[0]!.event };
+    return { arrow: arrow(source, target, { number: index + 1, label: labels.slice(-MOST_LABELS).join(source.endsWith('manager') ? ', ' : '\n'), tone, refused: last.failed }), ends: [...ends.values()], event: group[0]!.event };
   });
 }
 
@@ -63,6 +63,9 @@ export function courseOf({ arrow: { source, target }, ends }: Exchange, rectOf: 
   const at = { x: (start.x + end.x) / 2, y: (start.y + end.y) / 2 };
   const shift = em * 0.35;
   if (start.y === end.y) return { lines, label: { x: at.x, y: at.y + (side || -1) * shift }, align: { x: 0.5, y: side > 0 ? 0 : 1 } };
+  // Between a component and the API server below it, both labels stand on its outer side, one above the other.
+  const outer = source === 'kube-scheduler' || target === 'kube-scheduler' ? -1 : 1;
+  if (!upright && side !== 0) return { lines, label: { x: at.x - side * em * 0.65 + outer * em, y: at.y - em * 0.35 }, align: { x: outer < 0 ? 1 : 0, y: side > 0 ? 1 : 0 } };
   return { lines, label: { x: at.x + (side || 1) * shift, y: at.y }, align: { x: side < 0 ? 1 : 0, y: 0.5 } };
 }
 

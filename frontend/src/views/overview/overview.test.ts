@@ -1,0 +1,38 @@
+import { beforeEach, expect, it } from 'vitest';
+import { settings } from '../../state/settings.svelte';
+import type { ComponentRecord, HopRecord, HostRecord, PodRecord } from '../../wire';
+import { exchangesOf } from './arrows';
+import { type Cluster, overviewOf, Subjects } from './overview';
+
+const host = (name: string, role: string, order = 0, up = true) => ({ name, role, order, up }) as HostRecord;
+const component = (at: string, name: string, fields = {}) => ({ id: `${at}/${name}`, host: at, name, state: 'running', leader: null, ...fields }) as ComponentRecord;
+const pod = (name: string, node: string | null, namespace = 'default') => ({ uid: name, name, node, namespace, phase: 'Running', status: 'Running', ready: true, owner: null, created_ns: 0 }) as PodRecord;
+const hop = (source: string, target: string, label: string, event: number, count = 1) => ({ source, target, label, event, count, protocol: 'api', failed: false, last_ns: event }) as HopRecord;
+const workers = (count: number) => Array.from({ length: count }, (_, index) => host(`worker-${index + 1}`, 'worker', index));
+const cluster = (fields: Partial<Cluster>): Cluster => ({ hosts: workers(2), components: [], nodes: [], pods: [], links: [], quorum: undefined, ...fields });
+const drawn = (fields: Partial<Cluster>, ...marks: string[]) => overviewOf(cluster(fields), new Subjects(marks), new Set());
+
+beforeEach(() => void (settings.language = 'en'));
+
+it('draws replicas as one stack that says how many are healthy', () => {
+  const components = [component('cp-1', 'etcd', { leader: true }), component('cp-2', 'etcd', { leader: false }), component('cp-3', 'etcd', { state: 'crashed' })];
+  const { etcd } = drawn({ components }).roles;
+  expect([etcd?.stack, etcd?.state, etcd?.chips.map(({ tone }) => tone)]).toEqual([3, '2 of 3', ['leader', 'ok', 'bad']]);
+});
+
+it('puts Pods on their workers, among the add-ons, or among the waiting ones', () => {
+  const { workers: cards, addons, waiting } = drawn({ pods: [pod('web', 'worker-2'), pod('coredns', 'worker-1', 'kube-system'), pod('late', null)] });
+  expect(cards.map(({ pods }) => pods.map(({ title }) => title))).toEqual([[], ['web']]);
+  expect([addons?.chips[0]?.text, waiting?.chips[0]?.text]).toEqual(['coredns', 'late']);
+});
+
+it('of many workers shows the subject and the broken ones', () => {
+  const hosts = workers(50).map((each) => ({ ...each, up: each.name !== 'worker-30' }));
+  const { workers: cards, others } = drawn({ hosts }, 'host:worker-44');
+  expect([cards.map(({ frame }) => frame.title), others.length]).toEqual([['worker-1', 'worker-2', 'worker-30', 'worker-44'], 46]);
+});
+
+it('makes one numbered arrow of the messages to all workers', () => {
+  const hops = [hop('kube-apiserver', 'worker-1/kubelet', 'watch: Pod', 9, 2), hop('kubectl', 'kube-apiserver', 'create Pod', 1), hop('kube-apiserver', 'worker-2/kubelet', 'watch: Pod', 11)];
+  expect(exchangesOf(hops).map(({ arrow, ends }) => [arrow.number, arrow.label, ends.length])).toEqual([[1, 'create Pod', 1], [2, 'watch: Pod\u00a0×3', 2]]);
+});

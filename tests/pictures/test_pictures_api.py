@@ -1,0 +1,69 @@
+"""The pictures of the API and of the control plane show what has happened in the run."""
+
+from scene_figures import parts_of, shown_by, text_of
+
+from orrery.cluster import default_config
+from orrery.kernel import SECOND
+from orrery.records.figures import Arrow, Box, Lanes, Line
+from orrery.run.simulation import Simulation
+from orrery.scenes import manifests
+
+
+def arrows(focus):
+    return [(text_of(arrow.label), arrow.count, arrow.refused) for arrow in parts_of(focus.figure, Arrow)]
+
+
+def box(focus, box_id):
+    return next(each for each in parts_of(focus.figure, Box) if each.id == box_id)
+
+
+def test_the_creation_of_a_pod_has_the_lectures_lanes_and_numbers():
+    shown = shown_by("pod-creation")
+    numbers = [[arrow.number for arrow in parts_of(focus.figure, Arrow)] for focus in shown]
+    assert numbers == [[1, 2, 3, 4, 5], [6, 7, 8, 9, 10], [11, 12, 13, 14, 15, 16], list(range(1, 17))]
+    assert all(len(next(parts_of(focus.figure, Lanes)).lanes) == 6 for focus in shown)
+
+
+def test_a_writer_with_an_old_version_is_refused():
+    read, written, conflict, *_ = shown_by("two-writers")
+    version = text_of(box(read, "object").state)
+    assert text_of(box(written, "object").state) != version
+    assert f"{version}, outdated" in text_of(box(written, "user:writer-B"))
+    assert arrows(conflict) == [(f"PUT {version}", 1, True), ("409 Conflict", 1, False)]
+
+
+def test_a_pollers_cache_is_behind_that_of_a_watcher():
+    _, added, polled, deleted = shown_by("watch")
+    news = [[chip.tone for chip in box(added, f"user:{user}").chips if chip.text] for user in ("poller", "watcher")]
+    assert news == [["bad"], ["green"]]
+    assert [count for label, count, _ in arrows(polled)] == [5]
+    assert [line.text for line in parts_of(deleted.figure, Line) if line.struck] == ["news"]
+
+
+def test_a_definition_adds_a_kind_and_refuses_what_breaks_its_rules():
+    unknown, defined, stored, refused = shown_by("custom-resource")
+    assert box(unknown, "shop.example.com").missing and not box(defined, "shop.example.com").missing
+    assert "keep: 7" in text_of(stored.figure)
+    assert [line.text for line in box(refused, "shop.example.com").lines if line.tone == "bad"] == [
+        "keep ≥ 1 (default 7)"
+    ]
+
+
+def test_a_lease_runs_out_before_another_scheduler_leads():
+    before, crashed, after = shown_by("scheduler-failover")
+    assert box(crashed, "lease").title == box(before, "lease").title != box(after, "lease").title
+    assert box(crashed, "lease").share < 0.6 < box(after, "lease").share
+    assert arrows(crashed) == [("not renewed", 1, True)]
+
+
+def test_the_overview_gets_only_the_messages_of_the_lecture():
+    run = Simulation(7, default_config())
+    flow = run.actions.apply([manifests.deployment("web")])
+    run.kernel.run_for(30 * SECOND)
+    run.store.settle()
+    hops = [each for each in run.store.records.values() if each.type == "hop" and each.flow == flow]
+    labels = [(hop.source, text_of(hop.label), hop.count) for hop in sorted(hops, key=lambda hop: hop.event)]
+    assert labels[0] == ("kubectl", "create Deployment", 1), "not the 404 before it"
+    assert {("kube-controller-manager", "create Pod", 3), ("kube-scheduler", "bind Pod", 3)} <= {*labels}
+    assert sum(hop.count for hop in hops if hop.target == "kube-scheduler") == 3, "only the leader's watch"
+    assert not any("Event" in label or "Lease" in label for _, label, _ in labels)
