@@ -20,6 +20,8 @@ NAMES = (
     "api-groups",
     "watch",
     "writers",
+    "keys",
+    "revisions",
     "request",
 )
 

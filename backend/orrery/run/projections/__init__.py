@@ -27,6 +27,7 @@ from orrery.run.projections.active_faults import ActiveFaults
 from orrery.run.projections.component_logs import ComponentLogs
 from orrery.run.projections.consensus import Consensus
 from orrery.run.projections.election_timers import ElectionTimers
+from orrery.run.projections.etcd_activity import EtcdActivity
 from orrery.run.projections.etcd_cluster import EtcdClusterView, standby_members
 from orrery.run.projections.flows import Flows
 from orrery.run.projections.handlers import handlers_of
@@ -87,6 +88,7 @@ class Projections:
         self.flows = self._add(Flows, store)
         self.hops = self._add(Hops, store, kernel)
         self.recent = self._add(RecentEvents)
+        self.etcd_activity = self._add(EtcdActivity)
         self.marks = self._add(Marks, store, self.objects)
         self.pending_work = self._add(PendingWork, kernel, self.objects, self.consensus)
         self.watch_requests = self._add(WatchRequests)
