@@ -23,6 +23,11 @@ NAMES = (
     "keys",
     "revisions",
     "request",
+    "placement",
+    "decision",
+    "schedulers",
+    "volumes",
+    "devices",
 )
 
 PICTURES: dict[str, Picture] = {

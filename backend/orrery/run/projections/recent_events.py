@@ -6,12 +6,18 @@ from typing import Any, TypeVar
 from orrery.apiserver.events import RequestAudited, RequestAuthorized
 from orrery.cluster.events import BackendChanged
 from orrery.kernel import ProcessStarted, TraceEvent
+from orrery.node.events import DevicesChanged, VolumeChanged
 from orrery.run.projections.handlers import Handlers
+from orrery.scheduler.events import SchedulerStarted, SchedulingDecision
 
 E = TypeVar("E", bound=TraceEvent)
 
 # How many of each type.
 KEPT: dict[type[TraceEvent], int] = {
+    SchedulingDecision: 100,
+    SchedulerStarted: 40,
+    VolumeChanged: 200,
+    DevicesChanged: 400,
     RequestAuthorized: 600,
     RequestAudited: 600,
     BackendChanged: 50,

@@ -2,13 +2,13 @@
 
 from orrery.kernel import MINUTE, SECOND, localized
 from orrery.machinery.kinds.pods import pod_status
-from orrery.machinery.objects import dig, name_of
-from orrery.machinery.resources import PERSISTENTVOLUMECLAIMS, PODS
+from orrery.machinery.objects import dig, name_of, pod_is_ready
+from orrery.machinery.resources import PODS
 from orrery.scenes import csi_driver, focus, manifests, state
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 
 CLAIM, POD = "disk", "patient"
-_OURS = ((PODS, POD), (PERSISTENTVOLUMECLAIMS, CLAIM))
+_MOUNTS = focus.picture("volumes", f"claim:default/{CLAIM}", "step:mount")
 
 
 def _driver(run: SceneRun) -> str:
@@ -52,30 +52,23 @@ SCENE = Scene(
         "CSI 드라이버가 응답하지 않으면 볼륨을 마운트할 수 없습니다. kubelet은 2분 뒤 FailedMount로 알립니다.",
     ),
     steps=(
-        say("We install a CSI driver on every node. Kubelets use it to mount volumes.",
-            "모든 노드에 CSI 드라이버를 설치합니다. kubelet이 볼륨을 이 드라이버에 맡깁니다.",
-            focus.stage(focus.workers)),
         *csi_driver.install(aside=True),
-        say("One driver hangs. We create a Pod on that node that needs a volume.",
-            "드라이버 하나가 응답 없음이 됩니다. 그 노드에 볼륨이 필요한 Pod를 만듭니다.",
-            focus.stage(focus.worker(0))),
+        START,
         Do("hang the driver of one node", _hang),
         Do("apply a Pod with a volume for that node", _apply),
         Wait("the Pod is there, and waits", _is_creating, MINUTE),
-        say("The Pod is ContainerCreating. Its kubelet waits for the driver to answer.",
-            "Pod는 ContainerCreating입니다. kubelet이 드라이버의 답을 기다립니다.",
-            focus.inside(focus.pod(POD))),
+        say("The node's CSI driver hangs. The kubelet waits for the volume, and starts no container.",
+            "노드의 CSI 드라이버가 응답하지 않습니다. kubelet은 볼륨을 기다리며 컨테이너를 시작하지 않습니다.", _MOUNTS),
         Wait("the kubelet says why", _complaint, 4 * MINUTE),
         Expect("not before two minutes", lambda run: run.kernel.now_ns - run.notes["at_ns"] > 120 * SECOND),
         Expect("no answer came in time", lambda run: "DeadlineExceeded" in _complaint(run)),
         Expect("no container was started", _is_creating),
-        say("After two minutes the kubelet reports FailedMount. We crash the driver, so that it restarts.",
-            "2분이 지나 kubelet이 FailedMount를 알렸습니다. 드라이버를 강제 종료하면 다시 시작됩니다.",
-            focus.inside(focus.pod(POD))),
+        say("After two minutes without an answer, the kubelet reports FailedMount.",
+            "2분 동안 응답이 없으면 kubelet이 FailedMount를 보고합니다.", _MOUNTS),
         Do("kill the driver", lambda run: run.actions.fault("crash-process", component=_driver(run))),
         Wait("the Pod is Ready", lambda run: state.ready_pods(run, POD), 3 * MINUTE),
-        say("The new driver has mounted the volume, and the Pod runs.",
-            "새 드라이버가 볼륨을 마운트했고 Pod가 실행됩니다.",
-            focus.stage(focus.pods(POD))),
+        Wait("and so is the driver", lambda run: all(map(pod_is_ready, state.pods(run, csi_driver.PLUGIN)))),
+        say("The driver is restarted and mounts the volume. Now the Pod runs.",
+            "드라이버가 재시작되어 볼륨을 마운트합니다. 이제 Pod가 실행됩니다.", _MOUNTS),
     ),
 )

@@ -4,7 +4,7 @@ from orrery.kernel import SECOND, localized
 from orrery.machinery.objects import dig
 from orrery.machinery.resources import PODS
 from orrery.scenes import api, focus, manifests, second_scheduler, state, trace
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 from orrery.scenes.second_scheduler import NAME
 from orrery.scheduler.events import SchedulingDecision
 
@@ -70,36 +70,31 @@ SCENE = Scene(
         "schedulerName이 다르면 kube-scheduler는 배치하지 않습니다. 직접 바인딩하거나 두 번째 스케줄러에 맡깁니다.",
     ),
     steps=(
-        say("We create a Pod with the schedulerName my-scheduler.",
-            "schedulerName이 my-scheduler인 Pod를 만듭니다.",
-            focus.stage(focus.leader("kube-scheduler"))),
+        START,
         Do("apply a Pod for my-scheduler", _apply),
         Wait("it is stored", lambda run: state.pods(run, "handmade")),
         Wait("five seconds", lambda run: run.kernel.now_ns > run.notes["at_ns"] + 5 * SECOND),
         Expect("no scheduler decided about it", lambda run: not trace.events(
             run, SchedulingDecision, pod="default/handmade")),
-        say("After 5 seconds kube-scheduler has not placed it. We send the binding ourselves.",
-            "5초가 지나도 kube-scheduler는 이 Pod를 배치하지 않습니다. 우리가 직접 바인딩을 보냅니다.",
-            focus.stage(focus.pods("handmade"))),
         Expect("it is Pending", lambda run: not state.node_of(state.pods(run, "handmade")[0])),
+        say("The Pod names a scheduler that is not running. kube-scheduler ignores it, so it stays Pending.",
+            "Pod가 지정한 스케줄러가 실행 중이 아닙니다. kube-scheduler는 관여하지 않아 Pending으로 남습니다.",
+            focus.picture("schedulers", focus.pod("handmade"))),
         Do("bind it", _bind),
         Wait("201 Created", lambda run: api.code(run, "binding") == 201),
         Wait("it is Ready", lambda run: state.ready_pods(run, "handmade")),
-        say("It runs where we put it. Now we run a second scheduler as a Deployment.",
-            "우리가 고른 노드입니다. 이제 두 번째 스케줄러를 Deployment로 실행합니다.",
-            focus.stage(focus.pods("handmade"))),
         Expect("on the chosen node", lambda run: state.node_of(state.pods(run, "handmade")[0]) == run.notes["node"]),
+        say("A person can be the scheduler: the admin posts a Binding, and the Pod runs on that node.",
+            "사람도 스케줄러 역할을 할 수 있습니다. 관리자가 Binding을 보내면 Pod가 그 노드에서 실행됩니다.",
+            focus.picture("schedulers", focus.pod("handmade"))),
         Do("apply the second scheduler", lambda run: run.actions.apply(second_scheduler.documents(CONFIGURATION))),
         Wait("it runs", lambda run: state.ready_pods(run, NAME), 60 * SECOND, aside=True),
-        say("This is the second scheduler. Its configuration packs Pods onto one node.",
-            "두 번째 스케줄러입니다. 설정에 따라 Pod를 한 노드에 모읍니다.",
-            focus.stage(focus.pods(NAME))),
         Do("apply three Pods for it", _pack),
         Wait("they are Ready", lambda run: all(state.ready_pods(run, name) for name in PACKED), 60 * SECOND),
         Expect("it decided about each, in its Pod", _runs_in_its_pod),
         Expect("all on one node", lambda run: len(dict.fromkeys(_nodes(run))) == 1),
-        say("All three Pods are on one node.",
-            "세 Pod가 모두 한 노드에 있습니다.",
-            focus.stage(*(focus.pods(name) for name in PACKED))),
+        say("Now my-scheduler runs, and places Pods by its own rules: it packs all three onto one node.",
+            "이제 my-scheduler가 실행되어 자기 규칙대로 배치합니다. Pod 셋을 모두 한 노드에 모읍니다.",
+            focus.picture("schedulers", *map(focus.pods, PACKED))),
     ),
 )

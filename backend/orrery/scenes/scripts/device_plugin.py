@@ -6,12 +6,11 @@ from orrery.kernel import MINUTE, localized
 from orrery.machinery.objects import dig
 from orrery.machinery.resources import NODES, PODS
 from orrery.node.device_plugin import RESOURCE
-from orrery.scenes import focus, manifests, state, terminal
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes import focus, manifests, state
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 
 PLUGIN = "gpu-plugin"
 TRAINERS = ("train-1", "train-2", "train-3")
-LINES = {"capacity": "kubectl describe node worker-1 | grep -A 7 ^Capacity"}
 
 
 def _trainer(name: str) -> dict[str, Any]:
@@ -46,27 +45,22 @@ SCENE = Scene(
         "장치 플러그인이 kubelet에 등록하고 장치를 알립니다. 그러면 노드에 Pod가 요청할 수 있는 리소스가 생깁니다.",
     ),
     steps=(
-        say("The kubelet knows CPU, memory and disk. For other devices, such as GPUs, it needs a plugin.",
-            "kubelet은 CPU, 메모리, 디스크만 압니다. GPU 같은 장치는 플러그인이 필요합니다.",
-            focus.stage(focus.on_first_worker("kubelet"))),
+        START,
         Do("run a plugin on the first worker", _apply_plugin),
         Wait("the Node has two GPUs", lambda run: _devices(run) == 2, MINUTE),
-        *terminal.typed(LINES)("capacity"),
-        Expect("they are in its capacity", lambda run: RESOURCE in terminal.output(run, "capacity")),
-        say("The plugin has registered over a socket on the node. The Node now has two GPUs.",
-            "플러그인이 노드의 소켓으로 등록했습니다. 이제 노드에 GPU가 두 개 있습니다.",
-            focus.terminals("capacity")),
-        Do("apply three Pods that want one each", lambda run: run.actions.apply(list(map(_trainer, TRAINERS)))),
-        Wait("two run", lambda run: sum(bool(state.ready_pods(run, name)) for name in TRAINERS) == 2, MINUTE),
-        Wait("one waits", lambda run: any(_is_unschedulable(run, name) for name in TRAINERS), MINUTE),
+        say("A device plugin registers with the kubelet. The node now offers two GPUs as a resource.",
+            "장치 플러그인이 kubelet에 등록합니다. 이제 노드가 GPU 두 개를 리소스로 제공합니다.",
+            focus.picture("devices")),
+        Do("apply two Pods that want one each", lambda run: run.actions.apply(list(map(_trainer, TRAINERS[:2])))),
+        Wait("they run", lambda run: all(state.ready_pods(run, name) for name in TRAINERS[:2]), MINUTE),
         Expect("both are on that node", lambda run: {
             state.node_of(pod) for name in TRAINERS for pod in state.ready_pods(run, name)
         } == {state.workers(run)[0]}),
-        say("Three Pods request one GPU each. Two run on this node, and the third has to wait.",
-            "Pod 세 개가 GPU를 하나씩 요청합니다. 둘은 이 노드에서 실행되고 하나는 기다립니다.",
-            focus.stage(*(focus.pod(name) for name in TRAINERS))),
-        say("The kubelet knows which Pod has which GPU.", "어느 Pod가 어느 GPU를 쓰는지는 kubelet이 압니다.",
-            focus.inside(focus.on_first_worker("kubelet"), focus.part("devices"))),
-        Do("close the terminal", lambda run: terminal.close(run, *LINES)),
+        say("Two Pods request one GPU each, and each gets its own.",
+            "Pod 둘이 GPU를 하나씩 요청하고, 각자 전용 GPU를 받습니다.", focus.picture("devices")),
+        Do("apply a third", lambda run: run.actions.apply([_trainer(TRAINERS[2])])),
+        Wait("it waits", lambda run: _is_unschedulable(run, TRAINERS[2]), MINUTE),
+        say("GPUs are not shared. None is free for a third Pod, so it waits.",
+            "GPU는 나눠 쓰지 않습니다. 남은 GPU가 없어 세 번째 Pod는 기다립니다.", focus.picture("devices")),
     ),
 )

@@ -4,7 +4,7 @@ from orrery.kernel import MINUTE, localized
 from orrery.machinery.objects import dig
 from orrery.machinery.resources import NODES, PODS
 from orrery.scenes import api, focus, manifests, state
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 
 
 def _cordon(run: SceneRun) -> None:
@@ -15,6 +15,10 @@ def _cordon(run: SceneRun) -> None:
 def _set_unschedulable(run: SceneRun, closed: bool) -> None:
     path = NODES.path("", run.notes["node"])
     api.send(run, "cordon", "PATCH", path, {"spec": {"unschedulable": closed}}, content_type=api.MERGE_PATCH)
+
+
+def _is_cordoned(run: SceneRun) -> bool:
+    return bool(dig(state.stored(run, NODES, run.notes["node"]), "spec", "unschedulable"))
 
 
 def _there(run: SceneRun) -> list[str]:
@@ -34,6 +38,8 @@ def _evict(run: SceneRun) -> None:
         api.send(run, name, "POST", PODS.path("default", name, "eviction"), eviction)
 
 
+_NODES = focus.picture("placement", "namespace:default")
+
 SCENE = Scene(
     id="drain",
     title=localized("Emptying a node: cordon and drain", "노드 비우기: cordon과 drain"),
@@ -42,41 +48,25 @@ SCENE = Scene(
         "점검할 노드를 cordon해 새 Pod를 막고, 있던 Pod를 축출합니다. ReplicaSet이 다른 노드에 다시 만듭니다.",
     ),
     steps=(
-        Do(
-            "apply a Deployment of five",
-            lambda run: run.actions.apply([manifests.deployment("tenant", replicas=5)]),
-        ),
+        Do("apply a Deployment of five", lambda run: run.actions.apply([manifests.deployment("tenant", replicas=5)])),
         Wait("five are Ready", lambda run: len(state.ready_pods(run, "tenant")) == 5, 3 * MINUTE),
-        say(
-            "We cordon the node with the most Pods. It takes no new Pods; the old ones keep running.",
-            "Pod가 가장 많은 노드를 cordon합니다. 새 Pod만 막고, 있던 Pod는 계속 돕니다.",
-            focus.stage(focus.pods("tenant")),
-        ),
+        START,
         Do("cordon it", _cordon),
-        Wait(
-            "it takes no new Pods",
-            lambda run: dig(state.stored(run, NODES, run.notes["node"]), "spec", "unschedulable"),
-        ),
+        Wait("it takes no new Pods", _is_cordoned),
         Expect("its Pods are still there", _there),
-        say(
-            "Now we evict its Pods, as kubectl drain does.",
-            "이제 Pod를 축출합니다. kubectl drain이 하는 일입니다.",
-            focus.stage(focus.noted_host("node")),
-        ),
+        say("A cordoned node takes no new Pods, but its Pods keep running.",
+            "cordon된 노드는 새 Pod를 받지 않지만, 있던 Pod는 계속 실행됩니다.", _NODES),
         Do("evict its Pods", _evict),
-        Wait(
-            "all evictions are granted",
-            lambda run: all(api.code(run, name) in (200, 201) for name in run.notes["evicted"]),
-        ),
+        Wait("all evictions are granted",
+             lambda run: all(api.code(run, name) in (200, 201) for name in run.notes["evicted"])),
         Wait("the node is empty", lambda run: not _there(run), 2 * MINUTE),
         Wait("five are Ready elsewhere", lambda run: len(state.ready_pods(run, "tenant")) == 5, 3 * MINUTE),
-        Expect("none came back", lambda run: not _there(run)),
+        say("Draining evicts the node's Pods. New Pods replace them on other nodes.",
+            "drain은 노드의 Pod를 축출합니다. 다른 노드에 새 Pod가 대신 만들어집니다.", _NODES),
         Do("uncordon it", lambda run: _set_unschedulable(run, False)),
-        Wait("it takes Pods again", lambda run: api.code(run, "cordon") == 200),
-        say(
-            "The node is empty. All five Pods run on other nodes.",
-            "노드가 비었습니다. 다섯 Pod가 다른 노드에서 실행됩니다.",
-            focus.stage(focus.noted_host("node"), focus.pods("tenant")),
-        ),
+        Wait("it takes Pods again", lambda run: api.code(run, "cordon") == 200 and not _is_cordoned(run)),
+        Expect("none came back", lambda run: not _there(run)),
+        say("The node is uncordoned, but stays empty: running Pods do not move back.",
+            "cordon을 풀어도 노드는 비어 있습니다. 실행 중인 Pod는 되돌아오지 않습니다.", _NODES),
     ),
 )

@@ -4,11 +4,11 @@ from orrery.kernel import SECOND, localized
 from orrery.machinery.objects import find_condition
 from orrery.machinery.resources import NODES, PODS
 from orrery.scenes import api, focus, manifests, second_scheduler, state, trace
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 from orrery.scenes.second_scheduler import NAME
 from orrery.scheduler.events import SchedulingDecision
 
-EXTENDER, PORT = "thermometer", 8888
+EXTENDER, PORT = "extender", 8888
 COOL = "example.com/cool"
 CONFIGURATION = """apiVersion: kubescheduler.config.k8s.io/v1
 kind: KubeSchedulerConfiguration
@@ -75,41 +75,34 @@ SCENE = Scene(
         "익스텐더는 스케줄러가 노드마다 묻는 우리의 HTTP 서버입니다. 답하지 않으면 Pod가 기다립니다.",
     ),
     steps=(
-        say("We label one node, and run an extender that allows only this node.",
-            "노드 하나에만 레이블을 붙이고, 그 노드만 허용하는 익스텐더를 실행합니다.",
-            focus.stage(focus.worker(-1))),
         Do("label the nodes", _label),
         Do("run the extender", _run_extender),
         Wait("it runs", lambda run: state.ready_pods(run, EXTENDER), aside=True),
-        say("We run a scheduler that asks this extender, and give it a Pod.",
-            "익스텐더에 묻는 스케줄러를 실행하고 Pod를 맡깁니다.",
-            focus.stage(focus.pods(EXTENDER))),
         Do("apply the scheduler",
            lambda run: run.actions.apply(second_scheduler.documents(CONFIGURATION.format(url=_url(run))))),
         Wait("it runs", lambda run: state.ready_pods(run, NAME), 60 * SECOND, aside=True),
+        START,
         Do("apply a Pod for it", lambda run: _ask(run, "first")),
         Wait("it is Ready", lambda run: state.ready_pods(run, "first")),
-        say("The extender rejected all other nodes.",
-            "익스텐더가 다른 노드를 모두 거절했습니다.",
-            focus.view("scheduling", focus.pod("first"))),
         Expect("on the cool node", lambda run: state.node_of(state.pods(run, "first")[0]) == _cool_node(run)),
         Expect("for the extender refused all others", lambda run: len(_refused_by_extender(run)) == len(
             state.workers(run)) - 1),
-        say("We delete the extender, and create another Pod.",
-            "익스텐더를 지우고 Pod를 하나 더 만듭니다.",
-            focus.stage(focus.pods(EXTENDER))),
+        say("The scheduler asks an extender over HTTP. This one refuses all nodes but the cool one.",
+            "스케줄러가 HTTP로 익스텐더에 묻습니다. 이 익스텐더는 cool 레이블이 있는 노드만 허용합니다.",
+            focus.picture("schedulers", focus.pod("first"), f"label:{COOL}")),
         Do("delete it", lambda run: run.actions.delete("pods", "default", EXTENDER)),
         Wait("it is gone", lambda run: state.stored(run, PODS, EXTENDER) is None),
         Do("apply another Pod", lambda run: _ask(run, "second")),
         Wait("it stays Pending, with a reason", _why),
-        say("The extender does not answer, so the Pod waits. We run the extender again.",
-            "익스텐더가 답하지 않아 Pod가 기다립니다. 익스텐더를 다시 실행합니다.",
-            focus.view("scheduling", focus.pod("second"))),
         Expect("which has the extender's address", lambda run: _url(run) in _why(run)),
+        say("The extender does not answer, so the next Pod stays Pending.",
+            "익스텐더가 응답하지 않으면 다음 Pod는 Pending으로 남습니다.",
+            focus.picture("schedulers", focus.pod("second"))),
         Do("run it again", _run_extender),
         Wait("the Pod is Ready", lambda run: state.ready_pods(run, "second"), 120 * SECOND),
-        say("The Pod that waited has its node.",
-            "기다리던 Pod가 노드를 얻었습니다.",
-            focus.stage(focus.pods("second"))),
+        Wait("and so is the extender", lambda run: state.ready_pods(run, EXTENDER)),
+        say("The extender runs again, and the Pod that waited is placed on the cool node too.",
+            "익스텐더가 다시 실행되자 기다리던 Pod도 cool 노드에 배치됩니다.",
+            focus.picture("placement", "namespace:default", f"label:{COOL}")),
     ),
 )

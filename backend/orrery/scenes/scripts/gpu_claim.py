@@ -3,13 +3,13 @@
 from typing import Any
 
 from orrery.kernel import MINUTE, localized
-from orrery.machinery.objects import dig, name_of
+from orrery.machinery.objects import dig
 from orrery.machinery.resource_claims import created_claims, device_of, results_of
 from orrery.machinery.resources import DEVICECLASSES, RESOURCECLAIMS, RESOURCECLAIMTEMPLATES, RESOURCESLICES
 from orrery.node.dra_offer import DRIVER
 from orrery.node.events import DraDevicesChanged
 from orrery.scenes import focus, manifests, state, trace
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes.scene import START, Do, Scene, SceneRun, Wait, say
 
 NAME, TEMPLATE, TRAINER = "gpu-driver", "large-gpu", "trainer"
 _RULES = (
@@ -54,13 +54,13 @@ def _device(run: SceneRun) -> str:
         for name in created_claims(pod):
             for result in results_of(state.stored(run, RESOURCECLAIMS, name) or {}):
                 _, node, device = device_of(result)
-                run.notes |= {"trainer": name_of(pod), "claim": name}
                 return f"{node} {device}"
     return ""
 
 
-def _claim(run: SceneRun) -> str:
-    return f"object:object/{RESOURCECLAIMS.plural}/default/{run.notes['claim']}"
+def _is_tainted(run: SceneRun) -> bool:
+    slices = run.projections.objects.all_of(RESOURCESLICES)
+    return any(device.get("taints") for each in slices for device in dig(each.document, "spec", "devices", default=()))
 
 
 def _break(run: SceneRun) -> None:
@@ -90,32 +90,25 @@ SCENE = Scene(
         "다른 장치를 받습니다.",
     ),
     steps=(
+        START,
         Do("install a driver on all nodes", _install),
         Wait("every worker offers GPUs", _is_offered, MINUTE),
-        say("A driver on every node lists its GPUs in a ResourceSlice, with model and memory.",
-            "노드마다 드라이버가 GPU의 모델과 메모리를 ResourceSlice로 알립니다.",
-            focus.stage(focus.workers)),
+        say("A driver on every node lists its GPUs and their memory in a ResourceSlice.",
+            "노드마다 드라이버가 GPU와 그 메모리 크기를 ResourceSlice로 알립니다.", focus.picture("devices")),
         Do("apply a Deployment whose Pod claims a GPU", _apply_trainer),
-        say("A new Pod claims a GPU with at least 40 GiB. The scheduler looks for a node that has one free.",
-            "새 Pod가 메모리 40GiB 이상인 GPU를 요청합니다. 스케줄러가 그런 GPU가 남아 있는 노드를 찾습니다.",
-            focus.stage(focus.workers)),
         Wait("it runs", _device, MINUTE),
-        say("The scheduler has allocated a GPU, and thereby chosen the node. The claim's status names both.",
-            "스케줄러가 GPU를 할당하면서 노드도 정해졌습니다. 클레임의 status에 둘 다 나옵니다.",
-            focus.view("objects/yaml", _claim)),
+        say("A Pod claims a GPU with at least 40 GiB. The scheduler allocates one, which decides the node.",
+            "Pod가 메모리 40GiB 이상인 GPU를 요청합니다. 스케줄러가 GPU를 할당하면 노드도 정해집니다.",
+            focus.picture("devices")),
         Do("listen", lambda run: trace.listen(run, DraDevicesChanged)),
         Do("break that GPU", _break),
-        say("Now the GPU breaks. Its driver taints it, as a broken node would be tainted.",
-            "이제 GPU가 고장 납니다. 드라이버가 노드의 테인트처럼 GPU에 테인트를 붙입니다.",
-            focus.stage(focus.noted_host("node"))),
+        Wait("it is tainted", _is_tainted, MINUTE),
+        say("The Pod's GPU breaks, and the driver taints it.",
+            "Pod가 쓰던 GPU가 고장 나자 드라이버가 그 GPU에 테인트를 붙입니다.", focus.picture("devices")),
         Wait("another Pod runs", lambda run: _device(run) not in ("", run.notes["broken"]), 2 * MINUTE),
-        Expect("one trainer is left", lambda run: len(state.ready_pods(run, TRAINER)) == 1),
-        say("The Pod was evicted. Its successor claims a GPU too, and gets one that works.",
-            "Pod는 축출되었습니다. 새 Pod도 GPU를 요청했고, 작동하는 GPU를 받았습니다.",
-            focus.stage(focus.pods(TRAINER))),
+        Wait("one trainer is left", lambda run: len(state.labelled(run, TRAINER)) == 1),
         Wait("the kubelet knows", _kubelet_knows, MINUTE),
-        say("The driver has also told the kubelet which GPU is broken.",
-            "드라이버는 어느 GPU가 고장 났는지 kubelet에도 알렸습니다.",
-            focus.inside(lambda run: f"component:{run.notes['node']}/kubelet", focus.part("devices"))),
+        say("The Pod is evicted because of the taint. Its successor gets a GPU that works.",
+            "테인트 때문에 Pod가 축출됩니다. 새 Pod는 정상인 GPU를 받습니다.", focus.picture("devices")),
     ),
 )

@@ -2,7 +2,7 @@
 
 from orrery.kernel import localized
 from orrery.scenes import focus, manifests, state, trace
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 from orrery.scheduler.events import SchedulingDecision
 
 ZONE = "topology.kubernetes.io/zone"
@@ -56,24 +56,21 @@ SCENE = Scene(
         "required는 필터로 다른 존의 노드를 빼고, preferred는 점수로 한 노드를 앞세웁니다.",
     ),
     steps=(
-        say("We create a Pod that requires one zone, and prefers one node in it.",
-            "한 존을 요구하고, 그 존의 한 노드를 선호하는 Pod를 만듭니다.",
-            focus.stage(focus.workers)),
+        START,
         Do("apply a Pod with node affinity", _choose),
         Wait("it is placed", lambda run: _node(run)),
-        say("What is required works as a filter: nodes in other zones are removed.",
-            "요구(required)는 필터입니다. 다른 존의 노드가 빠졌습니다.",
-            focus.view("scheduling", focus.pod("choosy"))),
         Expect("nodes of other zones were filtered out", _others_refused),
-        say("What is preferred works as a score: the preferred node gets more points.",
-            "선호(preferred)는 점수입니다. 선호하는 노드가 점수를 더 받았습니다.",
-            focus.view("scheduling", focus.pod("choosy"))),
+        say("A required rule is a filter: the nodes of the other zone are ruled out.",
+            "필수(required) 규칙은 필터입니다. 다른 존의 노드는 제외됩니다.",
+            focus.picture("placement", focus.pod("choosy"), "show:filters")),
         Expect("the preferred node got the points", _preferred_scored),
-        Expect("it is on the preferred node",
-               lambda run: _node(run) == run.notes["last"]),
+        say("A preferred rule is a score: the preferred node gets extra points, and wins.",
+            "선호(preferred) 규칙은 점수입니다. 선호하는 노드가 점수를 더 받아 선택됩니다.",
+            focus.picture("decision", focus.pod("choosy"), "step:choice")),
+        Expect("it is on the preferred node", lambda run: _node(run) == run.notes["last"]),
         Wait("it is Ready", lambda run: state.ready_pods(run, "choosy")),
-        say("The Pod runs on the preferred node.",
-            "Pod가 선호하는 노드에서 실행됩니다.",
-            focus.stage(focus.pods("choosy"))),
+        say("The Pod runs in the zone that it requires, on the node that it prefers.",
+            "Pod는 필수 조건인 존 안의, 선호하는 노드에서 실행됩니다.",
+            focus.picture("placement", focus.pod("choosy"))),
     ),
 )

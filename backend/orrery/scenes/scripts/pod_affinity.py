@@ -6,7 +6,7 @@ from orrery.kernel import localized
 from orrery.machinery.objects import labels_of
 from orrery.machinery.resources import NODES, PODS
 from orrery.scenes import focus, manifests, state, trace
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 from orrery.scheduler.events import SchedulingDecision
 
 ZONE = "topology.kubernetes.io/zone"
@@ -47,6 +47,10 @@ def _one_each(run: SceneRun) -> bool:
     return sorted(_places(run)) == sorted(state.workers(run))
 
 
+def _all_are_ready(run: SceneRun) -> bool:
+    return len(state.ready_pods(run, "loner")) == len(state.workers(run))
+
+
 def _refused(run: SceneRun, name: str = "loner-") -> str:
     """Why a Pod of that name found no node."""
     return next((
@@ -66,6 +70,8 @@ def _one_goes(run: SceneRun) -> None:
     run.notes["gone"] = gone
 
 
+_LONERS = focus.picture("placement", focus.pods("loner"))
+
 SCENE = Scene(
     id="pod-affinity",
     title=localized("Pods together and apart", "Pod를 가까이, 또는 따로"),
@@ -75,40 +81,37 @@ SCENE = Scene(
     ),
     steps=(
         Do("run a cache", lambda run: run.actions.apply([manifests.pod("cache")])),
-        Wait("it has a node", lambda run: _zone(run, "cache")),
-        say("The next Pod must run in the same zone as the Pod cache.",
-            "이 Pod는 cache와 같은 존에 있어야 합니다.",
-            focus.stage(focus.pods("cache"))),
+        Wait("it is Ready", lambda run: state.ready_pods(run, "cache")),
+        START,
         Do("apply a Pod that wants to be near", _near),
         Wait("it has a node", lambda run: _zone(run, "client")),
         Expect("it is in the same zone", lambda run: _zone(run, "client") == _zone(run, "cache")),
-        say("It does. Now we create Pods that refuse to share a node, one more than there are workers.",
-            "같은 존입니다. 이번에는 서로 다른 노드에만 있으려는 Pod를 워커보다 하나 더 만듭니다.",
-            focus.stage(focus.pods("cache"), focus.pods("client"))),
+        say("Affinity: the client must be near the cache, so only nodes in the cache's zone fit.",
+            "어피니티: client는 cache 가까이 있어야 하므로 cache와 같은 존의 노드만 가능합니다.",
+            focus.picture("placement", focus.pod("client"), focus.pod("cache"), "show:filters")),
         Do("apply Pods that want to be apart", _apart),
         Wait("each worker has one", _one_each),
+        Wait("they are Ready", _all_are_ready),
         Wait("one is left over", _refused),
-        say("Each worker has one, and one Pod finds no node.",
-            "워커마다 하나씩 들어갔고, 하나는 갈 곳이 없습니다.",
-            focus.stage(focus.pods("loner"))),
         Expect("anti-affinity kept it off",
                lambda run: "didn't match pod anti-affinity rules" in _refused(run)),
-        say("We delete one. The Pod that waits takes its place.",
-            "Pod 하나를 지웁니다. 기다리던 Pod가 그 자리로 갑니다.",
-            focus.stage(focus.pods("loner"))),
+        say("Anti-affinity: these Pods avoid each other. Each node takes one, and the last finds no node.",
+            "안티어피니티: 서로를 피하는 Pod는 노드마다 하나만 들어갑니다. 남은 하나는 갈 곳이 없습니다.",
+            _LONERS),
         Do("delete one", _one_goes),
         Wait("each worker has one again", lambda run: _one_each(run) and len(state.pods(run, "loner")) == len(
             state.workers(run)) and not state.stored(run, PODS, run.notes["gone"])),
-        say("The next Pod has no rule at all.", "이번 Pod에는 아무 규칙도 없습니다.", focus.stage(focus.pods("loner"))),
+        Wait("they are Ready", _all_are_ready),
+        say("One Pod is deleted, and the Pod that waited takes its place.",
+            "Pod 하나가 삭제되자 기다리던 Pod가 그 자리에 배치됩니다.", _LONERS),
         Do("apply a Pod without a rule", _newcomer),
         Wait("it is refused", lambda run: _refused(run, "newcomer")),
-        say("It cannot be scheduled either: the rules of the existing Pods keep it away.",
-            "그래도 막힙니다. 이미 있는 Pod들의 규칙이 같은 종류를 거절합니다.",
-            focus.view("scheduling", focus.pod("newcomer"))),
         Expect("it has no rule itself", lambda run: "affinity" not in (
             state.stored(run, PODS, "newcomer") or {})["spec"]),
         Expect("the rules of those that run keep it out", lambda run: (
             f"{len(state.workers(run))} node(s) didn't satisfy existing pods anti-affinity rules"
             in _refused(run, "newcomer"))),
+        say("The newcomer has no rule itself. But it has their label, so their rules keep it away.",
+            "newcomer에는 규칙이 없습니다. 그러나 레이블이 같아서 기존 Pod의 규칙에 막힙니다.", _LONERS),
     ),
 )

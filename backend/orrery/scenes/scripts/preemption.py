@@ -6,7 +6,7 @@ from orrery.kernel import MINUTE, localized
 from orrery.machinery.objects import dig, find_condition
 from orrery.machinery.resources import PODDISRUPTIONBUDGETS, PODS, PRIORITYCLASSES
 from orrery.scenes import api, focus, full_nodes, state, trace
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 from orrery.scheduler.decision import Preemption
 from orrery.scheduler.events import SchedulingDecision
 
@@ -78,42 +78,36 @@ SCENE = Scene(
         "자리가 없으면 우선순위가 높은 Pod가 낮은 Pod를 내보냅니다. PodDisruptionBudget이 지키는 Pod는 피합니다.",
     ),
     steps=(
-        say("We fill every worker with Pods of low priority.",
-            "우선순위가 낮은 Pod로 워커를 모두 채웁니다.",
-            focus.stage(focus.workers)),
         Do("make the classes", lambda run: run.actions.apply([
             full_nodes.priority_class(LOW, 10), full_nodes.priority_class(HIGH, 1_000_000)])),
         Wait("they are there", lambda run: all(state.stored(run, PRIORITYCLASSES, name) for name in (LOW, HIGH))),
         Do("fill the workers", lambda run: full_nodes.fill(run, LOW)),
         Wait("they are full", full_nodes.is_full, 2 * MINUTE, aside=True),
-        say("We protect one of them with a PodDisruptionBudget.",
-            "그중 하나를 PodDisruptionBudget으로 보호합니다.",
-            focus.stage(focus.pods(full_nodes.FILLER))),
+        START,
         Do("protect one", _protect),
         Wait("it is protected", _protects),
-        say("We create a Pod of high priority. No node has room, so another Pod must be evicted.",
-            "우선순위가 높은 Pod를 만듭니다. 자리가 없어 다른 Pod를 축출해야 합니다.",
-            focus.stage(focus.pods(full_nodes.FILLER))),
+        say("Pods of low priority take most of each worker. A PodDisruptionBudget protects one of them.",
+            "우선순위가 낮은 Pod가 워커마다 CPU 대부분을 차지합니다. 하나는 PodDisruptionBudget이 보호합니다.",
+            focus.picture("placement", "namespace:default", "show:cpu")),
         Do("apply the urgent Pod", _come),
         Wait("the scheduler has chosen a victim", _preemption),
-        say("The scheduler has chosen which Pod to evict. It is not the protected one.",
-            "스케줄러가 축출할 Pod를 골랐습니다. 보호받는 Pod는 아닙니다.",
-            focus.view("scheduling", focus.pod("vip"))),
         Expect("one Pod goes, and not the protected one", _chose_least),
         Wait("the Pod waits for that node", _nominated),
         Expect("it is the node of the decision", lambda run: (
             (found := _preemption(run)) is not None and _nominated(run) == found.node)),
         Wait("the victim is terminating", lambda run: _is_marked(run) or not _victim(run)),
+        say("A Pod of high priority finds no room. The scheduler evicts a Pod for it, but not the protected one.",
+            "우선순위가 높은 Pod의 자리가 없습니다. 스케줄러는 보호받지 않는 Pod 하나를 축출합니다.",
+            focus.picture("placement", "namespace:default")),
         Wait("an Event says so", lambda run: (found := _preemption(run)) and state.events_about(
             run, found.victims[0].pod.partition("/")[2], "Preempted")),
-        say("The new Pod waits until the other one has stopped.",
-            "그 Pod가 유예 시간 안에 끝나기를 기다립니다.",
-            focus.stage(focus.pods(VIP), focus.pods(full_nodes.FILLER))),
         Wait("the urgent Pod is Ready", lambda run: state.ready_pods(run, VIP), 2 * MINUTE),
         Expect("on the node that it was nominated for", lambda run: (
             (found := _preemption(run)) is not None and state.node_of(state.pods(run, VIP)[0]) == found.node)),
         Expect("no other Pod was evicted",
                lambda run: len(state.ready_pods(run, full_nodes.FILLER)) == len(state.workers(run)) - 1),
-        say("Now there is room, and it runs.", "이제 자리가 나서 실행됩니다.", focus.stage(focus.pods(VIP))),
+        say("The evicted Pod is gone, and the Pod of high priority runs in its place.",
+            "축출된 Pod가 사라지고, 우선순위가 높은 Pod가 그 자리에서 실행됩니다.",
+            focus.picture("placement", "namespace:default")),
     ),
 )

@@ -5,7 +5,7 @@ from orrery.machinery.objects import dig
 from orrery.machinery.priorities import SYSTEM_CLASSES
 from orrery.machinery.resources import PODS, PRIORITYCLASSES
 from orrery.scenes import api, focus, full_nodes, state, trace
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 from orrery.scheduler.events import SchedulingDecision
 
 LOW, PATIENT = "errand", "patiently"
@@ -50,27 +50,22 @@ SCENE = Scene(
     steps=(
         Expect("the system's are there",
                lambda run: all(state.stored(run, PRIORITYCLASSES, name) for name in SYSTEM_CLASSES)),
-        say("We create two priority classes, with the values 10 and 1000.",
-            "우선순위 클래스 둘을 만듭니다. 하나는 10, 하나는 1000입니다.",
-            focus.stage("component:client/kubectl")),
         Do("make the classes", lambda run: run.actions.apply([
             full_nodes.priority_class(LOW, 10), full_nodes.priority_class(PATIENT, 1000, preemptionPolicy="Never")])),
         Wait("they are there", lambda run: all(
             state.stored(run, PRIORITYCLASSES, name) for name in (LOW, PATIENT))),
-        say("The value of a class cannot be changed. Trying is rejected.",
-            "클래스의 값은 바꿀 수 없습니다. 시도하면 거절됩니다.",
-            focus.view("objects/yaml", focus.object_(PRIORITYCLASSES, PATIENT))),
         Do("send invalid requests", _ask_for_the_forbidden),
         Wait("all is answered", lambda run: all(_codes(run))),
         Expect("all is refused", lambda run: _codes(run) == [422, 422, 422, 403]),
-        say("We fill all workers, then create two Pods. The one with the higher priority comes later.",
-            "워커를 모두 채우고 Pod 둘을 만듭니다. 우선순위가 높은 쪽이 나중에 옵니다.",
-            focus.stage(focus.workers)),
         Do("fill the workers", lambda run: full_nodes.fill(run, LOW)),
         Wait("they are full", full_nodes.is_full, 2 * MINUTE, aside=True),
+        START,
         Do("apply the first", lambda run: run.actions.apply([
             full_nodes.pod_requesting(FIRST, full_nodes.too_large_m(run), LOW)])),
         Wait("it waits", lambda run: state.why_pending(run, FIRST)),
+        say("All workers are full, so a Pod with priority 10 waits in the queue.",
+            "워커가 모두 차 있어서 우선순위가 10인 Pod가 큐에서 기다립니다.",
+            focus.picture("placement", "namespace:default")),
         Do("apply the second", lambda run: run.actions.apply([
             full_nodes.pod_requesting(LATER, full_nodes.too_large_m(run), PATIENT)])),
         Wait("it waits too", lambda run: state.why_pending(run, LATER)),
@@ -80,15 +75,15 @@ SCENE = Scene(
         Expect("admission gave them their numbers",
                lambda run: (_priority(run, FIRST), _priority(run, LATER)) == (10, 1000)),
         Expect("it preempts no Pod", lambda run: "preemptionPolicy=Never" in state.why_pending(run, LATER)),
-        say("Both wait in the queue. Now there is room for one.",
-            "둘 다 기다립니다. 이제 자리가 하나 납니다.",
-            focus.inside(focus.leader("kube-scheduler"))),
+        say("A later Pod gets priority 1000 from its PriorityClass, and moves to the front of the queue.",
+            "나중에 온 Pod가 PriorityClass에서 우선순위 1000을 받아 큐의 맨 앞에 섭니다.",
+            focus.picture("placement", "namespace:default", "show:queue")),
         Do("make room", _make_room),
         Wait("the later one is Ready", lambda run: state.ready_pods(run, LATER), 2 * MINUTE),
         Expect("it was tried first", lambda run: _order(run)[0] == LATER),
         Expect("the first one still waits", lambda run: state.why_pending(run, FIRST)),
-        say("The Pod with the higher priority was placed first, although it came later.",
-            "우선순위가 높은 Pod가 나중에 왔지만 먼저 배치되었습니다.",
-            focus.stage(focus.pods(FIRST), focus.pods(LATER))),
+        say("There is room for one Pod. The higher priority gets it, although it came later.",
+            "자리가 하나 나자, 나중에 왔어도 우선순위가 높은 Pod가 먼저 배치됩니다.",
+            focus.picture("placement", "namespace:default")),
     ),
 )

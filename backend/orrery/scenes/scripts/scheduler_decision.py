@@ -5,13 +5,14 @@ from orrery.kernel import SECOND, localized
 from orrery.machinery.objects import dig
 from orrery.machinery.resources import NODES
 from orrery.scenes import api, focus, manifests, state, trace
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 from orrery.scheduler.decision import NodeVerdict
 from orrery.scheduler.events import SchedulingDecision
 
 BIG = {"resources": {"requests": {"cpu": "2", "memory": "1Gi"}}}
 SIZED = {"resources": {"requests": {"cpu": "2500m", "memory": "1Gi"}}}
-FULL, CLOSED = 0, 1  # the full worker, and the cordoned one
+SMALL = {"resources": {"requests": {"cpu": "1", "memory": "3Gi"}}}
+FULL, CLOSED, USED = 0, 1, 2  # the full worker, the cordoned one, and one that still has room
 
 
 def _cordon(run: SceneRun, closed: bool) -> None:
@@ -21,8 +22,11 @@ def _cordon(run: SceneRun, closed: bool) -> None:
 
 
 def _occupy(run: SceneRun) -> None:
-    """Applies a Pod that leaves too few resources on one worker."""
-    run.actions.apply([manifests.pod("occupant", container=BIG, nodeName=state.workers(run)[FULL])])
+    """Applies a Pod that leaves too few resources on one worker, and a smaller one that lowers another's score."""
+    run.actions.apply([
+        manifests.pod("large", app="occupant", container=BIG, nodeName=state.workers(run)[FULL]),
+        manifests.pod("small", app="occupant", container=SMALL, nodeName=state.workers(run)[USED]),
+    ])
 
 
 def _ask(run: SceneRun) -> None:
@@ -93,48 +97,46 @@ SCENE = Scene(
         "필터가 맞지 않는 노드를 빼고, 점수가 나머지의 순서를 정합니다. 노드마다 이유가 남습니다.",
     ),
     steps=(
-        say("We use up half the CPUs of one node, and cordon another.",
-            "노드 하나의 CPU를 절반 채우고, 하나를 cordon합니다.",
-            focus.stage(focus.worker(FULL), focus.worker(CLOSED))),
         Do("fill a worker", _occupy),
         Do("cordon another", lambda run: _cordon(run, True)),
-        Wait("the occupant is Ready", lambda run: state.ready_pods(run, "occupant"), 60 * SECOND),
+        Wait("the occupants are Ready", lambda run: len(state.ready_pods(run, "occupant")) == 2, 60 * SECOND),
         Wait("the cordon is stored", lambda run: dig(
             state.stored(run, NODES, state.workers(run)[CLOSED]), "spec", "unschedulable")),
-        say("We create a Pod that requests 2.5 CPUs.",
-            "CPU 2.5개를 요청하는 Pod를 만듭니다.",
-            focus.stage(focus.leader("kube-scheduler"))),
+        START,
         Do("apply the Pod", _ask),
+        Wait("it is stored", lambda run: state.pods(run, "newcomer")),
+        say("A new Pod requests 2.5 CPUs. It waits in the scheduler's queue for a node.",
+            "새 Pod가 CPU 2.5개를 요청합니다. 스케줄러의 큐에서 노드를 기다립니다.",
+            focus.picture("placement", focus.pod("newcomer"), focus.pods("occupant"), "show:cpu", "show:queue")),
         Wait("the scheduler decides", _decision),
         Expect("every node was checked",
                lambda run: {node.node for node in _decided(run).nodes} == {*run.cluster.config.node_names}),
         Expect("control planes take no Pods of others", _control_planes_refuse),
-        say("Step 1, filters: nodes that do not fit are removed, each with a reason.",
-            "1단계 필터: 맞지 않는 노드를 이유와 함께 뺍니다.",
-            focus.view("scheduling/filter", focus.pod("newcomer"))),
         Expect("the full node: Insufficient cpu",
                lambda run: _refusal(run, FULL) == ("NodeResourcesFit", "Insufficient cpu")),
         Expect("the cordoned node: unschedulable", lambda run: _refusal(run, CLOSED) == (
             "NodeUnschedulable", "node(s) were unschedulable")),
-        say("Step 2, scores: for each remaining node the plugins' scores are weighted and added up.",
-            "2단계 점수: 남은 노드마다 플러그인의 점수에 가중치를 곱해 더합니다.",
-            focus.view("scheduling/score", focus.pod("newcomer"))),
+        say("First, filters remove the nodes that do not fit, each with a reason.",
+            "먼저 필터가 맞지 않는 노드를 제외합니다. 노드마다 이유가 있습니다.",
+            focus.picture("decision", focus.pod("newcomer"), "step:filter")),
         Expect("resources were scored",
                lambda run: {"NodeResourcesFit", "NodeResourcesBalancedAllocation"} <= _scorers(run)),
+        say("Then each plugin gives every remaining node a score from 0 to 100.",
+            "다음으로 플러그인마다 남은 노드에 0점에서 100점까지 점수를 매깁니다.",
+            focus.picture("decision", focus.pod("newcomer"), "step:score")),
         Expect("the sums are right", _adds_up),
-        say("Step 3, choice: the node with the highest total.",
-            "3단계 선택: 총점이 가장 높은 노드입니다.",
-            focus.view("scheduling/select", focus.pod("newcomer"))),
         Expect("the winner has the highest total", _winner_has_most),
-        say("Step 4, binding: the scheduler tells the API server which node it chose.",
-            "4단계 바인딩: 스케줄러가 고른 노드를 API 서버에 알립니다.",
-            focus.stage(focus.leader("kube-scheduler"), focus.pods("newcomer"))),
+        say("The weighted scores are added up. The node with the highest total wins.",
+            "점수에 가중치를 곱해 더합니다. 총점이 가장 높은 노드가 선택됩니다.",
+            focus.picture("decision", focus.pod("newcomer"), "step:choice")),
         Wait("the Pod is bound", lambda run: state.node_of(state.pods(run, "newcomer")[0])),
         Expect("to the winner",
                lambda run: state.node_of(state.pods(run, "newcomer")[0]) == _decided(run).selected),
         Wait("by one POST of a Binding", lambda run: _asked(run, "create") == ["pods/binding"]),
         Expect("without reading anything", lambda run: not _asked(run, "get") and not _asked(run, "list")),
         Wait("it is Ready", lambda run: state.ready_pods(run, "newcomer"), 60 * SECOND),
-        say("The Pod runs on that node.", "Pod가 그 노드에서 실행됩니다.", focus.stage(focus.pods("newcomer"))),
+        say("The scheduler sends one Binding to the API server. The kubelet sees it through its watch.",
+            "스케줄러는 API 서버에 Binding 하나를 보냅니다. kubelet은 watch로 이를 알게 됩니다.",
+            focus.overview(focus.leader("kube-scheduler"), focus.beside("newcomer", "kubelet"), focus.pod("newcomer"))),
     ),
 )

@@ -4,7 +4,7 @@ from orrery.cluster import ClusterConfig, default_config
 from orrery.cluster.scheduling import with_plugins
 from orrery.kernel import localized
 from orrery.scenes import focus, manifests, state, terminal, trace
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 from orrery.scheduler.custom import keep
 from orrery.scheduler.events import SchedulingDecision
 
@@ -61,33 +61,31 @@ SCENE = Scene(
     ),
     config=_config,
     steps=(
-        say("We label every worker as resting, and create a Pod.",
-            "모든 워커에 '쉬는 중' 레이블을 붙이고 Pod를 만듭니다.",
-            focus.stage(focus.workers)),
         Do("label all workers", lambda run: _type(run, "rest", *state.workers(run), f"{LABEL}=true")),
         Wait("they are labelled", lambda run: terminal.finished(run, "rest")),
+        START,
         Do("apply a Pod", lambda run: _apply(run, "sleepless")),
         Wait("it is refused, with a reason", lambda run: state.why_pending(run, "sleepless")),
-        say("The plugin QuietNodes rejected every worker. We remove one of the labels.",
-            "플러그인 QuietNodes가 모든 워커를 거절했습니다. 레이블을 하나 지웁니다.",
-            focus.view("scheduling", focus.pod("sleepless"))),
         Expect("in the plugin's own words", lambda run: "node(s) are resting" in state.why_pending(run, "sleepless")),
         Expect("every worker by QuietNodes",
                lambda run: set(_refused_by(run, "sleepless")) == {"QuietNodes"}),
+        say("The custom plugin QuietNodes refuses nodes labelled as resting. All are, so the Pod waits.",
+            "직접 만든 플러그인 QuietNodes는 resting 레이블이 있는 노드를 거부합니다. 모두 거부되어 Pod가 기다립니다.",
+            focus.picture("schedulers", focus.pod("sleepless"), f"label:{LABEL}")),
         Do("remove the label from one worker", lambda run: _type(run, "wake", state.workers(run)[0], f"{LABEL}-")),
         Wait("the Pod is Ready", lambda run: state.ready_pods(run, "sleepless")),
-        say("The Pod went there at once. Next we create a Pod on which the plugin fails with an error.",
-            "Pod가 바로 그 노드로 갔습니다. 이번에는 플러그인에서 오류가 나는 Pod를 만듭니다.",
-            focus.stage(focus.pods("sleepless"))),
         Expect("on the node without the label", lambda run: state.node_of(
             state.pods(run, "sleepless")[0]) == state.workers(run)[0]),
+        say("One node loses the label, and the Pod that waited is placed there.",
+            "한 노드의 레이블을 지우자 기다리던 Pod가 그 노드에 배치됩니다.",
+            focus.picture("placement", focus.pod("sleepless"), f"label:{LABEL}")),
         Do("apply a Pod on which the plugin fails", lambda run: _apply(run, "unlucky")),
         Do("apply a Pod on which it works", lambda run: _apply(run, "usual")),
         Wait("the usual one is Ready", lambda run: state.ready_pods(run, "usual")),
         Wait("the other waits, with a reason", lambda run: state.why_pending(run, "unlucky")),
         Expect("which names the plugin", lambda run: "QuietNodes" in state.why_pending(run, "unlucky")),
-        say("Only that Pod waits, and the reason names the plugin.",
-            "그 Pod만 기다립니다. 이유에 플러그인의 이름이 있습니다.",
-            focus.view("scheduling", focus.pod("unlucky"))),
+        say("The plugin fails with an error for one Pod. Only that Pod waits; the other is placed.",
+            "플러그인이 한 Pod에서 오류를 냅니다. 그 Pod만 기다리고 다른 Pod는 배치됩니다.",
+            focus.picture("schedulers", focus.pod("unlucky"), focus.pod("usual"), f"label:{LABEL}")),
     ),
 )

@@ -4,7 +4,7 @@ from orrery.kernel import localized
 from orrery.machinery.objects import dig, find_condition
 from orrery.machinery.resources import NODES, PODS
 from orrery.scenes import api, focus, manifests, state, trace
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 from orrery.scheduler.events import SchedulingDecision
 
 TAINT = {"key": "hardware", "value": "gpu", "effect": "NoSchedule"}
@@ -49,32 +49,29 @@ SCENE = Scene(
     ),
     steps=(
         Do("listen", lambda run: trace.listen(run, SchedulingDecision)),
-        say("We put the taint hardware=gpu:NoSchedule on every worker.",
-            "모든 워커에 hardware=gpu:NoSchedule 테인트를 겁니다.",
-            focus.stage(focus.workers)),
+        START,
         Do("taint all nodes", lambda run: _taint_all(run, True)),
         Wait("they are tainted", lambda run: _are_tainted(run, True)),
         Do("apply an ordinary Pod", lambda run: run.actions.apply([manifests.pod("plain")])),
         Wait("it is refused, with a reason", _why),
-        say("An ordinary Pod finds no node. The scheduler says why.",
-            "보통 Pod는 갈 노드가 없습니다. 스케줄러가 이유를 알려 줍니다.",
-            focus.view("scheduling", focus.pod("plain"))),
         Expect("the reason names the taint", lambda run: "untolerated taint" in _why(run)),
         Expect("every node was refused by TaintToleration", _refused_by_taints),
         Wait("an Event says so", lambda run: state.events_about(run, "plain", "FailedScheduling")),
-        say("We create another one with a toleration.",
-            "같은 Pod에 톨러레이션을 주어 하나 더 만듭니다.",
-            focus.stage(focus.pods("plain"))),
+        say("Every worker has a taint, so all of them refuse an ordinary Pod.",
+            "모든 워커에 테인트가 있어서 보통 Pod는 어디에도 배치되지 않습니다.",
+            focus.picture("placement", focus.pod("plain"))),
         Do("apply a tolerant Pod",
            lambda run: run.actions.apply([manifests.pod("tolerant", tolerations=[TOLERATION])])),
         Wait("it is Ready", lambda run: state.ready_pods(run, "tolerant")),
         Expect("the ordinary one still waits", lambda run: not state.node_of(state.pods(run, "plain")[0])),
-        say("Only the Pod with the toleration runs. Now we remove the taint.",
-            "톨러레이션이 있는 Pod만 실행됩니다. 이제 테인트를 지웁니다.",
-            focus.stage(focus.pods("plain"), focus.pods("tolerant"))),
+        say("A Pod that tolerates the taint runs on a tainted node. The ordinary Pod still waits.",
+            "톨러레이션이 있는 Pod는 테인트가 있는 노드에서도 실행됩니다. 보통 Pod는 계속 기다립니다.",
+            focus.picture("placement", focus.pod("plain"), focus.pod("tolerant"), "show:queue")),
         Do("remove the taints", lambda run: _taint_all(run, False)),
         Wait("they are gone", lambda run: _are_tainted(run, False)),
         Wait("the ordinary Pod is Ready", lambda run: state.ready_pods(run, "plain")),
-        say("The Pod that waited has its node.", "기다리던 Pod도 노드를 얻었습니다.", focus.stage(focus.pods("plain"))),
+        say("The taints are removed, and the Pod that waited gets a node.",
+            "테인트를 지우자 기다리던 Pod가 노드에 배치됩니다.",
+            focus.picture("placement", focus.pod("plain"), focus.pod("tolerant"))),
     ),
 )

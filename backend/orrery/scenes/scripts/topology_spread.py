@@ -5,7 +5,7 @@ from typing import Any
 from orrery.kernel import localized
 from orrery.machinery.resources import NODES
 from orrery.scenes import api, focus, manifests, state, trace
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 from orrery.scheduler.events import SchedulingDecision
 
 ZONE = "topology.kubernetes.io/zone"
@@ -48,7 +48,8 @@ def _close_a_zone(run: SceneRun) -> None:
 
 def _is_closed(run: SceneRun) -> bool:
     nodes = [state.stored(run, NODES, node) or {} for node in run.notes["closed"]]
-    return all((node.get("spec") or {}).get("unschedulable") for node in nodes) and len(state.pods(run, "even")) == 3
+    is_cordoned = all((node.get("spec") or {}).get("unschedulable") for node in nodes)
+    return is_cordoned and len(state.labelled(run, "even")) == 3
 
 
 def _open(run: SceneRun) -> None:
@@ -62,6 +63,8 @@ def _why(run: SceneRun) -> str:
     return decisions[-1].message if decisions and decisions[-1].selected is None else ""
 
 
+_ZONES = focus.picture("placement", focus.pods("even"))
+
 SCENE = Scene(
     id="topology-spread",
     title=localized("Spread evenly", "고르게 펼치기"),
@@ -70,30 +73,24 @@ SCENE = Scene(
         "존마다 Pod 수가 maxSkew보다 많이 차이 나지 않게 합니다. 지킬 수 없으면 Pod가 기다립니다.",
     ),
     steps=(
-        say("We create four Pods. Zones may differ by one Pod at most.",
-            "존 사이의 차이를 하나까지만 허용하는 Pod 넷을 만듭니다.",
-            focus.stage(focus.workers)),
+        START,
         Do("apply four Pods", _begin),
-        Wait("all have a node", lambda run: sum(_counts(run).values()) == len(NAMES)),
+        Wait("all are Ready", lambda run: len(state.ready_pods(run, "even")) == len(NAMES)),
         Expect("the zones have as many each", lambda run: len({*_counts(run).values()}) == 1),
-        say("Each zone has two. We cordon one zone, and delete a Pod there.",
-            "존마다 둘씩입니다. 한 존을 cordon하고 그곳의 Pod 하나를 지웁니다.",
-            focus.stage(focus.pods("even"))),
+        say("With maxSkew 1, zones may differ by one Pod at most. Four Pods are spread two and two.",
+            "maxSkew가 1이면 존 사이의 Pod 수 차이는 하나까지입니다. Pod 넷이 둘씩 나뉩니다.", _ZONES),
         Do("close a zone", _close_a_zone),
         Wait("it is closed", _is_closed),
         Do("apply a fifth Pod", lambda run: run.actions.apply([_even(LATE)])),
         Wait("it finds no node", _why),
-        say("In the open zone the new Pod would make the difference two, so it waits.",
-            "새 Pod가 열린 존에 가면 차이가 둘이 됩니다. 그래서 기다립니다.",
-            focus.view("scheduling", focus.pod("even-5"))),
         Expect("the spread forbids the open zone",
                lambda run: "didn't match pod topology spread constraints" in _why(run)),
-        say("We uncordon the nodes. The Pod goes to the zone that lacks one.",
-            "cordon을 풉니다. Pod가 모자란 존으로 갑니다.",
-            focus.stage(focus.pods("even"))),
+        say("The zone with one Pod is cordoned. A third Pod in the other would be too uneven, so it waits.",
+            "Pod가 하나인 존은 cordon되었습니다. 다른 존에 가면 차이가 둘이 되므로 새 Pod는 기다립니다.", _ZONES),
         Do("open the zone", _open),
         Wait("the zones have as many each again",
-             lambda run: sum(_counts(run).values()) == 4 and len({*_counts(run).values()}) == 1),
-        say("Each zone has two again.", "다시 존마다 둘씩입니다.", focus.stage(focus.pods("even"))),
+             lambda run: len(state.ready_pods(run, "even")) == 4 and len({*_counts(run).values()}) == 1),
+        say("The nodes are uncordoned. The Pod that waited goes to the zone that lacked one.",
+            "cordon을 풀자 기다리던 Pod가 하나 모자라던 존에 배치됩니다.", _ZONES),
     ),
 )

@@ -13,7 +13,7 @@ from orrery.machinery.resources import (
 from orrery.machinery.volumes import SELECTED_NODE_ANNOTATION, volume_name_of
 from orrery.node.events import ContainerChanged
 from orrery.scenes import cleanup, csi_driver, focus, manifests, state, trace
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 
 CLAIM = "data"
 ZONE = "topology.kubernetes.io/zone"
@@ -86,6 +86,7 @@ def _volume_is_gone(run: SceneRun) -> bool:
 
 
 _OURS = ((PODS, "writer"), (PODS, "reader"), (PERSISTENTVOLUMECLAIMS, CLAIM))
+_BINDING = focus.picture("volumes", f"claim:default/{CLAIM}", "step:binding")
 
 SCENE = Scene(
     id="volume-claim",
@@ -97,51 +98,39 @@ SCENE = Scene(
         "따라갑니다.",
     ),
     steps=(
-        say("We install a CSI driver on every node.",
-            "CSI 드라이버를 모든 노드에 설치합니다.",
-            focus.stage(focus.workers)),
         Do("listen", lambda run: trace.listen(run, MessageSent, ContainerChanged)),
         *csi_driver.install(),
+        START,
         Do("apply a claim", lambda run: run.actions.apply([csi_driver.claim(CLAIM)])),
         Wait("the claim says what it waits for", _says_what_it_waits_for),
-        say("We have requested a volume, but it is Pending: its zone is not known yet.",
-            "볼륨을 요청했지만 Pending입니다. 어느 존에 만들지 아직 모릅니다.",
-            focus.view("objects", focus.object_(PERSISTENTVOLUMECLAIMS, CLAIM))),
         Expect("it is Pending", lambda run: dig(_the_claim(run), "status", "phase") == "Pending"),
+        say("The claim is Pending. Its StorageClass creates no volume until a Pod needs it.",
+            "클레임은 Pending입니다. 이 StorageClass는 Pod가 쓰려 할 때까지 볼륨을 만들지 않습니다.", _BINDING),
         Do("apply a Pod that uses it", _apply_writer),
-        say("A Pod needs the volume. The scheduler picks a node, and the volume is created in that zone.",
-            "볼륨을 쓰는 Pod가 왔습니다. 스케줄러가 노드를 고르면 그 존에 볼륨이 만들어집니다.",
-            focus.stage(focus.leader("kube-scheduler"), focus.pods("writer"))),
         Wait("the claim names the node that the scheduler chose",
              lambda run: SELECTED_NODE_ANNOTATION in annotations_of(_the_claim(run))),
         Wait("the claim is bound", lambda run: dig(_the_claim(run), "status", "phase") == "Bound"),
+        Wait("the Pod has its node", lambda run: state.node_of(state.pods(run, "writer")[0])),
         Expect("the volume is in the Pod's zone", lambda run: _zone_of_volume(run) == [run.notes["zone"]]),
-        say("The volume exists. The kubelet mounts it, and then starts the container.",
-            "볼륨이 생겼습니다. kubelet이 마운트한 뒤에 컨테이너를 시작합니다.",
-            focus.stage(focus.pods("writer"))),
+        say("A Pod uses the claim. The volume is created in the zone of the Pod's node, and bound.",
+            "Pod가 클레임을 사용하자, 그 Pod의 노드가 있는 존에 볼륨이 만들어져 바인딩됩니다.", _BINDING),
         Wait("the Pod is Ready", lambda run: state.ready_pods(run, "writer")),
         Expect("the driver staged and published the volume before the container started", _mounted_before_start),
-        say("The Pod has its address and its volume. The runtime has mounted the volume at /data.",
-            "Pod가 주소와 볼륨을 받았습니다. 런타임이 볼륨을 /data에 마운트했습니다.",
-            focus.inside(focus.pod("writer"), *map(focus.part, ("network", "mounts")))),
-        say("Before that, the kubelet had the CSI driver mount the claim's volume into the Pod's folder.",
-            "그 전에 kubelet이 CSI 드라이버를 통해 클레임의 볼륨을 Pod의 디렉터리에 마운트했습니다.",
-            focus.inside(focus.pod("writer"), focus.part("volumes"))),
-        say("Now a Pod that may run only in the other zone wants the same volume.",
-            "이제 다른 존에만 갈 수 있는 Pod가 같은 볼륨을 쓰려 합니다.",
-            focus.stage(focus.pods("writer"))),
+        say("The CSI driver mounts the volume on the node, then for the Pod. The container gets it at /data.",
+            "CSI 드라이버가 볼륨을 노드와 Pod 디렉터리에 차례로 마운트합니다. 컨테이너는 /data로 사용합니다.",
+            focus.picture("volumes", f"claim:default/{CLAIM}", "step:mount")),
         Do("apply a Pod for another zone", lambda run: run.actions.apply([_pod("reader", _zones(run)[0])])),
         Wait("it finds no node", lambda run: _why(run, "reader")),
-        say("It has to wait: the volume is in another zone.",
-            "이 Pod는 기다립니다. 볼륨이 다른 존에 있습니다.",
-            focus.view("scheduling", focus.pod("reader"))),
         Expect("the volume holds it back", lambda run: CONFLICT in _why(run, "reader")),
+        say("A Pod that must run in the other zone cannot reach the volume, and stays Pending.",
+            "다른 존에서만 실행될 수 있는 Pod는 이 볼륨에 접근할 수 없어 Pending으로 남습니다.", _BINDING),
         Do("note the volume", _note_volume),
         *cleanup.delete_first(*_OURS),
-        say("We delete the Pods and the claim. The volume is deleted as well.",
-            "Pod와 요청을 지우면 볼륨도 지워집니다.",
-            focus.stage(focus.workers)),
         Wait("the volume is deleted with its claim", _volume_is_gone),
         Expect("it was unmounted from the Pod, then from the node", _taken_back),
+        say("The claim is deleted. With the reclaim policy Delete, its volume is deleted too.",
+            "클레임을 삭제하면, 반환 정책이 Delete이므로 볼륨도 함께 삭제됩니다.",
+            focus.picture("volumes", f"claim:default/{CLAIM}", f"class:{csi_driver.CLASS}",
+                          lambda run: f"volume:{run.notes['volume']}")),
     ),
 )
