@@ -2,11 +2,14 @@
   import { onMount } from 'svelte';
   import Access from './access/Access.svelte';
   import { access } from './access/access.svelte';
+  import FollowingBars from './access/FollowingBars.svelte';
+  import JoinButton from './access/JoinButton.svelte';
   import CutOverlay from './faults/CutOverlay.svelte';
   import { definitions } from './faults/definitions.svelte';
   import { faultPanel } from './faults/panel.svelte';
   import FaultPanel from './faults/FaultPanel.svelte';
   import Panel from './inspector/Panel.svelte';
+  import IconButton from './parts/IconButton.svelte';
   import BottomBar from './shell/BottomBar.svelte';
   import BlankScreen from './shell/BlankScreen.svelte';
   import { presentation } from './shell/presentation.svelte';
@@ -14,6 +17,8 @@
   import KeysDialog from './shell/KeysDialog.svelte';
   import { attempt } from './shell/actions';
   import { open as openRun } from './shell/branches';
+  import { dialogs } from './shell/dialogs.svelte';
+  import FirstVisit from './shell/FirstVisit.svelte';
   import Menu from './shell/Menu.svelte';
   import Narration from './shell/Narration.svelte';
   import ViewBar from './shell/ViewBar.svelte';
@@ -23,7 +28,9 @@
   import { side } from './shell/side.svelte';
   import { takeCode } from './shell/sharing';
   import Toasts from './shell/Toasts.svelte';
+  import { toasts } from './shell/toasts.svelte';
   import TopBar from './shell/TopBar.svelte';
+  import ViewSwitch, { hasSwitch } from './shell/ViewSwitch.svelte';
   import YamlDialog from './shell/YamlDialog.svelte';
   import { eachFrame } from './state/frames';
   import { currentBranch } from './state/currentBranch.svelte';
@@ -41,11 +48,22 @@
   import ViewPlace from './views/ViewPlace.svelte';
 
   const SLOWEST_FRAME_MS = 250;
-  let pasting = $state(false);
-  let sharing = $state(false);
 
   /** The lecture's sixteen messages have their own column, so that they cover nothing. */
   const guided = $derived(lesson.on && !presenter.on);
+  const { phone, upright } = $derived(settings);
+  /** A phone that follows the presenter shows the picture and its caption, and little else. */
+  const following = $derived(phone && access.follows && !presentation.on);
+  const hasBars = $derived(!presentation.on && !following);
+  /** The row above the view. Notes go there if they fit, so that they do not move the picture. */
+  const hasHead = $derived(hasBars && hasSwitch() && (upright || !phone));
+  const notesInHead = $derived(hasHead && !phone);
+  const hasDrawer = $derived(drawer.open && route.view !== 'terminal' && access.actsHere);
+  const hasFaults = $derived(faultPanel.open && access.actsHere);
+  /** On a phone, a sheet, a caption or the terminal takes the place of the clock. */
+  const crowded = $derived(phone && (guided || hasFaults || side.panel || hasDrawer || presenter.on));
+  const hasClock = $derived(hasBars && !(phone && store.live && (crowded || ['terminal', 'scenes', 'atlas', 'explain'].includes(route.view))));
+  const welcomes = $derived(route.isCluster && !presenter.on && !guided && !crowded && (phone || toasts.items.length === 0));
 
   onMount(() => {
     void attempt(access.start());
@@ -71,14 +89,21 @@
 <svelte:window onkeydown={keyboard} onpointerdowncapture={pointer} />
 
 {#if !presentation.on}<a class="skip on-brass pad-8-16" href="#stage">{t('app.skip')}</a>{/if}
-<div class="shell grid" class:presenting={presentation.on} class:resting={!presentation.hasControls}>
-  {#if !presentation.on}
-    <TopBar onpaste={() => (pasting = true)} onshare={() => (sharing = true)} />
+<div class="shell grid" class:presenting={presentation.on} class:resting={!presentation.hasControls} class:phone class:upright>
+  {#if hasBars}
+    <TopBar />
     <ViewBar />
-  {/if}
-  <main class="grid min-w-0 min-h-0 relative one-column" id="stage">
-    <RunNotice />
-    <div class="place min-h-0 relative" class:two={side.two}>
+  {:else if following}<FollowingBars />{/if}
+  <main class="column min-w-0 min-h-0" id="stage">
+    {#if hasHead}
+      <div class="head aligned gap-4-8 pad-4-8" class:wrapping={upright}>
+        <ViewSwitch />
+        {#if welcomes}<FirstVisit />{/if}
+        {#if notesInHead}<div class="flex min-w-0 push-end"><Toasts /></div>{/if}
+      </div>
+    {/if}
+    <div class="place grow min-h-0 relative" class:two={side.two}>
+      <RunNotice />
       {#if side.two}<div class="part min-w-0 min-h-0 h-full">{#await LOADS[route.cluster]() then { default: Picture }}<Picture />{/await}</div>{/if}
       <div class="part min-w-0 min-h-0 h-full" class:halved={side.panel && side.under}>
         <ViewPlace />
@@ -87,23 +112,30 @@
       {#if presentation.on}<PresentControls />{/if}
       {#if faultPanel.cutting && route.view === 'stage'}<CutOverlay />{/if}
     </div>
-    {#if drawer.open && route.view !== 'terminal'}
+    {#if !notesInHead}<div class="flex" class:pad-4-8={toasts.items.length > 0}><Toasts /></div>{/if}
+    {#if hasDrawer}
       {#await import('./views/terminal/TerminalDrawer.svelte') then { default: TerminalDrawer }}<TerminalDrawer />{/await}
     {/if}
-    {#if presenter.on}<SceneStrip />{:else if presentation.on && !guided}<div class="grid justify-center on-bar pad-16"><Narration /></div>{/if}
+    {#if presenter.on}<SceneStrip />{:else if !guided && (presentation.on || following || (phone && route.isCluster && !crowded))}<div class="said grid justify-center one-column" class:on-bar={!phone}><Narration /></div>{/if}
+    {#if hasBars && phone && !access.actsHere && !side.panel}<div class="flex pad-4-8"><JoinButton /></div>{/if}
   </main>
   {#if guided}
     <aside class="guided min-h-0 line-left on-bar column">
       <LessonSteps />
-      {#if faultPanel.open}<div class="part min-w-0 min-h-0 h-full grow line-top"><FaultPanel /></div>{:else if side.panel && !side.under && route.choice}<div class="part min-w-0 min-h-0 h-full grow line-top"><Panel /></div>{/if}
+      {#if hasFaults}<div class="part min-w-0 min-h-0 h-full grow line-top"><FaultPanel /></div>{:else if side.panel && !side.under && route.choice}<div class="part min-w-0 min-h-0 h-full grow line-top"><Panel /></div>{/if}
     </aside>
-  {:else if faultPanel.open}<aside class="wide min-h-0 line-left on-bar"><FaultPanel /></aside>{:else if side.panel && !side.under}<aside class="min-h-0 line-left on-bar"><Panel /></aside>{/if}
-  {#if !presentation.on}<BottomBar />{/if}
+  {:else if hasFaults}<aside class="wide min-h-0 line-left on-bar"><FaultPanel /></aside>{:else if side.panel && !side.under}
+    <aside class="min-h-0 relative line-left on-bar">
+      <Panel />
+      {#if phone && !route.choice}<span class="close absolute"><IconButton icon="cross" label={t('panel.close')} onclick={() => side.toggle()} /></span>{/if}
+    </aside>
+  {/if}
+  {#if hasClock}<BottomBar />{/if}
 </div>
-<YamlDialog bind:open={pasting} />
-<ShareDialog bind:open={sharing} />
+<YamlDialog bind:open={dialogs.yaml} />
+<ShareDialog bind:open={dialogs.share} />
 <Menu />
-<Toasts aside={!guided && side.panel && !side.under} />
+{#if dialogs.finder}{#await import('./shell/finder/Finder.svelte') then { default: Finder }}<Finder />{/await}{/if}
 <KeysDialog />
 <BlankScreen />
 <Access />
@@ -118,8 +150,19 @@
   }
 
   main {
-    grid-template-rows: minmax(0, 1fr);
     grid-area: main;
+  }
+
+  main > :global(:not(.place)) {
+    flex: none;
+  }
+
+  .head {
+    min-height: 3.1rem;
+  }
+
+  .said {
+    padding: var(--space-16);
   }
 
   .two {
@@ -162,22 +205,42 @@
     border-left: 0;
   }
 
-  /* On a phone the caption and its buttons are below the view. */
-  @media (max-width: 800px) {
-    .shell:has(> .guided) {
-      grid-template:
-        'top top' 3.5rem
-        'rail main' minmax(0, 1fr)
-        'side side' auto
-        'bottom bottom' auto / auto minmax(0, 1fr);
-    }
+  .phone:not(.presenting) {
+    grid-template:
+      'top top top' 3.3rem
+      'rail main side' minmax(0, 1fr)
+      'rail bottom bottom' auto / auto minmax(0, 1fr) auto;
+  }
 
-    .guided {
-      width: auto;
-      max-height: 50vh;
-      border-left: 0;
-      overflow-y: auto;
-    }
+  .phone aside {
+    width: min(24rem, 48vw);
+    overflow-y: auto;
+  }
+
+  .phone .said {
+    padding: var(--space-4) var(--space-8);
+  }
+
+  /* On an upright phone the column next to the view is a sheet below it. */
+  .shell.phone.upright {
+    grid-template: 'top' auto 'main' minmax(0, 1fr) 'side' auto 'bottom' auto 'rail' auto / minmax(0, 1fr);
+  }
+
+  .upright > :global(header) {
+    height: 3.3rem;
+  }
+
+  .upright aside {
+    width: auto;
+    height: 46dvh;
+    border: 0;
+    border-top: var(--stroke-strong) solid var(--line-strong);
+    border-radius: var(--radius-card) var(--radius-card) 0 0;
+  }
+
+  .close {
+    top: 0;
+    right: var(--space-8);
   }
 
   .skip {

@@ -5,6 +5,7 @@ import './style/tokens.css';
 import './style/base.css';
 import './parts/parts.css';
 import './style/layout.css';
+import './style/phone.css';
 import { mount } from 'svelte';
 import App from './App.svelte';
 import { settings } from './state/settings.svelte';

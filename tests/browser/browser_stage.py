@@ -26,6 +26,21 @@ PODS = """
 }
 """
 
+# The buttons that are in a menu, by the button that opens it.
+MENUS = {
+    "tools": ("paste-yaml", "share", "terminal-toggle", "panel-toggle", "beside", "theme", "keys", "kubeconfig"),
+    "step-menu": ("step-message", "step-event", "step-milestone", "skip", "previous-milestone", "play-backward"),
+    "view-more": tuple(
+        f"view-{view}" for view in ("raft", "sequence", "scheduling", "events", "charts", "compare", "access")
+    ),
+}
+# The views that are reached with a switch: their entry in the navigation, and the switch.
+SWITCHED = {
+    **{view: ("cluster", f"picture-{view}") for view in ("overview", "stage", "applications")},
+    "explain": ("scheduling", "switch-explain"),
+    "atlas": ("scenes", "switch-atlas"),
+}
+
 
 def frame_in(payload: str | bytes) -> dict[str, Any]:
     """A frame that the server sent to the page. Large ones are packed."""
@@ -83,7 +98,9 @@ class Stage:
         """Sets window size, theme and language; clicks the buttons by script, as a dialog may cover them."""
         self.page.set_viewport_size({"width": size[0], "height": size[1]})
         for button, is_so in (("theme", self.appearance()[0] == theme), ("language", self.appearance()[1] == language)):
-            if not is_so:
+            if not is_so and not self.part("tools").count():  # the layout for presenting has only keys for this
+                self.page.keyboard.press(button[0])
+            elif not is_so:
                 self.part(button).evaluate("button => button.click()")
         self.page.wait_for_timeout(320)
         assert self.appearance() == (theme, language)
@@ -93,10 +110,17 @@ class Stage:
         self.page.evaluate(script.replace("PODS", PODS))
 
     def go(self, view: str) -> None:
-        """Clicks a view in the rail."""
-        self.part(f"view-{view}").click()
+        """Opens a view with the navigation."""
+        entry, switch = SWITCHED.get(view, (view, ""))
+        self.part(f"view-{entry}").click()
+        if switch:
+            self.part(switch).click()
 
     def part(self, test_id: str) -> Any:
+        """A part of the page. If it is in a menu, the menu is opened; by script, as a dialog may cover its button."""
+        for menu, items in MENUS.items():
+            if test_id in items:
+                self.page.get_by_test_id(menu).evaluate("menu => menu.ariaExpanded === 'true' || menu.click()")
         return self.page.get_by_test_id(test_id)
 
     def wait(self, what: str, reached: Callable[[], Any], limit_s: float = 30.0) -> Any:

@@ -4,22 +4,27 @@
   import Dialog from '../parts/Dialog.svelte';
   import { attempt } from '../shell/actions';
   import { currentPlace } from '../shell/place';
+  import { settings } from '../state/settings.svelte';
   import { store } from '../state/store.svelte';
   import { t } from '../text/index.svelte';
   import type { PresenterView } from '../wire';
-  import { access } from './access.svelte';
+  import { access, NEEDS } from './access.svelte';
   import { follow, viewHere, ViewSender } from './following';
+  import JoinDialog from './JoinDialog.svelte';
 
   const QUIET_KEYS = ['Tab', 'Shift', 'Control', 'Alt', 'Meta', 'Escape'];
   const sender = new ViewSender();
   const presents = $derived(access.view.is_class && access.view.role === 'presenter');
-  const follows = $derived(access.view.is_class && access.view.role !== 'presenter' && access.following);
+  const follows = $derived(access.follows);
   const shownBranch = $derived(store.run?.branch);
   let isFirst = true;
   let isPostponed = false;
   /** Counts the dialogs after which the page catches up with the presenter. */
   let closed = $state(0);
 
+  $effect(() => {
+    document.documentElement.dataset['denied'] = NEEDS.filter((need) => !access.may(need)).join(' ');
+  });
   $effect(() => {
     if (presents) sender.show(viewHere());
   });
@@ -42,16 +47,18 @@
     if (!isPostponed) follow(wanted);
   }
 
-  /** People who look around by themselves stop following. */
+  /** People who look around by themselves stop following. On a phone that takes a tap: scrolling does not count. */
   function lookAround(event: Event): void {
     if (!follows || (event instanceof KeyboardEvent && QUIET_KEYS.includes(event.key))) return;
-    if (event.target instanceof Element && event.target.closest('header .tools, dialog')) return;
+    if (event.type === (settings.phone ? 'pointerdown' : 'click')) return;
+    if (event.target instanceof Element && event.target.closest('[data-keeps-following], dialog')) return;
     access.following = false;
   }
 </script>
 
-<svelte:window onpointerdowncapture={lookAround} onkeydowncapture={lookAround} onclosecapture={() => isPostponed && closed++} />
+<svelte:window onpointerdowncapture={lookAround} onclickcapture={lookAround} onkeydowncapture={lookAround} onclosecapture={() => isPostponed && closed++} />
 
+<JoinDialog />
 {#if presents}
   <Dialog bind:open={access.inviting} title={t('access.invite')} width={40} testid="invitation">
     {#if access.view.address}
@@ -83,7 +90,7 @@
 
   img {
     display: block;
-    width: min(24rem, 55vh);
+    width: min(24rem, 55dvh);
     margin: 0 auto;
     border-radius: var(--radius);
   }

@@ -2,8 +2,11 @@
 import { api } from '../state/api';
 import { currentBranch } from '../state/currentBranch.svelte';
 import { store } from '../state/store.svelte';
-import { localize } from '../text/index.svelte';
 import type { AccessView, BranchView } from '../wire';
+
+/** What a control can need: to act in the branch on the screen, to make a branch, or to be the presenter. */
+export const NEEDS = ['act', 'branch', 'present'] as const;
+export type Need = (typeof NEEDS)[number];
 
 const MARK = '#present=';
 
@@ -21,6 +24,18 @@ class Access {
   inviting = $state(false);
   /** This page shows what the presenter looks at. */
   following = $state(true);
+  /** The dialog that makes a branch of one's own is open. */
+  joining = $state(false);
+
+  get follows(): boolean {
+    return this.view.is_class && this.view.role !== 'presenter' && this.following;
+  }
+
+  may(need: Need | undefined): boolean {
+    if (need === 'act') return this.actsHere;
+    if (need === 'branch') return this.view.role !== 'viewer';
+    return need === undefined || this.view.role === 'presenter';
+  }
 
   get mine(): BranchView | undefined {
     return store.branches.find((branch) => this.owns(branch));
@@ -30,11 +45,6 @@ class Access {
   get actsHere(): boolean {
     if (this.view.role === 'presenter') return true;
     return store.branches.some((branch) => branch.id === currentBranch.id && this.owns(branch));
-  }
-
-  /** Why this person may not act in the branch on the screen; empty: they may. */
-  get refusal(): string {
-    return this.actsHere ? '' : localize(this.view.refusal);
   }
 
   /** Reads the role; with the secret in the address, this person becomes the presenter. */

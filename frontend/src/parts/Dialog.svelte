@@ -29,7 +29,7 @@
 
 <style>
   dialog {
-    max-height: 94vh;
+    max-height: 94dvh;
     padding: var(--space-24);
     border: var(--stroke) solid var(--line-strong);
     box-shadow: var(--shadow);

@@ -7,7 +7,7 @@
   const { icon, label, size = 1.1, ...rest }: { icon: IconName; label: string; size?: number } & HTMLButtonAttributes = $props();
 </script>
 
-<button class="centered rigid muted rounded" aria-label={label} title={label} {...rest}><Icon name={icon} {size} /></button>
+<button class="touch centered rigid muted rounded" aria-label={label} title={label} {...rest}><Icon name={icon} {size} /></button>
 
 <style>
   button {

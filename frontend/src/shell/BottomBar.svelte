@@ -1,8 +1,10 @@
 <script lang="ts">
+  import { settings } from '../state/settings.svelte';
   import { store } from '../state/store.svelte';
   import { clockText, rateText } from '../text/format';
   import { t } from '../text/index.svelte';
   import Icon from '../parts/Icon.svelte';
+  import IconButton from '../parts/IconButton.svelte';
   import { attempt } from './actions';
   import { fork } from './branches';
   import Speed from './Speed.svelte';
@@ -11,6 +13,9 @@
 
   const rate = $derived(store.pace.paused ? store.rate : store.rate || store.pace.rate);
   let forking = $state(false);
+  let expanded = $state(false);
+  /** A phone has one row until it is expanded. */
+  const brief = $derived(settings.phone && !expanded);
 
   /** Updated no faster than people can read, because each change makes the browser draw most of the screen again. */
   const DIGITS_MS = 120;
@@ -38,17 +43,17 @@
   }
 </script>
 
-<footer class="grid gap-24 line-top on-bar">
+<footer class="grid gap-24 line-top on-bar" class:phone={settings.phone} class:brief>
   <div class="left grid gap-4">
-    <Transport />
-    <Speed />
+    <Transport {brief} />
+    {#if !brief}<div data-need="act"><Speed /></div>{/if}
   </div>
-  <div class="clock grid min-w-0">
+  <div class="clock grid min-w-0" class:idle={store.live}>
     <output class="mono time weight-500 tight text-24" class:past={!store.live} data-testid="clock" data-ns={store.ns} aria-label={t('clock.label')}>{digits}</output>
     <p class="muted aligned nowrap gap-8">
       {#if !store.live}
-        <button class="live weight-650 rounded-card on-brass" onclick={() => store.backToLive()} data-testid="back-to-live">{t('clock.live')}</button>
-        <button class="here aligned text-brass weight-600 gap-4 rounded-card" title={t('branch.hereHint')} disabled={forking} onclick={branchHere} data-testid="branch-here"><Icon name="branch" size={1} />{t('branch.here')}</button>
+        <button class="live touch weight-650 rounded-card on-brass" onclick={() => store.backToLive()} data-testid="back-to-live">{t('clock.live')}</button>
+        <button data-need="branch" class="here touch aligned text-brass weight-600 gap-4 rounded-card" title={t('branch.hereHint')} disabled={forking} onclick={branchHere} data-testid="branch-here"><Icon name="branch" size={1} />{t('branch.here')}</button>
       {:else if store.pace.waiting_requests > 0 && store.pace.paused}
         <span class="waiting clip text-amber weight-600" title={t('clock.waiting', { count: store.pace.waiting_requests })}>{t('clock.waiting', { count: store.pace.waiting_requests })}</span>
       {:else}
@@ -61,7 +66,8 @@
       {/if}
     </p>
   </div>
-  <TimeBar />
+  <div class="line grid min-w-0"><TimeBar /></div>
+  {#if settings.phone}<IconButton icon="chevron" label={t('transport.all')} aria-expanded={expanded} data-testid="clock-expand" onclick={() => (expanded = !expanded)} />{/if}
 </footer>
 
 <style>
@@ -111,5 +117,38 @@
     .run {
       display: none;
     }
+  }
+
+  .phone {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-4) var(--space-8);
+    height: auto;
+    padding: var(--space-4) var(--space-8);
+  }
+
+  .phone .left,
+  .phone .clock {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-4) var(--space-8);
+  }
+
+  .phone .left :global(.flex) {
+    flex-wrap: wrap;
+  }
+
+  .phone .line {
+    flex: 1 1 7rem;
+  }
+
+  .phone:not(.brief) .line {
+    flex-basis: 70%;
+  }
+
+  .brief :is(.idle, .time, .here) {
+    display: none;
   }
 </style>

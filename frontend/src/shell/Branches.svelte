@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { access } from '../access/access.svelte';
   import IconButton from '../parts/IconButton.svelte';
   import Icon from '../parts/Icon.svelte';
   import { api } from '../state/api';
@@ -51,7 +52,7 @@
 />
 
 <div class="min-w-0 relative" bind:this={place}>
-  <button class="chip aligned nowrap muted gap-4 border rounded-card pad-4-8" aria-expanded={open} aria-haspopup="true" title={t('branch.label')} data-testid="branches" onclick={() => (open = !open)}>
+  <button class="chip touch aligned nowrap muted gap-4 border rounded-card pad-4-8" aria-expanded={open} aria-haspopup="true" title={t('branch.label')} data-testid="branches" onclick={() => (open = !open)}>
     <Icon name="branch" size={1.05} />
     <span class="clip">{current ? branchName(current) : t('branch.main')}</span>
     {#if store.branches.length > 1}<span class="tag brass">{store.branches.length}</span>{/if}
@@ -79,9 +80,9 @@
               {#if shown}<span class="tag brass">{t('branch.looking')}</span>{/if}
             </button>
           {/if}
-          <span class="tools flex">
+          <span class="tools flex" data-need={access.mine === branch ? undefined : 'present'}>
             {#if branch.state === 'ready' && !branch.clients}
-              <IconButton icon="kubectl" label={t('branch.attach')} data-testid="branch-attach" onclick={() => attempt(api.changeBranch(branch.id, 'attach'))} />
+              <IconButton data-need="present" icon="kubectl" label={t('branch.attach')} data-testid="branch-attach" onclick={() => attempt(api.changeBranch(branch.id, 'attach'))} />
             {/if}
             <IconButton icon="yaml" label={t('branch.rename')} onclick={() => { name = branchName(branch); naming = branch.id; }} />
             {#if branch.id !== 'main'}
@@ -91,7 +92,7 @@
         </div>
       {/each}
       {#if clients && clients.id !== currentBranch.id}<p class="muted">{t('branch.elsewhere', { name: branchName(clients) })}</p>{/if}
-      <button class="list-row" data-testid="runs" onclick={() => { listing = true; open = false; }}><Icon name="events" size={1.05} />{t('runs.title')}</button>
+      <button class="list-row" data-need="present" data-testid="runs" onclick={() => { listing = true; open = false; }}><Icon name="events" size={1.05} />{t('runs.title')}</button>
     </div>
   {/if}
 </div>
@@ -99,7 +100,7 @@
 
 <style>
   .chip {
-    max-width: 11rem;
+    max-width: min(11rem, 100%);
   }
 
   .chip:hover,
@@ -113,7 +114,7 @@
     top: calc(100% + 0.5rem);
     width: 27rem;
     max-width: 90vw;
-    max-height: calc(100vh - 8rem);
+    max-height: calc(100dvh - 8rem);
     overflow-y: auto;
   }
 
@@ -158,5 +159,11 @@
 
   .blue {
     background: color-mix(in srgb, var(--blue) 22%, transparent);
+  }
+
+  :global([data-phone]) .popup {
+    position: fixed;
+    top: 3.5rem;
+    left: 5vw;
   }
 </style>

@@ -2,8 +2,8 @@
   import Dialog from '../parts/Dialog.svelte';
   import { t } from '../text/index.svelte';
   import { presentation } from './presentation.svelte';
-  import { VIEWS } from '../state/route.svelte';
-  import { keyOfView, SHORTCUTS } from './keyboard';
+  import { ENTRIES, keyOf } from './entries';
+  import { SHORTCUTS } from './keyboard';
 
   const NAMES: Record<string, string> = { ' ': 'Space', ArrowRight: '→', ArrowLeft: '←', PageDown: 'PgDn', PageUp: 'PgUp', Escape: 'Esc' };
   const keysOf = (keys: readonly string[]) => keys.map((key) => NAMES[key] ?? (key.length > 1 ? key : key.toUpperCase()));
@@ -11,15 +11,16 @@
 
 <Dialog bind:open={presentation.help} title={t('key.title')} width={62} testid="keys-dialog">
   <ul class="grid line-bottom" aria-label={t('view.navigation')}>
-    {#each VIEWS as view (view)}
-      <li data-testid="key-{view}">{#each keyOfView(view).split(' ') as key (key)}<kbd>{key}</kbd>{/each} {t(`view.${view}`)}</li>
+    {#each ENTRIES as entry (entry.id)}
+      <li data-testid="key-{entry.id}" data-need={entry.need}>{#each keyOf(entry).split(' ') as key (key)}<kbd>{key}</kbd>{/each} {t(entry.word)}</li>
     {/each}
   </ul>
   <dl>
+    <div class="grid items-baseline gap-12 pad-4-0"><dt class="flex gap-6"><kbd>{'Ctrl K'}</kbd></dt><dd>{t('key.find')}</dd></div>
     <div class="grid items-baseline gap-12 pad-4-0"><dt class="flex gap-6"><kbd>{'PgDn'}</kbd></dt><dd>{t('scene.key.next')}</dd></div>
     <div class="grid items-baseline gap-12 pad-4-0"><dt class="flex gap-6"><kbd>{'PgUp'}</kbd></dt><dd>{t('scene.key.previous')}</dd></div>
     {#each SHORTCUTS as shortcut (shortcut.word)}
-      <div class="grid items-baseline gap-12 pad-4-0">
+      <div class="grid items-baseline gap-12 pad-4-0" data-need={shortcut.need}>
         <dt class="flex gap-6">{#each keysOf(shortcut.keys) as key (key)}<kbd>{key}</kbd>{/each}</dt>
         <dd>{t(shortcut.word)}</dd>
       </div>
@@ -34,7 +35,7 @@
 
 <style>
   ul {
-    grid-template-columns: repeat(4, 1fr);
+    grid-template-columns: repeat(auto-fill, minmax(11rem, 1fr));
     gap: var(--space-6) var(--space-16);
     margin-bottom: var(--space-16);
     padding-bottom: var(--space-16);
@@ -42,7 +43,7 @@
   }
 
   dl {
-    columns: 2;
+    columns: 2 20rem;
     column-gap: var(--space-32);
   }
 

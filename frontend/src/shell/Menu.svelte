@@ -72,7 +72,7 @@
     z-index: 50;
     min-width: 13rem;
     max-width: 24rem;
-    max-height: 80vh;
+    max-height: 80dvh;
     overflow: auto;
   }
 

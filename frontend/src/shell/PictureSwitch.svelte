@@ -4,7 +4,7 @@
   import { t } from '../text/index.svelte';
 </script>
 
-<div class="joined" role="group" aria-label={t('picture.switch')}>
+<div class="joined switch" role="group" aria-label={t('picture.switch')}>
   {#each CLUSTER_PICTURES as view (view)}
     <button class="button" aria-pressed={route.view === view} title="{t(`view.${view}`)} (V)" data-testid="picture-{view}" onclick={() => route.go(view)}><Icon name={view} size={1.1} />{t(`view.${view}`)}</button>
   {/each}

@@ -2,10 +2,10 @@
   /** The tools of a presenter. They come when the pointer moves, or with Tab. */
   import { faultPanel } from '../faults/panel.svelte';
   import Icon from '../parts/Icon.svelte';
-  import { settings } from '../state/settings.svelte';
   import { store } from '../state/store.svelte';
   import { t } from '../text/index.svelte';
   import { drawer } from '../views/terminal/drawer.svelte';
+  import LanguageButton from './LanguageButton.svelte';
   import PictureSwitch from './PictureSwitch.svelte';
   import { presentation } from './presentation.svelte';
   import { playOrPause } from './transport';
@@ -14,12 +14,12 @@
 <svelte:window onpointermove={(event) => (event.movementX || event.movementY) && presentation.wake()} onpointerdown={() => presentation.wake()} onkeydown={(event) => event.key === 'Tab' && presentation.wake()} />
 
 {#if presentation.hasControls}
-  <div class="absolute flex wrapping middle gap-8 pad-8 on-bar border rounded" role="toolbar" aria-label={t('top.present')} data-stays data-testid="present-controls">
+  <div class="absolute flex wrapping middle gap-8 pad-8 on-bar border rounded" role="toolbar" aria-label={t('top.present')} data-stays data-keeps-following data-testid="present-controls">
     <PictureSwitch />
     <button class="button" aria-label={t('key.play')} title={t('key.play')} onclick={playOrPause}><Icon name={store.pace.paused ? 'play' : 'pause'} fill size={1} /></button>
-    <button class="button" aria-pressed={faultPanel.open} aria-label={t('key.faults')} title={t('key.faults')} data-testid="present-faults" onclick={() => faultPanel.toggle()}><Icon name="bolt" size={1.1} /></button>
-    <button class="button" aria-pressed={drawer.open} aria-label={t('terminal.toggle')} title={t('terminal.toggle')} onclick={() => (drawer.open = !drawer.open)}><Icon name="terminal" size={1.1} /></button>
-    <button class="button" title={t('top.language')} data-testid="language" onclick={() => (settings.language = settings.language === 'ko' ? 'en' : 'ko')}>{'한 / EN'}</button>
+    <button class="button" data-need="act" aria-pressed={faultPanel.open} aria-label={t('key.faults')} title={t('key.faults')} data-testid="present-faults" onclick={() => faultPanel.toggle()}><Icon name="bolt" size={1.1} /></button>
+    <button class="button" data-need="act" aria-pressed={drawer.open} aria-label={t('terminal.toggle')} title={t('terminal.toggle')} onclick={() => (drawer.open = !drawer.open)}><Icon name="terminal" size={1.1} /></button>
+    <LanguageButton />
     <button class="button" data-testid="present-leave" onclick={() => presentation.set(false)}><Icon name="cross" size={1} />{t('present.leave')}</button>
   </div>
 {/if}
@@ -29,6 +29,7 @@
     z-index: 20;
     top: var(--space-4);
     right: var(--space-4);
+    max-width: calc(100% - var(--space-8));
     box-shadow: var(--shadow);
   }
 </style>

@@ -44,7 +44,7 @@
 </script>
 
 {#snippet closing(close: () => void)}
-  <button class="muted" aria-label={t('toast.close')} title={t('toast.close')} onclick={close}><Icon name="cross" size={0.9} /></button>
+  <button class="touch centered rigid muted pad-4-8" aria-label={t('toast.close')} title={t('toast.close')} onclick={close}><Icon name="cross" size={0.9} /></button>
 {/snippet}
 
 <div class="notices grid absolute justify-center gap-8">
@@ -74,7 +74,7 @@
   {#if happened}
     <p class="aligned gap-12 pad-6-16" role="status" data-testid="run-change">
       <span>{happened}</span>
-      {#if earlier}<button class="button small" data-testid="run-earlier" onclick={() => goBack(earlier)}>{t('run.earlier')}</button>{/if}
+      {#if earlier}<button class="button small" data-need="present" data-testid="run-earlier" onclick={() => goBack(earlier)}>{t('run.earlier')}</button>{/if}
       {@render closing(() => (store.change = null))}
     </p>
   {/if}

@@ -150,7 +150,7 @@
   }
 
   .scroll {
-    max-height: 50vh;
+    max-height: 50dvh;
   }
 
   .seed {

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { copyText } from '../parts/clipboard';
   import Dialog from '../parts/Dialog.svelte';
   import Facts from '../parts/Facts.svelte';
   import Icon from '../parts/Icon.svelte';
@@ -11,25 +12,25 @@
   import { attempt } from './actions';
   import { open as openRun } from './branches';
   import { codeIn, linkOf } from './sharing';
-  import { toasts } from './toasts.svelte';
 
   let { open = $bindable() }: { open: boolean } = $props();
   let link = $state.raw<RunLink>();
   let text = $state('');
+  let copied = $state(false);
   let busy = $state(false);
   let wrong = $state('');
 
   $effect(() => {
     if (!open) return;
     link = undefined;
+    copied = false;
     wrong = '';
     void attempt(api.link(), (sentence) => (wrong = sentence)).then((made) => (link = made));
   });
 
   async function copy(): Promise<void> {
     if (!link) return;
-    await navigator.clipboard.writeText(linkOf(location, link.code));
-    toasts.say(t('share.copied'));
+    copied = (await attempt(copyText(linkOf(location, link.code)).then(() => true), (sentence) => (wrong = sentence))) ?? false;
   }
 
   async function choose(files: FileList | null): Promise<void> {
@@ -65,25 +66,25 @@
     <div class="toolbar">
       {#if link.code}
         <input class="mono grow" readonly value={linkOf(location, link.code)} aria-label={t('share.link')} data-testid="share-link" onfocus={(event) => event.currentTarget.select()} />
-        <button class="button primary" onclick={copy}><Icon name="share" size={1.1} />{t('share.copy')}</button>
+        <button class="button primary" onclick={copy}><Icon name={copied ? 'tick' : 'share'} size={1.1} /><span aria-live="polite">{t(copied ? 'share.copied' : 'share.copy')}</span></button>
       {:else}
         <p class="leading-wide grow">{t('share.long', { count: link.inputs })}</p>
       {/if}
       <a class="button" href={currentBranch.path('/api/run/file')} download data-testid="share-file">{t('share.file')}</a>
     </div>
   {/if}
-  <h3>{t('share.open')}</h3>
-  <p class="muted leading-wide" id="share-open-hint">{t('share.openHint')}</p>
-  <textarea class="mono" bind:value={text} readonly={busy} spellcheck="false" aria-label={t('share.paste')} aria-describedby="share-open-hint" data-testid="share-text"></textarea>
+  <h3 data-need="branch">{t('share.open')}</h3>
+  <p class="muted leading-wide" data-need="branch" id="share-open-hint">{t('share.openHint')}</p>
+  <textarea data-need="branch" class="mono" bind:value={text} readonly={busy} spellcheck="false" aria-label={t('share.paste')} aria-describedby="share-open-hint" data-testid="share-text"></textarea>
   {#if wrong}<p class="notice red leading-wide" role="alert" data-testid="share-error">{wrong}</p>{/if}
   {#snippet actions()}
     {#if busy}<span class="muted">{t('share.making')}</span>{/if}
-    <label class="button">
+    <label class="button" data-need="branch">
       {t('share.choose')}
       <input class="sr" type="file" accept=".json,application/json" onchange={(event) => choose(event.currentTarget.files)} />
     </label>
     <button class="button" onclick={() => (open = false)}>{t('share.close')}</button>
-    <button class="button primary" disabled={busy || text.trim() === ''} onclick={go} data-testid="share-go">{t('share.go')}</button>
+    <button class="button primary" disabled={busy || text.trim() === ''} onclick={go} data-need="branch" data-testid="share-go">{t('share.go')}</button>
   {/snippet}
 </Dialog>
 

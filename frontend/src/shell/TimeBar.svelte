@@ -79,7 +79,7 @@
 
 <div class="timebar min-w-0 relative" bind:clientWidth={width}>
   <div
-    class="track relative rounded on-card"
+    class="track touch relative rounded on-card"
     bind:this={bar}
     role="slider"
     tabindex="0"
@@ -128,11 +128,11 @@
     <div class="head absolute no-pointer" class:past={!store.live} style:left={percent(head)}></div>
   </div>
   {#if timeZoom.long}
-    <button class="whole muted absolute rounded-small" aria-label={t(timeZoom.whole ? 'time.recent' : 'time.all')} title={t(timeZoom.whole ? 'time.recent' : 'time.all')} onclick={() => timeZoom.toggle()} data-testid="time-window">
+    <button class="whole no-phone muted absolute rounded-small" aria-label={t(timeZoom.whole ? 'time.recent' : 'time.all')} title={t(timeZoom.whole ? 'time.recent' : 'time.all')} onclick={() => timeZoom.toggle()} data-testid="time-window">
       <Icon name={timeZoom.whole ? 'eye' : 'fit'} size={1.1} />
     </button>
   {/if}
-  <div class="marks relative overflow-hidden">
+  <div class="marks no-phone relative overflow-hidden">
     {#each marks as { mark, share, worded, late } (mark.id)}
       <button
         class="mark {TONE[mark.kind] ?? 'plain'} grid gap-2 leading-tight absolute justify-center"
@@ -300,5 +300,9 @@
 
   .whole:hover {
     color: var(--ink);
+  }
+
+  :global([data-phone]) .timebar {
+    padding: 0;
   }
 </style>

@@ -1,98 +1,63 @@
 <script lang="ts">
   import { access } from '../access/access.svelte';
   import AccessTools from '../access/AccessTools.svelte';
+  import Dropdown from '../parts/Dropdown.svelte';
   import Icon from '../parts/Icon.svelte';
+  import { currentBranch } from '../state/currentBranch.svelte';
   import { settings } from '../state/settings.svelte';
   import { store } from '../state/store.svelte';
   import { t } from '../text/index.svelte';
-  import { drawer } from '../views/terminal/drawer.svelte';
-  import { apply, freshName, sampleDeployment } from './actions';
-  import { presentation } from './presentation.svelte';
   import CreatePod from '../views/sequence/CreatePod.svelte';
   import Branches from './Branches.svelte';
+  import { type CommandId, COMMANDS } from './commands';
+  import { dialogs } from './dialogs.svelte';
+  import LanguageButton from './LanguageButton.svelte';
   import Logo from './Logo.svelte';
   import Narration from './Narration.svelte';
-  import { side } from './side.svelte';
+  import ViewSwitch from './ViewSwitch.svelte';
 
-  const { onpaste, onshare }: { onpaste: () => void; onshare: () => void } = $props();
+  const MENU: CommandId[] = ['paste-yaml', 'share', 'terminal-toggle', 'panel-toggle', 'beside', 'theme', 'keys'];
+  const PHONE_MENU: CommandId[] = ['run-deployment', 'create-pod', 'paste-yaml', 'share', 'panel-toggle', 'present', 'theme'];
   let busy = $state(false);
-  const dark = $derived(settings.theme === 'dark');
-  const narrow = $derived((settings.width / settings.rem) * 16 < 1320);
+  const { phone } = $derived(settings);
+  const narrow = $derived(settings.units < 1320);
 
-  async function run(): Promise<void> {
+  function deploy(): void {
     busy = true;
     setTimeout(() => (busy = false), 1500);
-    await apply(sampleDeployment(freshName()));
+    COMMANDS['run-deployment'].run();
   }
 </script>
 
-<header class="grid items-center gap-24 line-bottom on-bar pad-0-16">
+<header class="grid items-center line-bottom on-bar" class:phone>
   <div class="brand aligned min-w-0 gap-8">
     <Logo />
-    <h1 class="weight-650 tight text-20">{t('app.name')}</h1>
-    {#if store.run}<span class="cluster muted clip" data-testid="cluster">/ {store.run.cluster}</span>{/if}
+    <h1 class="weight-650 tight text-20" class:sr={phone}>{t('app.name')}</h1>
+    {#if store.run && settings.width > 1100}<span class="muted clip" data-testid="cluster">/ {store.run.cluster}</span>{/if}
     <Branches />
   </div>
-  <Narration />
-  <div class="tools flex gap-8">
+  {#if !phone}<Narration />{:else}<div>{#if !settings.upright}<ViewSwitch />{/if}</div>{/if}
+  <div class="tools flex" data-keeps-following>
     <AccessTools {narrow} />
-    {#if access.actsHere}
+    {#if access.actsHere && !phone}
       <CreatePod />
-      <button class="button primary" data-testid="run-deployment" disabled={busy || store.restoring} title={t('top.deploy')} onclick={run}>
-        <Icon name="rocket" /><span class:gone={narrow}>{t('top.deploy')}</span>
+      <button class="button primary" data-testid="run-deployment" disabled={busy || store.restoring} title={t('top.deploy')} onclick={deploy}>
+        <Icon name="rocket" /><span class:sr={narrow}>{t('top.deploy')}</span>
       </button>
     {/if}
-    <button class="button" data-testid="paste-yaml" aria-label={t('top.yaml')} title={t('top.yaml')} onclick={onpaste}><Icon name="yaml" /></button>
-    <button class="button" data-testid="share" aria-label={t('share.title')} title={t('share.title')} onclick={onshare}><Icon name="share" /></button>
-    <button
-      class="button"
-      data-testid="terminal-toggle"
-      aria-pressed={drawer.open}
-      aria-label={t('terminal.toggle')}
-      title={t('terminal.toggle')}
-      onclick={() => (drawer.open = !drawer.open)}
-    >
-      <Icon name="terminal" />
-    </button>
-    <button
-      class="button"
-      data-testid="language"
-      title={t('top.language')}
-      onclick={() => (settings.language = settings.language === 'ko' ? 'en' : 'ko')}
-    >
-      <span class:on={settings.language === 'ko'} class="tongue muted weight-600" lang="ko">{'한'}</span>
-      <span class:on={settings.language === 'en'} class="tongue muted weight-600" lang="en">{'EN'}</span>
-    </button>
-    <button
-      class="button"
-      data-testid="theme"
-      aria-label={t(dark ? 'top.theme.light' : 'top.theme.dark')}
-      title={t(dark ? 'top.theme.light' : 'top.theme.dark')}
-      onclick={() => (settings.theme = dark ? 'light' : 'dark')}
-    >
-      <Icon name={dark ? 'sun' : 'moon'} />
-    </button>
-    <button class="button" data-testid="keys" aria-label={t('top.keys')} title={t('top.keys')} onclick={() => (presentation.help = true)}><Icon name="question" /></button>
-    <button
-      class="button"
-      data-testid="present"
-      aria-label={t('top.present')}
-      title={t('top.present')}
-      onclick={() => presentation.set(true)}
-    >
-      <Icon name="projector" />
-    </button>
-    <button
-      class="button"
-      data-testid="panel-toggle"
-      aria-pressed={side.panel}
-      disabled={side.isInView}
-      aria-label={t('top.panel')}
-      title={t('top.panel')}
-      onclick={() => side.toggle()}
-    >
-      <Icon name="panel" />
-    </button>
+    <button class="button" data-testid="find" aria-label={t('find.title')} title="{t('find.title')} (Ctrl K)" onclick={() => (dialogs.finder = true)}><Icon name="search" /></button>
+    {#if !phone}<button class="button" data-testid="present" aria-label={t('top.present')} title={t('top.present')} onclick={COMMANDS.present.run}><Icon name="projector" /></button>{/if}
+    <LanguageButton />
+    <Dropdown class="button" label={t('top.menu')} testid="tools" opens="below-end">
+      {#snippet face()}<Icon name="menu" />{/snippet}
+      {#each phone ? PHONE_MENU : MENU as id (id)}
+        {@const { word, icon, need, run, isOn } = COMMANDS[id]}
+        <button class="list-row" data-testid={id} data-need={need} aria-pressed={isOn?.()} onclick={run}><Icon name={icon} />{t(word)}</button>
+      {/each}
+      {#if access.view.is_class}
+        <a class="list-row text-ink" href={currentBranch.path('/api/kubeconfig')} download="orrery.kubeconfig" data-need="act" data-testid="kubeconfig"><Icon name="save" />{t('access.kubeconfig')}</a>
+      {/if}
+    </Dropdown>
   </div>
 </header>
 
@@ -100,32 +65,30 @@
   header {
     grid-area: top;
     grid-template-columns: minmax(9rem, auto) minmax(0, 1fr) auto;
+    gap: var(--space-24);
+    padding: 0 var(--space-16);
+  }
+
+  .phone {
+    grid-template-columns: minmax(0, auto) 1fr auto;
+    gap: var(--space-4);
+    padding: 0 var(--space-8);
   }
 
   .brand {
     max-width: 26rem;
   }
 
-  .tools .button {
+  .tools {
+    gap: var(--space-6);
+  }
+
+  .tools > :global(.button) {
     min-width: 2.5rem;
     padding: 0 var(--space-8);
   }
 
-  .tongue.on {
-    color: var(--ink);
-    text-decoration: underline;
-    text-decoration-color: var(--brass);
-    text-decoration-thickness: 0.14rem;
-    text-underline-offset: 0.3rem;
-  }
-
-  @media (max-width: 1100px) {
-    .cluster {
-      display: none;
-    }
-  }
-
-  .gone {
-    display: none;
+  a {
+    text-decoration: none;
   }
 </style>

@@ -1,114 +1,93 @@
 <script lang="ts">
+  import Dropdown from '../parts/Dropdown.svelte';
   import Icon from '../parts/Icon.svelte';
-  import { formatAddress, route, VIEWS } from '../state/route.svelte';
+  import { formatAddress, route } from '../state/route.svelte';
   import { settings } from '../state/settings.svelte';
   import { t } from '../text/index.svelte';
-  import { toggleStage } from './toggleStage';
-  import { keyOfView } from './keyboard';
+  import { type Entry, keyOf, MAIN_ENTRIES, MORE_ENTRIES, viewOf } from './entries';
 
-  /** Fits all views and both buttons into low windows and with large type. */
-  const high = $derived((settings.height / settings.rem) * 16);
+  const other = $derived(MORE_ENTRIES.find(({ views }) => views.includes(route.view)));
 </script>
 
-<nav class="column gap-4 line-right on-bar" class:low={high < 1060} class:lowest={high < 910} class:words={high < 700} aria-label={t('view.navigation')}>
-  {#each VIEWS as view (view)}
-    <a class="grid text-center muted tight gap-4 leading-tight justify-center rounded"
-      href={formatAddress({ view, choice: route.choice })}
-      aria-current={route.view === view ? 'page' : undefined}
-      data-testid="view-{view}"
-      title="{t(`view.${view}`)} ({keyOfView(view)})"
-      onclick={(event) => {
-        event.preventDefault();
-        route.go(view);
-      }}
-    >
-      {#if high >= 700}<Icon name={view} size={high < 910 ? 1.2 : 1.45} />{/if}
-      <span>{t(`view.${view}`)}</span>
-    </a>
-  {/each}
-  <span class="tools flex gap-6">
-    <button class="muted border rounded" aria-pressed={settings.beside && settings.roomForTwo && !route.isCluster} aria-label={t('top.beside')} title={t('top.beside')} data-testid="beside" onclick={toggleStage}><Icon name="compare" size={1.3} /></button>
-  </span>
+{#snippet link(entry: Entry, look: string)}
+  <a
+    class={look}
+    href={formatAddress({ view: viewOf(entry), choice: route.choice })}
+    aria-current={entry.views.includes(route.view) ? 'page' : undefined}
+    data-testid="view-{entry.id}"
+    data-need={entry.need}
+    title="{t(entry.word)} ({keyOf(entry)})"
+    onclick={(event) => {
+      event.preventDefault();
+      if (settings.phone) route.choice = null; // its sheet would take half of the next view
+      route.go(viewOf(entry));
+    }}
+  >
+    <Icon name={entry.icon} size={1.45} /><span>{t(entry.word)}</span>
+  </a>
+{/snippet}
+
+<nav class="flex on-bar" class:across={settings.upright} aria-label={t('view.navigation')}>
+  {#each MAIN_ENTRIES as entry (entry.id)}{@render link(entry, 'entry')}{/each}
+  <Dropdown class="entry" label={t('view.more')} testid="view-more" opens={settings.upright ? 'above-end' : 'beside'} aria-current={other ? 'page' : undefined}>
+    {#snippet face()}<Icon name="ellipsis" size={1.45} /><span>{t('view.more')}</span>{/snippet}
+    {#each MORE_ENTRIES as entry (entry.id)}{@render link(entry, 'list-row')}{/each}
+  </Dropdown>
 </nav>
 
 <style>
   nav {
     grid-area: rail;
+    flex-direction: column;
     width: 5.8rem;
-    padding: 0.4rem 0.3rem;
+    padding: var(--space-4);
+    border-right: var(--stroke) solid var(--line);
     overflow-y: auto;
     scrollbar-width: none;
   }
 
-  a {
-    padding: 0.42rem 0.1rem 0.38rem;
+  nav :global(.entry) {
+    display: grid;
+    flex: 0 1 4.4rem;
+    place-content: center;
+    justify-items: center;
     border: var(--stroke) solid transparent;
+    border-radius: var(--radius);
+    color: var(--muted);
+    letter-spacing: -0.03em;
+    white-space: nowrap;
+  }
+
+  a {
+    color: inherit;
     text-decoration: none;
   }
 
-  .low {
-    gap: 0;
-  }
-
-  .low a {
-    gap: var(--space-2);
-    padding-block: 0.28rem 0.24rem;
-  }
-
-  .lowest {
-    padding-block: 0.2rem;
-  }
-
-  .lowest a {
-    gap: 0;
-    padding-block: 0.22rem 0.18rem;
-    line-height: 1.1;
-  }
-
-  .words a {
-    padding-block: 0.4rem;
-  }
-
-  .lowest .tools {
-    padding-top: 0.2rem;
-  }
-
-  .lowest .tools button {
-    padding: 0.2rem 0.5rem;
-  }
-
-  a:hover {
+  nav :global(.entry:hover) {
     color: var(--ink);
     background: var(--card);
   }
 
-  a[aria-current] {
+  nav :global([aria-current]) {
     border-color: var(--brass);
     background: var(--card);
     color: var(--ink);
-    font-weight: 600;
   }
 
-  a[aria-current] :global(svg) {
+  nav :global([aria-current] svg) {
     color: var(--brass);
   }
 
-  .tools {
-    justify-content: center;
-    margin-top: auto;
-    padding-top: 0.5rem;
+  .across {
+    flex-direction: row;
+    width: auto;
+    border-top: var(--stroke) solid var(--line);
+    border-right: 0;
   }
 
-  .tools button {
-    padding: 0.5rem;
-  }
-
-  .tools button:hover {
-    color: var(--ink);
-  }
-
-  .tools [aria-pressed='true'] {
-    border-color: var(--brass);
-    color: var(--brass);
+  .across :global(.entry) {
+    flex: 1 1 auto;
+    min-width: var(--touch);
+    min-height: 3.2rem;
   }
 </style>

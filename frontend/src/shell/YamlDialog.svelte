@@ -57,7 +57,7 @@
   }
 
   textarea {
-    height: min(28rem, 55vh);
+    height: min(28rem, 55dvh);
     tab-size: 2;
   }
 

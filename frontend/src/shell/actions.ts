@@ -1,4 +1,5 @@
 /** Actions of the menus and buttons: each sends a request and shows its error. */
+import { access } from '../access/access.svelte';
 import type { IconName } from '../parts/icons';
 import { fullName } from '../parts/names';
 import { api } from '../state/api';
@@ -122,8 +123,9 @@ function faultActions(targets: FaultDefinition['target'][], place: string, where
   return [...offered.map((definition) => faultAction(definition, where)), ...variants, ...repairs.map((definition) => faultAction(definition, where))];
 }
 
-/** The actions for what is selected. */
+/** The actions for what is selected; none for a person who may not act. */
 export function actionsFor(choice: Choice): Action[] {
+  if (!access.actsHere) return [];
   switch (choice.kind) {
     case 'component': {
       const component = store.table('component').get(choice.id);

@@ -1,7 +1,7 @@
 import { beforeEach, expect, it, vi } from 'vitest';
 import { route, VIEWS } from '../state/route.svelte';
-import { settings } from '../state/settings.svelte';
-import { keyboard, keyOfView, pointer } from './keyboard';
+import { ENTRIES, keyOf } from './entries';
+import { keyboard, pointer } from './keyboard';
 import { presentation } from './presentation.svelte';
 
 /** A fake focused element with only what `keyboard` reads. */
@@ -39,15 +39,15 @@ it.each([['textarea', ''], ['input', 'text'], ['dialog', '']])('leaves all keys 
   expect(obeys(control(tag, type))).toBe(false);
 });
 
-it('has a separate key for each view, also on a Korean keyboard', () => {
+it('has a separate key for each entry, also on a Korean keyboard', () => {
   vi.stubGlobal('history', { pushState: () => undefined });
   vi.stubGlobal('location', { hash: '' });
-  expect(new Set(VIEWS.map(keyOfView)).size).toBe(VIEWS.length);
-  for (const view of VIEWS) {
-    const keys = keyOfView(view).split(' ');
+  expect(ENTRIES.flatMap(({ views }) => views).sort()).toEqual([...VIEWS].sort());
+  for (const entry of ENTRIES) {
+    const keys = keyOf(entry).split(' ');
     const event = { key: 'Process', code: `Digit${keys.at(-1)}`, shiftKey: keys.length > 1, target: control('body'), preventDefault: vi.fn() };
     keyboard(event as unknown as KeyboardEvent);
-    expect(route.view).toBe(view);
+    expect(route.view).toBe(entry.views[0]);
   }
 });
 

@@ -1,13 +1,16 @@
 /** The page's keyboard shortcuts, as a table, which `?` lists. Clickers send Page Up, Page Down and B; while a scene
  * is played, the first two are its own (views/scenes/presenter). */
+import { access, type Need } from '../access/access.svelte';
 import { faultPanel } from '../faults/panel.svelte';
 import { stageKey } from '../stage/keys';
-import { route, VIEWS, type ViewName } from '../state/route.svelte';
+import { route } from '../state/route.svelte';
 import { settings } from '../state/settings.svelte';
 import { store } from '../state/store.svelte';
 import type { TextKey } from '../text/index.svelte';
 import { drawer } from '../views/terminal/drawer.svelte';
 import { undo } from './actions';
+import { dialogs } from './dialogs.svelte';
+import { ENTRIES, viewOf } from './entries';
 import { toggleStage } from './toggleStage';
 import { stepBack } from './past';
 import { presentation } from './presentation.svelte';
@@ -21,6 +24,7 @@ export interface Shortcut {
   act: (event: KeyboardEvent) => unknown;
   /** Keys that a focused button needs itself. */
   notOnButton?: boolean;
+  need?: Need;
 }
 
 export const SHORTCUTS: readonly Shortcut[] = [
@@ -36,20 +40,14 @@ export const SHORTCUTS: readonly Shortcut[] = [
   { keys: ['v'], word: 'key.picture', act: () => route.nextPicture() },
   { keys: ['s'], word: 'key.beside', act: toggleStage },
   { keys: ['p', 'f'], word: 'key.present', act: () => presentation.set(!presentation.on) },
-  { keys: ['t'], word: 'key.theme', act: () => (settings.theme = settings.theme === 'dark' ? 'light' : 'dark') },
-  { keys: ['l'], word: 'key.language', act: () => (settings.language = settings.language === 'ko' ? 'en' : 'ko') },
-  { keys: ['x'], word: 'key.faults', act: () => faultPanel.toggle() },
-  { keys: ['c'], word: 'key.cut', act: () => route.view === 'stage' && faultPanel.cut() },
-  { keys: ['`'], word: 'key.terminal', act: () => (drawer.open = !drawer.open) },
+  { keys: ['t'], word: 'key.theme', act: () => settings.switchTheme() },
+  { keys: ['l'], word: 'key.language', act: () => settings.switchLanguage() },
+  { keys: ['x'], word: 'key.faults', need: 'act', act: () => faultPanel.toggle() },
+  { keys: ['c'], word: 'key.cut', need: 'act', act: () => route.view === 'stage' && faultPanel.cut() },
+  { keys: ['`'], word: 'key.terminal', need: 'act', act: () => (drawer.open = !drawer.open) },
   { keys: ['?'], word: 'key.help', act: () => (presentation.help = true) },
   { keys: ['Escape'], word: 'key.leave', act: leave },
 ];
-
-/** The key of each view: its position; from the tenth on with Shift, which adds ten. */
-export function keyOfView(view: ViewName): string {
-  const number = VIEWS.indexOf(view) + 1;
-  return number < 10 ? String(number) : `Shift ${number - 10}`;
-}
 
 /** Text fields and selects receive all keys. */
 const WRITING = 'textarea, dialog, [role=menu], input:not([type=range], [type=checkbox], [type=radio])';
@@ -75,18 +73,23 @@ export function keyboard(event: KeyboardEvent): void {
   const key = pressed(event);
   if (event.key === 'Tab') pointed = false;
   if (presentation.blank) return presentation.unblank(event);
+  // The terminal and the editor have their own Ctrl-K.
+  if (key === 'k' && (event.ctrlKey || event.metaKey) && !event.defaultPrevented) {
+    dialogs.finder = !document.querySelector('dialog[open]');
+    return event.preventDefault();
+  }
   if (keepsKey(target, event.key)) return;
   if (event.ctrlKey || event.metaKey || event.altKey) {
     if (key === 'z' && !event.altKey) undo();
     return;
   }
   if (stageKey(event, key)) return event.preventDefault();
-  const view = VIEWS[(numberOf(event) ?? 0) - 1];
-  if (view) {
-    route.go(view);
+  const entry = ENTRIES[(numberOf(event) ?? 0) - 1];
+  if (entry && access.may(entry.need)) {
+    route.go(viewOf(entry));
     return event.preventDefault();
   }
-  const shortcut = SHORTCUTS.find(({ keys }) => keys.includes(key));
+  const shortcut = SHORTCUTS.find(({ keys, need }) => keys.includes(key) && access.may(need));
   if (!shortcut || (shortcut.notOnButton && !pointed && target.closest('button, a') !== null)) return;
   shortcut.act(event);
   event.preventDefault();

@@ -2,7 +2,6 @@
  * Cordon, drain and uncordon with kubectl in the terminal below the stage, which shows the command, what a drain waits for,
  * and errors. The commands are inputs of the run.
  */
-import { access } from '../access/access.svelte';
 import { route } from '../state/route.svelte';
 import { store } from '../state/store.svelte';
 import { t } from '../text/index.svelte';
@@ -20,21 +19,17 @@ async function type(line: string): Promise<void> {
   shells.free().run([line]);
 }
 
-const kubectl = (words: string) => void attempt(type(`kubectl ${words}`));
-
-/** An action that is refused at once in branches where this person may not act. */
-const permitted = (act: () => void) => () => (access.refusal ? toasts.say(access.refusal, true) : act());
+export const kubectl = (words: string) => void attempt(type(`kubectl ${words}`));
 
 export function nodeActions(name: string): Action[] {
   const node = store.table('node').get(`node/${name}`);
   if (!node) return [];
-  const uncordon = permitted(() => kubectl(`uncordon ${name}`));
-  const closing = (words: string, watch: string) =>
-    permitted(() => {
-      kubectl(words);
-      canUndo(uncordon);
-      toasts.watch(watch, uncordon);
-    });
+  const uncordon = () => kubectl(`uncordon ${name}`);
+  const closing = (words: string, watch: string) => () => {
+    kubectl(words);
+    canUndo(uncordon);
+    toasts.watch(watch, uncordon);
+  };
   const drain: Action = { id: 'drain', label: t('act.drain'), icon: 'drain', run: closing(`drain ${name} ${DRAIN}`, t('act.watch.drain', { node: name })) };
   return node.unschedulable
     ? [{ id: 'uncordon', label: t('act.uncordon'), icon: 'tick', run: uncordon }, drain]

@@ -2,6 +2,7 @@
  * The column next to the view: the panel with details of the selection, or the fault panel. It never covers the view; if
  * the window is too narrow for both, it is only there while it is needed.
  */
+import { access } from '../access/access.svelte';
 import { faultPanel } from '../faults/panel.svelte';
 import { route, type ViewName } from '../state/route.svelte';
 import { settings } from '../state/settings.svelte';
@@ -31,7 +32,7 @@ class Side {
   });
   /** The view already shows everything that the panel would. */
   readonly isInView = $derived(route.view === 'explain' || (route.view === 'objects' && !this.asked));
-  readonly panel = $derived(!faultPanel.open && !this.isInView && (this.asked || (!presentation.on && !presenter.on && (this.pinned || (settings.panel && this.roomy)))));
+  readonly panel = $derived(!faultPanel.open && !this.isInView && (this.asked || (!presentation.on && !presenter.on && !(settings.phone && access.follows) && (this.pinned || (settings.panel && this.roomy)))));
   /** Below the view, when stage and view are side by side and there is no room for a third column. */
   readonly under = $derived(this.two && settings.units < THREE);
 

@@ -13,19 +13,23 @@ interface Kept {
   theme?: Theme;
   panel?: boolean;
   beside?: boolean;
+  tried?: string[];
 }
 
 function kept(): Kept {
   try {
-    return JSON.parse(localStorage.getItem(KEY) ?? '{}') as Kept;
+    return (JSON.parse(localStorage.getItem(KEY) ?? '{}') as Kept | null) ?? {};
   } catch {
     return {};
   }
 }
 
+/** Whether a window gets the layout for phones, upright or turned. */
+const isPhone = (width: number, height: number) => width < PHONE_PX || (width < 1000 && height < 500);
+
 /** Pixels of 16 units: 13 at 1280x720 and below, 16 at 1920x1080, proportional above; 15 on a phone. While presenting: 17 at 1280x720. */
 export function rootPixels(width: number, height: number, presenting: boolean): number {
-  if (Math.min(width, height) < PHONE_PX && Math.max(width, height) < 1000) return 15;
+  if (width < PHONE_PX || (width < 1000 && height < PHONE_PX)) return 15;
   if (presenting) return Math.max(15, 17 * Math.min(width / 1280, height / 720));
   const by = (value: number, small: number, large: number) =>
     value <= large ? 13 + (3 * (value - small)) / (large - small) : (16 * value) / large;
@@ -40,10 +44,15 @@ class Settings {
   panel = $state(true);
   /** The stage is shown next to the current view. */
   beside = $state(false);
+  /** The offers of the first visit that were tried or dismissed. */
+  tried = $state.raw<readonly string[]>([]);
   /** Pixels of one rem. */
   rem = $state(16);
   width = $state(1920);
   height = $state(1080);
+  readonly phone = $derived(isPhone(this.width, this.height));
+  /** A phone that is too narrow for two columns. */
+  readonly upright = $derived(this.phone && this.width < 600);
 
   get theme(): Theme {
     return this.chosenTheme ?? this.systemTheme;
@@ -52,6 +61,14 @@ class Settings {
   /** Choosing the system's theme follows the system again. */
   set theme(theme: Theme) {
     this.chosenTheme = theme === this.systemTheme ? null : theme;
+  }
+
+  switchTheme(): void {
+    this.theme = this.theme === 'dark' ? 'light' : 'dark';
+  }
+
+  switchLanguage(): void {
+    this.language = this.language === 'ko' ? 'en' : 'ko';
   }
 
   /** The window's width in units; 16 are one rem. */
@@ -74,6 +91,7 @@ class Settings {
     presentation.on = query.has('projector');
     this.panel = saved.panel ?? true;
     this.beside = saved.beside ?? false;
+    this.tried = Array.isArray(saved.tried) ? saved.tried : [];
     const measure = () => {
       this.width = innerWidth;
       this.height = innerHeight;
@@ -97,10 +115,12 @@ class Settings {
     root.lang = this.language;
     root.dataset['theme'] = this.theme;
     root.dataset['presenting'] = String(presentation.on);
-    const { language, panel, beside } = this;
+    root.toggleAttribute('data-phone', this.phone);
+    root.toggleAttribute('data-upright', this.upright);
+    const { language, panel, beside, tried } = this;
     const theme = this.chosenTheme ?? undefined;
     try {
-      localStorage.setItem(KEY, JSON.stringify({ language, theme, panel, beside }));
+      localStorage.setItem(KEY, JSON.stringify({ language, theme, panel, beside, tried }));
     } catch {
       // Without storage the settings are lost on reload.
     }

@@ -1,12 +1,12 @@
 <script lang="ts">
   import { type Component, untrack } from 'svelte';
   import { glide, remember } from '../figure/moving';
-  import { route } from '../state/route.svelte';
+  import { route, type ViewName } from '../state/route.svelte';
   import { t } from '../text/index.svelte';
   import OverviewView from './overview/OverviewView.svelte';
   import { FIRST, LOADS } from './registry';
 
-  let shown = $state.raw<{ view: string; component: Component }>({ view: FIRST, component: OverviewView });
+  let shown = $state.raw<{ view: ViewName; component: Component }>({ view: FIRST, component: OverviewView });
   let failed = $state(false);
 
   $effect(() => {
@@ -33,7 +33,7 @@
 
 {#if failed}
   <p class="empty muted" role="alert">{t('app.failed')}</p>
-{:else if shown.view === route.view}
+{:else if shown.view === route.view || LOADS[shown.view] === LOADS[route.view]}
   <View />
 {:else}
   <p class="empty muted">{t('app.loading')}</p>

@@ -1,6 +1,6 @@
 /**
- * The views. A new one is a folder here, a name in `VIEWS` of state/route.svelte.ts, a line below, and an icon and a text
- * with the same name. Each view is loaded when it is first opened, so that the first screen loads fast.
+ * The views. A new one is a folder here, a name in `VIEWS` of state/route.svelte.ts, a line below, an entry in
+ * shell/entries.ts, and an icon and a text with the same name. Each view is loaded when it is first opened, so that the first screen loads fast.
  */
 import type { Component } from 'svelte';
 import type { ViewName } from '../state/route.svelte';
@@ -11,6 +11,8 @@ type Load = () => Promise<{ default: Component }>;
 
 /** This view is part of the first bundle; the others are loaded when they are opened. */
 export const FIRST: ViewName = 'overview';
+
+const scenes: Load = () => import('./scenes/ScenesView.svelte');
 
 export const LOADS: Record<ViewName, Load> = {
   overview: () => Promise.resolve({ default: OverviewView }),
@@ -26,7 +28,7 @@ export const LOADS: Record<ViewName, Load> = {
   terminal: () => import('./terminal/TerminalView.svelte'),
   charts: () => import('./charts/ChartsView.svelte'),
   compare: () => import('./compare/CompareView.svelte'),
-  scenes: () => import('./scenes/ScenesView.svelte'),
-  atlas: () => import('./atlas/AtlasView.svelte'),
+  scenes,
+  atlas: scenes,
   access: () => import('./access/AccessView.svelte'),
 };

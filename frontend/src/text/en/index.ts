@@ -13,6 +13,7 @@ import { inspector } from './inspector';
 import { legacy } from './legacy';
 import { names } from './names';
 import { narration } from './narration';
+import { navigation } from './navigation';
 import { objects } from './objects';
 import { pictures } from './pictures';
 import { raft } from './raft';
@@ -40,6 +41,7 @@ export const en = {
   ...legacy,
   ...names,
   ...narration,
+  ...navigation,
   ...objects,
   ...pictures,
   ...raft,

@@ -12,7 +12,6 @@ export const scenes = {
   'scenes.own': 'on its own cluster',
   'scenes.again': 'Again',
   'scenes.start': 'Play',
-  'scenes.none': 'No scenes are installed.',
   'scene.caption': 'Current scene',
   'scene.recorded': 'recording of step {step} of {steps}',
   'scene.previous': 'Previous',

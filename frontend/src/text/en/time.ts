@@ -17,7 +17,6 @@ export const time = {
   'transport.step.event': 'Next event',
   'transport.step.message': 'Next message',
   'transport.step.milestone': 'Next milestone',
-  'transport.stepMenu': 'Step size',
   'transport.skip': 'Skip to the next milestone',
 
   'transport.back.event': 'Previous event',

@@ -14,6 +14,7 @@ import { inspector } from './inspector';
 import { legacy } from './legacy';
 import { names } from './names';
 import { narration } from './narration';
+import { navigation } from './navigation';
 import { objects } from './objects';
 import { pictures } from './pictures';
 import { raft } from './raft';
@@ -41,6 +42,7 @@ export const ko: Record<TextKey, string> = {
   ...legacy,
   ...names,
   ...narration,
+  ...navigation,
   ...objects,
   ...pictures,
   ...raft,

@@ -12,7 +12,6 @@ export const scenes = {
   'scenes.own': '전용 클러스터에서',
   'scenes.again': '다시',
   'scenes.start': '자동 재생',
-  'scenes.none': '준비된 장면이 없습니다.',
   'scene.caption': '진행 중인 장면',
   'scene.recorded': '{steps}단계 중 {step}단계의 기록',
   'scene.previous': '이전',

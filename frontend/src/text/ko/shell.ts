@@ -25,8 +25,6 @@ export const shell = {
   'view.navigation': '화면 선택',
 
   'top.language': '언어',
-  'top.theme.dark': '어두운 테마',
-  'top.theme.light': '밝은 테마',
   'top.panel': '패널',
   'top.deploy': 'Deployment 실행',
   'top.yaml': 'YAML 붙여넣기',
@@ -51,7 +49,7 @@ export const shell = {
   'key.live': '현재로 돌아가기',
   'key.blank': '화면 가리기, 아무 키나 누르면 돌아옴',
   'key.lift': '화면을 가렸습니다. 아무 키나 누르세요',
-  'key.beside': '무대와 보기를 나란히',
+  'key.beside': '클러스터와 화면을 나란히',
   'key.theme': '어둡게 또는 밝게',
   'key.language': '한국어 또는 영어',
   'key.faults': '장애 주입',
@@ -64,5 +62,5 @@ export const shell = {
   'key.pan': '확대한 무대에서 옮겨 다니기',
   'key.open': '초점이 있는 카드 열기',
   'top.keys': '단축키',
-  'top.beside': '무대와 나란히',
+  'top.beside': '클러스터와 나란히',
 };

@@ -17,7 +17,6 @@ export const time = {
   'transport.step.event': '다음 이벤트까지',
   'transport.step.message': '다음 메시지까지',
   'transport.step.milestone': '다음 이정표까지',
-  'transport.stepMenu': '한 번에 갈 단위',
   'transport.skip': '다음 이정표로 건너뛰기',
 
   'transport.back.event': '이전 이벤트',

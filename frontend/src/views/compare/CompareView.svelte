@@ -78,7 +78,7 @@
   {#if !other}
     <div class="none grid grow keep-words text-center gap-16 justify-center leading-wide">
       <p class="muted">{t('compare.none')}</p>
-      <button class="button primary" title={t('branch.hereHint')} disabled={making !== undefined} data-testid="compare-branch" onclick={() => attempt(fork(store.ns))}>
+      <button class="button primary" title={t('branch.hereHint')} disabled={making !== undefined} data-need="branch" data-testid="compare-branch" onclick={() => attempt(fork(store.ns))}>
         <Icon name="branch" />{making ? t('branch.making', { percent: Math.round(100 * making.progress) }) : t('branch.here')}
       </button>
     </div>

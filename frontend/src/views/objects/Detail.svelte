@@ -60,7 +60,7 @@
       {/if}
     </div>
     {#if row && store.live}
-      <button class="button danger" data-testid="object-delete" onclick={remove} onblur={() => (sure = false)}><Icon name="trash" size={1} />{t(sure ? 'objects.sure' : 'act.delete')}</button>
+      <button class="button danger" data-need="act" data-testid="object-delete" onclick={remove} onblur={() => (sure = false)}><Icon name="trash" size={1} />{t(sure ? 'objects.sure' : 'act.delete')}</button>
     {/if}
     <IconButton icon="cross" label={t('inspect.close')} onclick={onclose} />
   </header>

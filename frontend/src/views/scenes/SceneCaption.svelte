@@ -1,16 +1,20 @@
 <script lang="ts">
   /** The strip below the picture: a scene's caption, its progress and its buttons. */
   import { untrack } from 'svelte';
+  import { access } from '../../access/access.svelte';
   import { changes } from '../../figure/changes.svelte';
+  import { Loader } from '../../inspector/loader.svelte';
   import Icon from '../../parts/Icon.svelte';
   import { presentation } from '../../shell/presentation.svelte';
   import { readingMs } from '../../shell/reading';
   import { camera } from '../../stage/camera.svelte';
   import { spotlight } from '../../stage/inside/spotlight.svelte';
+  import { api } from '../../state/api';
   import { route } from '../../state/route.svelte';
   import { store } from '../../state/store.svelte';
   import { localize, t } from '../../text/index.svelte';
-  import type { SceneRecord } from '../../wire';
+  import type { SceneRecord, SceneView } from '../../wire';
+  import { sceneAfter } from './chapters';
   import { highlight } from './marking';
   import { play } from './playing';
   import { presenter } from './presenter.svelte';
@@ -39,6 +43,7 @@
 
   $effect(() => {
     void step;
+    if (!access.actsHere && !access.following) return; // people who look around stay where they are
     untrack(() => {
       // If the page is opened after the scene has ended, it keeps the view from its address.
       if (!presenter.show || (!playing && !presenter.replay)) return;
@@ -59,6 +64,9 @@
     const timer = setTimeout(() => presenter.close(), STAYS_MS + readingMs(text));
     return () => clearTimeout(timer);
   });
+  const scenes = new Loader<SceneView[]>();
+  $effect(() => void (playing || scenes.ask('scenes', api.scenes)));
+  const following = $derived(sceneAfter(scenes.value ?? [], scene.scene));
   const again = () => play(scene.scene, localize(scene.title), scene.presented);
 </script>
 
@@ -75,15 +83,16 @@
     <span aria-hidden="true">{playing ? `${number}/${scene.steps}` : progress}</span><span class="sr">{progress}</span>
   </p>
   {#if presentation.hasControls || !playing}
-    <div class="tools flex gap-8 on-bar" class:floating={presentation.on && playing} data-stays>
-      <button class="button" disabled={!presenter.hasPrevious} aria-label={t('scene.previous')} title={t('scene.key.previous')} data-testid="scene-previous" onclick={() => presenter.previous()}><Icon name="back" fill size={1} /></button>
+    <div class="tools flex wrapping gap-8 on-bar" class:floating={presentation.on && playing} data-stays data-keeps-following>
+      <button class="button" data-need="act" disabled={!presenter.hasPrevious} aria-label={t('scene.previous')} title={t('scene.key.previous')} data-testid="scene-previous" onclick={() => presenter.previous()}><Icon name="back" fill size={1} /></button>
       {#if playing || presenter.replay || !store.live}
-        <button class="button" class:primary={next !== 'scene.hurry'} title={t('scene.key.next')} data-testid={next === 'scene.hurry' ? 'scene-hurry' : 'scene-next'} onclick={() => presenter.next()}>{t(next)}<Icon name="step" fill size={1} /></button>
+        <button class="button" data-need="act" class:primary={next !== 'scene.hurry'} title={t('scene.key.next')} data-testid={next === 'scene.hurry' ? 'scene-hurry' : 'scene-next'} onclick={() => presenter.next()}>{t(next)}<Icon name="step" fill size={1} /></button>
       {:else}
-        <button class="button" class:primary={scene.state === 'failed'} data-testid="scene-again" onclick={again}><Icon name="restart" fill size={1} />{t('scenes.again')}</button>
+        <button class="button" data-need="act" class:primary={scene.state === 'failed'} data-testid="scene-again" onclick={again}><Icon name="restart" fill size={1} />{t('scenes.again')}</button>
+        {#if following}<button class="button" data-need="act" class:primary={scene.state === 'done'} title={localize(following.title)} data-testid="scene-following" onclick={() => play(following.id, localize(following.title), scene.presented)}>{t('scene.following')}<Icon name="step" fill size={1} /></button>{/if}
         {#if presenter.home}<button class="button" data-testid="scene-home" onclick={() => presenter.goHome()}>{t('scene.home')}</button>{/if}
       {/if}
-      <button class="button" aria-label={t(playing ? 'scene.stop' : 'toast.close')} title={t(playing ? 'scene.stop' : 'toast.close')} data-testid={playing ? 'scene-stop' : 'scene-close'} onclick={() => (playing ? presenter.stop() : presenter.close())}><Icon name="cross" size={1} /></button>
+      <button class="button" data-need={playing ? 'act' : undefined} aria-label={t(playing ? 'scene.stop' : 'toast.close')} title={t(playing ? 'scene.stop' : 'toast.close')} data-testid={playing ? 'scene-stop' : 'scene-close'} onclick={() => (playing ? presenter.stop() : presenter.close())}><Icon name="cross" size={1} /></button>
     </div>
   {/if}
   <div class="steps absolute flex gap-4" aria-hidden="true">{#each { length: scene.steps }, index (index)}<i class="grow" class:on-brass={index <= scene.step}></i>{/each}</div>
@@ -127,20 +136,26 @@
     background: var(--line);
   }
 
-  @media (max-width: 700px) {
-    section {
-      flex-wrap: wrap;
-      justify-content: space-between;
-      gap: var(--space-6);
-      padding-inline: var(--space-12);
-    }
+  :global([data-phone]) section {
+    gap: var(--space-4) var(--space-8);
+    min-height: 0;
+    padding-inline: var(--space-12);
+  }
 
-    .words {
-      flex-basis: 100%;
-    }
+  :global([data-phone]) section .say {
+    font-size: var(--text-18);
+  }
 
-    section .words .say {
-      font-size: var(--text-20);
-    }
+  :global([data-upright]) section {
+    flex-wrap: wrap;
+    justify-content: space-between;
+  }
+
+  :global([data-upright]) .words {
+    flex-basis: 100%;
+  }
+
+  :global([data-upright]) section .say {
+    font-size: var(--text-20);
   }
 </style>

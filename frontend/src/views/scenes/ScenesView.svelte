@@ -1,14 +1,17 @@
+<!-- The scenes by chapter, each with the concepts that it shows. At `#/atlas` all concepts are open. -->
 <script lang="ts">
   import Icon from '../../parts/Icon.svelte';
   import type { IconName } from '../../parts/icons';
   import { Loader } from '../../inspector/loader.svelte';
   import { api } from '../../state/api';
-  import { settings } from '../../state/settings.svelte';
+  import { route } from '../../state/route.svelte';
   import { store } from '../../state/store.svelte';
   import { localize, t } from '../../text/index.svelte';
-  import type { SceneView } from '../../wire';
+  import type { ConceptView, SceneView } from '../../wire';
   import { chaptersOf } from './chapters';
+  import Concept from './Concept.svelte';
   import { play } from './playing';
+  import { sceneSearch } from './search.svelte';
 
   const ICONS: Record<string, IconName> = {
     whole: 'stage',
@@ -19,54 +22,68 @@
     nodes: 'kubelet',
     lecture: 'projector',
   };
-  const loader = new Loader<SceneView[]>();
-  $effect(() => void loader.ask('scenes', api.scenes));
-  const chapters = $derived(chaptersOf(loader.value ?? []));
+  const loader = new Loader<[SceneView[], ConceptView[]]>();
+  $effect(() => void loader.ask('scenes', () => Promise.all([api.scenes(), api.atlas()])));
+  const chapters = $derived(loader.value ? chaptersOf(...loader.value, sceneSearch.text) : []);
+  const withConcepts = $derived(route.view === 'atlas');
   const scene = $derived(store.table('scene').get('scene'));
   const playing = $derived(scene?.state === 'playing');
 </script>
 
-<section class="view scroll h-full keep-words page" data-testid="scenes-view">
-  <header class="grid gap-4">
+<section class="view grid h-full keep-words phone-stack" data-testid="scenes-view">
+  <div class="contents column gap-12 line-right pad-16 scroll">
     <h2>{t('scenes.title')}</h2>
-    <p class="muted">{t('scenes.lead')}</p>
-  </header>
-
-  {#each chapters as chapter (chapter.id)}
-    <h3 class="aligned text-brass gap-8"><Icon name={ICONS[chapter.id] ?? 'scenes'} size={1.25} />{localize(chapter.title)}</h3>
-    <ul class="grid gap-16 tiles">
-      {#each chapter.scenes as item (item.id)}
-        {@const on = scene?.scene === item.id}
-        <li class="card grid gap-8" class:on={on && playing} data-testid="card-{item.id}">
-          <h4 class="text-18">{localize(item.title)}</h4>
-          <p class="muted text leading-wide">{localize(item.text)}</p>
-          <div class="foot aligned wrapping above-4">
-            {#if !on}<span class="muted">{t('scenes.steps', { count: item.steps })}{#if item.own_cluster}{' · '}{t('scenes.own')}{/if}</span>{/if}
-            {#if on && scene}<span class="state {scene.state} text-brass weight-600">{t(`scene.${scene.state}`, { step: Math.min(scene.step + 1, scene.steps), steps: scene.steps })}</span>{/if}
-            <span class="flex push-end gap-8">
-              <button class="button" title={t('scenes.presentHint')} data-testid="present-{item.id}" aria-label="{t('scenes.present')}: {localize(item.title)}" onclick={() => play(item.id, localize(item.title), true)}><Icon name="projector" size={1.1} />{t('scenes.present')}</button>
-              <button class="button" title={t('scenes.startHint')} data-testid="scene-{item.id}" aria-label="{t('scenes.start')}: {localize(item.title)}" onclick={() => play(item.id, localize(item.title), false)}><Icon name="play" fill size={1} />{t('scenes.start')}</button>
-            </span>
-          </div>
-        </li>
+    <p class="muted no-phone">{t('scenes.lead')}</p>
+    <input class="rigid" type="search" bind:value={sceneSearch.text} aria-label={t('scenes.search')} placeholder={t('scenes.search')} maxlength="200" data-testid="scenes-search" />
+    <button class="button rigid" aria-pressed={withConcepts} data-testid="switch-atlas" onclick={() => route.go(withConcepts ? 'scenes' : 'atlas')}><Icon name="atlas" size={1.1} />{t('scenes.concepts')}</button>
+    <nav class="grid gap-2" aria-label={t('scenes.chapters')}>
+      {#each chapters as chapter (chapter.id)}
+        <button class="list-row between" onclick={() => document.getElementById(`chapter-${chapter.id}`)?.scrollIntoView()}><span>{localize(chapter.title)}</span><span class="mono muted">{chapter.scenes.length}</span></button>
       {/each}
-    </ul>
-  {:else}
-    <p class="muted">{loader.loading ? t('inspect.loading') : loader.failed || t('scenes.none')}</p>
-  {/each}
+    </nav>
+  </div>
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+  <div class="scroll page" role="region" aria-label={t('scenes.title')} tabindex="0">
+    {#each chapters as chapter (chapter.id)}
+      <h3 class="aligned text-brass gap-8" id="chapter-{chapter.id}"><Icon name={ICONS[chapter.id] ?? 'scenes'} size={1.25} />{localize(chapter.title)}</h3>
+      <ul class="grid gap-16 tiles">
+        {#each chapter.scenes as item (item.id)}
+          {@const on = scene?.scene === item.id}
+          <li class="card column gap-8" class:on={on && playing} data-testid="card-{item.id}">
+            <h4 class="text-18">{localize(item.title)}</h4>
+            <p class="muted text leading-wide">{localize(item.text)}</p>
+            {#each withConcepts ? item.concepts : item.found as concept (concept.id)}<Concept {concept} />{/each}
+            <div class="foot aligned wrapping">
+              {#if !on}<span class="muted">{t('scenes.steps', { count: item.steps })}{#if item.own_cluster}{' · '}{t('scenes.own')}{/if}</span>{/if}
+              {#if on && scene}<span class="state {scene.state} text-brass weight-600">{t(`scene.${scene.state}`, { step: Math.min(scene.step + 1, scene.steps), steps: scene.steps })}</span>{/if}
+              <span class="flex push-end gap-8" data-need="act">
+                <button class="button" title={t('scenes.presentHint')} data-testid="present-{item.id}" aria-label="{t('scenes.present')}: {localize(item.title)}" onclick={() => play(item.id, localize(item.title), true)}><Icon name="projector" size={1.1} />{t('scenes.present')}</button>
+                <button class="button" title={t('scenes.startHint')} data-testid="scene-{item.id}" aria-label="{t('scenes.start')}: {localize(item.title)}" onclick={() => play(item.id, localize(item.title), false)}><Icon name="play" fill size={1} />{t('scenes.start')}</button>
+              </span>
+            </div>
+          </li>
+        {/each}
+      </ul>
+    {:else}
+      <p class="muted">{loader.loading ? t('inspect.loading') : loader.failed || t('scenes.notFound')}</p>
+    {/each}
+  </div>
 </section>
 
 <style>
-  header {
-    margin-bottom: var(--space-16);
+  .view {
+    grid-template: minmax(0, 1fr) / 19rem minmax(0, 1fr);
   }
 
   h3 {
-    margin: var(--space-24) 0 var(--space-12);
+    padding: var(--space-8) 0;
+  }
+
+  ul {
+    margin-bottom: var(--space-16);
   }
 
   li {
-    grid-template-rows: auto 1fr auto;
     transition: border-color 150ms;
   }
 
@@ -81,6 +98,7 @@
   }
 
   .foot {
+    margin-top: auto;
     gap: var(--space-4) var(--space-12);
   }
 

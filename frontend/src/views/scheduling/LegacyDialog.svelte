@@ -47,7 +47,7 @@
 
   .both {
     padding-right: var(--space-8);
-    height: 60vh;
+    height: 60dvh;
   }
 
   caption {

@@ -12,12 +12,12 @@
   }
 </script>
 
-{#snippet list(lessons: readonly Lesson[], numbered: boolean)}
+{#snippet list(lessons: readonly Lesson[])}
   <ol class="grid gap-6">
     {#each lessons as lesson (lesson.id)}
       <li>
         <button class="card lesson grid w-full text-start gap-4" data-testid="lesson-{lesson.id}" onclick={() => run(lesson)}>
-          <span class="what">{#if numbered}<span class="id mono text-brass weight-600">{lesson.id}</span>{/if}{t(lesson.text, ports())}</span>
+          <span class="what">{t(lesson.text, ports())}</span>
           <code class="mono muted">{#each written(lesson.line).split(' ') as word, i (i)}{i > 0 ? ' ' : ''}<span>{word}</span>{/each}</code>
         </button>
       </li>
@@ -28,9 +28,9 @@
 <div class="scroll h-full pad-16" tabindex="-1">
   <h2 class="text-18">{t('terminal.lecture')}</h2>
   <p class="muted">{t('terminal.lectureHint')}</p>
-  {@render list(LESSONS, true)}
+  {@render list(LESSONS)}
   <h2 class="text-18">{t('terminal.more')}</h2>
-  {@render list(MORE, false)}
+  {@render list(MORE)}
 </div>
 
 <style>
@@ -53,10 +53,6 @@
   .lesson:hover {
     border-color: var(--line-strong);
     background: var(--card-high);
-  }
-
-  .id {
-    margin-right: var(--space-8);
   }
 
   /* Whole words move to the next line; a word longer than a line is broken. */

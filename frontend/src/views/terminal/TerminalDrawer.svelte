@@ -30,7 +30,7 @@
 <section class="drawer min-h-0 relative line-top" aria-label={t('view.terminal')} style:height="{drawer.height}rem" data-testid="terminal-drawer">
   <!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions -->
   <div
-    class="grip absolute"
+    class="grip no-phone absolute"
     role="separator"
     tabindex="0"
     aria-orientation="horizontal"
@@ -48,7 +48,7 @@
   ></div>
   <TerminalPane>
     {#snippet tools()}
-      <button class="button" aria-pressed={listing} data-testid="terminal-lessons" onclick={() => (listing = !listing)}>{t('terminal.lecture')}</button>
+      <button class="button no-phone" aria-pressed={listing} data-testid="terminal-lessons" onclick={() => (listing = !listing)}>{t('terminal.lecture')}</button>
       <IconButton icon="fit" size={1.2} label={t('terminal.whole')} onclick={toView} />
       <IconButton icon="cross" size={1.2} label={t('terminal.hide')} data-testid="terminal-hide" onclick={() => (drawer.open = false)} />
     {/snippet}
@@ -59,7 +59,7 @@
 <style>
   .drawer {
     /* Leaves enough room for the bars and a small stage. */
-    max-height: clamp(11rem, 100vh - 39.6rem, 56vh);
+    max-height: clamp(11rem, 100dvh - 39.6rem, 56dvh);
   }
 
   .grip {
@@ -81,7 +81,11 @@
     right: 0.75rem;
     bottom: calc(100% + 0.25rem);
     width: min(30rem, 90%);
-    height: min(34rem, 50vh);
+    height: min(34rem, 50dvh);
     padding: 0;
+  }
+
+  :global([data-upright]) .drawer {
+    min-height: 45dvh;
   }
 </style>

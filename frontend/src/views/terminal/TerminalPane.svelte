@@ -8,6 +8,7 @@
   import { settings } from '../../state/settings.svelte';
   import { store } from '../../state/store.svelte';
   import { t } from '../../text/index.svelte';
+  import ExtraKeys from './ExtraKeys.svelte';
   import { shells } from './shells.svelte';
 
   const { tools }: { tools: Snippet } = $props();
@@ -48,7 +49,7 @@
   });
 </script>
 
-<div class="pane grid min-w-0 h-full on-ground head-and-rest" data-testid="terminal">
+<div class="pane grid min-w-0 h-full on-ground one-column head-and-rest" data-testid="terminal">
   <div class="toolbar bar min-w-0">
     <div class="tabs flex min-w-0 gap-6 overflow-hidden" role="tablist" aria-label={t('terminal.tabs')}>
       {#each shells.list as one (one.number)}
@@ -71,19 +72,20 @@
     {#if shells.list.length > 1 && shell}
       <IconButton icon="cross" label={t('terminal.close')} onclick={() => shells.close(shell)} />
     {/if}
-    <IconButton icon="plus" label={t('terminal.new')} disabled={shells.full} data-testid="terminal-new" onclick={() => shells.add()} />
+    <IconButton data-need="act" icon="plus" label={t('terminal.new')} disabled={shells.full} data-testid="terminal-new" onclick={() => shells.add()} />
     <span class="space aligned min-w-0 gap-8">
       {#if !store.live}
         <span class="note text-brass aligned min-w-0 weight-600 gap-6 leading-tight" role="status" data-testid="terminal-past">{t('terminal.past')}</span>
         <button class="button small rigid" onclick={() => store.backToLive()}>{t('clock.live')}</button>
       {:else if paused}
         <span class="note text-amber aligned min-w-0 weight-600 gap-6 leading-tight" role="status" data-testid="terminal-paused"><Icon name="pause" size={1} />{t('terminal.paused')}</span>
-        <button class="button small rigid" onclick={() => control({ action: 'play' })}>{t('terminal.play')}</button>
+        <button class="button small rigid" data-need="act" onclick={() => control({ action: 'play' })}>{t('terminal.play')}</button>
       {/if}
     </span>
     {@render tools()}
   </div>
   <div class="place min-w-0 min-h-0 overflow-hidden" id="terminal-place" role="tabpanel" aria-label={t('view.terminal')} bind:this={place}></div>
+  {#if settings.phone}<ExtraKeys />{/if}
 </div>
 
 <style>
@@ -145,5 +147,22 @@
   .place :global(.xterm-host) {
     width: 100%;
     height: 100%;
+  }
+
+  :global([data-phone]) .bar {
+    gap: var(--space-4);
+    padding-block: var(--space-2);
+  }
+
+  :global([data-phone]) .space {
+    flex-basis: auto;
+  }
+
+  :global([data-phone]) .tabs {
+    overflow-x: auto;
+  }
+
+  :global([data-phone]) .place {
+    padding: var(--space-4) 0 0 var(--space-6);
   }
 </style>

@@ -1,14 +1,17 @@
 <script lang="ts">
   import { untrack } from 'svelte';
+  import { access } from '../../access/access.svelte';
   import Icon from '../../parts/Icon.svelte';
   import { route } from '../../state/route.svelte';
+  import { settings } from '../../state/settings.svelte';
   import { t } from '../../text/index.svelte';
   import { drawer } from './drawer.svelte';
   import Lessons from './Lessons.svelte';
   import { shells } from './shells.svelte';
   import TerminalPane from './TerminalPane.svelte';
 
-  let list = $state(true);
+  let wanted = $state(!settings.phone);
+  const list = $derived(wanted && access.actsHere);
 
   // Opening the view focuses the terminal, also if the view was already open.
   $effect(() => {
@@ -26,11 +29,11 @@
   <h2 class="sr">{t('view.terminal')}</h2>
   <TerminalPane>
     {#snippet tools()}
-      <button class="button" title={t('terminal.belowHint')} data-testid="terminal-below" onclick={toDrawer}><Icon name="drawer" />{t('terminal.below')}</button>
-      <button class="button" aria-pressed={list} aria-label={t('terminal.lecture')} title={t('terminal.lecture')} onclick={() => (list = !list)}><Icon name="panel" /></button>
+      <button class="button no-phone" data-need="act" title={t('terminal.belowHint')} data-testid="terminal-below" onclick={toDrawer}><Icon name="drawer" />{t('terminal.below')}</button>
+      <button class="button" data-need="act" aria-pressed={list} aria-label={t('terminal.lecture')} title={t('terminal.lecture')} onclick={() => (wanted = !list)}><Icon name="panel" /></button>
     {/snippet}
   </TerminalPane>
-  {#if list}<div class="min-h-0 line-left on-bar"><Lessons /></div>{/if}
+  {#if list}<div class="min-h-0 line-left on-bar"><Lessons onrun={() => (wanted = !settings.phone)} /></div>{/if}
 </section>
 
 <style>
@@ -40,5 +43,9 @@
 
   .list {
     grid-template-columns: minmax(0, 1fr) minmax(17rem, 23rem);
+  }
+
+  :global([data-upright]) .list {
+    grid-template: minmax(0, 1fr) minmax(0, 1fr) / minmax(0, 1fr);
   }
 </style>

@@ -3,11 +3,16 @@
 
 const KEY = 'orrery-drawer';
 const LEAST = 9;
+const USUAL = 16;
 const MOST = 40;
 
 function kept(): number {
-  const height = Number(typeof localStorage === 'undefined' ? 0 : localStorage.getItem(KEY));
-  return height >= LEAST && height <= MOST ? height : 16;
+  try {
+    const height = Number(localStorage.getItem(KEY));
+    return height >= LEAST && height <= MOST ? height : USUAL;
+  } catch {
+    return USUAL;
+  }
 }
 
 class Drawer {

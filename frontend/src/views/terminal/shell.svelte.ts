@@ -215,7 +215,8 @@ export class Shell {
     if (event.data && event.inputType === 'insertText' && !event.isComposing && !this.keySeen) this.feed(event.data);
   }
 
-  private feed(data: string): void {
+  /** Takes what was typed. */
+  feed(data: string): void {
     const keys = keysOf(data);
     for (const [i, key] of keys.entries()) {
       if (key.kind === 'do' && key.what === 'interrupt') {

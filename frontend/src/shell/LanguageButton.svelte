@@ -1,0 +1,17 @@
+<script lang="ts">
+  import { settings } from '../state/settings.svelte';
+  import { t } from '../text/index.svelte';
+</script>
+
+<button class="button" data-testid="language" title={t('top.language')} onclick={() => settings.switchLanguage()}>
+  <span class:on={settings.language === 'ko'} class="muted" lang="ko">{'한'}</span>
+  <span class:on={settings.language === 'en'} class="muted" lang="en">{'EN'}</span>
+</button>
+
+<style>
+  .on {
+    color: var(--ink);
+    text-decoration: underline 0.14rem var(--brass);
+    text-underline-offset: 0.3rem;
+  }
+</style>

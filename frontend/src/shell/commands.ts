@@ -1,0 +1,47 @@
+/** What people can do from anywhere on the page. The menu of the top bar lists some commands; the search finds all. */
+import type { Need } from '../access/access.svelte';
+import { faultPanel } from '../faults/panel.svelte';
+import type { IconName } from '../parts/icons';
+import { settings } from '../state/settings.svelte';
+import { store } from '../state/store.svelte';
+import type { TextKey } from '../text/index.svelte';
+import { lesson } from '../views/sequence/lesson.svelte';
+import { drawer } from '../views/terminal/drawer.svelte';
+import { apply, freshName, heal, sampleDeployment, undo } from './actions';
+import { dialogs } from './dialogs.svelte';
+import { presentation } from './presentation.svelte';
+import { side } from './side.svelte';
+import { toggleStage } from './toggleStage';
+import { playOrPause, skip } from './transport';
+
+export interface Command {
+  word: TextKey;
+  icon: IconName;
+  run: () => unknown;
+  need?: Need;
+  /** For a command that switches something on and off. */
+  isOn?: () => boolean;
+}
+
+const commands = {
+  'create-pod': { word: 'lesson.start', icon: 'sequence', need: 'act', run: () => lesson.begin() },
+  'run-deployment': { word: 'top.deploy', icon: 'rocket', need: 'act', run: () => apply(sampleDeployment(freshName())) },
+  'paste-yaml': { word: 'top.yaml', icon: 'yaml', need: 'act', run: () => (dialogs.yaml = true) },
+  faults: { word: 'faults.title', icon: 'bolt', need: 'act', run: () => faultPanel.toggle() },
+  'heal-all': { word: 'top.fault.heal', icon: 'heal', need: 'act', run: heal },
+  undo: { word: 'command.undo', icon: 'restart', need: 'act', run: undo },
+  play: { word: 'command.play', icon: 'play', run: playOrPause },
+  skip: { word: 'transport.skip', icon: 'skip', need: 'act', run: skip },
+  live: { word: 'command.live', icon: 'clock', run: () => store.backToLive() },
+  present: { word: 'top.present', icon: 'projector', run: () => presentation.set(true) },
+  share: { word: 'share.title', icon: 'share', run: () => (dialogs.share = true) },
+  'terminal-toggle': { word: 'terminal.toggle', icon: 'drawer', need: 'act', run: () => (drawer.open = !drawer.open), isOn: () => drawer.open },
+  'panel-toggle': { word: 'top.panel', icon: 'panel', run: () => side.toggle(), isOn: () => side.panel },
+  beside: { word: 'top.beside', icon: 'compare', run: toggleStage, isOn: () => side.two },
+  theme: { word: 'command.theme', icon: 'moon', run: () => settings.switchTheme() },
+  language: { word: 'top.language', icon: 'globe', run: () => settings.switchLanguage() },
+  keys: { word: 'top.keys', icon: 'question', run: () => (presentation.help = true) },
+} satisfies Record<string, Command>;
+
+export type CommandId = keyof typeof commands;
+export const COMMANDS: Record<CommandId, Command> = commands;

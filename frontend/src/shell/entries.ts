@@ -1,0 +1,34 @@
+/** The entries of the navigation. One entry can have several views, with a switch between them. */
+import type { Need } from '../access/access.svelte';
+import type { IconName } from '../parts/icons';
+import { CLUSTER_PICTURES, route, type ViewName } from '../state/route.svelte';
+import type { TextKey } from '../text/index.svelte';
+
+export interface Entry {
+  id: string;
+  word: TextKey;
+  icon: IconName;
+  views: readonly ViewName[];
+  need?: Need;
+}
+
+const entry = (view: ViewName, ...others: ViewName[]): Entry => ({ id: view, word: `view.${view}`, icon: view, views: [view, ...others] });
+
+export const MAIN_ENTRIES: readonly Entry[] = [
+  { id: 'cluster', word: 'view.cluster', icon: 'overview', views: CLUSTER_PICTURES },
+  entry('scenes', 'atlas'),
+  entry('pictures'),
+  entry('objects'),
+  { ...entry('terminal'), need: 'act' },
+];
+export const MORE_ENTRIES: readonly Entry[] = [entry('raft'), entry('sequence'), entry('scheduling', 'explain'), entry('events'), entry('charts'), entry('compare'), entry('access')];
+export const ENTRIES = [...MAIN_ENTRIES, ...MORE_ENTRIES];
+
+/** The view that an entry opens: for the cluster, the picture that was shown last. */
+export const viewOf = ({ views }: Entry): ViewName => (views.includes(route.cluster) ? route.cluster : views[0]!);
+
+/** The key of an entry: its position; from the tenth on with Shift, which adds ten. */
+export function keyOf(entry: Entry): string {
+  const number = ENTRIES.indexOf(entry) + 1;
+  return number < 10 ? String(number) : `Shift ${number - 10}`;
+}
