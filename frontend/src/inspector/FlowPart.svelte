@@ -60,7 +60,7 @@
     <h3 data-testid="inspector-title">{title}</h3>
     <p class="muted line flex gap-16">
       {t('inspect.steps', { count: steps.length })}
-      {#if store.pace.focus !== flow}<button class="link" onclick={() => control({ action: 'focus', flow })}>{t('act.follow')}</button>{/if}
+      {#if store.pace.focus !== flow}<button class="link" data-need="act" onclick={() => control({ action: 'focus', flow })}>{t('act.follow')}</button>{/if}
     </p>
   {/if}
   {#if shown.from > 0}<p class="muted more">{t('inspect.unseen', { count: shown.from })}</p>{/if}

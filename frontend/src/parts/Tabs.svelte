@@ -28,7 +28,7 @@
   }
 </script>
 
-<div class="flex gap-4" role="tablist" tabindex="-1" aria-label={label} onkeydown={walk}>
+<div class="flex wrapping gap-4" role="tablist" tabindex="-1" aria-label={label} onkeydown={walk}>
   {#each tabs as tab (tab)}
     <button class="aligned nowrap muted weight-600 gap-6 pad-6-16" role="tab" id="{testid}-{tab}" aria-selected={tab === selected} aria-controls={controls} tabindex={tab === selected ? 0 : -1} data-testid="{testid}-{tab}" onclick={() => onselect(tab)}>
       {nameOf(tab)}{@render more?.(tab)}
@@ -48,5 +48,9 @@
   [aria-selected='true'] {
     border-color: var(--brass);
     color: var(--ink);
+  }
+
+  :global([data-phone]) button {
+    padding-inline: var(--space-8);
   }
 </style>

@@ -83,4 +83,12 @@
   .narrow {
     grid-template-columns: 18rem minmax(0, 1fr);
   }
+
+  :global([data-upright]) .view {
+    grid-template: 11rem minmax(0, 1fr) / minmax(0, 1fr);
+  }
+
+  :global([data-upright]) nav {
+    border-bottom: var(--stroke) solid var(--line);
+  }
 </style>

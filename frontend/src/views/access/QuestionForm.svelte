@@ -79,7 +79,7 @@
     {#if subject.kind === 'User'}
       <label class="inline-aligned gap-6" title={t('rights.groupsNote')}>{t('rights.groups')}<input class="mono" bind:value={draft.groups} placeholder={t('rights.noGroups')} maxlength="200" data-testid="rights-groups" /></label>
     {/if}
-    <button class="button" disabled={sending || judgement === null || !canBeSent(question) || !isComplete(question)} title={t(canBeSent(question) ? (isComplete(question) ? 'rights.sendNote' : 'rights.nameNeeded') : 'rights.onlyAsked')} data-testid="rights-send">{t('rights.send')}</button>
+    <button class="button" data-need="act" disabled={sending || judgement === null || !canBeSent(question) || !isComplete(question)} title={t(canBeSent(question) ? (isComplete(question) ? 'rights.sendNote' : 'rights.nameNeeded') : 'rights.onlyAsked')} data-testid="rights-send">{t('rights.send')}</button>
     {#if canBeSent(question) && !isComplete(question)}<span class="muted">{t('rights.nameNeeded')}</span>{/if}
   </div>
 

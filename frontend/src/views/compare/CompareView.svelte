@@ -156,4 +156,8 @@
     color: var(--muted);
     font-style: italic;
   }
+
+  :global([data-upright]) .two-columns {
+    grid-template-columns: minmax(0, 1fr);
+  }
 </style>

@@ -81,7 +81,7 @@
 
 <div class="reading grid min-w-0 h-full one-column">
   <FilterBar {filter} counts={reader.page?.counts ?? {}} flow={chosen?.flow ?? 0} onchange={(next) => (filter = next)}>
-    <button class="button" aria-pressed={settings.beside && settings.roomForTwo} title={t('top.beside')} data-testid="events-with-stage" onclick={toggleStage}><Icon name="stage" size={1} />{t('view.stage')}</button>
+    <button class="button no-phone" aria-pressed={settings.beside && settings.roomForTwo} title={t('top.beside')} data-testid="events-with-stage" onclick={toggleStage}><Icon name="stage" size={1} />{t('view.stage')}</button>
   </FilterBar>
   <p class="line muted aligned nowrap gap-16 overflow-hidden pad-4-16" aria-live="polite">
     {#if reader.failed}<span class="text-red">{reader.failed === '?' ? t('app.failed') : reader.failed}</span>
@@ -101,7 +101,7 @@
       <VirtualList
         bind:this={list}
         rows={reader.held.rows}
-        height={1.9}
+        height={settings.phone ? 3 : 1.9}
         label={t('events.tab.list')}
         testid="event"
         {selected}
@@ -125,7 +125,7 @@
       </VirtualList>
     {/if}
   </div>
-  <p class="muted hint nowrap line-top overflow-hidden pad-4-16">{t('events.keys')}</p>
+  <p class="muted hint no-phone nowrap line-top overflow-hidden pad-4-16">{t('events.keys')}</p>
 </div>
 
 <style>
@@ -160,5 +160,27 @@
 
   .hint {
     text-overflow: ellipsis;
+  }
+
+  :global([data-upright]) .row {
+    grid-template: auto auto / 7.4rem 1.1rem minmax(0, 1fr);
+    gap: 0 var(--space-8);
+    align-content: center;
+  }
+
+  :global([data-upright]) .title {
+    grid-column: 1 / -1;
+  }
+
+  :global([data-phone]) .reading {
+    grid-template-rows: auto auto minmax(22rem, 1fr);
+    overflow-y: auto;
+  }
+
+  :global([data-phone]) .line {
+    flex-wrap: wrap;
+    overflow: visible;
+    row-gap: 0;
+    white-space: normal;
   }
 </style>

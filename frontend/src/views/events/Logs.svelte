@@ -156,4 +156,16 @@
   .bad {
     color: var(--red-ink);
   }
+
+  :global([data-upright]) .logs {
+    grid-template: 7rem minmax(0, 1fr) / minmax(0, 1fr);
+  }
+
+  :global([data-upright]) .components {
+    border-bottom: var(--stroke) solid var(--line);
+  }
+
+  :global([data-phone]) .state :is(.time, .who) {
+    display: none;
+  }
 </style>

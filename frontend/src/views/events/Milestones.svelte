@@ -14,7 +14,7 @@
   const BAD = ['fault', 'no-leader', 'node-not-ready', 'unschedulable', 'component-crash', 'eviction', 'alert'];
 </script>
 
-<section class="view grid h-full two-columns" data-testid="milestones">
+<section class="view grid h-full two-columns phone-stack" data-testid="milestones">
   <div class="half scroll min-w-0 pad-16">
     <h2 class="below-8">{t('events.marks')}</h2>
     <ol>
@@ -80,5 +80,9 @@
 
   .under {
     margin-left: var(--space-12);
+  }
+
+  :global([data-upright]) .flow {
+    grid-template-columns: 8rem minmax(0, 1fr);
   }
 </style>

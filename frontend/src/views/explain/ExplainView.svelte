@@ -181,4 +181,17 @@
   .gate {
     border-color: var(--amber);
   }
+
+  :global([data-phone]) .parts {
+    grid-template: 28rem auto / minmax(0, 1fr);
+    overflow-y: auto;
+  }
+
+  :global([data-phone]) .wide {
+    grid-template-rows: auto;
+  }
+
+  :global([data-phone]) .main {
+    min-height: 36rem;
+  }
 </style>

@@ -88,4 +88,16 @@
   .asOf {
     padding: var(--space-4) var(--space-24);
   }
+
+  :global([data-phone]) header {
+    padding: var(--space-4) var(--space-12);
+  }
+
+  :global([data-phone]) .detail {
+    overflow-y: auto;
+  }
+
+  :global([data-phone]) .body {
+    min-height: 20rem;
+  }
 </style>

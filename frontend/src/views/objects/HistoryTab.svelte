@@ -131,4 +131,8 @@
     gap: var(--space-6) var(--space-16);
     padding: var(--space-8) var(--space-16);
   }
+
+  :global([data-upright]) .history {
+    grid-template: minmax(0, 2fr) minmax(0, 5fr) / minmax(0, 1fr);
+  }
 </style>

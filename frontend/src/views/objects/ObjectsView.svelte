@@ -65,6 +65,8 @@
   let width = $state(1600);
   /** If there is no room for the column of kinds, they are in a row above, or hidden while an object is open. */
   const narrow = $derived(width / settings.rem < (selected === null ? 56 : 72));
+  /** Only names and summaries. */
+  const brief = $derived(selected !== null || settings.phone);
 </script>
 
 <section class="view grid h-full" class:open={selected !== null} class:narrow bind:clientWidth={width} data-testid="objects-view">
@@ -90,10 +92,10 @@
     <!-- The keys move between buttons; the table itself cannot be focused. -->
     <!-- svelte-ignore a11y_no_static_element_interactions -->
     <div class="rows scroll grow min-h-0" onkeydown={keys}>
-      <table class="table" class:fixed={selected !== null}>
+      <table class="table" class:fixed={brief}>
         <thead class="on-ground">
           <tr>
-            {#if selected !== null}
+            {#if brief}
               <th>{t('objects.name')}</th><th>{t('objects.summary')}</th>
             {:else}
               {#if resource === ''}<th>{t('objects.kind')}</th>{/if}
@@ -107,9 +109,9 @@
         <tbody>
           {#each shown as row (row.id)}
             <tr class:on={row.id === selected} class:deleting={row.deleting} oncontextmenu={(event) => openMenu(event, choiceOf(row))}>
-              {#if selected !== null}
+              {#if brief}
                 <td>
-                  <button class="name grid w-full text-start tight one-column" data-testid="object-{row.resource}-{row.name}" aria-pressed={row.id === selected} onclick={() => select(row)}>
+                  <button class="name touch grid w-full text-start tight one-column" data-testid="object-{row.resource}-{row.name}" aria-pressed={row.id === selected} onclick={() => select(row)}>
                     {#if resource === ''}<span class="muted">{row.kind}</span>{/if}<span class="mono clip" title={row.name}><Name text={row.name} /></span>
                   </button>
                 </td>
@@ -247,5 +249,22 @@
 
   .name:hover .mono {
     color: var(--blue);
+  }
+
+  :global([data-phone]) .view.open {
+    grid-template-columns: minmax(0, 1fr);
+  }
+
+  :global([data-phone]) .open .list {
+    display: none;
+  }
+
+  :global([data-phone]) .kinds {
+    padding-block: var(--space-2);
+  }
+
+  :global([data-phone]) .toolbar {
+    flex-wrap: nowrap;
+    padding-block: var(--space-4);
   }
 </style>

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { onMount, tick, untrack } from 'svelte';
+  import { access } from '../../access/access.svelte';
   import Icon from '../../parts/Icon.svelte';
   import { attempt } from '../../shell/actions';
   import { pressed } from '../../shell/pressed';
@@ -46,7 +47,7 @@
     const text = shown;
     if (text && editor && untrack(() => editor!.text()) !== text) editor.show(text);
   });
-  $effect(() => editor?.lock(!store.live));
+  $effect(() => editor?.lock(!store.live || !access.actsHere));
   $effect(() => {
     const version = String(view?.object['apiVersion'] ?? '');
     const kind = String(view?.object['kind'] ?? '');
@@ -177,10 +178,10 @@
     {:else if draft}
       <span class="check text-brass"><Icon name="yaml" size={1} />{t('objects.edited', { revision: draft.revision })}</span>
       {#if newer}<span class="text-amber">{t('objects.newer', { revision: view!.revision })}</span>{/if}
-    {:else}<span class="muted">{t('objects.editHint')}</span>{/if}
+    {:else}<span class="muted" data-need="act">{t('objects.editHint')}</span>{/if}
     <span class="spacer"></span>
     {#if review}<button class="button" aria-pressed={split} onclick={() => (split = !split)}><Icon name="compare" size={1} />{t('objects.split')}</button>{/if}
-    {#if draft && store.live}
+    {#if draft && store.live && access.actsHere}
       <button class="button" onclick={discard} data-testid="yaml-discard">{t('objects.discard')}</button>
       {#if review}
         <button class="button" onclick={editOn} data-testid="yaml-back">{t('objects.editOn')}</button>

@@ -80,7 +80,7 @@
 <svelte:window onkeydowncapture={(event) => shown && playerKeys(player, event)} />
 
 <section class="view h-full" aria-label={t('sched.title')} data-testid="scheduling-view">
-  <div class="parts grid h-full keep-words">
+  <div class="parts grid h-full keep-words phone-stack">
     <div class="side scroll column gap-12 line-right pad-16">
       {#if queues.length > 1}
         <select class="button" aria-label={t('sched.scheduler')} value={queue?.component} onchange={(event) => (wanted = event.currentTarget.value)} data-testid="which-scheduler">
@@ -169,5 +169,9 @@
 
   .time {
     grid-column: 2 / 4;
+  }
+
+  :global([data-phone]) .main {
+    padding-inline: var(--space-12);
   }
 </style>

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
+  import { copyText } from '../../parts/clipboard';
   import { flowTitle } from '../../parts/flows';
   import Icon from '../../parts/Icon.svelte';
   import { toasts } from '../../shell/toasts.svelte';
@@ -131,9 +132,8 @@
   }
 
   async function copyMermaid(): Promise<void> {
-    await navigator.clipboard.writeText(mermaidText(sequence!, roomy(), title));
+    await copyText(mermaidText(sequence!, roomy(), title)).then(() => toasts.say(t('sequence.copied')), (error: Error) => toasts.say(error.message, true));
     menu!.open = false;
-    toasts.say(t('sequence.copied'));
   }
 </script>
 
