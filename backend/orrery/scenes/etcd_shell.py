@@ -2,8 +2,9 @@
 
 from orrery.etcd.membership import peer_url
 from orrery.etcd.storage import DATA_DIRECTORY
-from orrery.scenes import focus, terminal
-from orrery.scenes.scene import Do, SceneRun, Step, Wait, say
+from orrery.pictures import etcd_state
+from orrery.scenes import state, terminal
+from orrery.scenes.scene import Do, SceneRun, Step, Wait
 from orrery.scenes.terminal import output
 
 DATA = DATA_DIRECTORY
@@ -55,20 +56,20 @@ def restored(run: SceneRun) -> bool:
     return all("restored snapshot" in output(run, f"restore on {host}") for host in hosts(run))
 
 
+def has_formed(run: SceneRun) -> bool:
+    """Whether every member runs and knows the leader."""
+    members = etcd_state.members(run)
+    return bool(state.etcd_leader(run)) and all(etcd_state.is_running(each) and each.raft.leader for each in members)
+
+
 def restore_cluster(file: str, token: str) -> tuple[Step, ...]:
     """Stops API servers and members, restores the snapshot on every host, and starts them again."""
     return (
-        say("We stop all API servers and members, and restore the same snapshot on all three hosts.",
-            "API 서버와 etcd를 모두 멈추고, 세 호스트에서 같은 스냅샷을 복원합니다.",
-            focus.stage(focus.all_of("etcd"), focus.all_of("kube-apiserver"))),
         Do("stop everything", lambda run: type_line(
             run, "stop", f"systemctl stop kube-apiserver etcd; rm -rf {DATA}")),
         Wait("everything is stopped", finished),
         Do("restore", lambda run: restore(run, file, token)),
         Wait("all data directories are restored", lambda run: restored(run) and finished(run)),
-        say("The snapshot is restored. Its revision was raised by a billion, so that no component misses a change.",
-            "복원이 끝났습니다. 리비전을 10억 올려, 컴포넌트들이 변경을 놓치지 않게 했습니다. 이제 시작합니다.",
-            focus.TERMINAL),
         Do("start", lambda run: type_line(run, "start", "systemctl start etcd kube-apiserver")),
         Wait("everything is started", finished),
     )

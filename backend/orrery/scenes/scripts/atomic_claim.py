@@ -1,15 +1,17 @@
 """An etcd transaction: two Services request the same address, and exactly one gets it."""
 
+from orrery.apiserver.service_allocation import ADDRESSES
 from orrery.etcd.events import EtcdApplied
 from orrery.etcd.requests import Put, Txn
 from orrery.kernel import MessageSent, localized
 from orrery.machinery.objects import dig
 from orrery.machinery.resources import SERVICES
 from orrery.scenes import api, focus, manifests, state, trace
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 
 ADDRESS = "10.96.77.77"
 RIVALS = ("rival-a", "rival-b")
+CLAIM = f"key:{ADDRESSES}{ADDRESS}"
 
 
 def _race(run: SceneRun) -> None:
@@ -55,22 +57,23 @@ SCENE = Scene(
         "두 서비스가 같은 클러스터 IP를 원합니다. etcd 트랜잭션이 확인과 쓰기를 한 번에 처리합니다.",
     ),
     steps=(
-        say("Two Services request the address 10.96.77.77 at the same moment.",
-            "두 서비스가 같은 순간에 10.96.77.77을 요청합니다.",
-            focus.stage("component:client/kubectl", focus.all_of("kube-apiserver"))),
+        START,
         Do("create both at once", _race),
         Wait("both are answered", lambda run: all(_codes(run))),
-        say("Only one succeeded, because the check and the write are one transaction.",
-            "하나만 성공했습니다. 조건과 쓰기가 한 트랜잭션이기 때문입니다.",
-            focus.view("objects", lambda run: f"object:object/services/default/{_winner(run)}")),
+        say("Two Services want the same address. Each transaction writes its two keys only if the address is free.",
+            "두 서비스가 같은 주소를 원합니다. 각 트랜잭션은 주소가 비어 있을 때만 키 두 개를 씁니다.",
+            focus.picture("transactions", CLAIM, focus.part("requests"))),
+        say("etcd checks and writes in one step. One transaction writes both keys, and the other writes nothing.",
+            "etcd는 확인과 쓰기를 한 번에 처리합니다. 한쪽은 두 키를 모두 쓰고, 다른 쪽은 아무것도 쓰지 못합니다.",
+            focus.picture("transactions", CLAIM, whole=True)),
         Expect("one succeeds, one is refused", lambda run: _codes(run) == [201, 422]),
         Expect("the refusal names the field", lambda run: any(
             "spec.clusterIP" in api.answer(run, name).body.get("message", "") for name in RIVALS)),
         Expect("transactions with conditions and several writes", lambda run: _transactions(run) and all(
             len(txn.compare) >= 2 and len(txn.success) == 2 for txn in _transactions(run))),
-        say("The Service and its claim on the address were stored together, in one revision.",
-            "서비스와 주소 예약이 같은 리비전에 함께 저장되었습니다.",
-            focus.inside(focus.leader("etcd"))),
+        say("The Service and its address begin at the same revision: one never existed without the other.",
+            "서비스와 주소는 같은 리비전에서 시작합니다. 하나만 존재한 순간은 없습니다.",
+            focus.picture("revisions", lambda run: f"key:{SERVICES.key('default', _winner(run))}", CLAIM)),
         Expect("both keys in one revision", _together),
         Expect("only the winner is stored", lambda run: [
             name for name in RIVALS if state.stored(run, SERVICES, name) is not None] == [_winner(run)]),

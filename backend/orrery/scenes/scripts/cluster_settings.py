@@ -5,10 +5,10 @@ from typing import Any
 import yaml
 
 from orrery.etcd.events import EtcdApplied
-from orrery.kernel import localized
+from orrery.kernel import MessageSent, localized
 from orrery.machinery.resources import CONFIGMAPS, NETWORKPOLICIES
 from orrery.scenes import api, focus, state, trace
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 
 KUBEADM = CONFIGMAPS.path("kube-system", "kubeadm-config")
 POLICIES = NETWORKPOLICIES.path("default")
@@ -36,7 +36,7 @@ def _tells_the_subnet(run: SceneRun) -> bool:
 
 
 def _write(run: SceneRun) -> None:
-    trace.listen(run, EtcdApplied)
+    trace.listen(run, EtcdApplied, MessageSent)
     api.send(run, "policy", "POST", POLICIES, _policy())
 
 
@@ -44,6 +44,12 @@ def _everywhere(run: SceneRun) -> bool:
     members = {event.member for event in trace.events(run, EtcdApplied)
                for key, *_ in event.puts if key == POLICY_KEY}
     return members == {*state.components(run, "etcd")}
+
+
+def _told(run: SceneRun) -> bool:
+    sent = trace.events(run, MessageSent, protocol="watch")
+    hosts = {event.target.partition("/")[0] for event in sent if "only-web" in str(event.body)}
+    return hosts >= {*state.workers(run)}
 
 
 SCENE = Scene(
@@ -54,20 +60,23 @@ SCENE = Scene(
         "kubeadm의 설정과 네트워크 정책도 etcd에 저장됩니다. 저장과 적용은 다른 일입니다.",
     ),
     steps=(
-        say("kubeadm stores the configuration it used in a ConfigMap.",
-            "kubeadm은 클러스터를 만들 때 쓴 설정을 ConfigMap으로 남깁니다.",
-            focus.view("objects/yaml", focus.object_(CONFIGMAPS, "kubeadm-config", "kube-system"))),
+        START,
         Do("read it", lambda run: api.send(run, "kubeadm", "GET", KUBEADM)),
         Wait("it is read", lambda run: api.code(run, "kubeadm") == 200),
         Expect("it tells the Pod subnet", _tells_the_subnet),
-        say("We create a NetworkPolicy. Like any object it is one key in etcd.",
-            "네트워크 정책을 하나 만듭니다. 다른 오브젝트처럼 etcd의 키 하나입니다.",
-            focus.stage(focus.all_of("etcd"))),
+        say("The cluster's own settings are in etcd: kubeadm keeps its configuration in a ConfigMap.",
+            "클러스터 자체의 설정도 etcd에 있습니다. kubeadm이 설정을 ConfigMap으로 남깁니다.",
+            focus.picture("keys", focus.object_(CONFIGMAPS, "kubeadm-config", "kube-system"),
+                          "field:kubernetesVersion", "field:podSubnet", "field:serviceSubnet")),
         Do("write a policy", _write),
         Wait("all members have applied it", _everywhere),
-        say("Storing it does not enforce it: the network plugin on each node reads it and does that.",
-            "저장만으로 적용되지는 않습니다. 각 노드의 네트워크 플러그인이 읽어서 적용합니다.",
-            focus.view("objects/yaml", focus.object_(NETWORKPOLICIES, "only-web"))),
+        say("A NetworkPolicy is a key like any other. To etcd, its rules are only a value.",
+            "NetworkPolicy도 키 하나입니다. etcd에게 그 규칙은 값일 뿐입니다.",
+            focus.picture("keys", f"key:{POLICY_KEY}", "field:from", "field:policyTypes")),
         Expect("it is stored", lambda run: state.stored(run, NETWORKPOLICIES, "only-web") is not None),
+        Wait("the network plugin of every worker is told", _told),
+        say("etcd enforces nothing. The network plugin on each node watches the policy, and enforces it.",
+            "etcd는 정책을 적용하지 않습니다. 각 노드의 네트워크 플러그인이 watch로 받아 적용합니다.",
+            focus.picture("key-path", f"key:{POLICY_KEY}", focus.part("watchers"))),
     ),
 )

@@ -6,10 +6,11 @@ from orrery.kernel import MINUTE, localized
 from orrery.machinery.objects import dig
 from orrery.machinery.resources import CONFIGMAPS
 from orrery.scenes import focus, manifests, state, terminal
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Step, Wait, say
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Step, Wait, say
 from orrery.scenes.terminal import finished, output
 
 WHERE, BUILT, WHOLE = "/var/backups/incremental", "/tmp/built.db", "/tmp/whole.db"
+BACKUP = f"file:cp-1:{WHERE}/"
 NOTES = ("clear", "backup", "list", "whole", "build")
 
 
@@ -74,29 +75,30 @@ SCENE = Scene(
     steps=(
         Do("delete an earlier backup", lambda run: _type(run, "clear", f"rm -rf {WHERE} {BUILT} {WHOLE}")),
         Wait("it is gone", lambda run: finished(run, "clear")),
-        say("etcd-backup saves a snapshot, then appends every later change to a file.",
-            "etcd-backup이 스냅샷을 저장하고, 그 뒤의 변경을 리비전마다 파일에 덧붙입니다.",
-            focus.stage("host:cp-1")),
+        START,
         Do("begin", lambda run: _type(run, "backup", f"etcd-backup run --dir {WHERE} --every 600s")),
         Wait("the snapshot is there", lambda run: "saved " in output(run, "backup"), MINUTE),
+        say("An incremental backup begins with one full snapshot.",
+            "증분 백업은 전체 스냅샷 하나로 시작합니다.",
+            focus.picture("revisions", BACKUP)),
         *_turn("1"),
         *_turn("2"),
         *_turn("3"),
         Wait("all of it is archived", _archived),
         Expect("the hash chain of the records is complete", lambda run: not _archive(run).torn),
         Expect("a record is small", _small),
-        say("We made three changes, and all are archived. We stop it and compare with a full snapshot.",
-            "세 번 고쳤고 모두 기록되었습니다. 멈추고, 온전한 스냅샷과 비교합니다.",
-            focus.TERMINAL),
+        say("After that, only the changes are saved. The archive has three of them, and is much smaller.",
+            "그 뒤로는 변경만 저장합니다. 세 번의 변경을 담은 기록은 스냅샷보다 훨씬 작습니다.",
+            focus.picture("revisions", BACKUP, focus.object_(CONFIGMAPS, "ledger"))),
         Do("stop", lambda run: terminal.interrupt(run, "backup")),
         Wait("it has stopped", lambda run: finished(run, "backup")),
         Do("save a whole one", lambda run: _type(run, "whole", f"etcdctl snapshot save {WHOLE}")),
         Do("build one", lambda run: _type(run, "build", f"etcd-backup build --dir {WHERE} {BUILT}")),
         Do("list", lambda run: _type(run, "list", f"etcd-backup list --dir {WHERE}")),
         Wait("they are there", lambda run: all(finished(run, note) for note in ("whole", "build", "list"))),
-        say("The snapshot plus the archive equals the full snapshot.",
-            "스냅샷에 기록을 더한 것이 온전한 스냅샷과 같습니다.",
-            focus.TERMINAL),
+        say("The snapshot and the archive together make a new full snapshot.",
+            "스냅샷에 변경 기록을 합치면 새 전체 스냅샷이 됩니다.",
+            focus.picture("revisions", BACKUP, f"file:cp-1:{BUILT}")),
         Expect("it tells its span", lambda run: " revisions " in output(run, "list")),
         Expect("it is of the last archived revision", lambda run: (
             _contents(run, BUILT).revision == _archive(run).records[-1].revision)),

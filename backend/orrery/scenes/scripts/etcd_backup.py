@@ -5,13 +5,15 @@ import orjson
 from orrery.etcd import snapshot_file
 from orrery.etcd.snapshot_file import SnapshotError
 from orrery.kernel import MINUTE, localized
+from orrery.machinery.objects import dig
 from orrery.machinery.resources import CONFIGMAPS
 from orrery.scenes import focus, manifests, state, terminal
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 from orrery.scenes.terminal import finished, output
 
 FILE, DAMAGED = "/var/backups/etcd.db", "/var/backups/damaged.db"
 KEY = "/registry/configmaps/default/kept"
+SAVED = f"file:cp-1:{FILE}"
 NOTES = ("save", "status", "hashes", "copy", "refused")
 
 
@@ -54,25 +56,25 @@ SCENE = Scene(
         "읽습니다.",
     ),
     steps=(
-        Do("create a ConfigMap", lambda run: run.actions.apply([manifests.config_map("kept", color="green")])),
+        Do("create a ConfigMap", lambda run: run.actions.apply([manifests.config_map("kept", color="red")])),
         Wait("it is stored", lambda run: state.stored(run, CONFIGMAPS, "kept")),
-        say("etcdctl snapshot save writes one member's database to a file.",
-            "etcdctl snapshot save로 한 멤버의 데이터베이스를 파일로 저장합니다.",
-            focus.stage("host:cp-1")),
+        START,
         Do("save", lambda run: terminal.type_line(run, "save", f"etcdctl snapshot save {FILE}", host="cp-1")),
         Wait("it is saved", lambda run: finished(run, "save"), MINUTE),
         Expect("it says so", lambda run: output(run, "save").endswith(f"Snapshot saved at {FILE}\n")),
-        say("It is saved. etcdutl snapshot status checks it.",
-            "저장했습니다. etcdutl snapshot status로 확인합니다.",
-            focus.TERMINAL),
-        Expect("the object is in the file", lambda run: b'"green"' in _saved(run)[KEY]),
+        say("A snapshot saves the whole database of a running etcd in one file.",
+            "스냅샷은 실행 중인 etcd의 데이터베이스 전체를 파일 하나에 저장합니다.",
+            focus.picture("snapshots", SAVED)),
+        Expect("the object is in the file", lambda run: b'"red"' in _saved(run)[KEY]),
         Do("status", lambda run: terminal.type_line(
             run, "status", f"etcdutl snapshot status {FILE} -w json", host="cp-1")),
         Wait("it answers", lambda run: finished(run, "status")),
         Expect("hash, revision, keys, size", _status),
-        say("Here are its hash and revision. Now we flip one bit in a copy, and try to restore it.",
-            "해시와 리비전이 보입니다. 이제 복사본의 비트 하나를 뒤집고 복원해 봅니다.",
-            focus.TERMINAL),
+        Do("change the ConfigMap", lambda run: run.actions.apply([manifests.config_map("kept", color="blue")])),
+        Wait("it is changed", lambda run: dig(state.stored(run, CONFIGMAPS, "kept"), "data", "color") == "blue"),
+        say("A snapshot ends at one revision. It has the color red, but not the later change to blue.",
+            "스냅샷은 한 리비전에서 끝납니다. red은 들어 있지만, 나중에 바꾼 blue는 없습니다.",
+            focus.picture("revisions", SAVED, f"key:{KEY}")),
         Do("copy", lambda run: terminal.type_line(run, "copy", f"cp {FILE} {DAMAGED}", host="cp-1")),
         Wait("it is copied", lambda run: finished(run, "copy")),
         Do("damage the copy", lambda run: run.actions.fault("corrupt-disk", host="cp-1", path=DAMAGED, at=0.5)),
@@ -80,15 +82,17 @@ SCENE = Scene(
         Do("restore it", lambda run: terminal.type_line(
             run, "refused", f"etcdutl snapshot restore {DAMAGED} --data-dir /tmp/restored", host="cp-1")),
         Wait("it answers", lambda run: finished(run, "refused")),
-        say("It is rejected: the checksum does not match.", "체크섬이 달라서 거절되었습니다.", focus.TERMINAL),
+        say("One bit flips in a copy, and its checksum no longer matches. Such a file cannot be restored.",
+            "복사본의 비트 하나가 뒤집히자 체크섬이 맞지 않습니다. 이런 파일은 복원되지 않습니다.",
+            focus.picture("snapshots", SAVED, f"file:cp-1:{DAMAGED}", focus.part("sums"))),
         Expect("it is refused", lambda run: "Error: expected sha256 [" in output(run, "refused")),
         Expect("nothing was made", lambda run: not run.kernel.hosts["cp-1"].disk.list("/tmp/restored/member/wal")),
         Do("ask for the hashes", lambda run: terminal.type_line(
             run, "hashes", f"etcdctl endpoint hashkv --cluster --rev={_revision(run)}", host="cp-1")),
         Wait("they answer", lambda run: finished(run, "hashes")),
-        say("Members can be compared too. They all have the same hash.",
-            "멤버끼리도 비교할 수 있습니다. 모두 해시가 같습니다.",
-            focus.TERMINAL),
+        say("Running members can be checked too: all report the same hash of their keys.",
+            "실행 중인 멤버도 검사할 수 있습니다. 모든 멤버의 키 해시가 같습니다.",
+            focus.picture("copies", focus.part("hashes"))),
         Expect("all the same", _hashes_agree),
         Do("leave", lambda run: terminal.close(run, *NOTES)),
     ),

@@ -5,7 +5,7 @@ import orjson
 from orrery.kernel import MINUTE, localized
 from orrery.machinery.resources import CONFIGMAPS
 from orrery.scenes import api, focus, manifests, state, terminal
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 from orrery.scenes.terminal import finished, output
 
 KEY = "/registry/configmaps/default/churn"
@@ -14,6 +14,8 @@ ONE = CONFIGMAPS.path("default", "churn")
 CHANGES = 24
 BLOB_BYTES = 30_000
 NOTES = ("past", "full", "compact", "gone", "freed", "defrag", "small")
+VERSIONS = focus.picture("revisions", f"key:{KEY}")
+SIZES = focus.picture("revisions", focus.part("size"))
 
 
 def _change(run: SceneRun) -> bool:
@@ -58,9 +60,7 @@ SCENE = Scene(
         Do("make a ConfigMap", lambda run: api.send(
             run, "made", "POST", ALL, manifests.config_map("churn", blob="first"))),
         Wait("it is stored", lambda run: api.code(run, "made") == 201),
-        say("We change one object 24 times. etcd keeps every version.",
-            "오브젝트 하나를 스물네 번 고칩니다. etcd는 버전을 모두 보관합니다.",
-            focus.view("objects/history", focus.object_(CONFIGMAPS, "churn"))),
+        START,
         Wait("it has been changed", _change, 2 * MINUTE),
         Do("read the first version", lambda run: _type(
             run, "past", f"get {KEY} --rev={_revision(run, 'made')}")),
@@ -68,23 +68,26 @@ SCENE = Scene(
         Expect("the first version is still there", lambda run: '"first"' in output(run, "past")),
         Do("ask for the size", lambda run: _type(run, "full", "endpoint status -w json")),
         Wait("it answers", lambda run: finished(run, "full")),
-        say("The first version can still be read. Now we compact: old versions are removed.",
-            "첫 버전을 아직 읽을 수 있습니다. 이제 압축해 옛 버전을 지웁니다.",
-            focus.TERMINAL),
+        say("etcd keeps every version of an object. After 24 changes, the first one can still be read.",
+            "etcd는 오브젝트의 모든 버전을 보관합니다. 24번 수정한 뒤에도 첫 버전을 읽을 수 있습니다.",
+            VERSIONS),
         Do("compact", _compact),
         Wait("it is done", lambda run: finished(run, "compact"), MINUTE),
         Do("read the first version again", lambda run: _type(
             run, "gone", f"get {KEY} --rev={_revision(run, 'made')}")),
         Wait("it answers", lambda run: finished(run, "gone")),
         Expect("it has been compacted", lambda run: "required revision has been compacted" in output(run, "gone")),
+        say("Compaction removes the old versions. Reading the first one now fails.",
+            "압축하면 이전 버전이 삭제됩니다. 이제 첫 버전은 읽을 수 없습니다.",
+            VERSIONS),
         Do("ask for the size", lambda run: _type(run, "freed", "endpoint status -w json")),
         Wait("it answers", lambda run: finished(run, "freed")),
         Expect("less of the file is in use",
                lambda run: _status(run, "freed")[1] < _status(run, "full")[1] - CHANGES * BLOB_BYTES // 2),
         Expect("the file is as large as before", lambda run: _status(run, "freed")[0] >= _status(run, "full")[0]),
-        say("Old versions are gone, but the file is as large as before. Only defragmentation shrinks it.",
-            "옛 버전은 사라졌지만 파일 크기는 그대로입니다. 조각 모음을 해야 줄어듭니다.",
-            focus.TERMINAL),
+        say("Compaction does not shrink the database files. Much of each file is now empty.",
+            "압축해도 데이터베이스 파일은 줄지 않습니다. 파일 안에 빈 공간이 생길 뿐입니다.",
+            SIZES),
         Do("defragment", lambda run: _type(run, "defrag", "defrag")),
         Wait("it is done", lambda run: finished(run, "defrag"), MINUTE),
         Do("ask for the size", lambda run: _type(run, "small", "endpoint status -w json")),
@@ -92,7 +95,9 @@ SCENE = Scene(
         Expect("the file is smaller",
                lambda run: _status(run, "small")[0] < _status(run, "freed")[0] - CHANGES * BLOB_BYTES // 2),
         Expect("Kubernetes does not notice", lambda run: state.stored(run, CONFIGMAPS, "churn") is not None),
-        say("Now the file is smaller.", "이제 파일이 작아졌습니다.", focus.TERMINAL),
+        say("Defragmentation gives the empty space back, one member at a time. The file of cp-1 has shrunk.",
+            "조각 모음은 멤버마다 따로 빈 공간을 반환합니다. cp-1의 파일이 줄었습니다.",
+            SIZES),
         Do("leave", lambda run: terminal.close(run, *NOTES)),
     ),
 )

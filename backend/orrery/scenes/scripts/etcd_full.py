@@ -6,7 +6,7 @@ from orrery.cluster import ClusterConfig, default_config
 from orrery.kernel import MINUTE, localized
 from orrery.machinery.resources import CONFIGMAPS
 from orrery.scenes import api, focus, manifests, terminal
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Step, Wait, say
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Step, Wait, say
 from orrery.scenes.terminal import finished, output
 
 QUOTA_BYTES = 4 << 20
@@ -15,6 +15,8 @@ ALL = CONFIGMAPS.path("default")
 ONE = CONFIGMAPS.path("default", "flood")
 SPACE, NOSPACE = "database space exceeded", "alarm:NOSPACE"
 COMMANDS = ("alarms", "compact", "early", "back", "defrag", "disarm", "none")
+LATE = CONFIGMAPS.key("default", "late")
+SIZES = focus.picture("revisions", focus.part("size"))
 
 
 def _config() -> ClusterConfig:
@@ -68,35 +70,33 @@ SCENE = Scene(
     ),
     config=_config,
     steps=(
-        say("This cluster's etcd may use only 4 MiB. We change a large object again and again.",
-            "이 클러스터의 etcd는 4 MiB까지만 쓸 수 있습니다. 큰 오브젝트를 거듭 고칩니다.",
-            focus.stage(focus.all_of("etcd"))),
+        START,
         Do("make a ConfigMap", lambda run: api.send(run, "made", "POST", ALL, manifests.config_map("flood"))),
         Wait("it is stored", lambda run: api.code(run, "made") == 201),
         Do("change it", _change),
         Wait("a change is refused", _is_full, 2 * MINUTE),
         Expect("because the quota is exceeded", lambda run: _is_refused(run, "change")),
         *_types("alarms", "alarm list", "ask for alarms"),
-        say("The NOSPACE alarm is on. All members reject even small writes. Reads still work.",
-            "NOSPACE 알람이 켜졌습니다. 모든 멤버가 작은 쓰기도 거절합니다. 읽기는 됩니다.",
-            focus.TERMINAL),
+        say("Old versions of a large object fill the files up to the quota, and etcd raises an alarm.",
+            "큰 오브젝트의 이전 버전이 파일을 한도까지 채우자 etcd가 알람을 켭니다.",
+            SIZES),
         Expect("there is one", lambda run: NOSPACE in output(run, "alarms")),
         *_write("late"),
         Expect("it is refused, too", lambda run: _is_refused(run, "late")),
         Do("read", lambda run: api.send(run, "read", "GET", ONE)),
         Wait("it is answered", lambda run: api.code(run, "read") == 200),
-        say("Old versions take up the space. We compact them and switch the alarm off.",
-            "옛 버전이 자리를 차지합니다. 압축하고 알람을 끕니다.",
-            focus.TERMINAL),
+        say("While the alarm is on, even a small write is refused. Reads still work.",
+            "알람이 켜져 있으면 작은 쓰기도 거부됩니다. 읽기는 됩니다.",
+            focus.picture("etcd-calls", focus.object_(CONFIGMAPS, "flood"), f"key:{LATE}")),
         *_types("compact", "compaction REVISION --physical", "compact"),
         *_types("early", "alarm disarm", "disarm the alarm"),
         Do("change it again", _change),
         Wait("it is refused again", lambda run: _is_refused(run, "change"), MINUTE),
         *_types("back", "alarm list", "ask for alarms"),
         Expect("it is back", lambda run: NOSPACE in output(run, "back")),
-        say("The alarm is back, because the file did not shrink. We have to defragment it as well.",
-            "알람이 다시 켜졌습니다. 파일이 줄지 않았기 때문입니다. 조각 모음까지 해야 합니다.",
-            focus.TERMINAL),
+        say("Compaction empties the files but does not shrink them, so the alarm comes back.",
+            "압축하면 파일이 비지만 크기는 그대로입니다. 그래서 알람을 꺼도 다시 켜집니다.",
+            SIZES),
         *_types("defrag", "defrag --cluster", "defragment"),
         *_types("disarm", "alarm disarm", "disarm the alarm"),
         Do("change it once more", _change),
@@ -104,6 +104,8 @@ SCENE = Scene(
         *_types("none", "alarm list", "ask for alarms"),
         Expect("there is none", lambda run: NOSPACE not in output(run, "none")),
         Do("leave", lambda run: terminal.close(run, *COMMANDS)),
-        say("Writes succeed again, and the alarm stays off.", "이제 쓰기가 되고 알람도 없습니다.", focus.TERMINAL),
+        say("After defragmentation the files are far below the quota, and writes succeed again.",
+            "조각 모음을 하면 파일이 한도보다 훨씬 작아지고, 다시 쓸 수 있습니다.",
+            focus.together(SIZES, focus.picture("etcd-calls", focus.object_(CONFIGMAPS, "flood")))),
     ),
 )

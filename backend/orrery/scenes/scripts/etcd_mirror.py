@@ -6,12 +6,15 @@ from orrery.etcd import EtcdMember, KeyValue
 from orrery.kernel import MILLISECOND, MINUTE, localized
 from orrery.machinery.objects import dig
 from orrery.machinery.resources import CONFIGMAPS
+from orrery.pictures.etcd_state import key_count
 from orrery.scenes import focus, manifests, state, terminal
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 from orrery.scenes.terminal import finished, output
 
 KEY = b"/registry/configmaps/default/copied"
 STANDBY = "standby-1/etcd"
+COPIED = f"key:{KEY.decode()}"
+BOTH = focus.picture("copies", COPIED, focus.part("standby"))
 
 
 def _there(run: SceneRun, member: str = STANDBY) -> KeyValue | None:
@@ -24,7 +27,7 @@ def _there(run: SceneRun, member: str = STANDBY) -> KeyValue | None:
 def _count(run: SceneRun, member: str) -> int:
     part = run.cluster.parts[member]
     assert isinstance(part, EtcdMember)
-    return sum(not version.tombstone for version in part.machine.store.versions())
+    return key_count(part.machine.store)
 
 
 def _color_there(run: SceneRun, color: bytes) -> bool:
@@ -55,29 +58,32 @@ SCENE = Scene(
         Do("create a ConfigMap", lambda run: run.actions.apply([manifests.config_map("copied", color="red")])),
         Wait("it is stored", lambda run: state.stored(run, CONFIGMAPS, "copied")),
         Expect("the other etcd does not have it", lambda run: _there(run) is None),
-        say("etcdctl make-mirror copies all keys to another etcd, and then every change.",
-            "etcdctl make-mirror가 모든 키를 다른 etcd에 복사하고, 그 뒤의 변경도 따라 씁니다.",
-            focus.stage(f"component:{STANDBY}")),
+        START,
         Do("mirror", lambda run: terminal.type_line(
             run, "mirror", "etcdctl make-mirror https://standby-1:2379", host="cp-1")),
         Wait("it is there", lambda run: _color_there(run, b"red"), MINUTE),
-        Wait("and everything else", lambda run: _count(run, STANDBY) > 40, MINUTE),
-        say("The copy is complete. We slow the link, as if it were far away, and change a value.",
-            "복사가 끝났습니다. 복제본이 멀리 있도록 링크를 느리게 하고 값을 바꿉니다.",
-            focus.stage("host:cp-1", f"component:{STANDBY}")),
+        Wait("and everything else", lambda run: _count(run, STANDBY) == _count(run, "cp-1/etcd"), MINUTE),
+        say("etcdctl make-mirror copies all keys to a second etcd. Both have the color red.",
+            "etcdctl make-mirror가 모든 키를 다른 etcd에 복사합니다. 양쪽 모두 red입니다.",
+            BOTH),
         Do("make it far", lambda run: run.actions.fault(
             "slow-link", a="cp-1", b="standby-1", extra_ns=100 * MILLISECOND)),
         Do("change it", lambda run: run.actions.apply([manifests.config_map("copied", color="blue")])),
         Wait("the copy lags behind", _behind),
-        say("The original has changed, the copy has not yet. Losing the original now would lose this change.",
-            "원본은 이미 바뀌었고 복제본은 아직입니다. 지금 원본을 잃으면 이 변경을 잃습니다.",
-            focus.inside(f"component:{STANDBY}")),
+        say("The mirror is always a little behind. If the original failed now, the change to blue would be lost.",
+            "복제본은 늘 조금 늦습니다. 지금 원본을 잃으면 blue로 바꾼 것도 잃습니다.",
+            BOTH),
         Wait("the copy has it", lambda run: _color_there(run, b"blue")),
         Expect("the copy has its own revisions", lambda run: (
             _there(run).mod_revision != _there(run, "cp-1/etcd").mod_revision)),  # type: ignore[union-attr]
-        say("Now the copy has caught up.", "이제 복제본도 따라왔습니다.", focus.inside(f"component:{STANDBY}")),
+        say("The mirror catches up. It has the same versions, but counts its own revisions.",
+            "복제본이 따라잡습니다. 버전은 같지만 리비전 번호는 따로 셉니다.",
+            focus.picture("revisions", COPIED, focus.part("standby"))),
         Do("delete it", lambda run: run.actions.delete(CONFIGMAPS.plural, "default", "copied")),
         Wait("it is gone there as well", lambda run: _there(run) is None),
+        say("A deletion is copied too, so a mirror does not replace a backup.",
+            "삭제도 그대로 복사됩니다. 그래서 복제본은 백업을 대신하지 못합니다.",
+            BOTH),
         Do("ask the copy", lambda run: terminal.type_line(
             run, "asked", "etcdctl --endpoints https://standby-1:2379 get /registry/minions/ --prefix --keys-only",
             host="cp-1")),

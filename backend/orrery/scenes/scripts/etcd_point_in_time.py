@@ -6,10 +6,12 @@ from orrery.cluster import ClusterConfig, default_config
 from orrery.kernel import MINUTE, localized
 from orrery.machinery.resources import CONFIGMAPS, DEPLOYMENTS
 from orrery.scenes import etcd_shell, focus, manifests, state, terminal
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 from orrery.scenes.terminal import finished, output
 
 WHERE, FILE = "/var/backups/etcd", "/var/backups/before.db"
+BACKUP, BUILT = f"file:cp-1:{WHERE}/", f"file:cp-1:{FILE}"
+SHOP = f"key:{DEPLOYMENTS.key('default', 'shop')}"
 
 
 def _note_revision(run: SceneRun) -> None:
@@ -54,41 +56,42 @@ SCENE = Scene(
         Do("begin to archive", lambda run: terminal.type_line(
             run, "backup", f"etcd-backup run --dir {WHERE} --every 600s", host="cp-1")),
         Wait("the snapshot is there", lambda run: "saved " in output(run, "backup"), MINUTE),
-        say("The backup has saved a snapshot and archives every change. After it we create a Deployment.",
-            "백업이 스냅샷을 저장했고 변경을 계속 기록합니다. 그 뒤에 Deployment를 만듭니다.",
-            focus.TERMINAL),
+        START,
         Do("run two Pods", lambda run: run.actions.apply([manifests.deployment("shop", replicas=2)])),
         Wait("both are Ready", lambda run: len(state.ready_pods(run, "shop")) == 2, 2 * MINUTE, aside=True),
         Do("make a change", lambda run: run.actions.apply([manifests.config_map("good", word="yes")])),
         Wait("the revision to restore is known", lambda run: state.stored(run, CONFIGMAPS, "good")),
         Do("note it", _note_revision),
-        say("Somebody deletes the Deployment by mistake. Its Pods go too.",
-            "Deployment를 실수로 지웁니다. Pod도 지워집니다.",
-            focus.stage(focus.pods("shop"))),
+        say("The Deployment shop is created after the snapshot. Only the archive of changes has it.",
+            "Deployment shop은 스냅샷 뒤에 만들어져 변경 기록에만 있습니다.",
+            focus.picture("revisions", BACKUP, SHOP)),
         Do("delete it", lambda run: run.actions.delete(DEPLOYMENTS.plural, "default", "shop")),
         Wait("its Pods are gone", lambda run: not state.pods(run, "shop"), 2 * MINUTE),
         Do("make more changes", lambda run: run.actions.apply([manifests.config_map("bad", word="no")])),
         Wait("the deletion is archived", _archived),
         Do("stop archiving", lambda run: terminal.interrupt(run, "backup")),
         Wait("it has stopped", lambda run: finished(run, "backup")),
-        say("From snapshot and archive we build a snapshot of the moment before the mistake.",
-            "스냅샷과 기록으로, 지우기 직전 상태의 스냅샷을 만듭니다.",
-            focus.TERMINAL),
+        say("Somebody deletes the Deployment by mistake. The archive records that too.",
+            "누군가 Deployment를 실수로 삭제합니다. 이것도 변경 기록에 남습니다.",
+            focus.picture("revisions", BACKUP, SHOP)),
         Do("build it", _build),
         Wait("it is built, and on all disks", lambda run: _built(run) and etcd_shell.finished(run), MINUTE),
+        say("Snapshot and archive give a new snapshot that ends just before the mistake.",
+            "스냅샷과 변경 기록으로, 실수 직전에서 끝나는 새 스냅샷을 만듭니다.",
+            focus.picture("revisions", BACKUP, BUILT, SHOP)),
         *etcd_shell.restore_cluster(FILE, "before-the-mistake"),
-        Wait("there is a leader", state.etcd_leader, MINUTE),
-        say("etcd has started with that state. The controllers create the Pods again.",
-            "etcd가 그 상태로 시작했습니다. 컨트롤러가 Pod를 다시 만듭니다.",
-            focus.view("raft")),
+        Wait("all members run, and one leads", etcd_shell.has_formed, MINUTE),
+        say("etcd is restored from it. All later revisions are dropped, and with them the deletion.",
+            "그 스냅샷으로 etcd를 복원합니다. 이후의 리비전이 사라지면서 삭제도 취소됩니다.",
+            focus.picture("revisions", BUILT, SHOP)),
         Wait("the Deployment is back, and its Pods", lambda run: len(state.ready_pods(run, "shop")) == 2,
              5 * MINUTE),
         Expect("the earlier change is there", lambda run: state.stored(run, CONFIGMAPS, "good") is not None),
         Expect("the later changes are gone", lambda run: state.stored(run, CONFIGMAPS, "bad") is None),
         Do("leave", lambda run: terminal.close(run, "backup")),
-        say("The Deployment and its Pods are back.",
-            "Deployment와 Pod가 돌아왔습니다.",
-            focus.stage(focus.pods("shop"))),
+        say("The Deployment and its two Pods are back.",
+            "Deployment와 Pod 두 개가 돌아왔습니다.",
+            focus.applications(focus.object_(DEPLOYMENTS, "shop"), focus.pods("shop"))),
     ),
     config=_config,
 )

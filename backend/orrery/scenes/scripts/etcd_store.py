@@ -4,11 +4,12 @@ from orrery.etcd.events import EtcdApplied, RaftLogChanged
 from orrery.kernel import MessageSent, localized
 from orrery.machinery.resources import CONFIGMAPS, NODES, PODS
 from orrery.scenes import api, focus, manifests, state, trace
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 
 ALL = CONFIGMAPS.path("default")
 ONE = CONFIGMAPS.path("default", "settings")
 KEY = CONFIGMAPS.key("default", "settings")
+SETTINGS = f"key:{KEY}"
 
 
 def _versions(run: SceneRun, member: str) -> list[tuple[int, int, str]]:
@@ -76,32 +77,35 @@ SCENE = Scene(
         "오브젝트 하나가 키 하나입니다. 리더가 로그에 적고, 과반이 받으면 모든 멤버가 같은 순서로 적용합니다.",
     ),
     steps=(
-        say("We create a ConfigMap. Its key is /registry/configmaps/default/settings.",
-            "ConfigMap 하나를 만듭니다. 키는 /registry/configmaps/default/settings입니다.",
-            focus.stage(focus.leader("etcd"))),
+        START,
         Do("create", _begin),
         Wait("201 Created", lambda run: api.code(run, "made") == 201),
         Wait("all members have applied it", lambda run: _everywhere(run, 1)),
-        say("Every member has the same write at the same place in its log.",
-            "모든 멤버가 로그의 같은 자리에 같은 쓰기를 갖고 있습니다.",
-            focus.view("raft")),
+        say("Each object is one key in etcd. Keys look like paths: the kind, the namespace, and the name.",
+            "오브젝트 하나가 etcd의 키 하나입니다. 키는 종류, 네임스페이스, 이름으로 된 경로입니다.",
+            focus.picture("keys", SETTINGS)),
+        say("The leader sends each write to the followers. All members have it at the same place in their logs.",
+            "리더가 쓰기를 팔로워에게 복제합니다. 모든 멤버의 로그에서 같은 자리에 기록됩니다.",
+            focus.picture("copies", SETTINGS, whole=True)),
         Expect("the leader gave it to the others", _from_the_leader),
         Expect("it has one place in all logs", _same_place),
         Expect("it is version 1", lambda run: _versions(run, state.components(run, "etcd")[0])[0][1] == 1),
         Expect("its revision is the resourceVersion", lambda run: str(
             _versions(run, state.components(run, "etcd")[0])[0][0]) == api.version_of(run, "made")),
-        say("We change it: version 2 of the same key. Version 1 can be read until it is compacted.",
-            "고치면 같은 키의 버전 2가 됩니다. 버전 1도 압축하기 전까지 읽을 수 있습니다.",
-            focus.view("objects/history", focus.object_(CONFIGMAPS, "settings"))),
         Do("change", lambda run: api.send(
             run, "changed", "PATCH", ONE, {"data": {"color": "blue"}}, content_type=api.MERGE_PATCH)),
         Wait("all members have applied both", lambda run: _everywhere(run, 2)),
         Do("read the past", _past),
         Wait("the past", lambda run: api.code(run, "past") == 200),
         Expect("it was red then", lambda run: _past_color(run) == "red"),
-        say("Pods and Nodes are keys too.", "Pod와 노드도 키입니다.", focus.inside(focus.leader("etcd"))),
+        say("A change adds a new version of the key. The old one can still be read at its revision.",
+            "수정하면 키에 새 버전이 생깁니다. 이전 버전도 그 리비전으로 읽을 수 있습니다.",
+            focus.picture("revisions", SETTINGS)),
         Do("run a Pod", lambda run: run.actions.apply([manifests.pod("resident")])),
         Wait("it is Ready", lambda run: state.ready_pods(run, "resident")),
         Expect("the keys are Kubernetes' own", _keys),
+        say("Pods and Nodes are keys too. For historical reasons, Nodes are stored under minions.",
+            "Pod와 노드도 키입니다. 노드는 옛 이름인 minions 아래에 저장됩니다.",
+            focus.picture("keys", focus.object_(NODES, "worker-1"), focus.pod("resident"))),
     ),
 )

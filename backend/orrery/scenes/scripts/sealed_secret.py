@@ -7,12 +7,13 @@ from orrery.cluster import ClusterConfig, default_config
 from orrery.kernel import localized
 from orrery.machinery.resources import CONFIGMAPS, SECRETS
 from orrery.scenes import focus, state, terminal
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 from orrery.scenes.terminal import finished, output
 
 PASSWORD = "correct-horse"
 CODED = base64.b64encode(PASSWORD.encode()).decode()
 HEAD = "k8s:enc:aescbc:v1:key1:"
+SETTINGS, DB = focus.object_(CONFIGMAPS, "settings"), focus.object_(SECRETS, "db")
 
 
 def _config() -> ClusterConfig:
@@ -44,28 +45,29 @@ SCENE = Scene(
     ),
     config=_config,
     steps=(
-        say("We put the same value into a Secret and a ConfigMap. The API servers encrypt only Secrets.",
-            "Secret과 ConfigMap에 같은 값을 넣습니다. API 서버는 Secret만 암호화해 저장합니다.",
-            focus.stage("component:client/kubectl", focus.all_of("kube-apiserver"))),
+        START,
         _type("secret", f"kubectl create secret generic db --from-literal=password={PASSWORD}"),
         _type("settings", f"kubectl create configmap settings --from-literal=password={PASSWORD}"),
         _done("secret", "settings"),
         Wait("both are stored", lambda run: all(
             state.stored(run, resource, name) for resource, name in ((SECRETS, "db"), (CONFIGMAPS, "settings")))),
+        say("The API server encrypts a Secret before it stores it. A ConfigMap is stored as it is.",
+            "API 서버는 Secret을 암호화해서 저장합니다. ConfigMap은 그대로 저장합니다.",
+            focus.picture("key-path", SETTINGS, DB)),
         _type("clear", f"etcdctl get {CONFIGMAPS.key('default', 'settings')}"),
         _type("sealed", f"etcdctl get {SECRETS.key('default', 'db')}"),
         _done("clear", "sealed"),
-        say("We read them from etcd. The ConfigMap is readable, the Secret is encrypted.",
-            "etcd에서 직접 읽습니다. ConfigMap은 보이지만 Secret은 암호문입니다.",
-            focus.TERMINAL),
+        say("Somebody who reads etcd directly finds the password in the ConfigMap, but not in the Secret.",
+            "etcd를 직접 읽으면 ConfigMap의 비밀번호는 보이지만 Secret은 암호문만 보입니다.",
+            focus.picture("keys", SETTINGS, DB)),
         Expect("the ConfigMap is not encrypted", lambda run: PASSWORD in output(run, "clear")),
         Expect("the Secret is encrypted", _is_sealed),
-        _type("opened", "kubectl get secret db -o jsonpath='{.data.password}'"),
+        _type("opened", "kubectl get secret db -o jsonpath='{.data.password}' | base64 -d"),
         _done("opened"),
-        say("The API server decrypts it. For people with permission nothing has changed.",
-            "API 서버에 물으면 풀어서 줍니다. 권한이 있는 사람에게는 달라진 것이 없습니다.",
-            focus.TERMINAL),
-        Expect("the API server returns the original value", lambda run: CODED in output(run, "opened")),
+        say("For a user with permission, the API server decrypts the Secret again.",
+            "권한이 있는 사용자가 요청하면 API 서버가 Secret을 복호화해서 줍니다.",
+            focus.together(focus.picture("key-path", DB), focus.output("opened", PASSWORD))),
+        Expect("the API server returns the original value", lambda run: PASSWORD in output(run, "opened")),
         Do("close the terminals", lambda run: terminal.close(
             run, "secret", "settings", "clear", "sealed", "opened")),
     ),

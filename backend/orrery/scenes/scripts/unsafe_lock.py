@@ -5,12 +5,14 @@ import re
 from orrery.etcd.events import EtcdApplied
 from orrery.kernel import SECOND, localized
 from orrery.scenes import focus, state, terminal, trace
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Step, Wait, say
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Step, Wait, say
 from orrery.scenes.terminal import finished, output
 from orrery.terminal.context import SHELL
 
 TTL_S = 5
+A, B = "worker-1", "worker-2"
 LOCK, DATA = "/lecture/lock", "/lecture/data"
+CLOCK = focus.picture("etcd-leases", f"key:{LOCK}", f"key:{DATA}", whole=True)
 
 
 def _type(run: SceneRun, note: str, words: str, *, host: str, script: str = "") -> None:
@@ -20,20 +22,23 @@ def _type(run: SceneRun, note: str, words: str, *, host: str, script: str = "") 
 
 
 def _types(who: str, note: str, words: str, script: str = "") -> Do:
-    """`who` is the number of a worker; {x} in the words is what the scene has noted as x."""
+    """`who` is a worker; {x} in the words is what the scene has noted as x."""
     def act(run: SceneRun) -> None:
         facts = {name: value for name, value in run.notes.items() if isinstance(value, str)}
-        _type(run, note, words.format_map(facts), host=_host(run, who), script=script.format_map(facts))
+        _type(run, note, words.format_map(facts), host=who, script=script.format_map(facts))
 
     return Do(f"{who} types {note}", act)
 
 
-def _host(run: SceneRun, who: str) -> str:
-    return state.workers(run)[("A", "B").index(who)]
-
-
 def _answered(note: str) -> Wait:
     return Wait(f"{note} is answered", lambda run: finished(run, note), 30 * SECOND)
+
+
+def _works(seconds: int) -> tuple[Step, ...]:
+    return (
+        Do("note the time", lambda run: run.notes.update(until_ns=run.kernel.now_ns + seconds * SECOND)),
+        Wait(f"{seconds} seconds pass", lambda run: run.kernel.now_ns >= run.notes["until_ns"]),
+    )
 
 
 def _locks(who: str) -> tuple[Step, ...]:
@@ -77,16 +82,16 @@ def _story(run: SceneRun, wanted: str) -> list[str]:
 
 
 def _stand_still(run: SceneRun) -> None:
-    run.actions.fault("hang-process", component=f"{_host(run, 'A')}/{SHELL}")
+    run.actions.fault("hang-process", component=f"{A}/{SHELL}")
 
 
 def _resume(run: SceneRun) -> None:
-    run.actions.fault("resume-process", component=f"{_host(run, 'A')}/{SHELL}")
+    run.actions.fault("resume-process", component=f"{A}/{SHELL}")
 
 
 def _leave(run: SceneRun) -> None:
     notes = [note for note, value in run.notes.items() if isinstance(value, terminal.Screen)]
-    terminal.interrupt(run, "A keep", "B keep")
+    terminal.interrupt(run, f"{A} keep", f"{B} keep")
     terminal.close(run, *notes)
 
 
@@ -100,41 +105,43 @@ SCENE = Scene(
     ),
     steps=(
         Do("listen", lambda run: trace.listen(run, EtcdApplied)),
-        say("A takes the lock with a lease of 5 seconds, and keeps renewing the lease.",
-            "A가 5초짜리 리스로 락을 쥡니다. 리스는 계속 갱신합니다.",
-            focus.stage(focus.worker(0))),
-        *_locks("A"),
-        *_writes("A", "A first", fenced=False),
-        say("A has the lock. Now A hangs, as in a long garbage collection.",
-            "락을 쥔 A가 응답 없음이 됩니다. 긴 가비지 컬렉션과 같습니다.",
-            focus.terminals("A lock", "A keep")),
+        START,
+        *_locks(A),
+        *_writes(A, "A first", fenced=False),
+        *_works(4),
+        say("worker-1 holds the lock and writes the data. It keeps renewing the lock's lease of 5 seconds.",
+            "worker-1이 락을 잡고 데이터를 씁니다. 락의 5초 리스를 계속 갱신합니다.",
+            CLOCK),
         Do("pause A", _stand_still),
         Wait("its lease runs out and the lock's key goes",
-             lambda run: _story(run, LOCK) == ["A", "gone"], 30 * SECOND),
-        say("The lease has expired and the lock is free. Now B takes it.",
-            "리스가 끝나 락이 풀렸습니다. 이제 B가 쥡니다.",
-            focus.stage(focus.worker(1))),
-        *_locks("B"),
-        *_writes("B", "B first", fenced=False),
-        say("A wakes up and writes, still believing that it has the lock.",
-            "A가 깨어나, 아직 락을 쥐고 있다고 믿고 씁니다.",
-            focus.stage(focus.worker(0), focus.worker(1))),
+             lambda run: _story(run, LOCK) == [A, "gone"], 30 * SECOND),
+        *_works(1),
+        say("worker-1 hangs, as in a long garbage collection. Its lease expires, and the lock is deleted.",
+            "긴 가비지 컬렉션처럼 worker-1이 멈춥니다. 리스가 만료되어 락이 삭제됩니다.",
+            CLOCK),
+        *_locks(B),
+        *_writes(B, "B first", fenced=False),
+        *_works(5),
+        say("worker-2 takes the free lock, and writes its own data.",
+            "worker-2가 풀린 락을 잡고 자기 데이터를 씁니다.",
+            CLOCK),
         Do("resume A", _resume),
-        *_writes("A", "A late", fenced=False),
-        Expect("B holds the lock", lambda run: _story(run, LOCK) == ["A", "gone", "B"]),
-        Expect("A has overwritten B's value", lambda run: _story(run, DATA) == ["A", "B", "A"]),
-        say("A has overwritten B's value. So each write gets a condition: only if the lock's revision is still mine.",
-            "A가 B의 값을 덮어썼습니다. 그래서 쓰기에 조건을 답니다: 락의 리비전이 내 것일 때만.",
-            focus.terminals("B first", "A late")),
-        *_writes("A", "A fenced", fenced=True),
-        *_writes("B", "B fenced", fenced=True),
-        say("The late write of A is rejected, and B succeeds. This is a fencing token.",
-            "늦은 A는 거절되고 B만 성공했습니다. 이것이 펜싱 토큰입니다.",
-            focus.terminals("A fenced", "B fenced")),
+        *_writes(A, "A late", fenced=False),
+        Expect("B holds the lock", lambda run: _story(run, LOCK) == [A, "gone", B]),
+        Expect("A has overwritten B's value", lambda run: _story(run, DATA) == [A, B, A]),
+        *_works(5),
+        say("worker-1 wakes up and believes that it still has the lock. It overwrites the data of worker-2.",
+            "깨어난 worker-1은 아직 락이 있다고 믿고, worker-2의 데이터를 덮어씁니다.",
+            CLOCK),
+        *_writes(A, "A fenced", fenced=True),
+        *_writes(B, "B fenced", fenced=True),
+        say("A fencing token prevents this: a write succeeds only if the lock still has the writer's revision.",
+            "펜싱 토큰이 이를 막습니다. 락의 리비전이 자기가 잡았을 때와 같아야만 쓸 수 있습니다.",
+            focus.picture("transactions", f"key:{DATA}")),
         Expect("the old token is rejected", lambda run: output(run, "A fenced").startswith("FAILURE")),
         Expect("the current token is accepted", lambda run: output(run, "B fenced").startswith("SUCCESS")),
-        Expect("the value is B's", lambda run: _story(run, DATA) == ["A", "B", "A", "B"]),
+        Expect("the value is B's", lambda run: _story(run, DATA) == [A, B, A, B]),
         Do("leave", _leave),
-        Wait("the lock is free again", lambda run: _story(run, LOCK)[-1] == "gone", 30 * SECOND),
+        Wait("the lock is free again", lambda run: _story(run, LOCK)[-1] == "gone", 30 * SECOND, aside=True),
     ),
 )
