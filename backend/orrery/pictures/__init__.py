@@ -28,6 +28,8 @@ NAMES = (
     "revisions",
     "snapshots",
     "transactions",
+    "members",
+    "reported",
     "request",
     "placement",
     "decision",

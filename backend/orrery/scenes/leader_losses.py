@@ -1,14 +1,24 @@
-"""Steps for scenes in which etcd loses one leader after the other."""
+"""Steps and pictures for scenes in which etcd loses members."""
 
 from dataclasses import replace
 
 from orrery.cluster import ClusterConfig, default_config
 from orrery.cluster.config import etcd_hosts
+from orrery.etcd import EtcdMember
 from orrery.machinery.resources import CONFIGMAPS
-from orrery.scenes import api, manifests, state
-from orrery.scenes.scene import SceneRun
+from orrery.scenes import api, focus, manifests, state
+from orrery.scenes.scene import SceneRun, Show
 
 ALL = CONFIGMAPS.path("default")
+
+
+def ring(*marks: focus.Mark) -> Show:
+    """The ring of members, with the messages of this step as arrows."""
+    return lambda run: focus.view("raft", *marks)(run).model_copy(update={"since_ns": run.step_ns})
+
+
+VOTES = ring(focus.part("votes"))
+ENTRIES = ring(focus.part("entries"))
 
 
 def cluster_config(members: int, name: str) -> ClusterConfig:
@@ -33,6 +43,16 @@ def restart_members(run: SceneRun) -> None:
 
 def has_new_leader(run: SceneRun) -> bool:
     return state.etcd_leader(run) not in (None, run.notes["leader"])
+
+
+def have_caught_up(run: SceneRun) -> bool:
+    """Whether the restarted members follow the leader and have all that it has committed."""
+    leader = state.etcd_leader(run)
+    if leader is None:
+        return False
+    parts = [run.cluster.parts[name] for name in (leader, *run.notes["dead"])]
+    rafts = [part.raft for part in parts if isinstance(part, EtcdMember) and part.process.alive and part.is_up]
+    return len(rafts) == len(parts) and all((raft.leader, raft.commit) == (leader, rafts[0].commit) for raft in rafts)
 
 
 def is_refused(run: SceneRun) -> bool:

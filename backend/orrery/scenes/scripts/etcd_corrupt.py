@@ -8,12 +8,14 @@ from orrery.etcd.events import EtcdAlarm
 from orrery.kernel import MINUTE, SECOND, localized
 from orrery.machinery.resources import CONFIGMAPS
 from orrery.scenes import api, etcd_shell, focus, manifests, state, trace
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Step, Wait, say
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Step, Wait, say
 from orrery.scenes.terminal import output
 
 CHECK_NS = 10 * SECOND
 DATABASE = f"{etcd_shell.DATA}/member/snap/db"
 ALL = CONFIGMAPS.path("default")
+MEMBERS = focus.picture("members")
+CHECKSUMS = focus.picture("members", focus.part("checksums"))
 
 
 def _config() -> ClusterConfig:
@@ -73,22 +75,24 @@ SCENE = Scene(
     ),
     config=_config,
     steps=(
-        say("One bit flips in a follower's database file.",
-            "팔로워 하나의 데이터베이스 파일에서 비트 하나가 뒤집힙니다.",
-            focus.stage(focus.all_of("etcd"))),
+        START,
         Do("flip a bit", _flip),
-        say("From time to time the leader compares the checksums of all members.",
-            "리더는 가끔 모든 멤버의 체크섬을 비교합니다.",
-            focus.stage(focus.leader("etcd"), focus.noted_component("member"))),
+        Wait("the file is damaged", lambda run: run.kernel.hosts[run.notes["host"]].disk.damaged),
+        say("One bit flips on a follower's disk. All three members keep running.",
+            "팔로워 하나의 디스크에서 비트 하나가 뒤집힙니다. 세 멤버 모두 계속 실행됩니다.",
+            MEMBERS),
         Wait("the alarm is raised", _is_found, MINUTE),
         Do("write", lambda run: api.send(run, "refused", "POST", ALL, manifests.config_map("refused"))),
         Wait("it is refused", lambda run: api.code(run, "refused") >= 500, 30 * SECOND),
         Expect("in etcd's words", lambda run: "corrupt cluster" in api.answer(run, "refused").body["message"]),
-        say("The CORRUPT alarm is on, and writes are rejected. We remove this member and add a new one.",
-            "CORRUPT 알람이 켜졌고 쓰기가 거절됩니다. 이 멤버를 빼고 새 멤버를 넣습니다.",
-            focus.stage(focus.noted_component("member"))),
+        say("The leader finds that one checksum differs. It raises the CORRUPT alarm, and writes fail.",
+            "리더가 체크섬 하나가 다른 것을 발견합니다. CORRUPT 알람이 켜지고 쓰기가 실패합니다.",
+            CHECKSUMS),
         *_types("remove", "etcdctl member remove ID"),
         *_types("clear", f"systemctl stop etcd; rm -rf {etcd_shell.DATA}", there=True),
+        say("The damaged member is removed from the cluster, and its data is deleted.",
+            "손상된 멤버를 클러스터에서 제거하고 데이터를 삭제합니다.",
+            MEMBERS),
         *_types("add", "etcdctl member add HOST --peer-urls=URL"),
         *_types("start", "systemctl start etcd", there=True),
         *_types("disarm", "etcdctl alarm disarm"),
@@ -96,6 +100,8 @@ SCENE = Scene(
         *_types("compare", "etcdctl endpoint hashkv --cluster --rev=REVISION"),
         Expect("three members have one checksum",
                lambda run: len(_checksums(run)) == 3 and len({*_checksums(run)}) == 1),
-        say("All three members have the same checksum again.", "세 멤버의 체크섬이 다시 같습니다.", focus.TERMINAL),
+        say("A new member gets the leader's data. All checksums are equal, and writes succeed again.",
+            "새 멤버가 리더의 데이터를 받습니다. 체크섬이 모두 같아지고 다시 쓰기가 됩니다.",
+            CHECKSUMS),
     ),
 )

@@ -4,10 +4,11 @@ from orrery.cluster import ClusterConfig, default_config
 from orrery.kernel import MINUTE, localized
 from orrery.machinery.resources import CONFIGMAPS
 from orrery.scenes import api, etcd_shell, focus, manifests, state, terminal
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 from orrery.scenes.terminal import finished, output
 
 ALL = CONFIGMAPS.path("default")
+MEMBERS = focus.picture("members")
 SET = "echo {} > /tmp/etcd.env; cp /tmp/etcd.env /etc/default/etcd; systemctl restart etcd"
 
 
@@ -45,43 +46,42 @@ SCENE = Scene(
     steps=(
         Do("run two Pods", lambda run: run.actions.apply([manifests.deployment("steady", replicas=2)])),
         Wait("both are Ready", lambda run: len(state.ready_pods(run, "steady")) == 2, 2 * MINUTE, aside=True),
-        say("Two of three members lose their disks, and there is no snapshot.",
-            "세 멤버 중 둘의 디스크를 잃습니다. 스냅샷은 없습니다.",
-            focus.stage(focus.all_of("etcd"))),
+        START,
         Do("lose two disks", etcd_shell.lose_majority),
         Wait("they are gone", etcd_shell.finished),
         Do("write", lambda run: api.send(run, "lost", "POST", ALL, manifests.config_map("never", color="red"))),
         Wait("the write fails", lambda run: api.code(run, "lost") >= 500, 2 * MINUTE),
         Expect("there is no leader", lambda run: state.etcd_leader(run) is None),
-        say("Without a majority writes fail. We start the survivor with --force-new-cluster.",
-            "과반이 없어 쓰기가 실패합니다. 남은 멤버를 --force-new-cluster로 시작합니다.",
-            focus.view("raft")),
+        say("Two of three members lose their disks. The survivor is no majority, so writes fail.",
+            "세 멤버 중 둘이 디스크를 잃습니다. 남은 하나는 과반이 아니어서 쓰기가 실패합니다.",
+            MEMBERS),
         Do("force it", _force),
         Wait("it has started", etcd_shell.finished),
         Wait("it leads", lambda run: state.etcd_leader(run) == f"{etcd_shell.hosts(run)[0]}/etcd", MINUTE),
         Wait("a write succeeds", lambda run: api.create_config_map(run, "try"), 3 * MINUTE),
         Expect("all objects are there", lambda run: state.deployment(run, "steady") is not None),
-        say("Alone it is its own majority, and takes writes. To survive failures it needs others, so we add one.",
-            "혼자서 과반이 되어 쓰기가 됩니다. 하지만 이것마저 잃으면 끝이므로 멤버를 더합니다.",
-            focus.view("raft")),
+        say("With --force-new-cluster the survivor drops the others. Alone it is a majority, and takes writes.",
+            "--force-new-cluster로 시작하면 다른 멤버가 제거됩니다. 혼자서 과반이므로 쓰기가 됩니다.",
+            MEMBERS),
         Do("add a member", _take_back),
         Wait("it is added", lambda run: finished(run, "added") and " added to cluster " in output(run, "added")),
         Do("start it", _join),
         Wait("it has started", etcd_shell.finished),
         Wait("both lead and follow", lambda run: state.etcd_leader(run), MINUTE),
-        say("The new member started with an empty disk and received the leader's data.",
-            "새 멤버가 빈 디스크로 시작해 리더의 데이터를 받았습니다.",
-            focus.view("raft")),
         Do("list", _list),
         Wait("it answers", lambda run: finished(run, "members"), MINUTE),
         Expect("two members", lambda run: output(run, "members").count(", started, ") >= 1
                and len(output(run, "members").splitlines()) == 2),
+        Do("leave", lambda run: terminal.close(run, "added", "members")),
+        Wait("both take a write", lambda run: api.create_config_map(run, "two"), 3 * MINUTE),
+        say("A second member joins with an empty disk, and receives the leader's data.",
+            "두 번째 멤버가 빈 디스크로 참여해 리더의 데이터를 받습니다.",
+            MEMBERS),
         Do("scale", lambda run: run.actions.apply([manifests.deployment("steady", replicas=3)])),
         Wait("three are Ready", lambda run: len(state.ready_pods(run, "steady")) == 3, 3 * MINUTE),
-        Do("leave", lambda run: terminal.close(run, "added", "members")),
-        say("The list has two members, and the cluster works again.",
-            "멤버 목록에 둘이 있고, 클러스터는 이어서 일합니다.",
-            focus.TERMINAL),
+        say("The cluster works again: the Deployment has survived, and scales to three Pods.",
+            "클러스터가 다시 동작합니다. Deployment가 그대로 남아 있고 Pod 세 개로 늘어납니다.",
+            focus.applications(focus.pods("steady"))),
     ),
     config=_config,
 )

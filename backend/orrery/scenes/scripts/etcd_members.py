@@ -5,8 +5,8 @@ from orrery.etcd import EtcdMember
 from orrery.kernel import MINUTE, SECOND, localized
 from orrery.machinery.resources import CONFIGMAPS
 from orrery.raft import ConfState
-from orrery.scenes import api, etcd_shell, focus, state, terminal
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes import api, etcd_shell, focus, leader_losses, state, terminal
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 
 ALL = CONFIGMAPS.path("default")
 
@@ -83,22 +83,17 @@ SCENE = Scene(
     config=_config,
     steps=(
         Do("choose", _choose),
-        say("We remove a member. This change goes through the log as well, and needs a majority.",
-            "멤버 하나를 뺍니다. 멤버 변경도 로그에 적히고 과반이 받아야 합니다.",
-            focus.view("raft")),
+        START,
         Do("remove it", lambda run: _type(run, "remove", "etcdctl member remove ID")),
         Wait("there are two voters", lambda run: len(_conf(run).voters) == 2 and etcd_shell.finished(run), 20 * SECOND),
         Wait("a write succeeds", lambda run: api.create_config_map(run, "without-it"), MINUTE),
-        say("Two are left, and writes continue. But now we cannot lose another one.",
-            "둘이 남았고 쓰기는 계속됩니다. 하지만 이제 하나도 더 잃을 수 없습니다.",
-            focus.view("raft")),
         Expect("the leader is still the same", lambda run: state.etcd_leader(run) == run.notes["leader"]),
+        say("A member is removed through the log. Writes continue, but now they need both of the two.",
+            "로그를 통해 멤버 하나를 제거합니다. 쓰기는 계속되지만 이제 둘 다 있어야 합니다.",
+            leader_losses.ENTRIES),
         Do("clear its disk", lambda run: _type(
             run, "clear", f"systemctl stop etcd; rm -rf {etcd_shell.DATA}", there=True)),
         Wait("it is clear", etcd_shell.finished, 20 * SECOND),
-        say("We add a new member as a learner. It receives the log, but has no vote.",
-            "새 멤버를 러너로 더합니다. 러너는 로그를 받지만 투표하지 않습니다.",
-            focus.view("raft")),
         Do("add a learner", lambda run: _type(
             run, "add", "etcdctl member add HOST --learner --peer-urls=URL")),
         Wait("it is added", _added, 20 * SECOND),
@@ -106,15 +101,20 @@ SCENE = Scene(
         Do("start it", lambda run: _type(run, "start", "systemctl start etcd", there=True)),
         Wait("it has caught up", _has_caught_up, MINUTE),
         Wait("the terminal is free", etcd_shell.finished, 20 * SECOND),
-        say("It has caught up, so we give it a vote.", "로그를 따라잡았으니 투표권을 줍니다.", focus.view("raft")),
+        say("A new member joins as a learner. It receives the log, but does not count for the majority.",
+            "새 멤버가 러너로 참여합니다. 러너는 로그를 받지만 과반 계산에는 들어가지 않습니다.",
+            leader_losses.ring(focus.part("entries"), focus.noted_component("goes"))),
         Wait("it votes", _promoted, MINUTE),
         Expect("there are three voters", lambda run: len(_conf(run).voters) == 3),
-        say("Does its vote count? We crash the leader.",
-            "새 멤버의 표가 세어지는지 봅니다. 리더를 강제 종료합니다.",
-            focus.view("raft")),
+        say("It has caught up and is promoted to a follower. Three members have a vote again.",
+            "로그를 따라잡은 러너를 팔로워로 승격합니다. 다시 세 멤버가 투표권을 가집니다.",
+            leader_losses.ring(focus.part("entries"), focus.noted_component("goes"))),
         Do("crash the leader", lambda run: run.actions.fault("crash-process", component=run.notes["leader"])),
         Wait("another leads", lambda run: state.etcd_leader(run) not in (None, run.notes["leader"]), 20 * SECOND),
         Wait("a write succeeds", lambda run: api.create_config_map(run, "with-it"), MINUTE),
+        say("The leader crashes. The new member's vote makes the majority for the next one.",
+            "리더가 죽습니다. 새 멤버의 표로 과반이 되어 다음 리더가 뽑힙니다.",
+            leader_losses.VOTES),
         Do("restart it", lambda run: run.actions.fault("restart-process", component=run.notes["leader"])),
     ),
 )

@@ -2,8 +2,8 @@
 
 from orrery.cluster import ClusterConfig
 from orrery.kernel import MINUTE, SECOND, localized
-from orrery.scenes import api, focus, leader_losses, state
-from orrery.scenes.scene import Do, Expect, Scene, Wait, say
+from orrery.scenes import api, leader_losses, state
+from orrery.scenes.scene import START, Do, Expect, Scene, Wait, say
 
 
 def five() -> ClusterConfig:
@@ -20,28 +20,30 @@ SCENE = Scene(
     config=five,
     steps=(
         Expect("there are five members", lambda run: len(state.components(run, "etcd")) == 5),
-        say("We crash the leader. Four are left, and elect a new one.",
-            "리더를 강제 종료합니다. 넷이 남아 새 리더를 뽑습니다.",
-            focus.view("raft")),
+        START,
         Do("crash the leader", leader_losses.crash_leader),
         Wait("another leads", leader_losses.has_new_leader, 20 * SECOND),
         Wait("a write succeeds", lambda run: api.create_config_map(run, "four-left"), MINUTE),
-        say("We crash the new leader too. Three are still a majority of five.",
-            "새 리더도 강제 종료합니다. 남은 셋은 아직 다섯의 과반입니다.",
-            focus.view("raft")),
+        say("The leader crashes. Four of five are left, and vote for a new one.",
+            "리더가 죽습니다. 다섯 중 넷이 남아 투표로 새 리더를 뽑습니다.",
+            leader_losses.VOTES),
         Do("crash the new leader", leader_losses.crash_leader),
         Wait("another leads again", leader_losses.has_new_leader, 20 * SECOND),
         Wait("a write succeeds still", lambda run: api.create_config_map(run, "three-left"), MINUTE),
-        say("We crash one more. Two are not a majority.",
-            "하나를 더 강제 종료합니다. 둘은 과반이 아닙니다.",
-            focus.view("raft")),
+        say("A second member crashes. Three of five are still a majority, so writes succeed.",
+            "두 번째 멤버가 죽습니다. 다섯 중 셋은 아직 과반이므로 쓰기가 됩니다.",
+            leader_losses.ENTRIES),
         Do("crash the third leader", leader_losses.crash_leader),
         Wait("a write fails", leader_losses.is_refused, 2 * MINUTE),
         Expect("there is no leader", lambda run: state.etcd_leader(run) is None),
-        say("Writes have stopped. We restart all three, and writes continue.",
-            "쓰기가 멈췄습니다. 모두 다시 시작하면 이어집니다.",
-            focus.view("raft")),
+        say("A third member crashes. Two of five are no majority, so writes fail.",
+            "세 번째 멤버가 죽습니다. 다섯 중 둘은 과반이 아니어서 쓰기가 실패합니다.",
+            leader_losses.VOTES),
         Do("restart them", leader_losses.restart_members),
+        Wait("they have caught up", leader_losses.have_caught_up, 2 * MINUTE),
         Wait("a write succeeds again", lambda run: api.create_config_map(run, "five-again"), 2 * MINUTE),
+        say("All three come back and catch up. Writes succeed again.",
+            "세 멤버가 모두 돌아와 로그를 따라잡습니다. 다시 쓰기가 됩니다.",
+            leader_losses.ENTRIES),
     ),
 )

@@ -3,8 +3,8 @@
 from orrery.cluster import ClusterConfig
 from orrery.etcd.events import VotesCounted
 from orrery.kernel import MINUTE, SECOND, localized
-from orrery.scenes import api, focus, leader_losses, state, trace
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes import api, leader_losses, state, trace
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 
 
 def four() -> ClusterConfig:
@@ -26,23 +26,25 @@ SCENE = Scene(
     steps=(
         Do("listen", lambda run: trace.listen(run, VotesCounted)),
         Expect("there are four members", lambda run: len(state.components(run, "etcd")) == 4),
-        say("We crash the leader. A new one needs the votes of all three that are left.",
-            "리더를 강제 종료합니다. 남은 셋이 모두 표를 주어야 새 리더가 됩니다.",
-            focus.view("raft")),
+        START,
+        Wait("a write succeeds", lambda run: api.create_config_map(run, "all-four"), MINUTE),
+        say("With four members, a majority is three: every write waits for three copies.",
+            "멤버가 넷이면 과반은 셋입니다. 모든 쓰기가 세 멤버의 저장을 기다립니다.",
+            leader_losses.ENTRIES),
         Do("crash the leader", leader_losses.crash_leader),
         Wait("another leads", leader_losses.has_new_leader, 20 * SECOND),
         Expect("three votes were needed", lambda run: set(_needed(run)) == {3}),
         Wait("a write succeeds", lambda run: api.create_config_map(run, "three-left"), MINUTE),
-        say("We crash another one. Two of four are not a majority.",
-            "하나를 더 강제 종료합니다. 넷 중 둘은 과반이 아닙니다.",
-            focus.view("raft")),
+        say("The leader crashes. A new one needs the votes of all three that are left.",
+            "리더가 죽습니다. 남은 셋이 모두 찬성해야 새 리더가 됩니다.",
+            leader_losses.VOTES),
         Do("crash the new leader", leader_losses.crash_leader),
         Wait("a write fails", leader_losses.is_refused, 2 * MINUTE),
         Expect("there is no leader", lambda run: state.etcd_leader(run) is None),
-        say("Writes have stopped. Five members could lose two. That is why people use 3, 5 or 7.",
-            "쓰기가 멈췄습니다. 다섯이면 둘을 잃어도 됩니다. 그래서 3, 5, 7을 씁니다.",
-            focus.view("raft")),
-        Do("restart it", lambda run: run.actions.fault("restart-process", component=run.notes["leader"])),
-        Wait("a write succeeds again", lambda run: api.create_config_map(run, "three-again"), 2 * MINUTE),
+        say("Two of four are no majority, so writes fail. Like three members, four can lose only one.",
+            "넷 중 둘은 과반이 아니어서 쓰기가 실패합니다. 넷도 셋처럼 하나만 잃을 수 있습니다.",
+            leader_losses.VOTES),
+        Do("restart them", leader_losses.restart_members),
+        Wait("a write succeeds again", lambda run: api.create_config_map(run, "three-again"), 2 * MINUTE, aside=True),
     ),
 )

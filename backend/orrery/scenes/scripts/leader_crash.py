@@ -1,15 +1,16 @@
 """etcd's leader crashes, a new one is elected, and the writes that waited succeed."""
 
-from orrery.kernel import SECOND, localized
-from orrery.scenes import focus, manifests, state
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.kernel import MILLISECOND, SECOND, localized
+from orrery.machinery.resources import CONFIGMAPS
+from orrery.scenes import api, focus, leader_losses, state
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
+
+WAITED_NS = 500 * MILLISECOND  # less than an election timeout
 
 
-def _crash(run: SceneRun) -> None:
-    leader = state.etcd_leader(run)
-    assert leader is not None
-    run.notes.update(leader=leader, term=state.etcd_term(run))
-    run.actions.fault("crash-process", component=leader)
+def _waits(run: SceneRun) -> bool:
+    api.create_config_map(run, "patient")
+    return run.kernel.now_ns - run.step_ns >= WAITED_NS
 
 
 def _new_leader(run: SceneRun) -> bool:
@@ -26,26 +27,29 @@ SCENE = Scene(
     ),
     steps=(
         Wait("etcd has a leader", state.etcd_leader),
-        say("We crash etcd's leader, and send a write at once.",
-            "etcd 리더를 강제 종료하고, 바로 쓰기를 하나 보냅니다.",
-            focus.stage(focus.leader("etcd"))),
-        Do("crash the leader", _crash),
-        Do("apply a Deployment meanwhile",
-           lambda run: run.actions.apply([manifests.deployment("patient", replicas=1)])),
-        Expect("it is not stored yet", lambda run: state.deployment(run, "patient") is None),
-        say("The heartbeats have stopped. A follower asks for votes; with a majority it becomes leader.",
-            "하트비트가 끊겼습니다. 팔로워가 후보가 되어 표를 요청하고, 과반을 얻으면 리더가 됩니다.",
-            focus.view("raft")),
+        START,
+        Wait("a write succeeds", lambda run: api.create_config_map(run, "before-the-crash")),
+        say("The leader copies every write to its two followers.",
+            "리더는 모든 쓰기를 두 팔로워에 복제합니다.",
+            leader_losses.ENTRIES),
+        Do("crash the leader", leader_losses.crash_leader),
+        Wait("a write has waited for a while", _waits, 10 * SECOND),
+        Expect("it is not stored yet", lambda run: state.stored(run, CONFIGMAPS, "patient") is None),
+        say("The leader crashes. A write has to wait, while the followers' election timers run down.",
+            "리더가 죽습니다. 팔로워의 선거 타이머가 줄어드는 동안 쓰기는 기다립니다.",
+            leader_losses.VOTES),
         Wait("another member leads in a higher term", _new_leader, 10 * SECOND),
-        say("There is a new leader. The waiting write continues.",
-            "새 리더가 뽑혔습니다. 기다리던 쓰기가 이어집니다.",
-            focus.stage(focus.leader("etcd"))),
-        Wait("the write has succeeded", lambda run: state.deployment(run, "patient"), 30 * SECOND),
-        Do("restart the old leader",
-           lambda run: run.actions.fault("restart-process", component=run.notes["leader"])),
-        Wait("its Pod is Ready", lambda run: len(state.ready_pods(run, "patient")) == 1, 120 * SECOND),
-        say("The write has succeeded, and its Pod is ready.",
-            "쓰기가 끝났고 Pod도 준비되었습니다.",
-            focus.stage(focus.pods("patient"))),
+        say("A follower asks for votes. With two of three it becomes the leader of a new term.",
+            "팔로워 하나가 투표를 요청하고, 셋 중 두 표를 얻어 새 임기의 리더가 됩니다.",
+            leader_losses.VOTES),
+        Wait("the write has succeeded", lambda run: api.create_config_map(run, "patient"), 30 * SECOND),
+        say("The write succeeds: the new leader and one follower are a majority.",
+            "쓰기가 성공합니다. 새 리더와 팔로워 하나면 과반입니다.",
+            leader_losses.ENTRIES),
+        Do("restart the old leader", leader_losses.restart_members),
+        Wait("it has caught up", leader_losses.have_caught_up),
+        say("The old leader comes back as a follower, and gets the entries that it missed.",
+            "이전 리더는 팔로워로 돌아와, 놓친 로그를 받습니다.",
+            leader_losses.ring(focus.part("entries"), focus.noted_component("leader"))),
     ),
 )

@@ -1,14 +1,15 @@
 """The network splits. etcd's leader is in the minority and steps down, and the majority elects a new one."""
 
 from orrery.etcd.events import EtcdApplied, RaftStateChanged
-from orrery.kernel import MINUTE, SECOND, localized
+from orrery.kernel import MILLISECOND, MINUTE, SECOND, localized
 from orrery.machinery.resources import CONFIGMAPS
-from orrery.scenes import api, focus, manifests, state, trace
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes import api, focus, leader_losses, manifests, state, trace
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 
 ALL = CONFIGMAPS.path("default")
 ONE = CONFIGMAPS.path("default", "border")
 KEY = CONFIGMAPS.key("default", "border")
+UNNOTICED_NS = 400 * MILLISECOND  # less than an election timeout
 
 
 def _split(run: SceneRun) -> None:
@@ -80,29 +81,30 @@ SCENE = Scene(
         Do("listen", lambda run: trace.listen(run, RaftStateChanged, EtcdApplied)),
         Do("create", lambda run: api.send(run, "made", "POST", ALL, manifests.config_map("border", side="both"))),
         Wait("it is created", lambda run: api.code(run, "made") == 201),
-        say("We cut the leader's host off from the other two.",
-            "리더의 호스트를 다른 두 호스트에서 끊습니다.",
-            focus.stage(focus.leader("etcd"))),
+        START,
         Do("split the network", _split),
+        Wait("heartbeats are lost", lambda run: run.kernel.now_ns - run.step_ns >= UNNOTICED_NS),
+        say("The network cuts the leader off. It still leads, but reaches no majority.",
+            "네트워크가 갈라져 리더가 고립됩니다. 아직 리더이지만 과반과 통신하지 못합니다.",
+            leader_losses.VOTES),
         Wait("the old leader steps down", _stepped_down, 10 * SECOND),
-        say("The leader heard from no majority and stepped down. The other two elect a new one.",
-            "리더는 과반의 답을 듣지 못해 물러났습니다. 나머지 둘은 새 리더를 뽑습니다.",
-            focus.view("raft")),
         Wait("the majority has a leader of a higher term", _another_leads, 10 * SECOND),
+        say("The old leader steps down. The other two vote for a new one, in a higher term.",
+            "이전 리더는 물러납니다. 나머지 둘은 투표로 더 높은 임기의 새 리더를 뽑습니다.",
+            leader_losses.VOTES),
         Wait("a write succeeds on the majority's side", _write, 2 * MINUTE),
-        Wait("a read is answered", _read, 2 * MINUTE),
-        Expect("with the new value from every member",
-               lambda run: api.answer(run, "read").body["data"] == {"side": "majority"}),
-        say("The majority has stored a new value. The member that is cut off does not have it.",
-            "과반 쪽에는 새 값이 저장되었습니다. 끊긴 멤버에는 아직 없습니다.",
-            focus.view("raft")),
         Expect("the cut-off member does not have it", lambda run: not _has_it(run)),
-        say("We reconnect them. The old leader now follows the new one and receives its log.",
-            "다시 연결합니다. 끊겼던 멤버가 새 리더를 따르며 로그를 받습니다.",
-            focus.view("raft")),
+        say("The majority takes writes. The log of the member that is cut off falls behind.",
+            "과반 쪽은 쓰기를 받습니다. 고립된 멤버의 로그는 뒤처집니다.",
+            leader_losses.ENTRIES),
         Do("heal", _heal),
         Wait("the cut-off member has caught up", _has_it, MINUTE),
+        Wait("a read is answered", _read, 2 * MINUTE),
+        Expect("with the new value", lambda run: api.answer(run, "read").body["data"] == {"side": "majority"}),
         Expect("never two leaders in one term", _one_leader_a_term),
         Expect("all members applied the same", _same_everywhere),
+        say("The network heals. The old leader follows the new one, and all logs are the same again.",
+            "네트워크가 복구됩니다. 이전 리더가 새 리더를 따르고, 모든 로그가 다시 같아집니다.",
+            leader_losses.ring(focus.part("entries"), focus.noted_component("leader"))),
     ),
 )

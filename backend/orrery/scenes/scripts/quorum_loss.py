@@ -4,7 +4,7 @@ from orrery.kernel import MINUTE, SECOND, localized
 from orrery.machinery.objects import dig
 from orrery.machinery.resources import CONFIGMAPS
 from orrery.scenes import api, focus, leader_losses, manifests, state
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 
 ALL = CONFIGMAPS.path("default")
 ONE = CONFIGMAPS.path("default", "vote")
@@ -42,34 +42,35 @@ SCENE = Scene(
     steps=(
         Do("run two Pods", lambda run: run.actions.apply([manifests.deployment("steady", replicas=2)])),
         Wait("both are Ready", lambda run: len(state.ready_pods(run, "steady")) == 2, 2 * MINUTE),
-        say("We crash a follower. Two of three are still a majority, so writes succeed.",
-            "팔로워 하나를 강제 종료합니다. 둘이 남아 아직 과반이므로 쓰기가 됩니다.",
-            focus.view("raft")),
+        START,
         Do("crash a follower", _crash_one),
         Wait("a write succeeds", _make, 30 * SECOND),
-        say("We crash the leader too. One member is not a majority, so none can become leader.",
-            "리더도 강제 종료합니다. 하나로는 과반이 안 되어 리더를 뽑지 못합니다.",
-            focus.view("raft")),
+        say("A follower crashes. Two of three are still a majority, so writes succeed.",
+            "팔로워 하나가 죽습니다. 셋 중 둘은 아직 과반이므로 쓰기가 됩니다.",
+            leader_losses.ENTRIES),
         Do("crash the leader", _crash_leader),
         Do("write", lambda run: api.send(
             run, "lost", "PATCH", ONE, {"data": {"votes": "1"}}, content_type=api.MERGE_PATCH)),
         Wait("the write fails", lambda run: api.code(run, "lost") >= 500, 2 * MINUTE),
         Expect("there is no leader", lambda run: state.etcd_leader(run) is None),
-        say("The write failed, but running Pods keep running.",
-            "쓰기는 실패했지만, 돌던 Pod는 계속 돕니다.",
-            focus.stage(focus.pods("steady"))),
+        say("The leader crashes too. One of three cannot win an election, so writes fail.",
+            "리더도 죽습니다. 셋 중 하나로는 리더를 뽑지 못해 쓰기가 실패합니다.",
+            leader_losses.VOTES),
         Expect("the Pods keep running", lambda run: all(
             container["state"].get("running") for pod in state.pods(run, "steady")
             for container in pod["status"]["containerStatuses"])),
         Expect("nothing was written",
                lambda run: dig(state.stored(run, CONFIGMAPS, "vote"), "data", "votes") == "2"),
-        say("We restart both. Once a leader is elected writes succeed again. Nothing is lost.",
-            "둘을 다시 시작합니다. 리더가 뽑히면 쓰기가 이어집니다. 잃은 것은 없습니다.",
-            focus.view("raft")),
+        say("etcd has no quorum, but the Pods on the workers keep running.",
+            "etcd는 쿼럼을 잃었지만, 워커의 Pod는 계속 실행됩니다.",
+            focus.overview(focus.all_of("etcd"), focus.pods("steady"))),
         Do("restart both", leader_losses.restart_members),
         Wait("there is a leader", state.etcd_leader, MINUTE),
         Wait("the write succeeds now", lambda run: _try(run), 2 * MINUTE),
         Wait("the Pods are Ready", lambda run: len(state.ready_pods(run, "steady")) == 2, 2 * MINUTE),
+        say("Both members come back with their logs. There is a leader again, and writes succeed.",
+            "두 멤버가 로그를 가지고 돌아옵니다. 다시 리더가 뽑히고 쓰기가 됩니다.",
+            leader_losses.ENTRIES),
     ),
 )
 

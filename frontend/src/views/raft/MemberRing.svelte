@@ -3,34 +3,57 @@
   import Icon from '../../parts/Icon.svelte';
   import { memberHost, memberName } from '../../parts/names';
   import { openMenu } from '../../shell/menu.svelte';
+  import { presentation } from '../../shell/presentation.svelte';
   import { rem } from '../../stage/units';
   import { route } from '../../state/route.svelte';
   import { reducedMotion, settings } from '../../state/settings.svelte';
   import { store } from '../../state/store.svelte';
   import { durationText } from '../../text/format';
   import { t } from '../../text/index.svelte';
+  import { presenter } from '../scenes/presenter.svelte';
   import { Flights } from './flights';
-  import { type Member, type Point, ringOf, timerLeft } from './raft';
+  import { leaderOf, type Member, type Point, ringOf, timerLeft } from './raft';
+  import TraceArrows from './TraceArrows.svelte';
+  import { tracesOf } from './traces';
 
-  const { members }: { members: Member[] } = $props();
+  /** `large`: for presenting. The messages from `sinceNs` on stay as arrows. */
+  const { members, large = false, sinceNs = null }: { members: Member[]; large?: boolean; sinceNs?: number | null } = $props();
   /** How long a vote stays visible. */
   const CAST_NS = 1.5e9;
   const LANE = 11;
+  /** The radius of a large disc at most, and that at which its type begins to grow. */
+  const [LARGE, GROWS_FROM] = [96, 60];
   let pixels = $state({ w: 900, h: 480 });
   let moving = $state<SVGGElement>();
   const w = $derived((pixels.w / settings.rem) * 16);
   const h = $derived((pixels.h / settings.rem) * 16);
-  const ring = $derived(ringOf(members.length, w, h));
+  const ring = $derived(ringOf(members.length, w, h, large ? LARGE : undefined));
   const places = $derived(new Map(members.map((member, i) => [member.component.id, ring.places[i]!])));
   const halo = $derived(ring.radius + 9);
   const around = $derived(2 * Math.PI * halo);
   const pairs = $derived(
-    members.flatMap((a, i) => members.slice(i + 1).map((b, j) => ({ a, b, from: ring.places[i]!, to: ring.places[i + 1 + j]! }))),
+    members.flatMap((a, i) => members.slice(i + 1).map((b, j) => ({ a, b, from: ring.places[i]!, to: ring.places[i + 1 + j]! })))
+      .filter(({ a, b }) => a.raft.standing !== 'outside' && b.raft.standing !== 'outside'),
   );
   /** The current candidates, each with its term. */
   const standing = $derived(
     new Map(members.flatMap(({ up, raft }) => (up && raft.role !== 'leader' && raft.counting ? [[raft.member, raft.counting.term] as const] : []))),
   );
+
+  const byId = $derived(new Map(members.map((member) => [member.component.id, member])));
+  const traces = $derived.by(() => {
+    const { focus } = presenter;
+    if (sinceNs === null || !focus) return [];
+    const leader = leaderOf(members);
+    return tracesOf(store.messages.sentBetween(sinceNs - 1, store.ns), focus.marks, {
+      isUp: (id) => byId.get(id)?.up ?? false,
+      isCut: (a, b) => byId.has(a) && byId.has(b) && cutOf(byId.get(a)!, byId.get(b)!),
+      isSubject: (id) => (leader ? id === leader.component.id : id === members.find(({ raft }) => standing.has(raft.member))?.component.id),
+    });
+  });
+  /** On the frame at which a step waits, the arrows stand for the messages. */
+  const still = $derived(large && presenter.record?.waits === true && !presenter.record.interrupted);
+  const isCutOff = (member: Member) => members.length > 1 && members.every((other) => other === member || cutOf(member, other));
 
   /** A member's latest vote, or its vote in the current election. */
   function castOf({ raft, up }: Member, ns: number): typeof raft.cast {
@@ -76,7 +99,7 @@
   }
 </script>
 
-<div class="min-w-0 min-h-0 relative" bind:clientWidth={pixels.w} bind:clientHeight={pixels.h}>
+<div class="min-w-0 min-h-0 relative" class:large bind:clientWidth={pixels.w} bind:clientHeight={pixels.h}>
   <svg class="overlay" viewBox="0 0 {w} {h}" aria-hidden="true">
     {#each pairs as { a, b, from, to } (`${a.raft.id} ${b.raft.id}`)}
       {@const cut = cutOf(a, b)}
@@ -85,18 +108,27 @@
         <g class="fault-cross" transform="translate({(from.x + to.x) / 2} {(from.y + to.y) / 2})"><circle r="15" /><path d="M-7 -7L7 7M7 -7L-7 7" /></g>
       {/if}
     {/each}
+    {#each members as member, i (member.raft.id)}
+      {#if isCutOff(member)}<circle class="border-line" cx={ring.places[i]!.x} cy={ring.places[i]!.y} r={halo + 18} data-testid="cut-off-{member.raft.member}" />{/if}
+    {/each}
   </svg>
+  <TraceArrows {traces} {path} {w} {h} />
   {#each members as member, i (member.raft.id)}
     {@const raft = member.raft}
     {@const place = ring.places[i]!}
     {@const timer = member.up ? store.table('timer').get(`timer/${raft.member}`) : undefined}
     {@const left = timer ? timerLeft(timer, store.ns) : null}
     {@const cast = castOf(member, store.ns)}
-    <button
+    {@const outside = raft.standing === 'outside'}
+    <svelte:element
+      this={presentation.hasControls ? 'button' : 'div'}
+      role={presentation.hasControls ? undefined : 'group'}
       class="member grid text-center leading-tight absolute justify-center circle on-card border hoverable"
       class:winning={member.up && raft.role === 'leader'}
       class:candidate={member.up && raft.role.endsWith('candidate')}
-      class:broken={!member.up}
+      class:broken={!member.up && !outside}
+      class:outside
+      style:font-size={large ? rem(16 * Math.max(1, ring.radius / GROWS_FROM)) : undefined}
       class:voteless={raft.standing !== 'voter'}
       class:chosen={route.choice?.kind === 'component' && route.choice.id === member.component.id}
       style:left={rem(place.x - ring.radius)}
@@ -108,26 +140,26 @@
       data-standing={raft.standing}
       data-term={raft.term}
       data-up={member.up}
-      aria-haspopup="menu"
-      onclick={(event) => openMenu(event, { kind: 'component', id: member.component.id })}
-      oncontextmenu={(event) => openMenu(event, { kind: 'component', id: member.component.id })}
+      aria-haspopup={presentation.hasControls ? 'menu' : undefined}
+      onclick={(event: MouseEvent) => openMenu(event, { kind: 'component', id: member.component.id })}
+      oncontextmenu={(event: MouseEvent) => openMenu(event, { kind: 'component', id: member.component.id })}
     >
       <span class="sr">{memberName(raft.member)}</span>
-      <span class="weight-650 text-20" aria-hidden="true">{memberHost(raft.member)}</span>
+      <span class="name weight-650" aria-hidden="true">{memberHost(raft.member)}</span>
       <span class="hue inline-aligned nowrap weight-650 gap-4">
-        {#if !member.up}<Icon name={member.component.state === 'hung' ? 'hang' : 'cross'} size={1} />{t(member.component.state === 'running' ? 'state.down' : `state.${member.component.state}`)}
+        {#if !member.up && !outside}<Icon name={member.component.state === 'hung' ? 'hang' : 'cross'} size={1} />{t(member.component.state === 'running' ? 'state.down' : `state.${member.component.state}`)}
         {:else if raft.standing !== 'voter'}{t(`raft.${raft.standing}`)}
-        {:else}{#if raft.role === 'leader'}<Icon name="star" size={1} fill />{/if}{raft.role === 'pre-candidate' && ring.radius < 58 ? t('raft.preShort') : t(`raft.${raft.role}`)}{/if}
+        {:else}{#if raft.role === 'leader'}<Icon name="star" size={1} fill />{/if}{raft.role === 'pre-candidate' && (large || ring.radius < 58) ? t('raft.preShort') : t(`raft.${raft.role}`)}{/if}
       </span>
-      <span class="muted">{t('raft.term', { term: raft.term })}</span>
-    </button>
+      {#if !large || (member.up && !outside)}<span class="muted">{t('raft.term', { term: raft.term })}</span>{/if}
+    </svelte:element>
     <svg class="timer absolute no-pointer" style:left={rem(place.x - halo - 6)} style:top={rem(place.y - halo - 6)} style:width={rem(2 * halo + 12)} style:height={rem(2 * halo + 12)} viewBox="{-halo - 6} {-halo - 6} {2 * halo + 12} {2 * halo + 12}" aria-hidden="true">
       {#if left}
         <circle class="track" r={halo} />
         <circle class="left" style:color="var(--{left.share < 0.35 ? 'amber' : 'violet'})" r={halo} transform="rotate(-90)" stroke-dasharray="{around * left.share} {around}" data-testid="timer-{raft.member}" data-share={left.share.toFixed(3)} />
       {/if}
     </svg>
-    <p class="below nowrap absolute no-pointer" style:left={rem(place.x)} style:top={rem(place.y + halo + 8)}>
+    <p class="below nowrap absolute no-pointer" hidden={large} style:left={rem(place.x)} style:top={rem(place.y + halo + 8)}>
       {#if cast}
         <span class="cast inline-aligned weight-650 gap-4 on-ground rounded-small pad-0-8 text-{cast.granted ? 'ok' : 'red'}" class:pre={cast.pre} data-testid="cast-{raft.member}"><Icon name={cast.granted ? 'tick' : 'cross'} size={0.9} />{memberHost(cast.candidate)}</span>
       {:else if left && timer?.beat_ns === null}
@@ -136,7 +168,7 @@
     </p>
   {/each}
   <!-- svelte-ignore a11y_click_events_have_key_events -->
-  <svg class="flights overlay" viewBox="0 0 {w} {h}" role="presentation" onclick={choose} data-testid="raft-flights">
+  <svg class="flights overlay" class:still viewBox="0 0 {w} {h}" role="presentation" onclick={choose} data-testid="raft-flights">
     <g bind:this={moving}></g>
   </svg>
 </div>
@@ -158,13 +190,43 @@
     stroke-dasharray: 4 8;
   }
 
+  .large .cut {
+    stroke-width: 4;
+    stroke-dasharray: 8 10;
+  }
+
+  .border-line {
+    fill: color-mix(in srgb, var(--red) 9%, var(--ground));
+    stroke: var(--red);
+    stroke-width: 4;
+    stroke-dasharray: 14 9;
+  }
+
+  .still {
+    visibility: hidden;
+  }
+
+  .name {
+    font-size: 1.25em;
+  }
+
+  .outside {
+    background: none;
+    color: var(--muted);
+  }
+
   .member {
+    justify-items: center;
     align-content: center;
     transition: border-color 200ms, background 200ms;
   }
 
   .winning {
     box-shadow: var(--shadow-halo) color-mix(in srgb, var(--brass) calc(32% * var(--glow)), transparent);
+  }
+
+  .large .winning {
+    background: color-mix(in srgb, var(--brass) 20%, var(--card));
   }
 
   .candidate {

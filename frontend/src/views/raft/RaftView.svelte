@@ -1,12 +1,15 @@
 <script lang="ts">
+  import { presentation } from '../../shell/presentation.svelte';
   import { route } from '../../state/route.svelte';
   import { settings } from '../../state/settings.svelte';
   import { store } from '../../state/store.svelte';
   import { t } from '../../text/index.svelte';
+  import { presenter } from '../scenes/presenter.svelte';
   import ElectionCard from './ElectionCard.svelte';
   import Legends from './Legends.svelte';
   import LogGrid from './LogGrid.svelte';
   import MemberRing from './MemberRing.svelte';
+  import PresentedRaft from './PresentedRaft.svelte';
   import QuorumCard from './QuorumCard.svelte';
   import { electionsOf, membersOf } from './raft';
   import SafetyInvariants from './SafetyInvariants.svelte';
@@ -31,6 +34,8 @@
 
 {#if route.part === 'sizes'}
 <SizesPart />
+{:else if members.length > 0 && (presentation.on || presenter.focus)}
+<PresentedRaft {members} />
 {:else}
 <section class="raft scroll grid h-full gap-12" class:narrow aria-label={t('view.raft')} bind:clientWidth={width} data-testid="raft-view">
   <h2 class="sr">{t('view.raft')}</h2>

@@ -85,8 +85,8 @@ const LARGEST = 76;
 const SMALLEST = 50;
 
 /** Members on an ellipse that fills the area, the first on top (two: side by side; four: at the corners). */
-export function ringOf(count: number, width: number, height: number): Ring {
-  for (let radius = LARGEST; ; radius -= 2) {
+export function ringOf(count: number, width: number, height: number, largest = LARGEST): Ring {
+  for (let radius = largest; ; radius -= 2) {
     const room = radius + HALO + 2;
     const centre = { x: width / 2, y: (height - WORDS) / 2 };
     const ry = Math.max(1, (height - WORDS) / 2 - room);
