@@ -90,7 +90,7 @@ def _disk(run: PictureRun, name: str, checksums: dict[str, int]) -> Box:
     disk = run.kernel.hosts[name.partition("/")[0]].disk
     fields: dict[str, Any] = {"id": f"disk:{name}", "title": localized("Disk", "디스크"), "symbol": "disk"}
     if not disk.list(f"{DATA_DIRECTORY}/"):
-        return Box(**fields, state=localized("data lost", "데이터 없음"), tone="bad", missing=True, share=0.0)
+        return Box(**fields, state=localized("data lost", "데이터 없음"), tone="bad", missing=True)
     if name in checksums:
         agrees = 2 * Counter(checksums.values())[checksums[name]] > len(checksums)
         line = Line(text=f"{checksums[name]:08x}", mono=True, tone="ok" if agrees else "bad")

@@ -71,7 +71,7 @@ def _link_to(run: PictureRun, node: str) -> tuple[float, bool]:
 def _placed(run: PictureRun) -> list[dict[str, Any]]:
     """The Pods on workers, the newest first."""
     workers = {name for name, host in run.kernel.hosts.items() if host.role == "worker"}
-    pods = [each.document for each in run.projections.objects.of(PODS)]
+    pods = [each.document for each in run.projections.objects.all_of(PODS)]
     pods = [pod for pod in pods if dig(pod, "spec", "nodeName") in workers]
     return sorted(pods, key=lambda pod: (dig(pod, "metadata", "creationTimestamp"), name_of(pod)), reverse=True)
 

@@ -46,13 +46,14 @@ def has_new_leader(run: SceneRun) -> bool:
 
 
 def have_caught_up(run: SceneRun) -> bool:
-    """Whether the restarted members follow the leader and have all that it has committed."""
+    """Whether the restarted members follow the leader and have committed its whole log."""
     leader = state.etcd_leader(run)
     if leader is None:
         return False
     parts = [run.cluster.parts[name] for name in (leader, *run.notes["dead"])]
     rafts = [part.raft for part in parts if isinstance(part, EtcdMember) and part.process.alive and part.is_up]
-    return len(rafts) == len(parts) and all((raft.leader, raft.commit) == (leader, rafts[0].commit) for raft in rafts)
+    return len(rafts) == len(parts) and all(
+        (raft.leader, raft.commit) == (leader, rafts[0].log.last_index) for raft in rafts)
 
 
 def is_refused(run: SceneRun) -> bool:

@@ -1,5 +1,6 @@
 """The network splits. etcd's leader is in the minority and steps down, and the majority elects a new one."""
 
+from orrery.etcd import EtcdMember
 from orrery.etcd.events import EtcdApplied, RaftStateChanged
 from orrery.kernel import MILLISECOND, MINUTE, SECOND, localized
 from orrery.machinery.resources import CONFIGMAPS
@@ -9,6 +10,7 @@ from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 ALL = CONFIGMAPS.path("default")
 ONE = CONFIGMAPS.path("default", "border")
 KEY = CONFIGMAPS.key("default", "border")
+FAR_BEHIND = 8
 UNNOTICED_NS = 400 * MILLISECOND  # less than an election timeout
 
 
@@ -49,6 +51,13 @@ def _has_it(run: SceneRun) -> bool:
     """Whether the isolated member has applied the majority's write."""
     applied = trace.events(run, EtcdApplied, member=run.notes["leader"])
     return any(key == KEY and "majority" in value for event in applied for key, value, _, _ in event.puts)
+
+
+def _behind(run: SceneRun) -> int:
+    """By how many entries the log of the isolated member is shorter than the longest."""
+    parts = [run.cluster.parts[name] for name in state.components(run, "etcd")]
+    ends = {part.name: part.raft.log.last_index for part in parts if isinstance(part, EtcdMember)}
+    return max(ends.values()) - ends[run.notes["leader"]]
 
 
 def _one_leader_a_term(run: SceneRun) -> bool:
@@ -93,6 +102,7 @@ SCENE = Scene(
             "이전 리더는 물러납니다. 나머지 둘은 투표로 더 높은 임기의 새 리더를 뽑습니다.",
             leader_losses.VOTES),
         Wait("a write succeeds on the majority's side", _write, 2 * MINUTE),
+        Wait("more entries follow", lambda run: _behind(run) >= FAR_BEHIND, MINUTE),
         Expect("the cut-off member does not have it", lambda run: not _has_it(run)),
         say("The majority takes writes. The log of the member that is cut off falls behind.",
             "과반 쪽은 쓰기를 받습니다. 고립된 멤버의 로그는 뒤처집니다.",

@@ -128,6 +128,7 @@
       class:candidate={member.up && raft.role.endsWith('candidate')}
       class:broken={!member.up && !outside}
       class:outside
+      class:learner={member.up && raft.standing === 'learner'}
       style:font-size={large ? rem(16 * Math.max(1, ring.radius / GROWS_FROM)) : undefined}
       class:voteless={raft.standing !== 'voter'}
       class:chosen={route.choice?.kind === 'component' && route.choice.id === member.component.id}
@@ -237,6 +238,12 @@
   /* Members without a vote have a dashed outline. */
   .voteless:not(.broken) {
     border: var(--stroke-strong) dashed var(--line-strong);
+  }
+
+  .large .member.learner {
+    --hue: var(--teal);
+    border-color: var(--teal);
+    background: color-mix(in srgb, var(--teal) 22%, var(--card));
   }
 
   .chosen {

@@ -24,10 +24,10 @@
   <MemberRing {members} large sinceNs={start.ns} />
   <div class="side grid gap-12">
     {#if quorum}
-      {@const hue = quorum.together < quorum.needed ? 'red-ink' : 'ok'}
-      <div class="part grid gap-6 rounded-card tinted pad-8-16" style:--hue="var(--{hue})" data-testid="quorum" data-state={quorum.state}>
+      {@const hue = quorum.together < quorum.needed ? 'red-ink' : quorum.state === 'held' ? 'ok' : 'amber'}
+      <div class="grid gap-6 rounded-card tinted pad-8-16" style:--hue="var(--{hue})" data-testid="quorum" data-state={quorum.state}>
         <p class="aligned between gap-12 nowrap">
-          <b class="hue text-32">{t('raft.shown.count', { have: quorum.together, all: quorum.voters.length })}</b>
+          <b class="count hue">{t('raft.shown.count', { have: quorum.together, all: quorum.voters.length })}</b>
           <span class="text-20">{t('raft.shown.needed', { need: quorum.needed })}</span>
         </p>
         <div class="seats flex gap-6">
@@ -56,7 +56,7 @@
     </div>
     {#if last}
       {@const failed = last.answer?.failed ?? last.request.failed}
-      <div class="part grid rounded-card tinted pad-8-16" style:--hue="var(--{failed ? 'red-ink' : last.answer ? 'ok' : 'amber'})" data-testid="raft-request">
+      <div class="grid rounded-card tinted pad-8-16" style:--hue="var(--{failed ? 'red-ink' : last.answer ? 'ok' : 'amber'})" data-testid="raft-request">
         <span class="aligned gap-6 text-18"><Icon name="person" size={1.3} />{localize(last.request.label)}</span>
         <b class="hue aligned gap-6 text-24 leading-tight"><Icon name={failed ? 'cross' : last.answer ? 'tick' : 'dots'} size={1.5} />{last.answer ? localize(last.answer.label) : t(failed ? 'raft.trace.lost' : 'raft.shown.waits')}</b>
       </div>
@@ -73,8 +73,8 @@
     align-content: safe center;
   }
 
-  .part {
-    border: var(--stroke-strong) solid var(--hue);
+  .count {
+    font-size: var(--text-32);
   }
 
   .seat {

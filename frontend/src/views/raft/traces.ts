@@ -9,7 +9,7 @@ export interface Trace {
   source: string;
   target: string;
   look: (typeof VOTES)[number] | (typeof ENTRIES)[number];
-  /** Its target is down or cut off. */
+  /** Its target is down. */
   lost: boolean;
 }
 
@@ -30,8 +30,8 @@ export function tracesOf(messages: readonly MessageView[], marks: readonly strin
     const { look } = lookOf(message);
     const isAnswer = look === 'granted' || look === 'refused';
     if (!looks.includes(look) || !isUp(source) || !isSubject(isAnswer ? target : source)) continue;
-    const lost = !isUp(target) || isCut(source, target);
-    if (lost && look !== 'ask') continue;
+    const lost = !isUp(target);
+    if (isCut(source, target) || (lost && look !== 'ask')) continue;
     const key = `${source} ${target}`;
     if (look !== 'append' || traces.get(key)?.look !== 'snapshot') traces.set(key, { source, target, look: look as Trace['look'], lost });
   }
