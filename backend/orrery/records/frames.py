@@ -5,6 +5,7 @@ from typing import Annotated, Literal
 from pydantic import Field
 
 from orrery.records.access import PresenterView
+from orrery.records.applications import AppRecord, TrafficRecord
 from orrery.records.base import Model
 from orrery.records.consensus import QuorumRecord, RaftRecord, SafetyRecord, TimerRecord, TimingRecord
 from orrery.records.flows import FlowRecord, Mark, MessageOutcome, MessageView
@@ -39,6 +40,8 @@ Record = Annotated[
     | NodeRecord
     | PodRecord
     | ObjectRecord
+    | AppRecord
+    | TrafficRecord
     | DecisionRecord
     | BindingRecord
     | PlacementRecord

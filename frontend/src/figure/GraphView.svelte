@@ -91,7 +91,7 @@
     flex: 1 0 auto;
     flex-direction: column;
     gap: 0.35em;
-    max-width: 17em;
+    max-width: calc(var(--label-width, 12em) + 5em);
     padding: 0 1.3em;
   }
 

@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 95f5aa77f08caea9208f3e74e3a2d82ea6336912c017a6531dde0dd72f827c49
+// schema sha256 1476fc5cf068d7580c247afe560f74094ca27ad22c79d30962bc16fa3abc325d
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -145,6 +145,45 @@ export interface AnswerCount {
 export interface AnswersPart {
   counts: AnswerCount[];
   kind: "answers";
+}
+/**
+ * An object that belongs to an application. Pods have a `PodRecord`, and this one only when they are gone.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "AppRecord".
+ */
+export interface AppRecord {
+  actual: number;
+  address: string;
+  admits: (Words | string)[] | null;
+  affinity: boolean;
+  created_ns: number;
+  deleting: boolean;
+  desired: number | null;
+  detail: string;
+  endpoints: string[];
+  gone_ns: number | null;
+  id: string;
+  kind: string;
+  name: string;
+  namespace: string;
+  node_port: number;
+  outside: string;
+  owner: string | null;
+  pods: string[];
+  reaches: (Words | string)[] | null;
+  role: "owner" | "custom" | "pod" | "service" | "ingress" | "policy" | "claim" | "namespace";
+  routes: IngressRoute[];
+  state: string;
+  type: "app";
+}
+/**
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "IngressRoute".
+ */
+export interface IngressRoute {
+  rule: string;
+  service: string;
 }
 /**
  * What became of an act, and the flow that follows from it. No results: the cluster has not answered in time.
@@ -357,6 +396,8 @@ export interface RecordChange {
         | NodeRecord
         | PodRecord
         | ObjectRecord
+        | AppRecord
+        | TrafficRecord
         | DecisionRecord
         | BindingRecord
         | PlacementRecord
@@ -582,6 +623,28 @@ export interface ObjectRecord {
   resource_version: number;
   summary: string;
   type: "object";
+}
+/**
+ * Requests or DNS queries of one flow that took the same way and ended alike.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "TrafficRecord".
+ */
+export interface TrafficRecord {
+  asked: string;
+  balancer: string;
+  client: string;
+  count: number;
+  ended: "ok" | "error" | "service" | "ingress" | "egress" | "server";
+  first_ns: number;
+  id: string;
+  last_ns: number;
+  node: string;
+  protocol: "traffic" | "dns";
+  result: Words | string;
+  server: string;
+  service: string;
+  type: "traffic";
 }
 /**
  * A decision of a scheduler in the cluster.
@@ -2958,6 +3021,8 @@ export interface RecordSnapshot {
     | NodeRecord
     | PodRecord
     | ObjectRecord
+    | AppRecord
+    | TrafficRecord
     | DecisionRecord
     | BindingRecord
     | PlacementRecord

@@ -30,6 +30,8 @@ const TYPES: RecordType[] = [
   'node',
   'pod',
   'object',
+  'app',
+  'traffic',
   'decision',
   'binding',
   'placement',

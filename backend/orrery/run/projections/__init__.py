@@ -24,6 +24,7 @@ from orrery.etcd.events import (
 from orrery.kernel import TraceEvent
 from orrery.run.guard import part_of
 from orrery.run.projections.active_faults import ActiveFaults
+from orrery.run.projections.applications import Applications
 from orrery.run.projections.component_logs import ComponentLogs
 from orrery.run.projections.consensus import Consensus
 from orrery.run.projections.election_timers import ElectionTimers
@@ -48,6 +49,7 @@ from orrery.run.projections.safety import Safety
 from orrery.run.projections.scheduling import Scheduling
 from orrery.run.projections.settings import settings_of
 from orrery.run.projections.timing import TimingAdvice
+from orrery.run.projections.traffic import Traffic
 from orrery.run.projections.watch_requests import WatchRequests
 from orrery.run.projections.workloads import Workloads
 from orrery.run.record_store import RecordStore
@@ -85,6 +87,8 @@ class Projections:
         self.load = self._add(RequestLoad, store)
         self.workloads = self._add(Workloads, store, cluster, self.objects, self.machines)
         self.scheduling = self._add(Scheduling, store, self.workloads, self.objects)
+        self._add(Applications, store, self.objects)
+        self.traffic = self._add(Traffic, store, cluster, self.objects)
         self.flows = self._add(Flows, store)
         self.hops = self._add(Hops, store, kernel)
         self.recent = self._add(RecentEvents)

@@ -1,6 +1,7 @@
 /** English texts, one file per area of the page. All languages have the same keys; `{name}` is a placeholder. */
 import { access } from './access';
 import { acts } from './acts';
+import { applications } from './applications';
 import { atlas } from './atlas';
 import { branches } from './branches';
 import { charts } from './charts';
@@ -29,6 +30,7 @@ import { time } from './time';
 export const en = {
   ...access,
   ...acts,
+  ...applications,
   ...atlas,
   ...branches,
   ...charts,

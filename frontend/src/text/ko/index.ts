@@ -2,6 +2,7 @@
 import type { TextKey } from '../en';
 import { access } from './access';
 import { acts } from './acts';
+import { applications } from './applications';
 import { atlas } from './atlas';
 import { branches } from './branches';
 import { charts } from './charts';
@@ -30,6 +31,7 @@ import { time } from './time';
 export const ko: Record<TextKey, string> = {
   ...access,
   ...acts,
+  ...applications,
   ...atlas,
   ...branches,
   ...charts,

@@ -1,11 +1,98 @@
 <script lang="ts">
+  /** What users deploy, and where its requests went. */
+  import { untrack } from 'svelte';
   import FigureView from '../../figure/FigureView.svelte';
-  import { border, podBox } from '../../figure/make';
-  import { groupBy } from '../../model/groupBy';
+  import { presentation } from '../../shell/presentation.svelte';
+  import { route } from '../../state/route.svelte';
+  import { settings } from '../../state/settings.svelte';
   import { store } from '../../state/store.svelte';
   import { t } from '../../text/index.svelte';
+  import { presenter } from '../scenes/presenter.svelte';
+  import { type Drawn, EVERY, OWN, pictureOf, type Tables } from './picture';
 
-  const owners = $derived([...groupBy(store.table('pod').values(), (pod) => pod.owner ?? pod.name)].map(([owner, pods]) => border(owner, owner, pods.map((pod) => podBox(pod)), { per_row: 4 })));
+  const RECENT_S = 60;
+  const CARD_REM = 13;
+  /** With more records than this, they are read only every `CALM_MS`. */
+  const CROWD = 150;
+  const CALM_MS = 400;
+
+  const read = (): Tables => ({ records: store.table('app'), pods: [...store.table('pod').values()], traffic: [...store.table('traffic').values()] });
+  let tables = $state.raw(read());
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  let namespace = $state(OWN);
+  let opened = $state('');
+  let width = $state(0);
+
+  $effect.pre(() => {
+    const size = store.table('pod').size + store.table('traffic').size + store.table('app').size;
+    if (size <= CROWD) tables = read();
+    else timer ??= setTimeout(() => ([tables, timer] = [read(), undefined]), CALM_MS);
+  });
+  $effect(() => () => clearTimeout(timer));
+  $effect.pre(() => {
+    const { choice } = route;
+    if (choice?.kind === 'pod' || choice?.kind === 'object') untrack(() => shows !== 'opened' && (opened = `${choice.kind}:${choice.id}`));
+  });
+
+  const marks = $derived(presenter.focus?.marks.join(' ') ?? '');
+  const sinceNs = $derived(presenter.focus?.since_ns ?? (Math.floor(store.second / 5) * 5 - RECENT_S) * 1e9);
+  const cardsInRow = $derived(Math.max(1, Math.floor((width / settings.rem - 4) / CARD_REM)));
+  // Records change all the time, but seldom in what is drawn here.
+  const text = $derived(JSON.stringify(pictureOf(tables, { marks: marks ? marks.split(' ') : [], sinceNs, namespace, opened, cardsInRow })));
+  const { graph, shows, namespaces } = $derived(JSON.parse(text) as Drawn);
+  const figure = $derived({ across: false, panels: [{ title: '', body: graph }] });
+
+  function showAll(): void {
+    opened = '';
+    route.choose(null);
+  }
 </script>
 
-<FigureView figure={{ across: false, panels: [{ title: '', body: { form: 'graph', columns: [owners], arrows: [] } }] }} label={t('view.applications')} />
+<div class="applications column h-full" class:cards={shows === 'cards'} data-testid="applications" data-shows={shows} bind:clientWidth={width}>
+  {#if !presenter.focus && presentation.hasControls}
+    <div class="flex wrapping items-center gap-8 pad-8-16">
+      {#if shows === 'opened'}
+        <button class="button" data-testid="applications-all" onclick={showAll}>← {t('apps.back')}</button>
+      {:else}
+        <select class="button max-w-full" aria-label={t('apps.namespace')} data-testid="applications-namespace" bind:value={namespace} onchange={showAll}>
+          <option value={OWN}>{t('apps.own')}</option>
+          <option value={EVERY}>{t('apps.every')}</option>
+          {#each new Set([...namespaces, namespace].filter((name) => name !== OWN && name !== EVERY)) as name (name)}<option value={name}>{name}</option>{/each}
+        </select>
+        {#if shows === 'cards'}<p class="muted">{t('apps.hint')}</p>{/if}
+      {/if}
+    </div>
+  {/if}
+  <div class="picture min-h-0">
+    {#if shows === 'nothing'}
+      <p class="empty muted" role="status">{presenter.focus ? '' : t('apps.empty')}</p>
+    {:else}
+      <FigureView {figure} label={t('view.applications')} most={shows === 'cards' ? 1 : presenter.focus ? undefined : 1.4} />
+    {/if}
+  </div>
+</div>
+
+<style>
+  .applications {
+    --label-width: 20em;
+    --line-width: 18em;
+  }
+
+  .picture {
+    flex: 1 1 0;
+  }
+
+  select {
+    min-height: 2.5rem;
+  }
+
+  .cards :global(.fig-box) {
+    justify-content: start;
+    gap: 0.1em;
+    padding: 0.3em 0.4em;
+  }
+
+  .cards :global(.fig-box .fig-title) {
+    font-size: 1em;
+  }
+</style>

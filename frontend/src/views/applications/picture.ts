@@ -1,0 +1,65 @@
+/** Chooses what the Applications draw, and in which way. Pure functions. */
+import type { AppRecord, Graph, PodRecord, TrafficRecord } from '../../wire';
+import { ADDON_NAMESPACES, deployedOf, isRefused, type Selection, selectionIn, selectionOf, trafficOf } from './applications';
+import { cardsGraph } from './cards';
+import { networkGraph } from './network';
+import { namespaceGraph, ownersGraph } from './owners';
+
+export const [OWN, EVERY] = ['', '*'];
+const MOST_LIVE = 3;
+const MOST_MARKED = 6;
+const MOST_OTHERS = 10;
+
+export interface Tables {
+  records: ReadonlyMap<string, AppRecord>;
+  pods: readonly PodRecord[];
+  traffic: readonly TrafficRecord[];
+}
+
+export interface Wanted {
+  /** The subjects of a scene's step. */
+  marks: readonly string[];
+  /** Earlier requests are left out. In a scene, what has been deleted since then is drawn as an outline. */
+  sinceNs: number;
+  /** A name, OWN or EVERY. */
+  namespace: string;
+  /** The address of something in the application that the user has opened. */
+  opened: string;
+  cardsInRow: number;
+}
+
+export interface Drawn {
+  graph: Graph;
+  /** `opened`: one of many applications; `few`: all, in the same detail. */
+  shows: 'nothing' | 'cards' | 'opened' | 'few';
+  namespaces: string[];
+}
+
+const isEmpty = ({ applications, others }: Selection) => applications.length + others.length === 0;
+const fits = ({ applications, others }: Selection, most: number) => applications.length <= most && others.length <= MOST_OTHERS;
+
+export function pictureOf({ records, pods, traffic }: Tables, { marks, sinceNs, namespace, opened, cardsInRow }: Wanted): Drawn {
+  const isScene = marks.length > 0;
+  const recent = traffic.filter(({ last_ns }) => last_ns >= sinceNs);
+  const missed = new Set(recent.filter(isRefused).map(({ server }) => server));
+  const deployed = deployedOf(records, pods, (gone) => missed.has(gone.address) || (isScene && gone.gone_ns! >= sinceNs));
+  // Live, the requests of Pods that are gone would crowd out the present ones.
+  const isThere = (party: string) => isScene || !party.startsWith('pod:') || deployed.applicationAt.has(party);
+  const ways = recent.filter(({ client, server }) => isThere(client) && isThere(server));
+  const namespaces = [...new Set([...deployed.applications, ...deployed.others].map((each) => each.namespace))].filter(Boolean).sort();
+
+  function detail(selection: Selection): Graph {
+    const space = selection.others.find(({ role }) => role === 'namespace');
+    if (space) return namespaceGraph(space, selection);
+    const own = trafficOf(deployed, selection, ways);
+    const hasNetwork = own.length > 0 || selection.others.some(({ role }) => role === 'service' || role === 'ingress' || role === 'policy');
+    return hasNetwork ? networkGraph(deployed, selection, own, marks) : ownersGraph(selection, marks.some((mark) => mark.startsWith('host:')));
+  }
+
+  const marked = selectionOf(deployed, marks);
+  const all = isEmpty(marked) ? selectionIn(deployed, (name) => (namespace === OWN ? !ADDON_NAMESPACES.test(name) : namespace === EVERY || name === namespace)) : marked;
+  if (fits(all, isScene ? MOST_MARKED : MOST_LIVE)) return { graph: detail(all), shows: isEmpty(all) ? 'nothing' : 'few', namespaces };
+  const one = selectionOf(deployed, isScene ? [] : [opened]);
+  if (!isEmpty(one) && one.applications.length <= MOST_MARKED) return { graph: detail(one), shows: 'opened', namespaces };
+  return { graph: cardsGraph(deployed, isEmpty(one) ? all : one, ways, cardsInRow), shows: isEmpty(one) ? 'cards' : 'opened', namespaces };
+}
