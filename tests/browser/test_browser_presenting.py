@@ -24,14 +24,12 @@ def test_a_clicker_steps_through_a_scene_forward_and_back(stage: Stage) -> None:
     stage.go("scenes")
     stage.part("present-first-deployment").click()
     first = stage.wait("the first caption", lambda: caption(stage), 60)
-    assert not stage.part("narration").is_visible(), "the caption replaces the narration"
-    stage.wait("the subject of the caption is highlighted", stage.page.locator("[data-marked]").count)
-    view, box = stage.part("stage").bounding_box(), stage.part("scene").bounding_box()
-    assert view["x"] + view["width"] <= box["x"] + 1, "the caption is beside the stage"
-    stage.wait("the clock waits", lambda: waits(stage))
-    stands_ns = stage.now_ns()
-    stage.page.wait_for_timeout(400)
-    assert stage.now_ns() - stands_ns < 1e6
+    assert not stage.part("narration").count() and not stage.page.locator("nav").count(), "the bars are gone"
+    stage.wait("the step waits", lambda: waits(stage), 60)
+    assert "201 Created" in stage.text("hop-kube-apiserver>kubectl"), "the messages of the step stay"
+    view, box = stage.part("figure").bounding_box(), stage.part("scene").bounding_box()
+    assert view["width"] == 1920 and view["y"] + view["height"] <= box["y"] + 1, "the caption is below the picture"
+    stage.wait("the controls have gone", lambda: not stage.page.locator("button").count())
 
     stage.page.keyboard.press("PageDown")
     second = stage.wait("the next caption", lambda: caption(stage) != first and waits(stage) and caption(stage), 60)
@@ -39,6 +37,7 @@ def test_a_clicker_steps_through_a_scene_forward_and_back(stage: Stage) -> None:
     stage.wait("the first caption is replayed", lambda: caption(stage) == first)
     stage.page.wait_for_timeout(600)
     assert caption(stage) == first, "the replay stops at the end of its step"
+    stage.wait("with its last message", lambda: "201 Created" in stage.shown("hop-kube-apiserver>kubectl"))
     stage.page.keyboard.press("PageDown")
     stage.wait("the second caption is shown again", lambda: caption(stage) == second and waits(stage))
 
@@ -50,6 +49,47 @@ def test_a_clicker_steps_through_a_scene_forward_and_back(stage: Stage) -> None:
     stage.wait("the second caption is shown again", lambda: caption(stage) == second and waits(stage))
     stage.part("scene-stop").click()
     stage.wait("the scene is closed", lambda: not stage.part("scene").count() and stage.part("narration").is_visible())
+
+
+def move_pointer(stage: Stage) -> None:
+    stage.page.mouse.move(600, 20)
+    stage.page.mouse.move(640, 24, steps=3)
+
+
+def test_a_presenter_breaks_something_in_a_scene_and_continues(stage: Stage) -> None:
+    stage.page.goto(f"{stage.server.address}/?lang=en#/present/first-deployment")
+    first = stage.wait("the first step waits", lambda: caption(stage) and waits(stage) and caption(stage), 90)
+    move_pointer(stage)
+    stage.part("open-host:worker-2").click()
+    stage.part("action-crash-host").click()
+    worker = stage.page.locator("[data-host='worker-2']")
+    stage.wait("the worker is off", lambda: worker.get_attribute("data-tone") == "bad")
+    stage.part("scene-interrupted").wait_for()
+    stage.page.keyboard.press("PageDown")
+    stage.wait("the scene continues", lambda: caption(stage) not in ("", first) and waits(stage), 90)
+    assert worker.get_attribute("data-tone") == "plain", "it was repaired"
+
+
+def test_one_key_switches_between_three_pictures_that_all_show_the_past(stage: Stage) -> None:
+    stage.page.goto(f"{stage.server.address}/?lang=en")
+    stage.part("overview").wait_for()
+    stage.control(action="mode", mode="fastest")
+    stage.apply(POD)
+    pod = stage.page.locator("main [data-pod]", has_text="nginx")
+    stage.wait("the Pod runs", lambda: pod.count() and "Running" in pod.first.inner_text(), 60)
+    stage.control(action="pause")
+    stage.page.keyboard.press("Escape")
+    for address in ("#/stage", "#/applications", "#/"):
+        stage.page.keyboard.press("v")
+        stage.wait(f"{address} shows the Pod", lambda at=address: stage.page.url.endswith(at) and pod.count())
+    while pod.count():
+        before_ns = stage.now_ns()
+        stage.page.keyboard.press("Shift+ArrowLeft")
+        stage.wait("an earlier instant", lambda was=before_ns: stage.now_ns() < was)
+        stage.page.wait_for_timeout(200)
+    for address in ("#/stage", "#/applications"):
+        stage.page.keyboard.press("v")
+        stage.wait(f"{address} is without it", lambda at=address: stage.page.url.endswith(at) and not pod.count())
 
 
 def test_one_button_creates_a_pod_and_highlights_the_lectures_messages(stage: Stage) -> None:

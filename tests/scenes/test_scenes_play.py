@@ -12,8 +12,8 @@ from orrery.apiserver import RequestAuthorized
 from orrery.cluster import default_config
 from orrery.kernel import SECOND, localized
 from orrery.kernel.faults import FAULTS, Fault
-from orrery.machinery.objects import dig
-from orrery.machinery.resources import CONFIGMAPS, DEPLOYMENTS, NODES
+from orrery.machinery.objects import dig, pod_is_ready
+from orrery.machinery.resources import CONFIGMAPS, DEPLOYMENTS, NODES, PODS
 from orrery.records import HandshakePart, InteriorRecord, RequestPart, SceneFocus, SceneRecord
 from orrery.records.texts import all_text
 from orrery.run.simulation import Simulation
@@ -331,6 +331,7 @@ def test_the_error_of_a_failed_scene_names_the_step() -> None:
 
 def test_time_pauses_until_each_caption_is_read() -> None:
     run, wall = Simulation(SEED, default_config()), WallClock()
+    run.kernel.run_for(20 * SECOND)
     texts = [localized(f"This is caption {number}.", f"자막 {number}입니다.") for number in (1, 2)]
     actions: list[float] = []
     player = ScenePlayer(_scene(
@@ -351,6 +352,7 @@ def test_time_pauses_until_each_caption_is_read() -> None:
 
 def test_a_presented_scene_waits_for_the_presenter_at_each_caption() -> None:
     run, wall = Simulation(SEED, default_config()), WallClock()
+    run.kernel.run_for(20 * SECOND)
     text = localized("It waits here.", "여기서 기다립니다.")
     done: list[int] = []
     player = ScenePlayer(
@@ -368,6 +370,46 @@ def test_a_presented_scene_waits_for_the_presenter_at_each_caption() -> None:
     wall.now_s += 100
     player.proceed()
     assert player.state == "done"
+
+
+def test_a_caption_appears_with_its_steps_and_waits_after_them() -> None:
+    run, wall = Simulation(SEED, default_config()), WallClock()
+    player = ScenePlayer(SCENES["first-deployment"], run, wall.clock, presented=True)
+
+    def record() -> SceneRecord:
+        run.store.settle()
+        return run.store.records["scene"]  # type: ignore[return-value]
+
+    _play_until(player, run, wall, lambda: player.proceed() or record().say)
+    dns = [pod.document for pod in run.projections.objects.all_of(PODS) if pod.name.startswith("coredns")]
+    assert dns and all(map(pod_is_ready, dns)), "the cluster has started"
+    assert not record().waits and state.deployment(player.run, "web") is None
+    _play_until(player, run, wall, lambda: record().waits)
+    assert record().step == 0 and state.deployment(player.run, "web") is not None
+
+
+@pytest.mark.parametrize(("fault", "arguments"), [
+    ("crash-host", {"host": "worker-1"}), ("hang-process", {"component": "cp-1/etcd"}),
+    ("cut-link", {"a": "cp-1", "b": "cp-2"}), ("partition", {"groups": [["cp-1"], ["cp-2", "cp-3"]]}),
+    ("slow-disk", {"host": "cp-2", "extra_ns": SECOND}),
+])  # fmt: skip
+def test_what_a_presenter_breaks_is_repaired_before_the_scene_continues(fault: str, arguments: dict) -> None:
+    def play() -> None:
+        run, wall = booted(), WallClock()
+        player = ScenePlayer(SCENES["first-deployment"], run, wall.clock, presented=True)
+        _play_until(player, run, wall, lambda: player.pauses_time)
+        run.actions.fault(fault, **arguments)
+        until_ns = run.kernel.now_ns + 20 * SECOND
+        _play_until(player, run, wall, lambda: run.kernel.now_ns > until_ns)
+        assert not player.pauses_time and player.state == "playing", "time passes, and the scene stays"
+        assert any(run.projections.active_faults.present())
+        player.next()
+        _play_until(player, run, wall, lambda: player.pauses_time)
+        assert not any(run.projections.active_faults.present())
+        _play_until(player, run, wall, lambda: player.next() or player.state != "playing")
+        assert player.failure == ""
+
+    apart(play)
 
 
 def _play_until(player: ScenePlayer, run: Simulation, wall: "WallClock", until: object) -> None:

@@ -242,7 +242,10 @@ class ScenePlayer:
     def _is_read(self, caption: Say) -> bool:
         """The steps of a caption are over: its picture stays."""
         if self._inputs is None:
-            self._inputs = len(self.run.kernel.inbox.inputs)
+            kernel, end_ns = self.run.kernel, self.run.kernel.now_ns + 1
+            while kernel.now_ns < end_ns:  # so that the recording has an instant between this step and the next
+                kernel.run_until(end_ns)
+            self._inputs = len(kernel.inbox.inputs)
             self._focus = caption.show(self.run) if caption.show is not None else None
             self._waits_for_presenter, self._hurries = self._presented, False
             if not self._presented:

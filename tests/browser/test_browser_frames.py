@@ -1,7 +1,9 @@
-"""In projector mode text is larger, and the contrast of the drawn colours is high enough."""
+"""A sample of what `make frames` checks: the frames of presented scenes can be read from the back row."""
 
 import pytest
-from browser_stage import ARTIFACTS, Stage
+from live_server import LiveServer
+from playwright.sync_api import Browser
+from scene_frames import MEASURES, faults_of, open_page, present
 
 # The size of every text and its contrast with the background, which is computed from all layers behind the text.
 MEASURED = """
@@ -36,27 +38,33 @@ MEASURED = """
   return found;
 }
 """
-MIN_PX = 1.3 * 16
 MIN_CONTRAST = 4.5
+SAMPLE = {
+    "dark": ("first-deployment", "network-policy", "leader-crash", "scheduler-decision"),
+    "light": ("two-writers", "tls-links", "etcd-compaction", "resource-limits"),
+}
 
 
-@pytest.mark.parametrize("theme", ["dark", "light"])
-def test_projector_mode_has_larger_text_and_enough_contrast(stage: Stage, theme: str) -> None:
-    stage.open(theme=theme)
-    stage.part("play-pause").click()
-    stage.page.wait_for_timeout(500)
-    muted = "() => getComputedStyle(document.documentElement).getPropertyValue('--muted')"
-    before = stage.page.evaluate(muted)
-    stage.part("projector").click()
-    stage.page.wait_for_timeout(600)
-    assert stage.page.evaluate(muted) != before, "secondary text has a stronger colour"
-    for view in ("stage", "raft", "scenes"):
-        stage.go(view)
-        stage.page.wait_for_timeout(500)
-        texts = stage.page.evaluate(MEASURED)
-        assert len(texts) > 20
-        assert [text for text in texts if text[2] < MIN_CONTRAST] == [], view
-        assert [text for text in texts if text[1] < MIN_PX - 0.05] == [], view
-        strong = [ratio for _, _, ratio in texts if ratio >= 7]
-        assert len(strong) > 0.6 * len(texts), f"{view}: most text must have far more than the least contrast"
-        stage.page.screenshot(path=f"{ARTIFACTS}/7-projector-{view}-{theme}.png")
+@pytest.mark.parametrize("theme", SAMPLE)
+def test_frames_have_few_large_words_with_enough_contrast(
+    chromium: Browser, shared_server: LiveServer, theme: str
+) -> None:
+    page, frames = open_page(chromium), []
+    for scene in SAMPLE[theme]:
+        for frame in present(page, shared_server, scene, ("en", "ko"), theme):
+            frames.append(frame)
+            assert [text for text in page.evaluate(MEASURED) if text[2] < MIN_CONTRAST] == [], frame.name
+    page.close()
+    assert len(frames) >= 24 and faults_of(frames) == []
+
+
+def test_the_measures_find_small_covered_and_cut_off_words(chromium: Browser) -> None:
+    page = open_page(chromium)
+    page.set_content(
+        '<p style="font-size: 12px">two words</p><button style="font-size: 20px">go</button>'
+        '<p style="font-size: 20px; width: 20px; overflow: hidden">truncated</p>'
+        + '<b style="font-size: 20px; position: absolute; top: 300px">twice</b>' * 2
+    )
+    problems = ["cut off: truncated", "covered: twice by twice"]
+    assert page.evaluate(MEASURES) == {"words": 6, "small": 2, "controls": 1, "problems": problems}
+    page.close()
