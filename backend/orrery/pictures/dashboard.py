@@ -33,7 +33,9 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
         lines=tuple(Line(text=shortened(row[at], 24), mono=True) for row in page.rows[:MOST_NAMES]),
     )
     server = Box(id="server", title=role_name("kube-apiserver"), symbol="kube-apiserver")
-    rights = localized("with a token", "토큰으로") if page.user == "token" else localized("as ServiceAccount", "ServiceAccount로")
+    rights = localized("as ServiceAccount", "ServiceAccount로")
+    if page.user == "token":
+        rights = localized("with a token", "토큰으로")
     return figure(Graph(columns=((user,), (dashboard,), (server,)), arrows=(
         Arrow(source=user.id, target=dashboard.id, number=1, tone="pink"),
         Arrow(source=dashboard.id, target=server.id, number=2, tone="blue", label=rights),

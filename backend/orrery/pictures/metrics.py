@@ -184,7 +184,8 @@ def _job(run: PictureRun, job: str, since_ns: int) -> Figure:
     if not scrapes:
         raise _no_samples()
     source, count = scrapes[-1][0].source, max(len(errors) for _, errors in scrapes)
-    points: list[Point] = [(seconds(each.time_ns), errors.count("")) for each, errors in scrapes if each.source == source]
+    scrapes = [(event, errors) for event, errors in scrapes if event.source == source]
+    points: list[Point] = [(seconds(event.time_ns), errors.count("")) for event, errors in scrapes]
     start, end = max(seconds(since_ns), points[0][0]), seconds(run.kernel.now_ns)
     states = [
         (seconds(event.time_ns), min((state for _, state, _ in event.alerts), default=""))

@@ -41,7 +41,8 @@ def _not_installed() -> NothingToDraw:
 
 def _last_scrape(run: PictureRun) -> TargetsChanged | None:
     """Of a Prometheus that still exists."""
-    return next((each for each in run.projections.recent.of(TargetsChanged)[-1:] if pod_of_process(run, each.source)), None)
+    found = run.projections.recent.of(TargetsChanged)
+    return found[-1] if found and pod_of_process(run, found[-1].source) else None
 
 
 def _program(run: PictureRun, source: str, title: str) -> Box:
@@ -77,7 +78,8 @@ def _targets(run: PictureRun, scrape: TargetsChanged) -> Graph:
             label=localized("{up} of {count}", "{count}개 중 {up}개", up=len(errors) - down, count=len(errors)),
         ))
     counts = Counter((name, state) for name, state, _ in _alerts(run, scrape.source))
-    alerts = [_alert_box(f"{name}/{state}", name, state, count) for (name, state), count in counts.items()][:MOST_ALERTS]
+    alerts = [_alert_box(f"{name}/{state}", name, state, count)
+              for (name, state), count in [*counts.items()][:MOST_ALERTS]]
     arrows += [Arrow(source=prometheus.id, target=box.id, tone=box.tone) for box in alerts]
     columns = (tuple(sorted(boxes, key=lambda box: box.id)), (prometheus,), tuple(alerts))
     return Graph(columns=tuple(filter(None, columns)), arrows=tuple(arrows))

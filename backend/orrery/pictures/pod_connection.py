@@ -38,7 +38,8 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     is_denied = any(verdict.verdict == "deny" for verdict in request.stages)
     arrows = [Arrow(source="client", target=boxes[1].id, label=request.subresource, number=1,
                     tone="bad" if is_denied else "blue", refused=is_denied)]
-    relayed = next((each for each in messages if each.source == request.source and each.target.endswith("/kubelet")), None)
+    relayed = next((each for each in messages if each.source == request.source
+                    and each.target.endswith("/kubelet")), None)
     if relayed is None:
         return figure(Graph(columns=tuple((box,) for box in boxes), arrows=tuple(arrows)))
     node, pod = relayed.target.partition("/")[0], shortened(short_name(request.name), 20)
@@ -79,7 +80,8 @@ def _outputs(messages: list[MessageSent], call: MessageSent) -> list[tuple[int, 
     """When the runtime sent output, and how it began."""
     items = [(each.time_ns, each.body.get("data")) for each in messages
              if each.call == call.call and each.part == "item" and isinstance(each.body, dict)]
-    return [(at, shortened(data.strip().splitlines()[0], 24)) for at, data in items if isinstance(data, str) and data.strip()]
+    return [(at, shortened(data.strip().splitlines()[0], 24))
+            for at, data in items if isinstance(data, str) and data.strip()]
 
 
 def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:

@@ -42,7 +42,8 @@ def _not_started() -> NothingToDraw:
 
 
 def _container_box(run: PictureRun, pod: Pod, name: str, **fields: Any) -> Box:
-    box = {"id": f"container:{name}", "kind": localized("Container", "컨테이너"), "title": shortened(name, 24), **fields}
+    kind = localized("Container", "컨테이너")
+    box = {"id": f"container:{name}", "kind": kind, "title": shortened(name, 24), **fields}
     if any(each.launch.container == name for each in running_of(run, pod)):
         return Box(state=localized("running", "실행 중"), tone="ok", **box)
     exits = [each for each in container_changes(run, uid_of(pod)) if (each.container, each.state) == (name, "exited")]
@@ -148,14 +149,15 @@ def _kernels(run: PictureRun, pods: list[Pod]) -> Graph:
         )
         if _handler_of(run, pod) == SANDBOXED:
             first = Box(
-                id=f"kernel:{uid_of(pod)}", kind=localized("Its own kernel", "전용 커널"), title="gVisor", tone="violet",
-                symbol="shield", lines=(Line(text=kernel_of(sandboxed=True).release),),
+                id=f"kernel:{uid_of(pod)}", kind=localized("Its own kernel", "전용 커널"), title="gVisor",
+                tone="violet", symbol="shield", lines=(Line(text=kernel_of(sandboxed=True).release),),
             )
             own.append(first)
             arrows.append(Arrow(source=first.id, target=of_nodes[node].id, dashed=True, faint=True))
         arrows.append(Arrow(source=boxes[-1].id, target=first.id, tone="orange",
                             label=localized("system calls", "시스템 콜")))
-    return Graph(columns=tuple(filter(None, (tuple(boxes), tuple(own), tuple(of_nodes.values())))), arrows=tuple(arrows))
+    columns = (tuple(boxes), tuple(own), tuple(of_nodes.values()))
+    return Graph(columns=tuple(filter(None, columns)), arrows=tuple(arrows))
 
 
 ASPECTS: dict[str, tuple[str, Callable[[PictureRun, list[Pod]], Graph]]] = {

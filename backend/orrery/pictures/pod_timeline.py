@@ -6,6 +6,7 @@ from typing import Any
 from orrery.kernel import MINUTE, localized
 from orrery.machinery.objects import dig, labels_of, namespace_of, uid_of
 from orrery.machinery.resources import ENDPOINTSLICES
+from orrery.node.containerd.inside import SIGKILL_CODE
 from orrery.node.events import ContainerChanged, PodWorkerChanged, ProbeResult, SandboxChanged
 from orrery.pictures.picture import Asked, NothingToDraw, Picture, PictureRun, figure
 from orrery.pictures.pods_on_nodes import (
@@ -91,13 +92,21 @@ def _container_row(name: str, lives: list[Life], *, is_init: bool, is_up: bool) 
             tone="unknown" if not is_up and not ended else "violet" if is_init else "blue",
         ))
         if ended is not None:
-            text = localized("exit {code}", "종료 코드 {code}", code=ended.exit_code)
-            if ended.reason in ("OOMKilled", "Completed"):
-                text = ended.reason if ended.exit_code else localized("done", "완료")
-            pins.append(Pin(at=end, tone="bad" if ended.exit_code else "ok", label=text if index >= len(lives) - 2 else ""))
+            text = _ending(ended) if index >= len(lives) - 2 else ""
+            pins.append(Pin(at=end, tone="bad" if ended.exit_code else "ok", label=text))
     kind = localized("Init container", "초기화 컨테이너") if is_init else localized("Container", "컨테이너")
     result = None if is_up else Line(text=localized("node is off", "노드 꺼짐"), tone="bad")
     return Bar(title=shortened(name, 24), kind=kind, stretches=tuple(stretches), pins=tuple(pins), result=result)
+
+
+def _ending(ended: ContainerChanged) -> str:
+    if ended.reason == "OOMKilled":
+        return ended.reason
+    if ended.exit_code == SIGKILL_CODE:
+        return localized("killed", "강제 종료")
+    if ended.exit_code:
+        return localized("exit {code}", "종료 코드 {code}", code=ended.exit_code)
+    return localized("done", "완료")
 
 
 def _probe_row(name: str, spec: dict[str, Any], lives: list[Life], results: list[ProbeResult]) -> Bar:
@@ -112,7 +121,8 @@ def _probe_row(name: str, spec: dict[str, Any], lives: list[Life], results: list
                 stretches.append(Stretch(start=at, end=until, tone="ok" if success else "bad"))
             elif not success:
                 count = int(spec.get("failureThreshold") or 3)
-                pins.append(Pin(at=at, tone="bad", label=localized("failed {count} times", "{count}번 실패", count=count)))
+                label = localized("failed {count} times", "{count}번 실패", count=count)
+                pins.append(Pin(at=at, tone="bad", label=label))
             elif name == "startup":
                 pins.append(Pin(at=at, tone="ok", label=localized("passed", "성공")))
     words = {"wait": localized("not yet", "아직"), "ok": localized("passes", "성공"), "bad": localized("fails", "실패")}
@@ -138,8 +148,9 @@ def _service_rows(run: PictureRun, pod: Pod, low: float, now: float) -> Iterator
                 spans.append([at, now])
             elif was_ready and not is_ready:
                 spans[-1][1] = at
+        service = labels_of(stored.document).get("kubernetes.io/service-name", stored.name)
         yield Bar(
-            title=shortened(labels_of(stored.document).get("kubernetes.io/service-name", stored.name), 24), kind="Service",
+            title=localized("Traffic", "트래픽"), kind=f"Service {shortened(service, 24)}",
             stretches=tuple(Stretch(start=at, end=end, tone="pink") for at, end in spans[-MOST_RUNS:] if end > low),
             result=Line(text=localized("gets traffic", "트래픽 받음"), tone="ok") if is_ready else
             Line(text=localized("no traffic", "트래픽 없음"), tone="bad"),

@@ -58,7 +58,8 @@ def offered_pods(run: PictureRun) -> list[tuple[str, str]]:
 def pod_of_process(run: PictureRun, source: str) -> Pod | None:
     """The Pod whose program has emitted an event."""
     node, _, process = source.partition("/")
-    return next((pod for pod in placed_pods(run) if (node_of(pod), name_of(pod)) == (node, process.split(":")[0])), None)
+    wanted = node, process.partition(":")[0]
+    return next((pod for pod in placed_pods(run) if (node_of(pod), name_of(pod)) == wanted), None)
 
 
 def machine_of(run: PictureRun, node: str) -> Machine:

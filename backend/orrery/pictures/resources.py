@@ -50,13 +50,15 @@ def _amount(resource: str, text: str | int) -> int:
 
 
 def _draw(run: PictureRun, asked: Asked) -> Figure:
-    """Subjects: "host:NAME" for a node with its largest Pods, "pod:UID" for Pods, "resource:cpu" or "resource:memory"."""
+    """Subjects: "host:NAME" for a node with its largest Pods, "pod:UID" for Pods, "resource:NAME"."""
     node = asked.one("host")
     pods = chosen_pods(run, asked.all("pod"), MOST_PODS) if asked.all("pod") else []
     if not pods and not node:
         node = node_of(chosen_pods(run, (), 1)[0])
     if node and (node not in run.cluster.pods.nodes or run.projections.objects.get(NODES, "", node) is None):
-        raise NothingToDraw(localized("There is no such node. Choose another one.", "없는 노드입니다. 다른 노드를 고르세요."))
+        raise NothingToDraw(localized(
+            "There is no such node. Choose another one.", "없는 노드입니다. 다른 노드를 고르세요.",
+        ))
     resources = [each for each in TITLES if each in asked.all("resource")] or [*TITLES]
     return figure(*(Panel(title=TITLES[each], body=_bars(run, each, node, pods)) for each in resources))
 
@@ -81,10 +83,11 @@ def _use(run: PictureRun, pod: Pod, resource: str, measured: dict[str, Container
     for each in running_of(run, pod):
         if resource == MEMORY:
             amount += each.meter.memory_bytes(now_ns)
-        elif each.launch.container in by_name and now_ns - each.started_ns > _MEASURED_AFTER_NS:
-            amount += by_name[each.launch.container][0]
-        else:
-            amount += round(each.meter.cpu_ns(now_ns) * 1000 / max(1, now_ns - each.started_ns))
+            continue
+        age_ns = max(1, now_ns - each.started_ns)
+        average = round(each.meter.cpu_ns(now_ns) * 1000 / age_ns)
+        lately = by_name.get(each.launch.container, (average,))[0] if age_ns > _MEASURED_AFTER_NS else average
+        amount += average if abs(average - lately) <= 0.1 * average else lately  # a measurement has only two digits
     return _Use(pod, amount, False)
 
 

@@ -19,7 +19,8 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     uid = asked.one("pod") or chosen_pods(run, (), 1)[0]["metadata"]["uid"]
     recent, changes = run.projections.recent, container_changes(run, uid)
     network = [event for event in recent.of(NetworkPluginCalled, asked.since_ns) if event.uid == uid]
-    effects: list[TraceEvent] = [*network, *(event for event in recent.of(SandboxChanged) if event.uid == uid), *changes]
+    sandboxes = [event for event in recent.of(SandboxChanged) if event.uid == uid]
+    effects: list[TraceEvent] = [*network, *sandboxes, *changes]
     began_ns = min((event.time_ns for event in effects), default=0)
     pulls = [
         pull for pull in recent.of(ImagePulled, max(began_ns, asked.since_ns))

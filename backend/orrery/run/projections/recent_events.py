@@ -3,10 +3,22 @@
 from collections import deque
 from typing import Any, TypeVar
 
+from orrery.addons.events import AlertsChanged, AlertsNotified, DashboardPageServed, TargetsChanged
 from orrery.apiserver.events import RequestAudited, RequestAuthorized
 from orrery.cluster.events import BackendChanged
 from orrery.kernel import ProcessStarted, TraceEvent
-from orrery.node.events import DevicesChanged, VolumeChanged
+from orrery.node.events import (
+    ContainerChanged,
+    ContainersMeasured,
+    DevicesChanged,
+    ImagePulled,
+    KubeletAnswered,
+    NetworkPluginCalled,
+    PodWorkerChanged,
+    ProbeResult,
+    SandboxChanged,
+    VolumeChanged,
+)
 from orrery.run.projections.handlers import Handlers
 from orrery.scheduler.events import SchedulerStarted, SchedulingDecision
 
@@ -20,6 +32,18 @@ KEPT: dict[type[TraceEvent], int] = {
     DevicesChanged: 400,
     RequestAuthorized: 600,
     RequestAudited: 600,
+    ContainerChanged: 1500,
+    SandboxChanged: 500,
+    NetworkPluginCalled: 200,
+    PodWorkerChanged: 300,
+    ProbeResult: 300,
+    ContainersMeasured: 1000,
+    ImagePulled: 200,
+    KubeletAnswered: 400,
+    TargetsChanged: 40,
+    AlertsChanged: 40,
+    AlertsNotified: 20,
+    DashboardPageServed: 20,
     BackendChanged: 50,
     ProcessStarted: 200,
 }

@@ -7,8 +7,9 @@ from orrery.kernel import MINUTE, localized
 from orrery.machinery.objects import dig, find_condition, is_deleting, labels_of, uid_of
 from orrery.machinery.resources import DEPLOYMENTS, HORIZONTALPODAUTOSCALERS, PODS
 from orrery.scenes import focus, manifests, state, terminal
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 from orrery.scenes.terminal import output
+from orrery.scenes.waiting import seconds_pass
 
 NAME, SERVER = "php-apache", "metrics-server"
 LINES = {"top": "kubectl top pods", "scaler": f"kubectl get hpa {NAME}"}
@@ -54,6 +55,14 @@ def _pods(run: SceneRun) -> list[str]:
     return [f"pod:{uid_of(pod)}" for pod in found if labels_of(pod).get("run") == NAME and not is_deleting(pod)]
 
 
+def _usage(run: SceneRun) -> int:
+    stored = state.stored(run, HORIZONTALPODAUTOSCALERS, NAME)
+    return int(dig(stored, "status", "currentMetrics", 0, "resource", "current", "averageUtilization", default=100))
+
+
+_AUTOSCALER = f"autoscaler:default/{NAME}"
+_CHART = focus.picture("metrics", _AUTOSCALER, whole=True)
+
 SCENE = Scene(
     id="autoscaling",
     title=localized("More Pods under load", "부하에 따라 늘어나는 Pod"),
@@ -64,32 +73,31 @@ SCENE = Scene(
     steps=(
         Do("install metrics-server, a web server and an autoscaler", _install),
         Wait("the autoscaler knows the usage", _knows_usage, 4 * MINUTE, aside=True),
-        say("Every kubelet measures its containers. metrics-server asks all of them every 15 seconds.",
-            "kubelet마다 컨테이너의 사용량을 잽니다. 메트릭 서버가 15초마다 모든 kubelet에 묻습니다.",
-            focus.inside(focus.on_first_worker("kubelet"), focus.part("metrics"))),
+        START,
         *_type("top"),
         Expect("it shows the Pod", lambda run: f"{NAME}-" in output(run, "top")),
-        say("kubectl top shows the result. Without requests the web server is idle.",
-            "그 결과를 kubectl top으로 봅니다. 요청이 없어 웹 서버는 한가합니다.",
-            focus.terminals("top")),
+        say("metrics-server collects the usage from every kubelet. The autoscaler compares it with its target.",
+            "metrics-server가 모든 kubelet에서 사용량을 모으고, 오토스케일러가 이를 목표와 비교합니다.",
+            focus.picture("monitoring", _AUTOSCALER)),
         Do("send requests without a pause", _start_load),
         Wait("there are more Pods", lambda run: len(_pods(run)) >= 4, 4 * MINUTE, aside=True),
-        say("A Pod sends requests all the time. Usage is far above the target of 50%, so the autoscaler adds Pods.",
-            "쉬지 않고 요청을 보냅니다. 사용률이 목표인 50%를 크게 넘자 오토스케일러가 Pod를 늘립니다.",
-            focus.stage(_pods, focus.pod("load-generator"))),
-        Wait("there are enough Pods", lambda run: _replicas(run) >= 5, 4 * MINUTE, aside=True),
+        *seconds_pass(10),
+        say("Under load, CPU usage rises far above the target, so the autoscaler adds Pods.",
+            "부하가 걸려 CPU 사용률이 목표를 크게 넘자 오토스케일러가 Pod를 늘립니다.",
+            _CHART),
+        Wait("there are enough Pods", lambda run: _replicas(run) >= 5 and _usage(run) <= 55, 4 * MINUTE, aside=True),
+        *seconds_pass(15),
         *_type("scaler"),
         Expect("the autoscaler shows it", lambda run: "/50%" in output(run, "scaler")),
-        say("It last measured this usage, with a single Pod. It computes how many Pods bring the average down to 50%.",
-            "Pod 하나일 때 잰 사용률입니다. 평균을 50%로 낮추려면 Pod가 몇 개 필요한지 계산합니다.",
-            focus.terminals("scaler")),
-        say("Its control loop shows what it observed, the difference, and its action.",
-            "제어 루프에 관찰한 상태와 차이, 그에 따른 동작이 나옵니다.",
-            focus.inside(focus.leader("kube-controller-manager"), focus.part("loop-horizontal-pod-autoscaler"))),
+        say("More Pods share the same load, which brings their average usage back to the target.",
+            "늘어난 Pod가 부하를 나누어 평균 사용률이 목표 수준으로 내려옵니다.",
+            _CHART),
         Do("stop the load", lambda run: run.actions.delete("pods", "default", "load-generator")),
-        say("The load ends, but the Pods stay for five more minutes: a short pause should not remove them.",
-            "부하가 끝나도 Pod는 5분 더 남습니다. 잠깐 쉬었다고 줄이지 않기 위해서입니다.",
-            focus.stage(_pods)),
+        Wait("one Pod is left", lambda run: _replicas(run) == 1, 10 * MINUTE, aside=True),
+        *seconds_pass(20),
+        say("The load ends. The autoscaler waits about five minutes before it removes the Pods.",
+            "부하가 끝나도 오토스케일러는 5분쯤 기다린 뒤에 Pod를 줄입니다.",
+            _CHART),
         Do("close the terminals", lambda run: terminal.close(run, *LINES)),
     ),
 )

@@ -7,7 +7,7 @@ from orrery.kernel import SECOND, localized
 from orrery.machinery.objects import dig
 from orrery.machinery.resources import PODS
 from orrery.scenes import focus, manifests, state, terminal
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 from orrery.scenes.terminal import output
 
 WORKERS = {"containerd": "worker-1", "cri-o": "worker-2", "docker": "worker-3"}
@@ -47,6 +47,10 @@ def _restart(run: SceneRun) -> None:
         run.actions.fault("restart-process", component=name)
 
 
+def _pods(*runtimes: str) -> list[focus.Mark]:
+    return [focus.pod(f"on-{runtime}") for runtime in runtimes]
+
+
 SCENE = Scene(
     id="container-runtimes",
     title=localized("Three container runtimes", "세 가지 컨테이너 런타임"),
@@ -59,33 +63,29 @@ SCENE = Scene(
         *_type("nodes"),
         Expect("the nodes name their runtimes", lambda run: all(
             f"{name}://" in output(run, "nodes") for name in WORKERS)),
-        say("These nodes have different runtimes. Kubernetes dropped Docker Engine in 1.24; today it needs an adapter.",
-            "노드마다 런타임이 다릅니다. 쿠버네티스 1.24부터 Docker Engine을 쓰려면 어댑터가 필요합니다.",
-            focus.terminals("nodes")),
+        START,
         Do("create Pods on all three", _create),
         Wait("they run", lambda run: all(state.ready_pods(run, f"on-{runtime}") for runtime in WORKERS)),
+        say("Every kubelet speaks CRI, whatever the runtime. Docker Engine needs an adapter for it.",
+            "런타임이 무엇이든 kubelet은 CRI로 통신합니다. Docker Engine에는 어댑터가 필요합니다.",
+            focus.picture("runtimes", *_pods(*WORKERS))),
         *_type("pods"),
         Expect("the short name is refused", lambda run: "ImageInspectError" in output(run, "pods")),
-        say("CRI-O does not guess a registry: the image nginx:1.27 fails, docker.io/library/nginx:1.27 runs.",
-            "CRI-O는 레지스트리를 짐작하지 않습니다. 이미지 이름이 nginx:1.27이면 실패하고, 전체 이름이면 실행됩니다.",
-            focus.terminals("pods")),
-        say("CRI-O has a sandbox for each of them, but only one has a container.",
-            "CRI-O에는 두 Pod의 샌드박스가 다 있지만 컨테이너는 한쪽에만 있습니다.",
-            focus.inside("component:worker-2/crio", focus.part("sandboxes"))),
-        say("Docker Engine has sandboxes and containers too.", "Docker Engine에도 샌드박스와 컨테이너가 있습니다.",
-            focus.inside("component:worker-3/dockerd", focus.part("sandboxes"))),
+        say("CRI-O does not guess a registry: the full image name works, the short one fails.",
+            "CRI-O는 레지스트리를 추측하지 않습니다. 전체 이미지 이름은 실행되고 짧은 이름은 실패합니다.",
+            focus.picture("runtimes", *_pods("cri-o"), focus.pod("short-name"), "detail:image")),
         Do("crash two daemons", _crash),
         Wait("Docker's container has ended", lambda run: not run.kernel.hosts["worker-3"].processes["dockerd"].alive),
-        say("We crash two daemons. Docker's containers end with it; containerd's keep running.",
-            "데몬 두 개를 멈춥니다. Docker의 컨테이너는 함께 끝나지만 containerd의 컨테이너는 계속 실행됩니다.",
-            focus.stage("host:worker-1", "host:worker-3")),
+        say("Two runtimes crash. containerd's container keeps running; Docker's stops with it.",
+            "두 런타임이 중단됩니다. containerd의 컨테이너는 계속 실행되지만 Docker의 컨테이너는 함께 멈춥니다.",
+            focus.picture("runtimes", *_pods("containerd", "docker"))),
         Do("start them again", _restart),
-        Wait("Docker's container runs again", lambda run: _restarts(run, "on-docker") == 1, 180 * SECOND),
-        *_type("pods"),
+        Wait("Docker's container runs again",
+             lambda run: _restarts(run, "on-docker") == 1 and state.ready_pods(run, "on-docker"), 180 * SECOND),
         Expect("containerd's did not restart", lambda run: _restarts(run, "on-containerd") == 0),
-        say("When the daemons are back, only Docker's container shows a restart.",
-            "데몬이 돌아온 뒤 재시작 횟수가 늘어난 것은 Docker의 컨테이너뿐입니다.",
-            focus.terminals("pods")),
+        say("When both are back, only Docker's container has been restarted.",
+            "두 런타임이 돌아온 뒤, 재시작된 것은 Docker의 컨테이너뿐입니다.",
+            focus.picture("runtimes", *_pods("containerd", "docker"), "detail:restarts")),
         Do("close the terminals", lambda run: terminal.close(run, *LINES)),
     ),
 )

@@ -3,7 +3,7 @@
 from orrery.addons import documents
 from orrery.kernel import MINUTE, localized
 from orrery.scenes import focus, manifests, state, terminal
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 from orrery.scenes.terminal import output
 
 NAME = "kubernetes-dashboard"
@@ -35,22 +35,17 @@ SCENE = Scene(
     steps=(
         Do("install the dashboard", _install),
         Wait("it runs", _runs, 2 * MINUTE),
-        say("The dashboard runs as a Pod, and serves web pages.",
-            "대시보드는 Pod로 실행되며 웹 페이지를 제공합니다.",
-            focus.stage(focus.pods(NAME))),
+        START,
         *_type("page"),
         Expect("the page has the Deployment", lambda run: "coredns</a>" in output(run, "page")),
-        say("Somebody opens the page with all Deployments. The dashboard gets them from an API server.",
-            "누군가 Deployment 페이지를 엽니다. 대시보드는 그 내용을 API 서버에서 받아 옵니다.",
-            focus.stage(focus.pods("caller"), focus.pods(NAME), focus.all_of("kube-apiserver"))),
+        say("The dashboard is a Pod and a client of the API server. It makes its list of Deployments from the answer.",
+            "대시보드는 API 서버의 클라이언트인 Pod입니다. API 서버의 응답으로 Deployment 목록을 만듭니다.",
+            focus.picture("dashboard")),
         *_type("nodes"),
         Expect("nodes are forbidden", lambda run: "nodes is forbidden" in output(run, "nodes")),
-        say("Its role, view, does not include nodes. So the API server refuses, and the page shows the error.",
-            "대시보드의 Role인 view로는 노드를 볼 수 없습니다. API 서버가 거부하고, 페이지에는 그 오류가 나옵니다.",
-            focus.terminals("nodes")),
-        say("The Pod's card shows the last pages, and how to open the dashboard in your browser.",
-            "Pod의 카드에 최근 페이지와, 대시보드를 브라우저에서 여는 방법이 나옵니다.",
-            focus.inside(focus.pods(NAME), focus.part("dashboard"))),
+        say("Its ServiceAccount may not list nodes. The API server refuses, and the page shows an error.",
+            "대시보드의 ServiceAccount로는 노드를 볼 수 없습니다. API 서버가 거부해 페이지에 오류가 나옵니다.",
+            focus.picture("dashboard")),
         Do("close the terminals", lambda run: terminal.close(run, *LINES)),
     ),
 )

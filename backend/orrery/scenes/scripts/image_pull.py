@@ -5,7 +5,7 @@ from orrery.machinery.objects import dig
 from orrery.machinery.resources import NODES
 from orrery.node.events import ImagePulled
 from orrery.scenes import focus, manifests, state, trace
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 
 IMAGES = tuple(f"mariadb:11.{minor}" for minor in range(4, 40))
 
@@ -46,30 +46,26 @@ SCENE = Scene(
         "없는 이미지는 ErrImagePull, 이어 ImagePullBackOff가 됩니다. 있는 이미지는 노드에 한 번만 받습니다.",
     ),
     steps=(
-        say("We create a Pod with a mistyped tag. That image does not exist.",
-            "태그를 잘못 쓴 Pod를 만듭니다. 그런 이미지는 없습니다.",
-            focus.stage("host:registry")),
+        START,
         Do("apply it", lambda run: run.actions.apply([manifests.pod("typo", image="nginx:1.161")])),
         Wait("ErrImagePull", lambda run: state.pod_status(run, "typo") == "ErrImagePull", 30 * SECOND),
         Wait("ImagePullBackOff", lambda run: state.pod_status(run, "typo") == "ImagePullBackOff", 60 * SECOND),
         Wait("an Event says that it failed", lambda run: state.events_about(run, "typo", "Failed"), 30 * SECOND),
-        say("It is in ImagePullBackOff. We correct the image.",
-            "ImagePullBackOff입니다. 이미지 이름을 고칩니다.",
-            focus.inside(focus.pod("typo"))),
+        say("The registry has no image with this tag, so the Pod waits in ImagePullBackOff.",
+            "레지스트리에 이 태그의 이미지가 없어 Pod는 ImagePullBackOff 상태로 기다립니다.",
+            focus.picture("images", focus.pod("typo"))),
         Do("correct the image", lambda run: run.actions.apply([manifests.pod("typo", image="nginx:1.27")])),
-        Wait("it is Ready", lambda run: state.ready_pods(run, "typo"), 120 * SECOND),
-        say("Now it runs. The next image is on no node, so it is pulled from the registry.",
-            "이제 실행됩니다. 다음은 노드에 없는 이미지입니다. 레지스트리에서 받습니다.",
-            focus.stage(focus.pods("typo"), "host:registry")),
         Do("apply a first Pod", _apply_first),
         Wait("it is Ready", lambda run: state.ready_pods(run, "first"), 120 * SECOND),
+        Wait("so is the corrected one", lambda run: state.ready_pods(run, "typo"), 120 * SECOND),
         Expect("it was pulled once",
                lambda run: len(trace.events(run, ImagePulled, image=_full_name(run.notes["image"]))) == 1),
         Expect("layers came from the registry", lambda run: trace.events(run, MessageSent, protocol="image")),
-        Expect("by the image API", lambda run: _image_calls(run)[:2] == ["ImageStatus", "PullImage"]),
-        say("We create another Pod on the same node.",
-            "같은 노드에 Pod를 하나 더 만듭니다.",
-            focus.stage(focus.pods("first"))),
+        Expect("by the image API", lambda run: _image_calls(run)[0] == "ImageStatus"
+               and "PullImage" in _image_calls(run)),
+        say("An image that exists is pulled from the registry to the node, layer by layer. Then the Pod runs.",
+            "존재하는 이미지는 레지스트리에서 노드로 레이어별로 받습니다. 그다음 Pod가 실행됩니다.",
+            focus.picture("images", focus.pod("first"))),
         Do("apply a second Pod there", _apply_second),
         Wait("it is Ready", lambda run: state.ready_pods(run, "second"), 60 * SECOND),
         Expect("nothing was pulled", lambda run: not trace.events(run, ImagePulled)
@@ -78,8 +74,8 @@ SCENE = Scene(
                and "ImageStatus" in _image_calls(run)),
         Expect("the container runs", lambda run: dig(
             state.pods(run, "second")[0], "status", "containerStatuses", 0, "state", "running")),
-        say("The image was already there, and was not pulled again.",
-            "이미지가 이미 있어서 다시 받지 않았습니다.",
-            focus.stage(focus.pods("second"))),
+        say("A second Pod on that node uses the same layers. Nothing is pulled again.",
+            "같은 노드의 두 번째 Pod는 이미 있는 레이어를 씁니다. 다시 받지 않습니다.",
+            focus.picture("images", focus.pod("first"), focus.pod("second"))),
     ),
 )

@@ -1,10 +1,12 @@
 """Prometheus collects the metrics of all components, and raises an alert when a worker fails."""
 
 from orrery.addons import documents
-from orrery.kernel import MINUTE, SECOND, localized
+from orrery.addons.events import AlertsChanged
+from orrery.kernel import MINUTE, localized
 from orrery.scenes import focus, state, terminal
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 from orrery.scenes.terminal import output
+from orrery.scenes.waiting import seconds_pass
 
 NAME = "prometheus"
 ADDONS = (NAME, "alertmanager", "pager")
@@ -16,13 +18,20 @@ LINES = {
 _type = terminal.typed(LINES)
 
 
-def crash_worker(run: SceneRun) -> None:
+def _crash_worker(run: SceneRun) -> None:
     """A worker that monitoring does not need, if there is one; never that of Prometheus."""
     busy = [state.busiest_worker(run, name) for name in ADDONS]
     run.notes["node"] = min(state.workers(run), key=lambda name: busy.count(name) + 9 * (name == busy[0]))
-    run.notes["at_ns"] = run.kernel.now_ns
     run.actions.fault("crash-host", host=run.notes["node"])
 
+
+def _is(run: SceneRun, wanted: str) -> bool:
+    """Whether NodeDown is in this state."""
+    return any(alert[:2] == ("NodeDown", wanted)
+               for event in run.projections.recent.of(AlertsChanged)[-1:] for alert in event.alerts)
+
+
+_TARGETS = focus.picture("monitoring", "prometheus:targets")
 
 SCENE = Scene(
     id="monitoring",
@@ -34,29 +43,25 @@ SCENE = Scene(
     steps=(
         Do("install Prometheus", lambda run: run.actions.apply(documents("monitoring"))),
         Wait("it runs", lambda run: all(state.ready_pods(run, name) for name in ADDONS), 2 * MINUTE),
-        say("Prometheus runs as a Pod. It finds all components through the API, and asks them every 15 seconds.",
-            "Prometheus도 Pod로 실행됩니다. API로 모든 컴포넌트를 찾아 15초마다 메트릭을 묻습니다.",
-            focus.stage(focus.pods(NAME))),
-        Do("note the time", lambda run: run.notes.update(at_ns=run.kernel.now_ns)),
-        Wait("it has asked all", lambda run: run.kernel.now_ns - run.notes["at_ns"] > 20 * SECOND, MINUTE, aside=True),
+        START,
+        *seconds_pass(20),
         *_type("answers"),
         Expect("the kubelets answer", lambda run: '{job="kubelet"} =>' in output(run, "answers")),
-        say("The metric up is 1 for everybody who answers. This query counts them.",
-            "응답한 대상의 메트릭 up은 1입니다. 이 쿼리로 그 수를 셉니다.",
-            focus.terminals("answers")),
-        Do("crash a worker", crash_worker),
-        say("A worker loses power. The rule NodeDown waits 30 seconds, in case it comes back.",
-            "워커 하나의 전원이 꺼집니다. 곧 돌아올 수도 있으니 NodeDown 규칙은 30초를 기다립니다.",
-            focus.stage(focus.noted_host("node"))),
-        Wait("the alert has time to fire",
-             lambda run: run.kernel.now_ns - run.notes["at_ns"] > 75 * SECOND, 2 * MINUTE, aside=True),
+        say("Prometheus collects metrics from the cluster's components. All of them answer.",
+            "Prometheus가 클러스터의 컴포넌트에서 메트릭을 수집합니다. 모두 응답합니다.",
+            _TARGETS),
+        Do("crash a worker", _crash_worker),
+        Wait("the alert is pending", lambda run: _is(run, "pending"), MINUTE, aside=True),
+        say("A worker loses power, and its kubelet stops answering. The alert NodeDown is pending.",
+            "워커의 전원이 꺼져 kubelet이 응답하지 않습니다. NodeDown 알림이 대기 상태가 됩니다.",
+            _TARGETS),
+        Wait("the alert fires", lambda run: _is(run, "firing"), 2 * MINUTE, aside=True),
+        *seconds_pass(25),
         *_type("alert"),
         Expect("NodeDown fires", lambda run: 'alertname="NodeDown", alertstate="firing"' in output(run, "alert")),
-        say("Now the alert fires, and Prometheus sends it to Alertmanager.",
-            "이제 알림이 울리고, Prometheus가 이를 Alertmanager로 보냅니다.", focus.terminals("alert")),
-        say("The card of Prometheus shows the alerts, and the targets that do not answer.",
-            "Prometheus의 카드에 알림과 응답하지 않는 수집 대상이 나옵니다.",
-            focus.inside(focus.pods(NAME), focus.part("alerts"), focus.part("targets"))),
+        say("The rule waits 30 seconds, in case the node comes back. Only then does the alert fire.",
+            "노드가 곧 돌아올 수도 있어 규칙은 30초를 기다립니다. 그 뒤에야 알림이 발생합니다.",
+            focus.picture("metrics", "job:kubelet", whole=True)),
         Do("restart the worker", lambda run: run.actions.fault("restart-host", host=run.notes["node"])),
         Do("close the terminals", lambda run: terminal.close(run, *LINES)),
     ),

@@ -7,13 +7,17 @@ from orrery.machinery.objects import dig
 from orrery.machinery.resources import NODES, PODS
 from orrery.node.events import ContainerChanged, NetworkPluginCalled, PodWorkerChanged, SandboxChanged
 from orrery.scenes import focus, manifests, state, trace
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes.waiting import seconds_pass
 
 
 def _apply(run: SceneRun) -> None:
     trace.listen(run, MessageSent, SandboxChanged, ContainerChanged, NetworkPluginCalled, PodWorkerChanged)
-    pod = manifests.pod("duo")
-    pod["spec"]["containers"].append({"name": "sidecar", "image": "redis:7.4"})
+    pod = manifests.pod("duo", initContainers=[{"name": "prepare", "image": "busybox:1.36", "command": ["sleep", "3"]}])
+    pod["spec"]["containers"] = [
+        {"name": "web", "image": "nginx:1.27", "ports": [{"containerPort": 80}]},
+        {"name": "cache", "image": "redis:7.4", "ports": [{"containerPort": 6379}]},
+    ]
     run.actions.apply([pod])
 
 
@@ -56,10 +60,10 @@ def _network(run: SceneRun) -> bool:
     return given == [run.notes["ip"]] and ip_address(given[0]) in ip_network(dig(node, "spec", "podCIDR"))
 
 
-def _one_sandbox_two_containers(run: SceneRun) -> bool:
+def _one_sandbox_for_all(run: SceneRun) -> bool:
     sandboxes = trace.events(run, SandboxChanged, uid=_uid(run), state="ready")
     running = trace.events(run, ContainerChanged, uid=_uid(run), state="running")
-    return len(sandboxes) == 1 and sorted(event.container for event in running) == ["duo", "sidecar"]
+    return len(sandboxes) == 1 and [event.container for event in running] == ["prepare", "web", "cache"]
 
 
 def _stages(run: SceneRun) -> list[str]:
@@ -74,30 +78,29 @@ SCENE = Scene(
         "kubelet이 containerd에 샌드박스, 이미지, 컨테이너를 차례로 요청합니다. 지울 때는 거꾸로 정리합니다.",
     ),
     steps=(
-        say("We create a Pod with two containers.",
-            "컨테이너가 둘인 Pod를 만듭니다.",
-            focus.stage(focus.all_of("kubelet"))),
+        START,
         Do("apply the Pod", _apply),
         Wait("it is Ready", lambda run: state.ready_pods(run, "duo"), 90 * SECOND),
         Do("remember it", _remember),
-        say("The kubelet asked containerd for a sandbox, and the CNI plugin gave it an address.",
-            "kubelet이 containerd에 샌드박스를 요청했고, CNI 플러그인이 주소를 주었습니다.",
-            focus.inside(focus.pod("duo"))),
         Expect("sandbox, image, container, start: in this order", lambda run: _is_in_order(
             run, "RunPodSandbox", "ImageStatus", "CreateContainer", "StartContainer")),
         Expect("the CNI plugin assigned an address from the node's Pod CIDR", _network),
-        say("Both containers share one sandbox and one address.",
-            "두 컨테이너가 샌드박스 하나와 주소 하나를 같이 씁니다.",
-            focus.inside(focus.pod("duo"))),
-        Expect("one sandbox, two containers", _one_sandbox_two_containers),
+        say("The kubelet asks containerd for a sandbox, which gets an address, then for images and containers.",
+            "kubelet은 containerd에 샌드박스를 요청합니다. 주소가 생기면 이미지를 받고 컨테이너를 시작합니다.",
+            focus.picture("runtime-calls", focus.pod("duo"))),
+        *seconds_pass(4),
+        Expect("one sandbox; the init container came first", _one_sandbox_for_all),
+        say("The init container runs to its end. Only then do the other containers start.",
+            "초기화 컨테이너가 끝난 뒤에야 나머지 컨테이너가 시작됩니다.",
+            focus.picture("pod-timeline", focus.pod("duo"))),
         Expect("the runtime is containerd", lambda run: str(dig(
             state.stored(run, NODES, run.notes["node"]), "status", "nodeInfo", "containerRuntimeVersion"
         )).startswith("containerd://")),
         Expect("the kubelet reported it Running",
                lambda run: dig(state.stored(run, PODS, "duo"), "status", "phase") == "Running"),
-        say("We delete the Pod: first the containers go, then the network, then the sandbox.",
-            "Pod를 지웁니다. 컨테이너, 네트워크, 샌드박스 순으로 사라집니다.",
-            focus.stage(focus.pods("duo"))),
+        say("Both containers share one sandbox, and so one IP address.",
+            "두 컨테이너는 샌드박스 하나를 함께 쓰므로 IP 주소도 하나입니다.",
+            focus.picture("pod-inside", focus.pod("duo"))),
         Do("delete the Pod", lambda run: run.actions.delete("pods", "default", "duo")),
         Wait("it is gone", lambda run: state.stored(run, PODS, "duo") is None, 60 * SECOND),
         Wait("the sandbox is removed",
@@ -107,8 +110,8 @@ SCENE = Scene(
         Expect("the address was released",
                lambda run: trace.events(run, NetworkPluginCalled, command="DEL", uid=_uid(run))),
         Expect("the kubelet's worker went through all phases", lambda run: len({*_stages(run)}) >= 2),
-        say("Everything is cleaned up, and the object is gone.",
-            "모두 정리되었습니다. 이제 오브젝트도 없습니다.",
-            focus.stage(focus.noted_host("node"))),
+        say("Deleting goes in reverse: the containers stop, the address is released, the sandbox is removed.",
+            "삭제는 역순입니다. 컨테이너를 중지하고, 주소를 반납하고, 샌드박스를 제거합니다.",
+            focus.picture("runtime-calls", lambda run: f"pod:{_uid(run)}")),
     ),
 )

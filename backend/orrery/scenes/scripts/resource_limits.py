@@ -1,24 +1,24 @@
-"""A container that uses more than its limits: the kernel kills it for memory, the kubelet evicts its Pod for disk."""
+"""Requests and limits: too much CPU is throttled, too much memory is killed, and a full node evicts."""
 
 from typing import Any
 
 from orrery.kernel import MINUTE, localized
-from orrery.machinery.objects import dig
-from orrery.machinery.resources import PODS
+from orrery.machinery.objects import condition_is_true, dig
+from orrery.machinery.resources import NODES, PODS
 from orrery.node.events import ContainersMeasured
 from orrery.scenes import focus, manifests, state, terminal, trace
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 from orrery.scenes.terminal import output
+from orrery.scenes.waiting import seconds_pass
 
-HUNGRY, WRITER = "hungry", "writer"
+HUNGRY, BUSY, MODEST, GREEDY = "hungry", "busy", "modest", "greedy"
+STRESS = "polinux/stress"
+LEFT_BYTES = 50 << 20  # the kubelet evicts when less than 100 MiB is available
 LEAK = {
-    "command": ["stress", "--bigheap", "1", "--bigheap-growth", "10M"],
-    "resources": {"requests": {"memory": "64Mi"}, "limits": {"memory": "128Mi"}},
+    "command": ["stress", "--bigheap", "1", "--bigheap-growth", "2M"],
+    "resources": {"requests": {"memory": "32Mi"}, "limits": {"memory": "128Mi"}},
 }
-WRITES = {
-    "command": ["sh", "-c", "sleep 3; dd if=/dev/zero of=/cache/data bs=1M count=200; sleep 3600"],
-    "volumeMounts": [{"name": "cache", "mountPath": "/cache"}],
-}
+SPINS = {"command": ["stress", "--cpu", "1"], "resources": {"requests": {"cpu": "100m"}, "limits": {"cpu": "200m"}}}
 LINES = {"metrics": "kubectl get --raw /api/v1/nodes/{node}/proxy/metrics/resource | grep hungry"}
 
 
@@ -40,43 +40,78 @@ def _type_metrics(run: SceneRun) -> None:
     terminal.type_line(run, "metrics", LINES["metrics"].format(node=_node(run)))
 
 
+def _apply(run: SceneRun) -> None:
+    run.actions.apply([
+        manifests.pod(HUNGRY, image=STRESS, container=LEAK), manifests.pod(BUSY, image=STRESS, container=SPINS),
+    ])
+
+
+def _holding(name: str, node: str, used_bytes: int, request: str) -> dict[str, Any]:
+    command = ["stress", "--vm", "1", "--vm-bytes", f"{used_bytes >> 20}M", "--vm-hang", "0"]
+    container = {"command": command, "resources": {"requests": {"memory": request}}}
+    return manifests.pod(name, image=STRESS, container=container, nodeName=node, terminationGracePeriodSeconds=1)
+
+
+def _apply_modest(run: SceneRun) -> None:
+    run.notes["node"] = _node(run)
+    run.actions.delete("pods", "default", HUNGRY)
+    run.actions.apply([_holding(MODEST, run.notes["node"], 1 << 30, "2Gi")])
+
+
+def _fill_node(run: SceneRun) -> None:
+    machine = run.cluster.pods.nodes[run.notes["node"]].machine
+    free_bytes = machine.hardware.memory_bytes - machine.memory_bytes()
+    run.actions.apply([_holding(GREEDY, run.notes["node"], free_bytes - LEFT_BYTES, "1Gi")])
+
+
+def _has_pressure(run: SceneRun) -> bool:
+    return condition_is_true(state.stored(run, NODES, run.notes["node"]) or {}, "MemoryPressure")
+
+
 SCENE = Scene(
     id="resource-limits",
     title=localized("More than the limit allows", "제한을 넘은 컨테이너"),
     text=localized(
-        "The kernel kills a container that uses too much memory. The kubelet evicts a Pod that writes too much.",
-        "메모리 제한을 넘은 컨테이너는 커널이 죽이고, 디스크를 너무 많이 쓴 Pod는 kubelet이 축출합니다.",
+        "At its limit a container is throttled for CPU and killed for memory. A node without memory evicts Pods.",
+        "CPU 제한에 닿으면 스로틀링되고, 메모리 제한에 닿으면 종료됩니다. 메모리가 부족한 노드는 Pod를 축출합니다.",
     ),
     steps=(
-        say("This program needs 10 MiB more memory each second. Its limit is 128 MiB.",
-            "1초마다 메모리를 10MiB씩 더 쓰는 프로그램입니다. 제한은 128MiB입니다.",
-            focus.stage(focus.workers)),
         Do("listen", lambda run: trace.listen(run, ContainersMeasured)),
-        Do("apply it", lambda run: run.actions.apply([
-            manifests.pod(HUNGRY, image="polinux/stress", container=LEAK)])),
-        Wait("it runs", lambda run: state.ready_pods(run, HUNGRY)),
-        Wait("the kubelet has measured it", lambda run: trace.events(run, ContainersMeasured, pod=f"default/{HUNGRY}")),
-        say("The Pod's card shows what its container uses now.", "Pod 카드에 컨테이너의 현재 사용량이 나옵니다.",
-            focus.inside(focus.pod(HUNGRY), focus.part("usage"))),
+        Do("apply two Pods", _apply),
+        Wait("they run", lambda run: state.ready_pods(run, HUNGRY) and state.ready_pods(run, BUSY)),
+        START,
+        *seconds_pass(36),
+        Expect("the kubelet has measured it",
+               lambda run: trace.events(run, ContainersMeasured, pod=f"default/{HUNGRY}")),
         Do("ask its kubelet", _type_metrics),
         Wait("it answers", lambda run: terminal.finished(run, "metrics")),
         Expect("with the memory of the container", lambda run: "memory_working_set_bytes" in output(run, "metrics")),
-        say("The kubelet measures what each container uses, and offers the numbers to metrics-server.",
-            "kubelet이 컨테이너마다 사용량을 재어 metrics-server에 제공합니다.",
-            focus.terminals("metrics")),
-        Wait("the kernel kills it", _killed, MINUTE),
-        say("OOMKilled: it reached its limit, and the kernel killed it. The kubelet starts it again.",
-            "OOMKilled입니다. 제한에 닿자 커널이 죽였고, kubelet이 다시 시작합니다.",
-            focus.inside(focus.pod(HUNGRY))),
-        Do("apply a Pod that writes 200 MiB into a volume of 100 MiB", lambda run: run.actions.apply([
-            manifests.pod(WRITER, image="busybox:1.36", container=WRITES, terminationGracePeriodSeconds=1,
-                          volumes=[{"name": "cache", "emptyDir": {"sizeLimit": "100Mi"}}])])),
-        Wait("it is evicted", lambda run: _status(run, WRITER).get("reason") == "Evicted", MINUTE),
-        Expect("the reason is its volume", lambda run: "exceeds the limit" in _status(run, WRITER)["message"]),
-        Expect("the node is fine", lambda run: all(
+        say("A container may use more memory than it requested, as long as it stays below its limit.",
+            "컨테이너는 제한을 넘지 않는 한 요청한 것보다 많은 메모리를 쓸 수 있습니다.",
+            focus.picture("resources", focus.pod(HUNGRY), "resource:memory")),
+        Wait("the kernel kills it", _killed, MINUTE, aside=True),
+        *seconds_pass(20),
+        say("When its memory reaches the limit, the kernel kills it: OOMKilled. Then it starts again.",
+            "메모리가 제한에 닿으면 커널이 컨테이너를 종료합니다(OOMKilled). 그다음 다시 시작됩니다.",
+            focus.picture("metrics", focus.pod(HUNGRY), "resource:memory", whole=True)),
+        Expect("the busy one was not restarted",
+               lambda run: dig(_status(run, BUSY), "containerStatuses", 0, "restartCount") == 0),
+        say("At its CPU limit a container is not killed. It is only throttled.",
+            "CPU 제한에 닿은 컨테이너는 종료되지 않고 스로틀링될 뿐입니다.",
+            focus.picture("resources", focus.pod(BUSY), "resource:cpu")),
+        Do("apply a Pod that stays within its request", _apply_modest),
+        Wait("it runs alone", lambda run: state.ready_pods(run, MODEST) and not _status(run, HUNGRY), aside=True),
+        Do("apply a Pod that takes the rest of the node's memory", _fill_node),
+        Wait("it is evicted", lambda run: _status(run, GREEDY).get("reason") == "Evicted", MINUTE, aside=True),
+        Expect("the reason is memory", lambda run: "low on resource: memory" in _status(run, GREEDY)["message"]),
+        Wait("the node reports it", _has_pressure, aside=True),
+        Expect("the other Pod stays", lambda run: state.ready_pods(run, MODEST)),
+        Expect("the nodes are Ready", lambda run: all(
             state.node_readiness(run, name) == "True" for name in state.workers(run))),
-        say("Another Pod has written too much. The kubelet checks this every 10 seconds, and has evicted it.",
-            "다른 Pod는 디스크를 너무 많이 썼습니다. 바로 죽지는 않고, 10초마다 확인하는 kubelet이 축출했습니다.",
-            focus.inside(focus.pod(WRITER))),
+        say("When the whole node runs out of memory, the kubelet evicts the Pod that is furthest above its request.",
+            "노드 전체의 메모리가 부족해지면 kubelet은 요청을 가장 많이 초과한 Pod를 축출합니다.",
+            focus.picture("resources", focus.noted_host("node"), focus.pod(MODEST), focus.pod(GREEDY),
+                          "resource:memory")),
+        Do("close the terminal", lambda run: terminal.close(run, *LINES)),
     ),
 )

@@ -1,9 +1,10 @@
 """A RuntimeClass: some Pods run in a sandbox with a kernel of its own."""
 
 from orrery.kernel import localized
+from orrery.machinery.objects import uid_of
 from orrery.machinery.resources import RUNTIMECLASSES
 from orrery.scenes import focus, manifests, state, terminal
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Show, Wait, say
 from orrery.scenes.terminal import output
 
 NAMES = ("trusted", "untrusted")
@@ -16,11 +17,16 @@ _type = terminal.typed(LINES)
 
 
 def _create(run: SceneRun) -> None:
+    node = state.workers(run)[0]
     run.actions.apply([
         {"apiVersion": RUNTIMECLASSES.api_version, "kind": "RuntimeClass", "metadata": {"name": "gvisor"},
          "handler": "runsc"},
-        manifests.pod(NAMES[0]), manifests.pod(NAMES[1], runtimeClassName="gvisor"),
+        manifests.pod(NAMES[0], nodeName=node), manifests.pod(NAMES[1], nodeName=node, runtimeClassName="gvisor"),
     ])  # fmt: skip
+
+
+def _inside(aspect: str, *names: str) -> Show:
+    return focus.picture("pod-inside", lambda run: [f"{aspect}:{uid_of(state.pods(run, name)[0])}" for name in names])
 
 
 SCENE = Scene(
@@ -31,25 +37,23 @@ SCENE = Scene(
         "RuntimeClass로 컨테이너를 실행할 방법을 고릅니다. 평소처럼, 또는 커널이 따로 있는 샌드박스에서 실행합니다.",
     ),
     steps=(
-        say("Two Pods run the same image. One is not trusted, so it names the RuntimeClass gvisor.",
-            "같은 이미지로 Pod 두 개를 만듭니다. 믿을 수 없는 쪽에는 RuntimeClass gvisor를 지정합니다.",
-            focus.stage("component:client/kubectl")),
+        START,
         Do("create the class and the Pods", _create),
         Wait("both run", lambda run: all(state.ready_pods(run, name) for name in NAMES)),
-        say("The runtime has started this Pod's sandbox with the handler of that class, runsc.",
-            "런타임이 이 Pod의 샌드박스를 그 클래스의 핸들러인 runsc로 시작했습니다.",
-            focus.inside(focus.beside(NAMES[1], "containerd"), focus.part("handler"))),
+        say("A RuntimeClass chooses the handler that runs a Pod: runsc instead of the usual runc.",
+            "RuntimeClass는 Pod를 실행할 핸들러를 고릅니다. 기본값인 runc 대신 runsc를 씁니다.",
+            _inside("handler", *NAMES)),
         *_type("trusted"),
+        say("An ordinary Pod makes its system calls directly to the node's kernel.",
+            "일반 Pod는 노드의 커널에 직접 시스템 콜을 보냅니다.",
+            focus.together(_inside("kernel", NAMES[0]), focus.output("trusted"))),
         *_type("untrusted"),
         Expect("they see different kernels", lambda run: output(run, "trusted") != output(run, "untrusted")),
-        say("The first container shares the node's kernel. The second one sees another.",
-            "첫 번째 컨테이너는 노드의 커널을 함께 씁니다. 두 번째 컨테이너는 다른 커널을 봅니다.",
-            focus.terminals("trusted", "untrusted")),
         *_type("messages"),
         Expect("it is gVisor", lambda run: "gVisor" in output(run, "messages")),
-        say("It is gVisor, a kernel in a program. An attacker in the container does not reach the node's own kernel.",
-            "프로그램으로 만든 커널 gVisor입니다. 컨테이너가 공격당해도 노드의 커널에는 닿지 않습니다.",
-            focus.terminals("messages")),
+        say("The sandboxed Pod has a kernel of its own, gVisor, which stands between it and the node's kernel.",
+            "격리된 Pod에는 전용 커널 gVisor가 있어서 노드의 커널에 직접 닿지 않습니다.",
+            focus.together(_inside("kernel", NAMES[1]), focus.output("untrusted"))),
         Do("close the terminals", lambda run: terminal.close(run, *LINES)),
     ),
 )
