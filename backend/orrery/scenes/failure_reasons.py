@@ -13,7 +13,8 @@ from orrery.scenes.scene import Expect, SceneRun, Wait
 def of_failure(run: SceneRun, step: Wait | Expect | None) -> Words:
     """`step` is the one that failed; None: an error came before its check."""
     problem = _problem(run) or localized(
-        "somebody may have changed the cluster in the meantime", "그사이 누군가 클러스터를 바꿨을 수 있습니다",
+        "nothing in it is broken, so play the scene again on a new run",
+        "고장 난 곳은 없으니 새 실행에서 장면을 다시 재생하세요",
     )
     if isinstance(step, Wait):
         return words(localized(

@@ -18,29 +18,28 @@ class Interruption:
         self._actions = actions
         self._faults = {fault.id for fault in run.projections.active_faults.present()}
         self._working = _working(run)
-        self._late_ns: int | None = None
-
-    @property
-    def is_repaired(self) -> bool:
-        return self._late_ns is not None
+        self._late_ns = 0
+        self.is_repaired = False
 
     def repair(self) -> None:
         """Undoes the faults that have come since."""
         self._late_ns = self._run.kernel.now_ns + LONGEST_RECOVERY_NS
-        while (fault := self._new_fault()) is not None:  # one at a time: a host's repair also starts its processes
-            self._faults.add(fault.id)
+        self.is_repaired = True
+        known = set(self._faults)
+        while (fault := self._new_fault(known)) is not None:  # one at a time: a host's repair also starts its processes
+            known.add(fault.id)
             name, arguments = undo_of(fault.fault, fault.arguments)
             self._actions.fault(name, **arguments)
 
     def is_over(self) -> bool:
         """Whether all that worked before works again, or has had its time."""
-        return self._late_ns is not None and (
+        return self.is_repaired and (
             self._working <= _working(self._run) or self._run.kernel.now_ns >= self._late_ns
         )
 
-    def _new_fault(self) -> FaultRecord | None:
+    def _new_fault(self, known: set[str]) -> FaultRecord | None:
         present = self._run.projections.active_faults.present()
-        return next((each for each in present if each.id not in self._faults), None)
+        return next((each for each in present if each.id not in known), None)
 
 
 def _working(run: SceneRun) -> set[str]:

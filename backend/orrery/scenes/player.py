@@ -62,6 +62,7 @@ class ScenePlayer:
         self._caption_step = -1  # its place in the steps
         self._inputs: int | None = None  # how many the run had when the caption was reached; None: it is not reached
         self._interruption: Interruption | None = None
+        self._at_caption: Interruption | None = None  # made when the caption was reached, before any change
         self._hurries = False
         self._redraw_s = 0.0
         self._captions = 0  # shown so far
@@ -93,8 +94,9 @@ class ScenePlayer:
     def interrupt(self) -> None:
         """A person is about to change the cluster. A presented scene stays at its step, and time passes."""
         if self._presented and self.state == "playing" and self._caption is not None:
-            if self._interruption is None or self._interruption.is_repaired:
-                self._interruption = Interruption(self.run, self._user_actions)
+            if self._interruption is None:
+                self._interruption = self._at_caption or Interruption(self.run, self._user_actions)
+            self._interruption.is_repaired = False
             self._waits_for_presenter, self._hurries = True, False
             self._touch()
 
@@ -246,6 +248,7 @@ class ScenePlayer:
             while kernel.now_ns < end_ns:  # so that the recording has an instant between this step and the next
                 kernel.run_until(end_ns)
             self._inputs = len(kernel.inbox.inputs)
+            self._at_caption = Interruption(self.run, self._user_actions) if self._presented else None
             self._focus = caption.show(self.run) if caption.show is not None else None
             self._waits_for_presenter, self._hurries = self._presented, False
             if not self._presented:
@@ -254,7 +257,7 @@ class ScenePlayer:
             self.on_caption(self._focus)
         self.pauses_time = self._waits_for_presenter or self._clock() < self._read_s
         if not self.pauses_time:
-            self._inputs = None
+            self._inputs = self._at_caption = None
         return not self.pauses_time
 
     def _on_event(self, event: TraceEvent) -> None:

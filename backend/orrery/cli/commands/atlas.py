@@ -1,8 +1,11 @@
 """`orrery atlas`."""
 
+import inspect
 import os
 import signal
+import sys
 import time
+import warnings
 from collections.abc import Iterator, Sequence
 from concurrent.futures import ProcessPoolExecutor
 from typing import TYPE_CHECKING
@@ -64,11 +67,24 @@ def _play_all(scenes: Sequence[str], *, paced: bool) -> Iterator["PlayResult"]:
 
     play = atlas.play_at_pace if paced else atlas.play
     workers = min(AT_ONCE, os.cpu_count() or 1, len(scenes))
+    _ignore_ended_clusters()
     if workers == 1:
         yield from map(play, scenes)
         return
-    with ProcessPoolExecutor(workers, initializer=signal.signal, initargs=(signal.SIGINT, signal.SIG_IGN)) as pool:
+    with ProcessPoolExecutor(workers, initializer=_start_worker) as pool:
         yield from pool.map(play, scenes)
+
+
+def _start_worker() -> None:
+    signal.signal(signal.SIGINT, signal.SIG_IGN)
+    _ignore_ended_clusters()
+
+
+def _ignore_ended_clusters() -> None:
+    """Python closes the coroutines of a cluster that is no longer used. Their clean-up then fails, without a kernel."""
+    usual = sys.unraisablehook
+    sys.unraisablehook = lambda failure: None if inspect.iscoroutine(failure.object) else usual(failure)
+    warnings.filterwarnings("ignore", "coroutine .* was never awaited", RuntimeWarning)
 
 
 def _ranges(ids: list[str]) -> str:
