@@ -108,9 +108,10 @@ def _with_last_write(run: PictureRun, cluster: Border, since_ns: int) -> Graph:
     if not writes:
         return Graph(columns=((cluster,),))
     code = writes[-1].code
+    failure = localized("{code} failed", "{code} 실패", code=code)
     client = Box(
         id="write", title=localized("Write", "쓰기"), symbol="person", tone="ok" if code < 400 else "bad",
-        state=f"{code} {HTTPStatus(code).phrase}" if code < 400 else localized("{code} failed", "{code} 실패", code=code),
+        state=f"{code} {HTTPStatus(code).phrase}" if code < 400 else failure,
     )
     arrow = Arrow(source=client.id, target=cluster.id, tone="green" if code < 500 else "bad", refused=code >= 500)
     return Graph(columns=((client,), (cluster,)), arrows=(arrow,))

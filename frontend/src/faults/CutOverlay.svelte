@@ -7,8 +7,13 @@
   let overlay = $state<SVGSVGElement>();
   let from = $state<Point | null>(null);
   let to = $state<Point | null>(null);
-  let places: Place[] = [];
+  let places = $state.raw<Place[]>([]);
   const cut = $derived<Cut | null>(from && to ? cutOf(places, from, to) : null);
+
+  /** The hosts on the two sides of the cut, as it would be if the pointer were released now. */
+  const sides = $derived(cut?.kind === 'split' ? cut.groups : cut ? [[cut.a], [cut.b]] : []);
+  /** Farther than any screen is wide. */
+  const FAR = 8000;
 
   function placesOnStage(): Place[] {
     const origin = overlay!.getBoundingClientRect();
@@ -50,6 +55,17 @@
   onpointerup={end}
 >
   {#if from && to}
+    {#if cut?.kind === 'split'}
+      <g transform="translate({from.x} {from.y}) rotate({(Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI})">
+        {#each [-FAR, 0] as y, side (side)}<rect class="half side-{side}" x={-FAR} {y} width={2 * FAR} height={FAR} />{/each}
+        <line x1={-FAR} x2={FAR} />
+      </g>
+    {/if}
+    {#each sides as names, side (side)}
+      {#each places.filter(({ name }) => names.includes(name)) as { name, left, top, right, bottom } (name)}
+        <rect class="host side-{side}" x={left} y={top} width={right - left} height={bottom - top} rx="12" data-testid="cut-side-{side}" data-name={name} />
+      {/each}
+    {/each}
     <line x1={from.x} y1={from.y} x2={to.x} y2={to.y} class:certain={cut !== null} />
   {/if}
 </svg>
@@ -62,6 +78,7 @@
     z-index: 25;
     cursor: crosshair;
     touch-action: none;
+    user-select: none;
     background: color-mix(in srgb, var(--red) 5%, transparent);
   }
 
@@ -70,6 +87,26 @@
     stroke-width: 3;
     stroke-dasharray: 10 8;
     opacity: 0.6;
+  }
+
+  .side-0 {
+    color: var(--teal);
+  }
+
+  .side-1 {
+    color: var(--orange);
+    stroke-dasharray: 12 6;
+  }
+
+  .half,
+  .host {
+    fill: currentcolor;
+    fill-opacity: 0.12;
+  }
+
+  .host {
+    stroke: currentcolor;
+    stroke-width: 4;
   }
 
   .certain {

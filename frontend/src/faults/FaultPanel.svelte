@@ -38,8 +38,10 @@
     faultPanel.target === '' ? null : faultPanel.target.includes('/') ? { kind: 'component', id: faultPanel.target } : { kind: 'host', id: faultPanel.target },
   );
   const actions = $derived(choice ? actionsFor(choice).filter((action) => action.hint !== undefined && action.icon !== 'heal' && !action.id.startsWith('cut-link')) : []);
-  const host = $derived(choice?.kind === 'host' ? choice.id : '');
-  const peers = $derived(hosts.filter((other) => other.name !== host));
+  /** A machine that was deleted has no clock, disk or links. */
+  const existing = $derived(hosts.filter(({ deleted }) => !deleted));
+  const host = $derived(choice?.kind === 'host' && existing.some(({ name }) => name === choice.id) ? choice.id : '');
+  const peers = $derived(existing.filter((other) => other.name !== host));
 
   // The target follows what is selected on the stage.
   $effect(() => {
@@ -105,7 +107,7 @@
       </label>
       {#if peer}{#key `${host}|${peer}`}<FaultSliders {host} {peer} />{/key}{/if}
     {/if}
-    <SplitHosts {hosts} />
+    <SplitHosts hosts={existing} />
   </section>
 
   <section class="grid gap-8 one-column">

@@ -1,4 +1,5 @@
 /** The state of the fault panel: whether it is open, its target, and whether the user is drawing a cut. */
+import { route } from '../state/route.svelte';
 
 class FaultPanel {
   open = $state(false);
@@ -10,8 +11,10 @@ class FaultPanel {
     this.open = !this.open;
   }
 
+  /** Lines are drawn on the Machines. */
   cut(): void {
     this.cutting = !this.cutting;
+    if (this.cutting && (route.view !== 'stage' || route.open)) route.set({ view: 'stage', choice: route.choice, open: null });
   }
 }
 

@@ -24,6 +24,18 @@
     height: max(1.7rem, 24px);
   }
 
+  @media (pointer: coarse) {
+    button {
+      width: 44px;
+      height: 44px;
+    }
+
+    .buttons {
+      top: auto;
+      bottom: var(--space-4);
+    }
+  }
+
   button:hover:not(:disabled) {
     color: var(--ink);
   }

@@ -81,16 +81,16 @@
     {#if look === 'control-plane' && box.w < 56}<Icon name="kubelet" size={1.1} /><span class="sr">{name}</span>{:else}<span class="name clip aligned weight-650 gap-4">{name}</span>{/if}
     {#if state === 'crashed' || state === 'hung'}<span class="badge absolute circle"><Icon name={mark} size={0.85} /></span>{/if}
   {:else if kind === 'balancer'}
-    <Icon name="load-balancer" size={1.4} />
-    <span class="name clip aligned weight-650 gap-4">{name}</span>
-    <span class="mono clip muted">{#if state === 'running'}{address}{:else}{role}{/if}</span>
+    {#if box.h > 60 || box.slim}<Icon name="load-balancer" size={1.4} />{/if}
+    <span class="name clip aligned weight-650 gap-4" class:sr={box.slim}>{name}</span>
+    <span class="mono clip muted" class:sr={box.h <= 60 && (box.slim || state === 'running')}>{#if state === 'running'}{address}{:else}{role}{/if}</span>
   {:else}
     <span class="row aligned between min-w-0 gap-8">
       <span class="name clip aligned weight-650 gap-4">{name}</span>
       {#if role}<span class="role inline-aligned min-w-0 nowrap muted gap-4"><Icon name={mark} size={0.95} /><span class:sr={tiny}>{role}</span></span>
       {:else if record.name === 'kube-apiserver' && !box.slim}<span class="count flex nowrap muted" class:two-lines={box.w < 320}><span>{t('api.requests')}</span> <span class="mono">{record.requests}</span></span>{/if}
     </span>
-    {#if look === 'client' || (look === 'outside' && box.w >= 136 && box.h >= 48)}<span class="clip mono muted">{address}</span>{/if}
+    {#if (look === 'client' && !box.slim) || (look === 'outside' && box.w >= 136 && box.h >= 48)}<span class="clip mono muted">{address}</span>{/if}
   {/if}
   {#if host}<HostProblems {host} />{/if}
 </button>

@@ -24,7 +24,7 @@
   const chosen = $derived(route.choice?.kind === 'host' && route.choice.id === record.name);
   const word = $derived.by(() => {
     // On a slim control-plane card the kubelet takes this place and shows the state.
-    if (!record.up && !unready) return box.slim && store.table('component').has(`${record.name}/kubelet`) ? '' : t('state.down');
+    if (!record.up && !unready) return box.slim && (box.w < 150 || store.table('component').has(`${record.name}/kubelet`)) ? '' : t('state.down');
     if (!node) return '';
     if (ready) return node.unschedulable ? t('node.cordoned') : t('node.ready');
     return t('node.notReady');

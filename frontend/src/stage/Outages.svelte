@@ -38,7 +38,7 @@
     right: 8.5rem;
     top: 0.2rem;
     width: max-content;
-    max-width: calc(100% - 31rem);
+    max-width: max(60%, 100% - 31rem);
     gap: var(--space-4);
   }
 

@@ -1,10 +1,12 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { openMenu } from '../shell/menu.svelte';
+  import { presentation } from '../shell/presentation.svelte';
   import { route } from '../state/route.svelte';
   import { reducedMotion, settings } from '../state/settings.svelte';
   import { store } from '../state/store.svelte';
   import { localize, t } from '../text/index.svelte';
+  import { Attention } from './attention.svelte';
   import { Animator, type MessageObserver } from './messages/animator';
   import { Painter } from './messages/painter';
   import { cutShare, cutsOf, partitionsOf } from './cuts';
@@ -14,15 +16,16 @@
   import Component from './Component.svelte';
   import Crumbs from './Crumbs.svelte';
   import { DeepZoom } from './deepzoom';
+  import FoldedComponent from './FoldedComponent.svelte';
   import HostCard from './HostCard.svelte';
   import HostTile from './HostTile.svelte';
   import Legend from './Legend.svelte';
-  import { type Box, fitStage, type HostBox } from './layout';
+  import { type Box, fitStage, type HostBox, MOST_NAMED, UPRIGHT_WIDTH } from './layout';
   import { nameOf } from './naming';
   import { cardOf, open, type Opened } from './opened.svelte';
   import OpenedFrame from './OpenedFrame.svelte';
   import Pod from './Pod.svelte';
-  import { hasWorkloadPods, placePods } from './pods';
+  import { hasWorkloadPods, mostPodsOn, placePods } from './pods';
   import { Router } from './routes';
   import Outages from './Outages.svelte';
   import { TrafficRoutes } from './traffic';
@@ -38,7 +41,12 @@
 
   const hosts = $derived(store.table('host'));
   const components = $derived(store.table('component'));
-  const room = $derived({ w: (camera.pixels.w / settings.rem) * 16, h: (camera.pixels.h / settings.rem) * 16 });
+  const room = $derived.by(() => {
+    const w = (camera.pixels.w / settings.rem) * 16;
+    const wide = Math.max(w, UPRIGHT_WIDTH);
+    return { w: wide, h: (camera.pixels.h / Math.max(1, camera.pixels.w)) * wide };
+  });
+  const attention = new Attention();
   // The layout depends on which parts exist, not on their state: a change of state moves nothing.
   const shape = $derived(
     [...hosts.values()].map((host) => `${host.name} ${host.role} ${host.order}`).join() + [...components.keys()].join(),
@@ -46,12 +54,13 @@
   let page = $state(0);
   const controls = $derived(new Set([...hosts.values()].filter(({ role }) => role === 'control-plane').map(({ name }) => name)));
   const workloadPods = $derived(hasWorkloadPods(controls, store.table('pod').values()));
+  const workerNames = $derived(new Set([...hosts.values()].filter(({ role }) => role === 'worker').map(({ name }) => name)));
+  const mostPods = $derived(Math.min(MOST_NAMED, mostPodsOn(workerNames, store.table('pod').values())));
   const layoutAt = (depth: 'near' | 'far') => {
     void shape;
-    const { w, h } = room;
+    const asked = { ...room, workloadPods, mostPods, subject: attention.subject };
     const turned = page;
-    const own = workloadPods;
-    return untrack(() => fitStage([...hosts.values()], [...components.values()], { w, h, workloadPods: own }, depth, turned));
+    return untrack(() => fitStage([...hosts.values()], [...components.values()], asked, depth, turned));
   };
   const far = $derived(layoutAt('far'));
   // A worker's size on the screen decides how it is drawn. The thresholds differ a little, to avoid flicker.
@@ -62,13 +71,8 @@
   });
   const layout = $derived(near && far.nearScale > 1 ? layoutAt('near') : far);
   // Shows the page that contains the selection.
-  const wanted = $derived.by(() => {
-    const { choice } = route;
-    if (choice?.kind === 'pod') return store.table('pod').get(`pod/${choice.id}`)?.node ?? '';
-    return choice?.kind === 'host' || choice?.kind === 'component' ? choice.id.split('/')[0]! : '';
-  });
   $effect(() => {
-    const host = wanted;
+    const { host } = attention;
     untrack(() => {
       if (!layout.pager || !layout.hosts.find((box) => box.name === host)?.away) return;
       const workers = [...hosts.values()].filter(({ role }) => role === 'worker').sort((a, b) => a.order - b.order);
@@ -237,7 +241,7 @@
       style:height={rem(layout.height)}
       style:transform="translate({camera.x}px, {camera.y}px) scale({camera.scale})"
     >
-      {#if layout.legend}<Legend box={layout.legend} />{/if}
+      {#if layout.legend && !presentation.on}<Legend box={layout.legend} />{/if}
       {#each layout.captions as caption (caption.key)}
         <h2 class="caption muted weight-600 text-18 absolute" style:left={rem(caption.x)} style:top={rem(caption.y)}>{t(`caption.${caption.key}`)}</h2>
       {/each}
@@ -258,7 +262,8 @@
       </svg>
       {#each boxes as box (box.id)}
         {@const record = components.get(box.id)}
-        {#if record}<Component {box} {record} look={lookOf.get(box.host) ?? 'outside'} />{/if}
+        {#if record && box.folded}<FoldedComponent {box} {record} />
+        {:else if record}<Component {box} {record} look={lookOf.get(box.host) ?? 'outside'} />{/if}
       {/each}
       {#each chips as place (place.pod.uid)}
         <Pod {place} leaves={chips.length < 120} />
@@ -280,7 +285,7 @@
     {#if route.open}<OpenedFrame what={route.open} name={nameOf(route.open)} {boxOf} />{/if}
     <Crumbs />
     {#if !route.open}<Outages />{/if}
-    <CameraButtons />
+    {#if presentation.hasControls}<CameraButtons />{/if}
   {/if}
 </section>
 
@@ -300,7 +305,13 @@
   }
 
   .behind {
-    opacity: 0.5;
+    opacity: 0.4;
+  }
+
+  /* Around an opened card only the outlines of its neighbours remain: their words would be huge and cropped. */
+  .world.behind > :global(:is(:not(.stage-card, svg))),
+  .world.behind :global(:is(.stage-card > *, text)) {
+    opacity: 0;
   }
 
   svg {

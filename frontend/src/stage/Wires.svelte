@@ -48,10 +48,9 @@
   {/each}
   {#each partitions as partition (partition.id)}
     <g class="partition" data-testid="partition-{partition.id}" out:fadeRepaired>
-      {#each partition.boxes as box (box)}
-        <rect x={box.x} y={box.y} width={box.w} height={box.h} rx="18" />
-        <g class="fault-cross" transform="translate({box.x + box.w / 2} {box.y})"><circle r="13" /><path d="M-7 -7L7 7M7 -7L-7 7" /></g>
-      {/each}
+      <path class="side" d={partition.boxes.length === 1 && partition.line.endsWith('Z') ? partition.line : partition.boxes.map(({ x, y, w, h }) => `M${x} ${y}h${w}v${h}h${-w}Z`).join('')} />
+      <path class="border-line" d={partition.line} />
+      {#if partition.line}<g class="fault-cross" transform="translate({partition.middle.x} {partition.middle.y})"><circle r="13" /><path d="M-7 -7L7 7M7 -7L-7 7" /></g>{/if}
     </g>
   {/each}
   {#each cuts as cut (cut.id)}
@@ -126,10 +125,13 @@
     stroke-dasharray: 2 6;
   }
 
-  .partition rect {
+  .side {
     fill: color-mix(in srgb, var(--fault, var(--red)) 7%, transparent);
+  }
+
+  .border-line {
     stroke: var(--fault, var(--red));
-    stroke-width: calc(3px * var(--thin, 1));
+    stroke-width: calc(4px * var(--thin, 1));
     stroke-dasharray: 14 9;
   }
 </style>

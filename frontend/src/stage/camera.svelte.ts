@@ -1,10 +1,10 @@
 /**
  * The visible part of the stage: its centre and zoom. Drag, wheel, pinch, keys and buttons change it, with an animation
  * unless reduced motion is set. It never zooms out further than the layout's own size; a stage that is larger than its
- * window starts at the upper left.
+ * window starts at the upper left. On a phone the stage is scaled down to the window's width.
  */
 import { reducedMotion, settings } from '../state/settings.svelte';
-import type { Box } from './layout';
+import { type Box, UPRIGHT_WIDTH } from './layout';
 import { frameOfOpened } from './frameOfOpened';
 
 const MOST = 10;
@@ -38,8 +38,13 @@ export class Camera {
   /** The user zoomed out while a card was open. */
   onAway: () => void = () => {};
 
+  /** The scale at the initial zoom. */
+  private readonly fitted = $derived.by(() => {
+    const units = (Math.max(1, this.pixels.w) * 16) / settings.rem;
+    return units <= UPRIGHT_WIDTH ? Math.min(1, units / this.world.w) : 1;
+  });
   private readonly begin = $derived.by<Spot>(() => {
-    const middle = (pixels: number, world: number) => Math.min(world, (pixels * 16) / settings.rem) / 2;
+    const middle = (pixels: number, world: number) => Math.min(world, (pixels * 16) / settings.rem / this.fitted) / 2;
     return { cx: middle(this.pixels.w, this.world.w), cy: middle(this.pixels.h, this.world.h), zoom: 1 };
   });
   /** The stage is larger than the window even at the initial zoom. */
@@ -47,7 +52,7 @@ export class Camera {
   private readonly now = $derived<Spot>(this.spot ?? this.begin);
   readonly zoom = $derived(this.now.zoom);
   /** Factor for lengths in rem. */
-  readonly scale = $derived(this.now.zoom);
+  readonly scale = $derived(this.now.zoom * this.fitted);
   /** Pixels per stage unit. */
   readonly unit = $derived((this.scale * settings.rem) / 16);
   readonly x = $derived(this.pixels.w / 2 - this.now.cx * this.unit);
@@ -82,7 +87,7 @@ export class Camera {
   /** The view behind an opened card: the box fills its frame, and its neighbours are visible around it. */
   spotOn(box: Box): Spot {
     const room = frameOfOpened(this.pixels, settings.rem);
-    const unit = settings.rem / 16;
+    const unit = (this.fitted * settings.rem) / 16;
     const zoom = Math.min(NEAREST_OPEN, Math.max(1, room.w / ((box.w + 2 * NEIGHBOURS) * unit)));
     const offY = (room.y + room.h / 2 - this.pixels.h / 2) / (unit * zoom);
     return { cx: box.x + box.w / 2, cy: box.y + box.h / 2 - offY, zoom };

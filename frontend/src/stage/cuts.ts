@@ -1,6 +1,7 @@
 /** Positions of cut, slow or lossy links between hosts, and the line around partitioned hosts. */
 import type { LinkRecord } from '../wire';
-import type { Box, ComponentBox, StageLayout } from './layout';
+import { type Border, borderOf } from './border';
+import type { ComponentBox, StageLayout } from './layout';
 import { placeAt, type Route, routeOf } from './path';
 import type { Router } from './routes';
 
@@ -19,11 +20,10 @@ export interface Cut {
 }
 
 /** Hosts on one side of a partition, with a line around them. */
-export interface Partition {
+export interface Partition extends Border {
   id: string;
   inside: string[];
   outside: string[];
-  boxes: Box[];
 }
 
 const FACES = ['kubelet', 'kube-apiserver', 'load-balancer', 'kubectl', 'registry', 'etcd'];
@@ -89,28 +89,10 @@ export function partitionsOf(links: Iterable<LinkRecord>, layout: StageLayout): 
       const id = inside.join('+');
       const known = partitions.get(id);
       if (known) known.outside.push(...outside);
-      else partitions.set(id, { id, inside, outside: [...outside], boxes: outlines(inside, layout) });
+      else partitions.set(id, { id, inside, outside: [...outside], ...borderOf(inside, layout.hosts, layout) });
     }
   });
   return [...partitions.values()];
-}
-
-const ROUND = 9;
-
-/** Boxes around the hosts; neighbours share one box. */
-function outlines(hosts: string[], layout: StageLayout): Box[] {
-  const boxes = layout.hosts
-    .filter((host) => hosts.includes(host.name))
-    .map(({ x, y, w, h }) => ({ x: x - ROUND, y: y - ROUND, w: w + 2 * ROUND, h: h + 2 * ROUND }))
-    .sort((a, b) => a.y - b.y || a.x - b.x);
-  const merged: Box[] = [];
-  for (const box of boxes) {
-    const last = merged.at(-1);
-    const near = last && Math.abs(last.y - box.y) < 1 && Math.abs(last.h - box.h) < 1 && box.x - (last.x + last.w) < 30;
-    if (last && near) last.w = box.x + box.w - last.x;
-    else merged.push({ ...box });
-  }
-  return merged;
 }
 
 /** etcd members have a direct link; otherwise the mark is on the worker's or client's own line, not on the shared trunk. */
@@ -144,7 +126,7 @@ export function cutShare(cuts: readonly Cut[], partitions: readonly Partition[],
   if (partition) {
     const isIn = (u: number) => {
       const { x, y } = placeAt(route, u);
-      return partition.boxes.some((box) => x > box.x && x < box.x + box.w && y > box.y && y < box.y + box.h);
+      return partition.boxes.some((box) => x >= box.x && x < box.x + box.w && y >= box.y && y < box.y + box.h);
     };
     const first = isIn(0);
     for (let u = 0.02; u < 0.97; u += 0.02) if (isIn(u) !== first) return u;

@@ -10,6 +10,8 @@ import { goUp, open, type Opened, pathTo } from './opened.svelte';
 import type { PodPlace } from './pods';
 
 const WIDE = 0.55;
+/** On a phone a worker has half of the width from the start, and people zoom in to read it. */
+const UPRIGHT_WIDE = 1.3;
 
 export class DeepZoom {
   private was = false;
@@ -40,7 +42,8 @@ export class DeepZoom {
 
   private nearer(x: number, y: number): void {
     const holds = (box: Box) => x >= box.x && x <= box.x + box.w && y >= box.y && y <= box.y + box.h;
-    const wide = (box: Box) => box.w * camera.unit > WIDE * camera.pixels.w && holds(box);
+    const share = camera.pixels.w < camera.pixels.h ? UPRIGHT_WIDE : WIDE;
+    const wide = (box: Box) => box.w * camera.unit > share * camera.pixels.w && holds(box);
     const layout = this.layout();
     const pod = this.pods().find(wide);
     const component = [...layout.components.values()].find(wide);

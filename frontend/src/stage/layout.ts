@@ -9,9 +9,12 @@
  * that no line crosses text.
  *
  * Depending on its size on the screen, a worker is drawn as a card with its components and Pods, or as a tile in the same
- * place.
+ * place. When the workers are the subject, or their Pods would lose their names, the control plane folds (`folded.ts`).
  */
 import type { ComponentRecord, HostRecord } from '../wire';
+import { foldedRow, placeFolded } from './folded';
+import { holdsNamed } from './pods';
+import type { Subject } from './subject';
 import { type Depth, gridOf, PAGER, type Pager, placeTrays, placeWorkers } from './workers';
 
 export interface Box {
@@ -42,6 +45,8 @@ export interface ComponentBox extends Box {
   slim: boolean;
   /** Its host is drawn as a tile, which represents it. */
   inTile: boolean;
+  /** It is one of a row of icons. */
+  folded?: boolean;
 }
 
 export interface StageLayout {
@@ -64,6 +69,8 @@ export interface StageLayout {
   nearScale: number;
   /** Position of the buttons for the workers' pages, if there are several. */
   pager: Pager | null;
+  /** The control plane is one low row. */
+  folded: boolean;
 }
 
 export interface Gutters {
@@ -96,7 +103,11 @@ const WIDE = 232;
 const NARROWEST = 150;
 const NARROWEST_ETCD = 106;
 /** A row of small Pods and the space below it. */
-const STRIP = 34;
+export const STRIP = 34;
+/** So many Pods on a node keep their names, if the control plane can make room for them. */
+export const MOST_NAMED = 8;
+/** A narrower window shows a stage of this width, scaled down. */
+export const UPRIGHT_WIDTH = 520;
 export const CLOUD_MANAGER = 'cloud-controller-manager';
 /** Its row, above scheduler and controllers. */
 const CLOUD_ROW = 32;
@@ -110,16 +121,33 @@ interface Room {
   h: number;
   /** Control planes run Pods too, so each has a strip for them. */
   workloadPods?: boolean;
+  subject?: Subject;
+  /** The number of Pods on the fullest worker, up to MOST_NAMED. */
+  mostPods?: number;
 }
 
 /** The layout for a window size. In a low window (with a terminal below) cards show less, so that their text keeps its size. */
 export function fitStage(hosts: readonly HostRecord[], components: readonly ComponentRecord[], room: Room, depth: Depth, page = 0): StageLayout {
-  const full = layoutStage(hosts, components, room, depth, false, page);
-  if (excess(full, room) <= 1.001 && !full.pager) return full;
-  const low = layoutStage(hosts, components, room, depth, true, page);
+  const make = (density: Density) => layoutStage(hosts, components, room, depth, density, page);
   const worth = (layout: StageLayout) => (layout.pager?.pages ?? 1) + excess(layout, room);
-  return worth(low) < worth(full) ? low : full;
+  const fits = (layout: StageLayout) => worth(layout) <= 2.001;
+  const names = ({ nearScale, hosts: boxes, podAreas }: StageLayout) =>
+    nearScale > 1 || boxes.every(({ look, name }) => look !== 'worker' || holdsNamed(podAreas.get(name)!, room.mostPods ?? 0));
+  if (room.w <= UPRIGHT_WIDTH) return make('folded');
+  const folded = room.subject === 'workers' ? make('folded') : null;
+  if (folded && folded.width <= room.w) return folded;
+  const full = make('full');
+  if (fits(full) && names(full)) return full;
+  const low = make('low');
+  if (fits(low) && names(low)) return low;
+  if (!names(low) && room.subject !== 'control-plane') {
+    const last = make('folded');
+    if (fits(last)) return last;
+  }
+  return worth(low) <= worth(full) ? low : full;
 }
+
+type Density = 'full' | 'low' | 'folded';
 
 const excess = (layout: StageLayout, room: Room) => Math.max(layout.width / room.w, layout.height / room.h);
 
@@ -128,9 +156,10 @@ export function layoutStage(
   components: readonly ComponentRecord[],
   room: Room,
   depth: Depth = 'near',
-  low = false,
+  density: Density = 'full',
   page = 0,
 ): StageLayout {
+  const low = density !== 'full';
   const byRole = (role: HostRecord['role']) => hosts.filter((host) => host.role === role).sort((a, b) => a.order - b.order);
   const control = byRole('control-plane');
   const etcdHosts = byRole('etcd');
@@ -140,17 +169,19 @@ export function layoutStage(
   const stacked = control.some((host) => has(host.name, 'etcd'));
   const cloudRow = control.some((host) => has(host.name, CLOUD_MANAGER)) ? CLOUD_ROW + 6 : 0;
 
-  const leftW = left ? between(room.w < 800 ? 124 : 156, room.w * 0.15, 232) : 0;
-  const cpX = PAD + (left ? leftW + 40 : 0);
+  const row = density === 'folded' && control.length > 0 ? foldedRow([...control, ...etcdHosts], components, room.workloadPods ?? false) : null;
+  const upright = room.w <= UPRIGHT_WIDTH;
+  const leftW = !left ? 0 : upright ? 92 : between(room.w < 800 ? 124 : 156, room.w * 0.15, 232);
+  const cpX = PAD + (left ? leftW + (upright ? 28 : 40) : 0);
   const gapOf = (n: number) => (n > 5 ? 12 : n > 4 ? 16 : room.w < 800 ? 22 : 28);
   const least = (n: number, w: number) => cpX + n * w + (n - 1) * gapOf(n) + PAD;
-  const width = Math.max(room.w, least(control.length, NARROWEST), least(etcdHosts.length, NARROWEST_ETCD));
+  const width = row ? Math.max(room.w, cpX + row.least + PAD) : Math.max(room.w, least(control.length, NARROWEST), least(etcdHosts.length, NARROWEST_ETCD));
   const rowW = (n: number) => Math.min(widest(n), (width - PAD - cpX - (n - 1) * gapOf(n)) / Math.max(1, n));
   const slim = control.length > 0 && rowW(control.length) < WIDE;
   const slimEtcd = rowW(etcdHosts.length) < WIDE;
 
   const base = TOP + (etcdHosts.length > 0 ? 168 : 0) + (stacked ? 112 : 0) + cloudRow + (slim ? 222 : 196) + 102 + 200;
-  const roomy = between(0, (room.h - base) / 240, 1.4);
+  const roomy = row ? 0 : between(0, (room.h - base) / 240, 1.4);
   const size = low
     ? { etcd: slim || slimEtcd ? 72 : 54, manager: 32, api: 34, gutter: 10 }
     : {
@@ -164,11 +195,14 @@ export function layoutStage(
   const controlY = TOP + (etcdRow > 0 ? etcdRow + 24 : 0);
   const strip = room.workloadPods ? STRIP + 8 : 0;
   const controlH = TITLE + strip + (stacked ? size.etcd + size.gutter : 0) + cloudRow + managers + size.gutter + 4 + size.api + 12;
-  const trunkY = controlY + (control.length > 0 ? controlH : 0) + (low ? 18 : 26 + 6 * roomy);
+  const trunkY = row
+    ? TOP + Math.max(row.h + 20, byRole('client').length * 58 + 42)
+    : controlY + (control.length > 0 ? controlH : 0) + (low ? 18 : 26 + 6 * roomy);
   const gridBelow = (band: number) => gridOf(workers.length, { w: width - 2 * PAD, h: room.h - PAD - trunkY - band }, low);
-  const cards = gridBelow(low ? 64 : 76 + 32 * roomy);
+  const lowBand = row && room.h > 600 ? 82 : low ? 64 : 0;
+  const cards = gridBelow(lowBand || 76 + 32 * roomy);
   // With many workers, few Pods wait at a time relative to their number.
-  const band = low ? 64 : cards.nearScale > 1 ? 62 + 32 * roomy : 76 + 32 * roomy;
+  const band = lowBand || (cards.nearScale > 1 ? 62 : 76) + 32 * roomy;
   const grid = cards.nearScale > 1 ? gridBelow(band) : cards;
   const workersY = trunkY + band;
 
@@ -196,6 +230,7 @@ export function layoutStage(
     },
     nearScale: grid.nearScale,
     pager: null,
+    folded: row !== null,
   };
   const byId = new Map(components.map((component) => [component.id, component]));
   const put = (id: string, box: Box, isSlim: boolean) => {
@@ -204,14 +239,15 @@ export function layoutStage(
   };
 
   placeLeft(result, byRole('client'), byRole('load-balancer'), components, { leftW, trunkY, band });
-  etcdHosts.forEach((host, i) => {
+  if (row) placeFolded(result, row, { x: cpX, y: TOP, w: width - PAD - cpX });
+  (row ? [] : etcdHosts).forEach((host, i) => {
     const w = rowW(etcdHosts.length);
     const box = { x: cpX + i * (w + gapOf(etcdHosts.length)), y: TOP, w, h: etcdRow };
     const pad = slimEtcd ? 9 : 12;
     result.hosts.push({ ...box, name: host.name, look: 'etcd', k: 1, slim: slimEtcd });
     put(`${host.name}/etcd`, { x: box.x + pad, y: box.y + TITLE, w: w - 2 * pad, h: size.etcd }, slimEtcd);
   });
-  control.forEach((host, i) => {
+  (row ? [] : control).forEach((host, i) => {
     const w = rowW(control.length);
     const box = { x: cpX + i * (w + gapOf(control.length)), y: controlY, w, h: controlH };
     result.hosts.push({ ...box, name: host.name, look: 'control-plane', k: 1, slim });
@@ -233,10 +269,10 @@ export function layoutStage(
     put(`${host.name}/kube-apiserver`, { x, y, w: inner, h: size.api }, slim);
   });
   if (left) result.captions.push({ key: 'clients', x: PAD, y: 14 });
-  if (etcdHosts.length > 0) result.captions.push({ key: 'etcd', x: cpX, y: 14 });
+  if (etcdHosts.length > 0 && !row) result.captions.push({ key: 'etcd', x: cpX, y: 14 });
   else if (control.length > 0) result.captions.push({ key: 'controlPlane', x: cpX, y: 14 });
 
-  placeWorkers(result, workers, components, { workersY, grid, depth, page });
+  placeWorkers(result, workers, components, { workersY, grid, depth, page, upright });
   placeOutside(result, byRole('outside'), components, { trunkY, band, tiles: grid.nearScale > 1 });
   placeTrays(result, { from: PAD + leftW + 24, trunkY, workersY });
   for (const component of components) if (!result.components.has(component.id)) placeRest(result, component);
@@ -250,7 +286,7 @@ function placeLeft(
   components: readonly ComponentRecord[],
   at: { leftW: number; trunkY: number; band: number },
 ): void {
-  const balancerH = 88;
+  const balancerH = result.folded ? 48 : 88;
   // The workers' caption is below it.
   const bottom = at.trunkY + Math.min(balancerH / 2, at.band - CAPTION - 3);
   const room = bottom - balancerH - 24 - TOP;

@@ -43,12 +43,13 @@ const SIZES: Form[] = [
   { size: 'huge', minW: 170, maxW: 260, h: 72, gap: 10 }, // few Pods: a whole name fits
   { size: 'huge', minW: 126, maxW: 158, h: 72, gap: 10 },
   { size: 'large', minW: 98, maxW: 132, h: 52, gap: 8 },
+  { size: 'large', minW: 98, maxW: 132, h: 42, gap: 4 },
   { size: 'medium', minW: 60, maxW: 72, h: 48, gap: 6 },
   { size: 'small', minW: 34, maxW: 34, h: 34, gap: 6 },
   { size: 'tiny', minW: 22, maxW: 22, h: 22, gap: 4 },
 ];
 /** Sizes that show the Pod's name. */
-const NAMED = SIZES.slice(0, 4);
+const NAMED = SIZES.slice(0, 5);
 /** The strip of a control plane is one line high: icon and name stand side by side. */
 const IN_STRIP: Form[] = [{ size: 'line', minW: 98, maxW: 148, h: 34, gap: 6 }, ...SIZES.slice(NAMED.length)];
 const WAITING = SIZES.filter(({ size }) => size !== 'huge' && size !== 'tiny');
@@ -95,6 +96,16 @@ export function placePods(layout: StageLayout, pods: readonly PodRecord[]): PodP
   for (const tray of layout.trays) waiting = waiting.slice(pack(waiting, tray, form, 1, found.places));
   if (waiting.length > 0) found.hidden.set('', waiting.length);
   return found;
+}
+
+/** Whether so many Pods fit into an area with their names. */
+export const holdsNamed = (area: Box, count: number): boolean => NAMED.some((form) => holds(form, area, 1) >= count);
+
+/** The number of Pods on the fullest of these nodes. */
+export function mostPodsOn(nodes: ReadonlySet<string>, pods: Iterable<PodRecord>): number {
+  const counts = new Map<string, number>();
+  for (const { node } of pods) if (node !== null && nodes.has(node)) counts.set(node, (counts.get(node) ?? 0) + 1);
+  return Math.max(0, ...counts.values());
 }
 
 const isStatic = (pod: PodRecord) => pod.owner?.startsWith('Node/') ?? false;

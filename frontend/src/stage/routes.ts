@@ -147,6 +147,7 @@ export class Router {
   }
 
   private drop(box: ComponentBox, host: HostBox, y: number): Point[] {
+    if (box.folded) return [{ x: cx(box), y: bottom(box) }, { x: cx(box), y }];
     if (box.name === 'kubelet') {
       // Over the card and down next to it.
       const [over, beside] = [host.y - 5, right(host) + 8];
@@ -165,6 +166,10 @@ export class Router {
     const a = this.hosts.get(from.host);
     const b = this.hosts.get(to.host);
     if (!a || !b) return null;
+    if (from.folded && to.folded) {
+      const y = a === b ? bottom(from) + 5 : bottom(a) + 7;
+      return [{ x: cx(from), y: bottom(from) }, { x: cx(from), y }, { x: cx(to), y }, { x: cx(to), y: bottom(to) }];
+    }
     if (from.name === 'etcd' && to.name === 'etcd') return this.betweenMembers(from, to);
     if (from.name === 'kube-apiserver' && to.name === 'etcd') return this.toStore(from, to, a);
     if (a.name === b.name && to.name === 'kube-apiserver' && from.name !== 'etcd') {

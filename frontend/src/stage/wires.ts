@@ -35,9 +35,10 @@ export function wiresOf(layout: StageLayout, router: Router): Wire[] {
     }
   }
   const members = named('etcd').sort((a, b) => a.x - b.x);
-  members.slice(1).forEach((member, i) => join('raft', members[i]!, member));
+  if (!layout.folded) members.slice(1).forEach((member, i) => join('raft', members[i]!, member));
   for (const api of named('kube-apiserver')) {
     toTrunk(api);
+    if (layout.folded) continue;
     const own = named('etcd', api.host)[0] ?? nearest(members, api);
     if (own) join('etcd', api, own);
     for (const name of ['kube-scheduler', 'kube-controller-manager', CLOUD_MANAGER]) {
@@ -45,7 +46,7 @@ export function wiresOf(layout: StageLayout, router: Router): Wire[] {
     }
   }
   const outside = boxes.find((box) => lookOf(box) === 'outside');
-  for (const kubelet of named('kubelet')) {
+  for (const kubelet of named('kubelet').filter(({ folded }) => !folded)) {
     const up = balancer && router.upTo(kubelet.id, balancer.id);
     if (balancer && up) join('api', kubelet, balancer);
     else toTrunk(kubelet);

@@ -37,8 +37,8 @@ export interface Pager extends Box {
   all: number;
 }
 
-/** Whether a worker's card is high enough to show the node's usage. */
-export const hasRoomForLoad = (box: HostBox): boolean => box.h / box.k >= NEAR.h - 1;
+/** Whether a worker's card is high enough to show the node's usage. On a phone the Pods get that space. */
+export const hasRoomForLoad = (box: HostBox): boolean => !box.slim && box.h / box.k >= NEAR.h - 1;
 
 /** Cards if they all fit, else tiles that are as large as possible, else pages of tiles. */
 export function gridOf(count: number, room: { w: number; h: number }, low: boolean): Grid {
@@ -77,7 +77,7 @@ export function placeWorkers(
   result: StageLayout,
   workers: HostRecord[],
   components: readonly ComponentRecord[],
-  at: { workersY: number; grid: Grid; depth: Depth; page: number },
+  at: { workersY: number; grid: Grid; depth: Depth; page: number; upright: boolean },
 ): void {
   if (workers.length === 0) return;
   const { grid } = at;
@@ -116,7 +116,7 @@ export function placeWorkers(
       name: host.name,
       look: tiles && at.depth === 'far' ? 'tile' : 'worker',
       k: tiles && at.depth === 'near' ? 1 / grid.nearScale : 1,
-      slim: false,
+      slim: at.upright,
     };
     result.hosts.push(box);
     // Between the node's name and its state, where there is no text; for tiles, in the gutter next to them.

@@ -60,3 +60,24 @@ it('waits between frames while nothing moves, until there is an input', () => {
   stop();
   expect([frames.length, inputs.size]).toEqual([0, 0]);
 });
+
+it('draws four frames a second while the user does nothing, and ten again when the pointer moves', () => {
+  let count = 0;
+  const stop = eachFrame(() => {
+    count += 1;
+    return 90;
+  });
+  const framesIn = (ms: number) => {
+    const before = count;
+    for (let passed = 0; passed < ms; passed += 10) {
+      draw(performance.now());
+      vi.advanceTimersByTime(10);
+    }
+    return count - before;
+  };
+  framesIn(4000);
+  expect(framesIn(2000)).toBeLessThanOrEqual(9);
+  inputs.get('pointermove')!({ type: 'pointermove', buttons: 0 } as { type: string });
+  expect(framesIn(2000)).toBeGreaterThanOrEqual(18);
+  stop();
+});

@@ -1,5 +1,8 @@
 /** Between two frames while nothing travels, in milliseconds: ten a second are enough for the clock and for fading glows. */
 export const CALM_MS = 90;
+/** The same once the user has done nothing for `RESTS_AFTER_MS`: four a second. */
+const RESTING_MS = 225;
+const RESTS_AFTER_MS = 3000;
 /** How long all frames are drawn after the user has done something. */
 const AWAKE_MS = 500;
 const INPUT = ['pointerdown', 'pointermove', 'wheel', 'keydown'] as const;
@@ -14,6 +17,7 @@ const INPUT = ['pointerdown', 'pointermove', 'wheel', 'keydown'] as const;
 export function eachFrame(work: (wallMs: number) => number): () => void {
   let last = performance.now();
   let awakeUntil = -Infinity;
+  let usedAt = last;
   let waitMs = 0;
   let waiting = false;
   let timer: ReturnType<typeof setTimeout> | undefined;
@@ -31,6 +35,7 @@ export function eachFrame(work: (wallMs: number) => number): () => void {
         waitMs = 0;
         try {
           waitMs = work(wallMs);
+          if (waitMs >= CALM_MS && now - usedAt > RESTS_AFTER_MS) waitMs = Math.max(waitMs, RESTING_MS);
         } finally {
           waiting = !moving && waitMs > 0;
           if (waiting) timer = setTimeout(request, waitMs - (performance.now() - now));
@@ -41,6 +46,7 @@ export function eachFrame(work: (wallMs: number) => number): () => void {
   }
 
   function wake(event: Event): void {
+    usedAt = performance.now();
     if (event.type === 'pointermove' && (event as PointerEvent).buttons === 0) return;
     awakeUntil = performance.now() + AWAKE_MS;
     if (!waiting) return;

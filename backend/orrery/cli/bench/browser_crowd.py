@@ -130,7 +130,7 @@ def _watch(browser: Any, server: Server, naive: bool, name: str) -> Watched:
         page.set_content(text)
         page.wait_for_function(f"() => Number(document.querySelector('svg').dataset.hosts) > {NODES}")
     else:
-        page.goto(f"{server.address}/?lang=en&theme=dark")
+        page.goto(f"{server.address}/?lang=en&theme=dark#/stage")
         page.wait_for_function(
             f"() => document.querySelectorAll(\"[data-testid^='host-worker-']\").length >= {NODES}"
         )

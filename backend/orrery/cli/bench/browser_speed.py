@@ -1,5 +1,5 @@
-"""The page of the default cluster: how soon it is there, what it costs while nothing happens, how soon a click is
-seen, how soon the past is, and whether its memory stays flat.
+"""The page of the default cluster: how soon it is there, how soon a click is seen, how soon the past is,
+and whether its memory stays flat.
 
 All is measured inside the page, by its own clock, against a server in a process of its own. Without a graphics
 processor Chromium draws in software, which is the worst case.
@@ -21,8 +21,6 @@ CLICK_MS = 150.0
 PAINT_MS = 1_000.0
 SCRUB_MS = 100.0
 GROWTH_PERCENT = 110.0
-IDLE_PERCENT = 25.0
-SETTLE_S, IDLE_S = 30, 20  # the page first shows how CoreDNS starts
 RECORDED_S = 3_600.0
 SOAK_FACTOR = 10.0
 DEPLOYMENT = """
@@ -74,7 +72,7 @@ def first_screen(browser: Any, server: Server, repetitions: int, say: Say) -> li
     for _ in range(repetitions):
         page = new_page(browser)
         page.goto(f"{server.address}/?lang=en&theme=dark")
-        page.get_by_test_id("component-cp-3/kube-scheduler").wait_for()
+        page.get_by_test_id("overview").wait_for()
         painted.append(page.evaluate(PAINT))
         page.close()
     kib = first_screen_kib(static_folder() / "build")
@@ -82,22 +80,6 @@ def first_screen(browser: Any, server: Server, repetitions: int, say: Say) -> li
         BenchRow("first paint on loopback", "ms", PAINT_MS, median(painted), 1.0),
         BenchRow("code of the first screen, gzipped", "KiB", LIMIT_KIB, kib, 1.0),
     ]
-
-
-def idle(browser: Any, page: Any, say: Say) -> list[BenchRow]:
-    """The CPU time of all of Chromium's processes while the page shows a cluster in which nothing happens."""
-    say("watching an idle cluster ...")
-    tools = browser.new_browser_cdp_session()
-
-    def used_s() -> float:
-        return float(sum(process["cpuTime"] for process in tools.send("SystemInfo.getProcessInfo")["processInfo"]))
-
-    page.get_by_test_id("component-cp-3/kube-scheduler").wait_for()
-    page.wait_for_timeout(SETTLE_S * 1000)
-    begun_s, before_s = time.monotonic(), used_s()
-    page.wait_for_timeout(IDLE_S * 1000)
-    percent = 100 * (used_s() - before_s) / (time.monotonic() - begun_s)
-    return [BenchRow("an idle cluster: share of one core", "%", IDLE_PERCENT, percent, 1.0)]
 
 
 def clicks(page: Any, repetitions: int, say: Say) -> list[BenchRow]:
@@ -132,7 +114,7 @@ def _crash(page: Any) -> float:
 def past(page: Any, server: Server, repetitions: int, say: Say) -> list[BenchRow]:
     """Looks at instants all over an hour in which something happens every few minutes."""
     for part in range(1, 7):
-        server.post("apply", {"text": _deployment(f"hour-{part}", 3)})
+        server.post("apply", {"text": deployment(f"hour-{part}", 3)})
         server.run_until(part * RECORDED_S / 6, say, "recording an hour")
     server.post("control", {"action": "pause"})
     page.reload()
@@ -155,7 +137,7 @@ def past(page: Any, server: Server, repetitions: int, say: Say) -> list[BenchRow
     ]
 
 
-def _deployment(name: str, replicas: int) -> str:
+def deployment(name: str, replicas: int) -> str:
     return DEPLOYMENT.replace("NAME", name).replace("REPLICAS", str(replicas))
 
 
@@ -178,7 +160,7 @@ def soak(page: Any, server: Server, minutes: float, say: Say) -> list[BenchRow]:
     early, turn = 0.0, 0
     while (share := (time.monotonic() - begun) / (60 * minutes)) < 1:
         say(f"soaking at {SOAK_FACTOR:.0f} times speed: {share:.0%} of {minutes:g} minutes ...")
-        server.post("apply", {"text": _deployment("soak", 1 + turn % 4)})
+        server.post("apply", {"text": deployment("soak", 1 + turn % 4)})
         page.wait_for_timeout(5_000)
         turn += 1
         if not early and share >= 0.2:

@@ -199,7 +199,7 @@ def _server(scale: float, progress: Progress) -> Iterator[str]:
 
 def _browser(repetitions: int, progress: Progress, soak: float) -> Iterator[str]:
     """Each table as soon as it is there."""
-    from orrery.cli.bench import browser_crowd, browser_speed, chromium
+    from orrery.cli.bench import browser_crowd, browser_pictures, browser_speed, chromium
     from orrery.cli.bench.server import server as started
 
     say = progress.say
@@ -208,14 +208,17 @@ def _browser(repetitions: int, progress: Progress, soak: float) -> Iterator[str]
             say("starting a server ...")
             with started() as server:
                 rows = browser_speed.first_screen(browser, server, repetitions, say)
+                rows += browser_pictures.idle(browser, server, say)
                 page = chromium.new_page(browser)
-                page.goto(f"{server.address}/?lang=en&theme=dark")
-                rows += browser_speed.idle(browser, page, say)
+                page.goto(f"{server.address}/?lang=en&theme=dark#/stage")
                 rows += browser_speed.clicks(page, repetitions, say)
                 rows += browser_speed.past(page, server, repetitions, say)
                 rows += browser_speed.soak(page, server, soak, say) if soak else []
                 page.close()
             yield measure.table("Browser", "limit", "measured", rows)
+            with started() as server:
+                rows = browser_pictures.frames(browser, server, say)
+            yield measure.table("Browser, pictures", "measured", "wanted", rows)
             say(f"starting a server with {browser_crowd.NODES} nodes ...")
             with started(browser_crowd.CLUSTER) as server:
                 rows = browser_crowd.measure(browser, server, repetitions, say)
