@@ -97,6 +97,8 @@ class LiveRun(Simulation):
             if request.mode is None:
                 raise ValueError("mode is missing: it is cinematic, real-time or fastest")
             pace.mode = request.mode
+            if request.every_message is not None:
+                pace.every_message = request.every_message
             pace.rate = pace.factor = 1.0
         elif request.action == "factor":
             if request.factor is None:

@@ -1,9 +1,10 @@
 """The pace of a run: how fast virtual time passes for viewers.
 
-"Cinematic" time follows one flow, the focus. While its messages travel, time is slow enough to watch each hop. Between
-hops it speeds up. While the flow waits but something in the cluster is still going on, time passes fast; when nothing
-is going on, it passes in real time. A write or fault of a person takes the focus at once; its consequences (an
-election, an eviction) take it when the current flow has nothing to show. Reads, heartbeats and retries never take it.
+"Cinematic" time follows one flow, the focus, and stays at the steps of its story (`story_pace`). With `every_message`,
+and where the messages are the subject, as in an election, time is instead slow enough to watch each hop. In between it
+speeds up. While the flow waits but something in the cluster is still going on, time passes fast; when nothing is going
+on, it passes in real time. A write or fault of a person takes the focus at once; its consequences (an election, an
+eviction) take it when the current flow has nothing to show. Reads, heartbeats and retries never take it.
 While the requests of a load generator fail, time passes only a little faster than real time.
 
 Without viewers, time passes at least in real time, so that real clients are answered at once. With viewers, the request
@@ -24,9 +25,11 @@ from orrery.apiserver.events import RequestAudited
 from orrery.kernel import SECOND, FlowStarted, Kernel, MessageDropped, MessageReceived, MessageSent, TraceEvent
 from orrery.pace.patience import PATIENCE_S, Patience
 from orrery.pace.retries import Retries
-from orrery.records import Pace, PlaybackSegment
+from orrery.pace.story_pace import STORY_HOP_S, StoryPace
+from orrery.records import Pace, PlaybackSegment, SceneRecord
 from orrery.run.projections import Projections
 from orrery.run.record_store import RecordStore
+from orrery.run.stories.steps import StoryStep
 
 Mode = Literal["cinematic", "real-time", "fastest"]
 StepKind = Literal["event", "message", "milestone"]
@@ -51,7 +54,9 @@ CALM_STEP_NS = 60 * SECOND  # a step to a milestone ends here, because there may
 SLICE_NS = SECOND // 20  # virtual time between two checks of the computing time
 FOREVER_NS = 1 << 62
 REPLAY_FRAME_S = 0.25  # real time of a frame when an earlier run is repeated
+LINGERING_RATE = 1e-6
 
+VIEWS_OF_MESSAGES = ("raft", "sequence")  # a scene that shows one of these is about every message
 TAKES_FOCUS_AT_ONCE = ("request", "fault")
 TAKES_FOCUS_AT_REST = ("election", "eviction")
 
@@ -70,6 +75,7 @@ class PaceController:
         self._load = projections.load
         self._clock = clock
         self.mode: Mode = "cinematic"
+        self.every_message = False
         self.paused = False
         self.factor = 1.0
         self.focus: int | None = None
@@ -79,6 +85,9 @@ class PaceController:
         self.after_slice: Callable[[], bool] = lambda: False  # a scene checks its condition; True: stop here
         self._next_focus: int | None = None
         self._retries = Retries()
+        self._story = StoryPace()
+        self._request_without_api = 0  # the latest such flow: a command for etcd, a request to a Service
+        self._has_stories = lambda: projections.stories.log.began_ns is not None
         self._behind_s = 0.0  # seconds of slow motion that virtual time has not made up for
         self._catch_up = CATCH_UP
         self._goal: StepKind | None = None
@@ -92,12 +101,13 @@ class PaceController:
         self._last_step: int | None = None
         self._awaited_messages: dict[int, bool] = {}  # messages on their way that a step may end with
         kernel.trace.subscribe(self._on_event)
+        projections.stories.log.listeners.append(self._on_step)
 
     def view(self, waiting_requests: int = 0) -> Pace:
         """The pace as the page shows it."""
         return Pace(
             mode=self.mode, paused=not self.running, factor=self.factor, rate=0.0 if self.paused else self.rate,
-            focus=self.focus, waiting_requests=waiting_requests,
+            focus=self.focus, waiting_requests=waiting_requests, every_message=self.every_message,
         )
 
     @property
@@ -136,12 +146,15 @@ class PaceController:
         left_s = wall_s
         while left_s > 1e-4 and not self.paused:
             begin_ns = self._kernel.now_ns
+            lingers = self._lingers()
             self.rate = self._choose_rate(left_s)
             spent_s = self._run(left_s, deadline)
             yield PlaybackSegment(from_ns=begin_ns, to_ns=self._kernel.now_ns, wall_ms=1e3 * spent_s)
             made_up_s = (self._kernel.now_ns - begin_ns) / SECOND / self.factor * self._catch_up
             self._behind_s = max(0.0, self._behind_s + spent_s - made_up_s)
             left_s -= spent_s
+            if lingers:
+                self._story.linger_s -= spent_s * self.factor
             if self._clock() >= deadline:
                 return
 
@@ -241,7 +254,14 @@ class PaceController:
     def _fitting_rate(self, wall_s: float) -> float:
         moving = self._moving()
         self._catch_up = CATCH_UP if moving or self._is_busy() else CATCH_UP_AT_REST
-        if moving:
+        if self._lingers():
+            self._catch_up = CATCH_UP
+            return self.factor * max(LINGERING_RATE, self._least_rate())
+        if self._follows_story():
+            if shown := self._story.moving(self._kernel.now_ns):
+                latency_ns = min(message.arrives_ns - message.time_ns for message in shown)
+                return self.factor * max(latency_ns / SECOND / STORY_HOP_S, LINGERING_RATE, self._least_rate())
+        elif moving:
             # The first steps of a flow come one by one, and each is shown. Later many messages travel at once: then the
             # rate fits those between hosts, and messages within a host may be too fast to see.
             young = self._flows.by_number[moving[0].flow].steps <= MANY_STEPS
@@ -249,6 +269,20 @@ class PaceController:
             return self.factor * max(hop_rate, self._least_rate())
         most = self.factor * self._waiting_rate()
         return min(most, max(self.rate, 1e-4, self._least_rate()) * math.exp(wall_s / SPEED_UP_S))
+
+    def _follows_story(self) -> bool:
+        flow, scene = self._flows.by_number.get(self.focus or 0), self._store.records.get("scene")
+        if self.every_message or flow is None or not self._has_stories():
+            return False
+        if isinstance(scene, SceneRecord) and scene.show is not None and scene.show.view in VIEWS_OF_MESSAGES:
+            return False
+        self._story.follow(self.focus)
+        return flow.kind != "election" and flow.number != self._request_without_api
+
+    def _lingers(self) -> bool:
+        """Not while a client waits for its answer."""
+        is_watched = self.mode == "cinematic" and self.watched and self.patience.left_s() is None
+        return is_watched and self._follows_story() and self._story.linger_s > 0
 
     def _least_rate(self) -> float:
         """0 while the clock is only a little behind, then from a ten-thousandth up to real time."""
@@ -331,8 +365,18 @@ class PaceController:
         if event.quiet or not event.flow or (self.focus is not None and event.flow != self.focus):
             return
         self._awaited_messages[event.message] = True
-        if self.mode == "cinematic" and self.watched and event.flow == self.focus and self._goal is None:
+        flow = self._flows.by_number.get(event.flow)
+        if flow is not None and flow.kind == "request" and flow.steps == 1 and event.protocol not in ("api", "tcp"):
+            self._request_without_api = event.flow
+        if self._is_cinematic() and event.flow == self.focus and (not self._follows_story() or self._story.shows(event)):
             self._stop_here()
+
+    def _on_step(self, step: StoryStep) -> None:
+        if self._is_cinematic() and self._follows_story() and self._story.begins_line(step):
+            self._stop_here()
+
+    def _is_cinematic(self) -> bool:
+        return self.mode == "cinematic" and self.watched and self._goal is None
 
     def _on_flow(self, event: FlowStarted) -> None:
         if event.kind == "request" and self._retries.begin(event):

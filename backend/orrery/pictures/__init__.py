@@ -41,6 +41,7 @@ NAMES = (
     "runtime-calls",
     "runtimes",
     "images",
+    "story",
     "placement",
     "decision",
     "schedulers",

@@ -213,6 +213,7 @@ from orrery.records.scheduling import (
     WayInView,
 )
 from orrery.records.sequence import LectureStep, PodCreation, SequencePart, SequenceReply, SequenceStep
+from orrery.records.stories import Story, StoryLine, StoryRecord, WaitRecord
 from orrery.records.time import (
     BranchRequest,
     BranchView,
@@ -241,6 +242,10 @@ from orrery.records.workloads import (
 __all__ = [
     "Figure",
     "HopRecord",
+    "Story",
+    "StoryLine",
+    "StoryRecord",
+    "WaitRecord",
     "PictureView",
     "Subject",
     "RuleCheck",

@@ -29,6 +29,7 @@ from orrery.records.scheduling import (
     QueueRecord,
     SchedulerRecord,
 )
+from orrery.records.stories import StoryRecord, WaitRecord
 from orrery.records.time import BranchView, Pace, PlaybackSegment, RunInfo
 from orrery.records.workloads import LoadRecord, NodeRecord, ObjectRecord, PodRecord
 
@@ -50,6 +51,8 @@ Record = Annotated[
     | SchedulerRecord
     | FlowRecord
     | HopRecord
+    | StoryRecord
+    | WaitRecord
     | SceneRecord
     | TimerRecord
     | QuorumRecord

@@ -17,6 +17,7 @@ class Pace(Model):
     rate: float                 # current virtual seconds per wall second
     focus: int | None           # the flow in focus
     waiting_requests: int = 0   # requests of real clients that wait while the clock is paused
+    every_message: bool = False # the cinematic pace shows every message, and not only the story
 
 
 class PlaybackSegment(Model):
@@ -48,6 +49,7 @@ class ControlRequest(Model):
     mode: Literal["cinematic", "real-time", "fastest"] | None = None
     factor: float | None = Field(default=None, ge=0.001, le=1000)
     flow: int | None = None
+    every_message: bool | None = None   # with a mode; None: as before
 
 
 class RunRequest(Model):

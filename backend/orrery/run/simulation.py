@@ -56,4 +56,5 @@ class Simulation:
         """The recent events with their causes. They are kept from the first use of this on."""
         history = EventHistory(self.kernel)
         self.projections.object_versions.causes = history.causes
+        self.projections.stories.begin(history.causes)
         return history

@@ -19,7 +19,7 @@ let run = 0;
 function show(...records: AnyRecord[]): void {
   run += 1;
   store.take({
-    type: 'snapshot', seq: 0, run: { id: `faults-${run}`, branch: 'main', horizon_ns: 0 }, now_ns: 0, records, messages: [], marks: [], pace: { mode: 'fastest', paused: false, factor: 1, rate: 0, focus: null, waiting_requests: 0 }, branches: [],
+    type: 'snapshot', seq: 0, run: { id: `faults-${run}`, branch: 'main', horizon_ns: 0 }, now_ns: 0, records, messages: [], marks: [], pace: { mode: 'fastest', paused: false, factor: 1, rate: 0, focus: null, waiting_requests: 0, every_message: false }, branches: [],
   } as unknown as RecordSnapshot);
   store.frame(50);
 }

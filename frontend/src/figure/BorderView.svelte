@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import Countdown from '../parts/Countdown.svelte';
   import { localize } from '../text/index.svelte';
   import type { Border } from '../wire';
   import { attributeOf } from './addresses';
@@ -24,6 +25,7 @@
     <span class="fig-title" class:hue={border.tone !== 'plain'}>{localize(border.title)}</span>
     {#if border.state}<LineView line={line(border.state, { tone: border.tone })} />{/if}
   </div>
+  {#if !border.faint}<Countdown address={border.address} />{/if}
   {#if !children}
     <div class="items grid" style:grid-template-columns="repeat({perRow}, auto)">
       {#each border.items as item (item.id)}

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
+  import Countdown from '../parts/Countdown.svelte';
   import { localize } from '../text/index.svelte';
   import type { Box } from '../wire';
   import { attributeOf } from './addresses';
@@ -38,6 +39,7 @@
   {#if box.kind}<span class="muted nowrap">{localize(box.kind)}</span>{/if}
   <span class="fig-title"><Sign name={box.symbol} symbol />{localize(box.title)}</span>
   {#if box.state}<LineView line={line(box.state, { tone: box.faint ? 'plain' : box.tone })} />{/if}
+  {#if !box.faint}<Countdown address={box.address} />{/if}
   {#each box.lines as each, index (index)}<LineView line={each} />{/each}
   <Chips chips={box.chips} />
   {#if box.share !== null}<i class="fig-meter" style:--share="{box.share * 100}%"></i>{/if}

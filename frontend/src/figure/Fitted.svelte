@@ -2,6 +2,7 @@
   /** Draws its content with the largest type that fits, but never smaller than the page's text; then it scrolls. */
   import { type Snippet, untrack } from 'svelte';
   import { settings } from '../state/settings.svelte';
+  import { store } from '../state/store.svelte';
   import { Fit, provideFit } from './fit.svelte';
   import { glide, remember } from './moving';
   import './figure.css';
@@ -15,6 +16,8 @@
   let height = $state(0);
   let fonts = $state(0);
   let scrolls = $state(false);
+  /** Countdowns take room in boxes. */
+  const waits = $derived([...store.table('wait').values()].map((wait) => wait.id + wait.kind).join());
 
   function fits(element: HTMLElement, size: number): boolean {
     element.style.fontSize = `${size}px`;
@@ -34,7 +37,7 @@
     untrack(() => room && remember(room));
   });
   $effect(() => {
-    void [content, width, height, fonts, settings.language, fit.upright];
+    void [content, waits, width, height, fonts, settings.language, fit.upright];
     if (!room || width === 0) return;
     room.classList.add('measuring');
     let [low, high] = [Math.ceil(settings.rem), Math.floor(settings.rem * most)];

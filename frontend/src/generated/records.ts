@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 1476fc5cf068d7580c247afe560f74094ca27ad22c79d30962bc16fa3abc325d
+// schema sha256 6c530414fdd8dd1e05295042a9f58f9408130c9cdef033553a901030a13030e8
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -406,6 +406,8 @@ export interface RecordChange {
         | SchedulerRecord
         | FlowRecord
         | HopRecord
+        | StoryRecord
+        | WaitRecord
         | SceneRecord
         | TimerRecord
         | QuorumRecord
@@ -1007,6 +1009,55 @@ export interface HopRecord {
   source: string;
   target: string;
   type: "hop";
+}
+/**
+ * How far the story of a flow has come.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "StoryRecord".
+ */
+export interface StoryRecord {
+  flow: number;
+  id: string;
+  latest: StoryLine;
+  steps: number;
+  type: "story";
+}
+/**
+ * Who did what. It took from `start_ns` to `end_ns`.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "StoryLine".
+ */
+export interface StoryLine {
+  actor: Words | string;
+  address: string;
+  after: number;
+  detail: string;
+  end_ns: number;
+  event: number;
+  flow: number;
+  running: boolean;
+  setting: Words | string;
+  start_ns: number;
+  text: Words | string;
+  tone:
+    "plain" | "ok" | "wait" | "bad" | "unknown" | "leader" | "blue" | "teal" | "green" | "violet" | "orange" | "pink";
+}
+/**
+ * A timer that runs for a node or a Pod. Unless something changes, `kind` happens at `due_ns`.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "WaitRecord".
+ */
+export interface WaitRecord {
+  address: string;
+  due_ns: number;
+  from_ns: number;
+  id: string;
+  kind: "not-ready" | "eviction" | "restart";
+  setting: Words | string;
+  type: "wait";
 }
 /**
  * The scene that is being played.
@@ -2181,6 +2232,7 @@ export interface MessageOutcome {
  * via the `definition` "Pace".
  */
 export interface Pace {
+  every_message: boolean;
   factor: number;
   focus: number | null;
   mode: "cinematic" | "real-time" | "fastest";
@@ -2321,6 +2373,7 @@ export interface ConflictView {
  */
 export interface ControlRequest {
   action: "play" | "pause" | "step" | "mode" | "factor" | "focus" | "skip";
+  every_message?: boolean | null;
   factor?: number | null;
   flow?: number | null;
   mode?: ("cinematic" | "real-time" | "fastest") | null;
@@ -3031,6 +3084,8 @@ export interface RecordSnapshot {
     | SchedulerRecord
     | FlowRecord
     | HopRecord
+    | StoryRecord
+    | WaitRecord
     | SceneRecord
     | TimerRecord
     | QuorumRecord
@@ -3270,6 +3325,16 @@ export interface SequenceStep {
 export interface SilentBranches {
   branches: string[];
   type: "silent";
+}
+/**
+ * GET /api/story/flow/<flow> and GET /api/story/why: at most ten lines, oldest first.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "Story".
+ */
+export interface Story {
+  lines: StoryLine[];
+  title: Words | string;
 }
 /**
  * Somebody whom a binding names: GET /api/rights/subjects.

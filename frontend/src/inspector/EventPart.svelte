@@ -11,7 +11,7 @@
   import EventLink from './EventLink.svelte';
   import Code from './Code.svelte';
   import Facts from '../parts/Facts.svelte';
-  import FlowPart from './FlowPart.svelte';
+  import FlowMessages from './FlowMessages.svelte';
   import LayersPart from './LayersPart.svelte';
   import { Loader } from './loader.svelte';
   import { toYaml } from './yaml';
@@ -116,7 +116,7 @@
 {:else if loader.failed}
   <p class="muted">{loader.failed}</p>
 {/if}
-{#if flow > 0}<FlowPart {flow} current={event} nested />{/if}
+{#if flow > 0}<FlowMessages {flow} current={event} nested />{/if}
 
 <style>
   .toggle {

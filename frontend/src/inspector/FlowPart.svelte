@@ -1,125 +1,48 @@
 <script lang="ts">
-  import { eventTitle } from '../parts/eventTitle';
-  import Glyph from '../parts/Glyph.svelte';
+  /** A flow as its story; one click shows all its messages instead. */
   import { flowTitle } from '../parts/flows';
-  import { endsText } from '../parts/names';
   import { control } from '../shell/actions';
   import { api } from '../state/api';
-  import { route } from '../state/route.svelte';
-  import { shortLabel } from '../stage/words';
   import { store } from '../state/store.svelte';
-  import { clockText } from '../text/format';
-  import { t } from '../text/index.svelte';
-  import type { EventBrief, FlowReply } from '../wire';
+  import { localize, t } from '../text/index.svelte';
+  import type { Story } from '../wire';
+  import FlowMessages from './FlowMessages.svelte';
   import { Loader } from './loader.svelte';
-  import { isShown, windowAround } from './steps';
+  import StoryLines from './StoryLines.svelte';
+  import { Throttled } from './throttled.svelte';
 
-  const { flow, current = null, nested = false, size = nested ? 11 : 15 }: { flow: number; current?: number | null; nested?: boolean; size?: number } = $props();
-  const loader = new Loader<FlowReply>();
+  /** `size`: how many messages fit. */
+  const { flow, size }: { flow: number; size?: number } = $props();
+  const loader = new Loader<Story>();
   const record = $derived(store.table('flow').get(`flow/${flow}`));
-  let asked = $state({ flow: 0, steps: -1, at: 0 });
+  const steps = $derived(store.table('story').get(`story/${flow}`)?.steps ?? 0);
+  // The story of a request that changes nothing has no steps of its own: it grows with the messages.
+  const version = new Throttled(() => `${store.run?.id} ${steps} ${steps > 1 ? '' : record?.last_ns}`);
+  let chosen = $state<boolean | null>(null);
+  const messages = $derived(chosen ?? store.pace.every_message);
+  const title = $derived(record ? flowTitle(record) : loader.value ? localize(loader.value.title) : '');
+  let asked = 0;
 
-  // The list grows with the flow, so it is fetched at most four times a second.
   $effect(() => {
-    const steps = record?.steps ?? 0;
-    const timer = setTimeout(
-      () => {
-        if (asked.flow === flow && asked.steps === steps) return;
-        asked = { flow, steps, at: performance.now() };
-        void loader.ask(`${flow} ${steps}`, () => api.flow(flow), loader.value?.flow.flow === flow);
-      },
-      asked.flow === flow ? Math.max(0, 250 - (performance.now() - asked.at)) : 0,
-    );
-    return () => clearTimeout(timer);
+    const isSame = asked === flow;
+    asked = flow;
+    void loader.ask(`${flow} ${version.value}`, () => api.story(flow, Math.ceil(store.playback.displayNs)), isSame);
   });
-
-  const steps = $derived(loader.value?.flow.flow === flow ? loader.value.steps.filter(isShown) : []);
-  const tenth = $derived(Math.floor(store.ns / 1e5));
-  const present = $derived.by(() => {
-    if (current !== null) {
-      const chosen = steps.findIndex((step) => step.event === current);
-      if (chosen >= 0) return chosen;
-    }
-    const now = (tenth + 1) * 1e5;
-    let last = -1;
-    for (let i = 0; i < steps.length && steps[i]!.t_ns <= now; i += 1) last = i;
-    return last;
-  });
-  const shown = $derived(windowAround(steps.length, present, size));
-  const title = $derived(record ? flowTitle(record) : loader.value ? flowTitle(loader.value.flow) : '');
-  const isStep = (step: EventBrief, index: number) => (index === present ? 'step' : index > present ? 'later' : 'past');
-
-  function open(step: EventBrief): void {
-    route.choose({ kind: 'event', id: step.event });
-  }
 </script>
 
 <section data-testid="flow" data-flow={flow}>
-  {#if nested}<h4>{t('inspect.flowOf', { title })}</h4>
-  {:else}
-    <h3 data-testid="inspector-title">{title}</h3>
-    <p class="muted line flex gap-16">
-      {t('inspect.steps', { count: steps.length })}
-      {#if store.pace.focus !== flow}<button class="link" data-need="act" onclick={() => control({ action: 'focus', flow })}>{t('act.follow')}</button>{/if}
-    </p>
-  {/if}
-  {#if shown.from > 0}<p class="muted more">{t('inspect.unseen', { count: shown.from })}</p>{/if}
-  <ol class="grid relative">
-    {#each steps.slice(shown.from, shown.to) as step, i (step.event)}
-      {@const kind = isStep(step, shown.from + i)}
-      <li class={kind} aria-current={kind === 'step' ? 'step' : undefined}>
-        <button class="grid items-start w-full text-start gap-8 rounded" onclick={() => open(step)} title="{clockText(step.t_ns)}  {eventTitle(step)}">
-          <span class="dot centered circle"><Glyph protocol={step.protocol} size={1} hollow={kind === 'later'} /></span>
-          <span class="text grid">
-            <span class="ends clip tight">{endsText(step.source, step.target)}</span>
-            <span class="what clip muted">{step.type === 'SchedulingDecision' ? t('inspect.decision') : step.type === 'FlowStarted' ? title : shortLabel(eventTitle(step))}</span>
-          </span>
-        </button>
-      </li>
-    {:else}
-      <li class="muted">{loader.failed || t('inspect.loading')}</li>
-    {/each}
-  </ol>
+  <h3 data-testid="inspector-title">{title}</h3>
+  <p class="line flex wrapping gap-16">
+    <button class="link" data-testid="flow-detail" onclick={() => (chosen = !messages)}>{t(messages ? 'story.story' : 'story.messages')}</button>
+    {#if store.pace.focus !== flow}<button class="link" onclick={() => control({ action: 'focus', flow })}>{t('act.follow')}</button>{/if}
+  </p>
+  {#if messages}<FlowMessages {flow} {size} />
+  {:else if loader.value}<StoryLines lines={loader.value.lines} />
+  {:else}<p class="muted">{loader.failed || t('inspect.loading')}</p>{/if}
 </section>
 
 <style>
   .line {
     margin: var(--space-6) 0 var(--space-8);
-  }
-
-  .more {
-    margin-bottom: var(--space-4);
-  }
-
-  li button {
-    grid-template-columns: 1.9rem minmax(0, 1fr);
-    padding: var(--space-4) var(--space-4) var(--space-4) 0;
-  }
-
-  li button:hover {
-    background: var(--card);
-  }
-
-  .dot {
-    width: 1.7rem;
-    height: 1.7rem;
-  }
-
-  .step .dot {
-    box-shadow: 0 0 0 var(--stroke-strong) var(--brass);
-  }
-
-  .step .ends {
-    font-weight: 650;
-  }
-
-  .step .what {
-    color: var(--ink);
-  }
-
-  .later .ends,
-  .later .what {
-    color: var(--muted);
-    font-style: italic;
   }
 </style>

@@ -10,6 +10,7 @@
   import Actions from './Actions.svelte';
   import Facts from '../parts/Facts.svelte';
   import ObjectText from './ObjectText.svelte';
+  import WhyPart from './WhyPart.svelte';
 
   const { name }: { name: string } = $props();
   const host = $derived(store.table('host').get(`host/${name}`));
@@ -25,6 +26,7 @@
     <h3 data-testid="inspector-title">{host.name}</h3>
     <p class="mono muted">{host.ip}</p>
   </section>
+  <WhyPart address="host:{name}" state={[host.up, node?.ready, node?.taints]} />
   {#if node}<HostMismatch {host} {node} />{/if}
   <Actions choice={{ kind: 'host', id: name }} />
   {#if !host.deleted}<section><FaultSliders host={name} /></section>{/if}

@@ -9,9 +9,9 @@
   import Actions from './Actions.svelte';
   import DecisionPart from './DecisionPart.svelte';
   import Facts from '../parts/Facts.svelte';
-  import FlowPart from './FlowPart.svelte';
   import ObjectText from './ObjectText.svelte';
   import PodHardware from './PodHardware.svelte';
+  import WhyPart from './WhyPart.svelte';
   import { eventText, wakersOf, waitingOf } from '../parts/decision/why';
 
   const { uid }: { uid: string } = $props();
@@ -29,6 +29,7 @@
     <h3 data-testid="inspector-title">{pod.name}</h3>
     <p class="muted">{#if lookText !== pod.status}{`${lookText} · `}{/if}<span class="mono">{pod.status}</span></p>
   </section>
+  <WhyPart address="pod:{uid}" state={[pod.status, pod.node, pod.containers]} />
   <PodMismatch {pod} />
   {#if pod.message}<p class="notice">{pod.message}</p>{/if}
   {#if pending && (waits || decision)}<h4 class="why">{t('why.title')}</h4>{/if}
@@ -68,9 +69,9 @@
   <PodHardware {pod} />
   {#if decision && !pending}<DecisionPart record={decision} />{/if}
   <ObjectText resource="pods" namespace={pod.namespace} name={pod.name} version={pod.status} />
-  {#if pod.flow > 0}<FlowPart flow={pod.flow} nested />{/if}
 {:else}
   <p class="muted">{t('inspect.gone')}</p>
+  <WhyPart address="pod:{uid}" state={null} />
 {/if}
 
 <style>

@@ -1,14 +1,13 @@
 <script lang="ts">
   import { store } from '../state/store.svelte';
   import { t } from '../text/index.svelte';
-  import type { PaceMode } from '../wire';
   import Icon from '../parts/Icon.svelte';
   import { faultPanel } from '../faults/panel.svelte';
   import { heal } from './actions';
-  import { paceFactor as factor, paceMode as mode } from './clock.svelte';
+  import { type PaceChoice, paceChoice as mode, paceFactor as factor } from './clock.svelte';
 
   const FACTORS = [0.001, 0.01, 0.1, 0.25, 0.5, 1, 2, 5, 10, 60, 300, 1000];
-  const MODES: PaceMode[] = ['cinematic', 'real-time', 'fastest'];
+  const MODES: PaceChoice[] = ['cinematic', 'messages', 'real-time', 'fastest'];
   const factors = $derived(FACTORS.includes(factor.value) ? FACTORS : [...FACTORS, factor.value].sort((a, b) => a - b));
   const broken = $derived(store.table('fault').size + store.table('chaos').size > 0);
 </script>
@@ -18,7 +17,7 @@
     aria-label={t('speed.label')}
     data-testid="speed-mode"
     value={mode.value}
-    onchange={(event) => mode.choose(event.currentTarget.value as PaceMode)}
+    onchange={(event) => mode.choose(event.currentTarget.value as PaceChoice)}
   >
     {#each MODES as mode (mode)}<option value={mode}>{t(`speed.${mode}`)}</option>{/each}
   </select>

@@ -28,5 +28,10 @@ class ClockSetting<T> {
   }
 }
 
-export const paceMode = new ClockSetting<PaceMode>(() => store.pace.mode, (mode) => ({ action: 'mode', mode }));
+/** The choices of the menu: the cinematic pace follows the story, or shows every message. */
+export type PaceChoice = PaceMode | 'messages';
+export const paceChoice = new ClockSetting<PaceChoice>(
+  () => (store.pace.mode === 'cinematic' && store.pace.every_message ? 'messages' : store.pace.mode),
+  (choice) => ({ action: 'mode', mode: choice === 'messages' ? 'cinematic' : choice, every_message: choice === 'messages' }),
+);
 export const paceFactor = new ClockSetting<number>(() => store.pace.factor, (factor) => ({ action: 'factor', factor }));

@@ -1,15 +1,15 @@
 /**
  * The sentence at the top: what is happening now.
  *
- * A sentence stays long enough to be read, unless it is no longer true or something breaks. Marks of the timeline come
- * first, then the newest message in focus. While nothing happens, it names the worst problem or says that the cluster is
- * idle.
+ * It follows the story of the flow in focus. Other sentences stay long enough to be read, unless they are no longer true or
+ * something breaks: marks of the timeline, then the newest message in focus if the pace shows every message or the flow has
+ * no story. While nothing happens, it names the worst problem or says that the cluster is idle.
  */
 import { settings } from '../state/settings.svelte';
 import { store } from '../state/store.svelte';
-import type { Mark, MessageView, MessageOutcome, Protocol } from '../wire';
+import type { Mark, MessageView, MessageOutcome, Protocol, StoryLine, StoryRecord } from '../wire';
 import { readingMs } from './reading';
-import { hopSentence, markSentence, situationSentence } from './sentences';
+import { hopSentence, markSentence, situationSentence, storySentence } from './sentences';
 import { currentSituation, isStillTrue } from './situation';
 
 export interface Sentence {
@@ -26,9 +26,14 @@ const NEAR_NS = 1000;
 /** After a jump in time, events up to this age are reported. */
 const JUST_NS = 2e9;
 
+/** A line of a story stays at least this long: a little less than the pace stays at it. */
+const LINE_MS = 900;
+
 const BAD = ['no-leader', 'fault', 'node-not-ready', 'unschedulable', 'component-crash', 'eviction', 'alert'];
 const GOOD = ['leader', 'heal', 'node-ready', 'pod-running', 'alert-resolved'];
 const SILENT = ['request'];
+/** A story tells these in its own words. */
+const IN_STORIES = ['deploy', 'scale', 'delete', 'scheduled', 'pod-running'];
 const toneOf = (mark: Mark) => (BAD.includes(mark.kind) ? 'bad' : GOOD.includes(mark.kind) ? 'good' : 'busy');
 const rank = (mark: Mark) => ['busy', 'good', 'bad'].indexOf(toneOf(mark));
 const table: Parameters<typeof isStillTrue>[1] = (type) => store.table(type);
@@ -45,6 +50,9 @@ class Narrator {
   private saidMs = 0;
   private news: Mark | null = null;
   private newsMs = 0;
+  /** The line of a story that is waiting to be said, and the event of the latest one that was noticed. */
+  private line: StoryLine | null = null;
+  private lineEvent = 0;
   private lookedNs = -1;
   private sinceMs = 0;
 
@@ -59,7 +67,8 @@ class Narrator {
     });
     const stopResets = store.onReset(() => {
       this.lookedNs = -1;
-      this.news = null;
+      this.news = this.line = null;
+      this.lineEvent = 0;
       this.holds = null;
       this.hop = null;
     });
@@ -74,7 +83,8 @@ class Narrator {
     this.language = settings.language;
     const from = this.lookedNs < 0 || ns < this.lookedNs ? ns - JUST_NS : this.lookedNs;
     this.lookedNs = ns;
-    this.hear(from, ns);
+    const story = this.story();
+    this.hear(from, ns, story);
     const stepped = this.steppedTo(ns);
     if (stepped) return this.sayHop(stepped, ns);
     const { hop } = this;
@@ -82,19 +92,34 @@ class Narrator {
     const news = this.news && this.newsMs < NEWS_MS && isStillTrue(this.news, table, marksAfter(this.news, ns)) ? this.news : null;
     const urgent = news !== null && toneOf(news) === 'bad' && this.current.tone !== 'bad';
     const holds = this.holds?.(ns) ?? false;
+    if (this.line && !news && (!holds || this.saidMs >= LINE_MS)) return this.sayLine(this.line);
     if (holds && this.saidMs < readingMs(this.current.text) && !urgent) return;
     if (news) return this.sayMark(news);
-    const next = this.hopAt(from, ns);
+    const next = this.hopAt(from, ns, story !== undefined);
     if (next) return this.sayHop(next, ns);
     // Otherwise another sentence would appear briefly between two messages of a flow.
     if (holds && this.saidMs < 2 * readingMs(this.current.text)) return;
     this.sayRest(ns);
   }
 
+  /** The story that the sentence follows. Elections, and requests that change no object, are told by their messages. */
+  private story(): StoryRecord | undefined {
+    const { focus, every_message } = store.pace;
+    const story = every_message ? undefined : store.table('story').get(`story/${focus}`);
+    const flow = store.table('flow').get(`flow/${focus}`);
+    const hasOnlyMessages = flow?.kind === 'request' && story?.steps === 1 && flow.what === '' && !flow.title.startsWith('kubectl');
+    return flow?.kind === 'election' || hasOnlyMessages ? undefined : story;
+  }
+
   /** Events since the last call: faults first, then repairs, then the rest. */
-  private hear(from: number, ns: number): void {
+  private hear(from: number, ns: number, story: StoryRecord | undefined): void {
+    if (story && story.latest.event !== this.lineEvent) {
+      this.lineEvent = story.latest.event;
+      this.line = story.latest.end_ns >= from - NEAR_NS ? story.latest : null;
+    }
     for (const mark of store.timeline.marks) {
       if (mark.t_ns <= from || mark.t_ns > ns || SILENT.includes(mark.kind)) continue;
+      if (story && IN_STORIES.includes(mark.kind)) continue;
       if (this.news && this.newsMs < NEWS_MS && rank(this.news) > rank(mark)) continue;
       this.news = mark;
       this.newsMs = 0;
@@ -109,16 +134,24 @@ class Narrator {
   }
 
   /** The message in focus that was just lost, or else the latest one in flight. */
-  private hopAt(from: number, ns: number): MessageView | undefined {
+  private hopAt(from: number, ns: number, onlyLost: boolean): MessageView | undefined {
     const { focus } = store.pace;
     if (focus === null) return undefined;
     const own = (message: MessageView) => message.flow === focus && !message.quiet;
     const lost = store.messages.endedBetween(from, ns).find((message) => own(message) && store.messages.lost(message));
-    return lost ?? store.messages.inFlight(ns).filter(own).sort((a, b) => b.sent_ns - a.sent_ns)[0];
+    if (lost || onlyLost) return lost;
+    return store.messages.inFlight(ns).filter(own).sort((a, b) => b.sent_ns - a.sent_ns)[0];
+  }
+
+  private sayLine(line: StoryLine): void {
+    this.line = null;
+    const tone = line.tone === 'bad' ? 'bad' : line.tone === 'ok' ? 'good' : 'busy';
+    this.say(() => storySentence(line), { tone, protocol: null }, (ns) => ns >= line.end_ns);
   }
 
   private sayMark(mark: Mark): void {
     this.news = null;
+    if (this.line && this.line.end_ns <= mark.t_ns) this.line = null;
     this.say(() => markSentence(mark), { tone: toneOf(mark), protocol: null }, (ns) => isStillTrue(mark, table, marksAfter(mark, ns)));
   }
 

@@ -5,7 +5,7 @@ import { shortLabel } from '../stage/words';
 import { store } from '../state/store.svelte';
 import { settings } from '../state/settings.svelte';
 import { fillWords, localize, t, tryText, type TextKey } from '../text/index.svelte';
-import type { Mark, MessageView, MessageOutcome } from '../wire';
+import type { Mark, MessageView, MessageOutcome, StoryLine } from '../wire';
 import { type Hop, hopOf } from './hops';
 import type { Situation } from './situation';
 
@@ -41,6 +41,10 @@ export function markSentence(mark: Mark): string {
     default:
       return t(`say.${mark.kind}` as TextKey, args);
   }
+}
+
+export function storySentence({ actor, text, setting }: StoryLine): string {
+  return t(setting ? 'story.sentence.setting' : 'story.sentence', { actor: localize(actor), text: localize(text), setting: localize(setting) });
 }
 
 const role = (component: string) => store.table('component').get(component)?.name ?? '';

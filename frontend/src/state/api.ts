@@ -5,6 +5,7 @@ import type {
   ObjectList, ObjectReply, RunInfo, RunLink, RunList, SceneView,
   ClusterLosses, ConceptView, ErrorDetail, ExplainReply, Pace, SchemaReply, SequenceReply, TryReply, TimingRequest,
   Figure, PictureView, ComposedReply, ComposedRequest, AccessAnswer, GrantedRule, RequestBody, Subject,
+  EventBrief, Story,
 } from '../wire';
 import { localize } from '../text/index.svelte';
 import { currentBranch } from './currentBranch.svelte';
@@ -82,6 +83,9 @@ export function apiOf(branch?: string) {
     event: (id: number) => call<EventView>('GET', `/api/event/${id}`),
     sequence: (flow: number, after: number) => call<SequenceReply>('GET', `/api/sequence/${flow}?after=${after}`),
     flow: (id: number) => call<FlowReply>('GET', `/api/flow/${id}`),
+    story: (flow: number, at_ns: number) => call<Story>('GET', `/api/story/flow/${flow}?${asked({ at_ns })}`),
+    why: (subject: string, at_ns: number) => call<Story>('GET', `/api/story/why?${asked({ subject, at_ns })}`),
+    storyMessages: (event: number, after: number) => call<EventBrief[]>('GET', `/api/story/messages?${asked({ event, after })}`),
     object: (resource: string, namespace: string, name: string, at: { at_ns?: number; revision?: number } = {}) =>
       call<ObjectReply>('GET', `/api/object?${asked({ resource, namespace, name, ...at })}`),
     objects: (at_ns: number | null) => call<ObjectList>('GET', `/api/objects?${asked({ at_ns })}`),

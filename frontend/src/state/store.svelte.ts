@@ -40,6 +40,8 @@ const TYPES: RecordType[] = [
   'scheduler',
   'flow',
   'hop',
+  'story',
+  'wait',
   'scene',
   'timer',
   'quorum',
@@ -52,7 +54,7 @@ const TYPES: RecordType[] = [
   'outage',
   'load',
 ];
-const NO_PACE: Pace = { mode: 'cinematic', paused: false, factor: 1, rate: 0, focus: null, waiting_requests: 0 };
+const NO_PACE: Pace = { mode: 'cinematic', paused: false, factor: 1, rate: 0, focus: null, waiting_requests: 0, every_message: false };
 
 const RETRY_MS = 1500;
 const FAST_FORWARD = 100;

@@ -22,13 +22,14 @@ from orrery.host.api import (
     run_file,
     scenes,
     sequence,
+    stories,
     timing,
 )
 from orrery.host.routes import Routes
 
 AREAS = (
     actions, clock, components, etcd, event_details, events, logs, manifest, metrics, objects, pictures, rights,
-    run_file, scenes, sequence, timing,
+    run_file, scenes, sequence, stories, timing,
 )
 
 GENERAL = (explain, losses)

@@ -50,9 +50,11 @@ from orrery.run.projections.scheduling import Scheduling
 from orrery.run.projections.settings import settings_of
 from orrery.run.projections.timing import TimingAdvice
 from orrery.run.projections.traffic import Traffic
+from orrery.run.projections.waits import RunningWaits
 from orrery.run.projections.watch_requests import WatchRequests
 from orrery.run.projections.workloads import Workloads
 from orrery.run.record_store import RecordStore
+from orrery.run.stories.recorder import StoryRecorder
 
 # A second, standby etcd is shown only inside its own members: these events of it say nothing about the cluster's etcd.
 OF_ONE_ETCD: tuple[type[TraceEvent], ...] = (
@@ -94,6 +96,8 @@ class Projections:
         self.recent = self._add(RecentEvents)
         self.etcd_activity = self._add(EtcdActivity)
         self.marks = self._add(Marks, store, self.objects)
+        self.stories = self._add(StoryRecorder, store, cluster, self.objects)
+        self.waits = self._add(RunningWaits, store, cluster, self.objects)
         self.pending_work = self._add(PendingWork, kernel, self.objects, self.consensus)
         self.watch_requests = self._add(WatchRequests)
         self.outages = self._add(Outages, store, cluster, self.objects, self.machines)

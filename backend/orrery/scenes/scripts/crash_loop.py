@@ -6,7 +6,7 @@ from orrery.machinery.objects import dig
 from orrery.machinery.resources import PODS
 from orrery.node.events import ContainerChanged
 from orrery.scenes import focus, manifests, state, trace
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 
 CRASHES = {"command": ["sh", "-c", "sleep 2; exit 1"]}
 
@@ -31,11 +31,14 @@ def _status(run: SceneRun) -> str:
     return pod_status(pod) if pod is not None else ""
 
 
+def _changes(run: SceneRun, to: str) -> list[int]:
+    """When the container entered a state."""
+    return [event.time_ns for event in trace.events(run, ContainerChanged, pod="default/unlucky", state=to)]
+
+
 def _pauses_ns(run: SceneRun) -> list[int]:
     """How long the container was down each time."""
-    changes = trace.events(run, ContainerChanged, pod="default/unlucky", container="unlucky")
-    ended = [event.time_ns for event in changes if event.state == "exited"]
-    began = [event.time_ns for event in changes if event.state == "running"][1:]
+    ended, began = _changes(run, "exited"), _changes(run, "running")[1:]
     return [start - end for end, start in zip(ended, began, strict=False)]
 
 
@@ -47,23 +50,25 @@ SCENE = Scene(
         "컨테이너가 죽으면 kubelet이 다시 시작합니다. 죽을 때마다 두 배로 기다립니다. CrashLoopBackOff입니다.",
     ),
     steps=(
-        say("This container exits after two seconds, with exit code 1.",
-            "이 컨테이너는 2초 뒤 종료 코드 1로 끝납니다.",
-            focus.stage(focus.workers)),
+        START,
         Do("apply it", _apply),
+        Wait("it has exited", lambda run: _changes(run, "exited"), MINUTE),
+        say("The kubelet starts a container, and two seconds later it exits with code 1.",
+            "kubelet이 컨테이너를 시작하지만, 2초 뒤 종료 코드 1로 끝납니다.",
+            focus.picture("story", focus.pod("unlucky"))),
         Wait("it was restarted once", lambda run: _restarts(run) >= 1, MINUTE),
         Wait("CrashLoopBackOff", lambda run: _status(run) == "CrashLoopBackOff", MINUTE),
-        say("CrashLoopBackOff: the pause before each restart grows from 10 to 20 to 40 seconds.",
-            "CrashLoopBackOff입니다. 다시 시작하기까지 10초, 20초, 40초로 길어집니다.",
-            focus.inside(focus.pod("unlucky"))),
+        say("It crashes again, so the kubelet waits before the next restart: CrashLoopBackOff.",
+            "또 죽었으므로 kubelet은 다음 재시작 전에 기다립니다. 이것이 CrashLoopBackOff입니다.",
+            focus.overview(focus.pod("unlucky"), focus.beside("unlucky", "kubelet"))),
         Wait("four restarts", lambda run: _restarts(run) >= 4, 4 * MINUTE),
         Expect("each pause is about twice the one before", lambda run: all(
             1.5 < later / earlier < 2.6 for earlier, later in
             zip(_pauses_ns(run)[1:], _pauses_ns(run)[2:], strict=False))),
         Expect("the exit code is kept", lambda run: _last_exit_code(run) == 1),
         Expect("the Pod stayed where it was", lambda run: state.node_of(state.pods(run, "unlucky")[0])),
-        say("It was restarted four times. The pause grows up to five minutes.",
-            "네 번 다시 시작했습니다. 기다리는 시간은 5분까지 늘어납니다.",
-            focus.inside(focus.pod("unlucky"))),
+        say("The wait doubles each time: 10, 20, 40 seconds, and so on up to five minutes.",
+            "기다리는 시간은 10초, 20초, 40초로 매번 두 배가 되어 최대 5분까지 늘어납니다.",
+            focus.picture("story", focus.pod("unlucky"))),
     ),
 )

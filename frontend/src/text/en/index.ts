@@ -24,6 +24,7 @@ import { scheduling } from './scheduling';
 import { sequence } from './sequence';
 import { shell } from './shell';
 import { stage } from './stage';
+import { stories } from './stories';
 import { terminal } from './terminal';
 import { time } from './time';
 
@@ -53,6 +54,7 @@ export const en = {
   ...sequence,
   ...shell,
   ...stage,
+  ...stories,
   ...terminal,
   ...time,
 } as const;

@@ -25,6 +25,7 @@ import { scheduling } from './scheduling';
 import { sequence } from './sequence';
 import { shell } from './shell';
 import { stage } from './stage';
+import { stories } from './stories';
 import { terminal } from './terminal';
 import { time } from './time';
 
@@ -54,6 +55,7 @@ export const ko: Record<TextKey, string> = {
   ...sequence,
   ...shell,
   ...stage,
+  ...stories,
   ...terminal,
   ...time,
 };

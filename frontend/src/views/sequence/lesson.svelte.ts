@@ -67,6 +67,8 @@ class Lesson {
   count = $state(0);
   stuck = $state(false);
   private sinceNs = 0;
+  /** The pace followed the story before, and does so again afterwards. */
+  private followedStory = false;
   private stillMs = 0;
   private readonly pointer = new Pointer(LIT_MS);
   private readonly source = new SequenceSource(READ_MS);
@@ -105,18 +107,21 @@ class Lesson {
     faultPanel.open = false;
     route.set({ view: 'stage', choice: null, open: null });
     camera.home();
-    if (store.pace.mode !== 'cinematic') control({ action: 'mode', mode: 'cinematic' });
+    this.followedStory ||= !store.pace.every_message;
+    control({ action: 'mode', mode: 'cinematic', every_message: true });
     if (store.live && store.pace.paused) control({ action: 'play' });
     const text = samplePod(this.pod, away.length < hosts.length ? away : []);
     const reply = await attempt(inThePresent((run) => run.apply(text)));
     const failed = reply?.results.find(({ verb }) => verb === 'failed');
     if (failed) toasts.say(t(failed.why ? `deploy.${failed.why}` : 'deploy.failed', { object: failed.object, message: failed.message }), true);
-    if (!reply) this.on = false;
+    if (!reply) this.close();
   }
 
   close(): void {
     this.on = false;
     this.source.stop();
+    if (this.followedStory && store.pace.mode === 'cinematic') control({ action: 'mode', mode: 'cinematic', every_message: false });
+    this.followedStory = false;
     if (!store.live) store.backToLive();
   }
 

@@ -1,0 +1,145 @@
+"""Timers that run for a node or a Pod: until NotReady, until the eviction, until the next restart.
+
+Each is computed from what its owner knows: the node's Lease, the taints and tolerations, the kubelet's back-off. The
+timers of a controller run only while its process does, and start again in its successor.
+"""
+
+from collections.abc import Iterator
+
+from orrery.cluster import Cluster
+from orrery.controllers.events import LoopStarted
+from orrery.controllers.manager import ControllerManager
+from orrery.controllers.node_lifecycle import LEASE_NAMESPACE, NodeLifecycleController
+from orrery.controllers.taint_eviction import TaintEvictionController, no_execute_taints, tolerated_seconds
+from orrery.etcd.events import EtcdApplied
+from orrery.kernel import SECOND
+from orrery.machinery.objects import is_deleting, node_name_of, uid_of
+from orrery.machinery.resources import LEASES, NODES, PODS
+from orrery.node.events import ContainerChanged
+from orrery.records.stories import WaitKind, WaitRecord
+from orrery.run.projections.handlers import Handlers
+from orrery.run.projections.objects import Objects, Stored
+from orrery.run.projections.settings import settings_of
+from orrery.run.projections.workloads import readiness
+from orrery.run.record_store import RecordStore
+from orrery.run.stories import settings
+
+LATE_NS = 2 * SECOND  # a heartbeat counts as missing this long after it was due
+
+
+class RunningWaits:
+    """At most one wait for each node and Pod."""
+
+    def __init__(self, store: RecordStore, cluster: Cluster, objects: Objects) -> None:
+        self._store = store
+        self._cluster = cluster
+        self._objects = objects
+        self._renewal_ns = settings_of(cluster).lease_renew_ns
+        self._loops: dict[str, LoopStarted] = {}
+        self._tainted_ns: dict[str, int] = {}  # by node: since when it has a NoExecute taint
+        self._exited_ns: dict[str, dict[str, int]] = {}  # by Pod and container, while it does not run
+        self._backing_off: dict[str, Stored] = {}
+        self._looked_s: int | None = None
+        self.by_address: dict[str, WaitRecord] = {}
+        objects.watch(self._changed)
+        store.polls.append(self._look)
+
+    def handlers(self) -> Handlers:
+        return {LoopStarted: self._loop_started, ContainerChanged: self._container_changed}
+
+    def _loop_started(self, event: LoopStarted) -> None:
+        self._loops[event.controller] = event
+
+    def _container_changed(self, event: ContainerChanged) -> None:
+        if event.state == "exited" and self._objects.get(PODS, *event.pod.partition("/")[::2]) is not None:
+            self._exited_ns.setdefault(event.uid, {})[event.container] = event.time_ns
+        elif event.state == "running" and self._exited_ns.get(event.uid, {}).pop(event.container, None):
+            self._looked_s = None
+
+    def _changed(self, event: EtcdApplied, before: Stored | None, after: Stored | None) -> None:
+        either = after or before
+        assert either is not None
+        if either.resource is NODES:
+            self._looked_s = None
+            if after is not None and no_execute_taints(after.document):
+                self._tainted_ns.setdefault(after.name, event.time_ns)
+            else:
+                self._tainted_ns.pop(either.name, None)
+        elif either.resource is PODS:
+            uid = uid_of(either.document)
+            if self._backing_off.pop(uid, None) or f"pod:{uid}" in self.by_address:
+                self._looked_s = None
+            if after is None:
+                self._exited_ns.pop(uid, None)
+            elif not is_deleting(after.document) and settings.back_offs(after.document):
+                self._backing_off[uid], self._looked_s = after, None
+
+    def _look(self) -> None:
+        now_ns = self._cluster.kernel.now_ns
+        if now_ns // SECOND == self._looked_s:
+            return
+        self._looked_s = now_ns // SECOND
+        before = self.by_address
+        self.by_address = {wait.address: wait for wait in (*self._restarts(), *self._evictions(), *self._silences())}
+        for address in before | self.by_address:
+            if before.get(address) != self.by_address.get(address):
+                self._touch(now_ns, address)
+
+    def _touch(self, now_ns: int, address: str) -> None:
+        self._store.touch(now_ns, f"wait/{address}", lambda: self.by_address.get(address))
+
+    def _runs(self, component: str, since_ns: int | None = None) -> bool:
+        """Whether a process runs; `since_ns`: without a restart since then."""
+        process = self._cluster.kernel.find_process(component)
+        if process is None or process.state != "running":
+            return False
+        return since_ns is None or process.started_ns <= since_ns
+
+    def _loop(self, name: str) -> LoopStarted | None:
+        loop = self._loops.get(name)
+        return loop if loop is not None and self._runs(loop.source, loop.time_ns) else None
+
+    def _silences(self) -> Iterator[WaitRecord]:
+        """The controller notices a heartbeat, and the end of the grace period, only at its periodic checks."""
+        loop = self._loop(NodeLifecycleController.name)
+        manager = self._cluster.parts.get(loop.source) if loop is not None else None
+        if loop is None or not isinstance(manager, ControllerManager):
+            return
+        period_ns, grace_ns = manager.config.node_monitor_period_ns, manager.config.node_monitor_grace_period_ns
+
+        def next_check_ns(time_ns: int) -> int:
+            return max(loop.time_ns, time_ns + (loop.time_ns - time_ns) % period_ns)
+
+        for node in self._objects.all_of(NODES):
+            lease = self._objects.get(LEASES, LEASE_NAMESPACE, node.name)
+            if lease is None:
+                continue
+            is_late = self._cluster.kernel.now_ns - lease.changed_ns > self._renewal_ns + LATE_NS
+            if (is_late or not self._runs(f"{node.name}/kubelet")) and readiness(node.document) == "True":
+                due_ns = next_check_ns(next_check_ns(lease.changed_ns) + grace_ns)
+                yield _wait(f"host:{node.name}", "not-ready", lease.changed_ns, due_ns, settings.node_grace(grace_ns))
+
+    def _evictions(self) -> Iterator[WaitRecord]:
+        loop = self._loop(TaintEvictionController.name)
+        if loop is None or not self._tainted_ns:
+            return
+        for pod in self._objects.all_of(PODS):
+            name = node_name_of(pod.document)
+            node = self._objects.get(NODES, "", name) if name in self._tainted_ns else None
+            if node is None or is_deleting(pod.document):
+                continue
+            if seconds := tolerated_seconds(pod.document, no_execute_taints(node.document)):
+                from_ns = max(self._tainted_ns[name], pod.created_ns, loop.time_ns)
+                address = f"pod:{uid_of(pod.document)}"
+                yield _wait(address, "eviction", from_ns, from_ns + seconds * SECOND, settings.toleration(seconds))
+
+    def _restarts(self) -> Iterator[WaitRecord]:
+        for uid, pod in self._backing_off.items():
+            for container, span_ns in settings.back_offs(pod.document).items():
+                from_ns = self._exited_ns.get(uid, {}).get(container)
+                if from_ns is not None and self._runs(f"{node_name_of(pod.document)}/kubelet", from_ns):
+                    yield _wait(f"pod:{uid}", "restart", from_ns, from_ns + span_ns, settings.back_off(span_ns))
+
+
+def _wait(address: str, kind: WaitKind, from_ns: int, due_ns: int, setting: str) -> WaitRecord:
+    return WaitRecord(id=f"wait/{address}", address=address, kind=kind, from_ns=from_ns, due_ns=due_ns, setting=setting)

@@ -1,0 +1,18 @@
+"""Stories: what happened and why, in at most ten plain lines.
+
+While a run goes on, rules turn the few trace events that a person would mention into *steps*. Each step knows the step
+that caused it: the nearest one among its causes in the trace, or the previous one of its Pod. A story is a choice of
+steps: those that follow from a flow, or those that lead to the state of a thing. No rule knows a scene.
+
+steps         a step, and the log that keeps them
+recorder      the projection that gives events and writes to the rules
+actions       rules for what people do, and for faults
+components    rules for elections, leases and refused requests
+writes        who wrote an object, and because of which step
+objects       rules for writes of nodes, workloads and other objects
+pods          rules for a Pod's life, from its creation to its end
+names         what actors and things are called; `settings` the settings that determine waits
+lines         from steps to lines
+flow_story    the story of a flow
+why           why a Pod, a node or a Service is as it is, at any instant
+"""

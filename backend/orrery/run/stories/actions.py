@@ -1,0 +1,97 @@
+"""Rules for what people do: requests, faults and repairs. Every story reaches back to one of these."""
+
+from orrery.kernel import FlowStarted, localized
+from orrery.kernel.faults import partition_groups
+from orrery.run.actions.fault_texts import FAULT_TEXTS
+from orrery.run.events.flow_titles import parse_title
+from orrery.run.projections.open_faults import OpenFaults, is_repair
+from orrery.run.stories.names import YOU, component_name, cut, object_name
+from orrery.run.stories.steps import StepLog, StoryStep
+
+_FAULTS = {
+    "crash-host": localized("turned off {subject}", "{subject}의 전원을 껐습니다", subject=""),
+    "restart-host": localized("turned on {subject}", "{subject}의 전원을 켰습니다", subject=""),
+    "crash-process": localized("killed {subject}", "{subject}(을/를) 강제 종료했습니다", subject=""),
+    "hang-process": localized("froze {subject}", "{subject}(을/를) 멈췄습니다", subject=""),
+    "restart-process": localized("restarted {subject}", "{subject}(을/를) 다시 시작했습니다", subject=""),
+    "resume-process": localized("let {subject} continue", "{subject}(을/를) 다시 실행했습니다", subject=""),
+    "cut-link": localized("cut the link {subject}", "{subject} 링크를 끊었습니다", subject=""),
+}
+_WHOLE = {
+    "partition": localized("split the network", "네트워크를 분할했습니다"),
+    "heal-all": localized("repaired everything", "모든 장애를 복구했습니다"),
+    "chaos": localized("started random faults", "무작위 장애를 시작했습니다"),
+    "heal": localized("stopped the random faults", "무작위 장애를 멈췄습니다"),
+}
+_REQUESTS = {
+    "apply": localized("applied {object}", "{object}(을/를) 적용했습니다", object=""),
+    "apply-more": localized("applied {object} and {more} more", "{object} 외 {more}개를 적용했습니다", object="", more=0),
+    "scale": localized(
+        "scaled {object} to {replicas}", "{object}의 레플리카를 {replicas}개로 바꿨습니다", object="", replicas=0,
+    ),
+    "delete": localized("deleted {object}", "{object}(을/를) 삭제했습니다", object=""),
+    "create": localized("asked to create {object}", "{object} 생성을 요청했습니다", object=""),
+    "replace": localized("replaced {object}", "{object}(을/를) 교체했습니다", object=""),
+    "patch": localized("changed {object}", "{object}(을/를) 수정했습니다", object=""),
+    "get": localized("asked for {object}", "{object}(을/를) 조회했습니다", object=""),
+}
+
+
+def action_step(event: FlowStarted) -> StoryStep:
+    """A request from the page or a real client, or a command in a terminal."""
+    what, arguments = parse_title(event)
+    if what in _REQUESTS:
+        text = _REQUESTS[what].filled({**arguments, "object": object_name(str(arguments["object"]))})
+    else:
+        text = localized("ran {command}", "{command} 실행", command=cut(event.title, 64))
+    return StoryStep("action", "", YOU, text, "violet", part=event.source, sudden=True)
+
+
+class ActionRules:
+    def __init__(self, log: StepLog) -> None:
+        self._log = log
+        self._open = OpenFaults()
+
+    def started(self, event: FlowStarted) -> None:
+        if event.kind == "request":
+            self._log.add(action_step(event), event, None, flow=event.flow)
+        elif event.kind == "fault":
+            self._fault(event)
+
+    def _fault(self, event: FlowStarted) -> None:
+        fault, repairs = event.title.partition(" ")[0], is_repair(event.title.partition(" ")[0])
+        is_link = "|" in event.subject
+        subject = cut(event.subject.replace("|", " – ")) if is_link else component_name(event.subject)
+        if fault in _FAULTS:
+            text = _FAULTS[fault].filled({"subject": subject})
+        elif fault in _WHOLE:
+            text = _WHOLE[fault]
+        else:
+            title = FAULT_TEXTS[fault].title.filled({"subject": subject})
+            text = localized("made a repair: {title}", "복구: {title}", title=title) if repairs else localized(
+                "caused a fault: {title}", "장애 주입: {title}", title=title,
+            )
+        step = StoryStep(
+            "repair" if repairs else "fault", "", YOU, text, "ok" if repairs else "bad", part=fault, sudden=True,
+            detail=event.subject if fault == "partition" else "",
+        )
+        self._log.add(step, event, None, flow=event.flow)
+        for number in self._open.follow(step.number, fault, event.subject):
+            if (over := self._log.get(number)) is not None:
+                over.ended_ns = event.time_ns
+        step.places = () if repairs else _places(fault, event.subject)
+
+    def restarted(self, component: str, time_ns: int) -> None:
+        """A supervisor has restarted a process, which ends its fault."""
+        if self._open.has(component):
+            for number in self._open.follow(0, "restart-process", component):
+                if (over := self._log.get(number)) is not None:
+                    over.ended_ns = time_ns
+
+
+def _places(fault: str, subject: str) -> tuple[str, ...]:
+    """The component or host that a fault hits; for a fault of the network, the links as "a|b"."""
+    if fault != "partition":
+        return (subject,)
+    groups = partition_groups(subject)
+    return tuple(f"{a}|{b}" for at, group in enumerate(groups) for other in groups[:at] for a in group for b in other)

@@ -1,0 +1,357 @@
+"""Why a Pod, a node or a Service is as it is at an instant.
+
+The answer consists of the steps that made its state, with their causes back to an action or a fault, and ends with what
+it is waiting for. It says so if a thing has been there from the start, or if a cause is no longer kept.
+"""
+
+from collections.abc import Iterable, Iterator, Mapping
+from typing import Any
+
+from orrery.cluster import Cluster
+from orrery.controllers.taint_eviction import no_execute_taints, tolerated_seconds
+from orrery.kernel import localized
+from orrery.machinery.kinds.pods import pod_status
+from orrery.machinery.objects import (
+    condition_is_true,
+    dig,
+    is_deleting,
+    labels_of,
+    name_of,
+    node_name_of,
+    pod_is_ready,
+    pod_is_terminal,
+    uid_of,
+)
+from orrery.machinery.resources import NODES, PODS, Resource, by_name
+from orrery.records.figures import Tone
+from orrery.records.stories import Story
+from orrery.run.projections import Projections
+from orrery.run.projections.workloads import readiness
+from orrery.run.stories import names, settings
+from orrery.run.stories.lines import MOST_LINES, RUNNING, story_of
+from orrery.run.stories.objects import taints_of
+from orrery.run.stories.steps import ORIGINS, StoryStep
+
+Document = Mapping[str, Any]
+
+# Steps of another Pod that explain something about this one.
+ENDINGS = ("deleted", "evicted", "gone", "ended", "exited", "nominated")
+SILENCING = ("crash-host", "crash-process", "hang-process", "cut-link", "partition")
+CONTROL_PLANE = ("kube-scheduler", "kube-apiserver", "etcd", "load-balancer")
+MOST_FAULTS = 3
+
+
+class WhyStories:
+    """The answers at one instant."""
+
+    def __init__(self, cluster: Cluster, projections: Projections, at_ns: int) -> None:
+        self._cluster = cluster
+        self._objects = projections.objects
+        self._versions = projections.object_versions
+        self._log = projections.stories.log
+        self._at_ns = at_ns
+
+    def about(self, address: str) -> Story | None:
+        """`address`: "pod:UID", "host:NAME" or "object:ID". None: there is no such thing."""
+        kind, _, name = address.partition(":")
+        if kind == "pod":
+            return self._pod(name)
+        if kind == "host":
+            return self._host(name)
+        parts = name.split("/")
+        resource = by_name(parts[1]) if kind == "object" and len(parts) == 4 else None
+        document = self._document(resource, parts[2], parts[3]) if resource is not None else None
+        if resource is None or document is None:
+            return None
+        if resource is PODS or resource is NODES:
+            return self._pod(uid_of(document)) if resource is PODS else self._host(parts[3])
+        return self._service(address, document) if resource.kind == "Service" else self._other(address, resource, document)
+
+    # -- Pods
+
+    def _pod(self, uid: str) -> Story | None:
+        address = f"pod:{uid}"
+        own = self._log.of(address, self._at_ns)
+        now = (pod for pod in self._objects.all_of(PODS) if uid_of(pod.document) == uid)
+        key = own[0].name if own else next((f"{pod.namespace}/{pod.name}" for pod in now), "")
+        pod = self._document(PODS, *key.partition("/")[::2]) if key else None
+        if pod is not None and uid_of(pod) != uid:
+            pod = None
+        if pod is None and not own:
+            return None
+        name = names.pod_name(key)
+        node = node_name_of(pod) if pod is not None else ""
+        faults = self._faults_of(node, silencing=True) if node else []
+        ends = [step for step in own if step.kind in ("deleted", "evicted", "gone")]
+        ends = ends or [step for step in own[-1:] if step.kind == "lost"]
+        title = _question(name, pod)
+        if faults and _is_well(pod):
+            title = localized("Why does {name} still show Running?", "{name}(은/는) 왜 아직 Running인가요?", name=name)
+            steps = list(faults)
+        elif ends:  # then its beginning does not matter
+            steps = self._with_causes([*ends, *faults], address)
+        else:
+            if pod is not None and not node:
+                is_refused = bool(own) and own[-1].kind == "unschedulable"
+                faults = self._closed_nodes(own[-1].detail) if is_refused else self._control_plane_faults()
+            steps = self._with_causes([*_latest_round(own, _is_well(pod)), *faults], address)
+            if not any(step.kind == "created" for step in own):
+                steps.insert(0, self._beginning(name, self._was_there(PODS, key)))
+        steps += self._pod_waits(pod, own) if pod is not None else ()
+        for restart in [step for step in steps if step.kind == "restarted"][:-1]:
+            if len(steps) > MOST_LINES:
+                steps.remove(restart)
+        return story_of(title, steps)
+
+    def _pod_waits(self, pod: Document, own: list[StoryStep]) -> Iterator[StoryStep]:
+        host, last = node_name_of(pod), own[-1] if own else None
+        node = self._document(NODES, "", host) if host else None
+        is_silent = bool(host) and (
+            bool(self._faults_of(host, silencing=True)) or (node is not None and readiness(dict(node)) == "Unknown")
+        )
+        seconds = tolerated_seconds(dict(pod), no_execute_taints(dict(node))) if node is not None else None
+        if is_deleting(pod):
+            yield self._running("kubelet", localized(
+                "does not answer, so the Pod stays Terminating", "응답이 없어 Pod가 Terminating에 머뭅니다",
+            ), last) if is_silent else self._running(names.API_SERVER, localized(
+                "waits for the finalizer {name}", "{name} 파이널라이저를 기다립니다", name=pod["metadata"]["finalizers"][0],
+            ), last) if pod["metadata"].get("finalizers") and (not host or pod_is_terminal(pod)) else self._running(
+                "kubelet", localized("waits for the containers to stop", "컨테이너가 끝나기를 기다립니다"), last,
+                f"terminationGracePeriodSeconds={pod['metadata'].get('deletionGracePeriodSeconds', 0)}",
+            )
+        elif seconds:
+            tainted = self._last(f"host:{host}", "tainted")
+            text = localized("waits before it evicts the Pod", "Pod를 축출하기 전에 기다립니다")
+            yield self._running(names.TAINT_EVICTION, text, tainted, settings.toleration(seconds))
+        elif is_silent and node is not None:
+            yield from self._node_waits(node)
+        elif not host and (last is None or last.kind == "created"):
+            yield self._running(names.SCHEDULER, _why_untried(pod), last)
+        elif not host:
+            text = localized("tries again when the cluster changes", "클러스터가 바뀌면 다시 시도합니다")
+            yield self._running(names.SCHEDULER, text, last)
+        elif spans := settings.back_offs(pod):
+            text = localized("waits before the next restart", "다음 재시작까지 기다립니다")
+            yield self._running("kubelet", text, last, settings.back_off(max(spans.values())))
+        elif last is not None and last.kind == "blocked":
+            setting = localized("back-off", "백오프") if "ImagePull" in pod_status(dict(pod)) else ""
+            yield self._running("kubelet", localized("keeps trying", "계속 다시 시도합니다"), last, setting)
+        elif last is not None and last.kind == "scheduled":
+            text = localized("prepares the Pod and its image", "Pod와 이미지를 준비하고 있습니다")
+            yield self._running("kubelet", text, last)
+        elif last is not None and last.kind in ("started", "restarted", "readiness") and not pod_is_ready(pod):
+            probed = next((each for each in pod["spec"]["containers"] if "readinessProbe" in each), None)
+            if probed is not None and dig(pod, "status", "phase") == "Running":
+                text = localized("waits for the readiness probe to pass", "readiness 프로브가 성공하기를 기다립니다")
+                yield self._running("kubelet", text, last, settings.probe(probed, "readiness", passes=True))
+
+    def _closed_nodes(self, message: str) -> list[StoryStep]:
+        """The steps that closed nodes for new Pods, if the scheduler names such a reason."""
+        kinds = [kind for kind, word in (("cordoned", "unschedulable"), ("tainted", "taint")) if word in message]
+        if "taint" in message:
+            kinds.append("not-ready")
+        hosts = dict.fromkeys(step.subject for kind in kinds for step in self._log.of_kind(kind, self._at_ns))
+        states = [step for host in hosts for step in self._node_state(host.removeprefix("host:")) if step.kind in kinds]
+        return states[-MOST_FAULTS:]
+
+    # -- nodes
+
+    def _host(self, name: str) -> Story | None:
+        node = self._document(NODES, "", name)
+        if node is None and name not in self._cluster.kernel.hosts:
+            return None
+        faults, state = self._faults_of(name, silencing=False), self._node_state(name)
+        steps = self._with_causes([*state, *faults], f"host:{name}")
+        if not steps:
+            steps = [self._beginning(name, node is None or self._was_there(NODES, f"/{name}"))]
+        status = "NotReady" if node is not None and readiness(dict(node)) != "True" else "Ready"
+        if node is None:
+            title = localized("What has happened to {name}?", "{name}에 무슨 일이 있었나요?", name=name)
+        elif status == "Ready" and dig(node, "spec", "unschedulable"):
+            title = localized("Why is {name} cordoned?", "{name}(은/는) 왜 스케줄 불가인가요?", name=name)
+        elif status == "Ready" and self._faults_of(name, silencing=True):
+            title = localized("Why is {name} still Ready?", "{name}(은/는) 왜 아직 Ready인가요?", name=name)
+        else:
+            title = localized("Why is {name} {status}?", "{name}(은/는) 왜 {status} 상태인가요?", name=name, status=status)
+        return story_of(title, [*steps, *(self._node_waits(node) if node is not None else ())])
+
+    def _node_state(self, name: str) -> list[StoryStep]:
+        """The steps whose effect on a node still holds."""
+        node = self._document(NODES, "", name) or {}
+        latest: dict[str, StoryStep] = {}
+        for step in self._log.of(f"host:{name}", self._at_ns):
+            if step.kind in ("not-ready", "node-ready", "created Node", "deleted Node"):
+                latest["readiness" if "ready" in step.kind else "existence"] = step
+            elif step.kind in ("cordoned", "uncordoned"):
+                latest["cordon"] = step
+            elif step.part in taints_of(node) or (step.kind == "pressure" and condition_is_true(node, step.part)):
+                latest[step.part] = step
+        return list(latest.values())
+
+    def _node_waits(self, node: Document) -> Iterator[StoryStep]:
+        faults = self._faults_of(name_of(node), silencing=True)
+        if faults and readiness(dict(node)) == "True":
+            text = localized("still waits for a heartbeat", "아직 하트비트를 기다립니다")
+            grace = settings.node_grace(self._cluster.config.node_monitor_grace_period_ns)
+            yield self._running(names.NODE_CONTROLLER, text, faults[0], grace)
+
+    # -- Services and other objects
+
+    def _service(self, address: str, service: Document) -> Story:
+        name, selector = names.cut(name_of(service)), dig(service, "spec", "selector") or {}
+        pods = [
+            pod for past, version in self._versions.at(self._at_ns)
+            if selector and past.resource is PODS and past.namespace == service["metadata"]["namespace"]
+            and selector.items() <= labels_of(pod := self._versions.document(past, version)).items()
+            and not pod_is_terminal(pod)
+        ]
+        ready = [pod for pod in pods if _is_well(pod)]
+        written = [step for step in self._log.of(address, self._at_ns) if step.kind != "endpoints"][-1:]
+        updated = self._last(address, "endpoints")
+        told = [*written, *([updated] if updated is not None else ())]
+        unwell = next((f"pod:{uid_of(pod)}" for pod in pods if not _is_well(pod)), "")
+        told += [step for step in self._log.of(unwell, self._at_ns) if not step.minor][-1:]
+        steps = self._with_causes(told, unwell or address, brief=True)
+        if not written:
+            key = f"{service['metadata']['namespace']}/{name_of(service)}"
+            steps.insert(0, self._beginning(name, self._was_there(by_name("services") or PODS, key)))
+        parts: dict[str, Any] = {"labels": names.cut(",".join(f"{k}={v}" for k, v in selector.items())), "count": len(pods)}
+        if not selector:
+            title = localized("Why is {name} here?", "{name}(은/는) 왜 있나요?", name=name)
+            text = localized("has no selector, so it chooses no Pods", "셀렉터가 없어 Pod를 고르지 않습니다")
+        elif ready:
+            title = localized("Why does {name} have these endpoints?", "{name}의 엔드포인트는 왜 이런가요?", name=name)
+            text = localized(
+                "selects {labels}: {ready} of {count} Pods are ready", "{labels}에 맞는 Pod {count}개 중 {ready}개가 준비됨",
+                ready=len(ready), **parts,
+            )
+        else:
+            title = localized("Why does {name} have no endpoints?", "{name}에는 왜 엔드포인트가 없나요?", name=name)
+            text = localized(
+                "selects {labels}: no such Pod is ready", "{labels}에 맞는 Pod 중 준비된 것이 없습니다", **parts,
+            ) if pods else localized(
+                "selects {labels}: no Pod has these labels", "{labels} 레이블을 가진 Pod가 없습니다", **parts,
+            )
+        tone: Tone = "ok" if ready else "bad" if selector else "plain"
+        end_ns = steps[-1].time_ns
+        return story_of(title, [*steps, StoryStep("state", address, f"Service {name}", text, tone, began_ns=end_ns, time_ns=end_ns)])
+
+    def _other(self, address: str, resource: Resource, document: Document) -> Story:
+        name = names.cut(name_of(document))
+        own = [step for step in self._log.of(address, self._at_ns) if step.subject == address]
+        steps = self._with_causes([*own[:1], *own[-1:]], address)
+        if not own:
+            key = f"{document['metadata'].get('namespace', '')}/{name_of(document)}"
+            steps = [self._beginning(name, self._was_there(resource, key))]
+        return story_of(localized("Why is {name} here?", "{name}(은/는) 왜 있나요?", name=name), steps)
+
+    # -- what all have in common
+
+    def _with_causes(self, told: Iterable[StoryStep], address: str, *, brief: bool = False) -> list[StoryStep]:
+        """The steps, and those about other things that led to them, oldest first. Of repeated causes, as in a rollout,
+        the nearest one counts. `brief`: only the actions and faults behind them, and the steps about nodes."""
+        chosen = {step.number: step for step in told}
+        causes = {each.number: each for step in list(chosen.values()) for each in self._log.chain(step)}
+        groups: dict[tuple[str, str], StoryStep] = {}
+        for _, step in sorted(causes.items()):
+            is_pod = step.subject.startswith("pod:")
+            if step.kind in ORIGINS or (step.subject.startswith("host:") and not step.minor):
+                chosen.setdefault(step.number, step)
+            elif step.subject != address and not step.minor and not brief and (not is_pod or step.kind in ENDINGS):
+                groups[step.kind, "" if is_pod else step.subject] = step
+        steps = [step for _, step in sorted(({step.number: step for step in groups.values()} | chosen).items())]
+        steps = [step for step in steps if not step.minor or step.kind == "tainted"] or steps
+        first = min(causes.values(), key=lambda step: step.number, default=None)
+        if first is not None and first.cause:
+            text = localized("no longer knows what led to this", "그 전의 원인은 기록에서 지워졌습니다")
+            steps.insert(0, StoryStep("lost", "", names.CLUSTER, text, "unknown", began_ns=first.began_ns, time_ns=first.began_ns))
+        return steps
+
+    def _beginning(self, name: str, was_there: bool) -> StoryStep:
+        text = localized(
+            "has had {name} since its start", "처음부터 {name}(이/가) 있었습니다", name=name,
+        ) if was_there else localized(
+            "has no record of how {name} came about", "{name}(이/가) 생긴 경위는 기록에 없습니다", name=name,
+        )
+        began_ns = self._log.began_ns or 0
+        return StoryStep("start", "", names.CLUSTER, text, "plain", began_ns=began_ns, time_ns=began_ns)
+
+    def _was_there(self, resource: Resource, key: str) -> bool:
+        past = self._versions.past(resource, *key.partition("/")[::2])
+        return past is not None and past.times_ns[0] <= (self._log.began_ns or 0)
+
+    def _running(self, actor: str, text: str, since: StoryStep | None, setting: str = "") -> StoryStep:
+        began_ns = since.time_ns if since is not None else self._at_ns
+        return StoryStep(RUNNING, "", actor, text, "wait", setting, began_ns=began_ns, time_ns=self._at_ns)
+
+    def _last(self, address: str, kind: str) -> StoryStep | None:
+        return next((step for step in reversed(self._log.of(address, self._at_ns)) if step.kind == kind), None)
+
+    def _document(self, resource: Resource, namespace: str, name: str) -> Document | None:
+        past = self._versions.past(resource, namespace, name)
+        version = past.at(self._at_ns) if past is not None else None
+        return self._versions.document(past, version) if past is not None and version is not None else None
+
+    def _faults(self) -> list[StoryStep]:
+        """The faults that last at the instant."""
+        faults = self._log.of_kind("fault", self._at_ns)
+        return [fault for fault in faults if fault.ended_ns is None or fault.ended_ns > self._at_ns]
+
+    def _faults_of(self, host: str, *, silencing: bool) -> list[StoryStep]:
+        """`silencing`: only those that keep its kubelet from reporting."""
+        def hits(place: str) -> bool:
+            ends = place.split("|")
+            if not silencing:
+                return host in ends or place.startswith(f"{host}/")
+            return place in (host, f"{host}/kubelet") or (host in ends and any(map(self._serves_api, ends)))
+
+        faults = [fault for fault in self._faults() if not silencing or fault.part in SILENCING]
+        return [fault for fault in faults if any(map(hits, fault.places))][-MOST_FAULTS:]
+
+    def _serves_api(self, host: str) -> bool:
+        """Whether kubelets reach the API at this host."""
+        hosts = self._cluster.kernel.hosts
+        has_balancer = any("load-balancer" in each.processes for each in hosts.values())
+        return host in hosts and ("load-balancer" if has_balancer else "kube-apiserver") in hosts[host].processes
+
+    def _control_plane_faults(self) -> list[StoryStep]:
+        def hits(place: str) -> bool:
+            host, _, name = place.partition("/")
+            found = self._cluster.kernel.hosts.get(host)
+            return name in CONTROL_PLANE if name else found is not None and any(each in found.processes for each in CONTROL_PLANE)
+
+        return [fault for fault in self._faults() if any(map(hits, fault.places))][-MOST_FAULTS:]
+
+
+def _is_well(pod: Document | None) -> bool:
+    return pod is not None and pod_is_ready(pod) and not is_deleting(pod)
+
+
+def _latest_round(own: list[StoryStep], is_well: bool) -> list[StoryStep]:
+    """Of what repeats in a Pod's life only the last time is told, except for the restarts and the first exit."""
+    latest = {(step.kind, step.part if step.kind == "started" else ""): step for step in own}
+    restarts = [step for step in own if step.kind == "restarted"][-MOST_LINES:]
+    first_exit = [step for step in own if step.kind == "exited"][:1]
+    steps = [*latest.values(), *restarts, *first_exit]
+    return [step for step in steps if not (is_well and step.kind == "readiness" and not step.setting)]
+
+
+def _why_untried(pod: Document) -> str:
+    if gates := dig(pod, "spec", "schedulingGates"):
+        return localized("waits for the gate {name}", "{name} 게이트가 풀리기를 기다립니다", name=gates[0]["name"])
+    if (scheduler := dig(pod, "spec", "schedulerName", default="default-scheduler")) != "default-scheduler":
+        return localized("leaves the Pod to {name}", "이 Pod를 {name}에 맡깁니다", name=scheduler)
+    return localized("has not looked at the Pod yet", "아직 이 Pod를 처리하지 않았습니다")
+
+
+def _question(name: str, pod: Document | None) -> str:
+    if pod is None:
+        return localized("Why is {name} gone?", "{name}(은/는) 왜 사라졌나요?", name=name)
+    if _is_well(pod):
+        return localized("Why is {name} on {node}?", "{name}(은/는) 왜 {node}에 있나요?", name=name, node=node_name_of(pod))
+    status = pod_status(dict(pod))
+    if status == "Running":
+        return localized("Why is {name} not ready?", "{name}(은/는) 왜 준비되지 않았나요?", name=name)
+    if status in ("Pending", "Terminating", "Completed", "Evicted", "OOMKilled"):
+        return localized("Why is {name} {status}?", "{name}(은/는) 왜 {status} 상태인가요?", name=name, status=status)
+    return localized("Why does {name} show {status}?", "{name}(은/는) 왜 {status} 상태인가요?", name=name, status=status)

@@ -1,0 +1,16 @@
+export const stories = {
+  'story.why': 'Why?',
+  'story.messages': 'All messages',
+  'story.story': 'Story',
+  'story.nothing': 'Nothing has happened yet.',
+  'story.soFar': '{time} so far',
+  'story.thing': 'Open it',
+  'story.wholeFlow': 'Whole story',
+  'story.sentence': '{actor} {text}.',
+  'story.sentence.setting': '{actor} {text} ({setting}).',
+  'wait.not-ready': 'NotReady in {time}',
+  'wait.eviction': 'evicted in {time}',
+  'wait.restart': 'restart in {time}',
+  'wait.seconds': '{value} s',
+  'speed.messages': 'Every message',
+} as const;

@@ -1,0 +1,16 @@
+export const stories = {
+  'story.why': '왜 그럴까요?',
+  'story.messages': '모든 메시지',
+  'story.story': '이야기',
+  'story.nothing': '아직 아무 일도 없습니다.',
+  'story.soFar': '{time}째',
+  'story.thing': '자세히 보기',
+  'story.wholeFlow': '전체 이야기',
+  'story.sentence': '{actor}: {text}.',
+  'story.sentence.setting': '{actor}: {text}({setting}).',
+  'wait.not-ready': '{time} 뒤 NotReady',
+  'wait.eviction': '{time} 뒤 축출',
+  'wait.restart': '{time} 뒤 재시작',
+  'wait.seconds': '{value}초',
+  'speed.messages': '메시지마다',
+} as const;
