@@ -368,7 +368,8 @@ class PaceController:
         flow = self._flows.by_number.get(event.flow)
         if flow is not None and flow.kind == "request" and flow.steps == 1 and event.protocol not in ("api", "tcp"):
             self._request_without_api = event.flow
-        if self._is_cinematic() and event.flow == self.focus and (not self._follows_story() or self._story.shows(event)):
+        is_followed = self._is_cinematic() and event.flow == self.focus
+        if is_followed and (not self._follows_story() or self._story.shows(event)):
             self._stop_here()
 
     def _on_step(self, step: StoryStep) -> None:

@@ -1,7 +1,8 @@
 """What the cinematic pace slows down for while it follows the story of a flow.
 
 It stays at the first step of each line of the story, long enough to read it. On the way to the next, it shows one
-message of each protocol, so that the cause is seen to travel; Raft, the load balancer's copies and answers pass at once.
+message of each protocol, so that the cause is seen to travel. Raft, answers and the load balancer's copies pass at
+once.
 """
 
 from orrery.kernel import MessageSent

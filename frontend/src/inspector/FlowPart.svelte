@@ -34,7 +34,7 @@
   <h3 data-testid="inspector-title">{title}</h3>
   <p class="line flex wrapping gap-16">
     <button class="link" data-testid="flow-detail" onclick={() => (chosen = !messages)}>{t(messages ? 'story.story' : 'story.messages')}</button>
-    {#if store.pace.focus !== flow}<button class="link" onclick={() => control({ action: 'focus', flow })}>{t('act.follow')}</button>{/if}
+    {#if store.pace.focus !== flow}<button class="link" data-need="act" onclick={() => control({ action: 'focus', flow })}>{t('act.follow')}</button>{/if}
   </p>
   {#if messages}<FlowMessages {flow} {size} />
   {:else if loader.value}<StoryLines lines={loader.value.lines} />

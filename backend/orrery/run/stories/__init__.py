@@ -14,5 +14,5 @@ pods          rules for a Pod's life, from its creation to its end
 names         what actors and things are called; `settings` the settings that determine waits
 lines         from steps to lines
 flow_story    the story of a flow
-why           why a Pod, a node or a Service is as it is, at any instant
+why           why a Pod, a node or a Service is as it is, at any instant; `instant` the run at that instant
 """

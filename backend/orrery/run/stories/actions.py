@@ -25,9 +25,11 @@ _WHOLE = {
 }
 _REQUESTS = {
     "apply": localized("applied {object}", "{object}(을/를) 적용했습니다", object=""),
-    "apply-more": localized("applied {object} and {more} more", "{object} 외 {more}개를 적용했습니다", object="", more=0),
+    "apply-more": localized(
+        "applied {object} and {more} more", "{object} 외 {more}개를 적용했습니다", object="", more=0
+    ),
     "scale": localized(
-        "scaled {object} to {replicas}", "{object}의 레플리카를 {replicas}개로 바꿨습니다", object="", replicas=0,
+        "scaled {object} to {replicas}", "{object}의 레플리카를 {replicas}개로 바꿨습니다", object="", replicas=0
     ),
     "delete": localized("deleted {object}", "{object}(을/를) 삭제했습니다", object=""),
     "create": localized("asked to create {object}", "{object} 생성을 요청했습니다", object=""),
@@ -68,11 +70,19 @@ class ActionRules:
             text = _WHOLE[fault]
         else:
             title = FAULT_TEXTS[fault].title.filled({"subject": subject})
-            text = localized("made a repair: {title}", "복구: {title}", title=title) if repairs else localized(
-                "caused a fault: {title}", "장애 주입: {title}", title=title,
+            text = (
+                localized("made a repair: {title}", "복구: {title}", title=title)
+                if repairs
+                else localized("caused a fault: {title}", "장애 주입: {title}", title=title)
             )
         step = StoryStep(
-            "repair" if repairs else "fault", "", YOU, text, "ok" if repairs else "bad", part=fault, sudden=True,
+            "repair" if repairs else "fault",
+            "",
+            YOU,
+            text,
+            "ok" if repairs else "bad",
+            part=fault,
+            sudden=True,
             detail=event.subject if fault == "partition" else "",
         )
         self._log.add(step, event, None, flow=event.flow)

@@ -23,8 +23,11 @@ class ComponentRules:
     def stood(self, event: FlowStarted) -> None:
         timing = self._cluster.etcd_timings.get(event.subject) or self._cluster.config.etcd_flags.timing()
         step = StoryStep(
-            "stood", f"component:{event.source}", component_name(event.source),
-            localized("heard no leader, stood for election", "리더의 소식이 없어 출마했습니다"), "wait",
+            "stood",
+            f"component:{event.source}",
+            component_name(event.source),
+            localized("heard no leader, stood for election", "리더의 소식이 없어 출마했습니다"),
+            "wait",
             f"election-timeout={timing.election_ns // MILLISECOND}ms",
         )
         self._log.add(step, event, self._log.behind(event), flow=event.flow)
@@ -49,15 +52,21 @@ class ComponentRules:
 
     def backend_changed(self, event: BackendChanged) -> None:
         host = event.backend.partition("/")[0]
-        text = localized("uses {host} again", "{host}(을/를) 다시 사용합니다", host=host) if event.up else localized(
-            "stopped sending requests to {host}", "{host}에 요청을 보내지 않습니다", host=host,
+        text = (
+            localized("uses {host} again", "{host}(을/를) 다시 사용합니다", host=host)
+            if event.up
+            else localized("stopped sending requests to {host}", "{host}에 요청을 보내지 않습니다", host=host)
         )
         setting = localized(
-            "{count} checks, every {seconds:g}s", "{seconds:g}초 간격 검사 {count}회", count=RISE if event.up else FALL,
+            "{count} checks, every {seconds:g}s",
+            "{seconds:g}초 간격 검사 {count}회",
+            count=RISE if event.up else FALL,
             seconds=CHECK_INTERVAL_NS / SECOND,
         )
         subject = f"component:{event.source}"
-        step = StoryStep(f"backend {event.up}", subject, role_of(event.source), text, "ok" if event.up else "wait", setting)
+        step = StoryStep(
+            f"backend {event.up}", subject, role_of(event.source), text, "ok" if event.up else "wait", setting
+        )
         self._log.add(step, event, self._log.behind(event))
 
     def answered(self, event: RequestAudited) -> None:
@@ -68,13 +77,26 @@ class ComponentRules:
         if event.code >= 500 or event.resource == "events" or origin is None or origin.kind != "action":
             return
         what = object_name(f"{event.resource}/{event.name}")
-        text = localized(
-            "refused to evict {object}: {code} {reason}", "{object} 축출을 거부했습니다: {code} {reason}",
-            object=what, code=event.code, reason=event.reason,
-        ) if event.subresource == "eviction" else localized(
-            "refused to {verb} {object}: {code} {reason}", "{object} {verb} 요청을 거부했습니다: {code} {reason}",
-            verb=event.verb, object=what, code=event.code, reason=event.reason,
+        text = (
+            localized(
+                "refused to evict {object}: {code} {reason}",
+                "{object} 축출을 거부했습니다: {code} {reason}",
+                object=what,
+                code=event.code,
+                reason=event.reason,
+            )
+            if event.subresource == "eviction"
+            else localized(
+                "refused to {verb} {object}: {code} {reason}",
+                "{object} {verb} 요청을 거부했습니다: {code} {reason}",
+                verb=event.verb,
+                object=what,
+                code=event.code,
+                reason=event.reason,
+            )
         )
         subject = f"refusal:{event.flow}/{event.resource}"
         if self._log.last(subject) is None:
-            self._log.add(StoryStep("refused", "", API_SERVER, text, "bad"), event, self._log.behind(event), also=subject)
+            self._log.add(
+                StoryStep("refused", "", API_SERVER, text, "bad"), event, self._log.behind(event), also=subject
+            )

@@ -54,15 +54,27 @@ def flow_story(log: StepLog, history: EventHistory, flow: int, at_ns: int) -> St
 def _outcomes(history: EventHistory, start: FlowStarted, at_ns: int) -> Iterator[StoryStep]:
     """The action, and the last event of each type that tells how it ended."""
     previous = action_step(start)
-    previous.event, previous.began_ns, previous.time_ns, previous.flows = start.id, start.time_ns, start.time_ns, (start.id,)
+    previous.event, previous.began_ns, previous.time_ns, previous.flows = (
+        start.id,
+        start.time_ns,
+        start.time_ns,
+        (start.id,),
+    )
     yield previous
     last = {type(event): event for event in history.all_of_flow(start.id) if event.time_ns <= at_ns}
     for event in sorted((last[kind] for kind in _OUTCOMES if kind in last), key=lambda event: event.id):
         fails = isinstance(event, RequestAudited) and event.code >= 400
         previous = StoryStep(
-            event.TYPE, "", _OUTCOMES[type(event)], TITLES[type(event)](event),
-            "bad" if fails or getattr(event, "outcome", "ok") != "ok" else "blue", event=event.id, after=previous.event,
-            began_ns=previous.time_ns, time_ns=event.time_ns, flows=previous.flows,
+            event.TYPE,
+            "",
+            _OUTCOMES[type(event)],
+            TITLES[type(event)](event),
+            "bad" if fails or getattr(event, "outcome", "ok") != "ok" else "blue",
+            event=event.id,
+            after=previous.event,
+            began_ns=previous.time_ns,
+            time_ns=event.time_ns,
+            flows=previous.flows,
         )
         yield previous
 

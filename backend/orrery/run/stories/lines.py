@@ -29,9 +29,18 @@ _SEVERAL = {
 
 def line_of(step: StoryStep) -> StoryLine:
     return StoryLine(
-        actor=step.actor, text=step.text, tone=step.tone, start_ns=step.began_ns, end_ns=step.time_ns,
-        setting=step.setting, detail=step.detail, running=step.kind == RUNNING, address=step.subject,
-        flow=step.flows[-1] if step.flows else 0, event=step.event, after=step.after,
+        actor=step.actor,
+        text=step.text,
+        tone=step.tone,
+        start_ns=step.began_ns,
+        end_ns=step.time_ns,
+        setting=step.setting,
+        detail=step.detail,
+        running=step.kind == RUNNING,
+        address=step.subject,
+        flow=step.flows[-1] if step.flows else 0,
+        event=step.event,
+        after=step.after,
     )
 
 
@@ -43,26 +52,33 @@ def joined(steps: Sequence[StoryStep], kind: str) -> StoryStep:
         return last
     text = last.text
     if count > 1:
-        text = _SEVERAL[kind].filled({"count": count}) if kind in _SEVERAL else localized(
-            "{text}, and {more} more like it", "{text}(같은 일 {more}건 더)", text=text, more=count - 1,
+        text = (
+            _SEVERAL[kind].filled({"count": count})
+            if kind in _SEVERAL
+            else localized("{text}, and {more} more like it", "{text}(같은 일 {more}건 더)", text=text, more=count - 1)
         )
     return replace(
-        last, text=text, number=first.number, began_ns=min(step.began_ns for step in steps), event=first.event,
-        after=first.after, subject=last.subject if count == 1 else "",
+        last,
+        text=text,
+        number=first.number,
+        began_ns=min(step.began_ns for step in steps),
+        event=first.event,
+        after=first.after,
+        subject=last.subject if count == 1 else "",
     )
 
 
 def story_of(title: str, steps: Sequence[StoryStep]) -> Story:
     """Of too many steps the minor ones are left out, then the aftermath, then those in the middle."""
     told = list(steps)
-    for step in sorted(reversed(steps), key=lambda step: not step.minor):
+    for step in sorted(steps, key=lambda step: (step.minor, step.number), reverse=True):
         if (step.minor or step.kind in AFTERMATH) and len(told) > MOST_LINES:
             told.remove(step)
     if len(told) > MOST_LINES:
         head = MOST_LINES // 2 - 1
         middle = told[head : head + len(told) - MOST_LINES + 1]
         text = localized("took {count} further steps", "{count}단계를 더 거쳤습니다", count=len(middle))
-        told[head : head + len(middle)] = [StoryStep(
-            "more", "", CLUSTER, text, "plain", began_ns=middle[0].began_ns, time_ns=middle[-1].time_ns,
-        )]
+        told[head : head + len(middle)] = [
+            StoryStep("more", "", CLUSTER, text, "plain", began_ns=middle[0].began_ns, time_ns=middle[-1].time_ns)
+        ]
     return Story(title=localize(title), lines=tuple(map(line_of, told)))

@@ -41,7 +41,7 @@ def pod_name(name: str) -> str:
 
 
 def object_name(path: str) -> str:
-    """"Deployment web" for "deployments/web"."""
+    """ "Deployment web" for "deployments/web"."""
     plural, _, name = path.partition("/")
     resource = by_name(plural)
     if resource is None:
@@ -50,7 +50,7 @@ def object_name(path: str) -> str:
 
 
 def role_of(component: str) -> str:
-    """"Scheduler" for "cp-1/kube-scheduler"."""
+    """ "Scheduler" for "cp-1/kube-scheduler"."""
     name = component.partition("/")[2] or component
     return _ROLES.get(name, name)
 
@@ -64,5 +64,5 @@ def component_name(component: str) -> str:
 def controller_name(name: str) -> str:
     resource = by_name(name)
     return _CONTROLLERS.get(name) or localized(
-        "{kind} controller", "{kind} 컨트롤러", kind=resource.kind if resource is not None else name,
+        "{kind} controller", "{kind} 컨트롤러", kind=resource.kind if resource is not None else name
     )

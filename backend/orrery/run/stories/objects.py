@@ -34,7 +34,9 @@ class ObjectRules:
         kind = either.resource.kind
         if kind == "Node" and before is not None and after is not None:
             self._node(event, before.document, after)
-        elif kind == "EndpointSlice" and after is not None and "kubernetes.io/service-name" in labels_of(after.document):
+        elif (
+            kind == "EndpointSlice" and after is not None and "kubernetes.io/service-name" in labels_of(after.document)
+        ):
             self._endpoints(event, before, after)
         elif kind in TOLD or kind == "Node" or (kind != "IPAddress" and self._log.at(event.flow) is not None):
             self._object(event, before, after, either)
@@ -49,7 +51,9 @@ class ObjectRules:
         if not write.by_person and ((kind not in TOLD and kind != "Node") or changed[0] == "changed"):
             return
         subject = f"host:{either.name}" if kind == "Node" else address_of(either)
-        step = StoryStep(f"{changed[0]} {kind}", subject, write.actor, changed[1], name=f"{either.namespace}/{either.name}")
+        step = StoryStep(
+            f"{changed[0]} {kind}", subject, write.actor, changed[1], name=f"{either.namespace}/{either.name}"
+        )
         if write.by_person:
             step.minor = changed[0] in ("created", "deleted", "changed")
             if changed[0] == "created":
@@ -72,12 +76,21 @@ class ObjectRules:
             return
         service = labels_of(after.document)["kubernetes.io/service-name"]
         text = localized(
-            "updated Service {name}: {count} ready", "서비스 {name} 갱신: 준비된 엔드포인트 {count}개",
-            name=cut(service), count=len(now),
+            "updated Service {name}: {count} ready",
+            "서비스 {name} 갱신: 준비된 엔드포인트 {count}개",
+            name=cut(service),
+            count=len(now),
         )
         subject = f"object:object/services/{after.namespace}/{service}"
         write = write_of(self._log, event)
-        step = StoryStep("endpoints", subject, write.actor, text, "pink" if now else "bad", part="fewer" if len(now) < len(was) else "more")
+        step = StoryStep(
+            "endpoints",
+            subject,
+            write.actor,
+            text,
+            "pink" if now else "bad",
+            part="fewer" if len(now) < len(was) else "more",
+        )
         write.add(step, write.cause or self._log.last(subject))
 
     def _node(self, event: EtcdApplied, old: Document, after: Stored) -> None:
@@ -106,35 +119,60 @@ class ObjectRules:
                 yield step("node-ready", text, tone="ok")
             elif ready == "False":
                 text = localized("reported {node} NotReady", "{node}(이/가) NotReady라고 보고했습니다", node=name)
-                yield step("not-ready", text, tone="bad", detail=(find_condition(new, "Ready") or {}).get("message", ""))
+                yield step(
+                    "not-ready", text, tone="bad", detail=(find_condition(new, "Ready") or {}).get("message", "")
+                )
             else:
                 text = localized(
-                    "saw no heartbeat, marked {node} NotReady", "하트비트가 없어 {node}(을/를) NotReady로 표시했습니다",
+                    "saw no heartbeat, marked {node} NotReady",
+                    "하트비트가 없어 {node}(을/를) NotReady로 표시했습니다",
                     node=name,
                 )
                 grace = settings.node_grace(self._cluster.config.node_monitor_grace_period_ns)
                 yield step("not-ready", text, NODE_CONTROLLER, tone="wait", setting=grace)
         for pressure in PRESSURES:
             if _has(new, pressure) and not _has(old, pressure):
-                text = localized("reported {condition} on {node}", "{node}의 {condition} 보고", condition=pressure, node=name)
+                text = localized(
+                    "reported {condition} on {node}", "{node}의 {condition} 보고", condition=pressure, node=name
+                )
                 yield step("pressure", text, tone="bad", part=pressure, sudden=True)
         if (closed := bool(dig(new, "spec", "unschedulable"))) != bool(dig(old, "spec", "unschedulable")):
-            yield step("cordoned", localized(
-                "marked {node} unschedulable", "{node}(을/를) 스케줄 불가로 표시했습니다", node=name,
-            ), tone="wait") if closed else step("uncordoned", localized(
-                "marked {node} schedulable", "{node}(을/를) 스케줄 가능으로 표시했습니다", node=name,
-            ), tone="ok")
+            yield (
+                step(
+                    "cordoned",
+                    localized("marked {node} unschedulable", "{node}(을/를) 스케줄 불가로 표시했습니다", node=name),
+                    tone="wait",
+                )
+                if closed
+                else step(
+                    "uncordoned",
+                    localized("marked {node} schedulable", "{node}(을/를) 스케줄 가능으로 표시했습니다", node=name),
+                    tone="ok",
+                )
+            )
         had, has = taints_of(old), taints_of(new)
         for taint in (*has, *had):
             is_automatic = taint.startswith(AUTOMATIC_TAINTS)
             if (taint in had and taint in has) or (is_automatic and not taint.endswith("NoExecute")):
                 continue
             parts = {"node": name, "taint": cut(taint.removeprefix(AUTOMATIC_TAINTS))}
-            yield step("tainted", localized(
-                "tainted {node} with {taint}", "{node}에 {taint} 테인트를 추가했습니다", **parts,
-            ), part=taint, minor=is_automatic) if taint in has else step("untainted", localized(
-                "removed the taint {taint} from {node}", "{node}에서 {taint} 테인트를 제거했습니다", **parts,
-            ), part=taint, minor=is_automatic)
+            yield (
+                step(
+                    "tainted",
+                    localized("tainted {node} with {taint}", "{node}에 {taint} 테인트를 추가했습니다", **parts),
+                    part=taint,
+                    minor=is_automatic,
+                )
+                if taint in has
+                else step(
+                    "untainted",
+                    localized(
+                        "removed the taint {taint} from {node}", "{node}에서 {taint} 테인트를 제거했습니다", **parts
+                    ),
+                    part=taint,
+                    minor=is_automatic,
+                )
+            )
         if labels_of(old) != labels_of(new):
             yield step("labelled", localized("changed the labels of {node}", "{node}의 레이블을 바꿨습니다", node=name))
 
@@ -166,25 +204,39 @@ def _change(name: str, old: Document | None, new: Document | None) -> tuple[str,
         return "created", localized("created {object}", "{object}(을/를) 만들었습니다", object=name)
     if (images := _images(new)) != _images(old):
         return "updated", localized(
-            "set the image of {object} to {images}", "{object}의 이미지를 {images}(으로/로) 바꿨습니다", object=name,
+            "set the image of {object} to {images}",
+            "{object}의 이미지를 {images}(으로/로) 바꿨습니다",
+            object=name,
             images=cut(", ".join(images)),
         )
     if dig(old, "spec", "template") != dig(new, "spec", "template"):
-        return "updated", localized("changed the Pod template of {object}", "{object}의 Pod 템플릿을 바꿨습니다", object=name)
+        return "updated", localized(
+            "changed the Pod template of {object}", "{object}의 Pod 템플릿을 바꿨습니다", object=name
+        )
     was, now = dig(old, "spec", "replicas"), dig(new, "spec", "replicas")
     if isinstance(was, int) and isinstance(now, int) and was != now:
         return "grown" if now > was else "shrunk", localized(
-            "scaled {object} from {was} to {now}", "{object}(을/를) {was}개에서 {now}개로 조정했습니다", object=name, was=was,
+            "scaled {object} from {was} to {now}",
+            "{object}(을/를) {was}개에서 {now}개로 조정했습니다",
+            object=name,
+            was=was,
             now=now,
         )
     if new.get("kind") == "Job":
         for outcome in ("Complete", "Failed"):
             if _has(new, outcome) and not _has(old, outcome):
                 return "finished", localized(
-                    "marked {object} {outcome}", "{object}(을/를) {outcome} 상태로 표시했습니다", object=name, outcome=outcome,
+                    "marked {object} {outcome}",
+                    "{object}(을/를) {outcome} 상태로 표시했습니다",
+                    object=name,
+                    outcome=outcome,
                 )
-    if new.get("kind") == "PersistentVolumeClaim" and dig(new, "status", "phase") == "Bound" != dig(old, "status", "phase"):
+    if new.get("kind") == "PersistentVolumeClaim" and dig(new, "status", "phase") == "Bound" != dig(
+        old, "status", "phase"
+    ):
         return "bound", localized("bound {object} to a volume", "{object}(을/를) 볼륨에 바인딩했습니다", object=name)
-    if labels_of(old) != labels_of(new) or any(old.get(key) != new[key] for key in new if key not in ("metadata", "status")):
+    if labels_of(old) != labels_of(new) or any(
+        old.get(key) != new[key] for key in new if key not in ("metadata", "status")
+    ):
         return "changed", localized("stored the change of {object}", "{object}의 변경을 저장했습니다", object=name)
     return None

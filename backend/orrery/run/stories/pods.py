@@ -42,13 +42,17 @@ class PodRules:
     def _pod(self, key: str, uid: str) -> Stored | None:
         """The Pod, unless it is being deleted: then its containers end as they should."""
         found = self._objects.get(PODS, *key.partition("/")[::2])
-        return found if found is not None and uid_of(found.document) == uid and not is_deleting(found.document) else None
+        return (
+            found if found is not None and uid_of(found.document) == uid and not is_deleting(found.document) else None
+        )
 
     def _follow(self, step: StoryStep, event: TraceEvent, *, request: int = 0, also: str = "") -> None:
         """Adds the next step of a Pod."""
         previous, behind = self._log.last(step.subject), self._log.behind(event)
-        is_newer = behind is not None and behind.subject != step.subject and (
-            previous is None or behind.number > previous.number
+        is_newer = (
+            behind is not None
+            and behind.subject != step.subject
+            and (previous is None or behind.number > previous.number)
         )
         helps = step.kind in ("scheduled", "started") and previous is not None and previous.tone == "bad"
         enabler = behind if behind and is_newer and (behind.kind in ORIGINS or helps) else None
@@ -59,7 +63,7 @@ class PodRules:
         self._log.add(step, event, previous, enabler=enabler, request=request, also=also)
 
     def _supplied(self, obstacle: StoryStep) -> StoryStep | None:
-        """The creation of an object that an obstacle names. Kubelets find it by trying again, so the trace has no link."""
+        """The creation of an object that an obstacle names. Kubelets find it by retrying: the trace has no link."""
         made = (step for kind in NEEDED for step in reversed(self._log.of_kind(f"created {kind}")))
         return next((step for step in made if f'"{step.name.partition("/")[2]}"' in obstacle.detail), None)
 
@@ -72,16 +76,24 @@ class PodRules:
         name = pod_name(pod.name)
         if event.selected is not None:
             parts: dict[str, Any] = {"node": event.selected, "pod": name, "count": event.feasible}
-            text = localized(
-                "chose {node} for {pod}, the best of {count}", "{count}개 노드 중 {node}에 {pod}(을/를) 배정했습니다", **parts,
-            ) if event.feasible > 1 else localized(
-                "chose {node} for {pod}, the only fit", "유일하게 맞는 {node}에 {pod}(을/를) 배정했습니다", **parts,
+            text = (
+                localized(
+                    "chose {node} for {pod}, the best of {count}",
+                    "{count}개 노드 중 {node}에 {pod}(을/를) 배정했습니다",
+                    **parts,
+                )
+                if event.feasible > 1
+                else localized(
+                    "chose {node} for {pod}, the only fit", "유일하게 맞는 {node}에 {pod}(을/를) 배정했습니다", **parts
+                )
             )
             self._follow(_step("scheduled", pod, SCHEDULER, text, part=event.selected), event)
         elif event.preemption is not None and event.preemption.victims:
             text = localized(
-                "found no room for {pod}, chose victims on {node}", "{pod}의 자리가 없어 {node}에서 선점 대상을 골랐습니다",
-                pod=name, node=event.preemption.node,
+                "found no room for {pod}, chose victims on {node}",
+                "{pod}의 자리가 없어 {node}에서 선점 대상을 골랐습니다",
+                pod=name,
+                node=event.preemption.node,
             )
             self._follow(_step("nominated", pod, SCHEDULER, text, "wait", detail=event.message), event)
         else:
@@ -89,7 +101,9 @@ class PodRules:
             last = self._log.last(f"pod:{event.uid}")
             if last is None or (last.detail != detail and last.kind != "nominated"):
                 text = localized(
-                    "found no node for {pod}: {reason}", "{pod}에 맞는 노드가 없습니다: {reason}", pod=name,
+                    "found no node for {pod}: {reason}",
+                    "{pod}에 맞는 노드가 없습니다: {reason}",
+                    pod=name,
                     reason=_main_reason(detail),
                 )
                 self._follow(_step("unschedulable", pod, SCHEDULER, text, "bad", detail=detail), event)
@@ -105,8 +119,10 @@ class PodRules:
             return
         spec = pod.document["spec"]
         is_only = len(spec.get("containers", ())) + len(spec.get("initContainers") or ()) == 1
-        name = pod_name(pod.name) if is_only else localized(
-            "container {name}", "컨테이너 {name}", name=cut(event.container),
+        name = (
+            pod_name(pod.name)
+            if is_only
+            else localized("container {name}", "컨테이너 {name}", name=cut(event.container))
         )
         step = self._started(event, pod, name) if event.state == "running" else self._exited(event, pod, name)
         step.part = event.container
@@ -116,18 +132,31 @@ class PodRules:
         if event.attempt:
             span_ns = settings.back_offs(pod.document).get(event.container)
             text = localized(
-                "restarted {name} (#{count})", "{name}(을/를) 다시 시작했습니다({count}번째)", name=name,
+                "restarted {name} (#{count})",
+                "{name}(을/를) 다시 시작했습니다({count}번째)",
+                name=name,
                 count=event.attempt,
             )
             return _step("restarted", pod, KUBELET, text, "wait", setting=settings.back_off(span_ns) if span_ns else "")
         previous = self._log.last(f"pod:{event.uid}")
         pulled_ns = self._pulls.get(node_name_of(pod.document), {}).get(event.image, -1)
         if previous is None or pulled_ns < previous.time_ns:
-            return _step("started", pod, KUBELET, localized("started {name}", "{name}(을/를) 시작했습니다", name=name), "ok")
+            return _step(
+                "started", pod, KUBELET, localized("started {name}", "{name}(을/를) 시작했습니다", name=name), "ok"
+            )
         image = cut(str(settings.container_of(pod.document, event.container).get("image", event.image)))
-        return _step("started", pod, KUBELET, localized(
-            "pulled {image}, started {name}", "{image} 이미지를 받아 {name}(을/를) 시작했습니다", image=image, name=name,
-        ), "ok")
+        return _step(
+            "started",
+            pod,
+            KUBELET,
+            localized(
+                "pulled {image}, started {name}",
+                "{image} 이미지를 받아 {name}(을/를) 시작했습니다",
+                image=image,
+                name=name,
+            ),
+            "ok",
+        )
 
     def _exited(self, event: ContainerChanged, pod: Stored, name: str) -> StoryStep:
         actor, previous = localized("Container", "컨테이너"), self._log.last(f"pod:{event.uid}")
@@ -137,11 +166,15 @@ class PodRules:
             kernel = localized("Linux kernel", "리눅스 커널")
             return _step("exited", pod, kernel, text, "bad", setting=f"limits.memory={limit}" if limit else "")
         if previous is not None and previous.kind in ("liveness", "startup") and previous.part == event.container:
-            text = localized("killed {name} for its failed probe", "프로브가 실패해 {name}(을/를) 종료했습니다", name=name)
+            text = localized(
+                "killed {name} for its failed probe", "프로브가 실패해 {name}(을/를) 종료했습니다", name=name
+            )
             grace_s = dig(pod.document, "spec", "terminationGracePeriodSeconds", default=30)
             return _step("exited", pod, KUBELET, text, "bad", setting=_grace(grace_s, event.time_ns - previous.time_ns))
         text = localized(
-            "{name} exited with code {code}", "{name}(이/가) 종료 코드 {code}(으로/로) 끝났습니다", name=name,
+            "{name} exited with code {code}",
+            "{name}(이/가) 종료 코드 {code}(으로/로) 끝났습니다",
+            name=name,
             code=event.exit_code,
         )
         return _step("exited", pod, actor, text, "bad" if event.exit_code else "ok")
@@ -152,11 +185,15 @@ class PodRules:
             return
         setting = settings.probe(settings.container_of(pod.document, event.container), event.probe, passes=False)
         text = localized(
-            "saw the {probe} probe of {pod} fail", "{pod}의 {probe} 프로브가 실패했습니다", probe=event.probe,
+            "saw the {probe} probe of {pod} fail",
+            "{pod}의 {probe} 프로브가 실패했습니다",
+            probe=event.probe,
             pod=pod_name(pod.name),
         )
         detail = event.output[:LONGEST_DETAIL]
-        self._follow(_step(event.probe, pod, KUBELET, text, "bad", setting=setting, detail=detail, part=event.container), event)
+        self._follow(
+            _step(event.probe, pod, KUBELET, text, "bad", setting=setting, detail=detail, part=event.container), event
+        )
 
     def reported(self, event: EtcdApplied, report: Document) -> None:
         """A new Event object."""
@@ -168,7 +205,9 @@ class PodRules:
             last = self._log.last(f"pod:{about['uid']}")
             if last is not None and last.kind in ("started", "restarted"):  # it has never passed, so no verdict changes
                 text = localized(
-                    "saw the {probe} probe of {pod} fail", "{pod}의 {probe} 프로브가 실패했습니다", probe="readiness",
+                    "saw the {probe} probe of {pod} fail",
+                    "{pod}의 {probe} 프로브가 실패했습니다",
+                    probe="readiness",
                     pod=pod_name(pod.name),
                 )
                 detail = str(report["message"])[:LONGEST_DETAIL]
@@ -176,7 +215,9 @@ class PodRules:
 
     def _blocked(self, event: EtcdApplied, pod: Stored, message: str, text: str = "") -> None:
         text = text or localized(
-            "cannot start {pod}: {reason}", "{pod}(을/를) 시작할 수 없습니다: {reason}", pod=pod_name(pod.name),
+            "cannot start {pod}: {reason}",
+            "{pod}(을/를) 시작할 수 없습니다: {reason}",
+            pod=pod_name(pod.name),
             reason=cut(message.rpartition(" : ")[2], 60),
         )
         last = self._log.last(f"pod:{uid_of(pod.document)}")
@@ -204,8 +245,11 @@ class PodRules:
         elif write.reconciled is not None and write.controller == "replicaset":
             had, wanted = (_number(words) for words in (write.reconciled.observed, write.reconciled.difference))
             text = localized(
-                "had {had} of {wanted} Pods, created {pod}", "Pod가 {wanted}개 중 {had}개여서 {pod}(을/를) 만들었습니다",
-                had=had, wanted=wanted, pod=name,
+                "had {had} of {wanted} Pods, created {pod}",
+                "Pod가 {wanted}개 중 {had}개여서 {pod}(을/를) 만들었습니다",
+                had=had,
+                wanted=wanted,
+                pod=name,
             )
         step = _step("created", pod, write.actor, text, minor=write.by_person)
         cause = write.cause or self._log.last(owner)
@@ -222,16 +266,24 @@ class PodRules:
             stored = self._objects.get(NODES, "", node)
             seconds = tolerated_seconds(pod.document, no_execute_taints(stored.document)) if stored else None
             step.kind, step.tone, step.setting = "evicted", "wait", settings.toleration(seconds) if seconds else ""
-            step.text = localized("waited, then evicted {pod}", "기다린 뒤 {pod}(을/를) 축출했습니다", pod=name) if seconds else (
-                localized("evicted {pod}: no toleration", "톨러레이션이 없는 {pod}(을/를) 축출했습니다", pod=name)
+            step.text = (
+                localized("waited, then evicted {pod}", "기다린 뒤 {pod}(을/를) 축출했습니다", pod=name)
+                if seconds
+                else (
+                    localized("evicted {pod}: no toleration", "톨러레이션이 없는 {pod}(을/를) 축출했습니다", pod=name)
+                )
             )
-            taints = [each for each in self._log.of(f"host:{node}") if each.kind == "tainted" and "NoExecute" in each.part]
+            taints = [
+                each for each in self._log.of(f"host:{node}") if each.kind == "tainted" and "NoExecute" in each.part
+            ]
             cause = taints[-1] if taints else cause
         elif reason == "PreemptionByScheduler":
             step.kind, step.text = "evicted", localized("preempted {pod}", "{pod}(을/를) 선점해 축출했습니다", pod=name)
         elif reason == "EvictionByEvictionAPI":
             step.kind = "evicted"
-            step.text = localized("evicted {pod} from {node}", "{node}에서 {pod}(을/를) 축출했습니다", pod=name, node=node)
+            step.text = localized(
+                "evicted {pod} from {node}", "{node}에서 {pod}(을/를) 축출했습니다", pod=name, node=node
+            )
         elif write.by_person:
             step.minor = True
             if is_deleting(pod.document):
@@ -240,7 +292,9 @@ class PodRules:
 
     def _gone(self, write: ObjectWrite, pod: Stored) -> None:
         name = pod_name(pod.name)
-        step = _step("gone", pod, write.actor, localized("removed {pod}", "{pod}(을/를) 제거했습니다", pod=name), "plain")
+        step = _step(
+            "gone", pod, write.actor, localized("removed {pod}", "{pod}(을/를) 제거했습니다", pod=name), "plain"
+        )
         deleted = self._log.last(step.subject, "deleted", "evicted")
         if not write.component.endswith("/kubelet") or deleted is None:
             write.add(step, write.cause or deleted, also=owner_address(pod))
@@ -256,9 +310,11 @@ class PodRules:
         new, name = pod.document, pod_name(pod.name)
         if dig(new, "status", "phase") == "Failed" != dig(old, "status", "phase") and dig(new, "status", "reason"):
             text = localized(
-                "ended {pod}: {reason}", "{pod}(을/를) 중단했습니다: {reason}", pod=name, reason=new["status"]["reason"],
+                "ended {pod}: {reason}", "{pod}(을/를) 중단했습니다: {reason}", pod=name, reason=new["status"]["reason"]
             )
-            step = _step("ended", pod, KUBELET, text, "bad", detail=dig(new, "status", "message", default=""), sudden=True)
+            step = _step(
+                "ended", pod, KUBELET, text, "bad", detail=dig(new, "status", "message", default=""), sudden=True
+            )
             write = write_of(self._log, event)
             self._follow(step, event, request=write.request.id if write.request else 0, also=owner_address(pod))
         elif pod_is_ready(new) != pod_is_ready(old):
@@ -266,7 +322,9 @@ class PodRules:
         for status in settings.statuses(new):
             waiting = dig(status, "state", "waiting", default={})
             if waiting.get("reason", "") in PULL_FAILURES:
-                text = localized("cannot pull {image}", "{image} 이미지를 받을 수 없습니다", image=cut(status.get("image", "")))
+                text = localized(
+                    "cannot pull {image}", "{image} 이미지를 받을 수 없습니다", image=cut(status.get("image", ""))
+                )
                 self._blocked(event, pod, waiting.get("message", ""), text)
                 return
             if waiting.get("reason", "") not in ON_ITS_WAY:
@@ -299,7 +357,9 @@ class PodRules:
 
 
 def _step(kind: str, pod: Stored, actor: str, text: str, tone: Tone = "blue", **fields: Any) -> StoryStep:
-    return StoryStep(kind, f"pod:{uid_of(pod.document)}", actor, text, tone, name=f"{pod.namespace}/{pod.name}", **fields)
+    return StoryStep(
+        kind, f"pod:{uid_of(pod.document)}", actor, text, tone, name=f"{pod.namespace}/{pod.name}", **fields
+    )
 
 
 def _grace(grace_s: int, took_ns: int) -> str:

@@ -31,7 +31,8 @@ def statuses(pod: Mapping[str, Any]) -> list[dict[str, Any]]:
 def back_offs(pod: Mapping[str, Any]) -> dict[str, int]:
     """The length of the back-off of each container that waits for its restart."""
     return {
-        status["name"]: int(found[1] or 0) * MINUTE + int(found[2]) * SECOND for status in statuses(pod)
+        status["name"]: int(found[1] or 0) * MINUTE + int(found[2]) * SECOND
+        for status in statuses(pod)
         if (found := _BACK_OFF.match(dig(status, "state", "waiting", "message", default="")))
     }
 

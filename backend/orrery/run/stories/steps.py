@@ -21,26 +21,26 @@ class StoryStep:
     """One thing that somebody did. Steps of one `kind` and `actor` become one line in the story of a flow."""
 
     kind: str
-    subject: str                # the address of the thing: "pod:UID", "host:worker-1", "object:object/…"
+    subject: str  # the address of the thing: "pod:UID", "host:worker-1", "object:object/…"
     actor: str
     text: str
     tone: Tone = "blue"
     setting: str = ""
     detail: str = ""
-    name: str = ""              # of a Pod or an object: "namespace/name"
-    part: str = ""              # the container, taint or condition that it is about
-    minor: bool = False         # left out where the next step implies it
-    sudden: bool = False        # the time since its cause was no wait for it
-    places: tuple[str, ...] = ()    # of a fault: the hosts, components and links that it hits
-    ended_ns: int | None = None     # of a fault: when it was repaired
+    name: str = ""  # of a Pod or an object: "namespace/name"
+    part: str = ""  # the container, taint or condition that it is about
+    minor: bool = False  # left out where the next step implies it
+    sudden: bool = False  # the time since its cause was no wait for it
+    places: tuple[str, ...] = ()  # of a fault: the hosts, components and links that it hits
+    ended_ns: int | None = None  # of a fault: when it was repaired
     # Set by the log:
     number: int = 0
     event: int = 0
     time_ns: int = 0
     began_ns: int = 0
-    after: int = 0              # the event of the step that it waited for
+    after: int = 0  # the event of the step that it waited for
     cause: int = 0
-    enabler: int = 0            # a later step without which it could not happen, such as a new leader
+    enabler: int = 0  # a later step without which it could not happen, such as a new leader
     flows: tuple[int, ...] = ()
 
 
@@ -59,8 +59,15 @@ class StepLog:
         self._keys: dict[int, tuple[str, ...]] = {}
 
     def add(
-        self, step: StoryStep, event: TraceEvent, cause: StoryStep | None, *, enabler: StoryStep | None = None,
-        request: int = 0, flow: int = 0, also: str = "",
+        self,
+        step: StoryStep,
+        event: TraceEvent,
+        cause: StoryStep | None,
+        *,
+        enabler: StoryStep | None = None,
+        request: int = 0,
+        flow: int = 0,
+        also: str = "",
     ) -> StoryStep:
         """`request`: the event by which later events know the step, if that is not `event`. `flow`: a flow that begins
         with it. `also`: a second subject."""
@@ -74,7 +81,13 @@ class StepLog:
         step.cause, step.enabler = (cause.number if cause else 0), (enabler.number if enabler else 0)
         flows = (*(cause.flows if cause else ()), *(enabler.flows if enabler else ()), flow)
         step.flows = tuple(dict.fromkeys(filter(None, flows)))[-MOST_FLOWS:]
-        keys = (step.subject, also, f"event {request or event.id}", f"kind {step.kind}", *map("flow {}".format, step.flows))
+        keys = (
+            step.subject,
+            also,
+            f"event {request or event.id}",
+            f"kind {step.kind}",
+            *map("flow {}".format, step.flows),
+        )
         self._keys[step.number] = tuple(dict.fromkeys(filter(None, keys)))
         for key in self._keys[step.number]:
             self._indexes.setdefault(key, {})[step.number] = step

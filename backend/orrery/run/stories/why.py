@@ -4,10 +4,9 @@ The answer consists of the steps that made its state, with their causes back to 
 it is waiting for. It says so if a thing has been there from the start, or if a cause is no longer kept.
 """
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterator
 from typing import Any
 
-from orrery.cluster import Cluster
 from orrery.controllers.taint_eviction import no_execute_taints, tolerated_seconds
 from orrery.kernel import localized
 from orrery.machinery.kinds.pods import pod_status
@@ -25,31 +24,16 @@ from orrery.machinery.objects import (
 from orrery.machinery.resources import NODES, PODS, Resource, by_name
 from orrery.records.figures import Tone
 from orrery.records.stories import Story
-from orrery.run.projections import Projections
 from orrery.run.projections.workloads import readiness
 from orrery.run.stories import names, settings
-from orrery.run.stories.lines import MOST_LINES, RUNNING, story_of
+from orrery.run.stories.instant import MOST_FAULTS, Document, RunAtInstant
+from orrery.run.stories.lines import MOST_LINES, story_of
 from orrery.run.stories.objects import taints_of
-from orrery.run.stories.steps import ORIGINS, StoryStep
-
-Document = Mapping[str, Any]
-
-# Steps of another Pod that explain something about this one.
-ENDINGS = ("deleted", "evicted", "gone", "ended", "exited", "nominated")
-SILENCING = ("crash-host", "crash-process", "hang-process", "cut-link", "partition")
-CONTROL_PLANE = ("kube-scheduler", "kube-apiserver", "etcd", "load-balancer")
-MOST_FAULTS = 3
+from orrery.run.stories.steps import StoryStep
 
 
-class WhyStories:
+class WhyStories(RunAtInstant):
     """The answers at one instant."""
-
-    def __init__(self, cluster: Cluster, projections: Projections, at_ns: int) -> None:
-        self._cluster = cluster
-        self._objects = projections.objects
-        self._versions = projections.object_versions
-        self._log = projections.stories.log
-        self._at_ns = at_ns
 
     def about(self, address: str) -> Story | None:
         """`address`: "pod:UID", "host:NAME" or "object:ID". None: there is no such thing."""
@@ -65,7 +49,9 @@ class WhyStories:
             return None
         if resource is PODS or resource is NODES:
             return self._pod(uid_of(document)) if resource is PODS else self._host(parts[3])
-        return self._service(address, document) if resource.kind == "Service" else self._other(address, resource, document)
+        return (
+            self._service(address, document) if resource.kind == "Service" else self._other(address, resource, document)
+        )
 
     # -- Pods
 
@@ -85,6 +71,8 @@ class WhyStories:
         ends = [step for step in own if step.kind in ("deleted", "evicted", "gone")]
         ends = ends or [step for step in own[-1:] if step.kind == "lost"]
         title = _question(name, pod)
+        if _is_well(pod) and any(step.kind == "restarted" for step in own):
+            title = localized("Why was {name} restarted?", "{name}(은/는) 왜 다시 시작되었나요?", name=name)
         if faults and _is_well(pod):
             title = localized("Why does {name} still show Running?", "{name}(은/는) 왜 아직 Running인가요?", name=name)
             steps = list(faults)
@@ -111,13 +99,31 @@ class WhyStories:
         )
         seconds = tolerated_seconds(dict(pod), no_execute_taints(dict(node))) if node is not None else None
         if is_deleting(pod):
-            yield self._running("kubelet", localized(
-                "does not answer, so the Pod stays Terminating", "응답이 없어 Pod가 Terminating에 머뭅니다",
-            ), last) if is_silent else self._running(names.API_SERVER, localized(
-                "waits for the finalizer {name}", "{name} 파이널라이저를 기다립니다", name=pod["metadata"]["finalizers"][0],
-            ), last) if pod["metadata"].get("finalizers") and (not host or pod_is_terminal(pod)) else self._running(
-                "kubelet", localized("waits for the containers to stop", "컨테이너가 끝나기를 기다립니다"), last,
-                f"terminationGracePeriodSeconds={pod['metadata'].get('deletionGracePeriodSeconds', 0)}",
+            yield (
+                self._running(
+                    "kubelet",
+                    localized(
+                        "does not answer, so the Pod stays Terminating", "응답이 없어 Pod가 Terminating에 머뭅니다"
+                    ),
+                    last,
+                )
+                if is_silent
+                else self._running(
+                    names.API_SERVER,
+                    localized(
+                        "waits for the finalizer {name}",
+                        "{name} 파이널라이저를 기다립니다",
+                        name=pod["metadata"]["finalizers"][0],
+                    ),
+                    last,
+                )
+                if pod["metadata"].get("finalizers") and (not host or pod_is_terminal(pod))
+                else self._running(
+                    "kubelet",
+                    localized("waits for the containers to stop", "컨테이너가 끝나기를 기다립니다"),
+                    last,
+                    f"terminationGracePeriodSeconds={pod['metadata'].get('deletionGracePeriodSeconds', 0)}",
+                )
             )
         elif seconds:
             tainted = self._last(f"host:{host}", "tainted")
@@ -172,7 +178,9 @@ class WhyStories:
         elif status == "Ready" and self._faults_of(name, silencing=True):
             title = localized("Why is {name} still Ready?", "{name}(은/는) 왜 아직 Ready인가요?", name=name)
         else:
-            title = localized("Why is {name} {status}?", "{name}(은/는) 왜 {status} 상태인가요?", name=name, status=status)
+            title = localized(
+                "Why is {name} {status}?", "{name}(은/는) 왜 {status} 상태인가요?", name=name, status=status
+            )
         return story_of(title, [*steps, *(self._node_waits(node) if node is not None else ())])
 
     def _node_state(self, name: str) -> list[StoryStep]:
@@ -200,8 +208,11 @@ class WhyStories:
     def _service(self, address: str, service: Document) -> Story:
         name, selector = names.cut(name_of(service)), dig(service, "spec", "selector") or {}
         pods = [
-            pod for past, version in self._versions.at(self._at_ns)
-            if selector and past.resource is PODS and past.namespace == service["metadata"]["namespace"]
+            pod
+            for past, version in self._versions.at(self._at_ns)
+            if selector
+            and past.resource is PODS
+            and past.namespace == service["metadata"]["namespace"]
             and selector.items() <= labels_of(pod := self._versions.document(past, version)).items()
             and not pod_is_terminal(pod)
         ]
@@ -215,26 +226,37 @@ class WhyStories:
         if not written:
             key = f"{service['metadata']['namespace']}/{name_of(service)}"
             steps.insert(0, self._beginning(name, self._was_there(by_name("services") or PODS, key)))
-        parts: dict[str, Any] = {"labels": names.cut(",".join(f"{k}={v}" for k, v in selector.items())), "count": len(pods)}
+        parts: dict[str, Any] = {
+            "labels": names.cut(",".join(f"{k}={v}" for k, v in selector.items())),
+            "count": len(pods),
+        }
         if not selector:
             title = localized("Why is {name} here?", "{name}(은/는) 왜 있나요?", name=name)
             text = localized("has no selector, so it chooses no Pods", "셀렉터가 없어 Pod를 고르지 않습니다")
         elif ready:
             title = localized("Why does {name} have these endpoints?", "{name}의 엔드포인트는 왜 이런가요?", name=name)
             text = localized(
-                "selects {labels}: {ready} of {count} Pods are ready", "{labels}에 맞는 Pod {count}개 중 {ready}개가 준비됨",
-                ready=len(ready), **parts,
+                "selects {labels}: {ready} of {count} Pods are ready",
+                "{labels}에 맞는 Pod {count}개 중 {ready}개가 준비됨",
+                ready=len(ready),
+                **parts,
             )
         else:
             title = localized("Why does {name} have no endpoints?", "{name}에는 왜 엔드포인트가 없나요?", name=name)
-            text = localized(
-                "selects {labels}: no such Pod is ready", "{labels}에 맞는 Pod 중 준비된 것이 없습니다", **parts,
-            ) if pods else localized(
-                "selects {labels}: no Pod has these labels", "{labels} 레이블을 가진 Pod가 없습니다", **parts,
+            text = (
+                localized(
+                    "selects {labels}: no such Pod is ready", "{labels}에 맞는 Pod 중 준비된 것이 없습니다", **parts
+                )
+                if pods
+                else localized(
+                    "selects {labels}: no Pod has these labels", "{labels} 레이블을 가진 Pod가 없습니다", **parts
+                )
             )
         tone: Tone = "ok" if ready else "bad" if selector else "plain"
         end_ns = steps[-1].time_ns
-        return story_of(title, [*steps, StoryStep("state", address, f"Service {name}", text, tone, began_ns=end_ns, time_ns=end_ns)])
+        return story_of(
+            title, [*steps, StoryStep("state", address, f"Service {name}", text, tone, began_ns=end_ns, time_ns=end_ns)]
+        )
 
     def _other(self, address: str, resource: Resource, document: Document) -> Story:
         name = names.cut(name_of(document))
@@ -244,83 +266,6 @@ class WhyStories:
             key = f"{document['metadata'].get('namespace', '')}/{name_of(document)}"
             steps = [self._beginning(name, self._was_there(resource, key))]
         return story_of(localized("Why is {name} here?", "{name}(은/는) 왜 있나요?", name=name), steps)
-
-    # -- what all have in common
-
-    def _with_causes(self, told: Iterable[StoryStep], address: str, *, brief: bool = False) -> list[StoryStep]:
-        """The steps, and those about other things that led to them, oldest first. Of repeated causes, as in a rollout,
-        the nearest one counts. `brief`: only the actions and faults behind them, and the steps about nodes."""
-        chosen = {step.number: step for step in told}
-        causes = {each.number: each for step in list(chosen.values()) for each in self._log.chain(step)}
-        groups: dict[tuple[str, str], StoryStep] = {}
-        for _, step in sorted(causes.items()):
-            is_pod = step.subject.startswith("pod:")
-            if step.kind in ORIGINS or (step.subject.startswith("host:") and not step.minor):
-                chosen.setdefault(step.number, step)
-            elif step.subject != address and not step.minor and not brief and (not is_pod or step.kind in ENDINGS):
-                groups[step.kind, "" if is_pod else step.subject] = step
-        steps = [step for _, step in sorted(({step.number: step for step in groups.values()} | chosen).items())]
-        steps = [step for step in steps if not step.minor or step.kind == "tainted"] or steps
-        first = min(causes.values(), key=lambda step: step.number, default=None)
-        if first is not None and first.cause:
-            text = localized("no longer knows what led to this", "그 전의 원인은 기록에서 지워졌습니다")
-            steps.insert(0, StoryStep("lost", "", names.CLUSTER, text, "unknown", began_ns=first.began_ns, time_ns=first.began_ns))
-        return steps
-
-    def _beginning(self, name: str, was_there: bool) -> StoryStep:
-        text = localized(
-            "has had {name} since its start", "처음부터 {name}(이/가) 있었습니다", name=name,
-        ) if was_there else localized(
-            "has no record of how {name} came about", "{name}(이/가) 생긴 경위는 기록에 없습니다", name=name,
-        )
-        began_ns = self._log.began_ns or 0
-        return StoryStep("start", "", names.CLUSTER, text, "plain", began_ns=began_ns, time_ns=began_ns)
-
-    def _was_there(self, resource: Resource, key: str) -> bool:
-        past = self._versions.past(resource, *key.partition("/")[::2])
-        return past is not None and past.times_ns[0] <= (self._log.began_ns or 0)
-
-    def _running(self, actor: str, text: str, since: StoryStep | None, setting: str = "") -> StoryStep:
-        began_ns = since.time_ns if since is not None else self._at_ns
-        return StoryStep(RUNNING, "", actor, text, "wait", setting, began_ns=began_ns, time_ns=self._at_ns)
-
-    def _last(self, address: str, kind: str) -> StoryStep | None:
-        return next((step for step in reversed(self._log.of(address, self._at_ns)) if step.kind == kind), None)
-
-    def _document(self, resource: Resource, namespace: str, name: str) -> Document | None:
-        past = self._versions.past(resource, namespace, name)
-        version = past.at(self._at_ns) if past is not None else None
-        return self._versions.document(past, version) if past is not None and version is not None else None
-
-    def _faults(self) -> list[StoryStep]:
-        """The faults that last at the instant."""
-        faults = self._log.of_kind("fault", self._at_ns)
-        return [fault for fault in faults if fault.ended_ns is None or fault.ended_ns > self._at_ns]
-
-    def _faults_of(self, host: str, *, silencing: bool) -> list[StoryStep]:
-        """`silencing`: only those that keep its kubelet from reporting."""
-        def hits(place: str) -> bool:
-            ends = place.split("|")
-            if not silencing:
-                return host in ends or place.startswith(f"{host}/")
-            return place in (host, f"{host}/kubelet") or (host in ends and any(map(self._serves_api, ends)))
-
-        faults = [fault for fault in self._faults() if not silencing or fault.part in SILENCING]
-        return [fault for fault in faults if any(map(hits, fault.places))][-MOST_FAULTS:]
-
-    def _serves_api(self, host: str) -> bool:
-        """Whether kubelets reach the API at this host."""
-        hosts = self._cluster.kernel.hosts
-        has_balancer = any("load-balancer" in each.processes for each in hosts.values())
-        return host in hosts and ("load-balancer" if has_balancer else "kube-apiserver") in hosts[host].processes
-
-    def _control_plane_faults(self) -> list[StoryStep]:
-        def hits(place: str) -> bool:
-            host, _, name = place.partition("/")
-            found = self._cluster.kernel.hosts.get(host)
-            return name in CONTROL_PLANE if name else found is not None and any(each in found.processes for each in CONTROL_PLANE)
-
-        return [fault for fault in self._faults() if any(map(hits, fault.places))][-MOST_FAULTS:]
 
 
 def _is_well(pod: Document | None) -> bool:
@@ -348,10 +293,14 @@ def _question(name: str, pod: Document | None) -> str:
     if pod is None:
         return localized("Why is {name} gone?", "{name}(은/는) 왜 사라졌나요?", name=name)
     if _is_well(pod):
-        return localized("Why is {name} on {node}?", "{name}(은/는) 왜 {node}에 있나요?", name=name, node=node_name_of(pod))
+        return localized(
+            "Why is {name} on {node}?", "{name}(은/는) 왜 {node}에 있나요?", name=name, node=node_name_of(pod)
+        )
     status = pod_status(dict(pod))
     if status == "Running":
         return localized("Why is {name} not ready?", "{name}(은/는) 왜 준비되지 않았나요?", name=name)
     if status in ("Pending", "Terminating", "Completed", "Evicted", "OOMKilled"):
         return localized("Why is {name} {status}?", "{name}(은/는) 왜 {status} 상태인가요?", name=name, status=status)
-    return localized("Why does {name} show {status}?", "{name}(은/는) 왜 {status} 상태인가요?", name=name, status=status)
+    return localized(
+        "Why does {name} show {status}?", "{name}(은/는) 왜 {status} 상태인가요?", name=name, status=status
+    )

@@ -42,7 +42,12 @@ class ObjectWrite:
     def add(self, step: StoryStep, cause: StoryStep | None = None, *, also: str = "", flow: int = 0) -> None:
         """`cause`: a better one than the trace has."""
         self.log.add(
-            step, self.event, cause or self.cause, enabler=self.log.leaders.get(self.component), also=also, flow=flow,
+            step,
+            self.event,
+            cause or self.cause,
+            enabler=self.log.leaders.get(self.component),
+            also=also,
+            flow=flow,
             request=self.request.id if self.request is not None else 0,
         )
 
