@@ -53,14 +53,14 @@ def _member(run: PictureRun, member: EtcdMember, key: str) -> Box:
         "wait": localized("no leader", "리더 없음"),
     }[tone]
     return Box(id=address, address=address, title=title, symbol="etcd", tone=tone, state=role,
-               chips=_copy(run, member, key) if key else ())
+               lines=_copy(run, member, key) if key else ())
 
 
 def _copy(run: PictureRun, member: EtcdMember, key: str) -> tuple[Line, ...]:
     """The key's value on a member, and the log entry that wrote it."""
     kv = member.machine.store.get(key.encode())
     if kv is None:
-        return (Line(text=etcd_state.last_part(key), tone="unknown", struck=True),)
+        return ()
     index = next((change.index for change in reversed(run.projections.etcd_activity.changes)
                   if change.revision == kv.mod_revision and change.key == key), 0)
     entry = Line(text=localized("log entry {index}", "로그 {index}번", index=index), tone="violet")
@@ -137,7 +137,7 @@ def _mirror(run: PictureRun, key: str, since_ns: int) -> Graph:
 def _side(member: EtcdMember, title: str, key: str) -> Border:
     store, name = member.machine.store, etcd_state.last_part(key)
     count = localized("{count} keys", "키 {count}개", count=etcd_state.key_count(store))
-    items = [Box(id=f"keys:{title}", title=count, symbol="etcd", tone="green", stack=3)]
+    items = [Box(id=f"keys:{title}", title=count, symbol="etcd", tone="green")]
     if (kv := store.get(key.encode())) is not None:
         lines = tuple(Line(text=line, mono=True) for line in value_lines(kv.value)[:1])
         items.append(Box(id=f"copy:{title}", title=name, symbol="file", lines=lines,

@@ -74,17 +74,16 @@ def _lease_row(key: str, lives: list[LeaseLife], tones: dict[str, Tone], clock: 
         renewals = [clock(time_ns) for time_ns in life.renewals_ns if clock(time_ns) > 0]
         pins += [Pin(at=at, tone="green") for at in renewals]
         if renewals and not (has_expired and len(lives) == 1):
-            label = localized("{host} renews", "{host} 갱신", host=host_of(life.holder))
+            host = host_of(life.holder)
+            label = localized("{host} renews", "{host} 갱신", host=host) if len(lives) == 1 else host
             pins[-len(renewals)] = Pin(at=renewals[0], tone="green", label=label)
         if has_expired:
-            label = localized("{ttl} s not renewed", "{ttl}초간 갱신 없음", ttl=life.ttl_s)
+            label = localized("{ttl} s not renewed", "{ttl}초간 갱신 없음", ttl=life.ttl_s) if life is lives[-1] else ""
             stretches.append(Stretch(
                 start=clock(renewed_ns), end=clock(life.ended_ns), label=label, tone="wait", hollow=True))
             pins.append(Pin(at=clock(life.ended_ns), label=localized("expired", "만료"), tone="bad"))
     last = lives[-1]
-    result = Line(text=localized("deleted", "삭제됨"), tone="bad")
-    if not last.ended_ns:
-        result = Line(text=host_of(last.holder), tone=tones[last.holder])
+    result = Line(text=localized("deleted", "삭제됨"), tone="bad") if last.ended_ns else None
     return Bar(
         title=last_part(key), kind=localized("lease of {seconds} s", "{seconds}초 리스", seconds=last.ttl_s),
         stretches=tuple(stretches), pins=tuple(pins), result=result,
@@ -96,7 +95,8 @@ def _written_row(
 ) -> Bar:
     writes = [
         (call, write) for call in etcd_state.calls(run, start_ns) for write in etcd_state.writes_of(call.request)
-        if isinstance(write, Put) and write.key == key.encode() and getattr(call.answer, "succeeded", call.answer)
+        if isinstance(write, Put) and write.key == key.encode() and call.answer
+        and getattr(call.answer, "succeeded", True)
     ][-MOST_WRITES:]
     ends = [*(call.time_ns for call, _ in writes[1:]), run.kernel.now_ns]
     stretches, pins = [], []
@@ -108,7 +108,7 @@ def _written_row(
             tone="bad" if is_late else tones.get(call.client, "plain"),
         ))
         if is_late:
-            label = localized("written without the lease", "리스 없이 기록")
+            label = localized("without a lease", "리스 없이 기록")
             pins.append(Pin(at=clock(call.time_ns), label=label, tone="bad"))
     return Bar(title=last_part(key), kind=localized("value", "값"), stretches=tuple(stretches), pins=tuple(pins))
 

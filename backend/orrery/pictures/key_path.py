@@ -17,8 +17,8 @@ MOST_KEYS, MOST_WATCHERS = 2, 4
 
 
 def _draw(run: PictureRun, asked: Asked) -> Figure:
-    """Subjects: "key:KEY" (or an object or Pod) for each object. With "part:watchers", who was told of the creation of
-    the first; otherwise the last request of a person for each."""
+    """Subjects: "key:KEY" (or an object or Pod) for each object. Draws the last request of a person for each; without
+    one, or with "watcher:NAME" for components of that name, who was told of the creation of the first."""
     by_key = run.projections.objects.by_key
     keys = [key for key in etcd_state.keys_asked(run, asked) if key in by_key][:MOST_KEYS]
     keys = keys or [each.key for each in run.projections.etcd_activity.changes
@@ -35,8 +35,8 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     if any(sealed.values()):
         server = server.model_copy(update={
             "chips": (Line(text=localized("encryption key", "암호화 키"), tone="violet"),)})
-    if "watchers" in asked.all("part") or not any(requests.values()):
-        watchers = _watchers(run, by_key[keys[0]])
+    if asked.all("watcher") or not any(requests.values()):
+        watchers = _watchers(run, by_key[keys[0]], asked.all("watcher"))
         arrows = [Arrow(source=stored[0].id, target=server.id, tone="green")]
         arrows += [Arrow(source=server.id, target=box.id, tone="teal", label="watch") for box in watchers]
         return figure(Graph(columns=((etcd,), (server,), watchers), arrows=tuple(arrows)))
@@ -78,7 +78,7 @@ def _stored(key: str, stored: Stored, *, sealed: bool, plain: bool) -> Box:
     )
 
 
-def _watchers(run: PictureRun, stored: Stored) -> tuple[Box, ...]:
+def _watchers(run: PictureRun, stored: Stored, names: list[str]) -> tuple[Box, ...]:
     """The components that a watch told of the object's creation, by name."""
     hosts: dict[str, list[str]] = {}
     uid = dig(stored.document, "metadata", "uid")
@@ -89,7 +89,8 @@ def _watchers(run: PictureRun, stored: Stored) -> tuple[Box, ...]:
         if not isinstance(document, dict) or dig(document, "metadata", "uid") != uid:
             continue
         host, _, name = event.target.partition("/")
-        if run.kernel.hosts[host].role != "load-balancer" and host not in hosts.setdefault(name, []):
+        is_wanted = name in names if names else name != "load-balancer"
+        if is_wanted and host not in hosts.setdefault(name, []):
             hosts[name].append(host)
     return tuple(
         Box(id=f"watcher:{name}", title=shortened(role_name(short_name(name)), 28), tone="teal", stack=len(where),

@@ -54,7 +54,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
             if counts[branch] == 1:
                 count = localized("1 key", "키 1개")
             box = Box(id=f"key:{branch}", title=name, state=count if is_counted else "", faint=branch in others)
-        columns[len(path) - 1].append(box)
+        columns[-1 if branch in opened else len(path) - 1].append(box)
         if len(path) > 1:
             arrows.append(Arrow(
                 source=f"key:{path[-2]}", target=box.id, head=False, faint=box.faint, dashed=box.missing,

@@ -17,15 +17,15 @@ from orrery.run.projections.etcd_activity import ClientCall, ClusterRestore
 
 MOST_KEYS, MOST_VERSIONS, MOST_LABELS, MOST_TICKS = 3, 40, 4, 5
 WIDEST_STEP = 3.0
+JUMP = 1_000_000  # revisions; so many need room for their number
 
 
 def _draw(run: PictureRun, asked: Asked) -> Figure:
     """Subjects: "key:KEY" (or an object or Pod) and "file:HOST:PATH" for rows; "part:standby" adds a standby etcd's
     line; "part:size" draws the sizes of the members' files, and alone nothing else."""
     parts = asked.all("part")
-    size = localized("Database files", "데이터베이스 파일")
     if asked.subjects == ("part:size",):
-        return figure(Panel(body=size_bars(run), title=size))
+        return figure(size_bars(run))
     store = etcd_state.newest_member(run).machine.store
     keys = etcd_state.keys_asked(run, asked)[:MOST_KEYS]
     restore = run.projections.etcd_activity.restore
@@ -40,7 +40,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
         copy, name = standby.machine.store, etcd_state.host_of(standby.name)
         panels.append(Panel(body=_on_one_line(name, copy, [_key_row(run, copy, key, None) for key in keys], None)))
     if "size" in parts or not asked.subjects:
-        panels.append(Panel(body=size_bars(run), title=size))
+        panels.append(Panel(body=size_bars(run), title=localized("Database files", "데이터베이스 파일")))
     return figure(*panels)
 
 
@@ -86,7 +86,7 @@ def _key_row(run: PictureRun, store: MvccStore, key: str, restore: ClusterRestor
         result = Line(text=localized("{count} versions", "버전 {count}개", count=len(versions)))
     if restore is None and versions and versions[0].kv.version > 1 and versions[0].main <= store.compacted:
         first = versions[0].kv
-        removed = localized("{count} old versions removed", "이전 버전 {count}개 삭제됨", count=first.version - 1)
+        removed = localized("{count} removed", "{count}개 삭제됨", count=first.version - 1)
         stretches.insert(0, Stretch(start=first.create_revision, end=first.mod_revision, label=removed, hollow=True))
     if restore is not None and restore.revision > restore.reached:
         lost = [change for change in run.projections.etcd_activity.changes
@@ -98,7 +98,7 @@ def _key_row(run: PictureRun, store: MvccStore, key: str, restore: ClusterRestor
                 start=lost[0].revision, end=restore.reached + 1, label=localized("lost", "유실"), tone="bad",
                 hollow=True,
             ))
-    if store.get(wanted) is None:
+    if not stretches:
         result = Line(text=localized("does not exist", "없음"), tone="bad")
     return Bar(
         title=etcd_state.last_part(key), kind=etcd_state.kind_of(key), stretches=tuple(stretches),
@@ -149,8 +149,10 @@ def _on_one_line(name: str, store: MvccStore, rows: Sequence[Bar], restore: Clus
     edges = [edge for row in rows for each in row.stretches for edge in (each.start, each.end)]
     points = sorted({0.0, *edges, *(float(int(pin.at)) for row in rows for pin in row.pins)})
     steps = [min(WIDEST_STEP, 1.5 + log2(after - before) / 2) for before, after in pairwise(points)]
-    steps[0] = max(steps[0], sum(steps[1:]) / 5)
-    steps[-1] = max(steps[-1], sum(steps[:-1]) / 4)
+    steps = [step if after - before < JUMP else 2 * step
+             for step, (before, after) in zip(steps, pairwise(points), strict=True)]
+    steps[0] = max(min(steps[0], 2), sum(steps[1:]) / 3)
+    steps[-1] = max(steps[-1], sum(steps[:-1]) / (5 if len(steps) > MOST_TICKS else 2.5))
     places = dict(zip(points, accumulate(steps, initial=0.0), strict=True))
     high = places[points[-1]]
 

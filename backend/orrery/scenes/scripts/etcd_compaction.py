@@ -26,7 +26,7 @@ def _change(run: SceneRun) -> bool:
     if done == CHANGES:
         return True
     run.notes["changes"] = done + 1
-    data = {"data": {"blob": f"{done}".ljust(BLOB_BYTES, "x")}}
+    data = {"data": {"blob": f"{done + 1}".ljust(BLOB_BYTES)}}
     api.send(run, f"change-{done + 1}", "PATCH", ONE, data, content_type=api.MERGE_PATCH)
     return False
 

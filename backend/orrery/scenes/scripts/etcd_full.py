@@ -12,10 +12,10 @@ from orrery.scenes.terminal import finished, output
 QUOTA_BYTES = 4 << 20
 BLOB_BYTES = 250_000
 ALL = CONFIGMAPS.path("default")
-ONE = CONFIGMAPS.path("default", "flood")
+ONE = CONFIGMAPS.path("default", "large")
 SPACE, NOSPACE = "database space exceeded", "alarm:NOSPACE"
 COMMANDS = ("alarms", "compact", "early", "back", "defrag", "disarm", "none")
-LATE = CONFIGMAPS.key("default", "late")
+SMALL = CONFIGMAPS.key("default", "small")
 SIZES = focus.picture("revisions", focus.part("size"))
 
 
@@ -71,7 +71,7 @@ SCENE = Scene(
     config=_config,
     steps=(
         START,
-        Do("make a ConfigMap", lambda run: api.send(run, "made", "POST", ALL, manifests.config_map("flood"))),
+        Do("make a ConfigMap", lambda run: api.send(run, "made", "POST", ALL, manifests.config_map("large"))),
         Wait("it is stored", lambda run: api.code(run, "made") == 201),
         Do("change it", _change),
         Wait("a change is refused", _is_full, 2 * MINUTE),
@@ -81,13 +81,13 @@ SCENE = Scene(
             "큰 오브젝트의 이전 버전이 파일을 한도까지 채우자 etcd가 알람을 켭니다.",
             SIZES),
         Expect("there is one", lambda run: NOSPACE in output(run, "alarms")),
-        *_write("late"),
-        Expect("it is refused, too", lambda run: _is_refused(run, "late")),
+        *_write("small"),
+        Expect("it is refused, too", lambda run: _is_refused(run, "small")),
         Do("read", lambda run: api.send(run, "read", "GET", ONE)),
         Wait("it is answered", lambda run: api.code(run, "read") == 200),
         say("While the alarm is on, even a small write is refused. Reads still work.",
             "알람이 켜져 있으면 작은 쓰기도 거부됩니다. 읽기는 됩니다.",
-            focus.picture("etcd-calls", focus.object_(CONFIGMAPS, "flood"), f"key:{LATE}")),
+            focus.picture("etcd-calls", focus.object_(CONFIGMAPS, "large"), f"key:{SMALL}")),
         *_types("compact", "compaction REVISION --physical", "compact"),
         *_types("early", "alarm disarm", "disarm the alarm"),
         Do("change it again", _change),
@@ -106,6 +106,6 @@ SCENE = Scene(
         Do("leave", lambda run: terminal.close(run, *COMMANDS)),
         say("After defragmentation the files are far below the quota, and writes succeed again.",
             "조각 모음을 하면 파일이 한도보다 훨씬 작아지고, 다시 쓸 수 있습니다.",
-            focus.together(SIZES, focus.picture("etcd-calls", focus.object_(CONFIGMAPS, "flood")))),
+            focus.together(SIZES, focus.picture("etcd-calls", focus.object_(CONFIGMAPS, "large")))),
     ),
 )

@@ -11,7 +11,7 @@ from orrery.scenes import focus, manifests, state, terminal
 from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 from orrery.scenes.terminal import finished, output
 
-KEY = b"/registry/configmaps/default/copied"
+KEY = b"/registry/configmaps/default/settings"
 STANDBY = "standby-1/etcd"
 COPIED = f"key:{KEY.decode()}"
 BOTH = focus.picture("copies", COPIED, focus.part("standby"))
@@ -37,7 +37,7 @@ def _color_there(run: SceneRun, color: bytes) -> bool:
 
 def _behind(run: SceneRun) -> bool:
     """Whether the last write is stored here, but not in the mirror yet."""
-    return dig(state.stored(run, CONFIGMAPS, "copied") or {}, "data", "color") == "blue" and not (
+    return dig(state.stored(run, CONFIGMAPS, "settings") or {}, "data", "color") == "blue" and not (
         _color_there(run, b"blue")
     )
 
@@ -55,8 +55,8 @@ SCENE = Scene(
         "모든 키를 다른 etcd에 복사하고 변경을 따라 씁니다. 복제본은 늘 조금 늦습니다.",
     ),
     steps=(
-        Do("create a ConfigMap", lambda run: run.actions.apply([manifests.config_map("copied", color="red")])),
-        Wait("it is stored", lambda run: state.stored(run, CONFIGMAPS, "copied")),
+        Do("create a ConfigMap", lambda run: run.actions.apply([manifests.config_map("settings", color="red")])),
+        Wait("it is stored", lambda run: state.stored(run, CONFIGMAPS, "settings")),
         Expect("the other etcd does not have it", lambda run: _there(run) is None),
         START,
         Do("mirror", lambda run: terminal.type_line(
@@ -68,7 +68,7 @@ SCENE = Scene(
             BOTH),
         Do("make it far", lambda run: run.actions.fault(
             "slow-link", a="cp-1", b="standby-1", extra_ns=100 * MILLISECOND)),
-        Do("change it", lambda run: run.actions.apply([manifests.config_map("copied", color="blue")])),
+        Do("change it", lambda run: run.actions.apply([manifests.config_map("settings", color="blue")])),
         Wait("the copy lags behind", _behind),
         say("The mirror is always a little behind. If the original failed now, the change to blue would be lost.",
             "복제본은 늘 조금 늦습니다. 지금 원본을 잃으면 blue로 바꾼 것도 잃습니다.",
@@ -79,7 +79,7 @@ SCENE = Scene(
         say("The mirror catches up. It has the same versions, but counts its own revisions.",
             "복제본이 따라잡습니다. 버전은 같지만 리비전 번호는 따로 셉니다.",
             focus.picture("revisions", COPIED, focus.part("standby"))),
-        Do("delete it", lambda run: run.actions.delete(CONFIGMAPS.plural, "default", "copied")),
+        Do("delete it", lambda run: run.actions.delete(CONFIGMAPS.plural, "default", "settings")),
         Wait("it is gone there as well", lambda run: _there(run) is None),
         say("A deletion is copied too, so a mirror does not replace a backup.",
             "삭제도 그대로 복사됩니다. 그래서 복제본은 백업을 대신하지 못합니다.",

@@ -5,6 +5,9 @@ import re
 from orrery.cluster import ClusterConfig, default_config
 from orrery.kernel import MINUTE, localized
 from orrery.machinery.resources import CONFIGMAPS, DEPLOYMENTS
+from orrery.pictures import Asked
+from orrery.pictures.etcd_files import backup_files
+from orrery.pictures.etcd_state import newest_member
 from orrery.scenes import etcd_shell, focus, manifests, state, terminal
 from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 from orrery.scenes.terminal import finished, output
@@ -24,6 +27,11 @@ def _note_revision(run: SceneRun) -> None:
 def _archived(run: SceneRun) -> bool:
     """Whether the mistake is in the archive."""
     return state.deployment(run, "shop") is None and state.stored(run, CONFIGMAPS, "bad") is not None
+
+
+def _up_to_date(run: SceneRun) -> bool:
+    archived = max(file.contents.last for file in backup_files(run, Asked((BACKUP,))))
+    return archived == newest_member(run).machine.store.revision
 
 
 def _build(run: SceneRun) -> None:
@@ -62,6 +70,7 @@ SCENE = Scene(
         Do("make a change", lambda run: run.actions.apply([manifests.config_map("good", word="yes")])),
         Wait("the revision to restore is known", lambda run: state.stored(run, CONFIGMAPS, "good")),
         Do("note it", _note_revision),
+        Wait("the archive is up to date", _up_to_date),
         say("The Deployment shop is created after the snapshot. Only the archive of changes has it.",
             "Deployment shop은 스냅샷 뒤에 만들어져 변경 기록에만 있습니다.",
             focus.picture("revisions", BACKUP, SHOP)),
@@ -69,6 +78,7 @@ SCENE = Scene(
         Wait("its Pods are gone", lambda run: not state.pods(run, "shop"), 2 * MINUTE),
         Do("make more changes", lambda run: run.actions.apply([manifests.config_map("bad", word="no")])),
         Wait("the deletion is archived", _archived),
+        Wait("the archive is up to date", _up_to_date),
         Do("stop archiving", lambda run: terminal.interrupt(run, "backup")),
         Wait("it has stopped", lambda run: finished(run, "backup")),
         say("Somebody deletes the Deployment by mistake. The archive records that too.",
@@ -89,8 +99,8 @@ SCENE = Scene(
         Expect("the earlier change is there", lambda run: state.stored(run, CONFIGMAPS, "good") is not None),
         Expect("the later changes are gone", lambda run: state.stored(run, CONFIGMAPS, "bad") is None),
         Do("leave", lambda run: terminal.close(run, "backup")),
-        say("The Deployment and its two Pods are back.",
-            "Deployment와 Pod 두 개가 돌아왔습니다.",
+        say("The Deployment is back, and runs two Pods again.",
+            "Deployment가 돌아와 다시 Pod 두 개를 실행합니다.",
             focus.applications(focus.object_(DEPLOYMENTS, "shop"), focus.pods("shop"))),
     ),
     config=_config,

@@ -34,7 +34,7 @@ def _keys(run: SceneRun) -> list[str]:
 
 def _renewed(run: SceneRun) -> bool:
     leases = run.projections.etcd_activity.leases.values()
-    holders = {life.holder for life in leases if sum(at_ns > run.started_ns for at_ns in life.renewals_ns) >= 2}
+    holders = {life.holder for life in leases if sum(at_ns > run.started_ns for at_ns in life.renewals_ns) >= 3}
     return holders >= {*state.components(run, "kube-apiserver")}
 
 
@@ -51,7 +51,7 @@ SCENE = Scene(
         Wait("all API servers serve the Service kubernetes",
              lambda run: len(_addresses(run)) == len(state.components(run, "kube-apiserver")), MINUTE),
         START,
-        Wait("all have renewed their leases twice", _renewed, MINUTE),
+        Wait("all have renewed their leases three times", _renewed, MINUTE),
         say("Each API server keeps its address in etcd under a lease of 15 seconds, and renews it in time.",
             "각 API 서버는 자기 주소를 15초 리스로 etcd에 저장하고, 만료되기 전에 갱신합니다.",
             LEASES),
