@@ -47,6 +47,14 @@ NAMES = (
     "schedulers",
     "volumes",
     "devices",
+    "authentication",
+    "authorizers",
+    "access",
+    "admission",
+    "quota",
+    "priority-levels",
+    "certificates",
+    "handshake",
 )
 
 PICTURES: dict[str, Picture] = {

@@ -5,7 +5,10 @@ from typing import Any, TypeVar
 
 from orrery.addons.events import AlertsChanged, AlertsNotified, DashboardPageServed, TargetsChanged
 from orrery.apiserver.events import RequestAudited, RequestAuthorized
+from orrery.apiserver.events import RequestAudited, RequestAuthorized, RequestQueued
+from orrery.client.events import TlsHandshake
 from orrery.cluster.events import BackendChanged
+from orrery.etcd.events import EtcdHandshake
 from orrery.kernel import ProcessStarted, TraceEvent
 from orrery.node.events import (
     ContainerChanged,
@@ -19,6 +22,8 @@ from orrery.node.events import (
     SandboxChanged,
     VolumeChanged,
 )
+from orrery.node.events import DevicesChanged, VolumeChanged
+from orrery.node.events import ClientCertificateLoaded
 from orrery.run.projections.handlers import Handlers
 from orrery.scheduler.events import SchedulerStarted, SchedulingDecision
 
@@ -44,6 +49,10 @@ KEPT: dict[type[TraceEvent], int] = {
     AlertsChanged: 40,
     AlertsNotified: 20,
     DashboardPageServed: 20,
+    RequestQueued: 300,
+    TlsHandshake: 200,
+    EtcdHandshake: 100,
+    ClientCertificateLoaded: 1_000,
     BackendChanged: 50,
     ProcessStarted: 200,
 }

@@ -4,10 +4,11 @@ from orrery.apiserver import RequestAuthorized
 from orrery.kernel import localized
 from orrery.machinery.objects import dig
 from orrery.machinery.resources import PODS
-from orrery.scenes import api, focus, manifests, state, trace
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes import api, focus, judged, manifests, state, trace
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 
 ALL = PODS.path("default")
+_STAGES = focus.picture("admission", judged.request(verb="create", path=ALL))
 
 
 def _bad_pod(run: SceneRun) -> None:
@@ -39,22 +40,20 @@ SCENE = Scene(
     ),
     steps=(
         Do("listen to the verdicts", lambda run: trace.listen(run, RequestAuthorized)),
-        say("We send a Pod with the port 99999.",
-            "포트가 99999인 Pod를 보냅니다.",
-            focus.stage("component:client/kubectl")),
+        START,
         Do("send a Pod with a bad port", _bad_pod),
         Wait("422 Invalid", lambda run: api.code(run, "bad") == 422),
-        say("Validation rejects it with 422, and names the wrong field.",
-            "검증이 422로 거절하고, 어느 필드가 틀렸는지 알려 줍니다.",
-            focus.inside(focus.judge)),
         Expect("it names the field", lambda run: "spec.containers[0].ports[0].containerPort"
                in api.answer(run, "bad").body["message"]),
+        say("Validation checks every field. It rejects a Pod with the port 99999.",
+            "유효성 검사는 모든 필드를 확인합니다. 포트가 99999인 Pod는 거부됩니다.",
+            _STAGES),
         Do("send a Pod of an unknown priority class", _unknown_class),
         Wait("403 Forbidden", lambda run: api.code(run, "vip") == 403),
-        say("For an unknown priority class the admission plugin Priority rejects it with 403.",
-            "없는 우선순위 클래스를 쓰면 승인 플러그인 Priority가 403으로 거절합니다.",
-            focus.inside(focus.judge)),
         Expect("nothing was stored", lambda run: state.stored(run, PODS, "guest") is None),
+        say("The admission plugin Priority rejects a Pod whose priority class does not exist.",
+            "없는 우선순위 클래스를 쓰는 Pod는 승인 플러그인 Priority가 거부합니다.",
+            _STAGES),
         Do("send a good Pod", lambda run: api.send(run, "good", "POST", ALL, manifests.pod("guest"))),
         Wait("201 Created", lambda run: api.code(run, "good") == 201),
         Expect("the service account was filled in", lambda run: dig(
@@ -62,8 +61,8 @@ SCENE = Scene(
         Wait("it is stored", lambda run: state.stored(run, PODS, "guest")),
         Expect("tolerations were added", lambda run: "node.kubernetes.io/unreachable" in _tolerated(run)),
         Expect("admission said that it changed the Pod", _changed_by_admission),
-        say("This Pod is correct. Admission has added a service account and tolerations.",
-            "올바른 Pod입니다. 승인 단계가 서비스 어카운트와 톨러레이션을 채워 넣었습니다.",
-            focus.inside(focus.judge)),
+        say("A correct Pod is created, after mutating admission has added an account, a priority and tolerations.",
+            "올바른 Pod는 변형 승인이 어카운트, 우선순위, 톨러레이션을 채운 뒤 생성됩니다.",
+            _STAGES),
     ),
 )

@@ -2,26 +2,33 @@
 
 from typing import Any
 
-from orrery.apiserver import RequestAuthorized
 from orrery.kernel import localized
 from orrery.machinery.admission_rules import GROUP
 from orrery.machinery.resources import (
     NAMESPACES,
+    PODS,
+    SERVICEACCOUNTS,
     VALIDATINGADMISSIONPOLICIES,
     VALIDATINGADMISSIONPOLICYBINDINGS,
 )
-from orrery.scenes import focus, manifests, state, terminal, trace
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
-from orrery.scenes.terminal import output
+from orrery.scenes import api, focus, judged, manifests, state
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 
 NAME, PRODUCTION = "no-latest", "production"
-CREATE = "kubectl run web --dry-run=server"
-LINES = {
-    "latest": f"{CREATE} --image=nginx:latest --namespace={PRODUCTION}",
-    "test": f"{CREATE} --image=nginx:latest --namespace=default",
-    "version": f"{CREATE} --image=nginx:1.27 --namespace={PRODUCTION}",
-}
-_type = terminal.typed(LINES)
+POLICY = f"policy:{NAME}"
+
+
+def _try(image: str, namespace: str) -> tuple[Do, Wait]:
+    """Sends a Pod as a dry run. The answer is kept under the namespace."""
+    def send(run: SceneRun) -> None:
+        pod = {**manifests.pod("web", image=image), "metadata": {"name": "web"}}
+        api.send(run, namespace, "POST", PODS.path(namespace), pod, query={"dryRun": "All"})
+
+    return Do(f"try {image} in {namespace}", send), Wait("it is answered", lambda run: api.code(run, namespace))
+
+
+def _request(namespace: str) -> focus.Mark:
+    return judged.request(verb="create", path=PODS.path(namespace))
 
 
 def _policy() -> dict[str, Any]:
@@ -62,32 +69,29 @@ SCENE = Scene(
         "ValidatingAdmissionPolicy는 식 하나로 된 규칙입니다. 웹훅 없이 API 서버가 직접 계산합니다.",
     ),
     steps=(
-        Do("listen", lambda run: trace.listen(run, RequestAuthorized)),
-        say("A rule for production: no image with the tag latest. We write it as an expression in a policy.",
-            "운영 환경에서는 latest 태그를 쓰지 않기로 합니다. 이 규칙을 정책에 식으로 적습니다.",
-            focus.stage("component:client/kubectl")),
         Do("create the policy", lambda run: run.actions.apply([manifests.namespace(PRODUCTION), _policy()])),
         Wait("it is stored", lambda run: state.stored(run, VALIDATINGADMISSIONPOLICIES, NAME), aside=True),
-        say("The policy alone has no effect. A binding says where it applies: in the namespace production.",
-            "정책만으로는 아무 효과가 없습니다. 바인딩이 적용할 곳을 production 네임스페이스로 정합니다.",
-            focus.view("objects/yaml", focus.object_(VALIDATINGADMISSIONPOLICIES, NAME))),
+        Wait("Pods can be created", lambda run: state.stored(run, SERVICEACCOUNTS, "default", PRODUCTION), aside=True),
+        START,
+        *_try("nginx:latest", PRODUCTION),
+        Expect("it is accepted", lambda run: api.code(run, PRODUCTION) == 201),
+        say("A policy forbids the tag latest. Without a binding it has no effect, and the Pod passes.",
+            "정책이 latest 태그를 금지합니다. 하지만 바인딩이 없으면 효과가 없어 Pod가 통과합니다.",
+            focus.picture("admission", POLICY, _request(PRODUCTION))),
         Do("create the binding", lambda run: run.actions.apply([_binding()])),
         Wait("it is bound", _is_bound, aside=True),
-        *_type("latest"),
-        Expect("it is refused", lambda run: "denied request: name a version" in output(run, "latest")),
-        say("A Pod with nginx:latest is rejected, with the policy's message.",
-            "nginx:latest를 쓰는 Pod는 정책에 적힌 메시지와 함께 거절됩니다.",
-            focus.terminals("latest")),
-        say("The API server evaluates the expression itself, in the step validating admission.",
-            "API 서버가 검증 승인 단계에서 식을 직접 평가합니다.",
-            focus.request("validating admission", verb="create", resource="pods", namespace=PRODUCTION)),
-        *_type("version"),
-        *_type("test"),
-        Expect("a version is accepted", lambda run: "pod/web created" in output(run, "version")),
-        Expect("another namespace is free", lambda run: "pod/web created" in output(run, "test")),
-        say("With a version it is accepted. In other namespaces latest is still allowed.",
-            "버전을 적으면 허용됩니다. 다른 네임스페이스에서는 latest도 여전히 쓸 수 있습니다.",
-            focus.terminals("version", "test")),
-        Do("close the terminals", lambda run: terminal.close(run, *LINES)),
+        *_try("nginx:latest", PRODUCTION),
+        Expect("it is refused",
+               lambda run: "denied request: name a version" in api.answer(run, PRODUCTION).body["message"]),
+        say("A binding applies the policy to production. Now the API server itself rejects nginx:latest there.",
+            "바인딩이 정책을 production에 적용합니다. 이제 API 서버가 직접 nginx:latest를 거부합니다.",
+            focus.picture("admission", POLICY, _request(PRODUCTION), focus.step("validating admission"))),
+        *_try("nginx:1.27", PRODUCTION),
+        *_try("nginx:latest", "default"),
+        Expect("a version is accepted", lambda run: api.code(run, PRODUCTION) == 201),
+        Expect("another namespace is free", lambda run: api.code(run, "default") == 201),
+        say("An image with a version passes in production. In other namespaces, latest still passes.",
+            "버전을 적은 이미지는 production에서도 통과합니다. 다른 네임스페이스에서는 latest도 통과합니다.",
+            focus.picture("admission", _request(PRODUCTION), _request("default"))),
     ),
 )

@@ -2,26 +2,34 @@
 
 from typing import Any
 
-from orrery.apiserver import RequestAuthorized
 from orrery.kernel import localized
 from orrery.machinery.admission_rules import GROUP
+from orrery.machinery.objects import labels_of
 from orrery.machinery.resources import (
+    DEPLOYMENTS,
     MUTATINGWEBHOOKCONFIGURATIONS,
     PODS,
     VALIDATINGWEBHOOKCONFIGURATIONS,
 )
-from orrery.scenes import focus, manifests, state, terminal, trace
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
-from orrery.scenes.terminal import output
+from orrery.scenes import api, focus, judged, manifests, state
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Show, Wait, say
 
 NAME = "checker"
 MESSAGE = "run at least two replicas"
-CREATE = "kubectl create deployment cart --image=nginx:1.27 --dry-run=server"
-LINES = {
-    "one": f"{CREATE} --replicas=1", "two": f"{CREATE} --replicas=2",
-    "labels": "kubectl get deployment shop --show-labels",
-}
-_type = terminal.typed(LINES)
+ALL = DEPLOYMENTS.path("default")
+
+
+def _create(name: str, replicas: int) -> Do:
+    return Do(f"create {name}", lambda run: api.send(
+        run, name, "POST", ALL, manifests.deployment(name, replicas=replicas)))
+
+
+def _message(run: SceneRun) -> str:
+    return str(api.answer(run, "cart").body["message"])
+
+
+def _stages(step: str) -> Show:
+    return focus.picture("admission", judged.request(verb="create", path=ALL), focus.step(step))
 
 
 def _server() -> list[dict[str, Any]]:
@@ -61,47 +69,38 @@ SCENE = Scene(
         "API 서버가 오브젝트를 저장하기 전에 여러분의 프로그램에 묻습니다. 프로그램이 멈추면 쓰기도 실패합니다.",
     ),
     steps=(
-        Do("listen", lambda run: trace.listen(run, RequestAuthorized)),
-        say("We run our own program in the cluster, and register it as a webhook for new Deployments.",
-            "직접 만든 프로그램을 클러스터에서 실행하고, 새 Deployment를 검사하는 웹훅으로 등록합니다.",
-            focus.stage("component:client/kubectl")),
         Do("run the webhook", lambda run: run.actions.apply(_server())),
         Wait("it is reachable", lambda run: state.is_reachable(run, NAME), aside=True),
         Do("register it", lambda run: run.actions.apply([_configuration(kind.kind) for kind in CONFIGURATIONS])),
         Wait("it is registered", lambda run: all(state.stored(run, kind, NAME) for kind in CONFIGURATIONS), aside=True),
-        *_type("one"),
-        Expect("it refuses one replica", lambda run: f"denied the request: {MESSAGE}" in output(run, "one")),
-        say("A Deployment with one replica: the API server asks the webhook, which rejects it.",
-            "레플리카가 하나인 Deployment를 보내면 API 서버가 웹훅에 묻고, 웹훅이 거절합니다.",
-            focus.terminals("one")),
-        say("In the request pipeline this is the step mutating admission, where webhooks are asked first.",
-            "요청 처리에서는 웹훅에 처음 묻는 변형 승인 단계입니다.",
-            focus.request("mutating admission", verb="create", resource="deployments")),
-        Do("create one with two", lambda run: run.actions.apply([manifests.deployment("shop", replicas=2)])),
-        Wait("it is stored", lambda run: state.deployment(run, "shop")),
-        *_type("labels"),
-        Expect("with the webhook's label", lambda run: "checked=yes" in output(run, "labels")),
-        say("Two replicas are accepted. The webhook has also added a label: checked=yes.",
-            "레플리카가 둘이면 허용됩니다. 웹훅이 checked=yes 레이블도 추가했습니다.",
-            focus.terminals("labels")),
-        say("Validating admission then asked it again, about the final object. There it can only accept or reject.",
-            "이어서 검증 승인 단계가 최종 오브젝트를 두고 다시 물었습니다. 여기서는 허용하거나 거절할 수만 있습니다.",
-            focus.request("validating admission", verb="create", resource="deployments")),
+        START,
+        _create("cart", replicas=1),
+        Wait("it is answered", lambda run: api.code(run, "cart")),
+        Expect("it refuses one replica", lambda run: f"denied the request: {MESSAGE}" in _message(run)),
+        say("The API server asks a webhook about each new Deployment. This one refuses a single replica.",
+            "API 서버가 새 Deployment마다 웹훅에 묻습니다. 이 웹훅은 레플리카가 하나면 거부합니다.",
+            _stages("mutating admission")),
+        _create("shop", replicas=2),
+        Wait("it is created", lambda run: api.code(run, "shop") == 201),
+        Expect("with the webhook's label", lambda run: labels_of(api.answer(run, "shop").body).get("checked") == "yes"),
+        say("With two replicas, the mutating webhook adds a label. Then the validating webhook accepts the result.",
+            "레플리카가 둘이면 변형 웹훅이 레이블을 추가하고, 검증 웹훅이 그 결과를 허용합니다.",
+            _stages("validating admission")),
         Do("delete the webhook's Pod", lambda run: run.actions.delete("pods", "default", NAME)),
         Wait("it is gone", lambda run: state.stored(run, PODS, NAME) is None, aside=True),
-        *_type("two"),
-        Expect("the write fails", lambda run: "failed calling webhook" in output(run, "two")),
-        say("Now the webhook's Pod is gone, and nobody can create Deployments: its failurePolicy is Fail.",
-            "웹훅의 Pod가 없어지자 아무도 Deployment를 만들 수 없습니다. failurePolicy가 Fail이기 때문입니다.",
-            focus.terminals("two")),
+        _create("cart", replicas=2),
+        Wait("it is answered", lambda run: api.code(run, "cart")),
+        Expect("the write fails", lambda run: "failed calling webhook" in _message(run)),
+        say("The webhook is down. With failurePolicy: Fail, even a correct Deployment cannot be created.",
+            "웹훅이 멈췄습니다. failurePolicy가 Fail이면 올바른 Deployment도 만들 수 없습니다.",
+            _stages("mutating admission")),
         Do("remove the webhook", _delete_configurations),
         Wait("it is removed", lambda run: not any(state.stored(run, kind, NAME) for kind in CONFIGURATIONS),
              aside=True),
-        *_type("two"),
-        Expect("the write succeeds", lambda run: "deployment.apps/cart created" in output(run, "two")),
-        say("After we delete the webhook's configuration, it works again.",
-            "웹훅 설정을 지우면 다시 만들 수 있습니다.",
-            focus.terminals("two")),
-        Do("close the terminals", lambda run: terminal.close(run, *LINES)),
+        _create("cart", replicas=1),
+        Wait("the write succeeds", lambda run: api.code(run, "cart") == 201),
+        say("Without the webhook's configuration nobody is asked, and even a single replica passes.",
+            "웹훅 설정을 지우면 아무에게도 묻지 않으므로, 레플리카가 하나여도 통과합니다.",
+            _stages("mutating admission")),
     ),
 )

@@ -2,14 +2,16 @@
 
 from typing import Any
 
-from orrery.apiserver.events import PriorityLevelChanged, RequestAuthorized
+from orrery.apiserver.events import RequestQueued
 from orrery.cluster import ClusterConfig, default_config
 from orrery.kernel import localized
 from orrery.machinery.objects import find_condition
 from orrery.machinery.rbac import GROUP
 from orrery.machinery.resources import CLUSTERROLEBINDINGS, FLOWSCHEMAS, PODS
+from orrery.pictures import PICTURES, Asked
+from orrery.records import SceneFocus
 from orrery.scenes import api, focus, state, trace
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 
 SEATS = 20
 FLOOD = 60
@@ -22,6 +24,7 @@ def _account(name: str) -> api.Identity:
 
 
 CRAWLER, SHOP = _account("crawler"), _account("shop")
+USERS = (f"user:{CRAWLER[0]}", f"user:{SHOP[0]}")
 
 
 def _config() -> ClusterConfig:
@@ -63,15 +66,25 @@ def _applies(run: SceneRun) -> bool:
 
 
 def _flood(run: SceneRun) -> None:
-    """The crawler sends everything at once; the shop asks last."""
+    """The crawler sends everything at once."""
     for number in range(FLOOD):
         api.send(run, f"flood-{number}", "GET", PODS.path("default"), identity=CRAWLER)
+
+
+def _ask_as_shop(run: SceneRun) -> None:
     api.send(run, "shop", "GET", PODS.path("default"), identity=SHOP)
 
 
 def _codes(run: SceneRun) -> list[int]:
     """Of the crawler's requests that have been answered."""
     return [code for code in (api.code(run, f"flood-{number}") for number in range(FLOOD)) if code]
+
+
+def _second_flood(run: SceneRun) -> SceneFocus:
+    """Without the end of the first one."""
+    asked = Asked(USERS, run.notes["limited_ns"])
+    drawn = PICTURES["priority-levels"].draw(run, asked)
+    return SceneFocus(view="pictures/priority-levels", marks=USERS, since_ns=asked.since_ns, figure=drawn)
 
 
 SCENE = Scene(
@@ -84,35 +97,34 @@ SCENE = Scene(
     ),
     config=_config,
     steps=(
-        Do("listen", lambda run: trace.listen(run, PriorityLevelChanged, RequestAuthorized)),
+        Do("listen", lambda run: trace.listen(run, RequestQueued)),
         Do("allow both programs to list Pods", _allow),
         Wait("they may", lambda run: state.stored(run, CLUSTERROLEBINDINGS, "programs-view"), aside=True),
-        say("Each API server here answers 20 requests at a time. A faulty program, the crawler, sends 60 at once.",
-            "여기서 API 서버는 한 번에 요청 20개를 처리합니다. 고장 난 프로그램 crawler가 60개를 한꺼번에 "
-            "보냅니다.",
-            focus.stage(focus.all_of("kube-apiserver"))),
+        START,
         Do("flood an API server", _flood),
+        Wait("most of the flood is queued", lambda run: len(trace.events(run, RequestQueued)) > FLOOD * 3 // 4),
+        say("A faulty crawler floods the API server. Its priority level has few seats, so most requests wait.",
+            "고장 난 crawler가 요청을 쏟아냅니다. 우선순위 레벨의 자리가 적어 대부분 대기합니다.",
+            focus.picture("priority-levels", f"user:{CRAWLER[0]}")),
+        Do("the shop asks", _ask_as_shop),
         Wait("the shop is answered", lambda run: api.code(run, "shop")),
         Expect("it may list Pods", lambda run: api.code(run, "shop") == 200),
         Expect("most of the flood still waits", lambda run: len(_codes(run)) < FLOOD // 2),
-        say("Most of them wait. Another program, the shop, asked last but has its answer: each program has queues of "
-            "its own.",
-            "대부분 기다립니다. 다른 프로그램 shop은 맨 나중에 물었지만 벌써 답을 받았습니다. 프로그램마다 대기열이 "
-            "다르기 때문입니다.",
-            focus.inside(focus.source_of(PriorityLevelChanged))),
-        Do("give the crawler a level of its own", _limit),
-        Wait("it applies", _applies, aside=True),
+        say("The shop asks last, but is answered while the crawler still waits: each has its own queues.",
+            "shop은 나중에 요청했지만 crawler보다 먼저 응답을 받습니다. 대기열이 따로 있기 때문입니다.",
+            focus.picture("priority-levels", *USERS, whole=True)),
         Wait("the flood is answered", lambda run: len(_codes(run)) == FLOOD, aside=True),
         Expect("nothing was lost", lambda run: set(_codes(run)) == {200}),
-        say("Now a FlowSchema puts the crawler into a priority level of its own, which has few seats and no queues.",
-            "이제 FlowSchema로 crawler를 별도의 우선순위 레벨에 넣습니다. 자리가 적고 대기열이 없는 레벨입니다.",
-            focus.view("objects/yaml", focus.object_(FLOWSCHEMAS, CRAWLERS))),
+        Do("give the crawler a level of its own", _limit),
+        Wait("it applies", _applies, aside=True),
+        Do("note the time", lambda run: run.notes.update(limited_ns=run.kernel.now_ns)),
         Do("flood it again", _flood),
+        Do("the shop asks", _ask_as_shop),
         Wait("all are answered", lambda run: len(_codes(run)) == FLOOD and api.code(run, "shop")),
         Expect("most were rejected", lambda run: _codes(run).count(429) > FLOOD // 2),
         Expect("the shop was not", lambda run: api.code(run, "shop") == 200),
-        say("What is too much is rejected at once: 429, with the time after which the crawler may try again.",
-            "넘치는 요청은 바로 거절됩니다. 응답은 429이고, 언제 다시 시도할지도 알려 줍니다.",
-            focus.inside(focus.source_of(PriorityLevelChanged, level=CRAWLERS))),
+        say("In a level of its own without queues, the crawler's excess is rejected at once with 429.",
+            "crawler를 대기열이 없는 별도 레벨에 넣으면, 넘치는 요청은 바로 429로 거부됩니다.",
+            _second_flood),
     ),
 )

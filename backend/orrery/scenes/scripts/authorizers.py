@@ -2,13 +2,12 @@
 
 from typing import Any
 
-from orrery.apiserver import RequestAuthorized
 from orrery.apiserver.access_config import AccessConfig, WebhookService
 from orrery.cluster import ClusterConfig, default_config
 from orrery.kernel import SECOND, localized
 from orrery.machinery.resources import PODS
-from orrery.scenes import api, focus, manifests, state, trace
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes import api, focus, judged, manifests, state
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Show, Wait, say
 
 WEBHOOK = "authz"
 JANE: api.Identity = ("jane", ("developers",))
@@ -27,6 +26,10 @@ def _config() -> ClusterConfig:
 
 def _ask(note: str, user: api.Identity) -> Do:
     return Do(f"{user[0]} lists Pods", lambda run: api.send(run, note, "GET", PODS.path("default"), identity=user))
+
+
+def _chain(user: str) -> Show:
+    return focus.picture("authorizers", judged.request(user=user), focus.step("authorization"))
 
 
 def _deploy(run: SceneRun) -> None:
@@ -56,29 +59,24 @@ SCENE = Scene(
     ),
     config=_config,
     steps=(
-        Do("listen", lambda run: trace.listen(run, RequestAuthorized)),
-        say("This cluster asks the Node authorizer, RBAC, a policy file (ABAC), and a webhook, in this order.",
-            "이 클러스터는 노드 권한 부여, RBAC, 정책 파일(ABAC), 웹훅 순서로 묻습니다.",
-            focus.stage(focus.all_of("kube-apiserver"))),
+        START,
         _ask("jane", JANE),
         Wait("an answer", lambda run: api.code(run, "jane")),
         Expect("jane may list Pods", lambda run: api.code(run, "jane") == 200),
-        say("No role allows jane to list Pods, but a line of the policy file does.",
-            "jane에게 Pod 목록을 허용하는 Role은 없지만, 정책 파일에 허용하는 줄이 있습니다.",
-            focus.request("authorization", user="jane")),
+        say("Authorizers are asked in turn. RBAC has no rule for jane, but the policy file (ABAC) allows her.",
+            "권한 부여 방식에 차례로 묻습니다. RBAC에는 규칙이 없지만 정책 파일(ABAC)이 jane을 허용합니다.",
+            _chain("jane")),
         _ask("june", JUNE),
         Wait("an answer", lambda run: api.code(run, "june")),
         Expect("june may not", lambda run: api.code(run, "june") == 500),
-        say("Nobody allows june: RBAC has no rule, the file no line, and the webhook does not answer yet, which "
-            "is an error (500). We start it.",
-            "june에게는 아무도 허용하지 않습니다. RBAC에 규칙이 없고, 파일에 줄이 없고, 웹훅은 아직 응답이 없어 "
-            "오류(500)가 납니다. 웹훅을 시작합니다.",
-            focus.request("authorization", user="june")),
+        say("None of them allows june, and the last one, a webhook, does not answer. The request fails.",
+            "아무도 june을 허용하지 않고, 마지막 순서인 웹훅은 응답이 없습니다. 요청은 실패합니다.",
+            _chain("june")),
         Do("start the webhook", _deploy),
         Wait("its Pod is ready", lambda run: state.ready_pods(run, WEBHOOK), 120 * SECOND, aside=True),
         Wait("june may list Pods", _is_allowed, 120 * SECOND, aside=True),
-        say("The webhook answers a SubjectAccessReview: june may. API servers keep such an answer for five minutes.",
-            "웹훅이 SubjectAccessReview에 june을 허용한다고 답했습니다. API 서버는 이 답을 5분 동안 기억합니다.",
-            focus.request("authorization", user="june")),
+        say("Now the webhook runs, and it allows june. One authorizer that allows is enough.",
+            "이제 웹훅이 실행되어 june을 허용합니다. 하나만 허용해도 충분합니다.",
+            _chain("june")),
     ),
 )

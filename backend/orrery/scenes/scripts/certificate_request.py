@@ -3,23 +3,16 @@
 import base64
 from typing import Any
 
-from orrery.apiserver import RequestAuthorized
 from orrery.kernel import localized
 from orrery.machinery.kinds.certificatesigningrequests import CLIENT, condition_text
 from orrery.machinery.objects import dig
 from orrery.machinery.pki import p256, x509
 from orrery.machinery.resources import CERTIFICATESIGNINGREQUESTS, PODS
-from orrery.scenes import api, focus, state, terminal, trace
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
-from orrery.scenes.terminal import output
+from orrery.scenes import api, focus, judged, state, terminal
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 
 NAME = "jane"
-LINES = {
-    "pending": f"kubectl describe csr {NAME}",
-    "approve": f"kubectl certificate approve {NAME}",
-    "issued": f"kubectl describe csr {NAME}",
-}
-_type = terminal.typed(LINES)
+_type = terminal.typed({"approve": f"kubectl certificate approve {NAME}"})
 
 
 def _request() -> dict[str, Any]:
@@ -56,31 +49,29 @@ SCENE = Scene(
         "쿠버네티스에는 사용자 목록이 없습니다. 클러스터의 인증 기관이 서명한 인증서에 적힌 이름이 곧 사용자입니다.",
     ),
     steps=(
-        Do("listen", lambda run: trace.listen(run, RequestAuthorized)),
-        say("Jane has made a key, and sends a request for a certificate with her name and group.",
-            "Jane이 키를 만들고, 이름과 그룹을 적은 인증서 서명 요청을 보냅니다.",
-            focus.TERMINAL),
+        START,
         Do("send the request", lambda run: run.actions.apply([_request()])),
-        Wait("it is stored", _stored, aside=True),
-        *_type("pending"),
-        Expect("it waits for approval", lambda run: "Pending" in output(run, "pending")),
-        say("The request is pending. An administrator checks who it is from, and approves it.",
-            "요청이 대기 중입니다. 관리자가 누구의 요청인지 확인하고 승인합니다.",
-            focus.TERMINAL),
+        Wait("it is stored", _stored),
+        Expect("it waits for approval", lambda run: condition_text(_stored(run)) == "Pending"),
+        say("Jane asks for a certificate with her name and group. Nothing is signed until somebody approves.",
+            "Jane이 이름과 그룹을 적어 인증서를 요청합니다. 승인되기 전에는 서명하지 않습니다.",
+            focus.picture("certificates", f"csr:{NAME}")),
         *_type("approve"),
         Wait("the certificate is issued", lambda run: condition_text(_stored(run)) == "Approved,Issued"),
-        *_type("issued"),
-        say("The controller manager has signed the certificate at once. It is valid for an hour.",
-            "컨트롤러 매니저가 바로 서명했습니다. 인증서는 한 시간 동안 유효합니다.",
-            focus.stage(focus.leader("kube-controller-manager"))),
         Expect("it names the user and the group",
                lambda run: _certificate(run).subject == x509.CertificateSubject(NAME, ("developers",))),
+        say("After the approval, the cluster's authority signs her certificate. It is valid for an hour.",
+            "승인되면 클러스터의 인증 기관이 인증서에 서명합니다. 한 시간 동안 유효합니다.",
+            focus.picture("certificates", f"csr:{NAME}")),
         Do("ask with the certificate", _ask),
         Wait("it is answered", lambda run: api.code(run, "jane")),
+        say("The API server checks the signature, and takes her name and group from the certificate.",
+            "API 서버는 서명을 확인한 뒤, 인증서에 적힌 이름과 그룹을 그대로 씁니다.",
+            focus.picture("authentication", judged.request(user=NAME), focus.step("authentication"))),
         Expect("no role allows it", lambda run: api.code(run, "jane") == 403),
-        say("With it, every API server knows her as jane of the group developers. RBAC decides what she may do.",
-            "이 인증서로 모든 API 서버가 developers 그룹의 jane임을 압니다. 할 수 있는 일은 RBAC가 정합니다.",
-            focus.request("authentication", user=NAME)),
-        Do("close the terminals", lambda run: terminal.close(run, *LINES)),
+        say("A certificate only says who she is. Without a RoleBinding, her request is still forbidden.",
+            "인증서는 누구인지만 증명합니다. RoleBinding이 없으면 요청은 여전히 거부됩니다.",
+            focus.picture("access", judged.request(user=NAME, earlier=True))),
+        Do("close the terminal", lambda run: terminal.close(run, "approve")),
     ),
 )

@@ -4,8 +4,8 @@ from orrery.client.events import TlsHandshake
 from orrery.cluster import ClusterConfig, default_config
 from orrery.kernel import localized
 from orrery.machinery.pki.tls import TlsPolicy
-from orrery.scenes import focus, terminal, trace
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, say
+from orrery.scenes import focus, judged, terminal, trace
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, say
 from orrery.scenes.terminal import output
 
 ONLY = "TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384"
@@ -16,6 +16,7 @@ LINES = {
     "weak": f"curl -k --tls-max 1.2 --ciphers ECDHE-ECDSA-AES128-SHA {URL}",
 }
 _type = terminal.typed(LINES)
+_AGREEMENT = focus.picture("handshake", judged.handshake(TlsHandshake, "hello", client=""), focus.step("TLS"))
 
 
 def _config() -> ClusterConfig:
@@ -37,28 +38,23 @@ SCENE = Scene(
     config=_config,
     steps=(
         Do("listen", lambda run: trace.listen(run, TlsHandshake)),
-        say("For TLS 1.2, these API servers accept a single cipher suite. First we connect with a current client.",
-            "이 API 서버들은 TLS 1.2에서 암호화 스위트 하나만 받습니다. 먼저 최신 클라이언트로 연결합니다.",
-            focus.stage(focus.all_of("kube-apiserver"))),
+        START,
         *_type("new"),
         Expect("TLS 1.3 is chosen", lambda run: output(run, "new") == "ok" and _last(run).version == "TLS 1.3"),
-        say("Both sides know TLS 1.3, so they use it. It has cipher suites of its own, which the flag does not change.",
-            "양쪽 모두 TLS 1.3을 알기 때문에 그것을 씁니다. TLS 1.3의 스위트는 따로 있고 이 플래그로 바뀌지 않습니다.",
-            focus.terminals("new")),
+        say("Client and server use the newest version that both know: TLS 1.3, with its own cipher suites.",
+            "양쪽이 모두 아는 가장 새 버전을 씁니다. TLS 1.3에는 전용 암호화 스위트가 있습니다.",
+            _AGREEMENT),
         *_type("old"),
         Expect("the only suite is chosen", lambda run: _last(run).cipher == ONLY),
-        say("An older client knows only TLS 1.2. It offers ten suites, and the server chooses the one that it accepts.",
-            "오래된 클라이언트는 TLS 1.2까지만 압니다. 스위트 열 개를 제시하면 서버가 허용하는 하나를 고릅니다.",
-            focus.terminals("old")),
+        say("An older client knows only TLS 1.2. Of its many suites, this server accepts exactly one.",
+            "오래된 클라이언트는 TLS 1.2까지만 압니다. 제시한 여러 스위트 중 서버는 하나만 허용합니다.",
+            _AGREEMENT),
         *_type("weak"),
         Expect("the handshake fails", lambda run: "alert handshake failure" in output(run, "weak")),
         Expect("the log says why", lambda run: "no cipher suite supported" in _last(run).refused),
-        say("This one offers only a weak suite. They have nothing in common: the server ends the handshake.",
-            "이번에는 약한 스위트만 제시합니다. 공통된 것이 없어서 서버가 핸드셰이크를 끝냅니다.",
-            focus.terminals("weak")),
-        say("TLS is the first step of the request pipeline, so this client could not even send a request.",
-            "TLS는 요청 처리의 첫 단계입니다. 그래서 이 클라이언트는 요청을 보내지도 못했습니다.",
-            focus.inside(focus.source_of(TlsHandshake), focus.step("TLS"))),
+        say("This client offers only a weak suite. With none in common, there is no connection.",
+            "이 클라이언트는 약한 스위트만 제시합니다. 공통된 스위트가 없어 연결되지 않습니다.",
+            _AGREEMENT),
         Do("close the terminals", lambda run: terminal.close(run, *LINES)),
     ),
 )

@@ -2,7 +2,6 @@
 
 from typing import Any
 
-from orrery.apiserver import RequestAuthorized
 from orrery.apiserver.access_config import AccessConfig, OidcConfig, WebhookService
 from orrery.apiserver.authentication.certificates import PROXY_AUTHORITY, PROXY_NAME
 from orrery.cluster import ClusterConfig, default_config
@@ -12,8 +11,8 @@ from orrery.machinery.objects import dig
 from orrery.machinery.pki import p256, x509
 from orrery.machinery.pki.authority import cluster_authority
 from orrery.machinery.resources import SECRETS
-from orrery.scenes import api, focus, manifests, state, terminal, trace
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes import api, focus, judged, manifests, state, terminal
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Show, Wait, say
 from orrery.scenes.terminal import finished, output
 
 ISSUER, WEBHOOK = "issuer", "authn"
@@ -69,6 +68,11 @@ def _ask_over_proxy(run: SceneRun) -> None:
     )  # fmt: skip
 
 
+def _authentication(*users: str) -> Show:
+    requests = (judged.request(user=user, path=REVIEWS) for user in users)
+    return focus.picture("authentication", *requests, focus.step("authentication"))
+
+
 SCENE = Scene(
     id="identity-providers",
     title=localized("External users", "외부 사용자 인증"),
@@ -78,49 +82,40 @@ SCENE = Scene(
     ),
     config=_config,
     steps=(
-        Do("listen", lambda run: trace.listen(run, RequestAuthorized)),
         Do("start the servers", _start),
         Do("create a bootstrap token", _create_bootstrap_token),
         Wait("they are reachable", lambda run: all(state.is_reachable(run, name) for name in (ISSUER, WEBHOOK))),
-        say("Jane logs in at her company's identity provider, and gets a signed token.",
-            "Jane이 회사의 ID 공급자에 로그인하고 서명된 토큰을 받습니다.",
-            focus.stage(focus.pods(ISSUER))),
+        START,
         Do("log in", _log_in),
         Wait("she has a token", lambda run: api.code(run, "login") == 200),
         Do("ask with the token", lambda run: _who(run, "oidc", api.answer(run, "login").body)),
         Wait("it is answered", lambda run: finished(run, "oidc")),
         Expect("the token names her", lambda run: "oidc:jane" in output(run, "oidc")),
         Expect("and her group", lambda run: "developers" in output(run, "oidc")),
-        say("The API server checks the signature with the provider's public key. Name and groups are in the token.",
-            "API 서버가 ID 공급자의 공개 키로 서명을 확인합니다. 이름과 그룹은 토큰에 들어 있습니다.",
-            focus.terminals("oidc")),
-        say("In the request pipeline, the step authentication names the issuer.",
-            "요청 처리의 인증 단계에 토큰 발급자가 나옵니다.",
-            focus.request("authentication", user="oidc:jane")),
+        say("Jane's OIDC token has her name and group. The API server checks it with her provider's public key.",
+            "Jane의 OIDC 토큰에는 이름과 그룹이 들어 있습니다. API 서버는 ID 공급자의 공개 키로 확인합니다.",
+            _authentication("oidc:jane")),
         Do("ask with a badge", lambda run: _who(run, "webhook", "badge-4711")),
         Do("ask with a wrong badge", lambda run: _who(run, "wrong", "badge-0000")),
         Wait("both are answered", lambda run: finished(run, "webhook") and finished(run, "wrong")),
         Expect("the webhook knows the badge", lambda run: "lee" in output(run, "webhook")),
         Expect("but not the other", lambda run: "You must be logged in" in output(run, "wrong")),
-        say("Lee's token says nothing by itself. The API server asks a webhook, which knows whose it is.",
-            "Lee의 토큰에는 아무 정보도 없습니다. API 서버가 웹훅에 누구의 토큰인지 묻습니다.",
-            focus.terminals("webhook", "wrong")),
-        say("The step authentication names the webhook, and the user and groups that it answered.",
-            "인증 단계에 웹훅과, 웹훅이 답한 사용자와 그룹이 나옵니다.",
-            focus.request("authentication", user="lee")),
+        say("Other tokens say nothing by themselves, so a webhook is asked. It knows Lee's, but not the second one.",
+            "정보가 없는 토큰은 웹훅에 묻습니다. 웹훅은 Lee의 토큰은 알지만 다른 토큰은 모릅니다.",
+            _authentication("lee", "")),
         Do("ask over a proxy", _ask_over_proxy),
         Wait("it is answered", lambda run: api.code(run, "proxied") == 201),
         Expect("it is Kim", lambda run: dig(
             api.answer(run, "proxied").body, "status", "userInfo", "username") == "kim"),
-        say("Kim comes through a proxy. It shows its own certificate, and names her in the header X-Remote-User.",
-            "Kim은 프록시를 거쳐 옵니다. 프록시가 자기 인증서를 보이고 X-Remote-User 헤더에 Kim의 이름을 적습니다.",
-            focus.request("authentication", user="kim")),
+        say("A proxy presents its own certificate, and names Kim in the header X-Remote-User.",
+            "프록시는 자기 인증서를 제시하고, X-Remote-User 헤더에 Kim의 이름을 적습니다.",
+            _authentication("kim")),
         Do("ask with the bootstrap token", lambda run: _who(run, "joining", f"{TOKEN_ID}.{TOKEN_SECRET}")),
         Wait("it is answered", lambda run: finished(run, "joining")),
         Expect("it may join", lambda run: "system:bootstrappers" in output(run, "joining")),
-        say("A new node has no certificate yet. It joins with a bootstrap token, which is kept in a Secret.",
-            "새 노드에는 아직 인증서가 없습니다. Secret에 저장된 부트스트랩 토큰으로 참여합니다.",
-            focus.request("authentication", user=f"system:bootstrap:{TOKEN_ID}")),
+        say("A new node has no certificate yet. It sends a bootstrap token, which is compared with a Secret.",
+            "새 노드에는 아직 인증서가 없습니다. 부트스트랩 토큰을 보내면 Secret과 비교합니다.",
+            _authentication(f"system:bootstrap:{TOKEN_ID}")),
         Do("close the terminals", lambda run: terminal.close(run, "oidc", "webhook", "wrong", "joining")),
     ),
 )

@@ -6,8 +6,9 @@ from orrery.kernel import MINUTE, localized
 from orrery.machinery.kinds.certificatesigningrequests import KUBELET_CLIENT, condition_text
 from orrery.machinery.objects import dig
 from orrery.machinery.resources import CERTIFICATESIGNINGREQUESTS
-from orrery.scenes import focus, trace
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.node.events import ClientCertificateLoaded
+from orrery.scenes import focus, state, trace
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 
 
 def _config() -> ClusterConfig:
@@ -23,14 +24,22 @@ def _issued(run: SceneRun) -> list[str]:
     ]
 
 
+def _renewed(run: SceneRun) -> list[ClientCertificateLoaded]:
+    return trace.events(run, ClientCertificateLoaded, renewed=True)
+
+
+def _kubelets(run: SceneRun) -> list[str]:
+    """Two workers, or the first kubelet that has renewed and a worker."""
+    renewed = [event.source.partition("/")[0] for event in _renewed(run)]
+    return [f"kubelet:{node}" for node in dict.fromkeys([*renewed[:1], *state.workers(run)])][:2]
+
+
 def _handshakes(run: SceneRun) -> list[TlsHandshake]:
     """Those with a new certificate."""
-    users = _issued(run)
-    return [event for event in trace.events(run, TlsHandshake) if event.client in users]
-
-
-def _kubelet(run: SceneRun) -> str:
-    return f"component:{_handshakes(run)[-1].client.removeprefix('system:node:')}/kubelet"
+    return [
+        event for event in trace.events(run, TlsHandshake)
+        if any(each.user == event.client and each.id < event.id for each in _renewed(run))
+    ]
 
 
 SCENE = Scene(
@@ -42,23 +51,24 @@ SCENE = Scene(
     ),
     config=_config,
     steps=(
-        say("Each kubelet shows API servers a certificate. Here the first ones are valid for only a minute.",
-            "kubelet마다 API 서버에 인증서를 보입니다. 여기서는 첫 인증서의 유효 기간이 1분뿐입니다.",
-            focus.stage(focus.all_of("kubelet"), focus.all_of("kube-apiserver"))),
-        Do("listen", lambda run: trace.listen(run, TlsHandshake)),
-        Wait("a kubelet has a new certificate", _issued, 2 * MINUTE, aside=True),
-        say("Most of that time is over, and a kubelet has asked for a new one. The controller manager has signed it.",
-            "유효 기간이 거의 지나자 kubelet이 새 인증서를 요청했고, 컨트롤러 매니저가 서명했습니다.",
-            focus.stage(focus.leader("kube-controller-manager"))),
-        Wait("it shows the new certificate", _handshakes, MINUTE),
+        Do("listen", lambda run: trace.listen(run, TlsHandshake, ClientCertificateLoaded)),
+        START,
+        Expect("no kubelet has renewed yet", lambda run: not _issued(run)),
+        say("Every kubelet has a certificate that expires. Here the first ones last only a minute.",
+            "kubelet의 인증서에는 유효 기간이 있습니다. 여기서는 첫 인증서가 1분 만에 만료됩니다.",
+            focus.picture("certificates", _kubelets)),
+        Wait("a kubelet has a new certificate", _renewed, 2 * MINUTE),
+        Expect("it was approved and signed", _issued),
+        say("Before its certificate expires, a kubelet gets a new one by itself.",
+            "kubelet은 인증서가 만료되기 전에 스스로 새 인증서를 받습니다.",
+            focus.picture("certificates", _kubelets)),
+        Wait("it presents the new certificate", _handshakes, MINUTE),
         Expect("the API server accepts it", lambda run: not any(event.refused for event in _handshakes(run))),
-        Expect("both sides have shown a certificate", lambda run: {
-            message.sender for message in _handshakes(run)[-1].messages if message.name == "Certificate"
+        Expect("both sides have presented a certificate", lambda run: {
+            message.sender for message in _handshakes(run)[0].messages if message.name == "Certificate"
         } == {"client", "server"}),
-        say("In the TLS handshake both sides show their certificates. The API server accepts the new one.",
-            "TLS 핸드셰이크에서 양쪽이 서로 인증서를 보입니다. API 서버가 새 인증서를 받아들였습니다.",
-            focus.inside(focus.source_of(TlsHandshake), focus.step("TLS"))),
-        say("From now on the kubelet uses it for all its requests.", "이제 kubelet은 모든 요청에 새 인증서를 씁니다.",
-            focus.inside(_kubelet, focus.part("https"))),
+        say("In the TLS handshake both sides present certificates. The API server accepts the kubelet's new one.",
+            "TLS 핸드셰이크에서 양쪽이 인증서를 제시합니다. API 서버가 kubelet의 새 인증서를 받아들입니다.",
+            focus.picture("handshake", lambda run: f"handshake:{_handshakes(run)[0].id}", focus.step("TLS"))),
     ),
 )

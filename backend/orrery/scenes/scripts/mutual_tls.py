@@ -5,8 +5,8 @@ from orrery.etcd.events import EtcdHandshake
 from orrery.etcd.tls import UNKNOWN_AUTHORITY
 from orrery.kernel import localized
 from orrery.machinery.pki.handshake import NO_CERTIFICATE
-from orrery.scenes import focus, state, terminal, trace
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes import focus, judged, state, terminal, trace
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Show, Wait, say
 from orrery.scenes.terminal import finished, output
 
 RIGHT = f"--cert={DIRECTORY}/etcd/healthcheck-client.crt --key={DIRECTORY}/etcd/healthcheck-client.key"
@@ -28,6 +28,10 @@ def _type(note: str) -> Do:
 
 def _answered(note: str) -> Wait:
     return Wait("it is answered", lambda run: finished(run, note))
+
+
+def _handshake(**fields: str) -> Show:
+    return focus.picture("handshake", judged.handshake(EtcdHandshake, **fields))
 
 
 def _refusals(run: SceneRun) -> list[str]:
@@ -53,38 +57,36 @@ SCENE = Scene(
     ),
     steps=(
         Do("listen", lambda run: trace.listen(run, EtcdHandshake)),
-        say("We connect with a certificate signed by etcd's certificate authority.",
-            "etcd의 인증 기관이 서명한 인증서로 요청합니다.",
-            focus.stage(focus.first("etcd"))),
+        START,
         _type("right"),
         _answered("right"),
         Expect("it is healthy", lambda run: "is healthy" in output(run, "right")),
-        say("It answers. Next we use a certificate signed by Kubernetes' own authority.",
-            "답이 왔습니다. 이번에는 쿠버네티스의 인증 기관이 서명한 인증서를 씁니다.",
-            focus.TERMINAL),
+        say("etcd accepts a client whose certificate was signed by etcd's own authority.",
+            "etcd는 자기 인증 기관이 서명한 인증서를 제시하는 클라이언트를 받아들입니다.",
+            _handshake(role="client", common_name="kube-etcd-healthcheck-client")),
         _type("wrong"),
         _answered("wrong"),
         Expect("it is refused", lambda run: "unknown certificate authority" in output(run, "wrong")),
         Expect("because of the authority", lambda run: _refusals(run)[-1] == UNKNOWN_AUTHORITY),
-        say("It is rejected. Now we connect without a certificate.",
-            "거절되었습니다. 이제 인증서 없이 요청합니다.",
-            focus.TERMINAL),
+        say("A certificate signed by Kubernetes' authority is refused: etcd does not trust that one.",
+            "쿠버네티스의 인증 기관이 서명한 인증서는 거부됩니다. etcd가 신뢰하지 않는 기관입니다.",
+            _handshake(refused=UNKNOWN_AUTHORITY)),
         _type("none"),
         _answered("none"),
         Expect("it is refused, too", lambda run: "certificate required" in output(run, "none")),
         Expect("because it has no certificate", lambda run: _refusals(run)[-1] == NO_CERTIFICATE),
-        say("Rejected again. Members check each other too: we restart one.",
-            "역시 거절됩니다. 멤버끼리도 인증서를 확인합니다. 하나를 다시 시작해 봅니다.",
-            focus.TERMINAL),
+        say("A client without a certificate is refused, too.",
+            "인증서가 없는 클라이언트도 거부됩니다.",
+            _handshake(refused=NO_CERTIFICATE)),
         Do("restart a member", _restart),
         Wait("it has checked a peer's certificate", _peers),
-        say("The restarted member has checked the others' certificates, and connected.",
-            "다시 시작한 멤버가 다른 멤버의 인증서를 확인하고 연결했습니다.",
-            focus.stage(focus.noted_component("member"))),
         Expect("the certificate is from etcd's authority", lambda run: all(
             event.authority == ETCD_CA and not event.refused for event in _peers(run))),
         Expect("and has the member's name", lambda run: all(
             event.common_name == event.peer.partition("/")[0] for event in _peers(run))),
+        say("etcd's members check each other in the same way. Each certificate names its member.",
+            "etcd 멤버끼리도 같은 방식으로 확인합니다. 인증서마다 멤버의 이름이 적혀 있습니다.",
+            _handshake(role="peer")),
         Do("close the terminals", lambda run: terminal.close(run, *LINES)),
     ),
 )

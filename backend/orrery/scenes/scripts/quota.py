@@ -2,21 +2,15 @@
 
 from typing import Any
 
-from orrery.apiserver import RequestAuthorized
 from orrery.kernel import SECOND, localized
 from orrery.machinery.objects import dig
 from orrery.machinery.resources import DEPLOYMENTS, PODS, RESOURCEQUOTAS
 from orrery.run.actions.user_actions import ADMIN
-from orrery.scenes import api, focus, manifests, state, terminal, trace
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
-from orrery.scenes.terminal import output
+from orrery.scenes import api, focus, judged, manifests, state
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 
 TEAM, APP = "team-b", "shop"
-LINES = {
-    "quota": f"kubectl get quota --namespace={TEAM}",
-    "warnings": f"kubectl events --namespace={TEAM} --types=Warning",
-}
-_type = terminal.typed(LINES)
+_USE = focus.picture("quota", f"quota:{TEAM}/share")
 
 
 def _quota(cpu: str) -> dict[str, Any]:
@@ -39,6 +33,10 @@ def _used(run: SceneRun) -> str:
     return str(dig(state.stored(run, RESOURCEQUOTAS, "share", TEAM), "status", "used", "requests.cpu"))
 
 
+def _ready(run: SceneRun) -> int:
+    return int(dig(state.stored(run, DEPLOYMENTS, APP, TEAM), "status", "readyReplicas", default=0))
+
+
 def _failure(run: SceneRun) -> str:
     """Why the Deployment has too few Pods."""
     conditions = dig(state.stored(run, DEPLOYMENTS, APP, TEAM), "status", "conditions", default=[])
@@ -58,37 +56,31 @@ SCENE = Scene(
         "리소스 쿼터는 네임스페이스의 모든 오브젝트가 함께 쓸 수 있는 양을 제한합니다.",
     ),
     steps=(
-        Do("listen", lambda run: trace.listen(run, RequestAuthorized)),
-        say("Team B gets a namespace, and a quota: its Pods may request one CPU together.",
-            "B팀에 네임스페이스와 쿼터를 줍니다. 모든 Pod를 합해 CPU 하나까지 요청할 수 있습니다.",
-            focus.stage("component:client/kubectl")),
+        START,
         Do("create namespace and quota", lambda run: run.actions.apply([manifests.namespace(TEAM), _quota("1")])),
         Wait("the quota is in force", lambda run: _quota_is(run, "1"), aside=True),
+        say("Team B gets a quota: all its Pods together may request one CPU. Nothing is used yet.",
+            "B팀의 Pod는 모두 합해 CPU 하나까지 요청할 수 있습니다. 아직은 쓰지 않았습니다.",
+            _USE),
         Do("create a Deployment", lambda run: run.actions.apply([_deployment()])),
         Wait("it has too few Pods", _failure, aside=True),
-        Wait("two Pods run", lambda run: len(state.ready_pods(run, APP)) == 2),
+        Wait("two Pods run", lambda run: _ready(run) == 2),
         Expect("because of the quota", lambda run: "exceeded quota: share" in _failure(run)),
-        say("The team wants four Pods with half a CPU each. Only two start.",
-            "B팀이 CPU를 0.5개씩 쓰는 Pod 네 개를 원합니다. 두 개만 시작됩니다.",
-            focus.stage(focus.pods(APP))),
-        *_type("quota"),
-        *_type("warnings"),
         Expect("the quota is used up", lambda run: _used(run) == "1"),
-        Expect("an Event says why", lambda run: "exceeded quota" in output(run, "warnings")),
-        say("The quota is used up. The API server rejects the other Pods, and an Event says why.",
-            "쿼터를 다 썼습니다. API 서버가 나머지 Pod를 거절하고, 이유는 이벤트에 남습니다.",
-            focus.terminals("quota", "warnings")),
+        say("The team wants four Pods of half a CPU. Two fill the quota, and the others are refused.",
+            "CPU 0.5개짜리 Pod 네 개를 원하지만, 두 개로 쿼터가 차서 나머지는 거부됩니다.",
+            _USE),
         Do("create a Pod by hand", lambda run: api.send(run, "extra", "POST", PODS.path(TEAM), _extra())),
         Wait("it is refused", lambda run: api.code(run, "extra") == 403),
-        say("A Pod that we create by hand is rejected too, in the step validating admission.",
-            "직접 만든 Pod도 검증 승인 단계에서 거절됩니다.",
-            focus.request("validating admission", verb="create", resource="pods", user=ADMIN)),
+        say("The admission plugin ResourceQuota does the refusing, also for a Pod that is created by hand.",
+            "거부하는 것은 승인 플러그인 ResourceQuota입니다. 직접 만든 Pod도 마찬가지입니다.",
+            focus.picture("admission", judged.request(verb="create", resource="pods", user=ADMIN),
+                          focus.step("validating admission"))),
         Do("raise the quota", lambda run: run.actions.apply([_quota("2")])),
-        Wait("all four run", lambda run: len(state.ready_pods(run, APP)) == 4, 180 * SECOND),
+        Wait("all four run", lambda run: _ready(run) == 4, 180 * SECOND),
         Expect("the quota is used up again", lambda run: _used(run) == "2"),
-        say("We raise the quota to two CPUs. The controller tries again, and all four run.",
-            "쿼터를 CPU 두 개로 늘립니다. 컨트롤러가 다시 시도해 네 개가 모두 실행됩니다.",
-            focus.stage(focus.pods(APP))),
-        Do("close the terminals", lambda run: terminal.close(run, *LINES)),
+        say("With the quota raised to two CPUs, all four Pods fit.",
+            "쿼터를 CPU 두 개로 늘리면 Pod 네 개가 모두 들어갑니다.",
+            _USE),
     ),
 )

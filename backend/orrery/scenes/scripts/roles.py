@@ -2,12 +2,11 @@
 
 from typing import Any
 
-from orrery.apiserver import RequestAuthorized
 from orrery.kernel import localized
 from orrery.machinery.rbac import GROUP
 from orrery.machinery.resources import CLUSTERROLEBINDINGS, ROLEBINDINGS, ROLES
-from orrery.scenes import focus, manifests, state, terminal, trace
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes import focus, judged, manifests, state, terminal
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 from orrery.scenes.terminal import output
 
 TEAM = "team-a"
@@ -57,41 +56,39 @@ SCENE = Scene(
         "줄지 정합니다.",
     ),
     steps=(
-        Do("listen", lambda run: trace.listen(run, RequestAuthorized)),
         Do("bind Jane in the namespace", _bind_in_namespace),
         Wait("she is bound", lambda run: state.stored(run, ROLEBINDINGS, "jane-view", TEAM), aside=True),
         Expect("her Role exists", lambda run: state.stored(run, ROLES, "binder", TEAM)),
-        say("Jane is in team A. A RoleBinding in their namespace gives her the ClusterRole view.",
-            "Jane은 A팀입니다. 팀 네임스페이스의 RoleBinding이 Jane에게 ClusterRole view를 줍니다.",
-            focus.view("objects/yaml", focus.object_(ROLEBINDINGS, "jane-view", TEAM))),
+        START,
         *_type("inside"),
-        *_type("outside"),
         Expect("she may look there", lambda run: "No resources found" in output(run, "inside")),
+        say("A RoleBinding in team-a gives Jane the role view. One of its rules lets her list Pods there.",
+            "team-a의 RoleBinding이 Jane에게 view 역할을 줍니다. 그 규칙에 따라 Pod 목록을 볼 수 있습니다.",
+            focus.picture("access", judged.request(user="jane", resource="pods"))),
+        *_type("outside"),
         Expect("but not elsewhere", lambda run: 'in the namespace "default"' in output(run, "outside")),
-        say("She may list Pods there, but not in other namespaces.",
-            "그 네임스페이스의 Pod는 볼 수 있지만, 다른 네임스페이스는 볼 수 없습니다.",
-            focus.terminals("inside", "outside")),
+        say("A RoleBinding counts only in its own namespace. In default she has none, and is refused.",
+            "RoleBinding은 자기 네임스페이스에서만 유효합니다. default에는 바인딩이 없어 거부됩니다.",
+            focus.picture("access", judged.request(user="jane", resource="pods", namespace=TEAM, earlier=True),
+                          judged.request(user="jane", resource="pods"))),
         *_type("nodes"),
         Expect("she may not list nodes", lambda run: "at the cluster scope" in output(run, "nodes")),
-        say("Nodes belong to no namespace. For them she needs a ClusterRoleBinding, which we create.",
-            "노드는 네임스페이스에 속하지 않습니다. ClusterRoleBinding이 필요하므로 만들어 줍니다.",
-            focus.terminals("nodes")),
+        say("Nodes belong to no namespace. Without a ClusterRoleBinding she may not list them.",
+            "노드는 네임스페이스에 속하지 않습니다. ClusterRoleBinding이 없으면 볼 수 없습니다.",
+            focus.picture("access", judged.request(user="jane", resource="nodes"))),
         Do("bind Jane in the cluster", _bind_everywhere),
         Wait("she is bound", lambda run: state.stored(run, CLUSTERROLEBINDINGS, "jane-node-reader"), aside=True),
         *_type("nodes"),
         Expect("now she may", lambda run: all(node in output(run, "nodes") for node in state.workers(run))),
-        say("Now she sees them.",
-            "이제 노드가 보입니다.",
-            focus.terminals("nodes")),
-        say("Authorization names the binding. She may also create RoleBindings: can she become an administrator?",
-            "권한 부여 단계에 그 바인딩이 나옵니다. Jane은 RoleBinding도 만들 수 있습니다. 관리자가 될 수 있을까요?",
-            focus.request("authorization", resource="nodes", user="jane")),
+        say("A ClusterRoleBinding counts in the whole cluster. Now she may list the nodes.",
+            "ClusterRoleBinding은 클러스터 전체에서 유효합니다. 이제 노드 목록을 볼 수 있습니다.",
+            focus.picture("access", judged.request(user="jane", resource="nodes"), focus.step("authorization"))),
         *_type("more"),
         Expect("she may not", lambda run: "permissions not currently held" in output(run, "more")),
         Expect("nothing was stored", lambda run: state.stored(run, ROLEBINDINGS, "more", TEAM) is None),
-        say("No. Nobody can give permissions that they do not have.",
-            "안 됩니다. 자신에게 없는 권한은 아무에게도 줄 수 없습니다.",
-            focus.terminals("more")),
+        say("She cannot bind herself to cluster-admin: nobody can give permissions that they do not have.",
+            "스스로 cluster-admin이 될 수는 없습니다. 자신에게 없는 권한은 줄 수 없기 때문입니다.",
+            focus.picture("access", judged.request(user="jane", resource="rolebindings"))),
         Do("close the terminals", lambda run: terminal.close(run, *LINES)),
     ),
 )

@@ -2,24 +2,25 @@
 
 from typing import Any
 
-from orrery.apiserver.events import AccessRefused, RequestAuthorized
+from orrery.apiserver.events import AccessRefused
 from orrery.kernel import localized
 from orrery.machinery.pki import tokens
 from orrery.machinery.rbac import GROUP
 from orrery.machinery.resources import ROLEBINDINGS, SERVICEACCOUNTS
-from orrery.scenes import focus, manifests, state, terminal, trace
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes import focus, judged, manifests, state, terminal, trace
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 from orrery.scenes.terminal import output
 
 ACCOUNT = "robot"
 USER = f"system:serviceaccount:default:{ACCOUNT}"
-LINES = {
-    "token": f"kubectl create token {ACCOUNT}",
-    "pods": f"kubectl get pods --as={USER}",
-    "secrets": f"kubectl get secrets --as={USER}",
-    "can": f"kubectl auth can-i --list --as={USER}",
-}
-_type = terminal.typed(LINES)
+_type = terminal.typed({"token": f"kubectl create token {ACCOUNT}"})
+
+
+def _get(resource: str) -> tuple[Do, Wait]:
+    def ask(run: SceneRun) -> None:
+        terminal.type_line(run, resource, f"kubectl get {resource} --token={output(run, 'token').strip()}")
+
+    return Do(f"list {resource} with the token", ask), Wait("an answer", lambda run: terminal.finished(run, resource))
 
 
 def _role() -> list[dict[str, Any]]:
@@ -45,42 +46,35 @@ SCENE = Scene(
         "서비스 어카운트는 프로그램의 신원입니다. Role이 할 수 있는 일을 정하고, RoleBinding이 둘을 연결합니다.",
     ),
     steps=(
-        Do("listen", lambda run: trace.listen(run, AccessRefused, RequestAuthorized)),
-        say("We create the ServiceAccount robot and ask for a token.",
-            "서비스 어카운트 robot을 만들고 토큰을 요청합니다.",
-            focus.TERMINAL),
+        Do("listen", lambda run: trace.listen(run, AccessRefused)),
         Do("create the account", lambda run: run.actions.apply(manifests.service_account(ACCOUNT))),
         Wait("it exists", lambda run: state.stored(run, SERVICEACCOUNTS, ACCOUNT), aside=True),
+        START,
         *_type("token"),
         Expect("the token names the account", lambda run: _claims(run)["sub"] == USER),
-        say("The token is signed, and valid for an hour. Pods get theirs as a file. What may robot do?",
-            "토큰은 서명되어 있고 한 시간 유효합니다. Pod는 토큰을 파일로 받습니다. robot은 무엇을 할 수 있을까요?",
-            focus.TERMINAL),
-        Do("ask with the token", lambda run: terminal.type_line(
-            run, "pods", f"kubectl get pods --token={output(run, 'token').strip()}")),
-        Wait("it is answered", lambda run: terminal.finished(run, "pods")),
+        *_get("pods"),
+        say("A program sends a signed token. The API server checks the signature, and knows that it is robot.",
+            "프로그램은 서명된 토큰을 보냅니다. API 서버는 서명을 확인하고 robot임을 압니다.",
+            focus.picture("authentication", judged.request(user=USER, resource="pods"), focus.step("authentication"))),
         Expect("nothing yet", lambda run: "Forbidden" in output(run, "pods")),
         Expect("the trace says what is missing", lambda run: trace.events(run, AccessRefused, user=USER)),
-        say("The API server checks the token, and knows that the request comes from robot.",
-            "API 서버가 토큰을 확인하고 robot의 요청임을 압니다.",
-            focus.request("authentication", user=USER, resource="pods")),
-        say("But no rule allows anything yet. We create a Role that may read Pods, and bind robot to it.",
-            "하지만 아직 허용하는 규칙이 없습니다. Pod를 읽는 Role을 만들어 robot에 바인딩합니다.",
-            focus.request("authorization", user=USER, resource="pods")),
+        say("A new ServiceAccount has no RoleBinding, so it may not even list Pods.",
+            "새 서비스 어카운트에는 RoleBinding이 없어서 Pod 목록조차 볼 수 없습니다.",
+            focus.picture("access", judged.request(user=USER, resource="pods", earlier=True),
+                          focus.step("authorization"))),
         Do("create role and binding", lambda run: run.actions.apply(_role())),
         Wait("they exist", lambda run: state.stored(run, ROLEBINDINGS, ACCOUNT), aside=True),
-        *_type("pods"),
+        *_get("pods"),
         Expect("it may read Pods", lambda run: "Forbidden" not in output(run, "pods")),
-        *_type("secrets"),
+        say("A RoleBinding connects robot to a Role that may read Pods. Now the request is allowed.",
+            "RoleBinding이 robot을 Pod를 읽는 Role에 연결합니다. 이제 요청이 허용됩니다.",
+            focus.picture("access", judged.request(user=USER, resource="pods"))),
+        *_get("secrets"),
         Expect("but no Secrets", lambda run: 'cannot list resource "secrets"' in output(run, "secrets")),
-        say("Now it may list Pods, but no Secrets: everything that no rule allows is forbidden.",
-            "이제 Pod 목록은 볼 수 있지만 Secret은 볼 수 없습니다. 규칙이 허용하지 않는 것은 모두 금지됩니다.",
-            focus.TERMINAL),
-        *_type("can"),
-        Expect("the list has the rule", lambda run: "[get list]" in output(run, "can")),
-        say("'kubectl auth can-i --list' shows all its permissions.",
-            "'kubectl auth can-i --list'로 모든 권한을 볼 수 있습니다.",
-            focus.TERMINAL),
-        Do("close the terminals", lambda run: terminal.close(run, *LINES)),
+        say("The Role has no rule for Secrets. What no rule allows is forbidden.",
+            "이 Role에는 Secret에 대한 규칙이 없습니다. 규칙이 허용하지 않는 것은 모두 금지됩니다.",
+            focus.picture("access", judged.request(user=USER, resource="pods", earlier=True),
+                          judged.request(user=USER, resource="secrets"))),
+        Do("close the terminals", lambda run: terminal.close(run, "token", "pods", "secrets")),
     ),
 )

@@ -107,7 +107,7 @@
         {/each}
       </div>
     </Section>
-  {#if handshakesFirst}{#key opened}<div bind:this={handshake}><Handshakes of={id} event={opened?.event} /></div>{/key}{/if}
+  {#if handshakesFirst}{#key opened}<div bind:this={handshake}><Handshakes of={id} event={opened?.event ?? shown?.part.handshake} /></div>{/key}{/if}
   <div class="parts grid items-start gap-16" class:single>
     {#if shown}
       <Section title={t('inside.verdicts')} note="{shown.part.verb} {what(shown.part)}">
