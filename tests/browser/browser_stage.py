@@ -26,6 +26,19 @@ PODS = """
 }
 """
 
+VIEWS = (
+    "overview", "applications", "scenes", "atlas", "pictures", "objects", "terminal", "raft", "sequence", "scheduling",
+    "explain", "events", "charts", "compare", "access", "stage",
+)  # fmt: skip
+AXE = ROOT / "frontend" / "node_modules" / "axe-core" / "axe.min.js"
+WCAG = """
+async (part) => {
+  const rules = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa"];
+  const {violations} = await axe.run(part, {runOnly: rules, resultTypes: ["violations"]});
+  return violations.flatMap((rule) => rule.nodes.map(
+    (node) => `${rule.id}: ${node.html.slice(0, 160)} ${node.any[0]?.message ?? ''}`));
+}
+"""
 # The buttons that are in a menu, by the button that opens it.
 MENUS = {
     "tools": ("paste-yaml", "share", "terminal-toggle", "panel-toggle", "beside", "theme", "keys", "kubeconfig"),
@@ -104,6 +117,13 @@ class Stage:
                 self.part(button).evaluate("button => button.click()")
         self.page.wait_for_timeout(320)
         assert self.appearance() == (theme, language)
+
+    def violations(self, part: str = "html") -> list[str]:
+        """What axe finds against WCAG 2.2 AA in the elements of a selector."""
+        if not self.page.evaluate("() => 'axe' in window"):
+            self.page.evaluate(f"() => {{ {AXE.read_text()} }}")
+        found: list[str] = self.page.evaluate(WCAG, part)
+        return found
 
     def record(self, script: str) -> None:
         """Starts a script in the page; it can use PODS."""

@@ -1,4 +1,4 @@
-"""A class: a viewer who tries every action and is refused, follows the presenter, and makes a branch of their own."""
+"""A class: a viewer is offered no action, follows the presenter, and makes a branch of their own."""
 
 import re
 import subprocess
@@ -39,13 +39,13 @@ def enter(chromium: Browser, classroom: LiveServer) -> Iterator[Enter]:
     """Opens the page of another person, with cookies of its own. It gets the part of the address after #."""
     contexts = []
 
-    def open_page(mark: str = "") -> Stage:
+    def open_page(mark: str = "/stage") -> Stage:
         context = chromium.new_context(viewport={"width": 1280, "height": 720}, locale="en-US")
         contexts.append(context)
         page = context.new_page()
         stage = Stage(page, classroom, False)
         page.goto(f"{classroom.address}/?lang=en&theme=dark#{mark}")
-        stage.wait("the cluster is drawn", lambda: page.locator("[data-testid^='component-']").count() > 15)
+        stage.part("role").wait_for()
         return stage
 
     yield open_page
@@ -53,42 +53,31 @@ def enter(chromium: Browser, classroom: LiveServer) -> Iterator[Enter]:
         context.close()
 
 
-def refused(stage: Stage, what: str) -> None:
-    """Waits for the sentence of a refusal and dismisses it."""
-    notes = stage.part("toast").filter(has_text=REFUSAL)
-    stage.wait(f"{what} is refused", notes.count)
-    while notes.count():
-        notes.first.locator("button").last.click()
-
-
-def try_all_buttons(stage: Stage) -> int:
-    """Clicks each action of the selected thing, and counts them."""
-    actions = stage.page.locator("[data-testid^='action-']")
-    stage.wait("there are actions", actions.count)
-    names = [each.get_attribute("data-testid") for each in actions.all()]
-    for name in names:
-        stage.part(name or "").first.click()
-        refused(stage, name or "")
-    return len(names)
-
-
-def test_a_viewer_who_tries_every_action_is_refused(enter: Enter, classroom: LiveServer) -> None:
+def test_a_viewer_is_offered_no_action_and_is_refused(enter: Enter, classroom: LiveServer) -> None:
     viewer = enter()
     before = classroom.get("/api/run")[1]["inputs"]
-    assert viewer.part("run-deployment").count() == 0 and viewer.part("own-branch").is_visible()
-    tried = 0
-    for component in ("cp-1/etcd", "worker-1/kubelet"):
-        viewer.part(f"component-{component}").click()
-        tried += try_all_buttons(viewer)
-    viewer.part("host-worker-2").locator("button.title").click()
-    tried += try_all_buttons(viewer)
-    assert tried > 10
-    viewer.part("paste-yaml").click()
-    viewer.part("yaml-text").fill("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: mine}\n")
-    viewer.part("yaml-apply").click()
-    viewer.wait("the manifest is refused", lambda: REFUSAL in viewer.text("yaml-error"))
+    assert viewer.part("own-branch").is_visible()
+    for name in ("run-deployment", "first-visit", "faults", "heal-all", "speed-mode", "step", "view-terminal", "skip",
+                 "paste-yaml", "terminal-toggle", "kubeconfig"):  # fmt: skip
+        assert not viewer.part(name).is_visible(), name
+    viewer.part("component-cp-1/etcd").click()
+    viewer.part("purpose").wait_for()
+    viewer.part("host-worker-2").locator("button.title").click(button="right")
+    assert viewer.part("menu").get_by_role("menuitem").count() == 1
+    assert viewer.page.locator("[data-testid^='action-']").count() == 0
+    for key in ("Escape", "x", "`"):
+        viewer.page.keyboard.press(key)
+    assert viewer.part("fault-panel").count() == viewer.part("terminal").count() == 0
+    viewer.part("find").click()
+    viewer.part("finder-text").fill("crash")
+    viewer.part("finding").first.wait_for()
+    assert viewer.page.locator("[data-kind=fault]").count() == 0
     viewer.page.keyboard.press("Escape")
-    viewer.part("terminal-toggle").click()
+    viewer.go("scenes")
+    viewer.part("card-who-may").wait_for()
+    assert viewer.part("card-who-may").get_by_role("button").count() == 0
+    viewer.page.evaluate("location.hash = '#/terminal'")
+    viewer.part("terminal").wait_for()
     viewer.wait("the terminal is refused", lambda: REFUSAL in viewer.page.locator(".xterm-rows").inner_text())
     actions = [path.split()[1] for path, need in ROUTES.items() if path.startswith("POST") and need is not Need.LOOK]
     assert set(viewer.page.evaluate(TRY, actions)) == {403}
@@ -116,7 +105,8 @@ def test_a_class_follows_the_presenter_and_a_student_makes_a_branch(
     viewer.wait("and then looks around", lambda: viewer.part("follow").get_attribute("aria-pressed") == "false")
     viewer.part("follow").click()
     viewer.wait("the viewer follows again", lambda: "#/raft" in viewer.page.url)
-    viewer.part("paste-yaml").click()
+    viewer.part("find").click()
+    viewer.part("finder-text").wait_for()
     with presenter.page.expect_response(lambda answer: "/events" in (answer.request.post_data or "")):
         presenter.go("events")
     viewer.page.wait_for_timeout(500)

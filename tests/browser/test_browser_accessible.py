@@ -2,23 +2,9 @@
 
 from collections.abc import Iterator
 
-from browser_stage import Stage
-from live_server import ROOT
+from browser_stage import VIEWS, Stage
 
-AXE = ROOT / "frontend" / "node_modules" / "axe-core" / "axe.min.js"
-RULES = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa"]
-CHECK = """
-async ([part, rules]) => (await axe.run(part, {runOnly: rules, resultTypes: ["violations"]})).violations.flatMap(
-  (rule) => rule.nodes.map((node) => `${rule.id}: ${node.html.slice(0, 160)} ${node.any[0]?.message ?? ''}`))
-"""
 TYPE_PX = "() => parseFloat(getComputedStyle(document.documentElement).fontSize)"
-
-
-def _views(stage: Stage) -> list[str]:
-    found: list[str] = stage.page.evaluate(
-        "() => [...document.querySelectorAll('nav [data-testid^=view-]')].map((link) => link.dataset.testid.slice(5))"
-    )
-    return found
 
 
 def _opened(stage: Stage) -> Iterator[str]:
@@ -27,7 +13,8 @@ def _opened(stage: Stage) -> Iterator[str]:
     for view, button, part in (
         ("stage", "share", "share-dialog"), ("stage", "paste-yaml", "yaml-dialog"), ("stage", "keys", "keys-dialog"),
         ("stage", "branches", "branch-list"), ("stage", "terminal-toggle", "terminal-drawer"),
-        ("scheduling", "legacy-open", "legacy"),
+        ("scheduling", "legacy-open", "legacy"), ("stage", "find", "finder"), ("stage", "tools", "tools-list"),
+        ("stage", "view-more", "view-more-list"), ("stage", "step-menu", "step-menu-list"),
     ):  # fmt: skip
         stage.go(view)
         stage.part(button).click()
@@ -49,10 +36,6 @@ def _opened(stage: Stage) -> Iterator[str]:
     page.keyboard.press("x")
 
 
-# Theme, language, and whether in projector mode. The last one checks only some views, and all dialogs and menus.
-LOOKS = [("dark", "en", False), ("light", "ko", False), ("dark", "ko", True)]
-
-
 def test_every_view_dialog_and_menu_passes_wcag(stage: Stage) -> None:
     stage.page.set_viewport_size({"width": 1280, "height": 720})
     stage.page.emulate_media(reduced_motion="reduce")  # colours must not be measured while they fade in
@@ -63,21 +46,39 @@ def test_every_view_dialog_and_menu_passes_wcag(stage: Stage) -> None:
     stage.server.post("/api/fault", {"fault": "crash-process", "component": "cp-2/etcd"})
     stage.wait("etcd on cp-2 is shown as crashed", lambda: stage.state("cp-2/etcd") == "crashed")
     stage.control(action="pause")
-    stage.page.evaluate(f"() => {{ {AXE.read_text()} }}")
     wrong: list[str] = []
-    for theme, language, projector in LOOKS:
-        if projector:
-            stage.part("projector").click()
-        size = (1920, 1080) if projector else (1280, 720)
-        stage.set_appearance(size, theme, language)
-        for number, view in enumerate(_views(stage)[:: 3 if projector else 1]):
+    for theme, language in (("dark", "en"), ("light", "ko")):
+        stage.set_appearance((1280, 720), theme, language)
+        for number, view in enumerate(VIEWS):
             stage.go(view)
             stage.page.wait_for_timeout(350)
             part = "main" if number else "html"  # the frame around the views is always the same
-            wrong += [f"{theme} {language} {view}: {line}" for line in stage.page.evaluate(CHECK, [part, RULES])]
-        for part in _opened(stage) if projector else ():
-            found = stage.page.evaluate(CHECK, [f"[data-testid={part}]", RULES])  # the view behind was checked already
-            wrong += [f"{theme} {language} {part}: {line}" for line in found]
+            wrong += [f"{theme} {view}: {line}" for line in stage.violations(part)]
+        for part in _opened(stage):
+            wrong += [f"{theme} {part}: {line}" for line in stage.violations(f"[data-testid={part}]")]
+    assert wrong == [], "\n".join(wrong)
+
+
+def test_a_presented_scene_and_a_phone_pass_wcag(stage: Stage) -> None:
+    stage.page.emulate_media(reduced_motion="reduce")
+    stage.open("")
+    wrong: list[str] = []
+    for theme in ("dark", "light"):
+        stage.set_appearance((390, 844), theme, "en")
+        for address in ("", "?host=worker-1", "pictures", "objects", "terminal"):
+            stage.page.evaluate("address => location.hash = `#/${address}`", address)
+            stage.page.wait_for_timeout(350)
+            wrong += [f"{theme} phone #/{address}: {line}" for line in stage.violations()]
+    stage.page.set_viewport_size({"width": 1280, "height": 720})
+    stage.page.evaluate("location.hash = '#/present/who-may'")
+    stage.page.locator("[data-testid=scene][data-waits=true]").wait_for(timeout=90_000)
+    for number, theme in enumerate(("dark", "light")):
+        stage.page.keyboard.press("t")
+        stage.page.wait_for_timeout(350)
+        stage.page.mouse.move(300 + 50 * number, 300, steps=3)
+        stage.part("present-controls").wait_for()
+        assert stage.appearance()[0] == theme
+        wrong += [f"{theme} presenting: {line}" for line in stage.violations()]
     assert wrong == [], "\n".join(wrong)
 
 
@@ -103,11 +104,11 @@ def test_a_presenter_can_work_without_a_mouse(stage: Stage) -> None:
     keys.press("Escape")
     stage.wait("the list of keys is closed", lambda: not stage.part("keys-dialog").is_visible())
 
-    def third_view() -> bool:
-        keys.press("3")
+    def raft_view() -> bool:
+        keys.press("6")
         return bool(stage.part("stage").count() == 0)
 
-    stage.wait("the third view is shown", third_view)
+    stage.wait("the sixth entry is shown", raft_view)
     keys.press("s")
     stage.wait("the stage is shown beside the view", lambda: stage.part("stage").count() == 1)
     stage.save_screenshots("7-beside")
@@ -118,10 +119,11 @@ def test_a_presenter_can_work_without_a_mouse(stage: Stage) -> None:
     keys.press("Escape")
     stage.wait("the bars are back", lambda: stage.part("time-bar").count() == 1)
     keys.press("p")
-    stage.wait("projector mode uses large type", lambda: stage.page.evaluate(TYPE_PX) > 20)
+    stage.wait("presenting uses large type", lambda: stage.page.evaluate(TYPE_PX) > 20)
+    stage.save_screenshots("7-presenting")
+    keys.press("p")
     keys.press("s")
-    stage.wait("the stage fits beside the view in projector mode", lambda: stage.part("stage").count() == 1)
-    stage.save_screenshots("7-projector")
+    stage.wait("the stage is beside the view again", lambda: stage.part("stage").count() == 1)
     stage.page.set_viewport_size({"width": 1024, "height": 768})
     stage.wait("a tablet has no room for both", lambda: stage.part("stage").count() == 0)
     keys.press("s")

@@ -21,9 +21,9 @@ def check_clicker_keys(stage: Stage) -> None:
     press(stage, "PageDown")
     stage.wait("the screen is no longer blank", lambda: not stage.part("blank").count())
     press(stage, "f")
-    stage.wait("only the view is shown", lambda: not stage.part("view-raft").count())
+    stage.wait("only the view is shown", lambda: not stage.part("view-cluster").count())
     press(stage, "f")
-    stage.wait("the bars are shown again", stage.part("view-raft").count)
+    stage.wait("the bars are shown again", stage.part("view-cluster").count)
 
 
 def a_lecture(stage: Stage) -> None:
@@ -81,7 +81,7 @@ def test_a_select_reached_by_keyboard_keeps_its_own_keys(stage: Stage) -> None:
             break
     press(stage, "f")
     stage.page.wait_for_timeout(200)
-    assert stage.part("speed-mode").input_value() == "fastest" and stage.part("view-raft").count()
+    assert stage.part("speed-mode").input_value() == "fastest" and stage.part("view-cluster").count()
 
 
 def test_the_timeline_is_zoomed_with_the_documented_keys(stage: Stage) -> None:

@@ -1,6 +1,6 @@
 """All text is large enough, and nothing is cut off or lies outside the window."""
 
-from browser_stage import Stage
+from browser_stage import VIEWS, Stage
 
 # Every text on the page with its drawn size: the font size times the scale of the elements around it.
 TEXTS = """
@@ -74,19 +74,8 @@ CUT = """
   return found;
 }
 """
-# Windows: width, height, language, and smallest allowed font size; the last one is in projector mode.
-WINDOWS = [
-    (1280, 720, "en", 13.0), (1280, 720, "ko", 13.0), (1024, 768, "en", 13.0), (1920, 1080, "en", 1.3 * 16),
-]  # fmt: skip
-
-
-def views(stage: Stage) -> list[str]:
-    """All views; the stage comes last, because the next selection is made there."""
-    found: list[str] = stage.page.evaluate(
-        "() => [...document.querySelectorAll('nav [data-testid^=view-]')].map((link) => link.dataset.testid.slice(5))"
-    )
-    assert len(found) == 13
-    return [*found[1:], found[0]]
+# Windows: width, height, language, and smallest allowed font size.
+WINDOWS = [(1280, 720, "en", 13.0), (1280, 720, "ko", 13.0), (1024, 768, "en", 13.0)]
 
 
 def test_text_is_readable_and_nothing_overflows_at_any_window_size(stage: Stage) -> None:
@@ -99,11 +88,9 @@ def test_text_is_readable_and_nothing_overflows_at_any_window_size(stage: Stage)
     stage.wait("the clock is paused", lambda: stage.part("play-pause").get_attribute("data-paused") == "true")
     wrong: list[str] = []
     for width, height, language, least_px in WINDOWS:
-        if least_px == WINDOWS[-1][3]:
-            stage.part("projector").click()
         stage.set_appearance((width, height), "dark", language)
         where = f"{width}x{height} {language} from {least_px} px"
-        for view in views(stage):
+        for view in VIEWS:
             stage.go(view)
             wrong += check(stage, f"{where} {view}", least_px)
         stage.part("component-cp-1/etcd").click()

@@ -195,15 +195,15 @@ def test_language_theme_and_run_can_be_changed(stage: Stage) -> None:
     ground = "() => getComputedStyle(document.body).backgroundColor"
     dark = stage.page.evaluate(ground)
     stage.part("language").click()
-    stage.wait("the page is in Korean", lambda: "무대" in stage.text("view-stage"))
+    stage.wait("the page is in Korean", lambda: "클러스터" in stage.text("view-cluster"))
     assert stage.appearance() == ("dark", "ko")
     stage.part("theme").click()
     stage.wait("the theme has changed", lambda: stage.page.evaluate(ground) != dark)
-    stage.page.goto(stage.server.address)
+    stage.page.goto(f"{stage.server.address}/#/stage")
     stage.part("narration").wait_for()
     assert stage.appearance() == ("light", "ko"), "theme and language are remembered"
     stage.part("language").click()
-    stage.wait("the page is in English", lambda: "Stage" in stage.text("view-stage"))
+    stage.wait("the page is in English", lambda: "Cluster" in stage.text("view-cluster"))
     assert stage.server.post("/api/run", {"seed": 9})[0] == 200
     stage.wait("the new run is shown", lambda: "seed 9" in stage.text("run-info"))
     stage.wait("the new run's cluster is drawn", lambda: stage.page.locator("[data-testid^='component-']").count() > 15)

@@ -6,7 +6,6 @@ from browser_stage import Stage
 def test_the_inspector_is_beside_the_view_and_first_explains_the_component(stage: Stage) -> None:
     stage.page.set_viewport_size({"width": 1280, "height": 720})
     stage.open()
-    stage.part("projector").click()
     stage.part("component-cp-1/etcd").click()
     purpose = stage.part("purpose")
     purpose.wait_for()

@@ -18,7 +18,7 @@
 </script>
 
 {#if left.length > 0 && store.run}
-  <section class="aligned wrapping grow gap-4-8" class:upright={settings.upright} aria-label={t('first.title')} data-need="act" data-testid="first-visit">
+  <section class="aligned grow min-w-0 gap-4-8" class:upright={settings.upright} aria-label={t('first.title')} data-need="act" data-testid="first-visit">
     <b class="text-brass">{t('first.title')}</b>
     {#each left as { id, icon, run } (id)}
       <button class="button" data-testid="first-{id}" disabled={store.restoring} onclick={() => { run(); settings.tried = [...settings.tried, id]; }}><Icon name={icon} size={1.1} tone="brass" />{t(`first.${id}`)}</button>
@@ -30,6 +30,11 @@
 <style>
   section {
     justify-content: flex-end;
+    line-height: 1.1;
+  }
+
+  .button {
+    white-space: normal;
   }
 
   .upright {
@@ -50,9 +55,7 @@
   .upright .button {
     height: 100%;
     padding: var(--space-4);
-    line-height: 1.2;
     text-align: center;
-    white-space: normal;
   }
 
   .upright .button :global(svg) {

@@ -68,4 +68,9 @@
   .more {
     align-self: center;
   }
+
+  :global([data-phone]) ol {
+    flex-wrap: wrap;
+    max-height: 10rem;
+  }
 </style>

@@ -198,4 +198,20 @@
   .warning b {
     color: var(--amber);
   }
+
+  :global([data-upright]) tr {
+    display: flex;
+    flex-wrap: wrap;
+    border-bottom: var(--stroke) solid var(--line);
+  }
+
+  :global([data-upright]) tr > * {
+    flex: 1 1 25%;
+    border: 0;
+  }
+
+  :global([data-upright]) tr > :first-child {
+    flex-basis: 100%;
+    padding-bottom: 0;
+  }
 </style>

@@ -36,7 +36,7 @@
     <p class="muted no-phone">{t('scenes.lead')}</p>
     <input class="rigid" type="search" bind:value={sceneSearch.text} aria-label={t('scenes.search')} placeholder={t('scenes.search')} maxlength="200" data-testid="scenes-search" />
     <button class="button rigid" aria-pressed={withConcepts} data-testid="switch-atlas" onclick={() => route.go(withConcepts ? 'scenes' : 'atlas')}><Icon name="atlas" size={1.1} />{t('scenes.concepts')}</button>
-    <nav class="grid gap-2" aria-label={t('scenes.chapters')}>
+    <nav class="grid gap-2" class:no-phone={sceneSearch.text} aria-label={t('scenes.chapters')}>
       {#each chapters as chapter (chapter.id)}
         <button class="list-row between" onclick={() => document.getElementById(`chapter-${chapter.id}`)?.scrollIntoView()}><span>{localize(chapter.title)}</span><span class="mono muted">{chapter.scenes.length}</span></button>
       {/each}

@@ -157,4 +157,8 @@
       translate: -0.6rem 0;
     }
   }
+
+  :global([data-upright]) .queues {
+    grid-template-columns: repeat(2, minmax(0, 1fr));
+  }
 </style>

@@ -174,4 +174,8 @@
   :global([data-phone]) .main {
     padding-inline: var(--space-12);
   }
+
+  :global([data-phone]) .side {
+    max-height: 22rem;
+  }
 </style>

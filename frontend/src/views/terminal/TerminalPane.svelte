@@ -165,4 +165,17 @@
   :global([data-phone]) .place {
     padding: var(--space-4) 0 0 var(--space-6);
   }
+
+  :global([data-upright]) .space:has(.note) {
+    order: 1;
+    flex-basis: 100%;
+  }
+
+  :global([data-upright]) .tabs {
+    flex: 1;
+  }
+
+  :global([data-upright]) .space {
+    flex-grow: 0;
+  }
 </style>

@@ -1,0 +1,105 @@
+"""The page on a phone in a classroom's network: without a clipboard, and with a storage that throws."""
+
+import re
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+
+from browser_stage import VIEWS, Stage
+from live_server import LiveServer
+from playwright.sync_api import Browser
+
+MEASURES = (Path(__file__).parent / "phone_measures.js").read_text()
+RESTRICTED = """
+delete Navigator.prototype.clipboard;
+delete Crypto.prototype.randomUUID;
+for (const name of ['localStorage', 'sessionStorage'])
+  Object.defineProperty(window, name, {get() { throw new DOMException('denied', 'SecurityError'); }});
+"""
+
+
+@contextmanager
+def phone_of(chromium: Browser, server: LiveServer) -> Iterator[Stage]:
+    size = {"width": 390, "height": 844}
+    page = chromium.new_page(viewport=size, is_mobile=True, has_touch=True, reduced_motion="reduce", locale="en-US")
+    page.add_init_script(RESTRICTED)
+    phone = Stage(page, server, False)
+    try:
+        page.goto(server.address)
+        phone.part("component-cp-1/etcd").wait_for()
+        yield phone
+        assert phone.errors == []
+    finally:
+        page.close()
+
+
+def faults(phone: Stage, where: str) -> list[str]:
+    phone.page.wait_for_timeout(250)
+    return [f"{where}: {line}" for line in phone.page.evaluate(MEASURES)]
+
+
+def test_every_view_and_dialog_fits_a_phone(chromium: Browser, shared_server: LiveServer) -> None:
+    shared_server.begin_again()
+    wrong: list[str] = []
+    with phone_of(chromium, shared_server) as phone:
+        phone.control(action="pause")
+        for width, height in ((390, 844), (844, 390)):
+            phone.page.set_viewport_size({"width": width, "height": height})
+            for view in VIEWS:
+                phone.go(view)
+                wrong += faults(phone, f"{width} {view}")
+            for buttons in ("paste-yaml", "share", "find", "branches runs", "clock-expand faults"):
+                for button in buttons.split():
+                    phone.part(button).tap()
+                    wrong += faults(phone, f"{width} {button}")
+                phone.page.keyboard.press("Escape")
+        phone.part("share").tap()
+        phone.page.get_by_role("button", name="Copy").tap()
+        phone.page.get_by_text("Link copied").wait_for()
+    assert wrong == [], "\n".join(wrong)
+
+
+def test_a_student_follows_looks_around_and_types_in_their_own_branch(chromium: Browser, tmp_path: Path) -> None:
+    server = LiveServer(tmp_path, "--class", "--host", "127.0.0.1")
+    presenter = Stage(chromium.new_page(reduced_motion="reduce", locale="en-US"), server, False)
+    try:
+        secret = re.findall("#present=([\\w-]+)", server.log.read_text())[-1]
+        presenter.page.goto(f"{server.address}/#present={secret}")
+        presenter.part("invite").wait_for()
+        with phone_of(chromium, server) as phone:
+            presenter.page.evaluate("location.hash = '#/pictures/request'")
+            phone.wait("the phone shows the same picture", lambda: phone.page.url.endswith("#/pictures/request"))
+            presenter.page.evaluate("location.hash = '#/present/who-may'")
+            presenter.page.locator("[data-testid=scene][data-waits=true]").wait_for(timeout=90_000)
+            phone.wait("and the same caption", lambda: phone.shown("scene-say") == presenter.text("scene-say"))
+            assert phone.part("scene").get_by_role("button").count() == 0 and faults(phone, "following") == []
+            phone.part("look-around").tap()
+            phone.go("overview")
+            phone.part("component-cp-1/etcd").tap()
+            assert phone.part("inspector").bounding_box()["width"] == 390 and faults(phone, "sheet") == []
+            phone.part("inspector-close").tap()
+            presenter.page.keyboard.press("Escape")
+            presenter.part("scene-stop").click()
+            phone.part("follow").tap()
+            phone.part("own-branch").tap()
+            phone.part("own-branch-name").fill("Minji")
+            phone.part("own-branch-go").tap()
+            phone.part("view-terminal").tap(timeout=60_000)
+            _type_with_extra_keys(phone)
+    finally:
+        presenter.page.close()
+        server.close()
+
+
+def _type_with_extra_keys(phone: Stage) -> None:
+    def printed() -> str:
+        return re.sub(r"\s", "", phone.shown("terminal"))
+
+    phone.wait("the prompt is shown", lambda: "~#" in printed())
+    phone.page.keyboard.insert_text("etcdc")
+    phone.part("key-tab").tap()
+    phone.wait("Tab completes the word", lambda: "etcdctl" in printed())
+    for key in ("minus", "pipe", "left", "slash", "interrupt"):
+        phone.part(f"key-{key}").tap()
+    phone.wait("the keys are typed, and the line is cancelled", lambda: "etcdctl-/|^C" in printed())
+    assert phone.page.evaluate("document.activeElement.className") == "xterm-helper-textarea"
