@@ -3,7 +3,7 @@
   const root = document.querySelector('dialog[open]') ?? document.body;
   // Drawings size their own parts; tables, code, diagrams and rows of choices may scroll sideways.
   const DRAWN = '[data-testid=stage], [data-testid=sequence-view] svg, .xterm, .cm-editor, .uplot, svg, .sr';
-  const WIDE = 'table, pre, .kinds, [role=tablist], [data-testid=figure], [data-testid=sequence-view] .scroll';
+  const WIDE = 'table, pre, .kinds, [role=tablist], [data-testid=figure], [data-testid=log-grid], [data-testid=sequence-view] .scroll';
   const CONTROLS = '.button, .list-row, .touch, nav a, [role=tab], select, input:not([type=checkbox], [type=radio])';
   const wrong = new Set();
   const name = (element) => `${element.tagName} ${element.dataset.testid ?? element.className} "${element.textContent.trim().slice(0, 30)}"`;

@@ -26,7 +26,7 @@ def phone_of(chromium: Browser, server: LiveServer) -> Iterator[Stage]:
     phone = Stage(page, server, False)
     try:
         page.goto(server.address)
-        phone.part("component-cp-1/etcd").wait_for()
+        phone.part("overview").wait_for()
         yield phone
         assert phone.errors == []
     finally:
@@ -75,7 +75,7 @@ def test_a_student_follows_looks_around_and_types_in_their_own_branch(chromium: 
             assert phone.part("scene").get_by_role("button").count() == 0 and faults(phone, "following") == []
             phone.part("look-around").tap()
             phone.go("overview")
-            phone.part("component-cp-1/etcd").tap()
+            phone.page.locator("[data-testid^='open-']").first.tap()
             assert phone.part("inspector").bounding_box()["width"] == 390 and faults(phone, "sheet") == []
             phone.part("inspector-close").tap()
             presenter.page.keyboard.press("Escape")

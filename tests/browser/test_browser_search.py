@@ -2,7 +2,7 @@
 
 from browser_stage import Stage
 
-BARS = ":is(header, nav, footer, .head) :is(button, a, select, [role=slider]):not(.mark):visible"
+BARS = ":is(header, nav, footer, main > .head) :is(button, a, select, [role=slider]):not(.mark):visible"
 
 
 def choose(stage: Stage, search: str, kind: str) -> None:

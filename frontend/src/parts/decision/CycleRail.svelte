@@ -21,7 +21,7 @@
   }
 </script>
 
-<div class="aligned gap-16">
+<div class="rail aligned gap-16">
   <ol class="flex grow min-w-0" aria-label={t('sched.cycle')} data-testid="cycle">
     {#each player.steps as step, i (step.name)}
       {@const plugins = pluginsAt(step.name)}
@@ -130,5 +130,14 @@
 
   .next :global(svg) {
     rotate: -90deg;
+  }
+
+  :global([data-phone]) .rail {
+    flex-wrap: wrap;
+    gap: var(--space-4);
+  }
+
+  :global([data-phone]) ol {
+    flex-basis: 100%;
   }
 </style>

@@ -214,4 +214,8 @@
     flex-basis: 100%;
     padding-bottom: 0;
   }
+
+  :global([data-upright]) .lines li {
+    grid-template-columns: minmax(0, 1fr);
+  }
 </style>
