@@ -80,6 +80,7 @@ RECORD = """
 
 def test_every_message_from_kubectl_to_running_pods_is_drawn(stage: Stage) -> None:
     stage.open(language="ko")
+    stage.part("speed-mode").select_option("messages")
     stage.record(RECORD)
     stage.part("run-deployment").click()
     stage.wait("a Pod waits for a node", lambda: any("대기" in pod["said"] for pod in stage.pods("web-")))
@@ -163,6 +164,23 @@ def _check_truth(stage: Stage, hops: list[dict[str, Any]], flow: int, calm: int)
     sent_ids = [sent["id"] for sent in told if sent["id"] < calm]
     missed = [stage.messages[number] for number in sent_ids if number not in drawn]
     assert len(sent_ids) > 60 and len(missed) <= 0.03 * len(sent_ids), (len(sent_ids), missed[:5])
+
+
+def test_a_deployment_is_told_as_a_story_and_its_pod_says_why_it_is_there(stage: Stage) -> None:
+    stage.open()
+    stage.part("run-deployment").click()
+    stage.wait("the banner follows the story", lambda: "ReplicaSet controller had 0 of 3 Pods" in stage.narration())
+    stage.wait("the story is complete", lambda: "reported 3 Pods Ready" in stage.text("inspector"), 60)
+    lines = stage.part("story-line")
+    assert lines.count() <= 10 and "applied Deployment web" in lines.first.inner_text()
+    lines.filter(has_text="created 3 Pods").get_by_role("button").click()
+    stage.wait("the line opens into its messages", lambda: "POST pods" in stage.text("story-messages"))
+    stage.save_screenshots("1-deployment-story")
+    stage.part("flow-detail").click()
+    stage.wait("all messages", lambda: "earlier steps" in stage.text("flow-messages"))
+    stage.page.locator("[data-testid^='pod-web-']").first.click()
+    stage.wait("the Pod's answer", lambda: "applied Deployment web" in stage.text("why"))
+    assert stage.text("why").startswith("Why is web-")
 
 
 def test_pasted_yaml_creates_a_deployment_and_invalid_yaml_shows_an_error(stage: Stage) -> None:

@@ -139,3 +139,17 @@ it('changes the language of the current sentence at once', () => {
   pass(100);
   expect(narration()).toContain('로드 밸런서');
 });
+
+const story = (steps: number, text: string, setting = '') =>
+  ({ type: 'story', id: 'story/7', flow: 7, steps, latest: { actor: 'Scheduler', text, setting, tone: 'blue', event: steps, start_ns: now, end_ns: now + 1 } }) as AnyRecord;
+
+it('follows the story of the flow in focus, and its messages only on request', () => {
+  const hop = (id: number) => [message(id, 'cp-1/kube-apiserver', 'cp-1/etcd', 'etcd', 'Txn web', 2900)];
+  tell(1500, { records: [story(2, 'chose worker-1')], messages: hop(1) });
+  expect(narration()).toBe('Scheduler chose worker-1.');
+  tell(1500, { records: [story(3, 'took over', 'lease=15s')] });
+  expect(narration()).toBe('Scheduler took over (lease=15s).');
+  tell(4000);
+  tell(2500, { records: [story(4, 'chose worker-2')], messages: hop(2), pace: { every_message: true } });
+  expect(narration()).toContain('etcd');
+});
