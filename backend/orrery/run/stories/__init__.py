@@ -16,3 +16,6 @@ lines         from steps to lines
 flow_story    the story of a flow
 why           why a Pod, a node or a Service is as it is, at any instant; `instant` the run at that instant
 """
+
+# The rules read projections, and the recorder is one. They can only be imported in this order.
+import orrery.run.projections  # noqa: F401
