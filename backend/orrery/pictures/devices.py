@@ -166,7 +166,8 @@ def _registration(run: PictureRun, node: Border, devices: list[_Device]) -> Grap
     count = sum(device.offered_as == resource for device in devices)
     return Graph(columns=((plugin,), (kubelet,), (node,)), arrows=(
         Arrow(source=plugin.id, target=kubelet.id, number=1, tone="orange", label=localized("registers", "등록")),
-        Arrow(source=kubelet.id, target=node.id, number=2, tone="blue", label=placing.label_words(resource, str(count))),
+        Arrow(source=kubelet.id, target=node.id, number=2, tone="blue",
+              label=placing.label_words(resource, str(count))),
     ))
 
 

@@ -86,7 +86,8 @@ def node_labels(run: PictureRun, node: str) -> dict[str, str]:
 
 def zone_border(run: PictureRun, zone: str, *items: Box | Border, **fields: Any) -> Border:
     """A zone has the same colour in all pictures."""
-    zones = sorted({zone, *(labels_of(node.document).get(ZONE, zone) for node in run.projections.objects.all_of(NODES))})
+    nodes = run.projections.objects.all_of(NODES)
+    zones = sorted({zone, *(labels_of(node.document).get(ZONE, zone) for node in nodes)})
     return Border(**{
         "id": f"zone:{zone}", "title": shortened(zone, 28), "items": items, "dashed": True,
         "tone": _ZONE_TONES[zones.index(zone) % len(_ZONE_TONES)], **fields,

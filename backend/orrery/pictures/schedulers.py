@@ -24,7 +24,9 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     """Subjects: "pod:UID" for each Pod, and "label:KEY" for a label of the nodes."""
     pods = placing.asked_pods(run, asked)[:MOST_PODS] or placing.users_pods(run)[-1:]
     if not pods:
-        raise NothingToDraw(localized("There are no Pods. Run a Deployment.", "Pod가 없습니다. Deployment를 실행하세요."))
+        raise NothingToDraw(localized(
+            "There are no Pods. Run a Deployment.", "Pod가 없습니다. Deployment를 실행하세요."
+        ))
     drawing = _Drawing(run, asked.all("label"))
     for pod in pods:
         drawing.add(pod)
@@ -66,7 +68,8 @@ class _Drawing:
             self._arrow(box.id, self._scheduler(name), "schedulerName", "wait")
 
     def _arrow(self, source: str, target: str, label: str = "", tone: Tone = "blue") -> None:
-        arrow = Arrow(source=source, target=target, label=label, tone=tone, refused=tone == "bad", dashed=tone == "wait")
+        arrow = Arrow(source=source, target=target, label=label, tone=tone, refused=tone == "bad",
+                      dashed=tone == "wait")
         self.arrows[arrow] = self.arrows.get(arrow, 0) + 1
 
     def _scheduler(self, name: str) -> str:

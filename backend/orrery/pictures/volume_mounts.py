@@ -38,7 +38,8 @@ def mount_panels(run: PictureRun, pod: Document, claim: Stored, volume: Stored) 
                       is_mounted or "staged" in done))
     steps.append((Box(id="published", title=localized("For the Pod", "Pod 디렉터리에"), symbol="file"),
                   "publish" if driver else "mount", is_mounted))
-    lines = [Line(text=shortened(each, 24), mono=True) for each in (_path(pod, claim), dig(pod, "status", "podIP")) if each]
+    given = (_path(pod, claim), dig(pod, "status", "podIP"))
+    lines = [Line(text=shortened(each, 24), mono=True) for each in given if each]
     steps.append((pod_box(pod, lines=tuple(lines) if has_started else ()), localized("runtime", "런타임"), has_started))
     yield _chain(volume_box(volume), steps, has_failed=failure is not None)
     if failure is not None:
