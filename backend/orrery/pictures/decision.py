@@ -71,6 +71,10 @@ def _filters(decision: SchedulingDecision, *, each_passed: bool) -> Grid:
         GridRow(cells=(Cell(text=_names(node.node, count)), *(_verdict(node, plugin) for plugin in plugins), Cell()))
         for node, count in refusals
     ]
+    others = sum(each.nodes for each in decision.refusals) - sum(count for _, count in refusals)
+    if others > 0:
+        more = Cell(text=localized("{count} more", "그 외 {count}개", count=others))
+        rows.append(GridRow(cells=(more, *(Cell() for _ in plugins), Cell(tone="bad"))))
     rows += [
         GridRow(tone="ok", cells=(
             Cell(text=_names(node.node, count)), *(Cell(tone="ok") for _ in plugins),

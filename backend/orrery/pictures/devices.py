@@ -48,7 +48,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
         ))
     pods = (placing.asked_pods(run, asked) or _users(run, devices))[:MOST_PODS]
     held = {device.holder: place for place, device in enumerate(devices)}
-    pods.sort(key=lambda pod: held.get(uid_of(pod), len(devices)))  # so that the arrows do not cross
+    pods.sort(key=lambda pod: held.get(uid_of(pod), -1))  # so that the arrows do not cross
     middle: list[Box | Border] = []
     arrows: list[Arrow] = []
     for pod in pods:

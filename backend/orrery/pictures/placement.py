@@ -19,7 +19,7 @@ from orrery.machinery.objects import (
 from orrery.machinery.resources import NODES, PODDISRUPTIONBUDGETS, PODS
 from orrery.pictures import placing
 from orrery.pictures.picture import Asked, NothingToDraw, Picture, PictureRun, figure
-from orrery.pictures.placement_rules import BUILT_IN_TAINTS, node_keys, rule_lines
+from orrery.pictures.placement_rules import BUILT_IN_TAINTS, avoided_labels, node_keys, rule_lines
 from orrery.pictures.placing import HOSTNAME, ZONE, Column, Document
 from orrery.pictures.things import node_border, pod_box, shortened
 from orrery.records.figures import Arrow, Border, Box, Figure, Graph, Line, Panel
@@ -120,12 +120,13 @@ class _Placement:
         for name, border in nodes.items():
             zones.setdefault(placing.node_labels(self.run, name).get(ZONE, ""), []).append(border)
         found: list[Box | Border] = [*zones.pop("", ())]
+        is_counted = ZONE not in self.keys or any(dig(pod, "spec", "topologySpreadConstraints") for pod in self.pods)
         for zone, members in sorted(zones.items()):
             count = sum(
                 placing.node_labels(self.run, node_name_of(pod)).get(ZONE) == zone and not is_deleting(pod)
                 for pod in self.pods if pod is not self.filtered
             )
-            state = localized("Pods: {count}", "Pod {count}개", count=count)
+            state = localized("Pods: {count}", "Pod {count}개", count=count) if is_counted else ""
             found.append(placing.zone_border(self.run, zone, *members, state=state))
         return found
 
@@ -167,6 +168,8 @@ class _Placement:
 
     def _pod(self, pod: Document, room: int = 0) -> Box:
         lines = list(islice(rule_lines(pod), MOST_RULES))
+        if not lines and not node_name_of(pod):
+            lines = list(islice(avoided_labels(pod, self.pods), 1))
         if self.has_priorities:
             lines.append(Line(text=localized("priority {value}", "우선순위 {value}", value=_priority(pod)),
                               tone="pink" if _priority(pod) > min(map(_priority, self.pods)) else "plain"))
@@ -214,7 +217,7 @@ class _Placement:
             boxes = [box.model_copy(update={"kind": f"#{place}"}) for place, box in enumerate(boxes, 1)]
         before = [
             Box(id=f"waited:{uid_of(pod)}", title=placing.pod_title(name_of(pod)), missing=True, tone="unknown",
-                state=localized("has waited", "대기 끝"))
+                state=localized("was waiting", "대기했음"))
             for pod in self.moved
         ]
         if not before and not boxes:

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from orrery.kernel import localized
-from orrery.machinery.objects import dig
+from orrery.machinery.objects import dig, labels_of
 from orrery.pictures.placing import HOSTNAME, ZONE, Document, label_words
 from orrery.pictures.things import shortened
 from orrery.records.figures import Line
@@ -32,6 +32,15 @@ def rule_lines(pod: Document) -> Iterator[Line]:
         yield Line(text=localized("avoids {pods}", "{pods} 회피", pods=_selected(term)), tone="pink")
     for each in spec.get("topologySpreadConstraints") or ():
         yield Line(text=f"maxSkew={each.get('maxSkew')}", tone="teal")
+
+
+def avoided_labels(pod: Document, others: list[Document]) -> Iterator[Line]:
+    """The Pod's labels that the anti-affinity of other Pods names."""
+    for other in others:
+        for term in _pod_terms(other, "podAntiAffinity"):
+            for key, value in (dig(term, "labelSelector", "matchLabels") or {}).items():
+                if labels_of(pod).get(key) == value:
+                    yield Line(text=label_words(key, value), tone="pink", mono=True)
 
 
 def node_keys(pod: Document) -> list[str]:

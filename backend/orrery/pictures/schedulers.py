@@ -21,13 +21,14 @@ _CULPRIT = re.compile(r'https?://[^/"\s]+|(?<=plugin ")[^"]+')
 
 
 def _draw(run: PictureRun, asked: Asked) -> Figure:
-    """Subjects: "pod:UID" for each Pod, and "label:KEY" for a label of the nodes."""
+    """Subjects: "pod:UID" for each Pod, and "label:KEY" for a label of the nodes. Refused nodes are drawn for a single
+    Pod only."""
     pods = placing.asked_pods(run, asked)[:MOST_PODS] or placing.users_pods(run)[-1:]
     if not pods:
         raise NothingToDraw(localized(
             "There are no Pods. Run a Deployment.", "Pod가 없습니다. Deployment를 실행하세요."
         ))
-    drawing = _Drawing(run, asked.all("label"))
+    drawing = _Drawing(run, asked.all("label"), MOST_NODES if len(pods) == 1 else 0)
     for pod in pods:
         drawing.add(pod)
     return figure(drawing.graph())
@@ -36,8 +37,8 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
 class _Drawing:
     """Four columns: Pods, those who place them, extenders and plugins, nodes."""
 
-    def __init__(self, run: PictureRun, keys: list[str]) -> None:
-        self.run, self.keys = run, keys
+    def __init__(self, run: PictureRun, keys: list[str], most_refused: int) -> None:
+        self.run, self.keys, self.most_refused = run, keys, most_refused
         self.pods: list[Box] = []
         self.placers: dict[str, Box] = {}
         self.helpers: dict[str, Box] = {}
@@ -118,8 +119,8 @@ class _Drawing:
         if culprit is not None:
             is_silent = 'Post "' in decision.message
             helper = self._helper(culprit[0], localized("no answer", "응답 없음") if is_silent else "")
-            label = localized("error for {pod}", "{pod}에서 오류", pod=placing.pod_title(decision.pod))
-            self._arrow(scheduler, helper, label, "bad")
+            label = localized("error for\n{pod}", "{pod}\n오류", pod=placing.pod_title(decision.pod))
+            self._arrow(scheduler, helper, "HTTP" if is_silent else label, "bad")
             return
         last = scheduler
         for node in sorted(decision.nodes, key=lambda node: node.node != decision.selected):
@@ -127,8 +128,8 @@ class _Drawing:
             if not custom:
                 continue
             last = self._helper(custom[-1].plugin)
-            self._arrow(scheduler, last, "filter", "violet")
-            if not node.passed and custom[-1] is node.filters[-1] and len(self.nodes) < MOST_NODES:
+            self._arrow(scheduler, last, "HTTP" if "://" in last else "", "violet")
+            if not node.passed and custom[-1] is node.filters[-1] and len(self.nodes) < self.most_refused:
                 self.nodes.setdefault(node.node, "plain")
                 self._arrow(last, f"host:{node.node}", tone="bad")
         if decision.selected is not None:

@@ -1,6 +1,7 @@
 """The way of a volume into a container: attached to the node, staged there, published for the Pod, and mounted."""
 
 from collections.abc import Iterator
+from typing import NamedTuple
 
 from orrery.kernel import SECOND, localized
 from orrery.machinery.objects import dig, name_of, namespace_of, node_name_of, uid_of
@@ -13,6 +14,15 @@ from orrery.pictures.placing import Document
 from orrery.pictures.things import component_box, pod_box, shortened
 from orrery.records.figures import Arrow, Bar, Bars, Box, Graph, Line, Pin, Stretch
 from orrery.run.projections.objects import Stored
+
+
+class _Step(NamedTuple):
+    """`doer`: the id of the box that does it, if that is drawn."""
+
+    place: Box
+    label: str
+    is_done: bool
+    doer: str = ""
 
 
 def volume_box(volume: Stored) -> Box:
@@ -29,19 +39,25 @@ def mount_panels(run: PictureRun, pod: Document, claim: Stored, volume: Stored) 
     }
     is_mounted = has_started or "published" in done
     failure = None if is_mounted else _failure(run, pod)
-    driver = dig(volume.document, "spec", "csi", "driver")
+    driver, node = dig(volume.document, "spec", "csi", "driver"), node_name_of(pod)
+    steps = list(_attachment(run, volume, node))
+    kubelet = component_box(run, f"{node}/kubelet", kind=node)
+    mounter = _driver_box(run, node, driver) if driver else kubelet
     if driver:
-        yield _call(run, node_name_of(pod), driver, is_mounted=is_mounted, has_failed=failure is not None)
-    steps = list(_attachment(run, volume, node_name_of(pod)))
+        staged = Box(id="staged", title=localized("On the node", "노드에 마운트"), symbol="node")
+        steps.append(_Step(staged, "NodeStageVolume", is_mounted or "staged" in done, mounter.id))
+    published = Box(id="published", title=localized("For the Pod", "Pod용으로 마운트"), symbol="file")
+    steps.append(_Step(published, "NodePublishVolume" if driver else "mount", is_mounted, mounter.id))
+    given = (_path(pod, claim), dig(pod, "status", "podIP")) if has_started else ()
+    lines = tuple(Line(text=shortened(each, 24), mono=True) for each in given if each)
+    steps.append(_Step(pod_box(pod, lines=lines), localized("runtime", "런타임"), has_started))
+    chain, arrows = _chain(volume_box(volume), steps, has_failed=failure is not None)
     if driver:
-        steps.append((Box(id="staged", title=localized("On the node", "노드에"), symbol="node"), "stage",
-                      is_mounted or "staged" in done))
-    steps.append((Box(id="published", title=localized("For the Pod", "Pod 디렉터리에"), symbol="file"),
-                  "publish" if driver else "mount", is_mounted))
-    given = (_path(pod, claim), dig(pod, "status", "podIP"))
-    lines = [Line(text=shortened(each, 24), mono=True) for each in given if each]
-    steps.append((pod_box(pod, lines=tuple(lines) if has_started else ()), localized("runtime", "런타임"), has_started))
-    yield _chain(volume_box(volume), steps, has_failed=failure is not None)
+        arrows.append(Arrow(
+            source=kubelet.id, target=mounter.id, tone="orange" if is_mounted else "wait", dashed=not is_mounted,
+            label="" if is_mounted else localized("waits", "대기 중"),
+        ))
+    yield Graph(columns=((kubelet,), (mounter,), chain) if driver else ((kubelet,), chain), arrows=tuple(arrows))
     if failure is not None:
         yield _waited(run, pod, failure)
 
@@ -52,38 +68,29 @@ def _path(pod: Document, claim: Stored) -> str:
     return next((str(mount["mountPath"]) for mount in mounts if mount["name"] in names), "")
 
 
-def _attachment(run: PictureRun, volume: Stored, node: str) -> Iterator[tuple[Box, str, bool]]:
+def _attachment(run: PictureRun, volume: Stored, node: str) -> Iterator[_Step]:
     found = run.projections.objects.get(VOLUMEATTACHMENTS, "", attachment_name(volume.document, node))
     if found is not None:
-        box = Box(id="attached", title=localized("Device", "장치"), symbol="disk", address=f"object:{found.id}")
-        yield box, "attach", bool(dig(found.document, "status", "attached"))
+        box = Box(id="attached", title="VolumeAttachment", symbol="disk", address=f"object:{found.id}")
+        yield _Step(box, localized("attach", "연결"), bool(dig(found.document, "status", "attached")))
 
 
-def _chain(first: Box, steps: list[tuple[Box, str, bool]], *, has_failed: bool) -> Graph:
-    """It ends at the first step that is not done; the places after that are outlines."""
+def _chain(first: Box, steps: list[_Step], *, has_failed: bool) -> tuple[tuple[Box, ...], list[Arrow]]:
+    """The arrows end at the first step that is not done; the places from there on are outlines."""
     boxes, arrows, is_reached = [first], [], True
-    for number, (box, label, is_done) in enumerate(steps, 1):
+    for number, (box, label, is_done, doer) in enumerate(steps, 1):
+        is_refused = has_failed and not is_done
         if is_reached:
-            is_refused = has_failed and not is_done
             arrows.append(Arrow(
-                source=boxes[-1].id, target=box.id, label=label, number=number, dashed=not is_done, refused=is_refused,
-                tone="orange" if is_done else "bad" if is_refused else "wait",
+                source=doer or boxes[-1].id, target=box.id, label=label, number=number, dashed=not is_done,
+                refused=is_refused, tone="orange" if is_done else "bad" if is_refused else "wait",
             ))
         is_reached &= is_done
+        if doer or arrows[-1].target != box.id:
+            arrows.append(Arrow(source=boxes[-1].id, target=box.id, dashed=not is_reached, faint=not is_reached))
         look = {"tone": "ok"} if is_reached else {"tone": "unknown", "missing": True}
         boxes.append(box if number == len(steps) else box.model_copy(update=look))
-    return Graph(columns=tuple((box,) for box in boxes), arrows=tuple(arrows))
-
-
-def _call(run: PictureRun, node: str, driver: str, *, is_mounted: bool, has_failed: bool) -> Graph:
-    kubelet, box = component_box(run, f"{node}/kubelet", kind=node), _driver_box(run, node, driver)
-    if is_mounted:
-        arrow = Arrow(source=kubelet.id, target=box.id, tone="orange", label=localized("mount", "마운트"))
-    elif has_failed:
-        arrow = Arrow(source=kubelet.id, target=box.id, tone="bad", refused=True, label="FailedMount")
-    else:
-        arrow = Arrow(source=kubelet.id, target=box.id, tone="wait", dashed=True, label=localized("waits", "대기 중"))
-    return Graph(columns=((kubelet,), (box,)), arrows=(arrow,))
+    return tuple(boxes), arrows
 
 
 def _driver_box(run: PictureRun, node: str, driver: str) -> Box:

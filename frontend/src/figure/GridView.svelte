@@ -1,15 +1,18 @@
 <script lang="ts">
   import { localize } from '../text/index.svelte';
   import type { Grid } from '../wire';
+  import { useFit } from './fit.svelte';
   import LineView from './LineView.svelte';
   import { line } from './make';
   import { hueOf } from './tones';
 
   const { grid }: { grid: Grid } = $props();
+  const fit = useFit();
+  const hasFewColumns = $derived(!fit.upright && grid.rows.every(({ cells }) => cells.length <= 4));
 </script>
 
 <div class="grid content-start table-room">
-  <table>
+  <table class:narrow-table={fit.upright} class:long-meters={hasFewColumns}>
     {#if grid.heads.some(Boolean)}
       <thead><tr>{#each grid.heads as head, index (index)}<svelte:element this={head ? 'th' : 'td'} class="muted weight-500">{localize(head)}</svelte:element>{/each}</tr></thead>
     {/if}
@@ -40,6 +43,19 @@
     padding: 0.3em 0.6em;
     border-radius: 0.4em;
     text-align: center;
+  }
+
+  .narrow-table :is(th, td) {
+    padding-inline: 0.2em;
+  }
+
+  .narrow-table th {
+    overflow-wrap: anywhere;
+  }
+
+  .long-meters .fig-meter {
+    min-width: 8em;
+    height: 0.9em;
   }
 
   .first {

@@ -137,6 +137,7 @@ SCENE = Scene(
         Wait("it is Ready", lambda run: state.ready_pods(run, "newcomer"), 60 * SECOND),
         say("The scheduler sends one Binding to the API server. The kubelet sees it through its watch.",
             "스케줄러는 API 서버에 Binding 하나를 보냅니다. kubelet은 watch로 이를 알게 됩니다.",
-            focus.overview(focus.leader("kube-scheduler"), focus.beside("newcomer", "kubelet"), focus.pod("newcomer"))),
+            focus.overview(focus.leader("kube-scheduler"), focus.beside("newcomer", "kubelet"), focus.pod("newcomer"),
+                           whole=True)),
     ),
 )

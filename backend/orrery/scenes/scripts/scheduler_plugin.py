@@ -86,6 +86,6 @@ SCENE = Scene(
         Expect("which names the plugin", lambda run: "QuietNodes" in state.why_pending(run, "unlucky")),
         say("The plugin fails with an error for one Pod. Only that Pod waits; the other is placed.",
             "플러그인이 한 Pod에서 오류를 냅니다. 그 Pod만 기다리고 다른 Pod는 배치됩니다.",
-            focus.picture("schedulers", focus.pod("unlucky"), focus.pod("usual"), f"label:{LABEL}")),
+            focus.picture("schedulers", focus.pod("unlucky"), focus.pod("usual"))),
     ),
 )
