@@ -76,7 +76,7 @@ def test_a_volume_appears_in_its_pods_zone_and_is_out_of_reach_of_the_other():
     assert box(pending, "No volume yet").missing
     assert [each.title for each in parts_of(bound, Border) if "zone" in each.id] == ["zone-b", "zone-b"]
     steps = [text_of(arrow.label) for arrow in parts_of(mounted, Arrow) if arrow.number]
-    assert steps == ["NodeStageVolume", "NodePublishVolume", "runtime"]
+    assert steps == ["NodeStage", "NodePublish", "runtime"]
     assert refusals(conflict) == {"volume": "out of reach"}
     assert [text_of(each.state) for each in parts_of(deleted, Box) if each.missing] == ["deleted", "deleted"]
 
@@ -84,7 +84,7 @@ def test_a_volume_appears_in_its_pods_zone_and_is_out_of_reach_of_the_other():
 def test_mounting_stops_at_a_driver_that_hangs():
     waiting, failed, mounted = frames("csi-hang")
     assert box(waiting, "CSI driver").tone == "bad" and not refusals(waiting)
-    assert refusals(failed) == {"staged": "NodeStageVolume"} and box(failed, "For the Pod").missing
+    assert refusals(failed) == {"staged": "NodeStage"} and box(failed, "For the Pod").missing
     assert next(parts_of(failed, Bar)).stretches[0].end >= 120
     assert not any(each.missing or each.tone == "bad" for each in parts_of(mounted, Box))
 

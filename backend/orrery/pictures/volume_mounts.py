@@ -32,7 +32,7 @@ def volume_box(volume: Stored) -> Box:
 
 def mount_panels(run: PictureRun, pod: Document, claim: Stored, volume: Stored) -> Iterator[Graph | Bars]:
     """The kubelet and the driver, the steps, and how long the kubelet waited before it reported a failure."""
-    has_started = dig(pod, "status", "phase", default="Pending") != "Pending"
+    has_started = dig(pod, "status", "phase") in ("Running", "Succeeded")
     done = {
         each.state for each in run.projections.recent.of(VolumeChanged)
         if (each.uid, each.volume) == (uid_of(pod), volume.name)
@@ -45,9 +45,9 @@ def mount_panels(run: PictureRun, pod: Document, claim: Stored, volume: Stored) 
     mounter = _driver_box(run, node, driver) if driver else kubelet
     if driver:
         staged = Box(id="staged", title=localized("On the node", "노드에 마운트"), symbol="node")
-        steps.append(_Step(staged, "NodeStageVolume", is_mounted or "staged" in done, mounter.id))
+        steps.append(_Step(staged, "NodeStage", is_mounted or "staged" in done, mounter.id))
     published = Box(id="published", title=localized("For the Pod", "Pod용으로 마운트"), symbol="file")
-    steps.append(_Step(published, "NodePublishVolume" if driver else "mount", is_mounted, mounter.id))
+    steps.append(_Step(published, "NodePublish" if driver else "mount", is_mounted, mounter.id))
     given = (_path(pod, claim), dig(pod, "status", "podIP")) if has_started else ()
     lines = tuple(Line(text=shortened(each, 24), mono=True) for each in given if each)
     steps.append(_Step(pod_box(pod, lines=lines), localized("runtime", "런타임"), has_started))
