@@ -5,10 +5,13 @@ from typing import Any
 
 from orrery.machinery.objects import dig
 from orrery.machinery.resources import SERVICES
-from orrery.scenes import manifests, state, terminal, trace
+from orrery.scenes import focus, manifests, state, terminal, trace
 from orrery.scenes.scene import Do, SceneRun, Wait
 
 IMAGE = "gcr.io/google-samples/hello-app:1.0"
+SERVICE = "service:default/hello"
+REQUESTS = focus.applications(focus.object_(SERVICES, "hello"))
+RULES = focus.picture("service-rules", SERVICE, lambda run: f"host:{node(run)}")
 
 
 def make(run: SceneRun, **spec: Any) -> None:
@@ -34,16 +37,16 @@ def service(run: SceneRun) -> dict[str, Any]:
     return (state.stored(run, SERVICES, "hello") or {})["spec"]  # type: ignore[no-any-return]
 
 
-def _endpoints(run: SceneRun, at: str) -> list[str]:
+def _endpoints(run: SceneRun, at: str, app: str) -> list[str]:
     """The endpoints in a node's rules."""
-    rules = run.cluster.pods.nodes[at].netfilter.table.services.get("default/hello")
+    rules = run.cluster.pods.nodes[at].netfilter.table.services.get(f"default/{app}")
     return sorted(jump.endpoint.ip for jump in rules.jumps) if rules is not None else []
 
 
-def follows(run: SceneRun, *nodes: str) -> bool:
+def follows(run: SceneRun, *nodes: str, app: str = "hello", count: int = 3) -> bool:
     """Whether the rules have exactly the current Pods, on these nodes or on all."""
-    wanted = sorted(dig(pod, "status", "podIP", default="") for pod in state.ready_pods(run, "hello"))
-    return len(wanted) == 3 and all(_endpoints(run, at) == wanted for at in nodes or state.workers(run))
+    wanted = sorted(dig(pod, "status", "podIP", default="") for pod in state.ready_pods(run, app))
+    return len(wanted) == count and all(_endpoints(run, at, app) == wanted for at in nodes or state.workers(run))
 
 
 def is_ready(run: SceneRun) -> bool:
@@ -51,7 +54,7 @@ def is_ready(run: SceneRun) -> bool:
 
 
 def is_ready_with_dns(run: SceneRun) -> bool:
-    """For a cluster that has just booted: until then, kube-proxy's card shows kube-dns without endpoints."""
+    """For a cluster that has just booted: until then, kube-dns has no endpoints."""
     return is_ready(run) and state.is_reachable(run, "kube-dns:dns", "kube-system")
 
 

@@ -1,4 +1,4 @@
-"""The objects of applications: owners with their counts, and what Services, policies and claims have to do with Pods."""
+"""The objects of applications: owners with their counts, and the Pods of Services, policies and claims."""
 
 from collections.abc import Callable, Iterable, Mapping
 from functools import partial

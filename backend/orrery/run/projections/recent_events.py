@@ -9,6 +9,7 @@ from orrery.apiserver.events import RequestAudited, RequestAuthorized, RequestQu
 from orrery.client.events import TlsHandshake
 from orrery.cluster.events import BackendChanged
 from orrery.etcd.events import EtcdHandshake
+from orrery.controllers.events import Reconciled
 from orrery.kernel import ProcessStarted, TraceEvent
 from orrery.node.events import (
     ContainerChanged,
@@ -20,6 +21,7 @@ from orrery.node.events import (
     PodWorkerChanged,
     ProbeResult,
     SandboxChanged,
+    ServiceRouted,
     VolumeChanged,
 )
 from orrery.node.events import DevicesChanged, VolumeChanged
@@ -37,6 +39,8 @@ KEPT: dict[type[TraceEvent], int] = {
     DevicesChanged: 400,
     RequestAuthorized: 600,
     RequestAudited: 600,
+    ServiceRouted: 300,
+    Reconciled: 200,
     ContainerChanged: 1500,
     SandboxChanged: 500,
     NetworkPluginCalled: 200,

@@ -91,7 +91,8 @@ class Traffic:
     def party(self, ip: str) -> str:
         """The Pod or the machine with an address, as the page names it; otherwise the address."""
         found = self._pods.get(ip) or self._former.get(ip)
-        return found or next((f"host:{host.name}" for host in self._cluster.kernel.hosts.values() if ip in host.ips), ip)
+        hosts = self._cluster.kernel.hosts.values()
+        return found or next((f"host:{host.name}" for host in hosts if ip in host.ips), ip)
 
     def _changed(self, event: EtcdApplied, before: Stored | None, after: Stored | None) -> None:
         pod = after or before

@@ -1,11 +1,10 @@
 """CoreDNS: a Pod finds a Service by its name, searches, and finds nothing while the name server is away."""
 
-from orrery.addons.events import NameAnswered
 from orrery.kernel import MINUTE, MessageSent, localized
 from orrery.machinery.objects import labels_of, pod_is_ready, uid_of
 from orrery.machinery.resources import DEPLOYMENTS, PODS, SERVICES
-from orrery.scenes import api, focus, manifests, state, terminal, trace
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes import api, callers, focus, manifests, state, terminal, trace
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 from orrery.scenes.terminal import output
 
 LINES = {
@@ -15,6 +14,8 @@ LINES = {
     "without": "kubectl exec caller -- wget -qO- http://hello",
 }
 _type = terminal.typed(LINES)
+CALLER, HELLO = focus.pods("caller"), focus.object_(SERVICES, "hello")
+DNS = focus.object_(SERVICES, "kube-dns", "kube-system")
 
 
 def _make(run: SceneRun) -> None:
@@ -43,10 +44,11 @@ def _questions(run: SceneRun) -> list[str]:
             if event.protocol == "dns"]
 
 
-def _last_asked(run: SceneRun) -> str:
-    """The Pod of CoreDNS that has answered last."""
-    name = trace.events(run, NameAnswered)[-1].source.partition("/")[2]
-    return f"pod:{uid_of(state.stored(run, PODS, name, 'kube-system') or {})}"
+def _is_gone(run: SceneRun) -> bool:
+    """Whether no Pod of CoreDNS is left, and the caller's node knows it."""
+    pods = run.projections.objects.all_of(PODS)
+    rules = run.cluster.pods.nodes[callers.node(run)].netfilter.table.services["kube-system/kube-dns:dns"]
+    return not rules.jumps and not any(labels_of(pod.document).get("k8s-app") == "kube-dns" for pod in pods)
 
 
 def _scale(replicas: int) -> Do:
@@ -64,44 +66,39 @@ SCENE = Scene(
     ),
     steps=(
         Do("listen", lambda run: trace.listen(run, MessageSent, skip_heartbeats=True)),
-        Do("listen for answers", lambda run: trace.listen(run, NameAnswered)),
         Do("make a Service and a caller", _make),
         Wait("they run", lambda run: state.ready_pods(run, "caller") and state.ready_pods(run, "hello"), 2 * MINUTE),
         Wait("CoreDNS is ready", _answers, 2 * MINUTE),
-        say("CoreDNS runs in two Pods. It watches all Services, so it knows their addresses.",
-            "CoreDNS는 Pod 두 개로 실행됩니다. 모든 서비스를 watch하므로 주소를 알고 있습니다.",
-            focus.stage(_servers)),
+        START,
         *_type("file"),
         Expect("it names CoreDNS", lambda run: "nameserver 10.96.0.10" in output(run, "file")),
-        say("The kubelet writes this file into every container: the address of CoreDNS, and where to search.",
-            "kubelet이 모든 컨테이너에 쓰는 파일입니다. CoreDNS의 주소와 이름을 찾을 범위가 적혀 있습니다.",
-            focus.terminals("file")),
+        say("The name server of every Pod is a Service, with two Pods of CoreDNS behind it.",
+            "모든 Pod의 네임 서버는 서비스이고, 그 뒤에 CoreDNS Pod 둘이 있습니다.",
+            focus.together(focus.applications(DNS), focus.output("file", "10.96.0.10", only="nameserver"))),
         Do("forget", trace.clear),
         *_type("ask"),
         Expect("the Service answers", lambda run: "Welcome to nginx" in output(run, "ask")),
         Expect("after one question", lambda run: _questions(run) == ["hello.default.svc.cluster.local."]),
-        say("The Pod asks for hello, completed with the first search domain, and gets the Service's address.",
-            "hello에 첫 번째 검색 도메인을 붙여 묻고 서비스의 주소를 받습니다.",
-            focus.stage(focus.pods("caller"), _servers, focus.pods("hello"))),
-        say("Each Pod of CoreDNS lists the names that it was asked for, and its answers.",
-            "CoreDNS의 Pod마다 받은 질의와 그 응답이 나옵니다.", focus.inside(_last_asked, focus.part("names"))),
+        say("The Pod first asks CoreDNS for the name hello. Then it sends its request to the address in the answer.",
+            "Pod는 먼저 CoreDNS에 hello의 주소를 묻고, 받은 주소로 요청을 보냅니다.",
+            focus.applications(CALLER, DNS, HELLO)),
         Do("forget", trace.clear),
         *_type("search"),
         Expect("it fails", lambda run: "bad address" in output(run, "search")),
         Expect("after four questions", lambda run: len(_questions(run)) == 4),
-        say("Nobody has the name hello.shop: there is no such namespace. The Pod has tried all search domains.",
-            "hello.shop이라는 이름은 없습니다. 그런 네임스페이스가 없기 때문입니다. 검색 도메인을 모두 시도했습니다.",
-            focus.terminals("search")),
+        say("No Service is called hello.shop. The Pod tries every search domain, and all four queries fail.",
+            "hello.shop이라는 서비스는 없습니다. 검색 도메인을 모두 붙여 보지만 네 질의가 다 실패합니다.",
+            focus.applications(CALLER, DNS)),
         _scale(0),
-        Wait("CoreDNS is gone", lambda run: not _servers(run), MINUTE),
+        Wait("CoreDNS is gone", _is_gone, MINUTE),
         *_type("without"),
         Expect("the name does not resolve", lambda run: "bad address" in output(run, "without")),
         Expect("the Service is still there", lambda run: state.stored(run, SERVICES, "hello") is not None),
-        say("Without CoreDNS no name resolves, although the Service and its Pod still work.",
-            "CoreDNS가 없으면 서비스와 Pod가 멀쩡해도 이름을 찾지 못합니다.",
-            focus.terminals("without")),
+        say("Without CoreDNS no name resolves, although the Service hello and its Pod still work.",
+            "CoreDNS가 없으면 hello 서비스와 Pod가 정상이어도 이름을 찾지 못합니다.",
+            focus.applications(CALLER, DNS, HELLO)),
         _scale(2),
-        Wait("CoreDNS is back", lambda run: len(_servers(run)) == 2, 2 * MINUTE),
+        Wait("CoreDNS is back", lambda run: len(_servers(run)) == 2, 2 * MINUTE, aside=True),
         Do("close the terminals", lambda run: terminal.close(run, *LINES)),
     ),
 )

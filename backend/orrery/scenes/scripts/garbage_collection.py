@@ -1,10 +1,12 @@
 """The garbage collector deletes objects whose owner was deleted."""
 
 from orrery.kernel import MINUTE, localized
-from orrery.machinery.objects import owners_of
-from orrery.machinery.resources import PODS, REPLICASETS
+from orrery.machinery.objects import dig, owners_of
+from orrery.machinery.resources import DEPLOYMENTS, PODS, REPLICASETS
 from orrery.scenes import focus, manifests, state
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
+
+TREE = focus.applications(focus.object_(DEPLOYMENTS, "tree"), whole=True)
 
 
 def _replica_sets(run: SceneRun) -> list[str]:
@@ -32,21 +34,22 @@ SCENE = Scene(
     ),
     steps=(
         Do("apply a Deployment of three", lambda run: run.actions.apply([manifests.deployment("tree")])),
-        Wait("three are Ready", lambda run: len(state.ready_pods(run, "tree")) == 3, 2 * MINUTE),
+        Wait("three are Ready", lambda run: (
+            dig(state.deployment(run, "tree"), "status", "readyReplicas") == 3), 2 * MINUTE),
+        START,
         Expect("they name their owners", lambda run: len(_replica_sets(run)) == 1 and _owned(run)),
-        say("We delete only the Deployment. It owns a ReplicaSet, which owns the Pods.",
-            "Deployment만 지웁니다. ReplicaSet과 Pod는 그것에 속합니다.",
-            focus.stage(focus.pods("tree"))),
+        say("The Deployment owns a ReplicaSet, and the ReplicaSet owns three Pods.",
+            "Deployment는 ReplicaSet을, ReplicaSet은 Pod 셋을 소유합니다.", TREE),
         Do("delete the Deployment", lambda run: run.actions.delete("deployments", "default", "tree")),
         Wait("the Deployment is gone", lambda run: state.deployment(run, "tree") is None),
-        say("The garbage collector finds objects whose owner is gone, and deletes them.",
-            "가비지 컬렉터가 소유자가 없어진 것을 찾아 지웁니다.",
-            focus.inside(focus.leader("kube-controller-manager"))),
+        say("Only the Deployment is deleted. Its ReplicaSet is left without an owner.",
+            "Deployment만 삭제합니다. ReplicaSet은 소유자가 없는 상태가 됩니다.", TREE),
         Wait("the ReplicaSet is gone", lambda run: not _replica_sets(run), MINUTE),
+        say("The garbage collector deletes what has lost its owner: first the ReplicaSet.",
+            "가비지 컬렉터는 소유자가 없어진 오브젝트를 삭제합니다. 먼저 ReplicaSet입니다.", TREE),
         Wait("the Pods are gone, with their containers", lambda run: not any(
             found.name.startswith("tree-") for found in run.projections.objects.all_of(PODS)), 2 * MINUTE),
-        say("The ReplicaSet and the Pods are gone.",
-            "ReplicaSet과 Pod가 모두 지워졌습니다.",
-            focus.stage(focus.workers)),
+        say("Then the Pods have no owner either, and are deleted too. Nothing is left.",
+            "그러면 Pod도 소유자가 없어져 삭제됩니다. 아무것도 남지 않습니다.", TREE),
     ),
 )

@@ -4,12 +4,14 @@ from typing import Any
 
 from orrery.addons import documents
 from orrery.kernel import MINUTE, localized
+from orrery.machinery.objects import dig
+from orrery.machinery.resources import INGRESSES
 from orrery.scenes import callers, focus, manifests, state, terminal
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 
 PORTS = [{"port": 80, "targetPort": 8080}]
+SHOP = focus.object_(INGRESSES, "shop")
 LINES = {
-    "rules": "kubectl describe ingress shop",
     "shop": 'curl -sS -H "Host: shop.example.com" http://worker-1:30080/',
     "cart": 'curl -sS -H "Host: shop.example.com" http://worker-1:30080/cart',
     "other": 'curl -sS -H "Host: other.example.com" http://worker-1:30080/',
@@ -41,7 +43,8 @@ def _is_ready(run: SceneRun) -> bool:
     tables = [node.netfilter.table.services for node in run.cluster.pods.nodes.values()]
     services = ("default/shop", "default/cart", "ingress-nginx/ingress-nginx-controller:http")
     reachable = all(name in table and table[name].jumps for table in tables for name in services)
-    return reachable and bool(state.events_about(run, "shop", "Sync"))
+    running = all(len(state.ready_pods(run, name)) == 2 for name in ("shop", "cart"))
+    return reachable and running and bool(state.events_about(run, "shop", "Sync"))
 
 
 def _type(note: str) -> tuple[Do, Wait]:
@@ -66,25 +69,24 @@ SCENE = Scene(
         Do("install the controller", _controller),
         Do("make two Services and an Ingress", _make),
         Wait("they are ready", _is_ready, 5 * MINUTE),
-        *_type("rules"),
-        say("The Ingress shop: requests for shop.example.com go to the Service shop, and those below /cart to cart.",
-            "인그레스 shop입니다. shop.example.com의 요청은 shop 서비스로, /cart 아래는 cart로 갑니다.",
-            focus.terminals("rules")),
+        Wait("the Ingress has an address", lambda run: dig(
+            state.stored(run, INGRESSES, "shop"), "status", "loadBalancer", "ingress"), 2 * MINUTE),
+        START,
+        say("An Ingress is a list of rules: shop.example.com leads to the Service shop, and /cart to cart.",
+            "인그레스는 규칙의 목록입니다. shop.example.com은 shop 서비스로, /cart는 cart 서비스로 이어집니다.",
+            focus.applications(SHOP)),
+        Expect("the controller is an ordinary Pod", lambda run: len(state.ready_pods(run, "ingress-nginx")) == 1),
         *_type("shop"),
         *_type("cart"),
         Expect("each Service answers", lambda run: _answered(run, "shop") and _answered(run, "cart")),
-        say("Both requests came through the same port of the same node. Host name and path made the difference.",
-            "두 요청 모두 같은 노드의 같은 포트로 왔습니다. 호스트 이름과 경로가 갈랐습니다.",
-            focus.terminals("shop", "cart")),
+        say("Both requests reach the same controller, an ordinary Pod. It picks the Pod by host name and path.",
+            "두 요청 모두 평범한 Pod인 컨트롤러에 도착합니다. 컨트롤러가 호스트 이름과 경로로 Pod를 고릅니다.",
+            focus.applications(SHOP, focus.pods("ingress-nginx"))),
         *_type("other"),
         Expect("nobody answers for another host", lambda run: "404 Not Found" in terminal.output(run, "other")),
-        say("No Ingress has this host name, so the controller itself answers: 404.",
-            "이 호스트 이름을 가진 인그레스가 없으므로 컨트롤러가 직접 404로 답합니다.",
-            focus.terminals("other")),
-        Expect("the controller is an ordinary Pod", lambda run: len(state.ready_pods(run, "ingress-nginx")) == 1),
-        say("The controller is an ordinary Pod. It sends requests straight to the other Pods.",
-            "컨트롤러는 평범한 Pod입니다. 요청을 다른 Pod로 바로 보냅니다.",
-            focus.stage(focus.pods("ingress-nginx"), focus.pods("shop"), focus.pods("cart"))),
+        say("No rule has the host other.example.com, so the controller itself answers: 404.",
+            "other.example.com에 맞는 규칙이 없으므로 컨트롤러가 직접 404로 응답합니다.",
+            focus.applications(SHOP, focus.pods("ingress-nginx"))),
         Do("close the terminals", lambda run: terminal.close(run, *LINES)),
     ),
 )

@@ -3,8 +3,8 @@
 from orrery.cluster import ClusterConfig, default_config
 from orrery.kernel import MINUTE, localized
 from orrery.node import ProxyConfig
-from orrery.scenes import callers, focus, terminal
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes import callers, terminal
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 
 
 def _config() -> ClusterConfig:
@@ -27,23 +27,16 @@ SCENE = Scene(
     steps=(
         Do("make a Service, and a caller", callers.make),
         Wait("they are ready", callers.is_ready_with_dns, 2 * MINUTE),
-        say("This cluster's KubeProxyConfiguration says mode: ipvs. The Pod caller sends requests to a Service.",
-            "이 클러스터의 KubeProxyConfiguration은 mode: ipvs입니다. caller Pod가 서비스에 요청합니다.",
-            focus.stage(focus.all_of("kube-proxy"), focus.pods("caller"))),
-        *callers.asking("turns", 9),
-        Expect("the Pods take turns", _in_turn),
-        say("Nine requests: the three Pods take turns. That is the scheduler rr, round robin.",
-            "요청 아홉 번에 Pod 셋이 차례로 답합니다. 라운드 로빈 스케줄러 rr입니다.",
-            focus.terminals("turns")),
+        START,
         *callers.typing("servers", "ipvsadm -Ln"),
         Expect("it lists the Service", lambda run: (
             f"{callers.service(run)['clusterIP']}:80 rr" in terminal.output(run, "servers"))),
-        say("Each Service is a virtual server, and its Pods are the real servers behind it. iptables would have a "
-            "chain of rules instead.",
-            "서비스는 가상 서버, Pod는 그 뒤의 실제 서버입니다. iptables 모드라면 규칙 체인이 있을 자리입니다.",
-            focus.terminals("servers")),
-        say("kube-proxy's card shows the same virtual servers.", "kube-proxy 카드에도 같은 가상 서버가 나옵니다.",
-            focus.inside(focus.beside("caller", "kube-proxy"))),
+        say("With IPVS, a Service is one virtual server in the kernel, with its Pods behind it.",
+            "IPVS 모드에서 서비스는 커널의 가상 서버 하나이고, 그 뒤에 Pod가 있습니다.", callers.RULES),
+        *callers.asking("turns", 9),
+        Expect("the Pods take turns", _in_turn),
+        say("Round robin leaves nothing to chance: nine requests go to the three Pods in turn.",
+            "라운드 로빈은 확률을 쓰지 않습니다. 요청 아홉 개가 Pod 셋에 차례로 전달됩니다.", callers.RULES),
         Do("close the terminals", lambda run: terminal.close(run, "turns", "servers")),
     ),
     config=_config,

@@ -8,12 +8,13 @@ from orrery.machinery.objects import dig, find_condition, name_of
 from orrery.machinery.resources import JOBS
 from orrery.run.actions.user_actions import ADMIN
 from orrery.scenes import focus, state, terminal, trace
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 from orrery.scenes.terminal import output
 
 NAME = "report"
 LINES = {"job": f"kubectl get job {NAME}", "logs": f"kubectl logs job/{NAME}"}
 _type = terminal.typed(LINES)
+REPORT = focus.applications(focus.object_(JOBS, NAME))
 
 
 def _job() -> dict[str, Any]:
@@ -57,23 +58,22 @@ SCENE = Scene(
     ),
     steps=(
         Do("listen", lambda run: trace.listen(run, RequestAuthorized)),
-        say("We create a Job: four Pods have to finish, two may run at a time.",
-            "Job을 만듭니다. Pod 넷이 끝나야 하고, 한 번에 둘까지 실행합니다.",
-            focus.stage("component:client/kubectl")),
+        START,
         Do("create the Job", lambda run: run.actions.apply([_job()])),
+        Wait("the controller has made two Pods", lambda run: len(state.pods(run, NAME)) == 2),
+        Wait("it has reported them", lambda run: _status(run, "active") == 2),
+        say("The API server only stores the Job. A watch wakes the Job controller, which creates Pods.",
+            "API 서버는 Job을 저장만 합니다. watch로 알게 된 Job 컨트롤러가 Pod를 만듭니다.",
+            focus.overview("component:client/kubectl", focus.leader("kube-controller-manager"),
+                           focus.last_request(resource="jobs", user=ADMIN), focus.step("reaction"))),
         Wait("two Pods run", lambda run: len(_in_phase(run, "Running")) == 2),
-        say("The API server only stores the Job. The Job controller gets it by its watch, and acts.",
-            "API 서버는 Job을 저장만 합니다. Job 컨트롤러가 watch로 받아서 처리합니다.",
-            focus.request("reaction", resource="jobs", user=ADMIN)),
-        say("The Job controller has created two Pods. We delete one before it finishes.",
-            "Job 컨트롤러가 Pod를 두 개 만들었습니다. 끝나기 전에 하나를 지웁니다.",
-            focus.stage(focus.leader("kube-controller-manager"), focus.pods(NAME))),
+        say("Four Pods have to finish, and two may run at a time.",
+            "Pod 넷이 완료되어야 하고, 한 번에 둘까지 실행합니다.", REPORT),
         Do("delete a Pod", _delete_one),
         Wait("another Pod took its place", lambda run: (
-            len(state.pods(run, NAME)) >= 2 and run.notes["lost"] not in map(name_of, state.pods(run, NAME)))),
-        say("The deleted Pod did not finish, so the controller starts another one.",
-            "지워진 Pod는 끝나지 않았으므로 컨트롤러가 새 Pod를 시작합니다.",
-            focus.view("objects", focus.object_(JOBS, NAME))),
+            len(state.pods(run, NAME)) >= 2 and run.notes["lost"] not in map(name_of, state.labelled(run, NAME)))),
+        say("A Pod that is deleted before it finishes does not count. The controller starts another one.",
+            "끝나기 전에 삭제된 Pod는 완료로 세지 않습니다. 컨트롤러가 새 Pod를 시작합니다.", REPORT),
         Wait("the Job is complete", _is_complete),
         Expect("four Pods have finished", lambda run: (
             _status(run, "succeeded") == len(_in_phase(run, "Succeeded")) == 4)),
@@ -82,9 +82,8 @@ SCENE = Scene(
         *_type("logs"),
         Expect("kubectl says so", lambda run: "Complete" in output(run, "job") and "4/4" in output(run, "job")),
         Expect("a log can be read", lambda run: "counting orders" in output(run, "logs")),
-        say("Four have finished, so the Job is complete. Its Pods stay until it is deleted, with their logs.",
-            "네 개가 끝나 Job이 완료되었습니다. Job을 지울 때까지 Pod와 로그가 남습니다.",
-            focus.TERMINAL),
+        say("Four have finished, so the Job is complete. Its Pods stay until the Job is deleted.",
+            "넷이 끝나 Job이 완료되었습니다. Pod는 Job을 삭제할 때까지 남습니다.", REPORT),
         Do("close the terminals", lambda run: terminal.close(run, *LINES)),
     ),
 )

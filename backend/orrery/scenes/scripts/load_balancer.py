@@ -6,15 +6,8 @@ from orrery.kernel import MINUTE, localized
 from orrery.machinery.objects import dig
 from orrery.machinery.resources import NODES, SERVICES
 from orrery.scenes import callers, focus, manifests, state, terminal
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 
-LINES = {
-    "nodes": "kubectl describe nodes worker-1 worker-2 | grep -E '^Name:|ExternalIP|/zone='",
-    "service": "kubectl get service hello",
-}
-_type = terminal.typed(LINES)
-
-MANAGER = "cloud-controller-manager"
 PORTS = [{"port": 80, "targetPort": 8080}]
 
 
@@ -32,9 +25,14 @@ def _zone(run: SceneRun, node: str) -> str:
     return zone
 
 
+def _has_routes(run: SceneRun) -> bool:
+    """The route controller looks every ten seconds. Until then, packets from a node to Pods on another get lost."""
+    network = run.cluster.pods
+    return all(str(node.pods) in (network.routes or {}) for node in network.nodes.values())
+
+
 def _make(run: SceneRun) -> None:
-    service = manifests.service("hello", type="LoadBalancer", ports=PORTS)
-    run.actions.apply([manifests.deployment("hello", image=callers.IMAGE), service])
+    run.actions.apply([manifests.service("hello", type="LoadBalancer", ports=PORTS)])
 
 
 def _is_reachable(run: SceneRun) -> bool:
@@ -56,32 +54,29 @@ SCENE = Scene(
     ),
     steps=(
         Wait("Nodes have a zone from the cloud", lambda run: _zone(run, "worker-1") and _zone(run, "worker-2")),
-        *_type("nodes"),
-        say("These machines belong to a cloud. It told the cluster their zones and outside addresses.",
-            "이 머신들은 클라우드에 있습니다. 존과 외부 주소는 클라우드가 알려 준 것입니다.",
-            focus.terminals("nodes")),
+        Wait("the cloud has routes to the Pods of every node", _has_routes),
+        Do("run the Pods", lambda run: run.actions.apply([manifests.deployment("hello", image=callers.IMAGE)])),
+        Wait("they are ready", lambda run: len(callers.servers(run)) == 3, 2 * MINUTE),
+        START,
+        say("In a cloud, a controller copies the zone and the outside address of each machine to its Node.",
+            "클라우드에서는 컨트롤러가 머신의 존과 외부 주소를 노드에 기록합니다.",
+            focus.picture("cloud", "host:worker-1", "host:worker-2")),
         Do("make a Service of type LoadBalancer", _make),
         Wait("it has an address", _is_reachable, 2 * MINUTE),
-        *_type("service"),
-        say("A Service of type LoadBalancer: cloud-controller-manager has ordered a load balancer, and writes down its "
-            "address.",
-            "LoadBalancer 유형의 서비스입니다. cloud-controller-manager가 로드 밸런서를 주문하고 주소를 적었습니다.",
-            focus.terminals("service")),
-        say("Its control loop for Services has done that.", "서비스를 맡은 제어 루프가 한 일입니다.",
-            focus.inside(focus.leader("cloud-controller-manager"), focus.part("loop-service"))),
+        say("For a Service of type LoadBalancer it orders a load balancer, and writes its address into the Service.",
+            "LoadBalancer 유형의 서비스에는 로드 밸런서를 만들고, 그 주소를 서비스에 기록합니다.",
+            focus.picture("cloud", callers.SERVICE)),
         Do("ask it from outside", _ask),
         Wait("it is answered", lambda run: terminal.finished(run, "ask")),
         Expect("by a Pod", lambda run: "Hello" in terminal.output(run, "ask")),
-        say("From outside, a request goes to the load balancer, to a node and to a Pod.",
-            "밖에서 온 요청은 로드 밸런서, 노드, Pod 순서로 갑니다.",
-            focus.terminals("ask")),
+        say("From outside, a request goes to the load balancer, then to a node, and from there to a Pod.",
+            "외부 요청은 로드 밸런서, 노드, Pod 순서로 전달됩니다.", callers.REQUESTS),
         Do("delete a machine", lambda run: terminal.type_line(run, "delete", "cloud delete worker-4")),
         Wait("its Node is gone", lambda run: state.stored(run, NODES, "worker-4", "") is None, 3 * MINUTE),
-        say("We deleted the machine worker-4 in the cloud. Once its Node was not ready, the cloud was asked, and the "
-            "Node deleted.",
-            "클라우드에서 worker-4 머신을 지웠습니다. 노드가 응답하지 않자 클라우드에 묻고 노드를 지웠습니다.",
-            focus.stage("host:worker-4")),
-        Do("close the terminals", lambda run: terminal.close(run, *LINES, "ask", "delete")),
+        say("The machine worker-4 is deleted in the cloud, so the controller deletes its Node too.",
+            "클라우드에서 worker-4 머신을 삭제하면 컨트롤러가 그 노드도 삭제합니다.",
+            focus.picture("cloud", "host:worker-3", "host:worker-4")),
+        Do("close the terminals", lambda run: terminal.close(run, "ask", "delete")),
     ),
     config=_config,
 )

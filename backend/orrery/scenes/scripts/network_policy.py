@@ -4,21 +4,18 @@ from typing import Any
 
 from orrery.cluster import default_config
 from orrery.kernel import localized
-from orrery.machinery.resources import NETWORKPOLICIES
+from orrery.machinery.resources import SERVICES
 from orrery.node.events import PolicyDecided
 from orrery.scenes import focus, manifests, state, terminal, trace
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 from orrery.scenes.terminal import output
 
 ASK = "curl -sS -m 3 http://database"
 IMAGE = "gcr.io/google-samples/hello-app:1.0"
-LINES = {
-    "open": f"kubectl exec guest -- {ASK}",
-    "denied": f"kubectl exec shop -- {ASK}",
-    "shop": f"kubectl exec shop -- {ASK}",
-    "guest": f"kubectl exec guest -- {ASK}",
-    "why": "dropped guest",
-}
+CALLERS = ("guest", "shop")
+TURNS = ("open", "closed", "allowed")
+LINES = {f"{turn} {name}": f"kubectl exec {name} -- {ASK}" for turn in TURNS for name in CALLERS}
+REQUESTS = focus.applications(focus.object_(SERVICES, "database"), focus.pods("guest"), focus.pods("shop"))
 _type = terminal.typed(LINES)
 
 
@@ -51,8 +48,13 @@ def _is_enforced(run: SceneRun, count: int) -> bool:
     return all(plugin is not None and plugin.decides and plugin.policies == count for plugin in plugins)
 
 
-def _decided(run: SceneRun, policy: str) -> bool:
-    return trace.events(run, PolicyDecided)[-1].policy == policy
+def _ask(turn: str) -> list[Do | Wait]:
+    return [step for name in CALLERS for step in _type(f"{turn} {name}")]
+
+
+def _reached(run: SceneRun, turn: str) -> list[str]:
+    """The callers that got an answer."""
+    return [name for name in CALLERS if "Hello" in output(run, f"{turn} {name}")]
 
 
 SCENE = Scene(
@@ -69,36 +71,28 @@ SCENE = Scene(
             manifests.service("database", ports=[{"port": 80, "targetPort": 8080}]), _caller("shop"), _caller("guest"),
         ])),
         Wait("they are ready", _is_ready),
-        *_type("open"),
-        Expect("anyone may connect", lambda run: "Hello" in output(run, "open")),
-        say("Without policies every Pod reaches the database, even the Pod guest.",
-            "정책이 없으면 guest를 포함해 모든 Pod가 데이터베이스에 닿습니다.",
-            focus.stage(focus.pods("guest"), focus.pods("database"))),
+        START,
+        *_ask("open"),
+        Expect("anyone may connect", lambda run: _reached(run, "open") == ["guest", "shop"]),
+        say("Without a policy, every Pod reaches the database: shop, and guest too.",
+            "정책이 없으면 shop도 guest도 데이터베이스에 연결됩니다.", REQUESTS),
         Do("deny everything", lambda run: run.actions.apply([_DENY])),
         Wait("it is enforced", lambda run: _is_enforced(run, 1)),
-        *_type("denied"),
-        Expect("the connection times out", lambda run: "curl: (28)" in output(run, "denied") and _decided(run, "")),
-        say("This policy selects all Pods and has no rules. Packets to them are dropped, so the client times out.",
-            "모든 Pod를 고르고 규칙은 없는 정책입니다. 패킷이 버려지므로 클라이언트는 헛되이 기다립니다.",
-            focus.view("objects/yaml", focus.object_(NETWORKPOLICIES, "default-deny"))),
+        *_ask("closed"),
+        Expect("the connections time out", lambda run: (
+            "curl: (28)" in output(run, "closed shop") and not _reached(run, "closed"))),
+        say("A policy without rules closes the Pods that it selects. All packets to the database are dropped.",
+            "규칙이 없는 정책은 선택한 Pod를 닫습니다. 데이터베이스로 가는 패킷은 모두 폐기됩니다.", REQUESTS),
         Do("allow the shop", lambda run: run.actions.apply([_ALLOW])),
         Wait("it is enforced", lambda run: _is_enforced(run, 2)),
-        *_type("shop"),
-        Expect("the shop reaches it", lambda run: "Hello" in output(run, "shop") and (
-            _decided(run, "default/database"))),
-        say("Policies add up: a second one lets the Pod shop in, on port 8080.",
-            "정책은 더해집니다. 두 번째 정책이 shop Pod를 8080 포트로 들여보냅니다.",
-            focus.stage(focus.pods("shop"), focus.pods("database"))),
-        *_type("guest"),
-        Expect("the guest does not", lambda run: "curl: (28)" in output(run, "guest")),
-        *_type("why"),
-        Expect("the reason is named", lambda run: "database: rule 1 is for other clients" in output(run, "why")),
-        say("The Pod guest stays outside. The command dropped says which policies refused it, and why.",
-            "guest Pod는 들어오지 못합니다. dropped 명령이 어느 정책이 왜 막았는지 알려 줍니다.",
-            focus.terminals("guest", "why")),
-        say("The database's card shows the last decision about each client.",
-            "database Pod의 카드에 클라이언트별 마지막 판정이 나옵니다.",
-            focus.inside(focus.pods("database"), focus.part("policies"))),
+        *_ask("allowed"),
+        Expect("only the shop reaches it", lambda run: _reached(run, "allowed") == ["shop"]),
+        Expect("the second policy has allowed it", lambda run: (
+            trace.events(run, PolicyDecided, other="default/shop")[-1].policy == "default/database")),
+        Expect("its rule is for other clients than the guest", lambda run: (
+            trace.events(run, PolicyDecided, other="default/guest")[-1].missed["default/database"] == ["peer"])),
+        say("Policies add up: a second one admits shop. Packets from guest are still dropped.",
+            "정책은 누적됩니다. 두 번째 정책이 shop을 허용하고, guest의 패킷은 여전히 폐기됩니다.", REQUESTS),
         Do("close the terminals", lambda run: terminal.close(run, *LINES)),
     ),
     config=default_config,  # flannel would enforce no policy

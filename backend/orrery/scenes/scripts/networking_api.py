@@ -7,7 +7,7 @@ from orrery.kernel import localized
 from orrery.machinery.objects import dig
 from orrery.machinery.resources import INGRESSES, NETWORKPOLICIES
 from orrery.scenes import api, focus, manifests, state, terminal, trace
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 from orrery.scenes.terminal import output
 
 VERSION = "networking.k8s.io/v1"
@@ -59,23 +59,20 @@ SCENE = Scene(
     ),
     steps=(
         Do("listen", lambda run: trace.listen(run, RequestAuthorized)),
-        say("Customers open shop.example.com/cart. An Ingress says which Service answers.",
-            "고객이 shop.example.com/cart를 엽니다. 어느 서비스가 답할지는 인그레스에 적습니다.",
-            focus.stage("component:client/kubectl")),
-        Do("create Service and Ingress", lambda run: run.actions.apply([
-            manifests.deployment("cart", replicas=2), manifests.service("cart"), _ingress_class(), _ingress()])),
-        Wait("the Service has its Pods", _cart_is_ready),
+        Do("run the shop", lambda run: run.actions.apply([
+            manifests.deployment("cart", replicas=2), manifests.service("cart"), manifests.pod("database")])),
+        Wait("the Service has its Pods", lambda run: _cart_is_ready(run) and state.ready_pods(run, "database")),
+        START,
+        Do("create the Ingress", lambda run: run.actions.apply([_ingress_class(), _ingress()])),
+        Wait("it is stored", lambda run: state.stored(run, INGRESSES, "shop")),
         *_type("ingress"),
         Expect("it leads to both Pods", lambda run: all(
             f"{dig(pod, 'status', 'podIP')}:80" in output(run, "ingress") for pod in state.pods(run, "cart"))),
-        say("The path /cart leads to the Service cart, with two Pods behind it.",
-            "/cart 경로는 Pod가 둘인 cart 서비스로 이어집니다.",
-            focus.terminals("ingress")),
         Expect("no controller gave it an address", lambda run: not dig(
             state.stored(run, INGRESSES, "shop"), "status", "loadBalancer", "ingress")),
-        say("It has no address yet. Only an ingress controller gives it one, and none has been installed.",
-            "아직 주소가 없습니다. 주소는 인그레스 컨트롤러가 주는데, 아직 설치하지 않았습니다.",
-            focus.view("objects", focus.object_(INGRESSES, "shop"))),
+        say("An Ingress leads /cart to a Service. It has no address until an ingress controller is installed.",
+            "인그레스는 /cart를 서비스로 연결합니다. 인그레스 컨트롤러를 설치하기 전에는 주소가 없습니다.",
+            focus.applications(focus.object_(INGRESSES, "shop"))),
         Do("create a wrong Ingress", _send_wrong),
         Wait("422 Invalid", lambda run: api.code(run, "wrong") == 422),
         Expect("it names the field", lambda run: "pathType" in api.answer(run, "wrong").body["message"]),
@@ -83,13 +80,13 @@ SCENE = Scene(
         Wait("it is stored", lambda run: state.stored(run, NETWORKPOLICIES, "database")),
         *_type("policy"),
         Expect("it allows one source", lambda run: "PodSelector: app=cart" in output(run, "policy")),
-        say("A NetworkPolicy: only Pods labelled cart may reach the database. The network plugin has to enforce it.",
-            "네트워크 정책입니다. cart 레이블의 Pod만 데이터베이스에 접근할 수 있습니다. 막는 일은 네트워크 "
-            "플러그인이 합니다.",
-            focus.terminals("policy")),
-        say("The API server stores the policy, and sends it by watch to the plugin kindnet on every node.",
-            "API 서버는 정책을 저장하고, 모든 노드의 kindnet 플러그인에 watch로 보냅니다.",
-            focus.request("watch", resource="networkpolicies", verb="create")),
+        say("A NetworkPolicy draws a border around the database, and admits only Pods labelled cart.",
+            "네트워크 정책은 데이터베이스 둘레에 경계를 만들고 cart 레이블의 Pod만 허용합니다.",
+            focus.applications(focus.object_(NETWORKPOLICIES, "database"))),
+        say("The API server only stores the policy. A watch sends it to the network plugin on every node.",
+            "API 서버는 정책을 저장만 합니다. watch가 이를 모든 노드의 네트워크 플러그인에 전달합니다.",
+            focus.picture("watchers", focus.last_request(resource="networkpolicies", verb="create"),
+                          focus.step("watch"))),
         Do("close the terminals", lambda run: terminal.close(run, *LINES)),
     ),
 )

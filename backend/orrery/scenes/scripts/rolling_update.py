@@ -3,10 +3,12 @@
 from orrery.kernel import MINUTE, localized
 from orrery.machinery.objects import controller_of, dig, find_condition
 from orrery.machinery.resources import DEPLOYMENTS, REPLICASETS
-from orrery.scenes import focus, manifests, state
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes import focus, manifests, state, terminal
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 
 OLD, NEW = "nginx:1.26", "nginx:1.27"
+WAVE = focus.object_(DEPLOYMENTS, "wave")
+_type = terminal.typed({"status": "kubectl get deployment wave -o yaml"})
 
 
 def _images(run: SceneRun) -> list[str]:
@@ -36,6 +38,17 @@ def _finished(run: SceneRun) -> bool:
     )
 
 
+def _is_counted(run: SceneRun) -> bool:
+    return bool(dig(state.deployment(run, "wave"), "status", "readyReplicas") == 4)
+
+
+def _has_grown(run: SceneRun, made: int, ready: int) -> bool:
+    """Whether the new image has at least this many Pods, and this many ready ones."""
+    _finished(run)
+    new = [pod for pod in state.pods(run, "wave") if dig(pod, "spec", "containers", 0, "image") == NEW]
+    return len(new) >= made and _images(run).count(NEW) >= ready
+
+
 def _replica_sets(run: SceneRun) -> dict[str, int]:
     """The replicas of the Deployment's ReplicaSets, by image."""
     sets = [
@@ -61,16 +74,22 @@ SCENE = Scene(
     steps=(
         Do("apply a Deployment of four",
            lambda run: run.actions.apply([manifests.deployment("wave", replicas=4, image=OLD)])),
-        Wait("four are Ready", lambda run: _images(run) == [OLD] * 4, 3 * MINUTE),
+        Wait("four are Ready", lambda run: _images(run) == [OLD] * 4 and _is_counted(run), 3 * MINUTE),
         Wait("it is Available", lambda run: _condition(run, "Available")[0] == "True"),
-        say("We apply a new image. A new ReplicaSet grows while the old one shrinks.",
-            "새 이미지를 적용합니다. 새 ReplicaSet이 늘고 옛 ReplicaSet이 줄어듭니다.",
-            focus.stage(focus.pods("wave"))),
+        START,
+        say("Before the update, the Deployment has one ReplicaSet with four Pods.",
+            "업데이트 전에는 Deployment에 ReplicaSet 하나와 Pod 넷이 있습니다.", focus.applications(WAVE)),
         Do("apply the new image", _update),
+        Wait("the first new Pods are there", lambda run: _has_grown(run, 2, 0), 5 * MINUTE),
+        say("A new image gets a second ReplicaSet. Its first Pods start while three old ones still serve.",
+            "새 이미지에는 새 ReplicaSet이 생깁니다. 새 Pod가 시작하는 동안 기존 Pod 셋이 계속 동작합니다.",
+            focus.applications(WAVE)),
+        Wait("the new ReplicaSet has most Pods", lambda run: _has_grown(run, 4, 2), 5 * MINUTE),
+        say("For each new Pod that is ready, an old one is stopped. The new ReplicaSet grows, the old one shrinks.",
+            "새 Pod가 준비될 때마다 기존 Pod가 하나 종료됩니다. 새 ReplicaSet은 늘고 기존 것은 줄어듭니다.",
+            focus.applications(WAVE)),
         Wait("all four run the new image, and the controller has seen it", _finished, 5 * MINUTE),
-        say("All four Pods run the new image. At least three were ready at every moment.",
-            "네 Pod가 모두 새 이미지로 실행됩니다. 그동안 준비된 Pod는 늘 셋 이상이었습니다.",
-            focus.stage(focus.pods("wave"))),
+        Wait("the old Pods are gone", lambda run: len(state.labelled(run, "wave")) == 4 and _is_counted(run)),
         Expect("the current state lagged behind the desired one", lambda run: run.notes["lagged"]),
         Expect("never fewer than three were ready (maxUnavailable 25 %)", lambda run: run.notes["fewest"] >= 3),
         Expect("never more than five were there (maxSurge 25 %)", lambda run: run.notes["most"] <= 5),
@@ -79,8 +98,11 @@ SCENE = Scene(
         Wait("Progressing: NewReplicaSetAvailable",
              lambda run: _condition(run, "Progressing") == ("True", "NewReplicaSetAvailable")),
         Expect("Available all along", lambda run: _condition(run, "Available")[0] == "True"),
-        say("The condition Progressing ended with the reason NewReplicaSetAvailable.",
-            "Progressing 컨디션이 NewReplicaSetAvailable로 끝났습니다.",
-            focus.view("objects", focus.object_(DEPLOYMENTS, "wave"))),
+        *_type("status"),
+        say("All four Pods run the new image, and the status says so. The old ReplicaSet is kept, empty.",
+            "Pod 넷이 모두 새 이미지로 실행되고 status에도 반영됩니다. 기존 ReplicaSet은 빈 채로 남습니다.",
+            focus.together(focus.applications(WAVE), focus.output(
+                "status", "NewReplicaSetAvailable", only="eneration:|NewReplicaSetAvailable"))),
+        Do("close the terminal", lambda run: terminal.close(run, "status")),
     ),
 )

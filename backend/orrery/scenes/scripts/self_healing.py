@@ -1,26 +1,38 @@
 """A Pod is deleted, and the ReplicaSet controller creates a new one."""
 
+from collections.abc import Callable
+
 from orrery.controllers.events import Reconciled
 from orrery.kernel import MINUTE, SECOND, localized
-from orrery.machinery.objects import controller_of
+from orrery.machinery.objects import controller_of, dig
+from orrery.machinery.resources import DEPLOYMENTS
 from orrery.scenes import focus, manifests, state, trace
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
+
+PHOENIX = focus.object_(DEPLOYMENTS, "phoenix")
 
 
 def _names(run: SceneRun) -> set[str]:
     return {pod["metadata"]["name"] for pod in state.ready_pods(run, "phoenix")}
 
 
-def _kill(run: SceneRun) -> None:
-    trace.clear(run)
-    run.notes["before"] = _names(run)
-    run.notes["victim"] = min(run.notes["before"])
-    run.actions.delete("pods", "default", run.notes["victim"])
+def _kill(count: int) -> Callable[[SceneRun], None]:
+    def act(run: SceneRun) -> None:
+        trace.clear(run)
+        run.notes["victims"] = sorted(_names(run))[:count]
+        for name in run.notes["victims"]:
+            run.actions.delete("pods", "default", name)
+
+    return act
+
+
+def _is_whole(run: SceneRun) -> bool:
+    ready = dig(state.deployment(run, "phoenix"), "status", "readyReplicas")
+    return len(_names(run)) == len(state.labelled(run, "phoenix")) == 3 and ready == 3
 
 
 def _healed(run: SceneRun) -> bool:
-    names = _names(run)
-    return len(names) == 3 and run.notes["victim"] not in names
+    return _is_whole(run) and _names(run).isdisjoint(run.notes["victims"])
 
 
 def _reconciliation(run: SceneRun) -> Reconciled | None:
@@ -48,26 +60,28 @@ SCENE = Scene(
     ),
     steps=(
         Do("apply a Deployment of three", _begin),
-        Wait("three are Ready", lambda run: len(_names(run)) == 3, 2 * MINUTE),
+        Wait("three are Ready", _is_whole, 2 * MINUTE),
         Expect("several controllers worked on it",
                lambda run: len({event.controller for event in trace.events(run, Reconciled)}) >= 2),
         Expect("the Pods belong to a ReplicaSet", lambda run: all(
             (controller_of(pod) or {}).get("kind") == "ReplicaSet" for pod in state.pods(run, "phoenix"))),
-        say("We delete one Pod. A watch event tells the controller.",
-            "Pod 하나를 지웁니다. watch가 컨트롤러에 알립니다.",
-            focus.stage(focus.pods("phoenix"))),
-        Do("delete a Pod", _kill),
+        START,
+        say("The Deployment wants three Pods, and its ReplicaSet has three.",
+            "Deployment가 원하는 Pod는 셋이고, ReplicaSet에 셋이 있습니다.", focus.applications(PHOENIX)),
+        Do("delete a Pod", _kill(1)),
         Wait("the controller has acted", _reconciliation, 30 * SECOND),
-        say("There are two Pods and three are needed, so the controller creates one.",
-            "있는 Pod는 둘, 원하는 Pod는 셋입니다. 그래서 컨트롤러가 하나를 만듭니다.",
-            focus.inside(focus.leader("kube-controller-manager"))),
         Expect("it said what it saw, what was missing, what it did", _whole),
+        say("A Pod is deleted, and a watch wakes the controller. It sees two Pods, needs three, and creates one.",
+            "Pod 하나를 지우면 watch가 컨트롤러를 깨웁니다. Pod가 둘뿐이므로 하나를 만듭니다.",
+            focus.picture("control-loop", "controller:replicaset")),
         Wait("three are Ready again", _healed, 2 * MINUTE),
-        say("This loop never ends. We delete another Pod, and it creates another.",
-            "이 루프는 끝나지 않습니다. 또 지우면 또 만듭니다.",
-            focus.stage(focus.pods("phoenix"))),
-        Do("delete another Pod", _kill),
+        say("The deleted Pod does not come back. A new one, with a new name, has taken its place.",
+            "지운 Pod는 돌아오지 않습니다. 새 이름의 Pod가 그 자리를 채웁니다.",
+            focus.applications(PHOENIX, whole=True)),
+        Do("delete all Pods", _kill(3)),
         Wait("the controller has acted again", _reconciliation, 30 * SECOND),
         Wait("three are Ready once more", _healed, 2 * MINUTE),
+        say("The loop never ends: when all three Pods are deleted, three new ones replace them.",
+            "이 루프는 끝나지 않습니다. Pod 셋을 모두 지워도 새 Pod 셋이 생깁니다.", focus.applications(PHOENIX)),
     ),
 )

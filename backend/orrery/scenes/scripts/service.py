@@ -7,9 +7,11 @@ from orrery.machinery.objects import dig
 from orrery.machinery.resources import ENDPOINTSLICES, SERVICES
 from orrery.node.events import ProxyRulesChanged
 from orrery.scenes import focus, manifests, state, trace
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 
 EXTERNAL_IP = "198.51.100.7"
+FRONT, SERVICE = focus.object_(SERVICES, "front"), "service:default/front"
+ON_ALL_NODES = focus.picture("endpoints", SERVICE, focus.workers)
 
 
 def _slices(run: SceneRun) -> list[dict[str, Any]]:
@@ -104,33 +106,32 @@ SCENE = Scene(
         Do("apply Deployment and Service",
            lambda run: run.actions.apply([manifests.deployment("front"), manifests.service("front")])),
         Wait("three Pods are Ready", lambda run: len(state.ready_pods(run, "front")) == 3, 2 * MINUTE),
-        say("Three Pods are ready. Their addresses go into an EndpointSlice.",
-            "Pod 셋이 준비되었습니다. EndpointSlice에 세 주소가 들어갑니다.",
-            focus.stage(focus.pods("front"))),
         Wait("the EndpointSlice has their addresses",
              lambda run: _ready_addresses(run) == _pod_addresses(run) != [], 30 * SECOND),
-        Wait("every kube-proxy has rules for them", lambda run: _rules_follow(run), 30 * SECOND),
-        say("No host has the Service's address. It exists only in the rules that kube-proxy writes on every node.",
-            "서비스의 주소는 어느 호스트에도 없습니다. 노드마다 kube-proxy가 쓴 규칙에만 있습니다.",
-            focus.inside(focus.on_first_worker("kube-proxy"))),
+        Wait("every kube-proxy has rules for them", _rules_follow, 30 * SECOND),
+        START,
         Expect("a virtual address", _virtual_ip),
+        say("A Service is one address in front of three Pods.",
+            "서비스는 Pod 셋 앞에 놓인 하나의 주소입니다.", focus.applications(FRONT)),
+        say("An EndpointSlice lists the ready Pods. On every node, kube-proxy turns it into rules for that address.",
+            "준비된 Pod는 EndpointSlice에 적힙니다. 노드마다 kube-proxy가 이것을 규칙으로 바꿉니다.", ON_ALL_NODES),
         Expect("in a chain of its own", lambda run: all(
             _rules(run, node)["chain"].startswith("KUBE-SVC-") for node in state.workers(run))),
-        say("The rules have the probabilities 1/3, 1/2 and 1, so each Pod is equally likely.",
-            "규칙의 확률은 1/3, 1/2, 1입니다. 세 Pod가 똑같이 뽑힙니다.",
-            focus.inside(focus.on_first_worker("kube-proxy"))),
         Expect("equal probabilities", _fair),
-        say("We delete a Pod. The rules follow.",
-            "Pod 하나를 지웁니다. 규칙도 따라 바뀝니다.",
-            focus.inside(focus.on_first_worker("kube-proxy"))),
+        say("The rules are tried in order: 1/3, then 1/2, then the rest. So each Pod gets a third.",
+            "규칙은 1/3, 1/2, 나머지 순서로 적용됩니다. 그래서 Pod마다 3분의 1씩 받습니다.",
+            focus.picture("service-rules", SERVICE, focus.worker(0))),
         Do("delete a Pod", _kill_one),
         Wait("it is replaced", _replaced, 2 * MINUTE),
         Wait("the rules have the new Pod, not the old one", lambda run: _rules_follow(run)
              and run.notes["ip"] not in _endpoints(run, state.workers(run)[0]), 60 * SECOND),
-        say("We make it a NodePort: every node opens the same port.",
-            "NodePort로 바꾸면 모든 노드가 같은 포트를 엽니다.",
-            focus.inside(focus.on_first_worker("kube-proxy"))),
+        Wait("the old Pod is gone", lambda run: len(state.labelled(run, "front")) == 3),
+        say("A Pod is deleted and replaced. The Service keeps its address, and leads to the new Pod.",
+            "Pod 하나가 삭제되고 교체됩니다. 서비스의 주소는 그대로이고 새 Pod로 이어집니다.",
+            focus.applications(FRONT)),
         Do("open it to the outside", _open),
         Wait("it is in every node's rules", _is_open, 30 * SECOND),
+        say("With a NodePort and an external IP, every node opens the same port and accepts that address.",
+            "NodePort와 외부 IP를 지정하면 모든 노드가 같은 포트를 열고 그 주소도 받습니다.", ON_ALL_NODES),
     ),
 )

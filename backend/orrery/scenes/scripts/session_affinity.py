@@ -2,8 +2,8 @@
 
 from orrery.cluster import default_config
 from orrery.kernel import MINUTE, localized
-from orrery.scenes import callers, focus, terminal
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes import callers, terminal
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 
 
 def _keep(run: SceneRun) -> None:
@@ -25,26 +25,24 @@ SCENE = Scene(
     steps=(
         Do("make a Service, and a caller", callers.make),
         Wait("they are ready", callers.is_ready, 2 * MINUTE),
-        *callers.asking("any", 8),
+        START,
+        *callers.asking("any", 12),
         Expect("several Pods answer", lambda run: len({*callers.who(run, "any")}) > 1),
-        say("Without affinity, the rules draw a Pod for each connection.",
-            "어피니티가 없으면 연결마다 Pod를 새로 뽑습니다.",
-            focus.terminals("any")),
+        say("Without affinity, the requests of one client are spread over the Pods.",
+            "어피니티가 없으면 한 클라이언트의 요청이 여러 Pod로 흩어집니다.", callers.REQUESTS),
         Do("set sessionAffinity: ClientIP", _keep),
         Wait("the rules follow", _is_kept),
-        *callers.asking("same", 8),
+        *callers.asking("same", 12),
         Expect("one Pod answers", lambda run: len({*callers.who(run, "same")}) == 1),
-        say("With sessionAffinity: ClientIP the first Pod is remembered, for three hours after the last request.",
-            "sessionAffinity: ClientIP이면 처음 고른 Pod를 기억합니다. 마지막 요청 뒤 세 시간 동안입니다.",
-            focus.terminals("same")),
+        say("With sessionAffinity: ClientIP, all twelve go to the same Pod.",
+            "sessionAffinity: ClientIP를 설정하면 열두 요청이 모두 같은 Pod로 갑니다.", callers.REQUESTS),
         *callers.typing("rules", "iptables -t nat -S | grep recent"),
         Expect("the rules remember", lambda run: "--rcheck --seconds 10800" in terminal.output(run, "rules")),
-        say("The kernel of the caller's node remembers it: a rule with \"recent\" comes before the random ones.",
-            "기억하는 것은 caller 노드의 커널입니다. 무작위 규칙 앞에 recent 규칙이 있습니다.",
-            focus.terminals("rules")),
-        say("kube-proxy has written these rules for the Service.", "kube-proxy가 이 서비스에 쓴 규칙입니다.",
-            focus.inside(focus.beside("caller", "kube-proxy"), focus.part("affinity"))),
-        Do("close the terminals", lambda run: terminal.close(run, "any", "same", "rules")),
+        *callers.asking("known", 6),
+        Expect("it is still the same", lambda run: {*callers.who(run, "known")} == {*callers.who(run, "same")}),
+        say("The node remembers the client for three hours. That rule comes before the random ones.",
+            "노드가 클라이언트를 세 시간 동안 기억합니다. 이 규칙이 무작위 규칙보다 먼저 적용됩니다.", callers.RULES),
+        Do("close the terminals", lambda run: terminal.close(run, "any", "same", "rules", "known")),
     ),
     config=default_config,  # it reads the rules of the mode iptables
 )

@@ -1,15 +1,14 @@
 """Requests to a Service reach several Pods, as the rules on the client's node decide."""
 
-
 from orrery.kernel import MINUTE, SECOND, MessageSent, localized
 from orrery.machinery.objects import dig
 from orrery.machinery.resources import PODS
 from orrery.node.events import ServiceRouted
-from orrery.scenes import callers, focus, state, terminal, trace
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes import callers, state, terminal, trace
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 from orrery.scenes.terminal import finished, output
 
-ASKED_TIMES = 8
+ASKED_TIMES = 12
 
 
 def _ask_from_outside(run: SceneRun) -> None:
@@ -34,11 +33,6 @@ def _over_a_node(run: SceneRun) -> bool:
     return len(hops) == 2 and hops[0].target == hops[1].source == state.workers(run)[0] and (
         hops[1].target.partition("/")[2] == callers.who(run, "outside")[0]
     )
-
-
-def _proxy(run: SceneRun) -> str:
-    """The kube-proxy of the caller's node."""
-    return f"component:{callers.node(run)}/kube-proxy"
 
 
 def _stop_proxy(run: SceneRun) -> None:
@@ -70,42 +64,35 @@ SCENE = Scene(
         Do("listen", lambda run: trace.listen(run, ServiceRouted, MessageSent, skip_heartbeats=True)),
         Do("make a Service, and a caller", lambda run: callers.make(run, type="NodePort")),
         Wait("they are ready, and the rules lead to them", callers.is_ready, 2 * MINUTE),
-        say("The Pod caller sends eight requests to the Service. Several Pods share the answers.",
-            "caller Pod가 서비스 주소로 여덟 번 요청합니다. 여러 Pod가 나누어 답합니다.",
-            focus.stage(focus.pods("caller"), focus.pods("hello"))),
-        Do("ask", callers.ask("many", ASKED_TIMES)),
-        Wait("all is answered", lambda run: finished(run, "many")),
+        START,
+        *callers.asking("many", ASKED_TIMES),
         Expect("by several Pods", lambda run: len({*callers.who(run, "many")}) > 1),
-        say("These are the Pods that answered. The rules picked one for each request.",
-            "답한 Pod의 이름입니다. 규칙이 요청마다 하나를 골랐습니다.",
-            focus.TERMINAL),
         Expect("as the rules said", _as_the_rules_said),
-        say("From outside we use the NodePort of any node. That node forwards the request to a Pod.",
-            "밖에서는 아무 노드의 NodePort로 요청합니다. 그 노드가 Pod로 넘깁니다.",
-            focus.stage(focus.worker(0), focus.pods("hello"))),
+        say("The Pod caller sends twelve requests to one address. Each is sent on to one of the Service's Pods.",
+            "caller Pod가 한 주소로 열두 번 요청합니다. 요청마다 서비스의 Pod 하나로 전달됩니다.", callers.REQUESTS),
         Do("ask from outside", _ask_from_outside),
         Wait("that is answered", lambda run: finished(run, "outside")),
         Expect("over the node", _over_a_node),
-        say("We crash kube-proxy on the caller's node, and replace every Pod that answered.",
-            "caller가 있는 노드의 kube-proxy를 강제 종료하고, 답하던 Pod를 모두 새것으로 바꿉니다.",
-            focus.stage(focus.pods("caller"), focus.pods("hello"))),
+        say("A client outside uses the NodePort of any node. That node forwards the request to a Pod.",
+            "외부 클라이언트는 아무 노드의 NodePort로 요청합니다. 그 노드가 Pod로 전달합니다.", callers.REQUESTS),
         Do("stop kube-proxy", _stop_proxy),
+        *callers.asking("without", ASKED_TIMES),
+        Expect("all are answered", lambda run: len(callers.who(run, "without")) == ASKED_TIMES),
+        say("kube-proxy is down, and requests still arrive: the kernel applies the rules, not kube-proxy.",
+            "kube-proxy가 중단되어도 요청은 도착합니다. 규칙을 적용하는 것은 커널이기 때문입니다.", callers.RULES),
         Do("replace the Pods", _replace_all),
         Wait("other nodes lead to the new ones", _all_new, 3 * MINUTE),
-        say("This node still has the old rules, so the request goes to a Pod that no longer exists.",
-            "이 노드의 규칙은 옛것입니다. 요청이 이미 없는 Pod로 갑니다.",
-            focus.inside(_proxy)),
-        Do("send requests through outdated rules", callers.ask("stale", 1)),
-        Wait("it fails", lambda run: finished(run, "stale") and "curl: (7)" in output(run, "stale")),
-        say("The connection failed. We restart kube-proxy, and it writes new rules.",
-            "연결이 실패했습니다. kube-proxy를 다시 시작하면 규칙이 새로 써집니다.",
-            focus.TERMINAL),
+        *callers.asking("stale", 1),
+        Expect("it fails", lambda run: "curl: (7)" in output(run, "stale")),
+        say("But nobody updates the rules. After the Pods are replaced, they lead to Pods that no longer exist.",
+            "하지만 규칙이 갱신되지 않습니다. Pod가 교체되면 요청이 이미 없는 Pod로 갑니다.", callers.RULES),
         Do("start kube-proxy", lambda run: run.actions.fault(
             "restart-process", component=f"{run.notes['node']}/kube-proxy")),
         Wait("the rules follow", lambda run: callers.follows(run), 30 * SECOND),
-        Do("ask again", callers.ask("again", 1)),
-        Wait("a new Pod answers", lambda run: finished(run, "again") and (
-            callers.who(run, "again")[0] in callers.servers(run))),
-        Do("leave", lambda run: terminal.close(run, "many", "outside", "stale", "again")),
+        *callers.asking("again", 1),
+        Expect("a new Pod answers", lambda run: callers.who(run, "again")[0] in callers.servers(run)),
+        say("kube-proxy runs again and writes new rules. One more request reaches a new Pod.",
+            "kube-proxy가 다시 실행되어 새 규칙을 씁니다. 다음 요청은 새 Pod에 도착합니다.", callers.RULES),
+        Do("leave", lambda run: terminal.close(run, "many", "outside", "without", "stale", "again")),
     ),
 )

@@ -6,10 +6,11 @@ from orrery.cluster import ClusterConfig, default_config
 from orrery.kernel import MINUTE, localized
 from orrery.machinery.objects import dig
 from orrery.machinery.resources import SERVICES
-from orrery.scenes import focus, manifests, state, terminal
-from orrery.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+from orrery.scenes import callers, focus, manifests, state, terminal
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 
 IMAGE = "mcr.microsoft.com/windows/servercore/iis:windowsservercore-ltsc2022"
+SITE = "service:default/site"
 TAINT = {"key": "os", "value": "windows"}
 
 
@@ -29,7 +30,7 @@ def _make(run: SceneRun) -> None:
 def _ready(run: SceneRun) -> bool:
     return (
         len(state.ready_pods(run, "site")) == 2 and len(state.ready_pods(run, "web")) == 3
-        and state.is_reachable(run, "site") and state.is_reachable(run, "kube-dns:dns", "kube-system")
+        and callers.follows(run, app="site", count=2) and state.is_reachable(run, "kube-dns:dns", "kube-system")
     )  # fmt: skip
 
 
@@ -45,26 +46,23 @@ SCENE = Scene(
         "워커 노드에는 윈도우도 쓸 수 있습니다. iptables가 없으므로 그곳의 kube-proxy는 kernelspace 모드입니다.",
     ),
     steps=(
-        say("One of the four workers runs Windows Server. The control plane always runs Linux.",
-            "워커 넷 중 하나는 윈도우 서버입니다. 컨트롤 플레인은 항상 리눅스입니다.",
-            focus.stage("host:windows-1")),
         Do("run a Windows site and a Linux site", _make),
         Wait("both are ready", _ready, 5 * MINUTE),
+        START,
         Expect("each on its system", lambda run: _nodes(run, "site") == {"windows-1"} != _nodes(run, "web")),
-        say("The node selector kubernetes.io/os: windows sends Pods to the Windows node.",
-            "노드 셀렉터 kubernetes.io/os: windows가 Pod를 윈도우 노드로 보냅니다.", focus.inside("host:windows-1")),
-        say("Linux images cannot run there, so we gave the node a taint that keeps other Pods away.",
-            "리눅스 이미지는 그곳에서 실행되지 않으므로, 다른 Pod를 막는 테인트를 노드에 붙였습니다.",
-            focus.inside("host:windows-1")),
+        say("The Pods of site select the Windows node. Its taint keeps the Linux Pods of web away.",
+            "site의 Pod는 윈도우 노드를 선택합니다. 테인트가 있어 web의 리눅스 Pod는 그 노드에 가지 않습니다.",
+            focus.picture("placement", "namespace:default", "label:kubernetes.io/os")),
+        say("Every node gets the same endpoints. kube-proxy uses iptables on Linux, and kernelspace on Windows.",
+            "엔드포인트는 같지만 kube-proxy의 모드는 리눅스에서 iptables, 윈도우에서 kernelspace입니다.",
+            focus.picture("endpoints", SITE, focus.workers, "show:modes")),
         Do("hnsdiag", lambda run: terminal.type_line(run, "hns", "hnsdiag list loadbalancers", host="windows-1")),
         Wait("it is answered", lambda run: terminal.finished(run, "hns")),
         Expect("it has the Service", lambda run: (
             dig(state.stored(run, SERVICES, "site"), "spec", "clusterIP") in terminal.output(run, "hns"))),
-        say("kube-proxy writes the same Services here, as load balancers of the Windows Host Networking Service.",
-            "kube-proxy가 같은 서비스를 여기에는 윈도우 호스트 네트워킹 서비스의 로드 밸런서로 씁니다.",
-            focus.terminals("hns")),
-        say("This mode of kube-proxy is called kernelspace.", "kube-proxy의 이 모드를 kernelspace라고 합니다.",
-            focus.inside("component:windows-1/kube-proxy")),
+        say("There, a Service is a load balancer of the Windows Host Networking Service.",
+            "윈도우 노드에서 서비스는 호스트 네트워킹 서비스(HNS)의 로드 밸런서입니다.",
+            focus.picture("service-rules", SITE, "host:windows-1")),
         Do("close the terminal", lambda run: terminal.close(run, "hns")),
     ),
     config=_config,

@@ -26,12 +26,12 @@
   }
   const HINTS = {
     rules: 'inside.rulesHint', even: 'inside.rulesHintOther', userspace: 'inside.rulesHintUserspace',
-    least: 'inside.rulesHintLeast', hash: 'inside.rulesHintHash',
+    turns: 'apps.rulesInTurn', least: 'inside.rulesHintLeast', hash: 'inside.rulesHintHash',
   } as const;
   const choice = $derived(choiceOf(proxy?.mode ?? 'iptables', rules.find((service) => service.count > 0)?.chain ?? ''));
   // Only the rules of iptables are tried one after the other.
   const inOrder = $derived(choice === 'rules');
-  const hasOdds = $derived(choice !== 'least' && choice !== 'hash');
+  const hasOdds = $derived(choice === 'rules' || choice === 'even');
   const oddsOf = (service: (typeof rules)[number]) => (inOrder ? chances(service.endpoints.map((endpoint) => endpoint.probability)) : service.endpoints.map(() => 1 / service.count));
   const percent = (chance: number) => `${Math.round(100 * chance)} %`;
 </script>

@@ -14,12 +14,12 @@ export function fractionOf(probability: number): string {
   return left > 1 ? `1/${left}` : '1';
 }
 
-export type Choice = 'rules' | 'even' | 'userspace' | 'least' | 'hash';
+export type Choice = 'rules' | 'even' | 'turns' | 'userspace' | 'least' | 'hash';
 
 /** How a node chooses among a Service's endpoints. In the mode ipvs, the chain is "IPVS" and the scheduler. */
 export function choiceOf(mode: string, chain: string): Choice {
   if (mode === 'iptables') return 'rules';
   if (mode !== 'ipvs') return mode === 'userspace' ? mode : 'even';
   const scheduler = chain.split(' ')[1] ?? 'rr';
-  return ['rr', 'wrr'].includes(scheduler) ? 'even' : ['sh', 'dh', 'mh'].includes(scheduler) ? 'hash' : 'least';
+  return ['rr', 'wrr'].includes(scheduler) ? 'turns' : ['sh', 'dh', 'mh'].includes(scheduler) ? 'hash' : 'least';
 }

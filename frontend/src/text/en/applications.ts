@@ -25,4 +25,5 @@ export const applications = {
   'apps.hint': 'Click an application to see its Pods, Services and requests.',
   'apps.empty': 'No application runs here yet. Choose “Run a Deployment”, or type kubectl create deployment in the terminal.',
   'apps.left': '{count} more: choose a namespace',
+  'apps.rulesInTurn': 'In the mode {mode}, the kernel finds a Service in one step. This scheduler, round robin, gives new connections to the endpoints in turn.',
 } as const;

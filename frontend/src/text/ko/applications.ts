@@ -25,4 +25,5 @@ export const applications = {
   'apps.hint': '애플리케이션을 클릭하면 Pod, 서비스, 요청이 나옵니다.',
   'apps.empty': '아직 실행 중인 애플리케이션이 없습니다. “Deployment 실행”을 누르거나 터미널에 kubectl create deployment를 입력하세요.',
   'apps.left': '{count}개 더 있음: 네임스페이스를 선택하세요',
-};
+  'apps.rulesInTurn': '{mode} 모드에서는 커널이 서비스를 한 번에 찾습니다. 라운드 로빈 스케줄러는 새 연결을 엔드포인트에 차례로 배정합니다.',
+} as const;
