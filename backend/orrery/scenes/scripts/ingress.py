@@ -19,7 +19,11 @@ LINES = {
 
 
 def _controller(run: SceneRun) -> None:
-    run.actions.apply(documents("ingress-nginx"))
+    """Without a cloud, a Service of type LoadBalancer gets no address that the controller could give the Ingress."""
+    run.actions.apply([
+        {**each, "spec": {**each["spec"], "type": "NodePort"}} if dig(each, "spec", "type") == "LoadBalancer" else each
+        for each in documents("ingress-nginx")
+    ])
 
 
 def _path(path: str, service: str) -> dict[str, Any]:

@@ -10,6 +10,6 @@ it('turns a rounded probability back into a fraction', () => {
 });
 
 it('knows that only some schedulers of IPVS give each endpoint the same share', () => {
-  expect(['rr', 'lc', 'sed', 'sh'].map((name) => choiceOf('ipvs', `IPVS ${name}`))).toEqual(['even', 'least', 'least', 'hash']);
+  expect(['rr', 'lc', 'sed', 'sh'].map((name) => choiceOf('ipvs', `IPVS ${name}`))).toEqual(['turns', 'least', 'least', 'hash']);
   expect(['iptables', 'nftables', 'userspace'].map((mode) => choiceOf(mode, 'chain'))).toEqual(['rules', 'even', 'userspace']);
 });
