@@ -4,7 +4,7 @@ from orrery.etcd import EtcdMember
 from orrery.etcd.requests import HashKv, HashKvResponse
 from orrery.etcd.storage import DATA_DIRECTORY
 from orrery.kernel import localized
-from orrery.pictures import etcd_state
+from orrery.pictures import etcd_state, etcd_words
 from orrery.pictures.etcd_files import backup_files
 from orrery.pictures.etcd_state import host_of, is_running
 from orrery.pictures.etcd_values import value_lines
@@ -41,7 +41,7 @@ def _member(run: PictureRun, member: EtcdMember, key: str) -> Box:
     title = host_of(member.name)
     if not is_running(member):
         has_data = member.process.host.disk.list(f"{DATA_DIRECTORY}/")
-        state = localized("down", "중단됨") if has_data else localized("data lost", "데이터 유실")
+        state = etcd_words.DOWN if has_data else localized("data lost", "데이터 유실")
         return Box(
             id=address, address=address, title=title, symbol="etcd" if has_data else "disk", tone="bad", state=state,
             missing=not has_data,
@@ -136,7 +136,7 @@ def _mirror(run: PictureRun, key: str, since_ns: int) -> Graph:
 
 def _side(member: EtcdMember, title: str, key: str) -> Border:
     store, name = member.machine.store, etcd_state.last_part(key)
-    count = localized("{count} keys", "키 {count}개", count=etcd_state.key_count(store))
+    count = etcd_words.keys(etcd_state.key_count(store))
     items = [Box(id=f"keys:{title}", title=count, symbol="etcd", tone="green")]
     if (kv := store.get(key.encode())) is not None:
         lines = tuple(Line(text=line, mono=True) for line in value_lines(kv.value)[:1])
@@ -144,13 +144,13 @@ def _side(member: EtcdMember, title: str, key: str) -> Border:
                          tone=etcd_state.version_tone(kv.version)))
     elif key:
         items.append(Box(id=f"copy:{title}", title=name, tone="bad", missing=True,
-                         state=localized("does not exist", "없음")))
+                         state=etcd_words.ABSENT))
     return Border(id=f"side:{title}", title=title, items=tuple(items))
 
 
 def _subjects(run: PictureRun) -> list[tuple[str, str]]:
     has_standby = any(map(is_running, etcd_state.members(run, standby=True)))
-    standby = [("part:standby", localized("Standby etcd", "대기 etcd"))] if has_standby else []
+    standby = [("part:standby", etcd_words.STANDBY)] if has_standby else []
     return [*standby, *etcd_state.key_subjects(run)]
 
 

@@ -2,7 +2,7 @@
 
 from orrery.etcd import DeleteRange, Range, TxnResponse
 from orrery.kernel import localized
-from orrery.pictures import etcd_state
+from orrery.pictures import etcd_state, etcd_words
 from orrery.pictures.picture import Asked, NothingToDraw, Picture, PictureRun, figure
 from orrery.pictures.things import shortened
 from orrery.records.figures import Arrow, Box, Figure, Lanes
@@ -31,7 +31,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     alarms = ", ".join(dict.fromkeys(raised))
     etcd = Box(
         id="etcd", title="etcd", symbol="etcd", tone="bad" if alarms else "green",
-        state=localized("{alarms} alarm", "{alarms} 알람", alarms=alarms) if alarms else "",
+        state=etcd_words.alarm(alarms) if alarms else "",
     )
     clients = {_lane(call): etcd_state.client_box(call.client, id=_lane(call)) for call in calls}
     first, *others = clients.values()

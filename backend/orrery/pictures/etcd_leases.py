@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from orrery.etcd import Put
 from orrery.etcd.mvcc import MvccStore
 from orrery.kernel import SECOND, localized
-from orrery.pictures import etcd_state
+from orrery.pictures import etcd_state, etcd_words
 from orrery.pictures.etcd_state import host_of, last_part
 from orrery.pictures.etcd_values import value_lines
 from orrery.pictures.picture import Asked, NothingToDraw, Picture, PictureRun, figure
@@ -83,9 +83,9 @@ def _lease_row(key: str, lives: list[LeaseLife], tones: dict[str, Tone], clock: 
                 start=clock(renewed_ns), end=clock(life.ended_ns), label=label, tone="wait", hollow=True))
             pins.append(Pin(at=clock(life.ended_ns), label=localized("expired", "만료"), tone="bad"))
     last = lives[-1]
-    result = Line(text=localized("deleted", "삭제됨"), tone="bad") if last.ended_ns else None
+    result = Line(text=etcd_words.DELETED, tone="bad") if last.ended_ns else None
     return Bar(
-        title=last_part(key), kind=localized("lease of {seconds} s", "{seconds}초 리스", seconds=last.ttl_s),
+        title=last_part(key), kind=etcd_words.lease(last.ttl_s),
         stretches=tuple(stretches), pins=tuple(pins), result=result,
     )
 
@@ -117,7 +117,7 @@ def _holder_row(run: PictureRun, holder: str, clock: Clock, start_ns: int) -> Ba
     """When a holder hung or was down; None if it ran all the time."""
     stretches = tuple(
         Stretch(start=clock(outage.start_ns), end=clock(outage.end_ns or run.kernel.now_ns), tone="bad",
-                label=localized("hangs", "응답 없음") if outage.hung else localized("down", "중단됨"))
+                label=localized("hangs", "응답 없음") if outage.hung else etcd_words.DOWN)
         for outage in run.projections.etcd_activity.outages
         if outage.client == holder and not 0 < outage.end_ns < start_ns
     )[-MOST_WRITES:]

@@ -2,7 +2,7 @@
 
 from orrery.etcd import EtcdMember
 from orrery.kernel import localized
-from orrery.pictures import etcd_state
+from orrery.pictures import etcd_state, etcd_words
 from orrery.pictures.etcd_state import size_text
 from orrery.pictures.picture import PictureRun
 from orrery.records.figures import Bar, Bars, Line, Pin, Stretch
@@ -32,7 +32,7 @@ def _row(member: EtcdMember, high: int) -> Bar:
         Stretch(start=used, end=size, label=localized("empty", "빈 공간"), hollow=True),
     )
     alarms = ", ".join(dict.fromkeys(alarm.alarm for alarm in member.state.alarms.raised()))
-    alarm = localized("{alarms} alarm", "{alarms} 알람", alarms=alarms)
+    alarm = etcd_words.alarm(alarms)
     return Bar(
         title=etcd_state.host_of(member.name), address=f"component:{member.name}",
         kind=localized("file of {size}", "파일 {size}", size=size_text(size)),

@@ -7,7 +7,7 @@ from orrery.apiserver.events import RequestAuthorized
 from orrery.apiserver.identity import User
 from orrery.kernel import MessageSent, localized
 from orrery.machinery.objects import dig
-from orrery.pictures import etcd_state
+from orrery.pictures import etcd_state, etcd_words
 from orrery.pictures.picture import Asked, NothingToDraw, Picture, PictureRun, figure
 from orrery.pictures.things import role_name, short_name, shortened
 from orrery.records.figures import Arrow, Border, Box, Figure, Graph, Line
@@ -71,7 +71,7 @@ def _request(run: PictureRun, stored: Stored, since_ns: int) -> RequestAuthorize
 
 def _stored(key: str, stored: Stored, *, sealed: bool, plain: bool) -> Box:
     """`plain`: say so if it is not encrypted."""
-    state = localized("encrypted", "암호화됨") if sealed else localized("plain text", "평문") if plain else ""
+    state = etcd_words.ENCRYPTED if sealed else localized("plain text", "평문") if plain else ""
     return Box(
         id=f"key:{key}", kind=stored.resource.kind, title=shortened(stored.name, 24), state=state,
         symbol="lock" if sealed else "file", tone="violet" if sealed else "green",

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from orrery.apiserver.encryption import encrypted_with
 from orrery.etcd import EtcdMember
 from orrery.kernel import localized
-from orrery.pictures import etcd_state
+from orrery.pictures import etcd_state, etcd_words
 from orrery.pictures.etcd_values import value_lines
 from orrery.pictures.picture import Asked, NothingToDraw, Picture, PictureRun, figure
 from orrery.pictures.things import shortened
@@ -50,9 +50,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
             box = _opened(run, member, branch, name, asked.all("field"))
         else:
             is_counted = (not opened or branch in others) and branch.endswith(("/", "…"))
-            count = localized("{count} keys", "키 {count}개", count=counts[branch])
-            if counts[branch] == 1:
-                count = localized("1 key", "키 1개")
+            count = etcd_words.keys(counts[branch])
             box = Box(id=f"key:{branch}", title=name, state=count if is_counted else "", faint=branch in others)
         columns[-1 if branch in opened else len(path) - 1].append(box)
         if len(path) > 1:
@@ -73,17 +71,17 @@ def _opened(run: PictureRun, member: EtcdMember, key: str, name: str, fields: li
     kv = member.machine.store.get(key.encode())
     if kv is None:
         existed = any(change.key == key for change in run.projections.etcd_activity.changes)
-        state = localized("deleted", "삭제됨") if existed else localized("does not exist", "없음")
+        state = etcd_words.DELETED if existed else etcd_words.ABSENT
         return Box(id=f"key:{key}", title=name, state=state, tone="bad", missing=True)
     lines = [Line(text=line, mono=True) for line in value_lines(kv.value, fields)]
     lease = member.machine.lessor.leases.get(kv.lease)
     if lease is not None:
-        lines.append(Line(text=localized("lease of {seconds} s", "{seconds}초 리스", seconds=lease.ttl_s), tone="teal"))
+        lines.append(Line(text=etcd_words.lease(lease.ttl_s), tone="teal"))
     else:
-        lines.append(Line(text=localized("revision {number}", "리비전 {number}", number=kv.mod_revision), tone="green"))
+        lines.append(Line(text=etcd_words.revision(kv.mod_revision), tone="green"))
     if encrypted_with(kv.value[:200]):
         return Box(
-            id=f"key:{key}", title=name, symbol="lock", tone="violet", state=localized("encrypted", "암호화됨"),
+            id=f"key:{key}", title=name, symbol="lock", tone="violet", state=etcd_words.ENCRYPTED,
             lines=tuple(lines),
         )
     return Box(id=f"key:{key}", title=name, symbol="clock" if lease else "file", tone="green", lines=tuple(lines))

@@ -7,7 +7,7 @@ from math import log2
 from orrery.etcd import Range, RangeResponse
 from orrery.etcd.mvcc import KeyVersion, MvccStore
 from orrery.kernel import localized
-from orrery.pictures import etcd_state
+from orrery.pictures import etcd_state, etcd_words
 from orrery.pictures.etcd_files import BackupFile, backup_files, backup_places
 from orrery.pictures.etcd_size import size_bars
 from orrery.pictures.etcd_values import value_lines
@@ -50,7 +50,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
 def _store_row(name: str, store: MvccStore, restore: ClusterRestore | None) -> Bar:
     end, history = store.revision + 1, localized("revisions", "리비전")
     if restore is not None:
-        lost = Stretch(start=restore.kept + 1, end=restore.reached + 1, label=localized("lost", "유실"), tone="bad")
+        lost = Stretch(start=restore.kept + 1, end=restore.reached + 1, label=etcd_words.LOST, tone="bad")
         stretches = [Stretch(start=0, end=restore.kept + 1, label=localized("restored", "복원됨"), tone="green")]
         new = Stretch(start=restore.revision + 1, end=end, label=localized("new", "새 리비전"), tone="teal")
         if restore.revision > restore.reached:
@@ -68,8 +68,8 @@ def _store_row(name: str, store: MvccStore, restore: ClusterRestore | None) -> B
 def _file_row(file: BackupFile) -> Bar:
     contents, name = file.contents, etcd_state.last_part(file.path)
     if not contents.last:
-        return Bar(title=name, result=Line(text=localized("damaged", "손상됨"), tone="bad"))
-    label = localized("archive", "변경 기록") if contents.is_archive else localized("snapshot", "스냅샷")
+        return Bar(title=name, result=Line(text=etcd_words.DAMAGED, tone="bad"))
+    label = localized("archive", "변경 기록") if contents.is_archive else etcd_words.SNAPSHOT
     stretch = Stretch(
         start=contents.first, end=contents.last + 1, label=label, tone="orange" if contents.is_archive else "violet")
     return Bar(title=name, stretches=(stretch,), result=Line(text=etcd_state.size_text(contents.size_bytes)))
@@ -79,7 +79,7 @@ def _key_row(run: PictureRun, store: MvccStore, key: str, restore: ClusterRestor
     wanted = key.encode()
     versions = [version for version in store.versions() if version.kv.key == wanted][-MOST_VERSIONS:]
     stretches = _version_stretches(versions, store.revision + 1)
-    pins = [Pin(at=each.main, label=localized("deleted", "삭제됨"), tone="bad") for each in versions if each.tombstone]
+    pins = [Pin(at=each.main, label=etcd_words.DELETED, tone="bad") for each in versions if each.tombstone]
     result = None
     if len(stretches) > MOST_LABELS:
         stretches = [each.model_copy(update={"label": ""}) for each in stretches]
@@ -95,11 +95,11 @@ def _key_row(run: PictureRun, store: MvccStore, key: str, restore: ClusterRestor
             pins.append(Pin(at=lost[-1].revision, label=localized("deletion undone", "삭제 취소됨"), tone="ok"))
         elif lost:
             stretches.append(Stretch(
-                start=lost[0].revision, end=restore.reached + 1, label=localized("lost", "유실"), tone="bad",
+                start=lost[0].revision, end=restore.reached + 1, label=etcd_words.LOST, tone="bad",
                 hollow=True,
             ))
     if not stretches:
-        result = Line(text=localized("does not exist", "없음"), tone="bad")
+        result = Line(text=etcd_words.ABSENT, tone="bad")
     return Bar(
         title=etcd_state.last_part(key), kind=etcd_state.kind_of(key), stretches=tuple(stretches),
         pins=tuple(pins[-2:]), result=result,
@@ -178,7 +178,7 @@ def _ticks(points: Iterable[tuple[float, float]], high: float) -> list[Pin]:
 def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
     yield "part:size", localized("Size and quota", "크기와 한도")
     if any(map(etcd_state.is_running, etcd_state.members(run, standby=True))):
-        yield "part:standby", localized("Standby etcd", "대기 etcd")
+        yield "part:standby", etcd_words.STANDBY
     for host, path in backup_places(run)[: etcd_state.MOST_SUBJECTS]:
         yield f"file:{host}:{path}", f"{host}:{path}"
     yield from etcd_state.key_subjects(run)

@@ -1,7 +1,7 @@
 """Snapshot files of etcd: where they are, which are copies of others, and whether their checksums match."""
 
 from orrery.kernel import localized
-from orrery.pictures import etcd_state
+from orrery.pictures import etcd_state, etcd_words
 from orrery.pictures.etcd_files import BackupFile, backup_files, backup_places
 from orrery.pictures.picture import Asked, NothingToDraw, Picture, PictureRun, figure
 from orrery.pictures.things import component_box
@@ -42,7 +42,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
 def file_box(file: BackupFile, *, sums: bool = False) -> Box:
     """A snapshot with its revision, or with the checksum that it carries and that of its bytes."""
     contents = file.contents
-    revision = localized("revision {number}", "리비전 {number}", number=contents.last)
+    revision = etcd_words.revision(contents.last)
     lines = (
         Line(text=localized("stored   {sum}", "저장된 값 {sum}", sum=contents.stored_sum), mono=True),
         Line(text=localized("computed {sum}", "계산한 값 {sum}", sum=contents.actual_sum), mono=True,
@@ -50,9 +50,9 @@ def file_box(file: BackupFile, *, sums: bool = False) -> Box:
     )
     intact = localized("checksum matches", "체크섬 일치") if sums else revision
     return Box(
-        id=f"file:{file.host}:{file.path}", kind=localized("snapshot", "스냅샷"), symbol="file",
+        id=f"file:{file.host}:{file.path}", kind=etcd_words.SNAPSHOT, symbol="file",
         title=etcd_state.last_part(file.path), tone="violet" if contents.last else "bad", lines=lines if sums else (),
-        state=intact if contents.last else localized("damaged", "손상됨"),
+        state=intact if contents.last else etcd_words.DAMAGED,
     )
 
 

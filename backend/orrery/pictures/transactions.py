@@ -3,7 +3,7 @@
 from orrery.etcd import Compare, TxnResponse
 from orrery.etcd.requests import Txn
 from orrery.kernel import localized
-from orrery.pictures import etcd_state
+from orrery.pictures import etcd_state, etcd_words
 from orrery.pictures.etcd_state import last_part, text
 from orrery.pictures.etcd_values import value_lines
 from orrery.pictures.picture import Asked, NothingToDraw, Picture, PictureRun, figure
@@ -81,7 +81,7 @@ def _condition(compare: Compare) -> str:
 def _guard(run: PictureRun, key: bytes) -> Box:
     """A key that is only checked."""
     kv = etcd_state.newest_member(run).machine.store.get(key)
-    state = localized("revision {number}", "리비전 {number}", number=kv.mod_revision) if kv else ""
+    state = etcd_words.revision(kv.mod_revision) if kv else ""
     return Box(id=f"key:{text(key)}", title=last_part(text(key)), symbol="key", state=state, tone="teal",
                missing=kv is None)
 
@@ -92,7 +92,7 @@ def _key(run: PictureRun, key: bytes, *, ended: bool) -> Box:
         return box
     kv = etcd_state.newest_member(run).machine.store.get(key)
     if kv is None:
-        return Box(**{**dict(box), "tone": "unknown", "state": localized("does not exist", "없음")})
+        return Box(**{**dict(box), "tone": "unknown", "state": etcd_words.ABSENT})
     lines = tuple(Line(text=line, mono=True) for line in value_lines(kv.value)[:1])
     return Box(**{**dict(box), "tone": "green", "missing": False, "lines": lines})
 
