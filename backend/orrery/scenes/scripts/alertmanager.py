@@ -29,8 +29,8 @@ def _crash_kubelets(run: SceneRun) -> None:
     """Those of two nodes that monitoring does not need."""
     pods = run.projections.objects.all_of(PODS)
     needed = [state.node_of(each.document) for each in pods if each.name.startswith((*ADDONS, "coredns"))]
-    kubelets = sorted(state.components(run, "kubelet")[::-1], key=lambda name: name.partition("/")[0] in needed)
-    run.notes["kubelets"] = kubelets[:2]
+    kubelets = sorted(state.components(run, "kubelet"), key=lambda name: name.partition("/")[0] not in needed)
+    run.notes["kubelets"] = kubelets[-2:]
     for name in run.notes["kubelets"]:
         run.actions.fault("crash-process", component=name)
 
