@@ -27,7 +27,8 @@ def labels(scene: str, frame: int) -> list[str]:
 
 def test_calls_to_the_runtime_are_in_order_and_counted() -> None:
     started = [(text_of(arrow.label).split()[0], arrow.count) for arrow in parts("pod-life", 0, Arrow)]
-    assert started == [("RunPodSandbox", 1), ("ADD", 1), ("PullImage", 3), ("CreateContainer", 3), ("StartContainer", 3)]
+    assert started == [
+        ("RunPodSandbox", 1), ("ADD", 1), ("PullImage", 3), ("CreateContainer", 3), ("StartContainer", 3)]
     assert [label.split()[0] for label in labels("pod-life", 3)] == [
         "StopContainer", "StopPodSandbox", "DEL", "RemovePodSandbox"]
 
@@ -44,7 +45,7 @@ def test_traffic_follows_readiness_and_a_restart_follows_liveness() -> None:
     passing, used = probe.stretches[1], traffic.stretches[0]
     assert (used.start, used.end) == pytest.approx((passing.start, passing.end), abs=1.5)
     assert len(container.stretches) == 1
-    container, probe, _ = parts("probes", 2, Bar)
+    container, probe = parts("probes", 2, Bar)
     first, second = container.stretches
     assert probe.pins[0].at <= first.end <= second.start
 

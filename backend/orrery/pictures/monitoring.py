@@ -94,13 +94,16 @@ def _notifications(run: PictureRun, scrape: TargetsChanged, since_ns: int) -> Gr
     manager = _program(run, last.source, "Alertmanager")
     receiver = Box(
         id="receiver", kind=localized("Receiver", "수신자"), title=shortened(last.receiver, 24), symbol="person",
-        state=f"{last.status.upper()}: {last.count}", tone="bad" if last.status == "firing" else "ok",
+        tone="bad" if last.status == "firing" else "ok",
+        state=localized("{count} firing", "{count}건 발생", count=last.count) if last.status == "firing" else
+        localized("resolved", "해결됨"),
     )
     count = sum(each.receiver == last.receiver for each in sent)
     return Graph(columns=tuple(filter(None, (tuple(boxes), (manager,), (receiver,)))), arrows=(
         *(Arrow(source=box.id, target=manager.id, tone="orange") for box in boxes if box.tone == "bad"),
         Arrow(source=manager.id, target=receiver.id, tone="orange",
-              label=localized("notifications: {count}", "통보 {count}건", count=count)),
+              label=localized("1 notification", "통보 1건") if count == 1 else
+              localized("{count} notifications", "통보 {count}건", count=count)),
     ))
 
 

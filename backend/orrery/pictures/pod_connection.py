@@ -63,7 +63,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
         for number, (before, box) in enumerate(pairwise(boxes[1:]), 2)
     ]
     if not is_stream:
-        return figure(Graph(columns=tuple((box,) for box in boxes), arrows=tuple(arrows)))
+        return figure(Graph(columns=((boxes[0],), (boxes[1],), tuple(boxes[2:])), arrows=tuple(arrows)))
     arrows += [
         Arrow(source=boxes[-1].id, target="client", tone="teal", label=localized(
             "after {time}: {text}", "{time} 뒤: {text}", time=duration_text(seconds(at - request.time_ns)), text=text))

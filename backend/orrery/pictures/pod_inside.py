@@ -107,7 +107,7 @@ def _rights(run: PictureRun, pods: list[Pod]) -> Graph:
         chips.append(Line(text=f"+{more}"))
     kubelet, runtime = kubelet_box(run, node_of(pod)), runtime_box(run, node_of(pod))
     container = _container_box(run, pod, name, lines=tuple(lines), chips=tuple(chips), symbol="shield")
-    return Graph(columns=((kubelet,), (runtime,), (container,)), arrows=(
+    return Graph(columns=((kubelet, runtime), (container,)), arrows=(
         Arrow(source=kubelet.id, target=runtime.id, label="securityContext", number=1, tone="orange"),
         Arrow(source=runtime.id, target=container.id, label=localized("starts", "시작"), number=2, tone="orange"),
     ))

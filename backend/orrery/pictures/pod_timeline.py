@@ -34,7 +34,7 @@ Life = tuple[float, float, ContainerChanged | None]  # of one container: start, 
 
 
 def _draw(run: PictureRun, asked: Asked) -> Figure:
-    """Subjects: "pod:UID"; "probe:NAME" to leave out the sandbox and the other probes."""
+    """Subjects: "pod:UID"; "probe:NAME" to leave out what that probe does not decide."""
     pod = chosen_pods(run, asked.all("pod"), 1)[0]
     uid, recent, now = uid_of(pod), run.projections.recent, seconds(run.kernel.now_ns)
     changes = container_changes(run, uid)
@@ -59,7 +59,8 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
                 _probe_row(name, container[f"{name}Probe"], lives, own)
                 for name in probes or PROBES if container.get(f"{name}Probe")
             ]
-    rows += _service_rows(run, pod, low, now)
+    if not probes or "readiness" in probes:
+        rows += _service_rows(run, pod, low, now)
     stops = [each for each in recent.of(PodWorkerChanged) if each.uid == uid and each.state == "TerminatingPod"]
     return figure(Bars(
         rows=tuple(rows[:MOST_ROWS]), low=low, high=max(now, low + 1), ticks=time_ticks(low, now),
@@ -89,7 +90,7 @@ def _container_row(name: str, lives: list[Life], *, is_init: bool, is_up: bool) 
         label = localized("restarted", "재시작됨") if index else localized("running", "실행 중")
         stretches.append(Stretch(
             start=start, end=end, label=label if is_last and not ended else "",
-            tone="unknown" if not is_up and not ended else "violet" if is_init else "blue",
+            tone="unknown" if not is_up and not ended else "violet" if is_init else "teal" if index % 2 else "blue",
         ))
         if ended is not None:
             text = _ending(ended) if index >= len(lives) - 2 else ""

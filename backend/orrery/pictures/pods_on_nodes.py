@@ -105,8 +105,8 @@ def seconds(time_ns: int) -> float:
     return time_ns / SECOND
 
 
-def duration_text(passed_s: float) -> str:
-    if passed_s >= 120:
+def duration_text(passed_s: float, *, in_minutes: bool = False) -> str:
+    if in_minutes or passed_s >= 120:
         return localized("{count} min", "{count}분", count=round(passed_s / 60))
     return localized("{count} s", "{count}초", count=round(passed_s))
 
@@ -115,4 +115,5 @@ def time_ticks(start_s: float, end_s: float) -> tuple[Pin, ...]:
     """Up to five marks, counted from the start."""
     span = end_s - start_s
     step = next((step for step in _TICK_STEPS_S if span / step < 5), int(span / 4) or 1)
-    return tuple(Pin(at=start_s + at, label=duration_text(at)) for at in range(0, int(span) + 1, step))
+    marks = range(0, int(span) + 1, step)
+    return tuple(Pin(at=start_s + at, label=duration_text(at, in_minutes=step >= 60)) for at in marks)

@@ -1,7 +1,5 @@
 """The container runtimes of nodes, between their kubelets and the Pods that really run."""
 
-from pathlib import PurePosixPath
-
 from orrery.kernel import localized
 from orrery.machinery.objects import dig, uid_of
 from orrery.pictures.picture import Asked, Picture, PictureRun, figure
@@ -32,7 +30,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     arrows = []
     for node, kubelet in kubelets.items():
         kind, is_down = runtime_of(run, node), runtimes[node].tone == "bad"
-        adapter = localized("CRI, adapter {name}", "CRI, 어댑터 {name}", name=PurePosixPath(kind.socket).stem)
+        adapter = localized("CRI + adapter", "CRI + 어댑터")
         arrows.append(Arrow(
             source=kubelet.id, target=runtimes[node].id, tone="bad" if is_down else "orange", refused=is_down,
             label="" if is_down else adapter if kind.extra_ns else "CRI",

@@ -18,10 +18,11 @@
 
   function drawn(row: Bar) {
     const shares = row.stretches.map((each) => ({ ...each, start: share(each.start), end: share(each.end), text: localize(each.label) }));
-    const places = labelPlaces(shares, shares.map(({ text }) => text), room);
+    const pins = placed(row.pins);
+    const places = labelPlaces(shares, shares.map(({ text }) => text), room, pins.map(({ at }) => at));
     const stretches = shares.map((each, index) => ({ ...each, place: places[index]! }));
     const below = stretches.filter(({ place }) => place === 'below').map(({ start, end, label, tone }): Pin => ({ at: (start + end) / 2, label, tone, symbol: '' }));
-    return { stretches, pins: placed(row.pins), labels: [...below, ...placed(row.pins)] };
+    return { stretches, pins, labels: [...below, ...pins] };
   }
 </script>
 
@@ -29,7 +30,8 @@
   <div class="axis"><AxisLabels pins={placed(bars.rules)} /></div>
   {#each bars.rows as row, index (index)}
     {@const { stretches, pins, labels } = drawn(row)}
-    <div class="name relative" class:muted={row.faint} data-thing="bar {index}">
+    {@const raised = !fit.upright && labels.some(({ label }) => label)}
+    <div class="name relative" class:raised class:muted={row.faint} data-thing="bar {index}">
       <Opener address={row.address} name={localize(row.title)} />
       {#if row.kind}<span class="fig-line muted">{localize(row.kind)}</span>{/if}
       <span class="title fig-line" class:weight-650={!row.faint}>{localize(row.title)}</span>
@@ -46,7 +48,7 @@
       </div>
       <AxisLabels pins={labels} />
     </div>
-    <div class="result">{#if row.result}<LineView line={row.result} />{/if}</div>
+    <div class="result" class:raised>{#if row.result}<LineView line={row.result} />{/if}</div>
   {/each}
   <div class="axis"><AxisLabels pins={placed(bars.ticks)} /></div>
 </div>
@@ -69,6 +71,11 @@
     --line-width: 21em;
     grid-column: 1;
     padding-block: 0.15em;
+  }
+
+  /* Level with the track, which has labels below it. */
+  .raised {
+    margin-bottom: 1.3em;
   }
 
   .title {

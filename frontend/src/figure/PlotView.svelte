@@ -29,7 +29,7 @@
 
 <style>
   .plot {
-    grid-template: auto minmax(5.5em, 1fr) auto / minmax(min-content, 1fr) auto;
+    grid-template: auto minmax(5.5em, 1fr) auto / minmax(min-content, 1fr) minmax(6.8em, auto); /* so that plots one below the other share their time axis */
     gap: 0.2em 0.4em;
   }
 
