@@ -87,7 +87,7 @@ class PaceController:
         self._retries = Retries()
         self._story = StoryPace()
         self._request_without_api = 0  # the latest such flow: a command for etcd, a request to a Service
-        self._has_stories = lambda: projections.stories.log.began_ns is not None
+        self._steps = projections.stories.log
         self._behind_s = 0.0  # seconds of slow motion that virtual time has not made up for
         self._catch_up = CATCH_UP
         self._goal: StepKind | None = None
@@ -101,7 +101,7 @@ class PaceController:
         self._last_step: int | None = None
         self._awaited_messages: dict[int, bool] = {}  # messages on their way that a step may end with
         kernel.trace.subscribe(self._on_event)
-        projections.stories.log.listeners.append(self._on_step)
+        self._steps.listeners.append(self._on_step)
 
     def view(self, waiting_requests: int = 0) -> Pace:
         """The pace as the page shows it."""
@@ -272,7 +272,7 @@ class PaceController:
 
     def _follows_story(self) -> bool:
         flow, scene = self._flows.by_number.get(self.focus or 0), self._store.records.get("scene")
-        if self.every_message or flow is None or not self._has_stories():
+        if self.every_message or flow is None or self._steps.began_ns is None:
             return False
         if isinstance(scene, SceneRecord) and scene.show is not None and scene.show.view in VIEWS_OF_MESSAGES:
             return False
@@ -384,6 +384,8 @@ class PaceController:
             return
         if event.kind in TAKES_FOCUS_AT_ONCE:
             self.focus, self._next_focus = event.flow, None
+            for step in self._steps.of_flow(event.flow):  # the action itself
+                self._on_step(step)
         elif event.kind in TAKES_FOCUS_AT_REST:
             if not self._messages_in_flight():
                 self.focus, self._next_focus = event.flow, None

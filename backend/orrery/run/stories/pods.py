@@ -54,7 +54,11 @@ class PodRules:
             and behind.subject != step.subject
             and (previous is None or behind.number > previous.number)
         )
-        helps = step.kind in ("scheduled", "started") and previous is not None and previous.tone == "bad"
+        helps = (
+            step.kind in ("scheduled", "started")
+            and previous is not None
+            and (previous.tone == "bad" or previous.kind == "nominated")
+        )
         enabler = behind if behind and is_newer and (behind.kind in ORIGINS or helps) else None
         if helps and previous is not None:
             enabler = self._supplied(previous) or enabler

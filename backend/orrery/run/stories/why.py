@@ -167,6 +167,8 @@ class WhyStories(RunAtInstant):
         if node is None and name not in self._cluster.kernel.hosts:
             return None
         faults, state = self._faults_of(name, silencing=False), self._node_state(name)
+        if faults or any(step.tone != "ok" for step in state):  # then an earlier recovery explains nothing
+            state = [step for step in state if step.tone != "ok"]
         steps = self._with_causes([*state, *faults], f"host:{name}")
         if not steps:
             steps = [self._beginning(name, node is None or self._was_there(NODES, f"/{name}"))]
