@@ -114,7 +114,9 @@ class Traffic:
         if event.verdict == "DNAT":
             _keep(self._routes, (event.client, event.endpoint), event, OPEN_KEPT)
         elif event.verdict == "ACCEPT":
-            self._routes.pop((event.client, event.destination), None)
+            before = self._routes.get((event.client, event.destination))
+            if before is not None and before.source == event.source:  # the Pod's own node only passes it on
+                del self._routes[event.client, event.destination]
         elif event.service:
             no_endpoint = localized("refused: no ready Pod", "거부: 준비된 Pod 없음")
             reason = no_endpoint if event.verdict == "REJECT" else localized("dropped by the node", "노드가 폐기")

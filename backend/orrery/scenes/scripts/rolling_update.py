@@ -43,10 +43,11 @@ def _is_counted(run: SceneRun) -> bool:
 
 
 def _has_grown(run: SceneRun, made: int, ready: int) -> bool:
-    """Whether the new image has at least this many Pods, and this many ready ones."""
+    """Whether the new image has at least this many Pods, and this many ready ones; and the status agrees."""
     _finished(run)
     new = [pod for pod in state.pods(run, "wave") if dig(pod, "spec", "containers", 0, "image") == NEW]
-    return len(new) >= made and _images(run).count(NEW) >= ready
+    is_counted = dig(state.deployment(run, "wave"), "status", "readyReplicas") == len(_images(run))
+    return is_counted and len(new) >= made and _images(run).count(NEW) >= ready
 
 
 def _replica_sets(run: SceneRun) -> dict[str, int]:

@@ -1,5 +1,6 @@
 export const applications = {
   'apps.ready': '{actual} of {desired} ready',
+  'apps.surplus': '{actual} ready, {desired} wanted',
   'apps.done': '{actual} of {desired} done',
   'apps.deleted': 'deleted',
   'apps.missing': 'missing',

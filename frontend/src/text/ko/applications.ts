@@ -1,5 +1,6 @@
 export const applications = {
   'apps.ready': '{desired}개 중 {actual}개 준비',
+  'apps.surplus': '준비 {actual}개, 목표 {desired}개',
   'apps.done': '{desired}개 중 {actual}개 완료',
   'apps.deleted': '삭제됨',
   'apps.missing': '부족',

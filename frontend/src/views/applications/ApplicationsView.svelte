@@ -86,6 +86,10 @@
     min-height: 2.5rem;
   }
 
+  .applications:not(.cards) :global(.fig-border > .items) {
+    justify-content: center;
+  }
+
   .cards :global(.fig-box) {
     justify-content: start;
     gap: 0.1em;

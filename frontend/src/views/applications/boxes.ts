@@ -24,7 +24,7 @@ export function standingOf(record: AppRecord): { tone: Tone; state: string } {
   if (record.role === 'claim') return { tone: state === 'Bound' ? 'ok' : state === 'Lost' ? 'bad' : 'wait', state };
   if (desired === null) return { tone: state ? 'wait' : 'plain', state };
   if (record.kind === 'Job') return { tone: state === 'Complete' ? 'ok' : state === 'Failed' ? 'bad' : 'wait', state: [state, t('apps.done', { actual, desired })].filter(Boolean).join(': ') };
-  return { tone: desired === 0 ? 'unknown' : actual >= desired ? 'ok' : 'wait', state: t('apps.ready', { actual, desired }) };
+  return { tone: desired === 0 ? 'unknown' : actual >= desired ? 'ok' : 'wait', state: t(actual > desired ? 'apps.surplus' : 'apps.ready', { actual, desired }) };
 }
 
 export function objectBox(record: AppRecord, fields: Partial<Box> = {}): Box {

@@ -93,7 +93,7 @@ export function networkGraph(deployed: Deployed, selection: Selection, traffic: 
   });
   const isBusy = (source: string, target?: string) => requests.some((each) => (target === undefined ? each.target === source : each.source === source && each.target === target));
   const relations: Arrow[] = [
-    ...services.flatMap((service) => unique(service.endpoints.map((uid) => placeOf(`pod:${uid}`))).filter((pod) => !isBusy(idOf(service), pod))
+    ...services.flatMap((service) => unique(service.endpoints.map((uid) => placeOf(`pod:${uid}`))).filter((pod) => !isBusy(idOf(service), pod) && !isBusy(idOf(service), drawing.fences.get(pod) ?? ''))
       .map((pod) => arrow(idOf(service), pod, isBusy(idOf(service)) ? { faint: true, head: false } : { tone: 'pink' }))),
     ...balanced.filter((service) => !isBusy(`balancer:${service.outside}`)).map((service) => arrow(`balancer:${service.outside}`, idOf(service), { tone: 'blue' })),
     ...ingresses.flatMap((ingress) => ingress.routes.map(({ service, rule }) => arrow(idOf(ingress), serviceAddress(`${ingress.namespace}/${service}`), { label: rule, tone: 'blue', dashed: !ingress.outside }))),

@@ -30,7 +30,7 @@ export function requestArrows(traffic: readonly TrafficRecord[], stopsOf: (way: 
 
 /** The answer stands at the client, a reason where the request was refused. */
 function legOf(way: TrafficRecord, source: string, target: string, isFirst: boolean, isLast: boolean): Arrow & { isFirst: boolean; isLast: boolean } {
-  const [refused, result] = [isRefused(way), localize(way.result)];
+  const [refused, result] = [isRefused(way), localize(way.result).replace(': ', ':\n')];
   const question = isFirst && (way.protocol === 'dns' || !way.client.startsWith('pod:')) ? way.asked : '';
   const label = [question, (refused ? isLast : isFirst) ? result : ''].filter(Boolean).join('\n');
   const isBad = refused || (way.ended === 'error' && isFirst);

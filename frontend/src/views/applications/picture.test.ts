@@ -1,0 +1,63 @@
+import { expect, test } from 'vitest';
+import type { AppRecord, Border, Box, Graph, PodRecord, TrafficRecord } from '../../wire';
+import { namedOnly } from './applications';
+import { OWN, pictureOf, type Wanted } from './picture';
+
+const app = (role: AppRecord['role'], kind: string, name: string, fields: Partial<AppRecord> = {}): AppRecord => ({ ...namedOnly(role, 'default', kind, name, `object:object/${kind.toLowerCase()}s/default/${name}`), ...fields });
+const pod = (name: string, owner: string | null = null): PodRecord => ({
+  type: 'pod', id: `pod/${name}`, uid: name, namespace: 'default', name, node: 'worker-1', phase: 'Running', status: 'Running', ready: true, actual: 'running', running: 1, lost: false,
+  terminating: false, ip: null, owner, containers: [], restarts: 0, created_ns: 1, flow: 0, message: '', scheduler: '', decision: null,
+});
+const way = (client: string, fields: Partial<TrafficRecord> = {}): TrafficRecord => ({
+  type: 'traffic', id: client, protocol: 'traffic', client, balancer: '', node: '', service: 'default/db', server: 'pod:db-1-0', asked: '', result: '200 OK', ended: 'ok', count: 1, first_ns: 5, last_ns: 5, ...fields,
+});
+const deployment = (name: string, count: number) => ({
+  records: [app('owner', 'Deployment', name, { desired: count, actual: count }), app('owner', 'ReplicaSet', `${name}-1`, { owner: `Deployment/${name}`, desired: count, actual: count })],
+  pods: Array.from({ length: count }, (_, index) => pod(`${name}-1-${index}`, `ReplicaSet/${name}-1`)),
+});
+const draw = (records: AppRecord[], pods: PodRecord[], traffic: TrafficRecord[] = [], wanted: Partial<Wanted> = {}) => (
+  pictureOf({ records: new Map(records.map((each) => [each.id, each])), pods, traffic }, { marks: [], sinceNs: 0, namespace: OWN, opened: '', cardsInRow: 5, ...wanted })
+);
+const within = (item: Box | Border): (Box | Border)[] => [item, ...(item.type === 'border' ? item.items.flatMap(within) : [])];
+const things = ({ columns }: Graph) => columns.flat().flatMap(within);
+const boxes = (graph: Graph) => things(graph).filter((each) => each.type === 'box');
+
+const db = deployment('db', 2);
+const service = app('service', 'Service', 'db', { pods: ['ReplicaSet/db-1'], endpoints: ['db-1-0', 'db-1-1'], desired: 2, actual: 2 });
+const policy = (name: string, admits: string[]) => app('policy', 'NetworkPolicy', name, { pods: ['ReplicaSet/db-1'], admits });
+
+test('a cluster with only its own Service and add-ons has nothing to show', () => {
+  expect(draw([app('service', 'Service', 'kubernetes')], [{ ...pod('coredns'), namespace: 'kube-system' }]).shows).toBe('nothing');
+});
+
+test('a Pod that is wanted and not there is an outline, and a deleted one is drawn only in the step that deleted it', () => {
+  const gone = { ...app('pod', 'Pod', 'db-1-1', { owner: 'ReplicaSet/db-1', gone_ns: 10 }), address: 'pod:db-1-1' };
+  const outlines = (sinceNs: number) => boxes(draw([...db.records, gone], db.pods.slice(0, 1), [], { marks: ['pod:db-1-0'], sinceNs }).graph).filter(({ missing }) => missing).map(({ tone }) => tone);
+  expect([outlines(9), outlines(11)]).toEqual([['bad', 'wait'], ['wait']]);
+});
+
+test('requests add up on their arrows, and earlier ones are left out', () => {
+  const traffic = [way('pod:shop', { count: 11 }), way('pod:shop', { count: 9, server: 'pod:db-1-1' }), way('pod:shop', { count: 50, last_ns: 1 })];
+  const { arrows } = draw([...db.records, service], [...db.pods, pod('shop')], traffic, { sinceNs: 2 }).graph;
+  expect(arrows.map(({ target, label, count }) => [target, label, count])).toEqual([[service.address, '200 OK', 20], ['pod:db-1-0', '×11', 1], ['pod:db-1-1', '×9', 1]]);
+});
+
+test('a dropped request ends at the border, which looks different once a rule admits something', () => {
+  const drawn = (...policies: AppRecord[]) => draw([...db.records, service, ...policies], [...db.pods, pod('guest')], [way('pod:guest', { ended: 'ingress', result: 'dropped' })]).graph;
+  const fence = (graph: Graph) => things(graph).find(({ id }) => id === graph.arrows.find(({ refused }) => refused)?.target);
+  expect(fence(drawn(policy('deny', [])))).toMatchObject({ type: 'border', tone: 'bad', dashed: false });
+  expect(fence(drawn(policy('deny', []), policy('shop', ['app=shop'])))).toMatchObject({ tone: 'violet', dashed: true, note: expect.stringContaining('app=shop') });
+});
+
+test('a recording without these records still shows Pods with their owners', () => {
+  expect(boxes(draw([], db.pods).graph).map(({ kind }) => kind)).toEqual(['ReplicaSet', '', '']);
+});
+
+test('many applications are cards, and one of them can be opened', () => {
+  const many = Array.from({ length: 30 }, (_, index) => deployment(`web${index}`, 17));
+  const [records, pods] = [many.flatMap((each) => each.records), many.flatMap((each) => each.pods)];
+  const cards = draw(records, pods);
+  expect([cards.shows, boxes(cards.graph).length, Math.max(...boxes(cards.graph).map(({ chips }) => chips.length))]).toEqual(['cards', 30, 6]);
+  const opened = draw(records, pods, [], { opened: 'pod:web7-1-3' });
+  expect([opened.shows, ...boxes(opened.graph).map(({ title }) => title)]).toEqual(['opened', 'web7', 'web7-1', 'Pod ×17']);
+});

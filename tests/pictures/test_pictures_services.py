@@ -1,0 +1,103 @@
+"""The pictures of Services, controllers and the cloud, and the records of the Applications."""
+
+from functools import cache
+
+import pytest
+from scene_figures import parts_of, shown_by, text_of
+
+from orrery.cluster import default_config
+from orrery.kernel import SECOND
+from orrery.pictures import PICTURES, Asked, NothingToDraw
+from orrery.records.applications import AppRecord, TrafficRecord
+from orrery.records.figures import Arrow, Box
+from orrery.run.projections.applications import GONE_KEPT
+from orrery.run.simulation import Simulation
+from orrery.scenes import SCENES, manifests, run_headless
+
+
+def labels(focus: object, **fields: object) -> list[str]:
+    arrows = [each for each in parts_of(focus, Arrow) if all(getattr(each, key) == fields[key] for key in fields)]
+    return [text_of(each.label) for each in arrows]
+
+
+@cache
+def played(scene_id: str) -> tuple[Simulation, list[tuple[dict[str, AppRecord], list[TrafficRecord]]]]:
+    """The run, and at each caption its applications and the requests of the step."""
+    run, steps = Simulation(7, default_config()), []
+
+    def note(focus) -> None:
+        run.store.settle()
+        records = run.store.records.values()
+        steps.append((
+            {each.id: each for each in records if isinstance(each, AppRecord)},
+            [each for each in records if isinstance(each, TrafficRecord) and each.last_ns >= focus.since_ns],
+        ))
+
+    run_headless(SCENES[scene_id], run, note)
+    return run, steps
+
+
+def test_rules_work_without_kube_proxy_until_they_are_outdated() -> None:
+    _, _, down, stale, renewed = shown_by("traffic")
+    assert sum(int(label[1:]) for label in labels(down, tone="ok")) == 12
+    assert [text_of(box.title) for box in parts_of(down, Box) if box.tone == "bad"] == ["kube-proxy"]
+    assert sum(box.missing for box in parts_of(stale, Box)) == 3 and labels(stale, refused=True) == ["×1"]
+    assert labels(renewed, tone="ok") == ["×1"] and not any(box.tone == "bad" for box in parts_of(renewed, Box))
+
+
+def test_round_robin_is_drawn_as_turns_and_not_as_chances() -> None:
+    turns = shown_by("ipvs")[-1]
+    assert sorted(labels(turns, tone="ok")) == ["1, 4, 7", "2, 5, 8", "3, 6, 9"]
+    assert "round robin" in text_of(turns.figure) and "chance" not in text_of(turns.figure)
+
+
+def test_the_cloud_gives_the_service_its_address_and_takes_the_node_with_the_machine() -> None:
+    _, ordered, _, deleted = shown_by("load-balancer")
+    boxes = {box.id: box for box in parts_of(ordered, Box)}
+    assert boxes["balancer:default/hello"].title == boxes["service:default/hello"].state != ""
+    assert [box.id for box in parts_of(deleted, Box) if box.missing] == ["machine:worker-4", "node:worker-4"]
+
+
+def test_policies_and_their_refusals_are_in_the_records() -> None:
+    _, [(_, unguarded), (closed, dropped), (opened, mixed)] = played("network-policy")
+    ends = [[way.ended for way in ways if way.protocol == "traffic"] for ways in (unguarded, dropped, mixed)]
+    assert ends == [["ok", "ok"], ["ingress", "ingress"], ["ingress", "ok"]]
+    assert all(way.service == "default/database" and way.count == 1 for way in dropped if way.protocol == "traffic")
+    assert closed["app/default/NetworkPolicy/default-deny"].admits == ()
+    policy, service = opened["app/default/NetworkPolicy/database"], opened["app/default/Service/database"]
+    assert text_of(policy.admits) == "app=shop on 8080" and policy.reaches is None
+    assert policy.pods == service.pods and policy.pods[0].startswith("ReplicaSet/database-")
+    assert mixed[-1].server == f"pod:{service.endpoints[0]}"
+
+
+def test_dns_queries_are_counted_with_their_answers() -> None:
+    _, [_, (apps, asked), (_, searched), (_, without)] = played("cluster-dns")
+    query, request = asked
+    assert (query.protocol, query.asked, request.result) == ("dns", "hello.default.svc.cluster.local", "200 OK")
+    assert apps["app/default/Service/hello"].detail == f"{query.result}:80"
+    assert [way.result for way in searched] == ["NXDOMAIN"] * 4
+    assert {(way.service, way.ended) for way in without} == {("kube-system/kube-dns", "service")}
+
+
+def test_a_live_cluster_has_these_pictures_without_subjects() -> None:
+    run, _ = played("network-policy")
+    assert "database" in text_of(PICTURES["service-rules"].draw(run, Asked()))
+    assert "EndpointSlice" in text_of(PICTURES["endpoints"].draw(run, Asked()))
+    assert "kindnet" in text_of(PICTURES["watchers"].draw(run, Asked()))
+    assert "replicaset controller" in text_of(PICTURES["control-loop"].draw(run, Asked(("controller:replicaset",))))
+    for name, asked in (("cloud", Asked()), ("service-rules", Asked(("service:default/none",)))):
+        with pytest.raises(NothingToDraw):
+            PICTURES[name].draw(run, asked)
+
+
+def test_only_the_last_deleted_objects_keep_their_records() -> None:
+    run, _ = played("cluster-dns")
+    names = [f"s{number}" for number in range(GONE_KEPT + 5)]
+    run.actions.apply([manifests.service(name, clusterIP="None") for name in names])
+    run.kernel.run_for(5 * SECOND)
+    for name in names:
+        run.actions.delete("services", "default", name)
+    run.kernel.run_for(5 * SECOND)
+    run.store.settle()
+    gone = [each.name for each in run.store.records.values() if isinstance(each, AppRecord) and each.gone_ns]
+    assert len(gone) == GONE_KEPT and set(gone) < set(names)
