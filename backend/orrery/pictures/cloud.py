@@ -1,11 +1,11 @@
 """What the cloud has, beside the objects that cloud-controller-manager keeps in step with it."""
 
+from orrery.cluster.cloud.balancing import CloudLoadBalancer
 from orrery.kernel import localized
 from orrery.machinery.objects import dig, labels_of
 from orrery.machinery.resources import NODES, SERVICES
 from orrery.pictures.picture import Asked, NothingToDraw, Picture, PictureRun, figure
 from orrery.pictures.things import role_name, shortened
-from orrery.records import CloudBalancerPart, CloudMachinePart, InteriorRecord
 from orrery.records.figures import Arrow, Border, Box, Figure, Graph, Line
 from orrery.run.projections.workloads import readiness
 
@@ -17,9 +17,9 @@ Row = tuple[Box, Box, Arrow]  # in the cloud, in the cluster, and what passes be
 
 def _draw(run: PictureRun, asked: Asked) -> Figure:
     """Subjects: "host:NAME" and "service:NAMESPACE/NAME"."""
-    parts = [record.part for record in run.store.records.values() if isinstance(record, InteriorRecord)]
-    machines = {part.name: part for part in parts if isinstance(part, CloudMachinePart)}
-    balancers = {part.service: part for part in parts if isinstance(part, CloudBalancerPart)}
+    network = run.cluster.pods
+    machines = {host.name for host in run.kernel.hosts.values() if host.ip in network.public.values()}
+    balancers = {each.service: each for each in network.balancers.values() if isinstance(each, CloudLoadBalancer)}
     if run.cluster.config.cloud is None:
         raise NothingToDraw(localized(
             "This cluster does not run in a cloud. The scene about load balancers has one.",
@@ -29,7 +29,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     hosts = asked.all("host") if asked.subjects else workers
     services = asked.all("service") if asked.subjects else [*balancers]
     rows = [_balancer(run, name, balancers.get(name)) for name in services]
-    rows = [*rows, *(_machine(run, name, machines.get(name)) for name in hosts)][:MOST_ROWS]
+    rows = [*rows, *(_machine(run, name, exists=name in machines) for name in hosts)][:MOST_ROWS]
     cloud = Border(id="cloud", title=localized("Cloud", "클라우드"), tone="blue", items=tuple(row[0] for row in rows))
     cluster = Border(id="cluster", title="Kubernetes", items=tuple(row[1] for row in rows))
     manager = Box(id="manager", title=role_name("cloud-controller-manager"), symbol="cloud-controller-manager")
@@ -42,29 +42,29 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     return figure(Graph(columns=((cloud,), (manager,), (cluster,)), arrows=tuple(arrows)))
 
 
-def _machine(run: PictureRun, name: str, machine: CloudMachinePart | None) -> Row:
+def _machine(run: PictureRun, name: str, *, exists: bool) -> Row:
     stored, title = run.projections.objects.get(NODES, "", name), shortened(name, 20)
     there = Box(id=f"machine:{name}", kind=localized("Machine", "머신"), title=title, address=f"host:{name}")
     here = Box(id=f"node:{name}", kind="Node", title=title)
     gone = {"state": Line(text=DELETED).text, "tone": "bad", "missing": True, "address": ""}
-    if machine is None:
+    if not exists:
         there = there.model_copy(update=gone)
     if stored is None:
         here = here.model_copy(update=gone)
     elif readiness(stored.document) != "True":
         here = here.model_copy(update={"state": "NotReady", "tone": "bad"})
-    elif machine is not None:
+    elif exists:
         zone = labels_of(stored.document).get("topology.kubernetes.io/zone", "")
         addresses = dig(stored.document, "status", "addresses") or ()
         known = [zone, *(each["address"] for each in addresses if each.get("type") == "ExternalIP")]
         here = here.model_copy(update={"lines": tuple(Line(text=text, tone="blue") for text in known[:2] if text)})
-    if machine is None:
+    if not exists:
         label = localized("delete", "삭제") if stored is None else ""
         return there, here, Arrow(source=there.id, target=here.id, label=label, tone="bad", faint=stored is not None)
     return there, here, Arrow(source=there.id, target=here.id, tone="blue")
 
 
-def _balancer(run: PictureRun, service: str, balancer: CloudBalancerPart | None) -> Row:
+def _balancer(run: PictureRun, service: str, balancer: CloudLoadBalancer | None) -> Row:
     namespace, _, name = service.partition("/")
     stored = run.projections.objects.get(SERVICES, namespace, name)
     written = dig(stored.document, "status", "loadBalancer", "ingress", 0, "ip", default="") if stored else ""

@@ -19,6 +19,7 @@ def _writes(run: PictureRun) -> list[RequestAuthorized]:
     return [
         each for each in run.projections.recent.of(RequestAuthorized)
         if each.verb in ("create", "update", "patch", "delete") and not User(each.user).is_component
+        and each.subresource in ("", "scale", "status")
     ]
 
 
