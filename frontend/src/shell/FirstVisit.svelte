@@ -29,6 +29,7 @@
 
 <style>
   section {
+    container-type: inline-size;
     justify-content: flex-end;
     line-height: 1.1;
   }
@@ -39,6 +40,7 @@
 
   .upright {
     display: grid;
+    flex-basis: 100%;
     grid-template-columns: 1fr 1fr 1fr;
     gap: 0 var(--space-4);
   }
@@ -58,7 +60,15 @@
     text-align: center;
   }
 
-  .upright .button :global(svg) {
-    display: none;
+  @container (max-width: 50rem) {
+    .button :global(svg) {
+      display: none;
+    }
+  }
+
+  @container (max-width: 34rem) {
+    section:not(.upright) b {
+      display: none;
+    }
   }
 </style>

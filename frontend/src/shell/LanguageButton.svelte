@@ -11,7 +11,9 @@
 <style>
   .on {
     color: var(--ink);
-    text-decoration: underline 0.14rem var(--brass);
+    text-decoration: underline;
+    text-decoration-color: var(--brass);
+    text-decoration-thickness: 0.14rem;
     text-underline-offset: 0.3rem;
   }
 </style>
