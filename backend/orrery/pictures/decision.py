@@ -73,7 +73,7 @@ def _filters(decision: SchedulingDecision, *, each_passed: bool) -> Grid:
     ]
     others = sum(each.nodes for each in decision.refusals) - sum(count for _, count in refusals)
     if others > 0:
-        more = Cell(text=localized("{count} more", "그 외 {count}개", count=others))
+        more = Cell(text=placing.more(others))
         rows.append(GridRow(cells=(more, *(Cell() for _ in plugins), Cell(tone="bad"))))
     rows += [
         GridRow(tone="ok", cells=(

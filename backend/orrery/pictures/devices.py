@@ -69,9 +69,8 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     nodes = [_node(run, name, by_node[name], used) for name in sorted(list(by_node)[:MOST_NODES])]
     if not pods and len(nodes) == 1 and not devices[0].pool:
         return figure(_registration(run, nodes[0], devices))
-    title = localized("{shown} of {count} nodes", "노드 {count}개 중 {shown}개", shown=len(nodes), count=len(by_node))
     graph = Graph(columns=placing.around((*gone, *middle), nodes), arrows=tuple(arrows))
-    return figure(Panel(body=graph, title=title if len(by_node) > len(nodes) else ""))
+    return figure(Panel(body=graph, title=placing.part_of_nodes(len(nodes), len(by_node))))
 
 
 def _of_plugins(run: PictureRun) -> Iterator[_Device]:
@@ -155,9 +154,8 @@ def _node(run: PictureRun, name: str, devices: list[_Device], used: set[str]) ->
         )
         for device in sorted(devices[:MOST_DEVICES], key=lambda device: device.name)
     )
-    more = len(devices) - MOST_DEVICES
     return node_border(run, name, *boxes, state="ResourceSlice" if devices[0].pool else "",
-                       note=localized("and {count} more", "외 {count}개", count=more) if more > 0 else "")
+                       note=placing.more(len(devices) - MOST_DEVICES))
 
 
 def _registration(run: PictureRun, node: Border, devices: list[_Device]) -> Graph:

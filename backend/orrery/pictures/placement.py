@@ -50,10 +50,6 @@ def _cores(milli: int) -> str:
     return f"{round(milli / 1000, 2):g}"
 
 
-def _more(count: int) -> str:
-    return localized("and {count} more", "외 {count}개", count=count) if count > 0 else ""
-
-
 class _Placement:
     def __init__(self, run: PictureRun, asked: Asked) -> None:
         self.run, self.asked, self.shows = run, asked, asked.all("show")
@@ -83,9 +79,7 @@ class _Placement:
             ))
         borders = {name_of(node): self._node(node) for node in nodes}
         graph = Graph(columns=placing.around(self._queue(), self._zones(borders)), arrows=tuple(self._arrows(borders)))
-        title = localized("{shown} of {count} nodes", "노드 {count}개 중 {shown}개", shown=len(nodes),
-                          count=len(nodes) + left_out)
-        return figure(Panel(body=graph, title=title if left_out else ""))
+        return figure(Panel(body=graph, title=placing.part_of_nodes(len(nodes), len(nodes) + left_out)))
 
     def _pods(self) -> list[Document]:
         chosen, namespace = placing.asked_pods(self.run, self.asked), self.asked.one("namespace")
@@ -145,7 +139,7 @@ class _Placement:
             state = localized("{cores} CPU free", "CPU {cores} 남음", cores=_cores(room - taken))
         has_middle = bool(self.waiting or self.moved)
         return node_border(
-            self.run, name, *badges, *things, state=state, note=_more(len(here) - MOST_PODS), dashed=is_cordoned,
+            self.run, name, *badges, *things, state=state, note=placing.more(len(here) - MOST_PODS), dashed=is_cordoned,
             tone="orange" if is_cordoned else "plain", per_row=1 if has_middle and len(things) < 3 else 2,
         )
 
@@ -223,7 +217,7 @@ class _Placement:
         if not before and not boxes:
             return ()
         return (Border(id="queue", title=localized("Queue", "큐"), items=(*before, *boxes),
-                       note=_more(len(self.waiting) - MOST_WAITING)),)
+                       note=placing.more(len(self.waiting) - MOST_WAITING)),)
 
     def _arrows(self, nodes: dict[str, Border]) -> Iterator[Arrow]:
         for pod in self.moved:

@@ -20,8 +20,8 @@ def rule_lines(pod: Document) -> Iterator[Line]:
     required = [_wanted(key, [value]) for key, value in (spec.get("nodeSelector") or {}).items() if key != HOSTNAME]
     for words in (*required, *map(_term, required_terms(spec) or ())):
         yield Line(text=localized("requires {what}", "필수: {what}", what=words), tone="violet")
-    for _, term in preferred_terms(spec):
-        yield Line(text=localized("prefers {what}", "선호: {what}", what=_term(term)), tone="teal")
+    for _, preferred in preferred_terms(spec):
+        yield Line(text=localized("prefers {what}", "선호: {what}", what=_term(preferred)), tone="teal")
     for each in spec.get("tolerations") or ():
         if not each.get("key", "").startswith(BUILT_IN_TAINTS):
             taint = label_words(each.get("key") or "*", each.get("value", ""))
@@ -71,7 +71,7 @@ def _wanted(key: str, values: list[str]) -> str:
 
 
 def _term(term: Document) -> str:
-    found = term.get("matchExpressions") or ()
+    found: list[Document] = term.get("matchExpressions") or []
     if len(found) == 1 and found[0].get("operator") == "In":
         return _wanted(found[0].get("key", ""), found[0].get("values") or [])
     return shortened(term_text(dict(term)), 40)

@@ -42,6 +42,18 @@ def refusal_words(verdict: FilterVerdict) -> str:
     return next(known, shortened(reasons.removeprefix("node(s) ").removeprefix("are ") or verdict.plugin, 40))
 
 
+def more(count: int) -> str:
+    """For things that are left out; "" if there are none."""
+    return localized("and {count} more", "외 {count}개", count=count) if count > 0 else ""
+
+
+def part_of_nodes(shown: int, count: int) -> str:
+    """The title of a picture that leaves nodes out; "" if it has all."""
+    if shown == count:
+        return ""
+    return localized("{shown} of {count} nodes", "노드 {count}개 중 {shown}개", shown=shown, count=count)
+
+
 def pod_title(key: str) -> str:
     """Of "namespace/name"."""
     return shortened(short_name(key.rpartition("/")[2]), 32)
