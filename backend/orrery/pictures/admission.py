@@ -23,10 +23,11 @@ from orrery.records.figures import Arrow, Border, Box, Figure, Graph, Line, Symb
 
 MUTATING, VALIDATION, VALIDATING = "mutating admission", "validation", "validating admission"
 _TITLES = {
-    MUTATING: localized("Mutating", "변형 승인"),
+    MUTATING: localized("Mutating", "변형"),
     VALIDATION: localized("Validation", "유효성 검사"),
-    VALIDATING: localized("Validating", "검증 승인"),
+    VALIDATING: localized("Validating", "검증"),
 }
+_ADMISSION = localized("Admission", "승인 제어")
 _WEBHOOK, _POLICY, _PLUGIN = localized("Webhook", "웹훅"), localized("Policy", "정책"), localized("Plugin", "플러그인")
 # Refusals do not name their plugin; their wording tells it.
 _PLUGINS = {
@@ -122,11 +123,13 @@ def _sent(request: JudgedRequest) -> Box:
 
 def _stage(request: JudgedRequest, stage: str) -> Box | Border:
     verdict, title = request.verdict(stage), _TITLES[stage]
+    kind = "" if stage == VALIDATION else _ADMISSION
+    whole = localized("{title} admission", "{title} 승인", title=title) if kind else title
     if verdict is None:
-        return Box(id=stage, title=title, faint=True)
+        return Box(id=stage, kind=kind, title=title, faint=True)
     if verdict.verdict == "deny":
         found = refuser(verdict)
-        return Border(id=stage, title=title, tone="bad", items=(Box(
+        return Border(id=stage, title=whole, tone="bad", items=(Box(
             id="refuser", kind=found.kind, title=found.name, symbol=found.symbol, state=found.why, tone="bad",
             missing=found.silent, lines=(Line(text="failurePolicy: Fail", mono=True),) if found.silent else (),
         ),))
@@ -146,9 +149,9 @@ def _stage(request: JudgedRequest, stage: str) -> Box | Border:
             for name in _webhooks(request, VALIDATINGWEBHOOKCONFIGURATIONS)
         ]
     if items:
-        return Border(id=stage, title=title, tone="ok", items=tuple(items[:MOST_SHOWN]))
+        return Border(id=stage, title=whole, tone="ok", items=tuple(items[:MOST_SHOWN]))
     state = localized("changed", "변경함") if verdict.verdict == "changed" else localized("passed", "통과")
-    return Box(id=stage, title=title, tone="ok", state=state)
+    return Box(id=stage, kind=kind, title=title, tone="ok", state=state)
 
 
 def _change(request: JudgedRequest, plugin: str) -> Box | None:
@@ -200,13 +203,24 @@ def _webhooks(request: JudgedRequest, kind: Resource) -> list[str]:
     ))
 
 
+def _expression(text: str) -> tuple[Line, ...]:
+    """The beginning of an expression, broken between its names."""
+    lines = [""]
+    for word in re.findall(r"\s*[^\s.(]*[.(]?", " ".join(text.split())):
+        if len(lines[-1] + word) > LONGEST:
+            lines.append("")
+        lines[-1] += word
+    shown = lines if len(lines) <= MOST_SHOWN + 1 else [*lines[:MOST_SHOWN], "…"]
+    return tuple(Line(text=shortened(line.strip(), LONGEST), mono=True) for line in shown if line)
+
+
 def _policy(run: PictureRun, name: str, policy: Mapping[str, Any]) -> Graph:
     """A policy, its first binding, and the namespaces that this selects."""
     objects = run.projections.objects
     expressions = [str(each.get("expression", "")) for each in dig(policy, "spec", "validations") or ()]
     box = Box(
         id="policy", kind=_POLICY, title=shortened(name, LONGEST), symbol="shield", tone="violet",
-        lines=tuple(Line(text=shortened(text, 80), mono=True) for text in expressions[:1]),
+        lines=_expression(next(iter(expressions), "")),
     )
     bindings = objects.all_of(VALIDATINGADMISSIONPOLICYBINDINGS)
     binding = next((each for each in bindings if dig(each.document, "spec", "policyName") == name), None)

@@ -39,11 +39,12 @@ def method_name(request: JudgedRequest) -> str:
 def _draw(run: PictureRun, asked: Asked) -> Figure:
     """Subjects: "request:EVENT" for each credential. They are drawn at the API server of the first."""
     requests = judged_requests(run, asked)
-    server = component_box(run, requests[0].event.source, id="server")
     credentials = [_credential(request, f"credential {row}") for row, request in enumerate(requests)]
     users = [_user(request, f"user {row}") for row, request in enumerate(requests)]
     witnesses = {found[0].id: found for found in map(_witness, requests) if found}
-    arrows = [Arrow(source=server.id, target=box.id, label=label, tone="teal") for box, label in witnesses.values()]
+    checks = tuple(Line(text=text) for text in dict.fromkeys(text for _, text in witnesses.values()))
+    server = component_box(run, requests[0].event.source, id="server", lines=checks)
+    arrows = [Arrow(source=server.id, target=box.id, tone=box.tone) for box, _ in witnesses.values()]
     for credential, user in zip(credentials, users, strict=True):
         refused = user.tone == "bad"
         arrows += [
@@ -98,12 +99,12 @@ def _witness(request: JudgedRequest) -> tuple[Box, str] | None:
         return Box(
             id="issuer", kind=localized("Identity provider", "ID 공급자"), symbol="globe", tone="violet",
             title=shortened(access.oidc.issuer_url.removeprefix("https://"), 28),
-        ), localized("gets its public key", "공개 키 조회")
+        ), localized("gets the public key", "공개 키 조회")
     if method == "token webhook" and access.authenticator is not None:
         return Box(
             id="webhook", kind=localized("Webhook", "웹훅"), title=shortened(access.authenticator.name, 28),
-            symbol="globe", tone="pink",
-        ), localized("whose token?", "누구의 토큰?")
+            symbol="globe", tone="violet",
+        ), localized("asks whose it is", "누구의 토큰인지 질의")
     if method == "bootstrap token" and user.name:
         name = f"bootstrap-token-{user.name.rpartition(':')[2]}"
         return Box(id=name, kind="Secret", title=name, symbol="lock", tone="green"), localized("compares", "비교")

@@ -12,6 +12,7 @@ from orrery.pictures.picture import Asked, Picture, PictureRun, figure
 from orrery.pictures.things import shortened
 from orrery.records.figures import Box, Figure, Line, Panel, Symbol
 
+MOST_ACROSS = 2  # more authorizers stand one below the other
 _ALLOWED = re.compile(r"allowed by (\w+)(?:: (.*?))?(?: \(no opinion: [^)]*\))?", re.DOTALL)
 _POLICY_FIELD = re.compile(r'"(?:user|group|resource|nonResourcePath)": "([^"]+)"|"(readonly)": true')
 _SYMBOLS: dict[str, Symbol] = {NODE: "node", RBAC: "shield", ABAC: "file", WEBHOOK: "globe"}
@@ -34,10 +35,11 @@ def allowed_by(request: JudgedRequest) -> str:
 
 def _draw(run: PictureRun, asked: Asked) -> Figure:
     """Subjects: "request:EVENT" for each row."""
-    return figure(*map(_row, judged_requests(run, asked, was_authorized)))
+    requests = judged_requests(run, asked, was_authorized)
+    return figure(*(_row(request, alone=len(requests) == 1) for request in requests))
 
 
-def _row(request: JudgedRequest) -> Panel:
+def _row(request: JudgedRequest, *, alone: bool) -> Panel:
     verdict, decider = request.verdict("authorization"), allowed_by(request)
     modes = (MASTERS,) if decider == MASTERS else request.access.modes
     boxes: list[Box] = []
@@ -47,20 +49,21 @@ def _row(request: JudgedRequest) -> Panel:
             box = _allowing(box, verdict.reason) if mode == decider else _passing(box, request, verdict.reason)
         boxes.append(box)
     server = localized("API server on {host}", "{host}의 API 서버", host=request.host)
-    return Panel(
-        body=in_a_row(sender_box(request), *boxes, answer_box(request.code)),
-        title=server if request.run.cluster.config.access_of else "",
-    )
+    graph = in_a_row(sender_box(request), *boxes, answer_box(request.code))
+    if alone and len(boxes) > MOST_ACROSS:
+        graph = graph.model_copy(update={"columns": (graph.columns[0], tuple(boxes), graph.columns[-1])})
+    return Panel(body=graph, title=server if request.run.cluster.config.access_of else "")
 
 
 def _allowing(box: Box, reason: str) -> Box:
     found = _ALLOWED.fullmatch(reason)
     why = (found[2] or "") if found else ""
-    texts = ["".join(each) for each in _POLICY_FIELD.findall(why)] if box.id == ABAC else [why]
+    if box.id == ABAC:
+        why = " ".join("".join(each) for each in _POLICY_FIELD.findall(why))
     state = localized("allows everything", "모두 허용") if box.id == ALWAYS_ALLOW else localized("allows", "허용")
     return Box(
         id=box.id, title=box.id, symbol=box.symbol, tone="ok", state=state,
-        lines=tuple(Line(text=shortened(text, 24), mono=True) for text in texts[:3] if text),
+        lines=(Line(text=shortened(why, 24), mono=True),) if why else (),
     )
 
 

@@ -112,7 +112,7 @@ def _ways(requests: dict[str, _Requests], levels: dict[str, PriorityLevel]) -> G
         users.append(sender)
         queues.append(queue)
         arrows += [
-            Arrow(source=sender.id, target=queue.id, count=found.count, tone="blue"),
+            Arrow(source=sender.id, target=queue.id, tone="blue"),
             Arrow(source=queue.id, target=seats[level.name].id, tone="blue"),
         ]
     return Graph(columns=(tuple(users), tuple(queues), tuple(seats.values())), arrows=tuple(arrows))
