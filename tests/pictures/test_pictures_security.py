@@ -116,11 +116,12 @@ def test_malformed_objects_are_drawn_and_unknown_requests_are_explained() -> Non
         handler = ResponseHandler(lambda response: None, lambda item: None, lambda: None)
         run.actions.request(
             "POST", "/api/v1/namespaces/default/pods", {}, {"content-type": "application/json"}, body, handler)
-    run.kernel.run_for(SECOND)
-    sent = [each for each in run.projections.recent.of(RequestAuthorized) if each.user == "kubernetes-admin"]
-    assert len(sent) >= len(bodies)
+    began_ns = run.kernel.now_ns
+    run.kernel.run_for(2 * SECOND)
+    sent = [each for each in run.projections.recent.of(RequestAuthorized, began_ns) if each.user == "kubernetes-admin"]
+    assert len(sent) == len(bodies)
     for name in ("request", "authentication", "authorizers", "access", "admission"):
-        for event in sent[-len(bodies) :]:
+        for event in sent:
             drawn = PICTURES[name].draw(run, Asked((f"request:{event.id}",)))
             assert boxes(drawn) and "X" * 70 not in text_of(drawn)
         with pytest.raises(NothingToDraw, match="no longer kept"):

@@ -104,11 +104,10 @@ def _add_path(paths: _Paths, request: JudgedRequest) -> None:
         else Box(
             id=f"rule {action.verb} {action.path}",
             kind=_RULE,
-            title=_target(action),
+            title=f"{shortened(action.verb, LONGEST)} {_target(action)}",
             missing=True,
             tone="unknown" if granted else "bad",
             state=localized("changed since", "그 뒤 바뀜") if granted else _MISSING,
-            chips=(Line(text=shortened(action.verb, LONGEST)),),
         )
     )
     role = paths.add(2, _role(binding, box))

@@ -18,6 +18,9 @@ HandshakeEvent = TlsHandshake | EtcdHandshake
 MOST_CLIENTS = 4
 MOST_SUITES = 3
 MOST_SUBJECTS = 30
+_OWNERS = {
+    CLIENT: localized("Client certificate", "클라이언트 인증서"), SERVER: localized("Server certificate", "서버 인증서"),
+}
 _REASONS = {
     "unknown authority": localized("unknown authority", "모르는 인증 기관"),
     "has expired": localized("not valid now", "유효 기간이 아님"),
@@ -65,13 +68,9 @@ def _reason(event: HandshakeEvent) -> str:
 
 def _process(run: PictureRun, component: str, box_id: str) -> Box:
     host, _, name = component.partition("/")
-    return component_box(run, component, id=box_id, kind=shortened(host, 24)) if name and not _is_shell(name) else Box(
-        id=box_id, kind=shortened(host, 24), title=localized("Client", "클라이언트"), symbol="person",
-    )
-
-
-def _is_shell(name: str) -> bool:
-    return name not in ("etcd", "kubelet") and not name.startswith("kube-")
+    if name in ("etcd", "kubelet") or name.startswith("kube-"):
+        return component_box(run, component, id=box_id, kind=shortened(host, 24))
+    return Box(id=box_id, kind=shortened(host, 24), title=localized("Client", "클라이언트"), symbol="person")
 
 
 def _client(run: PictureRun, event: HandshakeEvent, box_id: str) -> Box:
@@ -108,7 +107,7 @@ def _certificate(run: PictureRun, event: HandshakeEvent, sender: str, box_id: st
         lines = (left if left.tone == "bad" else Line(text=left.text),)
     return Box(
         id=box_id, title=shortened(subject.rpartition("CN=")[2] or subject.removesuffix(", CN="), 30),
-        symbol="certificate", tone=authority_tone(issuer), lines=lines,
+        symbol="certificate", tone=authority_tone(issuer), lines=lines, kind=_OWNERS[sender] if alone else "",
         chips=(Line(text=signer, tone=authority_tone(issuer)),),
     )
 

@@ -113,7 +113,9 @@ def _document(body: object) -> dict[str, Any]:
 
 def judged_requests(run: PictureRun, asked: Asked, fits: Filter = bool) -> list[JudgedRequest]:
     """Those of the subjects "request:EVENT"; without any, the last one that fits, if possible of a person."""
-    wanted = [run.history.event(int(name)) for name in asked.all("request")[:MOST_ROWS] if name.isdecimal()]
+    recent = {event.id: event for event in run.projections.recent.of(RequestAuthorized)}
+    numbers = [int(name) for name in asked.all("request")[:MOST_ROWS] if name.isdecimal()]
+    wanted = [recent.get(number) or run.history.event(number) for number in numbers]
     events = [event for event in wanted if isinstance(event, RequestAuthorized)]
     if asked.all("request") and not events:
         raise NothingToDraw(

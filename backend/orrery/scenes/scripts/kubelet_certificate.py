@@ -25,13 +25,13 @@ def _issued(run: SceneRun) -> list[str]:
 
 
 def _renewed(run: SceneRun) -> list[ClientCertificateLoaded]:
-    return trace.events(run, ClientCertificateLoaded, renewed=True)
+    """By the kubelets that the picture shows."""
+    events = trace.events(run, ClientCertificateLoaded, renewed=True)
+    return [event for event in events if f"kubelet:{event.source.partition('/')[0]}" in _kubelets(run)]
 
 
 def _kubelets(run: SceneRun) -> list[str]:
-    """Two workers, or the first kubelet that has renewed and a worker."""
-    renewed = [event.source.partition("/")[0] for event in _renewed(run)]
-    return [f"kubelet:{node}" for node in dict.fromkeys([*renewed[:1], *state.workers(run)])][:2]
+    return [f"kubelet:{node}" for node in state.workers(run)[:2]]
 
 
 def _handshakes(run: SceneRun) -> list[TlsHandshake]:
