@@ -19,7 +19,8 @@ MOST_CLIENTS = 4
 MOST_SUITES = 3
 MOST_SUBJECTS = 30
 _OWNERS = {
-    CLIENT: localized("Client certificate", "클라이언트 인증서"), SERVER: localized("Server certificate", "서버 인증서"),
+    CLIENT: localized("Client certificate", "클라이언트 인증서"),
+    SERVER: localized("Server certificate", "서버 인증서"),
 }
 _REASONS = {
     "unknown authority": localized("unknown authority", "모르는 인증 기관"),
