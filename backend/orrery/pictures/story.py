@@ -15,11 +15,13 @@ from orrery.run.stories.names import pod_name
 from orrery.run.stories.why import WhyStories
 
 MOST_FLOWS = 8
+LONG_STORY = 7
+FEWEST_LINES = 3
 LONG_SHARE = 0.04  # a line that takes less of the story has no label, unless a setting determined it
 
 
 def draw(run: PictureRun, asked: Asked) -> Figure:
-    """Lines that ended before `since_ns` are faint."""
+    """Lines that ended before `since_ns` are faint. A long story leaves them out, if enough lines remain."""
     subject = next(iter(asked.subjects), "") or next((subject for subject, _ in subjects(run)), "")
     story = _story(run, subject)
     if story is None or not story.lines:
@@ -27,7 +29,9 @@ def draw(run: PictureRun, asked: Asked) -> Figure:
             "There is no story about this. Run a Deployment or break something, then choose a Pod or a node.",
             "이야기할 내용이 없습니다. 디플로이먼트를 실행하거나 장애를 낸 뒤 Pod나 노드를 고르세요.",
         ))
-    spans = _spans(story.lines)
+    recent = tuple(line for line in story.lines if line.end_ns >= asked.since_ns)
+    lines = recent if len(story.lines) > LONG_STORY and len(recent) >= FEWEST_LINES else story.lines
+    spans = _spans(lines)
     high = max(end for _, end in spans) or 1.0
     rows = tuple(
         Bar(
@@ -37,7 +41,7 @@ def draw(run: PictureRun, asked: Asked) -> Figure:
                 label=_label(line) if line.setting or end - start > high * LONG_SHARE else "",
             ),),
         )
-        for line, (start, end) in zip(story.lines, spans, strict=True)
+        for line, (start, end) in zip(lines, spans, strict=True)
     )
     return figure(Panel(title=story.title, body=Bars(rows=rows, high=high)))
 

@@ -3,8 +3,8 @@
   import { store } from '../state/store.svelte';
   import { localize, t } from '../text/index.svelte';
 
-  /** `address`: "pod:UID" or "host:NAME". `setting`: also names the setting. `brief`: only the time, for small cards. */
-  const { address, setting = false, brief = false }: { address: string; setting?: boolean; brief?: boolean } = $props();
+  /** `address`: "pod:UID" or "host:NAME". `brief`: only the time, for small cards. `onEdge`: on the upper edge of a card. */
+  const { address, brief = false, onEdge = false }: { address: string; brief?: boolean; onEdge?: boolean } = $props();
   const wait = $derived(address ? store.table('wait').get(`wait/${address}`) : undefined);
 </script>
 
@@ -13,26 +13,30 @@
   {@const left = Math.max(0, Math.min(length, wait.due_ns / 1e9 - store.second))}
   {@const time = t('wait.seconds', { value: Math.floor(left) })}
   {@const text = t(`wait.${wait.kind}`, { time })}
-  <span class="countdown weight-600" class:brief role="timer" aria-label={text} title="{text} · {localize(wait.setting)}" data-testid="countdown" data-kind={wait.kind}>
-    <span class="time nowrap"><i class="circle" style:--left="{(left / length) * 100}%"></i>{brief ? time : text}</span>
-    {#if setting}<span class="mono muted break-anywhere">{localize(wait.setting)}</span>{/if}
+  <span class="countdown nowrap weight-600" class:edge={onEdge} role="timer" aria-label={text} title="{text} · {localize(wait.setting)}" data-testid="countdown" data-kind={wait.kind}>
+    <i class="circle" style:--left="{(left / length) * 100}%"></i>{brief ? time : text}
   </span>
 {/if}
 
 <style>
   .countdown {
-    display: flex;
-    flex-wrap: wrap;
+    display: inline-flex;
+    flex: none;
     align-items: center;
-    gap: 0 0.6em;
+    gap: 0.35em;
     color: var(--amber);
     font-variant-numeric: tabular-nums;
   }
 
-  .time {
-    display: inline-flex;
-    align-items: center;
-    gap: 0.35em;
+  .edge {
+    position: absolute;
+    top: 0;
+    left: 50%;
+    padding-inline: 0.5em;
+    border: 0.1em solid currentcolor;
+    border-radius: var(--radius-pill);
+    background: var(--card);
+    translate: -50% -60%;
   }
 
   i {

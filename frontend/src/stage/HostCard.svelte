@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { HostRecord } from '../wire';
+  import Countdown from '../parts/Countdown.svelte';
   import Icon from '../parts/Icon.svelte';
   import Meter from '../parts/Meter.svelte';
   import { openMenu } from '../shell/menu.svelte';
@@ -71,6 +72,7 @@
       <Meter share={node.memory_requested_bytes / Math.max(1, node.memory_bytes)} hue="violet" />
     </div>
   {/if}
+  <Countdown address="host:{record.name}" onEdge />
   <HostProblems host={record} />
   {#if hidden > 0}<span class="hidden muted absolute on-card">{t('node.more', { count: hidden })}</span>
   {:else if place}<span class="place clip muted absolute on-card rounded-card" title={place} data-testid="place-{record.name}">{place}</span>{/if}

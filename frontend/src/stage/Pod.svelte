@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Countdown from '../parts/Countdown.svelte';
   import { endOf } from '../parts/ends';
   import Icon from '../parts/Icon.svelte';
   import { openMenu } from '../shell/menu.svelte';
@@ -55,7 +56,7 @@
     <span class="sr">{tells ? `${short.suffix} ${reported}` : word}</span>
   {:else if place.size === 'large' || place.size === 'huge'}
     <span class="name flex min-w-0 nowrap weight-600 tight"><span class="app clip">{short.app.slice(0, short.app.length - end.length)}</span>{#if short.suffix}<span class="muted weight-500">-{short.suffix}</span>{:else if end}<span>{end}</span>{/if}</span>
-    <span class="word aligned min-w-0 weight-600 gap-4 hue"><span class="icon hue" class:mismatched={mismatch}><Icon name={mismatch ? 'question' : POD_LOOKS[look].icon} size={1.05} /></span><span class="clip">{t(`pod.${look}`)}</span>{#if mismatch && place.size === 'large'}<span class="sr">{reported}</span>{/if}</span>
+    <span class="word aligned min-w-0 weight-600 gap-4 hue"><span class="icon hue" class:mismatched={mismatch}><Icon name={mismatch ? 'question' : POD_LOOKS[look].icon} size={1.05} /></span><span class="clip">{t(`pod.${look}`)}</span><Countdown address="pod:{pod.uid}" brief />{#if mismatch && place.size === 'large'}<span class="sr">{reported}</span>{/if}</span>
     {#if mismatch && place.size === 'huge'}<span class="reported clip text-amber weight-500 text-16 leading-tight">{reported}</span>{/if}
   {:else if place.size === 'medium'}
     <span class="icon hue"><Icon name={POD_LOOKS[look].icon} size={1.2} /></span>

@@ -53,7 +53,8 @@ class RunningWaits:
     def _container_changed(self, event: ContainerChanged) -> None:
         if event.state == "exited" and self._objects.get(PODS, *event.pod.partition("/")[::2]) is not None:
             self._exited_ns.setdefault(event.uid, {})[event.container] = event.time_ns
-        elif event.state == "running" and self._exited_ns.get(event.uid, {}).pop(event.container, None):
+        elif event.state == "running" and event.container in self._exited_ns.get(event.uid, {}):
+            del self._exited_ns[event.uid][event.container]
             self._looked_s = None
 
     def _changed(self, event: EtcdApplied, before: Stored | None, after: Stored | None) -> None:

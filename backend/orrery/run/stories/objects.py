@@ -44,7 +44,7 @@ class ObjectRules:
     def _object(self, event: EtcdApplied, before: Stored | None, after: Stored | None, either: Stored) -> None:
         kind = either.resource.kind
         name = f"{kind} {cut(either.name)}"
-        changed = _change(name, before and before.document, after and after.document)
+        changed = _change(name, before.document if before else None, after.document if after else None)
         if changed is None:
             return
         write = write_of(self._log, event)
