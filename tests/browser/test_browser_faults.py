@@ -122,3 +122,26 @@ def test_a_reset_slider_repairs_its_fault_and_disk_faults_can_be_undone(stage: S
         stage.part(f"broken-{fault}").get_by_test_id("undo").click()
         stage.wait(f"cp-2 is no longer marked {ail!r}", lambda ail=ail: not stage.part(f"ail-{ail}-cp-2").count())
     assert "None." in stage.text("fault-panel")
+
+
+def test_a_line_previews_both_sides_and_leaves_one_border(stage: Stage) -> None:
+    stage.open()
+    stage.go("overview")
+    stage.page.keyboard.press("x")
+    stage.part("draw-cut").click()
+    stage.part("host-worker-4").wait_for()
+    stage.page.wait_for_timeout(1_000)  # the cards move to their places
+    top, bottom = stage.part("host-cp-3").bounding_box(), stage.part("host-worker-4").bounding_box()
+    stage.page.mouse.move(top["x"] - 8, top["y"] - 8)
+    stage.page.mouse.down()
+    stage.page.mouse.move(bottom["x"] - 8, bottom["y"] + bottom["height"] / 2, steps=3)
+    stage.part("cut-side-1").first.wait_for()
+    sides = [set(stage.part(f"cut-side-{side}").evaluate_all("all => all.map((one) => one.dataset.name)"))
+             for side in (0, 1)]
+    assert {"cp-3", "worker-4"} <= sides[0] and {"cp-1", "cp-2", "lb", "worker-1", "worker-3"} <= sides[1]
+    stage.page.screenshot(path="artifacts/cut1.png")
+    stage.page.mouse.up()
+    borders = stage.page.locator("[data-testid^='partition-'] .border-line")
+    stage.wait("there is one border", lambda: borders.count() == 1)
+    assert stage.page.locator("[data-testid^='cut-link/']").count() == 0
+    stage.page.screenshot(path="artifacts/cut2.png")

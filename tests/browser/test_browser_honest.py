@@ -1,5 +1,5 @@
-"""The stage draws only what happened: after a scene, the run is replayed without a browser, and every drawn message is
-compared with the trace."""
+"""The stage draws only what happened: after a Deployment has grown and shrunk, the run is replayed without a browser,
+and every drawn message is compared with the trace."""
 
 import json
 from typing import Any
@@ -7,6 +7,7 @@ from typing import Any
 import pytest
 from browser_stage import Stage, frame_in
 
+from orrery.cli.bench.browser_speed import deployment
 from orrery.kernel import SECOND
 from orrery.run.documents import read_run
 from orrery.run.simulation import Simulation
@@ -41,20 +42,16 @@ def trace_of(stage: Stage) -> dict[str, dict[int, dict[str, Any]]]:
 
 
 class ServerFrames:
-    """What the server sent to the page: the flow in focus, since when, and the state of the scene."""
+    """What the server sent to the page: the flow in focus, and since when."""
 
     def __init__(self) -> None:
         self.focus: list[tuple[int, int]] = []
-        self.scene = ""
 
     def take(self, payload: str | bytes) -> None:
         frame = frame_in(payload)
         focus = (frame.get("pace") or {}).get("focus")
         if focus and frame["type"] == "batch" and (not self.focus or self.focus[-1][1] != focus):
             self.focus.append((frame["stretch"]["to_ns"], focus))
-        for change in frame.get("changes", []):
-            if change["id"] == "scene" and change["record"]:
-                self.scene = change["record"]["state"]
 
     def in_focus(self, flow: int, t_ns: int) -> bool:
         """Whether the flow was in focus when the page showed this time, allowing for the page's lag."""
@@ -71,9 +68,9 @@ def test_drawn_messages_are_in_the_trace_and_the_focused_flow_is_drawn_completel
     stage.open()
     stage.control(action="mode", mode="real-time")
     stage.control(action="factor", factor=FACTOR)
-    assert stage.server.post("/api/scene", {"id": "self-healing"})[0] == 200
-    stage.wait("the scene is over", lambda: told.scene in ("done", "failed"), 180)
-    assert told.scene == "done"
+    for replicas in (3, 1):
+        assert stage.server.post("/api/apply", {"text": deployment("web", replicas)})[0] == 200
+        stage.wait(f"{replicas} Pods are running", lambda replicas=replicas: stage.run_all("web-", replicas), 120)
     stage.control(action="pause")
     stage.page.wait_for_timeout(1_500)
     seen: list[dict[str, Any]] = stage.page.evaluate("() => window.seen")

@@ -4,6 +4,8 @@ import re
 
 from browser_stage import Stage
 
+from orrery.cli.bench.browser_speed import deployment
+
 # For each drawn message, its positions along the link (0 to 1), frame by frame.
 SHARES = """
 () => {
@@ -105,3 +107,25 @@ def test_the_panel_of_a_node_names_its_zone(stage: Stage) -> None:
     stage.open()
     stage.part("host-worker-4").locator("button.title").click()
     assert stage.text("inspector-zone") == "zone-b"
+
+
+def test_the_control_plane_makes_room_for_the_workers_and_eight_pods_keep_their_names(stage: Stage) -> None:
+    stage.page.set_viewport_size({"width": 1280, "height": 720})
+    stage.open()
+    usual = stage.part("host-cp-1").bounding_box()["height"]
+
+    def is_folded() -> bool:
+        return stage.part("host-cp-1").bounding_box()["height"] < 0.7 * usual
+
+    stage.part("host-worker-2").locator("button.title").click()
+    stage.wait("the control plane is folded", is_folded)
+    stage.part("component-cp-1/etcd").click()
+    stage.wait("it unfolds for its own component", lambda: not is_folded())
+    stage.part("host-worker-2").locator("button.title").click()
+    stage.server.real_time(10)
+    eight = deployment("web", 8).replace("spec: {containers", "spec: {nodeName: worker-2, containers")
+    assert stage.server.post("/api/apply", {"text": eight})[0] == 200
+    names = stage.page.locator("[data-testid^='pod-web-'] .app")
+    stage.wait("eight Pods have their names", lambda: names.all_inner_texts() == ["web"] * 8, 60)
+    stage.page.set_viewport_size({"width": 390, "height": 844})
+    stage.wait("the stage fits a phone", lambda: 380 < stage.page.locator(".world").bounding_box()["width"] < 391)

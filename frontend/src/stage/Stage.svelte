@@ -2,6 +2,7 @@
   import { untrack } from 'svelte';
   import { openMenu } from '../shell/menu.svelte';
   import { presentation } from '../shell/presentation.svelte';
+  import { isResting } from '../state/frames';
   import { route } from '../state/route.svelte';
   import { reducedMotion, settings } from '../state/settings.svelte';
   import { store } from '../state/store.svelte';
@@ -145,6 +146,7 @@
       full: () => untrack(() => servers),
       lost: (reason) => t('inspect.dropped', { reason: localize(reason) }),
       reduced: reducedMotion,
+      resting: isResting,
       observer: (window as { orreryObserver?: MessageObserver }).orreryObserver,
     });
     animator = made;

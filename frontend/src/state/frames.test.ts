@@ -75,7 +75,7 @@ it('draws four frames a second while the user does nothing, and ten again when t
     }
     return count - before;
   };
-  framesIn(4000);
+  framesIn(6000);
   expect(framesIn(2000)).toBeLessThanOrEqual(9);
   inputs.get('pointermove')!({ type: 'pointermove', buttons: 0 } as { type: string });
   expect(framesIn(2000)).toBeGreaterThanOrEqual(18);

@@ -2,10 +2,15 @@
 export const CALM_MS = 90;
 /** The same once the user has done nothing for `RESTS_AFTER_MS`: four a second. */
 const RESTING_MS = 225;
-const RESTS_AFTER_MS = 3000;
+const RESTS_AFTER_MS = 5000;
 /** How long all frames are drawn after the user has done something. */
 const AWAKE_MS = 500;
 const INPUT = ['pointerdown', 'pointermove', 'wheel', 'keydown'] as const;
+
+let usedAt = 0;
+
+/** Whether the user has done nothing for a while. */
+export const isResting = (): boolean => performance.now() - usedAt > RESTS_AFTER_MS;
 
 /**
  * Calls back in each frame with the milliseconds since the last one, and then waits as long as `work` returns: without a
@@ -17,7 +22,7 @@ const INPUT = ['pointerdown', 'pointermove', 'wheel', 'keydown'] as const;
 export function eachFrame(work: (wallMs: number) => number): () => void {
   let last = performance.now();
   let awakeUntil = -Infinity;
-  let usedAt = last;
+  usedAt = last;
   let waitMs = 0;
   let waiting = false;
   let timer: ReturnType<typeof setTimeout> | undefined;
@@ -35,7 +40,7 @@ export function eachFrame(work: (wallMs: number) => number): () => void {
         waitMs = 0;
         try {
           waitMs = work(wallMs);
-          if (waitMs >= CALM_MS && now - usedAt > RESTS_AFTER_MS) waitMs = Math.max(waitMs, RESTING_MS);
+          if (waitMs >= CALM_MS && isResting()) waitMs = Math.max(waitMs, RESTING_MS);
         } finally {
           waiting = !moving && waitMs > 0;
           if (waiting) timer = setTimeout(request, waitMs - (performance.now() - now));

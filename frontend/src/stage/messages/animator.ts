@@ -69,6 +69,8 @@ export interface AnimatorHooks {
   full: () => readonly Box[];
   lost: (reason: DisplayText) => string;
   reduced: () => boolean;
+  /** The user has done nothing for a while: heartbeats alone do not make the canvas draw. */
+  resting?: () => boolean;
   observer?: MessageObserver | undefined;
 }
 
@@ -199,8 +201,10 @@ export class Animator {
   }
 
   private launchAll(messages: MessageView[], ns: number, from: number): void {
+    const rests = this.flights.size === 0 && this.hooks.resting?.();
     let made = 0;
     for (const message of messages) {
+      if (message.quiet && rests) continue;
       const focused = this.focus !== null && message.flow === this.focus;
       if (message.quiet || (!focused && (made >= MAX_NEW || this.flights.size >= MOST))) this.pulse(message);
       else {
