@@ -139,9 +139,7 @@ def test_a_line_previews_both_sides_and_leaves_one_border(stage: Stage) -> None:
     sides = [set(stage.part(f"cut-side-{side}").evaluate_all("all => all.map((one) => one.dataset.name)"))
              for side in (0, 1)]
     assert {"cp-3", "worker-4"} <= sides[0] and {"cp-1", "cp-2", "lb", "worker-1", "worker-3"} <= sides[1]
-    stage.page.screenshot(path="artifacts/cut1.png")
     stage.page.mouse.up()
     borders = stage.page.locator("[data-testid^='partition-'] .border-line")
     stage.wait("there is one border", lambda: borders.count() == 1)
     assert stage.page.locator("[data-testid^='cut-link/']").count() == 0
-    stage.page.screenshot(path="artifacts/cut2.png")
