@@ -58,7 +58,7 @@
     {#if store.branches.length > 1}<span class="tag brass">{store.branches.length}</span>{/if}
   </button>
   {#if open}
-    <div class="popup gap-4" role="group" aria-label={t('branch.label')} data-testid="branch-list">
+    <div class="popup one-column gap-4" role="group" aria-label={t('branch.label')} data-testid="branch-list">
       {#each store.branches as branch (branch.id)}
         {@const shown = branch.id === currentBranch.id}
         <div class="aligned gap-8 rounded" class:shown class:failed={branch.state === 'failed'} data-testid="branch" data-branch={branch.id}>
@@ -72,7 +72,7 @@
               onkeydown={(event) => { if (event.key === 'Enter' && !event.isComposing) void rename(branch); if (event.key === 'Escape') naming = null; event.stopPropagation(); }}
             />
           {:else}
-            <button class="look grid items-center grow min-w-0 text-start rounded gap-0-8 pad-8-12" disabled={branch.state === 'failed' || (branch.state === 'making' && branch.now_ns === 0)} aria-current={shown} title={t('branch.look', { name: branchName(branch) })} data-testid="branch-look" onclick={() => look(branch)}>
+            <button class="look grid break-anywhere items-center grow min-w-0 text-start rounded gap-0-8 pad-8-12" disabled={branch.state === 'failed' || (branch.state === 'making' && branch.now_ns === 0)} aria-current={shown} title={t('branch.look', { name: branchName(branch) })} data-testid="branch-look" onclick={() => look(branch)}>
               <b>{branchName(branch)}</b>
               <span class="muted full-row">{origin(branch)}</span>
               {#if branch.state === 'making'}<progress class="full-row w-full" value={branch.progress} aria-label={origin(branch)}></progress>{/if}
