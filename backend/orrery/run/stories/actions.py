@@ -5,7 +5,7 @@ from orrery.kernel.faults import partition_groups
 from orrery.run.actions.fault_texts import FAULT_TEXTS
 from orrery.run.events.flow_titles import parse_title
 from orrery.run.projections.open_faults import OpenFaults, is_repair
-from orrery.run.stories.names import YOU, component_name, cut, object_name
+from orrery.run.stories.names import DELETED, YOU, component_name, cut, object_name
 from orrery.run.stories.steps import StepLog, StoryStep
 
 _FAULTS = {
@@ -31,7 +31,7 @@ _REQUESTS = {
     "scale": localized(
         "scaled {object} to {replicas}", "{object}의 레플리카를 {replicas}개로 바꿨습니다", object="", replicas=0
     ),
-    "delete": localized("deleted {object}", "{object}(을/를) 삭제했습니다", object=""),
+    "delete": DELETED,
     "create": localized("asked to create {object}", "{object} 생성을 요청했습니다", object=""),
     "replace": localized("replaced {object}", "{object}(을/를) 교체했습니다", object=""),
     "patch": localized("changed {object}", "{object}(을/를) 수정했습니다", object=""),
@@ -43,7 +43,8 @@ def action_step(event: FlowStarted) -> StoryStep:
     """A request from the page or a real client, or a command in a terminal."""
     what, arguments = parse_title(event)
     if what in _REQUESTS:
-        text = _REQUESTS[what].filled({**arguments, "object": object_name(str(arguments["object"]))})
+        name = object_name(str(arguments["object"]))
+        text = _REQUESTS[what].filled({**arguments, "object": name, "what": name})
     else:
         text = localized("ran {command}", "{command} 실행", command=cut(event.title, 64))
     return StoryStep("action", "", YOU, text, "violet", part=event.source, sudden=True)

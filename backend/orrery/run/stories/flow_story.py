@@ -24,7 +24,7 @@ _OUTCOMES: dict[type[TraceEvent], str] = {
     NameAnswered: "CoreDNS",
     ServiceRouted: localized("kube-proxy's rules", "kube-proxy 규칙"),
     PolicyDecided: "NetworkPolicy",
-    RequestEnded: localized("Client", "클라이언트"),
+    RequestEnded: localized("The client", "클라이언트"),
 }
 
 

@@ -11,6 +11,7 @@ API_SERVER = localized("API server", "API 서버")
 SCHEDULER = localized("Scheduler", "스케줄러")
 NODE_CONTROLLER = localized("Node controller", "노드 컨트롤러")
 TAINT_EVICTION = localized("Taint eviction", "테인트 축출 컨트롤러")
+DELETED = localized("deleted {what}", "{what}(을/를) 삭제했습니다", what="")
 
 LONGEST = 48
 _HASH = re.compile(r"-[a-z0-9]{8,10}(-[a-z0-9]{5})$")
@@ -23,7 +24,7 @@ _ROLES = {
 _CONTROLLERS = {
     "node-lifecycle": NODE_CONTROLLER,
     "taint-eviction": TAINT_EVICTION,
-    "horizontal-pod-autoscaler": localized("Autoscaler", "오토스케일러"),
+    "horizontal-pod-autoscaler": localized("Pod autoscaler", "Pod 오토스케일러"),
     "garbage-collector": localized("Garbage collector", "가비지 컬렉터"),
     "pod-garbage-collector": localized("Pod garbage collector", "Pod 가비지 컬렉터"),
     "persistentvolume-binder": localized("Volume binder", "볼륨 바인더"),

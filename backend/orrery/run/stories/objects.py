@@ -10,7 +10,7 @@ from orrery.machinery.objects import condition_is_true, dig, find_condition, is_
 from orrery.run.projections.objects import Stored
 from orrery.run.projections.workloads import readiness
 from orrery.run.stories import settings
-from orrery.run.stories.names import NODE_CONTROLLER, controller_name, cut
+from orrery.run.stories.names import DELETED, NODE_CONTROLLER, controller_name, cut
 from orrery.run.stories.steps import StepLog, StoryStep
 from orrery.run.stories.writes import ObjectWrite, address_of, owner_address, write_of
 
@@ -199,7 +199,7 @@ def _change(name: str, old: Document | None, new: Document | None) -> tuple[str,
     if new is None or (old is not None and is_deleting(new)):
         if old is not None and is_deleting(old):
             return None
-        return "deleted", localized("deleted {object}", "{object}(을/를) 삭제했습니다", object=name)
+        return "deleted", DELETED.filled({"what": name})
     if old is None:
         return "created", localized("created {object}", "{object}(을/를) 만들었습니다", object=name)
     if (images := _images(new)) != _images(old):

@@ -163,7 +163,7 @@ class PodRules:
         )
 
     def _exited(self, event: ContainerChanged, pod: Stored, name: str) -> StoryStep:
-        actor, previous = localized("Container", "컨테이너"), self._log.last(f"pod:{event.uid}")
+        actor, previous = localized("The container", "컨테이너"), self._log.last(f"pod:{event.uid}")
         if event.reason == "OOMKilled":
             limit = dig(settings.container_of(pod.document, event.container), "resources", "limits", "memory")
             text = localized("killed {name}: out of memory", "메모리가 부족해 {name}(을/를) 종료했습니다", name=name)
@@ -188,12 +188,7 @@ class PodRules:
         if pod is None or event.success:
             return
         setting = settings.probe(settings.container_of(pod.document, event.container), event.probe, passes=False)
-        text = localized(
-            "saw the {probe} probe of {pod} fail",
-            "{pod}의 {probe} 프로브가 실패했습니다",
-            probe=event.probe,
-            pod=pod_name(pod.name),
-        )
+        text = _probe_failed(event.probe, pod)
         detail = event.output[:LONGEST_DETAIL]
         self._follow(
             _step(event.probe, pod, KUBELET, text, "bad", setting=setting, detail=detail, part=event.container), event
@@ -208,12 +203,7 @@ class PodRules:
         elif pod is not None and str(report.get("message")).startswith("Readiness probe failed"):
             last = self._log.last(f"pod:{about['uid']}")
             if last is not None and last.kind in ("started", "restarted"):  # it has never passed, so no verdict changes
-                text = localized(
-                    "saw the {probe} probe of {pod} fail",
-                    "{pod}의 {probe} 프로브가 실패했습니다",
-                    probe="readiness",
-                    pod=pod_name(pod.name),
-                )
+                text = _probe_failed("readiness", pod)
                 detail = str(report["message"])[:LONGEST_DETAIL]
                 self._follow(_step("readiness", pod, KUBELET, text, "bad", detail=detail, part=last.part), event)
 
@@ -258,7 +248,7 @@ class PodRules:
         step = _step("created", pod, write.actor, text, minor=write.by_person)
         cause = write.cause or self._log.last(owner)
         if write.controller == "job" and cause is not None and cause.kind == "exited" and cause.tone == "bad":
-            step.tone, step.setting = "wait", localized("back-off", "백오프")
+            step.tone, step.setting = "wait", settings.BACK_OFF
         write.add(step, cause)
 
     def _deleted(self, write: ObjectWrite, pod: Stored) -> None:
@@ -350,7 +340,7 @@ class PodRules:
             else:
                 self._follow(step, write.event, request=request)
         elif not write.component.endswith("/kubelet"):
-            text = localized("marked {pod} not ready", "{pod}(을/를) 준비 안 됨으로 표시했습니다", pod=name)
+            text = localized("marked {pod} as not ready", "{pod}(을/를) 준비 안 됨으로 표시했습니다", pod=name)
             lost = self._log.last(f"host:{node_name_of(pod.document)}", "not-ready")
             write.add(_step("lost", pod, NODE_CONTROLLER, text, "wait"), lost)
         elif is_mirror(pod.document):
@@ -363,6 +353,13 @@ class PodRules:
 def _step(kind: str, pod: Stored, actor: str, text: str, tone: Tone = "blue", **fields: Any) -> StoryStep:
     return StoryStep(
         kind, f"pod:{uid_of(pod.document)}", actor, text, tone, name=f"{pod.namespace}/{pod.name}", **fields
+    )
+
+
+def _probe_failed(probe: str, pod: Stored) -> str:
+    name = pod_name(pod.name)
+    return localized(
+        "saw the {probe} probe of {pod} fail", "{pod}의 {probe} 프로브가 실패했습니다", probe=probe, pod=name
     )
 
 

@@ -7,6 +7,7 @@ from typing import Any
 from orrery.kernel import MINUTE, SECOND, localized
 from orrery.machinery.objects import dig
 
+BACK_OFF = localized("back-off", "백오프")  # of a length that no status tells
 _BACK_OFF = re.compile(r"back-off (?:(\d+)m)?(\d+)s ")
 
 

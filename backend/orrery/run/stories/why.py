@@ -140,7 +140,7 @@ class WhyStories(RunAtInstant):
             text = localized("waits before the next restart", "다음 재시작까지 기다립니다")
             yield self._running("kubelet", text, last, settings.back_off(max(spans.values())))
         elif last is not None and last.kind == "blocked":
-            setting = localized("back-off", "백오프") if "ImagePull" in pod_status(dict(pod)) else ""
+            setting = settings.BACK_OFF if "ImagePull" in pod_status(dict(pod)) else ""
             yield self._running("kubelet", localized("keeps trying", "계속 다시 시도합니다"), last, setting)
         elif last is not None and last.kind == "scheduled":
             text = localized("prepares the Pod and its image", "Pod와 이미지를 준비하고 있습니다")
@@ -180,9 +180,7 @@ class WhyStories(RunAtInstant):
         elif status == "Ready" and self._faults_of(name, silencing=True):
             title = localized("Why is {name} still Ready?", "{name}(은/는) 왜 아직 Ready인가요?", name=name)
         else:
-            title = localized(
-                "Why is {name} {status}?", "{name}(은/는) 왜 {status} 상태인가요?", name=name, status=status
-            )
+            title = _why_status(name, status)
         return story_of(title, [*steps, *(self._node_waits(node) if node is not None else ())])
 
     def _node_state(self, name: str) -> list[StoryStep]:
@@ -233,7 +231,7 @@ class WhyStories(RunAtInstant):
             "count": len(pods),
         }
         if not selector:
-            title = localized("Why is {name} here?", "{name}(은/는) 왜 있나요?", name=name)
+            title = _why_here(name)
             text = localized("has no selector, so it chooses no Pods", "셀렉터가 없어 Pod를 고르지 않습니다")
         elif ready:
             title = localized("Why does {name} have these endpoints?", "{name}의 엔드포인트는 왜 이런가요?", name=name)
@@ -267,7 +265,7 @@ class WhyStories(RunAtInstant):
         if not own:
             key = f"{document['metadata'].get('namespace', '')}/{name_of(document)}"
             steps = [self._beginning(name, self._was_there(resource, key))]
-        return story_of(localized("Why is {name} here?", "{name}(은/는) 왜 있나요?", name=name), steps)
+        return story_of(_why_here(name), steps)
 
 
 def _is_well(pod: Document | None) -> bool:
@@ -291,6 +289,14 @@ def _why_untried(pod: Document) -> str:
     return localized("has not looked at the Pod yet", "아직 이 Pod를 처리하지 않았습니다")
 
 
+def _why_here(name: str) -> str:
+    return localized("Why is {name} here?", "{name}(은/는) 왜 있나요?", name=name)
+
+
+def _why_status(name: str, status: str) -> str:
+    return localized("Why is {name} {status}?", "{name}(은/는) 왜 {status} 상태인가요?", name=name, status=status)
+
+
 def _question(name: str, pod: Document | None) -> str:
     if pod is None:
         return localized("Why is {name} gone?", "{name}(은/는) 왜 사라졌나요?", name=name)
@@ -302,7 +308,7 @@ def _question(name: str, pod: Document | None) -> str:
     if status == "Running":
         return localized("Why is {name} not ready?", "{name}(은/는) 왜 준비되지 않았나요?", name=name)
     if status in ("Pending", "Terminating", "Completed", "Evicted", "OOMKilled"):
-        return localized("Why is {name} {status}?", "{name}(은/는) 왜 {status} 상태인가요?", name=name, status=status)
+        return _why_status(name, status)
     return localized(
         "Why does {name} show {status}?", "{name}(은/는) 왜 {status} 상태인가요?", name=name, status=status
     )
