@@ -29,7 +29,8 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
         raise NothingToDraw(localized(
             "etcd has no keys. Start an API server.", "etcd에 키가 없습니다. API 서버를 시작하세요."))
     counts = Counter(branch for key in stored for branch in _path(key))
-    shown = dict.fromkeys(branch for key in opened for branch in _path(key))
+    depth = min((len(_path(key)) for key in opened), default=DEPTH)  # the same for all, so that no lines cross
+    shown = dict.fromkeys(branch for key in opened for branch in _path(key, depth))
     others: list[str] = []
     if not opened:
         unfolded = asked.one("prefix") or max(counts, key=counts.__getitem__)
@@ -44,7 +45,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     columns: list[list[Box | Border]] = [[] for _ in range(DEPTH)]
     arrows = []
     for branch in [*sorted(shown), *others] if not opened else sorted([*shown, *others]):
-        path = _path(branch)
+        path = _path(branch, depth)
         name = shortened(branch.removeprefix(path[-2]) if len(path) > 1 else branch, 26) or branch
         if branch in opened:
             box = _opened(run, member, branch, name, asked.all("field"))
@@ -52,7 +53,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
             is_counted = (not opened or branch in others) and branch.endswith(("/", "…"))
             count = etcd_words.keys(counts[branch])
             box = Box(id=f"key:{branch}", title=name, state=count if is_counted else "", faint=branch in others)
-        columns[-1 if branch in opened else len(path) - 1].append(box)
+        columns[len(path) - 1].append(box)
         if len(path) > 1:
             arrows.append(Arrow(
                 source=f"key:{path[-2]}", target=box.id, head=False, faint=box.faint, dashed=box.missing,
@@ -61,10 +62,10 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     return figure(Graph(columns=tuple(tuple(column) for column in columns if column), arrows=tuple(arrows)))
 
 
-def _path(key: str) -> list[str]:
+def _path(key: str, depth: int = DEPTH) -> list[str]:
     """The branches that lead to a key, and the key: "/registry/", "/registry/pods/", …"""
     ends = [at + 1 for at, letter in enumerate(key[:-1]) if letter == "/" and at > 0]
-    return [*(key[:end] for end in ends[: DEPTH - 1]), key]
+    return [*(key[:end] for end in ends[: depth - 1]), key]
 
 
 def _opened(run: PictureRun, member: EtcdMember, key: str, name: str, fields: list[str]) -> Box:

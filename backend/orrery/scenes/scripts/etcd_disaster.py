@@ -2,6 +2,7 @@
 
 from orrery.cluster import ClusterConfig, default_config
 from orrery.kernel import MINUTE, localized
+from orrery.machinery.objects import dig
 from orrery.machinery.resources import CONFIGMAPS, DEPLOYMENTS
 from orrery.scenes import api, etcd_shell, focus, manifests, state
 from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
@@ -70,6 +71,8 @@ SCENE = Scene(
             focus.picture("revisions", SAVED, f"key:{CONFIGMAPS.key('default', 'late')}", whole=True)),
         Do("scale", lambda run: run.actions.apply([manifests.deployment("steady", replicas=4)])),
         Wait("four are Ready", lambda run: len(state.ready_pods(run, "steady")) == 4, 3 * MINUTE),
+        Wait("the Deployment has counted them",
+             lambda run: dig(state.deployment(run, "steady"), "status", "readyReplicas") == 4),
         Expect("revisions continue a billion after the snapshot's", _bumped),
         say("The cluster works again: the Deployment scales to four ready Pods.",
             "클러스터가 다시 동작합니다. Deployment가 Pod 네 개로 늘어납니다.",

@@ -4,6 +4,7 @@ import re
 
 from orrery.cluster import ClusterConfig, default_config
 from orrery.kernel import MINUTE, localized
+from orrery.machinery.objects import dig
 from orrery.machinery.resources import CONFIGMAPS, DEPLOYMENTS
 from orrery.pictures import Asked
 from orrery.pictures.etcd_files import backup_files
@@ -96,11 +97,13 @@ SCENE = Scene(
             focus.picture("revisions", BUILT, SHOP)),
         Wait("the Deployment is back, and its Pods", lambda run: len(state.ready_pods(run, "shop")) == 2,
              5 * MINUTE),
+        Wait("the Deployment has counted them",
+             lambda run: dig(state.deployment(run, "shop"), "status", "readyReplicas") == 2),
         Expect("the earlier change is there", lambda run: state.stored(run, CONFIGMAPS, "good") is not None),
         Expect("the later changes are gone", lambda run: state.stored(run, CONFIGMAPS, "bad") is None),
         Do("leave", lambda run: terminal.close(run, "backup")),
-        say("The Deployment is back, and runs two Pods again.",
-            "Deployment가 돌아와 다시 Pod 두 개를 실행합니다.",
+        say("The Deployment is back. It replaces its two stopped Pods with new ones.",
+            "Deployment가 돌아와, 종료된 Pod 두 개를 새 Pod로 교체합니다.",
             focus.applications(focus.object_(DEPLOYMENTS, "shop"), focus.pods("shop"))),
     ),
     config=_config,
