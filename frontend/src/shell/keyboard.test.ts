@@ -18,7 +18,7 @@ function obeys(target: object, key = 'p'): boolean {
 }
 
 beforeEach(() => {
-  vi.stubGlobal('document', { querySelector: () => null });
+  vi.stubGlobal('document', { querySelector: () => null, documentElement: {} });
   obeys(control('body'), 'Tab');
   presentation.on = false;
 });
