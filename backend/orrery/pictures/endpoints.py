@@ -63,12 +63,13 @@ def _node(run: PictureRun, name: str, service: str, ready: list[str], *, with_mo
         fields["state"] = mode
     else:
         outside = [to.ip for to, kind in rules.destinations if kind == EXTERNAL_IP][:1]
-        ports = [f":{rules.node_port}"] if rules.node_port else []
-        fields["chips"] = (
-            *(Line(text=text, mono=True, tone="orange") for text in (*ports, *outside)),
-            *([] if ports else [Line(text=rules.destinations[0][0].ip, mono=True, tone="pink")]),
-            *(Line(text="", tone="ok" if jump.endpoint.ip in ready else "bad") for jump in rules.jumps[:MOST_PODS]),
-        )
+        ports = [f"NodePort {rules.node_port}"] if rules.node_port else []
+        entries = [Line(text=text, tone="orange") for text in (*ports, *outside)]
+        known = [Line(text="", tone="ok" if jump.endpoint.ip in ready else "bad") for jump in rules.jumps[:MOST_PODS]]
+        if entries:  # there is room only for the outdated endpoints
+            fields["chips"] = (*entries, *(chip for chip in known if chip.tone == "bad"))
+        else:
+            fields["chips"] = (Line(text=rules.destinations[0][0].ip, mono=True, tone="pink"), *known)
     return component_box(run, f"{name}/kube-proxy", **fields)
 
 
