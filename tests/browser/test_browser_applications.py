@@ -27,7 +27,8 @@ spec: {podSelector: {matchLabels: {app: web}}}
 
 
 def test_applications_are_drawn_in_full_or_as_cards_that_open(stage: Stage) -> None:
-    stage.open("applications")
+    stage.open()
+    stage.page.evaluate("location.hash = '#/applications'")
     stage.control(action="mode", mode="real-time")
     picture, arrows = stage.part("applications"), stage.page.locator("[data-arrow*='services/default/web>pod:']")
     stage.wait("it says what to do", lambda: "Run a Deployment" in picture.inner_text())
