@@ -19,7 +19,7 @@ export PYTHONDONTWRITEBYTECODE :=
 
 .DEFAULT_GOAL := help
 .PHONY: help run test setup check check-python check-frontend test-python test-long test-frontend test-browser pythons \
-        clients fix types bench bench-release bench-browser bench-scheduler chaos mutants equivalence atlas frames lock browser clean
+        clients fix types bench bench-release bench-browser bench-scheduler chaos mutants equivalence atlas frames pictures lock browser clean
 
 help: ## list these commands
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-15s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -99,6 +99,9 @@ atlas: $(VENV)/dev.stamp ## play every entry of the atlas and count them (ARGS=-
 
 frames: $(VENV)/dev.stamp browser ## save and measure the frame of every step of every scene (ARGS="etcd ipvs --blind")
 	$(PY) tests/browser/scene_frames.py $(ARGS)
+
+pictures: $(VENV)/dev.stamp browser ## make the pictures of the README and the tour
+	$(PY) tests/browser/manual_pictures.py
 
 lock: $(VENV)/dev.stamp ## update all locked dependencies, Python and npm
 	$(BIN)/pip install --quiet uv

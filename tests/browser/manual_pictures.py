@@ -1,0 +1,76 @@
+"""Makes the pictures of the README and of docs/tour.md from the running product: `make pictures`."""
+
+import sys
+import tempfile
+from pathlib import Path
+
+from playwright.sync_api import Browser, Page
+from scene_frames import ROOT, LiveServer, open_page, present
+
+from orrery.cli.bench.chromium import chromium
+
+FOLDER = ROOT / "docs" / "pictures"
+# The file's name, with the scene and the number of its step; -1: the last.
+FRAMES = {"applications": ("network-policy", -1), "present": ("two-writers", 3)}
+
+
+def save(page: Page, name: str) -> None:
+    page.wait_for_timeout(800)
+    page.screenshot(path=FOLDER / f"{name}.png")
+
+
+def wait_for_pods(page: Page, word: str, count: int) -> None:
+    page.locator("main [data-pod]", has_text=word).nth(count - 1).wait_for()
+
+
+def save_live(browser: Browser, server: LiveServer) -> None:
+    page = open_page(browser)
+    page.goto(f"{server.address}/?lang=en&theme=dark")
+    page.get_by_test_id("first-dismiss").click()
+    server.real_time(5)
+    page.get_by_test_id("run-deployment").click()
+    wait_for_pods(page, "Running", 3)
+    server.post("/api/control", {"action": "pause"})
+    page.mouse.move(0, 0)
+    page.wait_for_timeout(8000)  # until the note about the Deployment has gone
+    save(page, "overview")
+    page.keyboard.press("v")
+    save(page, "machines")
+
+    phone = open_page(browser, (390, 844))
+    phone.goto(f"{server.address}/?lang=ko&theme=light")
+    phone.get_by_test_id("first-dismiss").click()
+    save(phone, "phone")
+    phone.close()
+
+    page.get_by_test_id("picture-overview").click()
+    server.post("/api/fault", {"fault": "crash-host", "host": "worker-1"})
+    server.post("/api/control", {"action": "play"})
+    server.real_time(60)
+    page.locator("main [data-pod]").nth(3).wait_for()
+    wait_for_pods(page, "Running", 3)
+    server.post("/api/control", {"action": "pause"})
+    page.locator("[data-host='worker-2'] [data-pod] button").first.click()
+    page.get_by_test_id("story-line").first.wait_for()
+    save(page, "why")
+    page.close()
+
+
+def main() -> int:
+    FOLDER.mkdir(exist_ok=True)
+    with tempfile.TemporaryDirectory() as state, chromium() as browser:
+        server = LiveServer(Path(state), "--no-data", "--checkpoint-memory", "300Mi")
+        try:
+            save_live(browser, server)
+            page = open_page(browser)
+            for name, (scene, step) in FRAMES.items():
+                for frame in present(page, server, scene, ["en"]):
+                    if step in (frame.step, -1):
+                        save(page, name)
+        finally:
+            server.close()
+    return 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
