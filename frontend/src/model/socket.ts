@@ -16,7 +16,14 @@ const LAST_DELAY_MS = 4000;
 export const canUnpack = typeof DecompressionStream !== 'undefined';
 
 function unpacked(data: ArrayBuffer): Promise<string> {
-  return new Response(new Blob([data]).stream().pipeThrough(new DecompressionStream('deflate'))).text();
+  // Not through a Blob, which would travel to the browser's main process and back.
+  const packed = new ReadableStream<BufferSource>({
+    start(stream) {
+      stream.enqueue(data);
+      stream.close();
+    },
+  });
+  return new Response(packed.pipeThrough(new DecompressionStream('deflate'))).text();
 }
 
 export class FrameSocket {

@@ -43,7 +43,7 @@ export const SHORTCUTS: readonly Shortcut[] = [
   { keys: ['t'], word: 'key.theme', act: () => settings.switchTheme() },
   { keys: ['l'], word: 'key.language', act: () => settings.switchLanguage() },
   { keys: ['x'], word: 'key.faults', need: 'act', act: () => faultPanel.toggle() },
-  { keys: ['c'], word: 'key.cut', need: 'act', act: () => route.view === 'stage' && faultPanel.cut() },
+  { keys: ['c'], word: 'key.cut', need: 'act', act: () => faultPanel.cut() },
   { keys: ['`'], word: 'key.terminal', need: 'act', act: () => (drawer.open = !drawer.open) },
   { keys: ['?'], word: 'key.help', act: () => (presentation.help = true) },
   { keys: ['Escape'], word: 'key.leave', act: leave },
