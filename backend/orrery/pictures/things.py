@@ -11,31 +11,24 @@ from orrery.machinery.resources import NODES
 from orrery.pictures.picture import PictureRun
 from orrery.records.figures import Border, Box, Symbol, Tone
 from orrery.run.projections.workloads import readiness
+from orrery.run.stories import names
 
-_HASH = re.compile(r"-[a-z0-9]{8,10}(-[a-z0-9]{5})$")
 _FAILING = re.compile("BackOff|Err|Failed|OOM|Invalid|Evicted")
-_ROLES = {
-    "kube-apiserver": localized("API server", "API 서버"),
-    "kube-scheduler": localized("Scheduler", "스케줄러"),
-    "kube-controller-manager": localized("Controller manager", "컨트롤러 매니저"),
-    "cloud-controller-manager": localized("Cloud controller manager", "클라우드 컨트롤러 매니저"),
-    "load-balancer": localized("Load balancer", "로드 밸런서"),
-}
 
 
 def short_name(name: str) -> str:
     """A Pod's name without the hash of its ReplicaSet."""
-    return _HASH.sub(r"\1", name)
+    return names.pod_name(name)
 
 
 def shortened(text: str, most: int) -> str:
     """Users' names and messages may be of any length."""
-    return text if len(text) <= most else text[: most - 1] + "…"
+    return names.cut(text, most)
 
 
 def role_name(name: str) -> str:
     """What people call a component such as "kube-apiserver"."""
-    return _ROLES.get(name, name)
+    return names.role_of(name)
 
 
 def pod_box(pod: Mapping[str, Any], **fields: Any) -> Box:

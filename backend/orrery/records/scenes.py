@@ -40,7 +40,7 @@ class SceneRecord(Model):
     say: Words | None           # the caption
     state: SceneState
     show: SceneFocus | None = None          # None: the page does not change
-    terminals: tuple[SceneTerminal, ...] = ()   # the last lines that it has typed, the latest last
+    terminals: tuple[SceneTerminal, ...] = ()   # only in recordings from before figures
     reason: Words | None = None             # why it failed, in one sentence
     presented: bool = False                 # a presenter decides when it continues
     waits: bool = False                     # it stays at this step until the presenter continues

@@ -13,7 +13,7 @@ atlas             the lecture's concepts, each with the scene that shows it
 For the steps of scenes:
 state             the state of the cluster              trace      events of the trace
 api, terminal     REST requests, commands               manifests  objects to apply
-focus             what the page shows with a caption
+focus             the picture of a caption
 callers, csi_driver, second_scheduler, full_nodes, leader_losses, etcd_shell   set-ups that several scenes share
 
 A scene changes a cluster only through the inbox, and reads it through projections and the trace.

@@ -8,13 +8,10 @@ from collections.abc import Callable
 from typing import Any
 
 from orrery.apiserver import RequestAuthorized
-from orrery.apiserver.identity import User
-from orrery.kernel import TraceEvent, localized
 from orrery.machinery.resources import PODS, Resource
 from orrery.pictures import PICTURES, Asked
 from orrery.pictures.picture import figure
 from orrery.records import Figure, SceneFocus
-from orrery.records.figures import Panel
 from orrery.scenes import state, terminal, trace
 from orrery.scenes.scene import SceneRun, Show
 
@@ -69,50 +66,9 @@ def together(*shows: Show, across: bool = False) -> Show:
     return show
 
 
-def compared(now: Show, *, across: bool = True) -> Show:
-    """A picture of one panel next to that of the previous caption."""
-    def show(run: SceneRun) -> SceneFocus:
-        found = now(run)
-        assert run.before is not None and found.figure is not None, "only figures can be compared"
-        before = Panel(body=run.before.panels[-1].body, title=localized("Before", "이전"))
-        after = Panel(body=found.figure.panels[-1].body, title=localized("After", "이후"))
-        return found.model_copy(update={"figure": figure(before, after, across=across)})
-
-    return show
-
-
-def stage(*marks: Mark) -> Show:
-    """The Machines."""
-    return lambda run: SceneFocus(marks=_ids(run, marks))
-
-
-def inside(card: Mark, *marks: Mark) -> Show:
-    """Opens the card of a component, a host or a Pod."""
-    return lambda run: SceneFocus(open=_ids(run, (card,))[0], marks=_ids(run, marks))
-
-
-def request(name: str, /, **fields: Any) -> Show:
-    """Opens the API server that has judged the last request with these fields, at a step of its pipeline. The scene
-    must collect RequestAuthorized."""
-    def show(run: SceneRun) -> SceneFocus:
-        event = trace.events(run, RequestAuthorized, **fields)[-1]
-        return SceneFocus(open=f"component:{event.source}", marks=(f"request:{event.id}", step(name)))
-
-    return show
-
-
-def view(name: str, *marks: Mark) -> Show:
-    """Shows another view. The views of objects and of decisions open the first highlight."""
-    return lambda run: SceneFocus(view=name, marks=_ids(run, marks))
-
-
-def terminals(*notes: str) -> Show:
-    """Shows these lines that the scene has typed, and their output."""
-    return view("terminal", *(f"terminal:{note}" for note in notes))
-
-
-TERMINAL = view("terminal")
-"""Shows the last lines that the scene has typed."""
+def raft(*marks: Mark) -> Show:
+    """The ring of etcd's members, with the messages of this step."""
+    return lambda run: SceneFocus(view="raft", marks=_ids(run, marks), since_ns=run.step_ns)
 
 
 # -- subjects
@@ -124,12 +80,12 @@ def last_request(**fields: Any) -> Mark:
 
 
 def step(name: str) -> str:
-    """A step in the request pipeline of the open API server."""
+    """A check in the request pipeline of an API server."""
     return f"step:{name}"
 
 
 def part(name: str) -> str:
-    """A part of the open card, by its `data-part` on the page."""
+    """The part of a picture that matters."""
     return f"part:{name}"
 
 
@@ -162,11 +118,6 @@ def all_of(name: str) -> Mark:
     return lambda run: [f"component:{found}" for found in state.components(run, name)]
 
 
-def first(name: str) -> Mark:
-    """The first component of that name."""
-    return lambda run: f"component:{state.components(run, name)[0]}"
-
-
 def leader(name: str) -> Mark:
     """The kube-scheduler or kube-controller-manager that holds the lease, or etcd's leader."""
     def mark(run: SceneRun) -> str:
@@ -175,11 +126,6 @@ def leader(name: str) -> Mark:
         return f"component:{found}"
 
     return mark
-
-
-def on_first_worker(name: str) -> Mark:
-    """The component of that name on the first worker."""
-    return lambda run: f"component:{state.workers(run)[0]}/{name}"
 
 
 def noted_component(note: str) -> Mark:
@@ -199,14 +145,3 @@ def workers(run: SceneRun) -> list[str]:
 def worker(number: int) -> Mark:
     """A worker by its number, from 0, or from -1 backwards."""
     return lambda run: f"host:{state.workers(run)[number]}"
-
-
-def source_of(kind: type[TraceEvent], **fields: Any) -> Mark:
-    """The component of the last collected event of this type, with these fields."""
-    return lambda run: f"component:{trace.events(run, kind, **fields)[-1].source}"
-
-
-def judge(run: SceneRun) -> str:
-    """The API server that has judged the last request of a person. The scene must collect RequestAuthorized."""
-    by_people = [event for event in trace.events(run, RequestAuthorized) if not User(event.user).is_component]
-    return f"component:{by_people[-1].source}"

@@ -7,18 +7,13 @@ from orrery.cluster.config import etcd_hosts
 from orrery.etcd import EtcdMember
 from orrery.machinery.resources import CONFIGMAPS
 from orrery.scenes import api, focus, manifests, state
-from orrery.scenes.scene import SceneRun, Show
+from orrery.scenes.scene import SceneRun
 
 ALL = CONFIGMAPS.path("default")
 
 
-def ring(*marks: focus.Mark) -> Show:
-    """The ring of members, with the messages of this step as arrows."""
-    return lambda run: focus.view("raft", *marks)(run).model_copy(update={"since_ns": run.step_ns})
-
-
-VOTES = ring(focus.part("votes"))
-ENTRIES = ring(focus.part("entries"))
+VOTES = focus.raft(focus.part("votes"))
+ENTRIES = focus.raft(focus.part("entries"))
 
 
 def cluster_config(members: int, name: str) -> ClusterConfig:

@@ -15,7 +15,7 @@ from contextlib import suppress
 from orrery.etcd.events import EtcdApplied
 from orrery.kernel import SECOND, LocalizedText, MessageReceived, TraceEvent, in_korean
 from orrery.pace.controller import PaceController
-from orrery.records import PlaybackSegment, SceneFocus, SceneRecord, SceneState, SceneTerminal, Words
+from orrery.records import PlaybackSegment, SceneFocus, SceneRecord, SceneState, Words
 from orrery.records.texts import words
 from orrery.run.simulation import CLIENT
 from orrery.scenes import failure_reasons
@@ -28,7 +28,6 @@ READ_AT_LEAST_S = 1.0
 LOOK_AT_LEAST_S = 2.5  # at the finished picture
 REDRAW_S = 0.3
 ENGLISH_PER_S, KOREAN_PER_S = 21.0, 11.0  # characters; slower than plain reading: people also look at the cluster
-MAX_TERMINALS = 3  # shown at a time
 LONG_WAIT_NS = 10 * SECOND  # after this, a wait is checked only each CHECK_RARELY_NS
 CHECK_RARELY_NS = SECOND // 4
 
@@ -49,7 +48,7 @@ class ScenePlayer:
         self.scene = scene
         self.state: SceneState = "playing"
         self.failure = ""  # the step that failed, and what was expected there
-        self.run = SceneContext(run, scene.id, self._touch)
+        self.run = SceneContext(run, scene.id)
         self.on_caption: Callable[[SceneFocus | None], object] = lambda focus: None
         self._clock = clock
         self._presented = presented
@@ -222,7 +221,6 @@ class ScenePlayer:
             self.run.step_ns = self.run.kernel.now_ns
         if self._caption is None:
             self.run.started_ns = self.run.step_ns
-        self.run.before = self._focus.figure if self._focus is not None else None
         self._caption = caption
         self._captions += 1
         self._read_s = 0.0 if self._presented else self._clock() + reading_s(caption.text)
@@ -310,13 +308,6 @@ class ScenePlayer:
     def _touch(self) -> None:
         self.run.store.touch(self.run.kernel.now_ns, "scene", self._record)
 
-    def _terminals(self) -> tuple[SceneTerminal, ...]:
-        """The terminals that the caption names, or the latest."""
-        terminals = self.run.terminals
-        marks = self._focus.marks if self._focus is not None else ()
-        named = [screen for note, screen in terminals.items() if f"terminal:{note}" in marks]
-        return tuple(screen.record() for screen in (named or [*terminals.values()])[-MAX_TERMINALS:])
-
     def _record(self) -> SceneRecord | None:
         if self._stopped:
             return None
@@ -325,6 +316,6 @@ class ScenePlayer:
             scene=self.scene.id, title=words(self.scene.title), state=self.state, steps=steps,
             step=steps if self.state == "done" else max(self._captions - 1, 0),
             say=words(self._caption.text) if self._caption is not None else None, show=self._focus, reason=self._reason,
-            terminals=self._terminals(), presented=self._presented, waits=self._waits_for_presenter,
+            presented=self._presented, waits=self._waits_for_presenter,
             interrupted=self._interruption is not None,
         )

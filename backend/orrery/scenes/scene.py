@@ -11,7 +11,7 @@ from typing import Any, Protocol
 from orrery.cluster import ClusterConfig
 from orrery.kernel import SECOND, LocalizedText, localized
 from orrery.pictures import PictureRun
-from orrery.records import Figure, SceneFocus
+from orrery.records import SceneFocus
 from orrery.run.actions.user_actions import UserActions
 from orrery.scenes.scene_actions import SceneActions
 from orrery.terminal import Terminal
@@ -27,7 +27,6 @@ class SceneRun(PictureRun, Protocol):
     notes: dict[str, Any]
     started_ns: int         # when the preparation ended
     step_ns: int            # when the steps that lead to this caption began
-    before: Figure | None   # the figure of the previous caption
 
     @property
     def actions(self) -> UserActions | SceneActions: ...

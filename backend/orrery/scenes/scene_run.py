@@ -1,10 +1,8 @@
 """The run that a scene plays on, with the scene's notes and the changes that have to be undone."""
 
-from collections.abc import Callable
 from typing import Any, Protocol
 
 from orrery.pictures import PictureRun
-from orrery.records import Figure
 from orrery.run.actions.user_actions import UserActions
 from orrery.scenes.scene_actions import SceneActions
 from orrery.scenes.terminal import Screen
@@ -24,9 +22,9 @@ class PlayableRun(PictureRun, Protocol):
 
 
 class SceneContext:
-    """The `SceneRun` of one playback. `on_typed` is called when something was typed or printed."""
+    """The `SceneRun` of one playback."""
 
-    def __init__(self, run: PlayableRun, scene_id: str, on_typed: Callable[[], object]) -> None:
+    def __init__(self, run: PlayableRun, scene_id: str) -> None:
         self.kernel = run.kernel
         self.cluster = run.cluster
         self.store = run.store
@@ -34,9 +32,8 @@ class SceneContext:
         self.history = run.history
         self.terminal = run.terminal
         self.actions = SceneActions(run.actions, run.kernel, run.projections.objects, scene_id)
-        self.notes: dict[str, Any] = {"on-typed": on_typed}
+        self.notes: dict[str, Any] = {}
         self.started_ns = self.step_ns = run.kernel.now_ns
-        self.before: Figure | None = None
 
     @property
     def terminals(self) -> dict[str, Screen]:

@@ -5,12 +5,10 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 
 from orrery.pictures.things import shortened
-from orrery.records import SceneTerminal
 from orrery.records.figures import Line, Listing
 from orrery.scenes.scene import Do, SceneRun, Wait
 from orrery.terminal import PromptKind
 
-MAX_OUTPUT = 3_000  # the page gets the last characters of each terminal
 SHOWN_LINES, SHOWN_COLUMNS = 12, 100
 _CREDENTIALS = re.compile(r"( --(endpoints|cacert|cert|key)=\S+){3,}")
 _COLOURS = re.compile(r"\x1b\[[0-9;]*m")
@@ -22,27 +20,20 @@ class Screen:
 
     host: str
     line: str
-    on_change: Callable[[], object]
     session: int = 0
     text: str = ""
     busy: bool = False
 
     def on_output(self, text: str) -> None:
         self.text += _COLOURS.sub("", text)
-        self.on_change()
 
     def on_prompt(self, kind: PromptKind, text: str) -> None:
         self.busy = kind == "busy"
-        self.on_change()
-
-    def record(self) -> SceneTerminal:
-        return SceneTerminal(host=self.host, line=self.line, output=self.text[-MAX_OUTPUT:], busy=self.busy)
 
 
 def type_line(run: SceneRun, note: str, line: str, *, host: str = "") -> None:
     """Types a line in a new terminal."""
-    screen = Screen(host, line, run.notes.get("on-typed", lambda: None))
-    run.notes.pop(note, None)  # so that the latest is last
+    screen = Screen(host, line)
     run.notes[note] = screen
     screen.session = run.terminal.open(screen, host=host)
     run.terminal.type(screen.session, line, columns=120, language="en")

@@ -19,6 +19,7 @@ _ROLES = {
     "kube-apiserver": API_SERVER,
     "kube-scheduler": SCHEDULER,
     "kube-controller-manager": localized("Controller manager", "컨트롤러 매니저"),
+    "cloud-controller-manager": localized("Cloud controller manager", "클라우드 컨트롤러 매니저"),
     "load-balancer": localized("Load balancer", "로드 밸런서"),
 }
 _CONTROLLERS = {

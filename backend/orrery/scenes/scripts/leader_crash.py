@@ -50,6 +50,6 @@ SCENE = Scene(
         Wait("it has caught up", leader_losses.have_caught_up),
         say("The old leader comes back as a follower, and gets the entries that it missed.",
             "이전 리더는 팔로워로 돌아와, 놓친 로그를 받습니다.",
-            leader_losses.ring(focus.part("entries"), focus.noted_component("leader"))),
+            focus.raft(focus.part("entries"), focus.noted_component("leader"))),
     ),
 )

@@ -115,6 +115,6 @@ SCENE = Scene(
         Expect("all members applied the same", _same_everywhere),
         say("The network heals. The old leader follows the new one, and all logs are the same again.",
             "네트워크가 복구됩니다. 이전 리더가 새 리더를 따르고, 모든 로그가 다시 같아집니다.",
-            leader_losses.ring(focus.part("entries"), focus.noted_component("leader"))),
+            focus.raft(focus.part("entries"), focus.noted_component("leader"))),
     ),
 )
