@@ -45,7 +45,7 @@
         <Icon name="rocket" /><span class:sr={narrow}>{t('top.deploy')}</span>
       </button>
     {/if}
-    <button class="button" data-testid="find" aria-label={t('find.title')} title="{t('find.title')} (Ctrl K)" onclick={() => (dialogs.finder = true)}><Icon name="search" /></button>
+    <button class="button" data-testid="find" aria-label={t('find.title')} title={t('find.button')} onclick={() => (dialogs.finder = true)}><Icon name="search" /></button>
     {#if !phone}<button class="button" data-testid="present" aria-label={t('top.present')} title={t('top.present')} onclick={COMMANDS.present.run}><Icon name="projector" /></button>{/if}
     <LanguageButton />
     <Dropdown class="button" label={t('top.menu')} testid="tools" opens="below-end">

@@ -16,6 +16,7 @@ export const navigation = {
   'first.kubectl': 'List Pods with kubectl',
   'first.dismiss': 'Do not show this again',
   'find.title': 'Search',
+  'find.button': 'Search (Ctrl-K)',
   'find.hint': 'Scene, concept, object, action …',
   'find.results': 'Results',
   'find.count': '{count} {count|result|results}',

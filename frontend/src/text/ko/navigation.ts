@@ -16,6 +16,7 @@ export const navigation = {
   'first.kubectl': 'kubectl로 Pod 조회',
   'first.dismiss': '다시 보지 않기',
   'find.title': '검색',
+  'find.button': '검색 (Ctrl-K)',
   'find.hint': '장면, 개념, 오브젝트, 동작 …',
   'find.results': '검색 결과',
   'find.count': '결과 {count}개',
