@@ -6,11 +6,11 @@ from orrery.addons import documents
 from orrery.addons.events import AlertsNotified
 from orrery.kernel import MINUTE, localized
 from orrery.machinery.resources import PODS
-from orrery.scenes import focus, state, terminal, trace
+from orrery.scenes import state, terminal, trace
 from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 from orrery.scenes.scripts.monitoring import ADDONS
 from orrery.scenes.terminal import output
-from orrery.scenes.waiting import seconds_pass
+from orrery.scenes.waiting import BEGIN, seconds_pass, since_begin
 
 LINES = {"pager": "kubectl logs -n monitoring deploy/pager"}
 _type = terminal.typed(LINES)
@@ -51,25 +51,26 @@ SCENE = Scene(
         Do("install Prometheus and Alertmanager", _install),
         Wait("they run", lambda run: all(state.ready_pods(run, name) for name in ADDONS), 2 * MINUTE),
         Do("listen for notifications", lambda run: trace.listen(run, AlertsNotified)),
-        START,
+        BEGIN,
         *seconds_pass(20),
         Do("crash two kubelets", _crash_kubelets),
         Wait("somebody is notified", lambda run: trace.events(run, AlertsNotified, status="firing"), 3 * MINUTE,
              aside=True),
+        *seconds_pass(72),
+        START,
         *_type("pager"),
         Expect("the pager has got both alerts at once", lambda run: "[FIRING:2]" in output(run, "pager")),
         say("Two nodes fail, so two alerts fire. Alertmanager groups them into one notification.",
             "노드 두 개에 장애가 생겨 알림이 두 개 발생합니다. Alertmanager는 이를 묶어 한 번만 통보합니다.",
-            focus.picture("monitoring", "prometheus:notifications")),
-        *seconds_pass(65),
+            since_begin("monitoring", "prometheus:notifications")),
         Do("restart the kubelets", _restart_kubelets),
         Wait("it is resolved", lambda run: trace.events(run, AlertsNotified, status="resolved"), 3 * MINUTE,
              aside=True),
-        *seconds_pass(15),
+        *seconds_pass(8),
         Expect("there were two notifications", lambda run: len(trace.events(run, AlertsNotified)) == 2),
         say("While the alerts keep firing, the pager stays quiet. The next notification says that they are resolved.",
             "알림이 계속되는 동안에는 다시 통보하지 않습니다. 다음 통보는 해결되었다는 소식입니다.",
-            focus.picture("metrics", "job:kubelet", whole=True)),
+            since_begin("metrics", "job:kubelet")),
         Do("close the terminals", lambda run: terminal.close(run, *LINES)),
     ),
 )

@@ -9,7 +9,7 @@ from orrery.machinery.resources import DEPLOYMENTS, HORIZONTALPODAUTOSCALERS, PO
 from orrery.scenes import focus, manifests, state, terminal
 from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 from orrery.scenes.terminal import output
-from orrery.scenes.waiting import seconds_pass
+from orrery.scenes.waiting import BEGIN, seconds_pass, since_begin
 
 NAME, SERVER = "php-apache", "metrics-server"
 LINES = {"top": "kubectl top pods", "scaler": f"kubectl get hpa {NAME}"}
@@ -61,7 +61,7 @@ def _usage(run: SceneRun) -> int:
 
 
 _AUTOSCALER = f"autoscaler:default/{NAME}"
-_CHART = focus.picture("metrics", _AUTOSCALER, whole=True)
+_CHART = since_begin("metrics", _AUTOSCALER)
 
 SCENE = Scene(
     id="autoscaling",
@@ -73,31 +73,27 @@ SCENE = Scene(
     steps=(
         Do("install metrics-server, a web server and an autoscaler", _install),
         Wait("the autoscaler knows the usage", _knows_usage, 4 * MINUTE, aside=True),
+        BEGIN,
+        Do("send requests without a pause", _start_load),
+        Wait("there are more Pods", lambda run: len(_pods(run)) >= 4, 4 * MINUTE, aside=True),
+        *seconds_pass(10),
         START,
         *_type("top"),
         Expect("it shows the Pod", lambda run: f"{NAME}-" in output(run, "top")),
         say("metrics-server collects the usage from every kubelet. The autoscaler compares it with its target.",
             "metrics-server가 모든 kubelet에서 사용량을 모으고, 오토스케일러가 이를 목표와 비교합니다.",
             focus.picture("monitoring", _AUTOSCALER)),
-        Do("send requests without a pause", _start_load),
-        Wait("there are more Pods", lambda run: len(_pods(run)) >= 4, 4 * MINUTE, aside=True),
-        *seconds_pass(10),
         say("Under load, CPU usage rises far above the target, so the autoscaler adds Pods.",
             "부하가 걸려 CPU 사용률이 목표를 크게 넘자 오토스케일러가 Pod를 늘립니다.",
             _CHART),
         Wait("there are enough Pods", lambda run: _replicas(run) >= 5 and _usage(run) <= 55, 4 * MINUTE, aside=True),
-        *seconds_pass(15),
+        *seconds_pass(8),
         *_type("scaler"),
         Expect("the autoscaler shows it", lambda run: "/50%" in output(run, "scaler")),
         say("More Pods share the same load, which brings their average usage back to the target.",
             "늘어난 Pod가 부하를 나누어 평균 사용률이 목표 수준으로 내려옵니다.",
             _CHART),
         Do("stop the load", lambda run: run.actions.delete("pods", "default", "load-generator")),
-        Wait("one Pod is left", lambda run: _replicas(run) == 1, 10 * MINUTE, aside=True),
-        *seconds_pass(20),
-        say("The load ends. The autoscaler waits about five minutes before it removes the Pods.",
-            "부하가 끝나도 오토스케일러는 5분쯤 기다린 뒤에 Pod를 줄입니다.",
-            _CHART),
         Do("close the terminals", lambda run: terminal.close(run, *LINES)),
     ),
 )
