@@ -8,7 +8,7 @@ from scene_figures import parts_of, shown_by, text_of
 from orrery.cluster import default_config
 from orrery.kernel import SECOND
 from orrery.pictures import PICTURES, Asked, NothingToDraw
-from orrery.pictures.etcd_values import value_lines
+from orrery.pictures.etcd.etcd_values import value_lines
 from orrery.records.figures import Arrow, Bar, Box, Pin
 from orrery.run.simulation import Simulation
 

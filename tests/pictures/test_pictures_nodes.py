@@ -8,7 +8,7 @@ from scene_figures import parts_of, shown_by, text_of
 from orrery.cluster import default_config
 from orrery.kernel import SECOND
 from orrery.pictures import PICTURES, Asked, NothingToDraw
-from orrery.pictures.metrics import metric_of
+from orrery.pictures.nodes.metrics import metric_of
 from orrery.records.figures import Arrow, Bar, Box, Plot
 from orrery.run.simulation import Simulation
 from orrery.scenes import SCENES, manifests, run_headless

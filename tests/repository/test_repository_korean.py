@@ -93,10 +93,12 @@ def test_both_languages_have_the_same_placeholders() -> None:
 
 
 def test_no_sentence_is_written_twice() -> None:
-    """An entry of the atlas may have the title of a scene."""
+    """An entry of the atlas may have the title of a scene, and a picture's label the words of an event."""
     found = [each for each in sentences() if not each.place.startswith("scenes/")]
-    counted = Counter(each.english for each in found)
-    assert [each for each in found if counted[each.english] > 1] == []
+    for in_pictures in (True, False):
+        texts = [each for each in found if each.place.startswith("pictures/") is in_pictures]
+        counted = Counter(each.english for each in texts)
+        assert [each for each in texts if counted[each.english] > 1] == []
 
 
 def test_a_sentence_and_its_parts_are_translated() -> None:

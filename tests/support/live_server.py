@@ -54,6 +54,7 @@ class LiveServer:
                 return
             except OSError:
                 time.sleep(0.1)
+        self.process.kill()
         raise AssertionError(f"the server did not come up: {self.log.read_text()}")
 
     def cli(self, *arguments: str) -> subprocess.CompletedProcess[str]:

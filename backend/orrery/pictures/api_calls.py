@@ -9,6 +9,7 @@ import orjson
 
 from orrery.kernel import MessageSent, localized
 from orrery.machinery.wire import ApiRequest, ApiResponse
+from orrery.pictures import shared_words
 from orrery.pictures.picture import NothingToDraw, PictureRun
 from orrery.records.figures import Tone
 
@@ -45,7 +46,7 @@ class ApiCall:
     @property
     def status(self) -> str:
         """Such as "201 Created"."""
-        return self.answer.kind if self.answer is not None and self.code else localized("no answer", "응답 없음")
+        return self.answer.kind if self.answer is not None and self.code else shared_words.NO_ANSWER
 
     @property
     def body(self) -> Mapping[str, Any]:

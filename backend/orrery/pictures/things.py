@@ -8,6 +8,7 @@ from orrery.kernel import localized
 from orrery.machinery.kinds.pods import pod_status
 from orrery.machinery.objects import dig, is_deleting, name_of, pod_is_ready, uid_of
 from orrery.machinery.resources import NODES
+from orrery.pictures import shared_words
 from orrery.pictures.picture import PictureRun
 from orrery.records.figures import Border, Box, Symbol, Tone
 from orrery.run.projections.workloads import readiness
@@ -53,7 +54,7 @@ def component_box(run: PictureRun, component: str, **fields: Any) -> Box:
     return Box(**{
         "id": f"component:{component}", "address": f"component:{component}", "title": role_name(name),
         "symbol": cast(Symbol, name if name in get_args(Symbol) else ""), **fields,
-        **({"tone": "bad", "state": localized("down", "중단됨")} if is_down else {}),
+        **({"tone": "bad", "state": shared_words.DOWN} if is_down else {}),
     })
 
 

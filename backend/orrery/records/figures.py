@@ -204,6 +204,7 @@ class PictureSubject(Model):
 class PictureView(Model):
     """GET /api/pictures: a picture, and what it can show in this cluster now."""
     name: str
+    topic: Text
     title: Text
     text: Text
     subjects: tuple[PictureSubject, ...]

@@ -2,7 +2,7 @@
 
 from orrery.etcd.membership import peer_url
 from orrery.etcd.storage import DATA_DIRECTORY
-from orrery.pictures import etcd_state
+from orrery.pictures.etcd import etcd_state
 from orrery.scenes import state, terminal
 from orrery.scenes.scene import Do, SceneRun, Step, Wait
 from orrery.scenes.terminal import output

@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 6c530414fdd8dd1e05295042a9f58f9408130c9cdef033553a901030a13030e8
+// schema sha256 c65c543a467f54557d01738fe46ec2ba09e279cab3c5e460da185e92c8824078
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -3033,6 +3033,7 @@ export interface PictureView {
   subjects: PictureSubject[];
   text: Words | string;
   title: Words | string;
+  topic: Words | string;
 }
 /**
  * The lecture's sixteen steps for one Pod, as far as they have happened.

@@ -9,7 +9,7 @@ from orrery.host.live_run import LiveRun
 from orrery.host.refusals import Refusal
 from orrery.host.routes import Routes
 from orrery.kernel import localized
-from orrery.pictures import PICTURES, Asked, NothingToDraw
+from orrery.pictures import PICTURES, TOPICS, Asked, NothingToDraw
 from orrery.records.figures import Figure, PictureSubject, PictureView
 
 MOST_SUBJECTS = 60
@@ -20,13 +20,16 @@ routes = Routes()
 @routes.get("/pictures")
 def pictures(live_run: LiveRun, name: str = "") -> list[PictureView]:
     """All pictures; the one called `name` with its subjects."""
-    return [
-        PictureView(name=found, title=picture.title, text=picture.text, subjects=tuple(
-            PictureSubject(id=subject, title=title)
-            for subject, title in islice(picture.subjects(live_run) if found == name else (), MOST_SUBJECTS)
-        ))
-        for found, picture in PICTURES.items()
-    ]
+    return [_view(live_run, found, topic.title, found == name) for topic in TOPICS for found in topic.pictures]
+
+
+def _view(live_run: LiveRun, name: str, topic: str, with_subjects: bool) -> PictureView:
+    picture = PICTURES[name]
+    subjects = islice(picture.subjects(live_run) if with_subjects else (), MOST_SUBJECTS)
+    return PictureView(
+        name=name, topic=topic, title=picture.title, text=picture.text,
+        subjects=tuple(PictureSubject(id=subject, title=title) for subject, title in subjects),
+    )
 
 
 @routes.get("/picture")

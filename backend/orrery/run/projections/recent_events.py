@@ -4,14 +4,14 @@ from collections import deque
 from typing import Any, TypeVar
 
 from orrery.addons.events import AlertsChanged, AlertsNotified, DashboardPageServed, TargetsChanged
-from orrery.apiserver.events import RequestAudited, RequestAuthorized
 from orrery.apiserver.events import RequestAudited, RequestAuthorized, RequestQueued
 from orrery.client.events import TlsHandshake
 from orrery.cluster.events import BackendChanged
-from orrery.etcd.events import EtcdHandshake
 from orrery.controllers.events import Reconciled
+from orrery.etcd.events import EtcdHandshake
 from orrery.kernel import ProcessStarted, TraceEvent
 from orrery.node.events import (
+    ClientCertificateLoaded,
     ContainerChanged,
     ContainersMeasured,
     DevicesChanged,
@@ -24,8 +24,6 @@ from orrery.node.events import (
     ServiceRouted,
     VolumeChanged,
 )
-from orrery.node.events import DevicesChanged, VolumeChanged
-from orrery.node.events import ClientCertificateLoaded
 from orrery.run.projections.handlers import Handlers
 from orrery.scheduler.events import SchedulerStarted, SchedulingDecision
 

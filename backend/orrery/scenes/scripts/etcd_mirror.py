@@ -6,7 +6,7 @@ from orrery.etcd import EtcdMember, KeyValue
 from orrery.kernel import MILLISECOND, MINUTE, localized
 from orrery.machinery.objects import dig
 from orrery.machinery.resources import CONFIGMAPS
-from orrery.pictures.etcd_state import key_count
+from orrery.pictures.etcd.etcd_state import key_count
 from orrery.scenes import focus, manifests, state, terminal
 from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 from orrery.scenes.terminal import finished, output

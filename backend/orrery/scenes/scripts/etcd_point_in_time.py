@@ -7,8 +7,8 @@ from orrery.kernel import MINUTE, localized
 from orrery.machinery.objects import dig
 from orrery.machinery.resources import CONFIGMAPS, DEPLOYMENTS
 from orrery.pictures import Asked
-from orrery.pictures.etcd_files import backup_files
-from orrery.pictures.etcd_state import newest_member
+from orrery.pictures.etcd.etcd_files import backup_files
+from orrery.pictures.etcd.etcd_state import newest_member
 from orrery.scenes import etcd_shell, focus, manifests, state, terminal
 from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 from orrery.scenes.terminal import finished, output

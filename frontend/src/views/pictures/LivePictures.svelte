@@ -1,5 +1,6 @@
 <script lang="ts">
   import FigureView from '../../figure/FigureView.svelte';
+  import { groupBy } from '../../model/groupBy';
   import { presentation } from '../../shell/presentation.svelte';
   import { api } from '../../state/api';
   import { route } from '../../state/route.svelte';
@@ -49,7 +50,9 @@
   <div class="flex wrapping items-center gap-8 pad-8-16" class:line-bottom={presentation.hasControls}>
     {#if presentation.hasControls && picture}
       <select class="button" aria-label={t('view.pictures')} data-testid="picture-name" value={picture.name} onchange={(event) => route.set({ view: 'pictures', part: event.currentTarget.value, choice: null })}>
-        {#each pictures as each (each.name)}<option value={each.name}>{localize(each.title)}</option>{/each}
+        {#each groupBy(pictures, ({ topic }) => localize(topic)) as [topic, group] (topic)}
+          <optgroup label={topic}>{#each group as each (each.name)}<option value={each.name}>{localize(each.title)}</option>{/each}</optgroup>
+        {/each}
       </select>
       {#if picture.subjects.length > 0}
         <select class="button max-w-full" aria-label={t('pictures.subject')} data-testid="picture-subject" value={subject} onchange={(event) => (chosen[name] = event.currentTarget.value)}>

@@ -1,0 +1,1 @@
+"""Pictures of the API and its clients."""

@@ -1,0 +1,1 @@
+"""Pictures of Pods on their nodes, and of metrics."""
