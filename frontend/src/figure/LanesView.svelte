@@ -10,20 +10,26 @@
   const fit = useFit();
   /** A lane has two columns of the grid; its line is between them. */
   const lineOf = (id: string) => 2 * lanes.lanes.findIndex((lane) => lane.id === id) + 2;
+  /** On a phone a label has a row of its own, above its arrow. */
+  const perRow = $derived(fit.upright ? 2 : 1);
   const rows = $derived(lanes.arrows.map((arrow) => ({ arrow, from: lineOf(arrow.source), to: lineOf(arrow.target) })).filter(({ from, to }) => from > 0 && to > 0));
 </script>
 
-<div class="lanes grid" class:upright={fit.upright} style:grid-template="auto repeat({rows.length}, auto) 0.4em / repeat({2 * lanes.lanes.length}, minmax(min-content, 1fr))" style:--air="{Math.max(0, Math.min(1.1, (11 - rows.length) * 0.16))}em">
+<div class="lanes grid" class:upright={fit.upright} class:crowded={fit.upright && lanes.lanes.length > 3} style:grid-template="auto repeat({rows.length * perRow}, auto) 0.4em / repeat({2 * lanes.lanes.length}, minmax(min-content, 1fr))" style:--air="{Math.max(0, Math.min(1.1, (11 - rows.length) * 0.16))}em">
   {#each lanes.lanes as lane, index (lane.id)}
     <div class="head grid" style:grid-column="{2 * index + 1} / span 2"><BoxView box={lane} /></div>
     <i class="lifeline" style:grid-column={2 * index + 2}></i>
   {/each}
   {#each rows as { arrow, from, to }, index (index)}
+    {@const row = (index + 1) * perRow + 1}
+    {#if fit.upright}
+      <div class="said flex" class:note={from === to} style:grid-area="{row - 1} / 1 / span 1 / -1" style:--hue={hueOf(arrow.tone)} style:--at={(from + to - 2) / 4 / lanes.lanes.length}><ArrowLabel {arrow} /></div>
+    {/if}
     {#if from === to}
-      <div class="note flex middle" style:grid-area="{index + 2} / {from - 1} / span 1 / span 2" style:--hue={hueOf(arrow.tone)}><ArrowLabel {arrow} /></div>
+      {#if !fit.upright}<div class="note flex middle" style:grid-area="{row} / {from - 1} / span 1 / span 2" style:--hue={hueOf(arrow.tone)}><ArrowLabel {arrow} /></div>{/if}
     {:else}
-      <div class="message relative flex middle" class:back={to < from} class:dashed={arrow.dashed || arrow.refused} style:grid-area="{index + 2} / {Math.min(from, to)} / span 1 / {Math.max(from, to)}" style:--hue={arrow.faint ? 'var(--line-strong)' : hueOf(arrow.tone)} data-arrow="{arrow.source}>{arrow.target}">
-        <ArrowLabel {arrow} />
+      <div class="message relative flex middle" class:back={to < from} class:dashed={arrow.dashed || arrow.refused} style:grid-area="{row} / {Math.min(from, to)} / span 1 / {Math.max(from, to)}" style:--hue={arrow.faint ? 'var(--line-strong)' : hueOf(arrow.tone)} data-arrow="{arrow.source}>{arrow.target}">
+        {#if !fit.upright}<ArrowLabel {arrow} />{/if}
         {#if arrow.refused}<span class="end refused absolute circle on-ground flex"><Sign name="cross" /></span>{:else if arrow.head}<i class="end tip absolute"></i>{/if}
       </div>
     {/if}
@@ -39,7 +45,42 @@
   }
 
   .upright {
-    --label-width: 9em;
+    --label-width: 20em;
+    --line-width: 6.6em;
+    row-gap: 0.25em;
+  }
+
+  .upright .head {
+    padding-inline: 0.1em;
+  }
+
+  .upright .head :global(.fig-box) {
+    padding-inline: 0.3em;
+  }
+
+  .upright .head :global(:is(.fig-title, .fig-line)) {
+    flex-wrap: wrap;
+    justify-content: center;
+    max-width: 6.6em;
+    font-size: 1em;
+    white-space: normal;
+    overflow-wrap: anywhere;
+  }
+
+  .crowded .head :global(.fig-box) {
+    writing-mode: vertical-rl;
+    padding: 0.3em 0.2em;
+  }
+
+  /* The free room is divided so that the label stands above its arrow. */
+  .said::before {
+    content: '';
+    flex: var(--at);
+  }
+
+  .said::after {
+    content: '';
+    flex: calc(1 - var(--at));
   }
 
   .head {

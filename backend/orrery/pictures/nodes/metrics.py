@@ -152,11 +152,13 @@ def _autoscaler(run: PictureRun, key: str, since_ns: int) -> Figure:
     usage = _held(values, start, end)
     replicas = _held([(at, dig(each, "status", "desiredReplicas", default=0)) for at, each in versions], start, end)
     holds = _spans([(at, "held" if _is_holding(each) else "") for at, each in versions], start, end)
+    name = shared_words.WHAT_AMOUNT.filled({"what": metric, "amount": f"{usage[-1][1]:g}{unit}"})
+    goal = shared_words.TARGET_AMOUNT.filled({"amount": f"{target:g}{unit}"})
     return figure(
         Plot(
-            curves=(Curve(name=shared_words.WHAT_AMOUNT.filled({"what": metric, "amount": f"{usage[-1][1]:g}{unit}"}), points=usage, tone="teal", steps=True),),
+            curves=(Curve(name=name, points=usage, tone="teal", steps=True),),
             start=start, end=end, high=1.1 * max(1, target, *(value for _, value in usage)),
-            levels=(Pin(at=target, tone="pink", label=shared_words.TARGET_AMOUNT.filled({"amount": f"{target:g}{unit}"})),),
+            levels=(Pin(at=target, tone="pink", label=goal),),
         ),
         Plot(
             curves=(Curve(name=shared_words.PODS_COUNT.filled({"count": int(replicas[-1][1])}),

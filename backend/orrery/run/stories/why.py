@@ -174,7 +174,7 @@ class WhyStories(RunAtInstant):
             steps = [self._beginning(name, node is None or self._was_there(NODES, f"/{name}"))]
         status = "NotReady" if node is not None and readiness(dict(node)) != "True" else "Ready"
         if node is None:
-            title = localized("What has happened to {name}?", "{name}에 무슨 일이 있었나요?", name=name)
+            title: str = localized("What has happened to {name}?", "{name}에 무슨 일이 있었나요?", name=name)
         elif status == "Ready" and dig(node, "spec", "unschedulable"):
             title = localized("Why is {name} cordoned?", "{name}(은/는) 왜 스케줄 불가인가요?", name=name)
         elif status == "Ready" and self._faults_of(name, silencing=True):

@@ -110,7 +110,7 @@
       '. . . . . . .' 0.7em
       '. . . . . . .' minmax(3.9em, 0.3fr)
       'workers workers workers workers workers workers workers' minmax(min-content, 1fr)
-      'outages outages outages outages outages outages outages' auto / max-content 1em 11.5em minmax(min-content, 1fr) 6em max-content 1.2em;
+      'outages outages outages outages outages outages outages' auto / max-content 1em minmax(7em, 11.5em) minmax(min-content, 1fr) minmax(4em, 6em) max-content 1.2em;
   }
 
   .wide {

@@ -12,10 +12,12 @@
   let pictures = $state.raw<PictureView[]>([]);
   let figure = $state.raw<Figure | null>(null);
   let problem = $state('');
-  let chosen = $state<Record<string, string>>({});
-  const picture = $derived(pictures.find(({ name }) => name === route.part) ?? pictures[0]);
-  const name = $derived(picture?.name ?? route.part);
-  const subject = $derived(chosen[name] ?? '');
+  // The address has both, so that a class follows: `#/pictures/access&subject=user%3Ajane`.
+  const wanted = $derived(route.part.split('&')[0]!);
+  const subject = $derived(new URLSearchParams(route.part).get('subject') ?? '');
+  const picture = $derived(pictures.find(({ name }) => name === wanted) ?? pictures[0]);
+  const name = $derived(picture?.name ?? wanted);
+  const show = (part: string, chosen = '') => route.set({ view: 'pictures', part: chosen ? `${part}&subject=${encodeURIComponent(chosen)}` : part, choice: null });
   const run = $derived(store.run?.id);
 
   $effect(() => {
@@ -49,13 +51,13 @@
 <div class="live grid h-full one-column" data-testid="pictures">
   <div class="flex wrapping items-center gap-8 pad-8-16" class:line-bottom={presentation.hasControls}>
     {#if presentation.hasControls && picture}
-      <select class="button" aria-label={t('view.pictures')} data-testid="picture-name" value={picture.name} onchange={(event) => route.set({ view: 'pictures', part: event.currentTarget.value, choice: null })}>
+      <select class="button" aria-label={t('view.pictures')} data-testid="picture-name" value={picture.name} onchange={(event) => show(event.currentTarget.value)}>
         {#each groupBy(pictures, ({ topic }) => localize(topic)) as [topic, group] (topic)}
           <optgroup label={topic}>{#each group as each (each.name)}<option value={each.name}>{localize(each.title)}</option>{/each}</optgroup>
         {/each}
       </select>
       {#if picture.subjects.length > 0}
-        <select class="button max-w-full" aria-label={t('pictures.subject')} data-testid="picture-subject" value={subject} onchange={(event) => (chosen[name] = event.currentTarget.value)}>
+        <select class="button max-w-full" aria-label={t('pictures.subject')} data-testid="picture-subject" value={subject} onchange={(event) => show(name, event.currentTarget.value)}>
           <option value="">{t('pictures.latest')}</option>
           {#each picture.subjects as each, index (index)}<option value={each.id}>{localize(each.title)}</option>{/each}
         </select>
