@@ -14,6 +14,7 @@
   import BlankScreen from './shell/BlankScreen.svelte';
   import { presentation } from './shell/presentation.svelte';
   import { keyboard, pointer } from './shell/keyboard';
+  import Finder from './shell/finder/Finder.svelte';
   import KeysDialog from './shell/KeysDialog.svelte';
   import { attempt } from './shell/actions';
   import { open as openRun } from './shell/branches';
@@ -135,7 +136,7 @@
 <YamlDialog bind:open={dialogs.yaml} />
 <ShareDialog bind:open={dialogs.share} />
 <Menu />
-{#if dialogs.finder}{#await import('./shell/finder/Finder.svelte') then { default: Finder }}<Finder />{/await}{/if}
+{#if dialogs.finder}<Finder />{/if}
 <KeysDialog />
 <BlankScreen />
 <Access />

@@ -78,10 +78,10 @@ def test_one_key_switches_between_three_pictures_that_all_show_the_past(stage: S
     pod = stage.page.locator("main [data-pod]", has_text="nginx")
     stage.wait("the Pod runs", lambda: pod.count() and "Running" in pod.first.inner_text(), 60)
     stage.control(action="pause")
-    stage.page.keyboard.press("Escape")
+    pod.first.get_by_role("button").click()
     for address in ("#/stage", "#/applications", "#/"):
         stage.page.keyboard.press("v")
-        stage.wait(f"{address} shows the Pod", lambda at=address: stage.page.url.endswith(at) and pod.count())
+        stage.wait(f"{address} shows the Pod", lambda at=address: f"{at}?" in stage.page.url and pod.count())
     while pod.count():
         before_ns = stage.now_ns()
         stage.page.keyboard.press("Shift+ArrowLeft")
@@ -89,7 +89,7 @@ def test_one_key_switches_between_three_pictures_that_all_show_the_past(stage: S
         stage.page.wait_for_timeout(200)
     for address in ("#/stage", "#/applications"):
         stage.page.keyboard.press("v")
-        stage.wait(f"{address} is without it", lambda at=address: stage.page.url.endswith(at) and not pod.count())
+        stage.wait(f"{address} is without it", lambda at=address: f"{at}?" in stage.page.url and not pod.count())
 
 
 def test_one_button_creates_a_pod_and_highlights_the_lectures_messages(stage: Stage) -> None:

@@ -19,7 +19,7 @@ def draw_all(run):
     """The names of the pictures that had something to draw."""
     drawn = set()
     for name, picture in PICTURES.items():
-        offered = [subject for subject, _ in islice(picture.subjects(run), 4)]
+        offered = [subject for subject, _ in islice(picture.subjects(run), 6)]
         for subjects in [(), *((each,) for each in offered), *((f"{kind}:no/such",) for kind in KINDS)]:
             with suppress(NothingToDraw):
                 figure = picture.draw(run, Asked(subjects))
@@ -34,7 +34,9 @@ def play(look):
     run = Simulation(7, default_config())
     assert run.history.last
     look(run)
-    run.actions.apply([manifests.deployment("web"), manifests.service("web"), manifests.pod("bad", image="no/such")])
+    run.actions.apply([manifests.deployment("web"), manifests.pod("bad", image="no/such")])
+    look(run)
+    run.actions.apply([manifests.service("web")])
     for seconds in (0.02, 1, 30):
         run.kernel.run_for(int(seconds * SECOND))
         look(run)

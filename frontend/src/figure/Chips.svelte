@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Countdown from '../parts/Countdown.svelte';
   import { store } from '../state/store.svelte';
   import { localize } from '../text/index.svelte';
   import type { Line } from '../wire';
@@ -14,7 +15,7 @@
   <div class="fig-chips">
     {#each chips as chip, index (index)}
       <span class="fig-chip" class:mono={chip.mono} class:fig-struck={chip.struck} style:--hue={hueOf(chip.tone)} data-tone={chip.tone}>
-        <Sign name={signOf(chip.tone)} />{localize(chip.text)}<Opener address={chip.address} name={nameOf(chip)} />
+        <Sign name={signOf(chip.tone)} />{localize(chip.text)}{#if chip.text}<Countdown address={chip.address} brief />{/if}<Opener address={chip.address} name={nameOf(chip)} />
       </span>
     {/each}
   </div>

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { presentation } from '../shell/presentation.svelte';
   import { localize } from '../text/index.svelte';
   import type { Figure } from '../wire';
   import BarsView from './BarsView.svelte';
@@ -13,9 +14,10 @@
   const { figure, label, most }: { figure: Figure; label: string; most?: number } = $props();
   const fit = new Fit();
   const across = $derived(figure.across && !fit.upright);
+  const shape = $derived(presentation.on ? undefined : figure.panels.map(({ body }) => (body.form === 'graph' ? body.columns.length : '')).join(''));
 </script>
 
-<Fitted content={figure} {label} {most} {fit}>
+<Fitted content={figure} {label} {most} {shape} {fit}>
   <div class="panels flex middle" class:across>
     {#each figure.panels as { title, body }, index (index)}
       <div class="panel grid {body.form}-panel" class:titled={title}>

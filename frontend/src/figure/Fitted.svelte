@@ -7,9 +7,9 @@
   import { glide, remember } from './moving';
   import './figure.css';
 
-  /** `content`: changes when the content does. `most`: the largest type, in rem. */
-  const { content, label, most = 1.7, fit = new Fit(), children }: { content: unknown; label: string; most?: number; fit?: Fit; children: Snippet } = $props();
-  const UPRIGHT_BELOW_REM = 44;
+  /** `content`: changes when the content does. `most`: the largest type, in rem. `shape`: if there is one, content
+   * that is too wide is turned upright, until its shape or the room changes. */
+  const { content, label, most = 1.7, shape, fit = new Fit(), children }: { content: unknown; label: string; most?: number; shape?: string; fit?: Fit; children: Snippet } = $props();
   untrack(() => provideFit(fit));
   let room = $state<HTMLElement>();
   let width = $state(0);
@@ -30,11 +30,12 @@
     return () => document.fonts.removeEventListener('loadingdone', loaded);
   });
   $effect.pre(() => {
-    fit.upright = width > 0 && width < UPRIGHT_BELOW_REM * settings.rem && settings.width < settings.height;
-  });
-  $effect.pre(() => {
     void content;
     untrack(() => room && remember(room));
+  });
+  $effect(() => {
+    void [shape, width];
+    fit.tooWide = false;
   });
   $effect(() => {
     void [content, waits, width, height, fonts, settings.language, fit.upright];
@@ -47,6 +48,7 @@
       else high = size - 1;
     }
     scrolls = !fits(room, low);
+    if (shape && room.scrollWidth > room.clientWidth) fit.tooWide = true;
     room.classList.remove('measuring');
     fit.em = low;
     untrack(() => (fit.layouts += 1));

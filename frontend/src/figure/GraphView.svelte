@@ -43,6 +43,8 @@
     const measured = all('[data-column]').map((column) => ({ rect: rectOf(column), items: all(':scope > *', column).map(rectOf) }));
     const found = routeArrows(wanted, measured, fit.upright ? graphElement.offsetWidth : graphElement.offsetHeight, fit.em);
     const moves = arrows.map(({ key }, index) => ({ label: labels.get(key)!, to: turned(found[index]!.label), from: middle(rectIn(labels.get(key)!, graphElement)) }));
+    // A label beside an arrow in the last column goes to its other side if there is no room.
+    for (const { label, to } of moves) if (to.x + label.offsetWidth / 2 > graphElement.offsetWidth + fit.em) to.x -= label.offsetWidth + fit.em;
     for (const { label, from, to } of moves) label.style.translate = `${to.x - from.x}px ${to.y - from.y}px`;
     ways = new Map(arrows.map(({ key }, index) => [key, found[index]!.points.map(turned)]));
   }

@@ -1,13 +1,18 @@
 /** What the parts of a figure know about its size (`Fitted.svelte`). */
 import { getContext, setContext } from 'svelte';
+import { settings } from '../state/settings.svelte';
+
+const UPRIGHT_BELOW_REM = 44;
 
 export class Fit {
   /** Pixels of the smallest type. */
   em = $state(16);
   /** Counts layouts: what measures the page depends on it. */
   layouts = $state(0);
-  /** The room is narrow and high, as on a phone. */
-  upright = $state(false);
+  /** The content has turned out to be too wide. */
+  tooWide = $state(false);
+  /** Things stand below each other, as on a phone. */
+  readonly upright = $derived(this.tooWide || (settings.width < settings.height && settings.width < UPRIGHT_BELOW_REM * settings.rem));
 }
 
 export const provideFit = (fit: Fit): Fit => setContext(Fit, fit);

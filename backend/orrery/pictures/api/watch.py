@@ -1,6 +1,6 @@
 """Clients that watch a collection or poll it, each with the copy that it has."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from typing import Any
 
 import orjson
@@ -9,7 +9,7 @@ from orrery.kernel import MessageSent, ProcessStarted, localized
 from orrery.machinery.objects import dig, name_of
 from orrery.pictures.api_calls import ApiCall, api_calls, document_of
 from orrery.pictures.picture import Asked, NothingToDraw, Picture, PictureRun, figure
-from orrery.pictures.things import role_name, shortened
+from orrery.pictures.things import role_name, short_name, shortened
 from orrery.records.figures import Arrow, Box, Figure, Lanes, Line
 
 MOST_CHIPS, MOST_ARROWS = 12, 7
@@ -29,7 +29,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
         ))
     users = asked.all("user")[:2] or list(dict.fromkeys(call.user for call in reversed(calls)))[:2]
     by_user = {user: [call for call in calls if call.user == user] for user in users}
-    first = {name_of(item) for item in next((call.result["items"] for call in calls if not call.is_watch), ())}
+    first = set(next((_listed(call) or () for call in calls if not call.is_watch), ()))
     stored = [
         each.name for each in run.projections.objects.by_key.values()
         if path in (each.resource.path(each.namespace), each.resource.path())
@@ -50,7 +50,20 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
 
 
 def _reads(run: PictureRun) -> list[ApiCall]:
-    return [call for call in api_calls(run) if call.is_watch or isinstance(call.result.get("items"), list)]
+    return [call for call in api_calls(run) if call.is_watch or _listed(call) is not None]
+
+
+def _listed(call: ApiCall) -> list[str] | None:
+    """The names in a list, or in the table that kubectl gets; None if the answer is neither."""
+    result = call.result
+    if isinstance(result.get("rows"), list) and not dig(result, "metadata", "name"):
+        return [name_of(row.get("object") or {}) for row in result["rows"]]
+    return [*map(name_of, result["items"])] if isinstance(result.get("items"), list) else None
+
+
+def _name_in(change: Mapping[str, Any]) -> str:
+    rows = dig(change, "object", "rows")
+    return str(dig(rows[0] if rows else change, "object", "metadata", "name", default=""))
 
 
 def _size(document: Any) -> str:
@@ -101,9 +114,9 @@ def _cache(calls: list[ApiCall]) -> list[str]:
     names: dict[str, None] = {}
     for call in calls:
         if not call.is_watch:
-            names = dict.fromkeys(map(name_of, call.result["items"]))
+            names = dict.fromkeys(_listed(call) or ())
         for change in (document_of(event.body) for event in call.events):
-            name = dig(change, "object", "metadata", "name", default="")
+            name = _name_in(change)
             if change.get("type") == "DELETED":
                 names.pop(name, None)
             elif change.get("type") == "ADDED":
@@ -111,13 +124,17 @@ def _cache(calls: list[ApiCall]) -> list[str]:
     return list(names)
 
 
+def _label(name: str) -> str:
+    return shortened(short_name(name), 20)
+
+
 def _chips(names: list[str], first: set[str], stored: list[str]) -> tuple[Line, ...]:
     """One for each object. Those that are new, missing or deleted have their names."""
     usual = [Line(text="", tone="blue") for name in names if name in first and name in stored]
     others = [
-        *(Line(text=shortened(name, 16), tone="green") for name in names if name not in first and name in stored),
-        *(Line(text=shortened(name, 16), tone="wait", struck=True) for name in names if name not in stored),
-        *(Line(text=shortened(name, 16), tone="bad") for name in stored if name not in names),
+        *(Line(text=_label(name), tone="green") for name in names if name not in first and name in stored),
+        *(Line(text=_label(name), tone="wait", struck=True) for name in names if name not in stored),
+        *(Line(text=_label(name), tone="bad") for name in stored if name not in names),
     ]
     chips = [*usual[: MOST_CHIPS - 3], *others[:3]]
     hidden = len(usual) + len(others) - len(chips)

@@ -35,6 +35,8 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
 
 def _path(call: ApiCall) -> str:
     """The path of the one object that a call is about; "" if it is about none."""
+    if call.request.path.endswith(("/scale", "/status")):
+        return call.request.path.rpartition("/")[0]
     if call.request.method == "POST":
         name = dig(call.body, "metadata", "name")
         return f"{call.request.path}/{name}" if name else ""

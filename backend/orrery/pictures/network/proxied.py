@@ -47,7 +47,7 @@ def box_at(run: PictureRun, ip: str, **fields: Any) -> Box:
     """The Pod or the machine that has an address; an outline if nothing has."""
     kind, _, name = run.projections.traffic.party(ip).partition(":")
     if kind == "host":
-        return Box(id=f"host at {ip}", title=shortened(name, 24), address=f"host:{name}", **fields)
+        return Box(**{"id": f"host at {ip}", "title": shortened(name, 24), "address": f"host:{name}", **fields})
     pods = run.projections.objects.all_of(PODS) if kind == "pod" else []
     pod = next((each.document for each in pods if each.document["metadata"]["uid"] == name), None)
     if pod is None:

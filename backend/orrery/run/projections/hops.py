@@ -42,6 +42,7 @@ class _Hop:
     count: int = 1
     failed: bool = False
     is_read: bool = False
+    answer: int = 0  # of a request: the event in which the API server has answered it
 
 
 class Hops:
@@ -115,14 +116,15 @@ class Hops:
     def _answered(self, event: MessageSent) -> None:
         asked = self._calls[event.call][1]
         if asked.key.source not in (API, self._role(event.target)):
-            return  # on its way to the load balancer
+            self._calls[event.call] = (event.message, replace(asked, answer=event.id))  # to the load balancer
+            return
         del self._calls[event.call]
         failed = event.part == "error" or getattr(event.body, "code", 200) >= 400
         label = localized("failed", "실패") if event.part == "error" else event.kind if event.protocol == "api" else ""
         if asked.key.source == CLIENT or asked.key.target == ETCD:
             answer = _hop(event, asked.key.target, asked.key.source, label)
             key = answer.key._replace(flow=asked.key.flow)
-            self._add(replace(answer, key=key, failed=failed, is_read=asked.is_read))
+            self._add(replace(answer, key=key, event=asked.answer or event.id, failed=failed, is_read=asked.is_read))
 
     def _dropped(self, event: MessageDropped) -> None:
         for call, (message, hop) in self._calls.items():

@@ -33,13 +33,14 @@ export function ofThePage(): Finding[] {
   return [...views, ...commands.map(({ icon, word, run }) => finding('action', icon, inBoth(word), run))];
 }
 
-/** Machines and their processes, and what can be done to them and to the selection. */
+/** Machines and their processes, and what can be done to them, to Deployments and to the selection. */
 export function ofTheMachines(): Finding[] {
   const hosts = [...store.table('host').values()].map(({ name }) => ({ choice: { kind: 'host', id: name } as Choice, icon: 'node' as const }));
   const components = [...store.table('component').values()].map(({ id, name }) => ({ choice: { kind: 'component', id } as Choice, icon: iconOf(name) }));
   const things = [...hosts, ...components];
   const selected = route.choice && route.choice.kind !== 'host' && route.choice.kind !== 'component' ? [route.choice] : [];
-  const actions = [...selected, ...things.map(({ choice }) => choice)].flatMap((choice) =>
+  const deployments = [...store.table('object').values()].filter(({ kind, id }) => kind === 'Deployment' && id !== route.choice?.id).map(({ id }): Choice => ({ kind: 'object', id }));
+  const actions = [...selected, ...deployments, ...things.map(({ choice }) => choice)].flatMap((choice) =>
     actionsFor(choice).map(({ id, icon, label, run }) => ({ ...finding('fault', icon, label, run, nameOf(choice)), names: searchable(label, id, definitions.get(id)?.action ?? '', String(choice.id)) })),
   );
   return [...things.map(({ choice, icon }) => finding('object', icon, nameOf(choice), () => route.set({ view: route.cluster, choice }), '', String(choice.id))), ...actions];

@@ -29,7 +29,7 @@
     else timer ??= setTimeout(() => ([tables, timer] = [read(), undefined]), CALM_MS);
   });
   $effect(() => () => clearTimeout(timer));
-  $effect.pre(() => {
+  $effect(() => {
     const { choice } = route;
     if (choice?.kind === 'pod' || choice?.kind === 'object') untrack(() => shows !== 'opened' && (opened = `${choice.kind}:${choice.id}`));
   });

@@ -24,7 +24,7 @@
   let courses = $state.raw(new Map<string, Course | null>());
 
   const marks = $derived(presenter.focus?.marks.join(' ') ?? '');
-  const subjects = $derived(new Subjects(marks ? marks.split(' ') : []));
+  const subjects = $derived(new Subjects(marks ? marks.split(' ') : [], fit.upright));
   const sinceNs = $derived(presenter.focus?.since_ns);
   const flow = $derived(route.choice?.kind === 'flow' ? route.choice.id : store.pace.focus);
   const hops = $derived([...store.table('hop').values()].filter((hop) => (sinceNs === undefined ? hop.flow === flow : hop.last_ns >= sinceNs && subjects.hasRole(hop.source) && subjects.hasRole(hop.target))));
@@ -147,9 +147,9 @@
   }
 
   .waiting {
-    --line-width: 8.5em;
-    grid-area: 2 / 5 / 4 / 7;
-    margin: -0.4em -0.6em 0.8em 1.2em;
+    --line-width: 15em;
+    grid-area: waiting;
+    margin: -0.6em -0.6em 0 1.2em;
     justify-self: end;
   }
 
@@ -195,6 +195,15 @@
 
   .pods :global(.fig-chips) {
     justify-content: start;
+    width: auto;
+    max-width: none;
+  }
+
+  /* The name of a worker stays in sight when many Pods make the picture scroll. */
+  .workers :global(.head) {
+    position: sticky;
+    bottom: 0;
+    background: color-mix(in srgb, var(--hue) 6%, var(--ground));
   }
 
   .others {
@@ -250,7 +259,6 @@
   }
 
   .upright .waiting {
-    grid-area: waiting;
     margin: 0.6em 0 0;
     justify-self: stretch;
   }

@@ -47,7 +47,8 @@ const ADDON_NAMESPACES = /^(kube-.*|kubernetes-dashboard|monitoring|ingress-ngin
 export class Subjects {
   private readonly roles = new Set<string>();
 
-  constructor(readonly marks: readonly string[]) {
+  /** `brief`: there is no room for the names of replicas. */
+  constructor(readonly marks: readonly string[], readonly brief = false) {
     for (const [, kind, host, name = ''] of marks.map((mark) => /^(\w+):([^/]+)(?:\/(.+))?$/.exec(mark) ?? [])) {
       if (kind === 'host') this.roles.add(`${host}/kubelet`);
       if (kind === 'component') this.roles.add(name === CLIENT || ROLES.some((role) => role === name) ? name : `${host}/${name}`);
@@ -86,7 +87,7 @@ export function overviewOf(cluster: Cluster, subjects: Subjects, busy: ReadonlyS
     workers: hosts.filter((host) => shown.has(host)).map((host) => worker(cluster, host, podsOn.get(host.name) ?? [], fullest, subjects)),
     others: hosts.filter((host) => !shown.has(host)).map((host) => line('', { tone: states.get(host)!.tone === 'plain' ? 'ok' : states.get(host)!.tone, address: `host:${host.name}` })),
     addons: subjects.all ? addonsBox(cluster.pods.filter(isAddon)) : null,
-    waiting: podsOn.has(null) ? box('waiting', t('overview.waiting'), { tone: 'wait', chips: chipsOf(podsOn.get(null)!, 3, 12) }) : null,
+    waiting: podsOn.has(null) ? box('waiting', t('overview.waiting'), { tone: 'wait', chips: chipsOf(podsOn.get(null)!, 2, 12) }) : null,
   };
 }
 
@@ -116,7 +117,7 @@ function roleBox(cluster: Cluster, role: Role, subjects: Subjects): [Role, Box][
   const tones = replicas.map((each) => (toneOf(cluster, each) === 'bad' || isReached(cluster, each, replicas) ? toneOf(cluster, each) : 'unknown'));
   const healthy = tones.filter((tone) => tone === 'ok' || tone === 'leader').length;
   const marked = replicas.filter(({ id }) => subjects.marks.includes(`component:${id}`));
-  const named = subjects.all || (marked.length > 0 && healthy < replicas.length);
+  const named = (subjects.all && !subjects.brief) || (marked.length > 0 && healthy < replicas.length);
   const chips = replicas.map(({ id, host }, index) => line(named && replicas.length <= 3 ? host : '', { tone: tones[index]!, address: `component:${id}` }));
   const lines: Line[] = [];
   const entry = role === 'kube-apiserver' ? cluster.components.find(({ name }) => name === 'load-balancer') : undefined;

@@ -67,6 +67,11 @@
   const scenes = new Loader<SceneView[]>();
   $effect(() => void (playing || scenes.ask('scenes', api.scenes)));
   const following = $derived(sceneAfter(scenes.value ?? [], scene.scene));
+  const playFollowing = () => following && play(following.id, localize(following.title), scene.presented);
+  $effect(() => {
+    presenter.afterEnd = scene.presented && scene.state === 'done' && access.actsHere && (following || !scenes.value) ? playFollowing : null;
+    return () => (presenter.afterEnd = null);
+  });
   const again = () => play(scene.scene, localize(scene.title), scene.presented);
 </script>
 
@@ -74,7 +79,7 @@
   <div class="words grow min-w-0">
     {#if !presentation.on}<b class="text-brass">{localize(scene.title)}{#if presenter.home}{' · '}{t('scenes.own')}{/if}</b>{/if}
     {#if scene.state === 'failed'}<p class="text-red weight-600 text-20" role="alert" data-testid="scene-reason">{scene.reason ? localize(scene.reason) : t('scene.noReason')}</p>
-    {:else if scene.interrupted && scene.waits}<p class="say text-amber weight-600" role="status" data-testid="scene-interrupted">{t('scene.interrupted')}</p>
+    {:else if scene.interrupted && scene.waits && access.actsHere}<p class="say text-amber weight-600" role="status" data-testid="scene-interrupted">{t('scene.interrupted')}</p>
     {:else if text}<p class="say weight-650" data-testid="scene-say" aria-live="polite">{text}</p>
     {:else if playing}<p class="say muted">{t('scene.starting')}</p>{/if}
   </div>
@@ -89,7 +94,7 @@
         <button class="button" data-need="act" class:primary={next !== 'scene.hurry'} title={t('scene.key.next')} data-testid={next === 'scene.hurry' ? 'scene-hurry' : 'scene-next'} onclick={() => presenter.next()}>{t(next)}<Icon name="step" fill size={1} /></button>
       {:else}
         <button class="button" data-need="act" class:primary={scene.state === 'failed'} data-testid="scene-again" onclick={again}><Icon name="restart" fill size={1} />{t('scenes.again')}</button>
-        {#if following}<button class="button" data-need="act" class:primary={scene.state === 'done'} title={localize(following.title)} data-testid="scene-following" onclick={() => play(following.id, localize(following.title), scene.presented)}>{t('scene.following')}<Icon name="step" fill size={1} /></button>{/if}
+        {#if following}<button class="button" data-need="act" class:primary={scene.state === 'done'} title={localize(following.title)} data-testid="scene-following" onclick={playFollowing}>{t('scene.following')}<Icon name="step" fill size={1} /></button>{/if}
         {#if presenter.home}<button class="button" data-testid="scene-home" onclick={() => presenter.goHome()}>{t('scene.home')}</button>{/if}
       {/if}
       <button class="button" data-need={playing ? 'act' : undefined} aria-label={t(playing ? 'scene.stop' : 'toast.close')} title={t(playing ? 'scene.stop' : 'toast.close')} data-testid={playing ? 'scene-stop' : 'scene-close'} onclick={() => (playing ? presenter.stop() : presenter.close())}><Icon name="cross" size={1} /></button>

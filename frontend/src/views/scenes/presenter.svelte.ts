@@ -30,6 +30,8 @@ class Presenter {
   starting = $state('');
   /** What the current step selected. The details panel opens only for selections by the user. */
   chosen = $state.raw<Choice | null>(null);
+  /** What Page Down does after the end, instead of closing the caption. */
+  afterEnd: (() => unknown) | null = null;
   /** Whether a caption is on the screen. */
   readonly on = $derived(this.starting !== '' || (this.record !== undefined && keyOf(this.record) !== this.closed));
 
@@ -74,13 +76,14 @@ class Presenter {
   }
 
   async next(): Promise<void> {
+    if (this.starting) return;
     if (this.replay) {
       const { passages, index } = await this.recorded();
       const after = passages[index + 1];
       if (after && after !== passages.at(-1)) this.replayStep(after);
       else this.comeBack();
     } else if (!store.live) this.comeBack();
-    else if (this.record?.state !== 'playing') this.close();
+    else if (this.record?.state !== 'playing') (this.afterEnd ?? (() => this.close()))();
     else {
       if (store.pace.paused) control({ action: 'play' });
       else if (!this.record.waits) void attempt(api.sceneHurry());
