@@ -20,7 +20,6 @@ from orrery.scenes import manifests, state, terminal
 class Lab:
     def __init__(self) -> None:
         self.run = Simulation(7, default_config())
-        self.run.notes["on-typed"] = lambda: None
         self.history = self.run.history
         self.wait(6)
 
@@ -226,3 +225,22 @@ def test_a_cause_that_is_no_longer_kept_is_admitted(lab: Lab, monkeypatch: pytes
     for kind in ("cordoned", "uncordoned", "cordoned"):
         cause = log.add(steps.StoryStep(kind, "host:worker-1", "somebody", kind), event, cause)
     tells(lab.why("host:worker-1"), "no longer knows what led to this", "cordoned")
+
+
+def test_a_short_power_failure_and_a_pinned_pod_have_their_own_causes() -> None:
+    lab = Lab()
+    pinned = manifests.pod("pinned")
+    pinned["spec"]["nodeSelector"] = {"kubernetes.io/hostname": "worker-2"}
+    lab.apply(pinned, then_s=10)
+    lab.run.actions.fault("crash-host", host="worker-2")
+    lab.wait(4)
+    lab.run.actions.fault("restart-host", host="worker-2")
+    lab.wait(25)
+    tells(lab.why("pinned"), "applied", "turned off worker-2", "turned on worker-2", "restarted")
+    tells(lab.why("host:worker-2"), "turned off worker-2", "turned on worker-2")
+
+    lab.type("kubectl cordon worker-3")
+    lab.type("kubectl taint node worker-2 busy=yes:NoSchedule")
+    lab.apply({**pinned, "metadata": {"name": "late"}}, then_s=2)
+    tells(lab.why("late"), "kubectl taint", "applied", "untolerated taint")
+    assert "worker-3" not in text_of(lab.why("late"))

@@ -10,7 +10,7 @@
 
 {#if text || arrow.number > 0}
   <span class="fig-label" class:bare={!text} class:weight-400={arrow.faint} style:--hue={hueOf(arrow.faint ? 'plain' : arrow.tone)}>
-    {#if arrow.number > 0}<b class="number rigid text-center {arrow.tone}">{arrow.number}</b>{/if}
+    {#if arrow.number > 0}<b class="number rigid text-center {arrow.tone}" class:long={arrow.number > 9}>{arrow.number}</b>{/if}
     {#if text}<span>{text}</span>{/if}
   </span>
 {/if}
@@ -53,5 +53,13 @@
   .pink {
     min-width: 2em;
     line-height: 1.3;
+  }
+
+  .long {
+    min-width: 2em;
+  }
+
+  .long:is(.teal, .orange) {
+    min-width: 2.7em;
   }
 </style>

@@ -30,7 +30,7 @@ export function podTitle(pod: PodRecord): string {
 /** A Pod with its real state, and what the API says if that differs. */
 export function podBox(pod: PodRecord, fields: Partial<Box> = {}): Box {
   const [look, mismatch, address] = [podLook(pod), podMismatch(pod), `pod:${pod.uid}`];
-  const lines = mismatch ? [line(t(`pod.api.${mismatch}`, { status: pod.status }), { tone: 'wait' })] : [];
+  const lines = mismatch ? [line(t(pod.terminating ? 'pod.api.unnoticed' : `pod.api.${mismatch}`, { status: pod.status }), { tone: 'wait' })] : [];
   return box(address, podTitle(pod), { address, tone: POD_TONES[look], state: look === 'failed' ? pod.status : t(`pod.${look}`), lines, ...fields });
 }
 

@@ -36,7 +36,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     checksums = _checksums(running) if CHECKSUMS in asked.subjects else {}
     hosts = tuple(
         Border(
-            id=f"host:{host}", address=f"host:{host}", title=host, dashed=name not in voters,
+            id=f"host:{host}", title=host, dashed=name not in voters,
             faint=name not in (*voters, *learners),
             items=(
                 _process(name, running.get(name), votes=name in voters, learns=name in learners),

@@ -11,6 +11,7 @@ components    rules for elections, leases and refused requests
 writes        who wrote an object, and because of which step
 objects       rules for writes of nodes, workloads and other objects
 pods          rules for a Pod's life, from its creation to its end
+wanted_nodes  the nodes that a Pod's selector admits
 names         what actors and things are called; `settings` the settings that determine waits
 lines         from steps to lines
 flow_story    the story of a flow

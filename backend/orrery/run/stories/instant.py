@@ -97,6 +97,17 @@ class RunAtInstant:
         faults = [fault for fault in self._faults() if not silencing or fault.part in SILENCING]
         return [fault for fault in faults if any(map(hits, fault.places))][-MOST_FAULTS:]
 
+    def _last_reboot(self, host: str, from_ns: int, until_ns: int) -> list[StoryStep]:
+        """The last time in a period that a host was turned off and on again: the fault, and its repair."""
+        crashes = [
+            fault for fault in self._log.of_kind("fault", until_ns)
+            if fault.part == "crash-host" and fault.places == (host,) and fault.time_ns >= from_ns
+        ]
+        if not crashes:
+            return []
+        repairs = [step for step in self._log.of_kind("repair", self._at_ns) if step.time_ns == crashes[-1].ended_ns]
+        return [crashes[-1], *repairs[:1]]
+
     def _serves_api(self, host: str) -> bool:
         """Whether kubelets reach the API at this host."""
         hosts = self._cluster.kernel.hosts

@@ -19,6 +19,7 @@ from orrery.run.projections.objects import Objects, Stored
 from orrery.run.stories import settings
 from orrery.run.stories.names import NODE_CONTROLLER, SCHEDULER, cut, pod_name
 from orrery.run.stories.steps import ORIGINS, StepLog, StoryStep
+from orrery.run.stories.wanted_nodes import wants
 from orrery.run.stories.writes import ObjectWrite, owner_address, write_of
 from orrery.scheduler.events import SchedulingDecision
 
@@ -108,9 +109,17 @@ class PodRules:
                     "found no node for {pod}: {reason}",
                     "{pod}에 맞는 노드가 없습니다: {reason}",
                     pod=name,
-                    reason=_main_reason(detail),
+                    reason=self._reason_of_wanted_nodes(pod, event) or _main_reason(detail),
                 )
                 self._follow(_step("unschedulable", pod, SCHEDULER, text, "bad", detail=detail), event)
+
+    def _reason_of_wanted_nodes(self, pod: Stored, event: SchedulingDecision) -> str:
+        """Why the nodes that the Pod has chosen refuse it; "" if it has chosen all, or none."""
+        nodes = self._objects.all_of(NODES)
+        wanted = {node.name for node in nodes if wants(pod.document, node.document)}
+        refusals = [each.filters[-1] for each in event.nodes if each.node in wanted and each.filters]
+        reasons = [reason for refusal in refusals for reason in refusal.reasons] if len(wanted) < len(nodes) else []
+        return cut(max(reasons, key=lambda reason: ("taint" not in reason, reasons.count(reason)), default=""), 60)
 
     # -- the kubelet
 

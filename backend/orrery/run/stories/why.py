@@ -30,6 +30,7 @@ from orrery.run.stories.instant import MOST_FAULTS, Document, RunAtInstant
 from orrery.run.stories.lines import MOST_LINES, story_of
 from orrery.run.stories.objects import taints_of
 from orrery.run.stories.steps import StoryStep
+from orrery.run.stories.wanted_nodes import wants
 
 
 class WhyStories(RunAtInstant):
@@ -81,8 +82,10 @@ class WhyStories(RunAtInstant):
         else:
             if pod is not None and not node:
                 is_refused = bool(own) and own[-1].kind == "unschedulable"
-                faults = self._closed_nodes(own[-1].detail) if is_refused else self._control_plane_faults()
-            steps = self._with_causes([*_latest_round(own, _is_well(pod)), *faults], address)
+                faults = self._closed_nodes(pod, own[-1].detail) if is_refused else self._control_plane_faults()
+            restarts = [step for step in own if step.kind == "restarted"]
+            reboot = self._last_reboot(node, own[0].time_ns, restarts[-1].time_ns) if restarts else []
+            steps = self._with_causes([*_latest_round(own, _is_well(pod)), *faults, *reboot], address)
             if not any(step.kind == "created" for step in own):
                 steps.insert(0, self._beginning(name, self._was_there(PODS, key)))
         steps += self._pod_waits(pod, own) if pod is not None else ()
@@ -151,13 +154,15 @@ class WhyStories(RunAtInstant):
                 text = localized("waits for the readiness probe to pass", "readiness 프로브가 성공하기를 기다립니다")
                 yield self._running("kubelet", text, last, settings.probe(probed, "readiness", passes=True))
 
-    def _closed_nodes(self, message: str) -> list[StoryStep]:
+    def _closed_nodes(self, pod: Document, message: str) -> list[StoryStep]:
         """The steps that closed nodes for new Pods, if the scheduler names such a reason."""
         kinds = [kind for kind, word in (("cordoned", "unschedulable"), ("tainted", "taint")) if word in message]
         if "taint" in message:
             kinds.append("not-ready")
         hosts = dict.fromkeys(step.subject for kind in kinds for step in self._log.of_kind(kind, self._at_ns))
-        states = [step for host in hosts for step in self._node_state(host.removeprefix("host:")) if step.kind in kinds]
+        nodes = [host.removeprefix("host:") for host in hosts]
+        wanted = [node for node in nodes if wants(pod, self._document(NODES, "", node) or {})]
+        states = [step for node in wanted for step in self._node_state(node) if step.kind in kinds]
         return states[-MOST_FAULTS:]
 
     # -- nodes
@@ -169,7 +174,11 @@ class WhyStories(RunAtInstant):
         faults, state = self._faults_of(name, silencing=False), self._node_state(name)
         if faults or any(step.tone != "ok" for step in state):  # then an earlier recovery explains nothing
             state = [step for step in state if step.tone != "ok"]
-        steps = self._with_causes([*state, *faults], f"host:{name}")
+        changed_ns = max((step.time_ns for step in state), default=0)
+        reboot = [] if faults else self._last_reboot(name, changed_ns, self._at_ns)
+        if reboot and all(step.tone == "ok" for step in state):  # it was too short for the Node to change
+            state = []
+        steps = self._with_causes([*state, *faults, *reboot], f"host:{name}")
         if not steps:
             steps = [self._beginning(name, node is None or self._was_there(NODES, f"/{name}"))]
         status = "NotReady" if node is not None and readiness(dict(node)) != "True" else "Ready"

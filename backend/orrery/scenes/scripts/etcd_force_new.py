@@ -2,6 +2,7 @@
 
 from orrery.cluster import ClusterConfig, default_config
 from orrery.kernel import MINUTE, localized
+from orrery.machinery.objects import dig
 from orrery.machinery.resources import CONFIGMAPS
 from orrery.scenes import api, etcd_shell, focus, manifests, state, terminal
 from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
@@ -79,6 +80,8 @@ SCENE = Scene(
             MEMBERS),
         Do("scale", lambda run: run.actions.apply([manifests.deployment("steady", replicas=3)])),
         Wait("three are Ready", lambda run: len(state.ready_pods(run, "steady")) == 3, 3 * MINUTE),
+        Wait("the Deployment counts them", lambda run: (
+            dig(state.deployment(run, "steady"), "status", "readyReplicas") == 3)),
         say("The cluster works again: the Deployment has survived, and scales to three Pods.",
             "클러스터가 다시 동작합니다. Deployment가 그대로 남아 있고 Pod 세 개로 늘어납니다.",
             focus.applications(focus.pods("steady"))),

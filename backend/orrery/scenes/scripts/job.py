@@ -72,6 +72,7 @@ SCENE = Scene(
         Do("delete a Pod", _delete_one),
         Wait("another Pod took its place", lambda run: (
             len(state.pods(run, NAME)) >= 2 and run.notes["lost"] not in map(name_of, state.labelled(run, NAME)))),
+        Wait("the Job has counted", lambda run: _status(run, "succeeded") == len(_in_phase(run, "Succeeded"))),
         say("A Pod that is deleted before it finishes does not count. The controller starts another one.",
             "끝나기 전에 삭제된 Pod는 완료로 세지 않습니다. 컨트롤러가 새 Pod를 시작합니다.", REPORT),
         Wait("the Job is complete", _is_complete),
