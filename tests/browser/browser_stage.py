@@ -84,7 +84,7 @@ class Stage:
     def open(self, route: str = "stage", *, language: str = "en", theme: str = "dark") -> None:
         self.page.goto(f"{self.server.address}/?lang={language}&theme={theme}#/{route}")
         self.page.get_by_test_id("narration").wait_for()
-        self.wait("the cluster is drawn", lambda: self.page.locator("[data-testid^='component-']").count() > 15)
+        self.wait("the cluster is drawn", lambda: self.page.locator("main [data-component]").count() > 15)
 
     def save_screenshots(self, name: str) -> None:
         """Saves screenshots if they were requested; taking them is slow and delays the page's frames."""
@@ -131,6 +131,7 @@ class Stage:
 
     def go(self, view: str) -> None:
         """Opens a view with the navigation."""
+        self.page.locator("dialog[open]").wait_for(state="hidden")  # a menu would close with it
         entry, switch = SWITCHED.get(view, (view, ""))
         self.part(f"view-{entry}").click()
         if switch:

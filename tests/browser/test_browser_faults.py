@@ -99,6 +99,7 @@ def test_the_pods_of_a_crashed_worker_are_replaced(stage: Stage) -> None:
 
 
 def test_a_reset_slider_repairs_its_fault_and_disk_faults_can_be_undone(stage: Stage) -> None:
+    stage.server.real_time()  # so that the marks of fault and repair are apart
     stage.open()
     stage.page.keyboard.press("x")
     stage.part("fault-target").select_option("cp-2")

@@ -105,7 +105,7 @@
 
   .hollow {
     border: 0.11em dashed var(--hue);
-    background: color-mix(in srgb, var(--hue) 10%, var(--ground));
+    background: color-mix(in srgb, var(--hue) 10%, var(--card));
     color: var(--hue);
   }
 

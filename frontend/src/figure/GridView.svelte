@@ -72,7 +72,7 @@
   }
 
   .tinted-cell {
-    background: color-mix(in srgb, var(--hue) 13%, var(--ground));
+    background: color-mix(in srgb, var(--hue) 10%, var(--card));
   }
 
   .framed {

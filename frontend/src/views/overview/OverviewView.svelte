@@ -101,6 +101,8 @@
 <style>
   .overview {
     --label-width: 13em;
+    /* The gaps for labels get narrow only at the smallest type. */
+    --narrow: clamp(7em, (1em - 1.08rem) * 200, 11.5em);
     flex: 1;
     grid-template:
       '. . . . . . .' 1.1em
@@ -110,7 +112,7 @@
       '. . . . . . .' 0.7em
       '. . . . . . .' minmax(3.9em, 0.3fr)
       'workers workers workers workers workers workers workers' minmax(min-content, 1fr)
-      'outages outages outages outages outages outages outages' auto / max-content 1em minmax(7em, 11.5em) minmax(min-content, 1fr) minmax(4em, 6em) max-content 1.2em;
+      'outages outages outages outages outages outages outages' auto / max-content 1em minmax(var(--narrow), 11.5em) minmax(min-content, 1fr) minmax(min(var(--narrow) - 3em, 6em), 6em) max-content 1.2em;
   }
 
   .wide {
