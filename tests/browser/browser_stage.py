@@ -153,7 +153,7 @@ class Stage:
                 return found
             if time.monotonic() > end_s:
                 self._take_screenshots("failed")
-                raise AssertionError(f"not seen within {limit_s} s: {what}; said: {self.narration()!r}")
+                raise AssertionError(f"not seen within {limit_s} s: {what}; said: {self.shown('narration')!r}")
             self.page.wait_for_timeout(50)
 
     def narration(self) -> str:
@@ -214,6 +214,7 @@ class Stage:
         moving = self.page.locator("[data-message][data-focused='true']")
         pause = self.part("play-pause")
         if pause.get_attribute("data-paused") != "true":
+            self.wait("a message moves", moving.count)
             pause.click()
         self.wait("the clock is paused", lambda: pause.get_attribute("data-paused") == "true")
         self.page.wait_for_timeout(300)

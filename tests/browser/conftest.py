@@ -57,6 +57,15 @@ def shared_server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[LiveServ
     server.close()
 
 
+@pytest.fixture(autouse=True)
+def _close_pages(chromium: Browser) -> Iterator[None]:
+    """A page that a failed test leaves open would go on watching the shared server, and fail later tests."""
+    before = set(chromium.contexts)
+    yield
+    for context in set(chromium.contexts) - before:
+        context.close()
+
+
 @pytest.fixture
 def stage(chromium: Browser, shared_server: LiveServer, request: pytest.FixtureRequest) -> Iterator[Stage]:
     """A page of 1920x1080 pixels that shows a new run."""

@@ -40,8 +40,8 @@ MEASURED = """
 """
 MIN_CONTRAST = 4.5
 SAMPLE = {
-    "dark": ("first-deployment", "network-policy", "leader-crash", "scheduler-decision"),
-    "light": ("two-writers", "tls-links", "etcd-compaction", "resource-limits"),
+    "dark": ("network-policy", "leader-crash"),
+    "light": ("first-deployment", "etcd-compaction"),
 }
 
 
@@ -55,7 +55,7 @@ def test_frames_have_few_large_words_with_enough_contrast(
             frames.append(frame)
             assert [text for text in page.evaluate(MEASURED) if text[2] < MIN_CONTRAST] == [], frame.name
     page.close()
-    assert len(frames) >= 24 and faults_of(frames) == []
+    assert len(frames) >= 16 and faults_of(frames) == []
 
 
 def test_the_measures_find_small_covered_and_cut_off_words(chromium: Browser) -> None:

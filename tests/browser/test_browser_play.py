@@ -64,6 +64,7 @@ def test_a_long_press_opens_the_context_menu(stage: Stage) -> None:
 
 def test_a_right_click_opens_the_menu_of_messages_links_and_objects(stage: Stage) -> None:
     stage.open()
+    stage.control(action="mode", mode="cinematic", every_message=True)
     stage.part("run-deployment").click()
     moving = stage.stop_at_a_message()
     ground, worker = stage.part("stage").bounding_box(), stage.part("host-worker-1").bounding_box()

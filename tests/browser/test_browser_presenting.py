@@ -29,7 +29,7 @@ def test_a_clicker_steps_through_a_scene_forward_and_back(stage: Stage) -> None:
     assert "201 Created" in stage.text("hop-kube-apiserver>kubectl"), "the messages of the step stay"
     view, box = stage.part("figure").bounding_box(), stage.part("scene").bounding_box()
     assert view["width"] == 1920 and view["y"] + view["height"] <= box["y"] + 1, "the caption is below the picture"
-    stage.wait("the controls have gone", lambda: not stage.page.locator("button").count())
+    stage.wait("the controls have gone", lambda: not stage.page.locator("button:visible").count())
 
     stage.page.keyboard.press("PageDown")
     second = stage.wait("the next caption", lambda: caption(stage) != first and waits(stage) and caption(stage), 60)

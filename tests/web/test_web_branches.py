@@ -162,7 +162,8 @@ def test_a_scene_that_needs_another_cluster_opens_in_its_own_branch(server: Live
     ids = [each["id"] for each in server.get("/api/branches")[1]]
     assert again["id"] in ids and branch["id"] not in ids, "it starts again and replaces the old branch"
     server.post("/api/apply", {"text": "{apiVersion: v1, kind: ConfigMap, metadata: {name: mine, namespace: default}}"})
-    _, beside = server.post("/api/scene", {"id": "service", "presented": True})
+    _, beside = server.post("/api/scene", {"id": "one-door", "presented": True})
+    assert beside["name"] == "first-deployment", "the id of a merged scene keeps working"
     assert beside["id"] not in ("main", again["id"]), "scenes do not play in a branch that the user has changed"
     assert server.post(f"/api/scene/next?branch={beside['id']}", {})[0] == 200
     assert server.post(f"/api/scene/stop?branch={beside['id']}", {})[0] == 200

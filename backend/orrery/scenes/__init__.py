@@ -41,7 +41,7 @@ def _scene(scene_id: str) -> Scene:
 CHAPTERS: tuple[Chapter, ...] = (
     _chapter(
         "whole", localized("The whole cluster", "클러스터 전체"),
-        "first-deployment", "pod-creation", "one-door", "self-healing", "rolling-update", "service", "traffic",
+        "first-deployment", "pod-creation", "self-healing", "rolling-update", "service", "traffic",
     ),
     _chapter(
         "failure", localized("Failure and recovery", "장애와 복구"),
@@ -89,8 +89,7 @@ CHAPTERS: tuple[Chapter, ...] = (
 SCENES: dict[str, Scene] = {scene.id: scene for chapter in CHAPTERS for scene in chapter.scenes}
 
 # Ids of scenes that have become part of another one.
-MERGED: dict[str, str] = {
-}
+MERGED: dict[str, str] = {"one-door": "first-deployment"}
 
 __all__ = [
     "CHAPTERS", "MERGED", "SCENES", "Chapter", "PlayResult", "Scene", "SceneFailed", "ScenePlayer", "is_free",

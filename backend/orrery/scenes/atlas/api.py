@@ -5,7 +5,7 @@ from orrery.scenes.atlas.entry import AtlasEntry
 
 ENTRIES = (
     AtlasEntry(
-        "API-01", "one-door",
+        "API-01", "first-deployment",
         localized("The single point of management", "중앙 관리 지점"),
         localized(
             "While a Deployment starts, every message goes to or from an API server. The scheduler never talks to a "
@@ -43,7 +43,7 @@ ENTRIES = (
         ),
     ),
     AtlasEntry(
-        "API-05", "one-door",
+        "API-05", "first-deployment",
         localized("The only one that talks to etcd", "etcd와 통신하는 유일한 컴포넌트"),
         localized(
             "Of all components only the API servers send messages to etcd.",

@@ -5,7 +5,7 @@ from orrery.scenes.atlas.entry import AtlasEntry
 
 ENTRIES = (
     AtlasEntry(
-        "ARCH-01", "one-door",
+        "ARCH-01", "first-deployment",
         localized("API server", "API 서버"),
         localized(
             "Every request goes through it. Components never talk to each other directly.",

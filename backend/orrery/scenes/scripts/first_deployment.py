@@ -1,11 +1,40 @@
 """A Deployment, from kubectl to its running containers."""
 
-from orrery.kernel import SECOND, localized
+from orrery.kernel import SECOND, MessageSent, localized
 from orrery.machinery.resources import DEPLOYMENTS
-from orrery.scenes import api, focus, manifests, state
-from orrery.scenes.scene import START, Do, Expect, Scene, Wait, say
+from orrery.scenes import api, focus, manifests, state, trace
+from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 
 KUBECTL = "component:client/kubectl"
+API_SERVER, BALANCER, ETCD = "kube-apiserver", "load-balancer", "etcd"
+ROLES = ("kube-scheduler", "kube-controller-manager", ETCD)
+# Messages on a node for its own Pods do not count, nor does opening a connection.
+ELSEWHERE = {"cri", "cni", "csi", "image", "dns", "probe", "tcp"}
+
+
+def _names(event: MessageSent) -> tuple[str, str]:
+    """The kinds of component at both ends, such as ("kubelet", "load-balancer")."""
+    return event.source.partition("/")[2], event.target.partition("/")[2]
+
+
+def _all_through_the_api(run: SceneRun) -> bool:
+    """Whether every message between different components goes to or from the API server or its load balancer."""
+    pairs = [{*_names(event)} for event in trace.events(run, MessageSent) if event.protocol not in ELSEWHERE]
+    return all(len(pair) == 1 or API_SERVER in pair or BALANCER in pair for pair in pairs)
+
+
+def _talkers_to_etcd(run: SceneRun) -> set[str]:
+    return {
+        name for event in trace.events(run, MessageSent, protocol="etcd") for name in _names(event) if name != ETCD
+    }
+
+
+def _callers(run: SceneRun) -> set[str]:
+    """The components that sent requests to the API server."""
+    return {
+        event.source.partition("/")[2] for event in trace.events(run, MessageSent, protocol="api", part="request")
+    }
+
 
 SCENE = Scene(
     id="first-deployment",
@@ -17,6 +46,7 @@ SCENE = Scene(
         "실행됩니다.",
     ),
     steps=(
+        Do("listen", lambda run: trace.listen(run, MessageSent)),
         START,
         Do("create a Deployment of three",
            lambda run: api.send(run, "web", "POST", DEPLOYMENTS.path("default"), manifests.deployment("web"))),
@@ -39,5 +69,12 @@ SCENE = Scene(
             "각 kubelet이 런타임으로 컨테이너를 시작하고, Pod가 실행 중이라고 보고합니다.",
             focus.overview(focus.beside("web", "kubelet"), focus.beside("web", "containerd"), focus.pods("web"),
                            whole=True)),
+        Expect("kubectl, controllers, scheduler and kubelets all asked the API server", lambda run: {
+            "kubectl", "kube-controller-manager", "kube-scheduler", "kubelet"} <= _callers(run)),
+        Expect("no request bypassed it", _all_through_the_api),
+        Expect("only API servers spoke to etcd", lambda run: _talkers_to_etcd(run) == {API_SERVER}),
+        say("Components never call each other: all meet at the API server, and only it talks to etcd.",
+            "컴포넌트는 서로 직접 호출하지 않고 API 서버에서 만납니다. etcd와는 API 서버만 통신합니다.",
+            focus.overview(KUBECTL, *map(focus.all_of, ROLES), focus.beside("web", "kubelet"), whole=True)),
     ),
 )

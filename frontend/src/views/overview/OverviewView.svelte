@@ -208,6 +208,10 @@
     background: color-mix(in srgb, var(--hue) 6%, var(--ground));
   }
 
+  .workers :global(.faint .head) {
+    background: var(--ground);
+  }
+
   .others {
     --line-width: 9em;
   }

@@ -10,9 +10,9 @@
   const { decision, outcome }: { decision: DecisionRecord; outcome: boolean } = $props();
 </script>
 
-<header class="grid gap-8">
+<header class="grid one-column gap-8">
   <h2 class="aligned wrapping leading-tight" data-testid="decision-pod">
-    <button class="mono" onclick={() => route.choose({ kind: 'pod', id: decision.pod_uid })}>{shortPod(decision.pod)}</button>
+    <button class="mono break-anywhere" onclick={() => route.choose({ kind: 'pod', id: decision.pod_uid })}>{shortPod(decision.pod)}</button>
     {#if outcome}
       <span class="arrow muted">→</span>
       {#if decision.selected}<span class="winner inline-aligned text-brass gap-6"><Icon name="star" size={1.1} fill />{decision.selected}</span>
@@ -52,7 +52,7 @@
   }
 
   li {
-    max-width: 24rem;
+    max-width: min(24rem, 100%);
   }
 
   .wish {
