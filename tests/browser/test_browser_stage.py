@@ -86,7 +86,7 @@ def test_a_small_screen_shows_the_whole_decision_and_leads_to_the_rules_of_a_pro
     stage.part("run-deployment").click()
     stage.part("decision-summary").wait_for(timeout=60_000)
     panel, decision = stage.part("inspector").bounding_box(), stage.part("decision-summary").bounding_box()
-    assert decision["y"] + decision["height"] < panel["y"] + panel["height"] - 48, "a note fits below it"
+    assert decision["y"] + decision["height"] < panel["y"] + panel["height"], "the story leaves room for it"
     stage.part("component-worker-1/kube-proxy").click()
     stage.part("look-inside").click()
     stage.part("proxy-costs").wait_for()

@@ -50,7 +50,7 @@
       <p class="muted hint leading-wide">{t('inspect.nothing')}</p>
       <RecentPart />
     {:else}
-      <FlowPart flow={focus} size={stepsThatFit(height / settings.rem, lastDecision !== undefined)} />
+      <div class="latest flex scroll"><FlowPart flow={focus} size={stepsThatFit(height / settings.rem, lastDecision !== undefined)} /></div>
       {#if lastDecision}<DecisionPart record={lastDecision} />{/if}
     {/if}
   {:else if choice.kind === 'message'}
@@ -70,6 +70,13 @@
 </div>
 
 <style>
+  /* A long story scrolls and keeps its last line in view, so that the decision below it stays on the screen. */
+  .panel > .latest {
+    flex: 0 1 auto;
+    flex-direction: column-reverse;
+    min-height: 8rem;
+  }
+
   .head {
     min-height: 1.75rem;
     margin-bottom: -0.5rem;

@@ -202,13 +202,13 @@
   }
 
   /* The name of a worker stays in sight when many Pods make the picture scroll. */
-  .workers :global(.head) {
+  .overview:not(.upright) .workers :global(.head) {
     position: sticky;
     bottom: 0;
     background: color-mix(in srgb, var(--hue) 6%, var(--ground));
   }
 
-  .workers :global(.faint .head) {
+  .overview:not(.upright) .workers :global(.faint .head) {
     background: var(--ground);
   }
 
