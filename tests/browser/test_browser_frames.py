@@ -41,7 +41,7 @@ MEASURED = """
 MIN_CONTRAST = 4.5
 SAMPLE = {
     "dark": ("network-policy", "leader-crash"),
-    "light": ("first-deployment", "etcd-compaction"),
+    "light": ("first-deployment", "two-writers"),
 }
 
 

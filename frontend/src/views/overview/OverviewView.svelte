@@ -141,7 +141,7 @@
 
   .deciders {
     grid-area: deciders;
-    gap: 1.4em;
+    gap: 0.9em;
   }
 
   .deciders > div {
@@ -249,10 +249,6 @@
     width: auto;
   }
 
-  .upright .deciders {
-    gap: 0.9em;
-  }
-
   .upright .workers {
     grid-auto-flow: row;
     grid-template-columns: 1fr 1fr;
@@ -262,6 +258,15 @@
   .upright .parts {
     grid-template-columns: 1fr;
     gap: 0.3em;
+  }
+
+  /* The runtime comes right below the kubelet, with room for the arrow between them. */
+  .upright .parts > :global(:first-child) {
+    margin-bottom: 1.5em;
+  }
+
+  .upright .three > :global(:nth-child(2)) {
+    order: 1;
   }
 
   .upright .waiting {
