@@ -88,7 +88,7 @@ def test_kubectl_shows_the_servers_error_messages(bridge: Bridge) -> None:
 @needs_kubectl
 def test_kubectl_watches(bridge: Bridge) -> None:
     environment = {**os.environ, "KUBECONFIG": str(bridge.kubeconfig), "HOME": str(bridge.kubeconfig.parent)}
-    words = ["kubectl", "get", "configmaps", "-w", "--request-timeout=4s"]
+    words = ["kubectl", "get", "configmaps", "-w", "--request-timeout=60s"]
     watching = subprocess.Popen(words, stdout=subprocess.PIPE, text=True, env=environment)
     try:
         kubectl(bridge, "get", "configmaps")

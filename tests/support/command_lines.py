@@ -70,9 +70,11 @@ def check_docker(arguments: Sequence[str]) -> None:
 
 
 def check_make(arguments: Sequence[str]) -> None:
-    """`make`: only the targets that `make help` lists."""
-    listed = re.findall(r"^([a-z-]+):.* ## ", (ROOT / "Makefile").read_text(), re.MULTILINE)
-    if unknown := {*arguments} - {*listed}:
+    """`make`: only the targets that `make help` lists, and variables that the Makefile reads."""
+    makefile = (ROOT / "Makefile").read_text()
+    listed = re.findall(r"^([a-z-]+):.* ## ", makefile, re.MULTILINE)
+    variables = [f"{name}=" for name in re.findall(r"\$\(([A-Z]+)\)", makefile)]
+    if unknown := {word for word in arguments if not word.startswith(tuple(variables))} - {*listed}:
         raise WrongLine(f"make has no {unknown}")
 
 

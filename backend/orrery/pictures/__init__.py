@@ -28,7 +28,7 @@ TOPICS = (
     Topic("cluster", localized("The whole cluster", "클러스터 전체"), (
         "story", "pod-creation", "control-loop", "watchers", "reported", "replicas", "configuration",
     )),
-    Topic("api", localized("The API", "API"), (
+    Topic("api", localized("The API", "쿠버네티스 API"), (
         "watch", "writers", "api-groups",
     )),
     Topic("security", localized("Security", "보안"), (

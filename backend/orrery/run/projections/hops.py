@@ -120,7 +120,7 @@ class Hops:
             return
         del self._calls[event.call]
         failed = event.part == "error" or getattr(event.body, "code", 200) >= 400
-        label = localized("failed", "실패") if event.part == "error" else event.kind if event.protocol == "api" else ""
+        label = localized("error", "오류") if event.part == "error" else event.kind if event.protocol == "api" else ""
         if asked.key.source == CLIENT or asked.key.target == ETCD:
             answer = _hop(event, asked.key.target, asked.key.source, label)
             key = answer.key._replace(flow=asked.key.flow)
