@@ -74,6 +74,7 @@ def test_the_clock_slows_down_only_for_visible_pages() -> None:
 
 def test_a_write_gets_the_focus_and_its_messages_are_slow_enough_to_watch() -> None:
     seat = RunViewer()
+    seat.control(action="mode", mode="cinematic", every_message=True)
     flow = seat.live_run.actions.apply([POD])
     seat.live_run.play(0.025)
     assert seat.live_run.pace.focus == flow

@@ -38,6 +38,7 @@ def test_a_fault_ends_when_it_is_repaired(
 
 def test_a_hanging_process_that_the_kubelet_restarts_is_no_longer_broken() -> None:
     live_run = LiveRun(7, default_config(), epoch_s=DEFAULT_EPOCH_S)
+    live_run.pace.mode = "fastest"  # the cinematic pace stops the kernel at each line of the story
     live_run.actions.fault("hang-process", component="cp-1/kube-scheduler")
     broken = live_run.store.marks[-1]
     live_run.kernel.run_for(150 * SECOND)

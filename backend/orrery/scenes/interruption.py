@@ -1,7 +1,7 @@
 """A presenter breaks something in the middle of a scene. Before the scene continues, that is repaired."""
 
 from orrery.kernel import MINUTE
-from orrery.kernel.faults import undo_of
+from orrery.kernel.faults import find_fault, undo_of
 from orrery.records import FaultRecord
 from orrery.run.actions.user_actions import UserActions
 from orrery.scenes import state
@@ -28,7 +28,7 @@ class Interruption:
         known = set(self._faults)
         while (fault := self._new_fault(known)) is not None:  # one at a time: a host's repair also starts its processes
             known.add(fault.id)
-            name, arguments = undo_of(fault.fault, fault.arguments)
+            name, arguments = undo_of(fault.fault, find_fault(fault.fault).read(fault.arguments))
             self._actions.fault(name, **arguments)
 
     def is_over(self) -> bool:
