@@ -1,4 +1,4 @@
-"""Every picture can be opened on a live cluster, whatever its state and whatever is asked, and changes nothing."""
+"""Every picture opens on a live cluster in any state and with any subject, and does not change the run."""
 
 from contextlib import suppress
 from itertools import islice

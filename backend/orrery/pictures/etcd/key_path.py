@@ -17,8 +17,8 @@ MOST_KEYS, MOST_WATCHERS = 2, 4
 
 
 def _draw(run: PictureRun, asked: Asked) -> Figure:
-    """Subjects: "key:KEY" (or an object or Pod) for each object. Draws the last request of a person for each; without
-    one, or with "watcher:NAME" for components of that name, who was told of the creation of the first."""
+    """Subjects: "key:KEY" (or an object or Pod) for each object. Draws a person's last request for each. Without
+    such a request, or with "watcher:NAME", it draws the components whose watch saw the first object's creation."""
     by_key = run.projections.objects.by_key
     keys = [key for key in etcd_state.keys_asked(run, asked) if key in by_key][:MOST_KEYS]
     keys = keys or [each.key for each in run.projections.etcd_activity.changes
@@ -79,7 +79,7 @@ def _stored(key: str, stored: Stored, *, sealed: bool, plain: bool) -> Box:
 
 
 def _watchers(run: PictureRun, stored: Stored, names: list[str]) -> tuple[Box, ...]:
-    """The components that a watch told of the object's creation, by name."""
+    """The components whose watch saw the object's creation, by name."""
     hosts: dict[str, list[str]] = {}
     uid = dig(stored.document, "metadata", "uid")
     for event in run.history.flow_events(stored.flow) if stored.flow else ():

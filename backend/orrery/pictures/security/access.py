@@ -59,7 +59,7 @@ class _Paths:
 
 
 def _of_rbac(event: RequestAuthorized) -> bool:
-    """Whether RBAC has allowed it, or nobody has."""
+    """Whether RBAC allowed the request, or no authorizer did."""
     verdicts = (each for each in event.stages if each.stage == "authorization")
     return any(each.verdict == "deny" or _GRANT.fullmatch(each.reason) for each in verdicts)
 

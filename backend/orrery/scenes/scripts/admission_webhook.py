@@ -99,8 +99,8 @@ SCENE = Scene(
              aside=True),
         _create("cart", replicas=1),
         Wait("the write succeeds", lambda run: api.code(run, "cart") == 201),
-        say("Without the webhook's configuration nobody is asked, and even a single replica passes.",
-            "웹훅 설정을 지우면 아무에게도 묻지 않으므로, 레플리카가 하나여도 통과합니다.",
+        say("Without its configuration the webhook is not called, and even a single replica passes.",
+            "웹훅 설정을 지우면 웹훅을 호출하지 않으므로, 레플리카가 하나여도 통과합니다.",
             _stages("mutating admission")),
     ),
 )
