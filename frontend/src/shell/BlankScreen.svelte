@@ -3,7 +3,7 @@
   import { presentation } from './presentation.svelte';
 </script>
 
-<svelte:document onfullscreenchange={() => { if (!document.fullscreenElement) presentation.set(false); }} />
+<svelte:document onfullscreenchange={() => presentation.fullscreenChanged()} />
 
 {#if presentation.blank}
   <button class="black" aria-label={t('key.lift')} data-testid="blank" onclick={(event) => presentation.unblank(event)}></button>

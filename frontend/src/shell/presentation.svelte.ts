@@ -11,6 +11,9 @@ class Presentation {
   /** The pointer has moved lately. */
   private awake = $state(false);
   private timer: ReturnType<typeof setTimeout> | undefined;
+  private fillsScreen = false;
+  /** Full screen is entered and left in order: each change takes some frames. */
+  private changes = Promise.resolve();
 
   /** While presenting, controls are there only while they are used. */
   get hasControls(): boolean {
@@ -33,8 +36,22 @@ class Presentation {
     if (on === this.on) return;
     this.on = on;
     this.awake = false;
-    const change = on ? document.documentElement.requestFullscreen?.() : document.fullscreenElement ? document.exitFullscreen() : undefined;
-    void change?.catch(() => undefined); // the bars are hidden even if the browser refuses full screen
+    this.changes = this.changes.then(() => this.fillScreen()).catch(() => undefined); // the bars are hidden even if the browser refuses
+  }
+
+  /** Presenting ends when the person leaves full screen. The page's own exit is reported too, possibly after presenting has begun again. */
+  fullscreenChanged(): void {
+    if (!this.fillsScreen || document.fullscreenElement) return;
+    this.fillsScreen = false;
+    this.set(false);
+  }
+
+  private async fillScreen(): Promise<void> {
+    if (this.on === this.fillsScreen) return;
+    this.fillsScreen = false;
+    if (!this.on) return document.exitFullscreen();
+    await document.documentElement.requestFullscreen();
+    this.fillsScreen = true;
   }
 }
 
