@@ -158,6 +158,32 @@ def test_the_countdown_to_a_restart_ends_when_the_container_starts(lab: Lab) -> 
     lab.type("kubectl delete pod loop --wait=false", 1)
 
 
+def test_what_others_withhold_is_part_of_the_answer(lab: Lab) -> None:
+    size = {"requests": {"storage": "1Gi"}}
+    claim = {"storageClassName": "gold", "accessModes": ["ReadWriteOnce"], "resources": size}
+    marker = {
+        "command": ["sh", "-c", "touch /tmp/ok; sleep 9999"],
+        "readinessProbe": {"exec": {"command": ["cat", "/tmp/ok"]}, "periodSeconds": 1},
+    }
+    lab.apply({"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "slow"}, "spec": claim})
+    lab.apply(manifests.pod("store", volumes=[{"name": "v", "persistentVolumeClaim": {"claimName": "slow"}}]))
+    lab.apply(manifests.pod("marked", image="busybox", container=marker), manifests.config_map("sizes"), then_s=6)
+    lab.type("kubectl delete configmap sizes", 1)
+    lab.type("kubectl exec marked -- rm /tmp/ok", 0.5)
+    for name, change in {"deaf": {"targetPort": 8080}, "nameless": {"targetPort": "gone"}, "outer": {}}.items():
+        spec = {"selector": {"app": "web"}, "ports": [{"port": 80, **change}], "type": "LoadBalancer"}
+        lab.apply({**manifests.service(f"{name}-door"), "spec": spec | ({"type": "ClusterIP"} if change else {})})
+    lab.apply(manifests.pod("late", container={"envFrom": [{"configMapRef": {"name": "sizes"}}]}), then_s=8)
+    tells(lab.why("late"), "You ran kubectl delete configmap sizes", "You applied Pod late", '"sizes" not found')
+    tells(lab.why("marked"), "You applied", "You ran kubectl exec marked -- rm", "readiness probe of marked fail")
+    tells(lab.why("store"), "You applied", 'slow: storageclass.storage.k8s.io "gold" not found', "tries again")
+    tells(lab.why(service("deaf-door")), "You applied", "3 of 3", "where no Pod listens [targetPort=8080]")
+    tells(lab.why(service("nameless-door")), "You applied", "where no Pod listens [targetPort=gone]")
+    tells(lab.why(service("outer-door")), "You applied", "no cloud")
+    assert "listens" not in text_of(lab.why(service("outer-door")))
+    lab.type("kubectl delete pod store marked late --wait=false", 1)
+
+
 def test_a_preempted_pod_leads_back_to_the_pod_that_took_its_place(lab: Lab) -> None:
     cores = int(
         lab.run.projections.objects.by_key["/registry/minions/worker-1"].document["status"]["allocatable"]["cpu"]

@@ -339,6 +339,11 @@ class Machine:
         self._forget_earlier_boots()
         return [running for running in self._running.values() if running.pod_uid == pod_uid]
 
+    def observed_in(self, pod_uid: str) -> list[Running]:
+        """A Pod's running containers without its sandbox, for observers: this changes nothing."""
+        found = self._running.values() if self._boots == self.host.boots else ()
+        return [running for running in found if running.pod_uid == pod_uid and running.launch.container]
+
     def at(self, ip: str) -> list[Running]:
         """The containers at an IP address, the sandbox first. At the host's address: all on the host network."""
         self._forget_earlier_boots()

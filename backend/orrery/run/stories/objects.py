@@ -11,13 +11,14 @@ from orrery.run.projections.objects import Stored
 from orrery.run.projections.workloads import readiness
 from orrery.run.stories import settings
 from orrery.run.stories.names import DELETED, NODE_CONTROLLER, controller_name, cut
-from orrery.run.stories.steps import StepLog, StoryStep
+from orrery.run.stories.steps import LONGEST_DETAIL, StepLog, StoryStep
 from orrery.run.stories.writes import ObjectWrite, address_of, owner_address, write_of
 
 Document = Mapping[str, Any]
 
 # What controllers do to other kinds is bookkeeping.
 TOLD = ("Deployment", "ReplicaSet", "StatefulSet", "DaemonSet", "Job", "PersistentVolumeClaim", "PersistentVolume")
+WARNED = {"PersistentVolumeClaim": "persistentvolumeclaims", "Service": "services"}
 PRESSURES = ("MemoryPressure", "DiskPressure", "PIDPressure")
 AUTOMATIC_TAINTS = "node.kubernetes.io/"
 AUTOSCALER = "horizontal-pod-autoscaler"
@@ -40,6 +41,23 @@ class ObjectRules:
             self._endpoints(event, before, after)
         elif kind in TOLD or kind == "Node" or (kind != "IPAddress" and self._log.at(event.flow) is not None):
             self._object(event, before, after, either)
+
+    def reported(self, event: EtcdApplied, report: Document) -> None:
+        """A new Event object. A controller's warning about a claim or a Service is all that tells why it waits."""
+        about = report.get("involvedObject") or {}
+        if report.get("type") != "Warning" or about.get("kind") not in WARNED:
+            return
+        subject = f"object:object/{WARNED[about['kind']]}/{about.get('namespace')}/{about.get('name')}"
+        message, last = str(report.get("message", ""))[:LONGEST_DETAIL], self._log.last(subject)
+        if last is None or last.detail != message:
+            text = localized(
+                "warned about {name}: {reason}",
+                "{name}에 대해 경고했습니다: {reason}",
+                name=cut(str(about.get("name"))),
+                reason=cut(message, 60),
+            )
+            actor = write_of(self._log, event).actor
+            self._log.add(StoryStep("warned", subject, actor, text, "bad", detail=message), event, last)
 
     def _object(self, event: EtcdApplied, before: Stored | None, after: Stored | None, either: Stored) -> None:
         kind = either.resource.kind

@@ -7,6 +7,7 @@ names a newer fault or action.
 from collections.abc import Mapping
 from typing import Any
 
+from orrery.apiserver.events import RequestAudited
 from orrery.controllers.taint_eviction import no_execute_taints, tolerated_seconds
 from orrery.etcd.events import EtcdApplied
 from orrery.kernel import SECOND, TraceEvent, localized
@@ -18,7 +19,7 @@ from orrery.records.figures import Tone
 from orrery.run.projections.objects import Objects, Stored
 from orrery.run.stories import settings
 from orrery.run.stories.names import NODE_CONTROLLER, SCHEDULER, cut, pod_name
-from orrery.run.stories.steps import ORIGINS, StepLog, StoryStep
+from orrery.run.stories.steps import LONGEST_DETAIL, ORIGINS, StepLog, StoryStep
 from orrery.run.stories.wanted_nodes import wants
 from orrery.run.stories.writes import ObjectWrite, owner_address, write_of
 from orrery.scheduler.events import SchedulingDecision
@@ -31,7 +32,7 @@ ON_ITS_WAY = ("", "ContainerCreating", "PodInitializing", "CrashLoopBackOff")
 # Reasons of Events that tell what a Pod's status does not.
 OBSTACLES = ("FailedMount", "FailedAttachVolume", "FailedCreatePodSandBox", "FailedPrepareDynamicResources")
 NEEDED = ("ConfigMap", "Secret", "PersistentVolumeClaim")
-LONGEST_DETAIL = 400
+EXEC_COUNTS_NS = 45 * SECOND  # a probe with the default settings needs 30 s to fail
 
 
 class PodRules:
@@ -65,7 +66,19 @@ class PodRules:
             enabler = self._supplied(previous) or enabler
         if step.kind in ("scheduled", "unschedulable"):
             enabler = enabler or self._log.leaders.get(event.source)
+        if step.tone == "bad" and step.kind in ("exited", "readiness", "liveness"):
+            entered = self._log.last(f"exec:{step.name}")
+            if entered is not None and event.time_ns - entered.time_ns < EXEC_COUNTS_NS:
+                enabler = enabler or entered
         self._log.add(step, event, previous, enabler=enabler, request=request, also=also)
+
+    def answered(self, event: RequestAudited) -> None:
+        """What a command changes in a container is not traced, so it is told before a failure that follows soon."""
+        action = self._log.at(event.flow) if event.subresource == "exec" and event.code < 400 else None
+        if action is not None:
+            text = localized("ran the command in {pod}", "{pod}에서 명령을 실행했습니다", pod=pod_name(event.name))
+            step = StoryStep("exec", f"exec:{event.namespace}/{event.name}", KUBELET, text, minor=True)
+            self._log.add(step, event, action)
 
     def _supplied(self, obstacle: StoryStep) -> StoryStep | None:
         """The creation of an object that an obstacle names. Kubelets find it by retrying: the trace has no link."""

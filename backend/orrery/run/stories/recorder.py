@@ -41,7 +41,7 @@ class StoryRecorder:
             RaftStateChanged: components.raft_changed,
             LeadershipChanged: components.leadership_changed,
             BackendChanged: components.backend_changed,
-            RequestAudited: components.answered,
+            RequestAudited: self._answered,
             SchedulingDecision: pods.decided,
             ImagePulled: pods.pulled,
             ContainerChanged: pods.container_changed,
@@ -67,6 +67,10 @@ class StoryRecorder:
         else:
             self._actions.started(event)
 
+    def _answered(self, event: RequestAudited) -> None:
+        self._components.answered(event)
+        self._pods.answered(event)
+
     def _changed(self, event: EtcdApplied, before: Stored | None, after: Stored | None) -> None:
         either = after or before
         if either is None or either.resource is LEASES or self.log.began_ns is None:
@@ -77,6 +81,7 @@ class StoryRecorder:
             self._objects.changed(event, before, after)
         elif before is None:
             self._pods.reported(event, either.document)
+            self._objects.reported(event, either.document)
 
     def _added(self, step: StoryStep) -> None:
         for flow in step.flows:

@@ -11,6 +11,7 @@ STEPS_KEPT = 8_000
 ORIGINS_KEPT = 2_000  # actions and faults have a limit of their own, so that they outlast their effects
 MOST_FLOWS = 4  # that one step belongs to
 MOST_CAUSES = 200
+LONGEST_DETAIL = 400
 ORIGINS = ("action", "fault", "repair")
 
 Causes = Callable[[TraceEvent], Iterable[TraceEvent]]

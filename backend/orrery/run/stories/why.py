@@ -26,14 +26,15 @@ from orrery.records.figures import Tone
 from orrery.records.stories import Story
 from orrery.run.projections.workloads import readiness
 from orrery.run.stories import names, settings
-from orrery.run.stories.instant import MOST_FAULTS, Document, RunAtInstant
+from orrery.run.stories.instant import MOST_FAULTS, Document
 from orrery.run.stories.lines import MOST_LINES, story_of
+from orrery.run.stories.needs import UnmetNeeds
 from orrery.run.stories.objects import taints_of
 from orrery.run.stories.steps import StoryStep
 from orrery.run.stories.wanted_nodes import wants
 
 
-class WhyStories(RunAtInstant):
+class WhyStories(UnmetNeeds):
     """The answers at one instant."""
 
     def about(self, address: str) -> Story | None:
@@ -85,7 +86,9 @@ class WhyStories(RunAtInstant):
                 faults = self._closed_nodes(pod, own[-1].detail) if is_refused else self._control_plane_faults()
             restarts = [step for step in own if step.kind == "restarted"]
             reboot = self._last_reboot(node, own[0].time_ns, restarts[-1].time_ns) if restarts else []
-            steps = self._with_causes([*_latest_round(own, _is_well(pod)), *faults, *reboot], address)
+            is_stuck = bool(own) and own[-1].kind in ("blocked", "unschedulable")
+            withheld = self._withheld(pod, own[-1]) if pod is not None and is_stuck else ()
+            steps = self._with_causes([*_latest_round(own, _is_well(pod)), *faults, *reboot, *withheld], address)
             if not any(step.kind == "created" for step in own):
                 steps.insert(0, self._beginning(name, self._was_there(PODS, key)))
         steps += self._pod_waits(pod, own) if pod is not None else ()
@@ -226,9 +229,10 @@ class WhyStories(RunAtInstant):
             and not pod_is_terminal(pod)
         ]
         ready = [pod for pod in pods if _is_well(pod)]
-        written = [step for step in self._log.of(address, self._at_ns) if step.kind != "endpoints"][-1:]
-        updated = self._last(address, "endpoints")
-        told = [*written, *([updated] if updated is not None else ())]
+        written = [step for step in self._log.of(address, self._at_ns) if step.kind.endswith("Service")][-1:]
+        told = [*written, *filter(None, [self._last(address, "endpoints")])]
+        if not dig(service, "status", "loadBalancer", "ingress"):
+            told += filter(None, [self._last(address, "warned")])
         unwell = next((f"pod:{uid_of(pod)}" for pod in pods if not _is_well(pod)), "")
         told += [step for step in self._log.of(unwell, self._at_ns) if not step.minor][-1:]
         steps = self._with_causes(told, unwell or address, brief=True)
@@ -263,9 +267,11 @@ class WhyStories(RunAtInstant):
             )
         tone: Tone = "ok" if ready else "bad" if selector else "plain"
         end_ns = steps[-1].time_ns
-        return story_of(
-            title, [*steps, StoryStep("state", address, f"Service {name}", text, tone, began_ns=end_ns, time_ns=end_ns)]
-        )
+        state = StoryStep("state", address, f"Service {name}", text, tone, began_ns=end_ns, time_ns=end_ns)
+        unserved = self._unserved(service, ready, state)
+        if ready and unserved:
+            title = localized("Why is {name} out of reach?", "{name}에는 왜 접속할 수 없나요?", name=name)
+        return story_of(title, [*steps, state, *unserved])
 
     def _other(self, address: str, resource: Resource, document: Document) -> Story:
         name = names.cut(name_of(document))
