@@ -1,5 +1,6 @@
 <script lang="ts">
-  /** An arrow in an SVG. It is drawn from its start when it appears, and ends with a head, or with a cross where it was refused. */
+  /** An arrow in an SVG. At the cinematic pace it is drawn from its start. It ends with a head, or with a cross where it was refused. */
+  import { store } from '../state/store.svelte';
   import type { Arrow } from '../wire';
   import { useFit } from './fit.svelte';
   import { pathOf, type Point } from './geometry';
@@ -17,7 +18,7 @@
 </script>
 
 <g style:color={arrow.faint ? 'var(--line-strong)' : hueOf(arrow.tone)} stroke="currentcolor" data-arrow="{arrow.source}>{arrow.target}" data-refused={arrow.refused}>
-  {#if dashed}<path d={path} stroke-width={width} stroke-dasharray="{fit.em * 0.3} {fit.em * 0.42}" />{:else}<path class="drawn" d={path} stroke-width={width} pathLength="1" />{/if}
+  {#if dashed}<path d={path} stroke-width={width} stroke-dasharray="{fit.em * 0.3} {fit.em * 0.42}" />{:else}<path class:drawn={store.pace.mode === 'cinematic'} d={path} stroke-width={width} pathLength="1" />{/if}
   <g transform="translate({end.x} {end.y}) rotate({(angle * 180) / Math.PI}) scale({fit.em / 10})">
     {#if arrow.refused}
       <circle cx="-6" r="7.5" fill="var(--ground)" stroke-width="1.4" /><path d="M-9.2 -3.2l6.4 6.4m0 -6.4l-6.4 6.4" stroke-width="1.7" />

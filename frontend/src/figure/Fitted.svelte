@@ -1,6 +1,7 @@
 <script lang="ts">
   /** Draws its content with the largest type that fits, but never smaller than the page's text; then it scrolls. */
   import { type Snippet, untrack } from 'svelte';
+  import { presentation } from '../shell/presentation.svelte';
   import { settings } from '../state/settings.svelte';
   import { store } from '../state/store.svelte';
   import { Fit, provideFit } from './fit.svelte';
@@ -16,6 +17,10 @@
   let height = $state(0);
   let fonts = $state(0);
   let scrolls = $state(false);
+  const GROWS_AFTER_MS = 1500;
+  let fittedTo = '';
+  /** Counts the times when the content has stopped changing. */
+  let calms = $state(0);
   /** Countdowns take room in boxes. */
   const waits = $derived([...store.table('wait').values()].map((wait) => wait.id + wait.kind).join());
 
@@ -38,8 +43,21 @@
     fit.tooWide = false;
   });
   $effect(() => {
-    void [content, waits, width, height, fonts, settings.language, fit.upright];
-    if (!room || width === 0) return;
+    void [content, waits];
+    const frame = [width, height, fonts, settings.language, settings.rem, fit.upright, calms].join();
+    const element = room;
+    if (!element || width === 0) return;
+    // While a cluster changes, the type keeps its size as long as it fits: choosing one takes several layouts.
+    const staysSmall = !presentation.on && frame === fittedTo && untrack(() => !scrolls && fits(element, fit.em));
+    const timer = staysSmall ? setTimeout(() => (calms += 1), GROWS_AFTER_MS) : undefined;
+    if (!staysSmall) choose(element);
+    fittedTo = frame;
+    untrack(() => (fit.layouts += 1));
+    glide(element);
+    return () => clearTimeout(timer);
+  });
+
+  function choose(room: HTMLElement): void {
     room.classList.add('measuring');
     let [low, high] = [Math.ceil(settings.rem), Math.floor(settings.rem * most)];
     while (low < high) {
@@ -51,9 +69,7 @@
     if (shape && room.scrollWidth > room.clientWidth) fit.tooWide = true;
     room.classList.remove('measuring');
     fit.em = low;
-    untrack(() => (fit.layouts += 1));
-    glide(room);
-  });
+  }
 </script>
 
 <!-- What scrolls must be reachable by keyboard. -->

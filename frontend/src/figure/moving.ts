@@ -25,10 +25,10 @@ export function remember(root: Element): void {
 export function glide(root: Element): void {
   const things = thingsIn(root).filter((thing) => !thing.querySelector(THINGS));
   const keys = things.map(keyOf);
+  const moving = new Set(root.getAnimations({ subtree: true }).flatMap(({ id, effect }) => (id === 'glide' ? [(effect as KeyframeEffect).target] : [])));
   const moves = things.flatMap((thing, index) => {
     const before = places.get(keys[index]!);
-    const isMoving = thing.getAnimations().some(({ id }) => id === 'glide');
-    if (!before || isMoving || keys.indexOf(keys[index]!) !== keys.lastIndexOf(keys[index]!)) return [];
+    if (!before || moving.has(thing) || keys.indexOf(keys[index]!) !== keys.lastIndexOf(keys[index]!)) return [];
     const now = thing.getBoundingClientRect();
     const scale = now.width / thing.offsetWidth || 1;
     const [x, y] = [(before.x + before.width / 2 - now.x - now.width / 2) / scale, (before.y + before.height / 2 - now.y - now.height / 2) / scale];

@@ -12,7 +12,7 @@
   const { place, leaves }: { place: PodPlace; leaves: boolean } = $props();
   /** Fades out, unless too many Pods disappear at once. */
   function leave(_: Element) {
-    return { duration: leaves && !reducedMotion() ? 420 : 0, css: (u: number) => `opacity: ${u * 0.8}; outline-color: var(--red)` };
+    return { duration: leaves && !reducedMotion() ? 420 : 0, css: (u: number) => `opacity: ${u * 0.8}` };
   }
   const pod = $derived(place.pod);
   const look = $derived(podLook(pod));
@@ -74,7 +74,9 @@
     contain: strict;
     justify-content: center;
     padding: 0 0.35rem;
-    animation: enter 600ms ease-out;
+    /* Only what needs no painting in each frame is animated: many Pods change at once. */
+    transition: transform 300ms;
+    animation: enter 300ms ease-out;
   }
 
   .huge {
@@ -124,21 +126,9 @@
     }
   }
 
-  /* Appears with a ring around it. */
   @keyframes enter {
     from {
       opacity: 0;
-      outline: var(--stroke-strong) solid var(--hue);
-      outline-offset: 0.5rem;
-    }
-
-    50% {
-      opacity: 1;
-    }
-
-    to {
-      outline: var(--stroke-strong) solid transparent;
-      outline-offset: 0;
     }
   }
 </style>

@@ -4,7 +4,6 @@
  */
 import type { Component } from 'svelte';
 import type { ViewName } from '../state/route.svelte';
-import Stage from '../stage/Stage.svelte';
 import OverviewView from './overview/OverviewView.svelte';
 
 type Load = () => Promise<{ default: Component }>;
@@ -18,7 +17,7 @@ export const LOADS: Record<ViewName, Load> = {
   overview: () => Promise.resolve({ default: OverviewView }),
   applications: () => import('./applications/ApplicationsView.svelte'),
   pictures: () => import('./pictures/PicturesView.svelte'),
-  stage: () => Promise.resolve({ default: Stage }),
+  stage: () => import('../stage/Stage.svelte'),
   sequence: () => import('./sequence/SequenceView.svelte'),
   raft: () => import('./raft/RaftView.svelte'),
   scheduling: () => import('./scheduling/SchedulingView.svelte'),
