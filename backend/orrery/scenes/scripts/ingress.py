@@ -6,7 +6,7 @@ from orrery.addons import documents
 from orrery.kernel import MINUTE, localized
 from orrery.machinery.objects import dig
 from orrery.machinery.resources import INGRESSES
-from orrery.scenes import callers, focus, manifests, state, terminal
+from orrery.scenes import callers, focus, manifests, state, terminal, waiting
 from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 
 PORTS = [{"port": 80, "targetPort": 8080}]
@@ -75,6 +75,7 @@ SCENE = Scene(
         Wait("they are ready", _is_ready, 5 * MINUTE),
         Wait("the Ingress has an address", lambda run: dig(
             state.stored(run, INGRESSES, "shop"), "status", "loadBalancer", "ingress"), 2 * MINUTE),
+        *waiting.seconds_pass(5),  # the controller reloads its rules at a limited rate
         START,
         say("An Ingress is a list of rules: shop.example.com leads to the Service shop, and /cart to cart.",
             "인그레스는 규칙의 목록입니다. shop.example.com은 shop 서비스로, /cart는 cart 서비스로 이어집니다.",
