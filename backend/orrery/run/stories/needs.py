@@ -1,6 +1,6 @@
 """What a Pod or a Service needs from others and does not get: an object, a volume, a port or an address."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from orrery.kernel import localized
@@ -29,7 +29,7 @@ class UnmetNeeds(RunAtInstant):
                 address = f"object:object/{PERSISTENTVOLUMECLAIMS.plural}/{namespace}/{name}"
                 yield from filter(None, [self._last(address, "warned")])
 
-    def _unserved(self, service: Document, ready: list[Document], since: StoryStep) -> list[StoryStep]:
+    def _unserved(self, service: Document, ready: Sequence[Document], since: StoryStep) -> list[StoryStep]:
         """Why a Service may not answer although it has endpoints. `since`: its line about them."""
         steps = []
         for port in dig(service, "spec", "ports", default=()):
