@@ -27,7 +27,7 @@ help: ## list these commands
 run: $(VENV)/run.stamp ## install what is needed, start the server, open it in a browser (ARGS="--port 8001")
 	$(BIN)/orrery serve --open $(ARGS)
 
-test: check test-frontend browser $(WORKER) ## set everything up and run every test
+test: check test-frontend browser $(WORKER) ## set everything up and run all tests but the long ones
 	$(PY) tests/run.py $(ARGS)
 
 setup: $(VENV)/dev.stamp frontend/node_modules/.package-lock.json $(WORKER) ## set up for development
@@ -48,8 +48,9 @@ pythons: $(VENV)/dev.stamp ## an environment for each other Python that is insta
 test-python: $(VENV)/dev.stamp pythons $(WORKER) ## pytest without the browser (TESTS=tests/raft for one layer)
 	$(BIN)/pytest -n auto --dist worksteal -m "not long" --ignore=tests/browser $(TESTS)
 
-test-long: $(VENV)/dev.stamp ## the tests that take long, of which `make test` runs a sample
+test-long: $(VENV)/dev.stamp browser ## the tests that `make test` leaves out; run them before a release
 	$(BIN)/pytest -n auto --dist worksteal -m long --ignore=tests/browser $(TESTS)
+	$(BIN)/pytest -m long tests/browser
 
 clients: $(VENV)/dev.stamp ## real kubectl 1.32 and 1.37, helm and Python clients against a cluster (FILES="2- 8-" for some)
 	$(PY) tests/clients/commands.py $(FILES)

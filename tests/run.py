@@ -1,4 +1,4 @@
-"""Runs all Python tests; `make test` uses it.
+"""Runs all Python tests but the long ones; `make test` uses it.
 
 The browser tests run first. They mostly wait for the page, which plays at a pace that people can follow, so most other
 tests run in the background at the lowest priority; their output is printed at the end. Tests that talk to servers
@@ -13,9 +13,9 @@ import sys
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[1]
-BROWSER = ("-o", "cache_dir=build/browser-tests", "tests/browser")
 SERVER_FOLDERS = ("tests/branches", "tests/cli", "tests/clients", "tests/web")
 QUICK = ("-m", "not long")
+BROWSER = ("-o", "cache_dir=build/browser-tests", *QUICK, "tests/browser")
 SERVERS = ("-o", "cache_dir=build/server-tests", *QUICK, *SERVER_FOLDERS)
 ON_ALL_CORES = ("-n", "auto", "--dist", "worksteal")
 IN_THE_BACKGROUND = '"$0" tests/support/pythons.py && exec "$0" -m pytest "$@"'

@@ -78,6 +78,7 @@ RECORD = """
 """
 
 
+@pytest.mark.long
 def test_every_message_from_kubectl_to_running_pods_is_drawn(stage: Stage) -> None:
     stage.open(language="ko")
     stage.part("speed-mode").select_option("messages")

@@ -1,5 +1,6 @@
 """Every card opens and shows the inside of its component at the time on the screen."""
 
+import pytest
 from browser_stage import Stage
 from live_server import ROOT
 
@@ -65,6 +66,7 @@ def _open(stage: Stage, what: str) -> None:
     stage.wait(f"{what} is opened", lambda: _shown(stage, what.partition(":")[2]))
 
 
+@pytest.mark.long
 def test_every_card_shows_the_inside_of_its_component(stage: Stage) -> None:
     stage.page.set_viewport_size({"width": 1280, "height": 720})
     stage.open()

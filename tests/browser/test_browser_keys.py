@@ -84,6 +84,7 @@ def test_a_select_reached_by_keyboard_keeps_its_own_keys(stage: Stage) -> None:
     assert stage.part("speed-mode").input_value() == "fastest" and stage.part("view-cluster").count()
 
 
+@pytest.mark.long
 def test_the_timeline_is_zoomed_with_the_documented_keys(stage: Stage) -> None:
     stage.open()
     stage.control(action="mode", mode="fastest")

@@ -1,5 +1,6 @@
 """All text is large enough, and nothing is cut off or lies outside the window."""
 
+import pytest
 from browser_stage import VIEWS, Stage
 
 # Every text on the page with its drawn size: the font size times the scale of the elements around it.
@@ -78,6 +79,7 @@ CUT = """
 WINDOWS = [(1280, 720, "en", 13.0), (1280, 720, "ko", 13.0), (1024, 768, "en", 13.0)]
 
 
+@pytest.mark.long
 def test_text_is_readable_and_nothing_overflows_at_any_window_size(stage: Stage) -> None:
     stage.open()
     stage.server.real_time(5)

@@ -3,6 +3,7 @@
 import re
 from typing import Any
 
+import pytest
 from browser_stage import Stage
 from playwright.sync_api import WebSocketRoute
 
@@ -90,6 +91,7 @@ def test_an_unschedulable_pod_shows_the_reason_for_each_node(stage: Stage) -> No
     stage.save_screenshots("4-unschedulable")
 
 
+@pytest.mark.long
 def test_the_clock_pauses_steps_and_changes_speed_and_a_message_is_inspected(stage: Stage) -> None:
     stage.open()
     stage.apply(SMALL)

@@ -1,5 +1,6 @@
 """Control loops show what they observed, the difference, and their action: in the controller manager, and in Pods."""
 
+import pytest
 from browser_stage import Stage
 from live_server import ROOT
 
@@ -64,6 +65,7 @@ def _acts(stage: Stage, loop: str, action: str) -> None:
     assert all(text.removeprefix(label).strip() for label, text in zip(labels, steps.all_inner_texts(), strict=True))
 
 
+@pytest.mark.long
 def test_the_loops_of_the_controller_manager_and_of_pods_show_their_steps(stage: Stage) -> None:
     stage.open()
     stage.server.real_time(20)

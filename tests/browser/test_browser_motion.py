@@ -1,5 +1,6 @@
 """Nothing is animated while the page loads, or with reduced motion."""
 
+import pytest
 from browser_stage import Stage
 
 # Records what is animated on the stage in each frame, from the first one that shows the cluster.
@@ -37,6 +38,7 @@ HOPS = """
 """
 
 
+@pytest.mark.long
 def test_loading_and_reduced_motion_show_no_animations(stage: Stage) -> None:
     stage.server.real_time(10)
     stage.page.add_init_script(f"({WATCH})()")

@@ -3,6 +3,7 @@
 import time
 from pathlib import Path
 
+import pytest
 from browser_stage import Stage
 
 
@@ -116,6 +117,7 @@ def test_scaling_in_the_past_does_not_change_the_live_run(stage: Stage) -> None:
     assert live["object"]["spec"]["replicas"] == 3
 
 
+@pytest.mark.long
 def test_an_action_in_the_recent_past_does_not_repeat_the_whole_run(stage: Stage) -> None:
     stage.open()
     stage.control(action="mode", mode="fastest")

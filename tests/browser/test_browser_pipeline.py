@@ -1,5 +1,6 @@
 """The atlas leads to a step of the request pipeline, and messages leave an API server's text readable."""
 
+import pytest
 from browser_stage import Stage
 
 JOB = """
@@ -34,6 +35,7 @@ WATCH_COUNTS = """
 """
 
 
+@pytest.mark.long
 def test_a_job_covers_no_text_on_its_way_and_the_atlas_leads_to_its_request(stage: Stage) -> None:
     stage.page.set_viewport_size({"width": 1280, "height": 720})
     stage.open()

@@ -1,5 +1,6 @@
 """Faults are injected by drawing a line across links, with sliders or from context menus, and can be undone."""
 
+import pytest
 from browser_stage import Stage
 
 
@@ -8,6 +9,7 @@ def middle(stage: Stage, test_id: str) -> tuple[float, float]:
     return box["x"] + box["width"] / 2, box["y"] + box["height"] / 2
 
 
+@pytest.mark.long
 def test_drawing_a_line_cuts_links_and_sliders_add_faults_to_a_host(stage: Stage) -> None:
     stage.server.real_time()
     stage.open()

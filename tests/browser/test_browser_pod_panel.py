@@ -1,5 +1,6 @@
 """A click on a Pod shows what it does: which policy dropped its connection, and which names CoreDNS has answered."""
 
+import pytest
 from browser_stage import Stage
 from live_server import ROOT
 
@@ -25,6 +26,7 @@ spec:
 """
 
 
+@pytest.mark.long
 def test_the_panel_of_a_pod_shows_drops_and_answers(stage: Stage) -> None:
     stage.open()
     stage.server.real_time(10)

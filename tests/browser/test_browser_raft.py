@@ -3,6 +3,7 @@ safety invariants hold, and the charts keep updating."""
 
 from typing import Any
 
+import pytest
 from browser_stage import Stage
 
 # Records in each frame which kinds of messages are drawn and the least remaining share of a timer.
@@ -67,6 +68,7 @@ def test_an_unstable_heartbeat_setting_shows_a_warning(stage: Stage) -> None:
     stage.wait("the warning is gone", lambda: said.inner_text() == fine)
 
 
+@pytest.mark.long
 def test_clusters_of_one_to_seven_members_are_compared_while_members_fail(stage: Stage) -> None:
     stage.open()
     stage.go("raft")

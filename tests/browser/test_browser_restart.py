@@ -21,6 +21,7 @@ def _time_at_rest(stage: Stage) -> int:
     return earlier_ns
 
 
+@pytest.mark.long
 def test_a_lecture_continues_after_the_server_was_killed(chromium: Browser, tmp_path: Path) -> None:
     killed = LiveServer(tmp_path)
     try:
@@ -74,6 +75,7 @@ def _children(process: int) -> list[int]:
     return list(map(int, found.stdout.split()))
 
 
+@pytest.mark.long
 def test_a_new_run_asks_first_and_the_earlier_one_can_be_opened_and_deleted(stage: Stage, chromium: Browser) -> None:
     stage.open()
     earlier = stage.server.get("/api/runs")[1]["runs"][0]["id"]

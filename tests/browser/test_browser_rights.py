@@ -1,8 +1,10 @@
 """The Access view says who may do what, and sends a request to show how it is judged."""
 
+import pytest
 from browser_stage import Stage
 
 
+@pytest.mark.long
 def test_a_question_is_answered_and_the_request_is_watched(stage: Stage) -> None:
     stage.open()
     stage.go("access")

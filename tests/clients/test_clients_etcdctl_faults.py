@@ -19,6 +19,7 @@ def _masked(text: str) -> str:
     return sizes(timeouts(lease_suffixes(text)))
 
 
+@pytest.mark.long
 def test_the_other_members_keep_working_when_one_is_down(pair: Pair) -> None:
     pair.settle()
     for value in "12":

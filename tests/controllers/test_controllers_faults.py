@@ -22,6 +22,7 @@ MOST = 8  # replicas
 IMAGES = (OLD, "nginx:1.26", NEW)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("after_s", [0.02, 0.2, 0.6, 2])
 def test_a_new_leader_continues_a_rollout_when_the_manager_crashes(after_s: float) -> None:
     ownership = Ownership()
@@ -118,6 +119,7 @@ def test_after_random_faults_the_deployment_matches_its_last_spec(seed: int) -> 
     assert [f"{name}: {error!r}" for name, error in world.kernel.faults.bugs] == []
 
 
+@pytest.mark.long
 def test_the_same_seed_gives_the_same_faults() -> None:
     digests = []
     for _ in range(2):

@@ -21,6 +21,7 @@ def without_collector() -> Iterator[None]:
     gc.enable()
 
 
+@pytest.mark.long
 @pytest.mark.usefixtures("without_collector")
 def test_a_run_frees_crashed_components_when_there_are_many() -> None:
     simulation = Simulation(1, default_config())

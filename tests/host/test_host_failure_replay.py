@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import pytest
+
 from orrery.etcd.events import EtcdMembershipChanged
 from orrery.host.failure_replay import cluster_for, replay_failure
 from orrery.host.failure_replay.checks import FailureChecker
@@ -38,6 +40,7 @@ def faults_of(document: RunDocument) -> list[str]:
     return [item.payload["name"] for item in document.inputs if item.kind == "fault"]
 
 
+@pytest.mark.long
 def test_a_replayed_failure_has_the_same_digest_when_it_is_opened() -> None:
     run = replay_failure(FAILURE, seeds=1)
     code = to_code(run.document)

@@ -101,6 +101,7 @@ def _webs(seat: RunViewer) -> list[PodRecord]:
     return [r for r in seat.live_run.store.records.values() if isinstance(r, PodRecord) and r.name.startswith("web-")]
 
 
+@pytest.mark.long
 def test_the_pods_of_a_crashed_worker_are_replaced_within_40_wall_seconds(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("orrery.host.live_run.monotonic", lambda: 0.0)  # as on a machine that is always fast enough
     seat = RunViewer()
@@ -186,6 +187,7 @@ def test_a_step_to_the_next_milestone_ends_at_a_mark() -> None:
     assert len(seat.marks("leader")) == before + 1 and seat.live_run.pace.paused
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("kind", "at_most_s"), [("event", 2), ("message", 2), ("milestone", 61)])
 def test_a_step_ends_even_when_nothing_happens(kind: str, at_most_s: int) -> None:
     seat = RunViewer()
@@ -214,6 +216,7 @@ def test_an_unfinished_step_can_be_paused_or_continued() -> None:
     assert SECOND * 0.9 < seat.live_run.kernel.now_ns - at_ns < SECOND * 1.1
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("mode", "factor", "at_least"), [("real-time", 10.0, 7.0), ("fastest", 1.0, 11.0)])
 def test_modes_set_how_fast_time_passes(mode: str, factor: float, at_least: float) -> None:
     seat = RunViewer()
@@ -243,6 +246,7 @@ def _perform(seat: RunViewer, pace: Callable[[RunViewer], None]) -> str:
     return kernel.trace.digest()
 
 
+@pytest.mark.long
 def test_a_replay_from_the_inputs_has_the_same_digest_at_any_pace() -> None:
     seat = RunViewer(seed=11)
     digest = _perform(seat, lambda s: s.live_run.play(0.1))

@@ -94,6 +94,7 @@ def test_a_question_may_name_a_resource_that_is_not_stored(
     assert not answer["allowed"] and rule in answer["rule"]
 
 
+@pytest.mark.long
 def test_the_example_of_every_kind_can_be_created() -> None:
     viewer = RunViewer()
     viewer.control(action="mode", mode="fastest")

@@ -149,6 +149,7 @@ def test_time_stays_slow_enough_for_clients_that_renew_a_lease(paced: PacedClust
     assert paced.now_s - begun_s > 40.0
 
 
+@pytest.mark.long
 def test_the_clock_advances_during_a_constant_stream_of_writes(paced: PacedCluster) -> None:
     """Every write differs, and the next begins when the last is answered: there is always something to show."""
     world = paced.world

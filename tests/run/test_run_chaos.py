@@ -30,6 +30,7 @@ class ChaosRun:
             self.etcd_least = min(self.etcd_least, etcd.count("running"))
 
 
+@pytest.mark.long
 def test_the_same_seed_causes_the_same_faults_at_the_same_times() -> None:
     runs = [ChaosRun(), ChaosRun()]
     for run in runs:
@@ -57,6 +58,7 @@ def test_chaos_causes_many_kinds_of_faults_and_repairs_each() -> None:
     assert len(run.faults) == before, "no more faults after chaos is turned off"
 
 
+@pytest.mark.long
 def test_gentle_chaos_never_breaks_the_etcd_quorum() -> None:
     run = ChaosRun(seed=9)
     run.kernel.run_for(5 * MINUTE)

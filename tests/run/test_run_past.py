@@ -122,6 +122,7 @@ def test_a_fork_starts_in_the_exact_state_of_its_parent(tmp_path: Path) -> None:
     assert fork.info().horizon_ns == live_run.begun_ns
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("write", [to_text, to_code])
 def test_a_run_opened_from_its_document_has_the_same_digest_and_a_watchable_recording(
     write: Callable[[RunDocument], str], tmp_path: Path

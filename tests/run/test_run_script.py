@@ -79,6 +79,7 @@ def run(*arguments: str, hash_seed: str = "0") -> "subprocess.CompletedProcess[s
     )
 
 
+@pytest.mark.long
 def test_a_scripted_headless_run_always_has_the_digest_of_its_trace_file(tmp_path: Path) -> None:
     path, trace = script(tmp_path, SCRIPT), tmp_path / "run.jsonl"
     one = run("--seed", "5", "--for", "90s", "--script", str(path), "--trace", str(trace), hash_seed="1")

@@ -18,12 +18,14 @@ def marked(name: str) -> object:
     return name if is_quick else pytest.param(name, marks=pytest.mark.long)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("name", map(marked, MUTANTS))
 def test_each_planted_bug_is_found(name: str) -> None:
     found = hunt(MUTANTS[name])
     assert found.broken is not None, f"{name} was not found: {MUTANTS[name].sentence}"
 
 
+@pytest.mark.long
 def test_nothing_is_found_without_a_planted_bug() -> None:
     runs, broken = control(40, QUICK)
     assert broken == []
@@ -40,6 +42,7 @@ def test_there_are_at_least_70_planted_bugs() -> None:
     assert all(mutant.sentence and " " not in mutant.name for mutant in MUTANTS.values())
 
 
+@pytest.mark.long
 def test_a_planted_bug_is_removed_afterwards() -> None:
     mutant = MUTANTS["vote-twice"]
     with mutant.plant():

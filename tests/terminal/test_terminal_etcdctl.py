@@ -140,6 +140,7 @@ def test_external_etcd_members_are_the_default_endpoints() -> None:
     assert "etcd2, https://10.0.0.52:2380" in terminal.run("etcdctl member list")
 
 
+@pytest.mark.long
 def test_put_get_del() -> None:
     terminal = fresh()
     assert terminal.run("etcdctl put foo bar; etcdctl put foo1 bar1; etcdctl put foo2 bar2") == "OK\nOK\nOK\n"

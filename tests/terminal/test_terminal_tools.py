@@ -203,6 +203,7 @@ def test_curl_reaches_a_service_and_tcpdump_shows_the_translated_addresses() -> 
     assert re.search(r"IP 10\.0\.0\.21\.\d+ > 10\.244\.\d+\.2\.8080: Flags \[S\]", packets), packets
 
 
+@pytest.mark.long
 def test_a_component_runs_as_long_as_its_manifest_is_there() -> None:
     terminal = fresh(host="cp-1")
     assert "- --name=cp-1\n" in terminal.run("cat /etc/kubernetes/manifests/etcd.yaml")

@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 import orjson
+import pytest
 from hypothesis import example, given
 from hypothesis import strategies as st
 
@@ -77,6 +78,7 @@ def outcome(work: Callable[[], object], *refusals: type[Exception]) -> object:
         return "refused"
 
 
+@pytest.mark.long
 @given(VALUES, st.sets(st.sampled_from(OPTIONS)), st.booleans())
 def test_values_are_written_as_the_same_bytes(value: object, options: set[str], converts: bool) -> None:
     def written(module: Any) -> object:
