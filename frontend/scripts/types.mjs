@@ -19,6 +19,7 @@ function untitle(node) {
 
 const types = await compile(schema, 'Records', {
   additionalProperties: false,
+  ignoreMinAndMaxItems: true,
   unreachableDefinitions: true,
   bannerComment: `// Made by \`make types\` from the models in backend/orrery/records: not to be edited.\n// schema sha256 ${digest}`,
 });

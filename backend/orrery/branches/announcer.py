@@ -39,9 +39,11 @@ class Announcer:
         told = [branch for branch in branches.values() if len(branches) <= FEW or branch.id in urgent]
         self._tell(told, views)
         if len(told) < len(branches) and self._later is None:
-            self._later = asyncio.get_running_loop().call_later(LATER_S, self._tell_all)
+            self._later = asyncio.get_running_loop().call_later(LATER_S, self.tell_all)
 
-    def _tell_all(self) -> None:
+    def tell_all(self) -> None:
+        if self._later is not None:
+            self._later.cancel()
         self._later = None
         self._tell(list(self._branches().values()), self._views())
 

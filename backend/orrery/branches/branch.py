@@ -2,6 +2,7 @@
 
 import asyncio
 import time
+from collections.abc import Callable
 from contextlib import suppress
 from typing import Any, Literal
 
@@ -14,6 +15,7 @@ from orrery.host.recording_files import last_state
 from orrery.host.run_folder import RunFolder
 from orrery.kernel import localized
 from orrery.records import BranchView
+from orrery.records.scenes import SceneProgress
 from orrery.records.texts import localize
 from orrery.run.documents import difference
 from orrery.run.release import release
@@ -52,6 +54,8 @@ class Branch:
         self.feed: Feed | RecordedFeed | None = None
         self.client_seen_s = -CLIENT_S  # when a real client has asked for something
         self.recovery = Recovery(folder)
+        self.scene_progress: SceneProgress | None = None  # of the scene that plays in it
+        self.on_scene: Callable[[], object] = lambda: None
 
     @property
     def connection(self) -> RunConnection:
@@ -68,6 +72,10 @@ class Branch:
         elif name == "state":
             self.now_ns, self.digest, self.is_running = data["now_ns"], data["digest"], data["running"]
             self.etcd = [(host, listens) for host, listens in data["etcd"]]
+            progress = SceneProgress.model_validate_json(data["scene"]) if data["scene"] else None
+            if progress != self.scene_progress:
+                self.scene_progress = progress
+                self.on_scene()
         elif name == "problem":
             self.problem = data
         elif name == "near-end":
@@ -111,7 +119,9 @@ class Branch:
 
     @property
     def is_unused(self) -> bool:
-        """No page shows it, and no client waits for anything."""
+        """No page shows it, no client waits for anything, and no lesson has prepared it."""
+        if self.scene_progress is not None and self.scene_progress.is_held:
+            return False
         return self.state == "ready" and self.feed is not None and not self.feed.listeners and self.connection.is_idle
 
     def rest(self) -> None:
@@ -125,7 +135,8 @@ class Branch:
             self.making.cancel()
         if self.process is not None:
             self.process.end()
-        self.process, self.etcd = None, []
+        self.process, self.etcd, self.scene_progress = None, [], None
+        self.on_scene()
 
     def view(self, *, clients: bool) -> BranchView:
         return BranchView(

@@ -96,6 +96,8 @@ class Feed(Batches):
     async def snapshot(self) -> PageBatch:
         if self._snapshot is None:
             self._snapshot = asyncio.ensure_future(self._fetch())
+            # If the run ends meanwhile, the pages that have asked may be gone too.
+            self._snapshot.add_done_callback(lambda task: task.cancelled() or task.exception())
             self._snapshot.add_done_callback(self._forget)
         return await asyncio.shield(self._snapshot)
 

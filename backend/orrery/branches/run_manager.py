@@ -56,6 +56,7 @@ class RunManager:
         self._written: ServerState | None = None
         self._is_stopping = False
         self.is_continued = False  # this server continues one that has crashed
+        self.is_voting = False  # a class votes: nobody may run ahead in a branch of their own
         self.store = store
         self._count = 0
         self._clients = MAIN
@@ -263,13 +264,18 @@ class RunManager:
         self.announce()
         self.on_branches_ended()
 
-    async def begin_branch(self, seed: int, config: ClusterConfig, name: str, owner: str = "") -> Branch:
+    async def begin_branch(
+        self, seed: int, config: ClusterConfig, name: str, owner: str = "", *, scene_name: str = ""
+    ) -> Branch:
         """A new branch with a run that begins; returns it when its cluster has booted. Raises ValueError."""
         document = new_run(seed, config, int(time.time()), name)
         branch = self._add(name, seed, folder=self._new_folder(document))
-        branch.owner, branch.has_own_cluster = owner, config != self.config
+        branch.owner, branch.has_own_cluster, branch.scene_name = owner, config != self.config, scene_name
+        self._keep_state()
         await self._starter.open(branch)
         if branch.state == "failed":
+            if self.is_wanted(branch):
+                self.remove(branch.id)
             raise ValueError(branch.message)
         return branch
 
@@ -346,6 +352,11 @@ class RunManager:
         if time.monotonic() - self._announced_s >= PROGRESS_EVERY_S:
             self.announce()
 
+    def set_voting(self, is_voting: bool) -> None:
+        if is_voting != self.is_voting:
+            self.is_voting = is_voting
+            self._announcer.tell_all()
+
     def trim(self) -> None:
         """Deletes the oldest runs if there are too many on the disk."""
         self.store.trim()
@@ -361,6 +372,7 @@ class RunManager:
         return {
             "name": branch.name, "plays_unwatched": branch.id in (MAIN, self._clients),
             "checkpoint_bytes": self._checkpoint_bytes * self.processes.machines // playing,
+            "is_frozen": self.is_voting and bool(branch.owner),
         }
 
     def _keep_state(self) -> None:

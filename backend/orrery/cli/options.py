@@ -10,6 +10,7 @@ from orrery.cli.values import Port, Seed
 
 if TYPE_CHECKING:
     from orrery.cluster import ClusterConfig
+    from orrery.lessons.reading import LessonFile
     from orrery.scheduler.custom import PluginFile
 
 F = TypeVar("F")
@@ -82,6 +83,17 @@ def read_plugins(paths: tuple[Path, ...]) -> "tuple[PluginFile, ...]":
         except PluginError as error:
             raise click.ClickException(f"--scheduler-plugin {error}") from None
     return tuple(files)
+
+
+def read_lesson(path: Path) -> "LessonFile":
+    """A lesson's file, or the name of a built-in one. Raises ClickException, and LessonError for its mistakes."""
+    from orrery.lessons.library import BUILT_IN, built_in
+    from orrery.lessons.reading import load
+
+    try:
+        return built_in(str(path)) if str(path) in BUILT_IN and not path.is_file() else load(path)
+    except OSError as error:
+        raise click.ClickException(f"the lesson {path} cannot be read: {error.strerror}.") from None
 
 
 def read_config(path: Path | None, plugins: tuple[Path, ...] = ()) -> "ClusterConfig":

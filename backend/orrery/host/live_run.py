@@ -57,6 +57,7 @@ class LiveRun(Simulation):
         self.timers = WallTimers(monotonic)
         self.poked = False  # the next step should come at once
         self.plays_unwatched = True  # False: it stops while it has no viewers
+        self.is_frozen = False  # while a class votes, time stands still in the students' branches
         self.checkpoint_bytes = 0  # the memory for copies of this run at earlier instants
         self.viewers = 0
         self._client_s = -CLIENT_S  # when a real client last asked for something
@@ -119,6 +120,10 @@ class LiveRun(Simulation):
     @property
     def is_needed(self) -> bool:
         """Whether time passes here: not in a branch that nobody looks at or works with."""
+        if self.is_frozen:
+            return False
+        if self.player is not None and self.player.runs_ahead:
+            return True
         return self.plays_unwatched or self.viewers > 0 or self.timers.clock() - self._client_s < CLIENT_S
 
     async def is_running_within(self, limit_s: float | None) -> bool:

@@ -11,6 +11,8 @@ from orrery.host.live_run import LiveRun
 from orrery.host.refusals import HttpReply
 from orrery.host.routes import Routes
 from orrery.host.terminals import open_terminal
+from orrery.lessons.outline import Section
+from orrery.lessons.playing import scene_of
 from orrery.records import BranchView
 from orrery.run.frames import to_json
 from orrery.scenes import SCENES, ScenePlayer, is_free
@@ -25,6 +27,7 @@ def operations_of(run: LiveRun) -> Mapping[str, Operation]:
         "viewers": lambda call: _count_viewers(run, call),
         "branches": lambda call: _announce(run, call),
         "scene": lambda call: _play_scene(run, call),
+        "section": lambda call: _prepare_section(run, call),
         "is-free": lambda call: _tell_whether_free(run, call),
         "kubernetes": kubernetes.serve,
         "kubernetes-stream": lambda call: kubernetes_stream(run, call),
@@ -63,7 +66,7 @@ def _count_viewers(run: LiveRun, call: OpenCall) -> None:
 def _announce(run: LiveRun, call: OpenCall) -> None:
     """The branches of the server, for the pages, and this branch's own settings."""
     run.name, run.plays_unwatched = call.arguments["name"], call.arguments["plays_unwatched"]
-    run.checkpoint_bytes = call.arguments["checkpoint_bytes"]
+    run.checkpoint_bytes, run.is_frozen = call.arguments["checkpoint_bytes"], call.arguments["is_frozen"]
     run.announce(tuple(BranchView.model_validate_json(view) for view in call.arguments["branches"]))
     call.end()
 
@@ -78,7 +81,18 @@ def _tell_whether_free(run: LiveRun, call: OpenCall) -> None:
 
 
 def _play_scene(run: LiveRun, call: OpenCall) -> None:
-    run.player = ScenePlayer(SCENES[call.arguments["id"]], run, presented=call.arguments["presented"])
+    _play(run, call, ScenePlayer(SCENES[call.arguments["id"]], run, presented=call.arguments["presented"]))
+
+
+def _prepare_section(run: LiveRun, call: OpenCall) -> None:
+    """A section of a lesson, up to the caption `first`. Its progress is in the news of the run's state."""
+    scene = scene_of(Section.model_validate_json(call.arguments["section"]))
+    run.pace.mode, run.pace.factor = "cinematic", 1.0
+    _play(run, call, ScenePlayer(scene, run, presented=True, held_at=call.arguments["first"]))
+
+
+def _play(run: LiveRun, call: OpenCall, player: ScenePlayer) -> None:
+    run.player = player
     run.pace.play()
     run.poke()
     call.end()

@@ -193,7 +193,7 @@ class RunProcess:
         run = self._run
         if run is None:
             return 3600.0
-        if self._replaying is not None or run.poked:
+        if self._replaying is not None or run.poked or (run.player is not None and run.player.runs_ahead):
             return 0.0
         frame_s = FRAME_S if run.pace.running and self._is_awake(run) else IDLE_S
         next_s = run.timers.next_s()
@@ -206,7 +206,7 @@ class RunProcess:
     def _step(self, run: LiveRun, journal: Journal) -> None:
         run.timers.run_due()
         now_s = monotonic()
-        if run.poked or now_s - self._last_s >= FRAME_S:
+        if run.poked or now_s - self._last_s >= FRAME_S or (run.player is not None and run.player.runs_ahead):
             run.poked = False
             if self._is_awake(run):
                 run.store.guard.call_always("a frame", run.play, min(now_s - self._last_s, LONGEST_S), otherwise=None)
@@ -244,6 +244,7 @@ class RunProcess:
         """Tells what the program needs to know all the time: the run's time, and etcd's members."""
         state = {
             "now_ns": run.kernel.now_ns, "digest": digest[:12], "etcd": run.etcd_members(), "running": run.pace.running,
+            "scene": run.player.progress().model_dump_json() if run.player is not None else "",
         }
         if state != self._state:
             self._state = state

@@ -80,6 +80,7 @@ class PaceController:
         self.factor = 1.0
         self.focus: int | None = None
         self.rate = 1.0
+        self.least_rate = 0.0  # of cinematic time, while a scene does not want to wait
         self.watched = True
         self.patience = Patience(clock)
         self.after_slice: Callable[[], bool] = lambda: False  # a scene checks its condition; True: stop here
@@ -246,6 +247,7 @@ class PaceController:
         rate = self.factor
         if self.mode != "real-time":
             rate = self._store.guard.call("the pace", self._fitting_rate, wall_s, otherwise=1.0)
+            rate = max(rate, self.least_rate * self.factor)
         left_s = self.patience.left_s()
         if left_s is None or rate >= 1.0:
             return rate

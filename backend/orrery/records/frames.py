@@ -11,6 +11,7 @@ from orrery.records.consensus import QuorumRecord, RaftRecord, SafetyRecord, Tim
 from orrery.records.flows import FlowRecord, Mark, MessageOutcome, MessageView
 from orrery.records.hops import HopRecord
 from orrery.records.interiors import InteriorRecord
+from orrery.records.lessons import LessonState
 from orrery.records.machines import (
     ChaosRecord,
     ComponentRecord,
@@ -121,4 +122,6 @@ class PageVisibility(Model):
     seen: bool
 
 
-ServerFrame = Annotated[RecordSnapshot | Batch | PresenterView | SilentBranches, Field(discriminator="type")]
+ServerFrame = Annotated[
+    RecordSnapshot | Batch | PresenterView | SilentBranches | LessonState, Field(discriminator="type")
+]

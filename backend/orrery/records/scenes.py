@@ -10,6 +10,13 @@ from orrery.records.figures import Figure
 SceneState = Literal["playing", "done", "failed"]
 
 
+class FileLine(Model):
+    """A line of a cluster's file. `things`: the ids of the boxes that it has created."""
+    text: str
+    things: tuple[str, ...]
+    chosen: bool
+
+
 class SceneFocus(Model):
     """What the page opens and highlights for a step of a scene. Names are as in the page's address."""
     view: str = ""              # the view; "": the Machines
@@ -19,6 +26,7 @@ class SceneFocus(Model):
                                 # "request:EVENT" and "step:authentication"; in any open card "part:logs"
     figure: Figure | None = None    # it fills the view "pictures", and stands below any other
     since_ns: int = 0           # the messages from this instant on stay as arrows
+    file: tuple[FileLine, ...] = () # it stands beside the figure
 
 
 class SceneTerminal(Model):
@@ -45,6 +53,17 @@ class SceneRecord(Model):
     presented: bool = False                 # a presenter decides when it continues
     waits: bool = False                     # it stays at this step until the presenter continues
     interrupted: bool = False               # the presenter has changed the cluster, and the clock runs while it waits
+
+
+class SceneProgress(Model):
+    """How far a scene is, for the program around the run."""
+    state: SceneState
+    step: int = 0
+    waits: bool = False
+    is_held: bool = False                   # it is prepared, and has not begun
+    results: dict[str, tuple[bool, ...]] = {}   # what the steps of a lesson have found
+    place: str = ""                         # the name of the step that failed
+    reason: Words | None = None
 
 
 class SceneView(Model):

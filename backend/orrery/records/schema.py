@@ -8,14 +8,15 @@ from pydantic import TypeAdapter
 from pydantic.json_schema import JsonSchemaMode, models_json_schema
 
 from orrery import records
+from orrery.records import lessons
 
 
 def schema() -> dict[str, Any]:
     """One document with all models in its $defs."""
-    models = [
-        value for value in vars(records).values()
+    models = dict.fromkeys(
+        value for module in (records, lessons) for value in vars(module).values()
         if isinstance(value, type) and issubclass(value, records.Model) and value is not records.Model
-    ]
+    )
     _, document = models_json_schema([(model, _mode(model)) for model in models], title="Records")
     frame = TypeAdapter(records.ServerFrame).json_schema(mode="serialization", ref_template="#/$defs/{model}")
     document["$defs"].update({k: v for k, v in frame.pop("$defs", {}).items() if k not in document["$defs"]})

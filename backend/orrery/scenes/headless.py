@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from orrery.kernel import SECOND
 from orrery.pace.controller import PaceController
 from orrery.records import SceneFocus
+from orrery.records.scenes import SceneProgress
 from orrery.scenes.player import ScenePlayer
 from orrery.scenes.scene import Scene, SceneFailed
 from orrery.scenes.scene_run import PlayableRun
@@ -60,3 +61,18 @@ def play_paced(
             pass
     result.failure = player.failure
     return result
+
+
+def progress_at_pace(scene: Scene, run: PlayableRun, first: int = 0) -> tuple[SceneProgress, float]:
+    """Presents a scene from a caption on, and continues at once after each. Returns how it ended, and the wall seconds
+    in which its pictures moved."""
+    now_s = 0.0
+    pace = PaceController(run.kernel, run.store, run.projections, lambda: now_s)
+    player = ScenePlayer(scene, run, lambda: now_s, presented=True, animated=False, held_at=first)
+    while player.state == "playing":
+        now_s += FRAME_S
+        for _ in player.advance(pace, FRAME_S, math.inf):
+            pass
+        if player.pauses_time:
+            player.next()
+    return player.progress(), now_s

@@ -14,14 +14,16 @@ from contextlib import suppress
 
 from orrery.etcd.events import EtcdApplied
 from orrery.kernel import SECOND, LocalizedText, MessageReceived, TraceEvent, in_korean
-from orrery.pace.controller import PaceController
+from orrery.kernel.localized import error_message
+from orrery.pace.controller import WAITING_RATE, PaceController
 from orrery.records import PlaybackSegment, SceneFocus, SceneRecord, SceneState, Words
+from orrery.records.scenes import SceneProgress
 from orrery.records.texts import words
 from orrery.run.simulation import CLIENT
 from orrery.scenes import failure_reasons
 from orrery.scenes.cleanup import CLEANUP
 from orrery.scenes.interruption import Interruption
-from orrery.scenes.scene import START, Do, Expect, Say, Scene, Step, Wait
+from orrery.scenes.scene import RESULTS, START, Do, Expect, Say, Scene, Step, StepFailed, Wait
 from orrery.scenes.scene_run import PlayableRun, SceneContext
 
 READ_AT_LEAST_S = 1.0
@@ -30,6 +32,8 @@ REDRAW_S = 0.3
 ENGLISH_PER_S, KOREAN_PER_S = 21.0, 11.0  # characters; slower than plain reading: people also look at the cluster
 LONG_WAIT_NS = 10 * SECOND  # after this, a wait is checked only each CHECK_RARELY_NS
 CHECK_RARELY_NS = SECOND // 4
+BRISK_AFTER_NS = 2 * SECOND
+BRISK_GROWTH = 1.5  # the rate of a brisk wait, for each further second that it has lasted
 
 
 def reading_s(text: LocalizedText) -> float:
@@ -39,11 +43,12 @@ def reading_s(text: LocalizedText) -> float:
 
 class ScenePlayer:
     """Plays one scene on one run. `clock` gives wall time, in seconds. `animated`: pictures are also drawn before
-    the steps of their caption are over."""
+    the steps of their caption are over. `held_at`: it plays as fast as it can up to the steps of this caption, and
+    stays there until `next`."""
 
     def __init__(
         self, scene: Scene, run: PlayableRun, clock: Callable[[], float] = time.monotonic, *, presented: bool = False,
-        animated: bool = True,
+        animated: bool = True, held_at: int | None = None,
     ) -> None:
         self.scene = scene
         self.state: SceneState = "playing"
@@ -53,6 +58,9 @@ class ScenePlayer:
         self._clock = clock
         self._presented = presented
         self._animated = animated
+        self._held_at = held_at
+        self._is_held = False
+        self._failed_at = ""
         self._user_actions = run.actions
         self._steps: tuple[Step, ...] = (*CLEANUP, *scene.steps)
         self._step = 0
@@ -79,7 +87,9 @@ class ScenePlayer:
     # -- controls
 
     def next(self) -> None:
-        """Continues after a caption of a presented scene."""
+        """Continues after a caption of a presented scene, or begins one that is held."""
+        if self._is_held:
+            self._held_at, self._is_held = None, False
         if self._interruption is not None and not self._interruption.is_repaired:
             self._interruption.repair()
         self._waits_for_presenter = False
@@ -106,6 +116,17 @@ class ScenePlayer:
             self._end("done")
             self._start_cleanup()
 
+    @property
+    def runs_ahead(self) -> bool:
+        """Whether it is on its way to the caption at which it is held."""
+        return self.state == "playing" and self._held_at is not None and not self._is_held
+
+    def progress(self) -> SceneProgress:
+        return SceneProgress(
+            state=self.state, step=self._held_at or max(self._captions - 1, 0), waits=self._waits_for_presenter,
+            is_held=self._is_held, results=self.run.notes.get(RESULTS, {}), place=self._failed_at, reason=self._reason,
+        )
+
     # -- playing
 
     def advance(self, pace: PaceController, wall_s: float, budget_s: float) -> Iterator[PlaybackSegment]:
@@ -124,13 +145,18 @@ class ScenePlayer:
         finally:
             if pace.mode != mode:
                 pace.mode, pace.rate = mode, 1.0
-            pace.after_slice = lambda: False
+            pace.after_slice, pace.least_rate = lambda: False, 0.0
 
     def _proceed_at(self, pace: PaceController) -> bool:
         """Takes the steps that are due; whether time must pause."""
         self.proceed()
         if self._is_preparing:
             pace.focus = None
+        step = self._steps[self._step] if self._timeout_ns is not None else None
+        pace.least_rate = 0.0
+        if isinstance(step, Wait) and step.brisk and self._timeout_ns is not None:
+            late_ns = self.run.kernel.now_ns + step.limit_ns - self._timeout_ns - BRISK_AFTER_NS
+            pace.least_rate = min(WAITING_RATE, 1 + BRISK_GROWTH * late_ns / SECOND) if late_ns > 0 else 0.0
         return self._is_paused(pace)
 
     def _ends_hurry(self, pace: PaceController, usual: str) -> bool:
@@ -138,11 +164,11 @@ class ScenePlayer:
 
     @property
     def _is_starting(self) -> bool:
-        return self.state == "playing" and self._caption is None
+        return self.state == "playing" and (self._caption is None or self.runs_ahead)
 
     def _is_paused(self, pace: PaceController) -> bool:
         """A caption delays real clients only for a short time; a presenter delays them like any paused clock."""
-        return self.pauses_time and (self._waits_for_presenter or pace.patience.left_s() != 0)
+        return self.pauses_time and (self._waits_for_presenter or self._is_held or pace.patience.left_s() != 0)
 
     @property
     def _is_preparing(self) -> bool:
@@ -160,6 +186,8 @@ class ScenePlayer:
         while self._is_busy and proceeding:
             try:
                 proceeding = self._take_step()
+            except StepFailed as error:
+                self._fail(str(error), error_message(error))
             except Exception as error:
                 self._fail(repr(error))  # such as an object that does not exist
 
@@ -177,6 +205,9 @@ class ScenePlayer:
         if self._step == len(CLEANUP) and self._timeout_ns is None:
             self.run.step_ns = self.run.kernel.now_ns
         if self.state == "playing" and self._first <= self._step and self._caption_step < self._step:
+            if self._captions == self._held_at and self._next_caption() < len(self._steps):
+                self._is_held = self.pauses_time = True
+                return False
             self._begin_caption()
         if isinstance(step, Say):
             if not self._is_read(step):
@@ -232,7 +263,8 @@ class ScenePlayer:
         caption = self._caption
         if not self._animated or self.state != "playing" or caption is None or caption.show is None:
             return
-        if self._caption_step == len(self._steps) or self._hurries or self._clock() < self._redraw_s:
+        is_fast = self._hurries or self.runs_ahead
+        if self._caption_step == len(self._steps) or is_fast or self._clock() < self._redraw_s:
             return
         with suppress(Exception):  # an error that remains at the end of the steps fails the scene
             self._focus = caption.show(self.run)
@@ -245,6 +277,8 @@ class ScenePlayer:
             kernel, end_ns = self.run.kernel, self.run.kernel.now_ns + 1
             while kernel.now_ns < end_ns:  # so that the recording has an instant between this step and the next
                 kernel.run_until(end_ns)
+            if self.runs_ahead:
+                return True
             self._inputs = len(kernel.inbox.inputs)
             self._at_caption = Interruption(self.run, self._user_actions) if self._presented else None
             self._focus = caption.show(self.run) if caption.show is not None else None
@@ -277,18 +311,20 @@ class ScenePlayer:
             self._timeout_ns = None
             return True
         if now_ns >= self._timeout_ns:
-            self._fail(f"waited {wait.limit_ns / 1e9:g} virtual seconds for: {wait.what}")
+            self._fail(f"waited {wait.limit_ns / 1e9:g} virtual seconds for: {wait.what}", wait.late)
         return False
 
     # -- the end
 
-    def _fail(self, why: str) -> None:
+    def _fail(self, why: str, reason: str = "") -> None:
         if self.is_cleaning_up:  # the next scene cleans up the rest
             self.is_cleaning_up = False
             return
         self.failure = f"scene {self.scene.id}, step {self._step - len(CLEANUP) + 1}: {why}"
         step = self._steps[self._step]
-        self._reason = failure_reasons.of_failure(self.run, step if isinstance(step, Wait | Expect) else None)
+        self._failed_at = step.what
+        checked = step if isinstance(step, Wait | Expect) else None
+        self._reason = words(reason) if reason else failure_reasons.of_failure(self.run, checked)
         self._end("failed")
         self._start_cleanup()
 

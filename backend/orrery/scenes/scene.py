@@ -17,7 +17,8 @@ from orrery.scenes.scene_actions import SceneActions
 from orrery.terminal import Terminal
 
 __all__ = [
-    "START", "Chapter", "Do", "Expect", "Say", "Scene", "SceneFailed", "SceneRun", "Step", "Wait", "say",
+    "RESULTS", "START", "Chapter", "Do", "Expect", "Say", "Scene", "SceneFailed", "SceneRun", "Step", "StepFailed",
+    "Wait", "say",
 ]
 
 
@@ -45,6 +46,7 @@ class Say:
 
     text: LocalizedText
     show: Show | None = None
+    what: str = ""
 
 
 def say(english: str, korean: str, show: Show | None = None) -> Say:
@@ -62,12 +64,15 @@ class Do:
 @dataclass(frozen=True, slots=True)
 class Wait:
     """Waits for a condition. The scene fails if it is not met within `limit_ns` of virtual time. `aside`: preparation
-    or clean-up, which the page may play fast."""
+    or clean-up, which the page may play fast. `brisk`: the longer it lasts, the faster time passes.
+    `late`: what people are told if it fails."""
 
     what: str
     until: Callable[[SceneRun], object]
     limit_ns: int = 60 * SECOND
     aside: bool = False
+    brisk: bool = False
+    late: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -81,6 +86,7 @@ class Expect:
 Step = Say | Do | Wait | Expect
 
 START = Do("the preparation is over", lambda run: None)
+RESULTS = "results"  # the note for `SceneProgress.results`
 
 
 @dataclass(frozen=True, slots=True)
@@ -106,6 +112,10 @@ class Chapter:
     id: str
     title: LocalizedText
     scenes: tuple[Scene, ...]
+
+
+class StepFailed(Exception):
+    """Raised by a step that can tell people what is wrong."""
 
 
 class SceneFailed(AssertionError):

@@ -4,15 +4,16 @@ Every object that a scene creates has the annotation `orrery.dev/scene`. When a 
 and its patches to other objects (such as a node that it cordoned) are undone.
 """
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from typing import Any
 
 import orjson
 
 from orrery.kernel import Kernel
-from orrery.kernel.faults import FAULTS, Fault, find_target, undo_of
+from orrery.kernel.faults import FAULTS, Fault, find_fault, find_target, undo_of
 from orrery.machinery.objects import annotations_of, dig, is_deleting, owners_of
 from orrery.machinery.resources import CLUSTERROLEBINDINGS, CLUSTERROLES, PERSISTENTVOLUMES
+from orrery.records import ApplyResult
 from orrery.run.actions.user_actions import ADMIN, ADMIN_GROUPS, ResponseHandler, UserActions
 from orrery.run.projections.objects import Objects, Stored
 
@@ -40,9 +41,15 @@ class SceneActions:
     def delete(self, resource: str, namespace: str, name: str) -> int:
         return self._actions.delete(resource, namespace, name)
 
+    def scale(self, namespace: str, name: str, replicas: int) -> int:
+        return self._actions.scale(namespace, name, replicas)
+
+    def on_results(self, flow: int, callback: Callable[[list[ApplyResult]], object]) -> None:
+        self._actions.on_results(flow, callback)
+
     def fault(self, name: str, **arguments: Any) -> int:
         flow = self._actions.fault(name, **arguments)
-        self._faults.append((name, arguments))
+        self._faults.append((name, find_fault(name).read(arguments)))
         return flow
 
     def cancel_request(self, number: int) -> None:

@@ -23,7 +23,11 @@ def pods(run: SceneRun, app: str) -> list[dict[str, Any]]:
 
 
 def ready_pods(run: SceneRun, app: str) -> list[dict[str, Any]]:
-    return [pod for pod in pods(run, app) if pod_is_ready(pod) and node_readiness(run, node_of(pod)) == "True"]
+    return [pod for pod in pods(run, app) if is_ready(run, pod)]
+
+
+def is_ready(run: SceneRun, pod: dict[str, Any]) -> bool:
+    return pod_is_ready(pod) and node_readiness(run, node_of(pod)) == "True"
 
 
 def node_of(pod: dict[str, Any]) -> str:

@@ -61,8 +61,15 @@ def listing(run: SceneRun, note: str, marked: tuple[str, ...] = (), only: str = 
         lines = ["…", *lines[1 - SHOWN_LINES :]]
     return Listing(
         command=shortened(_CREDENTIALS.sub(" …", screen.line), SHOWN_COLUMNS), marked=marked,
-        lines=tuple(Line(text=shortened(line, SHOWN_COLUMNS)) for line in lines),
+        lines=tuple(Line(text=_around(line, marked)) for line in lines),
     )
+
+
+def _around(line: str, marked: tuple[str, ...]) -> str:
+    """A long line is cut so that its first marked word stays."""
+    ends = [(line.find(word), line.find(word) + len(word)) for word in marked if word in line]
+    start, end = min(ends, default=(0, 0))
+    return shortened(line if end < SHOWN_COLUMNS else f"…{line[start:]}", SHOWN_COLUMNS)
 
 
 def finished(run: SceneRun, note: str) -> bool:

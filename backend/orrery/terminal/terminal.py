@@ -70,6 +70,11 @@ class Terminal:
         payload = {"session": session, "text": text, "columns": min(max(columns, 20), 500), "language": language}
         self._kernel.inbox.take("terminal-line", payload)
 
+    def status(self, session: int) -> int | None:
+        """The exit code of the last command; None if the session has ended."""
+        found = self._sessions.get(session)
+        return int(found.shell.variables.get("?", "0")) if found is not None else None
+
     def interrupt(self, session: int) -> None:
         self._kernel.inbox.take("terminal-interrupt", {"session": session})
 

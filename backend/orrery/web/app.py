@@ -5,18 +5,20 @@
 
 from collections.abc import Awaitable, Callable
 from pathlib import Path
-from typing import Any
 
 from fastapi import FastAPI, Request, Response, WebSocket
 from fastapi.responses import HTMLResponse, PlainTextResponse, RedirectResponse
-from fastapi.staticfiles import StaticFiles
 from fastapi.templating import Jinja2Templates
 from starlette.exceptions import HTTPException
 
 from orrery import __version__
 from orrery.branches.branch import MAIN
 from orrery.branches.run_manager import RunManager
+from orrery.classroom.conductor import Conductor
+from orrery.classroom.shelf import Shelf
+from orrery.classroom.teaching import ClassroomFile
 from orrery.host.refusals import Refusal
+from orrery.web import lessons
 from orrery.web.access.guard import Guard
 from orrery.web.access.hosts import HostNames, host_in
 from orrery.web.access.people import People, Person
@@ -25,6 +27,7 @@ from orrery.web.api import router
 from orrery.web.api.forwarding import ask_run, branch_of
 from orrery.web.errors import add_error_answers
 from orrery.web.page import bundle, preferences, static_folder
+from orrery.web.page_files import PageFiles
 from orrery.web.terminals import REFUSED, Terminals, close_reason
 from orrery.web.viewers import Viewers
 
@@ -36,18 +39,9 @@ POLICY = (
 )
 
 
-class PageFiles(StaticFiles):
-    """The page's own files, whose types name their encoding."""
-
-    def file_response(self, *arguments: Any, **options: Any) -> Response:
-        response = super().file_response(*arguments, **options)
-        if response.headers.get("content-type", "").endswith("+xml"):
-            response.headers["content-type"] += "; charset=utf-8"
-        return response
-
-
 def create_app(
-    manager: RunManager, *, hosts: HostNames, people: People, kubeconfig: Callable[[str, str], str]
+    manager: RunManager, *, hosts: HostNames, people: People, kubeconfig: Callable[[str, str], str],
+    conductor: Conductor | None = None,
 ) -> FastAPI:
     """`kubeconfig` gets the name by which the client has reached this server, and a branch."""
     app = FastAPI(title="Orrery", version=__version__, docs_url=None, redoc_url=None, openapi_url=None)
@@ -63,6 +57,8 @@ def create_app(
         return branch.owner if branch is not None else None
 
     guard = Guard(hosts, people, owner_of)
+    guard.is_voting = lambda: manager.is_voting
+    conductor = conductor or Conductor(manager, Shelf(), ClassroomFile(None), has_class=people.is_class)
     terminals = Terminals(manager, guard.check_branch)
 
     @app.middleware("http")
@@ -81,6 +77,7 @@ def create_app(
         known = {"bundle": bundle(static), "version": __version__, "language": language, "theme": theme}
         response = templates.TemplateResponse(request, "page.html", known)
         guard.give_token(request, response)
+        lessons.give_voter_cookie(request, response)
         return response
 
     @app.get("/explain")
@@ -107,6 +104,7 @@ def create_app(
 
     _add_sockets(app, guard, viewers, terminals)
     app.include_router(access_router(manager, guard, viewers))
+    app.include_router(lessons.router(conductor, viewers))
     app.include_router(router(manager))
     app.mount("/static", PageFiles(directory=static), name="static")
     add_error_answers(app)

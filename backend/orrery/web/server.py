@@ -17,7 +17,11 @@ from orrery.branches.first_process import FirstProcess
 from orrery.branches.run_manager import RunManager
 from orrery.branches.run_process import RunProcesses
 from orrery.branches.run_store import MAX_BYTES, RunStore
+from orrery.classroom.conductor import Conductor
+from orrery.classroom.shelf import Shelf
+from orrery.classroom.teaching import ClassroomFile
 from orrery.cluster import ClusterConfig
+from orrery.lessons.format import Lesson
 from orrery.pace.controller import Mode
 from orrery.web.access.hosts import EVERY_ADDRESS, LOOPBACK_NAMES, HostNames, listening_address
 from orrery.web.access.people import People
@@ -55,6 +59,7 @@ class ServerOptions:
     checkpoint_memory: int | None = None  # bytes; None: a share of the machine's
     first_process: FirstProcess | None = None  # if one was started before
     new: bool = False  # do not continue a run after a crash
+    lessons: tuple[Lesson, ...] = ()  # besides the built-in ones
 
 
 class _Server(uvicorn.Server):
@@ -93,7 +98,9 @@ async def serve(
         return kubeconfig(f"https://{address}:{options.kube_port}", secrets, branch, owner, shown)
 
     people = People(is_class=options.is_class, on_secret=on_secret, file=state_folder() / f"class-{options.port}.json")
-    app = create_app(manager, hosts=hosts, people=people, kubeconfig=kubeconfig_at)
+    classroom = ClassroomFile(state_folder() / f"lessons-{options.port}.json")
+    conductor = Conductor(manager, Shelf(options.lessons), classroom, has_class=options.is_class)
+    app = create_app(manager, hosts=hosts, people=people, kubeconfig=kubeconfig_at, conductor=conductor)
     page = _page_server(app, options)
     gateway = Gateway(
         manager.for_clients, secrets.token, owner_of, people.shown, ca_pem=secrets.ca_pem,
@@ -104,6 +111,7 @@ async def serve(
     etcd = EtcdServers(lambda: manager.clients_branch, options.etcd_host, options.etcd_ports, say)
 
     def end() -> None:
+        conductor.stop()
         gateway.close()
         for server in servers:
             server.should_exit = True
@@ -119,6 +127,7 @@ async def serve(
     await manager.start(new=options.new)
     if manager.is_continued:
         say("The last server with this command ended unexpectedly, so its run continues. --new begins a new one.")
+    conductor.resume(new=options.new)
     await etcd.update()
     serving_etcd = asyncio.ensure_future(etcd.run())
     serving = [asyncio.ensure_future(server.serve()) for server in servers]

@@ -7,7 +7,9 @@ and come back. After that it no longer slows down real clients.
 """
 
 import asyncio
+from collections.abc import Callable
 from contextlib import suppress
+from functools import cache
 
 from fastapi import WebSocket, WebSocketDisconnect
 from pydantic import ValidationError
@@ -16,8 +18,10 @@ from orrery.branches.connection import RunLost
 from orrery.branches.feed import Batches, PageBatch
 from orrery.branches.run_manager import RunManager
 from orrery.records import Hello, PageVisibility, SilentBranches
-from orrery.web.access.people import Person
+from orrery.records.lessons import LessonState
+from orrery.web.access.people import ClassRole, Person
 
+NO_LESSON = LessonState(playing=None).model_dump_json()  # what a page assumes when it connects
 MAX_WAITING = 200
 HELLO_S = 10.0
 HIDDEN_S = 60.0
@@ -31,7 +35,9 @@ SNAPSHOT_DELAY_S = 0.1  # before a slow page gets its snapshot, so that it can c
 class Viewer:
     """One page, with the batches that were not sent yet."""
 
-    def __init__(self) -> None:
+    def __init__(self, person: Person | None = None) -> None:
+        self.person = person
+        self.lesson = NO_LESSON  # what it was told last
         self._waiting: list[PageBatch] = []
         self._woken = asyncio.Event()
         self._feed: Batches | None = None
@@ -103,6 +109,7 @@ class Viewers:
         self._most = most
         self._viewers: list[Viewer] = []
         self._presented = ""  # the latest view of the presenter
+        self.lesson_for: Callable[[bool], str] = lambda is_presenter: NO_LESSON
 
     def branch_ended(self) -> None:
         """Branches have ended: pages that showed one get a snapshot of the main branch."""
@@ -114,6 +121,15 @@ class Viewers:
         self._presented = text
         for viewer in self._viewers:
             viewer.tell("presenter", text)
+
+    def tell_lesson(self, *viewers: Viewer) -> None:
+        """Tells these pages, or all, where the lesson is, unless they know it. The presenter is told more."""
+        text_for = cache(self.lesson_for)
+        for viewer in viewers or self._viewers:
+            text = text_for(viewer.person is not None and viewer.person.role is ClassRole.PRESENTER)
+            if text != viewer.lesson:
+                viewer.lesson = text
+                viewer.tell("lesson", text)
 
     def tell_silence(self) -> None:
         """Tells all pages which branches do not answer."""
@@ -132,7 +148,8 @@ class Viewers:
         hello = await _hello(socket)
         if hello is None:
             return
-        viewer = Viewer()
+        viewer = Viewer(person)
+        self.tell_lesson(viewer)
         if self._presented:
             viewer.tell("presenter", self._presented)
         self._viewers.append(viewer)
@@ -154,6 +171,8 @@ class Viewers:
             if (silent := self._silent()).branches:  # before a snapshot that may not come
                 await socket.send_text(silent.model_dump_json())
             while True:
+                for notice in viewer.take_notices() if viewer.lesson != NO_LESSON else ():
+                    await socket.send_text(notice)
                 feed = await self._find(branch)
                 viewer.follow(feed)
                 viewer.behind = viewer.run_has_ended = False
@@ -166,12 +185,13 @@ class Viewers:
                     await _send(socket, batch, hello)
                     seen = batch.seq
                 while not viewer.behind:
-                    for batch in await viewer.take_batches():
+                    batches = await viewer.take_batches()
+                    for notice in viewer.take_notices():
+                        await socket.send_text(notice)
+                    for batch in batches:
                         if seen is None or batch.seq > seen:
                             await _send(socket, batch, hello)
                             seen = batch.seq
-                    for notice in viewer.take_notices():
-                        await socket.send_text(notice)
                 if not viewer.run_has_ended:
                     run_id = None  # too slow: it needs a snapshot
                     await asyncio.sleep(SNAPSHOT_DELAY_S)

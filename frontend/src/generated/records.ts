@@ -1,11 +1,11 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 c65c543a467f54557d01738fe46ec2ba09e279cab3c5e460da185e92c8824078
+// schema sha256 da5dfc288c4dfb3c04fe8e404b417c148a026e283f35b5ea7f91da5c559db607
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
  * via the `definition` "ServerFrame".
  */
-export type ServerFrame = RecordSnapshot | Batch | PresenterView | SilentBranches;
+export type ServerFrame = RecordSnapshot | Batch | PresenterView | SilentBranches | LessonState;
 
 export interface Records {
   [k: string]: unknown;
@@ -245,6 +245,17 @@ export interface BackendPart {
   reason: Words | string;
   since_ns: number;
   up: boolean;
+}
+/**
+ * POST /api/lesson/vote
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "BallotRequest".
+ */
+export interface BallotRequest {
+  option: number;
+  question: string;
+  round: number;
 }
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -1089,6 +1100,7 @@ export interface SceneRecord {
  */
 export interface SceneFocus {
   figure: Figure | null;
+  file: FileLine[];
   marks: string[];
   open: string;
   since_ns: number;
@@ -1276,6 +1288,17 @@ export interface Listing {
   form: "listing";
   lines: Line[];
   marked: string[];
+}
+/**
+ * A line of a cluster's file. `things`: the ids of the boxes that it has created.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "FileLine".
+ */
+export interface FileLine {
+  chosen: boolean;
+  text: string;
+  things: string[];
 }
 /**
  * A line that the scene has typed in a terminal, with its output so far.
@@ -2425,6 +2448,14 @@ export interface DeleteRequest {
 }
 /**
  * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "DetourView".
+ */
+export interface DetourView {
+  scene: string;
+  title: Words;
+}
+/**
+ * This interface was referenced by `Records`'s JSON-Schema
  * via the `definition` "ErrorDetail".
  */
 export interface ErrorDetail {
@@ -2768,6 +2799,18 @@ export interface Joined {
   host: string;
 }
 /**
+ * GET /api/keywords: a keyword of the lecture, and the ids of its concepts.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "KeywordView".
+ */
+export interface KeywordView {
+  concepts: string[];
+  group: Words;
+  id: string;
+  title: Words;
+}
+/**
  * A kind that the API server serves.
  *
  * This interface was referenced by `Records`'s JSON-Schema
@@ -2788,6 +2831,166 @@ export interface KindView {
 export interface LectureStep {
   event: number;
   number: number;
+}
+/**
+ * POST /api/lessons: adds a lesson to the list.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "LessonFileRequest".
+ */
+export interface LessonFileRequest {
+  text: string;
+}
+/**
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "LessonList".
+ */
+export interface LessonList {
+  has_votes: boolean;
+  lessons: LessonView[];
+}
+/**
+ * GET /api/lessons
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "LessonView".
+ */
+export interface LessonView {
+  id: string;
+  parts: PartView[];
+  questions: number;
+  steps: number;
+  text: Words;
+  title: Words;
+}
+/**
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "PartView".
+ */
+export interface PartView {
+  first: number;
+  minutes: number;
+  title: Words;
+}
+/**
+ * POST /api/lesson. `number` is a part (start, part), an option (branch) or a row (try, look, guess).
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "LessonRequest".
+ */
+export interface LessonRequest {
+  action:
+    | "start"
+    | "end"
+    | "next"
+    | "previous"
+    | "restart"
+    | "part"
+    | "leave"
+    | "return"
+    | "detour"
+    | "boot"
+    | "again"
+    | "reset"
+    | "hands"
+    | "branch"
+    | "try"
+    | "look"
+    | "guess";
+  alone?: boolean;
+  column?: number;
+  /**
+   * @maxItems 4
+   */
+  hands?: number[];
+  id?: string;
+  number?: number;
+  text?: string;
+}
+/**
+ * GET /api/lesson. Pages get it over the websocket when it changes, and when they connect during a lesson.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "LessonState".
+ */
+export interface LessonState {
+  playing: PlayingLesson | null;
+  type: "lesson";
+}
+/**
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "PlayingLesson".
+ */
+export interface PlayingLesson {
+  alone: boolean;
+  away: Words | null;
+  branch: string;
+  caption: Words;
+  desk: PresenterDesk | null;
+  is_preparing: boolean;
+  lesson: LessonView;
+  part: number;
+  problem: Words | null;
+  question: QuestionView | null;
+  result: boolean | null;
+  step: number;
+  table: TableView | null;
+  waits: boolean;
+}
+/**
+ * What only the presenter gets.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "PresenterDesk".
+ */
+export interface PresenterDesk {
+  detours: DetourView[];
+  next: Words | null;
+  notes: Words;
+  split: number[][];
+  used_s: number | null;
+}
+/**
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "QuestionView".
+ */
+export interface QuestionView {
+  ask: Words;
+  count: number;
+  id: string;
+  options: OptionView[];
+  phase: "voting" | "closed" | "playing" | "answered";
+  round: number;
+}
+/**
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "OptionView".
+ */
+export interface OptionView {
+  has_branch: boolean;
+  right: boolean | null;
+  text: Words;
+  votes: number[];
+  why: Words | null;
+}
+/**
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "TableView".
+ */
+export interface TableView {
+  columns: Words[];
+  rows: TableRowView[];
+  title: Words;
+}
+/**
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "TableRowView".
+ */
+export interface TableRowView {
+  guesses: (boolean | null)[];
+  is_tried_now: boolean;
+  results: boolean[];
+  title: Words;
 }
 /**
  * GET /api/logs: one page, oldest first.
@@ -3005,6 +3208,16 @@ export interface OpenRequest {
   text: string;
 }
 /**
+ * GET /api/lesson/vote: this device's option in each round of the current question.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "OwnVotes".
+ */
+export interface OwnVotes {
+  options: (number | null)[];
+  question: string;
+}
+/**
  * Page to server: whether the page is visible.
  *
  * This interface was referenced by `Records`'s JSON-Schema
@@ -3056,6 +3269,31 @@ export interface PresenterView {
   route: string;
   t_ns: number | null;
   type: "presenter";
+}
+/**
+ * POST /api/record: what was done in a run, as the text of a lesson.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "RecordRequest".
+ */
+export interface RecordRequest {
+  from_ns: number;
+  /**
+   * @minItems 1
+   * @maxItems 100
+   */
+  steps: RecordedStep[];
+  title: string;
+}
+/**
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "RecordedStep".
+ */
+export interface RecordedStep {
+  say: string;
+  subject: string;
+  t_ns: number;
+  view: string;
 }
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -3121,6 +3359,13 @@ export interface RunInfo {
   process: number;
   seed: number;
   version: string;
+}
+/**
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "RecordedLesson".
+ */
+export interface RecordedLesson {
+  text: string;
 }
 /**
  * GET /api/recording: the chapters of a run's recording, oldest first. GET /api/recording/<number>: one of them,

@@ -8,7 +8,7 @@ import sys
 import tempfile
 import time
 import urllib.request
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -20,8 +20,9 @@ PATIENCE_S = 180.0
 class Server:
     """`orrery serve`, and what is asked of it."""
 
-    def __init__(self, address: str) -> None:
+    def __init__(self, address: str, output: Callable[[], str] = str) -> None:
         self.address = address
+        self.output = output  # what it has printed
 
     def post(self, path: str, body: object) -> Any:
         request = urllib.request.Request(
@@ -60,20 +61,21 @@ class Server:
 
 
 @contextlib.contextmanager
-def server(config: str | None = None) -> Iterator[Server]:
+def server(config: str | None = None, arguments: Sequence[str] = ()) -> Iterator[Server]:
     """A server with a cluster of this YAML, or the default one. Raises OSError where none comes up."""
     with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as folder:  # a run may still write for a moment
         port, kube_port = free_port(), free_port()
-        arguments = ["--port", str(port), "--kube-port", str(kube_port), "--etcd-ports", "off"]
+        arguments = [*arguments, "--port", str(port), "--kube-port", str(kube_port), "--etcd-ports", "off"]
         if config is not None:
             file = Path(folder) / "cluster.yaml"
             file.write_text(config)
             arguments += ["--config", str(file)]
-        process = subprocess.Popen(
-            [sys.executable, "-m", "orrery.cli", "serve", *arguments],
-            env={**os.environ, "ORRERY_STATE": folder, "XDG_DATA_HOME": folder},
-            stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL,
-        )
+        printed = Path(folder) / "output"
+        with printed.open("wb") as output:
+            process = subprocess.Popen(
+                [sys.executable, "-m", "orrery.cli", "serve", *arguments],
+                env={**os.environ, "ORRERY_STATE": folder, "XDG_DATA_HOME": folder}, stdout=output, stderr=output,
+            )
         try:
             address = f"http://127.0.0.1:{port}"
             for _ in range(600):
@@ -85,7 +87,7 @@ def server(config: str | None = None) -> Iterator[Server]:
                 time.sleep(0.1)
             else:
                 raise OSError("the server does not answer")
-            yield Server(address)
+            yield Server(address, printed.read_text)
         finally:
             process.terminate()
             try:

@@ -1,23 +1,11 @@
 """`orrery atlas`."""
 
-import inspect
-import os
-import signal
-import sys
 import time
-import warnings
-from collections.abc import Iterator, Sequence
-from concurrent.futures import ProcessPoolExecutor
-from typing import TYPE_CHECKING
 
 import click
 
+from orrery.cli.players import play_all
 from orrery.cli.progress import Progress
-
-if TYPE_CHECKING:
-    from orrery.scenes import PlayResult
-
-AT_ONCE = 2
 
 
 @click.command()
@@ -34,57 +22,51 @@ def command(only: tuple[str, ...], paced: bool) -> int:
 
     The atlas is the page's index of concepts. Each entry has an id, a text, and a scene that shows the concept and
     checks the result. Results go to stderr; the last line on stdout is the number of entries whose scenes passed, of
-    all concepts of the lecture. '205/209' is the best result: four concepts are about the class itself and have no
-    scene. The exit code is 1 if a scene failed.
+    all concepts of the lecture. Four of them are about the class itself: for those the lecture's lesson is
+    played. The exit code is 1 if something failed.
     """
-    from orrery.scenes.atlas import ATLAS, TOTAL, by_scene
+    from orrery.lessons.class_concepts import IDS
+    from orrery.scenes.atlas import ATLAS, TOTAL, by_scene, play, play_at_pace
 
     for entry_id in only:
-        if entry_id not in ATLAS:
+        if entry_id not in (*ATLAS, *IDS):
             raise click.BadParameter(
-                f"there is no entry '{entry_id}'; there are {_ranges(list(ATLAS))}.", param_hint="--only"
+                f"there is no entry '{entry_id}'; there are {_ranges([*ATLAS, *IDS])}.", param_hint="--only"
             )
     scenes = by_scene([item for item in ATLAS.values() if not only or item.id in only])
+    about_class = [entry_id for entry_id in IDS if not only or entry_id in only]
     done = 0
     begin_s = time.monotonic()
     with Progress() as progress:
         progress.say(f"playing {len(scenes)} scenes")
-        for (scene_id, ids), performance in zip(scenes.items(), _play_all([*scenes], paced=paced), strict=True):
+        performances = play_all(play_at_pace if paced else play, [*scenes])
+        for (scene_id, ids), performance in zip(scenes.items(), performances, strict=True):
             failure = performance.failure
             done += 0 if failure else len(ids)
             duration = f"{performance.seconds:5.1f} s  " if paced else ""
             progress.tell(f"{'FAILED' if failure else 'ok    '}  {duration}{scene_id:20} {' '.join(ids)}")
             if failure:
                 progress.tell(f"        {failure}")
+        failures = _class_failures(progress) if about_class else {}
+        for entry_id in about_class:
+            done += not failures[entry_id]
+            progress.tell(f"{'FAILED' if failures[entry_id] else 'ok    '}  {'the lesson':20} {entry_id}")
+            if failures[entry_id]:
+                progress.tell(f"        {failures[entry_id]}")
         progress.tell(f"{len(scenes)} scenes in {time.monotonic() - begin_s:.1f} s")
     click.echo(f"{done}/{TOTAL}")
-    return 0 if done == sum(map(len, scenes.values())) else 1
+    return 0 if done == sum(map(len, scenes.values())) + len(about_class) else 1
 
 
-def _play_all(scenes: Sequence[str], *, paced: bool) -> Iterator["PlayResult"]:
-    """The result of each scene, in order; AT_ONCE scenes are played at the same time, each in its own process."""
-    from orrery.scenes import atlas
+def _class_failures(progress: Progress) -> dict[str, str]:
+    from orrery.cli.lesson_check import check_lesson
+    from orrery.lessons.class_concepts import failures
+    from orrery.lessons.library import built_in
+    from orrery.scenes.atlas import SEED
 
-    play = atlas.play_at_pace if paced else atlas.play
-    workers = min(AT_ONCE, os.cpu_count() or 1, len(scenes))
-    _ignore_ended_clusters()
-    if workers == 1:
-        yield from map(play, scenes)
-        return
-    with ProcessPoolExecutor(workers, initializer=_start_worker) as pool:
-        yield from pool.map(play, scenes)
-
-
-def _start_worker() -> None:
-    signal.signal(signal.SIGINT, signal.SIG_IGN)
-    _ignore_ended_clusters()
-
-
-def _ignore_ended_clusters() -> None:
-    """Python closes the coroutines of a cluster that is no longer used. Their clean-up then fails, without a kernel."""
-    usual = sys.unraisablehook
-    sys.unraisablehook = lambda failure: None if inspect.iscoroutine(failure.object) else usual(failure)
-    warnings.filterwarnings("ignore", "coroutine .* was never awaited", RuntimeWarning)
+    read = built_in("lecture")
+    report = check_lesson(read.lesson, [SEED], progress)
+    return failures(read.lesson, [read.mistake(*each).sentence for each in report.mistakes])
 
 
 def _ranges(ids: list[str]) -> str:

@@ -52,7 +52,7 @@ def command(
               and 1,000 watches
     scheduler kube-scheduler's twelve benchmark workloads, compared with the speeds that Kubernetes requires: decisions
               alone, and with API server, etcd and watches; memory. Takes minutes at full size
-    server    the delay of 300 viewers, answers beside a busy run, and actions in the past of a long run
+    server    the delay of 300 viewers and voters, answers beside a busy run, and actions in the past of a long run
     browser   the page in a real Chromium: first paint, idle load, clicks, a recorded hour, memory; and with 500 Pods
               on 50 nodes and 300 messages in flight, compared with a simple SVG page
 
@@ -185,13 +185,13 @@ def _scheduler(
 
 def _server(scale: float, progress: Progress) -> Iterator[str]:
     """Each table as soon as it is there."""
-    from orrery.cli.bench import server_speed
+    from orrery.cli.bench import lesson_votes, server_speed
     from orrery.cli.bench.server import server
 
     progress.say("starting a server ...")
     with server() as default:
         rows = [*server_speed.viewers(default, progress.say), *server_speed.beside_busy_run(default, progress.say)]
-    yield measure.table("Server", "limit", "measured", rows)
+    yield measure.table("Server", "limit", "measured", [*rows, *lesson_votes.measure(progress.say)])
     with server(server_speed.CLUSTER) as busy:
         rows = [*server_speed.act_in_past(busy, scale, progress.say)]
     yield measure.table("Acting in the past", "limit", "measured", rows)

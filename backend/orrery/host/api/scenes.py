@@ -1,8 +1,13 @@
-"""Controls of the scene that plays."""
+"""Controls of the scene that plays, and a lesson from what a person has done."""
+
+from collections.abc import Callable
 
 from orrery.host.live_run import LiveRun
 from orrery.host.routes import Routes
+from orrery.lessons.recording import lesson_text
 from orrery.records import Pace
+from orrery.records.lessons import RecordedLesson, RecordRequest
+from orrery.scenes import ScenePlayer
 
 routes = Routes()
 
@@ -10,25 +15,28 @@ routes = Routes()
 @routes.post("/scene/next")
 def go_on(live_run: LiveRun) -> Pace:
     """Goes on to the next caption, if a scene waits for the presenter."""
-    if live_run.player is not None:
-        live_run.player.next()
-        live_run.poke()
-    return live_run.pace.view(live_run.waiting_requests)
+    return _tell(live_run, ScenePlayer.next)
 
 
 @routes.post("/scene/hurry")
 def hurry(live_run: LiveRun) -> Pace:
     """Plays the rest of the current step as fast as possible."""
-    if live_run.player is not None:
-        live_run.player.hurry()
-        live_run.poke()
-    return live_run.pace.view(live_run.waiting_requests)
+    return _tell(live_run, ScenePlayer.hurry)
 
 
 @routes.post("/scene/stop")
 def stop(live_run: LiveRun) -> Pace:
     """Ends the scene, if one plays, removes what it created and repairs what it broke."""
+    return _tell(live_run, ScenePlayer.stop)
+
+
+@routes.post("/record")
+def record(live_run: LiveRun, asked: RecordRequest) -> RecordedLesson:
+    return RecordedLesson(text=lesson_text(live_run, asked))
+
+
+def _tell(live_run: LiveRun, control: Callable[[ScenePlayer], object]) -> Pace:
     if live_run.player is not None:
-        live_run.player.stop()
+        control(live_run.player)
         live_run.poke()
     return live_run.pace.view(live_run.waiting_requests)

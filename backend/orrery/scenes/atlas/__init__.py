@@ -1,7 +1,8 @@
 """The atlas: the lecture's concepts, each with a text and a scene that shows it.
 
 One file for each group of concepts, listed in GROUPS. An entry counts as covered if its scene passes; concepts that the
-simulator does not have, have no entry. If the lecture uses an outdated name, the entry has both names.
+simulator does not have, have no entry. If the lecture uses an outdated name, the entry has both names. `keywords` is
+the index.
 """
 
 from collections.abc import Sequence

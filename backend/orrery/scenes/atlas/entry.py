@@ -4,7 +4,7 @@ from dataclasses import dataclass
 
 from orrery.kernel import LocalizedText
 
-TOTAL = 209  # concepts that the lecture names; those about the class itself (CLASS-01 to 04) have no entry
+TOTAL = 209  # concepts that the lecture names; those about the class itself are in `lessons.class_concepts`
 
 
 @dataclass(frozen=True, slots=True)

@@ -20,9 +20,10 @@ from orrery.web.api.forwarding import response_of
 
 SAFE_METHODS = ("GET", "HEAD", "OPTIONS")
 MAX_BODY = 1 << 20
-LARGER_BODIES = {"/api/open": 32 << 20, "/api/explain": 8 << 20}  # the file of a run; a cluster as text
+LARGER_BODIES = {"/api/open": 32 << 20, "/api/explain": 8 << 20, "/api/lessons": 4 << 20}  # these contain files
+NOT_LOGGED = ("/api/lesson/vote",)  # votes are anonymous
 COOKIE = "orrery-person"
-SECURE_COOKIE = "__Host-orrery-person"  # over https
+SECURE = "__Host-"  # before the name of a cookie over https
 COOKIE_S = 30 * 24 * 3600
 
 REFUSALS = {
@@ -44,22 +45,24 @@ class Guard:
     def __init__(self, hosts: HostNames, people: People, owner_of: Callable[[str], str | None]) -> None:
         self.hosts = hosts
         self.people = people
+        self.is_voting: Callable[[], bool] = lambda: False
         self._owner_of = owner_of
         self._tells_apart = hosts.is_public or people.is_class  # people have limits and cookies
 
     async def serve(self, request: Request, answer: Callable[[Request], Awaitable[Response]]) -> Response:
         """Answers a request, or refuses it, and logs what it does."""
         sent = ""
+        is_noted = request.method not in SAFE_METHODS and request.url.path not in NOT_LOGGED
         try:
             await self.check(request)
-            if is_logged() and request.method not in SAFE_METHODS:
+            if is_logged() and is_noted:
                 sent = outline_of_body(await request.body())
             response = await answer(request)
         except Refusal as error:
             response = response_of(refuse(error.code, error.message, error.field))
         except ClientDisconnect:
             return Response(status_code=400)  # nobody gets it
-        if request.method not in SAFE_METHODS:
+        if is_noted:
             path = request.url.path + (f"?{request.url.query}" if request.url.query else "")
             note(self.person(request), f"{request.method} {path}", response.status_code, sent)
         return response
@@ -82,6 +85,10 @@ class Guard:
             if request.url.path == "/api/branch":
                 branch, need = await _named_branch(request, need)
             self._check_role(person, need, branch)
+            if need in (Need.ACT, Need.MAKE_BRANCH) and person.role is not ClassRole.PRESENTER and self.is_voting():
+                raise Refusal(403, localized(
+                    "your branch is paused while the class votes", "투표하는 동안에는 내 브랜치가 멈춥니다."
+                ), "role")
 
     def check_socket(self, socket: WebSocket) -> Person:
         """The person who opens a websocket. Raises Refusal."""
@@ -141,16 +148,24 @@ def address_of(connection: HTTPConnection) -> str:
 
 
 def token_of(connection: HTTPConnection) -> str:
-    """The token in the cookie; "" if there is none."""
-    cookies, port = connection.cookies, _port_in_name(connection)
-    return cookies.get(SECURE_COOKIE + port) or cookies.get(COOKIE + port, "")
+    return cookie_of(connection, COOKIE)
 
 
 def give_token(request: Request, response: Response, token: str) -> None:
-    """Sets the cookie. An empty token deletes it."""
+    set_cookie(request, response, COOKIE, token)
+
+
+def cookie_of(connection: HTTPConnection, name: str) -> str:
+    """ "" if there is none."""
+    cookies, name = connection.cookies, name + _port_in_name(connection)
+    return cookies.get(SECURE + name) or cookies.get(name, "")
+
+
+def set_cookie(request: Request, response: Response, name: str, value: str) -> None:
+    """An empty value deletes it."""
     is_secure = request.url.scheme == "https"
     response.set_cookie(
-        (SECURE_COOKIE if is_secure else COOKIE) + _port_in_name(request), token, max_age=COOKIE_S if token else 0,
+        SECURE * is_secure + name + _port_in_name(request), value, max_age=COOKIE_S if value else 0,
         httponly=True, secure=is_secure, samesite="lax",
     )
 

@@ -44,7 +44,17 @@ ROUTES: Mapping[str, Need] = {
     "GET /api/runs": Need.PRESENT,
     "POST /api/runs": Need.PRESENT,
     "GET /api/kubeconfig": Need.ACT,
+    # Lessons
+    "GET /api/lessons": Need.LOOK,
+    "POST /api/lessons": Need.PRESENT,
+    "GET /api/lesson": Need.LOOK,
+    "POST /api/lesson": Need.PRESENT,
+    "GET /api/lesson/vote": Need.LOOK,
+    "POST /api/lesson/vote": Need.LOOK,
+    "GET /api/lesson/votes.csv": Need.PRESENT,
+    "POST /api/record": Need.ACT,
     # What does not depend on a run
+    "GET /api/keywords": Need.LOOK,
     "GET /api/atlas": Need.LOOK,
     "GET /api/faults": Need.LOOK,
     "GET /api/schema": Need.LOOK,

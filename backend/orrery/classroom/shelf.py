@@ -1,0 +1,36 @@
+"""The lessons that can be started: those of the command line, those that were opened on the page, and the built-in."""
+
+import hashlib
+from collections.abc import Sequence
+
+from orrery.kernel import localized
+from orrery.lessons.format import Lesson
+from orrery.lessons.library import BUILT_IN, built_in
+
+MOST_OPENED = 20  # the oldest one makes room
+
+
+class Shelf:
+    def __init__(self, given: Sequence[Lesson] = ()) -> None:
+        self._given = {_id_of(lesson): lesson for lesson in given}
+        self._opened: dict[str, Lesson] = {}
+
+    def all(self) -> dict[str, Lesson]:
+        return {**dict(reversed(self._opened.items())), **self._given, **{n: built_in(n).lesson for n in BUILT_IN}}
+
+    def find(self, lesson_id: str) -> Lesson:
+        """Raises ValueError."""
+        found = self.all().get(lesson_id)
+        if found is None:
+            raise ValueError(localized("there is no lesson '{name}'", "{name} 수업이 없습니다.", name=lesson_id))
+        return found
+
+    def add(self, lesson: Lesson) -> str:
+        """It replaces an earlier version with the same title. Returns its id."""
+        others = [(key, each) for key, each in self._opened.items() if each.title != lesson.title]
+        self._opened = dict([*others, (_id_of(lesson), lesson)][-MOST_OPENED:])
+        return _id_of(lesson)
+
+
+def _id_of(lesson: Lesson) -> str:
+    return hashlib.sha256(lesson.model_dump_json().encode()).hexdigest()[:12]

@@ -1,0 +1,100 @@
+"""`orrery lesson`."""
+
+import json
+from pathlib import Path
+
+import click
+
+from orrery.cli.options import read_lesson
+from orrery.cli.progress import Progress
+
+SCHEMA_FILE = "lesson.schema.json"
+TOO_LONG = 1.15  # of the planned duration
+
+
+@click.group()
+def command() -> None:
+    """Write and check lessons. docs/teaching.md describes the file."""
+
+
+@command.command()
+@click.argument("file", type=click.Path(path_type=Path), default="lesson.yaml")
+def new(file: Path) -> None:
+    """Write a small commented lesson to FILE (lesson.yaml), and its JSON Schema beside it, for editors."""
+    from orrery.lessons.library import EXAMPLE
+
+    try:
+        with file.open("x", encoding="utf-8") as written:
+            written.write(f"# yaml-language-server: $schema={SCHEMA_FILE}\n{EXAMPLE.read_text(encoding='utf-8')}")
+    except FileExistsError:
+        raise click.ClickException(f"{file} exists already: name another file.") from None
+    file.with_name(SCHEMA_FILE).write_text(_schema(), encoding="utf-8")
+    click.echo(f"Wrote {file} and {SCHEMA_FILE}. Next: 'orrery lesson check {file}', 'orrery serve --lesson {file}'.")
+
+
+@command.command()
+def names() -> None:
+    """List the scenes with their captions, and the pictures with their special subjects."""
+    from orrery.pictures import PICTURES
+    from orrery.scenes import SCENES
+    from orrery.scenes.scene import Say
+
+    for scene in SCENES.values():
+        said = [step.text for step in scene.steps if isinstance(step, Say)]
+        click.echo("\n".join([f"scene: {scene.id}", *(f"  {at}. {text}" for at, text in enumerate(said, 1))]))
+    for name, picture in PICTURES.items():
+        subjects = " ".join((picture.draw.__doc__ or "").split())
+        click.echo(f"show: {name}\n  {picture.text}" + f"\n  {subjects}" * bool(subjects))
+    click.echo("For pod:UID write app=NAME or pod/NAME, for host:NAME the name, and for request:EVENT 'request'.")
+
+
+@command.command()
+def schema() -> None:
+    """Print the JSON Schema of lessons."""
+    click.echo(_schema(), nl=False)
+
+
+@command.command()
+@click.argument("file", type=click.Path(path_type=Path))
+@click.option("--seeds", type=click.IntRange(0, 100), default=3, show_default=True,
+              help="With how many seeds to play it. 0: only read it.")
+def check(file: Path, seeds: int) -> int:
+    """Play a lesson without a browser, and print its mistakes and the duration of each part.
+
+    FILE may also be a built-in lesson: lecture, raft or scheduling. Every question must have exactly one right option,
+    the same with each seed. The branches of wrong options and the rows of tables are played too.
+
+    A duration is an estimate: the time in which the pictures move, captions and notes read aloud, and the time for
+    votes and tables. The exit code is 1 if there is a mistake.
+    """
+    from orrery.cli.lesson_check import check_lesson
+    from orrery.lessons.format import in_both
+    from orrery.lessons.reading import LessonError
+
+    try:
+        read = read_lesson(file)
+    except LessonError as error:
+        click.echo("\n".join(f"{file}: {mistake.sentence}" for mistake in error.mistakes))
+        return 1
+    if not seeds:
+        click.echo(f"{file} can be read.")
+        return 0
+    with Progress() as progress:
+        report = check_lesson(read.lesson, range(1, seeds + 1), progress)
+    click.echo("planned  estimated  part")
+    for part, seconds in zip(read.lesson.parts, report.seconds, strict=True):
+        note = "  (longer than planned)" if seconds > 60 * part.minutes * TOO_LONG else ""
+        click.echo(f"{part.minutes:3g} min  {seconds / 60:5.1f} min  {in_both(part.title).en}{note}")
+    click.echo(f"{sum(part.minutes for part in read.lesson.parts):3g} min  {sum(report.seconds) / 60:5.1f} min  in all")
+    for mistake in sorted(read.mistake(place, text) for place, text in report.mistakes):
+        click.echo(f"{file}: {mistake.sentence}")
+    if not report.mistakes:
+        click.echo(f"No mistakes with {seeds} seed{'s' * (seeds > 1)}.")
+    return int(bool(report.mistakes))
+
+
+def _schema() -> str:
+    from orrery.lessons.format import Lesson
+
+    schema = {"$schema": "https://json-schema.org/draft/2020-12/schema", **Lesson.model_json_schema()}
+    return json.dumps(schema, indent=1, ensure_ascii=False) + "\n"

@@ -1,0 +1,18 @@
+"""Lessons: YAML files with parts and steps, which become scenes. docs/teaching.md describes the file.
+
+A lesson plays on several clusters. The steps that share one are a *section*, and each section is played as a scene.
+
+format         the file's keys, from which its JSON Schema is made
+reading        from a text to a lesson, or to mistakes with their lines
+library        the lessons in `files/`
+clusters       the cluster that a step names
+outline        a lesson as sections and captions
+playing        from a section to a scene
+actions        the steps of a scene for each action
+observations   what conditions can see
+showing        the picture of a step, and its subjects
+cluster_file   a cluster's file, with what each line has created
+checking       plays a lesson with several seeds, and estimates its duration
+recording      turns what a person has done into steps
+class_concepts the lecture's concepts about the class itself, for `orrery atlas`
+"""

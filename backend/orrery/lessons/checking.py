@@ -1,0 +1,122 @@
+"""Plays a lesson without a page, with all its branches: finds its mistakes, and estimates how long each part takes."""
+
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field
+from typing import NamedTuple
+
+from orrery.cluster import BootFailure
+from orrery.kernel import localized
+from orrery.lessons.format import Lesson, in_both
+from orrery.lessons.outline import Caption, Outline, Section
+from orrery.lessons.playing import scene_of
+from orrery.records import Words
+from orrery.records.scenes import SceneProgress
+from orrery.run.simulation import Simulation
+from orrery.scenes.headless import progress_at_pace
+
+VOTE_S = 75.0  # to read a question, vote, and look at the votes
+ROW_S = 15.0  # to fill in and try a row of a table
+SPOKEN_PER_S = {"en": 14.0, "ko": 6.0}  # characters
+
+
+class LessonTrial(NamedTuple):
+    """A section to play. `expected`: the place of a result that must be true."""
+
+    section: Section
+    part: int | None = None  # None: a branch beside the lesson
+    expected: str = ""
+
+
+class TrialResult(NamedTuple):
+    progress: SceneProgress
+    seconds: float
+
+
+@dataclass(slots=True)
+class LessonReport:
+    """`mistakes`: places in the file, and sentences."""
+
+    seconds: list[float]
+    mistakes: list[tuple[str, str]] = field(default_factory=list)
+
+
+def trials(lesson: Lesson) -> list[LessonTrial]:
+    outline = Outline(lesson)
+    parts = {caption.section: caption.part for caption in outline.captions}
+    found = [LessonTrial(section, parts[at]) for at, section in enumerate(outline.sections)]
+    for caption in outline.captions:
+        step = caption.placed.step
+        for at, option in enumerate(step.question.options if step.question and caption.kind == "question" else ()):
+            if option.instead is not None:
+                section = outline.alternative(caption, at)
+                found.append(LessonTrial(section, expected=section.steps[-1].place))
+        found += [LessonTrial(outline.row(caption, at)) for at in range(len(step.table.rows) if step.table else 0)]
+    return found
+
+
+def play(trial: LessonTrial, seed: int, run: Simulation | None = None) -> TrialResult:
+    """`run`: its cluster, if one has been booted."""
+    try:
+        run = run or Simulation(seed, trial.section.config())
+    except BootFailure as error:
+        reason = Words(en=str(error), ko=str(error))
+        return TrialResult(SceneProgress(state="failed", place=trial.section.steps[0].place, reason=reason), 0.0)
+    return TrialResult(*progress_at_pace(scene_of(trial.section), run, trial.section.first))
+
+
+def report(lesson: Lesson, seeds: Sequence[int], results: Sequence[Sequence[TrialResult]]) -> LessonReport:
+    """`results`: for each of `trials`, one for each seed."""
+    captions = Outline(lesson).captions
+    found = LessonReport([0.0] * len(lesson.parts))
+    for trial, own in zip(trials(lesson), results, strict=True):
+        found.mistakes += mistakes_of(trial, dict(zip(seeds, (each.progress for each in own), strict=True)))
+        if trial.part is not None:
+            found.seconds[trial.part] += max(each.seconds for each in own)
+    for at, caption in enumerate(captions):
+        found.seconds[caption.part] += _talk_s(caption, is_first=at == 0 or captions[at - 1].placed != caption.placed)
+    found.mistakes = list(dict.fromkeys(found.mistakes))
+    return found
+
+
+def _talk_s(caption: Caption, *, is_first: bool) -> float:
+    """The time for saying a caption and, once for each step, its notes; and for what the class does."""
+    step = caption.placed.step
+    texts = [caption.text, *([in_both(step.notes)] if is_first else [])]
+    spoken_s = max(
+        sum(len(text) / SPOKEN_PER_S["ko" if re.search("[가-힣]", text) else "en"] for text in language)
+        for language in ([each.en for each in texts], [each.ko for each in texts])
+    )
+    return spoken_s + VOTE_S * (caption.kind == "question") + ROW_S * (len(step.table.rows) if step.table else 0)
+
+
+def mistakes_of(trial: LessonTrial, by_seed: dict[int, SceneProgress]) -> Iterator[tuple[str, str]]:
+    failed = {seed: progress for seed, progress in by_seed.items() if progress.state == "failed"}
+    for seed, progress in list(failed.items())[:1]:
+        text = progress.reason.en.rstrip(".") if progress.reason is not None else ""
+        place = progress.place if progress.place.startswith("parts[") else trial.section.steps[0].place
+        yield place, text if len(failed) == len(by_seed) else f"only with some seeds, such as {seed}: {text}"
+    if failed:
+        return
+    for placed in trial.section.steps:
+        values = {seed: progress.results.get(placed.place, ()) for seed, progress in by_seed.items()}
+        first, question = next(iter(values.values())), placed.step.question
+        if len(set(values.values())) > 1:
+            told = "; ".join(f"seed {seed}: {_letters(each, bool(question))}" for seed, each in values.items())
+            yield placed.place, f"the answer depends on the seed ({told}): make the outcome certain"
+        elif placed.place == trial.expected and not all(first):
+            yield placed.place, "this branch does not make its option right"
+        elif question is not None and sum(first) != 1:
+            yield placed.place, f"exactly one option must be right, but the run gives {_letters(first, True)}"
+        elif question is not None:
+            for at, option in enumerate(question.options):
+                if not first[at] and option.why is None:
+                    yield f"{placed.place}.question.options[{at}]", localized(
+                        "this option is wrong, so it needs 'why'", "틀린 선택지이므로 'why'가 필요합니다"
+                    )
+
+
+def _letters(values: Sequence[bool], is_question: bool) -> str:
+    if not is_question:
+        return "yes" if all(values) else "no"
+    return " and ".join("ABCD"[at] for at, value in enumerate(values) if value) or "none"

@@ -1,0 +1,213 @@
+"""The keys of a lesson's file. The descriptions are those that an editor shows from the JSON Schema."""
+
+from typing import Annotated, Any, Literal, Self
+
+from pydantic import BaseModel, ConfigDict, Field, model_validator
+from pydantic.alias_generators import to_camel
+
+from orrery.kernel import LocalizedText, localized
+from orrery.records import Words
+
+MOST_STEPS, MOST_ACTIONS = 100, 50  # of a part; of a step
+VERBS = ("run", "apply", "scale", "delete", "fault", "wait", "expect", "save")
+
+
+class _Keys(BaseModel):
+    model_config = ConfigDict(extra="forbid", frozen=True, alias_generator=to_camel, populate_by_name=True)
+
+
+def _one_of(model: BaseModel, *keys: str) -> None:
+    if sum(getattr(model, key) is not None for key in keys) != 1:
+        raise ValueError(localized(
+            "write exactly one of these keys: {keys}", "다음 키 중 하나만 쓰세요: {keys}", keys=keys
+        ))
+
+
+Sentences = Annotated[str, Field(min_length=1, max_length=4000)]
+
+
+class Translations(_Keys):
+    """A text in English, in Korean, or in both."""
+
+    en: Sentences | None = None
+    ko: Sentences | None = None
+
+    @model_validator(mode="after")
+    def _has_one(self) -> Self:
+        if not self.en and not self.ko:
+            raise ValueError(localized("a text needs en or ko", "글에는 en이나 ko가 있어야 합니다"))
+        return self
+
+
+Text = Sentences | Translations
+Expression = Annotated[str, Field(min_length=1, max_length=1000)]
+Name = Annotated[str, Field(min_length=1, max_length=253)]
+ClusterSource = Annotated[str | dict[str, Any], Field(
+    description="default, lecture, the name of a file beside the lesson, or the keys of a Cluster.",
+)]
+
+
+def in_both(text: Text | None) -> Words:
+    """A text with one language is shown in both."""
+    if isinstance(text, Translations):
+        return Words(en=text.en or text.ko or "", ko=text.ko or text.en or "")
+    return Words(en=text or "", ko=text or "")
+
+
+def as_localized(text: Text) -> LocalizedText:
+    """Without parts, so that braces stay as they are."""
+    words = in_both(text)
+    found = LocalizedText(words.en)
+    found.form, found.korean, found.parts = words.en, words.ko, {}
+    return found
+
+
+class Scaling(_Keys):
+    name: Name
+    replicas: int = Field(ge=0, le=200)
+    namespace: Name = "default"
+
+
+class Deletion(_Keys):
+    resource: Name
+    name: Name
+    namespace: Name = "default"
+
+
+class LessonAction(_Keys):
+    """One thing to do or to wait for. A fault has its arguments beside it. ${{ … }} inserts the value of an
+    expression."""
+
+    model_config = ConfigDict(extra="allow")
+
+    run: Sentences | None = Field(None, description="A line for the terminal.")
+    apply: str | dict[str, Any] | list[dict[str, Any]] | None = Field(
+        None, description="Objects, or the name of a file beside the lesson."
+    )
+    scale: Scaling | None = None
+    delete: Deletion | None = None
+    fault: Name | None = Field(None, description="A fault or repair; `orrery run --faults` lists them.")
+    wait: Expression | None = Field(None, description="A time such as 30s, or a condition.")
+    expect: Expression | None = Field(None, description="A condition that must be true now.")
+    save: dict[Name, Expression] | None = Field(None, description="Values to keep, as saved.NAME.")
+    host: Name | None = Field(None, description="Where the line is typed, or what the fault hits.")
+    background: bool = Field(False, description="Do not wait until the command ends.")
+    may_fail: bool = Field(False, description="The lesson goes on if the command or request fails.")
+    within: Name = Field("8m", description="The longest wait, in the cluster's time.")
+
+    @model_validator(mode="after")
+    def _has_one_verb(self) -> Self:
+        _one_of(self, *VERBS)
+        return self
+
+    @property
+    def fault_arguments(self) -> dict[str, Any]:
+        return {**({"host": self.host} if self.host else {}), **(self.model_extra or {})}
+
+
+Actions = Annotated[tuple[LessonAction, ...], Field(max_length=MOST_ACTIONS)]
+
+
+class Start(_Keys):
+    """A new cluster, and what is done in it before the class sees it."""
+
+    cluster: ClusterSource = "default"
+    do: Actions = ()
+
+
+class ShownOutput(_Keys):
+    """The last command, with its output."""
+
+    mark: tuple[Name, ...] = Field((), max_length=10, description="Words to highlight.")
+    lines: tuple[Name, ...] = Field((), max_length=10, description="Only lines with one of these words.")
+    last: int = Field(0, ge=0, le=12, description="Only so many lines, from the end.")
+
+
+class Shown(_Keys):
+    show: Name | None = Field(None, description="overview, machines, applications, raft, file, keywords or a picture.")
+    subjects: tuple[Name, ...] = Field((), max_length=40, description="What the picture is about.")
+    only: bool = Field(False, description="The Overview leaves out all but the subjects.")
+    whole: bool = Field(False, description="Draw all that has happened on this cluster, not only in this step.")
+    output: ShownOutput | None = None
+
+
+class Alternative(Shown):
+    """What would have made a wrong option right. Keys that are left out stay as in the lesson."""
+
+    say: Text
+    cluster: ClusterSource | None = None
+    before: Actions = Field((), description="Done before the question's actions.")
+    do: Actions | None = None
+
+
+class Option(_Keys):
+    text: Text
+    right: Expression = Field(description="The condition under which this option is right.")
+    why: Text | None = Field(None, description="Shown if the option is wrong.")
+    instead: Alternative | None = None
+
+
+class Prediction(Shown):
+    """It is asked before the step's actions, and answered by the run after them."""
+
+    ask: Text
+    options: tuple[Option, ...] = Field(min_length=2, max_length=4)
+
+
+class TableColumn(Shown):
+    title: Text
+    do: Actions = ()
+    check: Expression = Field(description="The condition for a yes.")
+
+
+class TableRow(Shown):
+    title: Text
+    do: Actions = ()
+
+
+class LessonTable(_Keys):
+    """Each row is tried in a branch: its actions, then those of each column."""
+
+    title: Text = Field(description="Stands above the rows' titles.")
+    columns: tuple[TableColumn, ...] = Field(min_length=1, max_length=6)
+    rows: tuple[TableRow, ...] = Field(min_length=1, max_length=10)
+
+
+class LessonStep(Shown):
+    """A built-in scene, or a caption that stands after the actions that make it true."""
+
+    scene: Name | None = None
+    captions: tuple[int, ...] = Field((), max_length=20, description="The scene's captions to keep, counted from 1.")
+    say: Text | None = None
+    start: Start | None = None
+    do: Actions = ()
+    question: Prediction | None = None
+    table: LessonTable | None = None
+    notes: Text | None = Field(None, description="For the presenter, and for students who are alone.")
+
+    @model_validator(mode="after")
+    def _is_one_kind(self) -> Self:
+        if self.scene is None and self.say is None:
+            raise ValueError(localized(
+                "a step needs a caption in 'say', or a 'scene'", "단계에는 자막인 'say'나 'scene'이 필요합니다"
+            ))
+        _one_of(self, "scene", "say")
+        if self.question is not None and self.table is not None:
+            _one_of(self, "question", "table")
+        return self
+
+
+class LessonPart(_Keys):
+    title: Text
+    minutes: float = Field(gt=0, le=600, description="The planned duration.")
+    detours: tuple[Name, ...] = Field((), max_length=40, description="Scenes to offer if there is time.")
+    steps: tuple[LessonStep, ...] = Field(min_length=1, max_length=MOST_STEPS)
+
+
+class Lesson(_Keys):
+    """A lesson for Orrery."""
+
+    format: Literal["lesson/1"]
+    title: Text
+    text: Text | None = Field(None, description="One sentence for the list of lessons.")
+    parts: tuple[LessonPart, ...] = Field(min_length=1, max_length=20)

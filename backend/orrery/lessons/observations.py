@@ -1,0 +1,153 @@
+"""What the conditions of a lesson can see. They are CEL expressions over these variables."""
+
+import re
+from collections import Counter
+from collections.abc import Callable
+from typing import Any
+
+from orrery.apiserver.events import RequestAudited
+from orrery.client.events import Reconciled
+from orrery.etcd.events import EtcdApplied
+from orrery.kernel import SECOND, TraceEvent
+from orrery.machinery.cel import CelError, program
+from orrery.machinery.objects import dig, is_deleting, labels_of, name_of, pod_is_terminal, uid_of
+from orrery.machinery.resources import NODES, PODS
+from orrery.node.events import ContainerChanged, RequestEnded
+from orrery.scenes import state
+from orrery.scenes.scene import SceneRun
+from orrery.scheduler.events import SchedulingDecision
+
+INSERTED = re.compile(r"\$\{\{(.*?)\}\}", re.DOTALL)
+_APPS = re.compile(r"""\bapps(?:\.(\w+)|\[['"]([^'"]+)['"]\])""")
+# The event that is one piece of work for each component.
+_WORK: dict[type[TraceEvent], str] = {
+    RequestAudited: "kube-apiserver", EtcdApplied: "etcd", SchedulingDecision: "kube-scheduler",
+    Reconciled: "kube-controller-manager", ContainerChanged: "kubelet",
+}
+
+
+class Observer:
+    """For one scene. Requests, work and seconds count from the beginning of the current step."""
+
+    def __init__(self, run: SceneRun) -> None:
+        self._run = run
+        self.saved: dict[str, Any] = {}
+        self.last: Callable[[], dict[str, Any]] = lambda: {"ok": False, "output": ""}
+        self.begin_step()
+        run.notes["stops"].append(run.kernel.trace.subscribe(self._on_event))
+
+    def begin_step(self) -> None:
+        self._began_ns = self._run.kernel.now_ns
+        self._requests = {"ok": 0, "failed": 0}
+        self._work: dict[str, Counter[str]] = {role: Counter() for role in _WORK.values()}
+
+    def value(self, expression: str) -> Any:
+        """Raises CelError."""
+        names = {name: find(self, expression) for name, find in _VARIABLES.items() if name in expression}
+        return program(expression).evaluate(names)
+
+    def holds(self, condition: str) -> bool:
+        """Raises CelError."""
+        found = self.value(condition)
+        if not isinstance(found, bool):
+            raise CelError(f"the result is {found!r}, not true or false")
+        return found
+
+    def filled(self, value: Any) -> Any:
+        """With the values of its ${{ … }}. One that is the whole text keeps its type."""
+        if isinstance(value, dict):
+            return {key: self.filled(each) for key, each in value.items()}
+        if isinstance(value, list | tuple):
+            return [self.filled(each) for each in value]
+        if not isinstance(value, str):
+            return value
+        if (first := INSERTED.match(value)) and first[0] == value:
+            return self.value(first[1])
+        return INSERTED.sub(lambda found: str(self.value(found[1])), value)
+
+    def _on_event(self, event: TraceEvent) -> None:
+        if type(event) is RequestEnded:
+            self._requests["ok" if event.outcome == "ok" else "failed"] += 1
+        elif (role := _WORK.get(type(event))) and not getattr(event, "quiet", False):
+            self._work[role][event.source.partition("/")[0]] += 1
+
+    def _apps(self, expression: str) -> dict[str, Any]:
+        """An app that the expression names exists, also without Pods."""
+        pods: dict[str, list[dict[str, Any]]] = {plain or quoted: [] for plain, quoted in _APPS.findall(expression)}
+        for stored in self._run.projections.objects.all_of(PODS):
+            labels = labels_of(stored.document)
+            name = labels.get("app") or labels.get("run") or labels.get("k8s-app")
+            if name and not is_deleting(stored.document):
+                pods.setdefault(name, []).append(stored.document)
+        return {name: self._app(own) for name, own in pods.items()}
+
+    def _app(self, pods: list[dict[str, Any]]) -> dict[str, Any]:
+        nodes = [state.node_of(pod) for pod in pods if state.node_of(pod)]
+        statuses = [each for pod in pods for each in dig(pod, "status", "containerStatuses", default=())]
+        return {
+            "pods": [name_of(pod) for pod in pods], "nodes": nodes, "pending": len(pods) - len(nodes),
+            "ready": sum(state.is_ready(self._run, pod) for pod in pods), "running": sum(map(self._runs, pods)),
+            "restarts": sum(each.get("restartCount", 0) for each in statuses),
+        }
+
+    def _runs(self, pod: dict[str, Any]) -> bool:
+        """On its machine, whatever the API says."""
+        node = self._run.cluster.pods.nodes.get(state.node_of(pod))
+        is_up = node is not None and node.machine.host.up and not pod_is_terminal(pod)
+        return node is not None and is_up and bool(node.machine.observed_in(uid_of(pod)))
+
+    def _objects(self, _: str) -> dict[str, Any]:
+        return {
+            "/".join(filter(None, (each.resource.plural, each.namespace * (each.namespace != "default"), each.name))):
+            each.document for each in self._run.projections.objects.by_key.values()
+        }
+
+    def _nodes(self, _: str) -> dict[str, Any]:
+        return {
+            node.name: {
+                "ready": state.node_readiness(self._run, node.name) == "True",
+                "zone": state.zone_of(self._run, node.name),
+            }
+            for node in self._run.projections.objects.all_of(NODES)
+        }
+
+    def _leaders(self, _: str) -> dict[str, str]:
+        run = self._run
+        found = {
+            "etcd": state.etcd_leader(run) or "", "scheduler": state.leader_of(run, "kube-scheduler"),
+            "controllerManager": state.leader_of(run, "kube-controller-manager"),
+        }
+        return {name: component.partition("/")[0] for name, component in found.items()}
+
+    def _etcd(self, _: str) -> dict[str, Any]:
+        run = self._run
+        members = state.components(run, "etcd")
+        followers = [each for each in members if each != state.etcd_leader(run) and run.kernel.process(each).alive]
+        return {
+            "term": state.etcd_term(run), "members": [each.partition("/")[0] for each in members],
+            "followers": [each.partition("/")[0] for each in followers],
+        }
+
+    def _shares(self, _: str) -> dict[str, Any]:
+        """All members of etcd apply the same entries; the work of other components adds up."""
+        def of(role: str, counts: Counter[str]) -> dict[str, Any]:
+            most = max(counts.values(), default=0)
+            return {"busy": len(counts), "share": most / max(1, most if role == "etcd" else counts.total())}
+
+        return {role: of(role, counts) for role, counts in self._work.items()}
+
+
+_VARIABLES: dict[str, Callable[[Observer, str], Any]] = {
+    "apps": Observer._apps, "objects": Observer._objects, "nodes": Observer._nodes, "leaders": Observer._leaders,
+    "etcd": Observer._etcd, "work": Observer._shares,
+    "requests": lambda observer, _: observer._requests, "last": lambda observer, _: observer.last(),
+    "saved": lambda observer, _: observer.saved,
+    "seconds": lambda observer, _: (observer._run.kernel.now_ns - observer._began_ns) // SECOND,
+}
+
+
+def observer_of(run: SceneRun) -> Observer:
+    if "observer" not in run.notes:
+        run.notes["observer"] = Observer(run)
+    found: Observer = run.notes["observer"]
+    return found

@@ -1,0 +1,172 @@
+"""A lesson as sections, which each play on one cluster, and as captions, at which it waits."""
+
+from dataclasses import dataclass
+from typing import Any, Literal
+
+from pydantic import BaseModel
+
+from orrery.cluster import ClusterConfig, default_config
+from orrery.lessons.clusters import cluster_of
+from orrery.lessons.format import (
+    Lesson,
+    LessonAction,
+    LessonStep,
+    Shown,
+    Start,
+    Text,
+    Translations,
+    in_both,
+)
+from orrery.records import Words
+from orrery.records.texts import words
+from orrery.scenes import MERGED, SCENES, Scene
+from orrery.scenes.scene import Say
+
+SHOWN_KEYS = set(Shown.model_fields)
+
+
+class PlacedStep(BaseModel):
+    """`place`: its path in the file. `check`: a condition whose value after the actions is the step's result.
+    `counts_from`: the action from which seconds and requests are counted."""
+
+    place: str
+    step: LessonStep
+    check: str = ""
+    counts_from: int = 0
+
+
+class Section(BaseModel):
+    """One built-in scene, or steps on one cluster. It is all that a run's process needs to play them. `first`: the
+    caption with which it begins; those before it are preparation."""
+
+    title: Words
+    steps: tuple[PlacedStep, ...]
+    first: int = 0
+
+    @property
+    def start(self) -> Start:
+        return self.steps[0].step.start or Start()
+
+    def config(self) -> ClusterConfig:
+        scene = self.steps[0].step.scene
+        return (scene_named(scene).config or default_config)() if scene else cluster_of(self.start.cluster)
+
+
+@dataclass(frozen=True, slots=True)
+class Caption:
+    """A moment at which the lesson waits. `number`: its place among the captions of its section."""
+
+    part: int
+    section: int
+    number: int
+    kind: Literal["say", "question", "answer", "table"]
+    text: Words
+    placed: PlacedStep
+
+
+def scene_named(scene_id: str) -> Scene:
+    return SCENES[MERGED.get(scene_id, scene_id)]
+
+
+def captions_of(step: LessonStep) -> list[tuple[Literal["say", "question", "answer", "table"], Words]]:
+    if step.scene is not None:
+        said = [each.text for each in scene_named(step.scene).steps if isinstance(each, Say)]
+        return [("say", words(text)) for at, text in enumerate(said, 1) if not step.captions or at in step.captions]
+    if step.question is not None:
+        return [("question", in_both(step.question.ask)), ("answer", in_both(step.say))]
+    return [("say" if step.table is None else "table", in_both(step.say))]
+
+
+def scene_section(scene_id: str) -> Section:
+    placed = PlacedStep(place=scene_id, step=LessonStep.model_validate({"scene": scene_id}))
+    return Section(title=words(scene_named(scene_id).title), steps=(placed,))
+
+
+def file_section(text: str, title: Words) -> Section:
+    """A cluster's file beside what it has created."""
+    step = _step(Shown(show="file"), _text(title), (), start=Start(cluster=f"{text.rstrip()}\n"))
+    return Section(title=title, steps=(PlacedStep(place="file", step=step),))
+
+
+class Outline:
+    """A part, a scene and a step with `start` each begin a section; so does the step after a scene."""
+
+    def __init__(self, lesson: Lesson) -> None:
+        self.lesson = lesson
+        self.captions: list[Caption] = []
+        groups: list[tuple[Words, list[PlacedStep]]] = []
+        for at, part in enumerate(lesson.parts):
+            for index, step in enumerate(part.steps):
+                if index == 0 or step.scene or step.start or part.steps[index - 1].scene:
+                    groups.append((words(scene_named(step.scene).title) if step.scene else in_both(part.title), []))
+                placed = PlacedStep(place=f"parts[{at}].steps[{index}]", step=step)
+                before = sum(len(captions_of(each.step)) for each in groups[-1][1])
+                groups[-1][1].append(placed)
+                for number, (kind, text) in enumerate(captions_of(step), before):
+                    self.captions.append(Caption(at, len(groups) - 1, number, kind, text, placed))
+        self.sections = [Section(title=title, steps=tuple(steps)) for title, steps in groups]
+
+    def index(self, section: int, number: int) -> int:
+        """The place of a section's caption among all captions."""
+        own = [at for at, caption in enumerate(self.captions) if caption.section == section]
+        return own[min(number, len(own) - 1)]
+
+    def start_of_part(self, part: int) -> int:
+        return next(at for at, caption in enumerate(self.captions) if caption.part == part)
+
+    def alternative(self, caption: Caption, option: int) -> Section:
+        """The branch in which an option of this caption's question is right. Its last caption has that as its
+        result."""
+        step, place = caption.placed.step, f"{caption.placed.place}.question.options[{option}].instead"
+        assert step.question is not None
+        chosen = step.question.options[option]
+        other = chosen.instead
+        assert other is not None
+        shown = other if other != _unshown(other) else step
+        steps = self._until(caption, other.cluster)
+        last = _step(shown, other.say, (*other.before, *(step.do if other.do is None else other.do)))
+        placed = PlacedStep(place=place, step=last, check=chosen.right, counts_from=len(other.before))
+        return Section(
+            title=in_both(chosen.text), steps=(*steps, placed),
+            first=sum(len(captions_of(each.step)) for each in steps),
+        )
+
+    def row(self, caption: Caption, number: int) -> Section:
+        """The branch in which a row of this caption's table is tried. Each column is a caption with a result."""
+        table, place = caption.placed.step.table, f"{caption.placed.place}.table"
+        assert table is not None
+        row, steps = table.rows[number], self._until(caption, None, caption.placed.step.do)
+        own = [PlacedStep(place=f"{place}.rows[{number}]", step=_step(row, row.title, row.do))]
+        for at, column in enumerate(table.columns):
+            step = _step(column if column != _unshown(column) else row, column.title, column.do)
+            own.append(PlacedStep(place=f"{place}.columns[{at}]", step=step, check=column.check))
+        first = sum(len(captions_of(each.step)) for each in steps)
+        return Section(title=in_both(row.title), steps=(*steps, *own), first=first)
+
+    def _until(
+        self, caption: Caption, cluster: str | dict[str, Any] | None, more: tuple[LessonAction, ...] = ()
+    ) -> list[PlacedStep]:
+        """The actions of a section before a caption's step, without their pictures."""
+        section = self.sections[caption.section]
+        start = section.start if cluster is None else section.start.model_copy(update={"cluster": cluster})
+        earlier = section.steps[: section.steps.index(caption.placed)]
+        steps = []
+        for each in earlier:
+            may_fail = each.step.question is not None
+            do = tuple(action.model_copy(update={"may_fail": action.may_fail or may_fail}) for action in each.step.do)
+            steps.append(PlacedStep(place=each.place, step=_step(Shown(), "…", do)))
+        steps.append(PlacedStep(place=caption.placed.place, step=_step(Shown(), "…", more)))
+        steps[0] = steps[0].model_copy(update={"step": steps[0].step.model_copy(update={"start": start})})
+        return steps
+
+
+def _unshown(shown: Any) -> Any:
+    return shown.model_copy(update={key: getattr(Shown(), key) for key in SHOWN_KEYS})
+
+
+def _text(text: Words) -> Translations:
+    return Translations(en=text.en, ko=text.ko)
+
+
+def _step(shown: Shown, say: Text, do: tuple[LessonAction, ...], start: Start | None = None) -> LessonStep:
+    return LessonStep(say=say, do=do, start=start, **{key: getattr(shown, key) for key in SHOWN_KEYS})

@@ -1,0 +1,335 @@
+"""From the text of a lesson to a `Lesson` that needs no files, or to its mistakes with their lines."""
+
+import difflib
+import re
+from collections.abc import Iterable, Iterator, Mapping
+from pathlib import Path
+from typing import Any, NamedTuple
+
+from pydantic import BaseModel, ValidationError
+from pydantic_core import ErrorDetails
+
+from orrery.kernel import MINUTE, localized
+from orrery.kernel.faults import find_fault
+from orrery.kernel.localized import error_message
+from orrery.lessons import showing
+from orrery.lessons.actions import LONGEST_WAIT_NS
+from orrery.lessons.clusters import NAMED, cluster_of
+from orrery.lessons.format import (
+    Alternative,
+    Lesson,
+    LessonAction,
+    LessonPart,
+    LessonStep,
+    Option,
+    Shown,
+    Start,
+    TableColumn,
+)
+from orrery.lessons.observations import INSERTED
+from orrery.lessons.outline import scene_named
+from orrery.machinery.cel import CelError, program
+from orrery.machinery.documents import DocumentError, locate_documents, read_documents
+from orrery.machinery.text import NotText, read_text
+from orrery.machinery.time import duration_setting
+from orrery.scenes import MERGED, SCENES
+
+MAX_BYTES = 1 << 20  # of a lesson with its files, and with its aliases unfolded
+MAX_VALUES = 100_000
+MAX_WORKERS = 20
+MOST_MISTAKES = 20
+_CUT_TEXT = re.compile(r"""[ -]*(say|ask|text|why|notes|title|en|ko): +[^ "'|>{#].*\S #\S""")
+VAGUE = ("_type", "too_short")  # errors of pydantic that may only follow from one further down
+_NO_TIME = localized(
+    "write a time such as 500ms, 30s or 2m, up to {most}m", "500ms, 30s, 2m처럼 시간을 쓰세요. {most}m까지입니다",
+    most=LONGEST_WAIT_NS // MINUTE,
+)
+
+
+class Mistake(NamedTuple):
+    line: int  # 0: the sentence has the place, or there is none
+    text: str
+
+    @property
+    def sentence(self) -> str:
+        if not self.line:
+            return self.text
+        return localized("line {line}: {mistake}", "{line}번째 줄: {mistake}", line=self.line, mistake=self.text)
+
+
+class LessonError(ValueError):
+    """Its message is the first of the mistakes."""
+
+    def __init__(self, *mistakes: Mistake) -> None:
+        super().__init__(mistakes[0].sentence)
+        self.mistakes = mistakes[:MOST_MISTAKES]
+
+
+class LessonFile(NamedTuple):
+    lesson: Lesson
+    lines: Mapping[str, int]
+
+    def mistake(self, place: str, text: str) -> Mistake:
+        return _at(self.lines, place, text)
+
+
+def load(path: Path) -> LessonFile:
+    """Raises OSError and LessonError."""
+    try:
+        return read(read_text(path, MAX_BYTES), path.parent)
+    except NotText as error:
+        raise LessonError(Mistake(0, str(error))) from None
+
+
+def read(text: str, folder: Path | None = None) -> LessonFile:
+    """`folder`: where the files that it names are; None: it may name none. Raises LessonError."""
+    try:
+        found = locate_documents(text, max_values=MAX_VALUES, every_line=True)
+    except DocumentError as error:
+        raise LessonError(Mistake(0, error_message(error))) from None
+    if len(found) != 1 or not isinstance(found[0].document, dict) or found[0].document.get("format") != "lesson/1":
+        raise LessonError(Mistake(0, localized(
+            "this is not a lesson that this release can read: it must be one document with 'format: lesson/1'",
+            "이 릴리스가 읽을 수 있는 수업이 아닙니다. 'format: lesson/1'이 있는 문서 하나여야 합니다",
+        )))
+    lines = found[0].lines
+    document = _Files(folder, lines).inlined(found[0].document, "")
+    try:
+        lesson = Lesson.model_validate(document)
+    except ValidationError as error:
+        raise LessonError(*_invalid(error.errors(), document, lines)) from None
+    if mistakes := [*(_at(lines, *each) for each in _mistakes(lesson, "")), *_cut_texts(text)]:
+        raise LessonError(*sorted(mistakes))
+    return LessonFile(lesson, lines)
+
+
+def _cut_texts(text: str) -> Iterator[Mistake]:
+    for number, line in enumerate(text.splitlines(), 1):
+        if _CUT_TEXT.match(line):
+            yield Mistake(number, localized(
+                "YAML ends this text at ' #': put it in quotes", "YAML은 ' #'에서 글을 끝냅니다. 따옴표로 감싸세요"
+            ))
+
+
+def _at(lines: Mapping[str, int], place: str, text: str) -> Mistake:
+    while place and place not in lines:
+        place = re.sub(r"(\[\d+\]|\.?[^.\[]*)$", "", place, count=1)
+    return Mistake(lines.get(place, 1), text)
+
+
+class _Files:
+    """Puts the contents of files in the place of their names, and counts the size of everything."""
+
+    def __init__(self, folder: Path | None, lines: Mapping[str, int]) -> None:
+        self._folder = folder
+        self._lines = lines
+        self._size = 0
+
+    def inlined(self, value: Any, place: str) -> Any:
+        if isinstance(value, str) and "\n" not in value and re.search(r"\]\.apply$|(start|instead)\.cluster$", place):
+            is_objects = place.endswith("apply")
+            if ".apply" not in place.removesuffix(".apply") and (is_objects or value not in NAMED):
+                value = self._read(value, place, is_objects=is_objects)
+        self._size += len(value) if isinstance(value, str) else 1
+        if self._size > MAX_BYTES:
+            raise LessonError(_at(self._lines, place, localized(
+                "with its files and aliases the lesson is larger than 1 MiB: split it",
+                "파일과 별칭을 합치면 수업이 1 MiB보다 큽니다. 나누세요",
+            )))
+        if isinstance(value, dict):
+            self._size += sum(map(len, value))
+            return {key: self.inlined(each, f"{place}.{key}" if place else key) for key, each in value.items()}
+        return [self.inlined(each, f"{place}[{at}]") for at, each in enumerate(value)] if type(value) is list else value
+
+    def _read(self, name: str, place: str, *, is_objects: bool) -> Any:
+        try:
+            if self._folder is None:
+                raise ValueError(localized(
+                    "a lesson that is opened on the page has no folder: write the contents here, or use --lesson",
+                    "페이지에서 연 수업에는 폴더가 없습니다. 내용을 여기에 쓰거나 --lesson을 쓰세요",
+                ))
+            path = (self._folder / name).resolve()
+            if not path.is_relative_to(self._folder.resolve()) or not path.is_file():
+                raise ValueError(localized(
+                    "there is no such file in the lesson's folder", "수업의 폴더에 그런 파일이 없습니다"
+                ))
+            text = read_text(path, MAX_BYTES)
+            return read_documents(text) if is_objects else f"{text.rstrip()}\n"
+        except (OSError, ValueError, RuntimeError) as error:
+            reason = error.strerror or "" if isinstance(error, OSError) else error_message(error)
+            text = localized(
+                "{name} cannot be used: {reason}", "{name} 파일을 쓸 수 없습니다: {reason}",
+                name=name[:80], reason=reason,
+            )
+            raise LessonError(_at(self._lines, place, text)) from None
+
+
+def _invalid(errors: list[ErrorDetails], document: Any, lines: Mapping[str, int]) -> list[Mistake]:
+    """Of the errors for each alternative of a value, such as a text or its translations, the deepest one."""
+    found: dict[str, str] = {}
+    for error in sorted(errors, key=lambda error: (error["type"].endswith(VAGUE), -len(error["loc"]))):
+        place, value = "", document
+        for key in error["loc"]:
+            if isinstance(value, list) and isinstance(key, int):
+                place, value = f"{place}[{key}]", value[key]
+            elif isinstance(value, dict) and key in value:
+                place, value = f"{place}.{key}" if place else str(key), value[key]
+        if not (error["type"].endswith(VAGUE) and any(other.startswith(place) for other in found)):
+            found.setdefault(place, _wording(error, place))
+    return sorted(_at(lines, place, text) for place, text in found.items())
+
+
+def _wording(error: ErrorDetails, place: str) -> str:
+    key = str(error["loc"][-1]) if error["loc"] else ""
+    if error["type"] == "extra_forbidden":
+        return _unknown_key(key, _ALL_KEYS)
+    if error["type"] == "missing":
+        return localized("the key '{key}' is missing", "'{key}' 키가 빠졌습니다", key=key)
+    if error["type"] == "value_error":
+        return error_message(error["ctx"]["error"])
+    name = place.rpartition(".")[2]
+    if name in ("wait", "within") and isinstance(error["input"], int | float):
+        return _NO_TIME
+    if error["type"] == "string_type" and not isinstance(error["input"], list):
+        return localized(
+            "{key} must be a text: put it in quotes", "{key}에는 글이 와야 합니다. 따옴표로 감싸세요", key=name
+        )
+    reason = error["msg"].replace("a valid tuple", "a list").replace("Tuple", "It").replace(" after validation", "")
+    return localized("{key} is not valid: {reason}", "{key} 값이 올바르지 않습니다: {reason}", key=name, reason=reason)
+
+
+def _unknown_key(key: str, known: Iterable[str]) -> str:
+    return _unknown(localized("the key '{key}' is not known here", "여기에 쓸 수 없는 키입니다: '{key}'", key=key[:60]),
+                    key, [each for each in known if each != key])
+
+
+def _unknown(sentence: str, name: str, known: Iterable[str]) -> str:
+    near = difflib.get_close_matches(name, list(known), 1)
+    if not near:
+        return sentence
+    return localized(
+        "{sentence}; did you mean '{name}'?", "{sentence}. '{name}' 아닌가요?", sentence=sentence, name=near[0]
+    )
+
+
+_ALL_KEYS = [key for model in Lesson.model_json_schema()["$defs"].values() for key in model["properties"]]
+
+
+def _mistakes(value: Any, place: str) -> Iterator[tuple[str, str]]:
+    """What the schema cannot check: names, expressions, times and clusters."""
+    if isinstance(value, tuple):
+        for at, each in enumerate(value):
+            yield from _mistakes(each, f"{place}[{at}]")
+    elif isinstance(value, BaseModel):
+        yield from ((f"{place}.{key}", text) for key, text in _own_mistakes(value))
+        for name in type(value).model_fields:
+            yield from _mistakes(getattr(value, name), f"{place}.{name}" if place else name)
+
+
+def _own_mistakes(model: BaseModel) -> Iterator[tuple[str, str]]:
+    if isinstance(model, Shown):
+        if model.show is not None and model.show not in showing.NAMES:
+            text = localized("there is no picture '{name}'", "'{name}' 그림이 없습니다", name=model.show)
+            yield "show", _unknown(text, model.show, showing.NAMES)
+        yield from _expressions("subjects", INSERTED.findall(" ".join(model.subjects)))
+    if isinstance(model, Start | Alternative) and model.cluster is not None:
+        yield from _cluster(model.cluster)
+    if isinstance(model, LessonPart):
+        yield from ((f"detours[{at}]", text) for at, name in enumerate(model.detours) for text in _scene(name))
+    elif isinstance(model, LessonStep):
+        yield from _step(model)
+    elif isinstance(model, LessonAction):
+        yield from _action(model)
+    elif isinstance(model, Option):
+        yield from _expressions("right", [model.right])
+    elif isinstance(model, TableColumn):
+        yield from _expressions("check", [model.check])
+
+
+def check_cluster(source: str | dict[str, Any]) -> None:
+    """Raises ValueError."""
+    if len(cluster_of(source).workers) > MAX_WORKERS:
+        raise ValueError(localized(
+            "a lesson's cluster has at most {most} workers", "수업의 클러스터는 워커가 {most}개까지입니다",
+            most=MAX_WORKERS,
+        ))
+
+
+def _cluster(source: str | dict[str, Any]) -> Iterator[tuple[str, str]]:
+    try:
+        check_cluster(source)
+    except ValueError as error:
+        reason = re.sub(r"^line \d+[:,] ?", "", str(error)) if isinstance(source, dict) else error_message(error)
+        yield "cluster", localized("in this cluster: {reason}", "이 클러스터에서: {reason}", reason=reason)
+
+
+def _scene(name: str) -> Iterator[str]:
+    if name not in SCENES and name not in MERGED:
+        yield _unknown(localized("'{name}' is not a scene", "'{name}' 장면은 없습니다", name=name), name, SCENES)
+
+
+def _step(step: LessonStep) -> Iterator[tuple[str, str]]:
+    given = step.model_fields_set
+    unused = given - {"scene", "captions", "notes"} if step.scene else given & {"captions"}
+    yield from ((key, _unknown_key(key, ())) for key in sorted(unused))
+    if step.scene is None:
+        return
+    if unknown := list(_scene(step.scene)):
+        yield "scene", unknown[0]
+    elif not all(1 <= number <= (count := scene_named(step.scene).captions) for number in step.captions):
+        yield "captions", localized(
+            "this scene has the captions 1 to {count}", "이 장면의 자막은 1부터 {count}까지입니다", count=count
+        )
+
+
+def _action(action: LessonAction) -> Iterator[tuple[str, str]]:
+    written = action.model_dump_json(exclude={"wait", "expect", "save"})
+    if action.fault is None:
+        yield from ((key, _unknown_key(key, _ALL_KEYS)) for key in action.model_extra or ())
+    else:
+        try:
+            fault = find_fault(action.fault)
+            if not INSERTED.search(written):
+                fault.read(action.fault_arguments)
+        except ValueError as error:
+            yield "fault", error_message(error)
+    for key, span in (("wait", action.wait), ("within", action.within)):
+        span_ns, is_time = duration_setting(span), key == "within" or re.fullmatch(r"[\d.]+ ?\w*", span or "")
+        if (span_ns is None and is_time) or (span_ns or 0) > LONGEST_WAIT_NS:
+            yield key, _NO_TIME
+        elif key == "wait" and span is not None and span_ns is None:
+            yield from _expressions(key, [span])
+    documents = [action.apply] if isinstance(action.apply, dict | str) else action.apply
+    if documents is not None and not (documents and all(map(_is_object, documents))):
+        yield "apply", localized(
+            "apply needs objects with apiVersion, kind and metadata.name, or the name of a file",
+            "apply에는 apiVersion, kind, metadata.name이 있는 오브젝트나 파일 이름이 필요합니다",
+        )
+    yield from _expressions("expect", [action.expect] if action.expect else [])
+    yield from _expressions("save", (action.save or {}).values())
+    yield from _expressions("", (found for text in _texts(action.model_dump()) for found in INSERTED.findall(text)))
+
+
+def _is_object(document: Any) -> bool:
+    metadata = document.get("metadata") if isinstance(document, dict) else None
+    return isinstance(metadata, dict) and "name" in metadata and {"apiVersion", "kind"} <= document.keys()
+
+
+def _texts(value: Any) -> Iterator[str]:
+    if isinstance(value, str):
+        yield value
+    elif isinstance(value, dict | list | tuple):
+        for each in value.values() if isinstance(value, dict) else value:
+            yield from _texts(each)
+
+
+def _expressions(key: str, expressions: Iterable[str]) -> Iterator[tuple[str, str]]:
+    for expression in expressions:
+        try:
+            program(expression)
+        except CelError as error:
+            reason = re.sub(r"^ERROR: <input>:\S+ ", "", str(error).partition("\n")[0])
+            yield key, localized(
+                "'{expression}' is not a CEL expression: {error}", "'{expression}'(은/는) CEL 식이 아닙니다: {error}",
+                expression=expression.strip()[:80], error=reason,
+            )

@@ -1,0 +1,155 @@
+"""Lessons: the list, where the class is, questions with their votes, and tables."""
+
+from typing import Literal
+
+from pydantic import Field
+
+from orrery.records.base import Model, Words
+
+QuestionPhase = Literal["voting", "closed", "playing", "answered"]
+
+
+class PartView(Model):
+    title: Words
+    minutes: float
+    first: int                  # the number of its first caption in the lesson
+
+
+class LessonView(Model):
+    """GET /api/lessons"""
+    id: str
+    title: Words
+    text: Words
+    parts: tuple[PartView, ...]
+    steps: int                  # the number of captions
+    questions: int
+
+
+class LessonList(Model):
+    lessons: tuple[LessonView, ...]
+    has_votes: bool             # GET /api/lesson/votes.csv has rows
+
+
+class OptionView(Model):
+    text: Words
+    votes: tuple[int, ...] = () # for each round; empty while the class may not see them
+    right: bool | None = None   # None until the run has answered
+    why: Words | None = None
+    has_branch: bool = False    # in which it would have been right
+
+
+class QuestionView(Model):
+    id: str
+    ask: Words
+    phase: QuestionPhase
+    round: int                  # from 1
+    options: tuple[OptionView, ...]
+    count: int = 0              # votes in this round; only the presenter gets it
+
+
+class TableRowView(Model):
+    title: Words
+    guesses: tuple[bool | None, ...]
+    results: tuple[bool, ...] = ()  # empty until it was tried
+    is_tried_now: bool = False
+
+
+class TableView(Model):
+    title: Words
+    columns: tuple[Words, ...]
+    rows: tuple[TableRowView, ...]
+
+
+class DetourView(Model):
+    scene: str
+    title: Words
+
+
+class PresenterDesk(Model):
+    """What only the presenter gets."""
+    notes: Words
+    next: Words | None          # the next caption; None at the end
+    used_s: float | None        # of the timetable, when this was sent; None: the clock has not started
+    detours: tuple[DetourView, ...]
+    split: tuple[tuple[int, ...], ...]  # the votes of each round, by option
+
+
+class PlayingLesson(Model):
+    lesson: LessonView
+    branch: str                 # where it plays now; "": its first cluster is being prepared
+    part: int
+    step: int                   # from 0
+    caption: Words
+    waits: bool                 # the caption is reached
+    alone: bool                 # one student, who answers on the page and reads the notes
+    is_preparing: bool          # the next cluster is not ready yet
+    away: Words | None          # the title of a detour, or of the live cluster
+    result: bool | None         # in the branch of a table's row: that of the column on the screen
+    problem: Words | None
+    question: QuestionView | None
+    table: TableView | None
+    desk: PresenterDesk | None = None
+
+
+class LessonState(Model):
+    """GET /api/lesson. Pages get it over the websocket when it changes, and when they connect during a lesson."""
+    type: Literal["lesson"] = "lesson"
+    playing: PlayingLesson | None
+
+
+class LessonRequest(Model):
+    """POST /api/lesson. `number` is a part (start, part), an option (branch) or a row (try, look, guess)."""
+    action: Literal[
+        "start", "end", "next", "previous", "restart", "part", "leave", "return", "detour", "boot", "again", "reset",
+        "hands", "branch", "try", "look", "guess",
+    ]
+    id: str = Field(default="", max_length=100)         # of a lesson, or of a detour's scene
+    number: int = Field(default=0, ge=0, le=100)
+    column: int = Field(default=0, ge=0, le=100)
+    alone: bool = False
+    text: str = Field(default="", max_length=100_000)   # a cluster's file to boot
+    hands: tuple[int, ...] = Field(default=(), max_length=4)
+
+
+class LessonFileRequest(Model):
+    """POST /api/lessons: adds a lesson to the list."""
+    text: str
+
+
+class BallotRequest(Model):
+    """POST /api/lesson/vote"""
+    question: str = Field(max_length=100)
+    round: int
+    option: int = Field(ge=0)
+
+
+class OwnVotes(Model):
+    """GET /api/lesson/vote: this device's option in each round of the current question."""
+    question: str
+    options: tuple[int | None, ...]
+
+
+class RecordedStep(Model):
+    say: str = Field(min_length=1, max_length=500)
+    t_ns: int = Field(ge=0)
+    view: str = Field(max_length=100)
+    subject: str = Field(max_length=400)    # the selection, such as "pod:UID"; "": none
+
+
+class RecordRequest(Model):
+    """POST /api/record: what was done in a run, as the text of a lesson."""
+    title: str = Field(min_length=1, max_length=200)
+    from_ns: int = Field(ge=0)
+    steps: tuple[RecordedStep, ...] = Field(min_length=1, max_length=100)
+
+
+class RecordedLesson(Model):
+    text: str
+
+
+class KeywordView(Model):
+    """GET /api/keywords: a keyword of the lecture, and the ids of its concepts."""
+    id: str
+    group: Words
+    title: Words
+    concepts: tuple[str, ...]

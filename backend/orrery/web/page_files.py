@@ -1,0 +1,36 @@
+"""The page's own files. Code is sent compressed: a whole class loads it at the same moment."""
+
+import gzip
+import os
+from functools import lru_cache
+from pathlib import Path
+
+from fastapi import Response
+from fastapi.staticfiles import StaticFiles
+from starlette.datastructures import Headers
+from starlette.types import Scope
+
+COMPRESSED = (".js", ".css")
+OF_THE_PLAIN_FILE = ("content-length", "accept-ranges")
+
+
+class PageFiles(StaticFiles):
+    def file_response(
+        self, full_path: str | os.PathLike[str], stat_result: os.stat_result, scope: Scope, status_code: int = 200
+    ) -> Response:
+        response = super().file_response(full_path, stat_result, scope, status_code)
+        path, asked = Path(full_path), Headers(scope=scope)
+        if response.headers.get("content-type", "").endswith("+xml"):
+            response.headers["content-type"] += "; charset=utf-8"
+        if path.suffix not in COMPRESSED:
+            return response
+        response.headers["vary"] = "accept-encoding"
+        if response.status_code != 200 or "gzip" not in asked.get("accept-encoding", "") or "range" in asked:
+            return response
+        kept = {name: value for name, value in response.headers.items() if name not in OF_THE_PLAIN_FILE}
+        return Response(_packed(path, stat_result.st_mtime_ns), headers={**kept, "content-encoding": "gzip"})
+
+
+@lru_cache(maxsize=256)
+def _packed(path: Path, changed_ns: int) -> bytes:
+    return gzip.compress(path.read_bytes())

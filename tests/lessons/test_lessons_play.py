@@ -1,0 +1,98 @@
+"""The built-in lessons are played without a browser, with the branches of their options and tables."""
+
+import pickle
+from functools import cache
+
+import pytest
+from apart import apart
+from korean_terms import OTHER_WORDS
+
+from orrery.cluster import default_config
+from orrery.lessons import checking, class_concepts
+from orrery.lessons.library import BUILT_IN, EXAMPLE, FILES, built_in
+from orrery.lessons.outline import Outline
+from orrery.lessons.reading import load, read
+from orrery.run.simulation import Simulation
+
+LESSONS = {name: built_in(name) for name in BUILT_IN} | {"example": load(EXAMPLE)}
+TRIALS = {f"{name}-{at}": (name, trial) for name, file in LESSONS.items()
+          for at, trial in enumerate(checking.trials(file.lesson))}
+# What the tables of the lecture must find, by row.
+TABLES = [
+    ("API server", "YY..."), ("etcd", "YY..."), ("Scheduler", "YYY.."), ("Controller manager", "YYYY."),
+    ("kubelet", "YYY.."), ("API server", "YYY"), ("etcd", "Y.Y"), ("Scheduler", "..Y"), ("Controller manager", "..Y"),
+]
+
+
+@cache
+def booted(seed: int) -> Simulation:
+    return Simulation(seed, default_config())
+
+
+@pytest.mark.parametrize("seed", [1, *(pytest.param(seed, marks=pytest.mark.long) for seed in (2, 3, 7))])
+@pytest.mark.parametrize("key", TRIALS)
+def test_a_section_or_branch_plays_and_gives_one_answer(key: str, seed: int) -> None:
+    (name, trial), usual = TRIALS[key], booted(seed)
+
+    def play() -> None:
+        run = usual if trial.section.config() == usual.config else None
+        progress = checking.play(pickle.loads(pickle.dumps(trial)), seed, run).progress
+        assert [LESSONS[name].mistake(*each).sentence for each in checking.mistakes_of(trial, {seed: progress})] == []
+        if cells := "".join(".Y"[found[0]] for place, found in progress.results.items() if ".columns" in place):
+            assert (trial.section.title.en, cells) in TABLES
+
+    apart(play)
+
+
+def test_the_lecture_has_its_timetable_its_discussion_its_keywords_and_both_languages() -> None:
+    lecture = built_in("lecture").lesson
+    assert class_concepts.failures(lecture, []) == dict.fromkeys(class_concepts.IDS, "")
+    short = lecture.model_copy(update={"title": "English only", "parts": lecture.parts[:-1]})
+    assert all(class_concepts.failures(short, []).values())
+
+
+def test_there_are_enough_questions_and_all_texts_have_both_languages() -> None:
+    counts = [sum(each.kind == "question" for each in Outline(built_in(name).lesson).captions) for name in BUILT_IN]
+    assert counts[0] >= 8 and sum(counts) >= 20
+    for name in BUILT_IN:
+        assert list(class_concepts.untranslated(built_in(name).lesson)) == []
+        text = (FILES / f"{name}.yaml").read_text()
+        assert [other for other, _ in OTHER_WORDS if other in text] == []
+
+
+def test_a_check_finds_answers_that_depend_on_the_seed_and_other_mistakes_with_their_lines() -> None:
+    file = read("""\
+format: lesson/1
+title: t
+parts:
+- title: p
+  minutes: 1
+  steps:
+  - say: a
+    question:
+      ask: q
+      options: [{text: a, right: "SEED", why: w}, {text: b, right: "!(SEED)", why: w}]
+  - say: b
+    question: {ask: q, options: [{text: a, right: "true"}, {text: b, right: "true"}]}
+  - say: c
+    question:
+      ask: q
+      options:
+      - {text: a, right: "true"}
+      - {text: b, right: "false"}
+  - start: {}
+    say: d
+    do:
+    - run: kubectl get pod nothing
+""".replace("SEED", f"objects['namespaces/default'].metadata.uid == '{_uid(booted(1))}'"))
+    results = [[checking.play(trial, seed) for seed in (1, 2)] for trial in checking.trials(file.lesson)]
+    report = checking.report(file.lesson, (1, 2), results)
+    found = dict(file.mistake(*each) for each in report.mistakes)
+    assert list(found) == [7, 11, 18, 22]
+    assert "seed 1: A; seed 2: B" in found[7] and "A and B" in found[11] and "'why'" in found[18]
+    assert 'pods "nothing" not found' in found[22] and report.seconds[0] > 3 * checking.VOTE_S
+
+
+def _uid(run: Simulation) -> str:
+    return next(each.document["metadata"]["uid"] for each in run.projections.objects.by_key.values()
+                if (each.resource.kind, each.name) == ("Namespace", "default"))

@@ -1,0 +1,61 @@
+"""A server with a class, its presenter, and students with their cookies."""
+
+import re
+import time
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
+
+import httpx
+from live_server import LiveServer
+
+CLASS = ("--class", "--host", "127.0.0.1", "--checkpoint-memory", "300Mi")
+
+
+def start(folder: Path, *arguments: str, earlier: LiveServer | None = None) -> LiveServer:
+    return LiveServer(folder, *CLASS, *arguments, earlier=earlier)
+
+
+def secret_of(server: LiveServer) -> str:
+    return until(lambda: re.findall(r"#present=([\w-]+)", server.log.read_text()))[-1]
+
+
+def until(found: Callable[[], Any]) -> Any:
+    for _ in range(1200):
+        if value := found():
+            return value
+        time.sleep(0.05)
+    raise AssertionError("it did not happen within a minute")
+
+
+class Member:
+    """Somebody who has opened the page."""
+
+    def __init__(self, server: LiveServer, *, presents: bool = False) -> None:
+        self.http = httpx.Client(base_url=server.address, timeout=60, trust_env=False)
+        self.http.get("/")
+        if presents:
+            self.http.post("/api/access/presenter", json={"secret": secret_of(server)}).raise_for_status()
+
+    @property
+    def lesson(self) -> Any:
+        return self.http.get("/api/lesson").json()["playing"]
+
+    def send(self, action: str, **fields: Any) -> Any:
+        return self.http.post("/api/lesson", json={"action": action, **fields}).raise_for_status().json()["playing"]
+
+    def arrive(self, step: int) -> Any:
+        """Hurries until the lesson waits at a step."""
+        def arrived() -> Any:
+            playing = self.lesson
+            assert playing["problem"] is None, playing["problem"]
+            if playing["branch"] and not playing["waits"]:
+                self.http.post(f"/api/scene/hurry?branch={playing['branch']}", json={})
+            return playing["step"] == step and playing["waits"] and not playing["is_preparing"] and playing
+
+        return until(arrived)
+
+    def vote(self, option: int, **changed: Any) -> httpx.Response:
+        question = self.lesson["question"]
+        asked = {"question": question["id"], "round": question["round"], "option": option, **changed}
+        return self.http.post("/api/lesson/vote", json=asked)

@@ -1,0 +1,141 @@
+"""A lesson on a server: its steps, its votes, and what survives a crash."""
+
+import contextlib
+import csv
+import io
+import json
+from collections.abc import Iterator
+from pathlib import Path
+
+import classroom
+import httpx
+from classroom import Member, until
+from live_server import LiveServer
+from websockets.sync.client import connect
+
+LESSON = """\
+format: lesson/1
+title: =SUM(A1)
+parts:
+- title: Pods
+  minutes: 2
+  detours: [rest-api]
+  steps:
+  - do: [{run: kubectl run a --image=nginx:1.27}, {wait: apps.a.ready == 1}]
+    say: A Pod runs.
+    notes: PRIVATE-NOTE
+  - question:
+      ask: Does it survive?
+      options:
+      - text: "no"
+        right: apps.a.running == 0
+        why: PRIVATE-REASON
+        instead: {say: It stops., do: [{fault: crash-host, host: "worker-*"}]}
+      - {text: "yes", right: apps.a.running == 1}
+    do: [{fault: crash-host, host: "cp-*"}, {wait: 2s}]
+    say: PRIVATE-OUTCOME
+- title: Table
+  minutes: 1
+  steps:
+  - say: What works?
+    table:
+      title: Down
+      rows: [{title: etcd, do: [{fault: crash-process, component: "*/etcd"}]}]
+      columns: [{title: leader, check: "leaders.etcd != ''"}, {title: members, check: size(etcd.members) == 3}]
+"""
+
+
+@contextlib.contextmanager
+def watching(server: LiveServer, branch: str) -> Iterator[object]:
+    """Time passes in a branch only while a page shows it."""
+    with connect(f"ws://127.0.0.1:{server.port}/ws", proxy=None, max_size=None, max_queue=None) as socket:
+        socket.send(json.dumps({"type": "hello", "branch": branch}))
+        yield socket
+
+
+def arrive(server: LiveServer, presenter: Member, step: int) -> dict:
+    playing = until(lambda: (found := presenter.lesson)["branch"] and not found["is_preparing"] and found)
+    with watching(server, playing["branch"]):
+        return presenter.arrive(step)
+
+
+def test_a_class_votes_and_the_lesson_survives_a_crash(tmp_path: Path) -> None:
+    (tmp_path / "mine.yaml").write_text(LESSON)
+    arguments = ("--lesson", str(tmp_path / "mine.yaml"))
+    server = classroom.start(tmp_path, *arguments)
+    try:
+        presenter, (first, second) = Member(server, presents=True), (Member(server), Member(server))
+        own = second.http.post("/api/access/branch", json={"name": "mine"}).json()["id"]
+        mine = presenter.http.get("/api/lessons").json()["lessons"][0]["id"]
+        assert first.http.post("/api/lesson", json={"action": "start", "id": mine}).status_code == 403
+        presenter.send("start", id=mine)
+        assert arrive(server, presenter, 0)["desk"]["notes"]["en"] == "PRIVATE-NOTE"
+        presenter.send("next")
+        playing = arrive(server, presenter, 1)
+
+        assert [each.status_code for each in (first.vote(1), first.vote(0), second.vote(0))] == [200] * 3
+        assert first.vote(2).status_code == 422
+        asked = {"question": playing["question"]["id"], "round": 1, "option": 0}
+        assert httpx.post(f"{server.address}/api/lesson/vote", json=asked, trust_env=False).status_code == 403
+        assert presenter.lesson["desk"]["split"] == [[2, 0]]
+        with watching(server, playing["branch"]) as socket:
+            told = socket.recv() + socket.recv() + first.http.get("/api/lesson").text
+        assert "Does it survive?" in told and "PRIVATE" not in told + first.http.get("/api/lessons").text
+        assert [(each["votes"], each["right"]) for each in first.lesson["question"]["options"]] == [([], None)] * 2
+        assert first.http.get("/api/lesson/votes.csv").status_code == 403
+        assert "lesson/vote" not in server.log.read_text()
+        fault = {"fault": "crash-host", "host": "cp-1"}
+        assert "while the class votes" in second.http.post(f"/api/fault?branch={own}", json=fault).text
+        with watching(server, own) as socket:
+            stopped_ns = json.loads(next(text for text in socket if '"snapshot"' in text[:30]))["now_ns"]
+            presenter.send("again")
+            assert first.vote(1, round=1).status_code == 422 and first.vote(1).status_code == 200
+            assert second.http.get(f"/api/recording?branch={own}").json()["now_ns"] == stopped_ns
+
+        server.process.kill()
+        server.process.wait()
+        server = classroom.start(tmp_path, *arguments, earlier=server)
+        first.http.get("/")
+        assert first.http.get("/api/lesson/vote").json()["options"] == [0, 1]
+        assert first.vote(1).status_code == second.vote(1).status_code == 200
+        assert arrive(server, presenter, 1)["desk"]["split"] == [[2, 0], [0, 2]]
+
+        assert presenter.send("next")["question"]["phase"] == "closed" and first.vote(0).status_code == 422
+        assert [each["votes"] for each in first.lesson["question"]["options"]] == [[2, 0], [0, 2]]
+        presenter.send("next")
+        answered = arrive(server, presenter, 2)
+        wrong, right = first.lesson["question"]["options"]
+        assert (wrong["right"], wrong["why"]["en"], right["right"]) == (False, "PRIVATE-REASON", True)
+        rows = list(csv.reader(io.StringIO(presenter.http.get("/api/lesson/votes.csv").content.decode("utf-8-sig"))))
+        assert [row[1:2] + row[4:] for row in rows[1:]] == [
+            ["'=SUM(A1)", "A", "no", "no", "2", "0"], ["'=SUM(A1)", "B", "yes", "yes", "0", "2"],
+        ]
+
+        for action in ("branch", "leave"):
+            presenter.send(action)
+            assert until(lambda: (found := presenter.lesson)["away"] and found)["branch"] != answered["branch"]
+            assert presenter.send("return")["branch"] == answered["branch"]
+        presenter.send("next")
+        arrive(server, presenter, 3)
+        assert presenter.send("guess", column=1)["table"]["rows"][0]["guesses"] == [None, True]
+        presenter.send("next")
+        assert until(lambda: presenter.lesson["table"]["rows"][0]["results"]) == [False, True]
+        branch = presenter.lesson["branch"]
+        presenter.http.post(f"/api/fault?branch={branch}", json=fault).raise_for_status()
+        presenter.send("restart")
+        assert arrive(server, presenter, 3)["branch"] != branch
+        assert presenter.send("next") is None
+        until(lambda: [each["id"] for each in presenter.http.get("/api/branches").json()] == ["main", own])
+        assert presenter.http.get("/api/lessons").json()["has_votes"]
+    finally:
+        server.close()
+
+
+def test_the_pages_code_is_sent_compressed(server: LiveServer) -> None:
+    page = httpx.get(server.address, trust_env=False).text
+    script = page.partition('type="module" src="')[2].partition('"')[0] or "/static/theme.js"
+    packed, plain = (
+        httpx.get(server.address + script, headers={"accept-encoding": name}, trust_env=False)
+        for name in ("gzip", "identity")
+    )
+    assert packed.headers["content-encoding"] == "gzip" and packed.content == plain.content
