@@ -39,6 +39,7 @@
   import { settings } from './state/settings.svelte';
   import { store } from './state/store.svelte';
   import { t } from './text/index.svelte';
+  import { teaching } from './teaching/teaching.svelte';
   import { presenter } from './views/scenes/presenter.svelte';
   import { presentByAddress } from './views/scenes/playing';
   import SceneStrip from './views/scenes/SceneStrip.svelte';
@@ -62,9 +63,9 @@
   const hasDrawer = $derived(drawer.open && route.view !== 'terminal' && access.actsHere);
   const hasFaults = $derived(faultPanel.open && access.actsHere);
   /** On a phone, a sheet, a caption or the terminal takes the place of the clock. */
-  const crowded = $derived(phone && (guided || hasFaults || side.panel || hasDrawer || presenter.on));
+  const crowded = $derived(phone && (guided || hasFaults || side.panel || hasDrawer || presenter.on || teaching.hasStrip));
   const hasClock = $derived(hasBars && !(phone && store.live && (crowded || ['terminal', 'scenes', 'atlas', 'explain'].includes(route.view))));
-  const welcomes = $derived(route.isCluster && !presenter.on && !guided && !crowded && (phone || toasts.items.length === 0));
+  const welcomes = $derived(route.isCluster && !presenter.on && !store.lesson && !guided && !crowded && (phone || toasts.items.length === 0));
 
   onMount(() => {
     void attempt(access.start());
@@ -72,7 +73,7 @@
     currentBranch.start();
     const code = takeCode();
     void definitions.load();
-    store.connect(`${location.protocol === 'https:' ? 'wss' : 'ws'}://${location.host}/ws`);
+    store.connect();
     if (code) void attempt(openRun(code));
     const stopPresenting = presentByAddress();
     const stopFrames = eachFrame((wallMs) => store.frame(Math.min(SLOWEST_FRAME_MS, wallMs)));
@@ -83,11 +84,21 @@
       stopRoute();
     };
   });
+
+  const hasFile = (event: DragEvent) => event.dataTransfer?.types.includes('Files') === true;
+  /** A file that no view has taken is a lesson. */
+  function drop(event: DragEvent): void {
+    const file = event.dataTransfer?.files[0];
+    if (!file || event.defaultPrevented) return;
+    event.preventDefault();
+    void import('./teaching/opening').then(({ openLessonFile }) => openLessonFile(file));
+  }
+
   // Must run before anything is drawn: canvases read their colours from the page.
   $effect.pre(() => settings.apply());
 </script>
 
-<svelte:window onkeydown={keyboard} onpointerdowncapture={pointer} />
+<svelte:window onkeydown={keyboard} onpointerdowncapture={pointer} ondragover={(event) => hasFile(event) && event.preventDefault()} ondrop={drop} />
 
 {#if !presentation.on}<a class="skip on-brass pad-8-16" href="#stage">{t('app.skip')}</a>{/if}
 <div class="shell grid" class:presenting={presentation.on} class:resting={!presentation.hasControls} class:phone class:upright>
@@ -117,7 +128,8 @@
     {#if hasDrawer}
       {#await import('./views/terminal/TerminalDrawer.svelte') then { default: TerminalDrawer }}<TerminalDrawer />{/await}
     {/if}
-    {#if presenter.on}<SceneStrip />{:else if !guided && (presentation.on || following || (phone && route.isCluster && !crowded))}<div class="said grid justify-center one-column" class:on-bar={!phone}><Narration /></div>{/if}
+    {#if teaching.recording}{#await import('./teaching/Recorder.svelte') then { default: Recorder }}<Recorder />{/await}{/if}
+    {#if presenter.on || teaching.hasStrip}<SceneStrip />{:else if !guided && (presentation.on || following || (phone && route.isCluster && !crowded))}<div class="said grid justify-center one-column" class:on-bar={!phone}><Narration /></div>{/if}
     {#if hasBars && phone && !access.actsHere && !side.panel}<div class="flex pad-4-8"><JoinButton /></div>{/if}
   </main>
   {#if guided}
@@ -140,6 +152,7 @@
 <KeysDialog />
 <BlankScreen />
 <Access />
+{#if store.lesson && access.isKnown}{#await import('./teaching/LessonFollower.svelte') then { default: LessonFollower }}<LessonFollower />{/await}{/if}
 
 <style>
   .shell {

@@ -9,6 +9,7 @@ import './style/phone.css';
 import { mount } from 'svelte';
 import App from './App.svelte';
 import { settings } from './state/settings.svelte';
+import { teaching } from './teaching/teaching.svelte';
 
 const target = document.getElementById('app');
 if (!target) throw new Error('the page shell has no element with the id "app"');
@@ -18,4 +19,5 @@ settings.start();
 settings.apply();
 // Replaces the prerendered frame and mounts the page without a repaint in between.
 target.replaceChildren();
-mount(App, { target });
+if (teaching.isDesk) void import('./teaching/Desk.svelte').then(({ default: Desk }) => mount(Desk, { target }));
+else mount(App, { target });

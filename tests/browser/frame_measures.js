@@ -31,8 +31,10 @@
     const range = document.createRange();
     range.selectNodeContents(node);
     const [rects, room, text] = [[...range.getClientRects()].filter(({ width }) => width > 0), roomOf(element), node.data.trim().slice(0, 40)];
-    if (rects.some((rect) => overlap(rect, room)[0] < rect.width - 2 || overlap(rect, room)[1] < rect.height * 0.8)) problems.push(`cut off: ${text}`);
-    if (!rects.some((rect) => overlap(rect, room).every((length) => length > 0))) continue;
+    const isOutside = !rects.some((rect) => overlap(rect, room).every((length) => length > 2));
+    const isScrolledAway = isOutside && element.closest('[data-scrolls]') && !element.closest('[data-chosen=true]');
+    if (!isScrolledAway && rects.some((rect) => overlap(rect, room)[0] < rect.width - 2 || overlap(rect, room)[1] < rect.height * 0.8)) problems.push(`cut off: ${text}`);
+    if (isOutside) continue;
     words += count;
     if (parseFloat(getComputedStyle(element).fontSize) * scaleOf(element) < SMALL_PX) small += count;
     for (const rect of rects) texts.push({ rect, text, element });
@@ -43,7 +45,7 @@
       if (wide > 2 && high > 0.4 * Math.min(one.rect.height, other.rect.height)) problems.push(`covered: ${one.text} by ${other.text}`);
     }
   });
-  const boxes = [...document.querySelectorAll('.fig-box')].map((box) => ({ rect: box.getBoundingClientRect(), name: box.dataset.thing }));
+  const boxes = [...document.querySelectorAll('.fig-box')].filter(isShown).map((box) => ({ rect: box.getBoundingClientRect(), name: box.dataset.thing }));
   boxes.forEach((one, index) => {
     for (const other of boxes.slice(index + 1)) if (overlap(one.rect, other.rect).every((length) => length > 2)) problems.push(`covered: ${one.name} by ${other.name}`);
   });

@@ -1,11 +1,11 @@
-"""Makes the pictures of the README and of docs/tour.md from the running product: `make pictures`."""
+"""Makes the pictures of the README and of the manual from the running product: `make pictures`."""
 
 import sys
 import tempfile
 from pathlib import Path
 
 from playwright.sync_api import Browser, Page
-from scene_frames import ROOT, LiveServer, open_page, present
+from scene_frames import ROOT, LiveServer, open_page, present, teach
 
 from orrery.cli.bench.chromium import chromium
 
@@ -56,6 +56,17 @@ def save_live(browser: Browser, server: LiveServer) -> None:
     page.close()
 
 
+def save_question(page: Page, server: LiveServer) -> None:
+    """The lecture's first question, with the hands of a class of 24 in two rounds."""
+    for frame in teach(page, server, "lecture", ["en"]):
+        if frame.step == 4:
+            for asked in ({"action": "hands", "hands": [9, 8, 7]}, {"action": "again"},
+                          {"action": "hands", "hands": [3, 5, 16]}, {"action": "next"}):  # fmt: skip
+                server.post("/api/lesson", asked)
+        elif frame.step == 5:
+            return save(page, "question")
+
+
 def main() -> int:
     FOLDER.mkdir(exist_ok=True)
     with tempfile.TemporaryDirectory() as state, chromium() as browser:
@@ -67,6 +78,7 @@ def main() -> int:
                 for frame in present(page, server, scene, ["en"]):
                     if step in (frame.step, -1):
                         save(page, name)
+            save_question(page, server)
         finally:
             server.close()
     return 0

@@ -85,17 +85,45 @@ def present(
             raise AssertionError(f"{scene}, step {step + 1}: {page.get_by_test_id('scene-reason').inner_text()}")
         if state == "done":
             return
-        for language in languages if step % 2 == 0 else languages[::-1]:
-            if page.evaluate("document.documentElement.lang") != language:
-                page.keyboard.press("l")
-            page.evaluate("window.settledBy = performance.now() + 5000")
-            page.evaluate(SETTLED)
-            caption = page.get_by_test_id("scene-say").inner_text()
-            yield Frame(scene, step + 1, language, caption, **page.evaluate(MEASURES))
+        yield from _measured(page, scene, step, languages)
         step += 1
         if page.get_by_test_id("scene").get_attribute("data-steps") == str(step):
             return
         page.keyboard.press("PageDown")
+
+
+def teach(
+    page: Page, server: LiveServer, lesson: str, languages: Sequence[str], theme: str = "dark"
+) -> Iterator[Frame]:
+    """Teaches a lesson with Page Down. Its frames are grouped like those of scenes, six at a time."""
+    page.goto(f"{server.address}/?lang={languages[0]}&theme={theme}#/teach/{lesson}")
+    steps = int(page.locator("[data-testid=scene][data-steps]").get_attribute("data-steps") or 0)
+    for step in range(steps):
+        while True:
+            playing = server.get("/api/lesson")[1]["playing"]
+            state = page.evaluate(ARRIVED, step)
+            if state == "failed" or playing["problem"]:
+                raise AssertionError(f"{lesson}, step {step + 1}: {page.get_by_test_id('scene-reason').inner_text()}")
+            rows = playing["table"]["rows"] if playing["table"] and playing["step"] == step else ()
+            if state == "waits" and all(row["results"] for row in rows):
+                break
+            if state == "waits" and not any(row["is_tried_now"] for row in rows):
+                page.keyboard.press("PageDown")
+            elif state == "plays" and playing["branch"] and not playing["waits"]:
+                server.post(f"/api/scene/hurry?branch={playing['branch']}", {})
+            page.wait_for_timeout(150)
+        yield from _measured(page, f"{lesson}-{step // 6 + 1:02}", step, languages)
+        page.keyboard.press("PageDown")
+
+
+def _measured(page: Page, scene: str, step: int, languages: Sequence[str]) -> Iterator[Frame]:
+    for language in languages if step % 2 == 0 else languages[::-1]:
+        if page.evaluate("document.documentElement.lang") != language:
+            page.keyboard.press("l")
+        page.evaluate("window.settledBy = performance.now() + 5000")
+        page.evaluate(SETTLED)
+        caption = page.get_by_test_id("scene-say").inner_text()
+        yield Frame(scene, step + 1, language, caption, **page.evaluate(MEASURES))
 
 
 def faults_of(frames: Sequence[Frame]) -> list[str]:
@@ -155,6 +183,7 @@ def save_blind(page: Page, frames: Sequence[Frame], folder: Path) -> None:
 def arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("scenes", nargs="*", help="ids of scenes or chapters; without any: all")
+    parser.add_argument("--lesson", action="append", default=[], help="a built-in lesson instead of scenes")
     parser.add_argument("--sample", type=int, help="so many of them, chosen at random")
     parser.add_argument("--languages", default="en,ko")
     parser.add_argument("--size", default="1280x720")
@@ -175,9 +204,10 @@ def collect(
     width, height = map(int, asked.size.split("x"))
     page, frames = open_page(browser, (width, height)), []
     page.on("pageerror", lambda error: errors.append(f"the page failed: {error}"))
-    for scene in random.sample(scenes, asked.sample) if asked.sample else scenes:
+    for scene in asked.lesson or (random.sample(scenes, asked.sample) if asked.sample else scenes):
         try:
-            for frame in present(page, server, scene, asked.languages.split(","), asked.theme):
+            play = teach if asked.lesson else present
+            for frame in play(page, server, scene, asked.languages.split(","), asked.theme):
                 page.screenshot(path=folder / f"{frame.name}.png")
                 if asked.blind:
                     above = {"x": 0, "y": 0, "width": width, "height": page.get_by_test_id("scene").bounding_box()["y"]}
@@ -185,7 +215,7 @@ def collect(
                 frames.append(frame)
         except AssertionError as error:
             errors.append(str(error))
-        print(scene, *(frame.words for frame in frames if frame.scene == scene), flush=True)
+        print(scene, *(frame.words for frame in frames if frame.scene.startswith(scene)), flush=True)
     page.close()
     return frames, errors
 

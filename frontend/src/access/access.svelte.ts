@@ -20,6 +20,8 @@ export function takeSecret(): string | null {
 
 class Access {
   view = $state.raw<AccessView>({ is_class: false, role: 'presenter', person: '', name: '', refusal: '', address: '' });
+  /** Whether the server has told the role. */
+  isKnown = $state(false);
   /** The QR code is on the screen. */
   inviting = $state(false);
   /** This page shows what the presenter looks at. */
@@ -53,6 +55,7 @@ class Access {
     try {
       if (secret) {
         this.view = await api.present(secret);
+        store.reconnect();
         this.inviting = this.view.address !== '';
       }
     } finally {
@@ -62,6 +65,7 @@ class Access {
 
   async load(): Promise<void> {
     this.view = await api.access();
+    this.isKnown = true;
   }
 
   async leave(): Promise<void> {

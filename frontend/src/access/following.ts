@@ -20,6 +20,7 @@ export function viewHere(): PresenterView {
 
 /** Shows the same as the presenter. */
 export function follow(wanted: PresenterView): void {
+  if (store.lesson && wanted.branch !== store.lesson.branch) return; // the lesson is ahead of the presenter's page
   if (store.branches.some((branch) => branch.id === wanted.branch && ['ready', 'stored'].includes(branch.state))) store.goTo(wanted.branch);
   if (viewHere().route !== wanted.route) route.set(parseAddress(`#${wanted.route}`));
   if (wanted.t_ns !== null) store.scrubTo(wanted.t_ns);

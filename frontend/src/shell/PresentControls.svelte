@@ -1,10 +1,12 @@
 <script lang="ts">
   /** The tools of a presenter. They come when the pointer moves, or with Tab. */
   import { faultPanel } from '../faults/panel.svelte';
+  import Dropdown from '../parts/Dropdown.svelte';
   import Icon from '../parts/Icon.svelte';
   import { store } from '../state/store.svelte';
   import { t } from '../text/index.svelte';
   import { drawer } from '../views/terminal/drawer.svelte';
+  import { COMMANDS } from './commands';
   import LanguageButton from './LanguageButton.svelte';
   import PictureSwitch from './PictureSwitch.svelte';
   import { presentation } from './presentation.svelte';
@@ -19,6 +21,10 @@
     <button class="button" aria-label={t('key.play')} title={t('key.play')} onclick={playOrPause}><Icon name={store.pace.paused ? 'play' : 'pause'} fill size={1} /></button>
     <button class="button" data-need="act" aria-pressed={faultPanel.open} aria-label={t('key.faults')} title={t('key.faults')} data-testid="present-faults" onclick={() => faultPanel.toggle()}><Icon name="bolt" size={1.1} /></button>
     <button class="button" data-need="act" aria-pressed={drawer.open} aria-label={t('terminal.toggle')} title={t('terminal.toggle')} onclick={() => (drawer.open = !drawer.open)}><Icon name="terminal" size={1.1} /></button>
+    <Dropdown class="button" label={t('teach.png')} testid="present-save" opens="below-end">
+      {#snippet face()}<Icon name="save" size={1.1} />{/snippet}
+      {#each [COMMANDS['save-svg'], COMMANDS['save-png']] as { word, run } (word)}<button class="list-row" onclick={run}>{t(word)}</button>{/each}
+    </Dropdown>
     <LanguageButton />
     <button class="button" data-testid="present-leave" onclick={() => presentation.set(false)}><Icon name="cross" size={1} />{t('present.leave')}</button>
   </div>

@@ -2,12 +2,14 @@
 import type { Need } from '../access/access.svelte';
 import { faultPanel } from '../faults/panel.svelte';
 import type { IconName } from '../parts/icons';
+import { route } from '../state/route.svelte';
 import { settings } from '../state/settings.svelte';
 import { store } from '../state/store.svelte';
+import { teaching } from '../teaching/teaching.svelte';
 import type { TextKey } from '../text/index.svelte';
 import { lesson } from '../views/sequence/lesson.svelte';
 import { drawer } from '../views/terminal/drawer.svelte';
-import { apply, freshName, heal, sampleDeployment, undo } from './actions';
+import { apply, attempt, freshName, heal, sampleDeployment, undo } from './actions';
 import { dialogs } from './dialogs.svelte';
 import { presentation } from './presentation.svelte';
 import { side } from './side.svelte';
@@ -23,6 +25,8 @@ export interface Command {
   isOn?: () => boolean;
 }
 
+const savePicture = (format: 'svg' | 'png') => attempt(import('../saving/picture').then((module) => module.savePicture(format)));
+
 const commands = {
   'create-pod': { word: 'lesson.start', icon: 'sequence', need: 'act', run: () => lesson.begin() },
   'run-deployment': { word: 'top.deploy', icon: 'rocket', need: 'act', run: () => apply(sampleDeployment(freshName())) },
@@ -34,6 +38,9 @@ const commands = {
   skip: { word: 'transport.skip', icon: 'skip', need: 'act', run: skip },
   live: { word: 'command.live', icon: 'clock', run: () => store.backToLive() },
   present: { word: 'top.present', icon: 'projector', run: () => presentation.set(true) },
+  'save-svg': { word: 'teach.svg', icon: 'save', run: () => savePicture('svg') },
+  'save-png': { word: 'teach.png', icon: 'save', run: () => savePicture('png') },
+  record: { word: 'teach.record', icon: 'plus', need: 'present', run: () => ((teaching.recording = true), route.go(route.cluster)) },
   share: { word: 'share.title', icon: 'share', run: () => (dialogs.share = true) },
   'terminal-toggle': { word: 'terminal.toggle', icon: 'drawer', need: 'act', run: () => (drawer.open = !drawer.open), isOn: () => drawer.open },
   'panel-toggle': { word: 'top.panel', icon: 'panel', run: () => side.toggle(), isOn: () => side.panel },

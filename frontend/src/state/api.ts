@@ -5,7 +5,7 @@ import type {
   ObjectList, ObjectReply, RunInfo, RunLink, RunList, SceneView,
   ClusterLosses, ConceptView, ErrorDetail, ExplainReply, Pace, SchemaReply, SequenceReply, TryReply, TimingRequest,
   Figure, PictureView, ComposedReply, ComposedRequest, AccessAnswer, GrantedRule, RequestBody, Subject,
-  EventBrief, Story,
+  EventBrief, Story, KeywordView, LessonList, LessonRequest, LessonState, LessonView, OwnVotes, RecordedLesson, RecordRequest, BallotRequest,
 } from '../wire';
 import { localize } from '../text/index.svelte';
 import { currentBranch } from './currentBranch.svelte';
@@ -105,6 +105,13 @@ export function apiOf(branch?: string) {
     pictures: (name: string) => call<PictureView[]>('GET', `/api/pictures?${asked({ name })}`),
     picture: (name: string, subjects: string) => call<Figure>('GET', `/api/picture?${asked({ name, subjects })}`),
     sceneStop: () => call<unknown>('POST', '/api/scene/stop'),
+    keywords: () => call<KeywordView[]>('GET', '/api/keywords'),
+    lessons: () => call<LessonList>('GET', '/api/lessons'),
+    addLesson: (text: string) => call<LessonView>('POST', '/api/lessons', { text }),
+    lesson: (request: LessonRequest) => call<LessonState>('POST', '/api/lesson', request),
+    ownVotes: () => call<OwnVotes>('GET', '/api/lesson/vote'),
+    vote: (request: BallotRequest) => call<OwnVotes>('POST', '/api/lesson/vote', request),
+    record: (request: RecordRequest) => call<RecordedLesson>('POST', '/api/record', request),
     chapters: async () => (await call<{ chapters: ChapterView[] }>('GET', '/api/recording')).chapters,
     chapter: (number: number) => call<ChapterText>('GET', `/api/recording/${number}`),
     marks: () => call<Mark[]>('GET', '/api/marks'),

@@ -16,7 +16,7 @@ import { api } from './api';
 import { currentBranch } from './currentBranch.svelte';
 import { CALM_MS } from './frames';
 import { type RunChange, runChange } from './runChange';
-import type { AnyRecord, Batch, BranchView, Mark, Pace, PresenterView, RecordOf, RecordType, RunInfo, ServerFrame, RecordSnapshot } from '../wire';
+import type { AnyRecord, Batch, BranchView, Mark, Pace, PlayingLesson, PresenterView, RecordOf, RecordType, RunInfo, ServerFrame, RecordSnapshot } from '../wire';
 
 export type Table<T extends RecordType> = ReadonlyMap<string, RecordOf<T>>;
 /** May return how many milliseconds its next frame can wait; what moves returns 0. */
@@ -75,6 +75,8 @@ export class Store {
   branches = $state.raw<readonly BranchView[]>([]);
   /** In a class: what the presenter looks at. */
   presented = $state.raw<PresenterView | null>(null);
+  /** The lesson that the server teaches. */
+  lesson = $state.raw<PlayingLesson | null>(null);
   /** The branches whose processes do not answer now. */
   silent = $state.raw<readonly string[]>([]);
   /** The last change of the run on the screen that the user has not asked for. */
@@ -97,6 +99,8 @@ export class Store {
   private seq: number | null = null;
   /** The connection was lost, and no live run has sent anything since. */
   private lost = false;
+  /** A new connection tells of a lesson before anything else; otherwise there is none. */
+  private awaitsLesson = false;
   private socket: FrameSocket | null = null;
   private firstLeader: FirstLeader | null = null;
   private stale = true;
@@ -142,10 +146,11 @@ export class Store {
     return () => this.resets.delete(listener);
   }
 
-  connect(url: string): void {
+  connect(url = `${location.protocol === 'https:' ? 'wss' : 'ws'}://${location.host}/ws`): void {
     this.socket = new FrameSocket(url, {
       hello: () => {
         this.silent = []; // the server says it again
+        this.awaitsLesson = true;
         return { type: 'hello', run: this.run?.id ?? null, seq: this.seq, branch: currentBranch.id, packs: canUnpack };
       },
       frame: (frame) => this.take(frame),
@@ -167,10 +172,18 @@ export class Store {
   }
 
   take(frame: ServerFrame): void {
+    if (frame.type === 'lesson' || (this.awaitsLesson && (frame.type === 'snapshot' || frame.type === 'batch'))) {
+      [this.lesson, this.awaitsLesson] = [frame.type === 'lesson' ? frame.playing : null, false];
+    }
     if (frame.type === 'presenter') this.presented = frame;
     else if (frame.type === 'silent') this.silent = frame.branches;
     else if (frame.type === 'snapshot') this.begin(frame);
-    else this.goOn(frame);
+    else if (frame.type === 'batch') this.goOn(frame);
+  }
+
+  /** For a new role: the server knows a connection by the cookie with which it began. */
+  reconnect(): void {
+    this.socket?.restart();
   }
 
   /** Shows another branch. */

@@ -25,6 +25,7 @@ import { sequence } from './sequence';
 import { shell } from './shell';
 import { stage } from './stage';
 import { stories } from './stories';
+import { teaching } from './teaching';
 import { terminal } from './terminal';
 import { time } from './time';
 
@@ -55,6 +56,7 @@ export const en = {
   ...shell,
   ...stage,
   ...stories,
+  ...teaching,
   ...terminal,
   ...time,
 } as const;

@@ -26,6 +26,7 @@ import { sequence } from './sequence';
 import { shell } from './shell';
 import { stage } from './stage';
 import { stories } from './stories';
+import { teaching } from './teaching';
 import { terminal } from './terminal';
 import { time } from './time';
 
@@ -56,6 +57,7 @@ export const ko: Record<TextKey, string> = {
   ...shell,
   ...stage,
   ...stories,
+  ...teaching,
   ...terminal,
   ...time,
 };

@@ -25,6 +25,9 @@
 
   const marks = $derived(presenter.focus?.marks.join(' ') ?? '');
   const subjects = $derived(new Subjects(marks ? marks.split(' ') : [], fit.upright));
+  /** A lesson builds the picture up. What is left out keeps its place. */
+  const builds = $derived(subjects.marks.includes('part:only'));
+  const isLeftOut = (role: string) => builds && !subjects.hasRole(role);
   const sinceNs = $derived(presenter.focus?.since_ns);
   const flow = $derived(route.choice?.kind === 'flow' ? route.choice.id : store.pace.focus);
   const hops = $derived([...store.table('hop').values()].filter((hop) => (sinceNs === undefined ? hop.flow === flow : hop.last_ns >= sinceNs && subjects.hasRole(hop.source) && subjects.hasRole(hop.target))));
@@ -62,12 +65,12 @@
       {#if addons}<div class="addons"><BoxView box={addons} /></div>{/if}
       <div class="client grid"><BoxView box={client} /></div>
       <div class="deciders flex">
-        {#each [roles['kube-scheduler'], roles['kube-controller-manager'], roles['cloud-controller-manager']] as role, index (index)}{#if role}<div class="grid middle"><BoxView box={role} /></div>{/if}{/each}
+        {#each [roles['kube-scheduler'], roles['kube-controller-manager'], roles['cloud-controller-manager']] as role, index (index)}{#if role}<div class="grid middle" class:unseen={isLeftOut(role.id)}><BoxView box={role} /></div>{/if}{/each}
       </div>
       {#if waiting}<div class="waiting"><BoxView box={waiting} /></div>{/if}
       {#if roles['kube-apiserver']}<div class="api grid"><BoxView box={roles['kube-apiserver']} /></div>{/if}
-      {#if roles.etcd}<div class="etcd grid"><BoxView box={roles.etcd} /></div>{/if}
-      <div class="workers grid">
+      {#if roles.etcd}<div class="etcd grid" class:unseen={isLeftOut('etcd')}><BoxView box={roles.etcd} /></div>{/if}
+      <div class="workers grid" class:unseen={builds && !/(host|pod):|\/kubelet/.test(marks)}>
         {#each workers as { frame, parts, pods, chips } (frame.id)}
           <BorderView border={frame}>
             <div class="parts grid" class:three={parts.length > 2}>{#each parts as part (part.id)}<BoxView box={part} />{/each}</div>
@@ -113,6 +116,10 @@
       '. . . . . . .' minmax(3.9em, 0.3fr)
       'workers workers workers workers workers workers workers' minmax(min-content, 1fr)
       'outages outages outages outages outages outages outages' auto / max-content 1em minmax(var(--narrow), 11.5em) minmax(min-content, 1fr) minmax(min(var(--narrow) - 3em, 6em), 6em) max-content 1.2em;
+  }
+
+  .unseen {
+    visibility: hidden;
   }
 
   .wide {

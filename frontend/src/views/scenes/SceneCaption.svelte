@@ -1,64 +1,29 @@
 <script lang="ts">
   /** The strip below the picture: a scene's caption, its progress and its buttons. */
-  import { untrack } from 'svelte';
   import { access } from '../../access/access.svelte';
-  import { changes } from '../../figure/changes.svelte';
   import { Loader } from '../../inspector/loader.svelte';
   import Icon from '../../parts/Icon.svelte';
   import { presentation } from '../../shell/presentation.svelte';
   import { readingMs } from '../../shell/reading';
-  import { camera } from '../../stage/camera.svelte';
-  import { spotlight } from '../../stage/inside/spotlight.svelte';
   import { api } from '../../state/api';
-  import { route } from '../../state/route.svelte';
   import { store } from '../../state/store.svelte';
   import { localize, t } from '../../text/index.svelte';
   import type { SceneRecord, SceneView } from '../../wire';
   import { sceneAfter } from './chapters';
-  import { highlight } from './marking';
   import { play } from './playing';
   import { presenter } from './presenter.svelte';
-  import { placeOf } from './showing';
+  import { showSteps } from './steps.svelte';
 
   const { scene }: { scene: SceneRecord } = $props();
   /** How long the caption stays after a successful scene, in addition to the time needed to read it. */
   const STAYS_MS = 12000;
   const playing = $derived(scene.state === 'playing');
   const text = $derived(scene.say ? localize(scene.say) : '');
-  const marks = $derived(presenter.show?.marks.join('|') ?? '');
-  /** Changes with each step. A step opens its view only once, so a view that the user opens stays until the next step. */
-  const step = $derived(`${scene.scene} ${scene.step} ${presenter.show?.view} ${presenter.show?.open} ${marks}`);
   const number = $derived(Math.min(scene.steps, scene.step + 1));
   const progress = $derived(t(presenter.replay ? 'scene.recorded' : `scene.${scene.state}`, { step: number, steps: scene.steps }));
   const next = $derived(presenter.replay ? 'scene.next' : !store.live ? 'scene.return' : scene.waits || store.pace.paused ? 'scene.continue' : 'scene.hurry');
 
-  // What has changed is marked as long as the picture is that of the previous step.
-  let last = { number: 0, view: '' };
-  $effect.pre(() => {
-    const now = { number, view: presenter.show?.view ?? '' };
-    if (now.number !== last.number || now.view !== last.view) changes.step(now.view === last.view && now.number === last.number + 1);
-    last = now;
-  });
-  $effect(() => () => changes.step(false));
-
-  $effect(() => {
-    void step;
-    if (!access.actsHere && !access.following) return; // people who look around stay where they are
-    untrack(() => {
-      // If the page is opened after the scene has ended, it keeps the view from its address.
-      if (!presenter.show || (!playing && !presenter.replay)) return;
-      const place = placeOf(presenter.show, (uid) => store.table('pod').get(`pod/${uid}`));
-      camera.before = null;
-      if (place.view === 'stage' && !place.open && !route.open) camera.home();
-      presenter.chosen = place.choice;
-      route.set(place);
-    });
-  });
-  $effect(() => {
-    spotlight.point(marks.split('|'));
-    return () => spotlight.point([]);
-  });
-  $effect(() => highlight(marks ? marks.split('|') : []));
+  showSteps(() => scene);
   $effect(() => {
     if (scene.state !== 'done' || scene.presented || presenter.home) return;
     const timer = setTimeout(() => presenter.close(), STAYS_MS + readingMs(text));

@@ -6,8 +6,9 @@
   import { api } from '../../state/api';
   import { route } from '../../state/route.svelte';
   import { store } from '../../state/store.svelte';
+  import LessonList from '../../teaching/LessonList.svelte';
   import { localize, t } from '../../text/index.svelte';
-  import type { ConceptView, SceneView } from '../../wire';
+  import type { ConceptView, KeywordView, SceneView } from '../../wire';
   import { chaptersOf } from './chapters';
   import Concept from './Concept.svelte';
   import { play } from './playing';
@@ -22,10 +23,13 @@
     nodes: 'kubelet',
     lecture: 'projector',
   };
-  const loader = new Loader<[SceneView[], ConceptView[]]>();
-  $effect(() => void loader.ask('scenes', () => Promise.all([api.scenes(), api.atlas()])));
-  const chapters = $derived(loader.value ? chaptersOf(...loader.value, sceneSearch.text) : []);
+  const loader = new Loader<[SceneView[], ConceptView[], KeywordView[]]>();
+  $effect(() => void loader.ask('scenes', () => Promise.all([api.scenes(), api.atlas(), api.keywords()])));
+  const [scenes, concepts, keywords] = $derived(loader.value ?? [[], [], []]);
   const withConcepts = $derived(route.view === 'atlas');
+  const keyword = $derived(withConcepts ? sceneSearch.keyword : null);
+  const indexed = $derived(concepts.filter(({ id }) => keyword?.concepts.includes(id) ?? true));
+  const chapters = $derived(chaptersOf(scenes.filter(({ id }) => !keyword || indexed.some(({ scene }) => scene === id)), indexed, sceneSearch.text));
   const scene = $derived(store.table('scene').get('scene'));
   const playing = $derived(scene?.state === 'playing');
 </script>
@@ -44,6 +48,11 @@
   </div>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div class="scroll page" role="region" aria-label={t('scenes.title')} tabindex="0">
+    {#if withConcepts}
+      <div class="flex wrapping gap-6" role="group" aria-label={t('teach.keywords')} data-testid="keyword-index">
+        {#each keywords as each (each.id)}<button class="button" aria-pressed={each.id === keyword?.id} onclick={() => sceneSearch.index(each.id === keyword?.id ? null : each)}>{localize(each.title)}<span class="muted">{each.concepts.length}</span></button>{/each}
+      </div>
+    {:else if !sceneSearch.text}<LessonList />{/if}
     {#each chapters as chapter (chapter.id)}
       <h3 class="aligned text-brass gap-8" id="chapter-{chapter.id}"><Icon name={ICONS[chapter.id] ?? 'scenes'} size={1.25} />{localize(chapter.title)}</h3>
       <ul class="grid gap-16 tiles">

@@ -22,7 +22,7 @@ it('starts over when a scene is played again, another scene starts, or the scene
   expect(captions(...before, { t: 5, record: null }, at(6, 'two'))).toEqual([['two', 6, Infinity]]);
 });
 
-const show = (view: string, open = '', ...marks: string[]) => ({ view, open, marks, figure: null, since_ns: 0 });
+const show = (view: string, open = '', ...marks: string[]) => ({ view, open, marks, figure: null, file: [], since_ns: 0 });
 const pod = { uid: 'u1', flow: 12, decision: 'decision/3' } as PodRecord;
 const place = (view: string, open = '', ...marks: string[]) => placeOf(show(view, open, ...marks), (uid) => (uid === 'u1' ? pod : undefined));
 

@@ -6,6 +6,7 @@ import { api } from '../../state/api';
 import { currentBranch } from '../../state/currentBranch.svelte';
 import { route } from '../../state/route.svelte';
 import { store } from '../../state/store.svelte';
+import { teaching } from '../../teaching/teaching.svelte';
 import { localize } from '../../text/index.svelte';
 import { lesson } from '../sequence/lesson.svelte';
 import { presenter } from './presenter.svelte';
@@ -13,6 +14,7 @@ import { presenter } from './presenter.svelte';
 /** Starts a scene and shows it: on the branch with the scene's cluster. `presented`: it fills the screen, and pauses at each
  * caption until the presenter continues. */
 export async function play(scene: string, title: string, presented: boolean): Promise<void> {
+  if (store.lesson && teaching.leads) return void (await teaching.send('detour', { id: scene }));
   const from = presenter.home ?? currentBranch.id;
   const asked = currentPlace();
   lesson.close();
@@ -29,14 +31,15 @@ export async function play(scene: string, title: string, presented: boolean): Pr
   }
 }
 
-/** Starts the scene of an address such as `#/present/leader-crash`, now and when the address changes. Returns a function that
+/** Starts the scene or lesson of an address such as `#/present/leader-crash` or `#/teach/lecture/2`, now and when the address changes. Returns a function that
  * stops listening. */
 export function presentByAddress(): () => void {
   const read = async () => {
-    const [, id] = /^#\/present\/([^/?]+)/.exec(location.hash) ?? [];
+    const [, kind, id, part] = /^#\/(present|teach|study)\/([^/?]+)(?:\/(\d+))?/.exec(location.hash) ?? [];
     if (!id) return;
     history.replaceState(null, '', '#/'); // a reload must not start it again
-    presenter.starting = id;
+    if (kind !== 'present') return (await import('../../teaching/opening')).startLesson(id, Math.max(0, Number(part ?? 1) - 1), kind === 'study');
+    if (!store.lesson) presenter.starting = id;
     const title = (await attempt(api.scenes()))?.find((scene) => scene.id === id)?.title ?? id;
     await play(id, localize(title), true);
   };

@@ -10,6 +10,7 @@ import { presentation } from '../../shell/presentation.svelte';
 import { api } from '../../state/api';
 import { type Choice, route } from '../../state/route.svelte';
 import { store } from '../../state/store.svelte';
+import { teaching } from '../../teaching/teaching.svelte';
 import type { SceneFocus, SceneRecord } from '../../wire';
 import { type Passage, passagesOf, type SceneVersion } from './passages';
 import { figureOfTerminals } from './showing';
@@ -46,7 +47,7 @@ class Presenter {
   /** Handles keys in the capture phase, so that a clicker works wherever the focus is. */
   start(): () => void {
     const keys = (event: KeyboardEvent) => {
-      if (!this.on || presentation.blank || event.ctrlKey || event.metaKey || event.altKey || document.querySelector('dialog[open]')) return;
+      if (!this.on || teaching.isHere || presentation.blank || event.ctrlKey || event.metaKey || event.altKey || document.querySelector('dialog[open]')) return;
       if (event.key !== 'PageDown' && event.key !== 'PageUp') return;
       event.preventDefault();
       event.stopPropagation();

@@ -5,6 +5,7 @@
   import Icon from '../../parts/Icon.svelte';
   import { toasts } from '../../shell/toasts.svelte';
   import { api } from '../../state/api';
+  import { download } from '../../saving/download';
   import { route } from '../../state/route.svelte';
   import { settings, type Theme } from '../../state/settings.svelte';
   import { store } from '../../state/store.svelte';
@@ -13,7 +14,7 @@
   import type { SequenceStep } from '../../wire';
   import { presenter } from '../scenes/presenter.svelte';
   import Diagram from './Diagram.svelte';
-  import { download, mermaidText, svgText } from './export';
+  import { mermaidText, svgText } from './export';
   import { layoutSequence } from './layout';
   import { SequenceSource } from './source.svelte';
   import { wordsOf } from './words';

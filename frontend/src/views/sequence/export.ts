@@ -35,15 +35,6 @@ export function svgText(sequence: Sequence, diagram: Diagram, title: string, the
   });
 }
 
-export function download(name: string, type: string, text: string): void {
-  const url = URL.createObjectURL(new Blob([text], { type }));
-  const link = document.createElement('a');
-  link.href = url;
-  link.download = name;
-  link.click();
-  setTimeout(() => URL.revokeObjectURL(url), 10_000);
-}
-
 /** Reads a theme's colours from the style sheets. Works for every theme, not only for the current one. */
 function coloursOf(theme: Theme): Map<string, string> {
   const found = new Map<string, string>();

@@ -1,0 +1,113 @@
+<script lang="ts">
+  /** The presenter's own window: notes, the next step, the clock and the votes. */
+  import { onMount } from 'svelte';
+  import { access } from '../access/access.svelte';
+  import { attempt } from '../shell/actions';
+  import LanguageButton from '../shell/LanguageButton.svelte';
+  import Toasts from '../shell/Toasts.svelte';
+  import { settings } from '../state/settings.svelte';
+  import { store } from '../state/store.svelte';
+  import { localize, t } from '../text/index.svelte';
+  import { lessonKey } from './keys';
+  import LessonTools from './LessonTools.svelte';
+  import { teaching } from './teaching.svelte';
+  import { minutesText, timeLeft } from './timetable';
+  import { letterOf } from './votes.svelte';
+
+  const playing = $derived(store.lesson);
+  const desk = $derived(playing?.desk);
+  const question = $derived(playing?.question);
+  const isOpen = $derived(question?.phase === 'voting' || question?.phase === 'closed');
+  let nowMs = $state(Date.now());
+  const beganMs = $derived(desk?.used_s == null ? null : Date.now() - 1000 * desk.used_s);
+  const beforeS = $derived(60 * (playing?.lesson.parts.slice(0, playing.part).reduce((sum, { minutes }) => sum + minutes, 0) ?? 0));
+  const usedS = $derived(beganMs === null ? beforeS : Math.max(desk?.used_s ?? 0, (nowMs - beganMs) / 1000));
+  const count = (option: number, hands: number) => teaching.send('hands', { hands: desk!.split.at(-1)!.map((before, index) => (index === option ? Math.round(hands) || 0 : before)) });
+
+  onMount(() => {
+    void attempt(access.start());
+    store.connect();
+    const timer = setInterval(() => (nowMs = Date.now()), 500);
+    return () => {
+      clearInterval(timer);
+      store.disconnect();
+    };
+  });
+  $effect.pre(() => settings.apply());
+</script>
+
+<svelte:window onkeydowncapture={lessonKey} />
+
+<main class="grid gap-16 pad-16 text-20" data-testid="desk">
+  <header class="aligned wrapping gap-24">
+    <h1 class="grow text-24">{playing ? `${playing.part + 1}. ${localize(playing.lesson.parts[playing.part]!.title)}` : t('teach.desk')}</h1>
+    {#if playing && desk}
+      {@const left = timeLeft(playing.lesson.parts, playing.part, usedS)}
+      <p>{t('teach.used')} <b class="clock" data-testid="time-used">{minutesText(usedS)}</b></p>
+      <p class:text-red={left.part < 0}>{t('teach.leftInPart')} <b class="clock">{minutesText(left.part)}</b></p>
+      <p class:text-red={left.lesson < 0}>{t('teach.left')} <b class="clock" data-testid="time-left">{minutesText(left.lesson)}</b></p>
+    {/if}
+    <LanguageButton />
+  </header>
+  {#if playing && desk}
+    <div class="both grid gap-16 min-h-0">
+      <section class="card column gap-12 scroll">
+        <h2 class="muted text-16">{playing.step + 1}/{playing.lesson.steps}{#if playing.is_preparing}{' · '}{t('teach.preparing')}{/if}</h2>
+        {#if store.connection === 'lost'}<p class="notice red" role="alert">{t('teach.lost')}</p>{/if}
+        {#if playing.problem}<p class="notice red" role="alert">{localize(playing.problem)}</p>{/if}
+        {#if playing.away}<p class="text-brass">{t('teach.detour', { title: localize(playing.away) })}</p>{/if}
+        <p class="weight-650 text-24" data-testid="desk-caption">{localize(playing.caption)}</p>
+        <p class="leading-wide text-24" data-testid="desk-notes">{localize(desk.notes)}</p>
+      </section>
+      <div class="column gap-16 scroll">
+        {#if question}
+          <section class="card column gap-8" data-testid="desk-votes">
+            <h2 class="muted text-16">{t('teach.count', { count: question.count })}{' · '}{t(`teach.phase.${question.phase}`)}</h2>
+            {#each question.options as option, index (index)}
+              <p class="aligned gap-12" class:text-ok={option.right}>
+                <b>{letterOf(index)}</b><span class="grow">{localize(option.text)}</span>
+                {#each desk.split as counts, round (round)}
+                  {#if isOpen && !access.view.is_class && round === desk.split.length - 1}<input type="number" min="0" max="2000" value={counts[index]} aria-label="{letterOf(index)}: {t('teach.hands')}" onchange={(event) => count(index, event.currentTarget.valueAsNumber)} />
+                  {:else}{#if round > 0}<span class="muted">→</span>{/if}<b class="clock" class:muted={round < desk.split.length - 1} data-testid="split-{index}-{round}">{counts[index]}</b>{/if}
+                {/each}
+                {#if option.has_branch}<button class="button" onclick={() => teaching.send('branch', { number: index })}>{t('teach.instead')}</button>{/if}
+              </p>
+            {/each}
+            {#if isOpen}
+              <p class="flex wrapping gap-8">
+                <button class="button" disabled={question.round > 1} data-testid="vote-again" onclick={() => teaching.send('again')}>{t('teach.again')}</button>
+                <button class="button" onclick={() => teaching.send('reset')}>{t('teach.reset')}</button>
+              </p>
+            {/if}
+          </section>
+        {/if}
+        <section class="card column gap-8">
+          <h2 class="muted text-16">{t('teach.next')}</h2>
+          <p data-testid="desk-next">{desk.next ? localize(desk.next) : t('teach.end')}</p>
+        </section>
+        <a class="text-brass text-16" href="/api/lesson/votes.csv?lang={settings.language}" download>{t('teach.csv')}</a>
+      </div>
+    </div>
+    <LessonTools {playing} />
+  {:else}<p class="muted">{t(playing ? 'teach.notPresenter' : 'teach.none')}</p>{/if}
+  <Toasts />
+</main>
+
+<style>
+  main {
+    height: 100dvh;
+    grid-template-rows: auto minmax(0, 1fr) auto;
+  }
+
+  .both {
+    grid-template-columns: repeat(auto-fit, minmax(min(22rem, 100%), 1fr));
+  }
+
+  .clock {
+    font-size: var(--text-32);
+  }
+
+  input {
+    width: 5rem;
+  }
+</style>

@@ -1,0 +1,71 @@
+<script lang="ts">
+  /** The class's guesses, and what happened when each row was tried. */
+  import Fitted from '../figure/Fitted.svelte';
+  import Icon from '../parts/Icon.svelte';
+  import { presentation } from '../shell/presentation.svelte';
+  import { localize, t } from '../text/index.svelte';
+  import type { TableView } from '../wire';
+  import { teaching } from './teaching.svelte';
+
+  const { table }: { table: TableView } = $props();
+  const acts = $derived(teaching.leads && presentation.hasControls);
+  const word = (value: boolean | null | undefined) => t(value == null ? 'teach.open' : value ? 'teach.yes' : 'teach.no');
+</script>
+
+<Fitted content={table} label={localize(table.title)} most={1.5}>
+  <table class="w-full" data-testid="lesson-table" data-thing="table">
+    <thead><tr><th class="muted weight-500 text-start">{localize(table.title)}</th>{#each table.columns as title, index (index)}<th class="weight-600">{localize(title)}</th>{/each}</tr></thead>
+    <tbody>
+      {#each table.rows as row, number (number)}
+        {@const isTried = row.results.length > 0}
+        <tr data-testid="row-{number}" data-tried={isTried}>
+          <th class="relative text-start weight-650">
+            {localize(row.title)}
+            {#if row.is_tried_now}<span class="block text-amber weight-500" role="status">{t('teach.trying')}</span>
+            {:else if acts}<button class="button absolute" data-stays data-testid="try-{number}" onclick={() => teaching.send(isTried ? 'look' : 'try', { number })}>{t(isTried ? 'teach.look' : 'teach.try')}</button>{/if}
+          </th>
+          {#each row.guesses as guess, column (column)}
+            {@const result = row.results[column]}
+            <td class="relative text-center rounded tinted" class:surprise={isTried && guess !== null && guess !== result} style:--hue="var(--{isTried ? (result ? 'ok' : 'red-ink') : 'line-strong'})" data-result={result}>
+              {#if isTried}<span class="sign centered hue"><svg viewBox="0 0 24 24" aria-hidden="true"><path d={result ? 'M4 13l5 5L20 7' : 'M6 6l12 12M18 6L6 18'} /></svg><span class="sr">{word(result)}</span></span>{/if}
+              {#if guess !== null && guess !== result}<span class="block" class:text-amber={isTried}>{t('teach.guess', { guess: word(guess) })}</span>{:else if !isTried}<span class="centered muted"><Icon name="question" size={1.5} /></span>{/if}
+              {#if acts && !isTried}<button class="cover" aria-label="{localize(row.title)}, {localize(table.columns[column]!)}: {word(guess)}" data-testid="guess-{number}-{column}" onclick={() => teaching.send('guess', { number, column })}></button>{/if}
+            </td>
+          {/each}
+        </tr>
+      {/each}
+    </tbody>
+  </table>
+</Fitted>
+
+<style>
+  table {
+    flex: 1;
+    border-spacing: 0.3em;
+  }
+
+  tbody th {
+    width: 26%;
+    height: 2.9em;
+  }
+
+  th .button {
+    inset: calc(50% - 1.2rem) 0 auto auto;
+  }
+
+  .surprise {
+    outline: 0.18em solid var(--amber);
+  }
+
+  svg {
+    width: 1.7em;
+    fill: none;
+    stroke: currentcolor;
+    stroke-width: 3.2;
+    stroke-linecap: round;
+  }
+
+  :global([data-upright]) table {
+    font-size: 0.8em;
+  }
+</style>

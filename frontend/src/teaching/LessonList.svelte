@@ -1,0 +1,59 @@
+<script lang="ts">
+  /** The lessons, above the scenes. */
+  import { Loader } from '../inspector/loader.svelte';
+  import Icon from '../parts/Icon.svelte';
+  import { COMMANDS } from '../shell/commands';
+  import { api } from '../state/api';
+  import { route } from '../state/route.svelte';
+  import { settings } from '../state/settings.svelte';
+  import { localize, t } from '../text/index.svelte';
+  import type { LessonList, LessonView } from '../wire';
+  import { openLessonFile, startLesson } from './opening';
+
+  const loader = new Loader<LessonList>();
+  $effect(() => void loader.ask(route.visits, api.lessons, true));
+  let picker: HTMLInputElement;
+  const parts = $state<Record<string, number>>({});
+  const handout = async (lesson: LessonView) => (await import('./handout')).saveHandout(lesson);
+
+  function picked(): void {
+    if (picker.files?.[0]) void openLessonFile(picker.files[0]);
+    picker.value = '';
+  }
+</script>
+
+<div class="aligned wrapping gap-8 pad-4-0" data-need="present">
+  <h3 class="aligned text-brass gap-8 grow"><Icon name="projector" size={1.25} />{t('teach.lessons')}</h3>
+  {#if loader.value?.has_votes}<a class="button text-ink" href="/api/lesson/votes.csv?lang={settings.language}" download data-testid="votes-csv"><Icon name="save" size={1.1} />{t('teach.csv')}</a>{/if}
+  <button class="button" data-testid="lesson-open" onclick={() => picker.click()}><Icon name="file" size={1.1} />{t('teach.openFile')}</button>
+  <button class="button" data-testid="lesson-record" onclick={COMMANDS.record.run}><Icon name="plus" size={1.1} />{t('teach.record')}</button>
+  <input type="file" accept=".yaml,.yml,.json" hidden bind:this={picker} onchange={picked} data-testid="lesson-file" />
+</div>
+{#if loader.failed}<p class="notice red" role="alert">{loader.failed}</p>{/if}
+<ul class="grid gap-16 tiles" data-need="present" data-testid="lessons">
+  {#each loader.value?.lessons ?? [] as lesson (lesson.id)}
+    <li class="card column gap-8" data-testid="lesson-{lesson.id}">
+      <h4 class="text-18">{localize(lesson.title)}</h4>
+      <p class="muted grow leading-wide">{localize(lesson.text)}</p>
+      <p class="muted">{t('teach.length', { minutes: Math.round(lesson.parts.reduce((sum, { minutes }) => sum + minutes, 0)), count: lesson.questions })}</p>
+      <select class="w-full" aria-label={t('teach.firstPart')} onchange={(event) => (parts[lesson.id] = event.currentTarget.selectedIndex)}>
+        {#each lesson.parts as part, index (index)}<option>{t('teach.from', { number: index + 1, title: localize(part.title) })}</option>{/each}
+      </select>
+      <div class="flex wrapping gap-8">
+        <button class="button primary" data-testid="teach-{lesson.id}" onclick={() => startLesson(lesson.id, parts[lesson.id])}><Icon name="projector" size={1.1} />{t('teach.teach')}</button>
+        <button class="button" data-testid="study-{lesson.id}" onclick={() => startLesson(lesson.id, parts[lesson.id], true)}>{t('teach.alone')}</button>
+        <button class="button" data-testid="handout-{lesson.id}" onclick={() => handout(lesson)}>{t('teach.handout')}</button>
+      </div>
+    </li>
+  {/each}
+</ul>
+
+<style>
+  ul {
+    margin: var(--space-8) 0 var(--space-16);
+  }
+
+  a {
+    text-decoration: none;
+  }
+</style>

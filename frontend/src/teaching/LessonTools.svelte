@@ -1,0 +1,44 @@
+<script lang="ts">
+  /** The presenter's buttons during a lesson. */
+  import Dropdown from '../parts/Dropdown.svelte';
+  import Icon from '../parts/Icon.svelte';
+  import { localize, t } from '../text/index.svelte';
+  import type { PlayingLesson } from '../wire';
+  import { LESSON_KEYS } from './keys';
+  import { teaching } from './teaching.svelte';
+
+  const { playing }: { playing: PlayingLesson } = $props();
+  const isInline = $derived(playing.alone || teaching.isDesk);
+  const others = $derived(LESSON_KEYS.slice(2, teaching.isDesk ? 4 : undefined).filter(({ word }) => word !== 'teach.again' || playing.question));
+</script>
+
+<div class="flex wrapping gap-8" class:floating={!isInline} class:on-bar={!isInline} data-stays>
+  <Dropdown class="button" label="{localize(playing.lesson.parts[playing.part]!.title)}: {t('teach.parts')}" testid="lesson-parts" opens="above-end">
+    {#snippet face()}{localize(playing.lesson.parts[playing.part]!.title)}<Icon name="chevron" size={1} />{/snippet}
+    {#each playing.lesson.parts as part, number (number)}<button class="list-row" aria-current={number === playing.part} onclick={() => teaching.send('part', { number })}>{number + 1}. {localize(part.title)}</button>{/each}
+  </Dropdown>
+  {#if playing.desk?.detours.length}
+    <Dropdown class="button" label={t('teach.detours')} testid="lesson-detours" opens="above-end">
+      {#snippet face()}{t('teach.detours')}{/snippet}
+      {#each playing.desk.detours as { scene, title } (scene)}<button class="list-row" onclick={() => teaching.send('detour', { id: scene })}>{localize(title)}</button>{/each}
+    </Dropdown>
+  {/if}
+  <Dropdown class="button" label={t('top.menu')} testid="lesson-more" opens="above-end">
+    {#snippet face()}<Icon name="menu" />{/snippet}
+    {#each others as { keys, word, act } (word)}<button class="list-row between gap-16" onclick={act}>{t(word)}<kbd>{keys[0]!.toUpperCase()}</kbd></button>{/each}
+    <button class="list-row" data-testid="lesson-end" onclick={() => teaching.send('end')}>{t('teach.end')}</button>
+  </Dropdown>
+  <button class="button push-end" aria-label={t('teach.previous')} title={t('teach.previous')} data-testid="scene-previous" onclick={() => teaching.send('previous')}><Icon name="back" fill size={1} /></button>
+  {#if playing.away}<button class="button" data-testid="lesson-return" onclick={() => teaching.send('return')}>{t('teach.return')}</button>{/if}
+  <button class="button primary" data-testid="scene-next" onclick={() => teaching.send('next')}>{t('teach.next')}<Icon name="step" fill size={1} /></button>
+</div>
+
+<style>
+  .floating {
+    position: absolute;
+    z-index: 20;
+    inset: auto var(--space-4) 100% auto;
+    padding: var(--space-8);
+    border-radius: var(--radius);
+  }
+</style>

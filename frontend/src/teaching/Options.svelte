@@ -1,0 +1,89 @@
+<script lang="ts">
+  /** The options of a question: to vote on, then with the votes of each round, then with the run's answer. */
+  import { untrack } from 'svelte';
+  import Icon from '../parts/Icon.svelte';
+  import { presentation } from '../shell/presentation.svelte';
+  import { store } from '../state/store.svelte';
+  import { localize, t } from '../text/index.svelte';
+  import type { QuestionView } from '../wire';
+  import { teaching } from './teaching.svelte';
+  import { letterOf, ownVote } from './votes.svelte';
+
+  /** `isAnswered`: the picture shows the outcome by now. */
+  const { question, isAnswered, alone }: { question: QuestionView; isAnswered: boolean; alone: boolean } = $props();
+  const votes = $derived(alone || !teaching.leads);
+  const own = $derived(votes ? ownVote.of(question) : null);
+  const totals = $derived(question.options[0]!.votes.map((_, round) => question.options.reduce((sum, option) => sum + option.votes[round]!, 0)));
+  const moment = $derived(`${question.id} ${question.round} ${question.phase} ${store.connection}`);
+  $effect(() => void (moment && votes && untrack(() => ownVote.load())));
+
+  async function vote(option: number): Promise<void> {
+    await ownVote.cast(question, option);
+    if (alone && ownVote.of(question) === option) await teaching.send('next');
+  }
+</script>
+
+<ol class="grid gap-8" data-testid="options" data-phase={question.phase} data-keeps-following>
+  {#each question.options as option, index (index)}
+    {@const right = isAnswered ? option.right : null}
+    <li class="relative column gap-4 rounded-card tinted pad-6-8" class:own={own === index} style:--hue="var(--{right ? 'ok' : right === false ? 'line-strong' : own === index ? 'brass' : 'blue'})" data-testid="option-{index}" data-right={right} data-own={own === index}>
+      <p class="aligned gap-8 weight-650 text-20 leading-tight">
+        <b class="letter centered rigid rounded" class:on-brass={own === index}>{letterOf(index)}</b>
+        <span class="grow">{localize(option.text)}</span>
+        {#if !alone && question.phase !== 'closed' && totals.length > 0}<span class="text-blue nowrap" title={t('teach.count', { count: option.votes.at(-1)! })}>{option.votes.join(' → ')}</span>{/if}
+        {#if right !== null}<Icon name={right ? 'tick' : 'cross'} size={1.6} tone={right ? 'ok' : 'red-ink'} /><span class="sr">{t(right ? 'teach.right' : 'teach.wrong')}</span>{/if}
+      </p>
+      {#if !alone && question.phase === 'closed'}
+        {#each option.votes as count, round (round)}
+          <p class="aligned gap-8 leading-tight" data-testid="votes-{index}-{round}">
+            {#if totals.length > 1}<span class="muted nowrap">{t('teach.round', { round: round + 1 })}</span>{/if}
+            <span class="grow"><i class="bar block rounded-small" class:earlier={round < totals.length - 1} style:width="{(100 * count) / Math.max(1, totals[round]!)}%"></i></span><b>{count}</b>
+          </p>
+        {/each}
+      {/if}
+      {#if isAnswered && option.why}<p class="leading-tight">{localize(option.why)}</p>{/if}
+      {#if isAnswered && option.has_branch && teaching.leads && presentation.hasControls}
+        <button class="button" data-stays data-testid="instead-{index}" onclick={() => teaching.send('branch', { number: index })}><Icon name="branch" size={1} />{t('teach.instead')}</button>
+      {/if}
+      {#if votes && question.phase === 'voting'}<button class="cover" aria-label="{letterOf(index)}: {localize(option.text)}" aria-pressed={own === index} data-testid="vote-{index}" onclick={() => vote(index)}></button>{/if}
+    </li>
+  {/each}
+</ol>
+
+<style>
+  ol {
+    grid-auto-flow: column;
+    grid-auto-columns: 1fr;
+  }
+
+  :global([data-upright]) ol {
+    grid-auto-flow: row;
+  }
+
+  li {
+    justify-content: center;
+    min-height: 3rem;
+  }
+
+  .own {
+    outline: var(--stroke-strong) solid var(--brass);
+  }
+
+  .letter {
+    width: 1.7em;
+    height: 1.7em;
+  }
+
+  .letter:not(.on-brass) {
+    background: var(--chip);
+  }
+
+  .bar {
+    height: 0.9em;
+    background: var(--blue);
+  }
+
+  .earlier {
+    background: var(--muted);
+  }
+</style>

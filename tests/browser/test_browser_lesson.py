@@ -1,0 +1,79 @@
+"""The lecture's first part with a projector, the presenter's window and two phones; and pictures for slides."""
+
+from pathlib import Path
+from xml.etree import ElementTree
+
+import classroom
+from browser_stage import Stage
+from playwright.sync_api import Browser, Page, expect
+
+PHONE = {"width": 390, "height": 844}
+MOST_BYTES = 400_000
+
+
+def arrive(page: Page, step: int) -> None:
+    """Plays a step fast, up to its finished picture."""
+    page.locator(f"[data-testid=scene][data-step='{step}']").wait_for()
+    page.evaluate("fetch('/api/scene/hurry' + location.search, {method: 'POST'})")
+    page.locator(f"[data-testid=scene][data-step='{step}'][data-waits=true]").wait_for()
+
+
+def test_a_class_votes_twice_and_the_run_answers(chromium: Browser, tmp_path: Path) -> None:
+    server = classroom.start(tmp_path)
+    try:
+        laptop = chromium.new_context(viewport={"width": 1280, "height": 720}, reduced_motion="reduce")
+        laptop.set_default_timeout(90_000)
+        expect.set_options(timeout=60_000)
+        projector = Stage(laptop.new_page(), server, False)
+        page = projector.page
+        page.goto(f"{server.address}/?lang=en#present={classroom.secret_of(server)}")
+        page.get_by_test_id("view-scenes").click()
+        page.get_by_test_id("teach-lecture").click()
+        arrive(page, 0)
+        with laptop.expect_page() as opened:
+            page.keyboard.press("w")
+        desk = opened.value
+        expect(desk.get_by_test_id("desk-next")).to_contain_text("Goal 2")
+        for step in (1, 2, 3):
+            desk.keyboard.press("PageDown")
+            arrive(page, step)
+
+        phones = [chromium.new_page(viewport=PHONE, has_touch=True, reduced_motion="reduce") for _ in range(2)]
+        for option, phone in enumerate(phones):
+            phone.goto(f"{server.address}/?lang=ko")
+            phone.get_by_test_id(f"vote-{option}").tap()
+            expect(phone.get_by_test_id(f"option-{option}")).to_have_attribute("data-own", "true")
+        loaded = phones[0].evaluate("() => performance.getEntries().map((e) => [e.name, e.transferSize ?? 0])")
+        assert 100_000 < sum(size for name, size in loaded if ".woff" not in name) < MOST_BYTES
+        assert Stage(phones[0], server, False).violations() == []
+        expect(page.get_by_test_id("vote-count")).to_contain_text("2 votes")
+        expect(desk.get_by_test_id("split-1-0")).to_have_text("1")
+        assert page.get_by_test_id("votes-0-0").count() == phones[0].get_by_test_id("votes-0-0").count() == 0
+        phones[1].reload()
+        expect(phones[1].get_by_test_id("option-1")).to_have_attribute("data-own", "true")
+
+        page.keyboard.press("a")
+        for phone in phones:
+            expect(phone.locator("[data-own=true]")).to_have_count(0)
+            phone.get_by_test_id("vote-2").tap()
+        expect(desk.get_by_test_id("split-2-1")).to_have_text("2")
+        page.keyboard.press("PageDown")
+        expect(page.get_by_test_id("votes-0-0")).to_contain_text("1")
+        expect(page.get_by_test_id("votes-2-1")).to_contain_text("2")
+        page.keyboard.press("PageDown")
+        arrive(page, 4)
+        for each in (page, *phones):
+            expect(each.get_by_test_id("option-2")).to_have_attribute("data-right", "true")
+        assert projector.violations() == Stage(desk, server, False).violations() == []
+
+        for kind in ("SVG", "PNG"):
+            page.mouse.move(600 + len(kind) + ord(kind[0]), 300, steps=2)
+            page.get_by_test_id("present-save").click()
+            with page.expect_download() as saved:
+                page.get_by_text(f"Save the picture as {kind}").click()
+            saved.value.save_as(tmp_path / kind)
+        texts = [each.text for each in ElementTree.parse(tmp_path / "SVG").iter("{http://www.w3.org/2000/svg}text")]
+        assert {"API server", "worker-1"} <= set(texts) and "foreignObject" not in (tmp_path / "SVG").read_text()
+        assert (tmp_path / "PNG").read_bytes().startswith(b"\x89PNG") and projector.errors == []
+    finally:
+        server.close()
