@@ -32,8 +32,12 @@ parts:
       ko: "목표 2: 컴포넌트 간 통신을 분석합니다. Pod 하나를 늘리는 메시지가 모두 API 서버를 지납니다."
     subjects: [kubectl, etcd, kube-scheduler, kube-controller-manager, "worker-*", app=web]
     notes:
-      en: Do not explain the arrows yet. Ask only which box all of them touch.
-      ko: 화살표는 아직 설명하지 않습니다. 모든 화살표가 닿는 상자가 무엇인지만 물어봅니다.
+      en: >-
+        Do not explain the arrows yet. Ask only which box all of them touch. Collect guesses about what would happen if
+        two of these boxes talked directly, and leave them on the board for the third part.
+      ko: >-
+        화살표는 아직 설명하지 않습니다. 모든 화살표가 닿는 상자가 무엇인지만 물어봅니다. 두 상자가 직접 통신하면 어떻게 될지
+        학생들의 생각을 받아 칠판에 적어 두고, 세 번째 부분에서 다시 봅니다.
   - do: [run: kubectl create configmap goal --from-literal=number=3]
     say:
       en: "Goal 3: where the state lives. The leader of etcd copies every write to its followers."
@@ -151,8 +155,14 @@ parts:
     subjects: [etcd, kube-controller-manager, kube-scheduler, app=web]
     only: true
     notes:
-      en: The whole result of scheduling is one field, spec.nodeName, written through the API server.
-      ko: 스케줄링의 결과는 API 서버를 통해 기록하는 spec.nodeName 필드 하나가 전부입니다.
+      en: >-
+        The whole result of scheduling is one field, spec.nodeName, written through the API server. Ask why one would
+        separate deciding from doing. The scheduler needs a view of all nodes, while starting a container needs only
+        one. And since the result is just a field, you can write your own scheduler, or set the field yourself.
+      ko: >-
+        스케줄링의 결과는 API 서버를 통해 기록하는 spec.nodeName 필드 하나가 전부입니다. 결정과 실행을 왜 나눴을지
+        물어봅니다. 스케줄러는 모든 노드를 봐야 하지만 컨테이너 시작은 노드 하나의 일입니다. 결과가 필드 하나뿐이므로 커스텀
+        스케줄러를 만들 수도 있고 필드를 직접 지정할 수도 있습니다.
   - do: [{fault: resume-process, component: "worker-*/kubelet"}, wait: apps.web.ready == 3]
     say:
       en: Each kubelet sees its Pods, has the runtime start them, and reports that they run.
@@ -211,8 +221,16 @@ parts:
     show: control-loop
     subjects: ["controller:replicaset"]
     notes:
-      en: "This is the control loop: observe, diff, act, and again. Self-healing is nothing more than that."
-      ko: 이것이 제어 루프입니다. 관찰하고, 비교하고, 조정하기를 반복합니다. 자가 치유는 이 루프의 결과일 뿐입니다.
+      en: >-
+        This is the control loop: observe, diff, act, and again. Self-healing is nothing more than that. Nobody told the
+        controller that a Pod was deleted and must be replaced: it only counted. So it also does the right thing after
+        it has missed an event or was restarted. Ask what it would do if it found four Pods. The same loop, with another
+        desired state, rolls out Deployments, runs Jobs and collects garbage.
+      ko: >-
+        이것이 제어 루프입니다. 관찰하고, 비교하고, 조정하기를 반복합니다. 자가 치유는 이 루프의 결과일 뿐입니다. 삭제되었으니
+        다시 만들라고 지시한 것이 아닙니다. 컨트롤러는 개수를 셌을 뿐입니다. 그래서 이벤트를 놓쳤거나 재시작한 뒤에도 올바르게
+        동작합니다. Pod가 네 개라면 어떻게 할지 물어봅니다. Deployment 롤아웃, Job 실행, 가비지 컬렉션도 원하는
+        상태만 다를 뿐 같은 루프입니다.
   - question:
       ask:
         en: kube-proxy crashes on every node. Do requests to the Service still arrive?
@@ -238,20 +256,38 @@ parts:
     show: service-rules
     subjects: ["service:default/web", worker-1]
     notes:
-      en: The same pattern as with the control plane. What is set up keeps working, but nothing is updated.
-      ko: 컨트롤 플레인과 같은 패턴입니다. 이미 설정된 것은 계속 동작하지만 갱신은 되지 않습니다.
+      en: >-
+        The same pattern as with the control plane. What is set up keeps working, but nothing is updated. Ask when the
+        failure would be noticed: at the next rollout, when the rules point to Pods that are gone. The branch of the
+        first option shows that. The old userspace mode did pass packets through kube-proxy, which is where its name
+        comes from.
+      ko: >-
+        컨트롤 플레인과 같은 패턴입니다. 이미 설정된 것은 계속 동작하지만 갱신은 되지 않습니다. 이 장애가 언제 드러날지
+        물어봅니다. 다음 롤아웃 때, 규칙이 사라진 Pod를 가리키면서 드러납니다. 첫 번째 선택지의 브랜치에서 볼 수 있습니다.
+        예전 userspace 모드에서는 패킷이 실제로 kube-proxy를 지났고, 이름도 거기서 왔습니다.
   - scene: scheduler-decision
     captions: [2, 4]
     notes:
       en: >-
         A closer look at the scheduler. It filters by resources, taints and affinity, scores the nodes that are left,
-        and binds the Pod to the best one.
-      ko: 스케줄러를 자세히 봅니다. 리소스, 테인트, 어피니티로 필터링하고, 남은 노드에 점수를 매긴 뒤 최고점 노드에 바인딩합니다.
+        and binds the Pod to the best one. Let the class read from the table why each node was refused. A required rule
+        is a filter, and a preferred rule is a score. If no node is left, the Pod stays Pending, unless its priority
+        lets it preempt another Pod.
+      ko: >-
+        스케줄러를 자세히 봅니다. 리소스, 테인트, 어피니티로 필터링하고, 남은 노드에 점수를 매긴 뒤 최고점 노드에 바인딩합니다.
+        각 노드가 왜 탈락했는지 학생들이 표에서 읽게 합니다. 필수 규칙은 필터이고 선호 규칙은 점수입니다. 남는 노드가 없으면
+        Pod는 Pending으로 남고, 우선순위가 높으면 다른 Pod를 선점합니다.
   - scene: apiserver-crash
     captions: [1, 2, 3]
     notes:
-      en: Because API servers are stateless, any of them can answer. That gives both availability and scale.
-      ko: API 서버는 무상태이므로 어느 것이든 응답할 수 있습니다. 고가용성과 수평 확장이 모두 여기서 나옵니다.
+      en: >-
+        Because API servers are stateless, any of them can answer. That gives both availability and scale. Ask whether
+        the scheduler could be tripled in the same way. Two schedulers would give the same free CPU to two Pods, so only
+        one works, and the others wait for its Lease. The closing discussion comes back to this.
+      ko: >-
+        API 서버는 무상태이므로 어느 것이든 응답할 수 있습니다. 고가용성과 수평 확장이 모두 여기서 나옵니다. 스케줄러도 같은
+        방식으로 셋을 둘 수 있을지 물어봅니다. 둘이 동시에 일하면 같은 여유 CPU를 두 Pod에 줄 수 있으므로 하나만 일하고
+        나머지는 Lease를 기다립니다. 마지막 토론에서 다시 다룹니다.
   - start: *web
     question:
       ask:
@@ -284,8 +320,15 @@ parts:
     show: story
     subjects: ["pod/${{ apps.web.pods.filter(p, !(p in saved.old))[0] }}"]
     notes:
-      en: Self-healing is slow on purpose. For availability you need replicas on several nodes, not a faster repair.
-      ko: 자가 치유는 일부러 느립니다. 가용성은 빠른 복구가 아니라 여러 노드에 둔 레플리카로 확보합니다.
+      en: >-
+        Self-healing is slow on purpose. For availability you need replicas on several nodes, not a faster repair. From
+        outside, a dead node and a node behind a broken link look the same. If Pods were replaced at once, every short
+        network fault would move a whole node's work, and a database might run twice. Ask which of their own
+        applications could wait six minutes.
+      ko: >-
+        자가 치유는 일부러 느립니다. 가용성은 빠른 복구가 아니라 여러 노드에 둔 레플리카로 확보합니다. 밖에서 보면 죽은 노드와
+        링크가 끊긴 노드는 구별되지 않습니다. 즉시 교체한다면 짧은 네트워크 장애마다 노드 하나의 작업이 통째로 옮겨 가고,
+        데이터베이스가 두 번 실행될 수도 있습니다. 학생들의 애플리케이션 중 6분을 기다릴 수 있는 것이 있는지 물어봅니다.
   - scene: load-balancer
     captions: [1, 2]
     notes:
@@ -301,10 +344,15 @@ parts:
       en: >-
         This is the lecture's sequence diagram, from a real run. Let the class find the three rounds: store, schedule,
         run. Each begins with a request or a watch event, and ends with a write to etcd. kubectl gets its answer after
-        the first round, long before a container exists.
+        the first round, long before a container exists. Before each Page Down, ask who acts next and how they learn of
+        it. On the last picture, count the writes to etcd: the spec, the binding and the status. Then ask where a Pod is
+        stuck if it is Pending without a node, and where if it has a node but no container.
       ko: >-
         강의 자료의 시퀀스 다이어그램을 실제 실행으로 그린 것입니다. 저장, 스케줄링, 실행의 세 구간을 찾아보게 합니다. 각 구간은
-        요청이나 watch 이벤트로 시작해 etcd 쓰기로 끝납니다. kubectl은 컨테이너가 생기기 한참 전인 첫 구간에서 응답을 받습니다.
+        요청이나 watch 이벤트로 시작해 etcd 쓰기로 끝납니다. kubectl은 컨테이너가 생기기 한참 전인 첫 구간에서 응답을
+        받습니다. Page Down을 누르기 전마다 다음에 누가 움직이고 그것을 어떻게 아는지 물어봅니다. 마지막 그림에서는 etcd
+        쓰기를 세어 봅니다. 스펙, 바인딩, 상태 세 번입니다. 이어서 노드 없이 Pending인 Pod와 노드는 있는데 컨테이너가
+        없는 Pod가 각각 어느 구간에서 막힌 것인지 물어봅니다.
   - question:
       ask:
         en: The scheduler's machine is cut off from all workers. Does a new Pod still start?
@@ -331,26 +379,41 @@ parts:
       ko: Pod가 실행됩니다. 스케줄러와 kubelet은 각자 API 서버와 통신할 뿐, 서로 통신하지 않습니다.
     subjects: [kube-scheduler, "${{ apps.new.nodes + ['etcd'] }}", run=new]
     notes:
-      en: Components share state instead of calling each other, so each can fail, restart or be replaced alone.
-      ko: 컴포넌트는 서로 호출하지 않고 상태를 공유합니다. 그래서 각각 따로 죽고, 재시작하고, 교체될 수 있습니다.
+      en: >-
+        Components share state instead of calling each other, so each can fail, restart or be replaced alone. Return to
+        the guesses from the beginning. The price of this design is that the API server must be reachable by everybody
+        and must check everybody. The rest of this part is about those two things.
+      ko: >-
+        컴포넌트는 서로 호출하지 않고 상태를 공유합니다. 그래서 각각 따로 죽고, 재시작하고, 교체될 수 있습니다. 처음에 적어 둔
+        생각으로 돌아갑니다. 이 설계의 대가로 API 서버는 모두가 접근할 수 있어야 하고 모두를 검사해야 합니다. 이 부분의
+        나머지는 그 두 가지에 대한 것입니다.
   - scene: watch
     captions: [1, 2, 3]
     notes:
       en: >-
         How does a component learn of a change if nobody calls it? It lists once, keeps a cache, and watches. Compare
-        the traffic of the two clients. After a lost connection it continues from its last version.
+        the traffic of the two clients. After a lost connection it continues from its last version. Let the class
+        estimate the cost of polling once a second for 5,000 kubelets. Every controller reads from such a cache, which
+        may be a moment behind. If its version is too old to continue, the client lists again.
       ko: >-
-        아무도 호출해 주지 않는데 변경을 어떻게 알까요? 한 번 목록을 읽어 캐시에 두고 watch를 엽니다. 두 클라이언트의 통신량을
-        비교해 봅니다. 연결이 끊기면 마지막 버전부터 이어서 받습니다.
+        아무도 호출해 주지 않는데 변경을 어떻게 알까요? 한 번 목록을 읽어 캐시에 두고 watch를 엽니다. 두 클라이언트의
+        통신량을 비교해 봅니다. 연결이 끊기면 마지막 버전부터 이어서 받습니다. kubelet 5,000개가 1초마다 폴링하면 비용이
+        얼마일지 추정해 보게 합니다. 모든 컨트롤러는 이런 캐시에서 읽으므로 조금 늦은 값을 볼 수 있습니다. 버전이 너무 오래되어
+        이어 받을 수 없으면 목록을 다시 읽습니다.
   - scene: tls-links
     captions: [1, 2, 4]
     notes:
       en: >-
         Since everything passes through one door, that door must be safe. Every link uses TLS, and both sides present a
-        certificate. The name in a certificate is the component's identity. Kubelets renew theirs automatically.
+        certificate. The name in a certificate is the component's identity. Kubelets renew theirs automatically. Ask why
+        etcd has an authority of its own. Otherwise the certificate of any kubelet would also open etcd, and with it
+        every Secret, past all the checks that follow. The control plane's certificates expire after a year, a common
+        cause of outages.
       ko: >-
         모든 것이 입구 하나를 지나므로 그 입구가 안전해야 합니다. 모든 연결은 TLS를 쓰고 양쪽이 인증서를 제시합니다. 인증서의
-        이름이 곧 컴포넌트의 신원입니다. kubelet은 인증서를 자동으로 갱신합니다.
+        이름이 곧 컴포넌트의 신원입니다. kubelet은 인증서를 자동으로 갱신합니다. etcd가 왜 인증 기관을 따로 두는지
+        물어봅니다. 그렇지 않으면 아무 kubelet의 인증서로도 etcd에 접속해, 뒤에 나올 검사를 모두 건너뛰고 모든
+        Secret을 읽을 수 있습니다. 컨트롤 플레인 인증서는 1년 뒤 만료되며 흔한 장애 원인입니다.
   - question:
       ask:
         en: The cluster knows who jane is, and no rule mentions her. May she list Pods?
@@ -377,10 +440,14 @@ parts:
     notes:
       en: >-
         Authentication asks who you are: a certificate, a ServiceAccount token, OIDC, a webhook or a proxy tells.
-        Authorization asks what you may do, usually by RBAC. The default is no.
+        Authorization asks what you may do, usually by RBAC. The default is no. Kubernetes stores no users: a name comes
+        from the credential. A Role lists verbs on resources, and a binding gives it to a user or a group. Let the class
+        say what is missing for jane, then play the first option's branch.
       ko: >-
         인증은 누구인지를 묻습니다. 인증서, 서비스 어카운트 토큰, OIDC, 웹훅, 프록시로 확인합니다. 권한 부여는 무엇을 할 수
-        있는지를 묻고 보통 RBAC을 씁니다. 기본값은 거부입니다.
+        있는지를 묻고 보통 RBAC을 씁니다. 기본값은 거부입니다. Kubernetes는 사용자를 저장하지 않습니다. 이름은 자격
+        증명에서 나옵니다. Role은 리소스에 대한 동작의 목록이고, 바인딩이 그것을 사용자나 그룹에 줍니다. jane에게 무엇이
+        빠졌는지 말해 보게 한 뒤 첫 번째 선택지의 브랜치를 실행합니다.
   - scene: who-may
     captions: [4]
     notes:
@@ -391,8 +458,13 @@ parts:
     notes:
       en: >-
         The third check looks at the object itself. Mutating admission changes it, validating admission may refuse it.
-        Webhooks, policies and quotas plug in here.
-      ko: 세 번째 검사는 오브젝트 자체를 봅니다. 변형 단계는 내용을 바꾸고 검증 단계는 거부할 수 있습니다. 웹훅, 정책, 쿼터가 여기에 붙습니다.
+        Webhooks, policies and quotas plug in here. Point at the added tolerations: that is where the 300 seconds of the
+        earlier question came from. Ask why mutation comes before validation. Otherwise a change could break a rule that
+        was already checked.
+      ko: >-
+        세 번째 검사는 오브젝트 자체를 봅니다. 변형 단계는 내용을 바꾸고 검증 단계는 거부할 수 있습니다. 웹훅, 정책, 쿼터가
+        여기에 붙습니다. 추가된 톨러레이션을 가리킵니다. 앞의 질문에 나온 300초가 여기서 들어간 것입니다. 왜 변형이 검증보다
+        먼저인지 물어봅니다. 순서가 반대면 이미 검사한 규칙을 변형이 깨뜨릴 수 있습니다.
 
 - title: {en: etcd and state, ko: etcd와 상태 관리}
   minutes: 10
@@ -401,13 +473,26 @@ parts:
   - scene: etcd-store
     captions: [1, 2]
     notes:
-      en: Keys are hierarchical and keep their history. A write counts once a majority of the members has it.
-      ko: 키는 계층 구조이고 버전 이력이 남습니다. 쓰기는 멤버의 과반이 받아야 확정됩니다.
+      en: >-
+        Keys are hierarchical and keep their history. A write counts once a majority of the members has it. Every write
+        raises one revision counter, and an object's resourceVersion is that number. Watches read this history, and
+        compaction removes its old part. etcd also has transactions, and leases that delete keys after a time.
+      ko: >-
+        키는 계층 구조이고 버전 이력이 남습니다. 쓰기는 멤버의 과반이 받아야 확정됩니다. 쓰기마다 리비전이 하나씩 올라가고,
+        오브젝트의 resourceVersion이 바로 그 번호입니다. watch는 이 이력을 읽고, 압축은 오래된 이력을 지웁니다.
+        etcd에는 트랜잭션과, 시간이 지나면 키를 지우는 리스도 있습니다.
   - scene: leader-crash
     captions: [2, 3, 4]
     notes:
-      en: This is Raft. A follower that hears nothing asks for votes. Nobody has to intervene, and no write is lost.
-      ko: 이것이 Raft입니다. 리더의 소식이 끊긴 팔로워가 투표를 요청합니다. 사람이 개입하지 않아도 되고 쓰기도 유실되지 않습니다.
+      en: >-
+        This is Raft. A follower that hears nothing asks for votes. Nobody has to intervene, and no write is lost.
+        Safety: a member votes once in a term, and only for a log that is at least as new as its own, so the winner has
+        every confirmed write. Liveness: timers are random, so one candidate is usually first. Ask why there cannot be
+        two leaders in one term.
+      ko: >-
+        이것이 Raft입니다. 리더의 소식이 끊긴 팔로워가 투표를 요청합니다. 사람이 개입하지 않아도 되고 쓰기도 유실되지 않습니다.
+        안전성: 멤버는 임기마다 한 번만, 자기보다 로그가 뒤처지지 않은 후보에게만 투표하므로 당선자는 확정된 쓰기를 모두 갖고
+        있습니다. 활성도: 타이머가 무작위여서 대개 한 후보가 먼저 나섭니다. 한 임기에 리더가 둘일 수 없는 이유를 물어봅니다.
   - start: {cluster: {etcd: {external: 4}}}
     question:
       ask:
@@ -436,8 +521,13 @@ parts:
     show: raft
     subjects: [votes]
     notes:
-      en: That is why clusters have 3, 5 or 7 members. Once the majority is lost for good, only a backup helps.
-      ko: 그래서 멤버 수는 3, 5, 7로 합니다. 과반을 영구히 잃으면 스냅샷 백업으로 복구해야 합니다.
+      en: >-
+        That is why clusters have 3, 5 or 7 members. Once the majority is lost for good, only a backup helps. Let the
+        class work out the majority and the tolerated losses for one to seven members. If two of four were enough, a
+        split network would have two leaders.
+      ko: >-
+        그래서 멤버 수는 3, 5, 7로 합니다. 과반을 영구히 잃으면 스냅샷 백업으로 복구해야 합니다. 멤버가 하나일 때부터 일곱일
+        때까지 과반과 견딜 수 있는 장애 수를 계산해 보게 합니다. 넷 중 둘로 충분하다면 네트워크가 분할될 때 리더가 둘이 됩니다.
   - scene: slow-link
     notes:
       en: etcd is strongly consistent, but the cluster is only eventually consistent. Status always lags behind reality.
@@ -459,20 +549,38 @@ parts:
     show: file
     subjects: [controlPlaneEndpoint]
     notes:
-      en: Click any line to see what it created, or a box to see its lines. You can also edit the file and boot it.
-      ko: 줄을 클릭하면 그 줄이 만든 것이, 상자를 클릭하면 그것을 만든 줄이 표시됩니다. 파일을 수정해 부팅할 수도 있습니다.
+      en: >-
+        Click any line to see what it created, or a box to see its lines. You can also edit the file and boot it. Ask
+        what would happen if the endpoint named one API server instead: losing that machine would cut off every kubelet,
+        although two servers still run.
+      ko: >-
+        줄을 클릭하면 그 줄이 만든 것이, 상자를 클릭하면 그것을 만든 줄이 표시됩니다. 파일을 수정해 부팅할 수도 있습니다.
+        엔드포인트가 API 서버 한 대를 직접 가리키면 어떻게 될지 물어봅니다. 나머지 두 대가 살아 있어도 그 머신이 죽으면 모든
+        kubelet의 연결이 끊깁니다.
   - say:
       en: Three endpoints give an external etcd of three members, on machines of their own.
       ko: 엔드포인트 세 개는 전용 머신에서 실행되는 외부 etcd 멤버 셋이 됩니다.
     show: file
     subjects: [etcd.external.endpoints]
-    notes: {en: Losing a control-plane machine then costs no etcd member., ko: 컨트롤 플레인 머신이 죽어도 etcd 멤버는 줄지 않습니다.}
+    notes:
+      en: >-
+        Losing a control-plane machine then costs no etcd member. The alternative is a stacked etcd, which needs half
+        the machines. Try it: remove the etcd section with Edit and boot, and compare.
+      ko: >-
+        컨트롤 플레인 머신이 죽어도 etcd 멤버는 줄지 않습니다. 대안인 스택형 etcd는 머신이 절반만 필요합니다. '수정해서
+        부팅'으로 etcd 항목을 지우고 비교해 봅니다.
   - say:
       en: Services and Pods get their addresses from two separate subnets.
       ko: 서비스와 Pod는 서로 다른 두 서브넷에서 주소를 받습니다.
     show: file
     subjects: [networking]
-    notes: {en: Each node gets its own block of the Pod subnet., ko: 노드마다 Pod 서브넷의 한 블록을 받습니다.}
+    notes:
+      en: >-
+        Each node gets its own block of the Pod subnet. A /16 in blocks of /24 is enough for 256 nodes. A Service's
+        address is on no network card: it exists only in the rules of kube-proxy.
+      ko: >-
+        노드마다 Pod 서브넷의 한 블록을 받습니다. /16을 /24 블록으로 나누면 노드 256개까지 쓸 수 있습니다. 서비스의
+        주소는 어느 네트워크 카드에도 없고 kube-proxy의 규칙에만 있습니다.
   - say:
       en: The API servers write an audit log, and their certificate is valid for the endpoint's names.
       ko: API 서버는 감사 로그를 남기고, 서버 인증서는 엔드포인트의 이름으로 발급됩니다.
