@@ -59,13 +59,12 @@ def test_events_are_filtered_and_stepped_through(stage: Stage) -> None:
     stage.wait("only matches remain", lambda: rows.count() and all("shop" in text for text in rows.all_inner_texts()))
     chosen = stage.page.locator("[role='option'][aria-selected='true']")
 
-    def choose() -> bool:
+    def choose() -> str:
         if not chosen.count():
             rows.last.click()  # new rows may move it away from the pointer
-        return bool(chosen.count())
+        return str(chosen.evaluate_all("rows => rows[0]?.id ?? ''"))
 
-    stage.wait("an event is selected", choose)
-    first = chosen.get_attribute("id")
+    first = stage.wait("an event is selected", choose)
     stage.part("inspector-layers").wait_for()
     at_ns = stage.now_ns()
     stage.page.keyboard.press("ArrowUp")

@@ -44,7 +44,7 @@ class Conductor:
         self.tried: dict[tuple[str, int], SectionRun | None] = {}  # rows that are being tried, by table
         self.problem = ""
         self._manager = manager
-        self._has_class = has_class
+        self.has_class = has_class
         self._runs: dict[int, SectionRun] = {}
         self._moving: asyncio.Task[None] | None = None
         self._target: int | None = None
@@ -74,7 +74,7 @@ class Conductor:
     def stop(self) -> None:
         """The server stops. Only the votes are kept."""
         if self.teaching is not None:
-            self.file.state.end_lesson()
+            self._end()
             self.file.save_now()
 
     async def command(self, asked: LessonRequest) -> None:
@@ -375,7 +375,7 @@ class Conductor:
         self._changed()
 
     def _changed(self) -> None:
-        self._manager.set_voting(self._has_class and self.teaching is not None and self.teaching.is_voting)
+        self._manager.set_voting(self.has_class and self.teaching is not None and self.teaching.is_voting)
         self.on_change(True)
 
     def _spawn(self, work: Coroutine[Any, Any, None]) -> "asyncio.Task[None]":

@@ -77,7 +77,8 @@ def create_app(
         known = {"bundle": bundle(static), "version": __version__, "language": language, "theme": theme}
         response = templates.TemplateResponse(request, "page.html", known)
         guard.give_token(request, response)
-        lessons.give_voter_cookie(request, response)
+        if people.is_class:
+            lessons.give_voter_cookie(request, response)
         return response
 
     @app.get("/explain")

@@ -42,6 +42,11 @@ def router(conductor: Conductor, viewers: Viewers) -> APIRouter:
     api = APIRouter(prefix="/api")
     conductor.on_change = _Teller(conductor, viewers).changed
 
+    def voter(request: Request) -> str:
+        """Without a class, only a student who is alone votes."""
+        token = cookie_of(request, VOTER) if conductor.has_class else "alone"
+        return token and hashlib.sha256(token.encode()).hexdigest()[:24]
+
     @api.get("/lessons")
     async def lessons() -> LessonList:
         found = await asyncio.to_thread(conductor.shelf.all)
@@ -67,17 +72,17 @@ def router(conductor: Conductor, viewers: Viewers) -> APIRouter:
         teaching = conductor.teaching
         if teaching is None or teaching.caption.placed.step.question is None:
             return OwnVotes(question="", options=())
-        options = tuple(each.votes.get(_voter(request)) for each in teaching.ballot.rounds)
+        options = tuple(each.votes.get(voter(request)) for each in teaching.ballot.rounds)
         return OwnVotes(question=teaching.caption.placed.place, options=options)
 
     @api.post("/lesson/vote")
     async def vote(asked: BallotRequest, request: Request) -> OwnVotes:
-        if not _voter(request):
+        if not voter(request):
             raise Refusal(403, localized(
                 "voting needs a cookie: allow cookies for this page and reload it",
                 "투표하려면 쿠키가 필요합니다. 이 페이지의 쿠키를 허용하고 새로 고치세요.",
             ))
-        await conductor.vote(_voter(request), asked)
+        await conductor.vote(voter(request), asked)
         return await own_votes(request)
 
     @api.get("/lesson/votes.csv")
@@ -93,11 +98,6 @@ def router(conductor: Conductor, viewers: Viewers) -> APIRouter:
         ]
 
     return api
-
-
-def _voter(request: Request) -> str:
-    token = cookie_of(request, VOTER)
-    return token and hashlib.sha256(token.encode()).hexdigest()[:24]
 
 
 class _Teller:
