@@ -170,6 +170,7 @@ def test_the_checker_detects_writes_that_ignore_the_version(monkeypatch: pytest.
     assert not run(1, load_s=1, faults_s=0).nothing_lost
 
 
+@pytest.mark.long
 def test_the_checker_detects_a_watch_that_skips_revisions(monkeypatch: pytest.MonkeyPatch) -> None:
     whole = Cacher._follow
 

@@ -36,6 +36,7 @@ MATRIX = """
 """
 
 
+@pytest.mark.long
 def test_a_decision_shows_filter_results_scores_and_the_chosen_node(stage: Stage) -> None:
     stage.open()
     stage.control(action="factor", factor=4)
@@ -192,6 +193,7 @@ def test_a_dropped_connection_is_reopened_without_losing_changes(stage: Stage) -
     stage.wait("the Pod created meanwhile is running", lambda: stage.run_all("small", 1))
 
 
+@pytest.mark.long
 def test_language_theme_and_run_can_be_changed(stage: Stage) -> None:
     stage.open()
     ground = "() => getComputedStyle(document.body).backgroundColor"

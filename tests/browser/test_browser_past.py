@@ -99,6 +99,7 @@ def test_a_run_opened_from_a_file_has_the_same_digest_and_accepts_clients(stage:
     stage.save_screenshots("6-clients-moved")
 
 
+@pytest.mark.long
 def test_scaling_in_the_past_does_not_change_the_live_run(stage: Stage) -> None:
     stage.open()
     stage.control(action="mode", mode="fastest")

@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
+import pytest
 from browser_stage import VIEWS, Stage
 from live_server import LiveServer
 from playwright.sync_api import Browser
@@ -59,6 +60,7 @@ def test_every_view_and_dialog_fits_a_phone(chromium: Browser, shared_server: Li
     assert wrong == [], "\n".join(wrong)
 
 
+@pytest.mark.long
 def test_a_student_follows_looks_around_and_types_in_their_own_branch(chromium: Browser, tmp_path: Path) -> None:
     server = LiveServer(tmp_path, "--class", "--host", "127.0.0.1")
     presenter = Stage(chromium.new_page(reduced_motion="reduce", locale="en-US"), server, False)

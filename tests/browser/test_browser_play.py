@@ -64,6 +64,7 @@ def test_a_long_press_opens_the_context_menu(stage: Stage) -> None:
     assert stage.part("menu").count() == 0
 
 
+@pytest.mark.long
 def test_a_right_click_opens_the_menu_of_messages_links_and_objects(stage: Stage) -> None:
     stage.open()
     stage.control(action="mode", mode="cinematic", every_message=True)

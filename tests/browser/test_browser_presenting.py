@@ -1,5 +1,6 @@
 """A presenter steps through a scene and shows the lecture's sixteen messages of creating a Pod."""
 
+import pytest
 from browser_stage import Stage
 
 POD = """
@@ -92,6 +93,7 @@ def test_one_key_switches_between_three_pictures_that_all_show_the_past(stage: S
         stage.wait(f"{address} is without it", lambda at=address: f"{at}?" in stage.page.url and not pod.count())
 
 
+@pytest.mark.long
 def test_one_button_creates_a_pod_and_highlights_the_lectures_messages(stage: Stage) -> None:
     stage.open()
     stage.control(action="mode", mode="fastest")

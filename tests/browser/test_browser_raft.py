@@ -22,6 +22,7 @@ WATCH = """
 """
 
 
+@pytest.mark.long
 def test_an_election_is_seen_on_the_ring_and_in_the_charts(stage: Stage) -> None:
     stage.open()
     stage.go("raft")

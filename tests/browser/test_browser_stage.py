@@ -2,6 +2,7 @@
 
 import re
 
+import pytest
 from browser_stage import Stage
 
 from orrery.cli.bench.browser_speed import deployment
@@ -22,6 +23,7 @@ SHARES = """
 POD = "apiVersion: v1\nkind: Pod\nmetadata: {name: once}\nspec:\n  containers: [{name: c, image: 'nginx:1.27'}]\n"
 
 
+@pytest.mark.long
 def test_cards_are_opened_and_closed_by_pointer_keys_and_buttons(stage: Stage) -> None:
     stage.open()
     opened = stage.part("opened")

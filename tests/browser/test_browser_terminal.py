@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import pytest
 from browser_stage import Stage
 
 
@@ -47,6 +48,7 @@ def test_the_lectures_commands_run_while_the_stage_is_visible(stage: Stage) -> N
     assert stage.part("terminal-drawer").count() == 0
 
 
+@pytest.mark.long
 def test_a_command_typed_in_the_past_branches_the_run_and_acts_there(stage: Stage) -> None:
     stage.open()
     stage.control(action="mode", mode="fastest")

@@ -28,6 +28,7 @@ def test_a_deployment_becomes_running_and_ready(name: str) -> None:
     assert mirror["status"]["allocatedResources"] == mirror["spec"]["containers"][0]["resources"]["requests"]
 
 
+@pytest.mark.long
 def test_pods_of_a_crashed_worker_are_replaced_on_other_nodes() -> None:
     lab = ClusterLab()
     lab.deploy(replicas=4)

@@ -2,6 +2,7 @@
 
 import re
 
+import pytest
 from terminal_client import fresh
 
 SERIES = {
@@ -95,6 +96,7 @@ def test_series_have_the_labels_of_the_real_components() -> None:
     assert re.search(executing, terminal.run("kubectl get --raw /metrics")), "this request itself"
 
 
+@pytest.mark.long
 def test_lost_nodes_and_finished_jobs_are_counted() -> None:
     terminal = fresh()
     terminal.run("kubectl create job quick --image=busybox -- true")

@@ -5,6 +5,7 @@ from copy import deepcopy
 from pathlib import Path
 from typing import Any
 
+import pytest
 import yaml
 
 from orrery.cluster import default_config
@@ -86,6 +87,7 @@ def test_it_stops_with_its_pod_and_starts_again_in_the_replacement() -> None:
     assert second.name != first.name
 
 
+@pytest.mark.long
 def test_a_container_whose_program_is_killed_is_restarted() -> None:
     lab = Lab()
     (process,) = lab.processes

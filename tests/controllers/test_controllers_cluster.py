@@ -39,6 +39,7 @@ def taints(world: World, name: str) -> list[tuple[str, str]]:
     return [(t["key"].partition("/")[2], t["effect"]) for t in dig(node(world, name), "spec", "taints", default=[])]
 
 
+@pytest.mark.long
 def test_an_unreachable_node_is_marked_unknown_and_tainted_and_its_pods_are_evicted_after_their_toleration() -> None:
     world = World()
     world.deployed(4)
@@ -61,6 +62,7 @@ def test_an_unreachable_node_is_marked_unknown_and_tainted_and_its_pods_are_evic
     assert world.event_messages("TaintManagerEviction") == [f"Marking for deletion Pod default/{name_of(lost)}"]
 
 
+@pytest.mark.long
 def test_a_node_that_recovers_in_time_keeps_its_pods() -> None:
     world = World()
     world.deployed(4)
@@ -76,6 +78,7 @@ def test_a_node_that_recovers_in_time_keeps_its_pods() -> None:
     assert message.startswith("Cancelling deletion of Pod default/web-")
 
 
+@pytest.mark.long
 def test_nothing_is_evicted_when_all_nodes_are_unreachable() -> None:
     world = World()
     world.deployed(4)
@@ -118,6 +121,7 @@ def test_the_pods_and_lease_of_a_permanently_deleted_node_are_deleted_too() -> N
     assert world.event_messages("FailedToUpdateEndpointSlices")[0].endswith("default/web: Node worker-2 Not Found")
 
 
+@pytest.mark.long
 def test_the_pods_of_a_dead_node_go_when_it_is_tainted_out_of_service() -> None:
     world = World()
     world.deployed(4)

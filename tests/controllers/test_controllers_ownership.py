@@ -101,6 +101,7 @@ def test_two_replica_sets_never_adopt_the_same_orphan() -> None:
     assert sorted(owners) == ["one", "two"]
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("propagation", "left"), [("Background", 0), ("Foreground", 0), ("Orphan", 2)])
 def test_dependents_are_deleted_or_orphaned_according_to_the_propagation_policy(propagation: str, left: int) -> None:
     world = World()

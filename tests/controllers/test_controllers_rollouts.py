@@ -19,6 +19,7 @@ def rolling(surge: int | str, unavailable: int | str) -> dict[str, Any]:
     return {"type": "RollingUpdate", "rollingUpdate": {"maxSurge": surge, "maxUnavailable": unavailable}}
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("surge", "unavailable", "most", "fewest"), [("25%", "25%", 5, 3), (0, 1, 4, 3), (1, 0, 5, 4), ("100%", 0, 8, 4)]
 )
@@ -175,6 +176,7 @@ def test_old_replica_sets_are_kept_up_to_the_history_limit() -> None:
     assert world.sizes() == {3: 0, 4: 1}
 
 
+@pytest.mark.long
 def test_the_change_cause_is_copied_to_the_replica_set_of_its_revision() -> None:
     world = World()
     world.deployed(1)

@@ -122,6 +122,7 @@ def test_the_pods_of_a_crashed_worker_are_replaced_within_40_wall_seconds(monkey
     assert seat.live_run.kernel.now_ns - begun_ns > 300 * SECOND, "eviction waits for the toleration"
 
 
+@pytest.mark.long
 def test_messages_to_a_hung_process_do_not_stop_cinematic_time() -> None:
     seat = RunViewer()
     for worker in (1, 2, 3, 4):
@@ -300,6 +301,7 @@ def test_a_real_clients_request_is_answered_by_the_simulated_api_server() -> Non
     assert seat.live_run.pace.focus is None, "a read must not take the focus"
 
 
+@pytest.mark.long
 def test_the_record_of_a_deleted_pod_is_removed() -> None:
     seat = RunViewer()
     seat.live_run.actions.apply([POD])

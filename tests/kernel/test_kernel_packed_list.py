@@ -3,6 +3,8 @@
 import pickle
 import random
 
+import pytest
+
 from orrery.kernel import Kernel
 from orrery.kernel.packed_list import CHUNK, READ_KEPT, PackedList, _read
 
@@ -60,6 +62,7 @@ def test_items_that_cannot_be_pickled_are_kept_as_they_are() -> None:
     assert callable(packed[7]) and packed[7]() == 7
 
 
+@pytest.mark.long
 def test_a_run_keeps_few_bytes_of_each_of_any_number_of_reads() -> None:
     kernel = Kernel(1)
     kernel.inbox.handle("etcd-call", lambda payload: None)

@@ -2,6 +2,7 @@
 
 from collections import Counter
 
+import pytest
 from run_viewer import POD, RunViewer
 
 from orrery.kernel import MessageSent
@@ -30,6 +31,7 @@ def _watch(every_message: bool) -> tuple[Counter[str], float, float]:
     return at_line, on_raft_s, whole_s
 
 
+@pytest.mark.long
 def test_the_pace_stays_at_each_line_and_hurries_past_raft() -> None:
     at_line, on_raft_s, whole_s = _watch(every_message=False)
     assert list(at_line) == ["action", "created", "scheduled", "started"]

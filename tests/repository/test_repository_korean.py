@@ -8,6 +8,7 @@ from functools import cache
 from pathlib import Path
 from typing import NamedTuple
 
+import pytest
 from korean_terms import OTHER_WORDS
 
 from orrery.kernel import localized
@@ -58,6 +59,7 @@ def has_words(form: str) -> bool:
     return re.search("[a-z]", re.sub(r"\{[^}]*\}", "", form)) is not None
 
 
+@pytest.mark.long
 def test_every_sentence_has_korean() -> None:
     assert len(sentences()) > 1000
     assert [each for each in sentences() if has_words(each.english) and not each.korean] == []

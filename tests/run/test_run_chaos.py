@@ -42,6 +42,7 @@ def test_the_same_seed_causes_the_same_faults_at_the_same_times() -> None:
     assert other.faults != runs[0].faults
 
 
+@pytest.mark.long
 def test_chaos_causes_many_kinds_of_faults_and_repairs_each() -> None:
     run = ChaosRun()
     run.kernel.run_for(4 * MINUTE)
@@ -65,6 +66,7 @@ def test_gentle_chaos_never_breaks_the_etcd_quorum() -> None:
     assert run.etcd_least >= 2
 
 
+@pytest.mark.long
 def test_wild_chaos_can_break_the_etcd_quorum() -> None:
     def majority_lost(seed: int) -> bool:
         run = ChaosRun(seed=seed, wild=True)
@@ -74,6 +76,7 @@ def test_wild_chaos_can_break_the_etcd_quorum() -> None:
     assert any(majority_lost(seed) for seed in range(4))
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("again", [True, False])
 def test_the_chaos_record_exists_while_chaos_is_on(again: bool) -> None:
     run = ChaosRun()

@@ -73,6 +73,7 @@ def test_components_that_are_down_keep_nothing_of_those_they_were_connected_to()
     assert len(_instances(ApiServer, others)) == len(_instances(EtcdMember, others)) == 3
 
 
+@pytest.mark.long
 def test_a_restarted_etcd_member_keeps_one_copy_of_its_saved_state() -> None:
     others = _instances(Recovered)
     simulation = Simulation(1, default_config())

@@ -101,6 +101,7 @@ def _comparable_records(live_run: LiveRun) -> dict[str, object]:
     return {k: v for k, v in live_run.store.records.items() if not k.startswith("flow/") and k != "safety"}
 
 
+@pytest.mark.long
 def test_a_fork_starts_in_the_exact_state_of_its_parent(tmp_path: Path) -> None:
     live_run = played_run(tmp_path / "parent")
     forked_ns = live_run.kernel.now_ns
@@ -166,6 +167,7 @@ def test_an_invalid_run_document_is_refused_in_one_sentence(text: str, complaint
     assert "\n" not in str(caught.value)
 
 
+@pytest.mark.long
 def test_with_another_seed_the_same_inputs_happen_at_the_same_times() -> None:
     live_run = played_run(None, 2.0)
     document = document_of(live_run.kernel, live_run.config)

@@ -3,6 +3,8 @@
 import re
 from typing import Any, TypeVar
 
+import pytest
+
 from orrery.addons import documents
 from orrery.cluster import default_config
 from orrery.cluster.config import control_plane_hosts
@@ -89,6 +91,7 @@ def test_coredns_lists_each_question_once_with_its_client_and_forgets_them_with_
     assert first not in _after(run, 1, NamesPart)
 
 
+@pytest.mark.long
 def test_prometheus_shows_targets_and_alerts_and_reports_only_changes() -> None:
     run, seen = _start(*documents("monitoring")), list[str]()
     ((server, before),) = _after(run, 70, TargetsPart).items()

@@ -102,6 +102,7 @@ def test_events_after_the_end_of_a_run_are_not_written_to_the_trace_file(tmp_pat
     assert (tmp_path / "run.jsonl").read_bytes() == b"one\n"
 
 
+@pytest.mark.long
 def test_a_fault_on_an_unknown_host_ends_the_run_with_a_clear_error(tmp_path: Path) -> None:
     path = script(tmp_path, "- at: 1s\n  fault: crash-host\n  host: moon")
     result = run("--for", "5s", "--script", str(path))

@@ -13,6 +13,7 @@ from orrery.simtest.etcd.random_faults import random_faults
 from orrery.simtest.outcome import SeedTotals
 
 
+@pytest.mark.long
 def test_no_guarantee_is_broken_under_random_faults() -> None:
     totals = SeedTotals()
     for seed in range(4):

@@ -18,6 +18,7 @@ from orrery.scenes import SCENES, run_headless
 from orrery.scenes.atlas import SEED
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("scene", ["etcd-disaster", "etcd-force-new", "etcd-point-in-time"])
 def test_raft_invariants_hold_after_a_cluster_is_restored(scene: str) -> None:
     invariants, world = RaftInvariants(), Simulation(SEED, default_config())

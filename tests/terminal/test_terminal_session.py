@@ -159,6 +159,7 @@ def test_a_shell_is_not_shown_as_a_component_on_the_stage() -> None:
     assert "cp-1/shell" not in store.records and "cp-1/etcd" in store.records
 
 
+@pytest.mark.long
 def test_a_run_with_a_terminal_session_replays_with_the_same_digest() -> None:
     terminal = fresh()
     for line in ("etcdctl put /a b && etcdctl get / --prefix --keys-only > keys.txt; wc -l keys.txt", "ping -c 2 cp-2"):

@@ -115,6 +115,7 @@ def test_systemctl_stops_and_starts_a_service_and_the_journal_records_it() -> No
     assert "Unit nothing.service could not be found." in terminal.run("systemctl status nothing")
 
 
+@pytest.mark.long
 def test_crictl_queries_the_container_runtime_over_cri() -> None:
     terminal = fresh(host="worker-1")
     terminal.simulation.actions.apply([deployment("web", replicas=8)])
@@ -162,6 +163,7 @@ def test_commands_show_the_hosts_addresses_time_and_ports(terminal: TerminalClie
     assert terminal.run("whoami; pwd; cd /var/log; pwd; cd") == "root\n/root\n/var/log\n"
 
 
+@pytest.mark.long
 def test_ping_measures_round_trips_and_reports_lost_packets() -> None:
     terminal = fresh()
     out = terminal.run("ping -c 3 worker-1")
@@ -219,6 +221,7 @@ def test_a_component_runs_as_long_as_its_manifest_is_there() -> None:
     assert terminal.run("kubectl get pod etcd-cp-1 -n kube-system --no-headers").split()[1:3] == ["1/1", "Running"]
 
 
+@pytest.mark.long
 def test_a_hung_component_is_restarted_by_its_liveness_probe() -> None:
     terminal = fresh(host="cp-1")
     kernel, pod = terminal.simulation.kernel, "kubectl get pod kube-scheduler-cp-2 -n kube-system --no-headers"
