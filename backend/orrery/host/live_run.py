@@ -57,7 +57,7 @@ class LiveRun(Simulation):
         self.timers = WallTimers(monotonic)
         self.poked = False  # the next step should come at once
         self.plays_unwatched = True  # False: it stops while it has no viewers
-        self.is_frozen = False  # while a class votes, time stands still in the students' branches
+        self.is_frozen = False  # students' branches are paused while the class votes
         self.checkpoint_bytes = 0  # the memory for copies of this run at earlier instants
         self.viewers = 0
         self._client_s = -CLIENT_S  # when a real client last asked for something
