@@ -8,6 +8,7 @@ import subprocess
 import sys
 from collections.abc import Awaitable, Callable
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 
@@ -84,6 +85,14 @@ def test_a_stopped_process_is_reported_and_replaced(tmp_path: Path, monkeypatch:
         assert b'"inputs":1,' in (await main.connection.request("GET", "/run")).body
 
     play(tmp_path, act)
+
+
+def test_a_replay_is_not_reported_as_silent(tmp_path: Path) -> None:
+    branch = Branch("main", "main", RunFolder(tmp_path), 7)
+    branch.process = SimpleNamespace(watchdog=SimpleNamespace(is_silent=True))  # type: ignore[assignment]
+    assert branch.state == "making" and not branch.is_silent
+    branch.state = "ready"
+    assert branch.is_silent
 
 
 def test_a_silent_process_that_computes_is_not_ended(monkeypatch: pytest.MonkeyPatch) -> None:

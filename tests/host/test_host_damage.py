@@ -11,6 +11,7 @@ import pytest
 
 from orrery.cluster import default_config
 from orrery.host import private_files
+from orrery.host.journal_lines import line_of
 from orrery.host.recording_files import Recorder, chapters_in, last_state
 from orrery.host.refusals import Refusal
 from orrery.host.run_folder import Journal, Position, RunFolder
@@ -90,9 +91,9 @@ def test_a_damaged_journal_is_continued_and_keeps_all_its_bytes(
     damaged = changed(path.read_bytes(), path.read_bytes().index(b"\n") + 1)
     path.write_bytes(damaged)
     folder.repair()
-    assert "1 of 3 actions cannot be read, the first after 1.0 s" in folder.damage and "3개 중 1개" in in_korean(
-        folder.damage
-    )
+    assert "1 of 3 actions cannot be read" in folder.damage and "3개 중 1개" in in_korean(folder.damage)
+    assert "between 'apply' at 00:00:01.000 and 'apply' at 00:00:03.000" in folder.damage
+    assert "00:00:01.000의 apply 작업과 00:00:03.000의 apply 작업 사이" in in_korean(folder.damage)
     assert folder.damage in caplog.text and str(folder.path) in caplog.text
     journal = Journal(folder)
     journal.add(action(10))
@@ -113,20 +114,47 @@ def test_a_journal_that_is_shorter_than_its_position_says_so(
     path.write_bytes(short)
     if not short:
         path.unlink()
-    assert f"too short: {lost} of 3 actions are missing, after {lines}.0 s" in folder.find_damage()
+    assert f"too short: {lost} of 3 actions are missing" in folder.find_damage()
     Journal(folder).close()
     assert f"{lost} of 3 actions" in caplog.text and path.read_bytes().startswith(short)
     assert numbers(folder) == [1, 2, 3][:lines] and folder.outline().until_ns == END.now_ns
 
 
-def test_a_branch_knows_of_actions_that_are_lost_in_its_past(folder: RunFolder) -> None:
+def test_no_time_is_claimed_for_a_line_that_was_removed(folder: RunFolder) -> None:
+    path = folder.path / "inputs"
+    path.write_bytes(path.read_bytes().partition(b"\n")[2])
+    said = folder.find_damage()
+    assert "does not show the time of 1 of them, and its last action is 'apply' at 00:00:03.000" in said
+    assert "after" not in said
+    branch = RunFolder(folder.path.with_name("branch"))
+    branch.create_until(folder, 2 * SECOND, "")
+    assert "1 of 2 actions are missing" in branch.find_damage()
+
+
+def test_the_first_damaged_places_are_named_and_the_others_counted(folder: RunFolder) -> None:
+    lines = (b"?\n" + line_of(action(number)) for number in (1, 657, 3700, 3701))
+    (folder.path / "inputs").write_bytes(b"".join(lines) + b"?\n")
+    assert folder.find_damage().split("; ")[:5] == [
+        "the run's journal is damaged: 5 of 9 actions cannot be read",
+        "the damage is before 'apply' at 00:00:01.000",
+        "the damage is between 'apply' at 00:00:01.000 and 'apply' at 00:10:57.000",
+        "the damage is between 'apply' at 00:10:57.000 and 'apply' at 01:01:40.000",
+        "further damaged places: 2",
+    ]
+
+
+def test_a_branch_knows_of_actions_that_are_lost_in_its_past_and_does_not_warn_again(
+    folder: RunFolder, caplog: pytest.LogCaptureFixture
+) -> None:
     path = folder.path / "inputs"
     path.write_bytes(changed(path.read_bytes(), path.read_bytes().index(b"\n") + 20))
     before, after = (RunFolder(folder.path.with_name(name)) for name in ("before", "after"))
     before.create_until(folder, SECOND // 2, "")
     after.create_until(folder, 5 * SECOND, "")
-    assert (numbers(before), before.damage) == ([], "")
-    assert numbers(after) == [1, 3] and "1 of 3 actions cannot be read" in after.damage
+    Journal(after).close()
+    assert (numbers(before), before.find_damage()) == ([], "")
+    assert numbers(after) == [1, 3] and "1 of 3 actions cannot be read" in after.find_damage()
+    assert (after.damage, caplog.text) == ("", "")
 
 
 def test_the_files_stay_plain_json(folder: RunFolder) -> None:
@@ -176,7 +204,7 @@ def test_a_damaged_last_chapter_is_kept_and_shown_up_to_the_damage(folder: RunFo
     path.write_bytes(damaged)
     (folder.recording / "notes.lines").touch()
     folder.repair()
-    assert "a part after 6.0 s cannot be shown" in folder.damage
+    assert "a part after 00:00:06.000 cannot be shown" in folder.damage
     Recorder(folder.recording)
     assert (last_state(folder.recording) or {})["now_ns"] == 6 * SECOND
     assert [kept.read_bytes() for kept in (folder.path / "damaged").iterdir()] == [damaged]
@@ -186,9 +214,9 @@ def test_a_damaged_earlier_chapter_is_refused_in_one_sentence(folder: RunFolder)
     first, second = chapters_in(folder.recording)
     first.path.write_bytes(changed(first.path.read_bytes(), 40))
     for read in (first.packed, first.text):
-        with pytest.raises(Refusal, match=r"a part after 0\.0 s cannot be shown"):
+        with pytest.raises(Refusal, match=r"a part after 00:00:00\.000 cannot be shown"):
             read()
-    assert len(orjson.loads(second.text())["batches"]) == 2 and "after 0.0 s" in folder.find_damage()
+    assert len(orjson.loads(second.text())["batches"]) == 2 and "after 00:00:00.000" in folder.find_damage()
 
 
 def test_on_macos_files_and_folders_are_synced_to_the_drive(folder: RunFolder, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -145,8 +145,8 @@ class Branch:
 
     @property
     def is_silent(self) -> bool:
-        """Its process has not answered for seconds."""
-        return self.process is not None and self.process.watchdog.is_silent
+        """Its process has not answered for seconds. A replay shows its progress instead: its steps may be long."""
+        return self.state == "ready" and self.process is not None and self.process.watchdog.is_silent
 
     @property
     def is_unused(self) -> bool:

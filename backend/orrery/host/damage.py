@@ -11,6 +11,7 @@ from typing import TypeVar
 from orrery.host.checksums import checked, with_checksum
 from orrery.host.private_files import make_folder, replace_file
 from orrery.kernel import localized
+from orrery.kernel.units import MILLISECOND
 
 T = TypeVar("T")
 
@@ -68,6 +69,12 @@ def restored_from_copy(name: str) -> str:
         "실행의 {name} 파일이 손상되어 사본으로 복구했습니다. 잃은 내용은 없습니다.",
         name=name,
     )
+
+
+def clock_text(time_ns: int) -> str:
+    """An instant as the page's clock shows it: 00:10:57.200."""
+    seconds, milliseconds = divmod(time_ns // MILLISECOND, 1000)
+    return f"{seconds // 3600:02}:{seconds // 60 % 60:02}:{seconds % 60:02}.{milliseconds:03}"
 
 
 def joined(*sentences: str) -> str:

@@ -25,10 +25,10 @@ from typing import IO, Any, NamedTuple
 import orjson
 
 from orrery.host.checksums import checked, has_checksum, with_checksum
-from orrery.host.damage import DAMAGED, keep_original
+from orrery.host.damage import DAMAGED, clock_text, keep_original
 from orrery.host.private_files import create_file, make_folder, replace_file, write_all
 from orrery.host.refusals import Refusal
-from orrery.kernel import SECOND, localized
+from orrery.kernel import localized
 
 CHAPTER_BYTES = 448 << 10  # a browser reads and applies this in a few hundredths of a second
 KEPT_BYTES = 192 << 20
@@ -364,9 +364,9 @@ def _can_be_unpacked(path: Path, changed_ns: int, size: int) -> bool:
 
 def _lost_after(times: list[int]) -> str:
     return localized(
-        "the run's recording is damaged: a part after {times} s cannot be shown; to record it again, save the run as a "
+        "the run's recording is damaged: a part after {times} cannot be shown; to record it again, save the run as a "
         "file and open that",
-        "실행의 기록이 손상되어 {times}초 이후의 일부를 볼 수 없습니다. 다시 기록하려면 실행을 파일로 저장한 뒤 "
+        "실행의 기록이 손상되어 {times} 이후의 일부를 볼 수 없습니다. 다시 기록하려면 실행을 파일로 저장한 뒤 "
         "여세요.",
-        times=[f"{time_ns / SECOND:.1f}" for time_ns in times[:5]],
+        times=[clock_text(time_ns) for time_ns in times[:5]],
     )

@@ -89,28 +89,25 @@ class RunFolder:
             self.write_header(RunHeader(run=document.model_copy(update=bare)))
 
     def create_until(self, earlier: "RunFolder", t_ns: int, name: str) -> None:
-        """Writes a new run that is the same as an earlier one up to an instant. Raises NotSaved or ValueError."""
+        """Writes a new run that is the same as an earlier one up to an instant. It lacks the same actions, which
+        is not reported again. Raises NotSaved or ValueError."""
         with self._creating():
             copy_until(earlier.recording, t_ns, self.recording)
-            count, waiting = 0, bytearray()
-            known = earlier.journal()
+            waiting = bytearray()
             with create_file(self.path / "inputs") as file:
                 for line in lines_in(earlier.path / "inputs"):
                     if line.time_ns > t_ns:
                         break
-                    count += line.is_intact
                     waiting += line.text
                     if len(waiting) >= PIECE:
                         write_all(file.fileno(), bytes(waiting))
                         waiting.clear()
                 write_all(file.fileno(), bytes(waiting))
                 sync(file.fileno())
-            lost = known.lost if known.gap_ns <= t_ns else 0
-            self.write_position(Position(t_ns, 0, inputs=count + lost))
+            copied = self.journal()
+            self.write_position(Position(t_ns, 0, inputs=copied.intact + copied.lost + earlier.journal().unplaced))
             run = earlier.header().run
             self.write_header(RunHeader(run=run.model_copy(update={"name": name})))
-        if lost:
-            self.repair()
 
     @contextmanager
     def _creating(self) -> Iterator[None]:

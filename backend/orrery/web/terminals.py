@@ -117,4 +117,6 @@ async def _relay(socket: WebSocket, session: RunCall, on_frame: Callable[[str], 
 def close_reason(error: Exception, language: str) -> str:
     """An error's message, short enough for the reason of a websocket's close frame (123 bytes)."""
     text = words(error_message(error))
-    return (text.ko if language == "ko" else text.en).encode()[:120].decode(errors="ignore")
+    whole = text.ko if language == "ko" else text.en
+    cut = whole.encode()[:119].decode(errors="ignore")
+    return whole if cut == whole else f"{cut.rsplit(' ', 1)[0]} …"

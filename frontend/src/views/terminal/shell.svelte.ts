@@ -45,6 +45,8 @@ export class Shell {
   private atLineStart = true;
   private keySeen = false;
   private branch = '';
+  /** Why the connection has ended, as said since the last prompt: each attempt to reconnect may end in the same way. */
+  private said: string[] = [];
 
   constructor(readonly number: number) {
     this.element.className = 'xterm-host';
@@ -113,6 +115,7 @@ export class Shell {
   follow(): void {
     if (!this.opened || this.branch === currentBranch.id) return;
     this.forget();
+    this.said = [];
     this.announceMove();
     this.socket?.close();
     this.connect();
@@ -136,10 +139,16 @@ export class Shell {
     socket.onclose = (event) => {
       if (this.closed || this.socket !== socket) return;
       this.kind = 'lost';
-      this.write(`\r\n\x1b[2m${event.reason || t('terminal.lost')}\x1b[0m\r\n`);
+      this.sayOnce(event.reason || t('terminal.lost'));
       if (event.code === REFUSED) this.waiting = [];
       else setTimeout(() => !this.closed && this.socket === socket && this.connect(), AGAIN_MS);
     };
+  }
+
+  private sayOnce(reason: string): void {
+    if (this.said.includes(reason)) return;
+    this.said.push(reason);
+    this.write(`\r\n\x1b[2m${reason}\x1b[0m\r\n`);
   }
 
   private send(frame: object): void {
@@ -171,6 +180,7 @@ export class Shell {
 
   private ask({ kind, text }: Prompt): void {
     this.kind = kind;
+    this.said = [];
     if (kind === 'busy') return;
     const host = /^\w+@([^:]+):/.exec(text)?.[1];
     if (host) this.host = host;

@@ -1,0 +1,54 @@
+import { afterEach, expect, it, vi } from 'vitest';
+import { Shell } from './shell.svelte';
+
+const written = vi.hoisted((): string[] => []);
+vi.mock('@xterm/addon-fit', () => ({ FitAddon: class {} }));
+vi.mock('@xterm/xterm', () => ({
+  Terminal: class {
+    cols = 80;
+    loadAddon = vi.fn();
+    onData = vi.fn();
+    attachCustomKeyEventHandler = vi.fn();
+    open = vi.fn();
+    write = (text: string) => written.push(text);
+  },
+}));
+vi.mock('../../shell/branches', () => ({}));
+vi.mock('../../state/currentBranch.svelte', () => ({ currentBranch: { id: 'main' } }));
+vi.mock('../../state/server', () => ({ socketUrl: (path: string) => path }));
+vi.mock('../../state/settings.svelte', () => ({ settings: { rem: 16, language: 'en' } }));
+vi.mock('../../state/store.svelte', () => ({ store: {} }));
+vi.mock('../../text/index.svelte', () => ({ t: (key: string) => key }));
+vi.mock('./theme', () => ({ terminalTheme: () => ({}) }));
+
+afterEach(() => {
+  vi.useRealTimers();
+  vi.unstubAllGlobals();
+});
+
+it('says once why its connection has ended, until it has had a prompt again', async () => {
+  const sockets: Socket[] = [];
+  class Socket {
+    onclose?: (event: { code: number; reason: string }) => void;
+    onmessage?: (event: { data: string }) => void;
+    constructor() {
+      sockets.push(this);
+    }
+  }
+  vi.useFakeTimers();
+  vi.stubGlobal('WebSocket', Socket);
+  vi.stubGlobal('getComputedStyle', () => ({ getPropertyValue: () => '' }));
+  vi.stubGlobal('document', { createElement: () => ({}), fonts: { load: async () => [] } });
+  await new Shell(1).show({ append: vi.fn() } as unknown as HTMLElement, false);
+  const close = (reason: string) => {
+    sockets.at(-1)!.onclose!({ code: 1013, reason });
+    vi.runOnlyPendingTimers();
+  };
+  const times = (text: string) => written.filter((each) => each.includes(text)).length;
+
+  ['', 'stopped', 'stopped', '', ''].forEach(close);
+  expect([times('stopped'), times('terminal.lost'), sockets.length]).toEqual([1, 1, 6]);
+  sockets.at(-1)!.onmessage!({ data: JSON.stringify({ type: 'prompt', kind: 'ready', text: '# ' }) });
+  close('');
+  expect(times('terminal.lost')).toBe(2);
+});
