@@ -11,6 +11,7 @@
   import Panel from './inspector/Panel.svelte';
   import IconButton from './parts/IconButton.svelte';
   import BottomBar from './shell/BottomBar.svelte';
+  import BudgetNotice from './shell/BudgetNotice.svelte';
   import BlankScreen from './shell/BlankScreen.svelte';
   import { presentation } from './shell/presentation.svelte';
   import { keyboard, pointer } from './shell/keyboard';
@@ -114,6 +115,7 @@
         {#if notesInHead}<div class="flex min-w-0 push-end"><Toasts /></div>{/if}
       </div>
     {/if}
+    <BudgetNotice />
     <div class="place grow min-h-0 relative" class:two={side.two}>
       <RunNotice />
       {#if side.two}<div class="part min-w-0 min-h-0 h-full">{#await LOADS[route.cluster]() then { default: Picture }}<Picture />{/await}</div>{/if}

@@ -2,12 +2,21 @@
 
 from browser_stage import Stage
 
+from orrery.cluster import parse
+from orrery.run.documents import new_run, to_text
+
 WEB = (
     "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: shop}\nspec:\n  replicas: 1\n"
     "  selector: {matchLabels: {app: shop}}\n  template:\n    metadata: {labels: {app: shop}}\n"
     "    spec: {containers: [{name: c, image: 'nginx:1.27'}]}\n"
 )
 EDITOR = "[data-testid='yaml-editor']"
+SMALL = "apiVersion: orrery.dev/v1\nkind: Cluster\ncontrolPlanes: 1\nworkers: 1\nbudget: {pods: 50}\n"
+LINES = """cell => {
+  const range = document.createRange();
+  range.selectNodeContents(cell);
+  return range.getClientRects().length;
+}"""
 
 
 def _replicas(stage: Stage, text: str) -> None:
@@ -47,6 +56,31 @@ def test_an_object_is_found_edited_and_applied_and_its_history_is_shown(stage: S
     stage.wait("the history names who wrote each version", lambda: "kubectl-apply" in stage.text("object-history"))
     stage.wait("changed lines are marked", lambda: stage.page.locator("[data-testid='diff'] .cm-changedLine").count())
     stage.expect(lambda: "shop" in stage.page.url, "the URL names the object")
+
+
+def test_a_used_up_budget_is_shown_and_its_cause_can_be_read_and_deleted(stage: Stage) -> None:
+    run = to_text(new_run(7, parse(SMALL), 1_700_000_000))
+    branch = stage.server.post("/api/open", {"text": run})[1]["id"]
+    real_time = {"action": "mode", "mode": "real-time"}
+    stage.wait("the run is open", lambda: stage.server.post(f"/api/control?branch={branch}", real_time)[0] == 200, 60)
+    stage.server.post(f"/api/control?branch={branch}", {"action": "play"})
+    stage.page.set_viewport_size({"width": 1280, "height": 720})
+    stage.page.goto(f"{stage.server.address}/?lang=en&branch={branch}#/objects")
+    stage.part("objects-search").fill("deploy shop")
+    assert not stage.shown("run-budget")
+    unplaced = WEB.replace("replicas: 1", "replicas: 1000000").replace("spec: {c", "spec: {schedulerName: none, c")
+    assert stage.server.post(f"/api/apply?branch={branch}", {"text": unplaced})[0] == 200
+    stage.wait("the notice names the limit", lambda: "this run may have 50" in stage.shown("run-budget"), 60)
+    stage.part("object-deployments-shop").click()
+    stage.wait("the refusal is shown", lambda: "orrery-budget" in stage.shown("object-standing"), 60)
+    count = stage.part("object-standing").get_by_role("cell", name="1000000", exact=True).first
+    lines, notice, search = count.evaluate(LINES), stage.part("run-budget"), stage.part("objects-search")
+    is_above = notice.bounding_box()["y"] + notice.bounding_box()["height"] <= search.bounding_box()["y"]
+    assert (lines, is_above) == (1, True), "the count is on one line, and the notice covers nothing"
+    stage.part("object-delete").dblclick()
+    stage.wait("the Deployment is deleted", lambda: not stage.part("object-deployments-shop").count())
+    notice.get_by_role("button").click()
+    stage.expect(lambda: not notice.count())
 
 
 def test_events_are_filtered_and_stepped_through(stage: Stage) -> None:

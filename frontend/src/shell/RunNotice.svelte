@@ -8,7 +8,6 @@
   import { branchName, openStored } from './branches';
   import { newBranches } from './newBranches.svelte';
   import { readingMs } from './reading';
-  import { markSentence } from './sentences';
 
   const STAYS_MS = 12_000;
   const restoring = $derived(store.branch?.state === 'making' ? store.branch : undefined);
@@ -17,10 +16,6 @@
   const problem = $derived(restoring || !store.branch?.message ? '' : localize(store.branch.message));
   const happened = $derived(restoring ? '' : sentence());
   let read = $state('');
-  /** The last refusal by the run's budget. Its notice stays until it is closed; the timeline shows repetitions. */
-  const refusal = $derived(store.marks.findLast((mark) => mark.kind === 'budget'));
-  const refusalKey = $derived(`${store.run?.branch}/${refusal?.subject}`);
-  let closedRefusals = $state<string[]>([]);
   /** The earlier run, if another one has taken its place. */
   const earlier = $derived(store.change?.kind === 'replaced' && !store.lesson ? store.change.earlier : undefined);
 
@@ -82,12 +77,6 @@
       <span>{happened}</span>
       {#if earlier}<button class="button small" data-need="present" data-testid="run-earlier" onclick={() => goBack(earlier)}>{t('run.earlier')}</button>{/if}
       {@render closing(() => (store.change = null))}
-    </p>
-  {/if}
-  {#if refusal && !closedRefusals.includes(refusalKey)}
-    <p class="aligned gap-12 pad-6-16" role="alert" data-testid="run-budget">
-      <span>{markSentence(refusal)}</span>
-      {@render closing(() => closedRefusals.push(refusalKey))}
     </p>
   {/if}
   {#if problem && problem !== read}
