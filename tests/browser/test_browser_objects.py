@@ -67,7 +67,7 @@ def test_a_used_up_budget_is_shown_and_its_cause_can_be_read_and_deleted(stage: 
     stage.page.set_viewport_size({"width": 1280, "height": 720})
     stage.page.goto(f"{stage.server.address}/?lang=en&branch={branch}#/objects")
     stage.part("objects-search").fill("deploy shop")
-    assert not stage.shown("run-budget")
+    stage.expect(lambda: not stage.shown("run-budget"))
     unplaced = WEB.replace("replicas: 1", "replicas: 1000000").replace("spec: {c", "spec: {schedulerName: none, c")
     assert stage.server.post(f"/api/apply?branch={branch}", {"text": unplaced})[0] == 200
     stage.wait("the notice names the limit", lambda: "this run may have 50" in stage.shown("run-budget"), 60)
