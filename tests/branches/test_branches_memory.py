@@ -139,6 +139,28 @@ def test_clients_and_pages_learn_how_long_a_replay_will_take(tmp_path: Path) -> 
     manager.close()
 
 
+def test_the_progress_of_a_replay_gives_its_time_left(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    manager = RunManager(7, SMALL, RunStore(tmp_path))
+    main, left = stored(manager, MAIN), TimeLeft()
+    main.state = "making"
+    clock = SimpleNamespace(monotonic=iter((100.0, 110.0)).__next__)
+    monkeypatch.setattr("orrery.branches.branch_starter.time", clock)
+    for progress in (0.0, 0.25):
+        manager._starter._take_news(main, left, "progress", progress)
+    assert (manager.views()[0].progress, manager.views()[0].left_s) == (0.25, 30)
+    manager.close()
+
+
+def test_all_branches_of_a_class_share_the_memory_for_checkpoints(tmp_path: Path) -> None:
+    manager = RunManager(7, SMALL, RunStore(tmp_path), checkpoint_memory=500 * MIB)
+    branches = [stored(manager, name) for name in (MAIN, "b1", "b2", "b3", "b4")]
+    for branch in branches:
+        branch.state, branch.owner = "ready", "" if branch.id in (MAIN, "b1") else "student"
+    given = [manager._settings_of(branch)["checkpoint_bytes"] for branch in branches]
+    assert given == [125 * MIB, 250 * MIB, 0, 0, 0]
+    manager.close()
+
+
 def test_a_run_is_stopped_at_its_memory_limit_and_continues_from_before(tmp_path: Path) -> None:
     async def run() -> None:
         manager = RunManager(7, SMALL, RunStore(tmp_path), "real-time", checkpoint_memory=GIB, run_memory=256 * MIB)

@@ -8,6 +8,7 @@ import re
 import subprocess
 import sys
 import unicodedata
+import zlib
 import zoneinfo
 from datetime import UTC, datetime, timedelta
 from importlib.resources import files
@@ -70,6 +71,15 @@ def test_cel_takes_time_zones_from_the_locked_package(tmp_path: Path) -> None:
             _moment(Timestamp(0), "localtime")
     finally:
         zoneinfo.reset_tzpath()
+
+
+@pytest.mark.parametrize("system", [0x13, 0xFF], ids=["macOS", "Python 3.13"])
+def test_the_gzip_header_does_not_name_the_system(system: int, monkeypatch: pytest.MonkeyPatch) -> None:
+    packed = bytearray.fromhex(str(EXPECTED["gzip"]))
+    packed[9] = system
+    for library in (gzip, zlib):
+        monkeypatch.setattr(library, "compress", lambda *_, **__: bytes(packed))
+    assert gzipped(b"orrery").hex() == EXPECTED["gzip"]
 
 
 def test_what_is_packed_can_be_unpacked() -> None:

@@ -44,7 +44,9 @@ def test_a_wrong_address_is_named(capsys: pytest.CaptureFixture[str], monkeypatc
         assert run(["chaos", "--ray", f"127.0.0.1:{other.getsockname()[1]}"]) == 2
     assert "is not a Ray cluster" in capsys.readouterr().err
     monkeypatch.setattr("ray.__version__", "2.60.1")
-    assert run(["chaos", "--ray", "127.0.0.1:1"]) == 2
+    with socket.socket() as silent:
+        silent.bind(("127.0.0.1", 0))
+        assert run(["chaos", "--ray", f"127.0.0.1:{silent.getsockname()[1]}"]) == 2
     assert "Ray 2.60.1 is too old" in capsys.readouterr().err
     monkeypatch.setitem(sys.modules, "ray", None)
     assert run(["chaos", "--ray", "127.0.0.1:1"]) == 2
