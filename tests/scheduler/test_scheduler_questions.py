@@ -36,3 +36,14 @@ def test_the_answer_names_cause_and_remedy(path: Path) -> None:
     has_remedy = re.search(noted("Fix matches")[0], "\n".join(fixes)) is not None
     assert has_remedy == ("\n# Open: " not in text), told
     assert noted("Source")[0].startswith("https://")
+
+
+@pytest.mark.parametrize(("name", "pod", "pattern"), [
+    ("volume-outside-the-node-pool", "default/keeper-0", r"volume disk-1 .*east-b.* ties the Pod to .*nodeSelector"),
+    ("volume-against-anti-affinity", "default/db-1", r"volume disk-1 .*zone-b.* ties the Pod to .*anti-affinity"),
+    ("volumes-in-two-zones", "default/notebook", r"No node can use all of the Pod's volumes: disk-.*disk-"),
+])  # fmt: skip
+def test_one_cause_connects_a_volume_with_what_it_conflicts_with(name: str, pod: str, pattern: str) -> None:
+    text = (QUESTIONS[0].parent / f"{name}.yaml").read_text()
+    (answer,) = [each.document() for each in explain_all(parse_objects(text)) if each.pod == pod]
+    assert re.search(pattern, "\n".join(cause["sentence"] for cause in answer["causes"])), answer["causes"]
