@@ -74,6 +74,10 @@ def test_the_shares_for_checkpoints_add_up_to_their_memory(count: int) -> None:
     assert min(shares.values()) >= SIZE
 
 
+def test_a_new_branch_leaves_main_most_of_its_checkpoints() -> None:
+    assert memory.checkpoint_shares(GIB, [MAIN, "new"]) == {MAIN: GIB - 2 * SIZE, "new": 2 * SIZE}
+
+
 def test_a_lessons_branches_keep_checkpoints_in_a_large_class() -> None:
     presented, students = [MAIN, "l1", "l2", "l3", "l4", "l5"], [f"b{number}" for number in range(40)]
     shares = memory.checkpoint_shares(GIB, presented, students)

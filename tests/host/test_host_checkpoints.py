@@ -62,6 +62,12 @@ def test_few_checkpoints_cover_the_last_ten_minutes_evenly(
     assert len(kept._kept) == 10 and longest_replay_s(kept, now_ns, 60.0) < 1.5
 
 
+def test_a_replay_takes_few_checkpoints(kept: Checkpoints, monkeypatch: pytest.MonkeyPatch) -> None:
+    kept.limit(1 << 40, 100 * SECOND)
+    monkeypatch.setattr(checkpoints, "process_time", lambda: 2 * EVERY_S)
+    assert kept.is_due(100 * SECOND) and not kept.is_due(99 * SECOND)
+
+
 def test_checkpoints_are_ended_when_their_memory_is_lowered_or_they_grow(
     kept: Checkpoints, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -37,16 +37,16 @@ def run_bytes() -> int:
 
 
 def checkpoint_shares(total: int, presented: Sequence[str], students: Sequence[str] = ()) -> dict[str, int]:
-    """The memory for the checkpoints of the branches that get any. The first presented one gets half, and all if it is
-    alone. The rest is for as many other presented ones as can keep a checkpoint with it, and for those of students if
-    it is enough for all. If it is not, the first gets only a quarter: such a class needs the memory for its runs."""
+    """The memory for the checkpoints of the branches that get any. Up to half is for as many branches besides the first
+    presented one as can keep a checkpoint with it; for those of students only if it is enough for all. The first gets
+    the rest, so that a new branch ends few of the checkpoints from which the next one will begin. In a large class it
+    gets only a quarter: such a class needs the memory for its runs."""
     first, *others = presented
-    if not others and not students:
-        return {first: total}
     fitting = total // 2 // SIZE
     is_large = bool(students) and len(others) + len(students) > fitting
     sharing = others[:fitting] if is_large else [*others, *students][:fitting]
-    return {first: total // (4 if is_large else 2)} | {branch: total // 2 // len(sharing) for branch in sharing}
+    shares = {branch: min(2 * SIZE, total // 2 // len(sharing)) for branch in sharing}
+    return {first: total // 4 if is_large else total - sum(shares.values())} | shares
 
 
 def is_enough_for_a_branch(starting: int = 0) -> bool:

@@ -6,7 +6,8 @@ plays on, and the checkpoint keeps waiting. All of them share memory that has no
 Repeating a run takes about as long as computing it took, so the computing time since the last checkpoint decides when
 the next one is due. Checkpoints are spread evenly over the last ten minutes, as many as their memory allows. Further
 back, gaps may be much longer. When there are too many checkpoints, or they need more memory than allowed, the one is
-ended that leaves the shortest gap. A run whose memory is too little for one has none.
+ended that leaves the shortest gap. A run whose memory is too little for one has none. Somebody waits for a replay, and
+each checkpoint slows it down, so it takes few.
 """
 
 import contextlib
@@ -24,6 +25,7 @@ from orrery.kernel.units import SECOND
 EVERY_S = 0.6  # computing time between two checkpoints, at least: they slow the run down by about a tenth
 NEAR_NS = 600 * SECOND  # from the present: here a branch begins within a second or two
 FAR_S = 6.0  # computing time between two checkpoints further back, if there is enough memory
+REPLAY_FACTOR = 5  # by which the gaps are longer during a replay
 FAR_WEIGHT = 0.02  # of a gap further back, compared with one near the present, if there is not
 MAX_KEPT = 40  # each is a process with a socket
 SIZE = 64 << 20  # that a checkpoint soon takes, because the run's process changes the memory that they share
@@ -98,7 +100,8 @@ class Checkpoints:
     def is_due(self, now_ns: int) -> bool:
         """Whether the run has computed for long enough since the last checkpoint."""
         is_near = now_ns >= self._present_ns - NEAR_NS
-        return process_time() - self._computed_s >= (self._every_s if is_near else FAR_S)
+        factor = REPLAY_FACTOR if now_ns < self._present_ns else 1
+        return process_time() - self._computed_s >= factor * (self._every_s if is_near else FAR_S)
 
     def take(self, now_ns: int) -> None:
         """Takes a checkpoint, if there is memory for it. Raises Resumed in a copy."""
@@ -150,7 +153,7 @@ class Checkpoints:
         first = next((each for each in reversed(kept) if each.time_ns <= near_ns), kept[0])
         covered_ns = max(NEAR_NS, kept[-1].time_ns - first.time_ns)
         near_s = (kept[-1].computed_s - first.computed_s) * NEAR_NS / covered_ns
-        self._every_s = min(FAR_S, max(EVERY_S, near_s / max(1, fitting - 2)))
+        self._every_s = min(2 * FAR_S, max(EVERY_S, near_s / max(1, fitting - 2)))
 
     def _end_one(self, index: int) -> int:
         """Returns the bytes that this frees."""

@@ -36,7 +36,7 @@ from orrery.scheduler.custom import keep
 
 FRAME_S = 1 / 40  # between two steps while the clock runs
 IDLE_S = 0.25  # and while it is paused
-CALM_S = 0.125  # and in a student's branch while time passes in real time and nobody asks for anything
+CALM_S = 1 / 6  # and in a student's branch while time passes in real time and nobody asks for anything
 CALM_AFTER_S = 1.0  # since the last request
 LONGEST_S = 0.1  # real time that a step covers at most, so that a laptop that slept does not jump ahead
 WAIT_S = 0.05  # between two attempts to connect
