@@ -73,3 +73,14 @@ def test_a_run_keeps_few_bytes_of_each_of_any_number_of_reads() -> None:
     inputs = kernel.inbox.inputs
     assert len(inputs) == count and [item.number for item in inputs] == [*range(1, count + 1)]
     assert len(pickle.dumps(inputs)) < 25 * count + READ_KEPT * CHUNK * 100
+
+
+def test_a_list_that_packs_sooner_keeps_all_items() -> None:
+    items = PackedList[list[int]](1000, chunk=4)
+    added = [[number] for number in range(40)]
+    for number, item in enumerate(added):
+        if number == 20:
+            items.pack_sooner(4)
+        items.append(item)
+    assert list(items) == added
+    assert [items[at] is added[at] for at in (0, 24, 39)] == [True, False, True], "a packed item is a copy"

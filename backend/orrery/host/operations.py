@@ -70,6 +70,8 @@ def _announce(run: LiveRun, call: OpenCall) -> None:
     run.name, run.plays_unwatched = call.arguments["name"], call.arguments["plays_unwatched"]
     run.checkpoint_bytes, run.is_frozen = call.arguments["checkpoint_bytes"], call.arguments["is_frozen"]
     run.saves_cpu = call.arguments["saves_cpu"]
+    if run.saves_cpu:
+        run.history.save_memory()
     run.announce(tuple(BranchView.model_validate_json(view) for view in call.arguments["branches"]))
     call.end()
 

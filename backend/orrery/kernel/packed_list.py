@@ -41,6 +41,10 @@ class PackedList(Sequence[T]):
             if at >= 0:
                 self._chunks[at] = pack(self._chunks[at])
 
+    def pack_sooner(self, unpacked: int) -> None:
+        """Lowers `unpacked` for the items that are added from now on."""
+        self._unpacked = min(self._unpacked, -(-unpacked // self._chunk_items))
+
     def drop_chunks(self, count: int) -> None:
         """Drops the items of the first `count` chunks."""
         del self._chunks[:count]

@@ -39,6 +39,7 @@ from orrery.run.events.titles import STAMP, title
 
 FLOW_EVENTS_KEPT = 75_000
 UNPACKED = 4_096  # of these; the others are compressed
+FEW_UNPACKED = 512  # in a student's branch: a class has many
 BACKGROUND_KEPT = 35_000
 ARRIVALS_KEPT = 320_000
 ANSWERS_KEPT = 40_000
@@ -67,6 +68,11 @@ class EventHistory:
         self._answers: OrderedDict[int, int] = OrderedDict()  # call: event of its answer
         self._writers: OrderedDict[int, TraceEvent] = OrderedDict()
         kernel.trace.subscribe(self._on_event)
+
+    def save_memory(self) -> None:
+        """Compresses all new events soon, background events too. None is dropped earlier."""
+        self._flow_events.pack_sooner(FEW_UNPACKED)
+        self._background.pack_sooner(FEW_UNPACKED)
 
     @property
     def last(self) -> int:

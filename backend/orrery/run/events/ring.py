@@ -53,6 +53,9 @@ class EventRing:
             self._gone = 0
         return old
 
+    def pack_sooner(self, unpacked: int) -> None:
+        self._events.pack_sooner(unpacked)
+
     def get(self, number: int) -> TraceEvent | None:
         at = bisect_left(self.numbers, number, self._gone)
         return self._events[at] if at < len(self.numbers) and self.numbers[at] == number else None
