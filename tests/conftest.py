@@ -12,7 +12,7 @@ sys.path.insert(0, str(Path(__file__).parent / "support"))
 from live_server import LiveServer
 
 from orrery.host.collector import collect_rarely
-from orrery.machinery import pod_specs
+from orrery.machinery.workloads import pod_specs
 
 settings.register_profile(
     "orrery",

@@ -24,7 +24,7 @@ from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.x509.oid import NameOID
 
 from orrery.kernel import MILLISECOND
-from orrery.machinery.bodies import encode_body, encode_watched
+from orrery.machinery.encoding.bodies import encode_body, encode_watched
 from orrery.machinery.wire import ApiRequest, ApiResponse
 
 

@@ -7,7 +7,7 @@ from typing import Any
 
 from apiserver_lab import SERVICES, Lab
 
-from orrery.apiserver.remote import HttpRequest
+from orrery.apiserver.extensions.remote import HttpRequest
 from orrery.kernel import ConnectionRefused, Process
 from orrery.machinery.resources import ENDPOINTSLICES
 from orrery.machinery.wire import ApiResponse

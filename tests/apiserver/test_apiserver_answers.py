@@ -7,8 +7,8 @@ from typing import Any
 import pytest
 from apiserver_lab import ADMIN, CONFIGMAPS, DEPLOYMENTS, PODS, SERVICES, Lab, config_map, deployment, pod
 
-from orrery.machinery.bodies import decode_body, encode_body
-from orrery.machinery.protobuf import MEDIA_TYPE as PROTOBUF
+from orrery.machinery.encoding.bodies import decode_body, encode_body
+from orrery.machinery.encoding.protobuf import MEDIA_TYPE as PROTOBUF
 from orrery.machinery.wire import ApiRequest, ApiResponse
 
 MERGE, APPLY = "application/merge-patch+json", "application/apply-patch+yaml"

@@ -7,7 +7,7 @@ import kube
 import pytest
 from apiserver_lab import CONFIGMAPS, DEPLOYMENTS, PODS, Lab, pod
 
-from orrery.machinery.client_apply import LAST_APPLIED, last_applied, with_last_applied
+from orrery.machinery.apply.client_apply import LAST_APPLIED, last_applied, with_last_applied
 
 MERGE = "application/merge-patch+json"
 APPLY = "application/apply-patch+yaml"

@@ -7,7 +7,7 @@ import pytest
 from apiserver_lab import CONFIGMAPS, PODS, Lab, config_map, pod
 
 from orrery.apiserver import RequestAudited, RequestAuthorized
-from orrery.apiserver.audit_policy import AuditedResources, AuditPolicy, AuditRule
+from orrery.apiserver.audit.policy import AuditedResources, AuditPolicy, AuditRule
 from orrery.kernel import HOUR
 
 LOG = "/var/log/kubernetes/audit/audit.log"

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 from apiserver_lab import SERVICES, Lab, lab_with_webhook
 
-from orrery.apiserver.remote import HttpRequest
+from orrery.apiserver.extensions.remote import HttpRequest
 from orrery.kernel import ConnectionRefused, Process
 from orrery.machinery.wire import ApiResponse
 from orrery.node.traffic import admission

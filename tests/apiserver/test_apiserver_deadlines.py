@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 from apiserver_lab import CONFIGMAPS, Lab, config_map, lab_with_webhook
 
-from orrery.apiserver import remote
+from orrery.apiserver.extensions import remote
 from orrery.apiserver.flow_control.level import PriorityLevel
 from orrery.kernel import HOUR, SECOND, sleep
 

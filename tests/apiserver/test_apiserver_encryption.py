@@ -10,7 +10,7 @@ import pytest
 from apiserver_lab import Lab
 
 from orrery.apiserver import EncryptionKey, EncryptionRule, Provider
-from orrery.apiserver.encryption import Encryption, Unreadable, encrypted_with
+from orrery.apiserver.storage.encryption import Encryption, Unreadable, encrypted_with
 from orrery.machinery.resources import CONFIGMAPS, SECRETS
 
 OLD = EncryptionKey("key1", base64.b64encode(b"o" * 32).decode())

@@ -9,10 +9,10 @@ import yaml
 from apiserver_lab import DEPLOYMENTS, PODS, SERVICES, Body, Lab
 
 from orrery.machinery import quantity, resources, validation
-from orrery.machinery.defaults import apply_defaults
+from orrery.machinery.apply.strategic import PatchError, strategic_merge_patch
 from orrery.machinery.objects import dig
 from orrery.machinery.resource import Resource
-from orrery.machinery.strategic import PatchError, strategic_merge_patch
+from orrery.machinery.writing.defaults import apply_defaults
 
 CORE, APPS, BATCH = (f"/{group}/v1/namespaces/default" for group in ("api", "apis/apps", "apis/batch"))
 NODES, VOLUMES, CLAIMS = "/api/v1/nodes", "/api/v1/persistentvolumes", f"{CORE}/persistentvolumeclaims"

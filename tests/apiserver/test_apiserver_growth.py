@@ -6,7 +6,7 @@ import pytest
 from apiserver_lab import CONFIGMAPS, PODS, Lab, config_map, pod
 from call_count import calls_in
 
-from orrery.apiserver.watching import Watcher
+from orrery.apiserver.verbs.watching import Watcher
 
 NODE = ("system:node:worker-0", ("system:nodes",))
 

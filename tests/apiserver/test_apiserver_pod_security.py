@@ -9,7 +9,7 @@ import kube
 import pytest
 from apiserver_lab import DEPLOYMENTS, NAMESPACES, PODS, Lab, deployment, pod
 
-from orrery.machinery.pod_security import SecurityLevel, violations
+from orrery.machinery.policies.pod_security import SecurityLevel, violations
 
 DEFAULT = f"{NAMESPACES}/default"
 MERGE = "application/merge-patch+json"

@@ -11,8 +11,8 @@ import pytest
 from apiserver_lab import ADMIN, CONFIGMAPS, Lab, config_map
 from samples import first_of
 
-from orrery.apiserver import storage
-from orrery.apiserver.cacher import Cacher
+from orrery.apiserver.storage import store as storage
+from orrery.apiserver.storage.cacher import Cacher
 from orrery.etcd import Compare
 from orrery.etcd.events import EtcdApplied
 from orrery.kernel import MILLISECOND, SECOND, RandomStream, RpcError, sleep

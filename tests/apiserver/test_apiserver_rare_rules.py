@@ -9,10 +9,10 @@ import yaml
 from apiserver_lab import DEPLOYMENTS, Body, Lab
 
 from orrery.machinery import quantity
+from orrery.machinery.apply.strategic import PatchError, strategic_merge_patch
 from orrery.machinery.kinds.pods import pod_status
 from orrery.machinery.objects import dig
 from orrery.machinery.patch import STRATEGIC_MERGE_PATCH
-from orrery.machinery.strategic import PatchError, strategic_merge_patch
 
 CORE, APPS = "/api/v1/namespaces/default", "/apis/apps/v1/namespaces/default"
 PODS, SERVICES, NODES, VOLUMES = f"{CORE}/pods", f"{CORE}/services", "/api/v1/nodes", "/api/v1/persistentvolumes"

@@ -8,7 +8,7 @@ import pytest
 from apiserver_lab import CONFIGMAPS, PODS, Lab, config_map, pod
 
 from orrery.machinery import resources
-from orrery.machinery.protobuf_wire import fields
+from orrery.machinery.encoding.protobuf_wire import fields
 
 TABLE = "application/json;as=Table;v=v1;g=meta.k8s.io,application/json"
 

@@ -1,6 +1,6 @@
 """Messages about calls from the API server to kubelets and Services."""
 
-from orrery.apiserver.remote import dial_error
+from orrery.apiserver.extensions.remote import dial_error
 from orrery.kernel import Address, Unreachable
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from apiserver_lab import CONFIGMAPS, PODS, Lab, config_map, pod
 
-from orrery.apiserver.cacher import Cacher, Change, KindCache
+from orrery.apiserver.storage.cacher import Cacher, Change, KindCache
 from orrery.kernel import MINUTE, SECOND, MessageSent
 
 MERGE = "application/merge-patch+json"

@@ -5,8 +5,8 @@ from typing import Any
 import pytest
 from apiserver_lab import CONFIGMAPS, Lab, config_map
 
-from orrery.machinery.bodies import JSON, encode_watched, media_type
-from orrery.machinery.protobuf import MEDIA_TYPE as PROTOBUF
+from orrery.machinery.encoding.bodies import JSON, encode_watched, media_type
+from orrery.machinery.encoding.protobuf import MEDIA_TYPE as PROTOBUF
 
 WIDGETS = "/apis/example.com/v1/namespaces/default/widgets"
 WATCH_LIST = {"sendInitialEvents": "true", "resourceVersionMatch": "NotOlderThan", "allowWatchBookmarks": "true"}

@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 from apiserver_lab import CONFIGMAPS, DEPLOYMENTS, PODS, Lab, config_map, deployment, lab_with_webhook, pod
 
-from orrery.apiserver.remote import HttpRequest
+from orrery.apiserver.extensions.remote import HttpRequest
 from orrery.kernel import SECOND, ConnectionRefused, Process, sleep
 from orrery.machinery.wire import ApiResponse
 

@@ -7,7 +7,7 @@ from pathlib import Path
 from playwright.sync_api import Browser, Page
 from scene_frames import ROOT, LiveServer, open_page, present, teach
 
-from orrery.cli.bench.chromium import chromium
+from orrery.bench.chromium import chromium
 
 FOLDER = ROOT / "docs" / "pictures"
 # The file's name, with the scene and the number of its step; -1: the last.

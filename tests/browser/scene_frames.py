@@ -21,7 +21,7 @@ sys.path.insert(0, str(Path(__file__).parents[1] / "support"))
 from live_server import ROOT, LiveServer
 from playwright.sync_api import Browser, Page
 
-from orrery.cli.bench.chromium import chromium
+from orrery.bench.chromium import chromium
 
 MEASURES = Path(__file__).with_name("frame_measures.js").read_text()
 MOST_WORDS, MOST_CONTROLS, MOST_SMALL = 70, 4, 0.02

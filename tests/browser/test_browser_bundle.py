@@ -4,7 +4,7 @@ import json
 
 from live_server import ROOT
 
-from orrery.cli.bench.bundle import LIMIT_KIB, first_screen, first_screen_kib
+from orrery.bench.bundle import LIMIT_KIB, first_screen, first_screen_kib
 
 BUILD = ROOT / "static" / "build"
 

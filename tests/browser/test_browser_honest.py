@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 from browser_stage import Stage, frame_in
 
-from orrery.cli.bench.browser_speed import deployment
+from orrery.bench.browser_speed import deployment
 from orrery.kernel import SECOND
 from orrery.run.documents import read_run
 from orrery.run.simulation import Simulation

@@ -16,7 +16,7 @@ from live_server import ROOT, LiveServer
 from manual import BLOCK
 from playwright.sync_api import Browser, BrowserContext, Locator, Page, expect
 
-from orrery.cli.bench.ports import free_port
+from orrery.bench.ports import free_port
 from orrery.web.pki import credentials
 
 NGINX = shutil.which("nginx", path=f"{os.environ['PATH']}:/usr/sbin")

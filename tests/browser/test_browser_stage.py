@@ -5,7 +5,7 @@ import re
 import pytest
 from browser_stage import Stage
 
-from orrery.cli.bench.browser_speed import deployment
+from orrery.bench.browser_speed import deployment
 
 # For each drawn message, its positions along the link (0 to 1), frame by frame.
 SHARES = """

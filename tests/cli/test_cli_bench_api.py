@@ -6,8 +6,8 @@ from typing import Any
 
 import pytest
 
-from orrery.cli.bench import api_speed, etcd_speed
-from orrery.cli.bench.measure import beside_baseline, read_baseline
+from orrery.bench import api_speed, etcd_speed
+from orrery.bench.measure import beside_baseline, read_baseline
 
 
 def test_every_figure_is_measured_and_has_its_counterpart(monkeypatch: pytest.MonkeyPatch) -> None:

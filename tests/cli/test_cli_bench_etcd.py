@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from orrery.cli.bench import etcd_real, etcd_speed
-from orrery.cli.bench.etcd_speed import BASELINE, FIGURES, raft_tests_beside_target
-from orrery.cli.bench.measure import read_baseline
+from orrery.bench import etcd_real, etcd_speed
+from orrery.bench.etcd_speed import BASELINE, FIGURES, raft_tests_beside_target
+from orrery.bench.measure import read_baseline
 from orrery.simtest.mutants import MUTANTS
 
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from orrery.cli.bench import memory
+from orrery.bench import memory
 
 
 @pytest.mark.parametrize("work", [memory.read, memory.break_things])

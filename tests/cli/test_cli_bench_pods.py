@@ -2,7 +2,7 @@
 
 import pytest
 
-from orrery.cli.bench import pod_start
+from orrery.bench import pod_start
 from orrery.kernel import SECOND
 
 

@@ -5,10 +5,10 @@ from __future__ import annotations
 import pytest
 from click.testing import CliRunner, Result
 
+from orrery.bench import scheduler_decisions, scheduler_path, scheduler_speed
+from orrery.bench.scheduler_speed import ALL_NODES, Speed
+from orrery.bench.scheduler_workloads import WORKLOADS, CreatePods, Workload
 from orrery.cli.application import application
-from orrery.cli.bench import scheduler_decisions, scheduler_path, scheduler_speed
-from orrery.cli.bench.scheduler_speed import ALL_NODES, Speed
-from orrery.cli.bench.scheduler_workloads import WORKLOADS, CreatePods, Workload
 
 SMALL = 0.002
 FLOORS = {

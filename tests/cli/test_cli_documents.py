@@ -17,9 +17,9 @@ from orrery.host.api import GENERAL_ROUTES
 from orrery.host.pasted_documents import read_objects
 from orrery.host.refusals import HttpReply
 from orrery.kernel import Kernel, Process
-from orrery.machinery.bodies import decode_body
-from orrery.machinery.served import BUILT_IN
-from orrery.machinery.text import read_text
+from orrery.machinery.encoding.bodies import decode_body
+from orrery.machinery.encoding.text import read_text
+from orrery.machinery.serving.served import BUILT_IN
 from orrery.machinery.wire import StatusError
 from orrery.run.documents import read_run
 from orrery.run.script import read_script

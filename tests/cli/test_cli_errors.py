@@ -11,8 +11,8 @@ from pathlib import Path
 import pytest
 import yaml
 
+from orrery.bench.ports import free_port
 from orrery.cli import application
-from orrery.cli.bench.ports import free_port
 
 CLUSTER = "apiVersion: orrery.dev/v1\nkind: Cluster\ncontrolPlanes: 1\nworkers: 1\n"
 READERS = {

@@ -6,7 +6,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from orrery.client import InformerCache
-from orrery.controllers.lookups import WORKLOADS, claimable, controlled_by, orphans_for, selected
+from orrery.controllers.common.lookups import WORKLOADS, claimable, controlled_by, orphans_for, selected
 from orrery.machinery.indexes import by_node
 from orrery.machinery.objects import controller_of, is_controlled_by, labels_of, node_name_of
 from orrery.machinery.selectors import of_workload

@@ -24,7 +24,7 @@ from terminal_client import fresh
 
 from orrery.addons.manifests import published
 from orrery.addons.prometheus.config import configuration
-from orrery.cli.bench.ports import free_port
+from orrery.bench.ports import free_port
 from orrery.cluster.load import parse
 from orrery.machinery.yaml import parse_yaml
 from orrery.run.script import read_script

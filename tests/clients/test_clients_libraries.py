@@ -19,7 +19,7 @@ from lightkube.resources.apiextensions_v1 import CustomResourceDefinition
 from lightkube.types import PatchType
 from live_server import LiveServer
 
-from orrery.cli.bench.ports import free_port
+from orrery.bench.ports import free_port
 
 pytestmark = pytest.mark.clients
 

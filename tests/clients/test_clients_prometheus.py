@@ -12,7 +12,7 @@ from urllib.parse import urlencode
 import pytest
 from live_server import LiveServer
 
-from orrery.cli.bench.ports import free_port
+from orrery.bench.ports import free_port
 
 IS_INSTALLED = bool(shutil.which("prometheus") and shutil.which("promtool"))
 pytestmark = [

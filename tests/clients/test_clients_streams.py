@@ -12,7 +12,7 @@ import pytest
 from kubectls import KUBECTLS
 from live_server import LiveServer
 
-from orrery.cli.bench.ports import free_port
+from orrery.bench.ports import free_port
 
 pytestmark = [pytest.mark.clients, pytest.mark.skipif(not KUBECTLS, reason="this machine has no kubectl")]
 

@@ -6,7 +6,7 @@ import pytest
 from terminal_client import TerminalClient
 from test_cluster_access import cluster
 
-from orrery.machinery.tolerations import merged, tolerates
+from orrery.machinery.workloads.tolerations import merged, tolerates
 from orrery.run.simulation import Simulation
 
 POD = """kubectl apply -f - <<'END'

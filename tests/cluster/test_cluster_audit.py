@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from orrery.apiserver.audit_policy import USUAL, AuditedResources, AuditPolicy, AuditRule
+from orrery.apiserver.audit.policy import USUAL, AuditedResources, AuditPolicy, AuditRule
 from orrery.cluster import ConfigError, default_config, parse
 
 POLICY = """

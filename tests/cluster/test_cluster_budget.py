@@ -10,9 +10,9 @@ from terminal_client import TerminalClient
 from orrery.cluster import default_config
 from orrery.cluster.document import ConfigError
 from orrery.cluster.load import parse
-from orrery.controllers import job_plan, job_policies, statefulset_plan
+from orrery.controllers.workloads import job_plan, job_policies, statefulset_plan
 from orrery.kernel import SECOND
-from orrery.machinery.job_indexes import parse_indexes
+from orrery.machinery.workloads.job_indexes import parse_indexes
 from orrery.run.simulation import Simulation
 
 CLUSTER = "apiVersion: orrery.dev/v1\nkind: Cluster\n"

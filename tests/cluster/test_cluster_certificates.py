@@ -9,7 +9,7 @@ from terminal_client import TerminalClient, fresh
 
 from orrery.cluster import default_config
 from orrery.cluster.config import worker_hosts
-from orrery.controllers.certificates import problem
+from orrery.controllers.identity.certificates import problem
 from orrery.kernel import MINUTE
 from orrery.machinery.objects import condition_is_true
 from orrery.machinery.pki import library, plain, x509

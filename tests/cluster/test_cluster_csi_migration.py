@@ -8,9 +8,9 @@ import pytest
 import yaml
 from test_cluster_storage_servers import Lab, small_lab
 
-from orrery.machinery.csi_migration import IN_TREE, InTreePlugin, csi_of, disk_of, in_tree_source
 from orrery.machinery.objects import dig, name_of, node_name_of
 from orrery.machinery.resources import PERSISTENTVOLUMECLAIMS, PERSISTENTVOLUMES, PODS, VOLUMEATTACHMENTS
+from orrery.machinery.storage.csi_migration import IN_TREE, InTreePlugin, csi_of, disk_of, in_tree_source
 from orrery.machinery.validation.volume_sources import of_volume
 
 EXAMPLE = (Path(__file__).parents[2] / "examples/storage.yaml").read_text()

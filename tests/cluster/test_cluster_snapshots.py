@@ -10,7 +10,7 @@ from test_cluster_storage import EXAMPLE, Lab, Object, _log, _writer, a_claim
 from orrery.kernel import SECOND
 from orrery.machinery.objects import dig, name_of
 from orrery.machinery.resources import CLUSTERROLES, EVENTS, PERSISTENTVOLUMECLAIMS, PODS, Resource
-from orrery.machinery.snapshots import VOLUMESNAPSHOTCLASSES, VOLUMESNAPSHOTCONTENTS, VOLUMESNAPSHOTS
+from orrery.machinery.storage.snapshots import VOLUMESNAPSHOTCLASSES, VOLUMESNAPSHOTCONTENTS, VOLUMESNAPSHOTS
 from orrery.machinery.wire import StatusError
 
 OF_SOURCE = {"persistentVolumeClaimName": "source"}

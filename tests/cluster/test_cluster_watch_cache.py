@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 from terminal_client import TerminalClient
 
-from orrery.apiserver import storage
+from orrery.apiserver.storage import store as storage
 from orrery.cluster import default_config
 from orrery.etcd import KeyValue
 from orrery.run.simulation import Simulation

@@ -6,7 +6,7 @@ from datetime import UTC, datetime
 from typing import Any
 
 from orrery.addons.prometheus.evaluation import _AGGREGATIONS
-from orrery.apiserver.options import _of_manager
+from orrery.apiserver.verbs.options import _of_manager
 from orrery.machinery import portable
 from orrery.machinery.cel.kubernetes import Cidr
 from orrery.machinery.cel.lists import _sum

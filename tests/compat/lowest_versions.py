@@ -20,7 +20,7 @@ from aetcd import rpc
 from live_server import LiveServer
 from websockets.sync.client import connect
 
-from orrery.cli.bench.ports import free_port
+from orrery.bench.ports import free_port
 
 
 def use_page(server: LiveServer) -> None:

@@ -12,15 +12,15 @@ from pathlib import Path
 from typing import Any
 
 from orrery import cli
-from orrery.cli.bench import etcd_speed, kernel_speed, scheduler_decisions, scheduler_path, scheduler_speed
-from orrery.cli.bench.measure import seconds
+from orrery.bench import etcd_speed, kernel_speed, scheduler_decisions, scheduler_path, scheduler_speed
+from orrery.bench.measure import seconds
 from orrery.cluster import build, default_config
 from orrery.kernel import SECOND, Kernel
 
 Pieces = Iterator[tuple[str, float]]
 
 IS_FIRST_RELEASE = Path(cli.__file__).with_name("collector.py").exists()
-API_SPEED = Path(__file__).resolve().parents[2] / "backend" / "orrery" / "cli" / "bench" / "api_speed.py"
+API_SPEED = Path(__file__).resolve().parents[2] / "backend" / "orrery" / "bench" / "api_speed.py"
 IDLE_S = 20
 SCALE = 0.1
 

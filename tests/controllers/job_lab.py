@@ -9,10 +9,10 @@ import kube
 from rollout_lab import Document, RolloutLab
 
 from orrery.client import ApiClient
-from orrery.controllers.cronjob import CronJobController
-from orrery.controllers.garbage_collector import GarbageCollector
-from orrery.controllers.job import JobController
-from orrery.controllers.ttl_after_finished import TtlAfterFinishedController
+from orrery.controllers.garbage.garbage_collector import GarbageCollector
+from orrery.controllers.workloads.cronjob import CronJobController
+from orrery.controllers.workloads.job import JobController
+from orrery.controllers.workloads.ttl_after_finished import TtlAfterFinishedController
 from orrery.kernel import SECOND, sleep
 from orrery.machinery.objects import labels_of, name_of
 from orrery.machinery.resources import JOBS, PODS

@@ -19,9 +19,9 @@ from orrery.apiserver import ApiServer, ApiServerConfig
 from orrery.client import ApiClient, Informer
 from orrery.controllers.config import ControllerManagerConfig
 from orrery.controllers.controller import Controller, Informers
-from orrery.controllers.deployment import DeploymentController
 from orrery.controllers.events import Reconciled
-from orrery.controllers.replicaset import ReplicaSetController
+from orrery.controllers.workloads.deployment import DeploymentController
+from orrery.controllers.workloads.replicaset import ReplicaSetController
 from orrery.etcd import EtcdMember
 from orrery.etcd.events import EtcdApplied
 from orrery.kernel import SECOND, Address, Kernel, Process, sleep

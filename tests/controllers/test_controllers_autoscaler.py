@@ -7,10 +7,10 @@ import pytest
 from rollout_lab import RolloutLab, replica_set
 
 from orrery.client import ApiClient
-from orrery.controllers import autoscaler_metrics
-from orrery.controllers.autoscaler_plan import NoProposal
-from orrery.controllers.horizontal_pod_autoscaler import HorizontalPodAutoscalerController
-from orrery.controllers.replicaset import ReplicaSetController
+from orrery.controllers.autoscaling import metrics as autoscaler_metrics
+from orrery.controllers.autoscaling.horizontal_pod_autoscaler import HorizontalPodAutoscalerController
+from orrery.controllers.autoscaling.plan import NoProposal
+from orrery.controllers.workloads.replicaset import ReplicaSetController
 from orrery.kernel import SECOND, sleep
 from orrery.machinery.kinds.horizontalpodautoscalers import HORIZONTALPODAUTOSCALERS_V1
 from orrery.machinery.resources import HORIZONTALPODAUTOSCALERS, REPLICASETS

@@ -6,8 +6,8 @@ from typing import Any
 import kube
 import pytest
 
-from orrery.controllers.autoscaler_behavior import ScalingHistory, limited, tolerances
-from orrery.controllers.autoscaler_plan import (
+from orrery.controllers.autoscaling.behavior import ScalingHistory, limited, tolerances
+from orrery.controllers.autoscaling.plan import (
     NoProposal,
     ReplicaProposal,
     UsageSample,

@@ -6,8 +6,8 @@ import kube
 import pytest
 from rollout_lab import RolloutLab
 
-from orrery.controllers.persistent_volumes import PersistentVolumeBinder
-from orrery.controllers.volume_protection import VolumeProtection
+from orrery.controllers.storage.persistent_volumes import PersistentVolumeBinder
+from orrery.controllers.storage.volume_protection import VolumeProtection
 from orrery.machinery.objects import name_of
 from orrery.machinery.resources import PERSISTENTVOLUMECLAIMS, PERSISTENTVOLUMES, Resource
 

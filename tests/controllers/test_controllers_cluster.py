@@ -9,7 +9,7 @@ from controllers_lab import OLD, World
 from rollout_lab import RolloutLab
 
 from orrery.controllers.events import Reconciled
-from orrery.controllers.namespace import NamespaceController
+from orrery.controllers.garbage.namespace import NamespaceController
 from orrery.machinery.objects import condition_is_true, dig, find_condition, is_deleting, name_of, node_name_of
 from orrery.machinery.resources import (
     APISERVICES,

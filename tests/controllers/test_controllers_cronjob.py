@@ -9,8 +9,8 @@ import kube
 import pytest
 from job_lab import JobLab, job
 
-from orrery.controllers.cronjob import due, next_time
-from orrery.machinery.cron import parse_schedule
+from orrery.controllers.workloads.cronjob import due, next_time
+from orrery.machinery.expressions.cron import parse_schedule
 from orrery.machinery.objects import annotations_of, controller_of, name_of
 from orrery.machinery.resources import CRONJOBS, JOBS, PODS
 from orrery.machinery.time import parse_time

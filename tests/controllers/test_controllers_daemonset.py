@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 from rollout_lab import RolloutLab, daemon_set, image_of, pod
 
-from orrery.controllers.daemonset import DaemonSetController
+from orrery.controllers.workloads.daemonset import DaemonSetController
 from orrery.machinery.objects import controller_of, labels_of, meta, name_of, node_name_of, uid_of
 from orrery.machinery.resources import CONTROLLERREVISIONS, DAEMONSETS, NODES, PODS
 

@@ -10,8 +10,8 @@ import pytest
 from rollout_lab import RolloutLab, deployment, image_of, pod, replica_set, rolling
 
 from orrery.client import ApiWatch
-from orrery.controllers import deployment_plan as plan
-from orrery.controllers.own_writes import OwnWrites
+from orrery.controllers.common.own_writes import OwnWrites
+from orrery.controllers.workloads import deployment_plan as plan
 from orrery.kernel import MILLISECOND, sleep
 from orrery.machinery.objects import annotations_of, controller_of, labels_of, name_of, uid_of
 from orrery.machinery.resources import DEPLOYMENTS, PODS, REPLICASETS

@@ -16,7 +16,6 @@ from orrery.cluster import default_config
 from orrery.kernel import RpcError
 from orrery.machinery.kinds.resourceclaims import state
 from orrery.machinery.objects import dig, is_deleting, name_of, node_name_of, uid_of
-from orrery.machinery.resource_claims import FINALIZER, device_of, results_of
 from orrery.machinery.resources import (
     DEVICETAINTRULES,
     EVENTS,
@@ -27,6 +26,7 @@ from orrery.machinery.resources import (
     Resource,
     by_kind,
 )
+from orrery.machinery.workloads.resource_claims import FINALIZER, device_of, results_of
 
 Document = dict[str, Any]
 EXAMPLE = Path(__file__).parents[2] / "examples/gpu.yaml"

@@ -8,8 +8,8 @@ from typing import Any
 import kube
 from cluster_lab import ClusterLab
 
-from orrery.controllers.endpointslice_mirroring import MIRROR, changes, mirrors_of
-from orrery.controllers.endpointslice_plan import MANAGED_BY, SliceChanges
+from orrery.controllers.network.endpointslice_mirroring import MIRROR, changes, mirrors_of
+from orrery.controllers.network.endpointslice_plan import MANAGED_BY, SliceChanges
 from orrery.machinery.objects import labels_of
 from orrery.machinery.resources import ENDPOINTS, ENDPOINTSLICES, SERVICES
 

@@ -9,9 +9,9 @@ from typing import Any
 import pytest
 from controller_objects import pod, service
 
-from orrery.controllers.endpointslice import endpoint_of
-from orrery.controllers.endpointslice_plan import PortGroup, SliceChanges, changes
-from orrery.controllers.services import ports_of
+from orrery.controllers.network.endpointslice import endpoint_of
+from orrery.controllers.network.endpointslice_plan import PortGroup, SliceChanges, changes
+from orrery.controllers.network.services import ports_of
 
 Document = dict[str, Any]
 

@@ -6,14 +6,14 @@ import pytest
 from call_count import calls_in
 from rollout_lab import RolloutLab, daemon_set, deployment, pod, replica_set, template
 
-from orrery.controllers.cronjob import CronJobController
-from orrery.controllers.daemonset import DaemonSetController
-from orrery.controllers.deployment import DeploymentController
-from orrery.controllers.disruption import DisruptionController
-from orrery.controllers.endpointslice import EndpointSliceController
-from orrery.controllers.job import JobController
-from orrery.controllers.replicaset import ReplicaSetController
-from orrery.controllers.statefulset import StatefulSetController
+from orrery.controllers.network.endpointslice import EndpointSliceController
+from orrery.controllers.workloads.cronjob import CronJobController
+from orrery.controllers.workloads.daemonset import DaemonSetController
+from orrery.controllers.workloads.deployment import DeploymentController
+from orrery.controllers.workloads.disruption import DisruptionController
+from orrery.controllers.workloads.job import JobController
+from orrery.controllers.workloads.replicaset import ReplicaSetController
+from orrery.controllers.workloads.statefulset import StatefulSetController
 from orrery.machinery.resources import REPLICASETS
 
 SELECTOR = {"matchLabels": {"app": "web"}}

@@ -11,7 +11,7 @@ import pytest
 from controllers_lab import World
 
 from orrery.controllers.events import Reconciled
-from orrery.controllers.node_ipam import cidrs_of, next_free, part
+from orrery.controllers.nodes.node_ipam import cidrs_of, next_free, part
 from orrery.machinery.objects import name_of
 from orrery.machinery.resources import NODES
 

@@ -11,8 +11,9 @@ import pytest
 from controller_objects import node, pod
 from rollout_lab import RolloutLab
 
-from orrery.controllers.node_lifecycle import NodeLifecycleController
-from orrery.controllers.node_taints import (
+from orrery.controllers.garbage.pod_gc import surplus
+from orrery.controllers.nodes.node_lifecycle import NodeLifecycleController
+from orrery.controllers.nodes.node_taints import (
     EVICTION_PERIOD_NS,
     NOT_READY,
     SECONDARY_PERIOD_NS,
@@ -24,8 +25,7 @@ from orrery.controllers.node_taints import (
     wanted_taints,
     zone_of,
 )
-from orrery.controllers.pod_gc import surplus
-from orrery.controllers.taint_eviction import TaintEvictionController, tolerated_seconds
+from orrery.controllers.nodes.taint_eviction import TaintEvictionController, tolerated_seconds
 from orrery.machinery.objects import find_condition
 from orrery.machinery.resources import NODES, PODS
 

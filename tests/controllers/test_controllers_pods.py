@@ -9,9 +9,9 @@ from typing import Any
 import pytest
 from controller_objects import BORN, pod, replica_set
 
-from orrery.controllers.pod_tally import PodTally
-from orrery.controllers.pods import DELETION_COST, available_in_ns, deletion_order, pod_from_template
-from orrery.controllers.replicaset import status_of
+from orrery.controllers.workloads.pod_tally import PodTally
+from orrery.controllers.workloads.pods import DELETION_COST, available_in_ns, deletion_order, pod_from_template
+from orrery.controllers.workloads.replicaset import status_of
 from orrery.kernel import SECOND
 from orrery.machinery.time import parse_time
 

@@ -9,8 +9,8 @@ import kube
 import pytest
 from rollout_lab import RolloutLab, replica_set
 
-from orrery.controllers.replicaset import ReplicaSetController
-from orrery.controllers.resource_quota import ResourceQuotaController
+from orrery.controllers.api.resource_quota import ResourceQuotaController
+from orrery.controllers.workloads.replicaset import ReplicaSetController
 from orrery.machinery.objects import annotations_of, name_of
 from orrery.machinery.resources import LIMITRANGES, PODS, REPLICASETS, RESOURCEQUOTAS, SERVICES
 from orrery.machinery.wire import StatusError

@@ -9,8 +9,8 @@ import pytest
 from rollout_lab import RolloutLab, pod, replica_set
 
 from orrery.client import ApiClient, ApiWatch
-from orrery.controllers.own_writes import OwnWrites
-from orrery.controllers.replicaset import ReplicaSetController
+from orrery.controllers.common.own_writes import OwnWrites
+from orrery.controllers.workloads.replicaset import ReplicaSetController
 from orrery.kernel import MILLISECOND, sleep
 from orrery.machinery.objects import controller_of, find_condition, name_of, uid_of
 from orrery.machinery.resources import PODS, REPLICASETS, Resource

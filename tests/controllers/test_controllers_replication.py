@@ -3,7 +3,7 @@
 import kube
 from rollout_lab import RolloutLab, pod, template
 
-from orrery.controllers.replicaset import ReplicationController
+from orrery.controllers.workloads.replicaset import ReplicationController
 from orrery.machinery.objects import name_of, owners_of
 from orrery.machinery.resources import PODS, REPLICATIONCONTROLLERS
 

@@ -11,8 +11,8 @@ from controller_objects import deployment, replica_set
 from hypothesis import given
 from hypothesis import strategies as st
 
-from orrery.controllers import deployment_plan as plan
-from orrery.controllers.pods import template_hash
+from orrery.controllers.workloads import deployment_plan as plan
+from orrery.controllers.workloads.pods import template_hash
 from orrery.kernel.randomness import NAME_ALPHABET
 
 

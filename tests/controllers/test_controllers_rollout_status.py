@@ -8,7 +8,7 @@ from typing import Any
 
 from controller_objects import deployment, replica_set
 
-from orrery.controllers import deployment_status as event_messages
+from orrery.controllers.workloads import deployment_status as event_messages
 from orrery.kernel import SECOND
 from orrery.machinery.time import parse_time
 

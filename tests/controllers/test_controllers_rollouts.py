@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 from controllers_lab import NEW, OLD, Limits, Ownership, World
 
-from orrery.controllers import deployment_plan
+from orrery.controllers.workloads import deployment_plan
 from orrery.kernel import SECOND
 from orrery.machinery.objects import annotations_of, find_condition, meta, name_of, pod_is_terminal
 from orrery.machinery.resources import DEPLOYMENTS, PODS, REPLICASETS

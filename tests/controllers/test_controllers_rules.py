@@ -5,8 +5,11 @@ from typing import Any
 import kube
 import pytest
 
-from orrery.controllers import daemonset_plan, deployment_plan, node_taints, pod_gc, pods, services
-from orrery.controllers.namespace import expected_s
+from orrery.controllers.garbage import pod_gc
+from orrery.controllers.garbage.namespace import expected_s
+from orrery.controllers.network import services
+from orrery.controllers.nodes import node_taints
+from orrery.controllers.workloads import daemonset_plan, deployment_plan, pods
 from orrery.machinery.resources import PODS
 from orrery.machinery.time import parse_time
 

@@ -11,10 +11,10 @@ import pytest
 from controller_objects import pod, service
 from rollout_lab import RolloutLab
 
-from orrery.controllers import endpoints
-from orrery.controllers.endpoints import OVER_CAPACITY, EndpointsController, subsets_of, truncated
-from orrery.controllers.endpointslice import endpoint_of
-from orrery.controllers.services import has_endpoints, ports_of, service_selector
+from orrery.controllers.network import endpoints
+from orrery.controllers.network.endpoints import OVER_CAPACITY, EndpointsController, subsets_of, truncated
+from orrery.controllers.network.endpointslice import endpoint_of
+from orrery.controllers.network.services import has_endpoints, ports_of, service_selector
 from orrery.machinery.objects import annotations_of
 from orrery.machinery.resources import ENDPOINTS, PODS
 

@@ -9,8 +9,8 @@ import kube
 import pytest
 from rollout_lab import RolloutLab, image_of
 
-from orrery.controllers.garbage_collector import GarbageCollector
-from orrery.controllers.statefulset import StatefulSetController
+from orrery.controllers.garbage.garbage_collector import GarbageCollector
+from orrery.controllers.workloads.statefulset import StatefulSetController
 from orrery.machinery.objects import condition_is_true, labels_of, name_of, owners_of
 from orrery.machinery.resources import CONTROLLERREVISIONS, PERSISTENTVOLUMECLAIMS, PODS, STATEFULSETS
 

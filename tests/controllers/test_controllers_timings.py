@@ -12,10 +12,10 @@ from rollout_lab import RolloutLab
 from orrery.cluster import default_config
 from orrery.cluster.config import CloudConfig, control_plane_hosts
 from orrery.controllers import controller
-from orrery.controllers.certificate_approval import CertificateCleaner
-from orrery.controllers.job_plan import backoff_ns
-from orrery.controllers.node_lifecycle import NodeLifecycleController
-from orrery.controllers.node_ttl import ANNOTATION, NodeTtlController
+from orrery.controllers.identity.certificate_approval import CertificateCleaner
+from orrery.controllers.nodes.node_lifecycle import NodeLifecycleController
+from orrery.controllers.nodes.node_ttl import ANNOTATION, NodeTtlController
+from orrery.controllers.workloads.job_plan import backoff_ns
 from orrery.kernel import SECOND
 from orrery.machinery.objects import annotations_of
 from orrery.machinery.resources import CERTIFICATESIGNINGREQUESTS, EVENTS, NODES, SERVICES

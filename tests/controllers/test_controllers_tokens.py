@@ -10,7 +10,7 @@ import hmac
 import pytest
 from controllers_lab import World
 
-from orrery.controllers.token_cleaner import expiry_ns
+from orrery.controllers.identity.token_cleaner import expiry_ns
 from orrery.machinery.objects import name_of
 from orrery.machinery.resources import CONFIGMAPS, SECRETS
 

@@ -8,7 +8,7 @@ import pytest
 from controllers_lab import World
 
 from orrery.cluster.config import control_plane_hosts
-from orrery.controllers.zone_hints import NoHints, allocate
+from orrery.controllers.network.zone_hints import NoHints, allocate
 from orrery.machinery.resources import ENDPOINTSLICES, NODES
 
 ZONE = "topology.kubernetes.io/zone"

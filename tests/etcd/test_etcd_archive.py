@@ -7,13 +7,13 @@ from etcd_history import events_from
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from orrery.etcd import archive
-from orrery.etcd.archive import Archived, ArchiveError
+from orrery.etcd.backup import archive
+from orrery.etcd.backup.archive import Archived, ArchiveError
+from orrery.etcd.backup.restore import contents_of, machine_of
+from orrery.etcd.backup.snapshot_file import DatabaseContents, decode, encode
+from orrery.etcd.disk.schema import StoredLease
+from orrery.etcd.mvcc.state_machine import StateMachine
 from orrery.etcd.requests import Command, DeleteRange, LeaseGrant, Put, Txn, WatchEvent
-from orrery.etcd.restore import contents_of, machine_of
-from orrery.etcd.schema import StoredLease
-from orrery.etcd.snapshot_file import DatabaseContents, decode, encode
-from orrery.etcd.state_machine import StateMachine
 
 SECOND_NS = 1_000_000_000
 KEYS = (b"a", b"b", b"c", b"d")

@@ -11,10 +11,10 @@ import pytest
 from real_etcd import RealEtcd
 from test_etcd_beside_real import ENDS, KEYS, outcome
 
-from orrery.etcd.auth import NOBODY, AuthInfo
-from orrery.etcd.auth_passwords import hashed
+from orrery.etcd.auth.passwords import hashed
+from orrery.etcd.auth.store import NOBODY, AuthInfo
 from orrery.etcd.errors import EtcdError
-from orrery.etcd.request_validation import check
+from orrery.etcd.mvcc.state_machine import StateMachine
 from orrery.etcd.requests import (
     FROM_KEY,
     AuthDisable,
@@ -44,7 +44,7 @@ from orrery.etcd.requests import (
     Secret,
     Txn,
 )
-from orrery.etcd.state_machine import StateMachine
+from orrery.etcd.server.request_validation import check
 
 USERS = ["root", "ann", "bob"]
 ROLES = ["root", "reader", "writer"]

@@ -8,8 +8,8 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from orrery.etcd import bbolt
-from orrery.etcd.bbolt import Bucket, Damaged
+from orrery.etcd.disk import bbolt
+from orrery.etcd.disk.bbolt import Bucket, Damaged
 
 PAGE = bbolt.PAGE_BYTES
 

@@ -10,7 +10,7 @@ import pytest
 from real_etcd import RealEtcd
 
 from orrery.etcd.errors import EtcdError
-from orrery.etcd.request_validation import check
+from orrery.etcd.mvcc.state_machine import StateMachine
 from orrery.etcd.requests import (
     FROM_KEY,
     Compaction,
@@ -25,7 +25,7 @@ from orrery.etcd.requests import (
     Range,
     Txn,
 )
-from orrery.etcd.state_machine import StateMachine
+from orrery.etcd.server.request_validation import check
 
 KEYS = [b"a", b"ab", b"b", b"c", b"d/1", b"d/2"]
 ENDS = [None, None, None, b"b", b"c", b"d0", FROM_KEY]

@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 from etcd_cluster import Cluster, error_message
 
-from orrery.etcd.applier import SHORTENED_EVERY
 from orrery.etcd.events import RaftSnapshotInstalled
+from orrery.etcd.server.applier import SHORTENED_EVERY
 
 
 @pytest.mark.parametrize("whole_cluster", [False, True], ids=["leader", "everybody"])

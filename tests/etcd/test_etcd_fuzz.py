@@ -5,11 +5,12 @@ from __future__ import annotations
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from orrery.etcd import bbolt, raft_snapshot_file, snapshot_file, wal
+from orrery.etcd.backup import snapshot_file
+from orrery.etcd.backup.restore import contents_of
+from orrery.etcd.disk import bbolt, raft_snapshot_file, wal
+from orrery.etcd.disk.storage import MemberStorage
+from orrery.etcd.mvcc.state_machine import StateMachine
 from orrery.etcd.requests import InternalRaftRequest, Member, Put
-from orrery.etcd.restore import contents_of
-from orrery.etcd.state_machine import StateMachine
-from orrery.etcd.storage import MemberStorage
 from orrery.kernel import Fatal, Kernel
 from orrery.raft import Entry, HardState, Persist
 

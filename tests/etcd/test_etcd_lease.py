@@ -8,9 +8,9 @@ from etcd_cluster import Cluster
 from orrery.cluster.document import Field
 from orrery.cluster.etcd_flags import EtcdFlags, read_flags
 from orrery.etcd.errors import EtcdError
-from orrery.etcd.lease import Lessor
-from orrery.etcd.ranges import in_range
-from orrery.etcd.request_validation import check
+from orrery.etcd.mvcc.lease import Lessor
+from orrery.etcd.mvcc.ranges import in_range
+from orrery.etcd.mvcc.state_machine import StateMachine
 from orrery.etcd.requests import (
     Command,
     Compare,
@@ -26,7 +26,7 @@ from orrery.etcd.requests import (
     summary,
     unpack,
 )
-from orrery.etcd.state_machine import StateMachine
+from orrery.etcd.server.request_validation import check
 from orrery.kernel import MILLISECOND, SECOND
 
 

@@ -9,9 +9,9 @@ import pytest
 from etcd_cluster import Cluster
 
 from orrery.etcd.errors import EtcdError
-from orrery.etcd.lease import Lease, Lessor, min_ttl_s
+from orrery.etcd.mvcc.lease import Lease, Lessor, min_ttl_s
+from orrery.etcd.mvcc.state_machine import StateMachine
 from orrery.etcd.requests import LeaseCheckpoint, LeaseGrant, LeaseKeepAlive, LeaseRevoke, LeaseTimeToLive, Put
-from orrery.etcd.state_machine import StateMachine
 from orrery.kernel import MILLISECOND, SECOND, MessageSent
 from orrery.raft import RaftTiming
 

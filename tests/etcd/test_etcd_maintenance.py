@@ -7,7 +7,8 @@ from typing import Any
 import pytest
 from etcd_cluster import Cluster
 
-from orrery.etcd import CLIENT_PORT, EtcdError, snapshot_file
+from orrery.etcd import CLIENT_PORT, EtcdError
+from orrery.etcd.backup import snapshot_file
 from orrery.etcd.requests import (
     AlarmRequest,
     Defragment,

@@ -7,7 +7,6 @@ from etcd_cluster import Cluster
 
 from orrery.etcd import EtcdError
 from orrery.etcd.events import EtcdMembershipChanged
-from orrery.etcd.membership import CLUSTER_TOKEN, cluster_id, member_id, peer_url
 from orrery.etcd.requests import (
     HashKv,
     Member,
@@ -21,6 +20,7 @@ from orrery.etcd.requests import (
     Range,
     StatusRequest,
 )
+from orrery.etcd.server.membership import CLUSTER_TOKEN, cluster_id, member_id, peer_url
 from orrery.kernel import LogLine, ProcessExited
 
 

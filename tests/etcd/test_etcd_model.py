@@ -11,10 +11,10 @@ from typing import Any
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from orrery.etcd.auth import AuthInfo
+from orrery.etcd.auth.store import AuthInfo
 from orrery.etcd.errors import EtcdError
-from orrery.etcd.mvcc import MvccStore
-from orrery.etcd.request_validation import check
+from orrery.etcd.mvcc.state_machine import StateMachine
+from orrery.etcd.mvcc.store import MvccStore
 from orrery.etcd.requests import (
     FROM_KEY,
     AuthEnable,
@@ -33,7 +33,7 @@ from orrery.etcd.requests import (
     Secret,
     Txn,
 )
-from orrery.etcd.state_machine import StateMachine
+from orrery.etcd.server.request_validation import check
 
 KEYS = st.sampled_from([b"a", b"b", b"b/1", b"b/2", b"c"])
 ENDS = st.sampled_from([None, None, b"b", b"b0", b"d", FROM_KEY])

@@ -8,8 +8,8 @@ import pytest
 from etcd_history import events_from
 
 from orrery.etcd.errors import EtcdError
-from orrery.etcd.keys import SortedKeys
-from orrery.etcd.mvcc import MvccStore
+from orrery.etcd.mvcc.keys import SortedKeys
+from orrery.etcd.mvcc.store import MvccStore
 from orrery.etcd.requests import FROM_KEY, Compare, DeleteRange, KeyValue, Put, Range, Txn
 
 

@@ -13,11 +13,15 @@ from etcd_tools import must, running_etcd, tool
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from orrery.etcd import bbolt, schema, snapshot_file
+from orrery.etcd.backup import snapshot_file
+from orrery.etcd.backup.restore import contents_of, machine_of
+from orrery.etcd.backup.snapshot_file import DatabaseContents, SnapshotError, decode, encode, sign, status, verify
+from orrery.etcd.disk import bbolt, schema
+from orrery.etcd.disk.schema import StoredLease, StoredRole, StoredUser
 from orrery.etcd.errors import EtcdError
-from orrery.etcd.hashing import content
-from orrery.etcd.membership import initial_member
-from orrery.etcd.mvcc import KeyVersion
+from orrery.etcd.mvcc.hashing import content
+from orrery.etcd.mvcc.state_machine import StateMachine
+from orrery.etcd.mvcc.store import KeyVersion
 from orrery.etcd.requests import (
     FROM_KEY,
     Command,
@@ -31,10 +35,7 @@ from orrery.etcd.requests import (
     Range,
     Txn,
 )
-from orrery.etcd.restore import contents_of, machine_of
-from orrery.etcd.schema import StoredLease, StoredRole, StoredUser
-from orrery.etcd.snapshot_file import DatabaseContents, SnapshotError, decode, encode, sign, status, verify
-from orrery.etcd.state_machine import StateMachine
+from orrery.etcd.server.membership import initial_member
 
 MEMBERS = tuple(initial_member(f"cp-{number}", f"10.0.0.{10 + number}") for number in (1, 2, 3))
 LEASE = 0x0102030405060708

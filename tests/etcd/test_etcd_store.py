@@ -8,10 +8,10 @@ from itertools import product
 
 import pytest
 
-from orrery.etcd import hashing, keys
 from orrery.etcd.errors import EtcdError
-from orrery.etcd.mvcc import MvccStore
-from orrery.etcd.ranges import in_range
+from orrery.etcd.mvcc import hashing, keys
+from orrery.etcd.mvcc.ranges import in_range
+from orrery.etcd.mvcc.store import MvccStore
 from orrery.etcd.requests import FROM_KEY, Compare, DeleteRange, KeyValue, Put, Range, Txn
 
 FIELDS = {"key": "key", "version": "version", "create": "create_revision", "mod": "mod_revision", "value": "value"}

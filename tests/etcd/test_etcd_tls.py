@@ -18,7 +18,7 @@ from orrery.etcd.requests import (
     Permission,
     Secret,
 )
-from orrery.etcd.tls import UNKNOWN_AUTHORITY, MemberTls, certificate_of
+from orrery.etcd.server.tls import UNKNOWN_AUTHORITY, MemberTls, certificate_of
 from orrery.kernel import DEFAULT_EPOCH_S, SECOND, Address, Certificate
 from orrery.machinery.pki import p256, x509
 from orrery.machinery.pki.authority import cluster_authority, issued, subject_for

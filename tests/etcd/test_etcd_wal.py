@@ -10,9 +10,9 @@ from typing import Any
 import pytest
 from etcd_cluster import Cluster
 
-from orrery.etcd import raft_snapshot_file, wal
+from orrery.etcd.disk import raft_snapshot_file, wal
+from orrery.etcd.disk.storage import KEPT
 from orrery.etcd.requests import Compare, DeleteRange, InternalRaftRequest, Put, Range, Txn, pack, unpack
-from orrery.etcd.storage import KEPT
 from orrery.kernel import Kernel, Process, ProcessExited, sleep
 
 WAL = "/var/lib/etcd/member/wal/"

@@ -27,7 +27,7 @@ from orrery.etcd.requests import (
     WatchRequest,
     WatchResponse,
 )
-from orrery.etcd.watch import MAX_WAITING, PERMISSION_DENIED, fragments
+from orrery.etcd.server.watch import MAX_WAITING, PERMISSION_DENIED, fragments
 from orrery.kernel import SECOND, Address
 
 Plain = tuple[Any, ...]

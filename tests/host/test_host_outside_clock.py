@@ -16,7 +16,7 @@ from orrery.kernel import DEFAULT_EPOCH_S, SECOND, Kernel
 from orrery.machinery.pki import p256, x509
 from orrery.machinery.pki.authority import cluster_authority, issued, subject_for
 from orrery.machinery.time import format_time
-from orrery.node.kubelet import certificates
+from orrery.node.kubelet.volumes import certificates
 from orrery.run.actions.user_actions import UserActions
 
 DAY_S = 86_400

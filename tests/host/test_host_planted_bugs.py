@@ -5,15 +5,15 @@ from typing import Any
 
 import pytest
 
-from orrery.apiserver import storage
 from orrery.apiserver.authorization import Attributes, AuthorizationDecision, Authorizer
-from orrery.controllers.garbage_collector import GarbageCollector
-from orrery.controllers.node_lifecycle import NodeLifecycleController
-from orrery.controllers.replicaset import ReplicaSetController
+from orrery.apiserver.storage import store as storage
+from orrery.controllers.garbage.garbage_collector import GarbageCollector
+from orrery.controllers.nodes.node_lifecycle import NodeLifecycleController
+from orrery.controllers.workloads.replicaset import ReplicaSetController
 from orrery.etcd import Compare
 from orrery.kernel import NO_CAUSE
 from orrery.node.kubelet.backoff import Backoff
-from orrery.node.kubelet.probes import Prober
+from orrery.node.kubelet.containers.probes import Prober
 from orrery.node.proxy import rules
 from orrery.raft import leader, quorum
 from orrery.scenes.atlas import play

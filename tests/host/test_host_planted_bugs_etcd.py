@@ -6,12 +6,13 @@ from typing import Any
 
 import pytest
 
-from orrery.apiserver.encryption import Encryption
-from orrery.etcd import archive, cluster_service, data_directory, snapshot_file
-from orrery.etcd.alarms import AlarmStore
-from orrery.etcd.lease import Lessor
-from orrery.etcd.mvcc import MvccStore
+from orrery.apiserver.storage.encryption import Encryption
+from orrery.etcd.backup import archive, data_directory, snapshot_file
+from orrery.etcd.mvcc.lease import Lessor
+from orrery.etcd.mvcc.store import MvccStore
 from orrery.etcd.requests import Compare, MemberChange, Range, RangeResponse, WatchResponse
+from orrery.etcd.server import cluster_service
+from orrery.etcd.server.alarms import AlarmStore
 from orrery.raft import ConfChange, leader, quorum
 from orrery.raft.follower import Follower
 from orrery.raft.leader import Leader

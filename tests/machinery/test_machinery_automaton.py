@@ -7,7 +7,7 @@ import re
 from hypothesis import given
 from hypothesis import strategies as st
 
-from orrery.machinery.automaton import Automaton, Pattern
+from orrery.machinery.expressions.automaton import Automaton, Pattern
 
 ATOMS = st.sampled_from(["a", "b", ".", "[ab]", "[^a]", r"\w", r"\b", "^", "$", r"\d", "[a-b1]"])
 PATTERNS = st.recursive(ATOMS, lambda inner: st.one_of(

@@ -10,15 +10,15 @@ import yaml
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from orrery.machinery.bodies import decode_body, encode_body, is_pretty, media_type
 from orrery.machinery.definitions import Schema, definition_name, definitions, reference_of, reference_to, resolve
-from orrery.machinery.documents import DocumentError, locate_documents
-from orrery.machinery.go_fields import fields_of, message_of
-from orrery.machinery.protobuf import MAGIC, MEDIA_TYPE, decode_protobuf
-from orrery.machinery.protobuf_answers import encode_protobuf
+from orrery.machinery.encoding.bodies import decode_body, encode_body, is_pretty, media_type
+from orrery.machinery.encoding.documents import DocumentError, locate_documents
+from orrery.machinery.encoding.go_fields import fields_of, message_of
+from orrery.machinery.encoding.protobuf import MAGIC, MEDIA_TYPE, decode_protobuf
+from orrery.machinery.encoding.protobuf_answers import encode_protobuf
 from orrery.machinery.resources import SERVED
-from orrery.machinery.schema import decode
 from orrery.machinery.wire import StatusError
+from orrery.machinery.writing.schema import decode
 from orrery.machinery.yaml import ParseError, locate_yaml, parse_json, parse_yaml
 
 EVERY_FIELD = Path(__file__).parents[1] / "apiserver/every_field.yaml"

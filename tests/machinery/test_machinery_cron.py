@@ -5,7 +5,7 @@ from datetime import datetime
 
 import pytest
 
-from orrery.machinery.cron import parse_schedule, time_zone
+from orrery.machinery.expressions.cron import parse_schedule, time_zone
 
 
 def times(schedule: str, start: str, zone: str | None = None, count: int = 3) -> list[str]:

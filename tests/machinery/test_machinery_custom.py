@@ -7,15 +7,15 @@ from typing import Any
 
 import pytest
 
-from orrery.machinery import discovery, openapi
 from orrery.machinery.custom import checks, paths
 from orrery.machinery.custom.kinds import kinds_of, version_order
 from orrery.machinery.custom.ratcheting import is_kept
-from orrery.machinery.defaults import apply_defaults
 from orrery.machinery.resources import CUSTOMRESOURCEDEFINITIONS, Resource
-from orrery.machinery.served import ServedKinds
+from orrery.machinery.serving import discovery, openapi
+from orrery.machinery.serving.served import ServedKinds
 from orrery.machinery.validation import validate_create
 from orrery.machinery.wire import StatusError
+from orrery.machinery.writing.defaults import apply_defaults
 
 Document = dict[str, Any]
 

@@ -8,14 +8,6 @@ from typing import Any
 
 import pytest
 
-from orrery.machinery import schema
-from orrery.machinery.defaults import (
-    add_default_service_account,
-    add_default_tolerations,
-    apply_defaults,
-    pull_policy,
-    with_implied_requests,
-)
 from orrery.machinery.resources import (
     DAEMONSETS,
     DEPLOYMENTS,
@@ -28,6 +20,14 @@ from orrery.machinery.resources import (
     RESOURCES,
     SECRETS,
     SERVICES,
+)
+from orrery.machinery.writing import schema
+from orrery.machinery.writing.defaults import (
+    add_default_service_account,
+    add_default_tolerations,
+    apply_defaults,
+    pull_policy,
+    with_implied_requests,
 )
 
 

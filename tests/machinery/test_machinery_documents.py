@@ -9,8 +9,9 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from orrery.machinery import discovery, objects, openapi, resources, time
+from orrery.machinery import objects, resources, time
 from orrery.machinery.definitions import META
+from orrery.machinery.serving import discovery, openapi
 from orrery.machinery.wire import StatusCause, StatusError, status_success
 
 

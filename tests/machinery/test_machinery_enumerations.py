@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from orrery.machinery import openapi, openapi_v2
 from orrery.machinery.definitions import definitions
-from orrery.machinery.enumerations import CHOICES, with_choices
+from orrery.machinery.serving import openapi, openapi_v2
+from orrery.machinery.serving.enumerations import CHOICES, with_choices
 
 
 def test_each_listed_field_exists() -> None:

@@ -2,8 +2,8 @@
 
 import pytest
 
-from orrery.machinery.bodies import decode_body
-from orrery.machinery.documents import DocumentError, locate_documents, read_documents
+from orrery.machinery.encoding.bodies import decode_body
+from orrery.machinery.encoding.documents import DocumentError, locate_documents, read_documents
 from orrery.machinery.patch import PatchError, json_patch
 from orrery.machinery.wire import StatusError
 from orrery.machinery.yaml import parse_yaml

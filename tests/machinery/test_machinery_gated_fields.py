@@ -8,8 +8,8 @@ import pytest
 import yaml
 
 from orrery.machinery import resources as r
-from orrery.machinery.gated_fields import GATES, without_disabled
 from orrery.machinery.resource import Resource
+from orrery.machinery.writing.gated_fields import GATES, without_disabled
 
 POD = """
 evictionResponders: [{name: a.org/b}]

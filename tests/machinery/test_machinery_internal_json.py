@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from orrery.machinery.definitions import Schema, definitions, reference_of, reference_to, resolve
-from orrery.machinery.go_json import ordered_json
-from orrery.machinery.internal_json import difference, internal
+from orrery.machinery.encoding.go_json import ordered_json
+from orrery.machinery.encoding.internal_json import difference, internal
 
 CORE = "io.k8s.api.core.v1."
 

@@ -1,6 +1,6 @@
 """Pages of metrics, by the rules of Prometheus' text format."""
 
-from orrery.machinery.metrics import Metrics
+from orrery.machinery.serving.metrics import Metrics
 
 
 def test_a_page_has_each_family_with_its_type_and_sorted_labels() -> None:

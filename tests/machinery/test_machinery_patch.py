@@ -11,10 +11,10 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from orrery.machinery import patch
-from orrery.machinery.client_apply import LAST_APPLIED, apply_patch, with_last_applied
+from orrery.machinery.apply.client_apply import LAST_APPLIED, apply_patch, with_last_applied
+from orrery.machinery.apply.strategic_diff import three_way
 from orrery.machinery.definitions import schema_for
 from orrery.machinery.resources import CONFIGMAPS
-from orrery.machinery.strategic_diff import three_way
 from orrery.machinery.wire import StatusError
 
 values = st.recursive(

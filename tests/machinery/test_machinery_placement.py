@@ -9,9 +9,9 @@ import kube
 import pytest
 
 from orrery.machinery import resources as r
-from orrery.machinery.defaults import apply_defaults
-from orrery.machinery.label_keys import with_label_keys
 from orrery.machinery.validation import validate_create
+from orrery.machinery.workloads.label_keys import with_label_keys
+from orrery.machinery.writing.defaults import apply_defaults
 
 ANTI = "spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[0]"
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from orrery.machinery import pod_specs
+from orrery.machinery.workloads import pod_specs
 
 
 @pytest.fixture(autouse=True)

@@ -8,9 +8,9 @@ import pytest
 import yaml
 
 from orrery.machinery import resources as r
-from orrery.machinery.defaults import apply_defaults
 from orrery.machinery.resource import Resource
 from orrery.machinery.validation import validate_create, validate_status, validate_update
+from orrery.machinery.writing.defaults import apply_defaults
 
 WORKLOADS = (r.DEPLOYMENTS, r.DAEMONSETS, r.REPLICASETS)
 OLD_TEMPLATES = {

@@ -7,9 +7,9 @@ from typing import Any
 import pytest
 
 from orrery.machinery import resources as r
-from orrery.machinery.defaults import apply_defaults
-from orrery.machinery.rbac import RequestedAction, allows, applies_to, missing, written
+from orrery.machinery.policies.rbac import RequestedAction, allows, applies_to, missing, written
 from orrery.machinery.validation import validate_create, validate_update
+from orrery.machinery.writing.defaults import apply_defaults
 
 
 def rule(verbs: str, resources: str, groups: str = "", names: str = "") -> dict[str, Any]:

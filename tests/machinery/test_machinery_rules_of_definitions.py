@@ -7,11 +7,11 @@ from typing import Any
 import pytest
 import yaml
 
-from orrery.machinery.defaults import apply_defaults
 from orrery.machinery.objects import Document, put
 from orrery.machinery.resources import CUSTOMRESOURCEDEFINITIONS as DEFINITIONS
 from orrery.machinery.validation import validate_create, validate_update
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.writing.defaults import apply_defaults
 
 APPROVAL = "api-approved.kubernetes.io"
 EITHER = "[{type: integer}, {type: string}]"

@@ -8,9 +8,9 @@ import pytest
 import yaml
 
 from orrery.machinery import resources as r
-from orrery.machinery.defaults import apply_defaults
 from orrery.machinery.validation import validate_create
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.writing.defaults import apply_defaults
 
 DEVICE = {"driver": "gpu.io", "pool": "a", "device": "gpu-0"}
 SHARE = "0a0a0a0a-0000-4000-8000-00000000000b"

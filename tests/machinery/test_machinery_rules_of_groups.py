@@ -12,14 +12,15 @@ from cryptography.hazmat.primitives.asymmetric import rsa
 from cryptography.x509 import CertificateSigningRequestBuilder, Name
 
 from orrery.machinery import resources as r
-from orrery.machinery import schema, tables
-from orrery.machinery.defaults import apply_defaults
 from orrery.machinery.kinds.horizontalpodautoscalers import HORIZONTALPODAUTOSCALERS_V1
 from orrery.machinery.objects import Document
 from orrery.machinery.pki import p256, x509
 from orrery.machinery.resource import Resource
+from orrery.machinery.serving import tables
 from orrery.machinery.time import format_time
 from orrery.machinery.validation import validate_create, warnings
+from orrery.machinery.writing import schema
+from orrery.machinery.writing.defaults import apply_defaults
 
 TARGET = "maxReplicas: 2, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}"
 ATTACHED = "spec: {attacher: a.io, nodeName: a, source: {inlineVolumeSpec: {%s}}}"

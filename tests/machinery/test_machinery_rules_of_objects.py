@@ -10,11 +10,11 @@ import yaml
 from kube import workload
 
 from orrery.machinery import resources as r
-from orrery.machinery.defaults import apply_defaults
 from orrery.machinery.objects import Document, put
 from orrery.machinery.resource import Resource
 from orrery.machinery.validation import validate_create, validate_status, validate_update
 from orrery.machinery.validation.warnings import of as warnings_of
+from orrery.machinery.writing.defaults import apply_defaults
 
 IMMUTABLE = "field is immutable"
 NO_FINALIZER = "name is neither a standard finalizer name nor is it fully qualified"

@@ -10,9 +10,10 @@ from typing import Any
 import kube
 import pytest
 
-from orrery.machinery import definitions, extract, schema
+from orrery.machinery import definitions, extract
 from orrery.machinery.resources import RESOURCES
 from orrery.machinery.wire import StatusError
+from orrery.machinery.writing import schema
 
 
 def deployment() -> dict[str, Any]:

@@ -8,12 +8,12 @@ from typing import Any
 import pytest
 
 from orrery.machinery import resources as r
-from orrery.machinery.defaults import apply_defaults
-from orrery.machinery.flow_control import FLOW_SCHEMAS, PRIORITY_LEVELS
 from orrery.machinery.kinds.webhookconfigurations import client
 from orrery.machinery.pki import x509
 from orrery.machinery.pki.authority import cluster_authority
+from orrery.machinery.serving.flow_control import FLOW_SCHEMAS, PRIORITY_LEVELS
 from orrery.machinery.validation import validate_create
+from orrery.machinery.writing.defaults import apply_defaults
 
 SERVICE = {"service": {"name": "web", "port": {"number": 80}}}
 

@@ -13,9 +13,9 @@ from test_machinery_tables import named, printed
 from test_machinery_validation import Change, problems, specimen
 
 from orrery.machinery import resources as r
-from orrery.machinery.defaults import apply_defaults
+from orrery.machinery.storage.volumes import class_of
 from orrery.machinery.validation import validate_update
-from orrery.machinery.volumes import class_of
+from orrery.machinery.writing.defaults import apply_defaults
 
 
 def test_volumes_and_claims_get_defaults() -> None:

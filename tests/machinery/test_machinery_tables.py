@@ -9,7 +9,7 @@ import pytest
 
 from orrery.machinery import resources as r
 from orrery.machinery.kinds.pods import pod_status
-from orrery.machinery.tables import columns, partial_metadata_list, table
+from orrery.machinery.serving.tables import columns, partial_metadata_list, table
 
 NOW_S = 1_767_225_600 + 3600  # 01:00 on 1 January 2026
 CREATED = "2026-01-01T00:56:48Z"  # 3m12s earlier

@@ -4,9 +4,9 @@ from collections.abc import Callable, Sequence
 from random import Random
 from typing import Any
 
+from orrery.machinery.apply.strategic import strategic_merge_patch
+from orrery.machinery.apply.strategic_diff import three_way
 from orrery.machinery.definitions import schema_for
-from orrery.machinery.strategic import strategic_merge_patch
-from orrery.machinery.strategic_diff import three_way
 
 SCHEMA = schema_for("v1", "Pod")
 SEEDS = range(400)

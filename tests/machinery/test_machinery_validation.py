@@ -11,9 +11,9 @@ import pytest
 from certificate_requests import certificate_request
 
 from orrery.machinery import resources as r
-from orrery.machinery.defaults import apply_defaults
 from orrery.machinery.pki.authority import cluster_authority
 from orrery.machinery.validation import validate_create, validate_update
+from orrery.machinery.writing.defaults import apply_defaults
 
 Change = Callable[[dict[str, Any]], object]
 

@@ -7,8 +7,8 @@ import pytest
 from kube import container, pod, template, workload
 
 from orrery.machinery import resources as r
-from orrery.machinery.defaults import apply_defaults
 from orrery.machinery.validation import validate_create, validate_update
+from orrery.machinery.writing.defaults import apply_defaults
 
 Object = dict[str, Any]
 

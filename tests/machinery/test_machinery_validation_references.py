@@ -5,7 +5,6 @@ from typing import Any
 import pytest
 
 from orrery.machinery import validation
-from orrery.machinery.defaults import apply_defaults
 from orrery.machinery.resources import (
     CONFIGMAPS,
     CSIDRIVERS,
@@ -22,6 +21,7 @@ from orrery.machinery.resources import (
     VOLUMEATTACHMENTS,
     Resource,
 )
+from orrery.machinery.writing.defaults import apply_defaults
 
 LABELS = {"app": "a"}
 REPORTED = {

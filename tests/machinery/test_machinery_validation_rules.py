@@ -7,8 +7,8 @@ from typing import Any
 import pytest
 
 from orrery.machinery import resources as r
-from orrery.machinery.defaults import apply_defaults
 from orrery.machinery.validation import validate_create
+from orrery.machinery.writing.defaults import apply_defaults
 
 LINUX, WINDOWS = {"os": {"name": "linux"}}, {"os": {"name": "windows"}}
 
@@ -88,7 +88,7 @@ def test_a_quota_has_scopes_for_its_resources(spec: dict[str, Any], problem: str
 
 
 def test_a_quota_for_volume_attributes_counts_their_claims() -> None:
-    from orrery.machinery.quotas import matches
+    from orrery.machinery.policies.quotas import matches
 
     term = {"scopeName": "VolumeAttributesClass", "operator": "In", "values": ["gold"]}
     quota = {"spec": {"hard": {"persistentvolumeclaims": "1"}, "scopeSelector": {"matchExpressions": [term]}}}

@@ -7,9 +7,9 @@ import pytest
 from kube import service
 
 from orrery.machinery import resources as r
-from orrery.machinery.defaults import apply_defaults
-from orrery.machinery.strategy import Strategy
 from orrery.machinery.validation import validate_create
+from orrery.machinery.writing.defaults import apply_defaults
+from orrery.machinery.writing.strategy import Strategy
 
 Object = dict[str, Any]
 

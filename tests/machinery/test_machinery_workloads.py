@@ -8,10 +8,10 @@ import kube
 import pytest
 
 from orrery.machinery import resources as r
-from orrery.machinery.defaults import apply_defaults
 from orrery.machinery.objects import put
-from orrery.machinery.tables import cells
+from orrery.machinery.serving.tables import cells
 from orrery.machinery.validation import validate_create, validate_update
+from orrery.machinery.writing.defaults import apply_defaults
 
 CLAIM: dict[str, Any] = {
     "metadata": {"name": "www"},

@@ -29,7 +29,9 @@ from random_mutants import RandomMutant, draw
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
 PACKAGE = ROOT / "backend" / "orrery"
-STORE_AND_LEASES = ("keys", "lease", "lease_service", "mvcc", "ranges", "state_machine", "txn")
+STORE_AND_LEASES = (
+    "mvcc/keys", "mvcc/lease", "server/lease_service", "mvcc/store", "mvcc/ranges", "mvcc/state_machine", "mvcc/txn",
+)
 TARGETS = (
     *sorted(PACKAGE.glob("raft/*.py")),
     *(PACKAGE / "etcd" / f"{name}.py" for name in STORE_AND_LEASES),

@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 from node_objects import container, created, exited, has, pod, running, sandbox
 
-from orrery.node.kubelet.actions import PodActions, compute_actions
+from orrery.node.kubelet.pods.actions import PodActions, compute_actions
 from orrery.node.kubelet.view import NOTHING, PodRuntime
 
 PROBED = container(livenessProbe={"httpGet": {"port": 80}})

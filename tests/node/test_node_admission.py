@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 from node_objects import container, pod
 
-from orrery.node.kubelet.admission import demand_of, refusal, sysctl_refusal
+from orrery.node.kubelet.pods.admission import demand_of, refusal, sysctl_refusal
 
 NODE = {
     "metadata": {"name": "worker-1", "labels": {"disk": "ssd", "cores": "4"}},

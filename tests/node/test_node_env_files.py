@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 from kubelet_lab import KubeletLab
 
-from orrery.node.kubelet.environment import NoEnvironment, variable_in
+from orrery.node.kubelet.containers.environment import NoEnvironment, variable_in
 
 
 def test_a_file_has_quoted_values() -> None:

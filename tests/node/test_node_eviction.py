@@ -11,8 +11,8 @@ from orrery.kernel import SECOND
 from orrery.machinery.objects import find_condition
 from orrery.machinery.resources import EVENTS, PODS
 from orrery.node import KubeletConfig
-from orrery.node.kubelet.eviction import Shortage, first_to_evict, message, shortages
-from orrery.node.kubelet.stats import ContainerUse, PodUse
+from orrery.node.kubelet.resources.eviction import Shortage, first_to_evict, message, shortages
+from orrery.node.kubelet.resources.stats import ContainerUse, PodUse
 
 MIB = 1 << 20
 

@@ -9,8 +9,8 @@ from typing import Any
 import pytest
 from terminal_client import TerminalClient, fresh
 
-from orrery.machinery.byte_text import bytes_of, text_of
-from orrery.machinery.streams import CLOSE, ERROR, STDIN
+from orrery.machinery.encoding.byte_text import bytes_of, text_of
+from orrery.machinery.encoding.streams import CLOSE, ERROR, STDIN
 from orrery.run.actions.client_streams import StreamListener
 from orrery.run.actions.user_actions import ADMIN, ADMIN_GROUPS
 

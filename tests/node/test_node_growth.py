@@ -12,7 +12,7 @@ from terminal_client import TerminalClient
 
 from orrery.cluster import default_config
 from orrery.kernel import SECOND
-from orrery.machinery.byte_text import text_of
+from orrery.machinery.encoding.byte_text import text_of
 from orrery.node.containerd.log import MAX_CHARACTERS, MAX_LINE, Log
 from orrery.node.databases.sql import SqlEngine, SqlError
 from orrery.node.shell import Io, LineInput

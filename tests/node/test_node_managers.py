@@ -14,9 +14,9 @@ from orrery.cluster import ConfigError, parse
 from orrery.kernel import SECOND
 from orrery.machinery.objects import find_condition
 from orrery.machinery.resources import PODS
-from orrery.node.kubelet.managers.cpu_choice import choose
-from orrery.node.kubelet.managers.hints import Hint, best_hint
-from orrery.node.kubelet.managers.settings import ManagerSettings
+from orrery.node.kubelet.resources.managers.cpu_choice import choose
+from orrery.node.kubelet.resources.managers.hints import Hint, best_hint
+from orrery.node.kubelet.resources.managers.settings import ManagerSettings
 from orrery.node.shell.hardware import Hardware, list_text, parse_list
 from orrery.records.interiors import SandboxPart
 from orrery.run.simulation import Simulation

@@ -18,7 +18,7 @@ from orrery.machinery.resources import (
     PODS,
 )
 from orrery.machinery.time import format_time
-from orrery.node.kubelet.dns import ClusterDns
+from orrery.node.kubelet.containers.dns import ClusterDns
 
 
 @pytest.fixture(scope="module")

@@ -4,7 +4,7 @@ import pytest
 from terminal_client import TerminalClient
 
 from orrery.cluster import default_config
-from orrery.machinery.streams import STDIN
+from orrery.machinery.encoding.streams import STDIN
 from orrery.run.actions.client_streams import StreamListener
 from orrery.run.simulation import Simulation
 

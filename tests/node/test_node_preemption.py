@@ -7,8 +7,8 @@ import pytest
 from kubelet_lab import KubeletLab
 
 from orrery.machinery.objects import find_condition, name_of
-from orrery.node.kubelet.admission import demand_of
-from orrery.node.kubelet.preemption import make_room
+from orrery.node.kubelet.pods.admission import demand_of
+from orrery.node.kubelet.pods.preemption import make_room
 
 ROOM = {"cpu": "4", "memory": "8Gi", "ephemeral-storage": "36Gi", "pods": "5"}
 CRITICAL = 2_000_000_000

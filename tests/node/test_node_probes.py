@@ -7,7 +7,7 @@ import pytest
 from kubelet_lab import KubeletLab
 
 from orrery.machinery.resources import CONFIGMAPS
-from orrery.node.kubelet.probe_checks import _redirected
+from orrery.node.kubelet.containers.probe_checks import _redirected
 
 SITE = """server {
   listen 80;

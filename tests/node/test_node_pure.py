@@ -6,15 +6,15 @@ import pytest
 from node_objects import container, pod
 
 from orrery.kernel import SECOND, Kernel
-from orrery.machinery.pod_resources import qos_class
+from orrery.machinery.workloads.pod_resources import qos_class
 from orrery.node.containerd.host_root import host_path_problem, host_root
 from orrery.node.cri import Image
-from orrery.node.kubelet.admission import demand_of
 from orrery.node.kubelet.backoff import Backoff
 from orrery.node.kubelet.config import KubeletConfig
-from orrery.node.kubelet.lifecycle import FINISHED, LIFE, SYNC, TERMINATED, TERMINATING, after
-from orrery.node.kubelet.node_status import changes, initial_node, node_status
-from orrery.node.kubelet.static_pods import failed_starts
+from orrery.node.kubelet.manifests.static_pods import failed_starts
+from orrery.node.kubelet.pods.admission import demand_of
+from orrery.node.kubelet.pods.lifecycle import FINISHED, LIFE, SYNC, TERMINATED, TERMINATING, after
+from orrery.node.kubelet.registration.node_status import changes, initial_node, node_status
 
 CONFIG = KubeletConfig(node_name="worker-1", pod_cidr="10.244.1.0/24", labels={"disk": "ssd"})
 NOW = "2026-01-01T00:00:00Z"

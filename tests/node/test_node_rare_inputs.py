@@ -7,14 +7,14 @@ import pytest
 from node_objects import UID, container, pod
 
 from orrery.client.correlator import COMBINED, Correlator
-from orrery.machinery.image_references import parse_reference
-from orrery.node.kubelet.admission import demand_of, refusal
-from orrery.node.kubelet.environment import expanded, resource_value, service_variables
-from orrery.node.kubelet.eviction import MEMORY, event_annotations, excess
-from orrery.node.kubelet.oom_score import CRITICAL_PRIORITY, is_critical
-from orrery.node.kubelet.preemption import make_room
-from orrery.node.kubelet.static_pods import HASH
-from orrery.node.kubelet.stats import ContainerUse, PodUse
+from orrery.machinery.workloads.image_references import parse_reference
+from orrery.node.kubelet.containers.environment import expanded, resource_value, service_variables
+from orrery.node.kubelet.manifests.static_pods import HASH
+from orrery.node.kubelet.pods.admission import demand_of, refusal
+from orrery.node.kubelet.pods.preemption import make_room
+from orrery.node.kubelet.resources.eviction import MEMORY, event_annotations, excess
+from orrery.node.kubelet.resources.oom_score import CRITICAL_PRIORITY, is_critical
+from orrery.node.kubelet.resources.stats import ContainerUse, PodUse
 from orrery.node.proxy.endpoints import Place, usable
 
 ROOM = {"cpu": "4", "memory": "8Gi", "pods": "9"}

@@ -10,9 +10,9 @@ from node_objects import container, created, exited, has, pod, running, sandbox
 
 from orrery.machinery.objects import find_condition
 from orrery.machinery.resources import PODS
-from orrery.node.kubelet.actions import PodActions, compute_actions
-from orrery.node.kubelet.ending import Ending
-from orrery.node.kubelet.status import StatusInputs, pod_status
+from orrery.node.kubelet.pods.actions import PodActions, compute_actions
+from orrery.node.kubelet.pods.ending import Ending
+from orrery.node.kubelet.pods.status import StatusInputs, pod_status
 from orrery.node.kubelet.view import NOTHING, PodRuntime
 
 AROUND = StatusInputs(now="2026-01-01T00:00:00Z", host_ips=("10.0.0.21",), start_time="2026-01-01T00:00:00Z")

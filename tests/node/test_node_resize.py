@@ -12,7 +12,7 @@ from orrery.machinery.objects import find_condition
 from orrery.machinery.resources import PODS, PRIORITYCLASSES, SECRETS
 from orrery.machinery.wire import StatusError
 from orrery.node.images import parse_reference
-from orrery.node.kubelet.credentials import login_in
+from orrery.node.kubelet.containers.credentials import login_in
 
 
 @pytest.fixture(scope="module")

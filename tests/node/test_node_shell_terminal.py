@@ -7,7 +7,7 @@ from collections.abc import Callable
 from shell_lab import ShellLab
 
 from orrery.kernel import SECOND
-from orrery.machinery.byte_text import bytes_of, text_of
+from orrery.machinery.encoding.byte_text import bytes_of, text_of
 from orrery.node.shell import ContainerTerminal, Io, LineInput, LiveInput
 
 

@@ -6,7 +6,7 @@ import pytest
 from terminal_client import TerminalClient
 
 from orrery.cluster import default_config
-from orrery.node.kubelet.manifest_file import BadManifest, static_pod
+from orrery.node.kubelet.manifests.manifest_file import BadManifest, static_pod
 from orrery.run.simulation import Simulation
 
 FOLDER = "/etc/kubernetes/manifests"

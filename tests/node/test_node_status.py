@@ -6,8 +6,8 @@ import pytest
 from node_objects import container, exited, has, pod, running, sandbox
 
 from orrery.machinery.objects import find_condition
-from orrery.node.kubelet.status import StatusInputs, pod_status
-from orrery.node.kubelet.status_manager import status_patch
+from orrery.node.kubelet.pods.status import StatusInputs, pod_status
+from orrery.node.kubelet.pods.status_manager import status_patch
 from orrery.node.kubelet.view import NOTHING, PodRuntime
 
 NOW = "2026-01-01T00:01:00Z"

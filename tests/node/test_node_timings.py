@@ -14,7 +14,7 @@ from kubelet_lab import KubeletLab
 from orrery.kernel import SECOND
 from orrery.machinery.objects import find_condition
 from orrery.machinery.resources import CONFIGMAPS, PODS
-from orrery.node.kubelet.lifecycle import TERMINATING
+from orrery.node.kubelet.pods.lifecycle import TERMINATING
 
 DEAF = "trap '' TERM; sleep inf"
 

@@ -10,7 +10,7 @@ from orrery.pictures import PICTURES, Asked, NothingToDraw
 from orrery.records.figures import Arrow, Bar, Border, Box, Stretch
 from orrery.run.actions.user_actions import ResponseHandler
 from orrery.run.simulation import Simulation
-from orrery.scenes.scripts.identity_providers import TOKEN_SECRET
+from orrery.scenes.scripts.security.identity_providers import TOKEN_SECRET
 
 
 def boxes(figure: object, **fields: object) -> list[Box]:

@@ -8,8 +8,8 @@ import pytest
 
 from orrery.apiserver.server import ApiServer
 from orrery.cluster import default_config
+from orrery.etcd.disk.storage import Recovered
 from orrery.etcd.member import EtcdMember
-from orrery.etcd.storage import Recovered
 from orrery.etcd_api import CallListener, CallMetadata
 from orrery.kernel import SECOND
 from orrery.kernel.packed_list import CHUNK

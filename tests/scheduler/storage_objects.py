@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from typing import Any
 
 from orrery.machinery.objects import name_of, namespace_of
-from orrery.machinery.volumes import BIND_COMPLETED_ANNOTATION
+from orrery.machinery.storage.volumes import BIND_COMPLETED_ANNOTATION
 from orrery.scheduler.state.cache import Cache
 from orrery.scheduler.state.nodeinfo import Snapshot
 

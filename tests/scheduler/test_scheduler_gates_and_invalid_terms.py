@@ -6,7 +6,7 @@ import pytest
 from scheduler_objects import a_node, a_pod, a_snapshot, scores, taint, verdicts
 
 from orrery.machinery.selectors import node_selector
-from orrery.machinery.tolerations import COMPARISON_GATE
+from orrery.machinery.workloads.tolerations import COMPARISON_GATE
 from orrery.scheduler import SchedulerConfig
 from orrery.scheduler.framework import Code, Status
 from orrery.scheduler.plugins.node_affinity import NodeAffinity

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from itertools import chain
 
-from orrery.etcd.mvcc import MvccStore
+from orrery.etcd.mvcc.store import MvccStore
 from orrery.etcd.requests import WatchEvent
 
 

@@ -17,7 +17,7 @@ from typing import Any, Protocol
 from etcd_tools import BINARIES
 from local_run import branch_of
 
-from orrery.cli.bench.ports import free_port
+from orrery.bench.ports import free_port
 from orrery.etcd import EtcdMember
 from orrery.etcd.options import MemberOptions
 from orrery.etcd_api import EtcdCalls

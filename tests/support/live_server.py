@@ -12,7 +12,7 @@ from functools import cached_property
 from pathlib import Path
 from typing import Any
 
-from orrery.cli.bench.ports import free_port
+from orrery.bench.ports import free_port
 
 ROOT = Path(__file__).parents[2]
 

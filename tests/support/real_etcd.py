@@ -13,7 +13,7 @@ from typing import Any
 import grpc
 from aetcd.rpc import auth_pb2, kv_pb2, rpc_pb2, rpc_pb2_grpc
 
-from orrery.cli.bench.ports import free_port
+from orrery.bench.ports import free_port
 from orrery.etcd.errors import EtcdError
 from orrery.etcd.requests import (
     AuthDisable,

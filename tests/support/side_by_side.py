@@ -20,7 +20,7 @@ import uvicorn
 from kubectls import KUBECTLS
 from local_run import branch_of
 
-from orrery.cli.bench.ports import free_port
+from orrery.bench.ports import free_port
 from orrery.cluster import ClusterConfig
 from orrery.host.kubernetes_requests import KubernetesRequests
 from orrery.host.live_run import LiveRun

@@ -11,7 +11,7 @@ from etcd_tools import must, running_etcd, tool
 from terminal_client import TerminalClient, fresh
 
 from orrery.cluster import default_config
-from orrery.etcd import snapshot_file
+from orrery.etcd.backup import snapshot_file
 from orrery.run.simulation import Simulation
 
 SAVED = "/var/backups/etcd.db"

@@ -1,6 +1,6 @@
 """KYAML looks as that of kubectl 1.37, and reads back as the same document."""
 
-from orrery.machinery.documents import read_documents
+from orrery.machinery.encoding.documents import read_documents
 from orrery.terminal.kubectl.output.kyaml import dump_kyaml
 
 

@@ -11,7 +11,7 @@ from terminal_client import TerminalClient, fresh
 
 from orrery.cluster import default_config
 from orrery.cluster.config import standby_hosts
-from orrery.etcd import snapshot_file
+from orrery.etcd.backup import snapshot_file
 from orrery.etcd.invariants import RaftInvariants
 from orrery.run.simulation import Simulation
 from orrery.scenes import SCENES, run_headless

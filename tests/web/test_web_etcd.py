@@ -14,7 +14,7 @@ from aetcd.rpc import rpc_pb2, rpc_pb2_grpc
 from etcd_sides import HOSTS, OurEtcd, wait_until
 from live_server import LiveServer
 
-from orrery.cli.bench.ports import free_port
+from orrery.bench.ports import free_port
 from orrery.web.etcd.servers import CHECK_S, MAX_CALLS, MAX_CONNECTIONS
 
 

@@ -18,7 +18,7 @@ from pathlib import Path
 
 import pytest
 
-from orrery.cli.bench.ports import free_port
+from orrery.bench.ports import free_port
 from orrery.cluster import parse
 from orrery.web import idle_connections
 from orrery.web.pki import credentials

@@ -18,7 +18,7 @@ from orrery.addons.events import DashboardPageServed, DashboardStarted
 from orrery.addons.html import HtmlLink
 from orrery.client import ApiClient
 from orrery.kernel import Process, RpcError
-from orrery.machinery.bodies import ObjectDumper
+from orrery.machinery.encoding.bodies import ObjectDumper
 from orrery.machinery.ip_families import without_port
 from orrery.machinery.objects import name_of, namespace_of
 from orrery.machinery.resources import (

@@ -5,7 +5,7 @@ from __future__ import annotations
 from orrery.addons.usage_store import UsageStore
 from orrery.client import ApiClient, component_metrics
 from orrery.kernel import SECOND, Process
-from orrery.machinery.metrics import DEFAULT_BOUNDS, Labels
+from orrery.machinery.serving.metrics import DEFAULT_BOUNDS, Labels
 
 
 class UsageMetrics:

@@ -39,9 +39,9 @@ The package knows nothing about scheduling or controllers, and only the bootstra
 """
 
 from orrery.apiserver.config import ApiServerConfig
-from orrery.apiserver.encryption import EncryptionKey, EncryptionRule, Provider
 from orrery.apiserver.events import RequestAudited, RequestAuthorized, Verdict
 from orrery.apiserver.server import ApiServer
+from orrery.apiserver.storage.encryption import EncryptionKey, EncryptionRule, Provider
 
 __all__ = [
     "ApiServer",

@@ -20,35 +20,24 @@ from __future__ import annotations
 from collections.abc import Awaitable, Callable
 from typing import TYPE_CHECKING
 
-from orrery.apiserver import (
-    aggregation,
-    applying,
-    components,
-    deadlines,
-    deletion,
-    options,
-    paths,
-    reading,
-    reasons,
-    remote_watch,
-    rendering,
-    watching,
-    writing,
-)
+from orrery.apiserver import deadlines, reasons
 from orrery.apiserver.authentication import impersonate
 from orrery.apiserver.authentication.authenticator import certificate
 from orrery.apiserver.authorization import Attributes, refusal
 from orrery.apiserver.authorization.explanation import explain
 from orrery.apiserver.authorization.rbac import RBAC
 from orrery.apiserver.authorization.selectors import NO_SELECTORS, of_query
+from orrery.apiserver.endpoints import components, paths
 from orrery.apiserver.events import AccessRefused
 from orrery.apiserver.exchange import ALLOW, DENY, PASS, Exchange
+from orrery.apiserver.extensions import aggregation, remote_watch
+from orrery.apiserver.extensions.remote_watch import RemoteWatch
 from orrery.apiserver.flow_control.control import STAGE
-from orrery.apiserver.remote_watch import RemoteWatch
 from orrery.apiserver.requests import resolve
-from orrery.apiserver.reviews import REVIEWS
 from orrery.apiserver.subresources import pod_binding, pod_streams, subresource_handler
 from orrery.apiserver.subresources.pod_streams import STREAMS, PodStream
+from orrery.apiserver.verbs import applying, deletion, options, reading, rendering, watching, writing
+from orrery.apiserver.verbs.reviews import REVIEWS
 from orrery.etcd import EtcdError
 from orrery.etcd.errors import DEADLINE_EXCEEDED
 from orrery.kernel import Call, Reply, localized, sleep

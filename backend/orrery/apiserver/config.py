@@ -7,9 +7,9 @@ from typing import Any
 
 from orrery.apiserver.access_config import AccessConfig
 from orrery.apiserver.admission_config import AdmissionConfig
-from orrery.apiserver.audit_policy import USUAL, AuditPolicy
-from orrery.apiserver.egress import EgressConfig
-from orrery.apiserver.encryption import EncryptionRule
+from orrery.apiserver.audit.policy import USUAL, AuditPolicy
+from orrery.apiserver.extensions.egress import EgressConfig
+from orrery.apiserver.storage.encryption import EncryptionRule
 from orrery.kernel import MICROSECOND, MINUTE, SECOND, Address
 from orrery.machinery.pki.tls import TlsPolicy
 

@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from orrery.apiserver.flow_control.control import RequestFlow
     from orrery.apiserver.flow_control.level import Ticket
     from orrery.apiserver.server import ApiServer
-    from orrery.machinery.strategy import Strategy
+    from orrery.machinery.writing.strategy import Strategy
 
 ALLOW, DENY, CHANGED, PASS = "allow", "deny", "changed", "pass"
 NOBODY = User("")  # before authentication

@@ -7,11 +7,11 @@ from collections.abc import Callable, Mapping
 from typing import TYPE_CHECKING
 
 from orrery.client.metrics import add_build_info, add_process_metrics
-from orrery.machinery.health import HealthMetrics
 from orrery.machinery.kinds.apiservices import AVAILABLE
-from orrery.machinery.metrics import Labels, Metrics
 from orrery.machinery.objects import condition_is_true, name_of
 from orrery.machinery.resources import APISERVICES, RESOURCES
+from orrery.machinery.serving.health import HealthMetrics
+from orrery.machinery.serving.metrics import Labels, Metrics
 
 if TYPE_CHECKING:
     from orrery.apiserver.exchange import Exchange

@@ -10,7 +10,7 @@ from typing import NamedTuple
 from urllib.parse import unquote
 
 from orrery.machinery.resource import Resource
-from orrery.machinery.served import BUILT_IN, ServedKinds
+from orrery.machinery.serving.served import BUILT_IN, ServedKinds
 from orrery.machinery.wire import ApiRequest, is_watch_path
 
 _NAMED = {"GET": "get", "PUT": "update", "PATCH": "patch", "DELETE": "delete", "POST": "create", "HEAD": "get"}

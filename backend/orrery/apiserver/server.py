@@ -7,29 +7,32 @@ from collections.abc import Callable
 from functools import partial
 from typing import Any
 
-from orrery.apiserver import background_tasks, bootstrap, chain, conversion, coordinated_election, flow_control
-from orrery.apiserver.aggregation import AggregatedApis
-from orrery.apiserver.audit import Auditor
+from orrery.apiserver import chain, flow_control
+from orrery.apiserver.audit.auditor import Auditor
 from orrery.apiserver.authentication import Authenticator
 from orrery.apiserver.authorization import Authorizer
-from orrery.apiserver.cacher import Cacher
+from orrery.apiserver.background import bootstrap, coordinated_election
+from orrery.apiserver.background import tasks as background_tasks
 from orrery.apiserver.config import ApiServerConfig
-from orrery.apiserver.custom_kinds import CustomKinds
-from orrery.apiserver.encryption import Encryption
+from orrery.apiserver.extensions import conversion
+from orrery.apiserver.extensions.aggregation import AggregatedApis
+from orrery.apiserver.extensions.custom_kinds import CustomKinds
+from orrery.apiserver.extensions.remote import Fetch, no_pod_network
+from orrery.apiserver.extensions.static_manifests import StaticManifests
 from orrery.apiserver.identity import User
 from orrery.apiserver.metrics import ServerMetrics
-from orrery.apiserver.object_budget import ObjectBudget
-from orrery.apiserver.remote import Fetch, no_pod_network
-from orrery.apiserver.static_manifests import StaticManifests
-from orrery.apiserver.storage import Storage
-from orrery.apiserver.watching import Watcher
+from orrery.apiserver.storage.cacher import Cacher
+from orrery.apiserver.storage.encryption import Encryption
+from orrery.apiserver.storage.object_budget import ObjectBudget
+from orrery.apiserver.storage.store import Storage
+from orrery.apiserver.verbs.watching import Watcher
 from orrery.client.tls import TlsEndpoint
 from orrery.etcd import Client
 from orrery.kernel import MILLISECOND, SECOND, Process, TimeoutExpired
 from orrery.machinery.resource import Resource
 from orrery.machinery.resources import PODS, optional_kinds
-from orrery.machinery.served import BUILT_IN, ServedKinds
-from orrery.machinery.strategy import Strategy
+from orrery.machinery.serving.served import BUILT_IN, ServedKinds
+from orrery.machinery.writing.strategy import Strategy
 
 POLICY_WAIT_NS = 3 * SECOND
 START_NS = 100 * MILLISECOND  # that etcd, started beside it, may need until it listens

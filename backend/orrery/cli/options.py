@@ -69,7 +69,7 @@ def ray_option(text: str) -> Callable[[F], F]:
 
 def read_plugins(paths: tuple[Path, ...]) -> "tuple[PluginFile, ...]":
     """Reads the plugin files. Raises ClickException."""
-    from orrery.machinery.text import NotText, read_text
+    from orrery.machinery.encoding.text import NotText, read_text
     from orrery.scheduler.custom import PluginError, keep
 
     files = []

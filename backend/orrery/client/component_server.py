@@ -19,9 +19,9 @@ from orrery.client.delegated_access import (
 )
 from orrery.client.tls import TlsEndpoint
 from orrery.kernel import Call, End, Process, RpcError
-from orrery.machinery.health import KINDS, HealthMetrics, health_answer
-from orrery.machinery.metrics import TEXT_TYPE
 from orrery.machinery.pki.tls import ClientHello
+from orrery.machinery.serving.health import KINDS, HealthMetrics, health_answer
+from orrery.machinery.serving.metrics import TEXT_TYPE
 from orrery.machinery.wire import ApiRequest, ApiResponse, StatusError
 
 SCHEDULER_PORT, CONTROLLER_MANAGER_PORT = 10259, 10257

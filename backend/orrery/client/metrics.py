@@ -7,8 +7,8 @@ from collections.abc import Callable, Mapping
 from orrery.client.api import ApiClient
 from orrery.client.process_usage import process_cpu_ns, process_memory_bytes
 from orrery.kernel import SECOND, Process
-from orrery.machinery.discovery import version_document
-from orrery.machinery.metrics import Labels, Metrics
+from orrery.machinery.serving.discovery import version_document
+from orrery.machinery.serving.metrics import Labels, Metrics
 
 _BUILD = {
     "build_date": "buildDate", "compiler": "compiler", "git_commit": "gitCommit", "git_tree_state": "gitTreeState",

@@ -10,7 +10,7 @@ from collections import deque
 from typing import Generic, TypeVar
 
 from orrery.kernel import MILLISECOND, SECOND, Cause, Process
-from orrery.machinery.metrics import Histogram
+from orrery.machinery.serving.metrics import Histogram
 
 K = TypeVar("K")
 

@@ -11,8 +11,8 @@ from urllib.parse import urlsplit
 from orrery.apiserver.access_config import AccessConfig, OidcConfig, WebhookService
 from orrery.apiserver.authorization.abac import API_VERSION as ABAC_VERSION
 from orrery.cluster.document import Field
-from orrery.machinery.documents import DocumentError, read_document, read_json
-from orrery.machinery.text import NotText, read_text
+from orrery.machinery.encoding.documents import DocumentError, read_document, read_json
+from orrery.machinery.encoding.text import NotText, read_text
 
 MODES = ("Node", "RBAC", "ABAC", "Webhook", "AlwaysAllow", "AlwaysDeny")
 _OF_POLICIES = ("user", "group", "namespace", "resource", "apiGroup", "nonResourcePath")

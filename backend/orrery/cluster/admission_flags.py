@@ -16,10 +16,10 @@ from orrery.apiserver.admission_config import AdmissionConfig, ManifestFolder, S
 from orrery.cluster.access_flags import file_text, webhook_service
 from orrery.cluster.document import ConfigError, Field, read_documents
 from orrery.cluster.feature_flags import stays_on
-from orrery.machinery import admission_manifests as manifests
-from orrery.machinery.pod_security import PREFIX, policies_of
-from orrery.machinery.quotas import SCOPES
-from orrery.machinery.text import NotText, read_text
+from orrery.machinery.encoding.text import NotText, read_text
+from orrery.machinery.policies import admission_manifests as manifests
+from orrery.machinery.policies.pod_security import PREFIX, policies_of
+from orrery.machinery.policies.quotas import SCOPES
 
 KIND = "AdmissionConfiguration"
 API_VERSION = "apiserver.config.k8s.io/v1"

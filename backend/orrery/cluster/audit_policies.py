@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from orrery.apiserver.audit_policy import LEVELS, STAGES, AuditedResources, AuditPolicy, AuditRule
+from orrery.apiserver.audit.policy import LEVELS, STAGES, AuditedResources, AuditPolicy, AuditRule
 from orrery.cluster.access_flags import file_text
 from orrery.cluster.document import ConfigError, Field, read_documents
 

@@ -35,7 +35,7 @@ from orrery.cluster.storage import storage_programs
 from orrery.cluster.uploads import DEFAULT_STORAGE_CLASS, KUBEADM_POLICY, coredns, kubeadm_config
 from orrery.controllers import ControllerManager, ControllerManagerConfig
 from orrery.etcd import CLIENT_PORT, EtcdMember
-from orrery.etcd.tls import MemberTls
+from orrery.etcd.server.tls import MemberTls
 from orrery.kernel import Address, Host, Kernel, LinkProfile, Process
 from orrery.machinery.pki.x509 import CertificateSubject
 from orrery.machinery.resources import optional_kinds
@@ -61,9 +61,9 @@ from orrery.node.device_plugin import device_plugin
 from orrery.node.dra_driver import dra_driver
 from orrery.node.dra_offer import EXAMPLE
 from orrery.node.ingress import ingress_programs
-from orrery.node.kubelet.client_certificate import FILE as CERTIFICATE_FILE
-from orrery.node.kubelet.flex_drivers import FlexDrivers
-from orrery.node.kubelet.static_pods import manifest
+from orrery.node.kubelet.manifests.static_pods import manifest
+from orrery.node.kubelet.registration.client_certificate import FILE as CERTIFICATE_FILE
+from orrery.node.kubelet.volumes.flex_drivers import FlexDrivers
 from orrery.node.problem_detector import problem_detector
 from orrery.node.proxy.config import KERNELSPACE
 from orrery.node.runtimes import CONTAINERD, RUNTIMES, RuntimeKind

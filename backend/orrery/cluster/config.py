@@ -15,16 +15,16 @@ from typing import Any
 from orrery.apiserver import EncryptionRule
 from orrery.apiserver.access_config import AccessConfig
 from orrery.apiserver.admission_config import AdmissionConfig
-from orrery.apiserver.audit_policy import USUAL, AuditPolicy
-from orrery.apiserver.egress import EgressConfig
+from orrery.apiserver.audit.policy import USUAL, AuditPolicy
+from orrery.apiserver.extensions.egress import EgressConfig
 from orrery.client import LOCAL
 from orrery.cluster.etcd_flags import EtcdFlags
 from orrery.controllers.config import ControllerManagerConfig
-from orrery.etcd.membership import client_url
+from orrery.etcd.server.membership import client_url
 from orrery.kernel import HOUR, MICROSECOND, MILLISECOND, SECOND, Address
 from orrery.machinery.pki.tls import TlsPolicy
 from orrery.node.images import CATALOGUE, MIB, ImageProfile
-from orrery.node.kubelet.dns import ClusterDns
+from orrery.node.kubelet.containers.dns import ClusterDns
 from orrery.node.proxy.config import ProxyConfig
 from orrery.node.registry import LOGINS
 from orrery.scheduler.custom import PluginFile

@@ -8,8 +8,8 @@ from functools import partial
 from ipaddress import AddressValueError, IPv4Address, IPv4Network, NetmaskValueError
 
 from orrery.machinery import quantity
-from orrery.machinery.config_values import ConfigValue
-from orrery.machinery.documents import DocumentError, Located, locate_documents
+from orrery.machinery.encoding.config_values import ConfigValue
+from orrery.machinery.encoding.documents import DocumentError, Located, locate_documents
 from orrery.machinery.portable import is_printable
 
 _PATH_PART = re.compile(r"[^.\[\]]+")

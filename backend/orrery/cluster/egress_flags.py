@@ -6,7 +6,7 @@ import re
 from collections.abc import Mapping
 from pathlib import Path
 
-from orrery.apiserver.egress import GRPC, HTTP_CONNECT, EgressConfig
+from orrery.apiserver.extensions.egress import GRPC, HTTP_CONNECT, EgressConfig
 from orrery.cluster.access_flags import file_text
 from orrery.cluster.document import ConfigError, Field, read_documents
 

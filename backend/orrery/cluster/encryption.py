@@ -5,7 +5,7 @@ from __future__ import annotations
 import binascii
 
 from orrery.apiserver import EncryptionKey, EncryptionRule, Provider
-from orrery.apiserver.encryption import AESCBC, AESGCM_, BOX_KEY_BYTES, IDENTITY, KEY_BYTES, SECRETBOX
+from orrery.apiserver.storage.encryption import AESCBC, AESGCM_, BOX_KEY_BYTES, IDENTITY, KEY_BYTES, SECRETBOX
 from orrery.cluster.document import Field
 from orrery.machinery.portable import strict_base64
 

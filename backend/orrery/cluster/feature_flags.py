@@ -6,9 +6,9 @@ from collections.abc import Mapping
 
 from orrery.apiserver.subresources.pod_streams import SPLIT_STREAMS_GATE
 from orrery.cluster.document import Field
-from orrery.machinery.gated_fields import BETA, GATES
 from orrery.machinery.resources import OPTIONAL, Resource
-from orrery.machinery.tolerations import COMPARISON_GATE
+from orrery.machinery.workloads.tolerations import COMPARISON_GATE
+from orrery.machinery.writing.gated_fields import BETA, GATES
 
 _KNOWN = GATES | {COMPARISON_GATE, SPLIT_STREAMS_GATE}
 _GROUPS = {"AllAlpha": _KNOWN - BETA, "AllBeta": BETA}

@@ -12,7 +12,7 @@ from orrery.cluster.kubeconfig import cluster_entry
 from orrery.cluster.pki import FRONT_PROXY_CA
 from orrery.kernel import Kernel
 from orrery.machinery.pki.authority import cluster_authority
-from orrery.machinery.rbac import GROUP
+from orrery.machinery.policies.rbac import GROUP
 
 _NODES = ("system:nodes", "system:bootstrappers:kubeadm:default-node-token")
 Objects = tuple[dict[str, Any], ...]

@@ -14,8 +14,8 @@ from ipaddress import IPv4Address, IPv4Network
 from pathlib import Path
 from typing import Any
 
-from orrery.apiserver.audit_policy import USUAL
-from orrery.apiserver.coordinated_election import GATE as COORDINATED
+from orrery.apiserver.audit.policy import USUAL
+from orrery.apiserver.background.coordinated_election import GATE as COORDINATED
 from orrery.cluster import scheduling
 from orrery.cluster.access_flags import access_flags
 from orrery.cluster.admission_flags import admission_flags

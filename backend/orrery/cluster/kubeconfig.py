@@ -10,11 +10,11 @@ import yaml
 
 from orrery.cluster.config import ClusterConfig
 from orrery.kernel import SECOND, Address, Kernel
-from orrery.machinery.documents import read_document
+from orrery.machinery.encoding.documents import read_document
 from orrery.machinery.pki import p256, x509
 from orrery.machinery.pki.authority import cluster_authority
 from orrery.machinery.pki.pem_files import private_key_pem
-from orrery.node.kubelet import client_certificate as of_kubelet
+from orrery.node.kubelet.registration import client_certificate as of_kubelet
 
 KUBECONFIG_PATH = "/root/.kube/config"
 KUBELET_PATH = "/etc/kubernetes/kubelet.conf"

@@ -13,8 +13,8 @@ from orrery.cluster.document import ConfigError, read_documents
 from orrery.cluster.kubelets import API_VERSION, KIND, configured, kubelet_settings
 from orrery.kernel import Fatal, Host
 from orrery.node.csi import KUBELET
+from orrery.node.kubelet.api.configz import written_configuration
 from orrery.node.kubelet.config import KubeletConfig
-from orrery.node.kubelet.configz import written_configuration
 
 KUBELET_FILE = f"{KUBELET}/config.yaml"
 _ALWAYS = ("apiVersion", "kind", "authentication", "authorization", "clusterDNS", "clusterDomain")

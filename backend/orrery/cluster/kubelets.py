@@ -12,13 +12,13 @@ from orrery.cluster import resource_managers
 from orrery.cluster.config import ClusterConfig, WorkerConfig
 from orrery.cluster.document import ConfigError, Field
 from orrery.kernel import HOUR, MINUTE, SECOND
-from orrery.machinery import sysctls
 from orrery.machinery.quantity import is_valid, nano, units
 from orrery.machinery.time import duration_setting
+from orrery.machinery.workloads import sysctls
+from orrery.node.kubelet.api.configz import GATES, NEVER_VERIFY, VERIFY
 from orrery.node.kubelet.backoff import MAX_NS
 from orrery.node.kubelet.config import KubeletConfig, ShutdownPeriod
-from orrery.node.kubelet.configz import GATES, NEVER_VERIFY, VERIFY
-from orrery.node.kubelet.eviction import DEFAULTS, OFF, SIGNALS
+from orrery.node.kubelet.resources.eviction import DEFAULTS, OFF, SIGNALS
 
 GROUP = "kubelet.config.k8s.io"
 API_VERSION = f"{GROUP}/v1beta1"

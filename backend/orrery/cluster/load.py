@@ -57,7 +57,7 @@ from orrery.cluster.kubeadm import (
 from orrery.cluster.subnets import with_subnets
 from orrery.kernel import MILLISECOND, SECOND
 from orrery.machinery import quantity
-from orrery.machinery.text import NotText, read_text
+from orrery.machinery.encoding.text import NotText, read_text
 from orrery.node.images import ImageProfile, parse_reference
 from orrery.node.runtimes import RUNTIMES
 

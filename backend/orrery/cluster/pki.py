@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from orrery.etcd.tls import certificate_of
+from orrery.etcd.server.tls import certificate_of
 from orrery.kernel import Certificate, Kernel
 from orrery.machinery.pki import p256, x509
 from orrery.machinery.pki.authority import FRONT_PROXY, NAME, VALID_S, cluster_authority, issued

@@ -11,13 +11,13 @@ from ipaddress import IPv4Network
 from orrery.cluster import pki
 from orrery.cluster.config import ClusterConfig
 from orrery.cluster.kubeconfig import KUBELET_PATH, kubelet_kubeconfig
-from orrery.etcd.tls import certificate_of
+from orrery.etcd.server.tls import certificate_of
 from orrery.kernel import SECOND, Certificate, Host
-from orrery.machinery.account_secrets import signing_key
 from orrery.machinery.pki import p256, x509
 from orrery.machinery.pki.authority import cluster_authority, issued, subject_for
 from orrery.machinery.pki.pem_files import private_key_pem
-from orrery.node.kubelet import serving_certificate
+from orrery.machinery.policies.account_secrets import signing_key
+from orrery.node.kubelet.api import serving_certificate
 
 _SERVICE = ("kubernetes", "kubernetes.default", "kubernetes.default.svc", "kubernetes.default.svc.cluster.local")
 _OF_A_KUBELET = (KUBELET_PATH, serving_certificate.FILE, serving_certificate.KEY_FILE)

@@ -11,7 +11,7 @@ import yaml
 from orrery.cluster.config import ClusterConfig
 from orrery.cluster.document import Field
 from orrery.kernel import HOUR, MINUTE, SECOND
-from orrery.machinery.rbac import GROUP as RBAC
+from orrery.machinery.policies.rbac import GROUP as RBAC
 from orrery.machinery.time import go_duration
 from orrery.node import ProxyConfig
 from orrery.node.proxy import MODES, SCHEDULERS

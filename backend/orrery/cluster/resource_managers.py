@@ -9,8 +9,8 @@ from orrery.cluster.document import Field
 from orrery.kernel import HOUR, SECOND
 from orrery.machinery.quantity import format_bytes, units
 from orrery.node.kubelet.config import KubeletConfig
-from orrery.node.kubelet.managers.memory import allocatable
-from orrery.node.kubelet.managers.settings import (
+from orrery.node.kubelet.resources.managers.memory import allocatable
+from orrery.node.kubelet.resources.managers.settings import (
     ACROSS_CORES,
     ACROSS_NODES,
     ALPHA_OPTIONS,

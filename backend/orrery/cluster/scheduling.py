@@ -17,8 +17,8 @@ from orrery.cluster.config import ClusterConfig
 from orrery.cluster.document import ConfigError, Field, read_documents
 from orrery.cluster.feature_flags import gates_in
 from orrery.kernel import Address, Fatal, Process
-from orrery.machinery.documents import DocumentError, read_document
-from orrery.machinery.text import NotText, read_text
+from orrery.machinery.encoding.documents import DocumentError, read_document
+from orrery.machinery.encoding.text import NotText, read_text
 from orrery.machinery.wire import ApiRequest
 from orrery.node.programs import Launch, Program, account_client
 from orrery.node.traffic.http_text import text_of

@@ -16,9 +16,9 @@ from orrery.controllers.csi_resizer import resize
 from orrery.controllers.csi_snapshotter import take_snapshots
 from orrery.controllers.snapshot_controller import snapshots
 from orrery.kernel import SECOND, Address, Process, RpcError, sleep
-from orrery.machinery.csi_migration import ZONE, zone_key_of
 from orrery.machinery.objects import labels_of
 from orrery.machinery.resources import NODES
+from orrery.machinery.storage.csi_migration import ZONE, zone_key_of
 from orrery.machinery.wire import StatusError
 from orrery.node import Machine
 from orrery.node.csi import SocketConnection, grpc_error_text, shared_socket

@@ -9,9 +9,9 @@ import yaml
 
 from orrery.addons import documents
 from orrery.cluster.config import ClusterConfig
-from orrery.etcd.storage import DATA_DIRECTORY
-from orrery.machinery.rbac import GROUP
-from orrery.machinery.volumes import DEFAULT_CLASS_ANNOTATION
+from orrery.etcd.disk.storage import DATA_DIRECTORY
+from orrery.machinery.policies.rbac import GROUP
+from orrery.machinery.storage.volumes import DEFAULT_CLASS_ANNOTATION
 
 DEFAULT_STORAGE_CLASS: dict[str, Any] = {
     "apiVersion": "storage.k8s.io/v1",

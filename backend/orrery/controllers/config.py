@@ -7,8 +7,8 @@ from dataclasses import dataclass
 
 from orrery.kernel import HOUR, SECOND, Process
 from orrery.machinery.extract import KUBERNETES_VERSION
-from orrery.machinery.flex_volumes import FlexCaller
 from orrery.machinery.resource import Resource
+from orrery.machinery.storage.flex_volumes import FlexCaller
 
 
 @dataclass(frozen=True, slots=True)

@@ -6,10 +6,10 @@ from collections.abc import Sequence
 from typing import Any
 
 from orrery.client.election import LEASE_DURATION_NS, RENEW_DEADLINE_NS, RETRY_PERIOD_NS
-from orrery.controllers.autoscaler_plan import CPU_INITIALIZATION_NS, READINESS_DELAY_NS, TOLERANCE
+from orrery.controllers.autoscaling.horizontal_pod_autoscaler import PERIOD_NS
+from orrery.controllers.autoscaling.plan import CPU_INITIALIZATION_NS, READINESS_DELAY_NS, TOLERANCE
 from orrery.controllers.config import ControllerManagerConfig
 from orrery.controllers.controller import Controller
-from orrery.controllers.horizontal_pod_autoscaler import PERIOD_NS
 from orrery.machinery.time import go_duration
 
 GROUP = "kubecontrollermanager.config.k8s.io"

@@ -14,9 +14,9 @@ from typing import Any
 
 from orrery.client import ApiClient, EventRecorder, Informer, InformerCache, WorkQueue
 from orrery.client.workqueue import BACKOFF_FIRST_NS, MAX_BACKOFF_NS
+from orrery.controllers.common.lookups import WORKLOADS
 from orrery.controllers.config import ControllerManagerConfig
 from orrery.controllers.events import LoopStarted, Reconciled, WorkChanged
-from orrery.controllers.lookups import WORKLOADS
 from orrery.kernel import HOUR, NO_CAUSE, Process, RpcError, sleep
 from orrery.machinery.indexes import IndexFunction
 from orrery.machinery.objects import controller_of, key_of, namespace_of

@@ -13,10 +13,10 @@ from orrery.controllers.config import ControllerManagerConfig
 from orrery.controllers.controller import Controller, Informers, cached
 from orrery.controllers.csi_provisioner import RETRY_NS, Ask
 from orrery.kernel import SECOND, Process, RpcError, localized
-from orrery.machinery.csi_migration import csi_of
 from orrery.machinery.objects import annotations_of, dig, is_deleting, meta, name_of
 from orrery.machinery.resources import CSINODES, PERSISTENTVOLUMES, VOLUMEATTACHMENTS
-from orrery.machinery.volumes import annotated
+from orrery.machinery.storage.csi_migration import csi_of
+from orrery.machinery.storage.volumes import annotated
 
 Document = dict[str, Any]
 

@@ -15,7 +15,7 @@ from orrery.controllers.csi_provisioner import RETRY_NS, Ask
 from orrery.kernel import MINUTE, RpcError, localized
 from orrery.machinery.objects import conditions_of, dig, is_deleting, name_of, set_condition
 from orrery.machinery.resources import PERSISTENTVOLUMECLAIMS, PERSISTENTVOLUMES, VOLUMEATTRIBUTESCLASSES
-from orrery.machinery.volumes import volume_name_of
+from orrery.machinery.storage.volumes import volume_name_of
 from orrery.machinery.wire import StatusError
 
 Document = dict[str, Any]

@@ -12,13 +12,12 @@ from collections.abc import Awaitable, Callable, Mapping
 from typing import Any
 
 from orrery.client import ApiClient, LeaderElector
-from orrery.controllers import reports
+from orrery.controllers.common import reports
 from orrery.controllers.config import ControllerManagerConfig
 from orrery.controllers.controller import Controller, Informers, cached
 from orrery.controllers.csi_placement import in_tree_parameters, place
 from orrery.kernel import MINUTE, SECOND, Process, RpcError, localized
 from orrery.machinery import quantity
-from orrery.machinery.csi_migration import BY_NAME, MIGRATED_TO_ANNOTATION, ZONE, csi_of, driver_of, in_tree_source
 from orrery.machinery.objects import (
     annotations_of,
     dig,
@@ -37,8 +36,16 @@ from orrery.machinery.resources import (
     VOLUMEATTACHMENTS,
     VOLUMEATTRIBUTESCLASSES,
 )
-from orrery.machinery.snapshots import ALLOW_MODE_CHANGE, VOLUMESNAPSHOTCONTENTS, VOLUMESNAPSHOTS
-from orrery.machinery.volumes import (
+from orrery.machinery.storage.csi_migration import (
+    BY_NAME,
+    MIGRATED_TO_ANNOTATION,
+    ZONE,
+    csi_of,
+    driver_of,
+    in_tree_source,
+)
+from orrery.machinery.storage.snapshots import ALLOW_MODE_CHANGE, VOLUMESNAPSHOTCONTENTS, VOLUMESNAPSHOTS
+from orrery.machinery.storage.volumes import (
     PROVISIONED_BY_ANNOTATION,
     PROVISIONER_ANNOTATION,
     SELECTED_NODE_ANNOTATION,

@@ -11,15 +11,17 @@ from __future__ import annotations
 from typing import Any
 
 from orrery.client import ApiClient
-from orrery.controllers import reports
+from orrery.controllers.common import reports
 from orrery.controllers.config import ControllerManagerConfig
 from orrery.controllers.controller import Controller, Informers, cached
 from orrery.controllers.csi_modifier import Modifier
 from orrery.controllers.csi_provisioner import RETRY_NS, Ask
 from orrery.kernel import MINUTE, Process, RpcError, localized
 from orrery.machinery import quantity
-from orrery.machinery.csi_migration import csi_of
-from orrery.machinery.expansion import (
+from orrery.machinery.objects import dig, find_condition, is_deleting, name_of, put
+from orrery.machinery.resources import PERSISTENTVOLUMECLAIMS, PERSISTENTVOLUMES
+from orrery.machinery.storage.csi_migration import csi_of
+from orrery.machinery.storage.expansion import (
     FAILED,
     FOR_NODE,
     IN_CONTROLLER,
@@ -36,9 +38,7 @@ from orrery.machinery.expansion import (
     with_condition,
     without_progress,
 )
-from orrery.machinery.objects import dig, find_condition, is_deleting, name_of, put
-from orrery.machinery.resources import PERSISTENTVOLUMECLAIMS, PERSISTENTVOLUMES
-from orrery.machinery.volumes import capacity_of, requested_by, volume_name_of
+from orrery.machinery.storage.volumes import capacity_of, requested_by, volume_name_of
 
 Document = dict[str, Any]
 

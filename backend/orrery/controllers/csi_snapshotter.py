@@ -13,7 +13,7 @@ from orrery.controllers.controller import Controller, Informers
 from orrery.controllers.csi_provisioner import RETRY_NS, Ask
 from orrery.kernel import Process, RpcError, localized
 from orrery.machinery.objects import annotations_of, dig, is_deleting, meta, name_of
-from orrery.machinery.snapshots import BEING_DELETED, VOLUMESNAPSHOTCONTENTS, has_one_source
+from orrery.machinery.storage.snapshots import BEING_DELETED, VOLUMESNAPSHOTCONTENTS, has_one_source
 
 Document = dict[str, Any]
 

@@ -6,10 +6,10 @@ from collections.abc import Callable, Mapping, Sequence
 
 from orrery.client import ApiClient, WorkQueue, component_metrics
 from orrery.controllers.controller import Controller
-from orrery.controllers.job import JobController
-from orrery.controllers.node_lifecycle import NodeLifecycleController, ZoneState
+from orrery.controllers.nodes.node_lifecycle import NodeLifecycleController, ZoneState
+from orrery.controllers.workloads.job import JobController
 from orrery.kernel import SECOND, Process
-from orrery.machinery.metrics import Counter, Histogram, Labels, Metrics, Read
+from orrery.machinery.serving.metrics import Counter, Histogram, Labels, Metrics, Read
 
 _QUEUES: Mapping[str, tuple[str, str, Callable[[WorkQueue[str]], float]]] = {
     "workqueue_adds_total": ("counter", "Total number of adds handled by workqueue", lambda queue: queue.adds),

@@ -12,7 +12,7 @@ from contextlib import contextmanager
 from typing import Any
 
 from orrery.client import ApiClient, Informer
-from orrery.controllers import reports
+from orrery.controllers.common import reports
 from orrery.controllers.config import ControllerManagerConfig
 from orrery.controllers.controller import Controller, Informers, split
 from orrery.controllers.csi_provisioner import RETRY_NS
@@ -20,7 +20,7 @@ from orrery.kernel import Process, RpcError, localized
 from orrery.machinery import quantity
 from orrery.machinery.objects import annotations_of, dig, is_deleting, key_of, meta, name_of, namespace_of, uid_of
 from orrery.machinery.resources import PERSISTENTVOLUMECLAIMS, PERSISTENTVOLUMES, Resource
-from orrery.machinery.snapshots import (
+from orrery.machinery.storage.snapshots import (
     BEING_DELETED,
     DEFAULT_CLASS,
     VOLUMESNAPSHOTCLASSES,
@@ -28,8 +28,8 @@ from orrery.machinery.snapshots import (
     VOLUMESNAPSHOTS,
     has_one_source,
 )
+from orrery.machinery.storage.volumes import volume_name_of
 from orrery.machinery.time import format_time
-from orrery.machinery.volumes import volume_name_of
 from orrery.machinery.wire import StatusError
 
 Document = dict[str, Any]

@@ -8,7 +8,8 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from typing import Any
 
-from orrery.etcd import errors, snapshot_stream
+from orrery.etcd import errors
+from orrery.etcd.backup import snapshot_stream
 from orrery.etcd.errors import EtcdError
 from orrery.etcd.requests import (
     METHODS,

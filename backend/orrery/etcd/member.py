@@ -10,28 +10,28 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
-from orrery.etcd import data_directory
-from orrery.etcd.alarms import cost_bytes
-from orrery.etcd.applier import Applier
+from orrery.etcd.backup import data_directory
+from orrery.etcd.disk.storage import MemberStorage, Recovered
 from orrery.etcd.events import RaftTimingChanged
-from orrery.etcd.http import EtcdMetricsServer
-from orrery.etcd.membership import (
+from orrery.etcd.mvcc.state import MemberState
+from orrery.etcd.mvcc.state_machine import StateMachine
+from orrery.etcd.options import MemberOptions
+from orrery.etcd.requests import InternalRaftRequest
+from orrery.etcd.server.alarms import cost_bytes
+from orrery.etcd.server.applier import Applier
+from orrery.etcd.server.http import EtcdMetricsServer
+from orrery.etcd.server.membership import (
     ClusterStore,
     cluster_id,
     conf_change,
     founding_change,
     initial_member,
 )
-from orrery.etcd.metrics import MemberMetrics
-from orrery.etcd.options import MemberOptions
-from orrery.etcd.peers import REMOVED, Peers
-from orrery.etcd.raft_driver import RaftDriver
-from orrery.etcd.requests import InternalRaftRequest
-from orrery.etcd.server import EtcdServer
-from orrery.etcd.state import MemberState
-from orrery.etcd.state_machine import StateMachine
-from orrery.etcd.storage import MemberStorage, Recovered
-from orrery.etcd.tls import CertificateVerifier
+from orrery.etcd.server.metrics import MemberMetrics
+from orrery.etcd.server.peers import REMOVED, Peers
+from orrery.etcd.server.raft_driver import RaftDriver
+from orrery.etcd.server.service import EtcdServer
+from orrery.etcd.server.tls import CertificateVerifier
 from orrery.etcd.version import VERSION
 from orrery.kernel import NO_CAUSE, Fatal, Message, Process, Timer, localized
 from orrery.machinery.etcd_ports import CLIENT_PORT, PEER_PORT

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from dataclasses import dataclass, replace
 
-from orrery.etcd import wal
-from orrery.etcd.tls import MemberTls
+from orrery.etcd.disk import wal
+from orrery.etcd.server.tls import MemberTls
 from orrery.kernel import MINUTE
 from orrery.raft import RaftTiming
 

@@ -13,10 +13,10 @@ from orrery.host import wall_time
 from orrery.host.live_run import LiveRun
 from orrery.host.wall_time import Offset
 from orrery.kernel import SECOND
-from orrery.machinery.bodies import media_type
+from orrery.machinery.encoding.bodies import media_type
+from orrery.machinery.encoding.protobuf import MEDIA_TYPE as PROTOBUF
+from orrery.machinery.encoding.protobuf import decode_protobuf
 from orrery.machinery.patch import JSON_PATCH
-from orrery.machinery.protobuf import MEDIA_TYPE as PROTOBUF
-from orrery.machinery.protobuf import decode_protobuf
 from orrery.machinery.time import parse_time
 from orrery.machinery.wire import ApiRequest, ApiResponse, StatusError
 

@@ -7,7 +7,7 @@ is left for the simulated API server, which also decides what those without any 
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from orrery.apiserver.reviews import OWN_TOKEN
+from orrery.apiserver.verbs.reviews import OWN_TOKEN
 from orrery.run.actions.user_actions import ADMIN, ADMIN_GROUPS
 
 KEPT_HEADERS = ("accept", "content-type", "user-agent", "kubectl-command", "authorization", "if-none-match", OWN_TOKEN)

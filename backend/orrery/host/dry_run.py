@@ -10,7 +10,7 @@ import orjson
 from orrery.client.api import PATCH_MEDIA_TYPES
 from orrery.host.live_run import LiveRun
 from orrery.host.promises import Promise
-from orrery.machinery.client_apply import LAST_APPLIED, apply_patch, patch_type, with_last_applied
+from orrery.machinery.apply.client_apply import LAST_APPLIED, apply_patch, patch_type, with_last_applied
 from orrery.machinery.resources import Resource, by_kind
 from orrery.machinery.wire import ApiResponse
 from orrery.records import ConflictView, TryResult

@@ -10,12 +10,12 @@ from typing import Any
 from urllib.parse import parse_qs, urlsplit
 
 from orrery.etcd import EtcdMember
-from orrery.etcd.http import JSON, TEXT, health_text, unhealthy, version_text
+from orrery.etcd.server.http import JSON, TEXT, health_text, unhealthy, version_text
 from orrery.etcd_api import OK, CallListener, CallMetadata
 from orrery.host.calls import OpenCall
 from orrery.host.live_run import LiveRun
 from orrery.host.promises import Promise, Work
-from orrery.machinery.metrics import TEXT_TYPE
+from orrery.machinery.serving.metrics import TEXT_TYPE
 
 MAX_WAITING = 256 << 20  # bytes of answers that may wait for a slow client
 KEEPS_ALIVE = "LeaseKeepAlive"

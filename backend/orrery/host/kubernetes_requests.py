@@ -20,7 +20,7 @@ from orrery.host.client_times import Translator
 from orrery.host.credentials import identity_of, kept_headers
 from orrery.host.live_run import LiveRun
 from orrery.host.promises import Work
-from orrery.machinery.bodies import JSON, encode_body, encode_watched, is_pretty
+from orrery.machinery.encoding.bodies import JSON, encode_body, encode_watched, is_pretty
 from orrery.machinery.wire import ApiResponse, status_failure
 from orrery.run.actions.user_actions import ResponseHandler
 

@@ -1,4 +1,5 @@
-"""Streams of real Kubernetes clients: ``exec``, ``attach`` and ``port-forward`` (see `orrery.machinery.streams`).
+"""Streams of real Kubernetes clients: ``exec``, ``attach`` and ``port-forward`` (see
+`orrery.machinery.encoding.streams`).
 
 The first item of a call is the status, headers and body of the answer. After status 200, each item is a message, in
 both directions, whose ``data`` are bytes. While the clock is paused, the client's messages wait.
@@ -13,8 +14,8 @@ from orrery.host.credentials import identity_of, kept_headers
 from orrery.host.kubernetes_requests import MAX_PAUSED_S, encoded, failure
 from orrery.host.live_run import LiveRun
 from orrery.host.promises import Work
-from orrery.machinery.byte_text import ByteReader, bytes_of
-from orrery.machinery.streams import ERROR
+from orrery.machinery.encoding.byte_text import ByteReader, bytes_of
+from orrery.machinery.encoding.streams import ERROR
 from orrery.machinery.wire import ApiResponse
 from orrery.run.actions.client_streams import StreamListener
 

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from orrery.kernel import localized
-from orrery.machinery.documents import DocumentError, read_documents
+from orrery.machinery.encoding.documents import DocumentError, read_documents
 
 MAX_OBJECTS = 100
 

@@ -4,7 +4,7 @@ import re
 from collections.abc import Sequence
 
 from orrery.kernel import localized
-from orrery.machinery.documents import locate_documents
+from orrery.machinery.encoding.documents import locate_documents
 from orrery.pictures.cluster import created
 from orrery.records.scenes import FileLine, SceneFocus
 from orrery.scenes.scene import SceneRun, StepFailed

@@ -29,8 +29,8 @@ from orrery.lessons.format import (
 from orrery.lessons.observations import INSERTED
 from orrery.lessons.outline import captions_of, scene_named
 from orrery.machinery.cel import CelError, program
-from orrery.machinery.documents import DocumentError, locate_documents, read_documents
-from orrery.machinery.text import NotText, read_text
+from orrery.machinery.encoding.documents import DocumentError, locate_documents, read_documents
+from orrery.machinery.encoding.text import NotText, read_text
 from orrery.machinery.time import duration_setting
 from orrery.scenes import MERGED, SCENES
 

@@ -14,9 +14,9 @@ from typing import Any
 
 import orjson
 
+from orrery.machinery.apply.strategic import PatchError, strategic_merge_patch
 from orrery.machinery.definitions import schema_for
 from orrery.machinery.objects import deep_copy
-from orrery.machinery.strategic import PatchError, strategic_merge_patch
 from orrery.machinery.wire import StatusError
 
 __all__ = ["MEDIA_TYPES", "PatchError", "apply", "json_patch", "merge_patch", "strategic_merge_patch"]

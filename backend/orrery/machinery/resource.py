@@ -6,13 +6,13 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from orrery.machinery.columns import AGE, NAME, Cells, Column, name_and_age
 from orrery.machinery.definitions import Schema, schema_of
 from orrery.machinery.fields import Reader
 from orrery.machinery.objects import Document
-from orrery.machinery.strategy import Strategy
+from orrery.machinery.serving.columns import AGE, NAME, Cells, Column, name_and_age
 from orrery.machinery.validation import names
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.writing.strategy import Strategy
 
 if TYPE_CHECKING:
     from orrery.machinery.custom.kinds import CustomKind

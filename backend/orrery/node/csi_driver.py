@@ -14,7 +14,7 @@ from collections.abc import Awaitable, Callable, Mapping
 from typing import Any
 
 from orrery.kernel import MILLISECOND, Call, Fatal, Process, RpcFailure, sleep
-from orrery.machinery.csi_migration import disk_of
+from orrery.machinery.storage.csi_migration import disk_of
 from orrery.node.containerd.machine import NETWORK, Machine
 from orrery.node.csi import PROTOCOL, TOKENS, node_socket, shared_socket
 from orrery.node.programs import Launch, Program

@@ -16,9 +16,9 @@ from typing import Any
 from orrery.client import ApiClient, Informer
 from orrery.kernel import SECOND, Address, Call, Process, RpcError, RpcFailure, sleep
 from orrery.machinery.objects import dig, key_of, owner_reference, put, uid_of
-from orrery.machinery.resource_claims import device_of, results_of
 from orrery.machinery.resources import NODES, RESOURCECLAIMS, RESOURCESLICES
 from orrery.machinery.wire import StatusError
+from orrery.machinery.workloads.resource_claims import device_of, results_of
 from orrery.node.containerd.cdi import FOLDER, description, device_file
 from orrery.node.containerd.host_root import root_of
 from orrery.node.containerd.machine import Machine

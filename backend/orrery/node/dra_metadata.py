@@ -11,7 +11,7 @@ from typing import Any
 import orjson
 
 from orrery.machinery.objects import annotations_of, name_of, namespace_of, uid_of
-from orrery.machinery.resource_claims import POD_CLAIM_ANNOTATION
+from orrery.machinery.workloads.resource_claims import POD_CLAIM_ANNOTATION
 
 Object = Mapping[str, Any]
 

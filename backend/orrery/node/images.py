@@ -10,8 +10,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
-from orrery.machinery.image_references import Reference as Reference
-from orrery.machinery.image_references import parse_reference as parse_reference
+from orrery.machinery.workloads.image_references import Reference as Reference
+from orrery.machinery.workloads.image_references import parse_reference as parse_reference
 from orrery.node.image_accounts import accounts
 from orrery.node.image_files import IMAGE_FILES, os_release
 

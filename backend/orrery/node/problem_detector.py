@@ -14,7 +14,7 @@ import orjson
 from orrery.client import ApiClient
 from orrery.client.recorder import EventRecorder
 from orrery.kernel import SECOND, Address, Fatal, Process, Queue, RpcError, TimeoutExpired, sleep
-from orrery.machinery.automaton import Pattern
+from orrery.machinery.expressions.automaton import Pattern
 from orrery.machinery.resources import NODES
 from orrery.machinery.wire import StatusError
 from orrery.node.containerd.machine import Machine

@@ -7,10 +7,10 @@ from typing import Any
 import yaml
 
 from orrery.kernel import SECOND, Kernel, LocalizedText, localized
-from orrery.machinery import tables
-from orrery.machinery.bodies import ObjectDumper
+from orrery.machinery.encoding.bodies import ObjectDumper
 from orrery.machinery.objects import controller_of, is_deleting, labels_of, meta, owners_of, uid_of
 from orrery.machinery.resources import RESOURCES, Resource
+from orrery.machinery.serving import tables
 from orrery.machinery.time import parse_time
 from orrery.records import KindView, ObjectRow, VersionView, WriterView
 from orrery.run.projections.custom_kinds import label_of

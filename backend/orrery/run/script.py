@@ -20,8 +20,8 @@ from pathlib import Path
 from typing import Any
 
 from orrery.kernel.faults import find_fault
-from orrery.machinery.documents import read_document, read_documents
-from orrery.machinery.text import read_text
+from orrery.machinery.encoding.documents import read_document, read_documents
+from orrery.machinery.encoding.text import read_text
 from orrery.machinery.time import duration_setting
 
 VERBS = ("apply", "fault", "scale", "delete")

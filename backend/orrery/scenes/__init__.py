@@ -1,6 +1,7 @@
 """Scenes: scripts that show one topic of the lecture on a live cluster, for people and in tests.
 
-To add a scene, write a file in `scripts/`, named like the scene's id, and add the id to CHAPTERS.
+To add a scene, write a file in its chapter's folder in `scripts/`, named like the scene's id, and add the id to
+CHAPTERS.
 
 scene             what a scene is: captions, actions, waits and checks
 player            plays a scene on the page; `headless` without one
@@ -29,11 +30,11 @@ from orrery.scenes.scene import Chapter, Scene, SceneFailed
 
 
 def _chapter(chapter_id: str, title: LocalizedText, *scene_ids: str) -> Chapter:
-    return Chapter(chapter_id, title, tuple(map(_scene, scene_ids)))
+    return Chapter(chapter_id, title, tuple(_scene(chapter_id, scene_id) for scene_id in scene_ids))
 
 
-def _scene(scene_id: str) -> Scene:
-    scene: Scene = import_module(f"orrery.scenes.scripts.{scene_id.replace('-', '_')}").SCENE
+def _scene(chapter_id: str, scene_id: str) -> Scene:
+    scene: Scene = import_module(f"orrery.scenes.scripts.{chapter_id}.{scene_id.replace('-', '_')}").SCENE
     assert scene.id == scene_id, f"{scene_id}: the file is named differently from its scene, {scene.id}"
     return scene
 

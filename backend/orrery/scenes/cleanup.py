@@ -7,7 +7,6 @@ plays on another cluster.
 from collections.abc import Iterable
 
 from orrery.kernel import MINUTE
-from orrery.machinery.api_services import AUTOMANAGED
 from orrery.machinery.objects import dig, labels_of, owners_of, pod_is_ready, pod_is_terminal
 from orrery.machinery.resources import (
     CONFIGMAPS,
@@ -22,6 +21,7 @@ from orrery.machinery.resources import (
     SERVICEACCOUNTS,
     Resource,
 )
+from orrery.machinery.serving.api_services import AUTOMANAGED
 from orrery.run.projections.custom_kinds import label_of
 from orrery.run.projections.objects import Stored
 from orrery.scenes import scene_actions, state

@@ -1,7 +1,7 @@
 """Commands on all hosts of etcd, and a cluster restored from a snapshot."""
 
-from orrery.etcd.membership import peer_url
-from orrery.etcd.storage import DATA_DIRECTORY
+from orrery.etcd.disk.storage import DATA_DIRECTORY
+from orrery.etcd.server.membership import peer_url
 from orrery.pictures.etcd import etcd_state
 from orrery.scenes import state, terminal
 from orrery.scenes.scene import Do, SceneRun, Step, Wait

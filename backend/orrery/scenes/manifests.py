@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from orrery.machinery.rbac import GROUP
+from orrery.machinery.policies.rbac import GROUP
 
 
 def deployment(name: str, *, replicas: int = 3, image: str = "nginx:1.27", cpu: str = "100m", memory: str = "128Mi"

@@ -17,7 +17,7 @@ from orrery.kernel import DiskFull, Host
 from orrery.node import PodNetwork
 from orrery.node.containerd.host_root import CONFIGURATION, FLEX_DRIVERS, HOST, MANIFESTS, root_of
 from orrery.node.containerd.machine_files import own_kernel_files
-from orrery.node.kubelet.managers.state_files import STATE_FILES
+from orrery.node.kubelet.resources.managers.state_files import STATE_FILES
 from orrery.node.shell import ContainerFiles, Folder
 from orrery.node.shell.accounts import changed_mode
 from orrery.node.traffic.dns import MACHINE_RESOLV_CONF

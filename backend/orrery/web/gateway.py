@@ -10,7 +10,7 @@ from collections.abc import Awaitable, Callable, Iterator, MutableMapping, Seque
 from contextlib import contextmanager
 from typing import Any
 
-from orrery.apiserver.reviews import OWN_TOKEN
+from orrery.apiserver.verbs.reviews import OWN_TOKEN
 from orrery.branches.branch import Branch
 from orrery.branches.connection import RunCall, RunCallFailed, RunLost
 from orrery.branches.run_manager import NotReady

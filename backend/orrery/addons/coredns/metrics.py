@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from orrery.client.metrics import add_process_metrics
 from orrery.kernel import Process
-from orrery.machinery.metrics import Metrics
+from orrery.machinery.serving.metrics import Metrics
 from orrery.node.traffic.dns import DNS_PORT
 from orrery.node.traffic.pages import HttpPage, Request
 

@@ -4,7 +4,7 @@ packets  what server and agent send each other, and the flags that both read
 server   proxy-server: admits agents, and gives each of the API server's connections to one of them
 agent    proxy-agent: opens these connections from its Pod
 
-The API server's side is ``orrery.apiserver.egress``. Source: kubernetes-sigs/apiserver-network-proxy.
+The API server's side is ``orrery.apiserver.extensions.egress``. Source: kubernetes-sigs/apiserver-network-proxy.
 """
 
 from __future__ import annotations

@@ -19,8 +19,8 @@ from orrery.addons.konnectivity.packets import (
     number,
     serve_health,
 )
-from orrery.apiserver.egress import NO_TUNNEL, Dial
-from orrery.apiserver.remote import HttpRequest, dial_error
+from orrery.apiserver.extensions.egress import NO_TUNNEL, Dial
+from orrery.apiserver.extensions.remote import HttpRequest, dial_error
 from orrery.client.tls import Untrusted
 from orrery.kernel import (
     SECOND,

@@ -20,7 +20,7 @@ from orrery.addons.konnectivity.packets import (
     number,
     serve_health,
 )
-from orrery.apiserver.egress import DIAL_NS, GRPC, HTTP_CONNECT, NO_TUNNEL, Dial, socket_port
+from orrery.apiserver.extensions.egress import DIAL_NS, GRPC, HTTP_CONNECT, NO_TUNNEL, Dial, socket_port
 from orrery.client import ApiClient
 from orrery.kernel import Call, Fatal, Process, Queue, RpcError, RpcFailure, TimeoutExpired
 from orrery.machinery.objects import dig

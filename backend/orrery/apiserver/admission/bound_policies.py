@@ -12,9 +12,9 @@ from typing import Any
 from orrery.apiserver.admission import conditions
 from orrery.apiserver.admission.plugin import Write
 from orrery.machinery import selectors
-from orrery.machinery.admission_rules import GROUP, MatchedWrite, matched
 from orrery.machinery.cel import CelError, program
 from orrery.machinery.objects import Document, meta
+from orrery.machinery.policies.admission_rules import GROUP, MatchedWrite, matched
 from orrery.machinery.resource import Resource
 
 Fields = Mapping[str, Any]

@@ -9,7 +9,7 @@ from orrery.apiserver.admission.plugin import UPDATE, AdmissionPlugin, Write
 from orrery.machinery import quantity
 from orrery.machinery.objects import dig, name_of
 from orrery.machinery.resources import PERSISTENTVOLUMECLAIMS, STORAGECLASSES
-from orrery.machinery.volumes import class_of, requested_by
+from orrery.machinery.storage.volumes import class_of, requested_by
 from orrery.machinery.wire import StatusError
 
 _WHY = (

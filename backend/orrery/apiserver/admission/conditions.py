@@ -7,9 +7,9 @@ from typing import Any
 
 from orrery.apiserver.admission.cel_authorizer import CelAuthorizer, evaluate
 from orrery.apiserver.admission.plugin import CREATE, DELETE, UPDATE, Write
-from orrery.machinery.admission_rules import MatchedWrite
 from orrery.machinery.cel import CelError
 from orrery.machinery.objects import Document, name_of
+from orrery.machinery.policies.admission_rules import MatchedWrite
 from orrery.machinery.resource import Resource
 from orrery.machinery.resources import NAMESPACES
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from orrery.apiserver.admission.plugin import CREATE, AdmissionPlugin, Write
 from orrery.machinery.resources import STORAGECLASSES
-from orrery.machinery.volumes import with_default_class
+from orrery.machinery.storage.volumes import with_default_class
 
 
 async def _admit(write: Write) -> None:

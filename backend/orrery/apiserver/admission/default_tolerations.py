@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from orrery.apiserver.admission.plugin import CREATE, UPDATE, AdmissionPlugin, Write
-from orrery.machinery.defaults import add_default_tolerations
 from orrery.machinery.objects import dig
+from orrery.machinery.writing.defaults import add_default_tolerations
 
 
 async def _admit(write: Write) -> None:

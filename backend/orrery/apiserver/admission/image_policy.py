@@ -11,7 +11,7 @@ import orjson
 
 from orrery.apiserver.access_config import WebhookService
 from orrery.apiserver.admission.plugin import CREATE, UPDATE, AdmissionPlugin, Write
-from orrery.apiserver.remote import CallFailed, call_service, document_in
+from orrery.apiserver.extensions.remote import CallFailed, call_service, document_in
 from orrery.kernel import SECOND
 from orrery.machinery.objects import Document, annotations_of, name_of
 from orrery.machinery.resources import PODS

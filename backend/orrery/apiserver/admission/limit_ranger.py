@@ -6,8 +6,8 @@ from __future__ import annotations
 from functools import reduce
 
 from orrery.apiserver.admission.plugin import CREATE, UPDATE, AdmissionPlugin, Write
-from orrery.machinery.limit_ranges import violations, with_default_resources
 from orrery.machinery.objects import Document, is_deleting
+from orrery.machinery.policies.limit_ranges import violations, with_default_resources
 from orrery.machinery.resources import LIMITRANGES
 
 

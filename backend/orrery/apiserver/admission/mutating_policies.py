@@ -14,7 +14,7 @@ from orrery.apiserver.admission.bound_policies import Misconfigured, Variables, 
 from orrery.apiserver.admission.cel_authorizer import evaluate
 from orrery.apiserver.admission.plugin import DELETE, AdmissionPlugin, Write
 from orrery.apiserver.admission.versions import as_plain, seen_as, take_changes
-from orrery.machinery import field_merging
+from orrery.machinery.apply import field_merging
 from orrery.machinery.cel import CelError
 from orrery.machinery.objects import Document, name_of
 from orrery.machinery.patch import PatchError, json_patch

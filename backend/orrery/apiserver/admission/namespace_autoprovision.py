@@ -5,9 +5,9 @@ Source: ``plugin/pkg/admission/namespace/autoprovision``.
 
 from __future__ import annotations
 
-from orrery.apiserver import bootstrap
 from orrery.apiserver.admission.namespace_lifecycle import find_namespace
 from orrery.apiserver.admission.plugin import CREATE, AdmissionPlugin, Write
+from orrery.apiserver.background import bootstrap
 from orrery.machinery.resources import NAMESPACES
 
 

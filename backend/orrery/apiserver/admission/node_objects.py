@@ -9,7 +9,7 @@ from orrery.machinery.kinds.certificatesigningrequests import request_of
 from orrery.machinery.objects import Document, dig, drop, name_of, node_name_of, uid_of
 from orrery.machinery.pki.der import Malformed
 from orrery.machinery.resources import CSIDRIVERS, PERSISTENTVOLUMECLAIMS, PERSISTENTVOLUMES, PODS
-from orrery.machinery.volumes import claim_name
+from orrery.machinery.storage.volumes import claim_name
 from orrery.machinery.wire import StatusError
 
 HANDLED = {

@@ -8,9 +8,9 @@ from __future__ import annotations
 from orrery.apiserver.admission.plugin import UPDATE, AdmissionPlugin, Write
 from orrery.machinery import quantity
 from orrery.machinery.objects import dig, labels_of, name_of, node_name_of
-from orrery.machinery.pod_resources import total
 from orrery.machinery.resources import NODES, PODS
 from orrery.machinery.wire import StatusError
+from orrery.machinery.workloads.pod_resources import total
 
 
 async def _validate(write: Write) -> None:

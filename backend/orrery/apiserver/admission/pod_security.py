@@ -12,7 +12,7 @@ from typing import Any
 from orrery.apiserver.admission.plugin import CREATE, UPDATE, AdmissionPlugin, Write
 from orrery.apiserver.admission_config import Settings
 from orrery.machinery.objects import Document, dig, labels_of, name_of
-from orrery.machinery.pod_security import (
+from orrery.machinery.policies.pod_security import (
     LEVELS,
     PREFIX,
     PRIVILEGED,

@@ -9,10 +9,10 @@ from __future__ import annotations
 from orrery.apiserver.admission.namespace_lifecycle import find_namespace
 from orrery.apiserver.admission.plugin import CREATE, UPDATE, AdmissionPlugin, Write
 from orrery.machinery.objects import annotations_of, dig, put
-from orrery.machinery.pod_resources import qos_class
 from orrery.machinery.resources import NAMESPACES
-from orrery.machinery.tolerations import Toleration, includes, merged
 from orrery.machinery.wire import StatusError
+from orrery.machinery.workloads.pod_resources import qos_class
+from orrery.machinery.workloads.tolerations import Toleration, includes, merged
 from orrery.machinery.yaml import ParseError, parse_json
 
 NAME = "PodTolerationRestriction"

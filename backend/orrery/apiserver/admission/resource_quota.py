@@ -13,9 +13,10 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from orrery.apiserver.admission.plugin import CREATE, UPDATE, AdmissionPlugin, Write
-from orrery.apiserver.storage import Changed
-from orrery.machinery import quantity, quotas
+from orrery.apiserver.storage.store import Changed
+from orrery.machinery import quantity
 from orrery.machinery.objects import Document, dig, name_of, namespace_of
+from orrery.machinery.policies import quotas
 from orrery.machinery.resources import RESOURCEQUOTAS
 from orrery.machinery.wire import StatusError
 

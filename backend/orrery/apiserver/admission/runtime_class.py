@@ -10,8 +10,8 @@ from collections.abc import Mapping
 from orrery.apiserver.admission.plugin import CREATE, AdmissionPlugin, Write
 from orrery.machinery.objects import Document, dig
 from orrery.machinery.resources import RUNTIMECLASSES
-from orrery.machinery.tolerations import merged
 from orrery.machinery.wire import StatusError
+from orrery.machinery.workloads.tolerations import merged
 
 
 async def _admit(write: Write) -> None:

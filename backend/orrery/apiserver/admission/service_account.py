@@ -14,12 +14,12 @@ from orrery.apiserver.authorization.node import used_by
 from orrery.kernel import MILLISECOND, sleep
 from orrery.kernel.kept_json import kept_json
 from orrery.kernel.randomness import NAME_ALPHABET
-from orrery.machinery import mountable_secrets
-from orrery.machinery.defaults import add_default_service_account
 from orrery.machinery.objects import Document, annotations_of, dig, name_of, put
+from orrery.machinery.policies import mountable_secrets
 from orrery.machinery.resources import SERVICEACCOUNTS
-from orrery.machinery.volumes import TOKEN_VOLUME
+from orrery.machinery.storage.volumes import TOKEN_VOLUME
 from orrery.machinery.wire import StatusError
+from orrery.machinery.writing.defaults import add_default_service_account
 
 DEFAULT = "default"
 MIRROR = "kubernetes.io/config.mirror"

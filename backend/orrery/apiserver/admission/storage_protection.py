@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from orrery.apiserver.admission.plugin import CREATE, AdmissionPlugin, Write
 from orrery.machinery.objects import meta, put
-from orrery.machinery.volumes import CLAIM_FINALIZER, VOLUME_FINALIZER
+from orrery.machinery.storage.volumes import CLAIM_FINALIZER, VOLUME_FINALIZER
 
 _FINALIZERS = {"PersistentVolumeClaim": CLAIM_FINALIZER, "PersistentVolume": VOLUME_FINALIZER}
 

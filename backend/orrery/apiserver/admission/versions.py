@@ -7,14 +7,14 @@ from typing import Any
 
 import orjson
 
-from orrery.apiserver import conversion
 from orrery.apiserver.admission.plugin import Write
-from orrery.machinery import schema
-from orrery.machinery.defaults import apply_defaults
+from orrery.apiserver.extensions import conversion
 from orrery.machinery.objects import Document
 from orrery.machinery.patch import PatchError
 from orrery.machinery.resource import Resource
 from orrery.machinery.wire import StatusError
+from orrery.machinery.writing import schema
+from orrery.machinery.writing.defaults import apply_defaults
 
 _TYPE = ("apiVersion", "kind")
 

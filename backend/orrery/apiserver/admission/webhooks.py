@@ -18,13 +18,13 @@ from orrery.apiserver.admission import conditions
 from orrery.apiserver.admission.plugin import AdmissionPlugin, Write
 from orrery.apiserver.admission.versions import seen_as, take_changes
 from orrery.apiserver.exchange import Exchange
-from orrery.apiserver.remote import CallFailed, call_service, call_url, http_problem
+from orrery.apiserver.extensions.remote import CallFailed, call_service, call_url, http_problem
 from orrery.kernel import TaskGroup
-from orrery.machinery.admission_rules import GROUP, matched
 from orrery.machinery.cel import CelError
 from orrery.machinery.kinds.webhookconfigurations import REVIEW_VERSIONS
 from orrery.machinery.objects import Document, name_of
 from orrery.machinery.patch import PatchError, json_patch
+from orrery.machinery.policies.admission_rules import GROUP, matched
 from orrery.machinery.resources import MUTATINGWEBHOOKCONFIGURATIONS, VALIDATINGWEBHOOKCONFIGURATIONS, Resource
 from orrery.machinery.wire import ApiResponse, StatusError
 

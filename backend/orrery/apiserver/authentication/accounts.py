@@ -8,10 +8,10 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from orrery.apiserver.identity import ACCOUNT_PREFIX, User, account_groups
 from orrery.kernel import SECOND
-from orrery.machinery import account_secrets
 from orrery.machinery.objects import Document, is_deleting, meta, name_of, namespace_of, uid_of
 from orrery.machinery.pki import p256, tokens
-from orrery.machinery.rbac import quoted
+from orrery.machinery.policies import account_secrets
+from orrery.machinery.policies.rbac import quoted
 from orrery.machinery.resources import NODES, PODS, SECRETS, SERVICEACCOUNTS, Resource
 from orrery.machinery.time import parse_time
 from orrery.machinery.wire import StatusError

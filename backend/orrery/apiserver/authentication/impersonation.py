@@ -28,7 +28,7 @@ from orrery.apiserver.identity import (
     account_groups,
 )
 from orrery.apiserver.requests import RequestInfo, extra_of, header
-from orrery.machinery.go_json import compact_json
+from orrery.machinery.encoding.go_json import compact_json
 from orrery.machinery.resource import Resource
 from orrery.machinery.wire import StatusError
 

@@ -12,8 +12,8 @@ import orjson
 
 from orrery.apiserver.access_config import OidcConfig
 from orrery.apiserver.authentication.accounts import Invalid
+from orrery.apiserver.extensions.remote import CallFailed, call_service, document_in
 from orrery.apiserver.identity import AUTHENTICATED, User
-from orrery.apiserver.remote import CallFailed, call_service, document_in
 from orrery.kernel import SECOND
 from orrery.machinery.pki import tokens
 from orrery.machinery.pki.p256 import PublicKey

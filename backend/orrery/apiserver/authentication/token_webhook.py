@@ -8,8 +8,8 @@ import orjson
 
 from orrery.apiserver.access_config import WebhookService
 from orrery.apiserver.authentication.accounts import Invalid
+from orrery.apiserver.extensions.remote import CallFailed, call_service, document_in
 from orrery.apiserver.identity import AUTHENTICATED, User
-from orrery.apiserver.remote import CallFailed, call_service, document_in
 from orrery.kernel import MINUTE
 from orrery.machinery.resources import TOKENREVIEWS
 

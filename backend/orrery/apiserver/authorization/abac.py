@@ -8,7 +8,7 @@ from typing import Any
 
 from orrery.apiserver.authorization.decision import Attributes, AuthorizationDecision
 from orrery.apiserver.identity import AUTHENTICATED, UNAUTHENTICATED, User
-from orrery.machinery.rbac import ALL, PolicyRule
+from orrery.machinery.policies.rbac import ALL, PolicyRule
 
 API_VERSION = "abac.authorization.kubernetes.io/v1beta1"
 _READS = ("get", "list", "watch")

@@ -13,7 +13,7 @@ from orrery.apiserver.authorization.node import NodeAuthorizer
 from orrery.apiserver.authorization.rbac import RBAC, PolicySource, RbacAuthorizer
 from orrery.apiserver.authorization.webhook import WebhookAuthorizer
 from orrery.apiserver.identity import MASTERS, User
-from orrery.machinery.rbac import EVERYTHING, PolicyRule
+from orrery.machinery.policies.rbac import EVERYTHING, PolicyRule
 
 if TYPE_CHECKING:
     from orrery.apiserver.server import ApiServer

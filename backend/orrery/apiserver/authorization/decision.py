@@ -7,7 +7,7 @@ from typing import NamedTuple
 from orrery.apiserver.authorization.selectors import NO_SELECTORS, Selectors
 from orrery.apiserver.identity import User
 from orrery.apiserver.requests import RequestInfo
-from orrery.machinery.rbac import RequestedAction
+from orrery.machinery.policies.rbac import RequestedAction
 
 
 class Attributes(NamedTuple):

@@ -12,10 +12,10 @@ from typing import TYPE_CHECKING
 from orrery.apiserver.authentication.accounts import EXTRA
 from orrery.apiserver.authorization.additional_checks import why_refused
 from orrery.machinery.objects import Document, dig, labels_of
-from orrery.machinery.resource_claims import allocation_of, consumers_of, results_of, statuses_of
 from orrery.machinery.resources import NAMESPACES, RESOURCECLAIMS, RESOURCECLAIMTEMPLATES
 from orrery.machinery.validation.causes import forbidden
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.workloads.resource_claims import allocation_of, consumers_of, results_of, statuses_of
 
 if TYPE_CHECKING:
     from orrery.apiserver.exchange import Exchange

@@ -15,7 +15,7 @@ from orrery.apiserver.authorization.decision import Attributes
 from orrery.apiserver.identity import MASTERS
 from orrery.apiserver.requests import RequestInfo
 from orrery.machinery.objects import Document, dig, drop, name_of
-from orrery.machinery.rbac import EVERYTHING, PolicyRule, missing, quoted, written
+from orrery.machinery.policies.rbac import EVERYTHING, PolicyRule, missing, quoted, written
 from orrery.machinery.resources import CLUSTERROLEBINDINGS, CLUSTERROLES, ROLEBINDINGS, ROLES
 from orrery.machinery.wire import StatusError
 

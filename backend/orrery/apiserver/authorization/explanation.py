@@ -12,7 +12,7 @@ from orrery.apiserver.authorization.rbac import PolicySource, RbacAuthorizer
 from orrery.apiserver.events import CheckedRule
 from orrery.apiserver.identity import ANONYMOUS, MASTERS
 from orrery.machinery.objects import Document, name_of, namespace_of
-from orrery.machinery.rbac import RequestedAction, allows, written
+from orrery.machinery.policies.rbac import RequestedAction, allows, written
 from orrery.machinery.resources import CLUSTERROLES, ROLES
 
 MAX_CHECKED = 50

@@ -14,10 +14,10 @@ from orrery.apiserver.authorization.rbac import PolicySource
 from orrery.apiserver.policy import NODE_RULES
 from orrery.machinery.indexes import by_node
 from orrery.machinery.objects import Document, dig, name_of, namespace_of, node_name_of
-from orrery.machinery.rbac import RequestedAction, allows
+from orrery.machinery.policies.rbac import RequestedAction, allows
 from orrery.machinery.resources import PERSISTENTVOLUMES, PODS, RESOURCESLICES, VOLUMEATTACHMENTS
 from orrery.machinery.selectors import Requirement
-from orrery.machinery.volumes import claims_of
+from orrery.machinery.storage.volumes import claims_of
 
 NODE_LEASES = "kube-node-lease"
 _READS = ("get", "list", "watch")

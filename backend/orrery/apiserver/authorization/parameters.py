@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any
 from orrery.apiserver.authorization.decision import Attributes
 from orrery.apiserver.requests import RequestInfo
 from orrery.machinery.objects import Document, name_of
-from orrery.machinery.rbac import ALL
+from orrery.machinery.policies.rbac import ALL
 from orrery.machinery.resources import (
     MUTATINGADMISSIONPOLICIES,
     MUTATINGADMISSIONPOLICYBINDINGS,

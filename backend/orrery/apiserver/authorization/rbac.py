@@ -13,7 +13,7 @@ from orrery.apiserver.authorization.decision import NO_OPINION, Attributes, Auth
 from orrery.apiserver.identity import User
 from orrery.machinery.indexes import IndexFunction
 from orrery.machinery.objects import Document, name_of, namespace_of
-from orrery.machinery.rbac import SERVICE_ACCOUNT, PolicyRule, RequestedAction, allows, applies_to
+from orrery.machinery.policies.rbac import SERVICE_ACCOUNT, PolicyRule, RequestedAction, allows, applies_to
 from orrery.machinery.resources import CLUSTERROLEBINDINGS, CLUSTERROLES, ROLEBINDINGS, ROLES, Resource
 
 RBAC = "RBAC"  # its name in --authorization-mode

@@ -8,7 +8,7 @@ import orjson
 
 from orrery.apiserver.access_config import WebhookService
 from orrery.apiserver.authorization.decision import Attributes, AuthorizationDecision
-from orrery.apiserver.remote import CallFailed, call_service, document_in
+from orrery.apiserver.extensions.remote import CallFailed, call_service, document_in
 from orrery.kernel import MINUTE, SECOND
 from orrery.machinery.objects import Document
 from orrery.machinery.resources import SUBJECTACCESSREVIEWS

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from orrery.apiserver.reconciling import reconcile
-from orrery.apiserver.storage import Changed
-from orrery.machinery.defaults import apply_defaults
-from orrery.machinery.flow_control import AUTO_UPDATE, CATCH_ALL, EXEMPT, FLOW_SCHEMAS, PRIORITY_LEVELS
+from orrery.apiserver.background.reconciling import reconcile
+from orrery.apiserver.storage.store import Changed
 from orrery.machinery.kinds.flowschemas import DANGLING
 from orrery.machinery.objects import Document, annotations_of, dig, find_condition, name_of
 from orrery.machinery.resources import FLOWSCHEMAS, PRIORITYLEVELCONFIGURATIONS, Resource
+from orrery.machinery.serving.flow_control import AUTO_UPDATE, CATCH_ALL, EXEMPT, FLOW_SCHEMAS, PRIORITY_LEVELS
+from orrery.machinery.writing.defaults import apply_defaults
 
 if TYPE_CHECKING:
     from orrery.apiserver.server import ApiServer

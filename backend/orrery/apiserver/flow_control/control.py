@@ -13,9 +13,9 @@ from orrery.apiserver.flow_control.seats import seats_of
 from orrery.apiserver.identity import User
 from orrery.apiserver.requests import RequestInfo
 from orrery.kernel import SECOND, TimeoutExpired, sleep
-from orrery.machinery.flow_control import CATCH_ALL, EXEMPT, FLOW_SCHEMAS, PRIORITY_LEVELS
 from orrery.machinery.objects import Document, dig, name_of, uid_of
 from orrery.machinery.resources import FLOWSCHEMAS, PRIORITYLEVELCONFIGURATIONS
+from orrery.machinery.serving.flow_control import CATCH_ALL, EXEMPT, FLOW_SCHEMAS, PRIORITY_LEVELS
 from orrery.machinery.wire import ApiResponse, StatusError
 
 if TYPE_CHECKING:

@@ -7,8 +7,8 @@ from typing import Any
 
 from orrery.apiserver.identity import ACCOUNT_PREFIX, User
 from orrery.apiserver.requests import RequestInfo
-from orrery.machinery.flow_control import CATCH_ALL, EXEMPT, FLOW_SCHEMAS
 from orrery.machinery.objects import Document, dig, name_of
+from orrery.machinery.serving.flow_control import CATCH_ALL, EXEMPT, FLOW_SCHEMAS
 
 ALL = "*"
 _FIRST, _LAST = 0, 1 << 31

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from typing import TYPE_CHECKING
 
-from orrery.machinery.metrics import Labels, Metrics, Read
+from orrery.machinery.serving.metrics import Labels, Metrics, Read
 
 if TYPE_CHECKING:
     from orrery.apiserver.flow_control.control import FlowControl, RequestFlow

@@ -9,7 +9,7 @@ from orrery.apiserver.requests import RequestInfo
 from orrery.kernel import MILLISECOND
 
 if TYPE_CHECKING:
-    from orrery.apiserver.cacher import Cacher
+    from orrery.apiserver.storage.cacher import Cacher
     from orrery.machinery.wire import ApiRequest
 
 MOST = 10

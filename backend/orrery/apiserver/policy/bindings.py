@@ -10,7 +10,7 @@ from orrery.apiserver.policy.controllers import CONTROLLER_ROLES
 from orrery.apiserver.policy.people import AGGREGATED, PART_OF, PEOPLE
 from orrery.apiserver.policy.rules import EVENTS, READ, Rules, rule
 from orrery.machinery.objects import Document
-from orrery.machinery.rbac import AUTOUPDATE, GROUP, GROUP_KIND, SERVICE_ACCOUNT, USER
+from orrery.machinery.policies.rbac import AUTOUPDATE, GROUP, GROUP_KIND, SERVICE_ACCOUNT, USER
 from orrery.machinery.resources import CLUSTERROLEBINDINGS, CLUSTERROLES, ROLEBINDINGS, ROLES, Resource
 
 _SYSTEM, _PUBLIC = "kube-system", "kube-public"

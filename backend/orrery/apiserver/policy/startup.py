@@ -10,11 +10,11 @@ from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
 from orrery.apiserver.policy.bindings import default_objects
-from orrery.apiserver.storage import Changed
-from orrery.machinery.defaults import apply_defaults
+from orrery.apiserver.storage.store import Changed
 from orrery.machinery.objects import Document, annotations_of, name_of, namespace_of
-from orrery.machinery.rbac import AUTOUPDATE, GROUP, missing
+from orrery.machinery.policies.rbac import AUTOUPDATE, GROUP, missing
 from orrery.machinery.resources import Resource, by_kind
+from orrery.machinery.writing.defaults import apply_defaults
 
 if TYPE_CHECKING:
     from orrery.apiserver.server import ApiServer

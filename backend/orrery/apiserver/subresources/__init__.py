@@ -6,7 +6,6 @@ from __future__ import annotations
 
 from collections.abc import Awaitable, Callable
 
-from orrery.apiserver import applying, reading, writing
 from orrery.apiserver.exchange import Exchange
 from orrery.apiserver.subresources import (
     account_token,
@@ -17,6 +16,7 @@ from orrery.apiserver.subresources import (
     proxy,
     scale,
 )
+from orrery.apiserver.verbs import applying, reading, writing
 from orrery.machinery.resources import RESOURCES, Resource
 from orrery.machinery.wire import ApiResponse
 

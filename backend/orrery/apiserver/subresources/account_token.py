@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from orrery.apiserver import documents, writing
 from orrery.apiserver.admission import CREATE
 from orrery.apiserver.authentication.accounts import BOUND
 from orrery.apiserver.exchange import Exchange
+from orrery.apiserver.verbs import documents, writing
 from orrery.kernel import SECOND
 from orrery.machinery.objects import Document, dig, name_of, node_name_of, uid_of
 from orrery.machinery.resources import NODES, PODS, SERVICEACCOUNTS

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from orrery.apiserver import documents, revising
 from orrery.apiserver.exchange import Exchange
+from orrery.apiserver.verbs import documents, revising
 from orrery.machinery.objects import Document, put
 from orrery.machinery.resources import NAMESPACES
 from orrery.machinery.wire import ApiResponse

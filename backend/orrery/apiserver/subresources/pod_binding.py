@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from orrery.apiserver import documents, revising, writing
 from orrery.apiserver.admission import CREATE
 from orrery.apiserver.exchange import Exchange
+from orrery.apiserver.verbs import documents, revising, writing
 from orrery.machinery.objects import (
     Document,
     conditions_of,

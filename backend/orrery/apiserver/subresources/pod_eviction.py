@@ -9,10 +9,10 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from orrery.apiserver import deletion, documents, revising, writing
 from orrery.apiserver.admission import CREATE
 from orrery.apiserver.exchange import Exchange
-from orrery.apiserver.storage import Changed
+from orrery.apiserver.storage.store import Changed
+from orrery.apiserver.verbs import deletion, documents, revising, writing
 from orrery.kernel import MILLISECOND, sleep
 from orrery.machinery.budgets import allowed_condition, covers
 from orrery.machinery.objects import (

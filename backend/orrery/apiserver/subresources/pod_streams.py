@@ -1,25 +1,25 @@
 """``log``, ``exec``, ``attach`` and ``portforward`` of Pods: the server forwards them to the kubelet of the Pod's node.
 
 A followed log and all others are streams: first the answer, then messages in both directions (see
-`orrery.machinery.streams`).
+`orrery.machinery.encoding.streams`).
 """
 
 from __future__ import annotations
 
 from typing import Any
 
-from orrery.apiserver import writing
 from orrery.apiserver.admission import CONNECT
 from orrery.apiserver.authorization.additional_checks import may_create
-from orrery.apiserver.egress import is_tunnel_failure
 from orrery.apiserver.exchange import Exchange
-from orrery.apiserver.reading import announce
-from orrery.apiserver.remote import dial_kubelet
+from orrery.apiserver.extensions.egress import is_tunnel_failure
+from orrery.apiserver.extensions.remote import dial_kubelet
 from orrery.apiserver.requests import is_true
+from orrery.apiserver.verbs import writing
+from orrery.apiserver.verbs.reading import announce
 from orrery.kernel import Address, Channel, RpcError, RpcFailure, Stream, StreamEnded, relay
+from orrery.machinery.encoding.streams import ERROR
 from orrery.machinery.objects import Document, dig, name_of, namespace_of, node_name_of
 from orrery.machinery.resources import NODES
-from orrery.machinery.streams import ERROR
 from orrery.machinery.validation.causes import forbidden, not_supported
 from orrery.machinery.wire import ApiResponse, StatusError
 

@@ -8,11 +8,11 @@ from __future__ import annotations
 from typing import Any
 from urllib.parse import urlencode
 
-from orrery.apiserver import writing
 from orrery.apiserver.admission import CONNECT
 from orrery.apiserver.exchange import Exchange
-from orrery.apiserver.reading import announce
-from orrery.apiserver.remote import HttpRequest, dial_error, dial_kubelet, fetch_in_cluster
+from orrery.apiserver.extensions.remote import HttpRequest, dial_error, dial_kubelet, fetch_in_cluster
+from orrery.apiserver.verbs import writing
+from orrery.apiserver.verbs.reading import announce
 from orrery.kernel import Address, RpcError
 from orrery.machinery.objects import Document, dig
 from orrery.machinery.resources import ENDPOINTS, NODES, PODS, SERVICES, Resource

@@ -7,21 +7,23 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from orrery.apiserver import applying, documents, options, rendering, revising, writing
 from orrery.apiserver.admission import UPDATE, Write
 from orrery.apiserver.exchange import Exchange
-from orrery.apiserver.reading import announce
 from orrery.apiserver.requests import header
-from orrery.machinery import managed_fields, selectors, tables
+from orrery.apiserver.verbs import applying, documents, options, rendering, revising, writing
+from orrery.apiserver.verbs.reading import announce
 from orrery.machinery import patch as patches
-from orrery.machinery.bodies import media_type
-from orrery.machinery.columns import AGE, NAME, Cells, Column, age
+from orrery.machinery import selectors
+from orrery.machinery.apply import managed_fields
+from orrery.machinery.apply.scale_managers import REPLICAS, SCALE_KIND, SCALE_VERSION, SUBRESOURCE, of_object, of_scale
 from orrery.machinery.custom import paths
 from orrery.machinery.custom.kinds import CustomKind
 from orrery.machinery.definitions import Schema, schema_for
+from orrery.machinery.encoding.bodies import media_type
 from orrery.machinery.objects import Document, meta, name_of, put, uid_of
 from orrery.machinery.resource import Resource
-from orrery.machinery.scale_managers import REPLICAS, SCALE_KIND, SCALE_VERSION, SUBRESOURCE, of_object, of_scale
+from orrery.machinery.serving import tables
+from orrery.machinery.serving.columns import AGE, NAME, Cells, Column, age
 from orrery.machinery.wire import ApiResponse, StatusCause, StatusError
 
 

@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterable, Iterator
 
 import click
 
-from orrery.cli.bench import measure
+from orrery.bench import measure
 from orrery.cli.progress import Progress
 
 PARTS = ("kernel", "cluster", "pods", "memory", "etcd", "api", "scheduler", "server", "laptop", "browser")
@@ -89,7 +89,7 @@ def command(
 
 
 def _kernel(repetitions: int, progress: Progress) -> str:
-    from orrery.cli.bench import kernel_speed
+    from orrery.bench import kernel_speed
 
     try:
         rows = kernel_speed.measure(repetitions, lambda: progress.say("measuring the kernel and SimPy in turns ..."))
@@ -104,7 +104,7 @@ def _kernel(repetitions: int, progress: Progress) -> str:
 
 
 def _cluster(repetitions: int, progress: Progress) -> str:
-    from orrery.cli.bench import cluster_speed
+    from orrery.bench import cluster_speed
 
     progress.say("booting the default cluster ...")
     speed = cluster_speed.measure(repetitions, lambda: progress.say("measuring the idle cluster ..."))
@@ -115,7 +115,7 @@ def _cluster(repetitions: int, progress: Progress) -> str:
 
 
 def _pods(scale: float, progress: Progress) -> str:
-    from orrery.cli.bench import pod_start
+    from orrery.bench import pod_start
 
     try:
         rows = pod_start.measure(scale, progress.say)
@@ -126,13 +126,13 @@ def _pods(scale: float, progress: Progress) -> str:
 
 
 def _memory(scale: float, progress: Progress) -> str:
-    from orrery.cli.bench import memory
+    from orrery.bench import memory
 
     return measure.table("Memory of a run", "limit", "measured", [*memory.measure(scale, progress.say)])
 
 
 def _etcd(repetitions: int, progress: Progress) -> Iterator[str]:
-    from orrery.cli.bench import etcd_real, etcd_speed
+    from orrery.bench import etcd_real, etcd_speed
 
     def report() -> None:
         if progress.is_due():
@@ -161,7 +161,7 @@ def _etcd(repetitions: int, progress: Progress) -> Iterator[str]:
 
 
 def _api(repetitions: int, progress: Progress) -> str:
-    from orrery.cli.bench import api_speed
+    from orrery.bench import api_speed
 
     progress.say("measuring an API server with 5,000 Pods ...")
     figures = api_speed.measure_all(repetitions, lambda: progress.say("measuring it again ..."))
@@ -174,8 +174,8 @@ def _scheduler(
     workloads: tuple[str, ...], scale: float, progress: Progress, missed: list[str]
 ) -> Iterator[str]:
     """Each line as soon as it is there; what falls short of what is wanted is added to ``missed``."""
-    from orrery.cli.bench import scheduler_speed
-    from orrery.cli.bench.scheduler_workloads import WORKLOADS
+    from orrery.bench import scheduler_speed
+    from orrery.bench.scheduler_workloads import WORKLOADS
 
     memory = scheduler_speed.MEMORY
     try:
@@ -201,8 +201,8 @@ def _scheduler(
 
 def _server(scale: float, progress: Progress) -> Iterator[str]:
     """Each table as soon as it is there."""
-    from orrery.cli.bench import lesson_votes, server_speed
-    from orrery.cli.bench.server import server
+    from orrery.bench import lesson_votes, server_speed
+    from orrery.bench.server import server
 
     progress.say("starting a server ...")
     with server() as default:
@@ -215,7 +215,7 @@ def _server(scale: float, progress: Progress) -> Iterator[str]:
 
 def _laptop(scale: float, progress: Progress) -> Iterator[str]:
     """Each table as soon as it is there."""
-    from orrery.cli.bench import laptop
+    from orrery.bench import laptop
 
     for title, rows in laptop.SITUATIONS.items():
         yield measure.table(title, "limit", "measured", [*rows(scale, progress.say)])
@@ -223,8 +223,8 @@ def _laptop(scale: float, progress: Progress) -> Iterator[str]:
 
 def _browser(repetitions: int, progress: Progress, soak: float) -> Iterator[str]:
     """Each table as soon as it is there."""
-    from orrery.cli.bench import browser_crowd, browser_pictures, browser_speed, chromium
-    from orrery.cli.bench.server import server as started
+    from orrery.bench import browser_crowd, browser_pictures, browser_speed, chromium
+    from orrery.bench.server import server as started
 
     say = progress.say
     try:

@@ -100,7 +100,7 @@ def _speaks_unicode() -> bool:
 
 def _options(config_file: Path | None, plugins: tuple[Path, ...], scheduler: str | None) -> "ExplainOptions":
     from orrery.cli.extender_http import ask
-    from orrery.machinery.text import NotText, read_text
+    from orrery.machinery.encoding.text import NotText, read_text
     from orrery.scheduler.custom import PluginError, plugins_of
     from orrery.scheduler.explainer import ExplainOptions, configuration, profiles_of, with_scheduler
 
@@ -128,7 +128,7 @@ def _options(config_file: Path | None, plugins: tuple[Path, ...], scheduler: str
 
 def _objects_in(file: str) -> "list[LocatedObject]":
     """The objects of a file, of all files of a folder, or of standard input."""
-    from orrery.machinery import text
+    from orrery.machinery.encoding import text
     from orrery.scheduler.explainer import ObjectError, parse_objects
 
     path = Path(file)

@@ -39,7 +39,7 @@ def command(file: Path, plugins: tuple[Path, ...], trace_path: Path | None) -> i
     "same" is false, stderr says why, and the exit code is 0. It is 1 if the same release gives another digest.
     """
     from orrery.cli.local_run import LocalRun
-    from orrery.machinery.text import NotText, read_text
+    from orrery.machinery.encoding.text import NotText, read_text
     from orrery.run.documents import RunError
 
     read_plugins(plugins)

@@ -15,7 +15,7 @@ from orrery.cluster.kubeconfig import client_certificate
 from orrery.controllers import ControllerManager, ControllerManagerConfig
 from orrery.kernel import Address, Fatal, Process
 from orrery.machinery.pki.x509 import CertificateSubject
-from orrery.machinery.rbac import GROUP
+from orrery.machinery.policies.rbac import GROUP
 from orrery.node.programs import Launch, Program, account_client
 
 NAME = "cloud-controller-manager"

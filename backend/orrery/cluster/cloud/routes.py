@@ -10,7 +10,7 @@ from typing import Any
 
 from orrery.cluster.cloud.client import CloudController
 from orrery.controllers.controller import WORKERS
-from orrery.controllers.node_ipam import cidrs_of
+from orrery.controllers.nodes.node_ipam import cidrs_of
 from orrery.kernel import SECOND, RpcError, localized
 from orrery.machinery.objects import find_condition, name_of, uid_of
 from orrery.machinery.resources import NODES

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field, fields
 from operator import attrgetter
 from weakref import WeakValueDictionary, ref
 
-from orrery.etcd import encoding
+from orrery.etcd.disk import encoding
 from orrery.etcd.requests import auth, cluster, kv, lease, maintenance
 from orrery.etcd.requests.header import Secret
 from orrery.raft import ConfChange, ConfChangeSingle

@@ -9,7 +9,7 @@ from orrery.host.live_run import LiveRun
 from orrery.host.refusals import HttpReply, Refusal
 from orrery.host.routes import Routes
 from orrery.kernel import localized
-from orrery.machinery.metrics import TEXT_TYPE, written
+from orrery.machinery.serving.metrics import TEXT_TYPE, written
 from orrery.node import Kubelet
 
 routes = Routes()

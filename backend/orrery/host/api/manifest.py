@@ -6,7 +6,7 @@ from pydantic import Field
 
 from orrery.host.live_run import LiveRun
 from orrery.host.routes import Routes
-from orrery.machinery.client_apply import LAST_APPLIED
+from orrery.machinery.apply.client_apply import LAST_APPLIED
 from orrery.machinery.objects import dig
 from orrery.machinery.resources import RESOURCES
 from orrery.records import ManifestReply

@@ -31,10 +31,10 @@ from orrery.host.refusals import Refusal
 from orrery.host.routes import Routes
 from orrery.kernel import TraceEvent, localized
 from orrery.machinery.custom.kinds import kinds_of
-from orrery.machinery.documents import read_document
+from orrery.machinery.encoding.documents import read_document
 from orrery.machinery.indexes import IndexFunction
 from orrery.machinery.objects import Document, drop, name_of, namespace_of
-from orrery.machinery.rbac import EVERYTHING
+from orrery.machinery.policies.rbac import EVERYTHING
 from orrery.machinery.resources import (
     CLUSTERROLEBINDINGS,
     CUSTOMRESOURCEDEFINITIONS,

@@ -9,10 +9,10 @@ from dataclasses import dataclass
 from typing import Any
 
 from orrery.etcd import EtcdMember
+from orrery.etcd.disk.storage import DATA_DIRECTORY
 from orrery.etcd.events import EtcdApplied, EtcdMembershipChanged, RaftLogChanged
-from orrery.etcd.membership import peer_url
 from orrery.etcd.requests import Member
-from orrery.etcd.storage import DATA_DIRECTORY
+from orrery.etcd.server.membership import peer_url
 from orrery.etcd_api import CallListener, CallMetadata
 from orrery.etcd_api.messages import rpc_pb2
 from orrery.host.failure_replay.checks import FailureChecker

@@ -11,7 +11,6 @@ from collections.abc import Callable, Mapping, Sequence
 from datetime import UTC, datetime, timedelta, timezone
 from typing import TYPE_CHECKING, Any
 
-from orrery.machinery import regex
 from orrery.machinery.cel import kubernetes, lists, texts
 from orrery.machinery.cel.costs import AUTHORIZATION_CHECK
 from orrery.machinery.cel.values import (
@@ -26,7 +25,8 @@ from orrery.machinery.cel.values import (
     type_name,
     whole,
 )
-from orrery.machinery.cron import time_zone
+from orrery.machinery.expressions import regex
+from orrery.machinery.expressions.cron import time_zone
 from orrery.machinery.time import parse_go_duration, parse_time
 
 if TYPE_CHECKING:

@@ -12,8 +12,8 @@ from urllib.parse import parse_qs, quote, urlsplit
 
 from orrery.machinery import quantity
 from orrery.machinery.cel.values import ABSENT, CelError, Optional
+from orrery.machinery.expressions.string_formats import fits_format
 from orrery.machinery.portable import address_text
-from orrery.machinery.string_formats import fits_format
 from orrery.machinery.validation import names
 
 Function = Callable[..., Any]

@@ -7,8 +7,8 @@ from collections.abc import Callable, Mapping
 from decimal import Decimal
 from typing import Any
 
-from orrery.machinery import regex
 from orrery.machinery.cel.values import CelError, Optional, type_name
+from orrery.machinery.expressions import regex
 
 Function = Callable[..., Any]
 

@@ -7,9 +7,9 @@ from typing import Any
 
 import orjson
 
-from orrery.machinery import regex
 from orrery.machinery.custom import embedded
-from orrery.machinery.string_formats import fits_format
+from orrery.machinery.expressions import regex
+from orrery.machinery.expressions.string_formats import fits_format
 from orrery.machinery.validation.causes import duplicate, invalid, not_supported, required, too_long, too_many
 from orrery.machinery.wire import StatusCause
 

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
-from orrery.machinery.columns import NAME, Cells, Column, since
 from orrery.machinery.custom import paths
-from orrery.machinery.go_json import compact_json
+from orrery.machinery.encoding.go_json import compact_json
 from orrery.machinery.objects import name_of
+from orrery.machinery.serving.columns import NAME, Cells, Column, since
 
 _AGE: dict[str, Any] = {"name": "Age", "type": "date", "jsonPath": ".metadata.creationTimestamp"}
 

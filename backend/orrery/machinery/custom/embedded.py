@@ -6,11 +6,11 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from orrery.machinery.definitions import META, reference_to
-from orrery.machinery.schema import Walk, WrongType
 from orrery.machinery.validation import names
 from orrery.machinery.validation.causes import by_rule, invalid, required
 from orrery.machinery.validation.metadata import annotation_causes
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.writing.schema import Walk, WrongType
 
 _METADATA = reference_to(META + "ObjectMeta")
 

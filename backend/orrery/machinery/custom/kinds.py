@@ -10,7 +10,6 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-from orrery.machinery import schema as published
 from orrery.machinery.cel.values import ABSENT
 from orrery.machinery.custom import checks, columns, paths
 from orrery.machinery.custom.pruning import defaulted, has_defaults, pruned
@@ -20,8 +19,9 @@ from orrery.machinery.definitions import META, reference_to, schema_of
 from orrery.machinery.fields import Reader, path_reader
 from orrery.machinery.objects import Document, dig, is_deleting
 from orrery.machinery.resource import SCALE, Resource, status_of
-from orrery.machinery.schema import STRICT, WARN, Decoded, Walk, WrongType
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.writing import schema as published
+from orrery.machinery.writing.schema import STRICT, WARN, Decoded, Walk, WrongType
 
 Fields = Mapping[str, Any]
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from functools import lru_cache
 from typing import Any
 
-from orrery.machinery.jsonpath import PathError, Template
+from orrery.machinery.expressions.jsonpath import PathError, Template
 
 
 @lru_cache(maxsize=512)

@@ -7,9 +7,9 @@ from typing import Any
 
 from orrery.machinery.custom.ratcheting import is_kept
 from orrery.machinery.objects import Document, drop, meta
-from orrery.machinery.strategy import ALL_METADATA, Strategy
 from orrery.machinery.validation import metadata
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.writing.strategy import ALL_METADATA, Strategy
 
 
 class CustomStrategy(Strategy):

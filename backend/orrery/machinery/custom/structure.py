@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
-from orrery.machinery import regex
 from orrery.machinery.custom import checks, embedded
 from orrery.machinery.custom.pruning import EMBEDDED, PRESERVE, pruned
 from orrery.machinery.custom.rules import RULES
+from orrery.machinery.expressions import regex
 from orrery.machinery.validation.causes import forbidden, invalid, not_supported, required
 from orrery.machinery.wire import StatusCause
 

@@ -5,12 +5,11 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from orrery.machinery.admission_rules import expression
 from orrery.machinery.cel.types import BOOL, NULL, STRING
-from orrery.machinery.columns import AGE, NAME, UNSET, Cells, Column, age
-from orrery.machinery.jsonpath import PathError, Template
+from orrery.machinery.expressions.jsonpath import PathError, Template
 from orrery.machinery.objects import dig, name_of
-from orrery.machinery.policy_rules import (
+from orrery.machinery.policies.admission_rules import expression
+from orrery.machinery.policies.policy_rules import (
     BINDING_COLUMNS,
     Names,
     PolicyStrategy,
@@ -24,6 +23,7 @@ from orrery.machinery.policy_rules import (
     with_variables,
 )
 from orrery.machinery.resource import Resource, status_of
+from orrery.machinery.serving.columns import AGE, NAME, UNSET, Cells, Column, age
 from orrery.machinery.validation import names, statuses
 from orrery.machinery.validation.causes import by_rule, duplicate, invalid, not_supported, required
 from orrery.machinery.wire import StatusCause

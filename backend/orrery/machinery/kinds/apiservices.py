@@ -6,14 +6,14 @@ import base64
 from collections.abc import Mapping
 from typing import Any
 
-from orrery.machinery.columns import AGE, NAME, Cells, Column, age
-from orrery.machinery.defaults import set_defaults
 from orrery.machinery.objects import Document, dig, find_condition, name_of
 from orrery.machinery.resource import Resource, status_of
-from orrery.machinery.strategy import ALL_METADATA, Strategy
+from orrery.machinery.serving.columns import AGE, NAME, Cells, Column, age
 from orrery.machinery.validation import names
 from orrery.machinery.validation.causes import invalid, not_supported, required
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.writing.defaults import set_defaults
+from orrery.machinery.writing.strategy import ALL_METADATA, Strategy
 
 AVAILABLE = "Available"
 _STATUSES = ("True", "False", "Unknown")

@@ -7,17 +7,17 @@ import binascii
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
-from orrery.machinery.columns import AGE, NAME, NONE, Cells, Column, age
 from orrery.machinery.fields import readers
 from orrery.machinery.objects import Document, conditions_of, dig, name_of
 from orrery.machinery.pki import x509
 from orrery.machinery.pki.der import Malformed
 from orrery.machinery.resource import Resource, Subresource, status_of
-from orrery.machinery.strategy import Strategy
+from orrery.machinery.serving.columns import AGE, NAME, NONE, Cells, Column, age
 from orrery.machinery.time import human_duration
 from orrery.machinery.validation import names
 from orrery.machinery.validation.causes import duplicate, forbidden, invalid, not_supported, required
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.writing.strategy import Strategy
 
 APPROVED, DENIED, FAILED = "Approved", "Denied", "Failed"
 CLIENT = "kubernetes.io/kube-apiserver-client"

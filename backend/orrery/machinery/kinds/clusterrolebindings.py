@@ -7,7 +7,7 @@ from typing import Any
 
 from orrery.machinery.kinds.rolebindings import BINDING_COLUMNS, binding_cells
 from orrery.machinery.kinds.roles import RoleStrategy
-from orrery.machinery.rbac import GROUP
+from orrery.machinery.policies.rbac import GROUP
 from orrery.machinery.resource import Resource
 from orrery.machinery.validation import names, rbac
 from orrery.machinery.wire import StatusCause

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from orrery.machinery.kinds.roles import ROLE_COLUMNS, RoleStrategy, role_cells
-from orrery.machinery.rbac import GROUP
+from orrery.machinery.policies.rbac import GROUP
 from orrery.machinery.resource import Resource
 from orrery.machinery.validation import names, rbac
 from orrery.machinery.validation.causes import invalid, required

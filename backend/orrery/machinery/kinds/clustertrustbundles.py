@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from orrery.machinery.columns import NAME, Cells, Column
 from orrery.machinery.fields import readers
 from orrery.machinery.objects import dig, name_of
 from orrery.machinery.pki import x509
 from orrery.machinery.pki.der import Malformed
 from orrery.machinery.resource import Resource
+from orrery.machinery.serving.columns import NAME, Cells, Column
 from orrery.machinery.validation import names
 from orrery.machinery.validation.causes import invalid, too_long, unchanged
 from orrery.machinery.wire import StatusCause

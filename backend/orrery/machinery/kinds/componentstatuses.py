@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from orrery.machinery.columns import NAME, Cells, Column
 from orrery.machinery.objects import name_of
 from orrery.machinery.resource import Resource
-from orrery.machinery.strategy import Strategy
+from orrery.machinery.serving.columns import NAME, Cells, Column
+from orrery.machinery.writing.strategy import Strategy
 
 
 class ComponentStatusStrategy(Strategy):

@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from orrery.machinery.columns import AGE, NAME, Cells, Column, age
 from orrery.machinery.objects import name_of
 from orrery.machinery.resource import Resource
-from orrery.machinery.strategy import Strategy
+from orrery.machinery.serving.columns import AGE, NAME, Cells, Column, age
 from orrery.machinery.validation import names
 from orrery.machinery.validation.causes import by_rule, forbidden, invalid, too_long
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.writing.strategy import Strategy
 
 LIMIT_BYTES = 1024 * 1024
 

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from orrery.machinery.columns import AGE, NAME, NONE, Cells, Column, age
 from orrery.machinery.objects import controller_of, name_of
 from orrery.machinery.resource import Resource
+from orrery.machinery.serving.columns import AGE, NAME, NONE, Cells, Column, age
 from orrery.machinery.validation import names
 from orrery.machinery.validation.causes import required, unchanged
 from orrery.machinery.wire import StatusCause

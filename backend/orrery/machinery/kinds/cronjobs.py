@@ -5,7 +5,11 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from orrery.machinery.columns import (
+from orrery.machinery.expressions.cron import parse_schedule, time_zone
+from orrery.machinery.kinds.jobs import fill_job_template
+from orrery.machinery.objects import Document, dig, name_of
+from orrery.machinery.resource import Resource, status_of
+from orrery.machinery.serving.columns import (
     AGE,
     CONTAINERS,
     IMAGES,
@@ -19,17 +23,13 @@ from orrery.machinery.columns import (
     selector_cell,
     since,
 )
-from orrery.machinery.cron import parse_schedule, time_zone
-from orrery.machinery.defaults import part_of, set_defaults
-from orrery.machinery.kinds.jobs import fill_job_template
-from orrery.machinery.objects import Document, dig, name_of
-from orrery.machinery.resource import Resource, status_of
-from orrery.machinery.strategy import Strategy
 from orrery.machinery.validation.causes import invalid, not_supported, required
 from orrery.machinery.validation.jobs import job_spec
 from orrery.machinery.validation.pod_fields import choice
 from orrery.machinery.validation.workloads import counts
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.writing.defaults import part_of, set_defaults
+from orrery.machinery.writing.strategy import Strategy
 
 POLICIES = ALLOW, FORBID, REPLACE = "Allow", "Forbid", "Replace"
 NAME_LONGEST = 52  # its Jobs have eleven more characters, and at most 63

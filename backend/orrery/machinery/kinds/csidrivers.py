@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from orrery.machinery.columns import AGE, NAME, UNKNOWN, UNSET, Cells, Column, age
-from orrery.machinery.defaults import part_of, set_defaults
 from orrery.machinery.objects import Document, name_of
 from orrery.machinery.resource import Resource
-from orrery.machinery.strategy import Strategy
+from orrery.machinery.serving.columns import AGE, NAME, UNKNOWN, UNSET, Cells, Column, age
 from orrery.machinery.validation.causes import duplicate, invalid, not_supported, unchanged
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.writing.defaults import part_of, set_defaults
+from orrery.machinery.writing.strategy import Strategy
 
 FS_GROUP_POLICIES = ("File", "None", "ReadWriteOnceWithFSType")
 LIFECYCLE_MODES = ("Persistent", "Ephemeral")

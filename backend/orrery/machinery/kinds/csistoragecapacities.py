@@ -6,14 +6,14 @@ from collections.abc import Mapping
 from typing import Any
 
 from orrery.machinery import quantity
-from orrery.machinery.columns import NAME, UNSET, Cells, Column
 from orrery.machinery.objects import name_of
 from orrery.machinery.resource import Resource
-from orrery.machinery.strategy import Strategy
+from orrery.machinery.serving.columns import NAME, UNSET, Cells, Column
 from orrery.machinery.validation import names
 from orrery.machinery.validation.causes import by_rule, invalid, unchanged
 from orrery.machinery.validation.placement import label_selector
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.writing.strategy import Strategy
 
 
 def _validate(obj: Mapping[str, Any]) -> list[StatusCause]:

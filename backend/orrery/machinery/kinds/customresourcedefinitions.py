@@ -7,19 +7,19 @@ import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any
 
-from orrery.machinery.columns import AGE, NAME, Cells, Column
 from orrery.machinery.custom import paths, rule_checks, structure
-from orrery.machinery.defaults import part_of, set_defaults
 from orrery.machinery.kinds.webhookconfigurations import client, review_versions
 from orrery.machinery.objects import Document, annotations_of, condition_is_true, dig, meta, name_of
 from orrery.machinery.pki import x509
 from orrery.machinery.portable import is_printable
 from orrery.machinery.resource import Resource, status_of
-from orrery.machinery.strategy import Strategy
+from orrery.machinery.serving.columns import AGE, NAME, Cells, Column
 from orrery.machinery.validation import names
 from orrery.machinery.validation.causes import duplicate, forbidden, invalid, required, too_many, unchanged
 from orrery.machinery.validation.pod_fields import choice
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.writing.defaults import part_of, set_defaults
+from orrery.machinery.writing.strategy import Strategy
 
 Fields = Mapping[str, Any]
 

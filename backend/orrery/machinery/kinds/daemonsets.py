@@ -6,7 +6,9 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-from orrery.machinery.columns import (
+from orrery.machinery.objects import Document, annotations_of, name_of, put
+from orrery.machinery.resource import Resource, status_of
+from orrery.machinery.serving.columns import (
     AGE,
     CONTAINERS,
     IMAGES,
@@ -19,11 +21,6 @@ from orrery.machinery.columns import (
     labels_cell,
     selector_cell,
 )
-from orrery.machinery.defaults import fill_template, part_of, set_defaults
-from orrery.machinery.objects import Document, annotations_of, name_of, put
-from orrery.machinery.resource import Resource, status_of
-from orrery.machinery.schema import cannot_be_handled
-from orrery.machinery.strategy import Strategy
 from orrery.machinery.validation import statuses
 from orrery.machinery.validation.causes import invalid, not_supported, required
 from orrery.machinery.validation.workloads import (
@@ -35,6 +32,9 @@ from orrery.machinery.validation.workloads import (
     shown_rolling,
 )
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.writing.defaults import fill_template, part_of, set_defaults
+from orrery.machinery.writing.schema import cannot_be_handled
+from orrery.machinery.writing.strategy import Strategy
 
 STRATEGIES = ("RollingUpdate", "OnDelete")
 

@@ -5,7 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from orrery.machinery.columns import (
+from orrery.machinery.objects import Document, name_of
+from orrery.machinery.resource import SCALE, Resource, status_of
+from orrery.machinery.serving.columns import (
     AGE,
     CONTAINERS,
     IMAGES,
@@ -17,10 +19,6 @@ from orrery.machinery.columns import (
     container_cells,
     selector_cell,
 )
-from orrery.machinery.defaults import fill_template, part_of, set_defaults
-from orrery.machinery.objects import Document, name_of
-from orrery.machinery.resource import SCALE, Resource, status_of
-from orrery.machinery.strategy import Strategy
 from orrery.machinery.validation import names, statuses
 from orrery.machinery.validation.causes import forbidden, invalid, not_supported, required
 from orrery.machinery.validation.workloads import (
@@ -32,6 +30,8 @@ from orrery.machinery.validation.workloads import (
     shown_rolling,
 )
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.writing.defaults import fill_template, part_of, set_defaults
+from orrery.machinery.writing.strategy import Strategy
 
 STRATEGIES = ("Recreate", "RollingUpdate")
 

@@ -6,11 +6,11 @@ from collections.abc import Mapping
 from typing import Any
 
 from orrery.machinery.resource import Resource
-from orrery.machinery.strategy import Strategy
 from orrery.machinery.validation.amounts import is_extended
 from orrery.machinery.validation.causes import invalid
 from orrery.machinery.validation.devices import device_configuration, each, selectors
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.writing.strategy import Strategy
 
 _MAX_CONFIGURATIONS = 32
 

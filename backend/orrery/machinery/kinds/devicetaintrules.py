@@ -5,14 +5,14 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from orrery.machinery.columns import AGE, NAME, Cells, Column, age, since
 from orrery.machinery.objects import Document, dig, name_of, put
 from orrery.machinery.resource import Resource, status_of
-from orrery.machinery.strategy import ALL_METADATA, Strategy
+from orrery.machinery.serving.columns import AGE, NAME, Cells, Column, age, since
 from orrery.machinery.validation import names, statuses
 from orrery.machinery.validation.causes import by_rule, too_many
 from orrery.machinery.validation.devices import driver, pool_name, taint
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.writing.strategy import ALL_METADATA, Strategy
 
 _MOST_CONDITIONS = 8
 

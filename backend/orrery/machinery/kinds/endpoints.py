@@ -5,15 +5,15 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from orrery.machinery.columns import AGE, NAME, NONE, Cells, Column, age, at_most
-from orrery.machinery.defaults import set_defaults
 from orrery.machinery.objects import Document, name_of
 from orrery.machinery.resource import Resource
-from orrery.machinery.strategy import Strategy
+from orrery.machinery.serving.columns import AGE, NAME, NONE, Cells, Column, age, at_most
 from orrery.machinery.validation import addresses, names
 from orrery.machinery.validation.causes import by_rule, invalid, named, required
 from orrery.machinery.validation.services import protocols
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.writing.defaults import set_defaults
+from orrery.machinery.writing.strategy import Strategy
 
 _SHOWN = 3
 

@@ -5,16 +5,16 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from orrery.machinery.columns import AGE, NAME, UNSET, Cells, Column, age, at_most
-from orrery.machinery.defaults import set_defaults
 from orrery.machinery.objects import Document, name_of
 from orrery.machinery.resource import Resource
-from orrery.machinery.strategy import Strategy
+from orrery.machinery.serving.columns import AGE, NAME, UNSET, Cells, Column, age, at_most
 from orrery.machinery.validation import addresses, names
 from orrery.machinery.validation.causes import by_rule, duplicate, invalid, named, required, too_many, unchanged
 from orrery.machinery.validation.pod_fields import choice
 from orrery.machinery.validation.services import protocols
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.writing.defaults import set_defaults
+from orrery.machinery.writing.strategy import Strategy
 
 ADDRESS_TYPES = ("FQDN", "IPv4", "IPv6")
 _MAX_ADDRESSES, _MAX_ENDPOINTS, _MAX_PORTS, _MAX_HINTS = 100, 1000, 20_000, 8

@@ -5,14 +5,14 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from orrery.machinery.columns import UNKNOWN, Cells, Column, since
 from orrery.machinery.fields import path_reader, readers
 from orrery.machinery.objects import dig, name_of, namespace_of
 from orrery.machinery.resource import Resource
-from orrery.machinery.strategy import Strategy
+from orrery.machinery.serving.columns import UNKNOWN, Cells, Column, since
 from orrery.machinery.validation import names
 from orrery.machinery.validation.causes import invalid, required
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.writing.strategy import Strategy
 
 
 def _validate(obj: Mapping[str, Any]) -> list[StatusCause]:

@@ -5,15 +5,15 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from orrery.machinery.columns import AGE, NAME, NONE, Cells, Column, age
-from orrery.machinery.defaults import part_of, set_defaults
-from orrery.machinery.flow_control import EXEMPT, FLOW_SCHEMAS, fixed_spec
 from orrery.machinery.objects import Document, dig, find_condition, name_of
 from orrery.machinery.resource import Resource, status_of
-from orrery.machinery.strategy import ALL_METADATA, Strategy
+from orrery.machinery.serving.columns import AGE, NAME, NONE, Cells, Column, age
+from orrery.machinery.serving.flow_control import EXEMPT, FLOW_SCHEMAS, fixed_spec
 from orrery.machinery.validation import names, statuses
 from orrery.machinery.validation.causes import by_rule, forbidden, invalid, not_supported, required
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.writing.defaults import part_of, set_defaults
+from orrery.machinery.writing.strategy import ALL_METADATA, Strategy
 
 Fields = Mapping[str, Any]
 

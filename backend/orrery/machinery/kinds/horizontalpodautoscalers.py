@@ -10,16 +10,17 @@ from typing import Any
 
 import orjson
 
-from orrery.machinery import quantity, schema
-from orrery.machinery.autoscaler_annotations import flat_metric, go_behavior, nested_metric, renamed
-from orrery.machinery.columns import AGE, NAME, NONE, UNKNOWN, UNSET, Cells, Column, age
-from orrery.machinery.defaults import part_of, set_defaults
+from orrery.machinery import quantity
 from orrery.machinery.objects import Document, annotations_of, dig, name_of
 from orrery.machinery.resource import Conversion, Resource, status_of
-from orrery.machinery.strategy import Strategy
+from orrery.machinery.serving.columns import AGE, NAME, NONE, UNKNOWN, UNSET, Cells, Column, age
 from orrery.machinery.validation import metrics, names
 from orrery.machinery.validation.causes import forbidden, invalid, not_supported, required
 from orrery.machinery.wire import StatusCause, StatusError
+from orrery.machinery.workloads.autoscaler_annotations import flat_metric, go_behavior, nested_metric, renamed
+from orrery.machinery.writing import schema
+from orrery.machinery.writing.defaults import part_of, set_defaults
+from orrery.machinery.writing.strategy import Strategy
 
 Object = Mapping[str, Any]
 

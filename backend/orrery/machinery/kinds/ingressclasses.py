@@ -5,15 +5,15 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from orrery.machinery.columns import AGE, NAME, NONE, Cells, Column, age
-from orrery.machinery.defaults import set_defaults
 from orrery.machinery.kinds.ingresses import typed_reference
 from orrery.machinery.objects import Document, annotations_of, dig, name_of
 from orrery.machinery.resource import Resource
-from orrery.machinery.strategy import Strategy
+from orrery.machinery.serving.columns import AGE, NAME, NONE, Cells, Column, age
 from orrery.machinery.validation import names
 from orrery.machinery.validation.causes import forbidden, invalid, not_supported, required, too_long, unchanged
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.writing.defaults import set_defaults
+from orrery.machinery.writing.strategy import Strategy
 
 DEFAULT_ANNOTATION = "ingressclass.kubernetes.io/is-default-class"
 _CONTROLLER_LONGEST = 250

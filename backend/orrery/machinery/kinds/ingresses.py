@@ -5,14 +5,14 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from orrery.machinery.columns import AGE, NAME, NONE, Cells, Column, age
 from orrery.machinery.objects import annotations_of, dig, name_of
 from orrery.machinery.resource import Resource, status_of
-from orrery.machinery.strategy import Strategy
+from orrery.machinery.serving.columns import AGE, NAME, NONE, Cells, Column, age
 from orrery.machinery.validation import names
 from orrery.machinery.validation.addresses import address, parsed
 from orrery.machinery.validation.causes import by_rule, invalid, not_supported, required
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.writing.strategy import Strategy
 
 Fields = Mapping[str, Any]
 

@@ -7,13 +7,13 @@ import ipaddress
 from collections.abc import Mapping
 from typing import Any
 
-from orrery.machinery.columns import NAME, NONE, Cells, Column
 from orrery.machinery.objects import Document, dig, meta, name_of, namespace_of, uid_of
 from orrery.machinery.resource import Resource
-from orrery.machinery.strategy import Strategy
+from orrery.machinery.serving.columns import NAME, NONE, Cells, Column
 from orrery.machinery.validation import addresses, names
 from orrery.machinery.validation.causes import named, required, unchanged
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.writing.strategy import Strategy
 
 
 def _validate(obj: Mapping[str, Any]) -> list[StatusCause]:

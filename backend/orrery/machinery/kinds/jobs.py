@@ -6,7 +6,20 @@ from collections.abc import Mapping
 from typing import Any
 
 from orrery.machinery import selectors
-from orrery.machinery.columns import (
+from orrery.machinery.encoding.internal_json import internal
+from orrery.machinery.fields import readers
+from orrery.machinery.objects import (
+    Document,
+    condition_is_true,
+    dig,
+    is_deleting,
+    labels_of,
+    name_of,
+    put,
+    uid_of,
+)
+from orrery.machinery.resource import Resource, status_of
+from orrery.machinery.serving.columns import (
     AGE,
     CONTAINERS,
     IMAGES,
@@ -19,27 +32,14 @@ from orrery.machinery.columns import (
     selector_cell,
     since,
 )
-from orrery.machinery.defaults import fill_template, part_of, set_defaults
-from orrery.machinery.fields import readers
-from orrery.machinery.internal_json import internal
-from orrery.machinery.objects import (
-    Document,
-    condition_is_true,
-    dig,
-    is_deleting,
-    labels_of,
-    name_of,
-    put,
-    uid_of,
-)
-from orrery.machinery.resource import Resource, status_of
-from orrery.machinery.strategy import Strategy
 from orrery.machinery.time import human_duration, parse_time
 from orrery.machinery.validation import job_scheduling, job_status, names
 from orrery.machinery.validation.causes import IMMUTABLE, invalid, required, unchanged
 from orrery.machinery.validation.jobs import INDEXED, NON_INDEXED, job_spec, shown
 from orrery.machinery.validation.placement import label_selector
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.writing.defaults import fill_template, part_of, set_defaults
+from orrery.machinery.writing.strategy import Strategy
 
 BACKOFF_LIMIT, UNLIMITED = 6, 2**31 - 1
 CONTROLLER_UID, JOB_NAME = "batch.kubernetes.io/controller-uid", "batch.kubernetes.io/job-name"

@@ -8,15 +8,15 @@ from typing import Any
 
 from orrery.machinery.cel.kubernetes import Semver
 from orrery.machinery.cel.values import CelError
-from orrery.machinery.columns import AGE, NAME, Cells, Column, age
 from orrery.machinery.fields import readers
 from orrery.machinery.kinds.leases import OLDEST, strategy_problems
 from orrery.machinery.objects import Document, dig, name_of
 from orrery.machinery.resource import Conversion, Resource
-from orrery.machinery.strategy import Strategy
+from orrery.machinery.serving.columns import AGE, NAME, Cells, Column, age
 from orrery.machinery.validation import names
 from orrery.machinery.validation.causes import invalid, required, unchanged
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.writing.strategy import Strategy
 
 _VERSIONS, _NONE = ("emulationVersion", "binaryVersion"), Semver("0.0.0")
 

@@ -6,15 +6,15 @@ from collections.abc import Mapping
 from typing import Any
 
 from orrery.machinery import quantity
-from orrery.machinery.columns import NAME, Cells, Column
-from orrery.machinery.defaults import round_amounts
-from orrery.machinery.limit_ranges import CLAIM, POD, fill_item
 from orrery.machinery.objects import Document, dig, meta, name_of
+from orrery.machinery.policies.limit_ranges import CLAIM, POD, fill_item
 from orrery.machinery.resource import Resource
+from orrery.machinery.serving.columns import NAME, Cells, Column
 from orrery.machinery.validation import names
 from orrery.machinery.validation.amounts import container_resource_name, overcommits, resource_name
 from orrery.machinery.validation.causes import by_rule, duplicate, forbidden, invalid, required
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.writing.defaults import round_amounts
 
 # (the smaller amount, the larger one, their names in the message, the field that is wrong)
 _ORDERS = (

@@ -5,11 +5,10 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from orrery.machinery.admission_rules import expression
 from orrery.machinery.cel.types import CelType, list_of
-from orrery.machinery.columns import AGE, NAME, UNSET, Cells, Column, age
 from orrery.machinery.objects import dig, name_of
-from orrery.machinery.policy_rules import (
+from orrery.machinery.policies.admission_rules import expression
+from orrery.machinery.policies.policy_rules import (
     BINDING_COLUMNS,
     Names,
     PolicyStrategy,
@@ -24,6 +23,7 @@ from orrery.machinery.policy_rules import (
     with_variables,
 )
 from orrery.machinery.resource import Resource
+from orrery.machinery.serving.columns import AGE, NAME, UNSET, Cells, Column, age
 from orrery.machinery.validation.causes import invalid, not_supported, required
 from orrery.machinery.validation.pod_fields import choice
 from orrery.machinery.wire import StatusCause

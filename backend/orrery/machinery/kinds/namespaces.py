@@ -6,16 +6,16 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from orrery.machinery.columns import AGE, NAME, Cells, Column, age
-from orrery.machinery.defaults import part_of, set_defaults
 from orrery.machinery.fields import readers
 from orrery.machinery.objects import Document, dig, drop, is_deleting, name_of, put
 from orrery.machinery.resource import WITHOUT_COLLECTION_DELETE, Resource, Subresource, status_of
-from orrery.machinery.strategy import Strategy
+from orrery.machinery.serving.columns import AGE, NAME, Cells, Column, age
 from orrery.machinery.validation import names
 from orrery.machinery.validation.causes import invalid
 from orrery.machinery.validation.metadata import finalizer
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.writing.defaults import part_of, set_defaults
+from orrery.machinery.writing.strategy import Strategy
 
 FINALIZER = "kubernetes"
 _NAME_LABEL = "kubernetes.io/metadata.name"

@@ -6,16 +6,16 @@ from collections.abc import Mapping
 from ipaddress import IPv4Network, IPv6Network, ip_network
 from typing import Any
 
-from orrery.machinery.columns import AGE, NAME, Cells, Column, age, selector_cell
-from orrery.machinery.defaults import part_of, set_defaults
 from orrery.machinery.objects import Document, dig, name_of
 from orrery.machinery.resource import Resource
-from orrery.machinery.strategy import Strategy
+from orrery.machinery.serving.columns import AGE, NAME, Cells, Column, age, selector_cell
 from orrery.machinery.validation import addresses, names
 from orrery.machinery.validation.causes import forbidden, invalid, not_supported, required
 from orrery.machinery.validation.container_fields import PROTOCOLS
 from orrery.machinery.validation.placement import label_selector
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.writing.defaults import part_of, set_defaults
+from orrery.machinery.writing.strategy import Strategy
 
 Network = IPv4Network | IPv6Network
 

@@ -6,12 +6,10 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from orrery.machinery.columns import AGE, NAME, NONE, UNKNOWN, Cells, Column, age
-from orrery.machinery.defaults import fill_texts, round_amounts
 from orrery.machinery.fields import readers
 from orrery.machinery.objects import Document, annotations_of, dig, find_condition, labels_of, name_of
 from orrery.machinery.resource import PROXY_VERBS, Resource, Subresource, status_of
-from orrery.machinery.strategy import Strategy
+from orrery.machinery.serving.columns import AGE, NAME, NONE, UNKNOWN, Cells, Column, age
 from orrery.machinery.validation import addresses, names
 from orrery.machinery.validation.amounts import amount_of
 from orrery.machinery.validation.causes import by_rule, duplicate, forbidden, internal_error, invalid, required
@@ -19,6 +17,8 @@ from orrery.machinery.validation.json_annotations import TAINTS, checked, list_o
 from orrery.machinery.validation.placement import TAINT_EFFECTS, value_of_taint
 from orrery.machinery.validation.pod_fields import choice
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.writing.defaults import fill_texts, round_amounts
+from orrery.machinery.writing.strategy import Strategy
 
 _ROLE_PREFIX = "node-role.kubernetes.io/"
 _ROLE_LABEL = "kubernetes.io/role"

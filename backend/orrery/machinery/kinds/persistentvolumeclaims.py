@@ -6,17 +6,17 @@ from collections.abc import Mapping
 from typing import Any
 
 from orrery.machinery import quantity
-from orrery.machinery.columns import AGE, NAME, UNSET, Cells, Column, age
-from orrery.machinery.defaults import fill_claim_spec, part_of, round_amounts, set_defaults
-from orrery.machinery.internal_json import difference
+from orrery.machinery.encoding.internal_json import difference
 from orrery.machinery.kinds.persistentvolumes import ACCESS_MODES, ATTRIBUTES, CLASS, VOLUME_MODE, VolumeStrategy, phase
 from orrery.machinery.objects import Document, annotations_of, dig, name_of, with_old
 from orrery.machinery.resource import Resource, status_of
+from orrery.machinery.serving.columns import AGE, NAME, UNSET, Cells, Column, age
+from orrery.machinery.storage.volumes import CLASS_ANNOTATION, access_modes_text, class_of
 from orrery.machinery.validation import names, volume_health
 from orrery.machinery.validation.causes import IMMUTABLE, by_rule, forbidden, invalid, not_supported
 from orrery.machinery.validation.volumes import claim_spec, not_negative
-from orrery.machinery.volumes import CLASS_ANNOTATION, access_modes_text, class_of
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.writing.defaults import fill_claim_spec, part_of, round_amounts, set_defaults
 
 _CLAIM_IMMUTABLE = (
     "spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims"

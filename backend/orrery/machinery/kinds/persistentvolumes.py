@@ -6,20 +6,20 @@ import posixpath
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from orrery.machinery.columns import AGE, NAME, UNSET, Cells, Column, age
-from orrery.machinery.defaults import fill_source, part_of, round_amounts, set_defaults
-from orrery.machinery.internal_json import difference, internal
+from orrery.machinery.encoding.internal_json import difference, internal
 from orrery.machinery.objects import Document, annotations_of, dig, is_deleting, name_of, put
 from orrery.machinery.resource import Resource, status_of
-from orrery.machinery.strategy import Strategy
+from orrery.machinery.serving.columns import AGE, NAME, UNSET, Cells, Column, age
+from orrery.machinery.storage.volumes import access_modes_text, class_of
 from orrery.machinery.validation import placement
 from orrery.machinery.validation.causes import IMMUTABLE, forbidden, invalid, not_supported, required
 from orrery.machinery.validation.pod_fields import choice
 from orrery.machinery.validation.pod_warnings import CURRENT_LABELS
 from orrery.machinery.validation.volume_sources import PERSISTENT, of_volume
 from orrery.machinery.validation.volumes import access_modes, class_name, not_negative, positive, volume_mode
-from orrery.machinery.volumes import access_modes_text, class_of
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.writing.defaults import fill_source, part_of, round_amounts, set_defaults
+from orrery.machinery.writing.strategy import Strategy
 
 RECLAIM_POLICIES = ("Delete", "Recycle", "Retain")
 _MOUNT_OPTIONS = "volume.beta.kubernetes.io/mount-options"

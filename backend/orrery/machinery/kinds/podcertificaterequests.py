@@ -7,14 +7,12 @@ import binascii
 from collections.abc import Mapping
 from typing import Any
 
-from orrery.machinery.columns import NAME, Cells, Column, labels_cell
-from orrery.machinery.defaults import part_of, set_defaults
 from orrery.machinery.fields import readers
 from orrery.machinery.objects import Document, conditions_of, dig, drop, name_of
 from orrery.machinery.pki import x509
 from orrery.machinery.pki.der import Malformed
 from orrery.machinery.resource import Resource, status_of
-from orrery.machinery.strategy import ALL_METADATA, Strategy
+from orrery.machinery.serving.columns import NAME, Cells, Column, labels_cell
 from orrery.machinery.time import parse_time
 from orrery.machinery.validation import names, statuses
 from orrery.machinery.validation.causes import (
@@ -29,6 +27,8 @@ from orrery.machinery.validation.causes import (
 from orrery.machinery.validation.metadata import user_annotations
 from orrery.machinery.validation.projected_files import certificate_s
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.writing.defaults import part_of, set_defaults
+from orrery.machinery.writing.strategy import ALL_METADATA, Strategy
 
 ISSUED, DENIED, FAILED = STATES = ("Issued", "Denied", "Failed")
 USUAL_S = 24 * 3600

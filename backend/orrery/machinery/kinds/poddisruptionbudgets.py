@@ -5,16 +5,16 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from orrery.machinery.columns import AGE, NAME, Cells, Column, age
 from orrery.machinery.objects import Document, dig, name_of
 from orrery.machinery.resource import Resource, status_of
-from orrery.machinery.strategy import Strategy
+from orrery.machinery.serving.columns import AGE, NAME, Cells, Column, age
 from orrery.machinery.validation import names
 from orrery.machinery.validation.causes import invalid, not_supported
 from orrery.machinery.validation.placement import label_selector
 from orrery.machinery.validation.statuses import conditions, not_negative
 from orrery.machinery.validation.workloads import share
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.writing.strategy import Strategy
 
 EVICTION_POLICIES = ("AlwaysAllow", "IfHealthyBudget")
 

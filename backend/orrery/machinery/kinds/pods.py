@@ -6,11 +6,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from orrery.machinery import pod_specs
-from orrery.machinery.columns import AGE, NAME, NONE, Cells, Column, age, since
-from orrery.machinery.defaults import fill_pod_spec, part_of
 from orrery.machinery.fields import readers
-from orrery.machinery.label_keys import with_label_keys
 from orrery.machinery.objects import (
     Document,
     annotations_of,
@@ -22,14 +18,18 @@ from orrery.machinery.objects import (
     node_name_of,
     pod_is_terminal,
 )
-from orrery.machinery.pod_resources import qos_class, with_whole
 from orrery.machinery.resource import PROXY_VERBS, Resource, Subresource, status_of
-from orrery.machinery.strategy import Strategy
+from orrery.machinery.serving.columns import AGE, NAME, NONE, Cells, Column, age, since
 from orrery.machinery.validation import pod_status as pod_status_rules
 from orrery.machinery.validation import pod_updates, pod_warnings, resizing, validate_parts
 from orrery.machinery.validation.pod_annotations import with_apparmor_fields
 from orrery.machinery.validation.pods import only_on_create, pod_spec
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.workloads import pod_specs
+from orrery.machinery.workloads.label_keys import with_label_keys
+from orrery.machinery.workloads.pod_resources import qos_class, with_whole
+from orrery.machinery.writing.defaults import fill_pod_spec, part_of
+from orrery.machinery.writing.strategy import Strategy
 
 EPHEMERAL, RESIZE = "ephemeralcontainers", "resize"
 

@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from orrery.machinery.columns import NAME, Cells, Column, container_cells, labels_cell
-from orrery.machinery.defaults import fill_template
 from orrery.machinery.objects import labels_of, name_of
 from orrery.machinery.resource import Resource
-from orrery.machinery.strategy import Strategy
+from orrery.machinery.serving.columns import NAME, Cells, Column, container_cells, labels_cell
 from orrery.machinery.validation.pods import template
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.writing.defaults import fill_template
+from orrery.machinery.writing.strategy import Strategy
 
 
 def _validate(obj: Mapping[str, Any]) -> list[StatusCause]:

@@ -5,14 +5,14 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from orrery.machinery.columns import AGE, NAME, Cells, Column, age
-from orrery.machinery.defaults import set_defaults
 from orrery.machinery.objects import Document, name_of
 from orrery.machinery.priorities import HIGHEST_OF_USERS, PREEMPTION_POLICIES, SYSTEM_CLASSES, SYSTEM_PREFIX
 from orrery.machinery.resource import Resource
-from orrery.machinery.strategy import Strategy
+from orrery.machinery.serving.columns import AGE, NAME, Cells, Column, age
 from orrery.machinery.validation.causes import forbidden, not_supported, unchanged
 from orrery.machinery.wire import StatusCause, StatusError
+from orrery.machinery.writing.defaults import set_defaults
+from orrery.machinery.writing.strategy import Strategy
 
 
 def _fill_defaults(priority_class: Document) -> None:

@@ -6,16 +6,16 @@ from collections.abc import Mapping
 from math import log2
 from typing import Any
 
-from orrery.machinery.columns import AGE, NAME, NONE, Cells, Column, age
-from orrery.machinery.defaults import set_defaults
-from orrery.machinery.flow_control import EXEMPT, PRIORITY_LEVELS, fixed_spec
 from orrery.machinery.objects import Document, annotations_of, dig, drop, name_of
 from orrery.machinery.resource import Resource, status_of
-from orrery.machinery.strategy import ALL_METADATA, Strategy
+from orrery.machinery.serving.columns import AGE, NAME, NONE, Cells, Column, age
+from orrery.machinery.serving.flow_control import EXEMPT, PRIORITY_LEVELS, fixed_spec
 from orrery.machinery.validation import statuses
 from orrery.machinery.validation.causes import forbidden, invalid, required
 from orrery.machinery.validation.pod_fields import choice
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.writing.defaults import set_defaults
+from orrery.machinery.writing.strategy import ALL_METADATA, Strategy
 
 Fields = Mapping[str, Any]
 

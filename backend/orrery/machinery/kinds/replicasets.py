@@ -5,7 +5,10 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from orrery.machinery.columns import (
+from orrery.machinery.fields import readers
+from orrery.machinery.objects import Document, name_of
+from orrery.machinery.resource import SCALE, Resource, status_of
+from orrery.machinery.serving.columns import (
     AGE,
     CONTAINERS,
     IMAGES,
@@ -17,14 +20,11 @@ from orrery.machinery.columns import (
     container_cells,
     selector_cell,
 )
-from orrery.machinery.defaults import fill_template, part_of, set_defaults
-from orrery.machinery.fields import readers
-from orrery.machinery.objects import Document, name_of
-from orrery.machinery.resource import SCALE, Resource, status_of
-from orrery.machinery.strategy import Strategy
 from orrery.machinery.validation import statuses
 from orrery.machinery.validation.workloads import counts, selector_and_template, selector_update
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.writing.defaults import fill_template, part_of, set_defaults
+from orrery.machinery.writing.strategy import Strategy
 
 
 def _fill_defaults(replica_set: Document) -> None:

@@ -5,15 +5,15 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from orrery.machinery.columns import age, container_cells, labels_cell
-from orrery.machinery.defaults import fill_template, part_of, set_defaults
 from orrery.machinery.kinds.replicasets import REPLICASETS, ReplicaSetStrategy
 from orrery.machinery.objects import Document, labels_of, name_of
 from orrery.machinery.resource import SCALE, Resource, status_of
+from orrery.machinery.serving.columns import age, container_cells, labels_cell
 from orrery.machinery.validation import statuses
 from orrery.machinery.validation.causes import required
 from orrery.machinery.validation.workloads import counts, other_labels, template_of_replicas
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.writing.defaults import fill_template, part_of, set_defaults
 
 
 def _fill_defaults(controller: Document) -> None:

@@ -5,16 +5,16 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from orrery.machinery.columns import AGE, NAME, Cells, Column, age
-from orrery.machinery.defaults import set_defaults
 from orrery.machinery.objects import Document, deep_copy, dig, drop, is_deleting, name_of, put
 from orrery.machinery.resource import Resource, status_of
-from orrery.machinery.resource_claims import MAX_CONSUMERS, results_of, share_of, statuses_of
-from orrery.machinery.strategy import ALL_METADATA, Strategy
+from orrery.machinery.serving.columns import AGE, NAME, Cells, Column, age
 from orrery.machinery.validation import device_statuses
 from orrery.machinery.validation.causes import forbidden, required, unchanged
 from orrery.machinery.validation.devices import allocation, claim_spec, each
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.workloads.resource_claims import MAX_CONSUMERS, results_of, share_of, statuses_of
+from orrery.machinery.writing.defaults import set_defaults
+from orrery.machinery.writing.strategy import ALL_METADATA, Strategy
 
 
 def _fill_defaults(claim: Document) -> None:

@@ -5,14 +5,14 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from orrery.machinery import quotas
-from orrery.machinery.columns import AGE, NAME, Cells, Column, age
-from orrery.machinery.defaults import round_amounts
 from orrery.machinery.objects import Document, dig, name_of
+from orrery.machinery.policies import quotas
 from orrery.machinery.resource import Resource, status_of
+from orrery.machinery.serving.columns import AGE, NAME, Cells, Column, age
 from orrery.machinery.validation.amounts import amount_of, resource_name
 from orrery.machinery.validation.causes import IMMUTABLE, invalid, required
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.writing.defaults import round_amounts
 
 STANDARD = (
     *quotas.COMPUTE, *quotas.COUNTED_BY_NAME, "ephemeral-storage", "limits.ephemeral-storage",

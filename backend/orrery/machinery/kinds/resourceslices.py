@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from orrery.machinery.columns import AGE, NAME, Cells, Column, age
-from orrery.machinery.defaults import set_defaults
 from orrery.machinery.objects import Document, deep_copy, dig, name_of
 from orrery.machinery.resource import Resource
-from orrery.machinery.strategy import Strategy
+from orrery.machinery.serving.columns import AGE, NAME, Cells, Column, age
 from orrery.machinery.validation import device_slices
+from orrery.machinery.writing.defaults import set_defaults
+from orrery.machinery.writing.strategy import Strategy
 
 Fields = Mapping[str, Any]
 

@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from orrery.machinery.columns import AGE, NAME, Cells, Column, age
 from orrery.machinery.kinds.roles import RoleStrategy
 from orrery.machinery.objects import name_of
-from orrery.machinery.rbac import GROUP, GROUP_KIND, SERVICE_ACCOUNT, USER
+from orrery.machinery.policies.rbac import GROUP, GROUP_KIND, SERVICE_ACCOUNT, USER
 from orrery.machinery.resource import Resource
+from orrery.machinery.serving.columns import AGE, NAME, Cells, Column, age
 from orrery.machinery.validation import names, rbac
 from orrery.machinery.wire import StatusCause
 

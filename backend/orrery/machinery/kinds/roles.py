@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from orrery.machinery.columns import NAME, UNKNOWN, Cells, Column
 from orrery.machinery.objects import meta, name_of
-from orrery.machinery.rbac import GROUP
+from orrery.machinery.policies.rbac import GROUP
 from orrery.machinery.resource import Resource
-from orrery.machinery.strategy import Strategy
+from orrery.machinery.serving.columns import NAME, UNKNOWN, Cells, Column
 from orrery.machinery.validation import names, rbac
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.writing.strategy import Strategy
 
 
 def _validate(role: Mapping[str, Any]) -> list[StatusCause]:

@@ -5,16 +5,16 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from orrery.machinery.columns import AGE, NAME, Cells, Column, age
-from orrery.machinery.internal_json import internal
+from orrery.machinery.encoding.internal_json import internal
 from orrery.machinery.objects import dig, name_of
 from orrery.machinery.resource import Resource
-from orrery.machinery.strategy import Strategy
+from orrery.machinery.serving.columns import AGE, NAME, Cells, Column, age
 from orrery.machinery.validation import names
 from orrery.machinery.validation.amounts import resources
 from orrery.machinery.validation.causes import duplicate, named, unchanged
 from orrery.machinery.validation.placement import tolerations
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.writing.strategy import Strategy
 
 
 def _validate(obj: Mapping[str, Any]) -> list[StatusCause]:

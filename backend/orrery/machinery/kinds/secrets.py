@@ -6,17 +6,17 @@ import base64
 from collections.abc import Mapping
 from typing import Any
 
-from orrery.machinery import account_secrets
-from orrery.machinery.columns import AGE, NAME, Cells, Column, age
-from orrery.machinery.defaults import part_of, set_defaults
+from orrery.machinery.encoding.go_json_errors import object_problem
 from orrery.machinery.fields import readers
-from orrery.machinery.go_json_errors import object_problem
 from orrery.machinery.kinds.configmaps import KEYS, LIMIT_BYTES, DataStrategy, decoded_bytes, immutable_update
 from orrery.machinery.objects import Document, annotations_of, name_of
+from orrery.machinery.policies import account_secrets
 from orrery.machinery.resource import Resource
+from orrery.machinery.serving.columns import AGE, NAME, Cells, Column, age
 from orrery.machinery.validation import names
 from orrery.machinery.validation.causes import by_rule, invalid, required, too_long, unchanged
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.writing.defaults import part_of, set_defaults
 
 _KEYS = {
     "dockercfg": (".dockercfg",), "dockerconfigjson": (".dockerconfigjson",), "ssh-auth": ("ssh-privatekey",),

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from orrery.machinery.columns import AGE, NAME, Cells, Column, age
 from orrery.machinery.objects import Document, name_of
 from orrery.machinery.resource import Resource, Subresource
-from orrery.machinery.strategy import Strategy
+from orrery.machinery.serving.columns import AGE, NAME, Cells, Column, age
+from orrery.machinery.writing.strategy import Strategy
 
 
 def _cells(account: Mapping[str, Any], now_s: int) -> Cells:

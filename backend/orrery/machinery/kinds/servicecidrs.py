@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from orrery.machinery.columns import AGE, NAME, Cells, Column, age
 from orrery.machinery.objects import Document, dig, meta, name_of
 from orrery.machinery.resource import Resource, status_of
-from orrery.machinery.strategy import ALL_METADATA, Strategy
+from orrery.machinery.serving.columns import AGE, NAME, Cells, Column, age
 from orrery.machinery.validation import addresses
 from orrery.machinery.validation.causes import IMMUTABLE, by_rule, invalid, required
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.writing.strategy import ALL_METADATA, Strategy
 
 
 def _validate(obj: Mapping[str, Any]) -> list[StatusCause]:

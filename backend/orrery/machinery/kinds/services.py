@@ -5,16 +5,16 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from orrery.machinery.columns import AGE, NAME, NONE, SELECTOR, Cells, Column, age, labels_cell
-from orrery.machinery.defaults import part_of, set_defaults
 from orrery.machinery.fields import readers
 from orrery.machinery.ip_families import family_of, other_family
 from orrery.machinery.objects import Document, dig, drop, name_of, put
 from orrery.machinery.resource import PROXY_VERBS, Resource, Subresource, status_of
-from orrery.machinery.strategy import Strategy
+from orrery.machinery.serving.columns import AGE, NAME, NONE, SELECTOR, Cells, Column, age, labels_cell
 from orrery.machinery.validation import names
 from orrery.machinery.validation import services as rules
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.writing.defaults import part_of, set_defaults
+from orrery.machinery.writing.strategy import Strategy
 
 _WITH_PORTS = ("NodePort", "LoadBalancer")
 

@@ -5,16 +5,16 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from orrery.machinery.columns import AGE, CONTAINERS, IMAGES, NAME, Cells, Column, age, container_cells
-from orrery.machinery.defaults import fill_claim_spec, fill_template, part_of, set_defaults
 from orrery.machinery.objects import Document, dig, name_of
 from orrery.machinery.resource import SCALE, Resource, status_of
-from orrery.machinery.strategy import Strategy
+from orrery.machinery.serving.columns import AGE, CONTAINERS, IMAGES, NAME, Cells, Column, age, container_cells
 from orrery.machinery.validation import names, statuses
 from orrery.machinery.validation.causes import by_rule, invalid, not_supported, required, unchanged
 from orrery.machinery.validation.volumes import claim_spec
 from orrery.machinery.validation.workloads import counts, is_zero, selector_and_template, share
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.writing.defaults import fill_claim_spec, fill_template, part_of, set_defaults
+from orrery.machinery.writing.strategy import Strategy
 
 ORDERED, PARALLEL = "OrderedReady", "Parallel"
 ROLLING, ON_DELETE = "RollingUpdate", "OnDelete"

@@ -5,15 +5,15 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from orrery.machinery.columns import AGE, NAME, Cells, Column, age
-from orrery.machinery.defaults import set_defaults
 from orrery.machinery.objects import Document, name_of
 from orrery.machinery.resource import Resource
-from orrery.machinery.strategy import Strategy
+from orrery.machinery.serving.columns import AGE, NAME, Cells, Column, age
+from orrery.machinery.storage.volumes import is_default_class
 from orrery.machinery.validation import names
 from orrery.machinery.validation.causes import by_rule, duplicate, invalid, not_supported, required, too_long, unchanged
-from orrery.machinery.volumes import is_default_class
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.writing.defaults import set_defaults
+from orrery.machinery.writing.strategy import Strategy
 
 BINDING_MODES = ("Immediate", "WaitForFirstConsumer")
 _MODE, _EXPRESSIONS = "volumeBindingMode", "matchLabelExpressions"

@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from orrery.machinery.columns import NAME, Column
 from orrery.machinery.objects import Document, condition_is_true, conditions_of, dig, name_of
 from orrery.machinery.resource import Resource, status_of
-from orrery.machinery.strategy import ALL_METADATA, Strategy
+from orrery.machinery.serving.columns import NAME, Column
 from orrery.machinery.validation import names, statuses
 from orrery.machinery.validation.causes import IMMUTABLE, invalid, required, unchanged
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.writing.strategy import ALL_METADATA, Strategy
 
 RUNNING, SUCCEEDED, FAILED = "Running", "Succeeded", "Failed"
 

@@ -5,15 +5,15 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from orrery.machinery.columns import AGE, NAME, Cells, Column, age
 from orrery.machinery.objects import dig, name_of
 from orrery.machinery.resource import Resource, status_of
-from orrery.machinery.strategy import ALL_METADATA, Strategy
+from orrery.machinery.serving.columns import AGE, NAME, Cells, Column, age
 from orrery.machinery.validation import names
 from orrery.machinery.validation.causes import by_rule, forbidden, invalid, required, too_long, unchanged
 from orrery.machinery.validation.volume_sources import driver_name, of_volume
 from orrery.machinery.validation.volumes import access_modes
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.writing.strategy import ALL_METADATA, Strategy
 
 _LARGEST_BYTES, _LONGEST_BYTES = 256 * 1024, 1024
 

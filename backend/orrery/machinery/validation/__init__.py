@@ -12,10 +12,11 @@ from collections.abc import Mapping
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
-from orrery.machinery import pod_specs, schema
 from orrery.machinery.validation import metadata, pods
 from orrery.machinery.validation.ratcheting import without_tolerated
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.workloads import pod_specs
+from orrery.machinery.writing import schema
 
 if TYPE_CHECKING:
     from orrery.machinery.resource import Resource

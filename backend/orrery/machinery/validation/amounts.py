@@ -6,7 +6,6 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from orrery.machinery import quantity
-from orrery.machinery.pod_resources import HUGE, OF_PODS, is_of_pods, of_containers
 from orrery.machinery.validation import names
 from orrery.machinery.validation.causes import (
     by_rule,
@@ -18,6 +17,7 @@ from orrery.machinery.validation.causes import (
     required,
 )
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.workloads.pod_resources import HUGE, OF_PODS, is_of_pods, of_containers
 
 Amounts = Mapping[str, Any]
 

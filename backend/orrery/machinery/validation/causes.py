@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
-from orrery.machinery.go_json import ordered_json
+from orrery.machinery.encoding.go_json import ordered_json
 from orrery.machinery.objects import dig
 from orrery.machinery.wire import StatusCause
 

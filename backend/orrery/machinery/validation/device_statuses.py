@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from orrery.machinery.resource_claims import Share, results_of, share_of, statuses_of
 from orrery.machinery.validation import addresses, names
 from orrery.machinery.validation.causes import by_rule, duplicate, invalid, too_long, too_many
 from orrery.machinery.validation.devices import Fields, any_object, driver, each, pool_name, repeated, share_id
 from orrery.machinery.validation.statuses import conditions
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.workloads.resource_claims import Share, results_of, share_of, statuses_of
 
 _MAX_CONDITIONS, _MAX_ADDRESSES = 8, 16
 _LONGEST_BYTES = {"interfaceName": 256, "hardwareAddress": 128}

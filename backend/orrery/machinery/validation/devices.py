@@ -10,7 +10,6 @@ from typing import TYPE_CHECKING, Any
 
 import orjson
 
-from orrery.machinery.resource_claims import MAX_ALTERNATIVES
 from orrery.machinery.validation import names
 from orrery.machinery.validation.causes import (
     by_rule,
@@ -26,6 +25,7 @@ from orrery.machinery.validation.causes import (
 from orrery.machinery.validation.placement import node_selector
 from orrery.machinery.validation.pod_fields import choice
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.workloads.resource_claims import MAX_ALTERNATIVES
 
 if TYPE_CHECKING:
     from orrery.machinery.cel.types import CelType

@@ -7,8 +7,7 @@ from typing import Any
 
 import orjson
 
-from orrery.machinery.internal_json import internal
-from orrery.machinery.job_indexes import parse_indexes
+from orrery.machinery.encoding.internal_json import internal
 from orrery.machinery.validation import job_scheduling, names, pods
 from orrery.machinery.validation.causes import (
     bare_invalid,
@@ -20,6 +19,7 @@ from orrery.machinery.validation.causes import (
     too_many,
 )
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.workloads.job_indexes import parse_indexes
 
 Object = Mapping[str, Any]
 

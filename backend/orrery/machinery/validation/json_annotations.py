@@ -8,10 +8,10 @@ from typing import Any
 import orjson
 
 from orrery.machinery.definitions import Schema, reference_to
-from orrery.machinery.go_json_errors import problem_of
-from orrery.machinery.schema import Walk, WrongType
+from orrery.machinery.encoding.go_json_errors import problem_of
 from orrery.machinery.validation.causes import invalid
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.writing.schema import Walk, WrongType
 
 TOLERATIONS, TAINTS = "scheduler.alpha.kubernetes.io/tolerations", "scheduler.alpha.kubernetes.io/taints"
 

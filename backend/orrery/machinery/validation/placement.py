@@ -6,10 +6,10 @@ import re
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 
-from orrery.machinery.tolerations import CANONICAL_INTEGER, COMPARISON_GATE, COMPARISONS, number_in
 from orrery.machinery.validation import names
 from orrery.machinery.validation.causes import by_rule, duplicate, forbidden, invalid, not_supported, required
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.workloads.tolerations import CANONICAL_INTEGER, COMPARISON_GATE, COMPARISONS, number_in
 
 Fields = Mapping[str, Any]
 ACTIONS = ("DoNotSchedule", "ScheduleAnyway")

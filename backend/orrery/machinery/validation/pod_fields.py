@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from orrery.machinery.internal_json import internal
+from orrery.machinery.encoding.internal_json import internal
 from orrery.machinery.validation import addresses, amounts, names, placement
 from orrery.machinery.validation.causes import (
     by_rule,

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from orrery.machinery.internal_json import difference, internal
+from orrery.machinery.encoding.internal_json import difference, internal
 from orrery.machinery.objects import annotations_of, dig, with_old
 from orrery.machinery.validation.causes import forbidden, invalid
 from orrery.machinery.validation.pod_annotations import APPARMOR, MIRROR

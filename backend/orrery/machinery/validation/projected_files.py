@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from orrery.machinery.internal_json import internal
+from orrery.machinery.encoding.internal_json import internal
 from orrery.machinery.validation import names, references
 from orrery.machinery.validation.causes import forbidden, invalid, not_supported, required
 from orrery.machinery.validation.metadata import user_annotations

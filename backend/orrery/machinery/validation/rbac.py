@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from orrery.machinery.defaults import part_of
 from orrery.machinery.objects import Document
-from orrery.machinery.rbac import GROUP, GROUP_KIND, SERVICE_ACCOUNT, USER
+from orrery.machinery.policies.rbac import GROUP, GROUP_KIND, SERVICE_ACCOUNT, USER
 from orrery.machinery.validation import names
 from orrery.machinery.validation.causes import IMMUTABLE, invalid, named, not_supported, required
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.writing.defaults import part_of
 
 ROLE_KINDS = ("Role", "ClusterRole")
 SUBJECT_KINDS = (SERVICE_ACCOUNT, USER, GROUP_KIND)

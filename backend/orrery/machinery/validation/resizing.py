@@ -7,10 +7,10 @@ from typing import Any
 
 from orrery.machinery import quantity
 from orrery.machinery.objects import annotations_of, dig
-from orrery.machinery.pod_resources import OF_PODS, qos_class
 from orrery.machinery.validation.causes import forbidden, invalid
 from orrery.machinery.validation.pod_annotations import MIRROR
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.workloads.pod_resources import OF_PODS, qos_class
 
 Fields = Mapping[str, Any]
 _GROUPS = ("containers", "initContainers")

@@ -6,13 +6,13 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-from orrery.machinery import sysctls
-from orrery.machinery.internal_json import internal
+from orrery.machinery.encoding.internal_json import internal
 from orrery.machinery.validation.causes import duplicate, forbidden, invalid, not_supported, required, too_long
 from orrery.machinery.validation.operating_systems import windows_options
 from orrery.machinery.validation.pod_annotations import each_container
 from orrery.machinery.validation.projected_files import relative_path
 from orrery.machinery.wire import StatusCause
+from orrery.machinery.workloads import sysctls
 
 Fields = Mapping[str, Any]
 

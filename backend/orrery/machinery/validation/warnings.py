@@ -9,11 +9,11 @@ import base64
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any
 
-from orrery.machinery import pod_specs
 from orrery.machinery.objects import Document, dig, meta
 from orrery.machinery.validation import addresses, names, pod_warnings
 from orrery.machinery.validation.pod_warnings import DEPRECATED_LABELS
 from orrery.machinery.validation.services import TOPOLOGY_HINTS, TOPOLOGY_MODE
+from orrery.machinery.workloads import pod_specs
 
 _BETA_CLASS = "volume.beta.kubernetes.io/storage-class"
 _TLS = "kubernetes.io/tls"

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 
 from orrery.kernel import Kernel
-from orrery.machinery.streams import STDERR, STDOUT
+from orrery.machinery.encoding.streams import STDERR, STDOUT
 from orrery.node.containerd.log import Log
 from orrery.node.shell import ContainerTerminal, Io, LineInput, LiveInput, Write
 

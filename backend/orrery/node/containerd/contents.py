@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
-from orrery.machinery import sysctls
+from orrery.machinery.workloads import sysctls
 from orrery.node.containerd.confinement import Confinement
 from orrery.node.containerd.log import CHECK_NS, FILE_BYTES, MAX_FILES
 from orrery.node.containerd.namespaces import MachineNamespaces

@@ -8,8 +8,8 @@ from typing import Any
 import orjson
 
 from orrery.kernel import Call
-from orrery.machinery.byte_text import bytes_of, text_of
-from orrery.machinery.streams import CLOSE, ERROR, STARTED, STDIN
+from orrery.machinery.encoding.byte_text import bytes_of, text_of
+from orrery.machinery.encoding.streams import CLOSE, ERROR, STARTED, STDIN
 from orrery.node import databases
 from orrery.node.containerd.machine import Machine, Running
 from orrery.node.databases.mongo_wire import MongoConnection

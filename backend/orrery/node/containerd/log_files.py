@@ -9,7 +9,7 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from orrery.kernel import SECOND
-from orrery.machinery.byte_text import bytes_of, text_of
+from orrery.machinery.encoding.byte_text import bytes_of, text_of
 from orrery.machinery.portable import gzipped
 from orrery.machinery.time import format_time
 from orrery.node.containerd.log import Log

@@ -1,5 +1,5 @@
 """containerd's side of ``exec`` and ``attach``: what a client sends becomes a program's input, and the program's output
-goes to the client (see `orrery.machinery.streams`)."""
+goes to the client (see `orrery.machinery.encoding.streams`)."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from collections.abc import Callable
 from typing import Any
 
 from orrery.kernel import MILLISECOND, Call, Kernel, Process, sleep
-from orrery.machinery.streams import CLOSE, ERROR, RESIZE, STARTED, STDERR, STDIN, STDOUT, ended
+from orrery.machinery.encoding.streams import CLOSE, ERROR, RESIZE, STARTED, STDERR, STDIN, STDOUT, ended
 from orrery.node.containerd.machine import Running
 from orrery.node.shell import ContainerTerminal, Io, LineInput, LiveInput, Write
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from orrery.client.metrics import add_process_metrics
 from orrery.kernel import Process
-from orrery.machinery.metrics import DEFAULT_BOUNDS, Metrics
+from orrery.machinery.serving.metrics import DEFAULT_BOUNDS, Metrics
 from orrery.node.ingress.routing import IngressPath
 from orrery.node.programs import Launch
 from orrery.node.traffic.pages import HttpPage, Request

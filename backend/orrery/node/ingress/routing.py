@@ -11,8 +11,8 @@ from collections.abc import Container, Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
+from orrery.machinery.expressions.regex import compiled
 from orrery.machinery.objects import annotations_of, key_of, namespace_of
-from orrery.machinery.regex import compiled
 
 Object = Mapping[str, Any]
 

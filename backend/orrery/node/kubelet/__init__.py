@@ -41,6 +41,6 @@ Running Pods do not need the API server: while it is unreachable, workers contin
 
 from orrery.node.kubelet.config import KubeletConfig
 from orrery.node.kubelet.kubelet import Kubelet
-from orrery.node.kubelet.static_pods import StaticPod
+from orrery.node.kubelet.manifests.static_pods import StaticPod
 
 __all__ = ["Kubelet", "KubeletConfig", "StaticPod"]

@@ -10,10 +10,10 @@ from orrery.client.delegated_access import CacheTimes
 from orrery.kernel import MINUTE, SECOND
 from orrery.machinery import quantity
 from orrery.node.containerd.log import CHECK_NS, FILE_BYTES, MAX_FILES
-from orrery.node.kubelet import eviction
 from orrery.node.kubelet.backoff import MAX_NS
-from orrery.node.kubelet.dns import ClusterDns
-from orrery.node.kubelet.managers.settings import ManagerSettings
+from orrery.node.kubelet.containers.dns import ClusterDns
+from orrery.node.kubelet.resources import eviction
+from orrery.node.kubelet.resources.managers.settings import ManagerSettings
 from orrery.node.runtimes import CONTAINERD
 from orrery.node.shell import Hardware
 from orrery.node.shell.hardware import parse_list

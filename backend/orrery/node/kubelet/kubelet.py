@@ -21,42 +21,42 @@ from orrery.machinery.resources import PODS, SERVICES
 from orrery.machinery.time import format_nano_time
 from orrery.node.containerd.machine import Machine
 from orrery.node.cri import CREATED, RUNNING, ContainerStatus
-from orrery.node.kubelet.admission import Demand, beyond_capacity, demand_of, refusal, shortages, sysctl_refusal
-from orrery.node.kubelet.agent import NodeAgent
-from orrery.node.kubelet.client_certificate import ClientCertificate
+from orrery.node.kubelet.api.metrics import KubeletMetrics
+from orrery.node.kubelet.api.server import ContainerTarget, KubeletServer, Lines
 from orrery.node.kubelet.config import KubeletConfig
-from orrery.node.kubelet.container_collector import ContainerCollector
-from orrery.node.kubelet.devices import DeviceManager
-from orrery.node.kubelet.ending import Ending
-from orrery.node.kubelet.environment import Environments
-from orrery.node.kubelet.hooks import Hooks
-from orrery.node.kubelet.image_collector import ImageCollector
-from orrery.node.kubelet.lifecycle import SYNC, TERMINATING
-from orrery.node.kubelet.managers.cpusets import CpuSets
-from orrery.node.kubelet.managers.topology import TopologyManager
-from orrery.node.kubelet.manifest_pods import ManifestPods
-from orrery.node.kubelet.metrics import KubeletMetrics
-from orrery.node.kubelet.mounts import Mounts
-from orrery.node.kubelet.oom_score import is_critical
-from orrery.node.kubelet.plugins import Plugins
-from orrery.node.kubelet.preemption import PREEMPTED, make_room, no_room
-from orrery.node.kubelet.pressure import PressureManager
-from orrery.node.kubelet.probe_checks import ERRORED, ProbeChecks, ProbeOutcome
-from orrery.node.kubelet.probes import Prober
-from orrery.node.kubelet.resizing import ContainerResizer
-from orrery.node.kubelet.resource_claims import ResourceClaims
+from orrery.node.kubelet.containers.container_collector import ContainerCollector
+from orrery.node.kubelet.containers.environment import Environments
+from orrery.node.kubelet.containers.hooks import Hooks
+from orrery.node.kubelet.containers.image_collector import ImageCollector
+from orrery.node.kubelet.containers.probe_checks import ERRORED, ProbeChecks, ProbeOutcome
+from orrery.node.kubelet.containers.probes import Prober
+from orrery.node.kubelet.containers.starter import Starter
+from orrery.node.kubelet.containers.stopper import Stopper
+from orrery.node.kubelet.manifests.manifest_pods import ManifestPods
+from orrery.node.kubelet.manifests.static import StaticPods
+from orrery.node.kubelet.manifests.static_pods import SEEN, SOURCE, StaticPod, is_mirror, manifest, uid_on_node
+from orrery.node.kubelet.pods.admission import Demand, beyond_capacity, demand_of, refusal, shortages, sysctl_refusal
+from orrery.node.kubelet.pods.ending import Ending
+from orrery.node.kubelet.pods.lifecycle import SYNC, TERMINATING
+from orrery.node.kubelet.pods.preemption import PREEMPTED, make_room, no_room
+from orrery.node.kubelet.pods.status_manager import StatusManager
+from orrery.node.kubelet.pods.worker import PodWorker
+from orrery.node.kubelet.registration.agent import NodeAgent
+from orrery.node.kubelet.registration.client_certificate import ClientCertificate
+from orrery.node.kubelet.registration.shutdown import NOT_READY, ShutdownManager
+from orrery.node.kubelet.resources.devices import DeviceManager
+from orrery.node.kubelet.resources.managers.cpusets import CpuSets
+from orrery.node.kubelet.resources.managers.topology import TopologyManager
+from orrery.node.kubelet.resources.oom_score import is_critical
+from orrery.node.kubelet.resources.plugins import Plugins
+from orrery.node.kubelet.resources.pressure import PressureManager
+from orrery.node.kubelet.resources.resizing import ContainerResizer
+from orrery.node.kubelet.resources.resource_claims import ResourceClaims
+from orrery.node.kubelet.resources.stats import Stats
 from orrery.node.kubelet.runtime import Runtime
-from orrery.node.kubelet.server import ContainerTarget, KubeletServer, Lines
-from orrery.node.kubelet.shutdown import NOT_READY, ShutdownManager
-from orrery.node.kubelet.starter import Starter
-from orrery.node.kubelet.static import StaticPods
-from orrery.node.kubelet.static_pods import SEEN, SOURCE, StaticPod, is_mirror, manifest, uid_on_node
-from orrery.node.kubelet.stats import Stats
-from orrery.node.kubelet.status_manager import StatusManager
-from orrery.node.kubelet.stopper import Stopper
 from orrery.node.kubelet.view import Container, Pod, PodRuntime, container_status, grace_period_s, orphan
-from orrery.node.kubelet.volumes import VolumeManager
-from orrery.node.kubelet.worker import PodWorker
+from orrery.node.kubelet.volumes.manager import VolumeManager
+from orrery.node.kubelet.volumes.mounts import Mounts
 
 _PULLING_FAILS = {"ErrImagePull": "image can't be pulled", "ImagePullBackOff": "trying and failing to pull image"}
 

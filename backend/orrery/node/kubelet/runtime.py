@@ -21,7 +21,7 @@ from orrery.kernel import (
     relay,
     sleep,
 )
-from orrery.machinery.metrics import DEFAULT_BOUNDS, Histogram
+from orrery.machinery.serving.metrics import DEFAULT_BOUNDS, Histogram
 from orrery.machinery.time import go_duration
 from orrery.node.cri import PROTOCOL, ContainerEvent, ContainerStatus, Image, SandboxStatus, address
 from orrery.node.kubelet.view import NOTHING, PodRuntime

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from orrery.machinery import restarts
+from orrery.machinery.workloads import restarts
 from orrery.node.cri import EXITED, RUNNING, SANDBOX_READY, ContainerStatus, SandboxStatus
 
 Container = Mapping[str, Any]

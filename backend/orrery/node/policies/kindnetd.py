@@ -14,7 +14,7 @@ from orrery.client import ApiClient, Informer
 from orrery.kernel import Process
 from orrery.machinery.ip_families import pod_ips
 from orrery.machinery.objects import dig, key_of, labels_of, namespace_of, pod_is_terminal
-from orrery.machinery.rbac import GROUP
+from orrery.machinery.policies.rbac import GROUP
 from orrery.machinery.resources import NAMESPACES, NETWORKPOLICIES, PODS
 from orrery.node.policies.rules import (
     Direction,

@@ -7,8 +7,8 @@ from collections.abc import Awaitable, Callable, Iterable, Mapping
 from typing import Any
 
 from orrery.kernel import Call, Process
-from orrery.machinery.metrics import TEXT_TYPE
 from orrery.machinery.objects import dig, is_deleting
+from orrery.machinery.serving.metrics import TEXT_TYPE
 from orrery.machinery.wire import ApiRequest, ApiResponse
 from orrery.node.local_pages import NOT_FOUND, TEXT, serve_locally
 from orrery.node.proxy.metrics import ProxyMetrics

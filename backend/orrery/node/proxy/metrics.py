@@ -7,8 +7,8 @@ from functools import partial
 
 from orrery.client import ApiClient, component_metrics
 from orrery.kernel import SECOND, Process
-from orrery.machinery.metrics import Labels
 from orrery.machinery.objects import annotations_of
+from orrery.machinery.serving.metrics import Labels
 from orrery.machinery.time import parse_time
 from orrery.node.proxy.config import IPTABLES, IPVS, ProxyConfig
 from orrery.node.proxy.rules import RuleTable

@@ -8,7 +8,7 @@ from typing import Any
 
 from orrery.client import ApiClient, Informer
 from orrery.kernel import MILLISECOND, NO_CAUSE, SECOND, Fatal, Process, RpcError, TimeoutExpired, sleep
-from orrery.machinery.documents import read_document
+from orrery.machinery.encoding.documents import read_document
 from orrery.machinery.ip_families import IPV4
 from orrery.machinery.objects import labels_of
 from orrery.machinery.resources import CONFIGMAPS, ENDPOINTSLICES, NODES, SERVICES

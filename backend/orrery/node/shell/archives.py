@@ -8,7 +8,7 @@ import tarfile
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
-from orrery.machinery.byte_text import bytes_of, text_of
+from orrery.machinery.encoding.byte_text import bytes_of, text_of
 from orrery.machinery.portable import gzipped
 from orrery.node.shell.context import Io
 from orrery.node.shell.files import ContainerFiles

@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from itertools import zip_longest
 from typing import TYPE_CHECKING
 
-from orrery.machinery.byte_text import bytes_of, text_of
+from orrery.machinery.encoding.byte_text import bytes_of, text_of
 from orrery.node.shell.context import Io
 from orrery.node.shell.databases import options_of
 from orrery.node.shell.files import ContainerFiles

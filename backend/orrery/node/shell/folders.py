@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from typing import Any, NamedTuple
 
-from orrery.machinery.byte_text import bytes_of
+from orrery.machinery.encoding.byte_text import bytes_of
 from orrery.node.shell.identity import FilePermissions
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable
 
-from orrery.machinery.sysctls import dotted, path_of
+from orrery.machinery.workloads.sysctls import dotted, path_of
 
 _INT, _PORT = 2**31 - 1, 65535
 _PORTS = re.compile(r"(\d{1,5}(-\d{1,5})?(,|$))*")

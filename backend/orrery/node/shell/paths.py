@@ -10,7 +10,7 @@ from hashlib import sha256
 from typing import TYPE_CHECKING
 
 from orrery.kernel import SECOND
-from orrery.machinery.byte_text import bytes_of, text_of
+from orrery.machinery.encoding.byte_text import bytes_of, text_of
 from orrery.machinery.portable import gzipped
 from orrery.node.shell.archives import unpacked
 from orrery.node.shell.context import Io

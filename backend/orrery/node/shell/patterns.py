@@ -1,11 +1,12 @@
-"""Compiles grep's patterns. Matching takes linear time for every pattern (`orrery.machinery.automaton`); patterns for
+"""Compiles grep's patterns. Matching takes linear time for every pattern (`orrery.machinery.expressions.automaton`);
+patterns for
 which that is impossible are refused."""
 
 from __future__ import annotations
 
 import re
 
-from orrery.machinery.automaton import Pattern
+from orrery.machinery.expressions.automaton import Pattern
 
 MAX_LINE = 4096
 MAX_PATTERN = 200

@@ -11,8 +11,8 @@ from collections.abc import Callable, Iterable, Mapping
 from getopt import GetoptError, gnu_getopt
 from string import ascii_letters, ascii_lowercase, ascii_uppercase, digits, punctuation
 
-from orrery.machinery.automaton import Pattern
-from orrery.machinery.byte_text import bytes_of, text_of
+from orrery.machinery.encoding.byte_text import bytes_of, text_of
+from orrery.machinery.expressions.automaton import Pattern
 from orrery.node.shell.context import Write
 from orrery.node.shell.flow import Closed
 from orrery.node.shell.memory import SMALL, check_size

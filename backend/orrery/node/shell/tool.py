@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Awaitable, Callable
 from typing import TYPE_CHECKING
 
-from orrery.machinery.byte_text import text_of
+from orrery.machinery.encoding.byte_text import text_of
 from orrery.node.shell.context import Io
 
 if TYPE_CHECKING:

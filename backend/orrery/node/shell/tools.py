@@ -10,7 +10,7 @@ from getopt import GetoptError
 from typing import TYPE_CHECKING
 
 from orrery.kernel import MILLISECOND, SECOND
-from orrery.machinery.byte_text import bytes_of
+from orrery.machinery.encoding.byte_text import bytes_of
 from orrery.node.shell.accounts import ACCOUNT_TOOLS
 from orrery.node.shell.applets import APPLETS
 from orrery.node.shell.archives import tar

@@ -5,8 +5,8 @@ from __future__ import annotations
 from datetime import UTC, datetime
 from typing import NamedTuple
 
-from orrery.machinery.bodies import JSON, encode_body
-from orrery.machinery.byte_text import bytes_of
+from orrery.machinery.encoding.bodies import JSON, encode_body
+from orrery.machinery.encoding.byte_text import bytes_of
 from orrery.machinery.wire import ApiResponse
 from orrery.node.traffic.pages import MAX_HEAD, HttpPage, further_headers
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import orjson
 
-from orrery.apiserver.remote import HttpRequest
+from orrery.apiserver.extensions.remote import HttpRequest
 from orrery.client.tls import Untrusted
 from orrery.kernel import ConnectionReset, Process
 from orrery.machinery.ip_families import with_port

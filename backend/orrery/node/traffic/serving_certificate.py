@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from orrery.apiserver.remote import PUBLIC_AUTHORITIES
+from orrery.apiserver.extensions.remote import PUBLIC_AUTHORITIES
 from orrery.client.tls import certificate_problem
 from orrery.kernel import Process
 from orrery.machinery.pki import p256, tls, x509

@@ -4,10 +4,10 @@ from dataclasses import dataclass
 from functools import lru_cache
 from hashlib import sha256
 
-from orrery.etcd import archive, snapshot_file
-from orrery.etcd.archive import ArchiveError
-from orrery.etcd.snapshot_file import SUM_BYTES, SnapshotError
-from orrery.etcd.storage import DATA_DIRECTORY
+from orrery.etcd.backup import archive, snapshot_file
+from orrery.etcd.backup.archive import ArchiveError
+from orrery.etcd.backup.snapshot_file import SUM_BYTES, SnapshotError
+from orrery.etcd.disk.storage import DATA_DIRECTORY
 from orrery.pictures.etcd import etcd_state
 from orrery.pictures.picture import Asked, PictureRun
 

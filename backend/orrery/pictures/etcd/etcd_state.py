@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from orrery.etcd import DeleteRange, EtcdMember, KeyValue, Put, Range
-from orrery.etcd.mvcc import MvccStore
+from orrery.etcd.mvcc.store import MvccStore
 from orrery.etcd.requests import FROM_KEY, Txn, prefix_end
 from orrery.kernel import localized
 from orrery.machinery.objects import uid_of

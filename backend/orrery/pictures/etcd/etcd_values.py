@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 
 import orjson
 
-from orrery.apiserver.encryption import encrypted_with
+from orrery.apiserver.storage.encryption import encrypted_with
 from orrery.machinery.objects import dig
 from orrery.pictures.things import shortened
 

@@ -2,9 +2,9 @@
 
 from collections.abc import Mapping
 
-from orrery.apiserver.encryption import encrypted_with
 from orrery.apiserver.events import RequestAuthorized
 from orrery.apiserver.identity import User
+from orrery.apiserver.storage.encryption import encrypted_with
 from orrery.kernel import MessageSent, localized
 from orrery.machinery.objects import dig
 from orrery.pictures.etcd import etcd_state, etcd_words

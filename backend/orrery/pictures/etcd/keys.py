@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import Iterator
 
-from orrery.apiserver.encryption import encrypted_with
+from orrery.apiserver.storage.encryption import encrypted_with
 from orrery.etcd import EtcdMember
 from orrery.kernel import localized
 from orrery.pictures.etcd import etcd_state, etcd_words

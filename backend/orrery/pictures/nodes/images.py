@@ -1,8 +1,8 @@
 """The images of Pods: their layers on the node, and whether they had to be pulled from the registry."""
 
 from orrery.kernel import localized
-from orrery.machinery.image_references import parse_reference
 from orrery.machinery.objects import dig
+from orrery.machinery.workloads.image_references import parse_reference
 from orrery.node.events import ImagePulled
 from orrery.pictures import shared_words
 from orrery.pictures.nodes.pods_on_nodes import Pod, chosen_pods, node_of, offered_pods

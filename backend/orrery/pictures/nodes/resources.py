@@ -8,8 +8,8 @@ from typing import NamedTuple
 from orrery.kernel import SECOND, localized
 from orrery.machinery import quantity
 from orrery.machinery.objects import dig, find_condition, uid_of
-from orrery.machinery.pod_resources import total
 from orrery.machinery.resources import NODES, PODS
+from orrery.machinery.workloads.pod_resources import total
 from orrery.node.events import ContainersMeasured
 from orrery.node.usage import system_load
 from orrery.pictures import shared_words

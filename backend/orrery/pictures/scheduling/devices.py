@@ -6,8 +6,8 @@ from dataclasses import dataclass
 
 from orrery.kernel import localized
 from orrery.machinery.objects import dig, namespace_of, node_name_of, uid_of
-from orrery.machinery.resource_claims import created_claims, device_of, results_of
 from orrery.machinery.resources import NODES, RESOURCECLAIMS, RESOURCESLICES
+from orrery.machinery.workloads.resource_claims import created_claims, device_of, results_of
 from orrery.node.events import DevicesChanged
 from orrery.pictures.picture import Asked, NothingToDraw, Picture, PictureRun, figure
 from orrery.pictures.scheduling import placing

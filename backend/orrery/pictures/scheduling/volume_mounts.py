@@ -6,7 +6,7 @@ from typing import NamedTuple
 from orrery.kernel import SECOND, localized
 from orrery.machinery.objects import dig, name_of, namespace_of, node_name_of, uid_of
 from orrery.machinery.resources import EVENTS, PODS, VOLUMEATTACHMENTS
-from orrery.machinery.volumes import attachment_name, capacity_of, claim_name
+from orrery.machinery.storage.volumes import attachment_name, capacity_of, claim_name
 from orrery.node.csi import node_socket
 from orrery.node.events import VolumeChanged
 from orrery.pictures import shared_words

@@ -7,7 +7,7 @@ from orrery.kernel import localized
 from orrery.machinery.kinds.pods import pod_status
 from orrery.machinery.objects import dig, node_name_of, uid_of
 from orrery.machinery.resources import PERSISTENTVOLUMECLAIMS, PERSISTENTVOLUMES, PODS, STORAGECLASSES, Resource
-from orrery.machinery.volumes import claims_of, class_of, is_bound, requested_by, volume_name_of
+from orrery.machinery.storage.volumes import claims_of, class_of, is_bound, requested_by, volume_name_of
 from orrery.pictures import shared_words
 from orrery.pictures.picture import Asked, NothingToDraw, Picture, PictureRun, figure
 from orrery.pictures.scheduling import placing

@@ -8,7 +8,7 @@ from orrery.apiserver.events import RequestAuthorized
 from orrery.apiserver.identity import ACCOUNTS_GROUP, AUTHENTICATED, UNAUTHENTICATED
 from orrery.kernel import localized
 from orrery.machinery.objects import dig
-from orrery.machinery.rbac import ALL, PolicyRule, RequestedAction, allows, applies_to
+from orrery.machinery.policies.rbac import ALL, PolicyRule, RequestedAction, allows, applies_to
 from orrery.machinery.resources import CLUSTERROLEBINDINGS, CLUSTERROLES, ROLEBINDINGS, ROLES
 from orrery.pictures import shared_words
 from orrery.pictures.picture import Asked, NothingToDraw, Picture, PictureRun, figure

@@ -5,8 +5,9 @@ from collections.abc import Iterator
 
 from orrery.apiserver.events import RequestAuthorized
 from orrery.kernel import SECOND, localized
-from orrery.machinery import quantity, quotas
+from orrery.machinery import quantity
 from orrery.machinery.objects import dig
+from orrery.machinery.policies import quotas
 from orrery.machinery.resources import DEPLOYMENTS, PODS, RESOURCEQUOTAS
 from orrery.pictures import shared_words
 from orrery.pictures.picture import Asked, NothingToDraw, Picture, PictureRun, figure

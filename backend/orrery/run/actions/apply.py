@@ -5,7 +5,7 @@ from typing import Any, Literal
 
 from orrery.client.api import STRICT, ApiClient
 from orrery.kernel import SECOND, Address, RpcError, sleep
-from orrery.machinery.client_apply import apply_patch, patch_type, with_last_applied
+from orrery.machinery.apply.client_apply import apply_patch, patch_type, with_last_applied
 from orrery.machinery.resources import Resource
 from orrery.machinery.wire import StatusError
 from orrery.records import ApplyResult

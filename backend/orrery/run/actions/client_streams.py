@@ -1,7 +1,7 @@
 """Streams of real clients: ``kubectl exec``, ``attach`` and ``port-forward``.
 
 Opening one, each message from the client, and its end are inputs of the run. The messages are those of
-`orrery.machinery.streams`.
+`orrery.machinery.encoding.streams`.
 """
 
 from collections.abc import Callable, Mapping

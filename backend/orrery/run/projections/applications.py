@@ -5,13 +5,13 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 
 from orrery.client import InformerCache
-from orrery.controllers.lookups import SelectorIndex, selected, users_of
-from orrery.controllers.services import service_selector
+from orrery.controllers.common.lookups import SelectorIndex, selected, users_of
+from orrery.controllers.network.services import service_selector
 from orrery.etcd.events import EtcdApplied
 from orrery.machinery.objects import Document, controller_of, dig, is_deleting, labels_of, name_of, namespace_of, uid_of
 from orrery.machinery.resources import ENDPOINTSLICES, NETWORKPOLICIES, PERSISTENTVOLUMECLAIMS, PODS, SERVICES
 from orrery.machinery.selectors import LabelSelector, from_object
-from orrery.machinery.volumes import claims_of
+from orrery.machinery.storage.volumes import claims_of
 from orrery.records.applications import AppRecord, AppRole
 from orrery.run.projections.application_fields import FIELDS, ROLES
 from orrery.run.projections.custom_kinds import label_of

@@ -9,7 +9,7 @@ from orrery.etcd.events import EtcdApplied, RaftStateChanged, VotesCounted
 from orrery.kernel import MINUTE, FlowStarted, ProcessExited, ProcessStarted
 from orrery.machinery.objects import dig, find_condition, pod_is_ready
 from orrery.machinery.resources import DEPLOYMENTS, NODES, PODS
-from orrery.node.kubelet import shutdown
+from orrery.node.kubelet.registration import shutdown
 from orrery.records import Mark, MarkKind
 from orrery.run.projections.handlers import Handlers
 from orrery.run.projections.objects import Objects, Stored

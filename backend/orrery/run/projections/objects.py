@@ -6,7 +6,7 @@ from typing import Any
 
 import orjson
 
-from orrery.apiserver.encryption import encrypted_with
+from orrery.apiserver.storage.encryption import encrypted_with
 from orrery.etcd.events import EtcdApplied, EtcdRestored
 from orrery.etcd.invariants import RestoredClusters
 from orrery.machinery.objects import controller_of

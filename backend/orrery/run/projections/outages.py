@@ -9,7 +9,7 @@ from typing import Any
 
 from orrery.apiserver.events import RequestAudited
 from orrery.cluster import Cluster
-from orrery.controllers import node_taints
+from orrery.controllers.nodes import node_taints
 from orrery.kernel import SECOND, Process, localized
 from orrery.machinery.objects import condition_is_true
 from orrery.machinery.resources import NODES

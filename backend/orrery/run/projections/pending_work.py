@@ -9,7 +9,7 @@ from orrery.etcd.events import EtcdApplied
 from orrery.kernel import Kernel
 from orrery.machinery.objects import dig, find_condition, is_deleting, pod_is_ready, pod_is_terminal
 from orrery.machinery.resources import DEPLOYMENTS, NODES, PODS, STATEFULSETS
-from orrery.node.kubelet.static_pods import is_mirror
+from orrery.node.kubelet.manifests.static_pods import is_mirror
 from orrery.run.projections.consensus import Consensus
 from orrery.run.projections.objects import Objects, Stored
 from orrery.run.projections.workloads import readiness

@@ -9,7 +9,7 @@ from typing import Any, TypeVar
 
 import orjson
 
-from orrery.apiserver.encryption import encrypted_with
+from orrery.apiserver.storage.encryption import encrypted_with
 from orrery.cluster import Cluster
 from orrery.etcd import EtcdMember
 from orrery.etcd.events import (

@@ -9,8 +9,8 @@ from collections.abc import Iterator
 from orrery.cluster import Cluster
 from orrery.controllers.events import LoopStarted
 from orrery.controllers.manager import ControllerManager
-from orrery.controllers.node_lifecycle import LEASE_NAMESPACE, NodeLifecycleController
-from orrery.controllers.taint_eviction import TaintEvictionController, no_execute_taints, tolerated_seconds
+from orrery.controllers.nodes.node_lifecycle import LEASE_NAMESPACE, NodeLifecycleController
+from orrery.controllers.nodes.taint_eviction import TaintEvictionController, no_execute_taints, tolerated_seconds
 from orrery.etcd.events import EtcdApplied
 from orrery.kernel import SECOND
 from orrery.machinery.objects import is_deleting, node_name_of, uid_of

@@ -19,7 +19,7 @@ from orrery.machinery.objects import controller_of, dig, find_condition, is_dele
 from orrery.machinery.quantity import milli, units
 from orrery.machinery.resources import LEASES, NODES, PODS
 from orrery.node.events import ContainerChanged
-from orrery.node.kubelet.static_pods import uid_on_node
+from orrery.node.kubelet.manifests.static_pods import uid_on_node
 from orrery.node.runtimes import runtime_of
 from orrery.records import ContainerView, NodeRecord, PodPhase, PodRecord, Readiness
 from orrery.run.projections.handlers import Handlers

@@ -8,13 +8,13 @@ from collections.abc import Mapping
 from typing import Any
 
 from orrery.apiserver.events import RequestAudited
-from orrery.controllers.taint_eviction import no_execute_taints, tolerated_seconds
+from orrery.controllers.nodes.taint_eviction import no_execute_taints, tolerated_seconds
 from orrery.etcd.events import EtcdApplied
 from orrery.kernel import SECOND, TraceEvent, localized
 from orrery.machinery.objects import dig, find_condition, is_deleting, node_name_of, pod_is_ready, uid_of
 from orrery.machinery.resources import NODES, PODS
 from orrery.node.events import ContainerChanged, ImagePulled, ProbeResult
-from orrery.node.kubelet.static_pods import is_mirror
+from orrery.node.kubelet.manifests.static_pods import is_mirror
 from orrery.records.figures import Tone
 from orrery.run.projections.objects import Objects, Stored
 from orrery.run.stories import settings

@@ -7,7 +7,7 @@ it is waiting for. It says so if a thing has been there from the start, or if a 
 from collections.abc import Iterator
 from typing import Any
 
-from orrery.controllers.taint_eviction import no_execute_taints, tolerated_seconds
+from orrery.controllers.nodes.taint_eviction import no_execute_taints, tolerated_seconds
 from orrery.kernel import localized
 from orrery.machinery.kinds.pods import pod_status
 from orrery.machinery.objects import (

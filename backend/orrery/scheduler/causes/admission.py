@@ -6,10 +6,11 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from orrery.kernel import localized
-from orrery.machinery import limit_ranges, pod_security, quantity
+from orrery.machinery import quantity
 from orrery.machinery.objects import dig, name_of, put
 from orrery.machinery.patch import json_patch
-from orrery.machinery.quotas import COMPUTE
+from orrery.machinery.policies import limit_ranges, pod_security
+from orrery.machinery.policies.quotas import COMPUTE
 from orrery.machinery.resources import PODS
 from orrery.scheduler.causes.inquiry import Diagnosis, few
 from orrery.scheduler.pod_requirements.requests import CPU, MEMORY, amounts

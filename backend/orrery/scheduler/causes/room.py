@@ -6,8 +6,8 @@ import re
 from collections.abc import Iterator, Sequence
 
 from orrery.kernel import localized
-from orrery.machinery.limit_ranges import ANNOTATION
 from orrery.machinery.objects import annotations_of
+from orrery.machinery.policies.limit_ranges import ANNOTATION
 from orrery.scheduler.causes.inquiry import Diagnosis, Inquiry, few
 from orrery.scheduler.causes.similar import meant
 from orrery.scheduler.pod_requirements.requests import CPU, MEMORY, PODS, pod_requests

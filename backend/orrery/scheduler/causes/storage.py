@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from orrery.kernel import localized
 from orrery.machinery.objects import annotations_of, dig, name_of, namespace_of
-from orrery.machinery.volumes import (
+from orrery.machinery.storage.volumes import (
     NO_PROVISIONER,
     PROVISIONED_BY_ANNOTATION,
     capacity_of,

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from orrery.kernel import localized
-from orrery.machinery.tolerations import NO_EXECUTE, NO_SCHEDULE, tolerates, untolerated
+from orrery.machinery.workloads.tolerations import NO_EXECUTE, NO_SCHEDULE, tolerates, untolerated
 from orrery.scheduler.causes.inquiry import Diagnosis, Inquiry, few
 from orrery.scheduler.causes.similar import meant, meant_key
 from orrery.scheduler.remedies.corrections import correction, setting

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable
 
 from orrery.kernel.kept_json import kept_json
-from orrery.machinery.volumes import uses_storage
+from orrery.machinery.storage.volumes import uses_storage
 from orrery.scheduler.columns.column import NotInColumns
 from orrery.scheduler.columns.lazy_decision import LazyDecision, lazy_decision
 from orrery.scheduler.columns.node_results import NodeResults

@@ -9,7 +9,7 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-from orrery.machinery.tolerations import NO_EXECUTE, NO_SCHEDULE, in_effect
+from orrery.machinery.workloads.tolerations import NO_EXECUTE, NO_SCHEDULE, in_effect
 from orrery.scheduler.columns.column import ALL, NOTHING, FilterColumn, PluginColumns, ScoreColumn
 from orrery.scheduler.columns.pod_groups import PodGroups
 from orrery.scheduler.columns.selection import matching, tolerated

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from orrery.machinery.volumes import uses_storage
+from orrery.machinery.storage.volumes import uses_storage
 from orrery.scheduler.columns.column import PluginColumns
 from orrery.scheduler.columns.image_locality import ImageLocalityColumns
 from orrery.scheduler.columns.inter_pod_affinity import InterPodAffinityColumns

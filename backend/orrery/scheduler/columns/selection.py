@@ -6,7 +6,7 @@ from typing import Any
 
 import numpy as np
 
-from orrery.machinery.tolerations import untolerated
+from orrery.machinery.workloads.tolerations import untolerated
 from orrery.scheduler.columns.table import Codes, Mask, Table
 from orrery.scheduler.pod_requirements.node_selector import field_holds, holds, required_terms, term_is_empty
 from orrery.scheduler.state.nodeinfo import NodeInfo

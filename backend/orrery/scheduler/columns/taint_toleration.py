@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import numpy as np
 
-from orrery.machinery.tolerations import PREFER_NO_SCHEDULE, tolerates
+from orrery.machinery.workloads.tolerations import PREFER_NO_SCHEDULE, tolerates
 from orrery.scheduler.columns.column import (
     FilterColumn,
     LocalFilter,

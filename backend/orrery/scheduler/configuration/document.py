@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from orrery.machinery.config_values import ConfigValue
+from orrery.machinery.encoding.config_values import ConfigValue
 
 
 class ConfigurationError(ValueError):

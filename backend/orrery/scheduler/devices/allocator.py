@@ -13,7 +13,7 @@ from typing import Any
 
 from orrery.machinery import quantity
 from orrery.machinery.objects import dig, key_of, name_of
-from orrery.machinery.resource_claims import MAX_DEVICES, Device, keeps_pods_away
+from orrery.machinery.workloads.resource_claims import MAX_DEVICES, Device, keeps_pods_away
 from orrery.scheduler.devices.pools import OfferedDevice, Pool
 from orrery.scheduler.devices.requests import Chosen, DeviceRequest, Requests, fits_constraints, requests_of
 from orrery.scheduler.devices.selectors import select

@@ -8,7 +8,7 @@ Source: kube-scheduler ``plugins/dynamicresources`` (claimTracker).
 from __future__ import annotations
 
 from orrery.machinery.objects import uid_of
-from orrery.machinery.resource_claims import Device, device_of, results_of
+from orrery.machinery.workloads.resource_claims import Device, device_of, results_of
 from orrery.scheduler.changes import RESOURCE_CLAIM, Object
 from orrery.scheduler.state.assumed import AssumedObjects
 from orrery.scheduler.state.objects import ObjectsByKind

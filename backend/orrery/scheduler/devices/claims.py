@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 
 from orrery.machinery.objects import is_deleting, name_of
-from orrery.machinery.resource_claims import ClaimProblem, allocation_of, check_owner, claims_of
+from orrery.machinery.workloads.resource_claims import ClaimProblem, allocation_of, check_owner, claims_of
 from orrery.scheduler.changes import RESOURCE_CLAIM, ClusterEvent, Object
 from orrery.scheduler.state.nodeinfo import PodInfo
 

@@ -10,7 +10,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 
 from orrery.machinery.objects import dig
-from orrery.machinery.resource_claims import Device, rule_selects
+from orrery.machinery.workloads.resource_claims import Device, rule_selects
 from orrery.scheduler.pod_requirements.node_selector import term_matches
 from orrery.scheduler.state.nodeinfo import NodeInfo, Object
 

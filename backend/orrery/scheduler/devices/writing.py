@@ -8,9 +8,9 @@ from __future__ import annotations
 
 from orrery.kernel import SECOND, RpcError
 from orrery.machinery.objects import is_deleting, key_of, meta, name_of, namespace_of, put, uid_of
-from orrery.machinery.resource_claims import FINALIZER, allocation_of, consumer, consumers_of, is_reserved_for
 from orrery.machinery.resources import RESOURCECLAIMS
 from orrery.machinery.wire import StatusError
+from orrery.machinery.workloads.resource_claims import FINALIZER, allocation_of, consumer, consumers_of, is_reserved_for
 from orrery.scheduler.changes import Object
 from orrery.scheduler.framework import Handle
 from orrery.scheduler.state.nodeinfo import PodInfo

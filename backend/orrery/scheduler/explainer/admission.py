@@ -13,11 +13,11 @@ from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field
 from functools import reduce
 
-from orrery.machinery.defaults import apply_defaults, with_implied_requests
-from orrery.machinery.limit_ranges import with_default_resources
 from orrery.machinery.objects import dig, name_of, namespace_of, put
+from orrery.machinery.policies.limit_ranges import with_default_resources
 from orrery.machinery.priorities import SYSTEM_CLASSES
 from orrery.machinery.resources import NODES
+from orrery.machinery.writing.defaults import apply_defaults, with_implied_requests
 from orrery.scheduler.causes.similar import meant
 from orrery.scheduler.explainer.checks import is_new
 from orrery.scheduler.state.nodeinfo import Object

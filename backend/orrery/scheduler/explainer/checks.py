@@ -9,8 +9,9 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 
-from orrery.machinery import limit_ranges, pod_security, quantity, quotas
+from orrery.machinery import quantity
 from orrery.machinery.objects import dig, labels_of, name_of, namespace_of, node_name_of, uid_of
+from orrery.machinery.policies import limit_ranges, pod_security, quotas
 from orrery.machinery.resources import PODS
 from orrery.machinery.validation.pods import pod_spec
 from orrery.machinery.wire import StatusError

@@ -12,8 +12,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
 from typing import Any
 
-from orrery.machinery.label_keys import with_label_keys
-from orrery.machinery.lenient import read_leniently
+from orrery.machinery.encoding.lenient import read_leniently
 from orrery.machinery.objects import dig, is_deleting, name_of, namespace_of, node_name_of, pod_is_terminal, put
 from orrery.machinery.resources import (
     CSIDRIVERS,
@@ -36,7 +35,8 @@ from orrery.machinery.resources import (
     VOLUMEATTACHMENTS,
     Resource,
 )
-from orrery.machinery.volumes import BIND_COMPLETED_ANNOTATION, annotated, is_bound, with_default_class
+from orrery.machinery.storage.volumes import BIND_COMPLETED_ANNOTATION, annotated, is_bound, with_default_class
+from orrery.machinery.workloads.label_keys import with_label_keys
 from orrery.scheduler.changes import CLAIM, DEVICE_KINDS, STORAGE_CLASS, STORAGE_KINDS
 from orrery.scheduler.decision import Preemption
 from orrery.scheduler.explainer import devices

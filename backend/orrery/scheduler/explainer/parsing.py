@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from orrery.machinery.documents import DocumentError, Located, locate_documents
+from orrery.machinery.encoding.documents import DocumentError, Located, locate_documents
 from orrery.scheduler.explainer.cluster import LocatedObject, ObjectError, flattened
 
 MAX_VALUES = 20_000_000

@@ -8,7 +8,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from orrery.machinery import quantity
-from orrery.machinery.lenient import WrongValue
+from orrery.machinery.encoding.lenient import WrongValue
 from orrery.machinery.validation.pods import pod_spec
 from orrery.scheduler.state.nodeinfo import PodInfo
 

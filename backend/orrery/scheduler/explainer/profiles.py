@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
-from orrery.machinery.documents import read_document
+from orrery.machinery.encoding.documents import read_document
 from orrery.scheduler.config import SchedulerConfig
 from orrery.scheduler.configuration import ConfigurationError, enabling, parse_configuration
 from orrery.scheduler.framework import POINTS, Framework, Plugin

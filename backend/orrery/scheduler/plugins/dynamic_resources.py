@@ -12,7 +12,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from orrery.machinery.objects import dig, name_of, put, uid_of
-from orrery.machinery.resource_claims import (
+from orrery.machinery.resources import RESOURCECLAIMS
+from orrery.machinery.workloads.resource_claims import (
     MAX_ALTERNATIVES,
     MAX_CONSUMERS,
     ClaimProblem,
@@ -21,7 +22,6 @@ from orrery.machinery.resource_claims import (
     is_reserved_for,
     results_of,
 )
-from orrery.machinery.resources import RESOURCECLAIMS
 from orrery.scheduler.changes import (
     DEVICE_CLASS,
     DEVICE_TAINT_RULE,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from orrery.machinery.tolerations import NO_SCHEDULE, tolerates
+from orrery.machinery.workloads.tolerations import NO_SCHEDULE, tolerates
 from orrery.scheduler.changes import NODE, UNSCHEDULED_POD, Action, ClusterEvent
 from orrery.scheduler.framework import SUCCESS, EventHint, FilterCheck, FilterPlugin, Status, unresolvable
 from orrery.scheduler.remedies import Remedy, remedy

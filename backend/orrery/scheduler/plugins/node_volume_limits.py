@@ -12,9 +12,9 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Sequence
 
-from orrery.machinery.csi_migration import csi_of, driver_of
 from orrery.machinery.objects import dig, name_of, namespace_of
-from orrery.machinery.volumes import claims_of, class_of, made_for, volume_name_of
+from orrery.machinery.storage.csi_migration import csi_of, driver_of
+from orrery.machinery.storage.volumes import claims_of, class_of, made_for, volume_name_of
 from orrery.scheduler.changes import (
     ASSIGNED_POD,
     ATTACHMENT,

@@ -12,7 +12,7 @@ import math
 from collections.abc import Mapping, Sequence
 from copy import copy
 
-from orrery.machinery.tolerations import COMPARISON_GATE
+from orrery.machinery.workloads.tolerations import COMPARISON_GATE
 from orrery.scheduler.changes import ASSIGNED_POD, NODE, UNSCHEDULED_POD, Action, ClusterEvent
 from orrery.scheduler.framework import (
     MAX_NODE_SCORE,

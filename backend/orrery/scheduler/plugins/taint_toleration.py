@@ -10,7 +10,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 
-from orrery.machinery.tolerations import (
+from orrery.machinery.workloads.tolerations import (
     COMPARISON_GATE,
     NO_EXECUTE,
     NO_SCHEDULE,

@@ -14,7 +14,7 @@ from orrery.kernel import SECOND, RpcError
 from orrery.machinery import quantity
 from orrery.machinery.objects import dig, name_of
 from orrery.machinery.resources import PERSISTENTVOLUMECLAIMS, PERSISTENTVOLUMES
-from orrery.machinery.volumes import (
+from orrery.machinery.storage.volumes import (
     SELECTED_NODE_ANNOTATION,
     annotated,
     capacity_of,

@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from orrery.machinery.objects import labels_of, name_of
-from orrery.machinery.volumes import class_of, volume_name_of
+from orrery.machinery.storage.volumes import class_of, volume_name_of
 from orrery.scheduler.changes import CLAIM, NODE, STORAGE_CLASS, VOLUME, Action, ClusterEvent, Object
 from orrery.scheduler.framework import (
     SKIP,

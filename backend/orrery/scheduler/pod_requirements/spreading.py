@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from orrery.machinery.selectors import LabelSelector, Requirement, from_object
-from orrery.machinery.tolerations import NO_EXECUTE, NO_SCHEDULE, in_effect, untolerated
+from orrery.machinery.workloads.tolerations import NO_EXECUTE, NO_SCHEDULE, in_effect, untolerated
 from orrery.scheduler.pod_requirements.node_selector import pod_matches_node
 from orrery.scheduler.state.default_selectors import DefaultSelectors
 from orrery.scheduler.state.nodeinfo import NodeInfo, PodInfo

@@ -7,9 +7,9 @@ from collections.abc import Iterator, Sequence
 from typing import Any
 
 from orrery.kernel import localized
-from orrery.machinery.defaults import with_implied_requests
 from orrery.machinery.objects import dig
 from orrery.machinery.patch import PatchError, json_patch
+from orrery.machinery.writing.defaults import with_implied_requests
 from orrery.scheduler.remedies import Remedy, remedy
 from orrery.scheduler.remedies.draft import Draft
 from orrery.scheduler.remedies.kind import Arguments, RemedyKind

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from orrery.machinery.objects import dig, name_of
-from orrery.machinery.volumes import class_of, is_default_class
+from orrery.machinery.storage.volumes import class_of, is_default_class
 from orrery.scheduler.changes import STORAGE_CLASS, VOLUME
 from orrery.scheduler.remedies.safety import hosts_of
 from orrery.scheduler.state.nodeinfo import PodInfo

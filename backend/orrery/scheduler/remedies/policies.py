@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from orrery.kernel import localized
-from orrery.machinery.limit_ranges import CONTAINER, with_default_resources
 from orrery.machinery.objects import dig, drop, put
-from orrery.machinery.pod_security import PREFIX
+from orrery.machinery.policies.limit_ranges import CONTAINER, with_default_resources
+from orrery.machinery.policies.pod_security import PREFIX
 from orrery.scheduler.remedies.draft import Draft
 from orrery.scheduler.remedies.kind import Arguments, RemedyKind
 from orrery.scheduler.state.nodeinfo import Object

@@ -9,8 +9,8 @@ from typing import Any
 from orrery.kernel import localized
 from orrery.machinery import quantity
 from orrery.machinery.objects import dig, drop, name_of, namespace_of, node_name_of, owners_of, put
-from orrery.machinery.resource_claims import ClaimProblem
 from orrery.machinery.selectors import LabelSelector
+from orrery.machinery.workloads.resource_claims import ClaimProblem
 from orrery.scheduler.changes import RESOURCE_CLAIM
 from orrery.scheduler.devices.claims import existing_claims
 from orrery.scheduler.pod_requirements.requests import PODS, pod_requests

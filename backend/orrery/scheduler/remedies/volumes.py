@@ -8,7 +8,7 @@ from orrery.kernel import localized
 from orrery.machinery import quantity
 from orrery.machinery.objects import dig, drop, labels_of, name_of, put
 from orrery.machinery.selectors import from_object
-from orrery.machinery.volumes import (
+from orrery.machinery.storage.volumes import (
     CLASS_ANNOTATION,
     NO_PROVISIONER,
     annotated,

@@ -7,7 +7,7 @@ from collections.abc import Callable, Mapping, Sequence
 
 from orrery.client import ApiClient, component_metrics
 from orrery.kernel import SECOND, Process
-from orrery.machinery.metrics import Labels
+from orrery.machinery.serving.metrics import Labels
 from orrery.scheduler.queue import QueuedPod, SchedulingQueue
 from orrery.scheduler.state.cache import Cache
 

@@ -7,9 +7,9 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Any
 
 from orrery.machinery import quantity
-from orrery.machinery.metrics import Labels, Metrics
 from orrery.machinery.objects import dig, name_of, namespace_of, node_name_of, pod_is_terminal
-from orrery.machinery.pod_resources import HUGE, total
+from orrery.machinery.serving.metrics import Labels, Metrics
+from orrery.machinery.workloads.pod_resources import HUGE, total
 
 _TEXT = (
     "Resources {} on the cluster, broken down by pod. This shows the resource usage the scheduler and kubelet expect "

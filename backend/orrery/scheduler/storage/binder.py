@@ -13,7 +13,7 @@ from orrery.client import InformerCache
 from orrery.kernel import SECOND
 from orrery.machinery.objects import annotations_of, dig, name_of, namespace_of, resource_version_of, uid_of
 from orrery.machinery.resources import NODES, PERSISTENTVOLUMECLAIMS, PERSISTENTVOLUMES, PODS
-from orrery.machinery.volumes import SELECTED_NODE_ANNOTATION, is_bound, volume_name_of
+from orrery.machinery.storage.volumes import SELECTED_NODE_ANNOTATION, is_bound, volume_name_of
 from orrery.scheduler.changes import Object
 from orrery.scheduler.framework import SUCCESS, Handle, Status, failure
 from orrery.scheduler.state.nodeinfo import PodInfo

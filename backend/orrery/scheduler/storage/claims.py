@@ -9,7 +9,14 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 
 from orrery.machinery.objects import dig, is_deleting
-from orrery.machinery.volumes import WAIT_FOR_FIRST_CONSUMER, claims_of, class_of, is_bound, made_for, volume_name_of
+from orrery.machinery.storage.volumes import (
+    WAIT_FOR_FIRST_CONSUMER,
+    claims_of,
+    class_of,
+    is_bound,
+    made_for,
+    volume_name_of,
+)
 from orrery.scheduler.changes import CLAIM, STORAGE_CLASS, ClusterEvent, Object
 from orrery.scheduler.remedies import Remedy, remedy
 from orrery.scheduler.state.nodeinfo import PodInfo

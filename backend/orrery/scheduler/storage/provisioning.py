@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from orrery.machinery.objects import dig, name_of, put
-from orrery.machinery.volumes import (
+from orrery.machinery.storage.volumes import (
     BIND_COMPLETED_ANNOTATION,
     annotated,
     class_of,

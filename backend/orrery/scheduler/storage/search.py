@@ -12,7 +12,7 @@ from typing import Any
 from orrery.machinery import quantity
 from orrery.machinery.objects import annotations_of, dig, name_of
 from orrery.machinery.selectors import from_object
-from orrery.machinery.volumes import (
+from orrery.machinery.storage.volumes import (
     NO_PROVISIONER,
     SELECTED_NODE_ANNOTATION,
     class_of,

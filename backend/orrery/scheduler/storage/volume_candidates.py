@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Container, Iterable, Mapping
 
 from orrery.machinery.objects import dig, name_of
-from orrery.machinery.volumes import fitting
+from orrery.machinery.storage.volumes import fitting
 from orrery.scheduler.changes import Object
 from orrery.scheduler.pod_requirements.node_selector import term_matches
 

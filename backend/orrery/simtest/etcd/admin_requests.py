@@ -7,7 +7,6 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING
 
 from orrery.etcd import CLIENT_PORT
-from orrery.etcd.membership import peer_url, raft_name
 from orrery.etcd.requests import (
     Compaction,
     Defragment,
@@ -17,6 +16,7 @@ from orrery.etcd.requests import (
     MemberRemove,
     MoveLeader,
 )
+from orrery.etcd.server.membership import peer_url, raft_name
 from orrery.kernel import SECOND, Address, RpcError
 
 if TYPE_CHECKING:

@@ -12,7 +12,7 @@ import zlib
 
 import msgpack
 
-from orrery.etcd.storage import DATA_DIRECTORY
+from orrery.etcd.disk.storage import DATA_DIRECTORY
 from orrery.kernel import Disk, Kernel, MessageSent, ProcessStarted, TraceEvent
 from orrery.raft import AppendEntriesResponse, VoteResponse
 from orrery.simtest.outcome import BrokenInvariant

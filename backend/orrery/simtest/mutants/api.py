@@ -6,13 +6,13 @@ from collections.abc import Iterator, Sequence
 from contextlib import AbstractContextManager
 from typing import Any
 
-from orrery.apiserver import storage
 from orrery.apiserver.authorization import escalation, rbac
 from orrery.apiserver.authorization.rbac import RbacAuthorizer
-from orrery.apiserver.cacher import Cacher
+from orrery.apiserver.storage import store as storage
+from orrery.apiserver.storage.cacher import Cacher
 from orrery.client.informer import Informer
 from orrery.etcd.requests import Compare, WatchEvent
-from orrery.machinery import rbac as machinery_rbac
+from orrery.machinery.policies import rbac as machinery_rbac
 from orrery.machinery.resources import ROLEBINDINGS
 from orrery.simtest.mutants.mutant import Mutant, swap
 

@@ -5,15 +5,18 @@ from __future__ import annotations
 from contextlib import AbstractContextManager
 from typing import Any
 
-from orrery.apiserver import deletion, service_allocation
+from orrery.apiserver import service_allocation
 from orrery.apiserver.subresources import pod_binding, pod_eviction
-from orrery.controllers import deployment_plan, endpointslice, job, node_taints
-from orrery.controllers.attach_detach import AttachDetachController
-from orrery.controllers.daemonset import DaemonSetController
-from orrery.controllers.disruption import DisruptionController
-from orrery.controllers.persistent_volumes import PersistentVolumeBinder
-from orrery.controllers.pod_tally import PodTally
-from orrery.controllers.replicaset import ReplicaSetController
+from orrery.apiserver.verbs import deletion
+from orrery.controllers.network import endpointslice
+from orrery.controllers.nodes import node_taints
+from orrery.controllers.storage.attach_detach import AttachDetachController
+from orrery.controllers.storage.persistent_volumes import PersistentVolumeBinder
+from orrery.controllers.workloads import deployment_plan, job
+from orrery.controllers.workloads.daemonset import DaemonSetController
+from orrery.controllers.workloads.disruption import DisruptionController
+from orrery.controllers.workloads.pod_tally import PodTally
+from orrery.controllers.workloads.replicaset import ReplicaSetController
 from orrery.machinery.objects import controller_of, name_of, namespace_of, owner_reference
 from orrery.machinery.resources import PODS
 from orrery.simtest.cluster.schedules import a_worker_is_isolated, a_worker_is_lost, people_change_workloads

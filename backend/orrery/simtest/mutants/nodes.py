@@ -6,9 +6,9 @@ from contextlib import AbstractContextManager
 from typing import Any
 
 from orrery.node.containerd.network import LAST, NETWORKS, CniPlugins
-from orrery.node.kubelet.claims import VolumeClaims
 from orrery.node.kubelet.kubelet import Kubelet
-from orrery.node.kubelet.status_manager import StatusManager
+from orrery.node.kubelet.pods.status_manager import StatusManager
+from orrery.node.kubelet.volumes.claims import VolumeClaims
 from orrery.node.proxy.proxy import KubeProxy
 from orrery.simtest.cluster.schedules import all_workers_are_isolated, kubelets_are_killed, people_change_workloads
 from orrery.simtest.mutants.mutant import Mutant, swap

@@ -5,9 +5,9 @@ from __future__ import annotations
 from contextlib import AbstractContextManager
 from typing import Any
 
-from orrery.etcd import encoding, wal
-from orrery.etcd.raft_driver import KINDS, RaftDriver
-from orrery.etcd.storage import MemberStorage
+from orrery.etcd.disk import encoding, wal
+from orrery.etcd.disk.storage import MemberStorage
+from orrery.etcd.server.raft_driver import KINDS, RaftDriver
 from orrery.raft import Persist, RaftSnapshot
 from orrery.simtest.etcd import power_cuts
 from orrery.simtest.mutants.mutant import Mutant, swap

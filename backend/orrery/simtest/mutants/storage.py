@@ -6,8 +6,8 @@ from collections.abc import Iterable
 from contextlib import AbstractContextManager
 from typing import Any
 
-from orrery.machinery import volumes as reading
 from orrery.machinery.objects import drop
+from orrery.machinery.storage import volumes as reading
 from orrery.scheduler.framework import SUCCESS, Status
 from orrery.scheduler.plugins import node_volume_limits, volume_restrictions, volume_zone
 from orrery.scheduler.state.assumed import AssumedObjects

@@ -5,14 +5,14 @@ from __future__ import annotations
 from contextlib import AbstractContextManager
 from typing import Any
 
-from orrery.etcd import txn as txns
-from orrery.etcd.lease import Lessor
-from orrery.etcd.lease_service import LeaseService
-from orrery.etcd.linearizable_reads import LinearizableReads
-from orrery.etcd.mvcc import MvccStore
+from orrery.etcd.disk.storage import MemberStorage
+from orrery.etcd.mvcc import txn as txns
+from orrery.etcd.mvcc.lease import Lessor
+from orrery.etcd.mvcc.store import MvccStore
 from orrery.etcd.requests import Compare, LeaseRevoke, Put, PutResponse, Txn, TxnResponse, WatchEvent
-from orrery.etcd.storage import MemberStorage
-from orrery.etcd.watch import WatchHub
+from orrery.etcd.server.lease_service import LeaseService
+from orrery.etcd.server.linearizable_reads import LinearizableReads
+from orrery.etcd.server.watch import WatchHub
 from orrery.simtest.etcd.schedules import watch_across_a_snapshot
 from orrery.simtest.mutants.mutant import Mutant, swap
 

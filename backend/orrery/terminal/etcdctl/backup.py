@@ -15,11 +15,12 @@ from datetime import UTC, datetime
 from itertools import groupby
 
 from orrery.cluster import pki
-from orrery.etcd import Client, EtcdError, WatchResponse, archive, errors, snapshot_file
-from orrery.etcd.archive import ArchiveError
+from orrery.etcd import Client, EtcdError, WatchResponse, errors
+from orrery.etcd.backup import archive, snapshot_file
+from orrery.etcd.backup.archive import ArchiveError
+from orrery.etcd.backup.snapshot_file import SnapshotError
+from orrery.etcd.disk.schema import StoredLease
 from orrery.etcd.requests import FROM_KEY, WatchEvent
-from orrery.etcd.schema import StoredLease
-from orrery.etcd.snapshot_file import SnapshotError
 from orrery.kernel import MILLISECOND, SECOND, sleep
 from orrery.terminal.command import Invocation
 from orrery.terminal.etcdctl.context import EtcdEndpoint, endpoints_of, error_text, seconds

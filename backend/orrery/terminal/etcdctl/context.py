@@ -7,8 +7,8 @@ from dataclasses import dataclass, field
 
 from orrery.cluster import pki
 from orrery.etcd import CLIENT_PORT, Client, EtcdError
-from orrery.etcd.membership import LOOPBACK
-from orrery.etcd.tls import CLOSED, PLAINTEXT, certificate_of
+from orrery.etcd.server.membership import LOOPBACK
+from orrery.etcd.server.tls import CLOSED, PLAINTEXT, certificate_of
 from orrery.kernel import SECOND, Address, Certificate
 from orrery.machinery.pki.handshake import readable
 from orrery.machinery.pki.pem_files import is_key_of

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from orrery.machinery.columns import labels_cell
 from orrery.machinery.kinds.certificatesigningrequests import condition_text, request_of
 from orrery.machinery.objects import annotations_of, labels_of, meta
 from orrery.machinery.resources import CERTIFICATESIGNINGREQUESTS
+from orrery.machinery.serving.columns import labels_cell
 from orrery.machinery.time import human_duration
 from orrery.records import StatusRow
 from orrery.terminal.kinds.display import Display, ObjectLookup

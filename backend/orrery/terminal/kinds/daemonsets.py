@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from orrery.machinery.columns import labels_cell
 from orrery.machinery.objects import (
     dig,
     labels_of,
@@ -15,6 +14,7 @@ from orrery.machinery.resources import (
     DAEMONSETS,
     PODS,
 )
+from orrery.machinery.serving.columns import labels_cell
 from orrery.records import StatusRow
 from orrery.terminal.kinds.display import Display, ObjectLookup
 from orrery.terminal.kinds.status_rows import count_row, generation_rows, image_rows

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from orrery.machinery.columns import UNKNOWN, UNSET
 from orrery.machinery.kinds.horizontalpodautoscalers import SOURCES, metric_text
 from orrery.machinery.objects import conditions_of, dig
 from orrery.machinery.resources import HORIZONTALPODAUTOSCALERS
+from orrery.machinery.serving.columns import UNKNOWN, UNSET
 from orrery.records import StatusRow
 from orrery.terminal.kinds.display import Display, ObjectLookup
 from orrery.terminal.kinds.status_rows import condition_rows, count_row

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from orrery.machinery.columns import NONE
 from orrery.machinery.kinds.ingresses import addresses
 from orrery.machinery.objects import dig, labels_of, name_of
 from orrery.machinery.resources import ENDPOINTSLICES, INGRESSES, SERVICES
+from orrery.machinery.serving.columns import NONE
 from orrery.machinery.wire import StatusError
 from orrery.records import StatusRow
 from orrery.terminal.kinds.display import Display, ObjectLookup

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from orrery.machinery.columns import NONE, selector_cell
 from orrery.machinery.objects import (
     meta,
 )
 from orrery.machinery.resources import (
     NETWORKPOLICIES,
 )
+from orrery.machinery.serving.columns import NONE, selector_cell
 from orrery.terminal.kinds.display import Display
 from orrery.terminal.kubectl.describe.context import DescribeContext
 from orrery.terminal.kubectl.describe.writer import Document, PrefixWriter

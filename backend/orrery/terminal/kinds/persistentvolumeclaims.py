@@ -13,7 +13,7 @@ from orrery.machinery.resources import (
     PERSISTENTVOLUMECLAIMS,
     PODS,
 )
-from orrery.machinery.volumes import access_modes_text, claims_of, class_of
+from orrery.machinery.storage.volumes import access_modes_text, claims_of, class_of
 from orrery.records import StatusRow
 from orrery.terminal.kinds.display import Display, ObjectLookup
 from orrery.terminal.kinds.persistentvolumes import phase_summary, write_phase

@@ -13,7 +13,7 @@ from orrery.machinery.objects import (
 from orrery.machinery.resources import (
     PERSISTENTVOLUMES,
 )
-from orrery.machinery.volumes import access_modes_text, class_of
+from orrery.machinery.storage.volumes import access_modes_text, class_of
 from orrery.records import StatusRow
 from orrery.terminal.kinds.display import Display, ObjectLookup
 from orrery.terminal.kubectl.describe.context import DescribeContext

@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from orrery.machinery.columns import UNSET, selector_cell
 from orrery.machinery.objects import (
     dig,
 )
 from orrery.machinery.resources import (
     PODDISRUPTIONBUDGETS,
 )
+from orrery.machinery.serving.columns import UNSET, selector_cell
 from orrery.records import StatusRow
 from orrery.terminal.kinds.display import Display, ObjectLookup
 from orrery.terminal.kinds.status_rows import condition_rows, generation_rows

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from orrery.machinery.columns import container_cells
 from orrery.machinery.resources import PODTEMPLATES
+from orrery.machinery.serving.columns import container_cells
 from orrery.terminal.kinds.display import Display
 from orrery.terminal.kubectl.describe.generic import describe_generic
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from orrery.machinery.columns import NONE, labels_cell
 from orrery.machinery.objects import (
     annotations_of,
     dig,
@@ -10,6 +9,7 @@ from orrery.machinery.objects import (
 from orrery.machinery.resources import (
     PRIORITYCLASSES,
 )
+from orrery.machinery.serving.columns import NONE, labels_cell
 from orrery.terminal.kinds.display import Display
 from orrery.terminal.kubectl.describe.context import DescribeContext
 from orrery.terminal.kubectl.describe.writer import Document, go_bool

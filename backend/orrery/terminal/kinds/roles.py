@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from orrery.machinery.rbac import compact, split_rules
+from orrery.machinery.policies.rbac import compact, split_rules
 from orrery.machinery.resources import CLUSTERROLES, ROLES
 from orrery.terminal.kinds.display import Display
 from orrery.terminal.kubectl.describe.context import DescribeContext

@@ -7,7 +7,7 @@ from typing import Any
 
 from orrery.machinery.objects import annotations_of, dig, labels_of, name_of, uid_of
 from orrery.machinery.resources import PODS, STATEFULSETS
-from orrery.machinery.volumes import class_of
+from orrery.machinery.storage.volumes import class_of
 from orrery.records import StatusRow
 from orrery.terminal.kinds.deployments import ready_summary
 from orrery.terminal.kinds.display import Display, ObjectLookup

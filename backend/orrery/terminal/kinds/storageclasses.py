@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from orrery.machinery.columns import UNSET
 from orrery.machinery.objects import (
     annotations_of,
 )
 from orrery.machinery.resources import (
     STORAGECLASSES,
 )
-from orrery.machinery.volumes import is_default_class
+from orrery.machinery.serving.columns import UNSET
+from orrery.machinery.storage.volumes import is_default_class
 from orrery.terminal.kinds.display import Display
 from orrery.terminal.kubectl.describe.context import DescribeContext
 from orrery.terminal.kubectl.describe.writer import Document, printed_bool

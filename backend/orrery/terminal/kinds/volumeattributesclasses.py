@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from orrery.machinery.columns import labels_cell
 from orrery.machinery.objects import annotations_of
 from orrery.machinery.resources import VOLUMEATTRIBUTESCLASSES
+from orrery.machinery.serving.columns import labels_cell
 from orrery.terminal.kinds.display import Display
 from orrery.terminal.kubectl.describe.context import DescribeContext
 from orrery.terminal.kubectl.describe.writer import Document

@@ -9,8 +9,8 @@ from contextlib import suppress
 from typing import Any
 
 from orrery.kernel import SECOND, RpcError, Stream, TimeoutExpired
+from orrery.machinery.encoding.streams import CLOSE, RESIZE, STDERR, STDIN, STDOUT, exit_code
 from orrery.machinery.resources import PODS
-from orrery.machinery.streams import CLOSE, RESIZE, STDERR, STDIN, STDOUT, exit_code
 from orrery.machinery.wire import StatusError
 from orrery.terminal.command import InputStream, Keyboard
 from orrery.terminal.kubectl.errors import Failure, error

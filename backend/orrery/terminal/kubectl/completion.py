@@ -7,7 +7,7 @@ from typing import TypeVar
 
 from orrery.kernel import RpcError
 from orrery.machinery.resources import NAMESPACES, NODES, PODS, RESOURCES, Resource, by_name
-from orrery.machinery.served import BUILT_IN, ServedKinds
+from orrery.machinery.serving.served import BUILT_IN, ServedKinds
 from orrery.terminal.command import Invocation
 from orrery.terminal.kubectl import config
 from orrery.terminal.kubectl.api import Api

@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from orrery.kernel import Address
-from orrery.machinery.documents import DocumentError, read_document
+from orrery.machinery.encoding.documents import DocumentError, read_document
 from orrery.machinery.pki.der import Malformed
 from orrery.machinery.pki.handshake import readable
 from orrery.machinery.pki.x509 import CERTIFICATE, CertificateSubject, from_pem, pem, read_certificate

@@ -10,7 +10,7 @@ from collections.abc import Iterable
 from orrery.client import ApiClient
 from orrery.machinery.resource import Resource
 from orrery.machinery.resources import RESOURCES, by_name
-from orrery.machinery.served import BUILT_IN, ServedKinds
+from orrery.machinery.serving.served import BUILT_IN, ServedKinds
 from orrery.machinery.wire import StatusError
 
 AGGREGATED = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList,application/json"

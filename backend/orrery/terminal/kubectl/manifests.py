@@ -7,9 +7,9 @@ from collections.abc import Sequence
 from typing import Any, NamedTuple
 
 from orrery.addons import published
-from orrery.machinery.documents import DocumentError, read_documents
+from orrery.machinery.encoding.documents import DocumentError, read_documents
 from orrery.machinery.resources import Resource, by_kind
-from orrery.machinery.served import ServedKinds
+from orrery.machinery.serving.served import ServedKinds
 from orrery.terminal.command import Invocation
 from orrery.terminal.files import ReadableFiles
 from orrery.terminal.kubectl.errors import ErrorList, Failure, error

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from orrery.machinery.resources import RESOURCES, Resource
-from orrery.machinery.served import ServedKinds
+from orrery.machinery.serving.served import ServedKinds
 from orrery.terminal.kubectl.errors import Failure, error
 from orrery.terminal.kubectl.kinds import named
 

@@ -7,9 +7,9 @@ from fastapi import APIRouter, Query
 
 from orrery.branches.run_manager import RunManager
 from orrery.host.refusals import Refusal
-from orrery.machinery import openapi
 from orrery.machinery.definitions import definition_name, reference_of
 from orrery.machinery.resources import by_kind
+from orrery.machinery.serving import openapi
 from orrery.records import SchemaReply
 
 Text = Annotated[str, Query(max_length=300)]

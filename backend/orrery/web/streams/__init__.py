@@ -6,7 +6,7 @@ spdy       the frames of SPDY/3.1
 protocol   uvicorn's part
 server     accepts a websocket, and passes its messages on to the run
 
-The messages of a run are those of `orrery.machinery.streams`, with bytes as their data.
+The messages of a run are those of `orrery.machinery.encoding.streams`, with bytes as their data.
 """
 
 from orrery.web.streams.protocol import StreamProtocol

@@ -8,7 +8,7 @@ from typing import Any
 
 import orjson
 
-from orrery.machinery.streams import CLOSE, RESIZE, STDIN
+from orrery.machinery.encoding.streams import CLOSE, RESIZE, STDIN
 
 PROTOCOLS = ("v5.channel.k8s.io", "v4.channel.k8s.io")
 

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from typing import Any
 from urllib.parse import parse_qsl
 
-from orrery.machinery.streams import CLOSE, ERROR, STDIN
+from orrery.machinery.encoding.streams import CLOSE, ERROR, STDIN
 from orrery.web.streams.spdy import GOAWAY, PING, RST_STREAM, SYN_STREAM, SpdyConnection, SpdyFrame
 
 SPDY = "SPDY/3.1+portforward.k8s.io"

@@ -6,7 +6,7 @@ from typing import Any, Protocol
 
 from orrery.branches.connection import RunCall, RunCallFailed, RunLost
 from orrery.host.kubernetes_requests import encoded, failure
-from orrery.machinery.streams import ERROR
+from orrery.machinery.encoding.streams import ERROR
 from orrery.web.streams.channels import PROTOCOLS, CommandChannels
 from orrery.web.streams.forwards import CHANNELS, SPDY, ChannelForwards, SpdyForwards
 

@@ -7,7 +7,7 @@ from functools import cache
 from itertools import groupby, islice, product
 from typing import Any
 
-from orrery.machinery import regex
+from orrery.machinery.expressions import regex
 from orrery.node.shell.jq.functions import DEFINED, FUNCTIONS
 from orrery.node.shell.jq.grammar import JqSyntaxError, Tree, parse
 from orrery.node.shell.jq.values import JqBudget, JqError, child, is_true, with_child, without

@@ -7,7 +7,7 @@ from orrery.etcd.events import EtcdApplied
 from orrery.kernel import SECOND
 from orrery.machinery.objects import conditions_of, dig
 from orrery.machinery.resources import PERSISTENTVOLUMECLAIMS, PODS
-from orrery.machinery.volumes import claim_name, volume_name_of
+from orrery.machinery.storage.volumes import claim_name, volume_name_of
 from orrery.node.events import ContainersMeasured, PolicyDecided, VolumeChanged
 from orrery.node.policies import explained
 from orrery.records import PodDetailPart, PolicyDecisionsPart, PolicyDecisionView, ProbeSpec, VolumeView

@@ -6,7 +6,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from orrery.machinery.client_apply import LAST_APPLIED
+from orrery.machinery.apply.client_apply import LAST_APPLIED
 from orrery.machinery.objects import annotations_of, controller_of, labels_of
 from orrery.machinery.time import format_date, human_duration, parse_time
 from orrery.terminal.kubectl.tabwriter import describe_writer

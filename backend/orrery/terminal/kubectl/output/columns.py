@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any, NamedTuple
 
-from orrery.machinery.go_json import printed
-from orrery.machinery.jsonpath import PathError, Template, relaxed
+from orrery.machinery.encoding.go_json import printed
+from orrery.machinery.expressions.jsonpath import PathError, Template, relaxed
 from orrery.terminal.kubectl.errors import error
 from orrery.terminal.kubectl.tabwriter import table_writer
 

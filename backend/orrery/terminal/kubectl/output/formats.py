@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from orrery.machinery.go_json import dump_json
-from orrery.machinery.jsonpath import PathError, Template, relaxed
+from orrery.machinery.encoding.go_json import dump_json
+from orrery.machinery.expressions.jsonpath import PathError, Template, relaxed
 from orrery.machinery.resources import by_kind
 from orrery.terminal.kubectl.errors import error
 from orrery.terminal.kubectl.flags import Flag, Flags

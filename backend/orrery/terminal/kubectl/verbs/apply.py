@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import Any
 
-from orrery.machinery.client_apply import LAST_APPLIED, apply_patch, patch_type, with_last_applied
-from orrery.machinery.go_json import compact_json
+from orrery.machinery.apply.client_apply import LAST_APPLIED, apply_patch, patch_type, with_last_applied
+from orrery.machinery.encoding.go_json import compact_json
 from orrery.machinery.wire import StatusError
 from orrery.terminal.kubectl import dryrun, manifests
 from orrery.terminal.kubectl.errors import ErrorList, Failure, error, with_source

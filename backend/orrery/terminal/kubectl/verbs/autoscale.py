@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from orrery.machinery import quantity
-from orrery.machinery.client_apply import with_last_applied
+from orrery.machinery.apply.client_apply import with_last_applied
 from orrery.machinery.resources import HORIZONTALPODAUTOSCALERS
 from orrery.terminal.kubectl import dryrun, manifests
 from orrery.terminal.kubectl.errors import error

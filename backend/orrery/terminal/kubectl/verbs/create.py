@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from orrery.machinery.client_apply import with_last_applied
+from orrery.machinery.apply.client_apply import with_last_applied
 from orrery.machinery.wire import StatusError
 from orrery.terminal.kubectl import dryrun, manifests, raw
 from orrery.terminal.kubectl.errors import ErrorList, error, usage, with_source

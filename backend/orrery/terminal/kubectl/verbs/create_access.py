@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Any, NamedTuple
 
-from orrery.machinery.rbac import ALL, GROUP, GROUP_KIND, SERVICE_ACCOUNT, USER
+from orrery.machinery.policies.rbac import ALL, GROUP, GROUP_KIND, SERVICE_ACCOUNT, USER
 from orrery.machinery.resources import (
     CLUSTERROLEBINDINGS,
     CLUSTERROLES,

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from orrery.machinery import patch
-from orrery.machinery.documents import DocumentError, read_documents
+from orrery.machinery.encoding.documents import DocumentError, read_documents
 from orrery.machinery.resources import NODES, PODS
 from orrery.machinery.wire import StatusError
 from orrery.node.images import parse_reference

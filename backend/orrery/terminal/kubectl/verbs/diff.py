@@ -5,7 +5,7 @@ from __future__ import annotations
 import difflib
 from typing import Any
 
-from orrery.machinery.client_apply import LAST_APPLIED, apply_patch, patch_type, with_last_applied
+from orrery.machinery.apply.client_apply import LAST_APPLIED, apply_patch, patch_type, with_last_applied
 from orrery.terminal.kubectl import manifests
 from orrery.terminal.kubectl.errors import Exit, Failure, error
 from orrery.terminal.kubectl.flags import Flag

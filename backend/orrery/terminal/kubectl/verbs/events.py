@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from orrery.machinery.resources import EVENTS
-from orrery.machinery.served import ServedKinds
+from orrery.machinery.serving.served import ServedKinds
 from orrery.machinery.time import human_duration, parse_time
 from orrery.terminal.kubectl.errors import error
 from orrery.terminal.kubectl.finding import ALL_NAMESPACES

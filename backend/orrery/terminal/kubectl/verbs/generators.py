@@ -7,7 +7,7 @@ from collections.abc import Callable
 from typing import Any
 
 from orrery.machinery import selectors
-from orrery.machinery.client_apply import with_last_applied
+from orrery.machinery.apply.client_apply import with_last_applied
 from orrery.machinery.priorities import PREEMPT_LOWER
 from orrery.machinery.resources import (
     CONFIGMAPS,

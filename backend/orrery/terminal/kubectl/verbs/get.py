@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from orrery.client.api import JSON
-from orrery.machinery.jsonpath import PathError, Template, relaxed
+from orrery.machinery.expressions.jsonpath import PathError, Template, relaxed
 from orrery.machinery.quantity import is_valid, nano
 from orrery.machinery.resources import Resource
 from orrery.machinery.wire import StatusError

@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from typing import Any
 
 from orrery.machinery.objects import annotations_of
-from orrery.machinery.rbac import AUTOUPDATE, GROUP, missing
+from orrery.machinery.policies.rbac import AUTOUPDATE, GROUP, missing
 from orrery.machinery.resources import Resource
 from orrery.terminal.kubectl import dryrun, manifests
 from orrery.terminal.kubectl.describe.writer import go_list

@@ -5,7 +5,7 @@ from __future__ import annotations
 from contextlib import suppress
 
 from orrery.kernel import SECOND
-from orrery.machinery.client_apply import with_last_applied
+from orrery.machinery.apply.client_apply import with_last_applied
 from orrery.machinery.objects import meta, put
 from orrery.machinery.wire import StatusError
 from orrery.terminal.kubectl import dryrun, manifests, raw

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from typing import Any
 
-from orrery.controllers.revisions import template_of
+from orrery.controllers.workloads.revisions import template_of
 from orrery.kernel import TimeoutExpired
-from orrery.machinery.client_apply import LAST_APPLIED
+from orrery.machinery.apply.client_apply import LAST_APPLIED
 from orrery.machinery.objects import annotations_of, dig, find_condition, is_controlled_by, meta
 from orrery.machinery.resources import DAEMONSETS, DEPLOYMENTS, REPLICASETS, STATEFULSETS, Resource
 from orrery.terminal.kubectl import dryrun, manifests

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from orrery.controllers.revisions import template_of
+from orrery.controllers.workloads.revisions import template_of
 from orrery.machinery.objects import dig, is_controlled_by, meta
 from orrery.machinery.resources import CONTROLLERREVISIONS, STATEFULSETS, Resource
 from orrery.terminal.kubectl.errors import error

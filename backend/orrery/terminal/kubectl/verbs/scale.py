@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import orjson
 
-from orrery.machinery.documents import DocumentError, read_documents
+from orrery.machinery.encoding.documents import DocumentError, read_documents
 from orrery.machinery.objects import dig
 from orrery.terminal.kubectl import dryrun, manifests
 from orrery.terminal.kubectl.errors import error

@@ -6,7 +6,7 @@ from collections.abc import Callable
 from typing import Any
 
 from orrery.kernel import TimeoutExpired
-from orrery.machinery.jsonpath import PathError, Template, relaxed
+from orrery.machinery.expressions.jsonpath import PathError, Template, relaxed
 from orrery.machinery.objects import conditions_of
 from orrery.machinery.wire import StatusError
 from orrery.terminal.kubectl import manifests

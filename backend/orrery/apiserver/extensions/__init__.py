@@ -1,0 +1,1 @@
+"""Custom resources, aggregated servers, and the calls by which an API server reaches webhooks and kubelets."""

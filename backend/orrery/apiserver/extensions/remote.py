@@ -1,0 +1,189 @@
+"""Calls of kubelets, and of Services in the cluster: admission webhooks, and servers of aggregated APIs.
+
+How packets reach a Pod is the business of the nodes, which this package does not know: the cluster gives the server a
+function that sends one HTTP request, and checks the server's certificate.
+"""
+
+from __future__ import annotations
+
+import base64
+import binascii
+from collections.abc import Awaitable, Callable, Mapping
+from contextlib import suppress
+from ipaddress import IPv4Address
+from typing import TYPE_CHECKING, Any, NamedTuple
+from urllib.parse import urlsplit
+
+import orjson
+
+from orrery.apiserver.extensions.egress import Tunnel, is_tunnel_failure
+from orrery.client.tls import Untrusted
+from orrery.kernel import (
+    SECOND,
+    Address,
+    Certificate,
+    Channel,
+    Process,
+    RpcError,
+    RpcFailure,
+    TimeoutExpired,
+    Unreachable,
+)
+from orrery.machinery.ip_families import with_port
+from orrery.machinery.objects import dig
+from orrery.machinery.pki.handshake import Handshake
+from orrery.machinery.resources import SERVICES
+from orrery.machinery.wire import ApiResponse
+
+if TYPE_CHECKING:
+    from orrery.apiserver.server import ApiServer
+
+
+PUBLIC_AUTHORITIES = "(public)"
+"""In place of authorities: those of the operating system, which sign no certificate of a Service."""
+
+
+class HttpRequest(NamedTuple):
+    """A request to a Pod or to a Service's address. ``host`` is the name it is meant for, by default the address.
+    ``trusted``: the authorities, as PEM. One must have signed the server's certificate; "" for any.
+    ``certificate``: that of the front proxy, as PEM. With ``on_handshake`` the request uses TLS."""
+
+    ip: str
+    port: int
+    method: str
+    path: str
+    body: str = ""
+    host: str = ""
+    trusted: str = ""
+    certificate: str = ""
+    on_handshake: Callable[[Handshake], object] | None = None
+
+
+Fetch = Callable[[Process, HttpRequest], Awaitable[ApiResponse]]
+"""Sends such a request. Raises RpcError."""
+
+
+async def no_pod_network(process: Process, request: HttpRequest) -> ApiResponse:
+    """For a server without Pods."""
+    raise Unreachable("no route to host")
+
+
+class CallFailed(Exception):
+    """No usable answer, in the words of Go's HTTP client."""
+
+
+class CertificateRefused(CallFailed):
+    """The server answers, but the client does not trust it."""
+
+
+async def call_service(
+    server: ApiServer, service: Mapping[str, Any], method: str, path: str, body: object = None, *, timeout_s: int = 10,
+    ca_bundle: str = "", as_proxy: bool = False, direct: bool = False,
+) -> ApiResponse:
+    """Sends a request to a Service (``name``, ``namespace``, ``port``). ``direct``: not by the egress selector, like
+    the webhooks that flags name. Raises CallFailed."""
+    name, namespace = str(service.get("name")), str(service.get("namespace"))
+    port = int(service.get("port") or 443)
+    host = f"{name}.{namespace}.svc"
+    start = f'{method.capitalize()} "https://{host}:{port}{path}"'
+    found = server.cacher.find(SERVICES, namespace, name)
+    if found is None:
+        raise CallFailed(f'{start}: service "{name}" not found')
+    if not any(one.get("port") == port for one in dig(found, "spec", "ports", default=())):
+        raise CallFailed(f'{start}: no service port {port} found for service "{name}"')
+    ip = dig(found, "spec", "clusterIP", default="")
+    if ip in ("", "None"):
+        raise CallFailed(f"{start}: dial tcp: lookup {host}: no such host")
+    content = body if isinstance(body, bytes) else b"" if body is None else orjson.dumps(body)
+    text = content.decode(errors="replace")
+    own = server.config.proxy_certificate if as_proxy else ""
+    request = HttpRequest(ip, port, method, path, text, host, _pem(ca_bundle), own, server.tls.trace_call)
+    return await _send(server, request, start, timeout_s, direct=direct)
+
+
+async def call_url(server: ApiServer, url: str, body: object, *, timeout_s: int, ca_bundle: str) -> ApiResponse:
+    """Posts a document to an address in the simulation. Raises CallFailed."""
+    start = f'Post "{url}"'
+    try:
+        parts = urlsplit(url)
+        host, port = parts.hostname or "", parts.port or 443
+    except ValueError as error:
+        raise CallFailed(f"{start}: {error}") from None
+    ip = _address_of(server.process, host)
+    if not ip:
+        raise CallFailed(f"{start}: the simulated cluster cannot reach other networks")
+    path, text = f"{parts.path or '/'}?{parts.query}", orjson.dumps(body).decode()
+    request = HttpRequest(ip, port, "POST", path, text, host, _pem(ca_bundle), "", server.tls.trace_call)
+    return await _send(server, request, start, timeout_s, direct=True)
+
+
+def _address_of(process: Process, name: str) -> str:
+    """As the API server's machine resolves a name: it does not ask the cluster's DNS. "" if the name is unknown."""
+    with suppress(ValueError):
+        return process.host.ip if name == "localhost" or IPv4Address(name).is_loopback else name
+    with suppress(Unreachable):
+        return process.kernel.network.resolve(name).ip
+    return ""
+
+
+async def _send(server: ApiServer, request: HttpRequest, start: str, timeout_s: int, *, direct: bool) -> ApiResponse:
+    """``start`` begins the message of a failure. Raises CallFailed."""
+    try:
+        with server.process.timeout(timeout_s * SECOND):
+            return await (server.fetch(server.process, request) if direct else fetch_in_cluster(server, request))
+    except TimeoutExpired:
+        raise CallFailed(f"{start}: context deadline exceeded") from None
+    except RpcError as error:
+        why = dial_error(Address(request.ip, request.port), error)
+        raise (CertificateRefused if isinstance(error, Untrusted) else CallFailed)(f"{start}: {why}") from None
+
+
+def dial_error(to: Address, error: RpcError) -> str:
+    """Why a connection has failed, in the words of Go."""
+    is_complete = is_tunnel_failure(error) or str(error).startswith(("dial", "tls:"))
+    return str(error) if is_complete else f"dial tcp {with_port(to.host, to.port)}: connect: {error}"
+
+
+async def fetch_in_cluster(server: ApiServer, request: HttpRequest) -> ApiResponse:
+    """Sends a request to a Pod or Service, as the egress selector says. Raises RpcError."""
+    if server.config.egress is None:
+        return await server.fetch(server.process, request)
+    tunnel = Tunnel(server.process, server.config.egress, Address(request.ip, request.port))
+    try:
+        answer: ApiResponse = await tunnel.call(f"{request.method} {request.path}", request)
+    except RpcFailure as error:
+        raise Untrusted(error.message) if error.code == Untrusted.__name__ else error from None
+    finally:
+        tunnel.close()
+    return answer
+
+
+def dial_kubelet(server: ApiServer, address: Address) -> Channel:
+    """With --kubelet-client-certificate. As kubeadm sets it up, the server does not check the kubelet's."""
+    shown = Certificate("", "", pem=server.config.kubelet_certificate)
+    if server.config.egress is not None:
+        return Tunnel(server.process, server.config.egress, address, shown)
+    return server.process.dial(address, protocol="api", certificate=shown)
+
+
+def _pem(ca_bundle: str) -> str:
+    """A ``caBundle``, which is PEM in base64."""
+    if ca_bundle == PUBLIC_AUTHORITIES:
+        return ca_bundle
+    try:
+        return base64.b64decode(ca_bundle or "").decode("ascii", "replace")
+    except binascii.Error:
+        return ""
+
+
+def http_problem(answer: ApiResponse) -> str:
+    """What a client of Kubernetes says about an answer other than 200; "" about that."""
+    if answer.code == 404:
+        return "the server could not find the requested resource"
+    shown = f'an error on the server ("{str(answer.body)[:200]}") has prevented the request from succeeding'
+    return "" if answer.code == 200 else shown
+
+
+def document_in(answer: ApiResponse) -> Any:
+    """The JSON in an answer. Raises orjson.JSONDecodeError."""
+    return orjson.loads(answer.body) if isinstance(answer.body, str | bytes) else answer.body

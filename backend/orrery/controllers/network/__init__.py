@@ -1,0 +1,1 @@
+"""Controllers that keep the endpoints of Services."""

@@ -1,0 +1,1 @@
+"""Controllers of nodes and their devices: heartbeats, taints, evictions, addresses and claims."""

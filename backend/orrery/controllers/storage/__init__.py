@@ -1,0 +1,1 @@
+"""Controllers that bind, attach, protect and reclaim volumes. The sidecars of CSI are in `orrery.images.drivers`."""

@@ -1,0 +1,52 @@
+"""Tells the users of a claim that requests more than it has who must expand its volume.
+
+Kubernetes expands no volume itself any more: ``csi_resizer`` does. Without a resizer, this event is the only answer.
+Source: Kubernetes, pkg/controller/volume/expand.
+"""
+
+from __future__ import annotations
+
+from typing import Any
+
+from orrery.controllers.common import reports
+from orrery.controllers.controller import Controller, cached
+from orrery.controllers.csi_resizer import needs_expansion
+from orrery.kernel import localized
+from orrery.machinery.resources import PERSISTENTVOLUMECLAIMS
+from orrery.machinery.storage.volumes import requested_by
+
+Document = dict[str, Any]
+
+
+class VolumeExpansionController(Controller):
+    """Keys are claims that are too small."""
+
+    name = "persistentvolume-expander"
+    compares = localized("the size that a claim requests with the size that it has", "클레임이 요청한 크기와 현재 크기")
+    component = "volume_expand"
+    account = "expand-controller"
+    workers = 10
+
+    def start(self) -> None:
+        self._claims = self.informers.of(PERSISTENTVOLUMECLAIMS)
+        self._claims.add_handlers(self._changed, self._updated)
+
+    def _changed(self, claim: Document) -> None:
+        if needs_expansion(claim):
+            self.enqueue(claim)
+
+    def _updated(self, old: Document, new: Document) -> None:
+        if requested_by(old) != requested_by(new):
+            self._changed(new)
+
+    async def sync(self, key: str) -> None:
+        claim = cached(self._claims.cache, key)
+        if claim is not None and needs_expansion(claim):
+            self.acted(
+                key,
+                observed=reports.claim_requests(requested_by(claim)),
+                difference=reports.VOLUME_IS_SMALLER,
+                actions=[localized("left it to an external resizer", "외부 리사이저에 맡김")],
+            )
+            message = "waiting for an external controller to expand this PVC"
+            self.recorder.event(claim, "Normal", "ExternalExpanding", message)

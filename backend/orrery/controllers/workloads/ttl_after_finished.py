@@ -1,0 +1,57 @@
+"""Deletes finished Jobs ``ttlSecondsAfterFinished`` after their end.
+
+Source: Kubernetes, pkg/controller/ttlafterfinished.
+"""
+
+from __future__ import annotations
+
+from typing import Any
+
+from orrery.controllers.common import reports
+from orrery.controllers.controller import Controller, cached
+from orrery.kernel import SECOND, localized
+from orrery.machinery.kinds.jobs import is_job_finished
+from orrery.machinery.objects import conditions_of, is_deleting, name_of, namespace_of, transition_ns, uid_of
+from orrery.machinery.resources import JOBS
+
+Document = dict[str, Any]
+
+
+class TtlAfterFinishedController(Controller):
+    """Keys are finished Jobs with a time to live."""
+
+    name = "ttl-after-finished"
+    compares = localized(
+        "the time since a Job finished with its ttlSecondsAfterFinished",
+        "Job이 끝난 뒤 지난 시간과 ttlSecondsAfterFinished",
+    )
+
+    def start(self) -> None:
+        self._jobs = self.informers.of(JOBS)
+        self._jobs.add_handlers(self._changed, lambda _, new: self._changed(new))
+
+    def _changed(self, job: Document) -> None:
+        if job["spec"].get("ttlSecondsAfterFinished") is not None and is_job_finished(job) and not is_deleting(job):
+            self.enqueue(job)
+
+    async def sync(self, key: str) -> None:
+        job = cached(self._jobs.cache, key)
+        ttl_s = job["spec"].get("ttlSecondsAfterFinished") if job is not None else None
+        if job is None or ttl_s is None or not is_job_finished(job) or is_deleting(job):
+            return
+        left_ns = finished_ns(job) + ttl_s * SECOND - self.process.wall_ns()
+        if left_ns > 0:
+            self.queue.add_after(key, left_ns)
+            return
+        self.acted(
+            key,
+            observed=localized("finished {seconds} seconds ago", "{seconds}초 전에 종료됨", seconds=ttl_s),
+            difference=reports.MUST_BE_DELETED, actions=[reports.DELETED_IT],
+        )  # fmt: skip
+        await self.api.delete(JOBS, name_of(job), namespace_of(job), uid=uid_of(job), propagation="Foreground")
+
+
+def finished_ns(job: Document) -> int:
+    """When the Job was complete or failed, in unix nanoseconds."""
+    ends = (each for each in conditions_of(job) if each["type"] in ("Complete", "Failed") and each["status"] == "True")
+    return max(map(transition_ns, ends))

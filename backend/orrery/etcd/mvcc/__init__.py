@@ -1,0 +1,1 @@
+"""What a member's log decides: every key at every revision, transactions and leases. Pure."""

@@ -1,0 +1,1 @@
+"""Small languages in which users write values: regular expressions, JSONPath, schedules, formats of texts."""

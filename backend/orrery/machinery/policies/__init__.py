@@ -1,0 +1,1 @@
+"""The rules that permit or refuse a request: RBAC, admission policies, Pod Security, quotas and limits."""

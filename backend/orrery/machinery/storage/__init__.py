@@ -1,0 +1,1 @@
+"""Reads volumes, claims and snapshots, for the scheduler, controllers and kubelets."""

@@ -1,0 +1,1 @@
+"""Starts, probes and stops single containers, and removes those and the images that nobody needs."""

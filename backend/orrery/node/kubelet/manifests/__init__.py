@@ -1,0 +1,1 @@
+"""Static Pods: those in ``/etc/kubernetes/manifests``, and their mirror Pods."""

@@ -1,0 +1,220 @@
+"""Static Pods: what a control plane's kubelet reads from ``/etc/kubernetes/manifests``, as kubeadm writes it there.
+
+The API server does not control them. The kubelet publishes a *mirror Pod* for each, named after the node; deleting it
+does not stop the static Pod. All functions here are pure.
+"""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import Any, NamedTuple
+
+import orjson
+
+from orrery.kernel import SECOND
+from orrery.machinery.objects import annotations_of, uid_of
+from orrery.machinery.time import go_duration
+from orrery.node.containerd.host_root import MANIFESTS
+from orrery.node.kubelet.backoff import FIRST_NS, MAX_NS
+from orrery.node.kubelet.resources.allocation import pod_level_status
+
+Document = dict[str, Any]
+
+NAMESPACE = "kube-system"
+HASH, SOURCE, _MIRROR = "kubernetes.io/config.hash", "kubernetes.io/config.source", "kubernetes.io/config.mirror"
+SEEN = "kubernetes.io/config.seen"
+TOLERATION = {"effect": "NoExecute", "operator": "Exists"}  # no taint evicts a static Pod
+PRIORITY = 2000001000
+PROBE_TIMEOUT_S, LIVENESS_FAILURES, READINESS_FAILURES = 15, 8, 3
+
+
+class ProbePaths(NamedTuple):
+    """Where kubeadm lets the kubelet probe a component; without a path there is no such probe. ``host`` "": the
+    Pod's address."""
+
+    host: str
+    port: int
+    liveness: str
+    readiness: str
+    startup: str
+    scheme: str = "HTTPS"
+
+
+@dataclass(frozen=True, slots=True)
+class StaticPod:
+    """One manifest: ``component`` is also the name of the process behind the Pod's container. ``mounts`` are paths of
+    the host by the volumes' names; ``written``: the component may write there."""
+
+    component: str
+    image: str
+    command: tuple[str, ...]
+    cpu: str
+    mounts: tuple[tuple[str, str], ...] = ()
+    written: bool = False
+    annotations: tuple[tuple[str, str], ...] = ()
+    probes: ProbePaths | None = None
+
+    @property
+    def path(self) -> str:
+        return f"{MANIFESTS}/{self.component}.yaml"
+
+
+@dataclass(frozen=True, slots=True)
+class StaticPodState:
+    """The container's state: since when, and how often it was restarted. ``failures``: starts that failed since it
+    ended, and ``pause_s`` the kubelet's back-off."""
+
+    running: bool
+    since: str
+    restarts: int
+    container_id: str
+    ended: str = ""  # when the previous process ended
+    failures: int = 0
+    pause_s: int = 0
+    ready: bool = True
+    began: str = ""  # when the previous process began
+
+
+def failed_starts(down_s: int) -> tuple[int, int]:
+    """A component that somebody keeps down ends again each time the kubelet starts it. Returns how often that has
+    happened in this time, and how long the kubelet waits before the next start."""
+    count, pause_s, next_s = 1, FIRST_NS // SECOND, FIRST_NS // SECOND
+    while next_s <= down_s:
+        pause_s = min(2 * pause_s, MAX_NS // SECOND)
+        count, next_s = count + 1, next_s + pause_s
+    return count, pause_s
+
+
+def is_mirror(pod: Mapping[str, Any]) -> bool:
+    """Whether a Pod is a mirror Pod."""
+    return _MIRROR in ((pod.get("metadata") or {}).get("annotations") or {})
+
+
+def is_static(pod: Mapping[str, Any]) -> bool:
+    """Whether the kubelet has the Pod from a file: then its UID is the file's hash."""
+    return annotations_of(pod).get(HASH) == uid_of(pod)
+
+
+def uid_on_node(pod: Mapping[str, Any]) -> str:
+    """The UID that the kubelet and the runtime know: for a mirror Pod, that of its static Pod."""
+    return annotations_of(pod).get(_MIRROR) or uid_of(pod)
+
+
+def manifest(pod: StaticPod) -> Document:
+    """The Pod in the manifest file."""
+    container: Document = {
+        "command": list(pod.command), "image": pod.image, "imagePullPolicy": "IfNotPresent", "name": pod.component,
+        "resources": {"requests": {"cpu": pod.cpu}},
+    }
+    if pod.component == "etcd":
+        container["resources"]["requests"]["memory"] = "100Mi"
+    if pod.mounts:
+        read_only = {} if pod.written else {"readOnly": True}
+        container["volumeMounts"] = [{"mountPath": path, "name": name, **read_only} for name, path in pod.mounts]
+    if pod.probes is not None:
+        container["ports"] = [{"containerPort": pod.probes.port, "name": "probe-port", "protocol": "TCP"}]
+        container |= _probes(pod.probes)
+    annotations = {"annotations": dict(pod.annotations)} if pod.annotations else {}
+    volumes = [{"hostPath": {"path": path, "type": _volume_type(path)}, "name": name} for name, path in pod.mounts]
+    return {
+        "apiVersion": "v1", "kind": "Pod",
+        "metadata": {
+            "labels": {"component": pod.component, "tier": "control-plane"}, "name": pod.component,
+            "namespace": NAMESPACE, **annotations,
+        },
+        "spec": {
+            "containers": [container], "hostNetwork": True, "priority": PRIORITY,
+            "priorityClassName": "system-node-critical",
+            "securityContext": {"seccompProfile": {"type": "RuntimeDefault"}},
+            **({"volumes": volumes} if volumes else {}),
+        },
+    }
+
+
+def _probes(paths: ProbePaths) -> Document:
+    limits = {
+        "livenessProbe": (paths.liveness, {"initialDelaySeconds": 10, "periodSeconds": 10}, LIVENESS_FAILURES),
+        "readinessProbe": (paths.readiness, {"periodSeconds": 1}, READINESS_FAILURES),
+        "startupProbe": (paths.startup, {"initialDelaySeconds": 10, "periodSeconds": 10}, 24),
+    }
+    host = {"host": paths.host} if paths.host else {}
+    return {
+        kind: {
+            "httpGet": {**host, "path": path, "port": "probe-port", "scheme": paths.scheme},
+            "failureThreshold": failures, "timeoutSeconds": PROBE_TIMEOUT_S, **periods,
+        }
+        for kind, (path, periods, failures) in limits.items() if path
+    }  # fmt: skip
+
+
+def _volume_type(path: str) -> str:
+    return "FileOrCreate" if path.endswith(".conf") else "DirectoryOrCreate"
+
+
+def mirror(pod: StaticPod, node: Mapping[str, Any], now: str) -> Document:
+    """The mirror Pod on a node."""
+    name = node["metadata"]["name"]
+    document = manifest(pod)
+    digest = hashlib.md5(orjson.dumps([name, document]), usedforsecurity=False).hexdigest()
+    annotations = {**dict(pod.annotations), HASH: digest, SOURCE: "file"}
+    metadata = {**document["metadata"], "name": f"{pod.component}-{name}", "annotations": annotations}
+    spec = {**document["spec"], "nodeName": name, "tolerations": [TOLERATION]}
+    return mirror_of({"metadata": metadata, "spec": spec}, node, now)
+
+
+def mirror_of(pod: Mapping[str, Any], node: Mapping[str, Any], now: str) -> Document:
+    """The mirror Pod of a static Pod that has its name on the node, and its checksum."""
+    own, annotations = pod["metadata"], pod["metadata"]["annotations"]
+    others = {key: value for key, value in annotations.items() if key != SOURCE}
+    return {
+        "apiVersion": "v1", "kind": "Pod",
+        "metadata": {
+            "name": own["name"], "namespace": own["namespace"], "labels": own["labels"],
+            "annotations": {
+                **others, _MIRROR: annotations[HASH], SEEN: now, SOURCE: annotations[SOURCE],
+            },
+            "ownerReferences": [{
+                "apiVersion": "v1", "controller": True, "kind": "Node", "name": node["metadata"]["name"],
+                "uid": node["metadata"]["uid"],
+            }],
+        },
+        "spec": pod["spec"],
+    }
+
+
+def status(pod: StaticPod, seen: StaticPodState, ips: tuple[str, ...], began: str) -> Document:
+    """The mirror Pod's status."""
+    is_ready = seen.running and seen.ready
+    ready = str(is_ready)
+    conditions = [
+        {"type": kind, "status": value, "lastProbeTime": None, "lastTransitionTime": seen.since if own else began}
+        for kind, value, own in (
+            ("PodReadyToStartContainers", "True", False), ("Initialized", "True", False), ("Ready", ready, True),
+            ("ContainersReady", ready, True), ("PodScheduled", "True", False),
+        )
+    ]
+    if seen.running:
+        state: Document = {"running": {"startedAt": seen.since}}
+    else:
+        span = go_duration((seen.pause_s or 10) * SECOND)
+        message = f"back-off {span} restarting failed container={pod.component}"
+        state = {"waiting": {"reason": "CrashLoopBackOff", "message": message}}
+    last: Document = {}
+    if seen.ended:
+        last = {"terminated": {
+            "exitCode": 137, "reason": "Error", "finishedAt": seen.ended, "startedAt": seen.began or None,
+            "containerID": seen.container_id,
+        }}
+    listed = [{"ip": ip} for ip in ips]
+    return {
+        "phase": "Running", "hostIP": ips[0], "hostIPs": listed, "podIP": ips[0], "podIPs": listed,
+        "startTime": began, "qosClass": "Burstable", "conditions": conditions,
+        **pod_level_status(manifest(pod), {}, is_running=True),
+        "containerStatuses": [{
+            "name": pod.component, "image": pod.image, "imageID": pod.image, "containerID": seen.container_id,
+            "ready": is_ready, "started": seen.running, "restartCount": seen.restarts, "state": state,
+            "lastState": last,
+        }],
+    }

@@ -1,0 +1,1 @@
+"""The scenes of the chapter "The cluster of a Kubernetes lecture"."""
