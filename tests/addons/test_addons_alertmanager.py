@@ -6,12 +6,12 @@ import re
 import pytest
 from addons_lab import small
 
-from orrery.addons import documents
-from orrery.addons.alertmanager.alerts import fingerprint
-from orrery.addons.alertmanager.config import configuration
-from orrery.addons.alertmanager.dispatcher import Sent, needs_update
-from orrery.addons.alertmanager.matchers import match_all, matchers
-from orrery.addons.settings import SettingsError
+from orrery.images.addons import documents
+from orrery.images.addons.alertmanager.alerts import fingerprint
+from orrery.images.addons.alertmanager.config import configuration
+from orrery.images.addons.alertmanager.dispatcher import Sent, needs_update
+from orrery.images.addons.alertmanager.matchers import match_all, matchers
+from orrery.images.addons.settings import SettingsError
 from orrery.kernel import MINUTE, SECOND
 
 ROUTES = """

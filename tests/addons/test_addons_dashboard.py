@@ -4,7 +4,7 @@ import re
 
 from addons_lab import run_pods, small
 
-from orrery.addons import documents
+from orrery.images.addons import documents
 
 
 def test_it_shows_objects_with_the_rights_of_whoever_signed_in() -> None:

@@ -7,7 +7,7 @@ import pytest
 from addons_lab import run_pods, small
 from terminal_client import TerminalClient
 
-from orrery.addons.proportional_autoscaler import replicas
+from orrery.images.addons.proportional_autoscaler import replicas
 
 SERVICES = """
 apiVersion: v1

@@ -6,13 +6,13 @@ import math
 import pytest
 from addons_lab import small
 
-from orrery.addons import documents
-from orrery.addons.prometheus.alerts import Alerts
-from orrery.addons.prometheus.config import configuration
-from orrery.addons.prometheus.evaluation import evaluate
-from orrery.addons.prometheus.promql import QueryError
-from orrery.addons.prometheus.series import SeriesStore
-from orrery.addons.settings import SettingsError
+from orrery.images.addons import documents
+from orrery.images.addons.prometheus.alerts import Alerts
+from orrery.images.addons.prometheus.config import configuration
+from orrery.images.addons.prometheus.evaluation import evaluate
+from orrery.images.addons.prometheus.promql import QueryError
+from orrery.images.addons.prometheus.series import SeriesStore
+from orrery.images.addons.settings import SettingsError
 
 
 @pytest.fixture(scope="module")

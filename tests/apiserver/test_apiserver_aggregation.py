@@ -8,10 +8,10 @@ from typing import Any
 from apiserver_lab import SERVICES, Lab
 
 from orrery.apiserver.extensions.remote import HttpRequest
+from orrery.images.apps import extension
 from orrery.kernel import ConnectionRefused, Process
 from orrery.machinery.resources import ENDPOINTSLICES
 from orrery.machinery.wire import ApiResponse
-from orrery.node.traffic import extension
 
 API_SERVICES = "/apis/apiregistration.k8s.io/v1/apiservices"
 FLAVOURS = "/apis/ice.example.com/v1/flavours"

@@ -9,9 +9,9 @@ import pytest
 from apiserver_lab import SERVICES, Lab, lab_with_webhook
 
 from orrery.apiserver.extensions.remote import HttpRequest
+from orrery.images.apps import admission
 from orrery.kernel import ConnectionRefused, Process
 from orrery.machinery.wire import ApiResponse
-from orrery.node.traffic import admission
 
 DEFINITIONS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
 V1, V2 = (f"/apis/example.com/{version}/namespaces/default/servers" for version in ("v1", "v2"))

@@ -22,10 +22,10 @@ from manual import BLOCK, BY_REAL_CLIENTS, REFERENCE, ROOT
 from real_tools import tools
 from terminal_client import fresh
 
-from orrery.addons.manifests import published
-from orrery.addons.prometheus.config import configuration
 from orrery.bench.ports import free_port
 from orrery.cluster.load import parse
+from orrery.images.addons.manifests import published
+from orrery.images.addons.prometheus.config import configuration
 from orrery.machinery.yaml import parse_yaml
 from orrery.run.script import read_script
 

@@ -9,8 +9,8 @@ from terminal_client import TerminalClient
 from orrery.cluster.config import ClusterConfig
 from orrery.cluster.document import ConfigError
 from orrery.cluster.load import parse
+from orrery.images.apps.access_reviews import issuer_page
 from orrery.kernel import SECOND
-from orrery.node.traffic.access_reviews import issuer_page
 from orrery.run.simulation import Simulation
 
 SERVICE = """cat > {name}.yaml <<EOF

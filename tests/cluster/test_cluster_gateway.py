@@ -8,7 +8,7 @@ import yaml
 from terminal_client import TerminalClient
 
 from orrery.cluster import default_config
-from orrery.node.ingress.gateway_routes import attachment, listener_for, rule_for, weighted_backend
+from orrery.images.addons.ingress.gateway_routes import attachment, listener_for, rule_for, weighted_backend
 from orrery.run.simulation import Simulation
 
 EXAMPLES = Path(__file__).parents[2] / "examples"

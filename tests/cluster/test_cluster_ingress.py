@@ -7,17 +7,17 @@ import pytest
 import yaml
 from cluster_lab import ClusterLab, deployment
 
-from orrery.addons import documents
 from orrery.client.events import Reconciled
 from orrery.cluster import default_config
 from orrery.cluster.config import control_plane_hosts, worker_hosts
+from orrery.images.addons import documents
+from orrery.images.addons.ingress.routing import build_routes
 from orrery.kernel import TraceEvent
 from orrery.machinery.objects import dig, name_of
 from orrery.machinery.resources import EVENTS, INGRESSES, JOBS, PODS, SECRETS, VALIDATINGWEBHOOKCONFIGURATIONS, by_kind
 from orrery.machinery.wire import StatusError
 from orrery.node import curl as run_curl
-from orrery.node.ingress.routing import build_routes
-from orrery.node.programs import Execution
+from orrery.userland.program import Execution
 
 
 def ingress(name: str, *rules: tuple[str, str, str], **spec: Any) -> dict[str, Any]:

@@ -14,7 +14,7 @@ from orrery.machinery.objects import name_of, node_name_of, pod_is_ready
 from orrery.machinery.resources import CSIDRIVERS, NODES, PERSISTENTVOLUMECLAIMS, PERSISTENTVOLUMES, PODS, SERVICES
 from orrery.machinery.wire import ApiRequest
 from orrery.node.containerd.host_root import FLEX_DRIVERS, root_of
-from orrery.node.shell.identity import FilePermissions
+from orrery.userland.files.identity import FilePermissions
 
 EXAMPLES = Path(__file__).parents[2] / "examples"
 DRIVER = "csi.orrery.dev"

@@ -5,15 +5,15 @@ import json
 from datetime import UTC, datetime
 from typing import Any
 
-from orrery.addons.prometheus.evaluation import _AGGREGATIONS
 from orrery.apiserver.verbs.options import _of_manager
+from orrery.images.addons.prometheus.evaluation import _AGGREGATIONS
 from orrery.machinery import portable
 from orrery.machinery.cel.kubernetes import Cidr
 from orrery.machinery.cel.lists import _sum
 from orrery.machinery.ip_families import canonical
-from orrery.node.shell.builtins import date
 from orrery.node.traffic.dig import reverse_name
 from orrery.node.traffic.pages import HttpPage
+from orrery.userland.shell.builtins import date
 
 MOMENT = datetime(2026, 3, 4, 5, 6, 7, tzinfo=UTC)
 

@@ -8,18 +8,23 @@ import itertools
 import sys
 import time
 from collections.abc import Iterator
+from importlib import import_module
 from pathlib import Path
 from typing import Any
 
 from orrery import cli
-from orrery.bench import etcd_speed, kernel_speed, scheduler_decisions, scheduler_path, scheduler_speed
-from orrery.bench.measure import seconds
 from orrery.cluster import build, default_config
 from orrery.kernel import SECOND, Kernel
 
 Pieces = Iterator[tuple[str, float]]
 
 IS_FIRST_RELEASE = Path(cli.__file__).with_name("collector.py").exists()
+BENCH = "orrery.cli.bench" if IS_FIRST_RELEASE else "orrery.bench"
+etcd_speed, kernel_speed, scheduler_decisions, scheduler_path, scheduler_speed = (
+    import_module(f"{BENCH}.{name}")
+    for name in ("etcd_speed", "kernel_speed", "scheduler_decisions", "scheduler_path", "scheduler_speed")
+)
+seconds = import_module(f"{BENCH}.measure").seconds
 API_SPEED = Path(__file__).resolve().parents[2] / "backend" / "orrery" / "bench" / "api_speed.py"
 IDLE_S = 20
 SCALE = 0.1
@@ -63,7 +68,7 @@ def raft() -> Pieces:
 def api() -> Pieces:
     """The first release has no such benchmark, and runs today's."""
     api_speed: dict[str, Any] = {"__name__": "api_speed"}
-    source = API_SPEED.read_text()
+    source = API_SPEED.read_text().replace("orrery.bench", BENCH)
     if IS_FIRST_RELEASE:  # it has another setting for admission plugins
         source = source.replace("from orrery.apiserver.admission_config import AdmissionConfig", "")
         source = source.replace("AdmissionConfig(disabled=", "(").replace("admission=", "disabled_admission=")

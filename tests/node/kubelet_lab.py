@@ -13,9 +13,9 @@ from orrery.kernel import SECOND, Address, Kernel, Process, TraceEvent
 from orrery.machinery.kinds.pods import pod_status
 from orrery.machinery.resources import EVENTS, NODES, PODS, SERVICEACCOUNTS
 from orrery.machinery.wire import StatusError
+from orrery.machinery.workloads.runtimes import RUNTIMES
 from orrery.node import Containerd, ImageRegistry, Kubelet, KubeletConfig, KubeProxy, Machine, RegistryConfig
 from orrery.node.proxy import Netfilter
-from orrery.node.runtimes import RUNTIMES
 
 SERVER = Address("cp-1", 6443)
 

@@ -4,9 +4,9 @@ from collections.abc import Mapping
 from typing import Any
 
 from orrery.kernel import SECOND, Kernel
-from orrery.node.images import parse_reference, profile_of
-from orrery.node.shell import ContainerFiles, Context, Folder, Io, LineInput, Shell
-from orrery.node.shell.context import VisibleProcess
+from orrery.userland import ContainerFiles, Context, Folder, Io, LineInput, Shell
+from orrery.userland.image import parse_reference, profile_of
+from orrery.userland.shell.context import VisibleProcess
 
 
 class ShellLab:

@@ -3,7 +3,7 @@
 import pytest
 
 from orrery.node.behaviour import Behaviour, behaviour_of
-from orrery.node.images import parse_reference, profile_of
+from orrery.userland.image import parse_reference, profile_of
 
 SECOND = 1_000_000_000
 

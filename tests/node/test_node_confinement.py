@@ -8,8 +8,8 @@ import pytest
 from kubelet_lab import KubeletLab, output
 
 from orrery.node.containerd.host_root import HOST
-from orrery.node.shell.identity import READ, WRITE
-from orrery.node.shell.profiles import apparmor_profiles, blocked_calls
+from orrery.userland.files.identity import READ, WRITE
+from orrery.userland.files.profiles import apparmor_profiles, blocked_calls
 
 DENY_WRITE = """
 #include <tunables/global>

@@ -8,8 +8,8 @@ import pytest
 from orrery.kernel import SECOND, Kernel, Process, RpcFailure, sleep
 from orrery.node.containerd import Containerd, Machine
 from orrery.node.cri import EXITED, RUNNING, SANDBOX_NOTREADY, ContainerStatus, SandboxStatus, address
-from orrery.node.images import MIB, ImageProfile
 from orrery.node.registry import ImageRegistry, RegistryConfig
+from orrery.userland.image import MIB, ImageProfile
 
 CATALOGUE = (
     ImageProfile("registry.k8s.io/pause", 320 * 1024, entrypoint=("/pause",)),

@@ -6,7 +6,7 @@ import pytest
 from terminal_client import TerminalClient
 
 from orrery.cluster import default_config
-from orrery.node.databases.sql import SqlEngine, SqlError
+from orrery.images.apps.databases.sql import SqlEngine, SqlError
 from orrery.run.simulation import Simulation
 
 

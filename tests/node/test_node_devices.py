@@ -6,8 +6,8 @@ import kube
 import pytest
 from kubelet_lab import KubeletLab
 
+from orrery.images.drivers.devices.device_plugin import device_plugin
 from orrery.machinery.resources import NODES
-from orrery.node.device_plugin import device_plugin
 
 
 @pytest.fixture(scope="module")

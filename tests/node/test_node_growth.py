@@ -11,14 +11,14 @@ from shell_lab import ShellLab
 from terminal_client import TerminalClient
 
 from orrery.cluster import default_config
+from orrery.images.apps.databases.sql import SqlEngine, SqlError
 from orrery.kernel import SECOND
 from orrery.machinery.encoding.byte_text import text_of
 from orrery.node.containerd.log import MAX_CHARACTERS, MAX_LINE, Log
-from orrery.node.databases.sql import SqlEngine, SqlError
-from orrery.node.shell import Io, LineInput
-from orrery.node.shell.folders import MAX_ENTRIES
-from orrery.node.shell.memory import MAX_OF_MACHINE, ProgramMemory
 from orrery.run.simulation import Simulation
+from orrery.userland import Io, LineInput
+from orrery.userland.files.folders import MAX_ENTRIES
+from orrery.userland.system.memory import MAX_OF_MACHINE, ProgramMemory
 
 DOUBLING = "a=x; while true; do a=$a$a; done"
 

@@ -4,7 +4,7 @@ import pytest
 from kubelet_lab import KubeletLab
 
 from orrery.node.availability import why_missing
-from orrery.node.images import CATALOGUE, digest_of, find, layers_of, parse_reference, profile_of
+from orrery.userland.image import CATALOGUE, digest_of, find, layers_of, parse_reference, profile_of
 
 
 @pytest.mark.parametrize(

@@ -17,9 +17,9 @@ from orrery.machinery.resources import PODS
 from orrery.node.kubelet.resources.managers.cpu_choice import choose
 from orrery.node.kubelet.resources.managers.hints import Hint, best_hint
 from orrery.node.kubelet.resources.managers.settings import ManagerSettings
-from orrery.node.shell.hardware import Hardware, list_text, parse_list
 from orrery.records.interiors import SandboxPart
 from orrery.run.simulation import Simulation
+from orrery.userland.system.hardware import Hardware, list_text, parse_list
 
 EXAMPLE = Path(__file__).parents[2] / "examples/numa-cluster.yaml"
 HEAD = "apiVersion: kubelet.config.k8s.io/v1beta1\nkind: KubeletConfiguration\n"

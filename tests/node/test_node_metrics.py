@@ -6,7 +6,7 @@ import kube
 import pytest
 from kubelet_lab import KubeletLab
 
-from orrery.addons.exposition import parse
+from orrery.images.addons.exposition import parse
 from orrery.kernel import SECOND, Address
 from orrery.node.containerd.meter import Meter
 from orrery.node.usage import ProgramLoad

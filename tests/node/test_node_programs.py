@@ -3,11 +3,11 @@
 import pytest
 from shell_lab import ShellLab
 
+from orrery.images.apps.nginx import site_at, sites_of
 from orrery.node.behaviour import behaviour_of
-from orrery.node.images import parse_reference, profile_of
-from orrery.node.nginx import site_at, sites_of
-from orrery.node.shell import ContainerFiles
-from orrery.node.shell.python import MAX_LENGTH
+from orrery.userland import ContainerFiles
+from orrery.userland.image import parse_reference, profile_of
+from orrery.userland.tools.python import MAX_LENGTH
 
 
 @pytest.mark.parametrize(

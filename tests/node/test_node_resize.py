@@ -11,8 +11,8 @@ from kubelet_lab import KubeletLab
 from orrery.machinery.objects import find_condition
 from orrery.machinery.resources import PODS, PRIORITYCLASSES, SECRETS
 from orrery.machinery.wire import StatusError
-from orrery.node.images import parse_reference
 from orrery.node.kubelet.containers.credentials import login_in
+from orrery.userland.image import parse_reference
 
 
 @pytest.fixture(scope="module")

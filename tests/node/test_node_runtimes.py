@@ -11,7 +11,7 @@ import kube
 import pytest
 from kubelet_lab import KubeletLab
 
-from orrery.node.runtimes import RUNTIMES, is_unknown_short_name
+from orrery.machinery.workloads.runtimes import RUNTIMES, is_unknown_short_name
 
 
 @pytest.mark.parametrize(

@@ -4,7 +4,7 @@ import pytest
 from shell_lab import ShellLab
 
 from orrery.kernel import SECOND
-from orrery.node.shell import Io, LineInput, sleep_ns
+from orrery.userland import Io, LineInput, sleep_ns
 
 
 @pytest.mark.parametrize(

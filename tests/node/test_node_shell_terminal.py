@@ -8,7 +8,7 @@ from shell_lab import ShellLab
 
 from orrery.kernel import SECOND
 from orrery.machinery.encoding.byte_text import bytes_of, text_of
-from orrery.node.shell import ContainerTerminal, Io, LineInput, LiveInput
+from orrery.userland import ContainerTerminal, Io, LineInput, LiveInput
 
 
 class Person:

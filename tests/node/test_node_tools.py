@@ -11,8 +11,8 @@ from orrery.kernel import SECOND
 from orrery.machinery.resources import PODS
 from orrery.machinery.wire import ApiRequest
 from orrery.node import ping
-from orrery.node.shell import Hardware
 from orrery.node.traffic import PodNetwork
+from orrery.userland import Hardware
 
 
 @pytest.mark.parametrize(("script", "written"), [

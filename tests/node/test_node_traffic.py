@@ -13,10 +13,10 @@ from orrery.node import Machine, PodNetwork, curl, wget
 from orrery.node.behaviour import behaviour_of
 from orrery.node.containerd.contents import ContainerContents
 from orrery.node.events import ServiceRouted
-from orrery.node.images import parse_reference, profile_of
-from orrery.node.programs import Execution, Launch
 from orrery.node.proxy import RuleTable, build_rules
 from orrery.node.traffic.http_text import MAX_BODY, RequestReader
+from orrery.userland.image import parse_reference, profile_of
+from orrery.userland.program import Execution, Launch
 
 SERVICE = "10.96.0.10"
 HELLO = "gcr.io/google-samples/hello-app:1.0"

@@ -5,13 +5,13 @@ Sources: the CSI specification (Node Service RPC); "CSI driver registration" and
 
 from kubelet_lab import KubeletLab
 
+from orrery.images.drivers.csi.driver import csi_driver
+from orrery.images.drivers.csi.registrar import csi_registrar
 from orrery.kernel import Process
 from orrery.machinery.objects import dig
 from orrery.machinery.resources import CSIDRIVERS, CSINODES, EVENTS, PERSISTENTVOLUMECLAIMS, PERSISTENTVOLUMES
 from orrery.node.csi import node_socket
-from orrery.node.csi_driver import csi_driver
-from orrery.node.csi_registrar import csi_registrar
-from orrery.node.programs import Launch
+from orrery.userland.program import Launch
 
 DRIVER = "csi.orrery.dev"
 ZONE = {"topology.kubernetes.io/zone": "zone-a"}

@@ -5,8 +5,8 @@ from collections.abc import Callable
 import pytest
 from apart import apart
 
-from orrery.addons import documents
 from orrery.cluster import default_config
+from orrery.images.addons import documents
 from orrery.kernel import SECOND
 from orrery.machinery.resources import CUSTOMRESOURCEDEFINITIONS, INGRESSES, PODS, SERVICES
 from orrery.records import InteriorRecord, RequestPart

@@ -5,9 +5,9 @@ from typing import Any, TypeVar
 
 import pytest
 
-from orrery.addons import documents
 from orrery.cluster import default_config
 from orrery.cluster.config import control_plane_hosts
+from orrery.images.addons import documents
 from orrery.kernel import SECOND
 from orrery.records import (
     AlertsPart,

@@ -7,10 +7,10 @@ from hypothesis import given
 from hypothesis import strategies as st
 from terminal_client import fresh
 
-from orrery.node.shell.patterns import compile_pattern
 from orrery.terminal import grammar
 from orrery.terminal.grammar import NeedsScript, Refused, Unfinished, parse, split_words, substitute
-from orrery.terminal.options import UsageError, read
+from orrery.userland.options import UsageError, read
+from orrery.userland.tools.text.patterns import compile_pattern
 
 
 def words(text: str) -> list[list[str]]:

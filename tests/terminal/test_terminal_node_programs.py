@@ -8,11 +8,11 @@ from terminal_client import TerminalClient
 
 from orrery.cluster import default_config
 from orrery.cluster.config import CloudConfig
+from orrery.images.addons.problem_detector import monitor_config
+from orrery.images.drivers.devices.dra_offer import EXAMPLE, DeviceOffer, with_arguments
 from orrery.kernel import Fatal
-from orrery.node.dra_offer import EXAMPLE, DeviceOffer, with_arguments
-from orrery.node.problem_detector import monitor_config
-from orrery.node.programs import Launch
 from orrery.run.simulation import Simulation
+from orrery.userland.program import Launch
 
 MANAGER = "--image=acme/cloud-controller-manager:v1 --restart=Never --command -- /bin/cloud-controller-manager"
 

@@ -13,7 +13,6 @@ from functools import partial
 
 import yaml
 
-from orrery.addons import addon_programs, amtool, konnectivity_programs, promtool
 from orrery.apiserver import ApiServer, ApiServerConfig
 from orrery.client import ApiClient
 from orrery.client.component_server import CONTROLLER_MANAGER_PORT, SCHEDULER_PORT
@@ -36,9 +35,17 @@ from orrery.cluster.uploads import DEFAULT_STORAGE_CLASS, KUBEADM_POLICY, coredn
 from orrery.controllers import ControllerManager, ControllerManagerConfig
 from orrery.etcd import CLIENT_PORT, EtcdMember
 from orrery.etcd.server.tls import MemberTls
+from orrery.images.addons import addon_programs, amtool, konnectivity_programs, promtool
+from orrery.images.addons.ingress import ingress_programs
+from orrery.images.addons.problem_detector import problem_detector
+from orrery.images.apps.databases.protocol import COMMAND
+from orrery.images.drivers.devices.device_plugin import device_plugin
+from orrery.images.drivers.devices.dra_driver import dra_driver
+from orrery.images.drivers.devices.dra_offer import EXAMPLE
 from orrery.kernel import Address, Host, Kernel, LinkProfile, Process
 from orrery.machinery.pki.x509 import CertificateSubject
 from orrery.machinery.resources import optional_kinds
+from orrery.machinery.workloads.runtimes import CONTAINERD, RUNTIMES, RuntimeKind
 from orrery.node import (
     KINDNET_POLICY,
     LOOKUPS,
@@ -56,17 +63,10 @@ from orrery.node import (
     ping,
     wget,
 )
-from orrery.node.databases.protocol import COMMAND
-from orrery.node.device_plugin import device_plugin
-from orrery.node.dra_driver import dra_driver
-from orrery.node.dra_offer import EXAMPLE
-from orrery.node.ingress import ingress_programs
 from orrery.node.kubelet.manifests.static_pods import manifest
 from orrery.node.kubelet.registration.client_certificate import FILE as CERTIFICATE_FILE
 from orrery.node.kubelet.volumes.flex_drivers import FlexDrivers
-from orrery.node.problem_detector import problem_detector
 from orrery.node.proxy.config import KERNELSPACE
-from orrery.node.runtimes import CONTAINERD, RUNTIMES, RuntimeKind
 from orrery.node.traffic import LOAD_GENERATORS
 from orrery.node.traffic.query import query
 from orrery.node.traffic.tcpdump import tcpdump

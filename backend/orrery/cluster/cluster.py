@@ -9,8 +9,8 @@ from orrery.cluster.config import ClusterConfig
 from orrery.cluster.readiness import Readiness
 from orrery.kernel import MILLISECOND, SECOND, Address, Host, Kernel, Process
 from orrery.node import PodNetwork
-from orrery.node.shell import Folder
 from orrery.raft import RaftTiming
+from orrery.userland import Folder
 
 BOOT_LIMIT_NS = 120 * SECOND
 _STEP_NS = 100 * MILLISECOND

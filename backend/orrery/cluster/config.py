@@ -23,11 +23,11 @@ from orrery.controllers.config import ControllerManagerConfig
 from orrery.etcd.server.membership import client_url
 from orrery.kernel import HOUR, MICROSECOND, MILLISECOND, SECOND, Address
 from orrery.machinery.pki.tls import TlsPolicy
-from orrery.node.images import CATALOGUE, MIB, ImageProfile
 from orrery.node.kubelet.containers.dns import ClusterDns
 from orrery.node.proxy.config import ProxyConfig
 from orrery.node.registry import LOGINS
 from orrery.scheduler.custom import PluginFile
+from orrery.userland.image import CATALOGUE, MIB, ImageProfile
 
 KUBERNETES_VERSION = "v1.37.0"
 API_PORT = 6443

@@ -13,8 +13,8 @@ from typing import Any
 
 from orrery.kernel import Call, Fatal, Process
 from orrery.machinery.wire import ApiResponse
-from orrery.node.programs import Launch
 from orrery.scheduler.extender_client import PROTOCOL
+from orrery.userland.program import Launch
 
 EXTENDER = "scheduler-extender"
 PORT = 8888

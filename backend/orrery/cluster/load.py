@@ -58,8 +58,8 @@ from orrery.cluster.subnets import with_subnets
 from orrery.kernel import MILLISECOND, SECOND
 from orrery.machinery import quantity
 from orrery.machinery.encoding.text import NotText, read_text
-from orrery.node.images import ImageProfile, parse_reference
-from orrery.node.runtimes import RUNTIMES
+from orrery.machinery.workloads.runtimes import RUNTIMES
+from orrery.userland.image import ImageProfile, parse_reference
 
 API_VERSION = "orrery.dev/v1"
 _VERSIONS: dict[str, tuple[str, ...]] = {

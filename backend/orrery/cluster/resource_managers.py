@@ -20,7 +20,7 @@ from orrery.node.kubelet.resources.managers.settings import (
     TOPOLOGY_POLICIES,
     WHOLE_CORES,
 )
-from orrery.node.shell.hardware import PAGE_SIZES, parse_list
+from orrery.userland.system.hardware import PAGE_SIZES, parse_list
 
 _MAX_NUMA_NODES = 4
 _MAX_CPUS = 512  # that a static policy manages

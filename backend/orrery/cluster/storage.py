@@ -9,12 +9,14 @@ from collections.abc import Awaitable, Callable, Mapping
 from typing import Any
 
 from orrery.client import ApiClient
-from orrery.controllers.csi_attacher import attach
-from orrery.controllers.csi_placement import HOSTNAME
-from orrery.controllers.csi_provisioner import Ask, provision
-from orrery.controllers.csi_resizer import resize
-from orrery.controllers.csi_snapshotter import take_snapshots
-from orrery.controllers.snapshot_controller import snapshots
+from orrery.images.drivers.csi.attacher import attach
+from orrery.images.drivers.csi.driver import DRIVER, csi_driver
+from orrery.images.drivers.csi.placement import HOSTNAME
+from orrery.images.drivers.csi.provisioner import Ask, provision
+from orrery.images.drivers.csi.registrar import csi_registrar
+from orrery.images.drivers.csi.resizer import resize
+from orrery.images.drivers.csi.snapshot_controller import snapshots
+from orrery.images.drivers.csi.snapshotter import take_snapshots
 from orrery.kernel import SECOND, Address, Process, RpcError, sleep
 from orrery.machinery.objects import labels_of
 from orrery.machinery.resources import NODES
@@ -22,9 +24,7 @@ from orrery.machinery.storage.csi_migration import ZONE, zone_key_of
 from orrery.machinery.wire import StatusError
 from orrery.node import Machine
 from orrery.node.csi import SocketConnection, grpc_error_text, shared_socket
-from orrery.node.csi_driver import DRIVER, csi_driver
-from orrery.node.csi_registrar import csi_registrar
-from orrery.node.programs import Launch, Program, account_client
+from orrery.userland.program import Launch, Program, account_client
 
 CALL_NS = 15 * SECOND
 

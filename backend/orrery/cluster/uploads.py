@@ -7,9 +7,9 @@ from typing import Any
 
 import yaml
 
-from orrery.addons import documents
 from orrery.cluster.config import ClusterConfig
 from orrery.etcd.disk.storage import DATA_DIRECTORY
+from orrery.images.addons import documents
 from orrery.machinery.policies.rbac import GROUP
 from orrery.machinery.storage.volumes import DEFAULT_CLASS_ANNOTATION
 

@@ -14,8 +14,8 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Sequence
 
-from orrery.node.images import CATALOGUE, ImageProfile, Reference, find
 from orrery.node.published import NAMES, NOT_OFFICIAL, VERSIONS, has_version
+from orrery.userland.image import CATALOGUE, ImageProfile, Reference, find
 
 _NAMED_AS_MISSING = re.compile(
     r"does-?not-?exist|no-?such|non-?exist(?:ent|ing)|not-?found|missing|invalid|broken|wrong|typo"

@@ -15,7 +15,7 @@ from typing import Any
 
 from orrery.kernel import MILLISECOND, SECOND, Address, Call, Process, RpcFailure, sleep
 from orrery.node.availability import why_missing
-from orrery.node.images import CATALOGUE, MIB, ImageProfile, Reference, digest_of, fingerprint, layers_of, profile_of
+from orrery.userland.image import CATALOGUE, MIB, ImageProfile, Reference, digest_of, fingerprint, layers_of, profile_of
 
 PORT = 443
 PROTOCOL = "image"

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from orrery.kernel import RpcFailure
-from orrery.node.images import Reference
-from orrery.node.runtimes import CONTAINERD, DOCKER, RuntimeKind, familiar
+from orrery.machinery.workloads.runtimes import CONTAINERD, DOCKER, RuntimeKind, familiar
+from orrery.userland.image import Reference
 
 START_ERROR, CANNOT_RUN = "StartError", "ContainerCannotRun"  # the reasons of containerd and Docker
 _RUNC = "runc create failed: unable to start container process: error during container init"

@@ -7,10 +7,10 @@ from collections.abc import Collection, Iterable
 from typing import NamedTuple
 
 from orrery.node.behaviour import Behaviour
-from orrery.node.image_accounts import server_user
-from orrery.node.images import ImageProfile
-from orrery.node.shell import ContainerFiles
-from orrery.node.shell.files import READ_ONLY
+from orrery.userland import ContainerFiles
+from orrery.userland.files.container import READ_ONLY
+from orrery.userland.image import ImageProfile
+from orrery.userland.image_accounts import server_user
 
 _ERRNO = {True: (30, READ_ONLY), False: (13, "Permission denied")}
 

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from orrery.client.process_usage import PROCESSES, process_memory_bytes
 from orrery.kernel import Host
-from orrery.node.images import MIB, ImageProfile
+from orrery.userland.image import MIB, ImageProfile
 
 
 class ProgramLoad(NamedTuple):

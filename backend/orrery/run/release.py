@@ -11,8 +11,8 @@ import orrery
 
 # The packages that determine what happens in a run.
 PACKAGES = (
-    "addons", "apiserver", "client", "cluster", "controllers", "etcd", "etcd_api", "kernel", "machinery", "node",
-    "raft", "run", "scheduler", "terminal",
+    "apiserver", "client", "cluster", "controllers", "etcd", "etcd_api", "images", "kernel", "machinery", "node",
+    "raft", "run", "scheduler", "terminal", "userland",
 )
 
 

@@ -9,7 +9,7 @@ from dataclasses import replace
 
 from orrery.cluster import pki_files
 from orrery.kernel import localized
-from orrery.node.runtimes import unit_of
+from orrery.machinery.workloads.runtimes import unit_of
 from orrery.terminal import kubectl, static_pod_names
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import ShellState, Tool

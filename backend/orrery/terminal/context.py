@@ -9,10 +9,10 @@ from typing import Literal
 from orrery.cluster import ClusterConfig
 from orrery.kernel import Host, Kernel, LocalizedText, Process, in_korean, localized
 from orrery.node import PodNetwork
-from orrery.node.shell.memory import MAX_HELD, OutOfMemory, size_of_words
 from orrery.terminal.command import Invocation
 from orrery.terminal.files import SessionFiles
 from orrery.terminal.journal import HostJournals
+from orrery.userland.system.memory import MAX_HELD, OutOfMemory, size_of_words
 
 Language = Literal["ko", "en"]
 

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import re
 
-from orrery.node.shell.memory import check_size
 from orrery.terminal.context import ShellState
 from orrery.terminal.files import HOME
 from orrery.terminal.grammar import Word, substitute
+from orrery.userland.system.memory import check_size
 
 _ASSIGNMENT = re.compile(r"([A-Za-z_]\w*)=(.*)", re.S)
 _PATTERN = "*?["

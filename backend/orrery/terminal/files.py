@@ -18,9 +18,9 @@ from orrery.node import PodNetwork
 from orrery.node.containerd.host_root import CONFIGURATION, FLEX_DRIVERS, HOST, MANIFESTS, root_of
 from orrery.node.containerd.machine_files import own_kernel_files
 from orrery.node.kubelet.resources.managers.state_files import STATE_FILES
-from orrery.node.shell import ContainerFiles, Folder
-from orrery.node.shell.accounts import changed_mode
 from orrery.node.traffic.dns import MACHINE_RESOLV_CONF
+from orrery.userland import ContainerFiles, Folder
+from orrery.userland.tools.system.accounts import changed_mode
 
 HOME = "/root"
 WRITABLE = (HOME, "/tmp")

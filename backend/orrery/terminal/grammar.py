@@ -14,7 +14,7 @@ import re
 from dataclasses import dataclass, field
 from typing import Literal, NamedTuple
 
-from orrery.node.shell.memory import check_size
+from orrery.userland.system.memory import check_size
 
 Quote = Literal["", "'", '"']
 Joint = Literal[";", "&&", "||"]

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 
 from orrery.kernel import Event, HostStarted, Kernel, LogLine, ProcessExited, ProcessStarted, TraceEvent
 from orrery.kernel.packed_list import PackedList
-from orrery.node.runtimes import unit_of
+from orrery.machinery.workloads.runtimes import unit_of
 
 MAX_LINES = 4000
 PID_FIRST = 612

@@ -6,10 +6,10 @@ from collections.abc import Callable
 from dataclasses import dataclass
 
 from orrery.kernel import Cancelled, Process, RpcError, Task
-from orrery.node.shell.memory import OutOfMemory
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import InputError, ShellState, Tool
-from orrery.terminal.options import UsageError
+from orrery.userland.options import UsageError
+from orrery.userland.system.memory import OutOfMemory
 
 INTERRUPTED, KILLED, NOT_FOUND, BUG = 130, 137, 127, 70
 

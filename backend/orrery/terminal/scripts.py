@@ -1,6 +1,6 @@
 """Loops, conditions and `$(…)` in the terminal, and programs that it shares with the containers.
 
-Both run in the containers' interpreter (`orrery.node.shell`). Here its surroundings are those of the session: the files
+Both run in the containers' interpreter (`orrery.userland`). Here its surroundings are those of the session: the files
 of the host, the session's variables, and the terminal's own commands, which it prefers to the shared ones.
 """
 
@@ -12,19 +12,19 @@ from functools import partial
 
 from orrery.kernel import LocalizedText, localized
 from orrery.node.containerd.proc_files import NAMESPACE_LINKS
-from orrery.node.images import ImageProfile
-from orrery.node.shell import ContainerFiles, Context, Io, LineInput, NotFound, Shell, Write
-from orrery.node.shell.builtins import BUILTINS
-from orrery.node.shell.flow import Closed
-from orrery.node.shell.host_tools import NODE_IMAGE
-from orrery.node.shell.identity import FilePermissions
-from orrery.node.shell.memory import OutOfMemory
 from orrery.terminal.command import InputStream, Invocation
 from orrery.terminal.context import ShellState, Tool
 from orrery.terminal.files import SessionFiles
 from orrery.terminal.grammar import split_words
 from orrery.terminal.launching import KILLED, NOT_FOUND, launch, process_of
 from orrery.terminal.pipes import MAX_WAITING, TypedInput
+from orrery.userland import ContainerFiles, Context, Io, LineInput, NotFound, Shell, Write
+from orrery.userland.files.identity import FilePermissions
+from orrery.userland.image import ImageProfile
+from orrery.userland.shell.builtins import BUILTINS
+from orrery.userland.shell.flow import Closed
+from orrery.userland.system.memory import OutOfMemory
+from orrery.userland.tools.system.host_tools import NODE_IMAGE
 
 _SUMMARIES: dict[str, LocalizedText] = {
     "awk": localized("prints columns: awk '{print $1}'", "열 출력: awk '{print $1}'"),

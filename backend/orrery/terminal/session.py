@@ -10,8 +10,6 @@ from collections.abc import Callable
 from typing import Literal, Protocol
 
 from orrery.kernel import SECOND, Kernel, Queue, RpcError, Task, TimeoutExpired
-from orrery.node.shell.conversation import is_complete
-from orrery.node.shell.memory import OutOfMemory
 from orrery.terminal import expand, grammar
 from orrery.terminal.command import InputStream, Invocation
 from orrery.terminal.context import Language, ShellState, TerminalServices, Tool
@@ -20,6 +18,8 @@ from orrery.terminal.grammar import Command, CommandPipeline, NeedsScript, Piece
 from orrery.terminal.launching import INTERRUPTED, KILLED, NOT_FOUND, RunningCommand, launch, process_of
 from orrery.terminal.pipes import CommandPipe, FileWriter, TextInput, TypedInput
 from orrery.terminal.scripts import UNLISTED
+from orrery.userland.shell.conversation import is_complete
+from orrery.userland.system.memory import OutOfMemory
 
 MAX_TYPED = 200
 MAX_TEXT = 64 << 10

@@ -1,6 +1,6 @@
 """The egress selector: an API server reaches kubelets, Pods and Services through a Konnectivity server.
 
-That server passes each connection on to one of its agents in the cluster (``orrery.addons.konnectivity``).
+That server passes each connection on to one of its agents in the cluster (``orrery.images.addons.konnectivity``).
 Source: ``apiserver/pkg/server/egressselector``.
 """
 

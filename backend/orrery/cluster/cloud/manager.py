@@ -16,7 +16,7 @@ from orrery.controllers import ControllerManager, ControllerManagerConfig
 from orrery.kernel import Address, Fatal, Process
 from orrery.machinery.pki.x509 import CertificateSubject
 from orrery.machinery.policies.rbac import GROUP
-from orrery.node.programs import Launch, Program, account_client
+from orrery.userland.program import Launch, Program, account_client
 
 NAME = "cloud-controller-manager"
 USER = f"system:{NAME}"

@@ -10,9 +10,9 @@ from typing import Any
 
 from orrery.controllers.common import reports
 from orrery.controllers.controller import Controller, cached
-from orrery.controllers.csi_resizer import needs_expansion
 from orrery.kernel import localized
 from orrery.machinery.resources import PERSISTENTVOLUMECLAIMS
+from orrery.machinery.storage.expansion import needs_expansion
 from orrery.machinery.storage.volumes import requested_by
 
 Document = dict[str, Any]

@@ -3,11 +3,11 @@
 from collections.abc import Callable, Iterator
 from typing import Literal, NamedTuple, Protocol, runtime_checkable
 
-from orrery.addons.exposition import joined
 from orrery.etcd import EtcdMember
 from orrery.host.live_run import LiveRun
 from orrery.host.refusals import HttpReply, Refusal
 from orrery.host.routes import Routes
+from orrery.images.addons.exposition import joined
 from orrery.kernel import localized
 from orrery.machinery.serving.metrics import TEXT_TYPE, written
 from orrery.node import Kubelet

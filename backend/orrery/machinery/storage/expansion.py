@@ -8,7 +8,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from orrery.machinery.objects import Document, conditions_of, dig, put, set_condition
+from orrery.machinery import quantity
+from orrery.machinery.objects import Document, conditions_of, dig, is_deleting, put, set_condition
+from orrery.machinery.storage.volumes import requested_by
 
 Object = Mapping[str, Any]
 
@@ -71,3 +73,10 @@ def without_progress(claim: Document) -> Document:
 def expanded_to(claim: Document, size: str) -> Document:
     """The claim after the last step."""
     return put(without_progress(claim), "status", "capacity", "storage", value=size)
+
+
+def needs_expansion(claim: Document) -> bool:
+    """Whether a bound claim requests more than it has."""
+    if is_deleting(claim) or dig(claim, "status", "phase") != "Bound":
+        return False
+    return quantity.compare(requested_by(claim), dig(claim, "status", "capacity", "storage", default="0")) > 0

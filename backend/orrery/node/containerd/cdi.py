@@ -14,7 +14,7 @@ import orjson
 
 from orrery.kernel import RpcFailure
 from orrery.kernel.kept_json import kept_json
-from orrery.node.shell.folders import Folder
+from orrery.userland.files.folders import Folder
 
 FOLDER = "/var/run/cdi/"
 

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from orrery.kernel import RpcFailure
 from orrery.node.containerd.seccomp_log import AT_START, FOR_REQUEST
-from orrery.node.shell.profiles import SECCOMP_FOLDER, UNCONFINED, Profile, blocked_calls, logged_calls
+from orrery.userland.files.profiles import SECCOMP_FOLDER, UNCONFINED, Profile, blocked_calls, logged_calls
 
 if TYPE_CHECKING:
     from orrery.node.containerd.machine import Machine

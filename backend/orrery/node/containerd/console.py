@@ -7,7 +7,7 @@ from collections.abc import Callable
 from orrery.kernel import Kernel
 from orrery.machinery.encoding.streams import STDERR, STDOUT
 from orrery.node.containerd.log import Log
-from orrery.node.shell import ContainerTerminal, Io, LineInput, LiveInput, Write
+from orrery.userland import ContainerTerminal, Io, LineInput, LiveInput, Write
 
 Viewer = Callable[[int, str], object]
 

@@ -10,9 +10,9 @@ from typing import TYPE_CHECKING
 from orrery.node.containerd.machine_files import CONTROLLERS, memory_statistics
 from orrery.node.containerd.meter import PERIOD_NS
 from orrery.node.containerd.process_list import main_user, title_of
-from orrery.node.shell.hardware import PAGE_SIZES, Hardware, HugePageUse, list_text
-from orrery.node.shell.identity import Identity
-from orrery.node.shell.kernel import CGROUPS
+from orrery.userland.files.identity import Identity
+from orrery.userland.system.hardware import PAGE_SIZES, Hardware, HugePageUse, list_text
+from orrery.userland.system.kernel import CGROUPS
 
 if TYPE_CHECKING:
     from orrery.node.containerd.running import Running

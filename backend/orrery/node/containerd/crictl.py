@@ -6,8 +6,8 @@ from collections.abc import Sequence
 
 from orrery.kernel import Process, RpcFailure
 from orrery.node import cri
-from orrery.node.images import parse_reference
-from orrery.node.shell import Write
+from orrery.userland import Write
+from orrery.userland.image import parse_reference
 
 
 async def pull_command(process: Process, images: Sequence[str], out: Write, err: Write) -> int:

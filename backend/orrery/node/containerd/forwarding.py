@@ -7,18 +7,18 @@ from typing import Any
 
 import orjson
 
+from orrery.images.apps import databases
+from orrery.images.apps.databases.mongo_wire import MongoConnection
+from orrery.images.apps.databases.postgres_wire import PostgresConnection
+from orrery.images.apps.databases.redis_wire import RedisConnection
 from orrery.kernel import Call
 from orrery.machinery.encoding.byte_text import bytes_of, text_of
 from orrery.machinery.encoding.streams import CLOSE, ERROR, STARTED, STDIN
-from orrery.node import databases
 from orrery.node.containerd.machine import Machine, Running
-from orrery.node.databases.mongo_wire import MongoConnection
-from orrery.node.databases.postgres_wire import PostgresConnection
-from orrery.node.databases.redis_wire import RedisConnection
-from orrery.node.images import parse_reference
 from orrery.node.traffic.errands import run_errand
 from orrery.node.traffic.http_text import ReceivedRequest, RequestReader, response_text
 from orrery.node.traffic.pages import NOT_HTTP, HttpPage, Request, page, passed_on, speaks_http
+from orrery.userland.image import parse_reference
 
 LOCALHOST = "127.0.0.1"
 _ONLY = "port-forward into the simulation carries plain HTTP, Redis, PostgreSQL and MongoDB; use kubectl exec instead"

@@ -8,10 +8,10 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from orrery.kernel import DiskFull, Host
+from orrery.machinery.workloads.runtimes import RUNTIMES, kind_on
 from orrery.node.containerd.machine_files import own_kernel_files
-from orrery.node.runtimes import RUNTIMES, kind_on
-from orrery.node.shell.folders import Folder, LiveFolder, normal
-from orrery.node.shell.identity import FilePermissions
+from orrery.userland.files.folders import Folder, LiveFolder, normal
+from orrery.userland.files.identity import FilePermissions
 
 if TYPE_CHECKING:
     from orrery.node.containerd.machine import Machine

@@ -6,13 +6,13 @@ from collections.abc import Awaitable, Callable, Mapping
 from typing import Any
 
 from orrery.kernel import Channel, Process, RpcFailure
+from orrery.machinery.workloads.runtimes import RuntimeKind, is_unknown_short_name
 from orrery.node.availability import runs_on
 from orrery.node.containerd.machine import Machine
 from orrery.node.containerd.pull import pull
 from orrery.node.containerd.store import Store, StoredImage
-from orrery.node.images import PAUSE, parse_reference
 from orrery.node.runtime_errors import pull_failure
-from orrery.node.runtimes import RuntimeKind, is_unknown_short_name
+from orrery.userland.image import PAUSE, parse_reference
 
 Body = Mapping[str, Any]
 

@@ -16,16 +16,16 @@ from orrery.node.behaviour import server
 from orrery.node.containerd.crictl import pull_command
 from orrery.node.containerd.process_list import visible_processes
 from orrery.node.containerd.propagation import change_mount
-from orrery.node.programs import Execution
 from orrery.node.proxy.rule_tools import RULE_TOOLS, RuleCall
-from orrery.node.shell import Context, Interrupted, Io, LineInput, LiveInput, NotFound, Shell, Write
-from orrery.node.shell.file_servers import FileServer
-from orrery.node.shell.flow import Closed
-from orrery.node.shell.host_tools import crictl
-from orrery.node.shell.memory import OutOfMemory
-from orrery.node.shell.tool import Tool, paths_of
-from orrery.node.shell.windows import WINDOWS_SHELLS
 from orrery.node.usage import load_of
+from orrery.userland import Context, Interrupted, Io, LineInput, LiveInput, NotFound, Shell, Write
+from orrery.userland.files.file_servers import FileServer
+from orrery.userland.program import Execution
+from orrery.userland.shell.flow import Closed
+from orrery.userland.shell.windows import WINDOWS_SHELLS
+from orrery.userland.system.memory import OutOfMemory
+from orrery.userland.tools.system.host_tools import crictl
+from orrery.userland.tools.tool import Tool, paths_of
 
 if TYPE_CHECKING:
     from orrery.node.containerd.machine import Machine, Running

@@ -6,6 +6,8 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any, NamedTuple
 
+from orrery.images.apps.nginx import is_nginx, sites_of
+from orrery.machinery.workloads.runtimes import RuntimeKind
 from orrery.node.behaviour import Behaviour, behaviour_of, failing
 from orrery.node.commands import forbidden, missing
 from orrery.node.containerd.confinement import confinement_of
@@ -13,12 +15,10 @@ from orrery.node.containerd.contents import ContainerContents, contents_of
 from orrery.node.containerd.inside import context
 from orrery.node.containerd.machine import Machine, Running
 from orrery.node.cri import ContainerStatus, SandboxStatus
-from orrery.node.images import ImageProfile
-from orrery.node.nginx import is_nginx, sites_of
-from orrery.node.programs import Launch
-from orrery.node.runtimes import RuntimeKind
-from orrery.node.shell import Shell
 from orrery.node.startup import port_problem, startup_problem
+from orrery.userland import Shell
+from orrery.userland.image import ImageProfile
+from orrery.userland.program import Launch
 
 
 class LaunchPlan(NamedTuple):

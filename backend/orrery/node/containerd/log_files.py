@@ -12,9 +12,9 @@ from orrery.kernel import SECOND
 from orrery.machinery.encoding.byte_text import bytes_of, text_of
 from orrery.machinery.portable import gzipped
 from orrery.machinery.time import format_time
+from orrery.machinery.workloads.runtimes import DOCKER, kind_on
 from orrery.node.containerd.log import Log
-from orrery.node.runtimes import DOCKER, kind_on
-from orrery.node.shell.folders import LiveFolder
+from orrery.userland.files.folders import LiveFolder
 
 if TYPE_CHECKING:
     from orrery.node.containerd.running import Running

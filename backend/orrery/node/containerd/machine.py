@@ -10,6 +10,7 @@ from collections.abc import Awaitable, Callable, Iterator
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
+from orrery.images.apps.databases.redis_replica import follow_leader
 from orrery.kernel import SECOND, Fatal, Host, Process, sleep
 from orrery.machinery.time import format_time
 from orrery.node.behaviour import Behaviour
@@ -29,12 +30,11 @@ from orrery.node.containerd.process_list import replace_worker
 from orrery.node.containerd.running import Running
 from orrery.node.containerd.seccomp_log import AT_START, log_calls
 from orrery.node.csi import Sockets
-from orrery.node.databases.redis_replica import follow_leader
-from orrery.node.programs import Command, Launch, Program
-from orrery.node.shell import Folder, Hardware
-from orrery.node.shell.file_servers import FileServer
-from orrery.node.shell.profiles import Profile
 from orrery.node.usage import system_load
+from orrery.userland import Folder, Hardware
+from orrery.userland.files.file_servers import FileServer
+from orrery.userland.files.profiles import Profile
+from orrery.userland.program import Command, Launch, Program
 
 if TYPE_CHECKING:
     from orrery.node.traffic.network import PodNetwork

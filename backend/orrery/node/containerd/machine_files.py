@@ -8,10 +8,10 @@ from typing import TYPE_CHECKING
 
 from orrery.kernel import MILLISECOND, SECOND
 from orrery.node.containerd.namespaces import IdRange
-from orrery.node.shell.folders import LiveFolder
-from orrery.node.shell.hardware import PAGE_SIZES, Hardware, list_text
-from orrery.node.shell.identity import FilePermissions
-from orrery.node.shell.kernel import CGROUPS, LINUX
+from orrery.userland.files.folders import LiveFolder
+from orrery.userland.files.identity import FilePermissions
+from orrery.userland.system.hardware import PAGE_SIZES, Hardware, list_text
+from orrery.userland.system.kernel import CGROUPS, LINUX
 
 if TYPE_CHECKING:
     from orrery.node.containerd.machine import Machine

@@ -6,10 +6,10 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
-from orrery.node.shell.context import SharedMemory
-from orrery.node.shell.folders import Folder
-from orrery.node.shell.identity import FilePermissions
-from orrery.node.shell.kernel import LINUX
+from orrery.userland.files.folders import Folder
+from orrery.userland.files.identity import FilePermissions
+from orrery.userland.shell.context import SharedMemory
+from orrery.userland.system.kernel import LINUX
 
 KINDS = ("cgroup", "ipc", "mnt", "net", "pid", "time", "user", "uts")
 _FIRST = 4026531834  # the number of a machine's own first namespace ...

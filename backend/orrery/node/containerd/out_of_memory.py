@@ -7,7 +7,7 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING
 
 from orrery.kernel import SECOND, Process, Queue, Timer
-from orrery.node.shell.memory import ALL_MEMORY
+from orrery.userland.system.memory import ALL_MEMORY
 
 if TYPE_CHECKING:
     from orrery.node.containerd.machine import Machine, Running

@@ -6,10 +6,10 @@ from typing import TYPE_CHECKING
 
 from orrery.client.process_usage import process_cpu_ns
 from orrery.kernel import SECOND
-from orrery.node.runtimes import kind_on
-from orrery.node.shell.context import VisibleProcess
-from orrery.node.shell.identity import Identity
-from orrery.node.shell.users import account, identity
+from orrery.machinery.workloads.runtimes import kind_on
+from orrery.userland.files.identity import Identity
+from orrery.userland.files.users import account, identity
+from orrery.userland.shell.context import VisibleProcess
 
 if TYPE_CHECKING:
     from orrery.node.containerd.machine import Machine, Running

@@ -9,8 +9,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from orrery.node.shell import ContainerFiles, Folder
-from orrery.node.shell.system import mounts
+from orrery.userland import ContainerFiles, Folder
+from orrery.userland.tools.system.machine import mounts
 
 if TYPE_CHECKING:
     from orrery.node.containerd.machine import Machine, Running

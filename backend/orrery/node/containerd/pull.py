@@ -7,7 +7,7 @@ from typing import Any
 from orrery.kernel import MILLISECOND, SECOND, Channel, Process, RpcError, RpcFailure, StreamEnded, sleep
 from orrery.node.containerd.store import Store, StoredImage
 from orrery.node.events import ImagePulled
-from orrery.node.images import MIB, ImageProfile, Reference
+from orrery.userland.image import MIB, ImageProfile, Reference
 
 PARALLEL_LAYERS = 3
 _UNPACK_BYTES_PER_S = 200 * MIB

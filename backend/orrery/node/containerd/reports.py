@@ -10,8 +10,8 @@ from orrery.node.containerd.contents import ContainerContents
 from orrery.node.containerd.store import Store
 from orrery.node.cri import CREATED, EXITED, RUNNING, ContainerEvent, ContainerStatus, SandboxStatus
 from orrery.node.events import ContainerChanged, ContainerSetup, SandboxChanged
-from orrery.node.shell.hardware import list_text
-from orrery.node.shell.identity import DEFAULT_CAPABILITIES
+from orrery.userland.files.identity import DEFAULT_CAPABILITIES
+from orrery.userland.system.hardware import list_text
 
 _STATES = {CREATED: "created", RUNNING: "running", EXITED: "exited"}
 

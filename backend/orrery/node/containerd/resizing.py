@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from orrery.node.containerd.machine import Machine, Running
-from orrery.node.shell.hardware import parse_list
+from orrery.userland.system.hardware import parse_list
 
 
 def update_resources(machine: Machine, running: Running, wanted: Mapping[str, Any]) -> None:

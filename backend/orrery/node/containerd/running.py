@@ -11,13 +11,13 @@ from orrery.node.containerd.contents import ContainerContents
 from orrery.node.containerd.log import Log
 from orrery.node.containerd.meter import Meter
 from orrery.node.containerd.seccomp_log import FOR_REQUEST, log_calls
-from orrery.node.programs import Handler, Launch, QueryHandler
-from orrery.node.shell import Shell
-from orrery.node.shell.memory import ProgramMemory
 from orrery.node.usage import PAUSE, SHELL, ProgramLoad, load_of, process_load
+from orrery.userland import Shell
+from orrery.userland.program import Handler, Launch, QueryHandler
+from orrery.userland.system.memory import ProgramMemory
 
 if TYPE_CHECKING:
-    from orrery.node.databases.redis import Replication
+    from orrery.images.apps.databases.redis import Replication
     from orrery.node.traffic.pages import HttpPage, Request
 
 

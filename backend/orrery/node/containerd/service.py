@@ -8,6 +8,7 @@ from itertools import count
 from typing import Any, NoReturn, cast
 
 from orrery.kernel import MILLISECOND, SECOND, Call, Event, Process, RpcFailure, TimeoutExpired, sleep
+from orrery.machinery.workloads.runtimes import CONTAINERD, RuntimeKind
 from orrery.node.behaviour import behaviour_of
 from orrery.node.commands import exec_failed, for_client, not_started
 from orrery.node.containerd.cdi import with_devices
@@ -36,14 +37,13 @@ from orrery.node.cri import (
     ContainerStatus,
     SandboxStatus,
 )
-from orrery.node.images import PAUSE
-from orrery.node.programs import Launch
 from orrery.node.registry import RegistryConfig
 from orrery.node.runtime_errors import creation_failure, sandbox_failure, start_failure
-from orrery.node.runtimes import CONTAINERD, RuntimeKind
-from orrery.node.shell import Io, LineInput, NotFound
-from orrery.node.shell.kernel_parameters import sysctl_problem
-from orrery.node.shell.memory import FirstOutput
+from orrery.userland import Io, LineInput, NotFound
+from orrery.userland.image import PAUSE
+from orrery.userland.program import Launch
+from orrery.userland.system.kernel_parameters import sysctl_problem
+from orrery.userland.system.memory import FirstOutput
 
 _LOST_POWER_CODE = 255
 _IDS = 65536  # users in a user namespace

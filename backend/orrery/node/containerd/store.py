@@ -11,7 +11,7 @@ import orjson
 from orrery.kernel import DiskFull, Process, RpcFailure
 from orrery.kernel.kept_json import kept_json
 from orrery.node.cri import ContainerStatus, Image, SandboxStatus
-from orrery.node.images import ImageProfile, layers_of, parse_reference
+from orrery.userland.image import ImageProfile, layers_of, parse_reference
 
 ROOT = "/var/lib/containerd/"
 _IMAGES = ROOT + "images/"

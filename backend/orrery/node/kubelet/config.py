@@ -9,14 +9,14 @@ from typing import Any, NamedTuple
 from orrery.client.delegated_access import CacheTimes
 from orrery.kernel import MINUTE, SECOND
 from orrery.machinery import quantity
+from orrery.machinery.workloads.runtimes import CONTAINERD
 from orrery.node.containerd.log import CHECK_NS, FILE_BYTES, MAX_FILES
 from orrery.node.kubelet.backoff import MAX_NS
 from orrery.node.kubelet.containers.dns import ClusterDns
 from orrery.node.kubelet.resources import eviction
 from orrery.node.kubelet.resources.managers.settings import ManagerSettings
-from orrery.node.runtimes import CONTAINERD
-from orrery.node.shell import Hardware
-from orrery.node.shell.hardware import parse_list
+from orrery.userland import Hardware
+from orrery.userland.system.hardware import parse_list
 
 ACCESS_TIMES = CacheTimes(token_ns=2 * MINUTE, allowed_ns=5 * MINUTE, denied_ns=30 * SECOND)
 

@@ -23,9 +23,9 @@ from orrery.kernel import (
 )
 from orrery.machinery.serving.metrics import DEFAULT_BOUNDS, Histogram
 from orrery.machinery.time import go_duration
+from orrery.machinery.workloads.runtimes import kind_on
 from orrery.node.cri import PROTOCOL, ContainerEvent, ContainerStatus, Image, SandboxStatus, address
 from orrery.node.kubelet.view import NOTHING, PodRuntime
-from orrery.node.runtimes import kind_on
 
 _RETRY_NS = 1 * SECOND
 _HEALTH_INTERVAL_NS = 5 * SECOND

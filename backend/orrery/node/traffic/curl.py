@@ -11,7 +11,6 @@ from getopt import GetoptError, gnu_getopt
 from orrery.client.tls import TlsError
 from orrery.kernel import SECOND, ConnectionRefused, ConnectionReset, RpcError, TimeoutExpired, Unreachable, timeout
 from orrery.machinery.ip_families import canonical, with_port
-from orrery.node.programs import Command, Execution
 from orrery.node.traffic import tls_options
 from orrery.node.traffic.connection import NO_NETWORK
 from orrery.node.traffic.fetch import (
@@ -28,6 +27,7 @@ from orrery.node.traffic.fetch import (
 from orrery.node.traffic.names import Unresolved, family_asked
 from orrery.node.traffic.network import PodNetwork
 from orrery.node.traffic.outcomes import reported
+from orrery.userland.program import Command, Execution
 
 AGENT = "curl/8.5.0"
 _SHORT = "46gksSviIfLOm:H:X:o:w:E:d:"

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from orrery.node.images import parse_reference
-from orrery.node.nginx import is_nginx, site_at
-from orrery.node.traffic import access_reviews, admission, extension
+from orrery.images.apps import access_reviews, admission, extension
+from orrery.images.apps.nginx import is_nginx, site_at
+from orrery.userland.image import parse_reference
 
 if TYPE_CHECKING:
     from orrery.node.containerd.machine import Running

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from orrery.node.containerd.inside import execute, run_script
 from orrery.node.containerd.machine import Machine, Running
-from orrery.node.shell.memory import MAX_HELD, FirstOutput
 from orrery.node.traffic.pages import SCRIPT
+from orrery.userland.system.memory import MAX_HELD, FirstOutput
 
 
 async def run_errand(machine: Machine, server: Running, command: tuple[str, ...]) -> str | None:

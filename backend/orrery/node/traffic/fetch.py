@@ -15,13 +15,13 @@ from orrery.machinery.pki.tls import ClientHello
 from orrery.machinery.portable import http_phrase
 from orrery.machinery.wire import ApiRequest, ApiResponse
 from orrery.node.local_pages import HEALTHZ_PORT
-from orrery.node.programs import Execution
 from orrery.node.traffic.connection import PodConnection
 from orrery.node.traffic.http_text import text_of
 from orrery.node.traffic.names import address_of, is_loopback
 from orrery.node.traffic.network import PodNetwork
 from orrery.node.traffic.pages import NOT_HTTP, Request, further_headers
 from orrery.node.traffic.websites import ANSWER_NS, is_site, page_at
+from orrery.userland.program import Execution
 
 _SELF_SIGNED = ("kube-scheduler", "kube-controller-manager")
 SPEAK_THE_API = ("kube-apiserver", "load-balancer", "kubelet", *_SELF_SIGNED)

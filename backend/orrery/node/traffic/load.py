@@ -11,11 +11,11 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 
 from orrery.kernel import MILLISECOND, SECOND, RpcError, TimeoutExpired, sleep
-from orrery.node.programs import Command, Execution
 from orrery.node.traffic.curl import header_of
 from orrery.node.traffic.fetch import HttpTarget, fetch, parse
 from orrery.node.traffic.network import PodNetwork
 from orrery.node.traffic.outcomes import outcome_of, reported
+from orrery.userland.program import Command, Execution
 
 MOST_PER_SECOND = 50  # every packet is simulated and shown
 MOST_WORKERS = 200

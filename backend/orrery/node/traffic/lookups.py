@@ -11,8 +11,6 @@ from collections.abc import Callable
 from dataclasses import replace
 
 from orrery.machinery.ip_families import IPV4, IPV6, with_port
-from orrery.node.images import parse_reference
-from orrery.node.programs import Command, Execution
 from orrery.node.traffic.dig import TYPES, bind_resolver, dig, first_existing, no_server, reverse_name
 from orrery.node.traffic.dns import DNS_PORT, NOERROR, NXDOMAIN, REFUSED, SERVFAIL, DnsAnswer
 from orrery.node.traffic.names import (
@@ -25,6 +23,8 @@ from orrery.node.traffic.names import (
     is_address,
 )
 from orrery.node.traffic.network import PodNetwork
+from orrery.userland.image import parse_reference
+from orrery.userland.program import Command, Execution
 
 _NO_SERVER = ";; connection timed out; no servers could be reached\n\n"
 _WORDS = {

@@ -8,11 +8,11 @@ from ipaddress import ip_address
 
 from orrery.kernel import SECOND, ConnectionRefused, RpcError, Unreachable
 from orrery.machinery.ip_families import IPV4, IPV6, canonical, family_of
-from orrery.node.programs import Execution
 from orrery.node.traffic.datagram import ask_name_server
 from orrery.node.traffic.dns import NOERROR, NXDOMAIN, SERVFAIL, DnsAnswer, DnsQuery
 from orrery.node.traffic.network import PodNetwork
 from orrery.node.traffic.websites import addresses_of_site
+from orrery.userland.program import Execution
 
 MAX_SERVERS = 3
 MAX_NDOTS, MAX_TIMEOUT_S, MAX_ATTEMPTS = 15, 30, 5

@@ -9,17 +9,17 @@ from datetime import UTC, datetime
 from http import HTTPStatus
 from typing import TYPE_CHECKING
 
+from orrery.images.apps import access_reviews, admission, extension, guestbook, httpbin, wordpress
+from orrery.images.apps.databases import QUERY
+from orrery.images.apps.databases import answer as answer_of_database
+from orrery.images.apps.databases.protocol import COMMAND
+from orrery.images.apps.nginx import error_page, is_nginx, site_at
 from orrery.kernel import SECOND
 from orrery.machinery.ip_families import without_port
 from orrery.machinery.portable import http_phrase
 from orrery.node.containerd.log import go_log_time
-from orrery.node.databases import QUERY
-from orrery.node.databases import answer as answer_of_database
-from orrery.node.databases.protocol import COMMAND
-from orrery.node.images import Reference, parse_reference
-from orrery.node.nginx import error_page, is_nginx, site_at
-from orrery.node.traffic import access_reviews, admission, extension, guestbook, httpbin, wordpress
 from orrery.node.traffic.encryption import speaks_tls
+from orrery.userland.image import Reference, parse_reference
 
 if TYPE_CHECKING:
     from orrery.node.containerd.machine import Running

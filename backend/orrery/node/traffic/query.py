@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
+from orrery.images.apps.databases import QUERY
 from orrery.kernel import ConnectionRefused, RpcError, TimeoutExpired
-from orrery.node.databases import QUERY
-from orrery.node.programs import Command, Execution
 from orrery.node.traffic.connection import PodConnection
 from orrery.node.traffic.names import Unresolved, address_of, is_loopback
 from orrery.node.traffic.network import PodNetwork
 from orrery.node.traffic.pages import Request
+from orrery.userland.program import Command, Execution
 
 LATEST_NS = 30_000_000_000
 _UNRESOLVED, _REFUSED, _TOO_LATE, _NO_ANSWER = 6, 7, 28, 52

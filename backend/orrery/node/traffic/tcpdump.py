@@ -5,10 +5,10 @@ from __future__ import annotations
 from getopt import GetoptError, gnu_getopt
 
 from orrery.kernel import SECOND, sleep
-from orrery.node.programs import Command, Execution
 from orrery.node.traffic.capture import BRIDGE, TUNNEL, CaptureRequest, PacketCapture
 from orrery.node.traffic.capture_filter import FilterError
 from orrery.node.traffic.network import PodNetwork
+from orrery.userland.program import Command, Execution
 
 _FLUSH_NS = SECOND // 4
 

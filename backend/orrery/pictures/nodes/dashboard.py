@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from orrery.addons.events import DashboardPageServed
+from orrery.images.addons.events import DashboardPageServed
 from orrery.kernel import localized
 from orrery.machinery.portable import http_phrase
 from orrery.pictures import shared_words

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from itertools import groupby
 from typing import Any
 
-from orrery.addons.events import AlertsChanged, AlertsNotified, TargetsChanged
+from orrery.images.addons.events import AlertsChanged, AlertsNotified, TargetsChanged
 from orrery.kernel import MINUTE, localized
 from orrery.machinery import quantity
 from orrery.machinery.objects import dig, find_condition, uid_of

@@ -4,7 +4,7 @@ metrics-server to an autoscaler."""
 from collections import Counter
 from collections.abc import Iterator
 
-from orrery.addons.events import AlertsChanged, AlertsNotified, TargetsChanged
+from orrery.images.addons.events import AlertsChanged, AlertsNotified, TargetsChanged
 from orrery.kernel import MINUTE, localized
 from orrery.machinery.objects import dig, name_of
 from orrery.machinery.resources import HORIZONTALPODAUTOSCALERS

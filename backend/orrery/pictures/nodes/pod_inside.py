@@ -7,7 +7,6 @@ from orrery.kernel import localized
 from orrery.machinery.objects import dig, uid_of
 from orrery.node.cri import SANDBOXED
 from orrery.node.events import ContainerSetup, SandboxChanged
-from orrery.node.shell.kernel import kernel_of
 from orrery.pictures import shared_words
 from orrery.pictures.nodes.pods_on_nodes import (
     Pod,
@@ -23,6 +22,7 @@ from orrery.pictures.nodes.pods_on_nodes import (
 from orrery.pictures.picture import Asked, NothingToDraw, Picture, PictureRun, figure
 from orrery.pictures.things import pod_box, shortened
 from orrery.records.figures import Arrow, Border, Box, Figure, Graph, Line
+from orrery.userland.system.kernel import kernel_of
 
 MOST_CONTAINERS, MOST_PATHS, MOST_PODS = 4, 4, 3
 _TOKEN = "/var/run/secrets/kubernetes.io/serviceaccount"  # nearly every container has it

@@ -6,9 +6,9 @@ from typing import Any
 from orrery.kernel import SECOND, localized
 from orrery.machinery.objects import dig, name_of, namespace_of, uid_of
 from orrery.machinery.resources import NODES, PODS, Resource
+from orrery.machinery.workloads.runtimes import CONTAINERD, RUNTIMES, RuntimeKind
 from orrery.node.containerd.machine import Machine, Running
 from orrery.node.events import ContainerChanged
-from orrery.node.runtimes import CONTAINERD, RUNTIMES, RuntimeKind
 from orrery.pictures import shared_words
 from orrery.pictures.picture import NothingToDraw, PictureRun
 from orrery.pictures.things import component_box, short_name, shortened

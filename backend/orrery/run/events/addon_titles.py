@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from typing import Any
 
-from orrery.addons.events import (
+from orrery.images.addons.events import (
     AlertsChanged,
     AlertsNotified,
     DashboardPageServed,

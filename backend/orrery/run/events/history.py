@@ -16,7 +16,6 @@ from typing import Any
 
 import orjson
 
-from orrery.addons.events import NameAnswered
 from orrery.apiserver.events import (
     AccessRefused,
     PriorityLevelChanged,
@@ -28,6 +27,7 @@ from orrery.apiserver.events import (
 from orrery.client.events import TlsHandshake
 from orrery.controllers.events import LoopStarted, WorkChanged, ZonesChanged
 from orrery.etcd.events import EtcdWatchChanged
+from orrery.images.addons.events import NameAnswered
 from orrery.kernel import Kernel, LogLine, MessageReceived, MessageSent, TraceEvent, encode
 from orrery.records import EventBrief, EventView
 from orrery.run.events.causes import API_REQUEST, OTHER, RECONCILED, role_in_chain

@@ -3,9 +3,9 @@
 The page has the text for each kind of mark.
 """
 
-from orrery.addons.events import AlertsNotified
 from orrery.apiserver.events import BudgetExceeded
 from orrery.etcd.events import EtcdApplied, RaftStateChanged, VotesCounted
+from orrery.images.addons.events import AlertsNotified
 from orrery.kernel import MINUTE, FlowStarted, ProcessExited, ProcessStarted
 from orrery.machinery.objects import dig, find_condition, pod_is_ready
 from orrery.machinery.resources import DEPLOYMENTS, NODES, PODS

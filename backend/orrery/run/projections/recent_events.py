@@ -3,12 +3,12 @@
 from collections import deque
 from typing import Any, TypeVar
 
-from orrery.addons.events import AlertsChanged, AlertsNotified, DashboardPageServed, TargetsChanged
 from orrery.apiserver.events import RequestAudited, RequestAuthorized, RequestQueued
 from orrery.client.events import TlsHandshake
 from orrery.cluster.events import BackendChanged
 from orrery.controllers.events import Reconciled
 from orrery.etcd.events import EtcdHandshake
+from orrery.images.addons.events import AlertsChanged, AlertsNotified, DashboardPageServed, TargetsChanged
 from orrery.kernel import ProcessStarted, TraceEvent
 from orrery.node.events import (
     ClientCertificateLoaded,

@@ -3,9 +3,9 @@
 from dataclasses import dataclass, field
 from typing import Any, Literal, NamedTuple
 
-from orrery.addons.events import NameAnswered
 from orrery.cluster import Cluster
 from orrery.etcd.events import EtcdApplied
+from orrery.images.addons.events import NameAnswered
 from orrery.kernel import SECOND, MessageSent, TraceEvent, localized
 from orrery.machinery.ip_families import without_port
 from orrery.machinery.objects import dig, uid_of

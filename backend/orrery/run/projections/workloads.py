@@ -18,9 +18,9 @@ from orrery.machinery.kinds.pods import pod_status
 from orrery.machinery.objects import controller_of, dig, find_condition, is_deleting, pod_is_ready
 from orrery.machinery.quantity import milli, units
 from orrery.machinery.resources import LEASES, NODES, PODS
+from orrery.machinery.workloads.runtimes import runtime_of
 from orrery.node.events import ContainerChanged
 from orrery.node.kubelet.manifests.static_pods import uid_on_node
-from orrery.node.runtimes import runtime_of
 from orrery.records import ContainerView, NodeRecord, PodPhase, PodRecord, Readiness
 from orrery.run.projections.handlers import Handlers
 from orrery.run.projections.machines import Machines

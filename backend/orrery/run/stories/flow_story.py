@@ -2,9 +2,9 @@
 
 from collections.abc import Iterator
 
-from orrery.addons.events import NameAnswered
 from orrery.apiserver.events import RequestAudited
 from orrery.etcd.events import EtcdApplied
+from orrery.images.addons.events import NameAnswered
 from orrery.kernel import FlowStarted, MessageSent, TraceEvent, localized
 from orrery.node.events import PolicyDecided, RequestEnded, ServiceRouted
 from orrery.records import EventBrief

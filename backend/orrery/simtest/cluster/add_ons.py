@@ -7,8 +7,8 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import parse_qsl
 
-from orrery.addons.manifests import documents
 from orrery.cluster.config import CloudConfig
+from orrery.images.addons.manifests import documents
 from orrery.kernel import SECOND, RpcError, sleep
 from orrery.machinery.objects import dig
 from orrery.machinery.resources import DEPLOYMENTS, INGRESSES, SERVICES

@@ -33,7 +33,7 @@ from orrery.etcd_api import encoding
 from orrery.etcd_api.messages import rpc_pb2
 from orrery.terminal.etcdctl.context import BAD_FEATURE, EtcdctlContext, printable
 from orrery.terminal.etcdctl.messages import print_header, print_json, supports
-from orrery.terminal.options import UsageError
+from orrery.userland.options import UsageError
 
 
 async def _change(context: EtcdctlContext, request: object, message: Any, words: str) -> int:

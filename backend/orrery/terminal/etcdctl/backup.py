@@ -25,7 +25,7 @@ from orrery.kernel import MILLISECOND, SECOND, sleep
 from orrery.terminal.command import Invocation
 from orrery.terminal.etcdctl.context import EtcdEndpoint, endpoints_of, error_text, seconds
 from orrery.terminal.host_files import HostFiles
-from orrery.terminal.options import ParsedOptions, UsageError, read
+from orrery.userland.options import ParsedOptions, UsageError, read
 
 DIRECTORY = "/var/backups/etcd"
 AGAIN_NS = 500 * MILLISECOND

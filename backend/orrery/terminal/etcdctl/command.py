@@ -22,7 +22,7 @@ from orrery.terminal.etcdctl import (
 )
 from orrery.terminal.etcdctl.context import CommandError, EtcdctlContext, ReadPem, endpoints_of, error_text
 from orrery.terminal.host_files import HostFiles
-from orrery.terminal.options import ParsedOptions, UsageError, read
+from orrery.userland.options import ParsedOptions, UsageError, read
 
 Subcommand = Callable[[EtcdctlContext], Awaitable[int]]
 

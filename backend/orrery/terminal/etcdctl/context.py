@@ -15,7 +15,7 @@ from orrery.machinery.pki.pem_files import is_key_of
 from orrery.machinery.time import parse_go_duration
 from orrery.terminal.command import Invocation
 from orrery.terminal.host_files import HostFiles
-from orrery.terminal.options import ParsedOptions, UsageError
+from orrery.userland.options import ParsedOptions, UsageError
 
 ERROR, INVALID_INPUT, BAD_FEATURE, INTERRUPTED, BAD_ARGUMENTS = 1, 3, 4, 5, 128  # exit codes of etcdctl
 ReadPem = Callable[[str], str | None]

@@ -23,7 +23,7 @@ from orrery.kernel import MILLISECOND, SECOND, Cancelled, Process, Task, sleep
 from orrery.terminal.etcdctl.context import BAD_FEATURE, CommandError, EtcdctlContext
 from orrery.terminal.etcdctl.keys import show_range
 from orrery.terminal.etcdctl.messages import supports
-from orrery.terminal.options import UsageError
+from orrery.userland.options import UsageError
 
 SESSION_TTL_S = 10
 AGAIN_NS = 500 * MILLISECOND

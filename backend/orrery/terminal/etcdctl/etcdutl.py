@@ -6,7 +6,7 @@ from orrery.etcd.version import API_VERSION, VERSION
 from orrery.terminal.command import Invocation
 from orrery.terminal.etcdctl.snapshots import RESTORE_FLAGS, make_data_directory, show_status
 from orrery.terminal.host_files import HostFiles
-from orrery.terminal.options import UsageError, read
+from orrery.userland.options import UsageError, read
 
 FLAGS = {"write-out": True, "help": False} | RESTORE_FLAGS
 SHORT = {"w": "write-out", "h": "help"}

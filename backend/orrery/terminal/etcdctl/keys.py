@@ -8,7 +8,7 @@ from orrery.etcd.requests import FROM_KEY, Compaction, DeleteRange, Put, Range, 
 from orrery.etcd_api import encoding
 from orrery.terminal.etcdctl.context import BAD_FEATURE, CommandError, EtcdctlContext, printable
 from orrery.terminal.etcdctl.messages import print_header, print_json, print_pair, supports
-from orrery.terminal.options import UsageError
+from orrery.userland.options import UsageError
 
 _SORTS = {"": "key", "KEY": "key", "CREATE": "create", "MODIFY": "mod", "VERSION": "version", "VALUE": "value"}
 _ORDERS = {"": "none", "ASCEND": "ascend", "DESCEND": "descend"}

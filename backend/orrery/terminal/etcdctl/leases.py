@@ -12,7 +12,7 @@ from orrery.kernel import SECOND, sleep
 from orrery.terminal.etcdctl.context import BAD_FEATURE, CommandError, EtcdctlContext, error_text, printable
 from orrery.terminal.etcdctl.messages import go_json, print_header, print_json, quoted, supports
 from orrery.terminal.etcdctl.printing import as_json
-from orrery.terminal.options import UsageError
+from orrery.userland.options import UsageError
 
 
 def _flat(context: EtcdctlContext, message: Any, more: dict[str, Any]) -> None:

@@ -17,7 +17,7 @@ from orrery.etcd_api.messages import rpc_pb2
 from orrery.terminal.etcdctl.context import BAD_FEATURE, EtcdctlContext
 from orrery.terminal.etcdctl.messages import print_header, print_json, supports
 from orrery.terminal.etcdctl.printing import table
-from orrery.terminal.options import UsageError
+from orrery.userland.options import UsageError
 
 
 async def list_all(context: EtcdctlContext) -> int:

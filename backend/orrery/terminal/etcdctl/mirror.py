@@ -13,7 +13,7 @@ from orrery.etcd import Client, DeleteRange, EtcdError, Put, WatchResponse, erro
 from orrery.etcd.requests import FROM_KEY, Op, Range, RangeResponse, prefix_end
 from orrery.kernel import MILLISECOND, SECOND, sleep
 from orrery.terminal.etcdctl.context import EtcdctlContext, endpoint_of
-from orrery.terminal.options import UsageError
+from orrery.userland.options import UsageError
 
 BATCH_KEYS = 1000
 TELL_NS = 30 * SECOND

@@ -16,7 +16,7 @@ from orrery.terminal.command import Invocation
 from orrery.terminal.etcdctl.context import EtcdctlContext, error_text
 from orrery.terminal.etcdctl.printing import as_json, size, table
 from orrery.terminal.host_files import HostFiles
-from orrery.terminal.options import ParsedOptions, UsageError
+from orrery.userland.options import ParsedOptions, UsageError
 
 ERROR, INTERRUPTED, BAD_ARGUMENTS = 1, 5, 128
 DEPRECATED = "Deprecated: Use `etcdutl snapshot {}` instead.\n\n"

@@ -10,7 +10,7 @@ from orrery.terminal.etcdctl.context import BAD_FEATURE, INTERRUPTED, EtcdctlCon
 from orrery.terminal.etcdctl.keys import print_key_value, range_of
 from orrery.terminal.etcdctl.messages import go_json, print_header, print_pair, supports
 from orrery.terminal.etcdctl.printing import as_json
-from orrery.terminal.options import UsageError
+from orrery.userland.options import UsageError
 
 _AGAIN_NS = 500 * MILLISECOND
 

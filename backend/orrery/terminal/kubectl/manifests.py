@@ -6,7 +6,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any, NamedTuple
 
-from orrery.addons import published
+from orrery.images.addons import published
 from orrery.machinery.encoding.documents import DocumentError, read_documents
 from orrery.machinery.resources import Resource, by_kind
 from orrery.machinery.serving.served import ServedKinds

@@ -6,7 +6,7 @@ from orrery.kernel import SECOND, localized, sleep
 from orrery.terminal import expand
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import ShellState
-from orrery.terminal.options import UsageError
+from orrery.userland.options import UsageError
 
 _TITLES = {
     "cluster": localized("Cluster", "클러스터"),

@@ -9,7 +9,7 @@ from orrery.cluster.cloud.provider import PORT, PROTOCOL
 from orrery.kernel import SECOND, Address, RpcError, localized
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import ShellState
-from orrery.terminal.options import UsageError
+from orrery.userland.options import UsageError
 
 _LIMIT_NS = 30 * SECOND
 _LISTS = {"instances": "ListInstances", "load-balancers": "ListLoadBalancers", "routes": "ListRoutes"}

@@ -8,12 +8,12 @@ from typing import Any
 import orjson
 
 from orrery.kernel import SECOND, Channel, RpcError, localized
+from orrery.machinery.workloads.runtimes import kind_on, runtime_of, socket_of
 from orrery.node import cri
 from orrery.node.containerd.crictl import pull_command
-from orrery.node.runtimes import kind_on, runtime_of, socket_of
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import ShellState
-from orrery.terminal.options import UsageError, read
+from orrery.userland.options import UsageError, read
 
 _FLAGS = {
     "all": False,

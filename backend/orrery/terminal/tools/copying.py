@@ -8,7 +8,7 @@ from orrery.kernel import SECOND, Address, Call, DiskFull, Process, RpcError, Rp
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import ShellState
 from orrery.terminal.files import SessionFiles
-from orrery.terminal.options import UsageError, read
+from orrery.userland.options import UsageError, read
 
 SSH_PORT = 22
 _FLAGS = {"recursive": False, "force": False, "quiet": False, "preserve": False}

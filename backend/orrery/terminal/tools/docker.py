@@ -10,16 +10,16 @@ from functools import reduce
 from typing import Any, NamedTuple
 
 from orrery.kernel import RpcError, localized
+from orrery.machinery.workloads.runtimes import DOCKER, familiar
 from orrery.node import cri
 from orrery.node.containerd.log_files import precise_time
 from orrery.node.containerd.machine import Machine
-from orrery.node.images import PAUSE, parse_reference
-from orrery.node.runtimes import DOCKER, familiar
-from orrery.node.shell.kernel import LINUX
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import ShellState
-from orrery.terminal.options import ParsedOptions, UsageError, read
 from orrery.terminal.tools.containers import ago, call_runtime
+from orrery.userland.image import PAUSE, parse_reference
+from orrery.userland.options import ParsedOptions, UsageError, read
+from orrery.userland.system.kernel import LINUX
 
 _FLAGS = {
     "all": False, "quiet": False, "no-trunc": False, "filter": True, "version": False, "tail": True,

@@ -17,8 +17,8 @@ from orrery.machinery.pki import x509
 from orrery.machinery.pki.authority import VALID_S
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import ShellState
-from orrery.terminal.options import UsageError
 from orrery.terminal.tools import kubeadm_token
+from orrery.userland.options import UsageError
 
 _CA, _ETCD_CA, _PROXY_CA = "ca", "etcd-ca", "front-proxy-ca"
 _SIGNERS = {_CA: pki.KUBERNETES_CA, _ETCD_CA: pki.ETCD_CA, _PROXY_CA: pki.FRONT_PROXY_CA}

@@ -16,7 +16,7 @@ from orrery.machinery.time import format_time, human_duration, parse_go_duration
 from orrery.machinery.wire import StatusError
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import ShellState
-from orrery.terminal.options import ParsedOptions, UsageError, read
+from orrery.userland.options import ParsedOptions, UsageError, read
 
 VERBS = ("create", "delete", "generate", "list")
 USAGE = "kubeadm token (create [TOKEN] [--ttl 24h] [--print-join-command] | delete TOKEN | generate | list)"

@@ -8,8 +8,8 @@ from orrery.kernel import SECOND
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import ShellState
 from orrery.terminal.files import DirectoryEntry
-from orrery.terminal.options import ParsedOptions, read
 from orrery.terminal.tools.text import hint
+from orrery.userland.options import ParsedOptions, read
 
 _DIRECTORY, _PLAIN = "\x1b[01;34m", "\x1b[0m"
 _FLAGS = {

@@ -9,11 +9,11 @@ from datetime import UTC, datetime
 import orjson
 
 from orrery.kernel import SECOND, Process, localized
-from orrery.node.runtimes import process_of, unit_of
+from orrery.machinery.workloads.runtimes import process_of, unit_of
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import ShellState
 from orrery.terminal.journal import DESCRIPTIONS, JournalEntry
-from orrery.terminal.options import ParsedOptions, UsageError, read
+from orrery.userland.options import ParsedOptions, UsageError, read
 
 _FLAGS = {
     "unit": True,

@@ -5,9 +5,9 @@ from __future__ import annotations
 from datetime import UTC, datetime
 
 from orrery.kernel import SECOND, Process
-from orrery.node.shell.builtins import date as shown_date
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import ShellState
+from orrery.userland.shell.builtins import date as shown_date
 
 
 async def hostname(shell: ShellState, invocation: Invocation) -> int:

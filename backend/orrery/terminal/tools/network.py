@@ -11,7 +11,6 @@ from orrery.machinery.portable import float_sum
 from orrery.node import curl as run_curl
 from orrery.node.containerd.host_root import root_of
 from orrery.node.policies import explain
-from orrery.node.programs import Execution
 from orrery.node.proxy.rules import is_in
 from orrery.node.traffic import LOOKUPS
 from orrery.node.traffic.fetch import parse
@@ -19,8 +18,9 @@ from orrery.terminal import grammar
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import ShellState
 from orrery.terminal.files import ReadableFiles, SessionFiles
-from orrery.terminal.options import UsageError, read
 from orrery.terminal.scripts import UNLISTED
+from orrery.userland.options import UsageError, read
+from orrery.userland.program import Execution
 
 _ECHO_PORT = 7  # no process listens there: the other host refuses the connection after one round trip
 

@@ -12,7 +12,7 @@ from orrery.machinery.pki import der, p256, x509
 from orrery.machinery.pki.authority import subject_for
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import InputError, ShellState
-from orrery.terminal.options import UsageError
+from orrery.userland.options import UsageError
 
 _VALUED = (
     "-out", "-in", "-key", "-subj", "-algorithm", "-pkeyopt", "-name", "-days", "-config", "-hex", "-base64", "-ext",

@@ -7,8 +7,8 @@ from orrery.node.traffic.capture import CaptureRequest, PacketCapture
 from orrery.node.traffic.capture_filter import FilterError
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import ShellState
-from orrery.terminal.options import UsageError, read
 from orrery.terminal.tools.interfaces import interfaces
+from orrery.userland.options import UsageError, read
 
 _FLAGS = {
     "interface": True,

@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import AsyncIterator
 
 from orrery.kernel import MILLISECOND, localized, sleep
-from orrery.node.shell.patterns import MAX_LINE, compile_pattern
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import InputError, ShellState
 from orrery.terminal.files import SessionFiles
-from orrery.terminal.options import ParsedOptions, UsageError, read
+from orrery.userland.options import ParsedOptions, UsageError, read
+from orrery.userland.tools.text.patterns import MAX_LINE, compile_pattern
 
 _LOOK_AGAIN_NS = 100 * MILLISECOND
 _MATCH, _PLAIN = "\x1b[01;31m", "\x1b[0m"

@@ -14,8 +14,8 @@ from orrery.kernel import RpcError
 from orrery.machinery.objects import dig, namespace_of
 from orrery.machinery.resources import SECRETS
 from orrery.machinery.wire import StatusError
-from orrery.node.images import Reference, fingerprint
 from orrery.node.kubelet.view import Pod
+from orrery.userland.image import Reference, fingerprint
 
 _KEYS = (".dockerconfigjson", ".dockercfg")
 _HUB = ("index.docker.io", "docker.io", "registry-1.docker.io")

@@ -20,7 +20,7 @@ from orrery.machinery.objects import annotations_of, dig, labels_of, name_of, na
 from orrery.machinery.resources import CONFIGMAPS, SECRETS, Resource
 from orrery.machinery.wire import StatusError
 from orrery.node.kubelet.view import Container, Pod, containers, init_containers
-from orrery.node.shell.folders import normal
+from orrery.userland.files.folders import normal
 
 Object = Mapping[str, Any]
 

@@ -10,7 +10,7 @@ from orrery.kernel import MINUTE, NO_CAUSE, RpcError, sleep
 from orrery.machinery.quantity import format_bytes
 from orrery.node.containerd.machine import Machine
 from orrery.node.cri import Image
-from orrery.node.images import PAUSE, parse_reference
+from orrery.userland.image import PAUSE, parse_reference
 
 if TYPE_CHECKING:
     from orrery.node.kubelet.kubelet import Kubelet

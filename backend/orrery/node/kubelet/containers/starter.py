@@ -12,7 +12,6 @@ from orrery.machinery.storage.volumes import used_volumes
 from orrery.machinery.time import go_duration
 from orrery.machinery.workloads.resource_claims import ClaimProblem
 from orrery.node.cri import EXITED, ContainerStatus, SandboxStatus
-from orrery.node.images import parse_reference
 from orrery.node.kubelet.backoff import MAX_NS, Backoff
 from orrery.node.kubelet.config import KubeletConfig
 from orrery.node.kubelet.containers.credentials import PullSecrets
@@ -32,7 +31,8 @@ from orrery.node.kubelet.view import Container, Pod, container_status, init_cont
 from orrery.node.kubelet.volumes.folders import folders, locked, propagation, volume_groups
 from orrery.node.kubelet.volumes.manager import VolumeManager
 from orrery.node.kubelet.volumes.mounts import Mounts, NotMounted, file_volumes, rights, version_of
-from orrery.node.shell.folders import posix_path
+from orrery.userland.files.folders import posix_path
+from orrery.userland.image import parse_reference
 
 # pod, container or None, type, reason, message
 Recorder = Callable[[Pod, Container | None, str, str, str], object]

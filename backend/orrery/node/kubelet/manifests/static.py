@@ -15,6 +15,7 @@ from orrery.kernel import NO_CAUSE, SECOND, Call, Process, RpcError, RpcFailure,
 from orrery.machinery.objects import annotations_of, is_deleting, name_of
 from orrery.machinery.resources import PODS
 from orrery.machinery.wire import StatusError
+from orrery.machinery.workloads.runtimes import CONTAINERD
 from orrery.node.commands import for_client, not_started
 from orrery.node.containerd.forwarding import PortForwarder
 from orrery.node.containerd.streaming import StreamClient, command_io, follow
@@ -32,7 +33,6 @@ from orrery.node.kubelet.manifests.static_pods import (
     status,
 )
 from orrery.node.kubelet.pods.status_manager import status_patch
-from orrery.node.runtimes import CONTAINERD
 
 RELIST_NS = 1 * SECOND
 _NO_ANSWER = "context deadline exceeded (Client.Timeout exceeded while awaiting headers)"

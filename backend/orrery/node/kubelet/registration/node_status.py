@@ -11,8 +11,8 @@ from orrery.machinery import quantity
 from orrery.machinery.objects import find_condition
 from orrery.node.cri import Image, by_digest
 from orrery.node.kubelet.config import KubeletConfig
-from orrery.node.shell.hardware import PAGE_SIZES
-from orrery.node.shell.kernel import LINUX
+from orrery.userland.system.hardware import PAGE_SIZES
+from orrery.userland.system.kernel import LINUX
 
 Document = dict[str, Any]
 

@@ -7,7 +7,7 @@ from typing import Any
 from orrery.machinery import quantity
 from orrery.machinery.objects import dig
 from orrery.node.kubelet.view import Container, Pod
-from orrery.node.shell.hardware import PAGE_SIZES
+from orrery.userland.system.hardware import PAGE_SIZES
 
 
 def limits_of(pod: Pod, container: Container, *, cpu_quota: bool) -> dict[str, Any]:

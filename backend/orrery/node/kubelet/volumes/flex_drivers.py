@@ -18,11 +18,11 @@ from orrery.node.containerd.host_root import FLEX_DRIVERS, root_of
 from orrery.node.containerd.machine import NETWORK, Machine
 from orrery.node.kubelet.resources.plugins import CALL_NS
 from orrery.node.kubelet.volumes.storage_servers import export_of, mount_nfs
-from orrery.node.shell import ContainerFiles, Context, Io, LineInput, NotFound, Shell
-from orrery.node.shell.folders import normal
-from orrery.node.shell.host_tools import NODE_IMAGE
-from orrery.node.shell.memory import SMALL
-from orrery.node.shell.tool import paths_of
+from orrery.userland import ContainerFiles, Context, Io, LineInput, NotFound, Shell
+from orrery.userland.files.folders import normal
+from orrery.userland.system.memory import SMALL
+from orrery.userland.tools.system.host_tools import NODE_IMAGE
+from orrery.userland.tools.tool import paths_of
 
 _NOT_SUPPORTED = "Not supported"
 _MAX_OUTPUT = 4096  # pieces

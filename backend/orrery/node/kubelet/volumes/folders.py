@@ -12,13 +12,13 @@ from orrery.machinery.storage.volumes import claim_name, disk_name, is_read_only
 from orrery.machinery.workloads.pod_resources import HUGE, total
 from orrery.node.containerd.host_root import HOST, host_path_problem, root_of
 from orrery.node.containerd.machine import NETWORK, Machine
-from orrery.node.images import parse_reference, profile_of
 from orrery.node.kubelet.containers.environment import expanded, referenced
 from orrery.node.kubelet.containers.security import fs_group
 from orrery.node.kubelet.view import Container, Pod
 from orrery.node.kubelet.volumes.storage_servers import export_of
-from orrery.node.shell.folders import Folder, normal, size_of
-from orrery.node.shell.identity import FilePermissions
+from orrery.userland.files.folders import Folder, normal, size_of
+from orrery.userland.files.identity import FilePermissions
+from orrery.userland.image import parse_reference, profile_of
 
 PROVISIONED = "/tmp/hostpath_pv"
 GROUP_ANNOTATION = "pv.beta.kubernetes.io/gid"

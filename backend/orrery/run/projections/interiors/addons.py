@@ -2,7 +2,8 @@
 
 from collections import deque
 
-from orrery.addons.events import (
+from orrery.etcd.events import EtcdApplied
+from orrery.images.addons.events import (
     AlertsChanged,
     AlertsNotified,
     DashboardPageServed,
@@ -10,7 +11,6 @@ from orrery.addons.events import (
     NameAnswered,
     TargetsChanged,
 )
-from orrery.etcd.events import EtcdApplied
 from orrery.kernel import SECOND, ProcessExited, TraceEvent
 from orrery.machinery.objects import dig
 from orrery.machinery.resources import PODS

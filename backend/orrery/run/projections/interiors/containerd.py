@@ -4,8 +4,8 @@ the runtime."""
 from dataclasses import dataclass, field
 
 from orrery.kernel import HostCrashed
+from orrery.machinery.workloads.runtimes import PROCESSES
 from orrery.node.events import ContainerChanged, ImagePulled, NetworkPluginCalled, SandboxChanged
-from orrery.node.runtimes import PROCESSES
 from orrery.records import ImagePart, LayerView, RuntimeContainer, SandboxPart, SetupView
 from orrery.run.projections.handlers import Handlers
 from orrery.run.projections.interiors.interior import InteriorProjection

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from orrery.addons import documents
+from orrery.images.addons import documents
 from orrery.kernel import MINUTE, localized
 from orrery.machinery.objects import dig
 from orrery.machinery.resources import INGRESSES

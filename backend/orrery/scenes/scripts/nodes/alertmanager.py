@@ -2,8 +2,8 @@
 
 from copy import deepcopy
 
-from orrery.addons import documents
-from orrery.addons.events import AlertsNotified
+from orrery.images.addons import documents
+from orrery.images.addons.events import AlertsNotified
 from orrery.kernel import MINUTE, localized
 from orrery.machinery.resources import PODS
 from orrery.scenes import state, terminal, trace

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from orrery.addons import documents
+from orrery.images.addons import documents
 from orrery.kernel import MINUTE, localized
 from orrery.machinery.objects import dig, find_condition, is_deleting, labels_of, uid_of
 from orrery.machinery.resources import DEPLOYMENTS, HORIZONTALPODAUTOSCALERS, PODS

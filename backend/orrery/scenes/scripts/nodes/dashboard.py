@@ -1,6 +1,6 @@
 """The dashboard makes its pages from answers of the API server, and has no more rights than its user."""
 
-from orrery.addons import documents
+from orrery.images.addons import documents
 from orrery.kernel import MINUTE, localized
 from orrery.scenes import focus, manifests, state, terminal
 from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say

@@ -2,10 +2,10 @@
 
 from typing import Any
 
+from orrery.images.drivers.devices.device_plugin import RESOURCE
 from orrery.kernel import MINUTE, localized
 from orrery.machinery.objects import dig
 from orrery.machinery.resources import NODES, PODS
-from orrery.node.device_plugin import RESOURCE
 from orrery.scenes import focus, manifests, state
 from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 

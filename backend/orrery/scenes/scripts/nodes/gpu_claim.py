@@ -2,11 +2,11 @@
 
 from typing import Any
 
+from orrery.images.drivers.devices.dra_offer import DRIVER
 from orrery.kernel import MINUTE, localized
 from orrery.machinery.objects import dig
 from orrery.machinery.resources import DEVICECLASSES, RESOURCECLAIMS, RESOURCECLAIMTEMPLATES, RESOURCESLICES
 from orrery.machinery.workloads.resource_claims import created_claims, device_of, results_of
-from orrery.node.dra_offer import DRIVER
 from orrery.node.events import DraDevicesChanged
 from orrery.scenes import focus, manifests, state, trace
 from orrery.scenes.scene import START, Do, Scene, SceneRun, Wait, say

@@ -1,7 +1,7 @@
 """Prometheus collects the metrics of all components, and raises an alert when a worker fails."""
 
-from orrery.addons import documents
-from orrery.addons.events import AlertsChanged
+from orrery.images.addons import documents
+from orrery.images.addons.events import AlertsChanged
 from orrery.kernel import MINUTE, localized
 from orrery.scenes import focus, state, terminal
 from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say

@@ -8,7 +8,6 @@ from orrery.machinery import patch
 from orrery.machinery.encoding.documents import DocumentError, read_documents
 from orrery.machinery.resources import NODES, PODS
 from orrery.machinery.wire import StatusError
-from orrery.node.images import parse_reference
 from orrery.terminal.kubectl import manifests
 from orrery.terminal.kubectl.errors import ErrorList, error
 from orrery.terminal.kubectl.finding import Found, find
@@ -23,6 +22,7 @@ from orrery.terminal.kubectl.verbs.debug_profiles import (
     copied_pod,
     node_pod,
 )
+from orrery.userland.image import parse_reference
 
 Document = dict[str, Any]
 

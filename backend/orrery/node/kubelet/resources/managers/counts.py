@@ -7,7 +7,7 @@ from contextlib import contextmanager
 
 from orrery.machinery.serving.metrics import Metrics
 from orrery.node.kubelet.resources.managers.requests import NotAllocated
-from orrery.node.shell.hardware import Hardware
+from orrery.userland.system.hardware import Hardware
 
 _PINNED = {"cpu": "cpu core", "memory": "memory pages"}
 _ALIGNED = "kubelet_container_aligned_compute_resources"

@@ -7,7 +7,7 @@ from itertools import combinations
 
 from orrery.node.kubelet.resources.managers.requests import unexpected
 from orrery.node.kubelet.resources.managers.settings import ACROSS_CORES, ACROSS_NODES, WHOLE_CORES
-from orrery.node.shell.hardware import Hardware
+from orrery.userland.system.hardware import Hardware
 
 Cpus = frozenset[int]
 

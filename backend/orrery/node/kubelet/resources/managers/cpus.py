@@ -22,7 +22,7 @@ from orrery.node.kubelet.resources.managers.requests import (
 )
 from orrery.node.kubelet.resources.managers.settings import STRICT_RESERVATION, WHOLE_CORES
 from orrery.node.kubelet.view import Container, Pod
-from orrery.node.shell.hardware import list_text, parse_list
+from orrery.userland.system.hardware import list_text, parse_list
 
 
 def own_cpus(container: Container) -> int:

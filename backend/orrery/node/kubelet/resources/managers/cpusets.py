@@ -11,7 +11,7 @@ from orrery.node.kubelet.resources.managers.cpus import own_cpus
 from orrery.node.kubelet.resources.managers.topology import TopologyManager
 from orrery.node.kubelet.runtime import Runtime, described
 from orrery.node.kubelet.view import Container, Pod
-from orrery.node.shell.hardware import list_text
+from orrery.userland.system.hardware import list_text
 
 
 class CpuSets:

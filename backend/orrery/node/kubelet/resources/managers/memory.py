@@ -22,7 +22,7 @@ from orrery.node.kubelet.resources.managers.requests import (
     unexpected,
 )
 from orrery.node.kubelet.view import Container, Pod
-from orrery.node.shell.hardware import PAGE_SIZES, Hardware
+from orrery.userland.system.hardware import PAGE_SIZES, Hardware
 
 Sizes = Mapping[str, int]  # bytes by resource
 

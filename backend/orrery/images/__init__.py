@@ -1,0 +1,1 @@
+"""The images that a cluster can run, with their programs."""

@@ -1,0 +1,225 @@
+"""Prometheus' configuration: https://prometheus.io/docs/prometheus/latest/configuration/configuration."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterable, Mapping
+from dataclasses import dataclass, field
+from typing import Any, NamedTuple
+
+from orrery.images.addons.prometheus.promql import QueryError, duration_ms, read
+from orrery.images.addons.settings import SettingsError, check_fields, read_settings
+from orrery.kernel import MILLISECOND
+
+ROLES = ("node", "pod", "service", "endpoints", "endpointslice")
+_FIELDS = """
+global runtime rule_files scrape_config_files scrape_configs alerting remote_write remote_read storage tracing otlp
+"""
+_JOB_FIELDS = """
+job_name scrape_interval scrape_timeout scrape_protocols fallback_scrape_protocol scrape_native_histograms
+always_scrape_classic_histograms convert_classic_histograms_to_nhcb metrics_path honor_labels honor_timestamps
+track_timestamps_staleness scheme params enable_compression enable_http2 scrape_failure_log_file basic_auth
+authorization oauth2 follow_redirects tls_config proxy_url no_proxy proxy_from_environment proxy_connect_header
+http_headers relabel_configs metric_relabel_configs body_size_limit sample_limit label_limit target_limit
+label_name_length_limit label_value_length_limit native_histogram_bucket_limit native_histogram_min_bucket_factor
+keep_dropped_targets metric_name_validation_scheme metric_name_escaping_scheme extra_scrape_metrics static_configs
+"""
+_MANAGER_FIELDS = """
+api_version path_prefix timeout scheme static_configs relabel_configs alert_relabel_configs basic_auth authorization
+oauth2 sigv4 tls_config proxy_url no_proxy proxy_from_environment follow_redirects enable_http2 http_headers
+"""
+ACTIONS = ("replace", "keep", "drop", "labelmap", "labeldrop", "labelkeep", "lowercase", "uppercase")
+
+
+class Relabel(NamedTuple):
+    """Changes the labels of a target, or leaves it out."""
+
+    action: str
+    sources: tuple[str, ...]
+    separator: str
+    regex: re.Pattern[str]
+    target: str
+    replacement: str
+
+
+class Fixed(NamedTuple):
+    """Targets that the configuration names."""
+
+    addresses: tuple[str, ...]
+    labels: Mapping[str, str]
+
+
+class Discovery(NamedTuple):
+    """Targets that Prometheus finds in the cluster; without namespaces in all of them."""
+
+    role: str
+    namespaces: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class Job:
+    name: str
+    interval_ns: int
+    path: str = "/metrics"
+    scheme: str = "http"
+    fixed: tuple[Fixed, ...] = ()
+    discoveries: tuple[Discovery, ...] = ()
+    relabels: tuple[Relabel, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class Rule:
+    """An alert, or with ``record`` a new series."""
+
+    expression: str
+    alert: str = ""
+    record: str = ""
+    for_ms: int = 0
+    labels: Mapping[str, str] = field(default_factory=dict)
+    annotations: Mapping[str, str] = field(default_factory=dict)
+    keep_ms: int = 0  # how long an alert still fires after its condition has ended (keep_firing_for)
+
+
+class RuleGroup(NamedTuple):
+    name: str
+    file: str
+    rules: tuple[Rule, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class PrometheusConfig:
+    """``alertmanagers``: whom it tells about alerts, found like the targets of a job."""
+
+    jobs: tuple[Job, ...]
+    groups: tuple[RuleGroup, ...]
+    evaluation_ns: int
+    alertmanagers: tuple[Job, ...] = ()
+
+
+USUAL = """\
+scrape_configs:
+  - job_name: prometheus
+    static_configs: [{targets: ["localhost:9090"]}]
+"""
+"""The file in the image."""
+
+
+def configuration(text: str, files: Mapping[str, str], folder: str) -> PrometheusConfig:
+    """``files``: by path, for ``rule_files``, which are relative to the folder. Raises SettingsError."""
+    document = read_settings(text)
+    check_fields(document, _FIELDS, "plain")
+    shared = document.get("global") or {}
+    interval = str(shared.get("scrape_interval", "1m"))
+    try:
+        jobs = tuple(_job(each, interval) for each in document.get("scrape_configs") or ())
+        names = [job.name for job in jobs]
+        for name in names:
+            if names.count(name) > 1:
+                raise SettingsError(f'found multiple scrape configs with job name "{name}"')
+        evaluation_ns = _ns(shared.get("evaluation_interval", "1m"))
+        managers = (document.get("alerting") or {}).get("alertmanagers") or ()
+        alertmanagers = tuple(_alertmanager(each, number) for number, each in enumerate(managers))
+    except (AttributeError, KeyError, TypeError, ValueError, re.error) as error:
+        raise SettingsError(str(error)) from None
+    patterns = [one if one.startswith("/") else f"{folder}/{one}" for one in map(str, document.get("rule_files") or ())]
+    chosen = [path for path in sorted(files) if any(_glob(pattern).fullmatch(path) for pattern in patterns)]
+    groups = tuple(group for path in chosen for group in _groups(path, files[path]))
+    return PrometheusConfig(jobs, groups, evaluation_ns, alertmanagers)
+
+
+def _glob(pattern: str) -> re.Pattern[str]:
+    return re.compile(re.escape(pattern).replace(r"\*", "[^/]*").replace(r"\?", "[^/]"))
+
+
+def _ns(value: object) -> int:
+    return duration_ms(str(value)) * MILLISECOND
+
+
+def _job(document: dict[str, Any], interval: str) -> Job:
+    check_fields(document, _JOB_FIELDS, "ScrapeConfig")
+    if not document.get("job_name"):
+        raise SettingsError("job_name is empty")
+    fixed = [Fixed(tuple(map(str, one.get("targets") or ())), one.get("labels") or {})
+             for one in document.get("static_configs") or ()]  # fmt: skip
+    discoveries = [_discovery(one) for one in document.get("kubernetes_sd_configs") or ()]
+    relabels = [_relabel(one) for one in document.get("relabel_configs") or ()]
+    return Job(
+        str(document["job_name"]), _ns(document.get("scrape_interval", interval)),
+        str(document.get("metrics_path", "/metrics")), str(document.get("scheme", "http")),
+        tuple(fixed), tuple(discoveries), tuple(relabels),
+    )  # fmt: skip
+
+
+def _alertmanager(document: dict[str, Any], number: int) -> Job:
+    check_fields(document, _MANAGER_FIELDS, "plain")
+    version = str(document.get("api_version", "v2"))
+    if version != "v2":
+        raise SettingsError(f"expected Alertmanager api version to be one of [v2] but got {version}")
+    path = f"{str(document.get('path_prefix') or '').rstrip('/')}/api/v2/alerts"
+    settings = {name: value for name, value in document.items() if name in _JOB_FIELDS.split() or "_sd_" in name}
+    return _job({**settings, "job_name": f"config-{number}", "metrics_path": path}, "1m")
+
+
+def _discovery(document: dict[str, Any]) -> Discovery:
+    role = str(document.get("role", ""))
+    if role not in ROLES:
+        raise SettingsError(f'unknown Kubernetes SD role "{role}"')
+    return Discovery(role, tuple((document.get("namespaces") or {}).get("names") or ()))
+
+
+def _relabel(document: dict[str, Any]) -> Relabel:
+    action = str(document.get("action", "replace")).lower()
+    if action not in ACTIONS:
+        raise SettingsError(f'unknown relabel action "{action}"')
+    replacement = re.sub(r"\$(?:\{(\w+)\}|(\w+))", r"\\g<\1\2>", str(document.get("replacement", "$1")))
+    return Relabel(
+        action, tuple(document.get("source_labels") or ()), str(document.get("separator", ";")),
+        re.compile(str(document.get("regex", "(.*)")), re.DOTALL), str(document.get("target_label", "")), replacement,
+    )
+
+
+def relabelled(labels: Mapping[str, str], relabels: Iterable[Relabel]) -> dict[str, str] | None:
+    """The labels after all changes; None: the target is left out."""
+    found = dict(labels)
+    for each in relabels:
+        value = each.separator.join(found.get(source, "") for source in each.sources)
+        match = each.regex.fullmatch(value)
+        if each.action in ("keep", "drop"):
+            if (match is None) == (each.action == "keep"):
+                return None
+        elif each.action == "labelmap":
+            matches = [(each.regex.fullmatch(label), text) for label, text in found.items()]
+            found.update({one.expand(each.replacement): text for one, text in matches if one is not None})
+        elif each.action in ("labeldrop", "labelkeep"):
+            kept = each.action == "labelkeep"
+            found = {label: text for label, text in found.items() if (each.regex.fullmatch(label) is not None) == kept}
+        elif each.action in _CASES:
+            found[each.target] = _CASES[each.action](value)
+        elif match is not None:
+            found[match.expand(each.target)] = match.expand(each.replacement)
+    return {label: text for label, text in found.items() if text}
+
+
+_CASES: Mapping[str, Callable[[str], str]] = {"lowercase": str.lower, "uppercase": str.upper}
+
+
+def _groups(path: str, text: str) -> list[RuleGroup]:
+    try:
+        return [RuleGroup(str(group["name"]), path, tuple(map(_rule, group.get("rules") or ())))
+                for group in read_settings(text).get("groups") or ()]  # fmt: skip
+    except (AttributeError, KeyError, TypeError, ValueError) as error:
+        raise SettingsError(f"{path}: {error}") from None
+
+
+def _rule(document: dict[str, Any]) -> Rule:
+    alert, record = str(document.get("alert", "")), str(document.get("record", ""))
+    if bool(alert) == bool(record):
+        raise ValueError(f"{'only ' if alert else ''}one of 'record' {'and' if alert else 'or'} 'alert' must be set")
+    expression = str(document["expr"])
+    try:
+        read(expression)
+    except QueryError as error:
+        raise ValueError(f'group rule "{alert or record}": could not parse expression: {error}') from None
+    return Rule(expression, alert, record, duration_ms(str(document.get("for", "0"))),
+                document.get("labels") or {}, document.get("annotations") or {},
+                duration_ms(str(document.get("keep_firing_for", "0"))))  # fmt: skip

@@ -1,0 +1,139 @@
+"""Whom a job asks: addresses from its configuration, and what it finds in the cluster.
+
+The labels ``__meta_kubernetes_…`` describe a target, and ``relabel_configs`` choose by them, as documented for
+``kubernetes_sd_config``.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping
+from typing import Any, NamedTuple
+
+from orrery.client import ApiClient, Informer
+from orrery.images.addons.prometheus.config import Discovery, Job, relabelled
+from orrery.machinery.ip_families import with_port
+from orrery.machinery.objects import annotations_of, dig, labels_of, name_of, namespace_of, pod_is_ready
+from orrery.machinery.resources import ENDPOINTSLICES, NODES, PODS, SERVICES
+
+META = "__meta_kubernetes_"
+_RESOURCES = {
+    "node": (NODES,), "pod": (PODS,), "service": (SERVICES,), "endpoints": (ENDPOINTSLICES, SERVICES, PODS),
+    "endpointslice": (ENDPOINTSLICES, SERVICES, PODS),
+}  # fmt: skip
+Document = dict[str, Any]
+Labels = dict[str, str]
+
+
+class ScrapeTarget(NamedTuple):
+    """``marks`` are the labels of everything that it gives."""
+
+    url: str
+    marks: tuple[tuple[str, str], ...]
+
+    @property
+    def labels(self) -> dict[str, str]:
+        return dict(self.marks)
+
+
+class Targets:
+    """The targets of all jobs, from the caches of informers."""
+
+    def __init__(self, api: ApiClient, jobs: tuple[Job, ...]) -> None:
+        roles = {each.role for job in jobs for each in job.discoveries}
+        self._informers = {
+            resource: Informer(api, resource, quiet=True) for role in sorted(roles) for resource in _RESOURCES[role]
+        }
+
+    async def start(self) -> None:
+        for informer in self._informers.values():
+            informer.start()
+        for informer in self._informers.values():
+            await informer.synced()
+
+    def of(self, job: Job) -> list[ScrapeTarget]:
+        usual = {"job": job.name, "__scheme__": job.scheme, "__metrics_path__": job.path}
+        found = [{**usual, **fixed.labels, "__address__": address}
+                 for fixed in job.fixed for address in fixed.addresses]  # fmt: skip
+        found += [{**usual, **labels} for one in job.discoveries for labels in self._discovered(one)]
+        chosen = (relabelled(labels, job.relabels) for labels in found)
+        return sorted({_target(labels) for labels in chosen if labels})
+
+    def _discovered(self, discovery: Discovery) -> Iterator[Labels]:
+        make = {"node": _node, "pod": _pod, "service": _service}.get(discovery.role, self._endpoints)
+        for document in self._informers[_RESOURCES[discovery.role][0]].cache.list():
+            if not discovery.namespaces or namespace_of(document) in discovery.namespaces:
+                yield from make(document)
+
+    def _endpoints(self, document: Document) -> Iterator[Labels]:
+        namespace, name = namespace_of(document), labels_of(document).get("kubernetes.io/service-name", "")
+        service = self._informers[SERVICES].cache.get(namespace, name)
+        shared = {f"{META}namespace": namespace, f"{META}endpoints_name": name}
+        if service is not None:
+            shared |= _described("service", service)
+        for endpoint in document.get("endpoints") or ():
+            target = endpoint.get("targetRef") or {}
+            pod = None
+            if target.get("kind") == "Pod":
+                pod = self._informers[PODS].cache.get(namespace, target["name"])
+            more = _of_pod(pod) if pod is not None else {}
+            ready = str(dig(endpoint, "conditions", "ready", default=True)).lower()
+            for port in document.get("ports") or ():
+                for ip in (endpoint.get("addresses") or ())[:1]:
+                    yield {**shared, **more, f"{META}endpoint_ready": ready,
+                           "__address__": with_port(ip, port.get("port")),
+                           f"{META}endpoint_port_name": port.get("name") or ""}  # fmt: skip
+
+
+def _target(labels: Mapping[str, str]) -> ScrapeTarget:
+    address, scheme = labels.get("__address__", ""), labels["__scheme__"]
+    if ":" not in address:
+        address += ":443" if scheme == "https" else ":80"
+    kept = {"instance": address, **{label: text for label, text in labels.items() if not label.startswith("__")}}
+    return ScrapeTarget(f"{scheme}://{address}{labels['__metrics_path__']}", tuple(sorted(kept.items())))
+
+
+def _described(kind: str, document: Document) -> Labels:
+    found = {f"{META}{kind}_name": name_of(document)}
+    for part, values in (("label", labels_of(document)), ("annotation", annotations_of(document))):
+        for key, value in values.items():
+            found[f"{META}{kind}_{part}_{re.sub('[^A-Za-z0-9_]', '_', key)}"] = value
+    return found
+
+
+def _node(document: Document) -> Iterator[Labels]:
+    port = dig(document, "status", "daemonEndpoints", "kubeletEndpoint", "Port", default=10250)
+    listed = dig(document, "status", "addresses", default=())
+    for ip in [each["address"] for each in listed if each["type"] == "InternalIP"][:1]:
+        yield {**_described("node", document), "__address__": with_port(ip, port), "instance": name_of(document)}
+
+
+def _of_pod(document: Document) -> Labels:
+    return {
+        **_described("pod", document), f"{META}namespace": namespace_of(document),
+        f"{META}pod_node_name": dig(document, "spec", "nodeName", default=""),
+        f"{META}pod_ip": dig(document, "status", "podIP", default=""),
+        f"{META}pod_phase": dig(document, "status", "phase", default=""),
+        f"{META}pod_ready": str(pod_is_ready(document)).lower(),
+    }  # fmt: skip
+
+
+def _pod(document: Document) -> Iterator[Labels]:
+    ip, shared = dig(document, "status", "podIP", default=""), _of_pod(document)
+    for container in dig(document, "spec", "containers", default=()) if ip else ():
+        named = {**shared, f"{META}pod_container_name": container["name"]}
+        for port in container.get("ports") or ():
+            yield {**named, "__address__": f"{ip}:{port['containerPort']}",
+                   f"{META}pod_container_port_name": port.get("name") or "",
+                   f"{META}pod_container_port_number": str(port["containerPort"])}  # fmt: skip
+        if not container.get("ports"):
+            yield {**named, "__address__": ip}
+
+
+def _service(document: Document) -> Iterator[Labels]:
+    shared = {**_described("service", document), f"{META}namespace": namespace_of(document)}
+    for port in dig(document, "spec", "ports", default=()):
+        host = f"{name_of(document)}.{namespace_of(document)}.svc"
+        yield {**shared, "__address__": f"{host}:{port['port']}", f"{META}service_port_name": port.get("name") or ""}
+
+

@@ -1,0 +1,1 @@
+"""Applications: web servers, databases, load generators, and the stand-in for unknown images."""

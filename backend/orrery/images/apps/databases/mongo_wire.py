@@ -1,0 +1,67 @@
+"""MongoDB's own protocol, for real clients behind ``kubectl port-forward``. They can connect and ping; the server keeps
+no data."""
+
+from __future__ import annotations
+
+import struct
+from collections.abc import Callable
+from typing import Any
+
+from orrery.images.apps.databases.protocol import MAX_MESSAGE
+
+_HEADER = struct.Struct("<iiii")  # the length, the message's number, that of the one it answers, and its kind
+_REPLY, _QUERY, _MESSAGE = 1, 2004, 2013  # clients begin with the old kind, a query
+_WANTS_NO_ANSWER = 2  # a flag of a message
+_HELLO = {
+    "helloOk": True, "ismaster": True, "isWritablePrimary": True, "maxBsonObjectSize": MAX_MESSAGE,
+    "maxMessageSizeBytes": MAX_MESSAGE, "minWireVersion": 0, "maxWireVersion": 21, "readOnly": False,
+}  # fmt: skip
+_ANSWERS: dict[str, dict[str, Any]] = {"hello": _HELLO, "ismaster": _HELLO, "ping": {}, "buildinfo": {"version": "7.0"}}
+
+
+class MongoConnection:
+    """One client. ``write`` sends to it."""
+
+    def __init__(self, write: Callable[[bytes], object]) -> None:
+        self._write = write
+        self._unread = b""
+
+    def take(self, data: bytes) -> bool:
+        """Answers the commands that are complete; returns whether the connection stays open."""
+        self._unread += data
+        while len(self._unread) >= _HEADER.size:
+            length, number, _, kind = _HEADER.unpack_from(self._unread)
+            if not _HEADER.size < length <= MAX_MESSAGE or kind not in (_QUERY, _MESSAGE):
+                return False
+            if len(self._unread) < length:
+                break
+            body, self._unread = self._unread[_HEADER.size:length], self._unread[length:]
+            if kind == _QUERY:  # flags, a collection's name, two numbers, the command
+                kind, answer = _REPLY, struct.pack("<iqii", 0, 0, 0, 1) + _answer(body[4:].partition(b"\0")[2][8:])
+            elif body[0] & _WANTS_NO_ANSWER:
+                continue
+            else:  # flags, the kind of a section, the command
+                answer = bytes(5) + _answer(body[5:])
+            self._write(_HEADER.pack(_HEADER.size + len(answer), number, number, kind) + answer)
+        return True
+
+
+def _answer(command: bytes) -> bytes:
+    """The first key of a command's document is its name."""
+    name = command[5:].partition(b"\0")[0].decode(errors="replace")
+    if name.lower() in _ANSWERS:
+        return _document({**_ANSWERS[name.lower()], "ok": 1})
+    text = f"no such command: '{name}': of MongoDB, only ping is simulated"
+    return _document({"ok": 0, "errmsg": text, "code": 59, "codeName": "CommandNotFound"})
+
+
+def _document(values: dict[str, Any]) -> bytes:
+    """BSON, of texts, truth values and small numbers."""
+    fields = b""
+    for name, value in values.items():
+        if isinstance(value, str):
+            kind, data = b"\x02", struct.pack("<i", len(value.encode()) + 1) + value.encode() + b"\0"
+        else:
+            kind, data = (b"\x08", bytes([value])) if isinstance(value, bool) else (b"\x10", struct.pack("<i", value))
+        fields += kind + name.encode() + b"\0" + data
+    return struct.pack("<i", len(fields) + 5) + fields + b"\0"

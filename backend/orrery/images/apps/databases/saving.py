@@ -1,0 +1,22 @@
+"""A database keeps its data in one file, which has a limit."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from orrery.userland.files.container import MAX_FILE
+
+if TYPE_CHECKING:
+    from orrery.node.containerd.machine import Running
+
+TOO_MUCH = f"out of memory: a simulated database may hold {MAX_FILE >> 20} MiB"
+
+
+def is_too_much(data: str) -> bool:
+    """Whether the data cannot be saved."""
+    return len(data) > MAX_FILE
+
+
+def exhaust_memory(running: Running) -> None:
+    """For a server that has its data in memory, and too much of it: it is killed after this request."""
+    running.host.kernel.call_soon(running.memory.on_exhausted, TOO_MUCH)

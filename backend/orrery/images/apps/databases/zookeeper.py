@@ -1,0 +1,112 @@
+"""ZooKeeper: a tree of small texts. A server passes each change on to the others of its configuration; the election of
+a leader is not simulated."""
+
+from __future__ import annotations
+
+import re
+from datetime import UTC, datetime
+from typing import TYPE_CHECKING, Any
+
+import orjson
+
+from orrery.images.apps.databases.protocol import DatabaseReply
+from orrery.images.apps.databases.saving import TOO_MUCH, exhaust_memory, is_too_much
+from orrery.kernel import MILLISECOND, SECOND
+
+if TYPE_CHECKING:
+    from orrery.node.containerd.machine import Running
+
+MAX_NODES = 10_000
+_SERVER = re.compile(r"^server\.(\d+)=([^:\s]+)", re.MULTILINE)
+_FOLDER = re.compile(r"^dataDir=(\S+)", re.MULTILINE)
+_FIRST_CHANGE = 1 << 32  # a change's number begins with the epoch of the leader
+_CHANGES = ("create", "set", "delete")
+
+Node = dict[str, Any]
+"""``text``; the number and time of the changes that ``created`` and last ``modified`` it; the number of the last change
+of its ``children``; how often the text (``version``) and the children (``child_version``) have changed."""
+
+
+def answer(running: Running, body: str) -> DatabaseReply:
+    """The lines that ``zkCli.sh`` prints; ``code`` 1: the command has failed."""
+    asked: dict[str, Any] = orjson.loads(body)
+    words, files = [str(word) for word in asked["words"]], running.interior.files
+    configuration = files.read("/opt/zookeeper/conf/zoo.cfg") or ""
+    found = _FOLDER.search(configuration)
+    folder = found[1] if found is not None else "/data"
+    if words == ["ruok"]:
+        _log_check(running, (files.read(f"{folder}/myid") or "1").strip())
+        return DatabaseReply(orjson.dumps({"text": "imok", "code": 0}).decode())
+    last, tree = orjson.loads(files.read(f"{folder}/tree") or f"[{_FIRST_CHANGE}, {{}}]")
+    change = asked.get("change") or [last + 1, running.host.wall_ns() // SECOND]
+    lines, code = _run(tree, [word for word in words if word != "-s"], change)
+    always_describes = running.interior.image.name.endswith("/kubernetes-zookeeper")  # as before version 3.5
+    if code == 0 and words[0] in ("get", "set") and (always_describes or "-s" in words):
+        lines += _description(tree, next(word for word in words if word.startswith("/")))
+    tells: tuple[tuple[str, str, str], ...] = ()
+    if code == 0 and words[0] in _CHANGES:
+        after = orjson.dumps([max(last, change[0]), tree]).decode()
+        if is_too_much(after):
+            exhaust_memory(running)
+            return DatabaseReply(orjson.dumps({"text": f"{TOO_MUCH}\n", "code": 1}).decode())
+        files.make_folder(folder)
+        files.write(f"{folder}/tree", after)
+        if "change" not in asked:
+            copy = orjson.dumps({"words": words, "change": change}).decode()
+            hosts = [host for _, host in _SERVER.findall(configuration)]
+            tells = tuple((host, "2181", copy) for host in hosts if not host.startswith(f"{running.launch.pod}."))
+    return DatabaseReply(orjson.dumps({"text": "".join(f"{line}\n" for line in lines), "code": code}).decode(), tells)
+
+
+def _log_check(running: Running, number: str) -> None:
+    seconds, rest_ns = divmod(running.host.wall_ns(), SECOND)
+    begin = f"{datetime.fromtimestamp(seconds, UTC):%Y-%m-%d %H:%M:%S},{rest_ns // MILLISECOND:03} [myid:{number}]"
+    for text in ("Accepted socket connection", "Processing ruok command", "Closed socket connection"):
+        running.log.write(f"{begin} - INFO  [NIOServerCxn.Factory:0.0.0.0/0.0.0.0:2181] - {text}\n")
+
+
+def _run(tree: dict[str, Node], words: list[str], change: list[int]) -> tuple[list[str], int]:
+    """``change``: the number and the time that a change gets."""
+    name, path, text = (*words, "", "", "")[:3]
+    if name not in (*_CHANGES, "get", "ls", "stat") or not path.startswith("/"):
+        return [f"Command not found: {' '.join(words)}"], 1
+    parent = path.rpartition("/")[0]
+    if name == "ls":
+        return [f"[{', '.join([*_children(tree, path), *(['zookeeper'] if path == '/' else [])])}]"], 0
+    if name == "create" and (path in tree or len(tree) >= MAX_NODES):
+        return [f"Node already exists: {path}"], 1
+    if (parent and parent not in tree) or (name != "create" and path not in tree):
+        return [f"Node does not exist: {path}"], 1
+    if name in ("get", "stat"):
+        return [tree[path]["text"]] if name == "get" else _description(tree, path), 0
+    if name == "set":
+        tree[path] |= {"text": text, "modified": change, "version": tree[path]["version"] + 1}
+        return [], 0
+    if name == "delete" and _children(tree, path):
+        return [f"Node not empty: {path}"], 1
+    if parent:
+        tree[parent] |= {"children": change[0], "child_version": tree[parent]["child_version"] + 1}
+    if name == "delete":
+        del tree[path]
+        return [], 0
+    tree[path] = {
+        "text": text, "created": change, "modified": change, "children": change[0], "version": 0, "child_version": 0,
+    }  # fmt: skip
+    return [f"Created {path}"], 0
+
+
+def _children(tree: dict[str, Node], path: str) -> list[str]:
+    begin = f"{path.rstrip('/')}/"
+    return sorted({each[len(begin):].partition("/")[0] for each in tree if each.startswith(begin)})
+
+
+def _description(tree: dict[str, Node], path: str) -> list[str]:
+    node, lines = tree[path], list[str]()
+    for letter, (number, seconds) in (("c", node["created"]), ("m", node["modified"])):
+        when = datetime.fromtimestamp(seconds, UTC)
+        lines += [f"{letter}Zxid = {number:#x}", f"{letter}time = {when:%a %b %d %H:%M:%S UTC %Y}"]
+    return [
+        *lines, f"pZxid = {node['children']:#x}", f"cversion = {node['child_version']}",
+        f"dataVersion = {node['version']}", "aclVersion = 0", "ephemeralOwner = 0x0",
+        f"dataLength = {len(node['text'].encode())}", f"numChildren = {len(_children(tree, path))}",
+    ]  # fmt: skip

@@ -1,0 +1,125 @@
+"""What a container with nginx serves, according to its configuration files: ports, TLS, fixed answers, and addresses to
+which it passes requests on. Pure functions; directives that are not listed here have no effect."""
+
+from __future__ import annotations
+
+import re
+from functools import lru_cache
+from typing import NamedTuple
+
+from orrery.userland.files.container import ContainerFiles
+from orrery.userland.image import ImageProfile
+
+MAIN, FOLDER = "/etc/nginx/nginx.conf", "/etc/nginx/conf.d"
+_IMAGES = ("nginx", "nginx-slim", "nginxhttps", "hello-frontend")
+_TOKEN = re.compile(r"""\s+|#[^\n]*|([;{}])|"((?:\\.|[^"])*)"|'((?:\\.|[^'])*)'|([^\s;{}]+)""")
+_LISTEN = re.compile(r"(?:\S*:)?(\d{1,5})")
+_DEPTH = 10
+
+
+class NginxDirective(NamedTuple):
+    words: tuple[str, ...]
+    block: tuple[NginxDirective, ...] = ()
+
+
+class Location(NamedTuple):
+    """``answer``: the arguments of ``return``. ``passes_to``: the URL of ``proxy_pass``."""
+
+    path: str
+    answer: tuple[str, ...] = ()
+    passes_to: str = ""
+
+
+class Site(NamedTuple):
+    """A ``server`` block. ``ports``: whether each speaks TLS."""
+
+    ports: dict[int, bool]
+    locations: tuple[Location, ...]
+
+    def location(self, path: str) -> Location:
+        """The one with the longest prefix."""
+        fitting = [each for each in self.locations if path.startswith(each.path)]
+        return max(fitting, key=lambda each: len(each.path), default=Location("/"))
+
+
+def error_page(status: str) -> str:
+    """The page for a status such as ``404 Not Found``."""
+    return (
+        f"<html>\n<head><title>{status}</title></head>\n<body>\n<center><h1>{status}</h1></center>\n"
+        "<hr><center>nginx</center>\n</body>\n</html>\n"
+    )
+
+
+def is_nginx(profile: ImageProfile) -> bool:
+    return profile.name.rpartition("/")[2] in _IMAGES
+
+
+def sites_of(files: ContainerFiles) -> tuple[Site, ...]:
+    """The sites of a container."""
+    main = files.read(MAIN) or ""
+    others = files.entries(FOLDER) if "include" in main or not main else ()
+    texts = [files.read(f"{FOLDER}/{name}") or "" for name in others if name.endswith(".conf")]
+    return _sites("\n".join((main, *texts)))
+
+
+def site_at(files: ContainerFiles, port: int) -> Site | None:
+    """The site at a port."""
+    return next((site for site in sites_of(files) if port in site.ports), None)
+
+
+@lru_cache(maxsize=64)
+def _sites(text: str) -> tuple[Site, ...]:
+    top = _parse(text)
+    every = [*top, *(inner for each in top if each.words[:1] == ("http",) for inner in each.block)]
+    upstreams = {
+        each.words[1]: next((one.words[1] for one in each.block if one.words[0] == "server" and len(one.words) > 1), "")
+        for each in every if each.words[0] == "upstream" and len(each.words) > 1
+    }  # fmt: skip
+    return tuple(_site(each.block, upstreams) for each in every if each.words == ("server",))
+
+
+def _site(block: tuple[NginxDirective, ...], upstreams: dict[str, str]) -> Site:
+    ports = {
+        int(found[1]): "ssl" in each.words
+        for each in block if each.words[0] == "listen" and len(each.words) > 1
+        for found in [_LISTEN.fullmatch(each.words[1])] if found is not None
+    }  # fmt: skip
+    locations = [Location("/", _value(block, "return"), _target(block, upstreams))]
+    locations += [
+        Location(each.words[-1], _value(each.block, "return"), _target(each.block, upstreams))
+        for each in block if each.words[0] == "location" and len(each.words) in (2, 3) and "~" not in each.words[1]
+    ]  # fmt: skip
+    return Site(ports or {80: False}, tuple(reversed(locations)))
+
+
+def _value(block: tuple[NginxDirective, ...], name: str) -> tuple[str, ...]:
+    return next((each.words[1:] for each in block if each.words[0] == name), ())
+
+
+def _target(block: tuple[NginxDirective, ...], upstreams: dict[str, str]) -> str:
+    url = next(iter(_value(block, "proxy_pass")), "")
+    scheme, mark, rest = url.partition("://")
+    host, slash, path = rest.partition("/")
+    return f"{scheme}{mark}{upstreams.get(host, host)}{slash}{path}"
+
+
+def _parse(text: str) -> tuple[NginxDirective, ...]:
+    """The directives of a file; what follows a syntax error is left out."""
+    stack: list[list[NginxDirective]] = [[]]
+    heads: list[tuple[str, ...]] = []
+    words: list[str] = []
+    for found in _TOKEN.finditer(text):
+        sign = found[1]
+        if sign == ";" and words:
+            stack[-1].append(NginxDirective(tuple(words)))
+        elif sign == "{" and words and len(stack) < _DEPTH:
+            heads.append(tuple(words))
+            stack.append([])
+        elif sign == "}" and heads:
+            block = tuple(stack.pop())
+            stack[-1].append(NginxDirective(heads.pop(), block))
+        if sign:
+            words = []
+        elif found[0].strip() and not found[0].startswith("#"):
+            words.append(next(each for each in (found[2], found[3], found[4]) if each is not None))
+    return tuple(stack[0])

@@ -1,0 +1,44 @@
+"""WordPress before its installation: every page needs the database, and leads to the form that installs it."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from http import HTTPStatus
+
+import orjson
+
+from orrery.images.apps.databases.protocol import COMMAND
+
+IMAGE = "wordpress"
+_INSTALL = "/wp-admin/install.php"
+
+
+def query(variables: Mapping[str, str], ip: str) -> tuple[str, ...]:
+    """The command of the machine that asks the database."""
+    host, _, port = variables.get("WORDPRESS_DB_HOST", "mysql").partition(":")
+    body = {
+        "text": "SHOW TABLES", "user": variables.get("WORDPRESS_DB_USER", "root"), "client": ip,
+        "password": variables.get("WORDPRESS_DB_PASSWORD", ""), "database": variables.get("WORDPRESS_DB_NAME", IMAGE),
+    }  # fmt: skip
+    return COMMAND, host, port or "3306", body["text"], orjson.dumps(body).decode()
+
+
+def answer(path: str, host: str, reply: str | None) -> tuple[int, str, str]:
+    """The status, text and location of a page. ``reply``: that of the database; None if there was none."""
+    if not _succeeded(reply):
+        return HTTPStatus.INTERNAL_SERVER_ERROR, _page("Database Error", "Error establishing a database connection"), ""
+    if not path.startswith(_INSTALL):
+        return HTTPStatus.FOUND, "", f"http://{host}{_INSTALL}"
+    return HTTPStatus.OK, _page("WordPress &rsaquo; Installation", "WordPress"), ""
+
+
+def _succeeded(reply: str | None) -> bool:
+    try:
+        found = orjson.loads(reply or "")
+    except orjson.JSONDecodeError:
+        return False
+    return isinstance(found, dict) and found.get("error") == ""
+
+
+def _page(title: str, heading: str) -> str:
+    return f"<!DOCTYPE html>\n<html>\n<head><title>{title}</title></head>\n<body><h1>{heading}</h1></body>\n</html>\n"

@@ -1,0 +1,1 @@
+"""Drivers that run in Pods and give a node storage or devices."""

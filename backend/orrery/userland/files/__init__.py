@@ -1,0 +1,1 @@
+"""Files as programs see them, with their owners and permissions."""

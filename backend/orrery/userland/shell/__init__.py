@@ -1,0 +1,1 @@
+"""The interpreter of sh and bash: from text to a syntax tree, expansion, pipes, redirections and built-in commands."""

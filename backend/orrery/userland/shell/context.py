@@ -1,0 +1,113 @@
+"""What a shell can use: its container, and the input and output of its commands."""
+
+from __future__ import annotations
+
+from collections.abc import Awaitable, Callable, Collection, Mapping
+from dataclasses import dataclass, field
+from typing import TYPE_CHECKING, Any, NamedTuple, Protocol
+
+from orrery.kernel import Kernel, Task
+from orrery.userland.files.container import ContainerFiles
+from orrery.userland.files.folders import Folder
+from orrery.userland.files.profiles import Profile
+from orrery.userland.image import ImageProfile
+from orrery.userland.shell.inputs import LineInput
+from orrery.userland.system.hardware import Hardware
+from orrery.userland.system.memory import ProgramMemory
+
+if TYPE_CHECKING:
+    from orrery.userland.tools.tool import Tool
+
+Write = Callable[[str], object]
+
+
+class Ask(Protocol):
+    """Runs a network client, in a directory of the container."""
+
+    def __call__(
+        self, name: str, arguments: tuple[str, ...], out: Write, err: Write, directory: str = "/"
+    ) -> Awaitable[int]: ...
+
+
+def _nothing(*_: Any) -> None:
+    return None
+
+
+@dataclass(slots=True)
+class SharedMemory:
+    """Segments of System V shared memory by number: their bytes and owner."""
+
+    segments: dict[int, tuple[int, int]] = field(default_factory=dict)
+    count: int = 0
+
+
+class VisibleProcess(NamedTuple):
+    """A process that programs in the container can see. ``container``: the id of the one that it is the main
+    program of."""
+
+    pid: int
+    uid: int
+    cpu_s: int
+    command: str
+    memory_bytes: int = 0
+    started_ns: int = 0  # on the machine's clock
+    container: str = ""
+
+
+@dataclass(slots=True)
+class Context:
+    """The container. ``ask`` runs a network client (curl, wget, nslookup).
+
+    Only for the main program: ``listen`` opens ports, ``become`` turns it into the image's server, ``offer``
+    answers connections to a port with the output of a script. ``signal`` sends one a signal, by its number (0: the
+    main program). ``hold`` takes CPU (thousandths of a core), memory, and memory that grows each second, or
+    returns them (negative); ``spend`` uses CPU time once. ``assumes``: unknown programs belong to the image and
+    succeed; otherwise they are not found. ``open_ports``: the Pod's, with the programs that listen there.
+    ``commands``: more commands, which hide others of the same name. ``reach`` waits for the server of a path, if
+    the container mounts folders of servers; False: it has timed out."""
+
+    kernel: Kernel
+    hostname: str
+    ip: str
+    files: ContainerFiles
+    image: ImageProfile
+    wall_ns: Callable[[], int]
+    ask: Ask
+    argv: tuple[str, ...] = ()  # of process 1
+    first_io: Callable[[], Io | None] = _nothing  # of process 1, which writes the container's log
+    clients: Collection[str] = ()
+    listen: Callable[[tuple[int, ...]], object] | None = None
+    become: Callable[[tuple[str, ...]], object] | None = None
+    offer: Callable[[int, str], object] | None = None
+    on_exec: Callable[[tuple[str, ...]], object] = _nothing  # the main program has become this command
+    signal: Callable[[str, int], object] = _nothing
+    hold: Callable[[int, int, int], object] = _nothing
+    spend: Callable[[int], object] = _nothing
+    assumes: bool = False
+    tasks: list[Task] = field(default_factory=list)  # background jobs
+    ip6: str = ""
+    hardware: Hardware = Hardware()
+    cpuset: Callable[[], Collection[int]] = tuple  # the CPUs that its programs may use; none: all
+    open_ports: Callable[[], list[tuple[int, str]]] = list
+    processes: Callable[[], list[VisibleProcess]] = list
+    power_off: Callable[[bool], object] = _nothing  # or, with True, reboots the machine
+    memory_in_use: Callable[[], int] = int  # of the whole machine
+    directory: str = "/"  # in which programs start
+    is_sandboxed: bool = False  # the kernel is gVisor, not the machine's
+    can_fork: Callable[[], bool] = lambda: True  # whether there may be one more process
+    fork: Callable[[int], int] = lambda count: count  # starts idle processes, or ends them; how many it could
+    shared_memory: SharedMemory = field(default_factory=SharedMemory)
+    mount: Callable[[str, Folder | None], object] = _nothing  # None unmounts
+    reach: Callable[[str], Awaitable[bool]] | None = None
+    commands: Mapping[str, Tool] = field(default_factory=dict)
+    node_tools: Callable[[], Mapping[str, Tool]] = dict  # more commands after a chroot into the node's files
+    profiles: dict[str, Profile] = field(default_factory=dict)  # of AppArmor, which the machine's kernel has
+    memory: ProgramMemory = field(default_factory=ProgramMemory)
+
+
+class Io(NamedTuple):
+    """A command's input and outputs."""
+
+    out: Write
+    err: Write
+    stdin: LineInput

@@ -1,0 +1,94 @@
+"""A shell that reads its commands from its input: what a person types, or a script that is sent to ``sh``."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from orrery.userland.files.users import user_name
+from orrery.userland.shell import grammar
+from orrery.userland.shell.context import Io
+from orrery.userland.shell.flow import Break, Closed, Return, ShellExit
+from orrery.userland.shell.inputs import Interrupted, LiveInput
+from orrery.userland.shell.tokens import Lexer, ShellSyntaxError
+
+if TYPE_CHECKING:
+    from orrery.userland.shell.interpreter import Shell
+
+SIGINT_CODE = 130
+
+
+async def converse(shell: Shell, stdin: LiveInput, io: Io, name: str) -> int:
+    """Runs each command as soon as it is complete, until ``exit`` or the end of the input. Returns the exit code."""
+    task, terminal, before = shell.context.kernel.current, stdin.terminal, stdin.on_interrupt
+    if terminal is not None and task is not None:
+        stdin.on_interrupt = lambda: task.interrupt(Interrupted())
+    begun = ""
+    try:
+        while True:
+            try:
+                line = await _line(shell, stdin, io, "> " if begun else _prompt(shell, name))
+                if line is None:
+                    break
+                begun += f"{line}\n"
+                if is_complete(begun):
+                    script, begun = begun, ""
+                    await _run(shell, script, io)
+            except Interrupted:
+                begun, shell.status = "", SIGINT_CODE
+    except ShellExit as end:
+        shell.status = end.code
+    finally:
+        stdin.on_interrupt = before
+    return shell.status
+
+
+async def _line(shell: Shell, stdin: LiveInput, io: Io, prompt: str) -> str | None:
+    terminal = stdin.terminal
+    if terminal is None:
+        return await stdin.line()
+    io.err(prompt)
+    terminal.edits = True
+    try:
+        return await stdin.line()
+    finally:
+        terminal.edits = False
+
+
+async def _run(shell: Shell, script: str, io: Io) -> None:
+    try:
+        await shell.include(script, io)
+    except (Return, Break, Closed):
+        pass
+    except ShellExit:
+        if is_valid(script) or io.stdin.terminal is None:
+            raise
+    await shell.settle()
+
+
+def is_valid(script: str) -> bool:
+    """Whether the shell understands a script. Only a script that it reads from a file ends with a syntax error."""
+    try:
+        grammar.parse(script)
+    except ShellSyntaxError:
+        return False
+    return True
+
+
+def is_complete(script: str) -> bool:
+    """Whether the shell can run what it has read, and need not wait for the next line."""
+    lexer = Lexer(script)
+    try:
+        lexer.tokens()
+        grammar.parse(script)
+    except ShellSyntaxError as error:
+        return not error.is_incomplete
+    return not lexer.in_document and not script.endswith("\\\n")
+
+
+def _prompt(shell: Shell, name: str) -> str:
+    files = shell.context.files
+    sign = "$ " if files.user.uid else "# "
+    if name.endswith("bash"):
+        user = user_name(files, files.user.uid) if files.user.uid else "root"
+        return f"{'I have no name!' if user.isdecimal() else user}@{shell.context.hostname}:{shell.directory}{sign}"
+    return f"{shell.directory} {sign}" if shell.context.image.base == "busybox" else sign

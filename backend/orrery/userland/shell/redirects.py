@@ -1,0 +1,94 @@
+"""``>``, ``>>``, ``<``, ``2>&1``, ``<<<``, here-documents and ``/dev/tcp``."""
+
+from __future__ import annotations
+
+import re
+from typing import TYPE_CHECKING
+
+from orrery.userland.files.file_servers import IO_ERROR
+from orrery.userland.shell import grammar
+from orrery.userland.shell.context import Io, Write
+from orrery.userland.shell.inputs import LineInput
+from orrery.userland.system.memory import MAX_WRITES, TOO_MANY_WRITES, OutOfMemory
+from orrery.userland.tools.applets import runs_in
+from orrery.userland.tools.servers import why_not_connected
+from orrery.userland.tools.tool import RANDOM_DEVICES, random_text
+
+if TYPE_CHECKING:
+    from orrery.userland.shell.interpreter import Shell
+
+_SOCKET = re.compile(r"/dev/tcp/([^/]+)/(\d+)")
+
+
+def drop(text: str) -> None:
+    """Discards output, like /dev/null."""
+
+
+async def redirected(shell: Shell, redirect: grammar.Redirect, io: Io, failed: list[str]) -> tuple[Io, str]:
+    """The channels after a redirection, or an error message. ``failed`` gets the error of the first write to a file
+    that fails."""
+    target = await shell.expansion(io).text(redirect.target)
+    if redirect.mode == "<<":
+        return io._replace(stdin=LineInput(target)), ""
+    if redirect.mode == "<<<":
+        return io._replace(stdin=LineInput(f"{target}\n")), ""
+    if redirect.mode in (">&", "<&"):
+        return _writing(io, redirect, {"1": io.out, "2": io.err, "-": drop}.get(target, io.out)), ""
+    path = shell.path(target)
+    if socket := _SOCKET.fullmatch(path):
+        return await _connected(shell, socket, redirect, io)
+    if shell.context.reach is not None and not await shell.context.reach(path):
+        return io, f"can't open {target}: {IO_ERROR}"
+    if redirect.mode in ("<", "<>"):
+        text = "" if path == "/dev/null" else random_text(shell) if path in RANDOM_DEVICES else \
+            shell.context.files.read(path)  # fmt: skip
+        problem = f"can't open {target}: no such file" if text is None else ""
+        return _reading(io, redirect, text or ""), problem
+    device = _device(path, io, shell.context.first_io() or io)
+    if device is None:
+        problem = shell.context.files.write(path, "", append=redirect.mode == ">>")
+        if problem:
+            return io, f"can't create {target}: {problem}"
+
+    at_ns, writes = -1, 0
+
+    def write(text: str) -> None:
+        nonlocal at_ns, writes
+        now_ns = shell.context.kernel.now_ns
+        at_ns, writes = now_ns, writes + 1 if now_ns == at_ns else 1
+        if writes > MAX_WRITES:
+            raise OutOfMemory(TOO_MANY_WRITES)
+        if (problem := shell.context.files.write(path, text, append=True)) and not failed:
+            failed.append(problem)
+            io.err(f"{shell.name}: write error: {problem}\n")
+
+    return _writing(io, redirect, device or write), ""
+
+
+def _reading(io: Io, redirect: grammar.Redirect, text: str) -> Io:
+    """Channels above 2 are opened, but not kept."""
+    return io if redirect.channel > 2 else io._replace(stdin=LineInput(text))
+
+
+def _writing(io: Io, redirect: grammar.Redirect, where: Write) -> Io:
+    return io if redirect.channel > 2 else io._replace(err=where) if redirect.channel == 2 else io._replace(out=where)
+
+
+async def _connected(shell: Shell, socket: re.Match[str], redirect: grammar.Redirect, io: Io) -> tuple[Io, str]:
+    """bash's way to check a port. The connection is opened, but carries no data. Other shells do not know it."""
+    if shell.is_dash or not runs_in(shell.context.image, "bash"):
+        return io, f"can't open {socket[0]}: no such file"
+    if problem := await why_not_connected(shell, socket[1], socket[2]):
+        return io, f"{socket[0]}: {problem}"
+    return (_reading(io, redirect, "") if redirect.mode[0] == "<" else _writing(io, redirect, drop)), ""
+
+
+def _device(path: str, io: Io, first: Io) -> Write | None:
+    """The target for writing to a device. ``first``: the outputs of process 1."""
+    if path in ("/proc/1/fd/1", "/proc/1/fd/2"):
+        return first.out if path.endswith("1") else first.err
+    if path in ("/dev/stdout", "/proc/self/fd/1", "/dev/fd/1"):
+        return io.out
+    if path in ("/dev/stderr", "/proc/self/fd/2", "/dev/fd/2"):
+        return io.err
+    return drop if path == "/dev/null" else None

@@ -1,0 +1,1 @@
+"""What programs know of their machine: hardware, kernel and memory."""

@@ -1,0 +1,1 @@
+"""Tools that list, find, copy and remove files."""

@@ -1,0 +1,1 @@
+"""Tools about the machine, its processes and its users."""

@@ -1,0 +1,329 @@
+"""Tools that describe the machine of a container, and its place in the network: free, df, ps, ip, netstat."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from ipaddress import IPv6Network
+from typing import TYPE_CHECKING
+
+from orrery.kernel import SECOND
+from orrery.userland.files.container import ContainerFiles
+from orrery.userland.files.folders import MountedFolder
+from orrery.userland.shell.builtins import date
+from orrery.userland.shell.context import Io
+from orrery.userland.system.hardware import list_text
+from orrery.userland.system.kernel import kernel_of
+from orrery.userland.tools.files.paths import human_size, size_below
+from orrery.userland.tools.system.processes import clock, owner
+from orrery.userland.tools.tool import Tool, paths_of, prints
+
+if TYPE_CHECKING:
+    from orrery.userland.shell.interpreter import Shell
+
+_KIB = 1 << 10
+# What the runtime mounts over parts of /proc and /sys, unless a container is privileged or procMount is Unmasked.
+_MASKS = (
+    *(("proc", f"/proc/{name}", "proc", "ro,nosuid,nodev,noexec,relatime")
+      for name in ("bus", "fs", "irq", "sys", "sysrq-trigger")),
+    *(("tmpfs", folder, "tmpfs", "ro,relatime") for folder in ("/proc/acpi", "/proc/scsi", "/sys/firmware")),
+    *(("tmpfs", f"/proc/{name}", "tmpfs", "rw,nosuid,size=65536k,mode=755")
+      for name in ("kcore", "keys", "timer_list")),
+)  # fmt: skip
+_REFRESH_NS = 5 * SECOND  # of top
+
+
+def _free(shell: Shell, words: list[str]) -> str:
+    """The memory of the whole machine, as in a real container."""
+    unit = {"-b": 1, "-m": 1 << 20, "-g": 1 << 30}.get(next(iter(words[1:]), ""), _KIB)
+    total, used = shell.context.hardware.memory_bytes, shell.context.memory_in_use()
+    shown = [
+        human_size(size // _KIB) if "-h" in words else str(size // unit) for size in (total, used, max(0, total - used))
+    ]
+    return (
+        "              total        used        free      shared  buff/cache   available\n"
+        f"Mem:  {shown[0]:>12} {shown[1]:>11} {shown[2]:>11} {0:>11} {0:>11} {shown[2]:>11}\n"
+        f"Swap: {0:>12} {0:>11} {0:>11}\n"
+    )
+
+
+def _device(mounted: MountedFolder) -> str:
+    if mounted.export:
+        return mounted.export if "/" in mounted.export else f"{mounted.export}/"
+    if mounted.page_bytes:
+        return "nodev"
+    return "tmpfs" if mounted.in_memory else "/dev/vdb" if mounted.capacity_bytes else "/dev/vda1"
+
+
+def _df(shell: Shell, words: list[str]) -> str:
+    human = any("h" in word for word in words[1:] if word.startswith("-"))
+    files = shell.context.files
+    folders = {"/": MountedFolder(not files.is_locked), **files.mounted}
+    wanted = [files.real(shell.path(path)) for path in paths_of(words)]
+    if wanted:
+        on = [max((each for each in folders if f"{path}/".startswith(each)), key=len) for path in wanted]
+        folders = {each: folders[each] for each in on}
+    size = "     Size" if human else "1K-blocks"
+    lines = [f"Filesystem           {size}      Used Available Use% Mounted on"]
+    for folder, mounted in folders.items():
+        used = -(-size_below(shell, folder) // _KIB)
+        hardware = shell.context.hardware
+        whole = mounted.capacity_bytes or (hardware.memory_bytes if mounted.in_memory else hardware.disk_bytes)
+        total = max(1, whole // _KIB)
+        device = "overlay" if folder == "/" else _device(mounted)
+        numbers = [human_size(each) if human else str(each) for each in (total, used, total - used)]
+        lines.append(
+            f"{device:<20} {numbers[0]:>9} {numbers[1]:>9} {numbers[2]:>9} {100 * used // total:>3}% {folder}"
+        )
+    return "\n".join(lines) + "\n"
+
+
+def mounts(files: ContainerFiles) -> list[tuple[str, str, str, str]]:
+    """The mounted file systems: device, folder, kind, options."""
+    found = [
+        ("overlay", "/", "overlay", f"{'ro' if files.is_locked else 'rw'},relatime"),
+        ("proc", "/proc", "proc", "rw,nosuid,nodev,noexec,relatime"),
+    ]  # fmt: skip
+    if files.has_masks:
+        found += _MASKS
+    for folder, mounted in files.mounted.items():
+        kind = "tmpfs" if mounted.in_memory else "nfs4" if mounted.export else "ext4"
+        options = f"{'rw' if mounted.writable else 'ro'},relatime"
+        if mounted.page_bytes:
+            kind, options = "hugetlbfs", f"{options},pagesize={mounted.page_bytes >> 20}M"
+        found.append((_device(mounted), folder, kind, options))
+    return found
+
+
+def _uptime(shell: Shell, words: list[str]) -> str:
+    files = shell.context.files
+    minutes = int((files.read("/proc/uptime") or "0").partition(".")[0]) // 60
+    days, minutes = divmod(minutes, 24 * 60)
+    span = f"{minutes} min" if minutes < 60 else f"{minutes // 60}:{minutes % 60:02}"
+    since = f"{days} day{'s' * (days != 1)}, " * bool(days) + span
+    load = ", ".join(_load(shell))
+    return f" {date(shell.context.wall_ns(), ['+%H:%M:%S'])} up {since},  0 users,  load average: {load}\n"
+
+
+def _load(shell: Shell) -> list[str]:
+    return (shell.context.files.read("/proc/loadavg") or "0.00 0.00 0.00").split()[:3]
+
+
+def _uname(shell: Shell, words: list[str]) -> str:
+    if len(words) == 1:
+        return "Linux\n"
+    kernel = kernel_of(sandboxed=shell.context.is_sandboxed)
+    every = {"s": "Linux", "n": shell.context.hostname, "r": kernel.release, "v": kernel.build, "m": "x86_64",
+             "o": "GNU/Linux"}  # fmt: skip
+    flags = every if "-a" in words else [flag for flag in every if flag in "".join(words[1:])]
+    return " ".join(every[flag] for flag in flags) + "\n"
+
+
+async def _dmesg(shell: Shell, words: list[str], io: Io) -> int:
+    """The kernel's messages: only a container with a kernel of its own may read them."""
+    if not shell.context.is_sandboxed:
+        io.err("dmesg: klogctl: Operation not permitted\n")
+        return 1
+    io.out("[    0.000000] Starting gVisor...\n[    1.104329] Ready!\n")
+    return 0
+
+
+def _nproc(shell: Shell, words: list[str]) -> str:
+    usable = 0 if "--all" in words else len(shell.context.cpuset())
+    return f"{usable or shell.context.hardware.cpus}\n"
+
+
+def _lscpu(shell: Shell, words: list[str]) -> str:
+    first, _, _ = (shell.context.files.read("/proc/cpuinfo") or "").partition("\n\n")
+    about = {name.strip(): value.strip() for name, _, value in (line.partition(":") for line in first.splitlines())}
+    hardware = shell.context.hardware
+    cpus, nodes = hardware.cpus, hardware.numa_nodes
+    rows = {
+        "Architecture": "x86_64", "CPU op-mode(s)": "32-bit, 64-bit", "Byte Order": "Little Endian", "CPU(s)": cpus,
+        "On-line CPU(s) list": f"0-{cpus - 1}", "Vendor ID": about.get("vendor_id", ""),
+        "Model name": about.get("model name", ""), "Thread(s) per core": hardware.threads,
+        "Core(s) per socket": hardware.cores // nodes, "Socket(s)": nodes,
+        "Hypervisor vendor": "KVM", "Virtualization type": "full", "NUMA node(s)": nodes,
+        **{f"NUMA node{node} CPU(s)": list_text(hardware.cpus_of(node)) for node in range(nodes)},
+    }  # fmt: skip
+    return "".join(f"{f'{name}:':<24} {value}\n" for name, value in rows.items())
+
+
+async def _getconf(shell: Shell, words: list[str], io: Io) -> int:
+    cpus = str(shell.context.hardware.cpus)
+    known = {"_NPROCESSORS_ONLN": cpus, "_NPROCESSORS_CONF": cpus, "PAGESIZE": "4096", "PAGE_SIZE": "4096",
+             "CLK_TCK": "100", "LONG_BIT": "64", "ARG_MAX": "2097152"}  # fmt: skip
+    if words[-1] not in known:
+        io.err(f"getconf: Unrecognized variable `{words[-1]}'\n")
+        return 1
+    io.out(f"{known[words[-1]]}\n")
+    return 0
+
+
+async def _tty(shell: Shell, words: list[str], io: Io) -> int:
+    io.out("/dev/pts/0\n" if io.stdin.terminal is not None else "not a tty\n")
+    return int(io.stdin.terminal is None)
+
+
+async def _stty(shell: Shell, words: list[str], io: Io) -> int:
+    """``stty size``; other settings have no effect."""
+    terminal = io.stdin.terminal
+    if terminal is None:
+        io.err("stty: 'standard input': Inappropriate ioctl for device\n")
+        return 1
+    if words[1:] in ([], ["-a"], ["size"]):
+        width, height = terminal.size
+        about = f"speed 38400 baud; rows {height}; columns {width};"
+        io.out(f"{height} {width}\n" if words[1:] == ["size"] else f"{about}\n")
+    return 0
+
+
+async def _mountpoint(shell: Shell, words: list[str], io: Io) -> int:
+    path = next(iter(paths_of(words)), "")
+    is_one = shell.context.files.real(shell.path(path)) in [folder for _, folder, _, _ in mounts(shell.context.files)]
+    if "-q" not in words:
+        io.out(f"{path} is {'' if is_one else 'not '}a mountpoint\n")
+    return int(not is_one)
+
+
+def _lsof(shell: Shell, words: list[str]) -> str:
+    """Of each process its program, and of the first the Pod's open ports."""
+    context, lines = shell.context, ["COMMAND   PID     USER   FD   TYPE DEVICE SIZE/OFF NODE NAME"]
+    for number, each in enumerate(context.processes()):
+        program = each.command.partition(" ")[0].rpartition("/")[2].rstrip(":")
+        begin = f"{program[:9]:<9} {each.pid:>3} {owner(context, each).strip():>8}"
+        if not paths_of(words) and "-i" not in words:
+            lines += [f"{begin}  cwd    DIR   0,50     4096    2 {context.directory}",
+                      f"{begin}  txt    REG   0,50        -    - /usr/bin/{program}"]  # fmt: skip
+        ports = context.open_ports() if number == 0 else []
+        lines += [f"{begin}  {at:>2}u  IPv4      -      0t0  TCP *:{port} (LISTEN)"
+                  for at, (port, _) in enumerate(ports, start=6)]  # fmt: skip
+    return "\n".join(lines) + "\n"
+
+
+async def _top(shell: Shell, words: list[str], io: Io) -> int:
+    """Prints a table every five seconds; ``-n N``: N times."""
+    flags = " ".join(words[1:])
+    digits = "".join(each for each in flags.partition("n")[2] if each.isdecimal())
+    left = int(digits[:6]) if digits else -1
+    while left:
+        total, used = shell.context.hardware.memory_bytes // _KIB, shell.context.memory_in_use() // _KIB
+        io.out(
+            f"Mem: {used}K used, {total - used}K free, 0K shrd, 0K buff, 0K cached\n"
+            f"Load average: {' '.join(_load(shell))} 1/{len(shell.context.processes())} 1\n"
+            "  PID  PPID USER     STAT TIME COMMAND\n"
+            + "".join(
+                f"{each.pid:5}     0 {owner(shell.context, each)} S    {clock(each.cpu_s)} {each.command}\n"
+                for each in shell.context.processes()
+            )
+        )
+        left -= 1
+        if left:
+            await shell.pause(_REFRESH_NS)
+    return 0
+
+
+# -- the network
+
+
+def _hardware_address(ip: str) -> str:
+    """As the bridge CNI plugin makes it: from the IP address."""
+    return ":".join(("0a", "58", *(f"{int(part):02x}" for part in ip.split("."))))
+
+
+async def _ip(shell: Shell, words: list[str], io: Io) -> int:
+    """``ip addr``, ``ip link`` and ``ip route``."""
+    context = shell.context
+    what, network = next(iter(paths_of(words)), ""), context.ip.rpartition(".")[0]
+    ip6 = context.ip6 if "-4" not in words else ""
+    if what and "route".startswith(what) and "-6" in words:
+        if ip6:
+            block = IPv6Network(f"{ip6}/64", strict=False)
+            io.out(f"{block} dev eth0  metric 256 \ndefault via {block[1]} dev eth0  metric 1024 \n")
+        return 0
+    if what and "route".startswith(what):
+        io.out(f"default via {network}.1 dev eth0 \n{network}.0/24 dev eth0 scope link  src {context.ip} \n")
+        return 0
+    if not what or not ("address".startswith(what) or "link".startswith(what)):
+        io.err("Usage: ip [OPTIONS] address|link|route\n")
+        return 1
+    shows, shows6 = "address".startswith(what) and "-6" not in words, "address".startswith(what) and bool(ip6)
+    valid = "       valid_lft forever preferred_lft forever\n"
+    io.out(
+        "1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536 qdisc noqueue qlen 1000\n"
+        "    link/loopback 00:00:00:00:00:00 brd 00:00:00:00:00:00\n"
+        + f"    inet 127.0.0.1/8 scope host lo\n{valid}" * shows
+        + f"    inet6 ::1/128 scope host \n{valid}" * shows6
+        + f"2: eth0@if3: <BROADCAST,MULTICAST,UP,LOWER_UP,M-DOWN> mtu {context.hardware.pod_mtu} qdisc noqueue \n"
+        f"    link/ether {_hardware_address(context.ip)} brd ff:ff:ff:ff:ff:ff\n"
+        + f"    inet {context.ip}/24 brd {network}.255 scope global eth0\n{valid}" * shows
+        + f"    inet6 {ip6}/64 scope global \n{valid}" * shows6
+    )
+    return 0
+
+
+def _ifconfig(shell: Shell, words: list[str]) -> str:
+    ip, ip6 = shell.context.ip, shell.context.ip6
+    second = f"          inet6 addr: {ip6}/64 Scope:Global\n" if ip6 else ""
+    return (
+        f"eth0      Link encap:Ethernet  HWaddr {_hardware_address(ip).upper()}  \n"
+        f"          inet addr:{ip}  Bcast:{ip.rpartition('.')[0]}.255  Mask:255.255.255.0\n{second}"
+        f"          UP BROADCAST RUNNING MULTICAST  MTU:{shell.context.hardware.pod_mtu}  Metric:1\n\n"
+        "lo        Link encap:Local Loopback  \n"
+        "          inet addr:127.0.0.1  Mask:255.0.0.0\n"
+        "          UP LOOPBACK RUNNING  MTU:65536  Metric:1\n\n"
+    )
+
+
+def _route(shell: Shell, words: list[str]) -> str:
+    network = shell.context.ip.rpartition(".")[0]
+    everywhere, directly = ("0.0.0.0", "0.0.0.0") if "-n" in words else ("default", "*")
+    lines = [
+        "Kernel IP routing table",
+        "Destination     Gateway         Genmask         Flags Metric Ref    Use Iface",
+        f"{everywhere:<15} {network + '.1':<15} 0.0.0.0         UG    0      0        0 eth0",
+        f"{network + '.0':<15} {directly:<15} 255.255.255.0   U     0      0        0 eth0",
+    ]
+    return "\n".join(lines) + "\n"
+
+
+def _netstat(shell: Shell, words: list[str]) -> str:
+    """The Pod's open ports; connections last only as long as their request, so none are listed."""
+    flags = "".join(word[1:] for word in words[1:] if word.startswith("-"))
+    if "r" in flags:
+        return _route(shell, words)
+    only = "(only servers)" if "l" in flags else "(servers and established)" if "a" in flags else "(w/o servers)"
+    owner = "PID/Program name    " if "p" in flags else ""
+    lines = [
+        f"Active Internet connections {only}",
+        f"Proto Recv-Q Send-Q Local Address           Foreign Address         State       {owner}",
+    ]
+    ports: list[tuple[int, str]] = shell.context.open_ports() if "l" in flags or "a" in flags else []
+    if ports:
+        lines += [
+            f"tcp        0      0 {f'0.0.0.0:{port}':<23} 0.0.0.0:*               LISTEN      "
+            + (f"1/{program}" if "p" in flags else "")
+            for port, program in ports
+        ]
+    return "\n".join(lines) + "\n"
+
+
+def _ss(shell: Shell, words: list[str]) -> str:
+    """The Pod's open ports, as ``netstat`` has them."""
+    flags = "".join(word[1:] for word in words[1:] if word.startswith("-"))
+    ports = shell.context.open_ports() if "l" in flags or "a" in flags else []
+    owners = (f'users:(("{program}",pid=1,fd=6))' if "p" in flags else "" for _, program in ports)
+    rows = [("State", "Recv-Q", "Send-Q", "Local Address:Port", "Peer Address:Port", "Process"),
+            *(("LISTEN", "0", "511", f"0.0.0.0:{port}", "0.0.0.0:*", owner)
+              for (port, _), owner in zip(ports, owners, strict=True))]  # fmt: skip
+    return "".join(f"{state:<7}{received:<7}{sent:<7}{here:>20} {there:>18} {who}".rstrip() + "\n"
+                   for state, received, sent, here, there, who in rows)  # fmt: skip
+
+
+SYSTEM_TOOLS: Mapping[str, Tool] = {
+    "free": prints(_free), "df": prints(_df), "uptime": prints(_uptime),
+    "uname": prints(_uname), "arch": prints(lambda shell, words: "x86_64\n"), "top": _top,
+    "dmesg": _dmesg,
+    "lscpu": prints(_lscpu), "getconf": _getconf, "tty": _tty, "stty": _stty, "mountpoint": _mountpoint,
+    "lsof": prints(_lsof), "nproc": prints(_nproc), "ip": _ip, "ifconfig": prints(_ifconfig),
+    "route": prints(_route), "netstat": prints(_netstat), "ss": prints(_ss),
+}  # fmt: skip
