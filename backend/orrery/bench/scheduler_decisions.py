@@ -11,7 +11,7 @@ import time
 from collections.abc import Callable, Iterator
 from itertools import count
 
-from orrery.bench.scheduler_templates import HOSTNAME, ZONE, Object
+from orrery.bench.scheduler_templates import HOSTNAME, ZONE
 from orrery.bench.scheduler_workloads import (
     Churn,
     CreateNodes,
@@ -23,6 +23,7 @@ from orrery.bench.scheduler_workloads import (
     with_namespaces,
 )
 from orrery.kernel import Kernel
+from orrery.machinery.objects import Document
 from orrery.machinery.resources import by_kind
 from orrery.machinery.writing.defaults import add_default_tolerations, apply_defaults
 from orrery.scheduler.columns import Engine
@@ -83,7 +84,7 @@ class _Stage:
     def _every(self, pods: int, steps: Iterator[object]) -> None:
         self._beside.append((max(1, pods), lambda: next(steps, None)))
 
-    def made(self, template: Template, namespace: str = "") -> Object:
+    def made(self, template: Template, namespace: str = "") -> Document:
         """An object as the API server stores it."""
         obj = template()
         resource = by_kind(obj["apiVersion"], obj["kind"])
@@ -97,13 +98,13 @@ class _Stage:
         made = apply_defaults(resource, obj)
         return add_default_tolerations(made) if obj["kind"] == "Pod" else made
 
-    def _node(self, template: Template, zone: str) -> Object:
+    def _node(self, template: Template, zone: str) -> Document:
         node = self.made(template)
         labels = {HOSTNAME: node["metadata"]["name"]}
         node["metadata"]["labels"] = labels | {ZONE: zone} if zone else labels
         return node
 
-    def decide(self, pod: Object) -> None:
+    def decide(self, pod: Document) -> None:
         """Runs the cycle of one Pod, and what else is due."""
         self._place(pod)
         self._decided += 1
@@ -111,7 +112,7 @@ class _Stage:
             if not self._decided % pods:
                 happen()
 
-    def _place(self, pod: Object) -> None:
+    def _place(self, pod: Document) -> None:
         info = PodInfo(pod)
         decision, _ = self._engine.decide(
             info, self._cache.snapshot(), self._framework, self._chance,
@@ -137,7 +138,7 @@ class _Stage:
                 self._enter(obj, gone=True)
                 yield
 
-    def _enter(self, obj: Object, *, gone: bool) -> None:
+    def _enter(self, obj: Document, *, gone: bool) -> None:
         name = obj["metadata"]["name"]
         match obj["kind"]:
             case "Node" if gone:

@@ -17,7 +17,7 @@ from dataclasses import dataclass
 from orrery.apiserver import ApiServer, ApiServerConfig
 from orrery.apiserver.admission_config import AdmissionConfig
 from orrery.apiserver.storage.cacher import DELETED, Change
-from orrery.bench.scheduler_templates import HOSTNAME, ZONE, Object
+from orrery.bench.scheduler_templates import HOSTNAME, ZONE
 from orrery.bench.scheduler_workloads import (
     Churn,
     CreateNodes,
@@ -30,7 +30,7 @@ from orrery.bench.scheduler_workloads import (
 from orrery.client import ApiClient
 from orrery.etcd import CLIENT_PORT, EtcdMember
 from orrery.kernel import MILLISECOND, SECOND, Address, Kernel, Process, RpcError, sleep
-from orrery.machinery.objects import dig, name_of, node_name_of
+from orrery.machinery.objects import Document, dig, name_of, node_name_of
 from orrery.machinery.resources import NAMESPACES, NODES, PODS, by_kind
 from orrery.machinery.wire import StatusError
 from orrery.scheduler.component import Scheduler
@@ -164,7 +164,7 @@ class World:
             elif self.kernel.now_ns > at_ns + 120 * SECOND:
                 raise Stuck(f"{self._scheduled.get(namespace, 0)} of {count} Pods are scheduled in {namespace}")
 
-    def _create_all(self, objects: list[Object], namespace: str = "") -> Callable[[], bool]:
+    def _create_all(self, objects: list[Document], namespace: str = "") -> Callable[[], bool]:
         """Creates many objects at once from one client; the result says whether all exist."""
         waiting = iter(objects)
         working = CREATORS
@@ -179,7 +179,7 @@ class World:
             self._client.spawn(work(), name=f"creator {number}")
         return lambda: not working
 
-    async def _create(self, obj: Object, namespace: str) -> Object:
+    async def _create(self, obj: Document, namespace: str) -> Document:
         resource = NODES if obj["kind"] == "Node" else by_kind(obj["apiVersion"], obj["kind"])
         assert resource is not None
         if resource.namespaced:
@@ -207,7 +207,7 @@ class World:
             await sleep(SECOND // operation.per_second)
             await self._delete_one(pod)
 
-    async def _delete_one(self, obj: Object) -> None:
+    async def _delete_one(self, obj: Document) -> None:
         resource = by_kind(obj["apiVersion"], obj["kind"])
         assert resource is not None
         try:
@@ -216,7 +216,7 @@ class World:
             pass  # for example preempted
 
 
-def _labelled(node: Object, number: int, zones: tuple[str, ...]) -> Object:
+def _labelled(node: Document, number: int, zones: tuple[str, ...]) -> Document:
     """The Node with labels for its hostname and zone."""
     metadata = node["metadata"]
     if "name" not in metadata:

@@ -14,9 +14,9 @@ from collections.abc import Callable
 from dataclasses import dataclass, replace
 
 from orrery.bench import scheduler_templates as templates
-from orrery.bench.scheduler_templates import Object
+from orrery.machinery.objects import Document
 
-Template = Callable[[], Object]
+Template = Callable[[], Document]
 MIN_SCALED = 5
 
 
@@ -86,7 +86,7 @@ _ZONE1 = ("zone1",)
 _MOONS = ("moon-1", "moon-2", "moon-3")
 
 
-def _named_node() -> Object:
+def _named_node() -> Document:
     return templates.node(name=templates.NAMED_NODE, pods=90_000)
 
 

@@ -12,7 +12,7 @@ The cause of a change (see `kernel.trace`) is passed from the watch event to the
 worker. Background work has no cause.
 """
 
-from orrery.client.api import ApiClient, ApiWatch, Document, failure
+from orrery.client.api import ApiClient, ApiWatch, failure
 from orrery.client.component_server import LOCAL, ComponentServer
 from orrery.client.coordination import CoordinatedElector
 from orrery.client.election import LeaderElector
@@ -21,6 +21,7 @@ from orrery.client.informer import Informer, InformerCache, field_of
 from orrery.client.metrics import component_metrics
 from orrery.client.recorder import EventRecorder, reference_to
 from orrery.client.workqueue import WorkQueue
+from orrery.machinery.objects import Document
 
 __all__ = [
     "LOCAL", "ApiClient", "ApiWatch", "InformerCache", "CacheSynced", "ComponentServer", "CoordinatedElector",

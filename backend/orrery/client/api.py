@@ -8,13 +8,12 @@ from typing import Any, Literal
 
 from orrery.client.tls import shake_hands, untrusted
 from orrery.kernel import SECOND, Address, Channel, DeadlineExceeded, Process, RpcFailure, Stream, TimeoutExpired, sleep
-from orrery.machinery.objects import name_of, namespace_of
+from orrery.machinery.objects import Document, name_of, namespace_of
 from orrery.machinery.pki.tls import ClientHello
 from orrery.machinery.resources import PODS, Resource
 from orrery.machinery.serving.metrics import Histogram
 from orrery.machinery.wire import ApiRequest, ApiResponse, StatusError
 
-Document = dict[str, Any]
 PatchType = Literal["merge", "strategic", "json"]
 
 JSON = "application/json"

@@ -8,13 +8,13 @@ from __future__ import annotations
 
 from typing import Any
 
-from orrery.client.api import Document
 from orrery.client.election import LeaderElector
 from orrery.client.informer import Informer
 from orrery.client.workqueue import WorkQueue
 from orrery.kernel import MINUTE, SECOND, RpcError
 from orrery.machinery.elections import moment
 from orrery.machinery.kinds.leases import OLDEST
+from orrery.machinery.objects import Document
 from orrery.machinery.resources import LEASECANDIDATES, LEASES
 from orrery.machinery.wire import StatusError
 

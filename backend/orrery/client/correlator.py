@@ -11,12 +11,10 @@ from __future__ import annotations
 
 from collections import OrderedDict
 from dataclasses import dataclass, field
-from typing import Any, TypeVar
+from typing import TypeVar
 
 from orrery.kernel import MINUTE
-from orrery.machinery.objects import dig
-
-Document = dict[str, Any]
+from orrery.machinery.objects import Document, dig
 
 MAX_KNOWN = 4_096  # entries in each cache (LRU)
 MAX_SIMILAR = 10

@@ -13,10 +13,11 @@ from __future__ import annotations
 from collections.abc import Callable
 from contextlib import suppress
 
-from orrery.client.api import ApiClient, Document
+from orrery.client.api import ApiClient
 from orrery.client.events import LeadershipChanged
 from orrery.client.recorder import EventRecorder
 from orrery.kernel import NO_CAUSE, SECOND, RpcError, TimeoutExpired, sleep
+from orrery.machinery.objects import Document
 from orrery.machinery.resources import LEASES
 from orrery.machinery.wire import StatusError
 

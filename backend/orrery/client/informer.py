@@ -10,12 +10,12 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
-from orrery.client.api import ApiClient, Document
+from orrery.client.api import ApiClient
 from orrery.client.events import CacheSynced
 from orrery.client.tls import TlsError
 from orrery.kernel import MILLISECOND, NO_CAUSE, SECOND, RpcError, StreamEnded, Task, TimeoutExpired, sleep
 from orrery.machinery.indexes import Indexes, IndexFunction
-from orrery.machinery.objects import name_of, namespace_of
+from orrery.machinery.objects import Document, name_of, namespace_of
 from orrery.machinery.resources import Resource
 from orrery.machinery.wire import StatusError
 

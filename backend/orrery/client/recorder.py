@@ -10,10 +10,10 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from orrery.client.api import ApiClient, Document
+from orrery.client.api import ApiClient
 from orrery.client.correlator import Correlator
 from orrery.kernel import SECOND, Queue, RpcError, sleep
-from orrery.machinery.objects import name_of, namespace_of, uid_of
+from orrery.machinery.objects import Document, name_of, namespace_of, uid_of
 from orrery.machinery.resources import EVENTS
 from orrery.machinery.wire import StatusError
 

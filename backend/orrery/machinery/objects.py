@@ -11,6 +11,7 @@ from typing import Any
 from orrery.machinery.time import parse_time
 
 Document = dict[str, Any]
+Object = Mapping[str, Any]  # a document that is only read
 
 _EMPTY: dict[str, Any] = {}
 

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from orrery.machinery.definitions import Schema, schema_of
 from orrery.machinery.fields import Reader
-from orrery.machinery.objects import Document
+from orrery.machinery.objects import Document, Object
 from orrery.machinery.serving.columns import AGE, NAME, Cells, Column, name_and_age
 from orrery.machinery.validation import names
 from orrery.machinery.wire import StatusCause
@@ -17,7 +17,6 @@ from orrery.machinery.writing.strategy import Strategy
 if TYPE_CHECKING:
     from orrery.machinery.custom.kinds import CustomKind
 
-Object = Mapping[str, Any]
 
 CRUD_VERBS = ("create", "delete", "deletecollection", "get", "list", "patch", "update", "watch")
 WITHOUT_COLLECTION_DELETE = tuple(verb for verb in CRUD_VERBS if verb != "deletecollection")

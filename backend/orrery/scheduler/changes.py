@@ -10,7 +10,8 @@ from dataclasses import dataclass
 from enum import Flag, auto
 from typing import Any
 
-Object = dict[str, Any]
+from orrery.machinery.objects import Document
+from orrery.machinery.objects import Object as Object
 
 NODE = "Node"
 ASSIGNED_POD = "AssignedPod"
@@ -76,8 +77,8 @@ class ClusterEvent:
 
     resource: str
     actions: Action
-    old: Object | None = None
-    new: Object | None = None
+    old: Document | None = None
+    new: Document | None = None
 
     @property
     def label(self) -> str:
@@ -85,7 +86,7 @@ class ClusterEvent:
         return next((event_label(self.resource, action) for action in self.actions), f"{self.resource}/")
 
 
-def node_change(old: Object | None, new: Object | None) -> ClusterEvent:
+def node_change(old: Document | None, new: Document | None) -> ClusterEvent:
     """The event for a changed Node; ``actions`` is empty if nothing that the scheduler reads differs."""
     if old is None or new is None:
         return ClusterEvent(NODE, Action.ADD if old is None else Action.DELETE, old, new)
@@ -103,7 +104,7 @@ def node_change(old: Object | None, new: Object | None) -> ClusterEvent:
     return ClusterEvent(NODE, actions, old, new)
 
 
-def object_change(kind: str, old: Object | None, new: Object | None) -> ClusterEvent:
+def object_change(kind: str, old: Document | None, new: Document | None) -> ClusterEvent:
     """The event for a changed object of another kind. Of a Namespace only the labels matter; a DeviceTaintRule changes
     the devices that ResourceSlices offer."""
     if kind == DEVICE_TAINT_RULE:
@@ -117,7 +118,7 @@ def object_change(kind: str, old: Object | None, new: Object | None) -> ClusterE
     return ClusterEvent(kind, actions, old, new)
 
 
-def pod_change(resource: str, old: Object | None, new: Object | None) -> ClusterEvent:
+def pod_change(resource: str, old: Document | None, new: Document | None) -> ClusterEvent:
     """The event for a changed Pod that is assigned (ASSIGNED_POD) or pending (UNSCHEDULED_POD)."""
     if old is None or new is None:
         return ClusterEvent(resource, Action.ADD if old is None else Action.DELETE, old, new)
@@ -137,10 +138,10 @@ def pod_change(resource: str, old: Object | None, new: Object | None) -> Cluster
     return ClusterEvent(resource, actions, old, new)
 
 
-def _resources(spec: Object) -> list[Any]:
+def _resources(spec: Document) -> list[Any]:
     containers = (spec.get("containers") or []) + (spec.get("initContainers") or [])
     return [spec.get("resources"), *(container.get("resources") for container in containers)]
 
 
-def _generated_claims(pod: Object) -> Any:
+def _generated_claims(pod: Document) -> Any:
     return (pod.get("status") or {}).get("resourceClaimStatuses")

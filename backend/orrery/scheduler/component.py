@@ -14,7 +14,7 @@ from typing import Any
 
 from orrery.client import ApiClient, ComponentServer, CoordinatedElector, Informer, LeaderElector
 from orrery.kernel import NO_CAUSE, Process, sleep
-from orrery.machinery.objects import is_deleting, name_of, namespace_of
+from orrery.machinery.objects import Document, is_deleting, name_of, namespace_of
 from orrery.machinery.resources import (
     NAMESPACES,
     NODES,
@@ -45,7 +45,7 @@ from orrery.scheduler.reporting.metrics import SchedulerMetrics
 from orrery.scheduler.reporting.pod_resources import pod_resources
 from orrery.scheduler.reporting.trace_events import queue_fields, scheduler_started, scheduling_decision
 from orrery.scheduler.state.cache import Cache
-from orrery.scheduler.state.nodeinfo import Object, PodInfo, Snapshot
+from orrery.scheduler.state.nodeinfo import PodInfo, Snapshot
 
 STORAGE = tuple(resource for resource in RESOURCES if resource.kind in STORAGE_KINDS)
 DEVICES = tuple(resource for resource in RESOURCES if resource.kind in DEVICE_KINDS)
@@ -169,10 +169,10 @@ class Scheduler:
         for resource in STORAGE:
             self._follow(resource, partial(cache.set_storage, resource.kind))
 
-    def _follow(self, resource: Resource, note: Callable[[str, str, Object | None], None]) -> None:
+    def _follow(self, resource: Resource, note: Callable[[str, str, Document | None], None]) -> None:
         """Calls `note` (namespace, name, the object or None) for each object that is added, changed or deleted."""
 
-        def changed(old: Object | None, new: Object | None) -> None:
+        def changed(old: Document | None, new: Document | None) -> None:
             either = new or old or {}
             note(namespace_of(either), name_of(either), new)
             self._event_handlers.other(resource.kind, old, new, self._process.now_ns, self._process.kernel.cause)
@@ -188,11 +188,11 @@ class Scheduler:
             self._follow(resource, partial(self.cache.set_device_object, resource.kind))
             informer.start()
 
-    def _node(self, old: Object | None, new: Object | None) -> None:
+    def _node(self, old: Document | None, new: Document | None) -> None:
         self._event_handlers.node(old, new, self._process.now_ns, self._process.kernel.cause)
         self._cluster_changed()
 
-    def _pod(self, old: Object | None, new: Object | None) -> None:
+    def _pod(self, old: Document | None, new: Document | None) -> None:
         if new is not None and new["spec"].get("resourceClaims") and DEVICES[0] not in self._informers:
             self._follow_devices()
         self._event_handlers.pod(old, new, self._process.now_ns, self._process.kernel.cause)

@@ -9,8 +9,8 @@ from __future__ import annotations
 from collections.abc import Callable, Container
 
 from orrery.kernel import Cause
-from orrery.machinery.objects import node_name_of, pod_is_terminal, uid_of
-from orrery.scheduler.changes import ASSIGNED_POD, Object, node_change, object_change, pod_change
+from orrery.machinery.objects import Document, node_name_of, pod_is_terminal, uid_of
+from orrery.scheduler.changes import ASSIGNED_POD, node_change, object_change, pod_change
 from orrery.scheduler.queue import SchedulingQueue
 from orrery.scheduler.state.cache import Cache
 from orrery.scheduler.state.nodeinfo import PodInfo
@@ -33,7 +33,7 @@ class EventHandlers:
         self._profiles = profiles
         self._give_up = give_up
 
-    def node(self, old: Object | None, new: Object | None, now: int, cause: Cause) -> None:
+    def node(self, old: Document | None, new: Document | None, now: int, cause: Cause) -> None:
         """A Node was added (no ``old``), changed or deleted (no ``new``)."""
         if new is not None:
             self._cache.set_node(new)
@@ -41,11 +41,11 @@ class EventHandlers:
             self._cache.remove_node(old["metadata"]["name"])
         self._queue.move(node_change(old, new), now, cause)
 
-    def other(self, kind: str, old: Object | None, new: Object | None, now: int, cause: Cause) -> None:
+    def other(self, kind: str, old: Document | None, new: Document | None, now: int, cause: Cause) -> None:
         """An object of another kind that plugins read was added, changed or deleted."""
         self._queue.move(object_change(kind, old, new), now, cause)
 
-    def pod(self, old: Object | None, new: Object | None, now: int, cause: Cause) -> None:
+    def pod(self, old: Document | None, new: Document | None, now: int, cause: Cause) -> None:
         """A Pod was added, changed or deleted. One that has finished counts as deleted: it uses no resources."""
         if old is not None and new is not None and uid_of(old) != uid_of(new):
             self._pod_deleted(old, now, cause)
@@ -58,14 +58,14 @@ class EventHandlers:
         else:
             self._waiting(old, new, now, cause)
 
-    def _assigned(self, old: Object | None, new: Object, now: int, cause: Cause) -> None:
+    def _assigned(self, old: Document | None, new: Document, now: int, cause: Cause) -> None:
         if old is not None and not node_name_of(old):
             self._queue.delete(uid_of(new))
             old = None
         self._cache.set_pod(new)
         self._queue.move(pod_change(ASSIGNED_POD, old, new), now, cause)
 
-    def _waiting(self, old: Object | None, new: Object, now: int, cause: Cause) -> None:
+    def _waiting(self, old: Document | None, new: Document, now: int, cause: Cause) -> None:
         pod = PodInfo(new)
         if pod.scheduler_name not in self._profiles:
             return
@@ -84,7 +84,7 @@ class EventHandlers:
         freed = pod_change(ASSIGNED_POD, pod.object, None)
         self._queue.move(freed, now, cause, lambda other: other.priority <= pod.priority and other.uid != pod.uid)
 
-    def _pod_deleted(self, old: Object, now: int, cause: Cause) -> None:
+    def _pod_deleted(self, old: Document, now: int, cause: Cause) -> None:
         uid = uid_of(old)
         nominated = self._queue.nominator.node_of(uid)  # "" for Pods of other schedulers
         self._queue.delete(uid)
@@ -96,6 +96,6 @@ class EventHandlers:
             self._reservation_released(PodInfo(old), now, cause)
 
 
-def _waits_for(pod: Object) -> str:
+def _waits_for(pod: Document) -> str:
     """The node in the Pod's ``nominatedNodeName``, or ""."""
     return (pod.get("status") or {}).get("nominatedNodeName") or ""

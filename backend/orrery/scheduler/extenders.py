@@ -17,6 +17,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any, TypeVar
 
+from orrery.machinery.objects import Document
 from orrery.scheduler.changes import (
     ASSIGNED_POD,
     CLAIM,
@@ -31,7 +32,7 @@ from orrery.scheduler.config import ExtenderConfig
 from orrery.scheduler.decision import PluginScore
 from orrery.scheduler.framework import MAX_NODE_SCORE, Chance, EventHint, Victims
 from orrery.scheduler.pod_requirements.requests import CPU
-from orrery.scheduler.state.nodeinfo import NodeInfo, Object, PodInfo
+from orrery.scheduler.state.nodeinfo import NodeInfo, PodInfo
 from orrery.scheduler.verdict import Code, Status
 
 Result = TypeVar("Result")
@@ -208,7 +209,7 @@ def is_interested(extender: ExtenderConfig, pod: PodInfo) -> bool:
     return any(name in asked for name, _ in extender.managed)
 
 
-def arguments(extender: ExtenderConfig, pod: PodInfo, nodes: Sequence[NodeInfo]) -> Object:
+def arguments(extender: ExtenderConfig, pod: PodInfo, nodes: Sequence[NodeInfo]) -> Document:
     """``ExtenderArgs``: the Pod and the nodes, or only their names if the extender has its own cache."""
     if extender.node_cache_capable:
         return {"Pod": pod.object, "Nodes": None, "NodeNames": [node.name for node in nodes]}
@@ -216,7 +217,7 @@ def arguments(extender: ExtenderConfig, pod: PodInfo, nodes: Sequence[NodeInfo])
     return {"Pod": pod.object, "Nodes": {"apiVersion": "v1", "kind": "NodeList", "items": items}, "NodeNames": None}
 
 
-def _node(node: NodeInfo) -> Object:
+def _node(node: NodeInfo) -> Document:
     """The parts of a Node that the scheduler keeps: labels, taints and allocatable resources."""
     given = {name: f"{amount}m" if name == CPU else str(amount) for name, amount in node.allocatable.items()}
     return {
@@ -288,7 +289,7 @@ def _scores(extender: ExtenderConfig, found: Any) -> dict[str, int]:
     return scores
 
 
-def _preemption(extender: ExtenderConfig, pod: PodInfo, candidates: Mapping[str, Victims]) -> Object:
+def _preemption(extender: ExtenderConfig, pod: PodInfo, candidates: Mapping[str, Victims]) -> Document:
     """``ExtenderPreemptionArgs``: whole Pods, or only their UIDs if the extender has its own cache."""
     meta = extender.node_cache_capable
     victims = {

@@ -25,10 +25,11 @@ from dataclasses import dataclass, field
 from itertools import islice
 
 from orrery.kernel import NO_CAUSE, SECOND, Cause
+from orrery.machinery.objects import Document
 from orrery.scheduler.changes import UNSCHEDULED_POD, ClusterEvent, pod_change
 from orrery.scheduler.framework import FAULTS, Code, Framework, QueueSortPlugin, Status, raised
 from orrery.scheduler.nominator import Nominator
-from orrery.scheduler.state.nodeinfo import Object, PodInfo
+from orrery.scheduler.state.nodeinfo import PodInfo
 
 INITIAL_BACKOFF_NS = 1 * SECOND
 MAX_BACKOFF_NS = 10 * SECOND
@@ -166,7 +167,7 @@ class SchedulingQueue:
             self.nominator.nominate(pod)
             self._enter(QueuedPod(pod, now, cause, entered_ns=now), now)
 
-    def update(self, old: Object, pod: PodInfo, now: int, cause: Cause = NO_CAUSE) -> None:
+    def update(self, old: Document, pod: PodInfo, now: int, cause: Cause = NO_CAUSE) -> None:
         """A waiting Pod changed, which may itself make it schedulable."""
         event = pod_change(UNSCHEDULED_POD, old, pod.object)
         self.nominator.update((old.get("status") or {}).get("nominatedNodeName") or "", pod)

@@ -8,11 +8,11 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from orrery.client import ApiClient, Document, Informer, LeaderElector, WorkQueue
+from orrery.client import ApiClient, Informer, LeaderElector, WorkQueue
 from orrery.kernel import MINUTE, SECOND, Address, RpcError, sleep
 from orrery.machinery.elections import CANDIDATE_NS, best, has_expired, is_gone, moment, strategy_of
 from orrery.machinery.kinds.leases import OLDEST
-from orrery.machinery.objects import dig, name_of, namespace_of
+from orrery.machinery.objects import Document, dig, name_of, namespace_of
 from orrery.machinery.resources import LEASECANDIDATES, LEASES
 from orrery.machinery.time import format_micro_time
 from orrery.machinery.wire import StatusError

@@ -13,7 +13,7 @@ from orrery.client import ApiClient
 from orrery.cluster.cloud.client import CloudController
 from orrery.cluster.cloud.provider import NOT_FOUND
 from orrery.kernel import MINUTE, SECOND, RpcError, RpcFailure, localized
-from orrery.machinery.objects import condition_is_true, dig, labels_of, name_of
+from orrery.machinery.objects import Document, condition_is_true, dig, labels_of, name_of
 from orrery.machinery.resources import NODES
 from orrery.machinery.wire import StatusError
 
@@ -31,7 +31,6 @@ _LABELS = {
     "zone": ("failure-domain.beta.kubernetes.io/zone", "topology.kubernetes.io/zone"),
 }
 
-Document = dict[str, Any]
 _NOTHING: Mapping[str, str] = MappingProxyType({})
 
 

@@ -6,13 +6,11 @@ Source: Kubernetes, staging/src/k8s.io/cloud-provider/controllers/route.
 
 from __future__ import annotations
 
-from typing import Any
-
 from orrery.cluster.cloud.client import CloudController
 from orrery.controllers.controller import WORKERS
 from orrery.controllers.nodes.node_ipam import cidrs_of
 from orrery.kernel import SECOND, RpcError, localized
-from orrery.machinery.objects import find_condition, name_of, uid_of
+from orrery.machinery.objects import Document, find_condition, name_of, uid_of
 from orrery.machinery.resources import NODES
 from orrery.machinery.time import go_duration
 
@@ -21,8 +19,6 @@ _ALL = "all routes"  # a key that no Node can have
 _CONDITION = "NetworkUnavailable"
 _CREATED = {"status": "False", "reason": "RouteCreated", "message": "RouteController created a route"}
 _MISSING = {"status": "True", "reason": "NoRouteCreated", "message": "RouteController failed to create a route"}
-
-Document = dict[str, Any]
 
 
 class RouteController(CloudController):

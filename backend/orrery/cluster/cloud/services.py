@@ -7,13 +7,22 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
-from typing import Any
 
 from orrery.cluster.cloud.client import CloudController
 from orrery.controllers.controller import cached
 from orrery.kernel import SECOND, RpcError, localized
 from orrery.machinery.ip_families import service_families
-from orrery.machinery.objects import annotations_of, dig, is_deleting, key_of, labels_of, name_of, namespace_of, uid_of
+from orrery.machinery.objects import (
+    Document,
+    annotations_of,
+    dig,
+    is_deleting,
+    key_of,
+    labels_of,
+    name_of,
+    namespace_of,
+    uid_of,
+)
 from orrery.machinery.resources import NODES, SERVICES
 from orrery.machinery.wire import StatusError
 
@@ -31,8 +40,6 @@ _SETTINGS = {
     "uid": "UID", "externalTrafficPolicy": "ExternalTrafficPolicy", "healthCheckNodePort": "HealthCheckNodePort",
     "ipFamilies": "IPFamilies",
 }  # fmt: skip
-
-Document = dict[str, Any]
 
 
 class _Failed(RpcError):

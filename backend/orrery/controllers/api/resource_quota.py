@@ -7,13 +7,12 @@ or their use changes, and every five minutes. Source: Kubernetes, pkg/controller
 from __future__ import annotations
 
 from functools import partial
-from typing import Any
 
 from orrery.client import Informer
 from orrery.controllers.common import reports
 from orrery.controllers.controller import Controller, cached
 from orrery.kernel import SECOND, localized
-from orrery.machinery.objects import dig, meta, namespace_of, pod_is_terminal
+from orrery.machinery.objects import Document, dig, meta, namespace_of, pod_is_terminal
 from orrery.machinery.policies import quotas
 from orrery.machinery.resources import (
     EVENTS,
@@ -24,8 +23,6 @@ from orrery.machinery.resources import (
     SERVICES,
     Resource,
 )
-
-Document = dict[str, Any]
 
 RESYNC_NS = 300 * SECOND
 SETTLE_NS = SECOND // 2  # objects that go together are counted once

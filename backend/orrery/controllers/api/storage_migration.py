@@ -13,11 +13,18 @@ from orrery.kernel import localized
 from orrery.machinery.custom.kinds import kinds_of
 from orrery.machinery.kinds.customresourcedefinitions import stored_version
 from orrery.machinery.kinds.storageversionmigrations import FAILED, RUNNING, SUCCEEDED, migrated
-from orrery.machinery.objects import condition_is_true, conditions_of, dig, meta, name_of, namespace_of, set_condition
+from orrery.machinery.objects import (
+    Document,
+    condition_is_true,
+    conditions_of,
+    dig,
+    meta,
+    name_of,
+    namespace_of,
+    set_condition,
+)
 from orrery.machinery.resources import CUSTOMRESOURCEDEFINITIONS, RESOURCES, STORAGEVERSIONMIGRATIONS, Resource
 from orrery.machinery.wire import StatusError
-
-Document = dict[str, Any]
 
 MIGRATING = "StorageMigrating"
 _AGAIN = (429, 500, 503, 504)  # answers after which the migration is tried again

@@ -6,8 +6,6 @@ how fast it changes. Source: Kubernetes, pkg/controller/podautoscaler.
 
 from __future__ import annotations
 
-from typing import Any
-
 from orrery.controllers.autoscaling import behavior
 from orrery.controllers.autoscaling.plan import NoProposal
 from orrery.controllers.autoscaling.proposals import MetricProposal, ScaleTarget, propose
@@ -18,6 +16,7 @@ from orrery.controllers.common.scales import scale_path
 from orrery.controllers.controller import Controller, cached
 from orrery.kernel import SECOND, RpcError, localized
 from orrery.machinery.objects import (
+    Document,
     conditions_of,
     dig,
     find_condition,
@@ -30,8 +29,6 @@ from orrery.machinery.objects import (
 from orrery.machinery.resources import HORIZONTALPODAUTOSCALERS, PODS
 from orrery.machinery.selectors import LabelSelector, parse_label_selector
 from orrery.machinery.wire import StatusError
-
-Document = dict[str, Any]
 
 PERIOD_NS = 15 * SECOND  # --horizontal-pod-autoscaler-sync-period
 _CONFLICTS = 5  # attempts to change the scale while others change it too

@@ -4,18 +4,15 @@ those of an adapter (``custom.metrics.k8s.io``, ``external.metrics.k8s.io``)."""
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import Any
 
 from orrery.client import ApiClient
 from orrery.controllers.autoscaling.plan import NoProposal, UsageSample
 from orrery.kernel import SECOND, RpcError
 from orrery.machinery import quantity, selectors
-from orrery.machinery.objects import name_of
+from orrery.machinery.objects import Object, name_of
 from orrery.machinery.resources import by_kind
 from orrery.machinery.time import parse_go_duration, parse_time
 from orrery.machinery.wire import StatusError
-
-Object = Mapping[str, Any]
 
 RESOURCE, CUSTOM, EXTERNAL = "resource metrics API", "custom metrics API", "external metrics API"
 _GENERIC = {

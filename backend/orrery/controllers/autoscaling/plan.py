@@ -10,14 +10,12 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from math import ceil
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from orrery.kernel import MINUTE, SECOND
 from orrery.machinery import quantity
-from orrery.machinery.objects import dig, find_condition, is_deleting, name_of, pod_phase, transition_ns
+from orrery.machinery.objects import Object, dig, find_condition, is_deleting, name_of, pod_phase, transition_ns
 from orrery.machinery.time import parse_time
-
-Object = Mapping[str, Any]
 
 TOLERANCE = 0.1  # --horizontal-pod-autoscaler-tolerance
 CPU_INITIALIZATION_NS = 5 * MINUTE  # --horizontal-pod-autoscaler-cpu-initialization-period

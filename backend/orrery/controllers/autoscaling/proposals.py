@@ -20,10 +20,8 @@ from orrery.controllers.autoscaling.plan import (
     usable,
 )
 from orrery.machinery import quantity
-from orrery.machinery.objects import pod_is_ready, pod_phase
+from orrery.machinery.objects import Document, pod_is_ready, pod_phase
 from orrery.machinery.selectors import go_text
-
-Document = dict[str, Any]
 
 
 @dataclass(frozen=True, slots=True)

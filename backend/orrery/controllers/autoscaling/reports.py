@@ -2,11 +2,8 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from orrery.kernel import LocalizedText, localized
-
-Document = dict[str, Any]
+from orrery.machinery.objects import Document
 
 
 def measured(replicas: int, metrics: list[Document], statuses: list[Document]) -> LocalizedText:

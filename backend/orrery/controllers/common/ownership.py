@@ -11,13 +11,13 @@ Source: Kubernetes, pkg/controller/controller_ref_manager.go.
 from __future__ import annotations
 
 from collections.abc import Iterable
-from typing import Any
 
 from orrery.client import ApiClient
 from orrery.controllers.common.reports import RELEASED_IT
 from orrery.controllers.controller import Controller
 from orrery.kernel import localized
 from orrery.machinery.objects import (
+    Document,
     controller_of,
     dig,
     is_controlled_by,
@@ -32,8 +32,6 @@ from orrery.machinery.objects import (
 from orrery.machinery.resources import Resource
 from orrery.machinery.selectors import from_object
 from orrery.machinery.wire import StatusError
-
-Document = dict[str, Any]
 
 
 def adoption(obj: Document, owner: Document) -> Document:

@@ -8,7 +8,6 @@ pkg/controller/garbagecollector, and "Garbage Collection" in its documentation.
 from __future__ import annotations
 
 from functools import partial
-from typing import Any
 
 from orrery.client import Informer
 from orrery.client.api import PatchType
@@ -19,6 +18,7 @@ from orrery.machinery.custom.kinds import kinds_of
 from orrery.machinery.indexes import by_uid
 from orrery.machinery.kinds.customresourcedefinitions import ESTABLISHED
 from orrery.machinery.objects import (
+    Document,
     condition_is_true,
     is_deleting,
     key_of,
@@ -30,8 +30,6 @@ from orrery.machinery.objects import (
 )
 from orrery.machinery.resources import CUSTOMRESOURCEDEFINITIONS, EVENTS, RESOURCES, Resource, by_kind
 from orrery.machinery.wire import StatusError
-
-Document = dict[str, Any]
 
 FOREGROUND = "foregroundDeletion"
 ORPHAN = "orphan"

@@ -9,18 +9,14 @@ Source: Kubernetes, pkg/controller/namespace (deletion/namespaced_resources_dele
 
 from __future__ import annotations
 
-from typing import Any
-
 from orrery.controllers.common import reports
 from orrery.controllers.common.custom_kinds import namespaced_kinds, unavailable_groups
 from orrery.controllers.controller import Controller, cached
 from orrery.kernel import MILLISECOND, MINUTE, SECOND, localized
-from orrery.machinery.objects import conditions_of, dig, is_deleting, meta, pod_is_terminal, set_condition
+from orrery.machinery.objects import Document, conditions_of, dig, is_deleting, meta, pod_is_terminal, set_condition
 from orrery.machinery.resources import NAMESPACES, PODS, RESOURCES, Resource
 from orrery.machinery.time import parse_time
 from orrery.machinery.wire import StatusError
-
-Document = dict[str, Any]
 
 FINALIZER = "kubernetes"
 DELAY_NS = 5 * SECOND  # until every API server refuses new objects in it

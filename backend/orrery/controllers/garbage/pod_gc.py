@@ -6,13 +6,12 @@ Source: Kubernetes, pkg/controller/podgc.
 
 from __future__ import annotations
 
-from typing import Any
-
 from orrery.controllers.common import reports
 from orrery.controllers.controller import Controller, cached
 from orrery.controllers.nodes.node_taints import is_out_of_service
 from orrery.kernel import NO_CAUSE, SECOND, localized
 from orrery.machinery.objects import (
+    Document,
     condition_is_true,
     conditions_of,
     dig,
@@ -27,8 +26,6 @@ from orrery.machinery.objects import (
 )
 from orrery.machinery.resources import NODES, PODS
 from orrery.machinery.wire import StatusError
-
-Document = dict[str, Any]
 
 PERIOD_NS = 20 * SECOND
 QUARANTINE_NS = 40 * SECOND  # minimum time that a Node must be missing

@@ -13,12 +13,10 @@ from orrery.controllers.common import reports
 from orrery.controllers.controller import Controller, cached
 from orrery.kernel import localized
 from orrery.machinery.kinds.secrets import BOOTSTRAP_TOKEN
-from orrery.machinery.objects import name_of, namespace_of, uid_of
+from orrery.machinery.objects import Document, name_of, namespace_of, uid_of
 from orrery.machinery.portable import strict_base64
 from orrery.machinery.resources import SECRETS
 from orrery.machinery.time import parse_time
-
-Document = dict[str, Any]
 
 NAMESPACE = "kube-system"
 

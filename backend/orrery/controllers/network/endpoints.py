@@ -5,8 +5,6 @@ Source: Kubernetes, pkg/controller/endpoint.
 
 from __future__ import annotations
 
-from typing import Any
-
 from orrery.controllers.common import reports
 from orrery.controllers.controller import cached
 from orrery.controllers.network.services import (
@@ -21,6 +19,7 @@ from orrery.controllers.network.trigger_times import TriggerTimes, stamped
 from orrery.kernel import localized
 from orrery.machinery.ip_families import pod_ip, service_families
 from orrery.machinery.objects import (
+    Document,
     annotations_of,
     dig,
     is_deleting,
@@ -34,8 +33,6 @@ from orrery.machinery.objects import (
 )
 from orrery.machinery.resources import ENDPOINTS
 from orrery.machinery.storage.volumes import annotated
-
-Document = dict[str, Any]
 
 MANAGED_BY = "endpoints.kubernetes.io/managed-by"
 MANAGER = "endpoint-controller"

@@ -28,6 +28,7 @@ from orrery.controllers.nodes.node_taints import ZONE
 from orrery.kernel import SECOND, localized
 from orrery.machinery.ip_families import IPV4, pod_ip, service_families
 from orrery.machinery.objects import (
+    Document,
     dig,
     is_deleting,
     labels_of,
@@ -39,8 +40,6 @@ from orrery.machinery.objects import (
     uid_of,
 )
 from orrery.machinery.resources import ENDPOINTSLICES, NODES
-
-Document = dict[str, Any]
 
 LOST_NODE_NS = 15 * SECOND  # retry delay for a Service if the Node of one of its Pods is unknown
 

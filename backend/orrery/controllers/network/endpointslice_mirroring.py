@@ -20,6 +20,7 @@ from orrery.controllers.network.endpointslice_plan import MANAGED_BY, SERVICE_NA
 from orrery.kernel import localized
 from orrery.machinery.ip_families import family_of
 from orrery.machinery.objects import (
+    Document,
     annotations_of,
     dig,
     is_deleting,
@@ -29,8 +30,6 @@ from orrery.machinery.objects import (
     owner_reference,
 )
 from orrery.machinery.resources import ENDPOINTS, ENDPOINTSLICES, SERVICES
-
-Document = dict[str, Any]
 
 MIRROR = "endpointslicemirroring-controller.k8s.io"
 MAX_ADDRESSES = 1000  # of each subset

@@ -17,9 +17,8 @@ from orrery.controllers.network.services import HEADLESS, is_headless
 from orrery.controllers.network.zone_hints import is_automatic
 from orrery.kernel import localized
 from orrery.machinery.ip_families import IPV4
-from orrery.machinery.objects import dig, labels_of, name_of, namespace_of, owner_reference, owners_of, uid_of
+from orrery.machinery.objects import Document, dig, labels_of, name_of, namespace_of, owner_reference, owners_of, uid_of
 
-Document = dict[str, Any]
 PortKey = tuple[tuple[Any, ...], ...]
 
 SERVICE_NAME = "kubernetes.io/service-name"

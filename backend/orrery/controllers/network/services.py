@@ -8,6 +8,7 @@ from typing import Any
 from orrery.controllers.common.lookups import SelectorIndex, selected
 from orrery.controllers.controller import Controller
 from orrery.machinery.objects import (
+    Document,
     dig,
     is_deleting,
     labels_of,
@@ -19,8 +20,6 @@ from orrery.machinery.objects import (
 )
 from orrery.machinery.resources import PODS, SERVICES
 from orrery.machinery.selectors import NOTHING, LabelSelector, from_labels
-
-Document = dict[str, Any]
 
 HEADLESS = "service.kubernetes.io/headless"
 

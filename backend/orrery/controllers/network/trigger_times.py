@@ -6,11 +6,10 @@ Source: Kubernetes, staging/src/k8s.io/endpointslice/util/trigger_time_tracker.g
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
-from orrery.machinery.objects import annotations_of, find_condition, key_of, meta, name_of
+from orrery.machinery.objects import Document, annotations_of, find_condition, key_of, meta, name_of
 
-Document = dict[str, Any]
 ANNOTATION = "endpoints.kubernetes.io/last-change-trigger-time"
 
 

@@ -12,10 +12,8 @@ from math import ceil
 from typing import Any
 
 from orrery.controllers.nodes.node_taints import ZONE
-from orrery.machinery.objects import annotations_of, condition_is_true, dig, labels_of
+from orrery.machinery.objects import Document, annotations_of, condition_is_true, dig, labels_of
 from orrery.machinery.quantity import milli
-
-Document = dict[str, Any]
 
 _ANNOTATIONS = ("service.kubernetes.io/topology-aware-hints", "service.kubernetes.io/topology-mode")  # the first wins
 _CONTROL_PLANE = ("node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/master")

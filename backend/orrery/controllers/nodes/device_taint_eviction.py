@@ -8,13 +8,14 @@ documentation page "Device Taints and Tolerations".
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from orrery.controllers.common import reports
 from orrery.controllers.controller import Controller, cached
 from orrery.controllers.nodes.device_taint_rules import KIND, RuleEffect, condition_of
 from orrery.kernel import SECOND, localized
 from orrery.machinery.objects import (
+    Document,
     conditions_of,
     dig,
     find_condition,
@@ -39,8 +40,6 @@ from orrery.machinery.workloads.resource_claims import (
     rule_selects,
 )
 from orrery.machinery.workloads.tolerations import NO_EXECUTE, tolerates
-
-Document = dict[str, Any]
 
 RULE = "rule:"
 

@@ -7,12 +7,11 @@ pkg/controller/devicetainteviction (maybeUpdateRuleStatus).
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
-from orrery.machinery.objects import dig, namespace_of
+from orrery.machinery.objects import Document, dig, namespace_of
 from orrery.machinery.workloads.tolerations import NO_EXECUTE
 
-Document = dict[str, Any]
 KIND = "EvictionInProgress"
 
 

@@ -11,14 +11,12 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from ipaddress import IPv4Network, IPv6Network, ip_network
-from typing import Any
 
 from orrery.controllers.controller import Controller
 from orrery.kernel import localized
-from orrery.machinery.objects import dig, is_deleting, name_of, uid_of
+from orrery.machinery.objects import Document, dig, is_deleting, name_of, uid_of
 from orrery.machinery.resources import NODES
 
-Document = dict[str, Any]
 Network = IPv4Network | IPv6Network
 
 

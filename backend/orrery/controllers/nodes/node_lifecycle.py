@@ -19,6 +19,7 @@ from orrery.controllers.nodes import node_taints as taints
 from orrery.kernel import NO_CAUSE, SECOND, localized
 from orrery.machinery.indexes import by_node
 from orrery.machinery.objects import (
+    Document,
     condition_is_true,
     conditions_of,
     dig,
@@ -34,8 +35,6 @@ from orrery.machinery.objects import (
 from orrery.machinery.resources import LEASES, NODES, PODS
 from orrery.machinery.time import parse_time
 from orrery.machinery.wire import StatusError
-
-Document = dict[str, Any]
 
 LEASE_NAMESPACE = "kube-node-lease"
 CONDITIONS = ("Ready", "MemoryPressure", "DiskPressure", "PIDPressure")  # what a kubelet reports

@@ -6,12 +6,8 @@ Source: Kubernetes, pkg/controller/nodelifecycle/node_lifecycle_controller.go; t
 
 from __future__ import annotations
 
-from typing import Any
-
 from orrery.kernel import SECOND
-from orrery.machinery.objects import condition_is_true, dig, find_condition, labels_of
-
-Document = dict[str, Any]
+from orrery.machinery.objects import Document, condition_is_true, dig, find_condition, labels_of
 
 NOT_READY = "node.kubernetes.io/not-ready"
 UNREACHABLE = "node.kubernetes.io/unreachable"

@@ -7,12 +7,11 @@ pkg/controller/resourceclaim.
 
 from __future__ import annotations
 
-from typing import Any
-
 from orrery.controllers.common import reports
 from orrery.controllers.controller import Controller, cached
 from orrery.kernel import localized
 from orrery.machinery.objects import (
+    Document,
     annotations_of,
     controller_of,
     dig,
@@ -40,8 +39,6 @@ from orrery.machinery.workloads.resource_claims import (
     created_claims,
     is_reserved_for,
 )
-
-Document = dict[str, Any]
 
 CLAIM = "claim:"
 MAX_BASE = 57  # of a generated name: it gets five more characters

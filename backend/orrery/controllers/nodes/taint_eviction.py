@@ -7,13 +7,12 @@ pkg/controller/tainteviction.
 
 from __future__ import annotations
 
-from typing import Any
-
 from orrery.controllers.common import reports
 from orrery.controllers.controller import Controller, cached
 from orrery.kernel import SECOND, localized
 from orrery.machinery.indexes import by_node
 from orrery.machinery.objects import (
+    Document,
     conditions_of,
     dig,
     key_of,
@@ -26,8 +25,6 @@ from orrery.machinery.objects import (
 )
 from orrery.machinery.resources import NODES, PODS
 from orrery.machinery.workloads.tolerations import NO_EXECUTE, tolerates, untolerated
-
-Document = dict[str, Any]
 
 
 class TaintEvictionController(Controller):

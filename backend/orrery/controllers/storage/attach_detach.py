@@ -13,9 +13,8 @@ Source: Kubernetes, pkg/controller/volume/attachdetach; pkg/volume/csi/csi_attac
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from functools import partial
-from typing import Any
 
 from orrery.controllers.common import reports
 from orrery.controllers.common.lookups import users_of
@@ -26,6 +25,8 @@ from orrery.controllers.storage.flex_attacher import FlexAttacher
 from orrery.kernel import SECOND, localized
 from orrery.machinery.indexes import by_node
 from orrery.machinery.objects import (
+    Document,
+    Object,
     condition_is_true,
     dig,
     is_deleting,
@@ -54,9 +55,6 @@ from orrery.machinery.storage.volumes import (
     uses_storage,
     volume_name_of,
 )
-
-Document = dict[str, Any]
-Object = Mapping[str, Any]
 
 MAX_UNMOUNT_NS = 360 * SECOND  # maxWaitForUnmountDuration
 ATTACH_NS = 120 * SECOND  # the timeout of an attachment, after which its Pods get an event

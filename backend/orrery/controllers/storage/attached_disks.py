@@ -5,14 +5,13 @@ These disks have no VolumeAttachment: the attach-detach controller lists them in
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping
-from typing import Any, NamedTuple
+from collections.abc import Callable, Iterator
+from typing import NamedTuple
 
-from orrery.machinery.objects import dig, name_of
+from orrery.machinery.objects import Object, dig, name_of
 from orrery.machinery.storage.flex_volumes import flex_disk, flex_options
 from orrery.machinery.storage.volumes import claim_name, disk_name, is_read_only
 
-Object = Mapping[str, Any]
 SHARED_MODES = ("ReadWriteMany", "ReadOnlyMany")
 
 

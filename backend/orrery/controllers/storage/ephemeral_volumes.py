@@ -5,12 +5,11 @@ Source: Kubernetes, pkg/controller/volume/ephemeral.
 
 from __future__ import annotations
 
-from typing import Any
-
 from orrery.controllers.common import reports
 from orrery.controllers.controller import Controller, cached
 from orrery.kernel import localized
 from orrery.machinery.objects import (
+    Document,
     dig,
     is_deleting,
     namespace_of,
@@ -20,8 +19,6 @@ from orrery.machinery.objects import (
 )
 from orrery.machinery.resources import PERSISTENTVOLUMECLAIMS, PODS
 from orrery.machinery.storage.volumes import claim_name, made_for
-
-Document = dict[str, Any]
 
 
 class EphemeralVolumeController(Controller):

@@ -6,12 +6,8 @@ This is the provisioner of the StorageClass ``standard`` that a cluster starts w
 
 from __future__ import annotations
 
-from typing import Any
-
-from orrery.machinery.objects import name_of, namespace_of, uid_of
+from orrery.machinery.objects import Document, name_of, namespace_of, uid_of
 from orrery.machinery.storage.volumes import BOUND_BY_CONTROLLER_ANNOTATION, PROVISIONED_BY_ANNOTATION, requested_by
-
-Document = dict[str, Any]
 
 HOST_PATH = "kubernetes.io/host-path"
 MINIKUBE = "k8s.io/minikube-hostpath"  # the name in tutorials that are made for minikube

@@ -19,14 +19,13 @@ Source: Kubernetes, pkg/controller/volume/persistentvolume (syncClaim, syncVolum
 
 from __future__ import annotations
 
-from typing import Any
-
 from orrery.controllers.common import reports
 from orrery.controllers.common.lookups import users_of
 from orrery.controllers.controller import Controller, cached
 from orrery.controllers.storage import host_path, reclaiming
 from orrery.kernel import SECOND, localized
 from orrery.machinery.objects import (
+    Document,
     annotations_of,
     dig,
     is_deleting,
@@ -57,8 +56,6 @@ from orrery.machinery.storage.volumes import (
     volume_name_of,
 )
 from orrery.machinery.wire import StatusError
-
-Document = dict[str, Any]
 
 RESYNC_NS = 15 * SECOND
 """After that a claim that waits is looked at again, whatever happens (--pvclaimbinder-sync-period)."""

@@ -5,14 +5,10 @@ Source: Kubernetes, pkg/controller/volume/persistentvolume (reclaimVolume); pkg/
 
 from __future__ import annotations
 
-from typing import Any
-
 from orrery.machinery import quantity
-from orrery.machinery.objects import annotations_of, dig, name_of
+from orrery.machinery.objects import Document, annotations_of, dig, name_of
 from orrery.machinery.storage.csi_migration import csi_of
 from orrery.machinery.storage.volumes import PROVISIONED_BY_ANNOTATION, capacity_of
-
-Document = dict[str, Any]
 
 NAMESPACE = "default"  # of the Pods that empty volumes
 RECYCLER = "recycler-for-"  # begins their names

@@ -6,16 +6,13 @@ Source: Kubernetes, pkg/controller/volume/expand.
 
 from __future__ import annotations
 
-from typing import Any
-
 from orrery.controllers.common import reports
 from orrery.controllers.controller import Controller, cached
 from orrery.kernel import localized
+from orrery.machinery.objects import Document
 from orrery.machinery.resources import PERSISTENTVOLUMECLAIMS
 from orrery.machinery.storage.expansion import needs_expansion
 from orrery.machinery.storage.volumes import requested_by
-
-Document = dict[str, Any]
 
 
 class VolumeExpansionController(Controller):

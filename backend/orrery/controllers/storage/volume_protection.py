@@ -8,16 +8,12 @@ Source: Kubernetes, pkg/controller/volume/pvcprotection and pvprotection.
 
 from __future__ import annotations
 
-from typing import Any
-
 from orrery.controllers.common.lookups import users_of
 from orrery.controllers.controller import Controller, cached
 from orrery.kernel import localized
-from orrery.machinery.objects import dig, is_deleting, meta, namespace_of, pod_is_terminal
+from orrery.machinery.objects import Document, dig, is_deleting, meta, namespace_of, pod_is_terminal
 from orrery.machinery.resources import PERSISTENTVOLUMECLAIMS, PERSISTENTVOLUMES, PODS, Resource
 from orrery.machinery.storage.volumes import CLAIM_FINALIZER, VOLUME_FINALIZER, claims_of
-
-Document = dict[str, Any]
 
 
 class VolumeProtection(Controller):

@@ -18,6 +18,7 @@ from orrery.machinery.expressions.cron import Schedule, parse_schedule, time_zon
 from orrery.machinery.kinds.cronjobs import FORBID, REPLACE
 from orrery.machinery.kinds.jobs import is_job_finished, job_state
 from orrery.machinery.objects import (
+    Document,
     annotations_of,
     dig,
     is_controlled_by,
@@ -33,8 +34,6 @@ from orrery.machinery.objects import (
 from orrery.machinery.resources import CRONJOBS, JOBS
 from orrery.machinery.time import format_date, format_time, parse_time
 from orrery.machinery.wire import StatusError
-
-Document = dict[str, Any]
 
 SCHEDULED = "batch.kubernetes.io/cronjob-scheduled-timestamp"
 MARGIN_NS = 100 * MILLISECOND  # after the scheduled second, so that it has surely begun

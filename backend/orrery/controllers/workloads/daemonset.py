@@ -6,8 +6,6 @@ the templates. Source: Kubernetes, pkg/controller/daemon.
 
 from __future__ import annotations
 
-from typing import Any
-
 from orrery.controllers.common import reports
 from orrery.controllers.common.lookups import claimable
 from orrery.controllers.common.own_writes import LOOK_AGAIN_NS, OwnWrites
@@ -20,6 +18,7 @@ from orrery.controllers.workloads.pods import available_in_ns
 from orrery.kernel import SECOND, localized
 from orrery.machinery.indexes import by_node
 from orrery.machinery.objects import (
+    Document,
     dig,
     is_controlled_by,
     is_deleting,
@@ -29,8 +28,6 @@ from orrery.machinery.objects import (
     uid_of,
 )
 from orrery.machinery.resources import CONTROLLERREVISIONS, DAEMONSETS, NODES, PODS
-
-Document = dict[str, Any]
 
 BURST = 250  # Pods created or deleted in one sync
 BACKOFF_FIRST_NS, MAX_BACKOFF_NS = SECOND, 15 * 60 * SECOND

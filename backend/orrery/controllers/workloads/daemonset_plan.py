@@ -12,6 +12,7 @@ from typing import Any
 
 from orrery.controllers.workloads.pods import available_in_ns, pod_from_template, resolve
 from orrery.machinery.objects import (
+    Document,
     annotations_of,
     dig,
     is_deleting,
@@ -26,7 +27,6 @@ from orrery.machinery.objects import (
 from orrery.machinery.selectors import node_selector
 from orrery.machinery.workloads.tolerations import NO_EXECUTE, NO_SCHEDULE, untolerated
 
-Document = dict[str, Any]
 ByNode = Mapping[str, list[Document]]
 
 HASH = "controller-revision-hash"

@@ -7,8 +7,6 @@ in ``deployment_plan``, the texts of the status in ``deployment_status``. Source
 
 from __future__ import annotations
 
-from typing import Any
-
 from orrery.controllers.common import reports
 from orrery.controllers.common.lookups import WORKLOADS, claimable, controlled_by
 from orrery.controllers.common.own_writes import LOOK_AGAIN_NS, OwnWrites
@@ -18,6 +16,7 @@ from orrery.controllers.workloads import deployment_plan as plan
 from orrery.controllers.workloads import deployment_status
 from orrery.kernel import localized
 from orrery.machinery.objects import (
+    Document,
     annotations_of,
     conditions_of,
     controller_of,
@@ -35,8 +34,6 @@ from orrery.machinery.objects import (
 from orrery.machinery.resources import DEPLOYMENTS, PODS, REPLICASETS
 from orrery.machinery.selectors import from_object
 from orrery.machinery.wire import StatusError
-
-Document = dict[str, Any]
 
 
 class DeploymentController(Controller):

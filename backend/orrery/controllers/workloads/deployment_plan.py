@@ -5,11 +5,10 @@ Source: Kubernetes, pkg/controller/deployment (rolling.go, sync.go) and util/dep
 
 from __future__ import annotations
 
-from typing import Any
-
 from orrery.controllers.workloads.pods import resolve, template_hash
 from orrery.machinery.apply.client_apply import LAST_APPLIED
 from orrery.machinery.objects import (
+    Document,
     annotations_of,
     dig,
     is_deleting,
@@ -19,8 +18,6 @@ from orrery.machinery.objects import (
     namespace_of,
     owner_reference,
 )
-
-Document = dict[str, Any]
 
 HASH = "pod-template-hash"
 REVISION = "deployment.kubernetes.io/revision"

@@ -8,14 +8,10 @@ Source: Kubernetes, pkg/controller/deployment/progress.go and sync.go, util/depl
 
 from __future__ import annotations
 
-from typing import Any
-
 from orrery.controllers.workloads.deployment_plan import count, limits, replicas, total
 from orrery.kernel import SECOND
-from orrery.machinery.objects import conditions_of, dig, meta, name_of
+from orrery.machinery.objects import Document, conditions_of, dig, meta, name_of
 from orrery.machinery.time import parse_time
-
-Document = dict[str, Any]
 
 UNSET = 2**31 - 1  # this value of a deadline or a history limit means none
 

@@ -12,8 +12,6 @@ Source: Kubernetes, pkg/controller/disruption.
 
 from __future__ import annotations
 
-from typing import Any
-
 from orrery.controllers.common import reports
 from orrery.controllers.common.lookups import SelectorIndex, selected
 from orrery.controllers.common.scales import discover, scale_path
@@ -21,6 +19,7 @@ from orrery.controllers.controller import Controller, cached
 from orrery.kernel import SECOND, localized
 from orrery.machinery.budgets import allowed_condition, selector_of
 from orrery.machinery.objects import (
+    Document,
     condition_is_true,
     conditions_of,
     controller_of,
@@ -48,8 +47,6 @@ from orrery.machinery.resources import (
 from orrery.machinery.selectors import go_text
 from orrery.machinery.time import parse_time
 from orrery.machinery.wire import StatusError
-
-Document = dict[str, Any]
 
 DELETION_TIMEOUT_NS = 120 * SECOND
 STALE_TIMEOUT_NS = 120 * SECOND

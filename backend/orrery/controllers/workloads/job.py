@@ -20,6 +20,7 @@ from orrery.controllers.workloads.pod_control import PodControl
 from orrery.kernel import localized
 from orrery.machinery.kinds.jobs import OLD_JOB_NAME, is_job_finished
 from orrery.machinery.objects import (
+    Document,
     conditions_of,
     controller_of,
     find_condition,
@@ -36,8 +37,6 @@ from orrery.machinery.resources import JOBS, PODS
 from orrery.machinery.serving.metrics import Counter
 from orrery.machinery.wire import StatusError
 from orrery.machinery.workloads.job_indexes import indexes_text
-
-Document = dict[str, Any]
 
 BURST = 500  # Pods created, deleted or counted in one sync
 OUR_NAME = "kubernetes.io/job-controller"

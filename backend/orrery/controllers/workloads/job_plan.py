@@ -14,6 +14,7 @@ from orrery.controllers.workloads.job_policies import match_failure, match_succe
 from orrery.controllers.workloads.pods import DeletionRank, pod_from_template, sidecar_statuses
 from orrery.kernel import SECOND
 from orrery.machinery.objects import (
+    Document,
     annotations_of,
     condition_is_true,
     dig,
@@ -29,8 +30,6 @@ from orrery.machinery.objects import (
 from orrery.machinery.time import parse_time
 from orrery.machinery.validation.jobs import INDEXED
 from orrery.machinery.workloads.job_indexes import parse_indexes
-
-Document = dict[str, Any]
 
 FINALIZER = "batch.kubernetes.io/job-tracking"
 INDEX = "batch.kubernetes.io/job-completion-index"

@@ -11,8 +11,6 @@ from typing import Any, NamedTuple
 from orrery.machinery.objects import conditions_of, dig, name_of, namespace_of
 from orrery.machinery.workloads.job_indexes import parse_indexes
 
-Document = dict[str, Any]
-
 
 class Match(NamedTuple):
     """The action of the first rule that matches a failed Pod; ``failure`` is why the Job fails, if it does."""

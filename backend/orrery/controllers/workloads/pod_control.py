@@ -6,17 +6,14 @@ Source: Kubernetes, pkg/controller/controller_utils.go (RealPodControl, slowStar
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Any
 
 from orrery.client import Informer
 from orrery.controllers.common.own_writes import OwnWrites
 from orrery.controllers.controller import Controller, is_of_terminating_namespace
 from orrery.kernel import RpcError
-from orrery.machinery.objects import is_deleting, name_of, namespace_of, uid_of
+from orrery.machinery.objects import Document, is_deleting, name_of, namespace_of, uid_of
 from orrery.machinery.resources import PODS
 from orrery.machinery.wire import StatusError
-
-Document = dict[str, Any]
 
 
 class PodControl:

@@ -4,13 +4,14 @@ order in which Pods are deleted."""
 from __future__ import annotations
 
 from functools import cmp_to_key
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 import orjson
 
 from orrery.kernel import SECOND
 from orrery.kernel.randomness import NAME_ALPHABET
 from orrery.machinery.objects import (
+    Document,
     annotations_of,
     dig,
     find_condition,
@@ -24,8 +25,6 @@ from orrery.machinery.objects import (
     uid_of,
 )
 from orrery.machinery.time import parse_time
-
-Document = dict[str, Any]
 
 DELETION_COST = "controller.kubernetes.io/pod-deletion-cost"
 PHASES = {"Pending": 0, "Unknown": 1, "Running": 2}
@@ -94,7 +93,6 @@ def deletion_order(pods: list[Document], ranks: dict[str, int], now_ns: int) -> 
     often, younger. `ranks`: by uid, how many related Pods share the node. Source: ActivePodsWithRanks in
     controller_utils.go.
     """
-
 
     def compare(one: DeletionRank, other: DeletionRank) -> int:
         return _before(one, other, now_ns)

@@ -6,8 +6,6 @@ Kubernetes, pkg/controller/replicaset.
 
 from __future__ import annotations
 
-from typing import Any
-
 from orrery.controllers.common import reports
 from orrery.controllers.common.lookups import claimable, controlled_by, orphans_for
 from orrery.controllers.common.own_writes import LOOK_AGAIN_NS
@@ -18,6 +16,7 @@ from orrery.controllers.workloads.pod_tally import PodTallies, PodTally
 from orrery.controllers.workloads.pods import deletion_order, pod_from_template
 from orrery.kernel import localized
 from orrery.machinery.objects import (
+    Document,
     conditions_of,
     controller_of,
     dig,
@@ -36,8 +35,6 @@ from orrery.machinery.objects import (
 )
 from orrery.machinery.resources import PODS, REPLICASETS, REPLICATIONCONTROLLERS, Resource
 from orrery.machinery.selectors import of_workload
-
-Document = dict[str, Any]
 
 BURST = 500  # Pods created or deleted in one sync
 FAILURE = "ReplicaFailure"

@@ -9,7 +9,6 @@ Source: Kubernetes, pkg/controller/daemon/update.go and pkg/controller/history.
 from __future__ import annotations
 
 from collections.abc import Collection
-from typing import Any
 
 import orjson
 
@@ -19,6 +18,7 @@ from orrery.controllers.controller import Controller
 from orrery.controllers.workloads.pods import template_hash
 from orrery.kernel import localized
 from orrery.machinery.objects import (
+    Document,
     annotations_of,
     dig,
     is_controlled_by,
@@ -31,8 +31,6 @@ from orrery.machinery.objects import (
 )
 from orrery.machinery.resources import CONTROLLERREVISIONS, Resource
 from orrery.machinery.wire import StatusError
-
-Document = dict[str, Any]
 
 HASH = "controller-revision-hash"  # of Pods, and of the revisions of DaemonSets
 STATEFUL_HASH = "controller.kubernetes.io/hash"  # of the revisions of StatefulSets

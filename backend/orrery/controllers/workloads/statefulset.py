@@ -6,8 +6,6 @@ unless the retention policy says otherwise. Source: Kubernetes, pkg/controller/s
 
 from __future__ import annotations
 
-from typing import Any
-
 from orrery.controllers.common import reports
 from orrery.controllers.common.lookups import claimable
 from orrery.controllers.common.own_writes import LOOK_AGAIN_NS, OwnWrites
@@ -19,6 +17,7 @@ from orrery.controllers.workloads.pod_control import PodControl
 from orrery.controllers.workloads.pods import available_in_ns
 from orrery.kernel import localized
 from orrery.machinery.objects import (
+    Document,
     dig,
     is_deleting,
     key_of,
@@ -32,8 +31,6 @@ from orrery.machinery.objects import (
 )
 from orrery.machinery.resources import CONTROLLERREVISIONS, PERSISTENTVOLUMECLAIMS, PODS, STATEFULSETS
 from orrery.machinery.wire import StatusError
-
-Document = dict[str, Any]
 
 
 class StatefulPodControl(PodControl):

@@ -16,6 +16,7 @@ from orrery.controllers.workloads.pods import available_in_ns, pod_from_template
 from orrery.controllers.workloads.revisions import HASH, template_of
 from orrery.machinery.kinds.statefulsets import DELETE, PARALLEL, RETAIN, ROLLING
 from orrery.machinery.objects import (
+    Document,
     conditions_of,
     controller_of,
     dig,
@@ -31,8 +32,6 @@ from orrery.machinery.objects import (
     pod_phase,
     uid_of,
 )
-
-Document = dict[str, Any]
 
 POD_NAME = "statefulset.kubernetes.io/pod-name"
 POD_INDEX = "apps.kubernetes.io/pod-index"

@@ -5,16 +5,12 @@ Source: Kubernetes, pkg/controller/ttlafterfinished.
 
 from __future__ import annotations
 
-from typing import Any
-
 from orrery.controllers.common import reports
 from orrery.controllers.controller import Controller, cached
 from orrery.kernel import SECOND, localized
 from orrery.machinery.kinds.jobs import is_job_finished
-from orrery.machinery.objects import conditions_of, is_deleting, name_of, namespace_of, transition_ns, uid_of
+from orrery.machinery.objects import Document, conditions_of, is_deleting, name_of, namespace_of, transition_ns, uid_of
 from orrery.machinery.resources import JOBS
-
-Document = dict[str, Any]
 
 
 class TtlAfterFinishedController(Controller):

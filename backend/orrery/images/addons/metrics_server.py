@@ -6,7 +6,6 @@ It keeps nothing but the last two readings. ``--metric-resolution`` is the time 
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from typing import Any
 from urllib.parse import parse_qs, urlsplit
 
 import orjson
@@ -16,7 +15,7 @@ from orrery.images.addons.exposition import parse
 from orrery.images.addons.usage_metrics import UsageMetrics
 from orrery.images.addons.usage_store import Scrape, Usage, UsageStore, scrape
 from orrery.kernel import NO_CAUSE, SECOND, Address, Channel, Fatal, Process, RpcError, sleep
-from orrery.machinery.objects import dig, labels_of, name_of
+from orrery.machinery.objects import Document, dig, labels_of, name_of
 from orrery.machinery.resources import NODES, PODS
 from orrery.machinery.selectors import parse_label_selector
 from orrery.machinery.time import format_time, go_duration, parse_go_duration
@@ -28,7 +27,6 @@ GROUP = "metrics.k8s.io/v1beta1"
 PORT, KUBELET_PORT = 10250, 10250
 RESOLUTION, TIMEOUT_NS = "60s", 10 * SECOND  # the defaults; the published manifest sets 15 s
 _VERBS = ["get", "list"]
-Document = dict[str, Any]
 
 
 class MetricsServer:

@@ -6,19 +6,16 @@ cluster-proportional-autoscaler.
 
 from __future__ import annotations
 
-from typing import Any
-
 import orjson
 
 from orrery.client import ApiClient
 from orrery.kernel import NO_CAUSE, SECOND, Fatal, Process, RpcError, sleep
 from orrery.machinery import quantity
-from orrery.machinery.objects import dig
+from orrery.machinery.objects import Document, dig
 from orrery.machinery.resources import CONFIGMAPS, NODES, by_name
 from orrery.machinery.wire import StatusError
 from orrery.userland.program import Launch
 
-Document = dict[str, Any]
 POLL_S = 10
 
 

@@ -14,9 +14,9 @@ from orrery.machinery.definitions import META, Schema, definition_name, definiti
 from orrery.machinery.encoding.go_fields import message_of, messages
 from orrery.machinery.encoding.protobuf import CUSTOM, INT_OR_STRING, MAGIC, QUANTITY, RAW_EXTENSION
 from orrery.machinery.encoding.protobuf_wire import FIXED64, data, number, part, varint
+from orrery.machinery.objects import Object
 from orrery.machinery.time import parse_time
 
-Document = Mapping[str, Any]
 Writer = Callable[[int, Any], bytes]  # a field's number and its value
 _SECOND = 10**9
 
@@ -29,7 +29,7 @@ def has_protobuf(group: str, version: str, kind: str) -> bool:
     return name is not None and message_of(name) in messages()
 
 
-def encode_protobuf(document: Document) -> bytes:
+def encode_protobuf(document: Object) -> bytes:
     """A document of a built-in kind."""
     api_version, kind = document["apiVersion"], document["kind"]
     group, _, version = api_version.rpartition("/")
@@ -43,13 +43,13 @@ def encode_protobuf(document: Document) -> bytes:
     return MAGIC + part(1, described) + part(2, raw) + part(3, b"") + part(4, b"")
 
 
-def encode_event(event: Document) -> bytes:
+def encode_event(event: Object) -> bytes:
     """One event of a watch: its length, then a ``WatchEvent`` that carries the whole object."""
     message = part(1, event["type"].encode()) + part(2, part(1, encode_protobuf(event["object"])))
     return struct.pack(">I", len(message)) + message
 
 
-def _partial(document: Document) -> bytes:
+def _partial(document: Object) -> bytes:
     items = document.get("items")
     kind = "ObjectMeta" if items is None else "ListMeta"
     raw = part(1, _of_definition(META + kind)(document["metadata"]))
@@ -57,14 +57,14 @@ def _partial(document: Document) -> bytes:
 
 
 @cache
-def _of_definition(name: str) -> Callable[[Document], bytes]:
+def _of_definition(name: str) -> Callable[[Object], bytes]:
     return _message(message_of(name), definitions()[name].get("properties", {}))
 
 
-def _message(message: str, properties: Mapping[str, Schema]) -> Callable[[Document], bytes]:
+def _message(message: str, properties: Mapping[str, Schema]) -> Callable[[Object], bytes]:
     """The function that writes a message of that type."""
     plain: dict[str, tuple[int, Writer]] = {}
-    inlined: list[tuple[int, Callable[[Document], bytes]]] = []
+    inlined: list[tuple[int, Callable[[Object], bytes]]] = []
     for at, field in messages().get(message, {}).items():
         if field.inlined:
             own = definitions().get(f"io.k8s.{field.inlined}", {}).get("properties", {})
@@ -72,7 +72,7 @@ def _message(message: str, properties: Mapping[str, Schema]) -> Callable[[Docume
         elif field.name in properties:
             plain[field.name] = (at, _field(properties[field.name]))
 
-    def write(document: Document) -> bytes:
+    def write(document: Object) -> bytes:
         parts = []
         for key, value in document.items():
             if key in plain and value is not None:

@@ -5,13 +5,12 @@ Version 1 knows only the target for CPU; the rest is in its annotations, as in K
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from typing import Any
 
 import orjson
 
 from orrery.machinery import quantity
-from orrery.machinery.objects import Document, annotations_of, dig, name_of
+from orrery.machinery.objects import Document, Object, annotations_of, dig, name_of
 from orrery.machinery.resource import Conversion, Resource, status_of
 from orrery.machinery.serving.columns import AGE, NAME, NONE, UNKNOWN, UNSET, Cells, Column, age
 from orrery.machinery.validation import metrics, names
@@ -21,8 +20,6 @@ from orrery.machinery.workloads.autoscaler_annotations import flat_metric, go_be
 from orrery.machinery.writing import schema
 from orrery.machinery.writing.defaults import part_of, set_defaults
 from orrery.machinery.writing.strategy import Strategy
-
-Object = Mapping[str, Any]
 
 CPU_PERCENT = 80
 SOURCES = {

@@ -9,10 +9,9 @@ from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
 from orrery.machinery import quantity
-from orrery.machinery.objects import Document, annotations_of, dig, put
+from orrery.machinery.objects import Document, Object, annotations_of, dig, put
 from orrery.machinery.workloads.pod_resources import OF_PODS, of_containers
 
-Object = Mapping[str, Any]
 Amounts = Mapping[str, Any]
 
 CONTAINER, POD, CLAIM = "Container", "Pod", "PersistentVolumeClaim"

@@ -5,17 +5,15 @@ Source: Kubernetes, pkg/quota/v1/evaluator/core.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
-from typing import Any
+from collections.abc import Iterable
 
 from orrery.machinery import quantity
-from orrery.machinery.objects import dig, is_deleting, meta, pod_is_terminal
+from orrery.machinery.objects import Object, dig, is_deleting, meta, pod_is_terminal
 from orrery.machinery.resource import Resource
 from orrery.machinery.storage.volumes import class_of, requested_by
 from orrery.machinery.time import parse_time
 from orrery.machinery.workloads.pod_resources import qos_class, total
 
-Object = Mapping[str, Any]
 Usage = dict[str, str]
 
 SCOPES = (

@@ -5,11 +5,9 @@ back. Stored objects keep the in-tree form. Source: ``k8s.io/csi-translation-lib
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
-from orrery.machinery.objects import Document, dig, labels_of, name_of
-
-Object = Mapping[str, Any]
+from orrery.machinery.objects import Document, Object, dig, labels_of, name_of
 
 MIGRATED_TO_ANNOTATION = "pv.kubernetes.io/migrated-to"
 MIGRATED_PLUGINS_ANNOTATION = "storage.alpha.kubernetes.io/migrated-plugins"  # of a CSINode

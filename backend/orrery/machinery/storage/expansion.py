@@ -5,14 +5,9 @@ Sources: kubernetes-csi/external-resizer (resize_status.go); Kubernetes, pkg/vol
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Any
-
 from orrery.machinery import quantity
-from orrery.machinery.objects import Document, conditions_of, dig, is_deleting, put, set_condition
+from orrery.machinery.objects import Document, Object, conditions_of, dig, is_deleting, put, set_condition
 from orrery.machinery.storage.volumes import requested_by
-
-Object = Mapping[str, Any]
 
 RESIZING, PENDING, FAILED = "Resizing", "FileSystemResizePending", "ControllerResizeError"  # conditions
 IN_CONTROLLER, INFEASIBLE = "ControllerResizeInProgress", "ControllerResizeInfeasible"

@@ -2,14 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Any, Protocol
+from typing import Protocol
 
 import orjson
 
-from orrery.machinery.objects import dig
-
-Object = Mapping[str, Any]
+from orrery.machinery.objects import Object, dig
 
 
 class FlexFailed(Exception):

@@ -12,6 +12,7 @@ from typing import Any, TypeVar
 from orrery.machinery import quantity
 from orrery.machinery.objects import (
     Document,
+    Object,
     annotations_of,
     controller_of,
     dig,
@@ -26,7 +27,6 @@ from orrery.machinery.objects import (
 )
 from orrery.machinery.selectors import LabelSelector, from_object
 
-Object = Mapping[str, Any]
 Volume = TypeVar("Volume", bound=Mapping[str, Any])
 
 CLASS_ANNOTATION = "volume.beta.kubernetes.io/storage-class"

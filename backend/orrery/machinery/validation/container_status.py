@@ -2,15 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from typing import Any
 
 from orrery.machinery import quantity
+from orrery.machinery.objects import Object
 from orrery.machinery.validation.causes import duplicate, forbidden, invalid, not_supported, required, too_long
 from orrery.machinery.validation.security import identifier
 from orrery.machinery.wire import StatusCause
 
-Object = Mapping[str, Any]
 _HEALTH = ("Healthy", "Unhealthy", "Unknown")
 _LAST_USER = 2**32 - 1
 _MESSAGE_LONGEST = 1024

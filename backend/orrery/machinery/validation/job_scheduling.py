@@ -2,14 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Any
-
-from orrery.machinery.objects import dig
+from orrery.machinery.objects import Object, dig
 from orrery.machinery.validation.causes import invalid
 from orrery.machinery.wire import StatusCause
-
-Object = Mapping[str, Any]
 
 
 def check(spec: Object, path: str) -> list[StatusCause]:

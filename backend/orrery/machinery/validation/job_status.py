@@ -5,17 +5,15 @@ Source: ``validateJobStatus`` and ``getStatusValidationOptions``. Most rules mat
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
-from typing import Any
+from collections.abc import Iterator
 
-from orrery.machinery.objects import condition_is_true, dig, find_condition
+from orrery.machinery.objects import Object, condition_is_true, dig, find_condition
 from orrery.machinery.time import parse_time
 from orrery.machinery.validation import names
 from orrery.machinery.validation.causes import bare_invalid, duplicate, invalid, required
 from orrery.machinery.wire import StatusCause
 from orrery.machinery.workloads.job_indexes import parse_indexes
 
-Object = Mapping[str, Any]
 _COUNTS = ("active", "succeeded", "failed", "ready", "terminating")
 _MET, _TARGET = "SuccessCriteriaMet", "FailureTarget"
 _CONDITIONS = "status.conditions"

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from typing import Any
 
 import orjson
 
 from orrery.machinery.encoding.internal_json import internal
+from orrery.machinery.objects import Object
 from orrery.machinery.validation import job_scheduling, names, pods
 from orrery.machinery.validation.causes import (
     bare_invalid,
@@ -20,8 +21,6 @@ from orrery.machinery.validation.causes import (
 )
 from orrery.machinery.wire import StatusCause
 from orrery.machinery.workloads.job_indexes import parse_indexes
-
-Object = Mapping[str, Any]
 
 INDEXED, NON_INDEXED = "Indexed", "NonIndexed"
 REPLACEMENTS = ("Failed", "TerminatingOrFailed")

@@ -2,10 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Any
-
-from orrery.machinery.objects import annotations_of, dig, node_name_of
+from orrery.machinery.objects import Object, annotations_of, dig, node_name_of
 from orrery.machinery.validation import addresses, container_status, names, pod_annotations, volume_health
 from orrery.machinery.validation.causes import (
     by_rule,
@@ -21,7 +18,6 @@ from orrery.machinery.validation.pod_updates import annotation_updates
 from orrery.machinery.wire import StatusCause
 from orrery.machinery.workloads.restarts import ALL, restarts_after
 
-Object = Mapping[str, Any]
 _PLAIN_CONDITIONS = ("PodScheduled", "Ready", "Initialized")
 _GROUPS = ("containers", "initContainers", "ephemeralContainers")
 

@@ -7,16 +7,14 @@ object first (``GetValidationOptionsFromPodSpecAndMeta`` and the like). All othe
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Mapping, Sequence
-from typing import TYPE_CHECKING, Any, NamedTuple
+from collections.abc import Callable, Sequence
+from typing import TYPE_CHECKING, NamedTuple
 
-from orrery.machinery.objects import dig
+from orrery.machinery.objects import Object, dig
 from orrery.machinery.wire import StatusCause
 
 if TYPE_CHECKING:
     from orrery.machinery.resource import Resource
-
-Object = Mapping[str, Any]
 
 
 class Tolerated(NamedTuple):

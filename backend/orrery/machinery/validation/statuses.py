@@ -3,15 +3,13 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Mapping, Sequence
-from typing import Any
+from collections.abc import Callable, Sequence
 
-from orrery.machinery.objects import dig
+from orrery.machinery.objects import Object, dig
 from orrery.machinery.validation import names
 from orrery.machinery.validation.causes import by_rule, duplicate, invalid, not_supported, required, too_long
 from orrery.machinery.wire import StatusCause
 
-Object = Mapping[str, Any]
 _STATUSES = ("False", "True", "Unknown")
 _REASON = re.compile("[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?")
 _REASON_HELP = (

@@ -2,15 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Any
-
-from orrery.machinery.objects import dig
+from orrery.machinery.objects import Object, dig
 from orrery.machinery.validation.causes import duplicate, not_found, one_of, required, too_long, too_many
 from orrery.machinery.validation.statuses import reason_form
 from orrery.machinery.wire import StatusCause
 
-Object = Mapping[str, Any]
 _STATUSES = ("DataLoss", "Degraded", "Inaccessible")
 _MAX_CONDITIONS, _LONGEST = 16, {"reason": 256, "message": 1024}
 

@@ -2,16 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from typing import Any
 
 from orrery.machinery import quantity
-from orrery.machinery.objects import dig
+from orrery.machinery.objects import Object, dig
 from orrery.machinery.validation import names, placement
 from orrery.machinery.validation.causes import by_rule, forbidden, invalid, not_supported, required
 from orrery.machinery.wire import StatusCause
-
-Object = Mapping[str, Any]
 
 ACCESS_MODES = ("ReadOnlyMany", "ReadWriteMany", "ReadWriteOnce", "ReadWriteOncePod")
 VOLUME_MODES = ("Block", "Filesystem")

@@ -7,14 +7,14 @@ The API server does this once, when the Pod is created, so that schedulers only 
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import Any
 
-Object = dict[str, Any]
+from orrery.machinery.objects import Document
+
 _REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
 _PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution"
 
 
-def with_label_keys(pod: Object, *, unless_written: bool = False) -> Object:
+def with_label_keys(pod: Document, *, unless_written: bool = False) -> Document:
     """The Pod with the values of these labels in its selectors; the same object if it has no such keys.
 
     ``unless_written``: for Pods that may come from an API server, which has already changed their selectors.
@@ -22,7 +22,7 @@ def with_label_keys(pod: Object, *, unless_written: bool = False) -> Object:
     spec = pod.get("spec") or {}
     labels = (pod.get("metadata") or {}).get("labels") or {}
     affinity, constraints = spec.get("affinity"), spec.get("topologySpreadConstraints")
-    changed: Object = {}
+    changed: Document = {}
     if affinity and (merged := _affinity(affinity, labels, unless_written)) != affinity:
         changed["affinity"] = merged
     if constraints and (spread := [_merged(each, labels, unless_written) for each in constraints]) != constraints:
@@ -30,7 +30,7 @@ def with_label_keys(pod: Object, *, unless_written: bool = False) -> Object:
     return {**pod, "spec": {**spec, **changed}} if changed else pod
 
 
-def _affinity(affinity: Object, labels: Mapping[str, str], unless_written: bool) -> Object:
+def _affinity(affinity: Document, labels: Mapping[str, str], unless_written: bool) -> Document:
     result = dict(affinity)
     for side in ("podAffinity", "podAntiAffinity"):
         part = affinity.get(side)
@@ -48,7 +48,7 @@ def _affinity(affinity: Object, labels: Mapping[str, str], unless_written: bool)
     return result
 
 
-def _merged(term: Object, labels: Mapping[str, str], unless_written: bool) -> Object:
+def _merged(term: Document, labels: Mapping[str, str], unless_written: bool) -> Document:
     """A term or constraint with the requirements from its keys. An absent selector matches nothing and stays absent."""
     selector = term.get("labelSelector")
     if selector is None:
@@ -65,5 +65,5 @@ def _merged(term: Object, labels: Mapping[str, str], unless_written: bool) -> Ob
     return {**term, "labelSelector": {**selector, "matchExpressions": [*written, *added]}} if added else term
 
 
-def _requirements(keys: Sequence[str], operator: str, labels: Mapping[str, str]) -> list[Object]:
+def _requirements(keys: Sequence[str], operator: str, labels: Mapping[str, str]) -> list[Document]:
     return [{"key": key, "operator": operator, "values": [labels[key]]} for key in keys if key in labels]

@@ -8,10 +8,9 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
-from orrery.machinery.objects import dig, is_controlled_by, key_of, name_of, uid_of
+from orrery.machinery.objects import Document, dig, is_controlled_by, key_of, name_of, uid_of
 from orrery.machinery.workloads.tolerations import NO_EXECUTE, NO_SCHEDULE, untolerated
 
-Document = dict[str, Any]
 Device = tuple[str, str, str]
 Share = tuple[str, str, str, str]  # a device, and which share of it if claims share it
 """Driver, pool and name."""

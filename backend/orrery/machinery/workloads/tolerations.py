@@ -9,7 +9,8 @@ import re
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-Object = dict[str, Any]
+from orrery.machinery.objects import Document
+
 Toleration = Mapping[str, Any]
 
 NO_SCHEDULE = "NoSchedule"
@@ -20,7 +21,7 @@ COMPARISON_GATE = "TaintTolerationComparisonOperators"
 CANONICAL_INTEGER = re.compile("0|-?[1-9][0-9]*")
 
 
-def tolerates(toleration: Object, taint: Object) -> bool:
+def tolerates(toleration: Document, taint: Document) -> bool:
     """True if one toleration covers the taint. An empty effect or key (with Exists) covers every one."""
     effect, key = toleration.get("effect"), toleration.get("key")
     if effect and effect != taint.get("effect"):
@@ -38,7 +39,7 @@ def tolerates(toleration: Object, taint: Object) -> bool:
     return value > limit if operator == "Gt" else operator == "Lt" and value < limit
 
 
-def in_effect(tolerations: list[Object], compares: bool) -> list[Object]:
+def in_effect(tolerations: list[Document], compares: bool) -> list[Document]:
     """The tolerations that a component knows: those with Gt and Lt only if it ``compares``, as its gate says."""
     return tolerations if compares else [each for each in tolerations if each.get("operator") not in COMPARISONS]
 
@@ -50,7 +51,7 @@ def number_in(text: object) -> int | None:
     return int(text) if -(1 << 63) <= int(text) < 1 << 63 else None
 
 
-def untolerated(taints: Iterable[Object], tolerations: list[Object], effects: tuple[str, ...]) -> Object | None:
+def untolerated(taints: Iterable[Document], tolerations: list[Document], effects: tuple[str, ...]) -> Document | None:
     """The first taint with one of ``effects`` that no toleration covers."""
     for taint in taints:
         if taint.get("effect") in effects and not any(tolerates(each, taint) for each in tolerations):

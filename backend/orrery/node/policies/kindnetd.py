@@ -7,13 +7,12 @@ kernel lets all connections through ("fail open"); while it hangs, their packets
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from typing import Any
 
 from orrery.client import ApiClient, Informer
 from orrery.kernel import Process
 from orrery.machinery.ip_families import pod_ips
-from orrery.machinery.objects import dig, key_of, labels_of, namespace_of, pod_is_terminal
+from orrery.machinery.objects import Object, dig, key_of, labels_of, namespace_of, pod_is_terminal
 from orrery.machinery.policies.rbac import GROUP
 from orrery.machinery.resources import NAMESPACES, NETWORKPOLICIES, PODS
 from orrery.node.policies.rules import (
@@ -25,8 +24,6 @@ from orrery.node.policies.rules import (
     decide,
     parse_policy,
 )
-
-Object = Mapping[str, Any]
 
 ACCOUNT = "kindnet"
 

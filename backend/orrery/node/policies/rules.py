@@ -9,12 +9,11 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from ipaddress import IPv4Network, IPv6Network, ip_address, ip_network
-from typing import Any, Literal, NamedTuple
+from typing import Literal, NamedTuple
 
-from orrery.machinery.objects import key_of, labels_of, namespace_of
+from orrery.machinery.objects import Object, key_of, labels_of, namespace_of
 from orrery.machinery.selectors import LabelSelector, from_object
 
-Object = Mapping[str, Any]
 Direction = Literal["Ingress", "Egress"]
 Network = IPv4Network | IPv6Network
 
@@ -28,6 +27,7 @@ class NewConnection(NamedTuple):
     target: str
     port: int
     protocol: str = "TCP"
+
 
 class PolicyPeer(NamedTuple):
     """One end of a connection. Without ``pod``, the address belongs to no Pod, or to one with ``hostNetwork``."""

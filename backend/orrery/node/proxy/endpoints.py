@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
-from typing import Any, NamedTuple
+from collections.abc import Iterable
+from typing import NamedTuple
 
 from orrery.machinery.ip_families import IPV4, with_port
-
-Object = Mapping[str, Any]
+from orrery.machinery.objects import Object
 
 
 class Endpoint(NamedTuple):

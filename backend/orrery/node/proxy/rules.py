@@ -8,18 +8,16 @@ from __future__ import annotations
 
 import base64
 import hashlib
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable
 from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import lru_cache
 from ipaddress import ip_address, ip_network
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from orrery.machinery.ip_families import IPV4, as_block, canonical, cluster_ips, family_of, with_port
-from orrery.machinery.objects import key_of, labels_of, namespace_of
+from orrery.machinery.objects import Object, key_of, labels_of, namespace_of
 from orrery.node.proxy.endpoints import Endpoint, Place, usable
-
-Object = Mapping[str, Any]
 
 SERVICE_LABEL = "kubernetes.io/service-name"
 CLUSTER_IP, EXTERNAL_IP, BALANCER_IP, NODE_PORT = "cluster IP", "external IP", "loadbalancer IP", "node port"

@@ -5,13 +5,12 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 
 from orrery.kernel import localized
-from orrery.machinery.objects import dig, namespace_of, node_name_of, uid_of
+from orrery.machinery.objects import Object, dig, namespace_of, node_name_of, uid_of
 from orrery.machinery.resources import NODES, RESOURCECLAIMS, RESOURCESLICES
 from orrery.machinery.workloads.resource_claims import created_claims, device_of, results_of
 from orrery.node.events import DevicesChanged
 from orrery.pictures.picture import Asked, NothingToDraw, Picture, PictureRun, figure
 from orrery.pictures.scheduling import placing
-from orrery.pictures.scheduling.placing import Document
 from orrery.pictures.things import component_box, node_border, pod_box, shortened
 from orrery.records.figures import Arrow, Border, Box, Figure, Graph, Line, Panel
 from orrery.run.projections.objects import Stored
@@ -96,17 +95,17 @@ def _of_drivers(run: PictureRun) -> Iterator[_Device]:
             )
 
 
-def _wanted(pod: Document, devices: list[_Device]) -> dict[str, int]:
+def _wanted(pod: Object, devices: list[_Device]) -> dict[str, int]:
     offered = {device.offered_as for device in devices if not device.pool}
     return {name: count for name, count in pod_requests(dict(pod.get("spec") or {})).items() if name in offered}
 
 
-def _users(run: PictureRun, devices: list[_Device]) -> list[Document]:
+def _users(run: PictureRun, devices: list[_Device]) -> list[Object]:
     kinds = list({(device.offered_as, bool(device.pool)): device for device in devices}.values())
     return [pod for pod in placing.users_pods(run) if dig(pod, "spec", "resourceClaims") or _wanted(pod, kinds)]
 
 
-def _given(pod: Document, wanted: list[str], devices: list[_Device]) -> Iterator[Arrow]:
+def _given(pod: Object, wanted: list[str], devices: list[_Device]) -> Iterator[Arrow]:
     """The devices that a kubelet gave to a Pod, or that none is left."""
     source = f"pod:{uid_of(pod)}"
     yield from (_use(source, device, "") for device in devices if device.holder == uid_of(pod))
@@ -122,7 +121,7 @@ def _use(source: str, device: _Device, label: str) -> Arrow:
                  tone="bad" if device.fault else "ok", refused=bool(device.fault))
 
 
-def _claims(run: PictureRun, pod: Document) -> list[Stored]:
+def _claims(run: PictureRun, pod: Object) -> list[Stored]:
     found = (run.projections.objects.get(RESOURCECLAIMS, namespace_of(pod), name) for name in created_claims(pod))
     return [claim for claim in found if claim is not None][:2]
 

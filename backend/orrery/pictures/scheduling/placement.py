@@ -7,6 +7,7 @@ from orrery.kernel import localized
 from orrery.machinery import quantity
 from orrery.machinery.budgets import covers
 from orrery.machinery.objects import (
+    Object,
     dig,
     is_deleting,
     labels_of,
@@ -21,7 +22,7 @@ from orrery.pictures import shared_words
 from orrery.pictures.picture import Asked, NothingToDraw, Picture, PictureRun, figure
 from orrery.pictures.scheduling import placing
 from orrery.pictures.scheduling.placement_rules import BUILT_IN_TAINTS, avoided_labels, node_keys, rule_lines
-from orrery.pictures.scheduling.placing import HOSTNAME, ZONE, Column, Document
+from orrery.pictures.scheduling.placing import HOSTNAME, ZONE, Column
 from orrery.pictures.things import node_border, pod_box, shortened
 from orrery.records.figures import Arrow, Border, Box, Figure, Graph, Line, Panel
 from orrery.scheduler.decision import Preemption
@@ -39,11 +40,11 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     return _Placement(run, asked).figure()
 
 
-def _priority(pod: Document) -> int:
+def _priority(pod: Object) -> int:
     return int(dig(pod, "spec", "priority", default=0))
 
 
-def _cpu(pod: Document) -> int:
+def _cpu(pod: Object) -> int:
     return pod_requests(dict(pod.get("spec") or {})).get(CPU, 0)
 
 
@@ -82,14 +83,14 @@ class _Placement:
         graph = Graph(columns=placing.around(self._queue(), self._zones(borders)), arrows=tuple(self._arrows(borders)))
         return figure(Panel(body=graph, title=placing.part_of_nodes(len(nodes), len(nodes) + left_out)))
 
-    def _pods(self) -> list[Document]:
+    def _pods(self) -> list[Object]:
         chosen, namespace = placing.asked_pods(self.run, self.asked), self.asked.one("namespace")
         if not namespace:
             return chosen or placing.users_pods(self.run)
         rest = [each.document for each in self.run.projections.objects.all_of(PODS) if each.namespace == namespace]
         return [*chosen, *(pod for pod in rest if pod not in chosen and not pod_is_terminal(pod))]
 
-    def _has_waited(self, pod: Document) -> bool:
+    def _has_waited(self, pod: Object) -> bool:
         """Whether it found no node before the picture's instant, and got one since."""
         last = self.last.get(uid_of(pod))
         if last is None or not node_name_of(pod) or not 0 < self.asked.since_ns <= last.time_ns:
@@ -98,7 +99,7 @@ class _Placement:
 
     # -- nodes
 
-    def _nodes(self) -> tuple[list[Document], int]:
+    def _nodes(self) -> tuple[list[Object], int]:
         """Those with Pods come first if there are too many. Control planes count only if they have some."""
         used = {*map(node_name_of, self.pods), *(node for node, _ in self.victims.values())}
         nodes = [
@@ -125,7 +126,7 @@ class _Placement:
             found.append(placing.zone_border(self.run, zone, *members, state=state))
         return found
 
-    def _node(self, node: Document) -> Border:
+    def _node(self, node: Object) -> Border:
         name = name_of(node)
         room = quantity.milli(dig(node, "status", "allocatable", "cpu", default="0"))
         here = [pod for pod in self.pods if node_name_of(pod) == name and pod is not self.filtered]
@@ -144,7 +145,7 @@ class _Placement:
             tone="orange" if is_cordoned else "plain", per_row=1 if has_middle and len(things) < 3 else 2,
         )
 
-    def _badges(self, node: Document) -> Iterator[Box]:
+    def _badges(self, node: Object) -> Iterator[Box]:
         name = name_of(node)
         if dig(node, "spec", "unschedulable"):
             yield Box(id=f"cordon:{name}", title=shared_words.CORDONED, symbol="lock", tone="orange",
@@ -161,7 +162,7 @@ class _Placement:
 
     # -- Pods
 
-    def _pod(self, pod: Document, room: int = 0) -> Box:
+    def _pod(self, pod: Object, room: int = 0) -> Box:
         lines = list(islice(rule_lines(pod), MOST_RULES))
         if not lines and not node_name_of(pod):
             lines = list(islice(avoided_labels(pod, self.pods), 1))
@@ -182,11 +183,11 @@ class _Placement:
             lines.append(Line(text=shared_words.NEW, tone="blue"))
         return box.model_copy(update={"lines": tuple(lines)})
 
-    def _is_new(self, pod: Document) -> bool:
+    def _is_new(self, pod: Object) -> bool:
         stored = self.run.projections.objects.get(PODS, namespace_of(pod), name_of(pod))
         return stored is not None and stored.created_ns >= self.asked.since_ns
 
-    def _protected(self, pod: Document, box: Box) -> Box | Border:
+    def _protected(self, pod: Object, box: Box) -> Box | Border:
         """With a border if its disruption budget allows no eviction."""
         for budget in self.run.projections.objects.all_of(PODDISRUPTIONBUDGETS):
             is_exhausted = dig(budget.document, "status", "disruptionsAllowed") == 0

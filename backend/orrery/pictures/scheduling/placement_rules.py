@@ -3,8 +3,8 @@
 from collections.abc import Iterator
 
 from orrery.kernel import localized
-from orrery.machinery.objects import dig, labels_of
-from orrery.pictures.scheduling.placing import HOSTNAME, ZONE, Document, label_words
+from orrery.machinery.objects import Object, dig, labels_of
+from orrery.pictures.scheduling.placing import HOSTNAME, ZONE, label_words
 from orrery.pictures.things import shortened
 from orrery.records.figures import Line
 from orrery.scheduler.pod_requirements.node_selector import preferred_terms, required_terms
@@ -14,7 +14,7 @@ REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
 BUILT_IN_TAINTS = "node.kubernetes.io/"
 
 
-def rule_lines(pod: Document) -> Iterator[Line]:
+def rule_lines(pod: Object) -> Iterator[Line]:
     """A selector that only names a node is left out: the picture shows the Pod there."""
     spec = dict(pod.get("spec") or {})
     required = [_wanted(key, [value]) for key, value in (spec.get("nodeSelector") or {}).items() if key != HOSTNAME]
@@ -34,7 +34,7 @@ def rule_lines(pod: Document) -> Iterator[Line]:
         yield Line(text=f"maxSkew={each.get('maxSkew')}", tone="teal")
 
 
-def avoided_labels(pod: Document, others: list[Document]) -> Iterator[Line]:
+def avoided_labels(pod: Object, others: list[Object]) -> Iterator[Line]:
     """The Pod's labels that the anti-affinity of other Pods names."""
     for other in others:
         for term in _pod_terms(other, "podAntiAffinity"):
@@ -43,7 +43,7 @@ def avoided_labels(pod: Document, others: list[Document]) -> Iterator[Line]:
                     yield Line(text=label_words(key, value), tone="pink", mono=True)
 
 
-def node_keys(pod: Document) -> list[str]:
+def node_keys(pod: Object) -> list[str]:
     """The keys of the node labels that the Pod's rules depend on."""
     spec = dict(pod.get("spec") or {})
     terms = [*(required_terms(spec) or ()), *(term for _, term in preferred_terms(spec))]
@@ -57,11 +57,11 @@ def node_keys(pod: Document) -> list[str]:
     ]
 
 
-def _pod_terms(pod: Document, kind: str) -> list[Document]:
+def _pod_terms(pod: Object, kind: str) -> list[Object]:
     return list(dig(pod, "spec", "affinity", kind, REQUIRED) or ())
 
 
-def _selected(term: Document) -> str:
+def _selected(term: Object) -> str:
     values = (dig(term, "labelSelector", "matchLabels") or {}).values()
     return shortened(", ".join(values) or term_text(term.get("labelSelector") or {}) or "*", 24)
 
@@ -70,8 +70,8 @@ def _wanted(key: str, values: list[str]) -> str:
     return shortened(", ".join(values), 28) if key in (ZONE, HOSTNAME) else label_words(key, ",".join(values))
 
 
-def _term(term: Document) -> str:
-    found: list[Document] = term.get("matchExpressions") or []
+def _term(term: Object) -> str:
+    found: list[Object] = term.get("matchExpressions") or []
     if len(found) == 1 and found[0].get("operator") == "In":
         return _wanted(found[0].get("key", ""), found[0].get("values") or [])
     return shortened(term_text(dict(term)), 40)

@@ -1,11 +1,11 @@
 """What the pictures of scheduling share: decisions about Pods, refusals in a few words, and Pods that are gone."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from typing import Any
 
 from orrery.apiserver.events import RequestAudited
 from orrery.kernel import localized
-from orrery.machinery.objects import labels_of, name_of, node_name_of, pod_is_terminal, uid_of
+from orrery.machinery.objects import Object, labels_of, name_of, node_name_of, pod_is_terminal, uid_of
 from orrery.machinery.resources import NODES, PODS
 from orrery.pictures import shared_words
 from orrery.pictures.picture import Asked, PictureRun
@@ -14,7 +14,6 @@ from orrery.records.figures import Border, Box, Tone
 from orrery.scheduler.decision import FilterVerdict
 from orrery.scheduler.events import SchedulingDecision
 
-Document = Mapping[str, Any]
 Column = tuple[Box | Border, ...]
 
 ZONE, HOSTNAME = "topology.kubernetes.io/zone", "kubernetes.io/hostname"
@@ -74,19 +73,19 @@ def last_decision(run: PictureRun, uid: str) -> SchedulingDecision | None:
     return next(reversed(decisions(run, uid)), None)
 
 
-def users_pods(run: PictureRun) -> list[Document]:
+def users_pods(run: PictureRun) -> list[Object]:
     """The Pods outside kube-system that have not ended, oldest first."""
     found = sorted(run.projections.objects.all_of(PODS), key=lambda stored: stored.created_ns)
     return [each.document for each in found if each.namespace != SYSTEM and not pod_is_terminal(each.document)]
 
 
-def asked_pods(run: PictureRun, asked: Asked) -> list[Document]:
+def asked_pods(run: PictureRun, asked: Asked) -> list[Object]:
     """The Pods among the subjects that still exist, in the subjects' order."""
     by_uid = {uid_of(stored.document): stored.document for stored in run.projections.objects.all_of(PODS)}
     return [by_uid[uid] for uid in asked.all("pod") if uid in by_uid]
 
 
-def pod_subjects(pods: Sequence[Document]) -> Iterator[tuple[str, str]]:
+def pod_subjects(pods: Sequence[Object]) -> Iterator[tuple[str, str]]:
     """Those without a node first."""
     for pod in sorted(pods, key=lambda pod: bool(node_name_of(pod)))[:MOST_SUBJECTS]:
         yield f"pod:{uid_of(pod)}", name_of(pod)

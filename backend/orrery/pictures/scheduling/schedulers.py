@@ -5,11 +5,10 @@ from collections.abc import Iterator
 
 from orrery.apiserver.events import RequestAudited
 from orrery.kernel import localized
-from orrery.machinery.objects import dig, name_of, namespace_of, node_name_of, uid_of
+from orrery.machinery.objects import Object, dig, name_of, namespace_of, node_name_of, uid_of
 from orrery.pictures import shared_words
 from orrery.pictures.picture import Asked, NothingToDraw, Picture, PictureRun, figure
 from orrery.pictures.scheduling import placing
-from orrery.pictures.scheduling.placing import Document
 from orrery.pictures.things import pod_box, shortened
 from orrery.records.figures import Arrow, Box, Figure, Graph, Line, Tone
 from orrery.scheduler.events import SchedulerStarted, SchedulingDecision
@@ -55,7 +54,7 @@ class _Drawing:
         )
         return Graph(columns=tuple(filter(None, columns)), arrows=tuple(arrows))
 
-    def add(self, pod: Document) -> None:
+    def add(self, pod: Object) -> None:
         name = dig(pod, "spec", "schedulerName", default=DEFAULT)
         box, decision = pod_box(pod), placing.last_decision(self.run, uid_of(pod))
         self.pods.append(box)
@@ -89,7 +88,7 @@ class _Drawing:
         host = self.run.kernel.hosts.get(name)
         return host is not None and process in host.processes and host.processes[process].alive
 
-    def _bound(self, pod: Document, source: str) -> None:
+    def _bound(self, pod: Object, source: str) -> None:
         """A Pod that has its node without a recent decision."""
         users = [
             each.user for each in self.run.projections.recent.of(RequestAudited)

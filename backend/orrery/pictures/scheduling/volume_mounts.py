@@ -4,14 +4,13 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from orrery.kernel import SECOND, localized
-from orrery.machinery.objects import dig, name_of, namespace_of, node_name_of, uid_of
+from orrery.machinery.objects import Object, dig, name_of, namespace_of, node_name_of, uid_of
 from orrery.machinery.resources import EVENTS, PODS, VOLUMEATTACHMENTS
 from orrery.machinery.storage.volumes import attachment_name, capacity_of, claim_name
 from orrery.node.csi import node_socket
 from orrery.node.events import VolumeChanged
 from orrery.pictures import shared_words
 from orrery.pictures.picture import PictureRun
-from orrery.pictures.scheduling.placing import Document
 from orrery.pictures.things import component_box, pod_box, shortened
 from orrery.records.figures import Arrow, Bar, Bars, Box, Graph, Line, Pin, Stretch
 from orrery.run.projections.objects import Stored
@@ -31,7 +30,7 @@ def volume_box(volume: Stored) -> Box:
                tone="orange", lines=(Line(text=capacity_of(volume.document)),), address=f"object:{volume.id}")
 
 
-def mount_panels(run: PictureRun, pod: Document, claim: Stored, volume: Stored) -> Iterator[Graph | Bars]:
+def mount_panels(run: PictureRun, pod: Object, claim: Stored, volume: Stored) -> Iterator[Graph | Bars]:
     """The kubelet and the driver, the steps, and how long the kubelet waited before it reported a failure."""
     has_started = dig(pod, "status", "phase") in ("Running", "Succeeded")
     done = {
@@ -63,7 +62,7 @@ def mount_panels(run: PictureRun, pod: Document, claim: Stored, volume: Stored) 
         yield _waited(run, pod, failure)
 
 
-def _path(pod: Document, claim: Stored) -> str:
+def _path(pod: Object, claim: Stored) -> str:
     names = [each["name"] for each in dig(pod, "spec", "volumes") or () if claim_name(pod, each) == claim.name]
     mounts = (mount for each in dig(pod, "spec", "containers") or () for mount in each.get("volumeMounts") or ())
     return next((str(mount["mountPath"]) for mount in mounts if mount["name"] in names), "")
@@ -113,7 +112,7 @@ def _driver_box(run: PictureRun, node: str, driver: str) -> Box:
     return pod_box(pod, title=title, symbol="gear", lines=lines)
 
 
-def _failure(run: PictureRun, pod: Document) -> Stored | None:
+def _failure(run: PictureRun, pod: Object) -> Stored | None:
     return next((
         each for each in run.projections.objects.all_of(EVENTS)
         if each.document.get("reason") in ("FailedMount", "FailedAttachVolume")
@@ -121,7 +120,7 @@ def _failure(run: PictureRun, pod: Document) -> Stored | None:
     ), None)
 
 
-def _waited(run: PictureRun, pod: Document, failure: Stored) -> Bars:
+def _waited(run: PictureRun, pod: Object, failure: Stored) -> Bars:
     stored = run.projections.objects.get(PODS, namespace_of(pod), name_of(pod))
     seconds = max(1, round((failure.created_ns - (stored or failure).created_ns) / SECOND))
     label = localized("{seconds} s", "{seconds}초", seconds=seconds)

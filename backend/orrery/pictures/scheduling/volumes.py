@@ -5,13 +5,13 @@ from collections.abc import Iterator
 from orrery.apiserver.events import RequestAudited
 from orrery.kernel import localized
 from orrery.machinery.kinds.pods import pod_status
-from orrery.machinery.objects import dig, node_name_of, uid_of
+from orrery.machinery.objects import Object, dig, node_name_of, uid_of
 from orrery.machinery.resources import PERSISTENTVOLUMECLAIMS, PERSISTENTVOLUMES, PODS, STORAGECLASSES, Resource
 from orrery.machinery.storage.volumes import claims_of, class_of, is_bound, requested_by, volume_name_of
 from orrery.pictures import shared_words
 from orrery.pictures.picture import Asked, NothingToDraw, Picture, PictureRun, figure
 from orrery.pictures.scheduling import placing
-from orrery.pictures.scheduling.placing import ZONE, Document
+from orrery.pictures.scheduling.placing import ZONE
 from orrery.pictures.scheduling.volume_mounts import mount_panels, volume_box
 from orrery.pictures.things import node_border, pod_box, shortened
 from orrery.records.figures import Arrow, Border, Box, Figure, Graph, Line
@@ -44,7 +44,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     return figure(_binding(run, claim, volume, pods[:MOST_PODS]))
 
 
-def _pods(run: PictureRun, claim: Stored) -> list[Document]:
+def _pods(run: PictureRun, claim: Stored) -> list[Object]:
     return [
         each.document for each in run.projections.objects.all_of(PODS)
         if each.namespace == claim.namespace and any(name == claim.name for name, _ in claims_of(each.document))
@@ -70,7 +70,7 @@ def _class_box(run: PictureRun, name: str, field: str) -> Box:
     )
 
 
-def _binding(run: PictureRun, claim: Stored, volume: Stored | None, pods: list[Document]) -> Graph:
+def _binding(run: PictureRun, claim: Stored, volume: Stored | None, pods: list[Object]) -> Graph:
     bound = is_bound(claim.document) and dig(claim.document, "status", "phase") == "Bound"
     middle = [Box(
         id="claim", kind=shared_words.CLAIM, title=shortened(claim.name, 28), symbol="file",
@@ -94,7 +94,7 @@ def _binding(run: PictureRun, claim: Stored, volume: Stored | None, pods: list[D
     return Graph(columns=(_places(run, pods) or (nobody,), tuple(middle), (right,)), arrows=tuple(arrows))
 
 
-def _use(run: PictureRun, pod: Document) -> Arrow:
+def _use(run: PictureRun, pod: Object) -> Arrow:
     decision = None if node_name_of(pod) else placing.last_decision(run, uid_of(pod))
     if decision is not None and _CONFLICT in decision.message:
         return Arrow(source=f"pod:{uid_of(pod)}", target="volume", tone="bad", refused=True,
@@ -102,7 +102,7 @@ def _use(run: PictureRun, pod: Document) -> Arrow:
     return Arrow(source=f"pod:{uid_of(pod)}", target="claim", tone="blue", label=shared_words.USES)
 
 
-def _places(run: PictureRun, pods: list[Document]) -> placing.Column:
+def _places(run: PictureRun, pods: list[Object]) -> placing.Column:
     """Each Pod on its node and in its zone; a waiting one in the zone that it selects."""
     on_nodes: dict[str, list[Box]] = {}
     zones: dict[str, list[Box | Border]] = {}

@@ -1,17 +1,16 @@
 """What an `AppRecord` says about an object of each kind. Pure functions."""
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable
 from typing import Any
 
 from orrery.kernel import localized
 from orrery.machinery.ip_families import with_port
-from orrery.machinery.objects import dig, find_condition
+from orrery.machinery.objects import Object, dig, find_condition
 from orrery.machinery.selectors import from_object
 from orrery.records.applications import AppRole, IngressRoute
 from orrery.records.base import DisplayText
 from orrery.records.texts import localize
 
-Object = Mapping[str, Any]
 Fields = dict[str, Any]
 
 MOST_RULES = 8

@@ -1,17 +1,15 @@
 """The run at one instant: its objects, the faults that last, and the causes of steps."""
 
-from collections.abc import Iterable, Mapping
-from typing import Any
+from collections.abc import Iterable
 
 from orrery.cluster import Cluster
 from orrery.kernel import localized
+from orrery.machinery.objects import Object
 from orrery.machinery.resources import Resource
 from orrery.run.projections import Projections
 from orrery.run.stories import names
 from orrery.run.stories.lines import RUNNING
 from orrery.run.stories.steps import ORIGINS, StoryStep
-
-Document = Mapping[str, Any]
 
 # Steps of another Pod that explain something about this one.
 ENDINGS = ("deleted", "evicted", "gone", "ended", "exited", "nominated")
@@ -75,7 +73,7 @@ class RunAtInstant:
     def _last(self, address: str, kind: str) -> StoryStep | None:
         return next((step for step in reversed(self._log.of(address, self._at_ns)) if step.kind == kind), None)
 
-    def _document(self, resource: Resource, namespace: str, name: str) -> Document | None:
+    def _document(self, resource: Resource, namespace: str, name: str) -> Object | None:
         past = self._versions.past(resource, namespace, name)
         version = past.at(self._at_ns) if past is not None else None
         return self._versions.document(past, version) if past is not None and version is not None else None

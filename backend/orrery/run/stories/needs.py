@@ -4,16 +4,16 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from orrery.kernel import localized
-from orrery.machinery.objects import dig, node_name_of, uid_of
+from orrery.machinery.objects import Object, dig, node_name_of, uid_of
 from orrery.machinery.resources import PERSISTENTVOLUMECLAIMS
 from orrery.run.stories import names
-from orrery.run.stories.instant import Document, RunAtInstant
+from orrery.run.stories.instant import RunAtInstant
 from orrery.run.stories.pods import NEEDED
 from orrery.run.stories.steps import StoryStep
 
 
 class UnmetNeeds(RunAtInstant):
-    def _withheld(self, pod: Document, obstacle: StoryStep) -> Iterator[StoryStep]:
+    def _withheld(self, pod: Object, obstacle: StoryStep) -> Iterator[StoryStep]:
         """The deletion of an object that an obstacle names, and the warnings about the Pod's unbound claims."""
         namespace = pod["metadata"]["namespace"]
         for kind in NEEDED:
@@ -29,7 +29,7 @@ class UnmetNeeds(RunAtInstant):
                 address = f"object:object/{PERSISTENTVOLUMECLAIMS.plural}/{namespace}/{name}"
                 yield from filter(None, [self._last(address, "warned")])
 
-    def _unserved(self, service: Document, ready: Sequence[Document], since: StoryStep) -> list[StoryStep]:
+    def _unserved(self, service: Object, ready: Sequence[Object], since: StoryStep) -> list[StoryStep]:
         """Why a Service may not answer although it has endpoints. `since`: its line about them."""
         steps = []
         for port in dig(service, "spec", "ports", default=()):
@@ -52,7 +52,7 @@ class UnmetNeeds(RunAtInstant):
             steps.append(self._running(names.CLUSTER, text, since))
         return steps
 
-    def _is_closed(self, pod: Document, port: int | str) -> bool:
+    def _is_closed(self, pod: Object, port: int | str) -> bool:
         """Only a container that still runs tells on which ports it listens."""
         if isinstance(port, str):
             declared = (each for container in pod["spec"]["containers"] for each in container.get("ports") or ())

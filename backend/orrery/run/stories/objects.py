@@ -1,20 +1,18 @@
 """Rules for writes of nodes, workloads, endpoints and other objects. Pods have rules of their own."""
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator
 from typing import Any
 
 from orrery.cluster import Cluster
 from orrery.etcd.events import EtcdApplied
 from orrery.kernel import localized
-from orrery.machinery.objects import condition_is_true, dig, find_condition, is_deleting, labels_of
+from orrery.machinery.objects import Object, condition_is_true, dig, find_condition, is_deleting, labels_of
 from orrery.run.projections.objects import Stored
 from orrery.run.projections.workloads import readiness
 from orrery.run.stories import settings
 from orrery.run.stories.names import DELETED, NODE_CONTROLLER, controller_name, cut
 from orrery.run.stories.steps import LONGEST_DETAIL, StepLog, StoryStep
 from orrery.run.stories.writes import ObjectWrite, address_of, owner_address, write_of
-
-Document = Mapping[str, Any]
 
 # What controllers do to other kinds is bookkeeping.
 TOLD = ("Deployment", "ReplicaSet", "StatefulSet", "DaemonSet", "Job", "PersistentVolumeClaim", "PersistentVolume")
@@ -42,7 +40,7 @@ class ObjectRules:
         elif kind in TOLD or kind == "Node" or (kind != "IPAddress" and self._log.at(event.flow) is not None):
             self._object(event, before, after, either)
 
-    def reported(self, event: EtcdApplied, report: Document) -> None:
+    def reported(self, event: EtcdApplied, report: Object) -> None:
         """A new Event object. A controller's warning about a claim or a Service is all that tells why it waits."""
         about = report.get("involvedObject") or {}
         if report.get("type") != "Warning" or about.get("kind") not in WARNED:
@@ -111,7 +109,7 @@ class ObjectRules:
         )
         write.add(step, write.cause or self._log.last(subject))
 
-    def _node(self, event: EtcdApplied, old: Document, after: Stored) -> None:
+    def _node(self, event: EtcdApplied, old: Object, after: Stored) -> None:
         makers = list(self._node_changes(old, after.document, after.name))
         if not makers:
             return
@@ -126,7 +124,7 @@ class ObjectRules:
                 cause = repairs[-1] if repairs else write.cause or lost
             write.add(step, cause, flow=event.flow if step.kind == "not-ready" and step.setting else 0)
 
-    def _node_changes(self, old: Document, new: Document, name: str) -> Iterator[Callable[[ObjectWrite], StoryStep]]:
+    def _node_changes(self, old: Object, new: Object, name: str) -> Iterator[Callable[[ObjectWrite], StoryStep]]:
         def step(kind: str, text: str, actor: str = "", **fields: Any) -> Callable[[ObjectWrite], StoryStep]:
             return lambda write: StoryStep(kind, f"host:{name}", actor or write.actor, text, **fields)
 
@@ -195,24 +193,24 @@ class ObjectRules:
             yield step("labelled", localized("changed the labels of {node}", "{node}의 레이블을 바꿨습니다", node=name))
 
 
-def taints_of(node: Document) -> list[str]:
+def taints_of(node: Object) -> list[str]:
     return [f"{taint['key']}:{taint['effect']}" for taint in dig(node, "spec", "taints", default=())]
 
 
-def _has(document: Document, condition: str) -> bool:
+def _has(document: Object, condition: str) -> bool:
     return condition_is_true(document, condition)
 
 
-def _ready_endpoints(endpoint_slice: Document) -> list[str]:
+def _ready_endpoints(endpoint_slice: Object) -> list[str]:
     endpoints = endpoint_slice.get("endpoints") or ()
     return sorted(str(each.get("addresses")) for each in endpoints if dig(each, "conditions", "ready") is not False)
 
 
-def _images(document: Document) -> list[str]:
+def _images(document: Object) -> list[str]:
     return [each.get("image", "") for each in dig(document, "spec", "template", "spec", "containers", default=())]
 
 
-def _change(name: str, old: Document | None, new: Document | None) -> tuple[str, str] | None:
+def _change(name: str, old: Object | None, new: Object | None) -> tuple[str, str] | None:
     """What a write did to an object: a kind of step, and its text. None: nothing that a story tells."""
     if new is None or (old is not None and is_deleting(new)):
         if old is not None and is_deleting(old):

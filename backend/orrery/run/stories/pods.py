@@ -4,14 +4,13 @@ A kubelet works on many Pods at once, so the cause of its step is the previous s
 names a newer fault or action.
 """
 
-from collections.abc import Mapping
 from typing import Any
 
 from orrery.apiserver.events import RequestAudited
 from orrery.controllers.nodes.taint_eviction import no_execute_taints, tolerated_seconds
 from orrery.etcd.events import EtcdApplied
 from orrery.kernel import SECOND, TraceEvent, localized
-from orrery.machinery.objects import dig, find_condition, is_deleting, node_name_of, pod_is_ready, uid_of
+from orrery.machinery.objects import Object, dig, find_condition, is_deleting, node_name_of, pod_is_ready, uid_of
 from orrery.machinery.resources import NODES, PODS
 from orrery.node.events import ContainerChanged, ImagePulled, ProbeResult
 from orrery.node.kubelet.manifests.static_pods import is_mirror
@@ -23,8 +22,6 @@ from orrery.run.stories.steps import LONGEST_DETAIL, ORIGINS, StepLog, StoryStep
 from orrery.run.stories.wanted_nodes import wants
 from orrery.run.stories.writes import ObjectWrite, owner_address, write_of
 from orrery.scheduler.events import SchedulingDecision
-
-Document = Mapping[str, Any]
 
 KUBELET = "kubelet"
 PULL_FAILURES = ("ErrImagePull", "ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull")
@@ -216,7 +213,7 @@ class PodRules:
             _step(event.probe, pod, KUBELET, text, "bad", setting=setting, detail=detail, part=event.container), event
         )
 
-    def reported(self, event: EtcdApplied, report: Document) -> None:
+    def reported(self, event: EtcdApplied, report: Object) -> None:
         """A new Event object."""
         about = report.get("involvedObject") or {}
         pod = self._pod(f"{about.get('namespace')}/{about.get('name')}", about.get("uid", ""))
@@ -322,7 +319,7 @@ class PodRules:
         request = write.request.id if write.request is not None else 0
         self._log.add(step, write.event, deleted, enabler=back, request=request, also=owner_address(pod))
 
-    def _status_changed(self, event: EtcdApplied, old: Document, pod: Stored) -> None:
+    def _status_changed(self, event: EtcdApplied, old: Object, pod: Stored) -> None:
         new, name = pod.document, pod_name(pod.name)
         if dig(new, "status", "phase") == "Failed" != dig(old, "status", "phase") and dig(new, "status", "reason"):
             text = localized(

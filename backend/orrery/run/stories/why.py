@@ -11,6 +11,7 @@ from orrery.controllers.nodes.taint_eviction import no_execute_taints, tolerated
 from orrery.kernel import localized
 from orrery.machinery.kinds.pods import pod_status
 from orrery.machinery.objects import (
+    Object,
     condition_is_true,
     dig,
     is_deleting,
@@ -26,7 +27,7 @@ from orrery.records.figures import Tone
 from orrery.records.stories import Story
 from orrery.run.projections.workloads import readiness
 from orrery.run.stories import names, settings
-from orrery.run.stories.instant import MOST_FAULTS, Document
+from orrery.run.stories.instant import MOST_FAULTS
 from orrery.run.stories.lines import MOST_LINES, story_of
 from orrery.run.stories.needs import UnmetNeeds
 from orrery.run.stories.objects import taints_of
@@ -97,7 +98,7 @@ class WhyStories(UnmetNeeds):
                 steps.remove(restart)
         return story_of(title, steps)
 
-    def _pod_waits(self, pod: Document, own: list[StoryStep]) -> Iterator[StoryStep]:
+    def _pod_waits(self, pod: Object, own: list[StoryStep]) -> Iterator[StoryStep]:
         host, last = node_name_of(pod), own[-1] if own else None
         node = self._document(NODES, "", host) if host else None
         is_silent = bool(host) and (
@@ -157,7 +158,7 @@ class WhyStories(UnmetNeeds):
                 text = localized("waits for the readiness probe to pass", "readiness 프로브가 성공하기를 기다립니다")
                 yield self._running("kubelet", text, last, settings.probe(probed, "readiness", passes=True))
 
-    def _closed_nodes(self, pod: Document, message: str) -> list[StoryStep]:
+    def _closed_nodes(self, pod: Object, message: str) -> list[StoryStep]:
         """The steps that closed nodes for new Pods, if the scheduler names such a reason."""
         kinds = [kind for kind, word in (("cordoned", "unschedulable"), ("tainted", "taint")) if word in message]
         if "taint" in message:
@@ -208,7 +209,7 @@ class WhyStories(UnmetNeeds):
                 latest[step.part] = step
         return list(latest.values())
 
-    def _node_waits(self, node: Document) -> Iterator[StoryStep]:
+    def _node_waits(self, node: Object) -> Iterator[StoryStep]:
         faults = self._faults_of(name_of(node), silencing=True)
         if faults and readiness(dict(node)) == "True":
             text = localized("still waits for a heartbeat", "아직 하트비트를 기다립니다")
@@ -217,7 +218,7 @@ class WhyStories(UnmetNeeds):
 
     # -- Services and other objects
 
-    def _service(self, address: str, service: Document) -> Story:
+    def _service(self, address: str, service: Object) -> Story:
         name, selector = names.cut(name_of(service)), dig(service, "spec", "selector") or {}
         pods = [
             pod
@@ -273,7 +274,7 @@ class WhyStories(UnmetNeeds):
             title = localized("Why is {name} out of reach?", "{name}에는 왜 접속할 수 없나요?", name=name)
         return story_of(title, [*steps, state, *unserved])
 
-    def _other(self, address: str, resource: Resource, document: Document) -> Story:
+    def _other(self, address: str, resource: Resource, document: Object) -> Story:
         name = names.cut(name_of(document))
         own = [step for step in self._log.of(address, self._at_ns) if step.subject == address]
         steps = self._with_causes([*own[:1], *own[-1:]], address)
@@ -283,7 +284,7 @@ class WhyStories(UnmetNeeds):
         return story_of(_why_here(name), steps)
 
 
-def _is_well(pod: Document | None) -> bool:
+def _is_well(pod: Object | None) -> bool:
     return pod is not None and pod_is_ready(pod) and not is_deleting(pod)
 
 
@@ -296,7 +297,7 @@ def _latest_round(own: list[StoryStep], is_well: bool) -> list[StoryStep]:
     return [step for step in steps if not (is_well and step.kind == "readiness" and not step.setting)]
 
 
-def _why_untried(pod: Document) -> str:
+def _why_untried(pod: Object) -> str:
     if gates := dig(pod, "spec", "schedulingGates"):
         return localized("waits for the gate {name}", "{name} 게이트가 풀리기를 기다립니다", name=gates[0]["name"])
     if (scheduler := dig(pod, "spec", "schedulerName", default="default-scheduler")) != "default-scheduler":
@@ -312,7 +313,7 @@ def _why_status(name: str, status: str) -> str:
     return localized("Why is {name} {status}?", "{name}(은/는) 왜 {status} 상태인가요?", name=name, status=status)
 
 
-def _question(name: str, pod: Document | None) -> str:
+def _question(name: str, pod: Object | None) -> str:
     if pod is None:
         return localized("Why is {name} gone?", "{name}(은/는) 왜 사라졌나요?", name=name)
     if _is_well(pod):

@@ -11,7 +11,7 @@ from collections.abc import Callable, Mapping
 
 from orrery.client import ApiClient, InformerCache
 from orrery.kernel import Process, RpcError
-from orrery.machinery.objects import node_name_of, uid_of
+from orrery.machinery.objects import Document, node_name_of, uid_of
 from orrery.machinery.resources import PODS
 from orrery.machinery.wire import StatusError
 from orrery.scheduler.binding.messages import (
@@ -26,7 +26,7 @@ from orrery.scheduler.decision import Decision
 from orrery.scheduler.events import PreemptionPhase
 from orrery.scheduler.framework import FAULTS, Attempt, Code, Status, failure, raised
 from orrery.scheduler.queue import QueuedPod, SchedulingQueue
-from orrery.scheduler.state.nodeinfo import Object, PodInfo
+from orrery.scheduler.state.nodeinfo import PodInfo
 
 
 class FailureHandler:
@@ -153,7 +153,7 @@ class FailureHandler:
             item.announced_node = node
             await self._patch_status(item.pod, {"status": patch})
 
-    async def _patch_status(self, pod: PodInfo, patch: Object) -> None:
+    async def _patch_status(self, pod: PodInfo, patch: Document) -> None:
         try:
             await self._api.patch(PODS, pod.name, patch, pod.namespace, type="strategic", subresource="status")
         except (StatusError, RpcError) as error:

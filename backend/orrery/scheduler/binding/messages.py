@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from orrery.machinery.objects import find_condition
-from orrery.scheduler.state.nodeinfo import Object
+from orrery.machinery.objects import Document, find_condition
 
 UNSCHEDULABLE = "Unschedulable"
 SCHEDULER_ERROR = "SchedulerError"
@@ -21,23 +20,23 @@ def shortened(message: str) -> str:
 
 
 def condition_patch(
-    pod: Object, reason: str, message: str, now: str, nominated: str | None = None, announced: str = ""
-) -> Object | None:
+    pod: Document, reason: str, message: str, now: str, nominated: str | None = None, announced: str = ""
+) -> Document | None:
     """The patch that sets ``PodScheduled: False`` and ``nominatedNodeName`` ("" for none, None to leave it); None if
     nothing changes. ``announced``: the node that was already set, although ``pod`` may be older."""
-    condition: Object = {"type": "PodScheduled", "status": "False", "reason": reason, "message": message}
+    condition: Document = {"type": "PodScheduled", "status": "False", "reason": reason, "message": message}
     generation = pod["metadata"].get("generation")
     if generation:
         condition["observedGeneration"] = generation
     old = find_condition(pod, "PodScheduled") or {}
-    status: Object = nomination_patch(pod, nominated, announced)
+    status: Document = nomination_patch(pod, nominated, announced)
     if any(old.get(name) != value for name, value in condition.items()):
         since = now if old.get("status") != "False" else old.get("lastTransitionTime", now)
         status["conditions"] = [condition | {"lastProbeTime": None, "lastTransitionTime": since}]
     return {"status": status} if status else None
 
 
-def nomination_patch(pod: Object, nominated: str | None, announced: str = "") -> Object:
+def nomination_patch(pod: Document, nominated: str | None, announced: str = "") -> Document:
     """The change of the Pod's status that sets ``nominatedNodeName``."""
     known = announced or (pod.get("status") or {}).get("nominatedNodeName") or ""
     if nominated is None or nominated == known:

@@ -7,7 +7,7 @@ from typing import Any
 
 from orrery.kernel import localized
 from orrery.machinery import quantity
-from orrery.machinery.objects import dig, name_of, put
+from orrery.machinery.objects import Document, dig, name_of, put
 from orrery.machinery.patch import json_patch
 from orrery.machinery.policies import limit_ranges, pod_security
 from orrery.machinery.policies.quotas import COMPUTE
@@ -18,7 +18,7 @@ from orrery.scheduler.remedies import Remedy, remedy
 from orrery.scheduler.remedies.corrections import Path, containers_in, correction, patch_text, setting
 from orrery.scheduler.remedies.resources import MAX_LESS
 from orrery.scheduler.reporting.describe import more_text
-from orrery.scheduler.state.nodeinfo import Object, PodInfo
+from orrery.scheduler.state.nodeinfo import PodInfo
 
 _EXAMPLES = {CPU: "100m", MEMORY: "128Mi"}
 _BOUNDS = ("min", "max", "maxLimitRequestRatio")
@@ -64,7 +64,7 @@ def low_limit(pod: PodInfo) -> Diagnosis:
     ), _set_resources(pod, changes))  # fmt: skip
 
 
-def out_of_bounds(pod: PodInfo, limit_range: Object) -> Diagnosis:
+def out_of_bounds(pod: PodInfo, limit_range: Document) -> Diagnosis:
     """The Pod breaks bounds of a LimitRange. An amount is lowered by at most half."""
     broken = [
         (item["type"], field, name, bound) for item in limit_range["spec"]["limits"] for field in _BOUNDS

@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
 from orrery.kernel import localized
+from orrery.machinery.objects import Document
 from orrery.scheduler.causes.inquiry import Diagnosis, Inquiry, few
 from orrery.scheduler.causes.similar import meant, meant_key
 from orrery.scheduler.pod_requirements.node_selector import pod_matches_node, required_terms
@@ -13,7 +14,6 @@ from orrery.scheduler.remedies import Remedy
 from orrery.scheduler.remedies.constraints import PLATFORM, REQUIRED
 from orrery.scheduler.remedies.corrections import Path, correction, renaming, setting
 from orrery.scheduler.remedies.safety import ROLE_PREFIX
-from orrery.scheduler.state.nodeinfo import Object
 
 _PRESENT = ("", "true", "yes")
 """Values that only say that the label is there."""
@@ -83,7 +83,7 @@ def _meant_value(key: str, value: str, known: Sequence[str]) -> str | None:
     return meant(value, known)
 
 
-def wanted_labels(field: str, path: Path, labels: Object | None, selector: Object) -> Iterator[WantedLabel]:
+def wanted_labels(field: str, path: Path, labels: Document | None, selector: Document) -> Iterator[WantedLabel]:
     """The labels of a map at ``path``, and those that the expressions of the selector next to it require."""
     for key, value in (labels or {}).items():
         yield WantedLabel(field, (*path, key), key, (value,), in_map=True)

@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from orrery.kernel import localized
-from orrery.machinery.objects import dig
+from orrery.machinery.objects import Document, dig
 from orrery.scheduler.causes.inquiry import Diagnosis, Inquiry, few
 from orrery.scheduler.remedies import remedy
 from orrery.scheduler.remedies.workloads import deployment_of, is_old_replica
-from orrery.scheduler.state.nodeinfo import Object, PodInfo
+from orrery.scheduler.state.nodeinfo import PodInfo
 
 MAX_REPLICAS = 6
 """How many old replicas are tried as the one that goes first."""
@@ -65,7 +65,7 @@ def _count_obstacles(inquiry: Inquiry, other: PodInfo) -> int:
     return 0 if node is None else len(inquiry.obstacles(node))
 
 
-def _may_be_unavailable(deployment: Object, replicas: int, every: int) -> int:
+def _may_be_unavailable(deployment: Document, replicas: int, every: int) -> int:
     """How many Pods the Deployment's strategy takes down before a new one is ready."""
     if dig(deployment, "spec", "strategy", "type") == "Recreate":
         return every

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from orrery.kernel import localized
-from orrery.machinery.objects import annotations_of, dig, name_of, namespace_of
+from orrery.machinery.objects import Document, annotations_of, dig, name_of, namespace_of
 from orrery.machinery.storage.volumes import (
     NO_PROVISIONER,
     PROVISIONED_BY_ANNOTATION,
@@ -25,7 +25,7 @@ from orrery.scheduler.remedies import remedy
 from orrery.scheduler.remedies.corrections import correction, setting
 from orrery.scheduler.remedies.volumes import bound_volumes, differences, volume_terms
 from orrery.scheduler.reporting.describe import term_text
-from orrery.scheduler.state.nodeinfo import NodeInfo, Object
+from orrery.scheduler.state.nodeinfo import NodeInfo
 from orrery.scheduler.storage.claims import existing_claims, is_delayed
 from orrery.scheduler.storage.search import BIND_CONFLICT
 from orrery.scheduler.storage.volume_candidates import reaches
@@ -79,7 +79,7 @@ def unbound_claims(inquiry: Inquiry) -> Iterator[Diagnosis]:
                 yield from _taken(inquiry, claim)
 
 
-def _taken(inquiry: Inquiry, claim: Object) -> Iterator[Diagnosis]:
+def _taken(inquiry: Inquiry, claim: Document) -> Iterator[Diagnosis]:
     """A volume that somebody made by hand would match, but another claim got it first."""
     for volume in inquiry.snapshot.volumes.all(VOLUME):
         owner = dig(volume, "spec", "claimRef", "name")
@@ -95,13 +95,13 @@ def _taken(inquiry: Inquiry, claim: Object) -> Iterator[Diagnosis]:
             return
 
 
-def _allowed_places(storage_class: Object | None) -> list[str]:
+def _allowed_places(storage_class: Document | None) -> list[str]:
     terms = dig(storage_class, "allowedTopologies") or ()
     rules = [rule for term in terms for rule in dig(term, "matchLabelExpressions") or ()]
     return [f"{dig(rule, 'key')}={value}" for rule in rules for value in dig(rule, "values") or ()]
 
 
-def _unbound(inquiry: Inquiry, claim: Object) -> Diagnosis | None:
+def _unbound(inquiry: Inquiry, claim: Document) -> Diagnosis | None:
     volumes, name, wanted = inquiry.snapshot.volumes, name_of(claim), class_of(claim)
     storage_class, named = volumes.get(STORAGE_CLASS, wanted), volume_name_of(claim)
     provisioner = dig(storage_class, "provisioner", default="")
@@ -150,11 +150,11 @@ def _unbound(inquiry: Inquiry, claim: Object) -> Diagnosis | None:
     ))  # fmt: skip
 
 
-def _is_released(volume: Object) -> bool:
+def _is_released(volume: Document) -> bool:
     return bool(dig(volume, "status", "phase") == "Released")
 
 
-def _unmatched(inquiry: Inquiry, claim: Object, volume: Object) -> Diagnosis | None:
+def _unmatched(inquiry: Inquiry, claim: Document, volume: Document) -> Diagnosis | None:
     """What keeps the claim from the unused volume that is most like it."""
     name, offered = name_of(claim), name_of(volume)
     if fields := differences(volume, claim):
@@ -191,20 +191,20 @@ def distant_volumes(inquiry: Inquiry) -> Iterator[Diagnosis]:
     yield from (found for each in tied if (found := _out_of_reach(inquiry, each)) is not None)
 
 
-def _reaches(volume: Object, node: NodeInfo) -> bool:
+def _reaches(volume: Document, node: NodeInfo) -> bool:
     required = {"required": {"nodeSelectorTerms": volume_terms(volume)}}
     return not volume_terms(volume) or reaches({"spec": {"nodeAffinity": required}}, node.labels)
 
 
-def _users(inquiry: Inquiry, volume: Object) -> list[NodeInfo]:
+def _users(inquiry: Inquiry, volume: Document) -> list[NodeInfo]:
     return [node for node in inquiry.nodes if _reaches(volume, node)]
 
 
-def _place(volume: Object) -> str:
+def _place(volume: Document) -> str:
     return " | ".join(term_text(term) for term in volume_terms(volume))
 
 
-def _out_of_reach(inquiry: Inquiry, volume: Object) -> Diagnosis | None:
+def _out_of_reach(inquiry: Inquiry, volume: Document) -> Diagnosis | None:
     nodes = _users(inquiry, volume)
     if not nodes:
         return Diagnosis("volume-place", localized(

@@ -5,18 +5,19 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from orrery.kernel import localized
+from orrery.machinery.objects import Document
 from orrery.machinery.workloads.tolerations import NO_EXECUTE, NO_SCHEDULE, tolerates, untolerated
 from orrery.scheduler.causes.inquiry import Diagnosis, Inquiry, few
 from orrery.scheduler.causes.similar import meant, meant_key
 from orrery.scheduler.remedies.corrections import correction, setting
 from orrery.scheduler.remedies.safety import ROLE_PREFIX, is_reserved
 from orrery.scheduler.reporting.describe import taint_text, toleration_text
-from orrery.scheduler.state.nodeinfo import NodeInfo, Object
+from orrery.scheduler.state.nodeinfo import NodeInfo
 
 _CONDITION = "node.kubernetes.io/"
 
 
-def _against(inquiry: Inquiry, nodes: Sequence[NodeInfo]) -> list[Object]:
+def _against(inquiry: Inquiry, nodes: Sequence[NodeInfo]) -> list[Document]:
     """The different taints of these nodes that keep the Pod off."""
     taints = {taint_text(taint): taint for node in nodes for taint in node.taints}
     return [each for each in taints.values() if untolerated([each], inquiry.pod.tolerations, (NO_SCHEDULE, NO_EXECUTE))]

@@ -5,16 +5,17 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
+from orrery.machinery.objects import Document
 from orrery.scheduler.columns.column import FilterColumn, PluginColumns, ScoreColumn
 from orrery.scheduler.columns.table import Table
 from orrery.scheduler.framework import SKIP, Plugin, Status
-from orrery.scheduler.state.nodeinfo import Object, PodInfo, Snapshot
+from orrery.scheduler.state.nodeinfo import PodInfo, Snapshot
 
 
 class SeldomUsed(PluginColumns):
     """``concerns``: whether a Pod with this spec concerns the plugin."""
 
-    def __init__(self, plugin: type[Plugin], concerns: Callable[[Object], bool]) -> None:
+    def __init__(self, plugin: type[Plugin], concerns: Callable[[Document], bool]) -> None:
         self.plugin = plugin
         self._concerns = concerns
 

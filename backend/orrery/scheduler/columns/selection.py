@@ -6,15 +6,14 @@ from typing import Any
 
 import numpy as np
 
+from orrery.machinery.objects import Document
 from orrery.machinery.workloads.tolerations import untolerated
 from orrery.scheduler.columns.table import Codes, Mask, Table
 from orrery.scheduler.pod_requirements.node_selector import field_holds, holds, required_terms, term_is_empty
 from orrery.scheduler.state.nodeinfo import NodeInfo
 
-Object = dict[str, Any]
 
-
-def matching(table: Table, spec: Object) -> Mask:
+def matching(table: Table, spec: Document) -> Mask:
     """The nodes that match the Pod's ``nodeSelector`` and required affinity (``pod_matches_node``)."""
     found = np.ones(len(table.nodes), np.bool_)
     for key, value in (spec.get("nodeSelector") or {}).items():
@@ -29,7 +28,7 @@ def matching(table: Table, spec: Object) -> Mask:
     return found
 
 
-def term_matching(table: Table, term: Object) -> Mask:
+def term_matching(table: Table, term: Document) -> Mask:
     """The nodes that match one term (``term_matches``)."""
     found = np.full(len(table.nodes), not term_is_empty(term), np.bool_)
     for requirement in term.get("matchExpressions") or ():
@@ -39,12 +38,12 @@ def term_matching(table: Table, term: Object) -> Mask:
     return found
 
 
-def _labelled(table: Table, requirement: Object) -> Mask:
+def _labelled(table: Table, requirement: Document) -> Mask:
     key = requirement.get("key") or ""
     return table.label(key).where(lambda value: holds(requirement, {} if value is None else {key: str(value)}))
 
 
-def _named(table: Table, requirement: Object) -> Mask:
+def _named(table: Table, requirement: Document) -> Mask:
     values = requirement.get("values") or []
     named = values[0] if values else ""
     found = np.full(len(table.nodes), field_holds(requirement, f"not {named}"), np.bool_)
@@ -63,11 +62,11 @@ def _taints(node: NodeInfo) -> object:
     return tuple([(each.get("key"), each.get("value"), each.get("effect")) for each in node.taints])
 
 
-def written(taints: Any) -> list[Object]:
+def written(taints: Any) -> list[Document]:
     """A group's taints as on a node."""
     return [{"key": key, "value": value, "effect": effect} for key, value, effect in taints]
 
 
-def tolerated(table: Table, tolerations: list[Object], effects: tuple[str, ...]) -> Mask:
+def tolerated(table: Table, tolerations: list[Document], effects: tuple[str, ...]) -> Mask:
     """The nodes where all taints with these effects are tolerated."""
     return taint_sets(table).where(lambda taints: untolerated(written(taints), tolerations, effects) is None)

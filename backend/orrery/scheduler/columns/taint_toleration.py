@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import numpy as np
 
+from orrery.machinery.objects import Document
 from orrery.machinery.workloads.tolerations import PREFER_NO_SCHEDULE, tolerates
 from orrery.scheduler.columns.column import (
     FilterColumn,
@@ -16,7 +17,7 @@ from orrery.scheduler.columns.selection import taint_sets, written
 from orrery.scheduler.columns.table import Table
 from orrery.scheduler.framework import Scorer, Status
 from orrery.scheduler.plugins.taint_toleration import TaintCheck, TaintToleration
-from orrery.scheduler.state.nodeinfo import Object, PodInfo, Snapshot
+from orrery.scheduler.state.nodeinfo import PodInfo, Snapshot
 
 
 class _Filter(LocalFilter):
@@ -31,7 +32,7 @@ class _Filter(LocalFilter):
 
 
 class _Score(ScaledScore):
-    def __init__(self, table: Table, scorer: Scorer, tolerations: list[Object]) -> None:
+    def __init__(self, table: Table, scorer: Scorer, tolerations: list[Document]) -> None:
         self.soft = [each for each in tolerations if each.get("effect") in (None, "", PREFER_NO_SCHEDULE)]
         super().__init__(table, scorer, reverse=True)
 

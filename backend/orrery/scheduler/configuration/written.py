@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from orrery.kernel import SECOND
+from orrery.machinery.objects import Document
 from orrery.machinery.time import go_duration
 from orrery.scheduler.config import SchedulerConfig
 from orrery.scheduler.configuration.arguments import API_VERSION
@@ -13,7 +14,6 @@ from orrery.scheduler.configuration.parsing import KIND
 from orrery.scheduler.configuration.plugin_sets import FIELDS, MULTI_POINT
 from orrery.scheduler.framework import Framework, points_of
 
-Document = dict[str, Any]
 _RESOURCES = [{"name": "cpu", "weight": 1}, {"name": "memory", "weight": 1}]
 _ARGUMENTS: Mapping[str, Document] = {
     "DefaultPreemption": {"minCandidateNodesPercentage": 10, "minCandidateNodesAbsolute": 100},

@@ -12,12 +12,12 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from orrery.machinery import quantity
-from orrery.machinery.objects import dig, key_of, name_of
+from orrery.machinery.objects import Document, dig, key_of, name_of
 from orrery.machinery.workloads.resource_claims import MAX_DEVICES, Device, keeps_pods_away
 from orrery.scheduler.devices.pools import OfferedDevice, Pool
 from orrery.scheduler.devices.requests import Chosen, DeviceRequest, Requests, fits_constraints, requests_of
 from orrery.scheduler.devices.selectors import select
-from orrery.scheduler.state.nodeinfo import NodeInfo, Object
+from orrery.scheduler.state.nodeinfo import NodeInfo
 
 MAX_STEPS = 20_000
 """A search that looks at more devices is given up. Kubernetes has a time limit of 10 s instead."""
@@ -35,7 +35,8 @@ class Allocator:
     """Finds devices on one node after the other. ``taken``: devices that other claims have."""
 
     def __init__(
-        self, claims: Sequence[Object], classes: Mapping[str, Object], pools: Sequence[Pool], taken: Container[Device]
+        self, claims: Sequence[Document], classes: Mapping[str, Document], pools: Sequence[Pool],
+        taken: Container[Device]
     ) -> None:
         self.claims = claims
         self.requests = [requests_of(claim, classes) for claim in claims]
@@ -43,7 +44,7 @@ class Allocator:
         self.taken = taken
         self._selected: dict[tuple[DeviceRequest, Device], bool] = {}
 
-    def allocate(self, node: NodeInfo) -> list[Object] | None:
+    def allocate(self, node: NodeInfo) -> list[Document] | None:
         """The allocation of each claim; None if there are not enough devices. Raises AllocationError, SelectorError and
         TimedOut."""
         search = _Search(self, [(pool, [each for each in pool.devices if each.is_on(node)]) for pool in self.pools])
@@ -54,7 +55,7 @@ class Allocator:
             for claim, requests, chosen in zip(self.claims, self.requests, search.chosen, strict=True)
         ]
 
-    def selects(self, claim: Object, request: DeviceRequest, device: OfferedDevice) -> bool:
+    def selects(self, claim: Document, request: DeviceRequest, device: OfferedDevice) -> bool:
         """Whether the device meets the selectors of the request and its class."""
         key = request, device.id
         if key not in self._selected:
@@ -176,28 +177,28 @@ def _consumed(device: OfferedDevice) -> Iterator[tuple[tuple[str, str], int]]:
             yield (str(each.get("counterSet")), name), quantity.nano(str(counter.get("value") or "0"))
 
 
-def _allocation(claim: Object, requests: Requests, chosen: Sequence[Chosen]) -> Object:
+def _allocation(claim: Document, requests: Requests, chosen: Sequence[Chosen]) -> Document:
     """The ``status.allocation`` of a claim."""
     results = []
     for request, device in chosen:
         driver, pool, name = device.id
-        result: Object = {"request": request.name, "driver": driver, "pool": pool, "device": name}
+        result: Document = {"request": request.name, "driver": driver, "pool": pool, "device": name}
         if request.is_admin:
             result["adminAccess"] = True
         if request.fields.get("tolerations"):
             result["tolerations"] = request.fields["tolerations"]
         results.append(result)
-    devices: Object = {"results": results}
+    devices: Document = {"results": results}
     if configuration := _configuration(claim, requests, [request for request, _ in chosen]):
         devices["config"] = configuration
     selector = _node_selector([device.place for _, device in chosen])
     return {"devices": devices, **({"nodeSelector": selector} if selector else {})}
 
 
-def _configuration(claim: Object, requests: Requests, chosen: Sequence[DeviceRequest]) -> list[Object]:
+def _configuration(claim: Document, requests: Requests, chosen: Sequence[DeviceRequest]) -> list[Document]:
     """The parameters for drivers: those of the classes first, then those of the claim."""
     used = list(dict.fromkeys(chosen))
-    found: list[Object] = []
+    found: list[Document] = []
     for device_class in {id(each.device_class): each.device_class for each in used}.values():
         names = [each.name for each in used if each.device_class is device_class]
         for each in dig(device_class, "spec", "config", default=None) or ():
@@ -212,9 +213,9 @@ def _for_requests(names: list[str], every: int) -> dict[str, Any]:
     return {} if len(names) == every else {"requests": names}
 
 
-def _node_selector(places: Sequence[Object]) -> Object | None:
+def _node_selector(places: Sequence[Document]) -> Document | None:
     """The nodes on which all these devices can be used; None for all nodes."""
-    merged: dict[str, list[Object]] = {}
+    merged: dict[str, list[Document]] = {}
     for place in places:
         if place.get("nodeName"):
             field_ = {"key": "metadata.name", "operator": "In", "values": [place["nodeName"]]}

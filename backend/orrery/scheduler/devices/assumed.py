@@ -7,9 +7,9 @@ Source: kube-scheduler ``plugins/dynamicresources`` (claimTracker).
 
 from __future__ import annotations
 
-from orrery.machinery.objects import uid_of
+from orrery.machinery.objects import Document, uid_of
 from orrery.machinery.workloads.resource_claims import Device, device_of, results_of
-from orrery.scheduler.changes import RESOURCE_CLAIM, Object
+from orrery.scheduler.changes import RESOURCE_CLAIM
 from orrery.scheduler.state.assumed import AssumedObjects
 from orrery.scheduler.state.objects import ObjectsByKind
 
@@ -18,20 +18,20 @@ class AssumedClaims:
     """Claims by uid, as they will be."""
 
     def __init__(self) -> None:
-        self._in_flight: dict[str, Object] = {}
+        self._in_flight: dict[str, Document] = {}
         self._written = AssumedObjects()
 
-    def begin(self, claim: Object) -> None:
+    def begin(self, claim: Document) -> None:
         """The allocation of this claim is about to be written."""
         self._in_flight[uid_of(claim)] = claim
 
-    def end(self, claim: Object, written: Object | None = None) -> None:
+    def end(self, claim: Document, written: Document | None = None) -> None:
         """It was written, or (without ``written``) has failed."""
         self._in_flight.pop(uid_of(claim), None)
         if written is not None:
             self._written.assume(RESOURCE_CLAIM, written)
 
-    def is_in_flight(self, claim: Object) -> bool:
+    def is_in_flight(self, claim: Document) -> bool:
         return uid_of(claim) in self._in_flight
 
     def over(self, known: ObjectsByKind) -> ObjectsByKind:

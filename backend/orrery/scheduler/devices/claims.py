@@ -4,16 +4,16 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from orrery.machinery.objects import is_deleting, name_of
+from orrery.machinery.objects import Document, is_deleting, name_of
 from orrery.machinery.workloads.resource_claims import ClaimProblem, allocation_of, check_owner, claims_of
-from orrery.scheduler.changes import RESOURCE_CLAIM, ClusterEvent, Object
+from orrery.scheduler.changes import RESOURCE_CLAIM, ClusterEvent
 from orrery.scheduler.state.nodeinfo import PodInfo
 
-Lookup = Callable[[str, str], Object | None]
+Lookup = Callable[[str, str], Document | None]
 """Finds a ResourceClaim by namespace and name."""
 
 
-def existing_claims(pod: PodInfo, find: Lookup) -> list[Object]:
+def existing_claims(pod: PodInfo, find: Lookup) -> list[Document]:
     """The claims of the Pod. Raises ClaimProblem if one is missing, being deleted, or another Pod's."""
     found = []
     for each in claims_of(pod.object):

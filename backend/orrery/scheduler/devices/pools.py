@@ -9,10 +9,10 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 
-from orrery.machinery.objects import dig
+from orrery.machinery.objects import Document, dig
 from orrery.machinery.workloads.resource_claims import Device, rule_selects
 from orrery.scheduler.pod_requirements.node_selector import term_matches
-from orrery.scheduler.state.nodeinfo import NodeInfo, Object
+from orrery.scheduler.state.nodeinfo import NodeInfo
 
 
 @dataclass(frozen=True, slots=True, eq=False)
@@ -20,8 +20,8 @@ class OfferedDevice:
     """``place`` has the fields that say on which nodes the device is: the spec of its slice, or the device itself."""
 
     id: Device
-    fields: Object
-    place: Object
+    fields: Document
+    place: Document
 
     def is_on(self, node: NodeInfo) -> bool:
         """Whether Pods on the node can use the device."""
@@ -40,12 +40,12 @@ class Pool:
 
     name: str
     generation: int = 0
-    slices: list[Object] = field(default_factory=list)
+    slices: list[Document] = field(default_factory=list)
     devices: list[OfferedDevice] = field(default_factory=list)
-    counters: dict[str, Object] = field(default_factory=dict)
+    counters: dict[str, Document] = field(default_factory=dict)
     problem: str = ""
 
-    def add(self, spec: Object) -> None:
+    def add(self, spec: Document) -> None:
         """Adds a slice, unless it is outdated."""
         generation = dig(spec, "pool", "generation", default=0)
         if generation > self.generation:
@@ -53,7 +53,7 @@ class Pool:
         if generation == self.generation:
             self.slices.append(spec)
 
-    def finish(self, rules: Sequence[Object]) -> None:
+    def finish(self, rules: Sequence[Document]) -> None:
         """Lists the devices, once all slices are known, with the taints of DeviceTaintRules."""
         for spec in self.slices:
             driver, pool = str(spec.get("driver")), str(dig(spec, "pool", "name"))
@@ -71,7 +71,7 @@ class Pool:
             self.problem = "invalid"
 
 
-def pools_of(slices: Iterable[Object], rules: Sequence[Object] = ()) -> list[Pool]:
+def pools_of(slices: Iterable[Document], rules: Sequence[Document] = ()) -> list[Pool]:
     """The pools of these ResourceSlices. ``rules``: DeviceTaintRules."""
     pools: dict[tuple[str, str], Pool] = {}
     for each in slices:

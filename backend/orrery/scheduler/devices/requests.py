@@ -5,17 +5,16 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
-from orrery.machinery.objects import dig, key_of
+from orrery.machinery.objects import Document, dig, key_of
 from orrery.scheduler.devices.pools import OfferedDevice
-from orrery.scheduler.state.nodeinfo import Object
 
 
 @dataclass(frozen=True, slots=True, eq=False)
 class DeviceRequest:
     """One way to satisfy a request: its only one, or an alternative (``parent`` is then the name of the request)."""
 
-    fields: Object
-    device_class: Object
+    fields: Document
+    device_class: Document
     own_name: str
     parent: str = ""
 
@@ -46,7 +45,7 @@ Requests = Sequence[Sequence[DeviceRequest]]
 """The requests of a claim, each with its alternatives, best first."""
 
 
-def requests_of(claim: Object, classes: Mapping[str, Object]) -> Requests:
+def requests_of(claim: Document, classes: Mapping[str, Document]) -> Requests:
     """The requests of a claim. All their classes must exist."""
     found = []
     for request in dig(claim, "spec", "devices", "requests", default=None) or ():
@@ -62,7 +61,7 @@ def requests_of(claim: Object, classes: Mapping[str, Object]) -> Requests:
     return found
 
 
-def missing_class(claim: Object, classes: Mapping[str, Object]) -> str:
+def missing_class(claim: Document, classes: Mapping[str, Document]) -> str:
     """The scheduler's message if a request names a class that does not exist; "" if all do."""
     for request in dig(claim, "spec", "devices", "requests", default=None) or ():
         name = request.get("name")
@@ -80,7 +79,7 @@ def missing_class(claim: Object, classes: Mapping[str, Object]) -> str:
 Chosen = tuple[DeviceRequest, OfferedDevice]
 
 
-def fits_constraints(constraints: Sequence[Object] | None, chosen: Sequence[Chosen], new: Chosen) -> bool:
+def fits_constraints(constraints: Sequence[Document] | None, chosen: Sequence[Chosen], new: Chosen) -> bool:
     """Whether a further device keeps to the claim's constraints: one value for all devices, or a value for each."""
     for constraint in constraints or ():
         if not new[0].is_one_of(constraint.get("requests")):
@@ -98,9 +97,9 @@ def fits_constraints(constraints: Sequence[Object] | None, chosen: Sequence[Chos
     return True
 
 
-def _attribute(device: OfferedDevice, name: str) -> Object | None:
+def _attribute(device: OfferedDevice, name: str) -> Document | None:
     """An attribute by its full name. The driver's own may be written without their domain."""
     attributes = device.fields.get("attributes") or {}
-    found: Object | None = attributes.get(name)
+    found: Document | None = attributes.get(name)
     domain, _, short = name.partition("/")
     return attributes.get(short) if found is None and domain == device.id[0] else found

@@ -10,9 +10,8 @@ from typing import Any
 
 from orrery.machinery.cel import CelError, program
 from orrery.machinery.cel.kubernetes import Quantity, Semver
-from orrery.machinery.objects import dig
+from orrery.machinery.objects import Document, dig
 from orrery.scheduler.devices.pools import OfferedDevice
-from orrery.scheduler.state.nodeinfo import Object
 
 _TYPES: Mapping[str, Callable[[Any], Any]] = {
     "version": Semver, "versions": lambda values: [Semver(each) for each in values],
@@ -31,7 +30,7 @@ class _Domains(dict[str, dict[str, Any]]):
         return super().get(domain, {})
 
 
-def select(selectors: Sequence[Object] | None, device: OfferedDevice, source: str) -> bool:
+def select(selectors: Sequence[Document] | None, device: OfferedDevice, source: str) -> bool:
     """Whether the device meets all selectors of ``source``: "class gpu" or "claim default/one". Raises SelectorError.
     """
     for number, selector in enumerate(selectors or ()):
@@ -45,7 +44,7 @@ def select(selectors: Sequence[Object] | None, device: OfferedDevice, source: st
     return True
 
 
-def _variable(device: OfferedDevice) -> Object:
+def _variable(device: OfferedDevice) -> Document:
     """The variable ``device``."""
     driver, attributes, capacity = device.id[0], _Domains(), _Domains()
     for name, value in (device.fields.get("attributes") or {}).items():

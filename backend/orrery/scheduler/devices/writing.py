@@ -7,11 +7,10 @@ write whose answer was lost is repeated too: otherwise its devices might be give
 from __future__ import annotations
 
 from orrery.kernel import SECOND, RpcError
-from orrery.machinery.objects import is_deleting, key_of, meta, name_of, namespace_of, put, uid_of
+from orrery.machinery.objects import Document, is_deleting, key_of, meta, name_of, namespace_of, put, uid_of
 from orrery.machinery.resources import RESOURCECLAIMS
 from orrery.machinery.wire import StatusError
 from orrery.machinery.workloads.resource_claims import FINALIZER, allocation_of, consumer, consumers_of, is_reserved_for
-from orrery.scheduler.changes import Object
 from orrery.scheduler.framework import Handle
 from orrery.scheduler.state.nodeinfo import PodInfo
 
@@ -22,7 +21,7 @@ class WriteFailed(Exception):
     """The claim cannot be used; the message is the scheduler's."""
 
 
-async def reserve_claim(handle: Handle, pod: PodInfo, claim: Object, allocation: Object | None) -> Object:
+async def reserve_claim(handle: Handle, pod: PodInfo, claim: Document, allocation: Document | None) -> Document:
     """Stores the reservation for the Pod, with the allocation if it is new; returns the stored claim. Raises
     WriteFailed."""
     for left in reversed(range(MAX_TRIES)):
@@ -43,7 +42,7 @@ async def reserve_claim(handle: Handle, pod: PodInfo, claim: Object, allocation:
     raise AssertionError("the last try returns or raises")
 
 
-async def _write(handle: Handle, pod: PodInfo, claim: Object, allocation: Object | None) -> Object:
+async def _write(handle: Handle, pod: PodInfo, claim: Document, allocation: Document | None) -> Document:
     if is_reserved_for(claim, pod.object):
         return claim  # the answer to the write was lost
     if is_deleting(claim):
@@ -61,7 +60,7 @@ async def _write(handle: Handle, pod: PodInfo, claim: Object, allocation: Object
     return await handle.api.update(RESOURCECLAIMS, put(claim, "status", "reservedFor", value=reserved), "status")
 
 
-async def release_claim(handle: Handle, pod: PodInfo, claim: Object) -> None:
+async def release_claim(handle: Handle, pod: PodInfo, claim: Document) -> None:
     """Removes the reservation for a Pod that could not be bound. The claim stays allocated."""
     patch = {
         "metadata": {"uid": uid_of(claim)}, "status": {"reservedFor": [{"$patch": "delete", "uid": pod.uid}]},
@@ -69,14 +68,14 @@ async def release_claim(handle: Handle, pod: PodInfo, claim: Object) -> None:
     await _try(handle, claim, "unreserve", patch, "strategic")
 
 
-async def deallocate(handle: Handle, claim: Object) -> None:
+async def deallocate(handle: Handle, claim: Document) -> None:
     """Frees the devices of a claim that no other Pod uses."""
     version = meta(claim).get("resourceVersion")
     gone = {"allocation": None, "reservedFor": None, "devices": None}
     await _try(handle, claim, "deallocate", {"metadata": {"resourceVersion": version}, "status": gone}, "merge")
 
 
-async def _try(handle: Handle, claim: Object, what: str, patch: Object, kind: str) -> None:
+async def _try(handle: Handle, claim: Document, what: str, patch: Document, kind: str) -> None:
     """A failure is only logged: the next attempt of the Pod gets here again."""
     try:
         await handle.api.patch(

@@ -13,36 +13,35 @@ from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field
 from functools import reduce
 
-from orrery.machinery.objects import dig, name_of, namespace_of, put
+from orrery.machinery.objects import Document, dig, name_of, namespace_of, put
 from orrery.machinery.policies.limit_ranges import with_default_resources
 from orrery.machinery.priorities import SYSTEM_CLASSES
 from orrery.machinery.resources import NODES
 from orrery.machinery.writing.defaults import apply_defaults, with_implied_requests
 from orrery.scheduler.causes.similar import meant
 from orrery.scheduler.explainer.checks import is_new
-from orrery.scheduler.state.nodeinfo import Object
 
 
 @dataclass(slots=True)
 class Admission:
     """Admits Pods. ``objects``: by (kind, namespace, name). ``verbatim``: only the priority is added."""
 
-    objects: Mapping[tuple[str, str, str], Object]
+    objects: Mapping[tuple[str, str, str], Document]
     warn: Callable[[str], None]
     verbatim: bool
-    _usual: list[Object] | None = None
-    _ranges: dict[str, list[Object]] = field(default_factory=dict)
+    _usual: list[Document] | None = None
+    _ranges: dict[str, list[Document]] = field(default_factory=dict)
 
-    def admit(self, pod: Object) -> Object:
+    def admit(self, pod: Document) -> Document:
         pod = self._with_priority(pod)
         if self.verbatim or not is_new(pod) or not pod.get("spec"):
             return pod
         return self._with_runtime_class(reduce(with_default_resources, self._ranges_in(namespace_of(pod)), pod))
 
-    def _all(self, wanted: str) -> Iterator[Object]:
+    def _all(self, wanted: str) -> Iterator[Document]:
         return (each for (kind, _, _), each in self.objects.items() if kind == wanted)
 
-    def _warn_of_missing(self, pod: Object, kind: str, name: str, effect: str) -> None:
+    def _warn_of_missing(self, pod: Document, kind: str, name: str, effect: str) -> None:
         """The class may exist in the cluster and only be left out of the input, so the Pod is not refused."""
         right = meant(name, (name_of(each) for each in self._all(kind)))
         hint = f" Did you mean {right}? An API server refuses a class that does not exist." if right else ""
@@ -50,7 +49,7 @@ class Admission:
 
     # -- priority
 
-    def _with_priority(self, pod: Object) -> Object:
+    def _with_priority(self, pod: Document) -> Document:
         """The Pod with the priority of its class, unless it has one."""
         spec = pod.get("spec") or {}
         if spec.get("priority") is not None:
@@ -60,7 +59,7 @@ class Admission:
         policy = found.get("preemptionPolicy")
         return put(pod, "spec", "preemptionPolicy", value=policy) if policy and "preemptionPolicy" not in spec else pod
 
-    def _priority_class(self, name: str, pod: Object) -> Object | None:
+    def _priority_class(self, name: str, pod: Document) -> Document | None:
         if not name:
             return self._usual_class()
         found = SYSTEM_CLASSES.get(name) or self.objects.get(("PriorityClass", "", name))
@@ -68,7 +67,7 @@ class Admission:
             self._warn_of_missing(pod, "PriorityClass", name, "its priority is 0")
         return found
 
-    def _usual_class(self) -> Object | None:
+    def _usual_class(self) -> Document | None:
         """The default class. As in Kubernetes' admission, the lowest of several counts."""
         if self._usual is None:
             self._usual = [each for each in self._all("PriorityClass") if each.get("globalDefault")]
@@ -80,14 +79,14 @@ class Admission:
 
     # -- resources
 
-    def _ranges_in(self, namespace: str) -> list[Object]:
+    def _ranges_in(self, namespace: str) -> list[Document]:
         if namespace not in self._ranges:
             self._ranges[namespace] = [each for each in self._all("LimitRange") if namespace_of(each) == namespace]
         return self._ranges[namespace]
 
     # -- the runtime
 
-    def _with_runtime_class(self, pod: Object) -> Object:
+    def _with_runtime_class(self, pod: Document) -> Document:
         name = dig(pod, "spec", "runtimeClassName")
         if not name:
             return pod
@@ -109,7 +108,7 @@ class Admission:
         return {**pod, "spec": {**spec, "nodeSelector": {**wanted, **own}, "tolerations": [*borne, *more]}}
 
 
-def with_defaults(kind: str, document: Object) -> Object:
+def with_defaults(kind: str, document: Document) -> Document:
     """The object with the defaults that the scheduler needs."""
     if kind == "Pod":
         return with_implied_requests(document)
@@ -117,5 +116,5 @@ def with_defaults(kind: str, document: Object) -> Object:
     return document if has_all else apply_defaults(NODES, document)
 
 
-def _pod(pod: Object) -> str:
+def _pod(pod: Document) -> str:
     return f"Pod {namespace_of(pod)}/{name_of(pod)}"

@@ -10,14 +10,14 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 
 from orrery.machinery import quantity
-from orrery.machinery.objects import dig, labels_of, name_of, namespace_of, node_name_of, uid_of
+from orrery.machinery.objects import Document, dig, labels_of, name_of, namespace_of, node_name_of, uid_of
 from orrery.machinery.policies import limit_ranges, pod_security, quotas
 from orrery.machinery.resources import PODS
 from orrery.machinery.validation.pods import pod_spec
 from orrery.machinery.wire import StatusError
 from orrery.scheduler.causes import admission
 from orrery.scheduler.causes.inquiry import Diagnosis
-from orrery.scheduler.state.nodeinfo import Object, PodInfo
+from orrery.scheduler.state.nodeinfo import PodInfo
 
 POLICY_KINDS = ("RuntimeClass", "LimitRange", "Namespace", "ResourceQuota")
 _BEFORE_ANY_DEADLINE_NS = 0
@@ -31,7 +31,7 @@ class AdmissionRefusal:
     diagnosis: Diagnosis
 
 
-def is_new(pod: Object) -> bool:
+def is_new(pod: Document) -> bool:
     """Whether no API server has stored the Pod yet."""
     return not node_name_of(pod) and not dig(pod, "metadata", "creationTimestamp")
 
@@ -41,13 +41,13 @@ class AdmissionChecks:
 
     def __init__(self, warn: Callable[[str], None]) -> None:
         self._warn = warn
-        self._policies: dict[tuple[str, str], dict[str, Object]] = {}
+        self._policies: dict[tuple[str, str], dict[str, Document]] = {}
         self._used: dict[tuple[str, str], dict[str, str]] = {}
-        self._new: dict[str, Object | None] = {}
+        self._new: dict[str, Document | None] = {}
         """By UID, the new Pods as they count for quotas; None if they do not."""
-        self._gone: dict[str, Object] = {}
+        self._gone: dict[str, Document] = {}
 
-    def set_policy(self, kind: str, namespace: str, name: str, document: Object | None) -> None:
+    def set_policy(self, kind: str, namespace: str, name: str, document: Document | None) -> None:
         """Updates an object of one of ``POLICY_KINDS``, or (None) deletes it."""
         found = self._policies.setdefault((kind, namespace), {})
         if document is None:
@@ -55,16 +55,16 @@ class AdmissionChecks:
         else:
             found[name] = document
 
-    def set_gone(self, pod: Object, gone: bool) -> None:
+    def set_gone(self, pod: Document, gone: bool) -> None:
         """Lets a Pod that has a node stop counting, or count again."""
         if gone:
             self._gone[uid_of(pod)] = pod
         else:
             self._gone.pop(uid_of(pod), None)
 
-    def count(self, pods: Iterable[Object]) -> None:
+    def count(self, pods: Iterable[Document]) -> None:
         """Starts from each quota's status, and where it has none from the Pods that exist."""
-        existing: dict[str, list[Object]] = {}
+        existing: dict[str, list[Document]] = {}
         for pod in pods:
             if not is_new(pod):
                 existing.setdefault(namespace_of(pod), []).append(pod)
@@ -101,7 +101,7 @@ class AdmissionChecks:
                 self._warn(f"Pod {pod.key} or a policy of its namespace lacks a field {error}; a check is skipped.")
         return found
 
-    def _all(self, kind: str, namespace: str = "") -> Mapping[str, Object]:
+    def _all(self, kind: str, namespace: str = "") -> Mapping[str, Document]:
         return self._policies.get((kind, namespace), {})
 
     def _runtime_class(self, pod: PodInfo) -> Iterator[AdmissionRefusal]:
@@ -136,7 +136,7 @@ class AdmissionChecks:
             why = f'violates PodSecurity "{level}": {", ".join(map(str, found))}'
             yield _forbidden(pod, why, admission.insecure(pod, level))
 
-    def _quotas(self, namespace: str) -> Iterator[Object]:
+    def _quotas(self, namespace: str) -> Iterator[Document]:
         """The quotas as their controller leaves them, without scopes that lack their name."""
         for quota in self._all("ResourceQuota", namespace).values():
             hard = dig(quota, "spec", "hard") or dig(quota, "status", "hard", default={})
@@ -171,7 +171,7 @@ class AdmissionChecks:
                 yield _forbidden(pod, why, admission.exceeded(pod, name_of(quota), amounts))
 
 
-def _changed(used: dict[str, str], quota: Object, pod: Object, by: Callable[[str, str], str]) -> dict[str, str]:
+def _changed(used: dict[str, str], quota: Document, pod: Document, by: Callable[[str, str], str]) -> dict[str, str]:
     """The usage with that of the Pod added or subtracted."""
     own = quotas.usage(quota, [(PODS, pod)], _BEFORE_ANY_DEADLINE_NS)
     return {name: by(amount, own.get(name, "0")) for name, amount in used.items()}

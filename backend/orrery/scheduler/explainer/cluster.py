@@ -13,7 +13,16 @@ from dataclasses import dataclass, field, replace
 from typing import Any
 
 from orrery.machinery.encoding.lenient import read_leniently
-from orrery.machinery.objects import dig, is_deleting, name_of, namespace_of, node_name_of, pod_is_terminal, put
+from orrery.machinery.objects import (
+    Document,
+    dig,
+    is_deleting,
+    name_of,
+    namespace_of,
+    node_name_of,
+    pod_is_terminal,
+    put,
+)
 from orrery.machinery.resources import (
     CSIDRIVERS,
     CSINODES,
@@ -50,7 +59,7 @@ from orrery.scheduler.preemption.budgets import with_allowance
 from orrery.scheduler.release import Release, release_of
 from orrery.scheduler.remedies.draft import Edit
 from orrery.scheduler.state.cache import Cache
-from orrery.scheduler.state.nodeinfo import Object, PodInfo, Snapshot
+from orrery.scheduler.state.nodeinfo import PodInfo, Snapshot
 
 Key = tuple[str, str, str]
 """(kind, namespace, name); the namespace of cluster-scoped objects is ""."""
@@ -94,7 +103,7 @@ class OfflineCluster:
 
     verbatim: bool = False
     cache: Cache = field(default_factory=Cache)
-    objects: dict[Key, Object] = field(default_factory=dict)
+    objects: dict[Key, Document] = field(default_factory=dict)
     pending: list[PodInfo] = field(default_factory=list)
     wrong_values: dict[str, tuple[str, ...]] = field(default_factory=dict)
     warnings: list[str] = field(default_factory=list)
@@ -113,7 +122,7 @@ class OfflineCluster:
         return replace(self.cache.snapshot(), nominated=self.nominator.by_node)
 
     @property
-    def nodes(self) -> list[Object]:
+    def nodes(self) -> list[Document]:
         return [each for (kind, _, _), each in self.objects.items() if kind == "Node"]
 
     @property
@@ -124,7 +133,7 @@ class OfflineCluster:
         return max((release for release in releases if release is not None), default=None)
 
     @property
-    def pods(self) -> list[Object]:
+    def pods(self) -> list[Document]:
         """All Pods, with a node or without."""
         return [each for (kind, _, _), each in self.objects.items() if kind == "Pod"]
 
@@ -163,12 +172,12 @@ class OfflineCluster:
         self.objects[key] = checked
 
     @staticmethod
-    def _is_ours(kind: str, document: Object) -> bool:
+    def _is_ours(kind: str, document: Document) -> bool:
         """Whether it is Kubernetes' own kind of that name, in any version. Others have a Service too."""
         version = document.get("apiVersion")
         return not isinstance(version, str) or not version or version.rpartition("/")[0] == KINDS[kind].group
 
-    def _checked(self, kind: str, document: Object, place: str) -> tuple[Object, tuple[str, ...]]:
+    def _checked(self, kind: str, document: Document, place: str) -> tuple[Document, tuple[str, ...]]:
         """The object with valid types, a name and a namespace; and the invalid values that it had."""
         version = KINDS[kind].api_version
         valid = read_leniently({**document, "apiVersion": version}, version, kind)
@@ -186,7 +195,7 @@ class OfflineCluster:
             checked = with_defaults(kind, checked)
         return checked, tuple(map(wrong_value_text, valid.wrong_values))
 
-    def _keyed(self, kind: str, document: Object, place: str) -> tuple[Key, Object]:
+    def _keyed(self, kind: str, document: Document, place: str) -> tuple[Key, Document]:
         """The object and the key under which it is stored."""
         key = (kind, namespace_of(document), name_of(document))
         if kind == "Pod":
@@ -195,7 +204,7 @@ class OfflineCluster:
             self.warn(f"{_at(place)}{kind} {key[2]} is in the input twice; this one is used.")
         return key, document
 
-    def _with_uid(self, key: Key, document: Object) -> tuple[Key, Object]:
+    def _with_uid(self, key: Key, document: Document) -> tuple[Key, Document]:
         """Pods are identified by UID. A Pod without one is a new Pod, even if its name exists already."""
         uid = document["metadata"].get("uid")
         if not uid:
@@ -236,7 +245,7 @@ class OfflineCluster:
         for name in dict.fromkeys(namespace_of(document) for document in self.pods):
             self._know_namespace(name)
 
-    def _add_to_cache(self, kind: str, document: Object) -> None:
+    def _add_to_cache(self, kind: str, document: Document) -> None:
         """Adds an object to the cache, unless its selector is invalid."""
         try:
             self._show(kind, with_allowance(document, self.pods) if kind == "PodDisruptionBudget" else document)
@@ -248,7 +257,7 @@ class OfflineCluster:
         if ("Namespace", "", name) not in self.objects:
             self.cache.set_namespace(name, {"metadata": {"name": name, "labels": {NAMESPACE_LABEL: name}}})
 
-    def _show(self, kind: str, document: Object | None, namespace: str = "", name: str = "") -> None:
+    def _show(self, kind: str, document: Document | None, namespace: str = "", name: str = "") -> None:
         """Updates an object in the cache, or (None) deletes it."""
         cache = self.cache
         if document is not None:
@@ -271,7 +280,7 @@ class OfflineCluster:
             case _ if kind in STORAGE_KINDS:
                 cache.set_storage(kind, namespace, name, document)
 
-    def read_pod(self, document: Any) -> Object:
+    def read_pod(self, document: Any) -> Document:
         """Reads and admits a Pod without adding it. Raises ObjectError if it is invalid."""
         if not isinstance(document, dict):
             raise ObjectError(f"{_what(document)} is not a Pod")
@@ -281,7 +290,7 @@ class OfflineCluster:
         self.wrong_values[key[2]] = wrong_values
         return self._created(self._admission.admit(checked))
 
-    def _created(self, pod: Object) -> Object:
+    def _created(self, pod: Document) -> Document:
         """The Pod, once admission has seen it and its claims have been created from templates."""
         if is_new(pod) and not self.verbatim:
             self.checks.create(PodInfo(pod))
@@ -297,7 +306,7 @@ class OfflineCluster:
         self.nominator.remove(pod.uid)
         self.cache.set_pod(placed)
 
-    def set_object(self, obj: Object) -> None:
+    def set_object(self, obj: Document) -> None:
         """Replaces an object that is not a Pod."""
         kind, namespace, name = obj["kind"], namespace_of(obj), name_of(obj)
         self.objects[kind, namespace, name] = obj
@@ -329,7 +338,7 @@ class OfflineCluster:
             for edit in reversed(made):
                 self._swap(edit, edit.new, edit.old)
 
-    def _swap(self, edit: Edit, old: Object | None, new: Object | None) -> None:
+    def _swap(self, edit: Edit, old: Document | None, new: Document | None) -> None:
         if edit.kind != "Pod":
             self._show(edit.kind, new, edit.namespace, edit.name)
             return
@@ -371,7 +380,7 @@ def flattened(located: LocatedObject) -> Iterator[LocatedObject]:
         )
 
 
-def _with_binding_annotation(claim: Object) -> Object:
+def _with_binding_annotation(claim: Document) -> Document:
     """A claim whose status is Bound gets the annotation that the volume controller sets."""
     bound = dig(claim, "status", "phase") == "Bound" and not is_bound(claim)
     return annotated(claim, {BIND_COMPLETED_ANNOTATION: "yes"}) if bound else claim

@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
-from orrery.machinery.objects import name_of, put
+from orrery.machinery.objects import Document, name_of, put
 from orrery.machinery.time import parse_time
 from orrery.scheduler.config import ExtenderConfig
 from orrery.scheduler.cycle import decide as cycle
@@ -27,7 +27,7 @@ from orrery.scheduler.plugins.dynamic_resources import ClaimsCheck, DynamicResou
 from orrery.scheduler.queue import rank_of, sort_of
 from orrery.scheduler.release import CURRENT, Release
 from orrery.scheduler.scoring import CycleError, score
-from orrery.scheduler.state.nodeinfo import Object, PodInfo, Snapshot
+from orrery.scheduler.state.nodeinfo import PodInfo, Snapshot
 from orrery.scheduler.storage.claims import has_claims, sorted_claims
 from orrery.scheduler.storage.provisioning import bound, provisioned
 from orrery.scheduler.storage.search import VolumeSearch
@@ -178,7 +178,7 @@ def in_queue_order(
     return sorted(pods, key=lambda pod: rank_of(pod, _created_ns(pod.object), sort, log_error))
 
 
-def _created_ns(pod: Object) -> int:
+def _created_ns(pod: Document) -> int:
     written = pod["metadata"].get("creationTimestamp")
     try:
         return parse_time(written) if written else 0
@@ -193,7 +193,7 @@ def decide(cluster: OfflineCluster, pod: PodInfo, options: ExplainOptions, *, fi
         return decision
     untimed = replace(options, profiles=without_preemption(options.profiles), always_score=False, clock=None)
 
-    def decide_again(changed: Object) -> Decision:
+    def decide_again(changed: Document) -> Decision:
         return _decide(cluster, PodInfo(changed), untimed)
 
     return with_fixes(cluster, pod, decision, decide_again, tuple(options.profiles), options.out_of_time)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from orrery.machinery.objects import dig, name_of, namespace_of, owner_reference, put
+from orrery.machinery.objects import Document, dig, name_of, namespace_of, owner_reference, put
 from orrery.machinery.resources import (
     DEVICECLASSES,
     DEVICETAINTRULES,
@@ -12,12 +12,13 @@ from orrery.machinery.resources import (
     RESOURCECLAIMTEMPLATES,
     RESOURCESLICES,
 )
-from orrery.scheduler.state.nodeinfo import Object
 
 KINDS = (RESOURCECLAIMS, RESOURCECLAIMTEMPLATES, RESOURCESLICES, DEVICECLASSES, DEVICETAINTRULES)
 
 
-def with_generated_claims(pod: Object, objects: Mapping[tuple[str, str, str], Object]) -> tuple[Object, list[Object]]:
+def with_generated_claims(
+    pod: Document, objects: Mapping[tuple[str, str, str], Document]
+) -> tuple[Document, list[Document]]:
     """The Pod with the names of its claims in its status, and the claims that do not exist yet."""
     statuses = list(dig(pod, "status", "resourceClaimStatuses", default=None) or ())
     known, made = {each.get("name") for each in statuses}, []

@@ -12,7 +12,7 @@ from contextlib import ExitStack
 from dataclasses import replace
 from itertools import islice, product
 
-from orrery.machinery.objects import drop, put
+from orrery.machinery.objects import Document, drop, put
 from orrery.scheduler.causes import PendingCause
 from orrery.scheduler.causes.inquiry import Diagnosis, Inquiry
 from orrery.scheduler.causes.rules import diagnose
@@ -30,7 +30,7 @@ from orrery.scheduler.remedies.nodes import MAX_VALUES, new_node
 from orrery.scheduler.remedies.safety import belongs_to_its_node
 from orrery.scheduler.remedies.volumes import bound_volumes, volume_terms
 from orrery.scheduler.reporting.describe import requests_of
-from orrery.scheduler.state.nodeinfo import NodeInfo, Object, PodInfo
+from orrery.scheduler.state.nodeinfo import NodeInfo, PodInfo
 from orrery.scheduler.storage.claims import has_claims
 
 MAX_FIXES = 8
@@ -44,7 +44,7 @@ NEW_NODE = "new-node"
 SLACK = 100
 _ZONE = "topology.kubernetes.io/zone"
 
-Again = Callable[[Object], Decision]
+Again = Callable[[Document], Decision]
 Way = tuple[int, str, tuple[Remedy, ...]]
 """(effort, node, changes)."""
 
@@ -133,7 +133,7 @@ def _edits(cluster: OfflineCluster, pod: PodInfo, node: str, changes: Sequence[R
     return draft.edits if all(apply(each, draft) for each in changes) else ()
 
 
-def _own(pod: PodInfo, edits: tuple[Edit, ...]) -> Object:
+def _own(pod: PodInfo, edits: tuple[Edit, ...]) -> Document:
     """The Pod after these edits."""
     return next((edit.new for edit in edits if edit.old is pod.object and edit.new is not None), pod.object)
 

@@ -9,8 +9,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from orrery.machinery.objects import dig, drop
-from orrery.scheduler.state.nodeinfo import Object
+from orrery.machinery.objects import Document, dig, drop
 
 MAX_PODS = 500
 COUNTS: Mapping[str, str] = {
@@ -20,7 +19,7 @@ COUNTS: Mapping[str, str] = {
 """The kinds, and the field with the number of Pods."""
 
 
-def objects_of(document: Object) -> tuple[list[Object], int]:
+def objects_of(document: Document) -> tuple[list[Document], int]:
     """(the objects that a workload will create, the number of Pods beyond the limit); nothing for other documents."""
     kind, metadata = str(document.get("kind")), document.get("metadata")
     template = dig(document, "spec", "template") if isinstance(document.get("spec"), dict) else None
@@ -32,7 +31,7 @@ def objects_of(document: Object) -> tuple[list[Object], int]:
     count = wanted if isinstance(wanted, int) and wanted >= 0 else 1
     name, namespace = str(metadata.get("name") or "unnamed"), metadata.get("namespace") or "default"
     uid = metadata.get("uid") or f"{namespace}/{name}"
-    made: list[Object] = []
+    made: list[Document] = []
     if metadata.get("uid"):
         there = dig(document, "status", "replicas")
         count = max(0, count - (there if isinstance(there, int) else 0))
@@ -51,7 +50,7 @@ def objects_of(document: Object) -> tuple[list[Object], int]:
     return made, max(0, count - MAX_PODS)
 
 
-def _fails_to_create(replica_set: Object) -> bool:
+def _fails_to_create(replica_set: Document) -> bool:
     conditions = dig(replica_set, "status", "conditions")
     return isinstance(conditions, list) and any(
         (dig(each, "type"), dig(each, "status"), dig(each, "reason")) == ("ReplicaFailure", "True", "FailedCreate")
@@ -59,7 +58,7 @@ def _fails_to_create(replica_set: Object) -> bool:
     )
 
 
-def rollout_of(document: Object) -> Object | None:
+def rollout_of(document: Document) -> Document | None:
     """The part of a Deployment that says how it replaces its Pods; None for other documents."""
     spec, version = document.get("spec"), document.get("apiVersion", "apps/v1")
     if document.get("kind") != "Deployment" or version != "apps/v1" or not isinstance(spec, dict):
@@ -68,7 +67,7 @@ def rollout_of(document: Object) -> Object | None:
     return {"apiVersion": version, "kind": "Deployment", "metadata": document.get("metadata"), "spec": kept}
 
 
-def _pod(template: Mapping[str, Any], name: str, namespace: object, owner: Mapping[str, Any]) -> Object:
+def _pod(template: Mapping[str, Any], name: str, namespace: object, owner: Mapping[str, Any]) -> Document:
     metadata = template.get("metadata") if isinstance(template.get("metadata"), dict) else {}
     return {
         "apiVersion": "v1", "kind": "Pod", "spec": template.get("spec") or {},

@@ -11,7 +11,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from orrery.machinery.objects import dig, name_of, put, uid_of
+from orrery.machinery.objects import Document, dig, name_of, put, uid_of
 from orrery.machinery.resources import RESOURCECLAIMS
 from orrery.machinery.workloads.resource_claims import (
     MAX_ALTERNATIVES,
@@ -30,7 +30,6 @@ from orrery.scheduler.changes import (
     RESOURCE_SLICE,
     UNSCHEDULED_POD,
     Action,
-    Object,
 )
 from orrery.scheduler.devices.allocator import AllocationError, Allocator, TimedOut
 from orrery.scheduler.devices.assumed import AssumedClaims
@@ -74,11 +73,11 @@ class ClaimsCheck(FilterCheck):
 
     minds_pods = False
 
-    def __init__(self, claims: list[Object], allocator: Allocator | None) -> None:
+    def __init__(self, claims: list[Document], allocator: Allocator | None) -> None:
         self.claims = claims
-        self.planned: dict[str, Object] = {}
+        self.planned: dict[str, Document] = {}
         self._allocator = allocator
-        self._by_node: dict[str, list[Object] | Status] = {}
+        self._by_node: dict[str, list[Document] | Status] = {}
 
     def filter(self, node: NodeInfo) -> Status:
         found = self.allocations(node)
@@ -86,7 +85,7 @@ class ClaimsCheck(FilterCheck):
             return found
         return SUCCESS if all(is_usable(claim, node) for claim in self.claims) else unresolvable(ELSEWHERE)
 
-    def allocations(self, node: NodeInfo) -> list[Object] | Status:
+    def allocations(self, node: NodeInfo) -> list[Document] | Status:
         """The allocations of the claims that have none, on this node; or why there are none."""
         if self._allocator is None:
             return []
@@ -94,7 +93,7 @@ class ClaimsCheck(FilterCheck):
             self._by_node[node.name] = self._search(self._allocator, node)
         return self._by_node[node.name]
 
-    def allocated(self, node: NodeInfo) -> list[Object]:
+    def allocated(self, node: NodeInfo) -> list[Document]:
         """The claims that have to be allocated, with their devices of this node."""
         found = self.allocations(node)
         wanted = [claim for claim in self.claims if allocation_of(claim) is None]
@@ -103,7 +102,7 @@ class ClaimsCheck(FilterCheck):
         return [put(claim, "status", "allocation", value=each) for claim, each in zip(wanted, found, strict=True)]
 
     @staticmethod
-    def _search(allocator: Allocator, node: NodeInfo) -> list[Object] | Status:
+    def _search(allocator: Allocator, node: NodeInfo) -> list[Document] | Status:
         try:
             return allocator.allocate(node) or unresolvable(NOT_ENOUGH)
         except TimedOut:
@@ -115,7 +114,7 @@ class ClaimsCheck(FilterCheck):
         return (remedy("free-device", claims=", ".join(name_of(claim) for claim in self.claims)),)
 
 
-def is_usable(claim: Object, node: NodeInfo) -> bool:
+def is_usable(claim: Document, node: NodeInfo) -> bool:
     """Whether Pods on the node can use the claim, as far as it is allocated."""
     terms = dig(claim, "status", "allocation", "nodeSelector", "nodeSelectorTerms", default=None)
     return not terms or any(term_matches(term, node.name, node.labels) for term in terms)
@@ -135,7 +134,7 @@ class _Scorer(Scorer):
         return default_normalize(scores)
 
 
-def _rank(claim: Object) -> int:
+def _rank(claim: Document) -> int:
     chosen = {result["request"]: None for result in results_of(claim)}
     return sum(
         MAX_ALTERNATIVES - place for request in dig(claim, "spec", "devices", "requests", default=None) or ()
@@ -277,6 +276,6 @@ class DynamicResources(FilterPlugin, PostFilterPlugin, ScorePlugin, ReservePlugi
         )
 
 
-def _is_idle(claim: Object, pod: PodInfo) -> bool:
+def _is_idle(claim: Document, pod: PodInfo) -> bool:
     """Whether no other Pod uses it."""
     return all(each.get("uid") == pod.uid for each in consumers_of(claim))

@@ -11,7 +11,8 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from orrery.scheduler.changes import NODE, Action, ClusterEvent, Object
+from orrery.machinery.objects import Document
+from orrery.scheduler.changes import NODE, Action, ClusterEvent
 from orrery.scheduler.framework import (
     SKIP,
     SUCCESS,
@@ -48,7 +49,7 @@ class _Check(FilterCheck):
     is_local = True
     minds_pods = False
 
-    def __init__(self, spec: Object, added: Object, nodes: tuple[str, ...] | None) -> None:
+    def __init__(self, spec: Document, added: Document, nodes: tuple[str, ...] | None) -> None:
         self.spec = spec
         self.added = added
         self.nodes = nodes
@@ -69,7 +70,7 @@ class _Check(FilterCheck):
 class _Scorer(Scorer):
     __slots__ = ("preferences",)
 
-    def __init__(self, preferences: list[tuple[int, Object]]) -> None:
+    def __init__(self, preferences: list[tuple[int, Document]]) -> None:
         self.preferences = preferences
 
     def score(self, node: NodeInfo) -> int:
@@ -86,8 +87,8 @@ class NodeAffinity(FilterPlugin, ScorePlugin):
     weight = 2
     points = ("PreFilter", "Filter", "PreScore", "Score", "NormalizeScore")
 
-    def __init__(self, *, added_affinity: Object | None = None) -> None:
-        self.added: Object = {"affinity": {"nodeAffinity": added_affinity}} if added_affinity else {}
+    def __init__(self, *, added_affinity: Document | None = None) -> None:
+        self.added: Document = {"affinity": {"nodeAffinity": added_affinity}} if added_affinity else {}
         self.demands = required_terms(self.added) is not None
         self.preferences = preferred_terms(self.added)
 
@@ -113,14 +114,14 @@ class NodeAffinity(FilterPlugin, ScorePlugin):
     def _node_came_to_match(self, pod: PodInfo, event: ClusterEvent) -> bool:
         return self._matches(pod, event.new) and not self._matches(pod, event.old)
 
-    def _matches(self, pod: PodInfo, node: Object | None) -> bool:
+    def _matches(self, pod: PodInfo, node: Document | None) -> bool:
         if node is None:
             return False
         name, labels = node["metadata"]["name"], node["metadata"].get("labels") or {}
         return pod_matches_node(self.added, name, labels) and pod_matches_node(pod.spec, name, labels)
 
 
-def _named_nodes(terms: list[Object]) -> tuple[str, ...] | None:
+def _named_nodes(terms: list[Document]) -> tuple[str, ...] | None:
     """The nodes named by ``metadata.name``, if every term names some; otherwise None. Empty if the names contradict
     each other in every term."""
     found: dict[str, None] = {}

@@ -14,7 +14,8 @@ import math
 from collections.abc import Mapping, Sequence
 from functools import lru_cache
 
-from orrery.scheduler.changes import ASSIGNED_POD, NODE, UNSCHEDULED_POD, Action, ClusterEvent, Object
+from orrery.machinery.objects import Document
+from orrery.scheduler.changes import ASSIGNED_POD, NODE, UNSCHEDULED_POD, Action, ClusterEvent
 from orrery.scheduler.framework import (
     SUCCESS,
     Code,
@@ -230,7 +231,7 @@ def _other_pod_shrank(pod: PodInfo, event: ClusterEvent) -> bool:
 def _node_could_hold(pod: PodInfo, event: ClusterEvent) -> bool:
     """Whether the empty node could hold the Pod, and has more of a requested resource than before."""
 
-    def capacity(node: Object | None) -> Mapping[str, int]:
+    def capacity(node: Document | None) -> Mapping[str, int]:
         return amounts((node.get("status") or {}).get("allocatable")) if node else {}
 
     before, after = capacity(event.old), capacity(event.new)

@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Sequence
 
-from orrery.machinery.objects import dig, name_of, namespace_of
+from orrery.machinery.objects import Document, dig, name_of, namespace_of
 from orrery.machinery.storage.csi_migration import csi_of, driver_of
 from orrery.machinery.storage.volumes import claims_of, class_of, made_for, volume_name_of
 from orrery.scheduler.changes import (
@@ -25,7 +25,6 @@ from orrery.scheduler.changes import (
     VOLUME,
     Action,
     ClusterEvent,
-    Object,
 )
 from orrery.scheduler.framework import (
     SKIP,
@@ -70,7 +69,7 @@ def _attachable(pod: PodInfo, volumes: ObjectsByKind, found: Attached, *, new: b
     return None
 
 
-def _csi_of(claim: Object, volumes: ObjectsByKind) -> tuple[str, str]:
+def _csi_of(claim: Document, volumes: ObjectsByKind) -> tuple[str, str]:
     """The driver and handle of a claim's volume; if there is no volume yet, the claim stands for the handle."""
     name = volume_name_of(claim)
     volume = volumes.get(VOLUME, name) if name else None
@@ -120,7 +119,7 @@ class _Check(FilterCheck):
         too_many = any(counts.get(driver, 0) > limits[driver] for driver in self._new.values() if driver in limits)
         return unschedulable(REASON) if too_many else SUCCESS
 
-    def _missing(self, csi_node: Object | None) -> str | None:
+    def _missing(self, csi_node: Document | None) -> str | None:
         there = [each.get("name") for each in dig(csi_node or {}, "spec", "drivers", default=None) or ()]
         return next((name for name in self._needed if name not in there), None)
 
@@ -152,11 +151,11 @@ class _Check(FilterCheck):
         )  # fmt: skip
 
 
-def _keeps_off(driver: Object | None) -> bool:
+def _keeps_off(driver: Document | None) -> bool:
     return driver is not None and bool(dig(driver, "spec", "preventPodSchedulingIfMissing"))
 
 
-def _limits(csi_node: Object | None) -> dict[str, int]:
+def _limits(csi_node: Document | None) -> dict[str, int]:
     drivers = dig(csi_node or {}, "spec", "drivers", default=None) or ()
     counts = ((each.get("name", ""), dig(each, "allocatable", "count")) for each in drivers)
     return {name: int(count) for name, count in counts if count is not None}

@@ -10,6 +10,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 
+from orrery.machinery.objects import Document
 from orrery.machinery.workloads.tolerations import (
     COMPARISON_GATE,
     NO_EXECUTE,
@@ -19,7 +20,7 @@ from orrery.machinery.workloads.tolerations import (
     tolerates,
     untolerated,
 )
-from orrery.scheduler.changes import NODE, UNSCHEDULED_POD, Action, ClusterEvent, Object
+from orrery.scheduler.changes import NODE, UNSCHEDULED_POD, Action, ClusterEvent
 from orrery.scheduler.framework import (
     SUCCESS,
     EventHint,
@@ -59,14 +60,14 @@ class TaintCheck(FilterCheck):
     is_local = True
     minds_pods = False
 
-    def __init__(self, tolerations: list[Object], reason: str) -> None:
+    def __init__(self, tolerations: list[Document], reason: str) -> None:
         self.tolerations = tolerations
         self.reason = reason
 
     def filter(self, node: NodeInfo) -> Status:
         return self.verdict(node.taints) if node.taints else SUCCESS
 
-    def verdict(self, taints: Iterable[Object]) -> Status:
+    def verdict(self, taints: Iterable[Document]) -> Status:
         """The status for these taints."""
         taint = untolerated(taints, self.tolerations, HARD)
         if taint is None:
@@ -78,7 +79,7 @@ class TaintCheck(FilterCheck):
         return distinct(_remedy(taint) for taint in against)
 
 
-def _remedy(taint: Object) -> Remedy:
+def _remedy(taint: Document) -> Remedy:
     """Taints that Kubernetes set go away with their cause; others have to be tolerated."""
     key = taint.get("key", "")
     if key == _CORDONED:
@@ -93,7 +94,7 @@ def _remedy(taint: Object) -> Remedy:
 class _Scorer(Scorer):
     __slots__ = ("tolerations",)
 
-    def __init__(self, tolerations: list[Object]) -> None:
+    def __init__(self, tolerations: list[Document]) -> None:
         self.tolerations = [each for each in tolerations if each.get("effect") in (None, "", PREFER_NO_SCHEDULE)]
 
     def score(self, node: NodeInfo) -> int:
@@ -122,7 +123,7 @@ class TaintToleration(FilterPlugin, ScorePlugin):
     def set_feature_gates(self, enabled: frozenset[str]) -> None:
         self.compares = COMPARISON_GATE in enabled
 
-    def tolerations_of(self, pod: PodInfo) -> list[Object]:
+    def tolerations_of(self, pod: PodInfo) -> list[Document]:
         """The Pod's tolerations that count."""
         return in_effect(pod.tolerations, self.compares)
 
@@ -142,7 +143,7 @@ class TaintToleration(FilterPlugin, ScorePlugin):
         )
 
     def _node_became_tolerable(self, pod: PodInfo, event: ClusterEvent) -> bool:
-        def refused(node: Object | None) -> bool:
+        def refused(node: Document | None) -> bool:
             taints = (node.get("spec") or {}).get("taints") or () if node else ()
             return node is None or untolerated(taints, self.tolerations_of(pod), HARD) is not None
 

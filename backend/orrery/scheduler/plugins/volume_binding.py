@@ -12,7 +12,7 @@ from collections.abc import Callable, Sequence
 
 from orrery.kernel import SECOND, RpcError
 from orrery.machinery import quantity
-from orrery.machinery.objects import dig, name_of
+from orrery.machinery.objects import Document, dig, name_of
 from orrery.machinery.resources import PERSISTENTVOLUMECLAIMS, PERSISTENTVOLUMES
 from orrery.machinery.storage.volumes import (
     SELECTED_NODE_ANNOTATION,
@@ -34,7 +34,6 @@ from orrery.scheduler.changes import (
     VOLUME,
     Action,
     ClusterEvent,
-    Object,
 )
 from orrery.scheduler.framework import (
     SKIP,
@@ -84,7 +83,7 @@ class _Check(FilterCheck):
         return tuple(_remedy(reason, claim) for reason, claim in blamed.items())
 
 
-def _remedy(reason: str, claim: Object) -> Remedy:
+def _remedy(reason: str, claim: Document) -> Remedy:
     size, name = requested_by(claim), class_of(claim)
     if reason == NODE_CONFLICT:
         return remedy("reach-volume", volume=volume_name_of(claim))
@@ -251,6 +250,6 @@ def _storage_was_added(pod: PodInfo, event: ClusterEvent) -> bool:
     return after is not None and (before is None or after > before)
 
 
-def _limit(storage: Object) -> int | None:
+def _limit(storage: Document) -> int | None:
     written = storage.get("maximumVolumeSize") or storage.get("capacity")
     return None if written is None else quantity.units(written)

@@ -9,8 +9,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 
-from orrery.machinery.objects import dig
-from orrery.scheduler.changes import ASSIGNED_POD, CLAIM, NODE, Action, ClusterEvent, Object
+from orrery.machinery.objects import Document, dig
+from orrery.scheduler.changes import ASSIGNED_POD, CLAIM, NODE, Action, ClusterEvent
 from orrery.scheduler.framework import (
     SKIP,
     SUCCESS,
@@ -32,16 +32,16 @@ CLAIM_IN_USE = (
 _DISKS = ("gcePersistentDisk", "awsElasticBlockStore", "iscsi", "rbd")
 
 
-def _disks(spec: Object) -> list[Object]:
+def _disks(spec: Document) -> list[Document]:
     return [each for each in spec.get("volumes") or () if any(each.get(kind) for kind in _DISKS)]
 
 
-def _claims(spec: Object) -> list[str]:
+def _claims(spec: Document) -> list[str]:
     sources = (each.get("persistentVolumeClaim") for each in spec.get("volumes") or ())
     return [source.get("claimName", "") for source in sources if source]
 
 
-def _clash(one: Object, other: Object) -> bool:
+def _clash(one: Document, other: Document) -> bool:
     """Whether two volumes are the same disk and not both read-only."""
     kind = next((kind for kind in _DISKS if one.get(kind) and other.get(kind)), None)
     if kind is None:
@@ -59,7 +59,7 @@ def _clash(one: Object, other: Object) -> bool:
     return shared and same and not read_only
 
 
-def _rbd(disk: Object, field: str) -> str:
+def _rbd(disk: Document, field: str) -> str:
     return str(disk.get(field) or ("rbd" if field == "pool" else ""))
 
 
@@ -68,7 +68,7 @@ class _Check(FilterCheck):
 
     __slots__ = ("alone", "disks", "namespace", "users")
 
-    def __init__(self, disks: list[Object], alone: Sequence[str], namespace: str, users: dict[str, str]) -> None:
+    def __init__(self, disks: list[Document], alone: Sequence[str], namespace: str, users: dict[str, str]) -> None:
         self.disks = disks
         self.alone = alone
         self.namespace = namespace

@@ -9,9 +9,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from orrery.machinery.objects import labels_of, name_of
+from orrery.machinery.objects import Document, labels_of, name_of
 from orrery.machinery.storage.volumes import class_of, volume_name_of
-from orrery.scheduler.changes import CLAIM, NODE, STORAGE_CLASS, VOLUME, Action, ClusterEvent, Object
+from orrery.scheduler.changes import CLAIM, NODE, STORAGE_CLASS, VOLUME, Action, ClusterEvent
 from orrery.scheduler.framework import (
     SKIP,
     SUCCESS,
@@ -43,7 +43,7 @@ class _VolumeTopology:
     values: tuple[str, ...]
 
 
-def _places(volume: Object) -> tuple[_VolumeTopology, ...]:
+def _places(volume: Document) -> tuple[_VolumeTopology, ...]:
     labels = labels_of(volume)
     found = ((key, tuple(labels[key].split(_SEPARATOR))) for key in _LABELS if key in labels)
     return tuple(_VolumeTopology(name_of(volume), key, values) for key, values in found if all(values))
@@ -113,7 +113,7 @@ class VolumeZone(FilterPlugin):
         )
 
 
-def _never_bound(claim: Object, snapshot: Snapshot) -> Status:
+def _never_bound(claim: Document, snapshot: Snapshot) -> Status:
     name, wanted = name_of(claim), class_of(claim)
     bind = (remedy("bind-claim", claim=name),)
     if not wanted:

@@ -8,12 +8,11 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass
-from typing import Any
 
+from orrery.machinery.objects import Document
 from orrery.machinery.selectors import LabelSelector, from_object
 from orrery.machinery.validation.names import label_value
 
-Object = dict[str, Any]
 NamespaceLabels = Mapping[str, Mapping[str, str]]
 _REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
 _PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution"
@@ -55,7 +54,7 @@ class PodTerms:
 NONE = PodTerms()
 
 
-def terms_of(spec: Object, namespace: str) -> PodTerms:
+def terms_of(spec: Document, namespace: str) -> PodTerms:
     """The terms of a Pod in that namespace."""
     affinity = spec.get("affinity") or {}
     near, far = affinity.get("podAffinity"), affinity.get("podAntiAffinity")
@@ -70,18 +69,18 @@ def terms_of(spec: Object, namespace: str) -> PodTerms:
         return PodTerms(problem=str(problem))
 
 
-def _required(part: Object | None, namespace: str) -> tuple[AffinityTerm, ...]:
+def _required(part: Document | None, namespace: str) -> tuple[AffinityTerm, ...]:
     return tuple(_term(each, namespace) for each in (part or {}).get(_REQUIRED) or ())
 
 
-def _preferred(part: Object | None, namespace: str) -> tuple[AffinityTerm, ...]:
+def _preferred(part: Document | None, namespace: str) -> tuple[AffinityTerm, ...]:
     return tuple(
         _term(each.get("podAffinityTerm") or {}, namespace, each.get("weight") or 0)
         for each in (part or {}).get(_PREFERRED) or ()
     )
 
 
-def _term(term: Object, namespace: str, weight: int = 0) -> AffinityTerm:
+def _term(term: Document, namespace: str, weight: int = 0) -> AffinityTerm:
     namespaces = tuple(term.get("namespaces") or ())
     chosen = term.get("namespaceSelector")
     return AffinityTerm(
@@ -93,7 +92,7 @@ def _term(term: Object, namespace: str, weight: int = 0) -> AffinityTerm:
     )
 
 
-def _selector(written: Object | None) -> LabelSelector:
+def _selector(written: Document | None) -> LabelSelector:
     """Raises ValueError, in Kubernetes' words, for an invalid selector."""
     selector = from_object(written)
     for requirement in selector.requirements:

@@ -9,22 +9,20 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
-from typing import Any
 
+from orrery.machinery.objects import Document
 from orrery.machinery.selectors import is_well_formed
 from orrery.machinery.validation.names import label_value
-
-Object = dict[str, Any]
 
 _INTEGER = re.compile(r"[+-]?[0-9]+\Z")
 
 
-def term_is_empty(term: Object) -> bool:
+def term_is_empty(term: Document) -> bool:
     """Whether the term has no requirements."""
     return not term.get("matchExpressions") and not term.get("matchFields")
 
 
-def term_matches(term: Object, name: str, labels: Mapping[str, str]) -> bool:
+def term_matches(term: Document, name: str, labels: Mapping[str, str]) -> bool:
     """Whether the node of that name and labels meets every requirement of ``term``."""
     if term_is_empty(term):
         return False
@@ -33,7 +31,7 @@ def term_matches(term: Object, name: str, labels: Mapping[str, str]) -> bool:
     return all(field_holds(requirement, name) for requirement in term.get("matchFields") or ())
 
 
-def required_terms(spec: Object) -> list[Object] | None:
+def required_terms(spec: Document) -> list[Document] | None:
     """The terms of the required node affinity; None if the Pod has none."""
     selector = ((spec.get("affinity") or {}).get("nodeAffinity") or {}).get(
         "requiredDuringSchedulingIgnoredDuringExecution"
@@ -41,7 +39,7 @@ def required_terms(spec: Object) -> list[Object] | None:
     return None if selector is None else selector.get("nodeSelectorTerms") or []
 
 
-def preferred_terms(spec: Object) -> list[tuple[int, Object]]:
+def preferred_terms(spec: Document) -> list[tuple[int, Document]]:
     """(weight, term) of each preference with a positive weight and a requirement."""
     preferences = ((spec.get("affinity") or {}).get("nodeAffinity") or {}).get(
         "preferredDuringSchedulingIgnoredDuringExecution"
@@ -50,7 +48,7 @@ def preferred_terms(spec: Object) -> list[tuple[int, Object]]:
     return [(weight, term) for weight, term in pairs if weight and not term_is_empty(term)]
 
 
-def preference_problem(spec: Object) -> str:
+def preference_problem(spec: Document) -> str:
     """The first value in a preference that no label can have; "" if there is none. Validation allows it."""
     for _, term in preferred_terms(spec):
         for requirement in term.get("matchExpressions") or ():
@@ -60,7 +58,7 @@ def preference_problem(spec: Object) -> str:
     return ""
 
 
-def pod_matches_node(spec: Object, name: str, labels: Mapping[str, str]) -> bool:
+def pod_matches_node(spec: Document, name: str, labels: Mapping[str, str]) -> bool:
     """Whether the node matches ``nodeSelector`` and the required node affinity."""
     if any(labels.get(key) != value for key, value in (spec.get("nodeSelector") or {}).items()):
         return False
@@ -68,7 +66,7 @@ def pod_matches_node(spec: Object, name: str, labels: Mapping[str, str]) -> bool
     return terms is None or any(term_matches(term, name, labels) for term in terms)
 
 
-def holds(requirement: Object, labels: Mapping[str, str]) -> bool:
+def holds(requirement: Document, labels: Mapping[str, str]) -> bool:
     key, operator = requirement.get("key") or "", requirement.get("operator")
     values: list[str] = requirement.get("values") or []
     if not is_well_formed(key, tuple(values)):
@@ -91,7 +89,7 @@ def holds(requirement: Object, labels: Mapping[str, str]) -> bool:
     return False
 
 
-def field_holds(requirement: Object, name: str) -> bool:
+def field_holds(requirement: Document, name: str) -> bool:
     values: list[str] = requirement.get("values") or []
     if requirement.get("key") != "metadata.name" or len(values) != 1:
         return False

@@ -11,9 +11,9 @@ from collections.abc import Mapping
 from typing import Any
 
 from orrery.machinery import quantity
+from orrery.machinery.objects import Document
 
 Amounts = dict[str, int]
-Object = dict[str, Any]
 
 CPU = "cpu"
 MEMORY = "memory"
@@ -65,7 +65,7 @@ def _raise_to(into: Amounts, other: Mapping[str, int]) -> None:
             into[name] = amount
 
 
-def pod_requests(spec: Object, defaults: Mapping[str, int] | None = None, *, field: str = "requests") -> Amounts:
+def pod_requests(spec: Document, defaults: Mapping[str, int] | None = None, *, field: str = "requests") -> Amounts:
     """The most that a Pod needs at one time.
 
     Containers run together and are summed. Init containers run one after the other, so the largest counts; a sidecar
@@ -94,7 +94,7 @@ def pod_requests(spec: Object, defaults: Mapping[str, int] | None = None, *, fie
     return total
 
 
-def during_resize(spec: Object, status: Object) -> Object:
+def during_resize(spec: Document, status: Document) -> Document:
     """The spec during a resize: the highest of requested, allocated and actual resources counts
     (``component-helpers/resource``, UseStatusResources)."""
     given = {
@@ -109,7 +109,7 @@ def during_resize(spec: Object, status: Object) -> Object:
     ]}  # fmt: skip
 
 
-def _raised(container: Object, others: list[Mapping[str, Any] | None]) -> Object:
+def _raised(container: Document, others: list[Mapping[str, Any] | None]) -> Document:
     resources = container.get("resources") or {}
     most = dict(resources.get("requests") or {})
     for other in others:
@@ -119,6 +119,6 @@ def _raised(container: Object, others: list[Mapping[str, Any] | None]) -> Object
     return {**container, "resources": {**resources, "requests": most}}
 
 
-def _container(container: Object, defaults: Mapping[str, int] | None, field: str) -> Amounts:
+def _container(container: Document, defaults: Mapping[str, int] | None, field: str) -> Amounts:
     asked = amounts((container.get("resources") or {}).get(field))
     return {**defaults, **asked} if defaults else asked

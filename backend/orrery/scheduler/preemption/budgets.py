@@ -9,12 +9,20 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Any
 
-from orrery.machinery.objects import dig, find_condition, is_deleting, labels_of, namespace_of, node_name_of, put
+from orrery.machinery.objects import (
+    Document,
+    dig,
+    find_condition,
+    is_deleting,
+    labels_of,
+    namespace_of,
+    node_name_of,
+    put,
+)
 from orrery.machinery.selectors import from_object
-from orrery.scheduler.state.nodeinfo import Object
 
 
-def with_allowance(budget: Object, pods: Iterable[Object]) -> Object:
+def with_allowance(budget: Document, pods: Iterable[Document]) -> Document:
     """The budget with ``status.disruptionsAllowed``; the existing value stays."""
     if dig(budget, "status", "disruptionsAllowed") is not None:
         return budget
@@ -26,12 +34,12 @@ def with_allowance(budget: Object, pods: Iterable[Object]) -> Object:
     return put(budget, "status", "disruptionsAllowed", value=allowed)
 
 
-def _is_healthy(pod: Object) -> bool:
+def _is_healthy(pod: Document) -> bool:
     ready = find_condition(pod, "Ready")
     return ready is None or ready.get("status") == "True"
 
 
-def _desired(spec: Object, expected: int) -> int:
+def _desired(spec: Document, expected: int) -> int:
     """The number of Pods that have to be healthy. Percentages are rounded up, as in Kubernetes."""
     if spec.get("maxUnavailable") is not None:
         return max(0, expected - _share(spec["maxUnavailable"], expected))

@@ -14,11 +14,12 @@ from typing import Any, NamedTuple
 import orjson
 
 from orrery.kernel.kept_json import kept_json
+from orrery.machinery.objects import Document
 from orrery.scheduler.filtering import Checks
 from orrery.scheduler.framework import Code, Status
 from orrery.scheduler.preemption.victims import Budget, Cost, NodeVictims, dry_run
 from orrery.scheduler.state.load import SimilarNodesCache
-from orrery.scheduler.state.nodeinfo import NodeInfo, Object, PodInfo, Snapshot
+from orrery.scheduler.state.nodeinfo import NodeInfo, PodInfo, Snapshot
 
 _MAX_KINDS = 16
 
@@ -71,7 +72,7 @@ class _KnownDryRuns:
     def __init__(self, work_out: Callable[[NodeInfo], _VictimPositions | Status]) -> None:
         self.nodes: dict[str, _DryRun] = {}
         self.alike = SimilarNodesCache(work_out)
-        self.passing: dict[str, Object | None] = {}
+        self.passing: dict[str, Document | None] = {}
 
 
 class DryRuns:
@@ -79,7 +80,7 @@ class DryRuns:
 
     def __init__(self) -> None:
         self._by_kind: dict[bytes, _KnownDryRuns] = {}
-        self._budgets: tuple[Object, ...] = ()
+        self._budgets: tuple[Document, ...] = ()
 
     def runner_for(self, pod: PodInfo, checks: Checks, snapshot: Snapshot) -> DryRunner:
         """A runner for that Pod and the nodes of this snapshot."""

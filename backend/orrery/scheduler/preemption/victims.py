@@ -13,14 +13,14 @@ from dataclasses import dataclass
 from functools import lru_cache
 from typing import NamedTuple
 
-from orrery.machinery.objects import condition_is_true, find_condition
+from orrery.machinery.objects import Document, condition_is_true, find_condition
 from orrery.machinery.selectors import LabelSelector, from_object
 from orrery.machinery.time import parse_time
 from orrery.scheduler.decision import PreemptionCandidate, Victim
 from orrery.scheduler.filtering import Checks, Refusal, refusal_of
 from orrery.scheduler.framework import FAULTS, Code, FilterCheck, Status, unresolvable
 from orrery.scheduler.plugin_interfaces import FreeResources
-from orrery.scheduler.state.nodeinfo import NodeInfo, Object, PodInfo
+from orrery.scheduler.state.nodeinfo import NodeInfo, PodInfo
 
 NO_VICTIMS = "No preemption victims found for incoming pod"
 BY_SCHEDULER = "PreemptionByScheduler"
@@ -68,7 +68,7 @@ class Budget:
 
     __slots__ = ("allowed", "disrupted", "namespace", "selector")
 
-    def __init__(self, budget: Object) -> None:
+    def __init__(self, budget: Document) -> None:
         status = budget.get("status") or {}
         self.namespace: str = budget["metadata"].get("namespace") or "default"
         self.allowed: int = status.get("disruptionsAllowed") or 0

@@ -5,14 +5,13 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 
 from orrery.kernel import localized
-from orrery.machinery.objects import drop, put
+from orrery.machinery.objects import Document, drop, put
 from orrery.scheduler.pod_requirements.node_selector import holds, required_terms
 from orrery.scheduler.remedies import Remedy
 from orrery.scheduler.remedies.draft import Draft
 from orrery.scheduler.remedies.kind import Arguments, FixTarget, RemedyKind
 from orrery.scheduler.remedies.safety import CONTROL_PLANE, belongs_to_its_node, is_reserved, keeps_data
 from orrery.scheduler.reporting.describe import taint_text
-from orrery.scheduler.state.nodeinfo import Object
 
 PLATFORM = ("kubernetes.io/os", "kubernetes.io/arch", "beta.kubernetes.io/os", "beta.kubernetes.io/arch")
 """What a Pod's images are built for."""
@@ -64,7 +63,7 @@ class TolerateRole(Tolerate):
 # -- node selector and node affinity
 
 
-def _requirements(target: FixTarget) -> list[Object]:
+def _requirements(target: FixTarget) -> list[Document]:
     terms = required_terms(target.pod.spec) or ()
     return [each for term in terms for each in term.get("matchExpressions") or () if each.get("key") in PLATFORM]
 
@@ -186,7 +185,7 @@ class DropPodAntiAffinity(DropNodeAffinity):
 # -- topology spread
 
 
-def _change_spread(draft: Draft, key: str, change: Callable[[Object], Object]) -> bool:
+def _change_spread(draft: Draft, key: str, change: Callable[[Document], Document]) -> bool:
     """Changes the Pod's hard constraints over that topology key."""
     constraints = draft.pod["spec"].get("topologySpreadConstraints") or []
     changed = [
@@ -245,7 +244,7 @@ class SpreadSoftly(RemedyKind):
         return () if other.kind == "label-any" and _has_to_be_near(target, key) else [{"key": key}]
 
     def apply(self, draft: Draft, arguments: Arguments) -> bool:
-        def soft(each: Object) -> Object:
+        def soft(each: Document) -> Document:
             return {**{k: v for k, v in each.items() if k != "minDomains"}, "whenUnsatisfiable": "ScheduleAnyway"}
 
         return _change_spread(draft, arguments["key"], soft)

@@ -7,13 +7,12 @@ from collections.abc import Iterator, Sequence
 from typing import Any
 
 from orrery.kernel import localized
-from orrery.machinery.objects import dig
+from orrery.machinery.objects import Document, dig
 from orrery.machinery.patch import PatchError, json_patch
 from orrery.machinery.writing.defaults import with_implied_requests
 from orrery.scheduler.remedies import Remedy, remedy
 from orrery.scheduler.remedies.draft import Draft
 from orrery.scheduler.remedies.kind import Arguments, RemedyKind
-from orrery.scheduler.state.nodeinfo import Object
 
 Path = tuple[str | int, ...]
 
@@ -22,33 +21,33 @@ def _pointer(path: Path) -> str:
     return "".join("/" + str(step).replace("~", "~0").replace("/", "~1") for step in path)
 
 
-def setting(path: Path, value: Any) -> Object:
+def setting(path: Path, value: Any) -> Document:
     """The operation that sets a field or replaces an item of a list."""
     return {"op": "replace" if isinstance(path[-1], int) else "add", "path": _pointer(path), "value": value}
 
 
-def renaming(path: Path, key: str) -> Object:
+def renaming(path: Path, key: str) -> Document:
     """The operation that gives an entry of a map another key."""
     return {"op": "move", "from": _pointer(path), "path": _pointer((*path[:-1], key))}
 
 
-def patch_text(operations: Sequence[Object]) -> str:
+def patch_text(operations: Sequence[Document]) -> str:
     """The argument ``patch``."""
     return json.dumps(operations)
 
 
-def correction(field: str, wrong: str, right: str, operations: Sequence[Object]) -> Remedy:
+def correction(field: str, wrong: str, right: str, operations: Sequence[Document]) -> Remedy:
     """The remedy for something that was probably mistyped."""
     return remedy("correct", field=field, wrong=wrong, right=right, patch=patch_text(operations))
 
 
-def containers_in(spec: Object) -> Iterator[tuple[Path, Object]]:
+def containers_in(spec: Document) -> Iterator[tuple[Path, Document]]:
     """All containers, each with its path in the Pod."""
     for group in ("containers", "initContainers"):
         yield from ((("spec", group, index), each) for index, each in enumerate(spec.get(group) or ()))
 
 
-def amounts_in(spec: Object, resource: str) -> Iterator[tuple[Path, Any]]:
+def amounts_in(spec: Document, resource: str) -> Iterator[tuple[Path, Any]]:
     """The containers' requests and limits of a resource, each with its path in the Pod."""
     for path, container in containers_in(spec):
         for part in ("requests", "limits"):

@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
-from orrery.machinery.objects import name_of, put
-from orrery.scheduler.state.nodeinfo import Object, PodInfo
+from orrery.machinery.objects import Document, name_of, put
+from orrery.scheduler.state.nodeinfo import PodInfo
 
 if TYPE_CHECKING:
     from orrery.scheduler.explainer.cluster import OfflineCluster
@@ -19,8 +19,8 @@ class Edit:
     kind: str
     namespace: str
     name: str
-    old: Object | None
-    new: Object | None
+    old: Document | None
+    new: Document | None
 
 
 class Draft:
@@ -31,14 +31,14 @@ class Draft:
         self.info = pod
         self.pod = pod.object
         self.node_name = node
-        self._changed: dict[tuple[str, str, str], tuple[Object | None, Object | None]] = {}
+        self._changed: dict[tuple[str, str, str], tuple[Document | None, Document | None]] = {}
 
     @property
-    def node(self) -> Object:
+    def node(self) -> Document:
         """The node with the changes so far. Raises KeyError if it does not exist."""
         return self.get("Node", "", self.node_name)
 
-    def get(self, kind: str, namespace: str, name: str) -> Object:
+    def get(self, kind: str, namespace: str, name: str) -> Document:
         """An object with the changes so far. Raises KeyError if it does not exist."""
         changed = self._changed.get((kind, namespace, name))
         found = changed[1] if changed is not None else self.cluster.objects.get((kind, namespace, name))
@@ -56,11 +56,11 @@ class Draft:
         ]
         return (*((own,) if self.pod is not self.info.object else ()), *others)
 
-    def set_node(self, node: Object) -> bool:
+    def set_node(self, node: Document) -> bool:
         """Replaces the node."""
         return self.put("Node", "", name_of(node), node)
 
-    def put(self, kind: str, namespace: str, name: str, new: Object | None) -> bool:
+    def put(self, kind: str, namespace: str, name: str, new: Document | None) -> bool:
         """Replaces an object, by the name that the cluster keeps it under."""
         key = (kind, namespace, name)
         old = self._changed[key][0] if key in self._changed else self.cluster.objects.get(key)

@@ -3,13 +3,11 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import Any
 
+from orrery.machinery.objects import Document
 from orrery.scheduler.remedies import Remedy
 from orrery.scheduler.remedies.draft import Edit
 from orrery.scheduler.remedies.kinds import command_of, text_of
-
-Object = dict[str, Any]
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,7 +36,7 @@ class Fix:
         commands = tuple(command_of(each, self.at) for each in self.changes)
         return commands if all(commands) else ()
 
-    def document(self) -> Object:
+    def document(self) -> Document:
         """As JSON. ``kind`` and ``arguments`` are those of the first change."""
         first = self.changes[0]
         return {

@@ -6,8 +6,8 @@ Hostname, operating system and processor are never relabelled; there the Pod has
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from typing import Any
 
+from orrery.machinery.objects import Document
 from orrery.scheduler.pod_requirements.node_selector import (
     field_holds,
     holds,
@@ -18,13 +18,11 @@ from orrery.scheduler.pod_requirements.node_selector import (
 from orrery.scheduler.remedies import Remedy, remedy
 from orrery.scheduler.state.nodeinfo import NodeInfo
 
-Object = dict[str, Any]
-
 BY_NATURE = ("kubernetes.io/hostname", "kubernetes.io/os", "kubernetes.io/arch")
 _SOME = "true"
 
 
-def ways_to_match(spec: Object, node: NodeInfo) -> tuple[Remedy, ...]:
+def ways_to_match(spec: Document, node: NodeInfo) -> tuple[Remedy, ...]:
     """The changes with which the node would match, all together."""
     found: list[Remedy] = []
     labels = dict(node.labels)
@@ -53,12 +51,12 @@ def ways_to_match(spec: Object, node: NodeInfo) -> tuple[Remedy, ...]:
 
 
 def _changes(
-    term: Object, name: str, labels: Mapping[str, str], pinned: Mapping[str, None]
+    term: Document, name: str, labels: Mapping[str, str], pinned: Mapping[str, None]
 ) -> dict[str, str | None] | None:
     """The labels to set (None: to remove) so that ``term`` matches; None if no labels help."""
     if term_is_empty(term) or not all(field_holds(each, name) for each in term.get("matchFields") or ()):
         return None
-    by_key: dict[str, list[Object]] = {}
+    by_key: dict[str, list[Document]] = {}
     for requirement in term.get("matchExpressions") or ():
         by_key.setdefault(requirement.get("key") or "", []).append(requirement)
     changes: dict[str, str | None] = {}
@@ -76,7 +74,7 @@ def _changes(
     return changes
 
 
-def _candidates(requirements: list[Object]) -> Iterator[str | None]:
+def _candidates(requirements: list[Document]) -> Iterator[str | None]:
     """Values that may meet all requirements of one key, the simplest first."""
     for each in requirements:
         values: list[str] = each.get("values") or []

@@ -6,14 +6,13 @@ from collections.abc import Callable, Iterable
 
 from orrery.kernel import LocalizedText, localized
 from orrery.machinery import quantity
-from orrery.machinery.objects import drop, put
+from orrery.machinery.objects import Document, drop, put
 from orrery.scheduler.pod_requirements.requests import CPU
 from orrery.scheduler.remedies import Remedy
 from orrery.scheduler.remedies.draft import Draft
 from orrery.scheduler.remedies.kind import Arguments, FixTarget, RemedyKind
 from orrery.scheduler.remedies.safety import is_reserved
 from orrery.scheduler.reporting.describe import amount_text, taint_text
-from orrery.scheduler.state.nodeinfo import Object
 
 MAX_VALUES = 4
 """How many values of a label are tried."""
@@ -21,7 +20,7 @@ _CORDON_TAINT = "node.kubernetes.io/unschedulable"
 _LOST = ("node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable")
 
 
-def _without_taints(node: Object, wanted: Callable[[Object], bool]) -> Object:
+def _without_taints(node: Document, wanted: Callable[[Document], bool]) -> Document:
     taints = (node.get("spec") or {}).get("taints") or []
     return put(node, "spec", "taints", value=[taint for taint in taints if not wanted(taint)])
 
@@ -185,7 +184,7 @@ class ReturnNode(AddNode):
         return self.text
 
 
-def new_node(draft: Draft) -> Object:
+def new_node(draft: Draft) -> Document:
     """A node of the draft's name with room for its Pod. Labels that the Pod needs are added separately."""
     allocatable: dict[str, str] = {"pods": "110"}
     for resource, amount in draft.info.requests.items():

@@ -3,12 +3,11 @@
 from __future__ import annotations
 
 from orrery.kernel import localized
-from orrery.machinery.objects import dig, drop, put
+from orrery.machinery.objects import Document, dig, drop, put
 from orrery.machinery.policies.limit_ranges import CONTAINER, with_default_resources
 from orrery.machinery.policies.pod_security import PREFIX
 from orrery.scheduler.remedies.draft import Draft
 from orrery.scheduler.remedies.kind import Arguments, RemedyKind
-from orrery.scheduler.state.nodeinfo import Object
 
 
 def _amounts(text: str) -> dict[str, str]:
@@ -39,7 +38,7 @@ class AddLimitRange(RemedyKind):
     effort = 200
 
     def apply(self, draft: Draft, arguments: Arguments) -> bool:
-        item: Object = {"type": CONTAINER}
+        item: Document = {"type": CONTAINER}
         for field, amount in _amounts(arguments["amounts"]).items():
             part, _, resource = field.partition(".")
             item = put(item, "default" if part == "limits" else "defaultRequest", resource, value=amount)

@@ -8,7 +8,7 @@ from typing import Any
 
 from orrery.kernel import localized
 from orrery.machinery import quantity
-from orrery.machinery.objects import dig, drop, name_of, namespace_of, node_name_of, owners_of, put
+from orrery.machinery.objects import Document, dig, drop, name_of, namespace_of, node_name_of, owners_of, put
 from orrery.machinery.selectors import LabelSelector
 from orrery.machinery.workloads.resource_claims import ClaimProblem
 from orrery.scheduler.changes import RESOURCE_CLAIM
@@ -20,7 +20,7 @@ from orrery.scheduler.remedies.kind import Arguments, FixTarget, RemedyKind
 from orrery.scheduler.remedies.missing import is_offered_nowhere
 from orrery.scheduler.remedies.safety import may_leave
 from orrery.scheduler.reporting.describe import amount_text, more_text
-from orrery.scheduler.state.nodeinfo import NodeInfo, Object, PodInfo
+from orrery.scheduler.state.nodeinfo import NodeInfo, PodInfo
 
 MAX_LESS = 0.5
 """The share of a request that it may be lowered by: the simulator does not know how much is used."""
@@ -65,12 +65,12 @@ class RequestLess(RemedyKind):
         return True
 
 
-def _largest_first(containers: list[Object], resource: str) -> list[int]:
+def _largest_first(containers: list[Document], resource: str) -> list[int]:
     asked = [pod_requests({"containers": [each]}).get(resource, 0) for each in containers]
     return sorted((index for index, each in enumerate(asked) if each), key=lambda index: -asked[index])
 
 
-def _lowered(spec: Object, group: str, index: int, resource: str, excess: int) -> Object:
+def _lowered(spec: Document, group: str, index: int, resource: str, excess: int) -> Document:
     container = spec[group][index]
     has = pod_requests({"containers": [container]}).get(resource, 0)
     lower = put(container, "resources", "requests", resource, value=_written(resource, max(0, has - excess)))
@@ -104,7 +104,7 @@ def _scarce(other: Remedy) -> str:
     return PODS if other.kind == "pods-leave" and other.plugin == "NodeResourcesFit" else ""
 
 
-def _on_node(draft: Draft, arguments: Arguments) -> Iterator[Object]:
+def _on_node(draft: Draft, arguments: Arguments) -> Iterator[Document]:
     """The Pods on the draft's node that the arguments name."""
     keys = str(arguments["pods"]).split(", ")
     for pod in draft.cluster.pods:
@@ -261,7 +261,7 @@ class RunNeighbour(RemedyKind):
             if labels is None or not term.namespaces:
                 return False
             namespace = term.namespaces[0]
-            wanted: Object = {
+            wanted: Document = {
                 "apiVersion": "v1", "kind": "Pod",
                 "metadata": {"name": "neighbour", "namespace": namespace, "uid": "neighbour", "labels": labels},
                 "spec": {"nodeName": draft.node_name, "containers": []},

@@ -19,11 +19,11 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from typing import TYPE_CHECKING
 
-from orrery.machinery.objects import annotations_of, dig
+from orrery.machinery.objects import Document, annotations_of, dig
 from orrery.machinery.selectors import from_object
 from orrery.scheduler.changes import VOLUME
 from orrery.scheduler.preemption.budgets import with_allowance
-from orrery.scheduler.state.nodeinfo import Object, PodInfo
+from orrery.scheduler.state.nodeinfo import PodInfo
 from orrery.scheduler.storage.claims import existing_claims, has_claims
 
 if TYPE_CHECKING:
@@ -43,7 +43,7 @@ def is_reserved(key: str) -> bool:
     return domain.endswith(("kubernetes.io", "k8s.io"))
 
 
-def belongs_to_its_node(pod: Object) -> bool:
+def belongs_to_its_node(pod: Document) -> bool:
     """Whether it is a static Pod or of a DaemonSet: it would come back at once, and is no use elsewhere."""
     kinds = [owner.get("kind") for owner in pod["metadata"].get("ownerReferences") or ()]
     return "DaemonSet" in kinds or "Node" in kinds or _MIRROR in annotations_of(pod)
@@ -81,13 +81,13 @@ def _has_local_data(cluster: OfflineCluster, pod: PodInfo) -> bool:
     return any(is_local(volume) for volume in found if volume is not None)
 
 
-def is_local(volume: Object) -> bool:
+def is_local(volume: Document) -> bool:
     """Whether the volume is a part of one node."""
     spec = volume.get("spec") or {}
     return "local" in spec or "hostPath" in spec or bool(hosts_of(volume))
 
 
-def hosts_of(volume: Object) -> list[str]:
+def hosts_of(volume: Document) -> list[str]:
     """The hostnames of the only nodes that can use the volume."""
     terms = dig(volume, "spec", "nodeAffinity", "required", "nodeSelectorTerms", default=None) or []
     return [

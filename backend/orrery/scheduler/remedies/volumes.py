@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterable, Iterator
 
 from orrery.kernel import localized
 from orrery.machinery import quantity
-from orrery.machinery.objects import dig, drop, labels_of, name_of, put
+from orrery.machinery.objects import Document, dig, drop, labels_of, name_of, put
 from orrery.machinery.selectors import from_object
 from orrery.machinery.storage.volumes import (
     CLASS_ANNOTATION,
@@ -22,7 +22,7 @@ from orrery.machinery.storage.volumes import (
     requested_by,
     volume_name_of,
 )
-from orrery.scheduler.changes import CLAIM, CSI_CAPACITY, CSI_NODE, STORAGE_CLASS, VOLUME, Object
+from orrery.scheduler.changes import CLAIM, CSI_CAPACITY, CSI_NODE, STORAGE_CLASS, VOLUME
 from orrery.scheduler.remedies import Remedy
 from orrery.scheduler.remedies.draft import Draft
 from orrery.scheduler.remedies.kind import Arguments, FixTarget, RemedyKind
@@ -37,21 +37,21 @@ _DEFAULT_SIZE = "1Gi"
 _ZONE_LABELS = (ZONE, "failure-domain.beta.kubernetes.io/zone")
 
 
-def _claims(draft: Draft) -> Iterator[Object]:
+def _claims(draft: Draft) -> Iterator[Document]:
     yield from existing_claims(draft.info, draft.cluster.snapshot().volumes)
 
 
-def _put(draft: Draft, obj: Object) -> bool:
+def _put(draft: Draft, obj: Document) -> bool:
     return draft.put(obj["kind"], obj["metadata"].get("namespace") or "", name_of(obj), obj)
 
 
-def bound_volumes(pod: PodInfo, volumes: ObjectsByKind) -> list[Object]:
+def bound_volumes(pod: PodInfo, volumes: ObjectsByKind) -> list[Document]:
     """The volumes that the Pod's claims are bound to."""
     names = dict.fromkeys(volume_name_of(claim) for claim in existing_claims(pod, volumes) if is_bound(claim))
     return [volume for name in names if (volume := volumes.get(VOLUME, name)) is not None]
 
 
-def volume_terms(volume: Object) -> list[Object]:
+def volume_terms(volume: Document) -> list[Document]:
     """The node selector terms of which a node must match one to use the volume: its affinity, or else its zone."""
     zones = next((labels_of(volume)[key] for key in _ZONE_LABELS if key in labels_of(volume)), "")
     values = zones.split("__")
@@ -59,7 +59,7 @@ def volume_terms(volume: Object) -> list[Object]:
     return dig(volume, "spec", "nodeAffinity", "required", "nodeSelectorTerms") or (by_zone if zones else [])
 
 
-def differences(volume: Object, claim: Object) -> dict[str, str]:
+def differences(volume: Document, claim: Document) -> dict[str, str]:
     """The fields of the claim's spec that keep it from the volume, each with what the volume has there."""
     modes, selector = dig(volume, "spec", "accessModes", default=[]), dig(claim, "spec", "selector")
     try:
@@ -78,7 +78,7 @@ def differences(volume: Object, claim: Object) -> dict[str, str]:
     return {field: text for field, text, agrees in fields if not agrees}
 
 
-def _with_class(claim: Object, name: str) -> Object:
+def _with_class(claim: Document, name: str) -> Document:
     plain = annotated(claim, {CLASS_ANNOTATION: None}) if dig(claim, "metadata", "annotations") else claim
     return put(plain, "spec", "storageClassName", value=name)
 
@@ -92,8 +92,8 @@ class CreateClaim(RemedyKind):
         """A claim of a class that waits for the Pod, the default one first; else one that is bound to a new volume."""
         volumes = draft.cluster.snapshot().volumes
         classes = sorted(volumes.all(STORAGE_CLASS), key=lambda each: not is_default_class(each))
-        spec: Object = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": _DEFAULT_SIZE}}}
-        claim: Object = {
+        spec: Document = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": _DEFAULT_SIZE}}}
+        claim: Document = {
             "apiVersion": "v1", "kind": CLAIM, "spec": spec, "status": {"phase": "Pending"},
             "metadata": {"name": arguments["claim"], "namespace": draft.info.namespace},
         }  # fmt: skip
@@ -267,9 +267,9 @@ class FreeStorage(RemedyKind):
         })  # fmt: skip
 
 
-def _change_drivers(draft: Draft, change: Callable[[list[Object]], list[Object]]) -> bool:
+def _change_drivers(draft: Draft, change: Callable[[list[Document]], list[Document]]) -> bool:
     """Changes the list of CSI drivers on the node."""
-    blank: Object = {"apiVersion": "storage.k8s.io/v1", "kind": CSI_NODE, "metadata": {"name": draft.node_name}}
+    blank: Document = {"apiVersion": "storage.k8s.io/v1", "kind": CSI_NODE, "metadata": {"name": draft.node_name}}
     there = draft.cluster.snapshot().volumes.get(CSI_NODE, draft.node_name) or blank
     before = dig(there, "spec", "drivers", default=None) or []
     return _put(draft, put(there, "spec", "drivers", value=change(before)))
@@ -293,7 +293,7 @@ class AttachMore(RemedyKind):
     effort = 500
 
     def apply(self, draft: Draft, arguments: Arguments) -> bool:
-        def raised(driver: Object) -> Object:
+        def raised(driver: Document) -> Document:
             if driver.get("name") != arguments["driver"]:
                 return driver
             count = int(dig(driver, "allocatable", "count", default=0)) + int(arguments["count"])

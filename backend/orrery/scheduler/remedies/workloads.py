@@ -5,13 +5,23 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 
 from orrery.kernel import localized
-from orrery.machinery.objects import controller_of, dig, drop, name_of, namespace_of, node_name_of, owners_of, put
+from orrery.machinery.objects import (
+    Document,
+    controller_of,
+    dig,
+    drop,
+    name_of,
+    namespace_of,
+    node_name_of,
+    owners_of,
+    put,
+)
 from orrery.scheduler.remedies import Remedy
 from orrery.scheduler.remedies.constraints import REQUIRED
 from orrery.scheduler.remedies.draft import Draft
 from orrery.scheduler.remedies.kind import Arguments, FixTarget, RemedyKind
 from orrery.scheduler.remedies.safety import SYSTEM_NAMESPACE, belongs_to_its_node, keeps_data
-from orrery.scheduler.state.nodeinfo import Object, PodInfo
+from orrery.scheduler.state.nodeinfo import PodInfo
 
 _PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution"
 
@@ -32,7 +42,7 @@ def is_old_replica(other: PodInfo, pod: PodInfo) -> bool:
     return same and _replica_set_of(other) != _replica_set_of(pod)
 
 
-def _named(draft: Draft, keys: str) -> Iterator[Object]:
+def _named(draft: Draft, keys: str) -> Iterator[Document]:
     """The Pods with these keys that have a node."""
     wanted = dict.fromkeys(keys.split(", "))
     return (pod for pod in draft.cluster.pods if node_name_of(pod) and f"{namespace_of(pod)}/{name_of(pod)}" in wanted)
@@ -72,7 +82,7 @@ class ReplaceOldFirst(AwaitTermination):
     )
     effort = 120
 
-    def strategy(self, arguments: Arguments) -> Object:
+    def strategy(self, arguments: Arguments) -> Document:
         """The Deployment's new strategy."""
         return {"type": "RollingUpdate", "rollingUpdate": {"maxUnavailable": arguments["count"], "maxSurge": 0}}
 
@@ -95,7 +105,7 @@ class RecreatePods(ReplaceOldFirst):
     )
     effort = 380
 
-    def strategy(self, arguments: Arguments) -> Object:
+    def strategy(self, arguments: Arguments) -> Document:
         return {"type": "Recreate"}
 
 
@@ -112,7 +122,7 @@ def _rejecting(other: Remedy, target: FixTarget) -> list[PodInfo]:
     ]  # fmt: skip
 
 
-def _preferring(pod: Object) -> Object:
+def _preferring(pod: Document) -> Document:
     """The Pod with its required anti-affinity as a preference."""
     rules = dig(pod, "spec", "affinity", "podAntiAffinity", default={})
     softened = [{"weight": 100, "podAffinityTerm": term} for term in rules.get(REQUIRED) or ()]

@@ -3,14 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Any
 
 from orrery.machinery import quantity
+from orrery.machinery.objects import Document
 from orrery.scheduler.pod_requirements.node_selector import preferred_terms, required_terms
 from orrery.scheduler.pod_requirements.requests import CPU, EPHEMERAL_STORAGE, MEMORY
 from orrery.scheduler.state.nodeinfo import PodInfo
 
-Object = dict[str, Any]
 Pair = tuple[str, str]
 
 _BYTES = (MEMORY, EPHEMERAL_STORAGE)
@@ -60,13 +59,13 @@ def constraints_of(pod: PodInfo) -> tuple[Pair, ...]:
     return tuple(found)
 
 
-def term_text(term: Object) -> str:
+def term_text(term: Document) -> str:
     """``zone in (a, b) & disk exists``."""
     requirements = (term.get("matchExpressions") or []) + (term.get("matchFields") or [])
     return " & ".join(_requirement(each) for each in requirements)
 
 
-def _requirement(requirement: Object) -> str:
+def _requirement(requirement: Document) -> str:
     key, operator = requirement.get("key", ""), requirement.get("operator", "")
     values = ", ".join(requirement.get("values") or ())
     match operator:
@@ -85,7 +84,7 @@ def _requirement(requirement: Object) -> str:
     return f"{key} {operator} {values}".strip()
 
 
-def toleration_text(toleration: Object) -> str:
+def toleration_text(toleration: Document) -> str:
     """``key=value:Effect``, with an asterisk for missing parts."""
     key = toleration.get("key") or "*"
     sign = {"Gt": ">", "Lt": "<"}.get(toleration.get("operator") or "", "=")
@@ -93,7 +92,7 @@ def toleration_text(toleration: Object) -> str:
     return f"{key}{value}:{toleration.get('effect') or '*'}"
 
 
-def taint_text(taint: Object) -> str:
+def taint_text(taint: Document) -> str:
     """``key=value:Effect``, as in ``kubectl taint``."""
     value = f"={taint['value']}" if taint.get("value") else ""
     return f"{taint.get('key', '')}{value}:{taint.get('effect', '')}"

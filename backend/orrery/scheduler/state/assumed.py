@@ -9,8 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from orrery.machinery.objects import name_of, namespace_of, resource_version_of
-from orrery.scheduler.changes import Object
+from orrery.machinery.objects import Document, name_of, namespace_of, resource_version_of
 from orrery.scheduler.state.objects import Key, ObjectsByKind
 
 
@@ -22,14 +21,14 @@ class AssumedObjects:
     def __init__(self) -> None:
         self.version = 0
         """Grows with every assumption that is made or taken back."""
-        self._objects: dict[tuple[str, Key], Object] = {}
+        self._objects: dict[tuple[str, Key], Document] = {}
 
-    def assume(self, kind: str, obj: Object) -> None:
+    def assume(self, kind: str, obj: Document) -> None:
         """Assumes the object, which has the resourceVersion that it is based on."""
         self.version += 1
         self._objects[kind, (namespace_of(obj), name_of(obj))] = obj
 
-    def restore(self, kind: str, objects: Iterable[Object]) -> None:
+    def restore(self, kind: str, objects: Iterable[Document]) -> None:
         """Drops these assumptions."""
         self.version += 1
         for obj in objects:
@@ -37,7 +36,7 @@ class AssumedObjects:
 
     def over(self, known: ObjectsByKind) -> ObjectsByKind:
         """``volumes`` with the assumed objects; outdated assumptions are dropped."""
-        assumed: dict[str, dict[Key, Object]] = {}
+        assumed: dict[str, dict[Key, Document]] = {}
         for (kind, key), obj in list(self._objects.items()):
             there = known.get(kind, key[1], key[0])
             if there is None or resource_version_of(there) > resource_version_of(obj):

@@ -9,8 +9,9 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from orrery.machinery.objects import Document
 from orrery.scheduler.state.default_selectors import DefaultSelectors
-from orrery.scheduler.state.nodeinfo import NodeInfo, Object, PodInfo, Snapshot
+from orrery.scheduler.state.nodeinfo import NodeInfo, PodInfo, Snapshot
 from orrery.scheduler.state.objects import ObjectsByKind
 from orrery.scheduler.state.rows import NodeRows
 
@@ -28,14 +29,14 @@ class Cache:
         self._image_nodes: Mapping[str, int] = {}
         self._namespaces: Mapping[str, Mapping[str, str]] = {}
         self._selectors = DefaultSelectors()
-        self._budgets: dict[tuple[str, str], Object] = {}
+        self._budgets: dict[tuple[str, str], Document] = {}
         self._volumes = ObjectsByKind()
         self._devices = ObjectsByKind()
         self._generation = 0
         self._rows: NodeRows | None = None
         self._snapshot: Snapshot | None = None
 
-    def set_node(self, node: Object) -> None:
+    def set_node(self, node: Document) -> None:
         """A node was added or changed."""
         name = node["metadata"]["name"]
         old = self._nodes.get(name) or NodeInfo(name)
@@ -58,7 +59,7 @@ class Cache:
         else:
             del self._nodes[name]
 
-    def set_pod(self, pod: Object) -> None:
+    def set_pod(self, pod: Document) -> None:
         """An assigned Pod was added or changed; confirms it if it was assumed."""
         uid = pod["metadata"].get("uid")
         known = self._pods.get(uid) if uid else None
@@ -78,7 +79,7 @@ class Cache:
             self._remove_from_node(known)
         return known
 
-    def set_namespace(self, name: str, namespace: Object | None) -> None:
+    def set_namespace(self, name: str, namespace: Document | None) -> None:
         """A namespace was added or changed, or (None) deleted."""
         namespaces = {other: labels for other, labels in self._namespaces.items() if other != name}
         if namespace is not None:
@@ -86,17 +87,17 @@ class Cache:
         self._namespaces = namespaces
         self._next_generation()
 
-    def set_service(self, namespace: str, name: str, service: Object | None) -> None:
+    def set_service(self, namespace: str, name: str, service: Document | None) -> None:
         """A Service was added or changed, or (None) deleted."""
         self._selectors = self._selectors.with_service(namespace, name, service)
         self._next_generation()
 
-    def set_replica_set(self, namespace: str, name: str, replica_set: Object | None) -> None:
+    def set_replica_set(self, namespace: str, name: str, replica_set: Document | None) -> None:
         """A ReplicaSet was added or changed, or (None) deleted."""
         self._selectors = self._selectors.with_replica_set(namespace, name, replica_set)
         self._next_generation()
 
-    def set_budget(self, namespace: str, name: str, budget: Object | None) -> None:
+    def set_budget(self, namespace: str, name: str, budget: Document | None) -> None:
         """A PodDisruptionBudget was added or changed, or (None) deleted."""
         if budget is None:
             self._budgets.pop((namespace, name), None)
@@ -104,12 +105,12 @@ class Cache:
             self._budgets[namespace, name] = budget
         self._next_generation()
 
-    def set_storage(self, kind: str, namespace: str, name: str, obj: Object | None) -> None:
+    def set_storage(self, kind: str, namespace: str, name: str, obj: Document | None) -> None:
         """An object of one of ``STORAGE_KINDS`` was added or changed, or (None) deleted."""
         self._volumes = self._volumes.with_object(kind, namespace, name, obj)
         self._next_generation()
 
-    def set_device_object(self, kind: str, namespace: str, name: str, obj: Object | None) -> None:
+    def set_device_object(self, kind: str, namespace: str, name: str, obj: Document | None) -> None:
         """An object of one of ``DEVICE_KINDS`` was added or changed, or (None) deleted."""
         self._devices = self._devices.with_object(kind, namespace, name, obj)
         self._next_generation()
@@ -182,7 +183,7 @@ class Cache:
         self._image_nodes = counts
 
 
-def _same_for_scheduling(old: Object, new: Object) -> bool:
+def _same_for_scheduling(old: Document, new: Document) -> bool:
     before, after = old["metadata"], new["metadata"]
     return bool(
         before.get("labels") == after.get("labels") and old["spec"] == new["spec"]

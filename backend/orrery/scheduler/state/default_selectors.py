@@ -8,11 +8,9 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from typing import Any
 
+from orrery.machinery.objects import Document
 from orrery.machinery.selectors import LabelSelector, from_labels, from_object
-
-Object = dict[str, Any]
 
 
 @dataclass(frozen=True, slots=True)
@@ -22,7 +20,7 @@ class DefaultSelectors:
     services: Mapping[str, Mapping[str, Mapping[str, str]]] = field(default_factory=dict)
     replica_sets: Mapping[tuple[str, str], LabelSelector] = field(default_factory=dict)
 
-    def of_pod(self, pod: Object, namespace: str) -> LabelSelector:
+    def of_pod(self, pod: Document, namespace: str) -> LabelSelector:
         """The combined selector of the Pod's Services and owner; empty if there are none."""
         labels = pod["metadata"].get("labels") or {}
         wanted: dict[str, str] = {}
@@ -36,14 +34,14 @@ class DefaultSelectors:
             requirements += owned.requirements if owned is not None else ()
         return LabelSelector(requirements)
 
-    def with_service(self, namespace: str, name: str, service: Object | None) -> DefaultSelectors:
+    def with_service(self, namespace: str, name: str, service: Document | None) -> DefaultSelectors:
         """A Service was added or changed, or (None) deleted."""
         there = {other: labels for other, labels in self.services.get(namespace, {}).items() if other != name}
         if service is not None:
             there[name] = (service.get("spec") or {}).get("selector") or {}
         return DefaultSelectors({**self.services, namespace: there}, self.replica_sets)
 
-    def with_replica_set(self, namespace: str, name: str, replica_set: Object | None) -> DefaultSelectors:
+    def with_replica_set(self, namespace: str, name: str, replica_set: Document | None) -> DefaultSelectors:
         """A ReplicaSet was added or changed, or (None) deleted."""
         sets = {key: selector for key, selector in self.replica_sets.items() if key != (namespace, name)}
         if replica_set is not None:

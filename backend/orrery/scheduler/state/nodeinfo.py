@@ -9,8 +9,9 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import lru_cache
-from typing import Any
 
+from orrery.machinery.objects import Document
+from orrery.machinery.objects import Object as Object
 from orrery.scheduler.pod_requirements.affinity_terms import PodTerms, terms_of
 from orrery.scheduler.pod_requirements.host_ports import HostPort
 from orrery.scheduler.pod_requirements.per_template import requirements_of
@@ -21,8 +22,6 @@ from orrery.scheduler.state.objects import ObjectsByKind
 from orrery.scheduler.state.pods import Pods
 from orrery.scheduler.state.rows import NodeRows
 
-Object = dict[str, Any]
-
 
 class PodInfo:
     """A Pod with the properties that plugins read often."""
@@ -30,10 +29,10 @@ class PodInfo:
     __slots__ = ("asked", "host_ports", "is_deleting", "key", "labels", "name", "namespace", "nonzero_requests",
                  "object", "priority", "requests", "spec", "terms", "uid")  # fmt: skip
 
-    def __init__(self, pod: Object) -> None:
+    def __init__(self, pod: Document) -> None:
         metadata = pod["metadata"]
         self.object = pod
-        self.spec: Object = pod.get("spec") or {}
+        self.spec: Document = pod.get("spec") or {}
         self.name: str = metadata["name"]
         self.namespace: str = metadata.get("namespace") or "default"
         self.key = f"{self.namespace}/{self.name}"
@@ -76,10 +75,9 @@ class PodInfo:
         return self.spec.get("schedulerName") or "default-scheduler"
 
     @property
-    def tolerations(self) -> list[Object]:
+    def tolerations(self) -> list[Document]:
         """The Pod's tolerations as written."""
         return self.spec.get("tolerations") or []
-
 
 
 @lru_cache(maxsize=1024)
@@ -98,14 +96,14 @@ class NodeInfo:
     """
 
     name: str
-    node: Object | None = None
+    node: Document | None = None
     generation: int = 0
     allocatable: Mapping[str, int] = field(default_factory=dict)
     load: Load = field(default=UNLOADED, compare=False)
     pods: Pods = field(default_factory=Pods)
     affine: Pods = field(default_factory=Pods)
     labels: Mapping[str, str] = field(default_factory=dict)
-    taints: tuple[Object, ...] = ()
+    taints: tuple[Document, ...] = ()
     unschedulable: bool = False
     images: Mapping[str, int] = field(default_factory=dict)
 
@@ -119,7 +117,7 @@ class NodeInfo:
         """The sum of the Pods' requests, with defaults for missing ones."""
         return self.load.nonzero_requested
 
-    def with_node(self, node: Object | None, generation: int) -> NodeInfo:
+    def with_node(self, node: Document | None, generation: int) -> NodeInfo:
         """The same Pods on a new version of the node."""
         spec = (node.get("spec") if node else None) or {}
         status = (node.get("status") if node else None) or {}
@@ -184,7 +182,7 @@ class Snapshot:
     namespaces: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
     selectors: DefaultSelectors = field(default_factory=DefaultSelectors)
     generation: int = 0
-    budgets: tuple[Object, ...] = ()
+    budgets: tuple[Document, ...] = ()
     volumes: ObjectsByKind = field(default_factory=ObjectsByKind)
     nominated: Mapping[str, tuple[PodInfo, ...]] = field(default_factory=dict)
     devices: ObjectsByKind = field(default_factory=ObjectsByKind)

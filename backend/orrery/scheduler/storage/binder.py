@@ -11,10 +11,9 @@ from dataclasses import dataclass
 
 from orrery.client import InformerCache
 from orrery.kernel import SECOND
-from orrery.machinery.objects import annotations_of, dig, name_of, namespace_of, resource_version_of, uid_of
+from orrery.machinery.objects import Document, annotations_of, dig, name_of, namespace_of, resource_version_of, uid_of
 from orrery.machinery.resources import NODES, PERSISTENTVOLUMECLAIMS, PERSISTENTVOLUMES, PODS
 from orrery.machinery.storage.volumes import SELECTED_NODE_ANNOTATION, is_bound, volume_name_of
-from orrery.scheduler.changes import Object
 from orrery.scheduler.framework import SUCCESS, Handle, Status, failure
 from orrery.scheduler.state.nodeinfo import PodInfo
 from orrery.scheduler.storage.volume_candidates import reaches
@@ -27,8 +26,8 @@ class BindingPlan:
     """``volumes``: (claim, the volume that names it). ``claims``: claims that name the node for which they have to be
     provisioned."""
 
-    volumes: tuple[tuple[Object, Object], ...]
-    claims: tuple[Object, ...]
+    volumes: tuple[tuple[Document, Document], ...]
+    claims: tuple[Document, ...]
 
 
 class _BindingError(Exception):
@@ -69,8 +68,8 @@ def _all_bound(plan: BindingPlan, pod: PodInfo, node_name: str, handle: Handle) 
 
 
 def _is_bound(
-    claim: Object,
-    written: Object,
+    claim: Document,
+    written: Document,
     labels: dict[str, str],
     node_name: str,
     volumes: InformerCache,
@@ -89,7 +88,7 @@ def _is_bound(
 
 
 def _is_provisioned(
-    written: Object, labels: dict[str, str], node_name: str, volumes: InformerCache, claims: InformerCache
+    written: Document, labels: dict[str, str], node_name: str, volumes: InformerCache, claims: InformerCache
 ) -> bool:
     claim = claims.get(namespace_of(written), name_of(written))
     if claim is None:
@@ -107,7 +106,7 @@ def _is_provisioned(
     return is_bound(claim)
 
 
-def _check_reach(volume: Object, labels: dict[str, str], node_name: str) -> None:
+def _check_reach(volume: Document, labels: dict[str, str], node_name: str) -> None:
     if not reaches(volume, labels):
         raise _BindingError(f'pv "{name_of(volume)}" node affinity doesn\'t match node "{node_name}": no matching '
                        "NodeSelectorTerms")  # fmt: skip

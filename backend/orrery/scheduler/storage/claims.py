@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from orrery.machinery.objects import dig, is_deleting
+from orrery.machinery.objects import Document, dig, is_deleting
 from orrery.machinery.storage.volumes import (
     WAIT_FOR_FIRST_CONSUMER,
     claims_of,
@@ -17,7 +17,7 @@ from orrery.machinery.storage.volumes import (
     made_for,
     volume_name_of,
 )
-from orrery.scheduler.changes import CLAIM, STORAGE_CLASS, ClusterEvent, Object
+from orrery.scheduler.changes import CLAIM, STORAGE_CLASS, ClusterEvent
 from orrery.scheduler.remedies import Remedy, remedy
 from orrery.scheduler.state.nodeinfo import PodInfo
 from orrery.scheduler.state.objects import ObjectsByKind
@@ -29,9 +29,9 @@ class PodClaims:
     """``bound``: claims with a volume; ``delayed``: claims that wait for the Pod to get a node; ``immediate``: claims
     that should have been bound already."""
 
-    bound: tuple[Object, ...] = ()
-    delayed: tuple[Object, ...] = ()
-    immediate: tuple[Object, ...] = ()
+    bound: tuple[Document, ...] = ()
+    delayed: tuple[Document, ...] = ()
+    immediate: tuple[Document, ...] = ()
 
 
 def not_found(name: str) -> str:
@@ -71,9 +71,9 @@ def claim_problem(pod: PodInfo, volumes: ObjectsByKind) -> Status | None:
 
 def sorted_claims(pod: PodInfo, volumes: ObjectsByKind) -> PodClaims:
     """The Pod's claims, all of which exist."""
-    bound: list[Object] = []
-    delayed: list[Object] = []
-    immediate: list[Object] = []
+    bound: list[Document] = []
+    delayed: list[Document] = []
+    immediate: list[Document] = []
     for claim in existing_claims(pod, volumes):
         if is_bound(claim):
             bound.append(claim)
@@ -84,7 +84,7 @@ def sorted_claims(pod: PodInfo, volumes: ObjectsByKind) -> PodClaims:
     return PodClaims(tuple(bound), tuple(delayed), tuple(immediate))
 
 
-def existing_claims(pod: PodInfo, volumes: ObjectsByKind) -> Iterator[Object]:
+def existing_claims(pod: PodInfo, volumes: ObjectsByKind) -> Iterator[Document]:
     """The Pod's claims that exist, one for each volume."""
     for name, _ in claims_of(pod.object):
         claim = volumes.get(CLAIM, name, pod.namespace)
@@ -92,7 +92,7 @@ def existing_claims(pod: PodInfo, volumes: ObjectsByKind) -> Iterator[Object]:
             yield claim
 
 
-def is_delayed(claim: Object, volumes: ObjectsByKind) -> bool:
+def is_delayed(claim: Document, volumes: ObjectsByKind) -> bool:
     """Whether the claim's class waits for the first consumer."""
     name = class_of(claim)
     storage_class = volumes.get(STORAGE_CLASS, name) if name else None

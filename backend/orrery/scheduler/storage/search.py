@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from orrery.machinery import quantity
-from orrery.machinery.objects import annotations_of, dig, name_of
+from orrery.machinery.objects import Document, annotations_of, dig, name_of
 from orrery.machinery.selectors import from_object
 from orrery.machinery.storage.volumes import (
     NO_PROVISIONER,
@@ -19,7 +19,7 @@ from orrery.machinery.storage.volumes import (
     requested_by,
     volume_name_of,
 )
-from orrery.scheduler.changes import CSI_CAPACITY, CSI_DRIVER, STORAGE_CLASS, VOLUME, Object
+from orrery.scheduler.changes import CSI_CAPACITY, CSI_DRIVER, STORAGE_CLASS, VOLUME
 from orrery.scheduler.state.nodeinfo import NodeInfo
 from orrery.scheduler.state.objects import ObjectsByKind
 from orrery.scheduler.storage.claims import PodClaims
@@ -37,9 +37,9 @@ class PodVolumes:
     driver does not report capacity. ``blamed``: the claim behind each reason."""
 
     reasons: tuple[str, ...] = ()
-    blamed: Mapping[str, Object] | None = None
-    bindings: tuple[tuple[Object, Object], ...] = ()
-    provisions: tuple[tuple[Object, Object | None], ...] = ()
+    blamed: Mapping[str, Document] | None = None
+    bindings: tuple[tuple[Document, Document], ...] = ()
+    provisions: tuple[tuple[Document, Document | None], ...] = ()
 
 
 class VolumeSearch:
@@ -90,7 +90,7 @@ class VolumeSearch:
         return found
 
     def _find(self, node: NodeInfo) -> PodVolumes:
-        blamed: dict[str, Object] = {}
+        blamed: dict[str, Document] = {}
         for claim, volume in self._bound:
             if volume is None:
                 blamed[VOLUME_MISSING] = claim
@@ -101,7 +101,7 @@ class VolumeSearch:
         for claim in self._claims.delayed:
             if annotations_of(claim).get(SELECTED_NODE_ANNOTATION, node.name) != node.name:
                 return self._refused({**blamed, BIND_CONFLICT: claim})
-        bindings: list[tuple[Object, Object]] = []
+        bindings: list[tuple[Document, Document]] = []
         missing = [claim for claim in self._claims.delayed if SELECTED_NODE_ANNOTATION in annotations_of(claim)]
         taken: dict[str, None] = {}
         for claim, candidates in self._candidates:
@@ -111,7 +111,7 @@ class VolumeSearch:
             else:
                 taken[name_of(volume)] = None
                 bindings.append((claim, volume))
-        provisions: list[tuple[Object, Object | None]] = []
+        provisions: list[tuple[Document, Document | None]] = []
         for claim in missing:
             storage_class = self._volumes.get(STORAGE_CLASS, class_of(claim)) or {}
             if not _may_provision(storage_class, node):
@@ -125,11 +125,11 @@ class VolumeSearch:
         return PodVolumes(bindings=tuple(bindings), provisions=tuple(provisions))
 
     @staticmethod
-    def _refused(blamed: dict[str, Object]) -> PodVolumes:
+    def _refused(blamed: dict[str, Document]) -> PodVolumes:
         order = (NODE_CONFLICT, BIND_CONFLICT, NOT_ENOUGH_SPACE, VOLUME_MISSING)
         return PodVolumes(tuple(reason for reason in order if reason in blamed), blamed)
 
-    def _storage_for(self, claim: Object, storage_class: Object, node: NodeInfo) -> tuple[bool, Object | None]:
+    def _storage_for(self, claim: Document, storage_class: Document, node: NodeInfo) -> tuple[bool, Document | None]:
         """Whether the node can reach storage with enough capacity, and which (CSIStorageCapacity). Drivers that do not
         report capacity always have enough."""
         driver = self._volumes.get(CSI_DRIVER, storage_class.get("provisioner", ""))
@@ -145,7 +145,7 @@ class VolumeSearch:
         return False, None
 
 
-def _of_class(volumes: ObjectsByKind, name: str) -> list[Object]:
+def _of_class(volumes: ObjectsByKind, name: str) -> list[Document]:
     return [
         volume for volume in volumes.all(VOLUME)
         if (volume["spec"].get("storageClassName") == name or not name or volume["metadata"].get("annotations"))
@@ -153,7 +153,7 @@ def _of_class(volumes: ObjectsByKind, name: str) -> list[Object]:
     ]
 
 
-def _may_provision(storage_class: Object, node: NodeInfo) -> bool:
+def _may_provision(storage_class: Document, node: NodeInfo) -> bool:
     """Whether volumes of the class can be provisioned for the node."""
     if storage_class.get("provisioner", "") in ("", NO_PROVISIONER):
         return False
@@ -161,13 +161,13 @@ def _may_provision(storage_class: Object, node: NodeInfo) -> bool:
     return not terms or any(_matches(term, node.labels) for term in terms)
 
 
-def _matches(term: Object, labels: Mapping[str, str]) -> bool:
+def _matches(term: Document, labels: Mapping[str, str]) -> bool:
     expressions = term.get("matchLabelExpressions") or ()
     return bool(expressions) and all(
         labels.get(each.get("key", "")) in (each.get("values") or ()) for each in expressions
     )
 
 
-def _has_access(node: NodeInfo, storage: Object) -> bool:
+def _has_access(node: NodeInfo, storage: Document) -> bool:
     topology = storage.get("nodeTopology")
     return topology is not None and from_object(topology).matches(node.labels)

@@ -9,21 +9,20 @@ from __future__ import annotations
 
 from collections.abc import Container, Iterable, Mapping
 
-from orrery.machinery.objects import dig, name_of
+from orrery.machinery.objects import Document, dig, name_of
 from orrery.machinery.storage.volumes import fitting
-from orrery.scheduler.changes import Object
 from orrery.scheduler.pod_requirements.node_selector import term_matches
 
 Labels = Mapping[str, str]
 
 
-def reaches(volume: Object, labels: Labels) -> bool:
+def reaches(volume: Document, labels: Labels) -> bool:
     """Whether a node with these labels can use the volume. The node's name does not count."""
     terms = _terms(volume)
     return terms is None or any(term_matches(term, "", labels) for term in terms)
 
 
-def keys_of(volume: Object) -> dict[str, None]:
+def keys_of(volume: Document) -> dict[str, None]:
     """The keys of the labels that this depends on."""
     return {
         each.get("key") or "": None
@@ -31,7 +30,7 @@ def keys_of(volume: Object) -> dict[str, None]:
     }  # fmt: skip
 
 
-def _terms(volume: Object) -> list[Object] | None:
+def _terms(volume: Document) -> list[Document] | None:
     required = dig(volume, "spec", "nodeAffinity", "required")
     return None if required is None else required.get("nodeSelectorTerms") or []
 
@@ -41,9 +40,9 @@ class VolumeCandidates:
 
     __slots__ = ("_anywhere", "_by_label", "_free", "_others", "meant")
 
-    def __init__(self, claim: Object, volumes: Iterable[Object]) -> None:
+    def __init__(self, claim: Document, volumes: Iterable[Document]) -> None:
         meant, self._free = fitting(claim, volumes)
-        self.meant: Object | None = meant[0] if meant else None
+        self.meant: Document | None = meant[0] if meant else None
         self._anywhere: list[int] = []
         self._by_label: dict[str, dict[str, list[int]]] = {}
         self._others: list[int] = []
@@ -66,7 +65,7 @@ class VolumeCandidates:
             keys.update(keys_of(volume))
         return keys
 
-    def find(self, labels: Labels, taken: Container[str]) -> Object | None:
+    def find(self, labels: Labels, taken: Container[str]) -> Document | None:
         """The best volume on a node with these labels; ``taken``: names of volumes for other claims."""
         if self.meant is not None and name_of(self.meant) not in taken:
             return self.meant if reaches(self.meant, labels) else None
@@ -87,11 +86,11 @@ class VolumeCandidates:
         return next((rank for rank in ranks if name_of(self._free[rank]) not in taken), None)
 
 
-def _tie(terms: list[Object]) -> tuple[str, list[str]] | None:
+def _tie(terms: list[Document]) -> tuple[str, list[str]] | None:
     """(label, values) if the volume's affinity is only about one label."""
     if len(terms) != 1 or terms[0].get("matchFields"):
         return None
-    expressions: list[Object] = terms[0].get("matchExpressions") or []
+    expressions: list[Document] = terms[0].get("matchExpressions") or []
     if len(expressions) != 1 or expressions[0].get("operator") != "In":
         return None
     values = list(dict.fromkeys(expressions[0].get("values") or ()))

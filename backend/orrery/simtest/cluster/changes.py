@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from orrery.kernel import SECOND, RandomStream, sleep
+from orrery.machinery.objects import Document
 from orrery.machinery.resources import DEPLOYMENTS, PODS, SERVICES
-from orrery.simtest.cluster.world import ClusterWorld, Document, attempt
+from orrery.simtest.cluster.world import ClusterWorld, attempt
 
 IMAGES = ("nginx:1.27", "nginx:1.28")
 MAX_REPLICAS = 6

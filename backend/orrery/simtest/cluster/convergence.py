@@ -11,6 +11,7 @@ from typing import Any
 import orjson
 
 from orrery.machinery.ip_families import pod_ip, service_families
+from orrery.machinery.objects import Document
 from orrery.machinery.resources import (
     DAEMONSETS,
     DEPLOYMENTS,
@@ -24,7 +25,7 @@ from orrery.machinery.resources import (
     SERVICES,
     STATEFULSETS,
 )
-from orrery.simtest.cluster.world import ClusterWorld, Document
+from orrery.simtest.cluster.world import ClusterWorld
 
 SANDBOXES = "/var/lib/containerd/sandboxes/"
 ADDRESSES = "/var/lib/cni/networks/"

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from orrery.kernel import SECOND, HostCrashed, TraceEvent
 from orrery.machinery.ip_families import cluster_ips
+from orrery.machinery.objects import Document
 from orrery.machinery.resources import (
     PERSISTENTVOLUMECLAIMS,
     PODDISRUPTIONBUDGETS,
@@ -14,7 +15,7 @@ from orrery.machinery.resources import (
 )
 from orrery.node.events import SandboxChanged, VolumeChanged
 from orrery.simtest.cluster.convergence import conditions, is_ready, name, selected
-from orrery.simtest.cluster.world import ClusterWorld, Document
+from orrery.simtest.cluster.world import ClusterWorld
 from orrery.simtest.outcome import BrokenInvariant
 
 LAG_NS = 10 * SECOND  # a budget's status may be so much older than the Pods

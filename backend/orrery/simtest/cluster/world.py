@@ -14,6 +14,7 @@ from orrery.cluster import build, default_config
 from orrery.cluster.config import CloudConfig, control_plane_hosts
 from orrery.etcd.events import EtcdApplied, RaftStateChanged
 from orrery.kernel import SECOND, Kernel, RpcError, TraceEvent
+from orrery.machinery.objects import Document
 from orrery.machinery.resources import (
     DAEMONSETS,
     DEPLOYMENTS,
@@ -34,7 +35,6 @@ from orrery.machinery.resources import (
 from orrery.machinery.wire import StatusError
 from orrery.machinery.yaml import parse_yaml
 
-Document = dict[str, Any]
 Change = Callable[[Resource, Document | None, Document | None], None]
 
 STORED = (

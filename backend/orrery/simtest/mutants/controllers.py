@@ -17,13 +17,12 @@ from orrery.controllers.workloads.daemonset import DaemonSetController
 from orrery.controllers.workloads.disruption import DisruptionController
 from orrery.controllers.workloads.pod_tally import PodTally
 from orrery.controllers.workloads.replicaset import ReplicaSetController
-from orrery.machinery.objects import controller_of, name_of, namespace_of, owner_reference
+from orrery.machinery.objects import Document, controller_of, name_of, namespace_of, owner_reference
 from orrery.machinery.resources import PODS
 from orrery.simtest.cluster.schedules import a_worker_is_isolated, a_worker_is_lost, people_change_workloads
 from orrery.simtest.mutants.mutant import Mutant, swap
 
 Planted = AbstractContextManager[None]
-Document = dict[str, Any]
 
 
 # -- owners

@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from contextlib import AbstractContextManager
 from typing import Any
 
-from orrery.machinery.objects import drop
+from orrery.machinery.objects import Document, drop
 from orrery.machinery.storage import volumes as reading
 from orrery.scheduler.framework import SUCCESS, Status
 from orrery.scheduler.plugins import node_volume_limits, volume_restrictions, volume_zone
@@ -18,11 +18,10 @@ from orrery.scheduler.storage.search import VolumeSearch
 from orrery.simtest.mutants.mutant import Mutant, swap
 
 Planted = AbstractContextManager[None]
-Object = dict[str, Any]
 
 
 def largest_volume_taken() -> Planted:
-    def fitting(claim: Object, volumes: Iterable[Object]) -> tuple[list[Object], list[Object]]:
+    def fitting(claim: Document, volumes: Iterable[Document]) -> tuple[list[Document], list[Document]]:
         meant, free = right(claim, volumes)
         return meant, free[::-1]
 
@@ -31,7 +30,7 @@ def largest_volume_taken() -> Planted:
 
 
 def released_volume_bound_again() -> Planted:
-    def is_free_for(volume: Object, *rest: Any) -> bool:
+    def is_free_for(volume: Document, *rest: Any) -> bool:
         return right(drop(volume, "status", "phase"), *rest)
 
     right = reading.is_free_for
@@ -47,7 +46,7 @@ def volume_node_affinity_ignored() -> Planted:
 
 
 def one_volume_for_two_claims() -> Planted:
-    def find(self: volume_candidates.VolumeCandidates, labels: Any, taken: Any) -> Object | None:
+    def find(self: volume_candidates.VolumeCandidates, labels: Any, taken: Any) -> Document | None:
         return right(self, labels, ())
 
     right = volume_candidates.VolumeCandidates.find
@@ -75,14 +74,14 @@ def read_write_once_pod_claim_shared() -> Planted:
 
 
 def read_only_disk_not_shared() -> Planted:
-    def clash(one: Object, other: Object) -> bool:
+    def clash(one: Document, other: Document) -> bool:
         return bool(one.get("gcePersistentDisk") and other.get("gcePersistentDisk"))
 
     return swap(volume_restrictions, _clash=clash)
 
 
 def volume_limit_exceeded_by_one() -> Planted:
-    def limits(csi_node: Object | None) -> dict[str, int]:
+    def limits(csi_node: Document | None) -> dict[str, int]:
         return {name: count + 1 for name, count in right(csi_node).items()}
 
     right = node_volume_limits._limits

@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from orrery.machinery.objects import Document
 from orrery.scheduler.decision import Decision, NodeVerdict, Preemption, Victim
 from orrery.scheduler.queue import QueuedPod
 from orrery.scheduler.state.nodeinfo import Snapshot
 from orrery.simtest.outcome import BrokenInvariant
-from orrery.simtest.scheduler.reference_filters import ClusterState, Object, could_make_room, needs, obstacles, priority
+from orrery.simtest.scheduler.reference_filters import ClusterState, could_make_room, needs, obstacles, priority
 from orrery.simtest.scheduler.reference_scores import WEIGHTS, scores_of
 
 FINAL = "UnschedulableAndUnresolvable"
@@ -36,7 +37,7 @@ class Invariants:
         if item.pod.spec.get("schedulingGates"):
             self.violated("Gates", f"{item.pod.key} is gated and was tried")
 
-    def at_the_end(self, waiting: Sequence[Object], state: ClusterState) -> None:
+    def at_the_end(self, waiting: Sequence[Document], state: ClusterState) -> None:
         """Every Pod that fits on a node was retried and has one."""
         for pod in waiting:
             if pod["spec"].get("schedulingGates"):
@@ -61,7 +62,7 @@ class Invariants:
 
     # -- decisions
 
-    def decided(self, pod: Object, decision: Decision, state: ClusterState) -> None:
+    def decided(self, pod: Document, decision: Decision, state: ClusterState) -> None:
         """Checks every filter result, every score, and the chosen node."""
         if decision.failed:
             self.violated("NoFailure", decision.message)
@@ -79,7 +80,7 @@ class Invariants:
         if decision.selected is not None and len(fitting) > 1:
             self._scores(pod, decision, state)
 
-    def _verdict(self, pod: Object, verdict: NodeVerdict, state: ClusterState) -> None:
+    def _verdict(self, pod: Document, verdict: NodeVerdict, state: ClusterState) -> None:
         """The node is rejected by the right plugin; and if that says that eviction does not help, it does not."""
         against = obstacles(pod, verdict.node, state)
         last = verdict.filters[-1] if verdict.filters else None
@@ -98,7 +99,7 @@ class Invariants:
 
     # -- preemption
 
-    def _preemption(self, pod: Object, decision: Decision, state: ClusterState) -> None:
+    def _preemption(self, pod: Document, decision: Decision, state: ClusterState) -> None:
         """Preemption evicts only if it helps, chooses the cheapest of the listed nodes, and happens whenever it can."""
         name, made = pod["metadata"]["name"], decision.preemption
         if made is None:
@@ -124,7 +125,7 @@ class Invariants:
             if (other.budget_violations, *_cost(other.victims)) < mine:
                 self.violated("Cheapest", f"{name} evicts {gone} on {made.node}; {other.node} would cost less")
 
-    def _needed(self, pod: Object, made: Preemption, state: ClusterState) -> None:
+    def _needed(self, pod: Document, made: Preemption, state: ClusterState) -> None:
         """None of the victims could have stayed. (Not checked for Pods with affinity, which may need a Pod to stay.)"""
         gone = [each.uid for each in made.victims]
         if (pod["spec"].get("affinity") or {}).get("podAffinity"):
@@ -137,7 +138,7 @@ class Invariants:
             if not obstacles(pod, made.node, left):
                 self.violated("Preemption", f"{spared} need not have left {made.node} for {pod['metadata']['name']}")
 
-    def _scores(self, pod: Object, decision: Decision, state: ClusterState) -> None:
+    def _scores(self, pod: Document, decision: Decision, state: ClusterState) -> None:
         rows = [verdict for verdict in decision.nodes if verdict.total is not None]
         names = [verdict.node for verdict in rows]
         if not rows:
@@ -170,7 +171,6 @@ class Invariants:
             )
         if len(tied) > 1 and sorted(decision.tied) != sorted(tied):
             self.violated("Ties", f"{tied} share {best}, and {decision.tied} were drawn from")
-
 
 
 def _cost(victims: Sequence[Victim]) -> tuple[int, int, int]:

@@ -2,20 +2,18 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from orrery.kernel.randomness import RandomStream
+from orrery.machinery.objects import Document
 
-Object = dict[str, Any]
 HOSTNAME, ZONE = "kubernetes.io/hostname", "topology.kubernetes.io/zone"
 KEYS = (ZONE, HOSTNAME, "rack")
 REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
 PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution"
 NAMESPACES: dict[str, dict[str, str]] = {"default": {"team": "a"}, "shop": {"team": "b"}}
-SERVICES: tuple[Object, ...] = (
+SERVICES: tuple[Document, ...] = (
     {"metadata": {"name": "web", "namespace": "default"}, "spec": {"selector": {"app": "web"}}},
 )
-BUDGETS: tuple[Object, ...] = tuple(
+BUDGETS: tuple[Document, ...] = tuple(
     {"metadata": {"name": app, "namespace": "default"}, "spec": {"selector": {"matchLabels": {"app": app}}},
      "status": {"disruptionsAllowed": allowed}} for app, allowed in (("web", 0), ("db", 1))
 )  # fmt: skip
@@ -23,7 +21,7 @@ _MIB = 1024 * 1024
 _IMAGES = {"nginx:1": 70 * _MIB, "big:2": 900 * _MIB, "db:3": 300 * _MIB}
 
 
-def a_node(chance: RandomStream, name: str) -> Object:
+def a_node(chance: RandomStream, name: str) -> Document:
     """A small node, which fills up quickly."""
     labels = {HOSTNAME: name, "size": chance.choice(("1", "2", "5"))}
     if chance.chance(0.9):
@@ -32,12 +30,12 @@ def a_node(chance: RandomStream, name: str) -> Object:
         labels["rack"] = chance.choice(("r1", "r2"))
     if chance.chance(0.4):
         labels["disk"] = chance.choice(("ssd", "hdd"))
-    spec: Object = {}
+    spec: Document = {}
     if chance.chance(0.3):
         spec["taints"] = [a_taint(chance) for _ in range(chance.between(1, 2))]
     if chance.chance(0.08):
         spec["unschedulable"] = True
-    status: Object = {"allocatable": allocatable(chance)}
+    status: Document = {"allocatable": allocatable(chance)}
     held = [{"names": [image], "sizeBytes": size} for image, size in _IMAGES.items() if chance.chance(0.4)]
     if held:
         status["images"] = held
@@ -53,17 +51,17 @@ def allocatable(chance: RandomStream) -> dict[str, str]:
     }  # fmt: skip
 
 
-def a_taint(chance: RandomStream) -> Object:
+def a_taint(chance: RandomStream) -> Document:
     effect = chance.choice(("NoSchedule", "NoExecute", "PreferNoSchedule", "PreferNoSchedule"))
     return {"key": chance.choice(("dedicated", "gpu")), "value": chance.choice(("", "x")), "effect": effect}
 
 
-def a_pod(chance: RandomStream, name: str, created: int) -> Object:
+def a_pod(chance: RandomStream, name: str, created: int) -> Document:
     """A Pod with one or two constraints."""
     labels = {"app": chance.choice(("web", "db", "cache"))}
     if chance.chance(0.5):
         labels["version"] = chance.choice(("1", "2"))
-    spec: Object = {"containers": [_container(chance) for _ in range(1 + chance.chance(0.2))]}
+    spec: Document = {"containers": [_container(chance) for _ in range(1 + chance.chance(0.2))]}
     spec["priority"] = chance.choice((0, 0, 0, 10, 100))
     if chance.chance(0.15):
         spec["preemptionPolicy"] = "Never"
@@ -78,7 +76,7 @@ def a_pod(chance: RandomStream, name: str, created: int) -> Object:
     }  # fmt: skip
 
 
-def _container(chance: RandomStream) -> Object:
+def _container(chance: RandomStream) -> Document:
     requests = {}
     if chance.chance(0.8):
         requests["cpu"] = f"{chance.choice((50, 100, 500, 900, 1500))}m"
@@ -86,7 +84,7 @@ def _container(chance: RandomStream) -> Object:
         requests["memory"] = f"{chance.choice((64, 256, 700, 1500))}Mi"
     if chance.chance(0.08):
         requests["example.com/gpu"] = "1"
-    container: Object = {"name": "c", "image": chance.choice(tuple(_IMAGES)), "resources": {"requests": requests}}
+    container: Document = {"name": "c", "image": chance.choice(tuple(_IMAGES)), "resources": {"requests": requests}}
     if chance.chance(0.15):
         port = {"hostPort": chance.choice((80, 443)), "protocol": chance.choice(("TCP", "TCP", "UDP"))}
         address = {"hostIP": chance.choice(("10.0.0.1", "10.0.0.2"))} if chance.chance(0.5) else {}
@@ -94,7 +92,7 @@ def _container(chance: RandomStream) -> Object:
     return container
 
 
-def _inits(chance: RandomStream) -> list[Object]:
+def _inits(chance: RandomStream) -> list[Document]:
     found = []
     for _ in range(chance.between(1, 2)):
         always = {"restartPolicy": "Always"} if chance.chance(0.5) else {}
@@ -102,8 +100,8 @@ def _inits(chance: RandomStream) -> list[Object]:
     return found
 
 
-def _tolerations(chance: RandomStream) -> list[Object]:
-    kinds: tuple[Object, ...] = (
+def _tolerations(chance: RandomStream) -> list[Document]:
+    kinds: tuple[Document, ...] = (
         {"key": "dedicated", "operator": "Exists"}, {"key": "gpu", "operator": "Equal", "value": "x"},
         {"key": "gpu", "operator": "Exists", "effect": "NoSchedule"}, {"operator": "Exists"},
         {"key": "node.kubernetes.io/unschedulable", "operator": "Exists", "effect": "NoSchedule"},
@@ -112,7 +110,7 @@ def _tolerations(chance: RandomStream) -> list[Object]:
     return [chance.choice(kinds) for _ in range(chance.between(1, 2))]
 
 
-def _expression(chance: RandomStream) -> Object:
+def _expression(chance: RandomStream) -> Document:
     return chance.choice((
         {"key": "disk", "operator": "In", "values": ["ssd"]}, {"key": "disk", "operator": "Exists"},
         {"key": ZONE, "operator": "NotIn", "values": ["east"]}, {"key": "rack", "operator": "DoesNotExist"},
@@ -121,18 +119,18 @@ def _expression(chance: RandomStream) -> Object:
     ))  # fmt: skip
 
 
-def _node_term(chance: RandomStream) -> Object:
+def _node_term(chance: RandomStream) -> Document:
     return {"matchExpressions": [_expression(chance) for _ in range(chance.between(1, 2))]}
 
 
-def _selector(chance: RandomStream) -> Object:
+def _selector(chance: RandomStream) -> Document:
     if chance.chance(0.2):
         return {"matchExpressions": [{"key": "version", "operator": chance.choice(("Exists", "DoesNotExist"))}]}
     return {"matchLabels": {"app": chance.choice(("web", "db", "cache"))}}
 
 
-def _pod_term(chance: RandomStream) -> Object:
-    term: Object = {"topologyKey": chance.choice(KEYS), "labelSelector": _selector(chance)}
+def _pod_term(chance: RandomStream) -> Document:
+    term: Document = {"topologyKey": chance.choice(KEYS), "labelSelector": _selector(chance)}
     kind = chance.below(6)
     if kind == 0:
         term["namespaces"] = [chance.choice(tuple(NAMESPACES))]
@@ -141,10 +139,10 @@ def _pod_term(chance: RandomStream) -> Object:
     return term
 
 
-def _affinity(chance: RandomStream) -> Object:
-    found: Object = {}
+def _affinity(chance: RandomStream) -> Document:
+    found: Document = {}
     if chance.chance(0.5):
-        part: Object = {}
+        part: Document = {}
         if chance.chance(0.6):
             part[REQUIRED] = {"nodeSelectorTerms": [_node_term(chance) for _ in range(chance.between(1, 2))]}
         if chance.chance(0.6):
@@ -163,11 +161,11 @@ def _affinity(chance: RandomStream) -> Object:
     return found
 
 
-def _spread(chance: RandomStream) -> list[Object]:
-    found: list[Object] = []
+def _spread(chance: RandomStream) -> list[Document]:
+    found: list[Document] = []
     for _ in range(chance.between(1, 2)):
         action = chance.choice(("DoNotSchedule", "ScheduleAnyway"))
-        each: Object = {"topologyKey": chance.choice(KEYS), "maxSkew": chance.between(1, 2),
+        each: Document = {"topologyKey": chance.choice(KEYS), "maxSkew": chance.between(1, 2),
                         "whenUnsatisfiable": action, "labelSelector": _selector(chance)}  # fmt: skip
         if any((one["topologyKey"], one["whenUnsatisfiable"]) == (each["topologyKey"], action) for one in found):
             continue  # an API server rejects duplicates

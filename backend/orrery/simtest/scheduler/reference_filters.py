@@ -8,9 +8,9 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, replace
-from typing import Any
 
-Object = dict[str, Any]
+from orrery.machinery.objects import Document
+
 REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
 HARD = ("NoSchedule", "NoExecute")
 CORDONED = "node.kubernetes.io/unschedulable"
@@ -20,7 +20,7 @@ CORDONED = "node.kubernetes.io/unschedulable"
 class PlacedPod:
     """A Pod and its node."""
 
-    pod: Object
+    pod: Document
     node: str
 
 
@@ -29,15 +29,15 @@ class ClusterState:
     """All objects that matter: nodes by name, Pods with a node, labels of namespaces, Services; and the Kubernetes
     release."""
 
-    nodes: Mapping[str, Object]
+    nodes: Mapping[str, Document]
     placed: tuple[PlacedPod, ...]
     namespaces: Mapping[str, Mapping[str, str]]
-    services: tuple[Object, ...] = ()
+    services: tuple[Document, ...] = ()
     nominated: tuple[PlacedPod, ...] = ()  # Pods that wait for room on a node
-    budgets: tuple[Object, ...] = ()
+    budgets: tuple[Document, ...] = ()
     release: tuple[int, int] = (1, 37)
 
-    def on(self, node: str) -> list[Object]:
+    def on(self, node: str) -> list[Document]:
         """The Pods on that node."""
         return [each.pod for each in self.placed if each.node == node]
 
@@ -45,7 +45,7 @@ class ClusterState:
         """The state without those Pods."""
         return replace(self, placed=tuple(each for each in self.placed if not gone(each)))
 
-    def expecting(self, pod: Object, node: str) -> ClusterState:
+    def expecting(self, pod: Document, node: str) -> ClusterState:
         """The state with the nominated Pods of equal or higher priority on the node."""
         coming = tuple(
             each for each in self.nominated
@@ -54,7 +54,7 @@ class ClusterState:
         return replace(self, placed=self.placed + coming) if coming else self
 
 
-def obstacles(pod: Object, name: str, state: ClusterState) -> list[str]:
+def obstacles(pod: Document, name: str, state: ClusterState) -> list[str]:
     """The plugins that must reject the node, in the order of their calls: with the nominated Pods there, or else
     without them."""
     for seen in (state.expecting(pod, name), state):
@@ -66,7 +66,7 @@ def obstacles(pod: Object, name: str, state: ClusterState) -> list[str]:
     return []
 
 
-def depends_on_affinity(pod: Object, state: ClusterState) -> bool:
+def depends_on_affinity(pod: Document, state: ClusterState) -> bool:
     """Whether Pod affinity matters between this Pod and those on the node. If not, Kubernetes does not check again with
     nominated Pods."""
     return any(terms(pod, part) for part in ("podAffinity", "podAntiAffinity")) or any(
@@ -75,11 +75,11 @@ def depends_on_affinity(pod: Object, state: ClusterState) -> bool:
     )
 
 
-def priority(pod: Object) -> int:
+def priority(pod: Document) -> int:
     return int(pod["spec"].get("priority") or 0)
 
 
-def could_make_room(pod: Object, name: str, state: ClusterState) -> bool:
+def could_make_room(pod: Document, name: str, state: ClusterState) -> bool:
     """Whether the Pod would fit if all Pods of lower priority left the node."""
     alone = state.without(lambda each: each.node == name and priority(each.pod) < priority(pod))
     return len(alone.placed) < len(state.placed) and not obstacles(pod, name, alone)
@@ -93,11 +93,11 @@ def amount(text: str) -> int:
     return int(text)
 
 
-def needs(pod: Object) -> dict[str, int]:
+def needs(pod: Document) -> dict[str, int]:
     """The most that the Pod uses at one time: during each init container, then all containers."""
     spec = pod["spec"]
     moments: list[dict[str, int]] = []
-    staying: list[Object] = []
+    staying: list[Document] = []
     for container in spec.get("initContainers") or []:
         if container.get("restartPolicy") == "Always":
             staying.append(container)
@@ -112,7 +112,7 @@ def needs(pod: Object) -> dict[str, int]:
     return most
 
 
-def _sum(containers: Iterable[Object]) -> dict[str, int]:
+def _sum(containers: Iterable[Document]) -> dict[str, int]:
     total: dict[str, int] = {}
     for container in containers:
         for name, text in ((container.get("resources") or {}).get("requests") or {}).items():
@@ -120,7 +120,7 @@ def _sum(containers: Iterable[Object]) -> dict[str, int]:
     return total
 
 
-def tolerated(taint: Object, pod: Object) -> bool:
+def tolerated(taint: Document, pod: Document) -> bool:
     for each in pod["spec"].get("tolerations") or []:
         if each.get("effect") and each["effect"] != taint["effect"]:
             continue
@@ -134,11 +134,11 @@ def tolerated(taint: Object, pod: Object) -> bool:
     return False
 
 
-def labels_of(thing: Object) -> Mapping[str, str]:
+def labels_of(thing: Document) -> Mapping[str, str]:
     return thing["metadata"].get("labels") or {}
 
 
-def selects(selector: Object | None, labels: Mapping[str, str]) -> bool:
+def selects(selector: Document | None, labels: Mapping[str, str]) -> bool:
     """A label selector: None selects nothing, an empty one everything."""
     if selector is None:
         return False
@@ -147,7 +147,7 @@ def selects(selector: Object | None, labels: Mapping[str, str]) -> bool:
     return all(_expression(each, labels) for each in selector.get("matchExpressions") or [])
 
 
-def _expression(expression: Object, labels: Mapping[str, str]) -> bool:
+def _expression(expression: Document, labels: Mapping[str, str]) -> bool:
     has, values = labels.get(expression["key"]), expression.get("values") or []
     return {
         "In": has is not None and has in values,
@@ -159,7 +159,7 @@ def _expression(expression: Object, labels: Mapping[str, str]) -> bool:
     }[expression["operator"]]
 
 
-def node_term(term: Object, node: Object) -> bool:
+def node_term(term: Document, node: Document) -> bool:
     """One term of a node affinity; an empty one matches no node."""
     labels, fields = term.get("matchExpressions") or [], term.get("matchFields") or []
     named = {"metadata.name": node["metadata"]["name"]}
@@ -168,7 +168,7 @@ def node_term(term: Object, node: Object) -> bool:
     )
 
 
-def matches_affinity(pod: Object, node: Object) -> bool:
+def matches_affinity(pod: Document, node: Document) -> bool:
     """Whether nodeSelector and the required node affinity match."""
     spec = pod["spec"]
     if any(labels_of(node).get(key) != value for key, value in (spec.get("nodeSelector") or {}).items()):
@@ -180,21 +180,21 @@ def matches_affinity(pod: Object, node: Object) -> bool:
 # -- the rules
 
 
-def _cordoned(pod: Object, name: str, state: ClusterState) -> bool:
+def _cordoned(pod: Document, name: str, state: ClusterState) -> bool:
     taint = {"key": CORDONED, "effect": "NoSchedule"}
     return bool(state.nodes[name]["spec"].get("unschedulable")) and not tolerated(taint, pod)
 
 
-def _tainted(pod: Object, name: str, state: ClusterState) -> bool:
+def _tainted(pod: Document, name: str, state: ClusterState) -> bool:
     taints = state.nodes[name]["spec"].get("taints") or []
     return any(taint["effect"] in HARD and not tolerated(taint, pod) for taint in taints)
 
 
-def _affinity_mismatch(pod: Object, name: str, state: ClusterState) -> bool:
+def _affinity_mismatch(pod: Document, name: str, state: ClusterState) -> bool:
     return not matches_affinity(pod, state.nodes[name])
 
 
-def _ports(pod: Object) -> list[tuple[str, str, int]]:
+def _ports(pod: Document) -> list[tuple[str, str, int]]:
     staying = [each for each in pod["spec"].get("initContainers") or [] if each.get("restartPolicy") == "Always"]
     return [
         (port.get("hostIP") or "0.0.0.0", port.get("protocol") or "TCP", port["hostPort"])
@@ -204,7 +204,7 @@ def _ports(pod: Object) -> list[tuple[str, str, int]]:
     ]
 
 
-def _port_taken(pod: Object, name: str, state: ClusterState) -> bool:
+def _port_taken(pod: Document, name: str, state: ClusterState) -> bool:
     for address, *port in _ports(pod):
         for other in state.on(name):
             for held, *other_port in _ports(other):
@@ -213,7 +213,7 @@ def _port_taken(pod: Object, name: str, state: ClusterState) -> bool:
     return False
 
 
-def _no_room(pod: Object, name: str, state: ClusterState) -> bool:
+def _no_room(pod: Document, name: str, state: ClusterState) -> bool:
     there = state.on(name)
     gives = state.nodes[name]["status"]["allocatable"]
     if len(there) >= int(gives.get("pods", "0")):
@@ -225,13 +225,13 @@ def _no_room(pod: Object, name: str, state: ClusterState) -> bool:
     return False
 
 
-def constraints(pod: Object, action: str) -> list[Object]:
+def constraints(pod: Document, action: str) -> list[Document]:
     """The Pod's topology spread constraints of that kind."""
     every = pod["spec"].get("topologySpreadConstraints") or []
     return [each for each in every if each["whenUnsatisfiable"] == action]
 
 
-def counts_here(constraint: Object, pod: Object, node: Object) -> bool:
+def counts_here(constraint: Document, pod: Document, node: Document) -> bool:
     """The node inclusion policies."""
     if constraint.get("nodeAffinityPolicy", "Honor") == "Honor" and not matches_affinity(pod, node):
         return False
@@ -240,7 +240,7 @@ def counts_here(constraint: Object, pod: Object, node: Object) -> bool:
     return not strict or all(taint["effect"] not in HARD or tolerated(taint, pod) for taint in taints)
 
 
-def is_one_of_its_kind(constraint: Object, pod: Object, other: Object) -> bool:
+def is_one_of_its_kind(constraint: Document, pod: Document, other: Document) -> bool:
     labels = labels_of(other)
     own = [key for key in constraint.get("matchLabelKeys") or [] if key in labels_of(pod)]
     return (
@@ -251,7 +251,7 @@ def is_one_of_its_kind(constraint: Object, pod: Object, other: Object) -> bool:
     )
 
 
-def _uneven(pod: Object, name: str, state: ClusterState) -> bool:
+def _uneven(pod: Document, name: str, state: ClusterState) -> bool:
     hard = constraints(pod, "DoNotSchedule")
     keys = [each["topologyKey"] for each in hard]
     for constraint in hard:
@@ -271,12 +271,12 @@ def _uneven(pod: Object, name: str, state: ClusterState) -> bool:
     return False
 
 
-def terms(pod: Object, part: str, kind: str = REQUIRED) -> list[Object]:
+def terms(pod: Document, part: str, kind: str = REQUIRED) -> list[Document]:
     """The terms of "podAffinity" or "podAntiAffinity"."""
     return list(((pod["spec"].get("affinity") or {}).get(part) or {}).get(kind) or [])
 
 
-def selects_pod(term: Object, owner: Object, other: Object, state: ClusterState) -> bool:
+def selects_pod(term: Document, owner: Document, other: Document, state: ClusterState) -> bool:
     """Whether a term of one Pod selects the other."""
     namespace = other["metadata"]["namespace"]
     listed, chosen = term.get("namespaces") or [], term.get("namespaceSelector")
@@ -287,7 +287,7 @@ def selects_pod(term: Object, owner: Object, other: Object, state: ClusterState)
     return meant and selects(term.get("labelSelector"), labels_of(other))
 
 
-def _same_domain(term: Object, one: str, other: str, state: ClusterState) -> bool:
+def _same_domain(term: Document, one: str, other: str, state: ClusterState) -> bool:
     key = term["topologyKey"]
     if other not in state.nodes:
         return False
@@ -295,7 +295,7 @@ def _same_domain(term: Object, one: str, other: str, state: ClusterState) -> boo
     return here is not None and here == labels_of(state.nodes[other]).get(key)
 
 
-def _bad_company(pod: Object, name: str, state: ClusterState) -> bool:
+def _bad_company(pod: Document, name: str, state: ClusterState) -> bool:
     for term in terms(pod, "podAntiAffinity"):
         if any(selects_pod(term, pod, each.pod, state) and _same_domain(term, name, each.node, state)
                for each in state.placed):
@@ -307,7 +307,7 @@ def _bad_company(pod: Object, name: str, state: ClusterState) -> bool:
     return _lacks_required_pod(pod, name, state)
 
 
-def _lacks_required_pod(pod: Object, name: str, state: ClusterState) -> bool:
+def _lacks_required_pod(pod: Document, name: str, state: ClusterState) -> bool:
     """Whether a required Pod is missing. A Pod has to match all terms at once; if there is none anywhere, the first Pod
     that matches its own terms may run."""
     wanted = terms(pod, "podAffinity")
@@ -326,7 +326,7 @@ def _lacks_required_pod(pod: Object, name: str, state: ClusterState) -> bool:
     return anywhere or not all(selects_pod(term, pod, pod, state) for term in wanted)
 
 
-_RULES: dict[str, Callable[[Object, str, ClusterState], bool]] = {
+_RULES: dict[str, Callable[[Document, str, ClusterState], bool]] = {
     "NodeUnschedulable": _cordoned,
     "TaintToleration": _tainted,
     "NodeAffinity": _affinity_mismatch,

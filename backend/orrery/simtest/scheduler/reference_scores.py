@@ -10,9 +10,9 @@ import math
 from collections.abc import Callable, Sequence
 from fractions import Fraction
 
+from orrery.machinery.objects import Document
 from orrery.simtest.scheduler.reference_filters import (
     ClusterState,
-    Object,
     amount,
     constraints,
     counts_here,
@@ -38,12 +38,12 @@ MIB = 1024 * 1024
 Scores = list[int] | None
 
 
-def scores_of(pod: Object, names: Sequence[str], state: ClusterState) -> dict[str, Scores]:
+def scores_of(pod: Document, names: Sequence[str], state: ClusterState) -> dict[str, Scores]:
     """Each plugin's scores of these nodes, in their order."""
     return {plugin: score(pod, names, state) for plugin, score in _FORMULAS.items()}
 
 
-def _taints(pod: Object, names: Sequence[str], state: ClusterState) -> Scores:
+def _taints(pod: Document, names: Sequence[str], state: ClusterState) -> Scores:
     soft = [
         sum(
             taint["effect"] == "PreferNoSchedule" and not tolerated(taint, pod)
@@ -55,7 +55,7 @@ def _taints(pod: Object, names: Sequence[str], state: ClusterState) -> Scores:
     return [100 - 100 * each // most if most else 100 for each in soft]
 
 
-def _node_affinity(pod: Object, names: Sequence[str], state: ClusterState) -> Scores:
+def _node_affinity(pod: Document, names: Sequence[str], state: ClusterState) -> Scores:
     rules = ((pod["spec"].get("affinity") or {}).get("nodeAffinity") or {}).get(PREFERRED) or []
     if not rules:
         return None
@@ -66,10 +66,10 @@ def _node_affinity(pod: Object, names: Sequence[str], state: ClusterState) -> Sc
     return [100 * each // most if most else 0 for each in sums]
 
 
-def _assumed_needs(pod: Object) -> dict[str, int]:
+def _assumed_needs(pod: Document) -> dict[str, int]:
     """The Pod's requests, with defaults for containers without a cpu or memory request."""
 
-    def filled(container: Object) -> Object:
+    def filled(container: Document) -> Document:
         asked = (container.get("resources") or {}).get("requests") or {}
         units = {"cpu": "m", "memory": "Mi"}
         return {**container, "resources": {"requests": {n: f"{v}{units[n]}" for n, v in LEAST.items()} | asked}}
@@ -79,7 +79,7 @@ def _assumed_needs(pod: Object) -> dict[str, int]:
     return needs({**pod, "spec": {**spec, **parts}})
 
 
-def _free_share(pod: Object, names: Sequence[str], state: ClusterState) -> Scores:
+def _free_share(pod: Document, names: Sequence[str], state: ClusterState) -> Scores:
     found = []
     for name in names:
         shares = []
@@ -92,12 +92,12 @@ def _free_share(pod: Object, names: Sequence[str], state: ClusterState) -> Score
     return found
 
 
-def _balance(pod: Object, names: Sequence[str], state: ClusterState) -> Scores:
+def _balance(pod: Document, names: Sequence[str], state: ClusterState) -> Scores:
     wanted = needs(pod)
     if not any(wanted.get(resource) for resource in ("cpu", "memory")):
         return None
 
-    def balance(name: str, there: list[Object]) -> int:
+    def balance(name: str, there: list[Document]) -> int:
         parts = []
         for resource in ("cpu", "memory"):
             gives = amount(state.nodes[name]["status"]["allocatable"].get(resource, "0"))
@@ -114,7 +114,7 @@ def _balance(pod: Object, names: Sequence[str], state: ClusterState) -> Scores:
     return [75 + (new - balance(name, state.on(name))) // 2 for name, new in zip(names, after, strict=True)]
 
 
-def _images(pod: Object, names: Sequence[str], state: ClusterState) -> Scores:
+def _images(pod: Document, names: Sequence[str], state: ClusterState) -> Scores:
     spec = pod["spec"]
     wanted = [each["image"] for each in (spec.get("initContainers") or []) + spec["containers"]]
     wanted += [each["image"]["reference"] for each in spec.get("volumes") or [] if "image" in each]
@@ -133,13 +133,13 @@ def _images(pod: Object, names: Sequence[str], state: ClusterState) -> Scores:
     return found
 
 
-def _company(pod: Object, names: Sequence[str], state: ClusterState) -> Scores:
+def _company(pod: Document, names: Sequence[str], state: ClusterState) -> Scores:
     worth: dict[tuple[str, str], int] = {}
     for placed in state.placed:
         if placed.node not in state.nodes:
             continue
         there, other = labels_of(state.nodes[placed.node]), placed.pod
-        known: list[tuple[Object, int]] = []
+        known: list[tuple[Document, int]] = []
         for part, sign in (("podAffinity", 1), ("podAntiAffinity", -1)):
             for owner, subject in ((pod, other), (other, pod)):
                 for constraint in terms(owner, part, PREFERRED):
@@ -160,7 +160,7 @@ def _company(pod: Object, names: Sequence[str], state: ClusterState) -> Scores:
     return [int(100 * ((each - low) / (high - low))) if high > low else 0 for each in sums]
 
 
-def _spread_constraints(pod: Object, state: ClusterState) -> list[Object]:
+def _spread_constraints(pod: Document, state: ClusterState) -> list[Document]:
     """The Pod's constraints, or Kubernetes' defaults with the selectors of its Services if it has none."""
     if pod["spec"].get("topologySpreadConstraints"):
         return constraints(pod, "ScheduleAnyway")
@@ -178,7 +178,7 @@ def _spread_constraints(pod: Object, state: ClusterState) -> list[Object]:
     ]
 
 
-def _evenness(pod: Object, names: Sequence[str], state: ClusterState) -> Scores:
+def _evenness(pod: Document, names: Sequence[str], state: ClusterState) -> Scores:
     rules = _spread_constraints(pod, state)
     if not rules:
         return None
@@ -193,7 +193,7 @@ def _evenness(pod: Object, names: Sequence[str], state: ClusterState) -> Scores:
         domains = {labels[name].get(key, "") for name in counted}
         weight = math.log((len(counted) if key == HOSTNAME else len(domains)) + 2)
 
-        def matching_pods(node: str, constraint: Object = constraint) -> int:
+        def matching_pods(node: str, constraint: Document = constraint) -> int:
             return sum(is_one_of_its_kind(constraint, pod, each) for each in state.on(node))
 
         heads = dict.fromkeys(sorted(domains), 0)
@@ -212,7 +212,7 @@ def _evenness(pod: Object, names: Sequence[str], state: ClusterState) -> Scores:
     ]
 
 
-_FORMULAS: dict[str, Callable[[Object, Sequence[str], ClusterState], Scores]] = {
+_FORMULAS: dict[str, Callable[[Document, Sequence[str], ClusterState], Scores]] = {
     "TaintToleration": _taints,
     "NodeAffinity": _node_affinity,
     "NodeResourcesFit": _free_share,

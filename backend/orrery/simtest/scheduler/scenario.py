@@ -13,7 +13,7 @@ from dataclasses import replace
 
 from orrery.kernel import MILLISECOND, NO_CAUSE, SECOND
 from orrery.kernel.randomness import RandomStream
-from orrery.machinery.objects import put
+from orrery.machinery.objects import Document, put
 from orrery.scheduler.changes import ASSIGNED_POD, pod_change
 from orrery.scheduler.columns import Engine
 from orrery.scheduler.cycle import decide
@@ -26,7 +26,7 @@ from orrery.scheduler.state.cache import Cache
 from orrery.scheduler.state.nodeinfo import PodInfo
 from orrery.simtest.scheduler import random_objects
 from orrery.simtest.scheduler.invariants import Invariants
-from orrery.simtest.scheduler.reference_filters import ClusterState, Object, PlacedPod
+from orrery.simtest.scheduler.reference_filters import ClusterState, PlacedPod
 from orrery.simtest.script import ScriptedFault
 
 CYCLE_NS = 1 * MILLISECOND
@@ -47,8 +47,8 @@ class Scenario:
         self.invariants = invariants
         self.done: dict[str, int] = {}
         self.decided = self.placed_count = self.evicted = 0
-        self._nodes: dict[str, Object] = {}
-        self._pods: dict[str, Object] = {}
+        self._nodes: dict[str, Document] = {}
+        self._pods: dict[str, Document] = {}
         self._on: dict[str, str] = {}  # the node of each Pod, assumed or bound
         self._failing = 0
         self._in_hand = ""
@@ -198,7 +198,7 @@ class Scenario:
             self._schedule_soon(lambda victim=victim: self._pod_deleted(victim))  # type: ignore[misc]
         self.queue.release(uid, self.now_ns)
 
-    def _change(self, uid: str, new: Object) -> None:
+    def _change(self, uid: str, new: Document) -> None:
         old, self._pods[uid] = self._pods[uid], new
         self._intake.pod(old, new, self.now_ns, NO_CAUSE)
 
@@ -242,7 +242,7 @@ class Scenario:
         self._intake.pod(pod, bound, self.now_ns, NO_CAUSE)
         self.queue.done(uid)
 
-    def _intake_freed(self, pod: Object) -> None:
+    def _intake_freed(self, pod: Document) -> None:
         """Assumed resources are free again, so waiting Pods may be retried."""
         self.queue.move(pod_change(ASSIGNED_POD, pod, None), self.now_ns)
 
@@ -281,7 +281,7 @@ class Scenario:
         )
 
     def _change_pod(
-        self, chance: RandomStream, change: Callable[[Object], Object], among: Sequence[str] | None = None
+        self, chance: RandomStream, change: Callable[[Document], Document], among: Sequence[str] | None = None
     ) -> bool:
         uids = list(self._pods) if among is None else list(among)
         # Not while it is being bound: the cache has the old Pod until the watch shows the binding.
@@ -336,7 +336,7 @@ class Scenario:
         gives = random_objects.allocatable(chance)
         return self._change_node(chance, lambda node: put(node, "status", "allocatable", value=gives))
 
-    def _change_node(self, chance: RandomStream, change: Callable[[Object], Object]) -> bool:
+    def _change_node(self, chance: RandomStream, change: Callable[[Document], Document]) -> bool:
         name = chance.choice(list(self._nodes))
         old = self._nodes[name]
         self._nodes[name] = new = change(old)

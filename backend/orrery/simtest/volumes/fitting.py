@@ -8,15 +8,14 @@ disks the rules of GCE persistent disks.
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from typing import Any
 
+from orrery.machinery.objects import Document
 from orrery.simtest.volumes.worlds import DRIVER, ZONE, StorageObjects
 
-Object = dict[str, Any]
 Labels = Mapping[str, str]
 
 
-def obstacles(pod: Object, node: str, world: StorageObjects, taken: Mapping[str, str]) -> list[str]:
+def obstacles(pod: Document, node: str, world: StorageObjects, taken: Mapping[str, str]) -> list[str]:
     """The plugins that exclude the node. ``taken``: volumes that are reserved for claims."""
     found = []
     if _claim_is_anothers(pod, world) or _disk_is_anothers(pod, node, world):
@@ -30,7 +29,7 @@ def obstacles(pod: Object, node: str, world: StorageObjects, taken: Mapping[str,
     return found
 
 
-def claims_of(pod: Object, world: StorageObjects) -> list[Object]:
+def claims_of(pod: Document, world: StorageObjects) -> list[Document]:
     sources = (each.get("persistentVolumeClaim") for each in pod["spec"]["volumes"])
     return [world.claims[source["claimName"]] for source in sources if source]
 
@@ -47,23 +46,23 @@ def _labels(node: str, world: StorageObjects) -> Labels:
 # -- VolumeRestrictions
 
 
-def _claim_is_anothers(pod: Object, world: StorageObjects) -> bool:
+def _claim_is_anothers(pod: Document, world: StorageObjects) -> bool:
     alone = {each["metadata"]["name"] for each in claims_of(pod, world) if "ReadWriteOncePod" in _modes(each)}
     used = {each["metadata"]["name"] for other in world.pods for each in claims_of(other, world)}
     return bool(alone & used)
 
 
-def _disk_is_anothers(pod: Object, node: str, world: StorageObjects) -> bool:
+def _disk_is_anothers(pod: Document, node: str, world: StorageObjects) -> bool:
     mine = _disks(pod)
     theirs = [disk for other in world.pods if other["spec"]["nodeName"] == node for disk in _disks(other)]
     return any(not (one["readOnly"] and other["readOnly"]) for one in mine for other in theirs)
 
 
-def _disks(pod: Object) -> list[Object]:
+def _disks(pod: Document) -> list[Document]:
     return [each["gcePersistentDisk"] for each in pod["spec"]["volumes"] if "gcePersistentDisk" in each]
 
 
-def _modes(obj: Object) -> list[str]:
+def _modes(obj: Document) -> list[str]:
     modes: list[str] = obj["spec"]["accessModes"]
     return modes
 
@@ -71,7 +70,7 @@ def _modes(obj: Object) -> list[str]:
 # -- NodeVolumeLimits
 
 
-def _attaches(pod: Object, node: str, world: StorageObjects) -> bool:
+def _attaches(pod: Document, node: str, world: StorageObjects) -> bool:
     wanted = _attached(claims_of(pod, world), world)
     if not wanted:
         return True
@@ -94,7 +93,7 @@ def _attaches(pod: Object, node: str, world: StorageObjects) -> bool:
     return not fresh or len({each for each in there | still if each[0] == DRIVER}) + len(fresh) <= limit
 
 
-def _attached(claims: Iterable[Object], world: StorageObjects) -> set[tuple[str, str]]:
+def _attached(claims: Iterable[Document], world: StorageObjects) -> set[tuple[str, str]]:
     """(driver, volume) of each claim; a claim without a volume stands for its future one."""
     found = set()
     for claim in claims:
@@ -112,10 +111,10 @@ def _attached(claims: Iterable[Object], world: StorageObjects) -> set[tuple[str,
 # -- VolumeBinding
 
 
-def gets(pod: Object, node: str, world: StorageObjects, taken: Mapping[str, str]) -> dict[str, str] | None:
+def gets(pod: Document, node: str, world: StorageObjects, taken: Mapping[str, str]) -> dict[str, str] | None:
     """The volume of each unbound claim ("" if one will be provisioned); None if the node is unsuitable."""
     labels = _labels(node, world)
-    loose: list[Object] = []
+    loose: list[Document] = []
     for claim in claims_of(pod, world):
         if claim["spec"].get("volumeName"):
             if not _reaches(world.volumes[claim["spec"]["volumeName"]], labels):
@@ -148,7 +147,7 @@ def gets(pod: Object, node: str, world: StorageObjects, taken: Mapping[str, str]
 
 
 def _best(
-    claim: Object, labels: Labels, world: StorageObjects, gone: Mapping[str, str], promised: list[str]
+    claim: Document, labels: Labels, world: StorageObjects, gone: Mapping[str, str], promised: list[str]
 ) -> str | None:
     if promised:
         return promised[0] if _reaches(world.volumes[promised[0]], labels) else None
@@ -163,7 +162,7 @@ def _best(
     return min(able)[1] if able else None
 
 
-def _reaches(volume: Object, labels: Labels) -> bool:
+def _reaches(volume: Document, labels: Labels) -> bool:
     affinity = volume["spec"].get("nodeAffinity")
     if affinity is None:
         return True
@@ -172,7 +171,7 @@ def _reaches(volume: Object, labels: Labels) -> bool:
     return labels.get(tie["key"]) in tie["values"]
 
 
-def _can_be_made(claim: Object, labels: Labels, world: StorageObjects) -> bool:
+def _can_be_made(claim: Document, labels: Labels, world: StorageObjects) -> bool:
     name = claim["spec"]["storageClassName"]
     if name == "static":
         return False
@@ -188,7 +187,7 @@ def _can_be_made(claim: Object, labels: Labels, world: StorageObjects) -> bool:
 # -- VolumeZone
 
 
-def _in_zone(pod: Object, node: str, world: StorageObjects) -> bool:
+def _in_zone(pod: Document, node: str, world: StorageObjects) -> bool:
     labels = _labels(node, world)
     for claim in claims_of(pod, world):
         name = claim["spec"].get("volumeName")

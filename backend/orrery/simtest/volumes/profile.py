@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from orrery.machinery.objects import name_of, namespace_of
+from orrery.machinery.objects import Document, name_of, namespace_of
 from orrery.scheduler.binding import extension_points
 from orrery.scheduler.columns import Engine
 from orrery.scheduler.cycle import decide
@@ -13,7 +13,7 @@ from orrery.scheduler.state.cache import Cache
 from orrery.scheduler.state.nodeinfo import NodeInfo, PodInfo
 from orrery.simtest.outcome import BrokenInvariant, SeedOutcome
 from orrery.simtest.volumes.fitting import gets, obstacles
-from orrery.simtest.volumes.worlds import Object, StorageObjects, drawn
+from orrery.simtest.volumes.worlds import StorageObjects, drawn
 
 PLUGINS = ("VolumeRestrictions", "NodeVolumeLimits", "VolumeBinding", "VolumeZone")
 
@@ -46,7 +46,7 @@ class _Story:
         for obj in world.stored():
             self._cache.set_storage(obj["kind"], namespace_of(obj), name_of(obj), obj)
 
-    def schedule(self, pod: Object) -> bool:
+    def schedule(self, pod: Document) -> bool:
         """Schedule one Pod and check it; returns whether it found a node."""
         info, snapshot = PodInfo(pod), self._cache.snapshot()
         decided = self._decide(info, snapshot, self._framework, _First(), percentage=100)

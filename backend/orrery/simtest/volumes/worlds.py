@@ -3,11 +3,9 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, field
-from typing import Any
 
 from orrery.kernel.randomness import RandomStream
-
-Object = dict[str, Any]
+from orrery.machinery.objects import Document
 
 ZONE = "topology.kubernetes.io/zone"
 DRIVER = "csi.example.com"
@@ -21,19 +19,19 @@ class StorageObjects:
     """Objects by name. ``pods`` have a node, ``wanting`` are not scheduled yet. ``pinned``: the node for which a
     volume will be provisioned."""
 
-    nodes: dict[str, Object] = field(default_factory=dict)
-    claims: dict[str, Object] = field(default_factory=dict)
-    volumes: dict[str, Object] = field(default_factory=dict)
-    classes: dict[str, Object] = field(default_factory=dict)
-    csi_nodes: dict[str, Object] = field(default_factory=dict)
-    drivers: dict[str, Object] = field(default_factory=dict)
-    rooms: dict[str, Object] = field(default_factory=dict)
-    attachments: dict[str, Object] = field(default_factory=dict)
-    pods: list[Object] = field(default_factory=list)
-    wanting: list[Object] = field(default_factory=list)
+    nodes: dict[str, Document] = field(default_factory=dict)
+    claims: dict[str, Document] = field(default_factory=dict)
+    volumes: dict[str, Document] = field(default_factory=dict)
+    classes: dict[str, Document] = field(default_factory=dict)
+    csi_nodes: dict[str, Document] = field(default_factory=dict)
+    drivers: dict[str, Document] = field(default_factory=dict)
+    rooms: dict[str, Document] = field(default_factory=dict)
+    attachments: dict[str, Document] = field(default_factory=dict)
+    pods: list[Document] = field(default_factory=list)
+    wanting: list[Document] = field(default_factory=list)
     pinned: dict[str, str] = field(default_factory=dict)
 
-    def stored(self) -> list[Object]:
+    def stored(self) -> list[Document]:
         """All objects except Nodes and Pods."""
         kinds = (self.claims, self.volumes, self.classes, self.csi_nodes, self.drivers, self.rooms, self.attachments)
         return [obj for kind in kinds for obj in kind.values()]
@@ -62,7 +60,7 @@ def _add_node(world: StorageObjects, chance: RandomStream, name: str) -> None:
         "spec": {}, "status": {"allocatable": {"cpu": "8", "memory": "8Gi", "pods": "110"}},
     }  # fmt: skip
     if chance.chance(0.6):
-        driver: Object = {"name": DRIVER, "nodeID": name}
+        driver: Document = {"name": DRIVER, "nodeID": name}
         if chance.chance(0.7):
             driver["allocatable"] = {"count": chance.between(0, 2)}
         world.csi_nodes[name] = {"kind": "CSINode", "metadata": {"name": name}, "spec": {"drivers": [driver]}}
@@ -72,7 +70,7 @@ def _add_classes(world: StorageObjects, chance: RandomStream) -> None:
     for name in CLASSES:
         mode = "Immediate" if name == "now" else "WaitForFirstConsumer"
         provisioner = "kubernetes.io/no-provisioner" if name in ("static", "now") else DRIVER
-        made: Object = {"kind": "StorageClass", "metadata": {"name": name}, "provisioner": provisioner,
+        made: Document = {"kind": "StorageClass", "metadata": {"name": name}, "provisioner": provisioner,
                         "volumeBindingMode": mode}  # fmt: skip
         if name == "near":
             made["allowedTopologies"] = [{"matchLabelExpressions": [{"key": ZONE, "values": ["a"]}]}]
@@ -93,9 +91,9 @@ def _add_classes(world: StorageObjects, chance: RandomStream) -> None:
             }  # fmt: skip
 
 
-def _add_volume(world: StorageObjects, chance: RandomStream, name: str, storage_class: str) -> Object:
+def _add_volume(world: StorageObjects, chance: RandomStream, name: str, storage_class: str) -> Document:
     zone = chance.choice(("", "a", "b"))
-    spec: Object = {
+    spec: Document = {
         "capacity": {"storage": f"{chance.between(1, 4)}Gi"}, "storageClassName": storage_class,
         "accessModes": ["ReadWriteOnce", "ReadOnlyMany", "ReadWriteOncePod"][: chance.between(1, 3)],
     }  # fmt: skip
@@ -113,11 +111,11 @@ def _add_volume(world: StorageObjects, chance: RandomStream, name: str, storage_
 
 
 def _add_claim(world: StorageObjects, chance: RandomStream, name: str) -> None:
-    spec: Object = {
+    spec: Document = {
         "accessModes": [*chance.choice(MODES)], "storageClassName": chance.choice(CLASSES[:4] * 3 + CLASSES[4:]),
         "resources": {"requests": {"storage": f"{chance.between(1, 3)}Gi"}},
     }  # fmt: skip
-    metadata: Object = {"name": name, "namespace": "default", "uid": f"uid-{name}", "resourceVersion": "1"}
+    metadata: Document = {"name": name, "namespace": "default", "uid": f"uid-{name}", "resourceVersion": "1"}
     claim = {"kind": "PersistentVolumeClaim", "metadata": metadata, "spec": spec, "status": {"phase": "Pending"}}
     world.claims[name] = claim
     if chance.chance(0.45):
@@ -135,16 +133,16 @@ def _add_claim(world: StorageObjects, chance: RandomStream, name: str) -> None:
             }  # fmt: skip
 
 
-def _pod(world: StorageObjects, chance: RandomStream, name: str, node: str = "") -> Object:
+def _pod(world: StorageObjects, chance: RandomStream, name: str, node: str = "") -> Document:
     names = [chance.choice(tuple(world.claims)) for _ in range(chance.between(1, 2))]
-    volumes: list[Object] = [
+    volumes: list[Document] = [
         {"name": f"v{number}", "persistentVolumeClaim": {"claimName": claim}}
         for number, claim in enumerate(dict.fromkeys(names))
     ]
     if chance.chance(0.25):
         disk = {"pdName": "disk", "readOnly": chance.chance(0.5)}
         volumes.append({"name": "disk", "gcePersistentDisk": disk})
-    spec: Object = {"containers": [{"name": "c", "image": "nginx"}], "volumes": volumes}
+    spec: Document = {"containers": [{"name": "c", "image": "nginx"}], "volumes": volumes}
     if node:
         spec["nodeName"] = node
     return {"kind": "Pod", "metadata": {"name": name, "namespace": "default", "uid": f"uid-{name}"}, "spec": spec}

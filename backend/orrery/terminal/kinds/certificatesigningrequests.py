@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from orrery.machinery.kinds.certificatesigningrequests import condition_text, request_of
-from orrery.machinery.objects import annotations_of, labels_of, meta
+from orrery.machinery.objects import Object, annotations_of, labels_of, meta
 from orrery.machinery.resources import CERTIFICATESIGNINGREQUESTS
 from orrery.machinery.serving.columns import labels_cell
 from orrery.machinery.time import human_duration
@@ -14,10 +14,10 @@ from orrery.records import StatusRow
 from orrery.terminal.kinds.display import Display, ObjectLookup
 from orrery.terminal.kinds.status_rows import condition_rows
 from orrery.terminal.kubectl.describe.context import DescribeContext
-from orrery.terminal.kubectl.describe.writer import Document, date
+from orrery.terminal.kubectl.describe.writer import date
 
 
-async def _describe(context: DescribeContext, obj: Document) -> str:
+async def _describe(context: DescribeContext, obj: Object) -> str:
     events = await context.events(obj)
     spec, subject = obj["spec"], request_of(obj).subject
     writer = context.writer()

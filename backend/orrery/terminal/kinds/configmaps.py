@@ -6,15 +6,15 @@ import base64
 from collections.abc import Mapping
 from typing import Any
 
+from orrery.machinery.objects import Object
 from orrery.machinery.resources import (
     CONFIGMAPS,
 )
 from orrery.terminal.kinds.display import Display
 from orrery.terminal.kubectl.describe.context import DescribeContext
-from orrery.terminal.kubectl.describe.writer import Document
 
 
-async def _describe(context: DescribeContext, obj: Document) -> str:
+async def _describe(context: DescribeContext, obj: Object) -> str:
     events = await context.events(obj)
     writer = context.writer()
     writer.title(obj)

@@ -5,19 +5,19 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from orrery.machinery.objects import dig
+from orrery.machinery.objects import Object, dig
 from orrery.machinery.resources import CRONJOBS
 from orrery.records import StatusRow
 from orrery.terminal.kinds.display import Display, ObjectLookup
 from orrery.terminal.kubectl.describe.containers import template
 from orrery.terminal.kubectl.describe.context import DescribeContext
 from orrery.terminal.kubectl.describe.workloads import selector_text
-from orrery.terminal.kubectl.describe.writer import Document, date, printed_bool
+from orrery.terminal.kubectl.describe.writer import date, printed_bool
 
 _UNSET = "<unset>"
 
 
-async def _describe(context: DescribeContext, obj: Document) -> str:
+async def _describe(context: DescribeContext, obj: Object) -> str:
     spec, status = obj["spec"], obj.get("status") or {}
     job = dig(spec, "jobTemplate", "spec", default={})
     events = await context.events(obj)

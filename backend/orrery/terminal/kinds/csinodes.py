@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from orrery.machinery.objects import (
+    Object,
     dig,
     meta,
 )
@@ -11,10 +12,10 @@ from orrery.machinery.resources import (
 )
 from orrery.terminal.kinds.display import Display
 from orrery.terminal.kubectl.describe.context import DescribeContext
-from orrery.terminal.kubectl.describe.writer import Document, date, go_list
+from orrery.terminal.kubectl.describe.writer import date, go_list
 
 
-async def _describe(context: DescribeContext, obj: Document) -> str:
+async def _describe(context: DescribeContext, obj: Object) -> str:
     events = await context.events(obj)
     writer = context.writer()
     writer.title(obj, namespaced=False)

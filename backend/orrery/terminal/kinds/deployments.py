@@ -7,6 +7,7 @@ from typing import Any
 
 from orrery.machinery import selectors
 from orrery.machinery.objects import (
+    Object,
     dig,
     is_controlled_by,
     labels_of,
@@ -23,12 +24,12 @@ from orrery.terminal.kinds.status_rows import condition_is, condition_rows, coun
 from orrery.terminal.kubectl.describe.containers import template
 from orrery.terminal.kubectl.describe.context import DescribeContext
 from orrery.terminal.kubectl.describe.workloads import conditions, selector_text
-from orrery.terminal.kubectl.describe.writer import Document, date
+from orrery.terminal.kubectl.describe.writer import date
 
 _HASH = "pod-template-hash"
 
 
-async def _describe(context: DescribeContext, obj: Document) -> str:
+async def _describe(context: DescribeContext, obj: Object) -> str:
     sets = await context.api.items(
         REPLICASETS, obj["metadata"]["namespace"], labels=str(selectors.from_object(obj["spec"]["selector"]))
     )
@@ -63,7 +64,7 @@ async def _describe(context: DescribeContext, obj: Document) -> str:
     return writer.text()
 
 
-def _sorted_out(obj: Document, sets: Sequence[Document]) -> tuple[Document | None, list[Document]]:
+def _sorted_out(obj: Object, sets: Sequence[Object]) -> tuple[Object | None, list[Object]]:
     """The ReplicaSet of the Deployment's template, and the others."""
     ordered = sorted(sets, key=lambda one: (one["metadata"].get("creationTimestamp", ""), one["metadata"]["name"]))
     wanted = _without_hash(obj["spec"]["template"])
@@ -71,13 +72,13 @@ def _sorted_out(obj: Document, sets: Sequence[Document]) -> tuple[Document | Non
     return newest, [one for one in ordered if one is not newest]
 
 
-def _without_hash(pod_template: Document) -> Document:
+def _without_hash(pod_template: Object) -> Object:
     metadata = pod_template.get("metadata") or {}
     labels = {key: value for key, value in (metadata.get("labels") or {}).items() if key != _HASH}
     return {**pod_template, "metadata": {**metadata, "labels": labels}}
 
 
-def _sets_text(sets: Sequence[Document]) -> str:
+def _sets_text(sets: Sequence[Object]) -> str:
     return ", ".join(
         f"{one['metadata']['name']} ({dig(one, 'status', 'replicas', default=0)}/"
         f"{dig(one, 'spec', 'replicas', default=0)} replicas created)" for one in sets

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from orrery.machinery.objects import (
+    Object,
     labels_of,
 )
 from orrery.machinery.resources import (
@@ -10,10 +11,9 @@ from orrery.machinery.resources import (
 )
 from orrery.terminal.kinds.display import Display
 from orrery.terminal.kubectl.describe.context import DescribeContext
-from orrery.terminal.kubectl.describe.writer import Document
 
 
-async def _describe(context: DescribeContext, obj: Document) -> str:
+async def _describe(context: DescribeContext, obj: Object) -> str:
     events = await context.events(obj)
     writer = context.writer()
     writer.title(obj)

@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from orrery.machinery.objects import (
+    Object,
     dig,
     labels_of,
 )
@@ -14,10 +15,10 @@ from orrery.machinery.resources import (
 )
 from orrery.terminal.kinds.display import Display
 from orrery.terminal.kubectl.describe.context import DescribeContext
-from orrery.terminal.kubectl.describe.writer import Document, PrefixWriter, go_bool
+from orrery.terminal.kubectl.describe.writer import PrefixWriter, go_bool
 
 
-async def _describe(context: DescribeContext, obj: Document) -> str:
+async def _describe(context: DescribeContext, obj: Object) -> str:
     events = await context.events(obj)
     writer = context.writer()
     writer.title(obj)
@@ -44,7 +45,7 @@ async def _describe(context: DescribeContext, obj: Document) -> str:
     return writer.text()
 
 
-def _endpoint(writer: PrefixWriter, endpoint: Document) -> None:
+def _endpoint(writer: PrefixWriter, endpoint: Object) -> None:
     writer.line(1, f"- Addresses:\t{', '.join(endpoint.get('addresses') or ()) or '<none>'}")
     writer.line(2, "Conditions:")
     ready = (endpoint.get("conditions") or {}).get("ready")

@@ -6,17 +6,17 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from orrery.machinery.kinds.horizontalpodautoscalers import SOURCES, metric_text
-from orrery.machinery.objects import conditions_of, dig
+from orrery.machinery.objects import Object, conditions_of, dig
 from orrery.machinery.resources import HORIZONTALPODAUTOSCALERS
 from orrery.machinery.serving.columns import UNKNOWN, UNSET
 from orrery.records import StatusRow
 from orrery.terminal.kinds.display import Display, ObjectLookup
 from orrery.terminal.kinds.status_rows import condition_rows, count_row
 from orrery.terminal.kubectl.describe.context import DescribeContext
-from orrery.terminal.kubectl.describe.writer import Document, PrefixWriter, date
+from orrery.terminal.kubectl.describe.writer import PrefixWriter, date
 
 
-async def _describe(context: DescribeContext, obj: Document) -> str:
+async def _describe(context: DescribeContext, obj: Object) -> str:
     spec, status = obj["spec"], obj.get("status") or {}
     target, events = spec["scaleTargetRef"], await context.events(obj)
     writer = context.writer()
@@ -43,7 +43,7 @@ async def _describe(context: DescribeContext, obj: Document) -> str:
     return writer.text()
 
 
-def _metric(metric: Document, current: Document) -> str:
+def _metric(metric: Object, current: Object) -> str:
     source = metric[SOURCES[metric["type"]]]
     target, now = source.get("target") or {}, dig(current, SOURCES[metric["type"]], "current", default={})
     if "metric" in source:
@@ -62,7 +62,7 @@ def _metric(metric: Document, current: Document) -> str:
     return f"{head}  (as a percentage of request):\t{used} / {target.get('averageUtilization')}%"
 
 
-def _behavior(writer: PrefixWriter, behavior: Document) -> None:
+def _behavior(writer: PrefixWriter, behavior: Object) -> None:
     if behavior:
         writer.line(0, "Behavior:")
     for title, field in (("Scale Up", "scaleUp"), ("Scale Down", "scaleDown")):

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from orrery.machinery.kinds.ingresses import addresses
-from orrery.machinery.objects import dig, labels_of, name_of
+from orrery.machinery.objects import Object, dig, labels_of, name_of
 from orrery.machinery.resources import ENDPOINTSLICES, INGRESSES, SERVICES
 from orrery.machinery.serving.columns import NONE
 from orrery.machinery.wire import StatusError
@@ -14,10 +14,9 @@ from orrery.records import StatusRow
 from orrery.terminal.kinds.display import Display, ObjectLookup
 from orrery.terminal.kinds.services import endpoints_text
 from orrery.terminal.kubectl.describe.context import DescribeContext
-from orrery.terminal.kubectl.describe.writer import Document
 
 
-async def _describe(context: DescribeContext, obj: Document) -> str:
+async def _describe(context: DescribeContext, obj: Object) -> str:
     spec, namespace = obj.get("spec") or {}, obj["metadata"].get("namespace", "")
     events = await context.events(obj)
     default = "<default>"
@@ -51,7 +50,7 @@ async def _describe(context: DescribeContext, obj: Document) -> str:
     return writer.text()
 
 
-async def _backend(context: DescribeContext, namespace: str, backend: Document) -> str:
+async def _backend(context: DescribeContext, namespace: str, backend: Object) -> str:
     """A Service with its endpoints, or another object."""
     service, resource = backend.get("service"), backend.get("resource")
     if service is None:

@@ -3,16 +3,15 @@
 from __future__ import annotations
 
 from orrery.machinery.kinds.ipaddresses import parent_of
-from orrery.machinery.objects import dig, labels_of
+from orrery.machinery.objects import Object, dig, labels_of
 from orrery.machinery.resources import IPADDRESSES
 from orrery.terminal.kinds.display import Display
 from orrery.terminal.kubectl.describe.context import DescribeContext
-from orrery.terminal.kubectl.describe.writer import Document
 
 _FIELDS = ("Group", "Resource", "Namespace", "Name")
 
 
-async def _describe(context: DescribeContext, obj: Document) -> str:
+async def _describe(context: DescribeContext, obj: Object) -> str:
     events = await context.events(obj)
     writer = context.writer()
     writer.title(obj, namespaced=False)

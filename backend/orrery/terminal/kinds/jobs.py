@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from orrery.machinery.kinds.jobs import job_state
-from orrery.machinery.objects import dig, uid_of
+from orrery.machinery.objects import Object, dig, uid_of
 from orrery.machinery.resources import JOBS, PODS
 from orrery.machinery.time import human_duration, parse_time
 from orrery.machinery.validation.jobs import INDEXED
@@ -16,12 +16,12 @@ from orrery.terminal.kinds.status_rows import condition_rows, count_row, image_r
 from orrery.terminal.kubectl.describe.containers import template
 from orrery.terminal.kubectl.describe.context import DescribeContext
 from orrery.terminal.kubectl.describe.workloads import selector_text
-from orrery.terminal.kubectl.describe.writer import Document, PrefixWriter, date, go_bool
+from orrery.terminal.kubectl.describe.writer import PrefixWriter, date, go_bool
 
 INDEXES_LONGEST = 50
 
 
-async def _describe(context: DescribeContext, obj: Document) -> str:
+async def _describe(context: DescribeContext, obj: Object) -> str:
     spec, status = obj["spec"], obj.get("status") or {}
     events = await context.events(obj)
     writer = context.writer()

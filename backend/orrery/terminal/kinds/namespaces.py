@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from orrery.machinery.objects import (
+    Object,
     dig,
     labels_of,
 )
@@ -15,10 +16,10 @@ from orrery.terminal.kinds.display import Display, ObjectLookup
 from orrery.terminal.kinds.status_rows import condition_rows
 from orrery.terminal.kubectl.describe.context import DescribeContext
 from orrery.terminal.kubectl.describe.quotas import of_namespace
-from orrery.terminal.kubectl.describe.writer import Document, date
+from orrery.terminal.kubectl.describe.writer import date
 
 
-async def _describe(context: DescribeContext, obj: Document) -> str:
+async def _describe(context: DescribeContext, obj: Object) -> str:
     name = obj["metadata"]["name"]
     quotas, ranges = [await context.api.items(kind, name) for kind in (RESOURCEQUOTAS, LIMITRANGES)]
     writer = context.writer()

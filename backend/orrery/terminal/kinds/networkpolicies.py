@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from orrery.machinery.objects import (
+    Object,
     meta,
 )
 from orrery.machinery.resources import (
@@ -13,10 +14,10 @@ from orrery.machinery.resources import (
 from orrery.machinery.serving.columns import NONE, selector_cell
 from orrery.terminal.kinds.display import Display
 from orrery.terminal.kubectl.describe.context import DescribeContext
-from orrery.terminal.kubectl.describe.writer import Document, PrefixWriter
+from orrery.terminal.kubectl.describe.writer import PrefixWriter
 
 
-async def _describe(context: DescribeContext, obj: Document) -> str:
+async def _describe(context: DescribeContext, obj: Object) -> str:
     spec = obj.get("spec") or {}
     created = meta(obj).get("creationTimestamp", "")
     writer = context.writer()
@@ -40,7 +41,7 @@ async def _describe(context: DescribeContext, obj: Document) -> str:
     return writer.text()
 
 
-def _rules(writer: PrefixWriter, rules: Sequence[Document], word: str, peers: str, end: str) -> None:
+def _rules(writer: PrefixWriter, rules: Sequence[Object], word: str, peers: str, end: str) -> None:
     if not rules:
         writer.line(2, f"<none> (Selected pods are isolated for {word} connectivity)")
     for number, rule in enumerate(rules):
@@ -61,7 +62,7 @@ def _rules(writer: PrefixWriter, rules: Sequence[Document], word: str, peers: st
             writer.line(2, f"{peers.title()}: <any> (traffic not restricted by {end})")
 
 
-def _peer(writer: PrefixWriter, peer: Document) -> None:
+def _peer(writer: PrefixWriter, peer: Object) -> None:
     for field in ("namespaceSelector", "podSelector"):
         if peer.get(field) is not None:
             writer.line(3, f"{field[0].upper()}{field[1:]}: {selector_cell(peer[field])}")

@@ -8,6 +8,7 @@ from typing import Any
 from orrery.machinery import quantity
 from orrery.machinery.kinds.nodes import node_roles, node_status
 from orrery.machinery.objects import (
+    Object,
     dig,
     labels_of,
     meta,
@@ -23,7 +24,7 @@ from orrery.terminal.kinds.display import Display, ObjectLookup
 from orrery.terminal.kinds.leases import lease_row
 from orrery.terminal.kinds.status_rows import condition_rows
 from orrery.terminal.kubectl.describe.context import DescribeContext
-from orrery.terminal.kubectl.describe.writer import Document, PrefixWriter, date, go_bool
+from orrery.terminal.kubectl.describe.writer import PrefixWriter, date, go_bool
 
 _INFO = (
     ("Machine ID", "machineID"), ("System UUID", "systemUUID"), ("Boot ID", "bootID"),
@@ -33,7 +34,7 @@ _INFO = (
 )
 
 
-async def _describe(context: DescribeContext, obj: Document) -> str:
+async def _describe(context: DescribeContext, obj: Object) -> str:
     name = obj["metadata"]["name"]
     lease = await context.api.find(LEASES, name, "kube-node-lease")
     fields = f"spec.nodeName={name},status.phase!=Failed,status.phase!=Succeeded"
@@ -67,14 +68,14 @@ async def _describe(context: DescribeContext, obj: Document) -> str:
     return writer.text()
 
 
-async def _events(context: DescribeContext, obj: Document) -> list[dict[str, Any]] | None:
+async def _events(context: DescribeContext, obj: Object) -> list[dict[str, Any]] | None:
     """Controllers name a Node in events by its uid, the kubelet by its name."""
     by_uid = await context.events(obj)
     by_name = await context.events(obj, uid=obj["metadata"]["name"])
     return None if by_uid is None or by_name is None else [*by_uid, *by_name]
 
 
-def _head(writer: PrefixWriter, obj: Document, lease: Document | None) -> None:
+def _head(writer: PrefixWriter, obj: Object, lease: Object | None) -> None:
     writer.line(0, f"Name:\t{obj['metadata']['name']}")
     writer.line(0, f"Roles:\t{','.join(node_roles(obj)) or '<none>'}")
     writer.labels("Labels", labels_of(obj))
@@ -98,7 +99,7 @@ def _head(writer: PrefixWriter, obj: Document, lease: Document | None) -> None:
         writer.line(1, f"{title}:\t{date(spec[field]) if spec.get(field) else '<unset>'}")
 
 
-def _conditions(writer: PrefixWriter, obj: Document) -> None:
+def _conditions(writer: PrefixWriter, obj: Object) -> None:
     conditions = dig(obj, "status", "conditions", default=())
     if not conditions:
         return
@@ -111,7 +112,7 @@ def _conditions(writer: PrefixWriter, obj: Document) -> None:
         )
 
 
-def requests_of(pod: Document, field: str) -> dict[str, int]:
+def requests_of(pod: Object, field: str) -> dict[str, int]:
     """The Pod's requests or limits in nano units, as the scheduler counts them."""
     amounts = pod_requests(pod.get("spec") or {}, field=field)
     return {name: amount * (10**6 if name == "cpu" else 10**9) for name, amount in amounts.items()}
@@ -132,7 +133,7 @@ def _shown(name: str, nano: int, allocatable: dict[str, int]) -> str:
     return f"{text} ({_percent(nano, allocatable.get(name, 0))}%)"
 
 
-def _pods(writer: PrefixWriter, obj: Document, pods: list[dict[str, Any]]) -> None:
+def _pods(writer: PrefixWriter, obj: Object, pods: list[dict[str, Any]]) -> None:
     status = obj.get("status") or {}
     given = status.get("allocatable") or status.get("capacity") or {}
     allocatable = {name: quantity.nano(amount) for name, amount in given.items()}

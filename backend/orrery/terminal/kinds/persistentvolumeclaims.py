@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any, Literal
 
 from orrery.machinery.objects import (
+    Object,
     dig,
     meta,
 )
@@ -18,10 +19,10 @@ from orrery.records import StatusRow
 from orrery.terminal.kinds.display import Display, ObjectLookup
 from orrery.terminal.kinds.persistentvolumes import phase_summary, write_phase
 from orrery.terminal.kubectl.describe.context import DescribeContext
-from orrery.terminal.kubectl.describe.writer import Document, PrefixWriter, date, go_list
+from orrery.terminal.kubectl.describe.writer import PrefixWriter, date, go_list
 
 
-async def _describe(context: DescribeContext, obj: Document) -> str:
+async def _describe(context: DescribeContext, obj: Object) -> str:
     spec, status = obj.get("spec") or {}, obj.get("status") or {}
     name, namespace = meta(obj).get("name", ""), meta(obj).get("namespace", "")
     pods = await context.api.items(PODS, namespace)

@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from orrery.machinery.objects import (
+    Object,
     dig,
     is_deleting,
     meta,
@@ -17,10 +18,10 @@ from orrery.machinery.storage.volumes import access_modes_text, class_of
 from orrery.records import StatusRow
 from orrery.terminal.kinds.display import Display, ObjectLookup
 from orrery.terminal.kubectl.describe.context import DescribeContext
-from orrery.terminal.kubectl.describe.writer import Document, PrefixWriter, go_bool, go_list
+from orrery.terminal.kubectl.describe.writer import PrefixWriter, go_bool, go_list
 
 
-def write_phase(writer: PrefixWriter, obj: Document) -> None:
+def write_phase(writer: PrefixWriter, obj: Object) -> None:
     """The ``Status`` line of a volume or a claim."""
     if is_deleting(obj):
         writer.line(0, f"Status:\tTerminating (lasts {writer.since(meta(obj)['deletionTimestamp'])})")
@@ -28,7 +29,7 @@ def write_phase(writer: PrefixWriter, obj: Document) -> None:
         writer.line(0, f"Status:\t{dig(obj, 'status', 'phase', default='')}")
 
 
-async def _describe(context: DescribeContext, obj: Document) -> str:
+async def _describe(context: DescribeContext, obj: Object) -> str:
     spec = obj.get("spec") or {}
     events = await context.events(obj)
     writer = context.writer()

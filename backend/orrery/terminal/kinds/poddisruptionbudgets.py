@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from orrery.machinery.objects import (
+    Object,
     dig,
 )
 from orrery.machinery.resources import (
@@ -16,10 +17,9 @@ from orrery.records import StatusRow
 from orrery.terminal.kinds.display import Display, ObjectLookup
 from orrery.terminal.kinds.status_rows import condition_rows, generation_rows
 from orrery.terminal.kubectl.describe.context import DescribeContext
-from orrery.terminal.kubectl.describe.writer import Document
 
 
-async def _describe(context: DescribeContext, obj: Document) -> str:
+async def _describe(context: DescribeContext, obj: Object) -> str:
     events = await context.events(obj)
     spec, status = obj.get("spec") or {}, obj.get("status") or {}
     writer = context.writer()

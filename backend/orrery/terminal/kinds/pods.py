@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from orrery.machinery.objects import (
+    Object,
     dig,
     find_condition,
     is_deleting,
@@ -19,12 +20,12 @@ from orrery.terminal.kinds.display import Display, ObjectLookup
 from orrery.terminal.kinds.status_rows import condition_rows
 from orrery.terminal.kubectl.describe.containers import containers, spread, volumes
 from orrery.terminal.kubectl.describe.context import DescribeContext
-from orrery.terminal.kubectl.describe.writer import Document, PrefixWriter, date
+from orrery.terminal.kubectl.describe.writer import PrefixWriter, date
 
 MIRROR = "kubernetes.io/config.mirror"
 
 
-async def _describe(context: DescribeContext, obj: Document) -> str:
+async def _describe(context: DescribeContext, obj: Object) -> str:
     spec, status = obj.get("spec") or {}, obj.get("status") or {}
     mirror = (obj["metadata"].get("annotations") or {}).get(MIRROR)
     events = await context.events(obj, uid=mirror or "", kind="")
@@ -52,7 +53,7 @@ async def _describe(context: DescribeContext, obj: Document) -> str:
     return writer.text()
 
 
-def _head(writer: PrefixWriter, obj: Document, spec: Document) -> None:
+def _head(writer: PrefixWriter, obj: Object, spec: Object) -> None:
     writer.title(obj)
     if spec.get("priority") is not None:
         writer.line(0, f"Priority:\t{spec['priority']}")
@@ -70,7 +71,7 @@ def _head(writer: PrefixWriter, obj: Document, spec: Document) -> None:
     writer.annotations(obj)
 
 
-def _status(writer: PrefixWriter, obj: Document, status: Document) -> None:
+def _status(writer: PrefixWriter, obj: Object, status: Object) -> None:
     if is_deleting(obj) and status.get("phase") not in ("Failed", "Succeeded"):
         metadata = obj["metadata"]
         writer.line(0, f"Status:\tTerminating (lasts {writer.since(metadata['deletionTimestamp'])})")

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from orrery.machinery.objects import (
+    Object,
     annotations_of,
     dig,
 )
@@ -12,10 +13,10 @@ from orrery.machinery.resources import (
 from orrery.machinery.serving.columns import NONE, labels_cell
 from orrery.terminal.kinds.display import Display
 from orrery.terminal.kubectl.describe.context import DescribeContext
-from orrery.terminal.kubectl.describe.writer import Document, go_bool
+from orrery.terminal.kubectl.describe.writer import go_bool
 
 
-async def _describe(context: DescribeContext, obj: Document) -> str:
+async def _describe(context: DescribeContext, obj: Object) -> str:
     events = await context.events(obj)
     writer = context.writer()
     writer.line(0, f"Name:\t{dig(obj, 'metadata', 'name')}")

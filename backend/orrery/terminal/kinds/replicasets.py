@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from orrery.machinery.objects import (
+    Object,
     dig,
     labels_of,
     uid_of,
@@ -21,10 +22,9 @@ from orrery.terminal.kinds.status_rows import condition_is, condition_rows, coun
 from orrery.terminal.kubectl.describe.containers import template
 from orrery.terminal.kubectl.describe.context import DescribeContext
 from orrery.terminal.kubectl.describe.workloads import conditions, pod_phases, selector_text
-from orrery.terminal.kubectl.describe.writer import Document
 
 
-async def describe(context: DescribeContext, obj: Document) -> str:
+async def describe(context: DescribeContext, obj: Object) -> str:
     """A ReplicaSet or a ReplicationController."""
     spec, status = obj["spec"], obj.get("status") or {}
     phases = await pod_phases(context, obj)

@@ -6,16 +6,15 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from orrery.machinery import quantity
-from orrery.machinery.objects import dig
+from orrery.machinery.objects import Object, dig
 from orrery.machinery.resources import RESOURCEQUOTAS
 from orrery.records import StatusRow
 from orrery.terminal.kinds.display import Display, ObjectLookup
 from orrery.terminal.kubectl.describe.context import DescribeContext
 from orrery.terminal.kubectl.describe.quotas import amounts, scopes
-from orrery.terminal.kubectl.describe.writer import Document
 
 
-async def _describe(context: DescribeContext, obj: Document) -> str:
+async def _describe(context: DescribeContext, obj: Object) -> str:
     writer = context.writer()
     writer.title(obj)
     scopes(writer, obj, 0, " * ")

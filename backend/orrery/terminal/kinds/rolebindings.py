@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
+from orrery.machinery.objects import Object
 from orrery.machinery.resources import CLUSTERROLEBINDINGS, ROLEBINDINGS
 from orrery.terminal.kinds.display import Display
 from orrery.terminal.kubectl.describe.context import DescribeContext
-from orrery.terminal.kubectl.describe.writer import Document
 
 
-async def _describe(context: DescribeContext, obj: Document) -> str:
+async def _describe(context: DescribeContext, obj: Object) -> str:
     role = obj.get("roleRef") or {}
     writer = context.writer()
     writer.title(obj, namespaced=False)

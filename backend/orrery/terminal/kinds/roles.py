@@ -2,14 +2,15 @@
 
 from __future__ import annotations
 
+from orrery.machinery.objects import Object
 from orrery.machinery.policies.rbac import compact, split_rules
 from orrery.machinery.resources import CLUSTERROLES, ROLES
 from orrery.terminal.kinds.display import Display
 from orrery.terminal.kubectl.describe.context import DescribeContext
-from orrery.terminal.kubectl.describe.writer import Document, go_list
+from orrery.terminal.kubectl.describe.writer import go_list
 
 
-async def _describe(context: DescribeContext, obj: Document) -> str:
+async def _describe(context: DescribeContext, obj: Object) -> str:
     writer = context.writer()
     writer.title(obj, namespaced=False)
     writer.described(obj)
@@ -22,12 +23,12 @@ async def _describe(context: DescribeContext, obj: Document) -> str:
     return writer.text()
 
 
-def _order(rule: Document) -> str:
+def _order(rule: Object) -> str:
     fields = ("verbs", "apiGroups", "resources", "resourceNames", "nonResourceURLs")
     return ",".join(go_list(rule.get(field)) for field in fields)
 
 
-def _resource(rule: Document) -> str:
+def _resource(rule: Object) -> str:
     """``deployments.apps/scale``"""
     if not rule.get("resources"):
         return ""

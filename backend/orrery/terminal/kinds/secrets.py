@@ -4,16 +4,16 @@ from __future__ import annotations
 
 import base64
 
+from orrery.machinery.objects import Object
 from orrery.machinery.resources import (
     SECRETS,
 )
 from orrery.terminal.kinds.configmaps import keys_summary
 from orrery.terminal.kinds.display import Display
 from orrery.terminal.kubectl.describe.context import DescribeContext
-from orrery.terminal.kubectl.describe.writer import Document
 
 
-async def _describe(context: DescribeContext, obj: Document) -> str:
+async def _describe(context: DescribeContext, obj: Object) -> str:
     writer = context.writer()
     writer.title(obj)
     writer.described(obj)

@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
+from orrery.machinery.objects import Object
 from orrery.machinery.resources import (
     SERVICEACCOUNTS,
 )
 from orrery.terminal.kinds.display import Display
 from orrery.terminal.kubectl.describe.context import DescribeContext
-from orrery.terminal.kubectl.describe.writer import Document
 
 
-async def _describe(context: DescribeContext, obj: Document) -> str:
+async def _describe(context: DescribeContext, obj: Object) -> str:
     events = await context.events(obj)
     writer = context.writer()
     writer.title(obj)

@@ -5,20 +5,19 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from orrery.machinery.objects import conditions_of, dig, labels_of
+from orrery.machinery.objects import Object, conditions_of, dig, labels_of
 from orrery.machinery.resources import SERVICECIDRS
 from orrery.records import StatusRow
 from orrery.terminal.kinds.display import Display, ObjectLookup
 from orrery.terminal.kinds.status_rows import condition_rows
 from orrery.terminal.kubectl.describe.context import DescribeContext
-from orrery.terminal.kubectl.describe.writer import Document
 
 
 def _cidrs(obj: Mapping[str, Any]) -> str:
     return ", ".join(dig(obj, "spec", "cidrs", default=()))
 
 
-async def _describe(context: DescribeContext, obj: Document) -> str:
+async def _describe(context: DescribeContext, obj: Object) -> str:
     events = await context.events(obj)
     writer = context.writer()
     writer.title(obj, namespaced=False)

@@ -7,6 +7,7 @@ from typing import Any
 
 from orrery.machinery.ip_families import with_port
 from orrery.machinery.objects import (
+    Object,
     dig,
     key_of,
     labels_of,
@@ -21,12 +22,11 @@ from orrery.records import StatusRow
 from orrery.terminal.kinds.display import Display, ObjectLookup
 from orrery.terminal.kinds.status_rows import count_row
 from orrery.terminal.kubectl.describe.context import DescribeContext
-from orrery.terminal.kubectl.describe.writer import Document
 
 _SHOWN = 3
 
 
-async def _describe(context: DescribeContext, obj: Document) -> str:
+async def _describe(context: DescribeContext, obj: Object) -> str:
     metadata, spec = obj["metadata"], obj.get("spec") or {}
     slices = await context.api.items(
         ENDPOINTSLICES, metadata["namespace"], labels=f"kubernetes.io/service-name={metadata['name']}"
@@ -76,7 +76,7 @@ def _ingress_text(point: Mapping[str, Any]) -> str:
     return f"{point.get('ip') or point.get('hostname', '')}{mode}"
 
 
-def endpoints_text(slices: Sequence[Document], name: str) -> str:
+def endpoints_text(slices: Sequence[Object], name: str) -> str:
     """The ready endpoints of a port."""
     if not slices:
         return "<none>"

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
-from orrery.machinery.objects import annotations_of, dig, labels_of, name_of, uid_of
+from orrery.machinery.objects import Object, annotations_of, dig, labels_of, name_of, uid_of
 from orrery.machinery.resources import PODS, STATEFULSETS
 from orrery.machinery.storage.volumes import class_of
 from orrery.records import StatusRow
@@ -15,10 +15,10 @@ from orrery.terminal.kinds.status_rows import count_row, generation_rows, image_
 from orrery.terminal.kubectl.describe.containers import template
 from orrery.terminal.kubectl.describe.context import DescribeContext
 from orrery.terminal.kubectl.describe.workloads import pod_phases, selector_text
-from orrery.terminal.kubectl.describe.writer import Document, PrefixWriter, date, go_list
+from orrery.terminal.kubectl.describe.writer import PrefixWriter, date, go_list
 
 
-async def _describe(context: DescribeContext, obj: Document) -> str:
+async def _describe(context: DescribeContext, obj: Object) -> str:
     spec, status = obj["spec"], obj.get("status") or {}
     phases = await pod_phases(context, obj)
     events = await context.events(obj)
@@ -41,7 +41,7 @@ async def _describe(context: DescribeContext, obj: Document) -> str:
     return writer.text()
 
 
-def _claims(writer: PrefixWriter, templates: Sequence[Document]) -> None:
+def _claims(writer: PrefixWriter, templates: Sequence[Object]) -> None:
     writer.line(0, "Volume Claims:" + ("" if templates else "\t<none>"))
     for claim in templates:
         writer.line(1, f"Name:\t{name_of(claim)}")

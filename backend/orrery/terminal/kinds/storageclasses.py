@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from orrery.machinery.objects import (
+    Object,
     annotations_of,
 )
 from orrery.machinery.resources import (
@@ -12,10 +13,10 @@ from orrery.machinery.serving.columns import UNSET
 from orrery.machinery.storage.volumes import is_default_class
 from orrery.terminal.kinds.display import Display
 from orrery.terminal.kubectl.describe.context import DescribeContext
-from orrery.terminal.kubectl.describe.writer import Document, printed_bool
+from orrery.terminal.kubectl.describe.writer import printed_bool
 
 
-async def _describe(context: DescribeContext, obj: Document) -> str:
+async def _describe(context: DescribeContext, obj: Object) -> str:
     events = await context.events(obj)
     writer = context.writer()
     writer.title(obj, namespaced=False)

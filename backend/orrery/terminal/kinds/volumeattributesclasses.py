@@ -5,15 +5,14 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from orrery.machinery.objects import annotations_of
+from orrery.machinery.objects import Object, annotations_of
 from orrery.machinery.resources import VOLUMEATTRIBUTESCLASSES
 from orrery.machinery.serving.columns import labels_cell
 from orrery.terminal.kinds.display import Display
 from orrery.terminal.kubectl.describe.context import DescribeContext
-from orrery.terminal.kubectl.describe.writer import Document
 
 
-async def _describe(context: DescribeContext, obj: Document) -> str:
+async def _describe(context: DescribeContext, obj: Object) -> str:
     events = await context.events(obj)
     writer = context.writer()
     writer.title(obj, namespaced=False)

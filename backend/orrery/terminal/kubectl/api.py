@@ -12,8 +12,9 @@ from typing import Any, NamedTuple
 
 import orjson
 
-from orrery.client.api import JSON, ApiClient, Document, failure
+from orrery.client.api import JSON, ApiClient, failure
 from orrery.kernel import SECOND, Process, RpcError, Stream
+from orrery.machinery.objects import Document
 from orrery.machinery.resources import Resource
 from orrery.machinery.wire import ApiRequest, StatusError
 from orrery.terminal.kubectl.config import KubeconfigContext

@@ -6,18 +6,16 @@ The terminal edits each line itself and sends it whole.
 from __future__ import annotations
 
 from contextlib import suppress
-from typing import Any
 
 from orrery.kernel import SECOND, RpcError, Stream, TimeoutExpired
 from orrery.machinery.encoding.streams import CLOSE, RESIZE, STDERR, STDIN, STDOUT, exit_code
+from orrery.machinery.objects import Document
 from orrery.machinery.resources import PODS
 from orrery.machinery.wire import StatusError
 from orrery.terminal.command import InputStream, Keyboard
 from orrery.terminal.kubectl.errors import Failure, error
 from orrery.terminal.kubectl.flags import Flag
 from orrery.terminal.kubectl.verb import Kubectl
-
-Document = dict[str, Any]
 
 FLAGS = (
     Flag("stdin", False, "Pass stdin to the container.", "bool", "i"),

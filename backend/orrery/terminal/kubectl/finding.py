@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from typing import Any
 
+from orrery.machinery.objects import Document
 from orrery.machinery.resources import Resource
 from orrery.machinery.wire import StatusError
 from orrery.terminal.kubectl import manifests
@@ -13,8 +13,6 @@ from orrery.terminal.kubectl.errors import error
 from orrery.terminal.kubectl.flags import Flag
 from orrery.terminal.kubectl.naming import NamedObject, parse_names, printed_name, quoted_name
 from orrery.terminal.kubectl.verb import Kubectl
-
-Document = dict[str, Any]
 
 SELECTOR = Flag("selector", "", "Selector (label query) to filter on, supports '=', '==', '!=', 'in', 'notin'.",
                 short="l")

@@ -8,6 +8,7 @@ from typing import Any, NamedTuple
 
 from orrery.images.addons import published
 from orrery.machinery.encoding.documents import DocumentError, read_documents
+from orrery.machinery.objects import Document
 from orrery.machinery.resources import Resource, by_kind
 from orrery.machinery.serving.served import ServedKinds
 from orrery.terminal.command import Invocation
@@ -15,8 +16,6 @@ from orrery.terminal.files import ReadableFiles
 from orrery.terminal.kubectl.errors import ErrorList, Failure, error
 from orrery.terminal.kubectl.flags import Flag
 from orrery.terminal.kubectl.verb import Kubectl
-
-Document = dict[str, Any]
 
 FILENAME = Flag(
     "filename", (), "The files that contain the configurations to apply.", "strings", "f"
@@ -198,6 +197,7 @@ def _placed(document: Document, metadata: Document, resource: Resource, namespac
             f"You must pass '--namespace={given}' to perform this operation."
         )
     return document if given else {**document, "metadata": {**metadata, "namespace": namespace}}
+
 
 _VALIDATION = {"strict": "Strict", "true": "Strict", "warn": "Warn", "ignore": "Ignore", "false": "Ignore"}
 

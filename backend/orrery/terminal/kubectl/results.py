@@ -6,6 +6,7 @@ from collections.abc import Awaitable, Callable, Sequence
 from typing import Any
 
 from orrery.client.api import PatchType
+from orrery.machinery.objects import Document
 from orrery.machinery.wire import StatusError
 from orrery.terminal.kubectl import dryrun
 from orrery.terminal.kubectl.errors import ErrorList, Failure
@@ -13,7 +14,6 @@ from orrery.terminal.kubectl.finding import Found, find
 from orrery.terminal.kubectl.output import formats
 from orrery.terminal.kubectl.verb import Kubectl
 
-Document = dict[str, Any]
 Act = Callable[[Found], Awaitable[None]]
 
 

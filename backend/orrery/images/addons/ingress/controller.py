@@ -6,7 +6,6 @@ It sends them to the Pods themselves, in turn, not to the Service's address. Fla
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from dataclasses import replace
 from datetime import UTC, datetime
 from typing import Any
@@ -20,14 +19,12 @@ from orrery.images.addons.ingress.metrics import IngressMetrics
 from orrery.images.addons.ingress.routing import IngressPath, IngressRules, build_routes
 from orrery.kernel import SECOND, Process, RpcError, localized, sleep
 from orrery.machinery.ip_families import with_port, without_port
-from orrery.machinery.objects import annotations_of, dig, key_of, uid_of
+from orrery.machinery.objects import Object, annotations_of, dig, key_of, uid_of
 from orrery.machinery.resources import ENDPOINTSLICES, INGRESSCLASSES, INGRESSES, SERVICES
 from orrery.machinery.wire import StatusError
 from orrery.node.traffic.network import PodNetwork
 from orrery.node.traffic.pages import HttpPage, Request
 from orrery.userland.program import Launch
-
-Object = Mapping[str, Any]
 
 HTTP, HTTPS, WEBHOOK, METRICS = 80, 443, 8443, 10254
 CLASS_ANNOTATION = "kubernetes.io/ingress.class"

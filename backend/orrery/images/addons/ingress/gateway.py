@@ -9,7 +9,6 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from functools import partial
 from itertools import count
-from typing import Any
 
 from orrery.client import ApiClient, Informer
 from orrery.client.events import LoopStarted, Reconciled, WorkChanged
@@ -19,6 +18,7 @@ from orrery.images.addons.ingress.gateway_routes import GATEWAYCLASSES, GATEWAYS
 from orrery.kernel import SECOND, Process, RpcError, localized, sleep
 from orrery.machinery.objects import (
     Document,
+    Object,
     conditions_of,
     dig,
     is_controlled_by,
@@ -37,8 +37,6 @@ from orrery.machinery.wire import StatusError
 from orrery.node.traffic.network import PodNetwork
 from orrery.node.traffic.pages import HttpPage, Request
 from orrery.userland.program import Launch
-
-Object = Mapping[str, Any]
 
 PROGRAM = "gateway-controller"
 _LOOP = "gateway"

@@ -9,14 +9,12 @@ headers. Source: the specification at gateway-api.sigs.k8s.io.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from typing import Any, NamedTuple
+from typing import NamedTuple
 from urllib.parse import parse_qsl
 
 from orrery.images.addons.ingress.routing import Backend
-from orrery.machinery.objects import dig, key_of, name_of, namespace_of
+from orrery.machinery.objects import Object, dig, key_of, name_of, namespace_of
 from orrery.machinery.resource import Resource
-
-Object = Mapping[str, Any]
 
 GROUP = "gateway.networking.k8s.io"
 GATEWAYCLASSES = Resource(GROUP, "v1", "gatewayclasses", "gatewayclass", "GatewayClass", False)

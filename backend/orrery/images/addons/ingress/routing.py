@@ -7,14 +7,12 @@ and what matches no host to that of the oldest Ingress that has one."""
 from __future__ import annotations
 
 import re
-from collections.abc import Container, Iterable, Mapping
+from collections.abc import Container, Iterable
 from dataclasses import dataclass, field
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from orrery.machinery.expressions.regex import compiled
-from orrery.machinery.objects import annotations_of, key_of, namespace_of
-
-Object = Mapping[str, Any]
+from orrery.machinery.objects import Object, annotations_of, key_of, namespace_of
 
 _ANNOTATION = "nginx.ingress.kubernetes.io/"
 _GROUP = re.compile(r"\$(\d)")

@@ -8,12 +8,12 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from orrery.client import ApiClient, Informer
 from orrery.images.addons.prometheus.config import Discovery, Job, relabelled
 from orrery.machinery.ip_families import with_port
-from orrery.machinery.objects import annotations_of, dig, labels_of, name_of, namespace_of, pod_is_ready
+from orrery.machinery.objects import Document, annotations_of, dig, labels_of, name_of, namespace_of, pod_is_ready
 from orrery.machinery.resources import ENDPOINTSLICES, NODES, PODS, SERVICES
 
 META = "__meta_kubernetes_"
@@ -21,7 +21,6 @@ _RESOURCES = {
     "node": (NODES,), "pod": (PODS,), "service": (SERVICES,), "endpoints": (ENDPOINTSLICES, SERVICES, PODS),
     "endpointslice": (ENDPOINTSLICES, SERVICES, PODS),
 }  # fmt: skip
-Document = dict[str, Any]
 Labels = dict[str, str]
 
 

@@ -6,19 +6,15 @@ kubernetes-csi/external-attacher.
 
 from __future__ import annotations
 
-from typing import Any
-
 from orrery.client import ApiClient
 from orrery.controllers.config import ControllerManagerConfig
 from orrery.controllers.controller import Controller, Informers, cached
 from orrery.images.drivers.csi.provisioner import RETRY_NS, Ask
 from orrery.kernel import SECOND, Process, RpcError, localized
-from orrery.machinery.objects import annotations_of, dig, is_deleting, meta, name_of
+from orrery.machinery.objects import Document, annotations_of, dig, is_deleting, meta, name_of
 from orrery.machinery.resources import CSINODES, PERSISTENTVOLUMES, VOLUMEATTACHMENTS
 from orrery.machinery.storage.csi_migration import csi_of
 from orrery.machinery.storage.volumes import annotated
-
-Document = dict[str, Any]
 
 NODE_ID = "csi.alpha.kubernetes.io/node-id"
 MAX_RETRY_NS = 300 * SECOND

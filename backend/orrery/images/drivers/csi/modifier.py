@@ -13,12 +13,10 @@ from typing import Any
 from orrery.controllers.controller import Controller, cached
 from orrery.images.drivers.csi.provisioner import RETRY_NS, Ask
 from orrery.kernel import MINUTE, RpcError, localized
-from orrery.machinery.objects import conditions_of, dig, is_deleting, name_of, set_condition
+from orrery.machinery.objects import Document, conditions_of, dig, is_deleting, name_of, set_condition
 from orrery.machinery.resources import PERSISTENTVOLUMECLAIMS, PERSISTENTVOLUMES, VOLUMEATTRIBUTESCLASSES
 from orrery.machinery.storage.volumes import volume_name_of
 from orrery.machinery.wire import StatusError
-
-Document = dict[str, Any]
 
 MODIFYING, FAILED = "ModifyingVolume", "ModifyVolumeError"
 PENDING, IN_PROGRESS, INFEASIBLE = "Pending", "InProgress", "Infeasible"

@@ -3,14 +3,12 @@
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Mapping, Sequence
-from typing import Any
+from collections.abc import Sequence
 
-from orrery.machinery.objects import annotations_of, labels_of, name_of
+from orrery.machinery.objects import Object, annotations_of, labels_of, name_of
 from orrery.machinery.storage.csi_migration import BY_NAME, OLD_ZONE, ZONE, zone_key_of
 from orrery.machinery.storage.volumes import SELECTED_NODE_ANNOTATION
 
-Object = Mapping[str, Any]
 HOSTNAME = "kubernetes.io/hostname"
 _UNPLACED = "error generating accessibility requirements"
 

@@ -19,6 +19,7 @@ from orrery.images.drivers.csi.placement import in_tree_parameters, place
 from orrery.kernel import MINUTE, SECOND, Process, RpcError, localized
 from orrery.machinery import quantity
 from orrery.machinery.objects import (
+    Document,
     annotations_of,
     dig,
     is_deleting,
@@ -56,8 +57,6 @@ from orrery.machinery.storage.volumes import (
     volume_name_of,
 )
 from orrery.machinery.wire import StatusError
-
-Document = dict[str, Any]
 
 Ask = Callable[[str, Mapping[str, Any]], Awaitable[Any]]
 """One call to the driver: its name and its request. RpcError, whose message is for people."""

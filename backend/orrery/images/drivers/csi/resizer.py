@@ -8,8 +8,6 @@ kubernetes-csi/external-resizer.
 
 from __future__ import annotations
 
-from typing import Any
-
 from orrery.client import ApiClient
 from orrery.controllers.common import reports
 from orrery.controllers.config import ControllerManagerConfig
@@ -18,7 +16,7 @@ from orrery.images.drivers.csi.modifier import Modifier
 from orrery.images.drivers.csi.provisioner import RETRY_NS, Ask
 from orrery.kernel import MINUTE, Process, RpcError, localized
 from orrery.machinery import quantity
-from orrery.machinery.objects import dig, find_condition, name_of, put
+from orrery.machinery.objects import Document, dig, find_condition, name_of, put
 from orrery.machinery.resources import PERSISTENTVOLUMECLAIMS, PERSISTENTVOLUMES
 from orrery.machinery.storage.csi_migration import csi_of
 from orrery.machinery.storage.expansion import (
@@ -40,8 +38,6 @@ from orrery.machinery.storage.expansion import (
     without_progress,
 )
 from orrery.machinery.storage.volumes import capacity_of, requested_by, volume_name_of
-
-Document = dict[str, Any]
 
 _SLOW_RETRY_NS = 5 * MINUTE
 WAITS_FOR_NODE = "Waiting for user to (re-)start a pod to finish file system resize of volume on node."

@@ -9,7 +9,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
-from typing import Any
 
 from orrery.client import ApiClient, Informer
 from orrery.controllers.common import reports
@@ -18,7 +17,17 @@ from orrery.controllers.controller import Controller, Informers, split
 from orrery.images.drivers.csi.provisioner import RETRY_NS
 from orrery.kernel import Process, RpcError, localized
 from orrery.machinery import quantity
-from orrery.machinery.objects import annotations_of, dig, is_deleting, key_of, meta, name_of, namespace_of, uid_of
+from orrery.machinery.objects import (
+    Document,
+    annotations_of,
+    dig,
+    is_deleting,
+    key_of,
+    meta,
+    name_of,
+    namespace_of,
+    uid_of,
+)
 from orrery.machinery.resources import PERSISTENTVOLUMECLAIMS, PERSISTENTVOLUMES, Resource
 from orrery.machinery.storage.snapshots import (
     BEING_DELETED,
@@ -31,8 +40,6 @@ from orrery.machinery.storage.snapshots import (
 from orrery.machinery.storage.volumes import volume_name_of
 from orrery.machinery.time import format_time
 from orrery.machinery.wire import StatusError
-
-Document = dict[str, Any]
 
 _PREFIX = "snapshot.storage.kubernetes.io"
 BOUND, SOURCE = f"{_PREFIX}/volumesnapshot-bound-protection", f"{_PREFIX}/volumesnapshot-as-source-protection"

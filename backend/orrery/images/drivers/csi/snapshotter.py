@@ -5,17 +5,13 @@ It runs in a container next to the driver. Source: kubernetes-csi/external-snaps
 
 from __future__ import annotations
 
-from typing import Any
-
 from orrery.client import ApiClient
 from orrery.controllers.config import ControllerManagerConfig
 from orrery.controllers.controller import Controller, Informers
 from orrery.images.drivers.csi.provisioner import RETRY_NS, Ask
 from orrery.kernel import Process, RpcError, localized
-from orrery.machinery.objects import annotations_of, dig, is_deleting, meta, name_of
+from orrery.machinery.objects import Document, annotations_of, dig, is_deleting, meta, name_of
 from orrery.machinery.storage.snapshots import BEING_DELETED, VOLUMESNAPSHOTCONTENTS, has_one_source
-
-Document = dict[str, Any]
 
 FINALIZER = "snapshot.storage.kubernetes.io/volumesnapshotcontent-bound-protection"
 

@@ -5,15 +5,12 @@ Source: Kubernetes, "Access DRA Device Metadata" in its documentation.
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
-from typing import Any
+from collections.abc import Sequence
 
 import orjson
 
-from orrery.machinery.objects import annotations_of, name_of, namespace_of, uid_of
+from orrery.machinery.objects import Object, annotations_of, name_of, namespace_of, uid_of
 from orrery.machinery.workloads.resource_claims import POD_CLAIM_ANNOTATION
-
-Object = Mapping[str, Any]
 
 _IN_CONTAINER = "/var/run/kubernetes.io/dra-device-attributes"
 

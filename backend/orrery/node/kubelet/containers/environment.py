@@ -10,19 +10,16 @@ import base64
 import json
 import re
 from collections.abc import Callable, Iterable, Mapping
-from typing import Any
 
 from orrery.client import ApiClient
 from orrery.kernel import RpcError
 from orrery.machinery import quantity
 from orrery.machinery.ip_families import with_port
-from orrery.machinery.objects import annotations_of, dig, labels_of, name_of, namespace_of, uid_of
+from orrery.machinery.objects import Object, annotations_of, dig, labels_of, name_of, namespace_of, uid_of
 from orrery.machinery.resources import CONFIGMAPS, SECRETS, Resource
 from orrery.machinery.wire import StatusError
 from orrery.node.kubelet.view import Container, Pod, containers, init_containers
 from orrery.userland.files.folders import normal
-
-Object = Mapping[str, Any]
 
 _REFERENCE = re.compile(r"\$(?:\$|\(([^)]*)\))")
 _COMMENT = r"(?:[ \t]+(?:#[^\n]*)?)"

@@ -10,13 +10,13 @@ from collections.abc import Iterator
 from typing import Any
 
 from orrery.machinery.encoding.documents import DocumentError, read_documents
-from orrery.machinery.objects import annotations_of, meta, name_of, namespace_of
+from orrery.machinery.objects import Document, annotations_of, meta, name_of, namespace_of
 from orrery.machinery.resources import PODS
 from orrery.machinery.validation import validate_create
 from orrery.machinery.wire import StatusError
 from orrery.machinery.writing.defaults import apply_defaults, with_implied_requests
 from orrery.machinery.writing.schema import decode
-from orrery.node.kubelet.manifests.static_pods import HASH, SOURCE, TOLERATION, Document
+from orrery.node.kubelet.manifests.static_pods import HASH, SOURCE, TOLERATION
 
 _REFERENCES = {
     **dict.fromkeys(("serviceAccountName", "serviceAccount", "serviceAccountToken"), "serviceaccounts"),

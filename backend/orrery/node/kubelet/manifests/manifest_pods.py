@@ -11,20 +11,12 @@ from typing import TYPE_CHECKING
 
 from orrery.client import Informer
 from orrery.kernel import MILLISECOND, SECOND, RpcError, sleep
-from orrery.machinery.objects import annotations_of, is_deleting, key_of, name_of, namespace_of, uid_of
+from orrery.machinery.objects import Document, annotations_of, is_deleting, key_of, name_of, namespace_of, uid_of
 from orrery.machinery.resources import PODS
 from orrery.machinery.wire import StatusError
 from orrery.node.containerd.host_root import MANIFESTS
 from orrery.node.kubelet.manifests.manifest_file import BadManifest, static_pod
-from orrery.node.kubelet.manifests.static_pods import (
-    NAMESPACE,
-    SOURCE,
-    Document,
-    StaticPod,
-    is_mirror,
-    mirror_of,
-    uid_on_node,
-)
+from orrery.node.kubelet.manifests.static_pods import NAMESPACE, SOURCE, StaticPod, is_mirror, mirror_of, uid_on_node
 from orrery.node.kubelet.pods.worker import PodWorker
 from orrery.node.kubelet.view import Pod
 

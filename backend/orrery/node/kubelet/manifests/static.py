@@ -12,7 +12,7 @@ from typing import Any
 
 from orrery.client import ApiClient, Informer
 from orrery.kernel import NO_CAUSE, SECOND, Call, Process, RpcError, RpcFailure, localized, sleep
-from orrery.machinery.objects import annotations_of, is_deleting, name_of
+from orrery.machinery.objects import Document, annotations_of, is_deleting, name_of
 from orrery.machinery.resources import PODS
 from orrery.machinery.wire import StatusError
 from orrery.machinery.workloads.runtimes import CONTAINERD
@@ -37,7 +37,6 @@ from orrery.node.kubelet.pods.status_manager import status_patch
 RELIST_NS = 1 * SECOND
 _NO_ANSWER = "context deadline exceeded (Client.Timeout exceeded while awaiting headers)"
 
-Document = dict[str, Any]
 # Pod, container, type, reason, message
 Recorder = Callable[[Mapping[str, Any], Mapping[str, Any], str, str, str], object]
 

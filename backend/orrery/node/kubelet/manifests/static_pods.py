@@ -14,13 +14,11 @@ from typing import Any, NamedTuple
 import orjson
 
 from orrery.kernel import SECOND
-from orrery.machinery.objects import annotations_of, uid_of
+from orrery.machinery.objects import Document, annotations_of, uid_of
 from orrery.machinery.time import go_duration
 from orrery.node.containerd.host_root import MANIFESTS
 from orrery.node.kubelet.backoff import FIRST_NS, MAX_NS
 from orrery.node.kubelet.resources.allocation import pod_level_status
-
-Document = dict[str, Any]
 
 NAMESPACE = "kube-system"
 HASH, SOURCE, _MIRROR = "kubernetes.io/config.hash", "kubernetes.io/config.source", "kubernetes.io/config.mirror"

@@ -7,7 +7,7 @@ from typing import Any, Protocol
 
 from orrery.client import ApiClient, EventRecorder, Informer
 from orrery.kernel import NO_CAUSE, SECOND, Process, RpcError, sleep
-from orrery.machinery.objects import dig, uid_of
+from orrery.machinery.objects import Document, dig, uid_of
 from orrery.machinery.resources import LEASES, NODES
 from orrery.machinery.wire import StatusError
 from orrery.node.containerd.host_root import boot_id, machine_id
@@ -21,8 +21,6 @@ _REGISTER_FIRST_NS = 100 * 1_000_000
 _MAX_REGISTER_NS = 7 * SECOND
 _JITTER_PERCENT = 4  # of the intervals of lease and status
 _RETRIES = 5  # of one status report
-
-Document = dict[str, Any]
 
 
 class RuntimeLike(Protocol):

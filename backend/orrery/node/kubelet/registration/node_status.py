@@ -8,13 +8,11 @@ from types import MappingProxyType
 from typing import Any
 
 from orrery.machinery import quantity
-from orrery.machinery.objects import find_condition
+from orrery.machinery.objects import Document, find_condition
 from orrery.node.cri import Image, by_digest
 from orrery.node.kubelet.config import KubeletConfig
 from orrery.userland.system.hardware import PAGE_SIZES
 from orrery.userland.system.kernel import LINUX
-
-Document = dict[str, Any]
 
 _HEALTHY = (
     ("MemoryPressure", "KubeletHasSufficientMemory", "kubelet has sufficient memory available"),

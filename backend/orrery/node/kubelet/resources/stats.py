@@ -4,10 +4,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from orrery.client.process_usage import process_cpu_ns
 from orrery.kernel import SECOND, Process
+from orrery.machinery.objects import Document
 from orrery.machinery.time import format_time
 from orrery.node.containerd.machine import Machine, Running
 from orrery.node.kubelet.api import cadvisor
@@ -15,7 +16,6 @@ from orrery.node.kubelet.manifests.static_pods import NAMESPACE, StaticPod
 from orrery.node.kubelet.runtime import Runtime
 from orrery.node.usage import process_load
 
-Document = dict[str, Any]
 Metric = tuple[str, str, str, list[tuple[dict[str, str], str]]]
 """Name, type, help, and each sample's labels and value."""
 

@@ -5,12 +5,11 @@ from __future__ import annotations
 
 import base64
 import re
-from collections.abc import Mapping
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from orrery.client import ApiClient
 from orrery.machinery.kinds.podcertificaterequests import ISSUED, state_of
-from orrery.machinery.objects import conditions_of, dig, labels_of, name_of, namespace_of, node_name_of, uid_of
+from orrery.machinery.objects import Object, conditions_of, dig, labels_of, name_of, namespace_of, node_name_of, uid_of
 from orrery.machinery.pki import der, ed25519, p256, x509
 from orrery.machinery.pki.engine import engine
 from orrery.machinery.resources import CLUSTERTRUSTBUNDLES, NODES, PODCERTIFICATEREQUESTS, SERVICEACCOUNTS
@@ -18,7 +17,6 @@ from orrery.machinery.selectors import from_object
 from orrery.machinery.time import parse_time
 from orrery.machinery.wire import StatusError
 
-Object = Mapping[str, Any]
 _BLOCK = re.compile(r"-----BEGIN CERTIFICATE-----\n.*?-----END CERTIFICATE-----", re.DOTALL)
 _CURVE = der.sequence(der.identifier("1.2.840.10045.2.1"), der.identifier("1.2.840.10045.3.1.7"))
 

@@ -6,14 +6,13 @@ Source: Kubernetes, pkg/volume/csi (csi_mounter.go, csi_attacher.go).
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Mapping
 from typing import Any, NamedTuple
 
 import orjson
 
 from orrery.client import ApiClient
 from orrery.kernel import RpcError
-from orrery.machinery.objects import dig, name_of, namespace_of, uid_of
+from orrery.machinery.objects import Object, dig, name_of, namespace_of, uid_of
 from orrery.machinery.resources import CSIDRIVERS, SECRETS
 from orrery.machinery.wire import StatusError
 from orrery.node.csi import CONTEXT, TOKENS
@@ -21,8 +20,6 @@ from orrery.node.kubelet.view import Pod
 from orrery.node.kubelet.volumes.csi_calls import PUBLISH, STAGE, CsiCallFailed, CsiStep
 from orrery.node.kubelet.volumes.mounts import NotMounted
 from orrery.node.kubelet.volumes.tokens import PodTokens
-
-Object = Mapping[str, Any]
 
 
 class CsiVolume(NamedTuple):

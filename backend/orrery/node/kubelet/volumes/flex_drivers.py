@@ -11,8 +11,8 @@ from typing import Any
 import orjson
 
 from orrery.kernel import Process, TimeoutExpired
-from orrery.machinery.objects import dig
-from orrery.machinery.storage.flex_volumes import FlexFailed, Object
+from orrery.machinery.objects import Object, dig
+from orrery.machinery.storage.flex_volumes import FlexFailed
 from orrery.node.containerd.contents import PATH
 from orrery.node.containerd.host_root import FLEX_DRIVERS, root_of
 from orrery.node.containerd.machine import NETWORK, Machine

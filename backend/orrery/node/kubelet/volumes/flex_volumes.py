@@ -10,8 +10,8 @@ from collections.abc import Callable
 
 from orrery.client import ApiClient
 from orrery.kernel import RpcError, sleep
-from orrery.machinery.objects import dig, name_of, namespace_of, uid_of
-from orrery.machinery.storage.flex_volumes import FlexFailed, Object, attaches, flex_disk, flex_options
+from orrery.machinery.objects import Object, dig, name_of, namespace_of, uid_of
+from orrery.machinery.storage.flex_volumes import FlexFailed, attaches, flex_disk, flex_options
 from orrery.machinery.wire import StatusError
 from orrery.node.containerd.host_root import HOST, root_of
 from orrery.node.containerd.machine import NETWORK, Machine

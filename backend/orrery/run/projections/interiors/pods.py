@@ -1,11 +1,11 @@
 """Inside a Pod: conditions, volumes, probes, requested resources, and what NetworkPolicies decided."""
 
 from collections.abc import Iterable, Mapping
-from typing import Any, Literal
+from typing import Literal
 
 from orrery.etcd.events import EtcdApplied
 from orrery.kernel import SECOND
-from orrery.machinery.objects import conditions_of, dig
+from orrery.machinery.objects import Object, conditions_of, dig
 from orrery.machinery.resources import PERSISTENTVOLUMECLAIMS, PODS
 from orrery.machinery.storage.volumes import claim_name, volume_name_of
 from orrery.node.events import ContainersMeasured, PolicyDecided, VolumeChanged
@@ -22,7 +22,6 @@ REASON_LONGEST = 200
 SHOWN = 8  # volumes, and probes
 DECISIONS_KEPT = 4  # drops, and as many allowed connections
 
-Document = Mapping[str, Any]
 MountState = Literal["", "staged", "published"]
 Decisions = dict[tuple[str, str, str], PolicyDecided]  # by direction, other end and destination; the newest last
 _STATES: dict[str, MountState] = {"staged": "staged", "published": "published", "unpublished": "staged"}
@@ -130,7 +129,7 @@ def _decision(event: PolicyDecided, direction: str, other: str) -> PolicyDecisio
 
 
 def detail(
-    pod: Document, states: Mapping[str, MountState] | None = None, used: Mapping[str, str] | None = None
+    pod: Object, states: Mapping[str, MountState] | None = None, used: Mapping[str, str] | None = None
 ) -> PodDetailPart:
     """The details of a Pod, with the mount states of its volumes and what its containers use."""
     spec = pod.get("spec") or {}
@@ -151,18 +150,18 @@ def detail(
     )
 
 
-def _amounts(containers: list[Document], field: str) -> dict[str, str]:
+def _amounts(containers: list[Object], field: str) -> dict[str, str]:
     return {
         container["name"]: ", ".join(f"{name} {amount}" for name, amount in sorted(amounts.items()))
         for container in containers if (amounts := dig(container, "resources", field))
     }
 
 
-def _why(condition: Document) -> str:
+def _why(condition: Object) -> str:
     return ": ".join(filter(None, (condition.get("reason"), condition.get("message"))))[:REASON_LONGEST]
 
 
-def _volume(volume: Document, containers: Iterable[Document], state: MountState) -> VolumeView:
+def _volume(volume: Object, containers: Iterable[Object], state: MountState) -> VolumeView:
     kind = next((key for key in volume if key != "name"), "emptyDir")
     what = volume.get(kind) or {}
     named = what.get("name") or what.get("secretName") or what.get("claimName") or what.get("path") or ""
@@ -173,7 +172,7 @@ def _volume(volume: Document, containers: Iterable[Document], state: MountState)
     return VolumeView(name=volume["name"], source=f"{kind} {named}".strip(), mounts=mounts, state=state)
 
 
-def _probes(containers: Iterable[Document]) -> Iterable[ProbeSpec]:
+def _probes(containers: Iterable[Object]) -> Iterable[ProbeSpec]:
     for container in containers:
         for probe in PROBES:
             spec = container.get(f"{probe}Probe")
@@ -184,7 +183,7 @@ def _probes(containers: Iterable[Document]) -> Iterable[ProbeSpec]:
                 )
 
 
-def _how(spec: Document) -> str:
+def _how(spec: Object) -> str:
     if get := spec.get("httpGet"):
         return f"GET :{get.get('port')}{get.get('path') or '/'}"
     if run := spec.get("exec"):

@@ -5,11 +5,12 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from orrery.terminal.kubectl.describe.writer import Document, PrefixWriter, date, go_bool, printed_bool
+from orrery.machinery.objects import Object
+from orrery.terminal.kubectl.describe.writer import PrefixWriter, date, go_bool, printed_bool
 
 
 def containers(
-    writer: PrefixWriter, label: str, listed: Sequence[Document], statuses: Sequence[Document], pod: Document | None,
+    writer: PrefixWriter, label: str, listed: Sequence[Object], statuses: Sequence[Object], pod: Object | None,
     *, space: str = "",
 ) -> None:
     """``pod`` is None for a template, which has no values to look up."""
@@ -34,7 +35,7 @@ def containers(
         _mounts(writer, container.get("volumeMounts") or ())
 
 
-def _head(writer: PrefixWriter, container: Document, status: Document | None, space: str) -> None:
+def _head(writer: PrefixWriter, container: Object, status: Object | None, space: str) -> None:
     writer.line(1, f"{' ' if space else ''}{container['name']}:")
     if status is not None:
         writer.line(2, f"Container ID:\t{status.get('containerID', '')}")
@@ -50,12 +51,12 @@ def _head(writer: PrefixWriter, container: Document, status: Document | None, sp
         writer.line(2, f"{title}{plural}:\t{', '.join(ports) or '<none>'}")
 
 
-def _port(port: Document, field: str) -> str:
+def _port(port: Object, field: str) -> str:
     named = f" ({port['name']})" if port.get("name") else ""
     return f"{port.get(field) or 0}/{port.get('protocol', 'TCP')}{named}"
 
 
-def _state(writer: PrefixWriter, status: Document) -> None:
+def _state(writer: PrefixWriter, status: Object) -> None:
     _one_state(writer, "State", status.get("state") or {})
     last = status.get("lastState") or {}
     if last.get("terminated"):
@@ -64,7 +65,7 @@ def _state(writer: PrefixWriter, status: Document) -> None:
     writer.line(2, f"Restart Count:\t{status.get('restartCount', 0)}")
 
 
-def _one_state(writer: PrefixWriter, title: str, state: Document) -> None:
+def _one_state(writer: PrefixWriter, title: str, state: Object) -> None:
     running, waiting, ended = state.get("running"), state.get("waiting"), state.get("terminated")
     if running is not None:
         writer.line(2, f"{title}:\tRunning")
@@ -86,7 +87,7 @@ def _one_state(writer: PrefixWriter, title: str, state: Document) -> None:
             writer.line(3, f"Reason:\t{waiting['reason']}")
 
 
-def _resources(writer: PrefixWriter, resources: Document) -> None:
+def _resources(writer: PrefixWriter, resources: Object) -> None:
     for title in ("limits", "requests"):
         amounts = resources.get(title) or {}
         if amounts:
@@ -95,7 +96,7 @@ def _resources(writer: PrefixWriter, resources: Document) -> None:
             writer.line(3, f"{name}:\t{amounts[name]}")
 
 
-def probe(spec: Document) -> str:
+def probe(spec: Object) -> str:
     """``http-get http://:80/ delay=0s timeout=1s period=10s #success=1 #failure=3``"""
     attributes = (
         f"delay={spec.get('initialDelaySeconds', 0)}s timeout={spec.get('timeoutSeconds', 1)}s "
@@ -117,7 +118,7 @@ def probe(spec: Document) -> str:
     return f"unknown {attributes}"
 
 
-def _environment(writer: PrefixWriter, container: Document, pod: Document | None) -> None:
+def _environment(writer: PrefixWriter, container: Object, pod: Object | None) -> None:
     sources = container.get("envFrom") or ()
     if sources:
         writer.line(2, "Environment Variables from:")
@@ -148,7 +149,7 @@ def _environment(writer: PrefixWriter, container: Document, pod: Document | None
                           f"\tOptional: {go_bool(ref.get('optional'))}")
 
 
-def field_value(pod: Document, path: str) -> str:
+def field_value(pod: Object, path: str) -> str:
     """What a field reference of the downward API comes to."""
     value: Any = pod
     for step in path.split("."):
@@ -156,7 +157,7 @@ def field_value(pod: Document, path: str) -> str:
     return "" if value is None or isinstance(value, dict | list) else str(value)
 
 
-def _mounts(writer: PrefixWriter, mounts: Sequence[Document]) -> None:
+def _mounts(writer: PrefixWriter, mounts: Sequence[Object]) -> None:
     writer.line(2, "Mounts:" + ("" if mounts else "\t<none>"))
     for mount in sorted(mounts, key=lambda mount: str(mount.get("mountPath"))):
         flags = "ro" if mount.get("readOnly") else "rw"
@@ -165,7 +166,7 @@ def _mounts(writer: PrefixWriter, mounts: Sequence[Document]) -> None:
         writer.line(3, f"{mount['mountPath']} from {mount['name']} ({flags})")
 
 
-def volumes(writer: PrefixWriter, listed: Sequence[Document], *, space: str = "") -> None:
+def volumes(writer: PrefixWriter, listed: Sequence[Object], *, space: str = "") -> None:
     if not listed:
         writer.line(0, f"{space}Volumes:\t<none>")
         return
@@ -177,7 +178,7 @@ def volumes(writer: PrefixWriter, listed: Sequence[Document], *, space: str = ""
             writer.line(2, text)
 
 
-def _projected(volume: Document) -> list[str]:
+def _projected(volume: Object) -> list[str]:
     lines = ["Type:\tProjected (a volume that contains injected data from multiple sources)"]
     for source in volume.get("sources") or ():
         if source.get("secret"):
@@ -219,7 +220,7 @@ _VOLUMES: dict[str, Any] = {
 }
 
 
-def template(writer: PrefixWriter, pod_template: Document) -> None:
+def template(writer: PrefixWriter, pod_template: Object) -> None:
     """The Pod template of a workload."""
     metadata, spec = pod_template.get("metadata") or {}, pod_template.get("spec") or {}
     writer.line(0, "Pod Template:")
@@ -239,7 +240,7 @@ def template(writer: PrefixWriter, pod_template: Document) -> None:
     writer.tolerations(spec.get("tolerations") or (), indent="  ")
 
 
-def spread(writer: PrefixWriter, listed: Sequence[Document], *, space: str = "") -> None:
+def spread(writer: PrefixWriter, listed: Sequence[Object], *, space: str = "") -> None:
     """Writes the topology spread constraints."""
     if not listed:
         return

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from typing import Any
 
+from orrery.machinery.objects import Object
 from orrery.machinery.resources import EVENTS
 from orrery.machinery.wire import StatusError
 from orrery.terminal.kubectl.api import Api
-from orrery.terminal.kubectl.describe.writer import Document, PrefixWriter
+from orrery.terminal.kubectl.describe.writer import PrefixWriter
 
 
 class DescribeContext:
@@ -22,7 +23,7 @@ class DescribeContext:
         return PrefixWriter(self.api.process.wall_ns())
 
     async def events(
-        self, obj: Document, *, uid: str = "", kind: str | None = None
+        self, obj: Object, *, uid: str = "", kind: str | None = None
     ) -> list[dict[str, Any]] | None:
         """The events about an object; None if not asked for, or if the API server refuses. ``kind=""``: any kind."""
         if not self.show_events:

@@ -5,9 +5,9 @@ from __future__ import annotations
 import re
 from typing import Any
 
-from orrery.machinery.objects import labels_of
+from orrery.machinery.objects import Object, labels_of
 from orrery.terminal.kubectl.describe.context import DescribeContext
-from orrery.terminal.kubectl.describe.writer import Document, PrefixWriter
+from orrery.terminal.kubectl.describe.writer import PrefixWriter
 
 _SKIPPED = (
     ".metadata.managedFields", ".metadata.name", ".metadata.namespace", ".metadata.labels", ".metadata.annotations",
@@ -16,7 +16,7 @@ _WORD = re.compile(r"[A-Z]{3,}[a-z]+|[A-Z]+(?![a-z])|[A-Z]?[a-z]+|[A-Z]+|\d+|.")
 _ACRONYMS = ("API", "URL", "UID", "GUID")
 
 
-async def describe_generic(context: DescribeContext, obj: Document) -> str:
+async def describe_generic(context: DescribeContext, obj: Object) -> str:
     events = await context.events(obj)
     writer = context.writer()
     writer.title(obj)
@@ -27,7 +27,7 @@ async def describe_generic(context: DescribeContext, obj: Document) -> str:
     return writer.text()
 
 
-def _content(writer: PrefixWriter, level: int, content: Document, path: str) -> None:
+def _content(writer: PrefixWriter, level: int, content: Object, path: str) -> None:
     for field in sorted(content):
         value, here = content[field], f"{path}.{field}"
         if here in _SKIPPED:

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from orrery.machinery.objects import dig, name_of
-from orrery.terminal.kubectl.describe.writer import Document, PrefixWriter
+from orrery.machinery.objects import Object, dig, name_of
+from orrery.terminal.kubectl.describe.writer import PrefixWriter
 
 _FIELDS = ("min", "max", "defaultRequest", "default", "maxLimitRequestRatio")
 _HEADINGS = "Type\tResource\tMin\tMax\tDefault Request\tDefault Limit\tMax Limit/Request Ratio"
@@ -22,7 +22,7 @@ _SCOPES = {
 }  # fmt: skip
 
 
-def limits(writer: PrefixWriter, ranges: Sequence[Document], indent: str) -> None:
+def limits(writer: PrefixWriter, ranges: Sequence[Object], indent: str) -> None:
     """The items of LimitRanges in one table."""
     writer.line(0, f"{indent}{_HEADINGS}")
     writer.line(0, f"{indent}{_RULES}")
@@ -34,7 +34,7 @@ def limits(writer: PrefixWriter, ranges: Sequence[Document], indent: str) -> Non
                 writer.line(0, f"{indent}{item.get('type')}\t{name}\t{cells}")
 
 
-def scopes(writer: PrefixWriter, quota: Document, level: int, mark: str) -> None:
+def scopes(writer: PrefixWriter, quota: Object, level: int, mark: str) -> None:
     """The scopes of a quota, with kubectl's explanations."""
     listed = sorted(dig(quota, "spec", "scopes", default=()))
     if listed:
@@ -44,14 +44,14 @@ def scopes(writer: PrefixWriter, quota: Document, level: int, mark: str) -> None
             writer.line(level, f"{mark}{_SCOPES[scope]}")
 
 
-def amounts(writer: PrefixWriter, quota: Document, level: int) -> None:
+def amounts(writer: PrefixWriter, quota: Object, level: int) -> None:
     """What is used of each resource."""
     hard, used = (dig(quota, "status", field, default={}) for field in ("hard", "used"))
     for name in sorted(hard):
         writer.line(level, f"{name}\t{used.get(name, '0')}\t{hard[name]}")
 
 
-def of_namespace(writer: PrefixWriter, quotas: Sequence[Document], ranges: Sequence[Document]) -> None:
+def of_namespace(writer: PrefixWriter, quotas: Sequence[Object], ranges: Sequence[Object]) -> None:
     """The part of a Namespace's description about quotas and limits."""
     writer.line(0, "")
     if not quotas:

@@ -6,10 +6,10 @@ from collections.abc import Mapping
 from typing import Any
 
 from orrery.machinery import selectors
-from orrery.machinery.objects import dig, is_controlled_by, pod_phase
+from orrery.machinery.objects import Object, dig, is_controlled_by, pod_phase
 from orrery.machinery.resources import PODS
 from orrery.terminal.kubectl.describe.context import DescribeContext
-from orrery.terminal.kubectl.describe.writer import Document, PrefixWriter
+from orrery.terminal.kubectl.describe.writer import PrefixWriter
 
 
 def selector_text(selector: Mapping[str, Any] | None) -> str:
@@ -17,7 +17,7 @@ def selector_text(selector: Mapping[str, Any] | None) -> str:
     return str(selectors.of_workload({"spec": {"selector": selector}})) or "<none>"
 
 
-def conditions(writer: PrefixWriter, obj: Document) -> None:
+def conditions(writer: PrefixWriter, obj: Object) -> None:
     """The conditions, with their reasons."""
     listed = dig(obj, "status", "conditions", default=())
     if listed:
@@ -27,7 +27,7 @@ def conditions(writer: PrefixWriter, obj: Document) -> None:
             writer.line(1, f"{one['type']} \t{one['status']}\t{one.get('reason', '')}")
 
 
-async def pod_phases(context: DescribeContext, obj: Document) -> str:
+async def pod_phases(context: DescribeContext, obj: Object) -> str:
     """How many of an object's Pods are in which phase."""
     selector = str(selectors.of_workload(obj))
     pods = await context.api.items(PODS, obj["metadata"]["namespace"], labels=selector)

@@ -7,11 +7,9 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from orrery.machinery.apply.client_apply import LAST_APPLIED
-from orrery.machinery.objects import annotations_of, controller_of, labels_of
+from orrery.machinery.objects import Object, annotations_of, controller_of, labels_of
 from orrery.machinery.time import format_date, human_duration, parse_time
 from orrery.terminal.kubectl.tabwriter import describe_writer
-
-Document = Mapping[str, Any]
 
 ANNOTATION_LONGEST = 140
 
@@ -49,7 +47,7 @@ class PrefixWriter:
 
     # -- what many kinds share
 
-    def title(self, obj: Document, *, namespaced: bool = True) -> None:
+    def title(self, obj: Object, *, namespaced: bool = True) -> None:
         """Writes name and namespace."""
         self.line(0, f"Name:\t{obj['metadata'].get('name', '')}")
         if namespaced:
@@ -65,7 +63,7 @@ class PrefixWriter:
             self.write(0, f"{indent if self._plain is None else ''}{inner}" if number else "")
             self.write(0, f"{key}={labels[key]}\n")
 
-    def annotations(self, obj: Document) -> None:
+    def annotations(self, obj: Object) -> None:
         """All annotations except kubectl's own."""
         found = {key: value for key, value in annotations_of(obj).items() if key != LAST_APPLIED}
         self.write(0, "Annotations:\t")
@@ -82,12 +80,12 @@ class PrefixWriter:
             else:
                 self.write(0, f"{key}: {value}\n")
 
-    def described(self, obj: Document) -> None:
+    def described(self, obj: Object) -> None:
         """Writes labels and annotations."""
         self.labels("Labels", labels_of(obj))
         self.annotations(obj)
 
-    def tolerations(self, listed: Sequence[Document], *, indent: str = "", inner: str = "\t") -> None:
+    def tolerations(self, listed: Sequence[Object], *, indent: str = "", inner: str = "\t") -> None:
         self.write(0, f"{indent}Tolerations:{inner}")
         if not listed:
             self.write(0, "<none>\n")
@@ -95,12 +93,12 @@ class PrefixWriter:
             self.write(0, f"{indent}{inner}" if number else "")
             self.write(0, toleration(one) + "\n")
 
-    def controller(self, obj: Document) -> None:
+    def controller(self, obj: Object) -> None:
         owner = controller_of(obj)
         if owner is not None:
             self.line(0, f"Controlled By:\t{owner['kind']}/{owner['name']}")
 
-    def events(self, events: Sequence[Document] | None) -> None:
+    def events(self, events: Sequence[Object] | None) -> None:
         """The object's events; nothing if they were not requested."""
         if events is None:
             return
@@ -117,7 +115,7 @@ class PrefixWriter:
             message = f"{path}: {message}" if path else message
             self.line(1, f"{event.get('type')}\t{event.get('reason')}\t{self._age(event)}\t{source}\t{message}")
 
-    def _age(self, event: Document) -> str:
+    def _age(self, event: Object) -> str:
         first = self.since(event.get("eventTime") or event.get("firstTimestamp"))
         series = event.get("series")
         if series:
@@ -138,7 +136,7 @@ def date(timestamp: str | None) -> str:
     return format_date(parse_time(timestamp))
 
 
-def toleration(one: Document) -> str:
+def toleration(one: Object) -> str:
     """A toleration as text: ``key=value:Effect op=Exists for 300s``."""
     text = str(one.get("key", ""))
     if one.get("value"):

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import Any
 
 from orrery.machinery.encoding.go_json import dump_json
 from orrery.machinery.expressions.jsonpath import PathError, Template, relaxed
+from orrery.machinery.objects import Document
 from orrery.machinery.resources import by_kind
 from orrery.terminal.kubectl.errors import error
 from orrery.terminal.kubectl.flags import Flag, Flags
@@ -16,7 +16,6 @@ from orrery.terminal.kubectl.output.kyaml import dump_kyaml
 from orrery.terminal.kubectl.output.templates import GoTemplate, TemplateError
 from orrery.terminal.kubectl.output.yaml_text import dump_yaml
 
-Document = dict[str, Any]
 Print = Callable[[Document], str]
 
 ALLOWED = (

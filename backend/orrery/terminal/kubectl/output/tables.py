@@ -7,10 +7,9 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any
 
+from orrery.machinery.objects import Document
 from orrery.machinery.resources import Resource
 from orrery.terminal.kubectl.tabwriter import TabWriter
-
-Document = dict[str, Any]
 
 
 @dataclass(frozen=True, slots=True)

@@ -6,6 +6,7 @@ from typing import Any
 
 from orrery.machinery.apply.client_apply import LAST_APPLIED, apply_patch, patch_type, with_last_applied
 from orrery.machinery.encoding.go_json import compact_json
+from orrery.machinery.objects import Document
 from orrery.machinery.wire import StatusError
 from orrery.terminal.kubectl import dryrun, manifests
 from orrery.terminal.kubectl.errors import ErrorList, Failure, error, with_source
@@ -14,8 +15,6 @@ from orrery.terminal.kubectl.manifests import Manifest
 from orrery.terminal.kubectl.naming import printed_name
 from orrery.terminal.kubectl.output import formats
 from orrery.terminal.kubectl.verb import Kubectl, Verb
-
-Document = dict[str, Any]
 
 APPLY_PATCH = "application/apply-patch+yaml"
 _MISSING = (

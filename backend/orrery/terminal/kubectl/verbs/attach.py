@@ -2,19 +2,15 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from orrery.client.api import failure
 from orrery.kernel import SECOND, TimeoutExpired
-from orrery.machinery.objects import dig, name_of, namespace_of
+from orrery.machinery.objects import Document, dig, name_of, namespace_of
 from orrery.machinery.resources import PODS
 from orrery.terminal.kubectl import attaching
 from orrery.terminal.kubectl.errors import Failure, error, usage
 from orrery.terminal.kubectl.flags import Flag
 from orrery.terminal.kubectl.verb import Kubectl, Verb
 from orrery.terminal.kubectl.verbs.logs import default_container, pod_of
-
-Document = dict[str, Any]
 
 START_NS = 60 * SECOND
 _CONTAINERS = ("containers", "initContainers", "ephemeralContainers")

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
+from orrery.machinery.objects import Document
 from orrery.machinery.resources import SERVED, by_name
 from orrery.machinery.wire import StatusError
 from orrery.terminal.kubectl.errors import Exit, error
@@ -13,8 +14,6 @@ from orrery.terminal.kubectl.output import formats
 from orrery.terminal.kubectl.tabwriter import table_writer
 from orrery.terminal.kubectl.verb import Kubectl, Verb
 from orrery.terminal.kubectl.verbs import reconcile
-
-Document = dict[str, Any]
 
 AUTHORIZATION = "/apis/authorization.k8s.io/v1"
 AUTHENTICATION = "/apis/authentication.k8s.io/v1"

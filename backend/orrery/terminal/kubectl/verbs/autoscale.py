@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from orrery.machinery import quantity
 from orrery.machinery.apply.client_apply import with_last_applied
+from orrery.machinery.objects import Document
 from orrery.machinery.resources import HORIZONTALPODAUTOSCALERS
 from orrery.terminal.kubectl import dryrun, manifests
 from orrery.terminal.kubectl.errors import error
@@ -16,8 +15,6 @@ from orrery.terminal.kubectl.output import formats
 from orrery.terminal.kubectl.results import ResultPrinter, for_each
 from orrery.terminal.kubectl.verb import Kubectl, Verb
 from orrery.terminal.kubectl.verbs.generators import require
-
-Document = dict[str, Any]
 
 
 async def run(kubectl: Kubectl) -> int:

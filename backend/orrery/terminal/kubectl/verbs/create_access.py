@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
+from orrery.machinery.objects import Document
 from orrery.machinery.policies.rbac import ALL, GROUP, GROUP_KIND, SERVICE_ACCOUNT, USER
 from orrery.machinery.resources import (
     CLUSTERROLEBINDINGS,
@@ -18,8 +19,6 @@ from orrery.terminal.kubectl.errors import Failure, error
 from orrery.terminal.kubectl.flags import Flag
 from orrery.terminal.kubectl.verb import Kubectl, Verb
 from orrery.terminal.kubectl.verbs.generators import COMMON, runner
-
-Document = dict[str, Any]
 
 _VERBS = (
     ALL, "get", "delete", "list", "create", "update", "patch", "watch", "proxy", "deletecollection", "use", "bind",

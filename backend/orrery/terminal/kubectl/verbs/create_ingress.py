@@ -3,13 +3,11 @@
 from __future__ import annotations
 
 import re
-from typing import Any
 
+from orrery.machinery.objects import Document
 from orrery.machinery.resources import INGRESSES
 from orrery.terminal.kubectl.errors import Failure
 from orrery.terminal.kubectl.verb import Kubectl
-
-Document = dict[str, Any]
 
 _SERVICE = r"[a-z0-9]([-a-z0-9]*[a-z0-9])?:[a-z0-9-]+"
 _RULE = re.compile(rf"[^/=,]*/[^=]*={_SERVICE}(,tls(=[^,=]*)?)?")

@@ -4,15 +4,13 @@ from __future__ import annotations
 
 import base64
 import json
-from typing import Any
 
+from orrery.machinery.objects import Document
 from orrery.machinery.resources import SECRETS
 from orrery.terminal.kubectl.errors import error
 from orrery.terminal.kubectl.flags import Flag
 from orrery.terminal.kubectl.verb import Kubectl, Verb
 from orrery.terminal.kubectl.verbs.generators import COMMON, DATA, pairs, runner, text_of
-
-Document = dict[str, Any]
 
 _DOCKER = "https://index.docker.io/v1/"
 

@@ -5,15 +5,13 @@ from __future__ import annotations
 from typing import Any
 
 from orrery.machinery import quantity
-from orrery.machinery.objects import annotations_of, labels_of, name_of, uid_of
+from orrery.machinery.objects import Document, annotations_of, labels_of, name_of, uid_of
 from orrery.machinery.resources import CRONJOBS, JOBS, RESOURCEQUOTAS
 from orrery.terminal.kubectl.errors import error
 from orrery.terminal.kubectl.flags import Flag
 from orrery.terminal.kubectl.naming import parse_names
 from orrery.terminal.kubectl.verb import Kubectl, Verb
 from orrery.terminal.kubectl.verbs.generators import COMMON, require, runner
-
-Document = dict[str, Any]
 
 
 async def _create_job(kubectl: Kubectl) -> int | None:

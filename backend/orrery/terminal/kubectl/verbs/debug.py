@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from orrery.machinery import patch
 from orrery.machinery.encoding.documents import DocumentError, read_documents
+from orrery.machinery.objects import Document
 from orrery.machinery.resources import NODES, PODS
 from orrery.machinery.wire import StatusError
 from orrery.terminal.kubectl import manifests
@@ -23,8 +22,6 @@ from orrery.terminal.kubectl.verbs.debug_profiles import (
     node_pod,
 )
 from orrery.userland.image import parse_reference
-
-Document = dict[str, Any]
 
 _LEGACY = (
     "--profile=legacy is deprecated and will be removed in the future. It is recommended to explicitly specify a "

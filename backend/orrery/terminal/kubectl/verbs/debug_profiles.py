@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any, Literal
+from typing import Literal
 
-Document = dict[str, Any]
+from orrery.machinery.objects import Document
+
 Target = Literal["node", "copy", "ephemeral"]
 
 PROFILES = ("legacy", "general", "baseline", "netadmin", "restricted", "sysadmin")

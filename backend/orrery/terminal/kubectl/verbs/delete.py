@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from orrery.kernel import SECOND, TimeoutExpired
+from orrery.machinery.objects import Document
 from orrery.machinery.wire import StatusError
 from orrery.terminal.kubectl import dryrun, raw
 from orrery.terminal.kubectl.errors import ErrorList, Failure, error, with_source
@@ -12,8 +11,6 @@ from orrery.terminal.kubectl.finding import FINDING, Found, find
 from orrery.terminal.kubectl.flags import Flag
 from orrery.terminal.kubectl.output import formats
 from orrery.terminal.kubectl.verb import Kubectl, Verb
-
-Document = dict[str, Any]
 
 WEEK_NS = 7 * 24 * 3600 * SECOND
 _IMMEDIATE = (

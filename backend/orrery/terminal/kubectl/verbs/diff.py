@@ -3,17 +3,15 @@
 from __future__ import annotations
 
 import difflib
-from typing import Any
 
 from orrery.machinery.apply.client_apply import LAST_APPLIED, apply_patch, patch_type, with_last_applied
+from orrery.machinery.objects import Document
 from orrery.terminal.kubectl import manifests
 from orrery.terminal.kubectl.errors import Exit, Failure, error
 from orrery.terminal.kubectl.flags import Flag
 from orrery.terminal.kubectl.manifests import Manifest
 from orrery.terminal.kubectl.output.yaml_text import dump_yaml
 from orrery.terminal.kubectl.verb import Kubectl, Verb
-
-Document = dict[str, Any]
 
 
 async def run(kubectl: Kubectl) -> int:

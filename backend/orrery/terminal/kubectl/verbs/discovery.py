@@ -5,15 +5,13 @@ from __future__ import annotations
 import json
 from typing import Any, NamedTuple
 
+from orrery.machinery.objects import Document
 from orrery.terminal.kubectl.errors import error, usage
 from orrery.terminal.kubectl.flags import Flag
 from orrery.terminal.kubectl.kinds import AGGREGATED
 from orrery.terminal.kubectl.output import formats
 from orrery.terminal.kubectl.tabwriter import table_writer
 from orrery.terminal.kubectl.verb import Kubectl, Verb
-
-Document = dict[str, Any]
-
 
 _FORMATS = ("json", "kyaml", "name", "wide", "yaml")
 

@@ -2,10 +2,8 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from orrery.kernel import SECOND, TimeoutExpired, sleep
-from orrery.machinery.objects import annotations_of, controller_of, dig, pod_phase
+from orrery.machinery.objects import Document, annotations_of, controller_of, dig, pod_phase
 from orrery.machinery.resources import PODS
 from orrery.machinery.wire import StatusError
 from orrery.terminal.kubectl import dryrun
@@ -16,8 +14,6 @@ from orrery.terminal.kubectl.results import ResultPrinter
 from orrery.terminal.kubectl.verb import Kubectl, Verb
 from orrery.terminal.kubectl.verbs.delete import WEEK_NS
 from orrery.terminal.kubectl.verbs.nodes import cordon, node_words
-
-Document = dict[str, Any]
 
 MIRROR = "kubernetes.io/config.mirror"
 _DAEMON = "ignoring DaemonSet-managed Pods"

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from orrery.machinery.objects import Document
 from orrery.machinery.resources import EVENTS
 from orrery.machinery.serving.served import ServedKinds
 from orrery.machinery.time import human_duration, parse_time
@@ -14,8 +15,6 @@ from orrery.terminal.kubectl.naming import resource_of
 from orrery.terminal.kubectl.output import formats
 from orrery.terminal.kubectl.tabwriter import TabWriter, table_writer
 from orrery.terminal.kubectl.verb import Kubectl, Verb
-
-Document = dict[str, Any]
 
 
 async def run(kubectl: Kubectl) -> int:

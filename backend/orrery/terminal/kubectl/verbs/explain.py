@@ -3,15 +3,13 @@
 from __future__ import annotations
 
 import re
-from typing import Any
 
+from orrery.machinery.objects import Document
 from orrery.machinery.resources import Resource
 from orrery.terminal.kubectl.errors import Failure, error
 from orrery.terminal.kubectl.flags import Flag
 from orrery.terminal.kubectl.naming import resource_of
 from orrery.terminal.kubectl.verb import Kubectl, Verb
-
-Document = dict[str, Any]
 
 _NOTHING = (
     'You must specify the type of resource to explain. Use "kubectl api-resources" for a complete list of supported '

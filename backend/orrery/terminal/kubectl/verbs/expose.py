@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any
-
-from orrery.machinery.objects import dig, labels_of
+from orrery.machinery.objects import Document, dig, labels_of
 from orrery.machinery.resources import SERVICES
 from orrery.terminal.kubectl import dryrun, manifests
 from orrery.terminal.kubectl.errors import error
@@ -14,8 +12,6 @@ from orrery.terminal.kubectl.naming import printed_name
 from orrery.terminal.kubectl.output import formats
 from orrery.terminal.kubectl.results import ResultPrinter, for_each
 from orrery.terminal.kubectl.verb import Kubectl, Verb
-
-Document = dict[str, Any]
 
 
 async def run(kubectl: Kubectl) -> int:

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable
-from typing import Any
 
 from orrery.machinery import selectors
 from orrery.machinery.apply.client_apply import with_last_applied
+from orrery.machinery.objects import Document
 from orrery.machinery.priorities import PREEMPT_LOWER
 from orrery.machinery.resources import (
     CONFIGMAPS,
@@ -32,7 +32,6 @@ from orrery.terminal.kubectl.results import ResultPrinter
 from orrery.terminal.kubectl.verb import Kubectl, Run, Verb
 from orrery.terminal.kubectl.verbs.create_ingress import ingress
 
-Document = dict[str, Any]
 Make = Callable[[Kubectl, str], Document]
 
 FIELD_MANAGER = "kubectl-create"

@@ -6,6 +6,7 @@ from typing import Any
 
 from orrery.client.api import JSON
 from orrery.machinery.expressions.jsonpath import PathError, Template, relaxed
+from orrery.machinery.objects import Document
 from orrery.machinery.quantity import is_valid, nano
 from orrery.machinery.resources import Resource
 from orrery.machinery.wire import StatusError
@@ -19,8 +20,6 @@ from orrery.terminal.kubectl.output import formats
 from orrery.terminal.kubectl.output.tables import TableOptions, TablePrinter
 from orrery.terminal.kubectl.tabwriter import table_writer
 from orrery.terminal.kubectl.verb import Kubectl, Verb
-
-Document = dict[str, Any]
 
 _NOTHING = (
     'You must specify the type of resource to get. Use "kubectl api-resources" for a complete list of supported '

@@ -2,11 +2,9 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from orrery.client.api import failure
 from orrery.machinery import selectors
-from orrery.machinery.objects import dig, pod_is_ready
+from orrery.machinery.objects import Document, dig, pod_is_ready
 from orrery.machinery.resources import (
     DAEMONSETS,
     DEPLOYMENTS,
@@ -23,8 +21,6 @@ from orrery.terminal.kubectl.finding import SELECTOR
 from orrery.terminal.kubectl.flags import Flag
 from orrery.terminal.kubectl.naming import NamedObject, parse_names
 from orrery.terminal.kubectl.verb import Kubectl, Verb
-
-Document = dict[str, Any]
 
 _USAGE = (
     "expected 'logs [-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]'.\n"

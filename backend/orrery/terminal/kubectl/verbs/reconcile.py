@@ -3,9 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from typing import Any
 
-from orrery.machinery.objects import annotations_of
+from orrery.machinery.objects import Document, annotations_of
 from orrery.machinery.policies.rbac import AUTOUPDATE, GROUP, missing
 from orrery.machinery.resources import Resource
 from orrery.terminal.kubectl import dryrun, manifests
@@ -16,8 +15,6 @@ from orrery.terminal.kubectl.naming import printed_name
 from orrery.terminal.kubectl.output import formats
 from orrery.terminal.kubectl.results import ResultPrinter
 from orrery.terminal.kubectl.verb import Kubectl, Verb
-
-Document = dict[str, Any]
 
 _RULE_FIELDS = {
     "Verbs": "verbs", "APIGroups": "apiGroups", "Resources": "resources", "ResourceNames": "resourceNames",

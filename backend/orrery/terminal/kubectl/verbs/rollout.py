@@ -2,12 +2,10 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from orrery.controllers.workloads.revisions import template_of
 from orrery.kernel import TimeoutExpired
 from orrery.machinery.apply.client_apply import LAST_APPLIED
-from orrery.machinery.objects import annotations_of, dig, find_condition, is_controlled_by, meta
+from orrery.machinery.objects import Document, annotations_of, dig, find_condition, is_controlled_by, meta
 from orrery.machinery.resources import DAEMONSETS, DEPLOYMENTS, REPLICASETS, STATEFULSETS, Resource
 from orrery.terminal.kubectl import dryrun, manifests
 from orrery.terminal.kubectl.describe.containers import template as describe_template
@@ -21,8 +19,6 @@ from orrery.terminal.kubectl.results import Act, ResultPrinter, for_each, patche
 from orrery.terminal.kubectl.tabwriter import describe_writer
 from orrery.terminal.kubectl.verb import Kubectl, Run, Verb
 from orrery.terminal.kubectl.verbs import rollout_revisions
-
-Document = dict[str, Any]
 
 REVISION = "deployment.kubernetes.io/revision"
 CAUSE = "kubernetes.io/change-cause"

@@ -2,16 +2,12 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from orrery.controllers.workloads.revisions import template_of
-from orrery.machinery.objects import dig, is_controlled_by, meta
+from orrery.machinery.objects import Document, dig, is_controlled_by, meta
 from orrery.machinery.resources import CONTROLLERREVISIONS, STATEFULSETS, Resource
 from orrery.terminal.kubectl.errors import error
 from orrery.terminal.kubectl.finding import Found
 from orrery.terminal.kubectl.verb import Kubectl
-
-Document = dict[str, Any]
 
 
 def progress(resource: Resource, obj: Document) -> tuple[str, bool]:

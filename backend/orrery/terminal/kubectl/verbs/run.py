@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from orrery.machinery import patch
+from orrery.machinery.objects import Document
 from orrery.machinery.resources import PODS, SERVICES
 from orrery.machinery.wire import StatusError
 from orrery.machinery.yaml import parse_json
@@ -17,8 +16,6 @@ from orrery.terminal.kubectl.verb import Kubectl, Verb
 from orrery.terminal.kubectl.verbs.attach import attach_when_started, wait_for_state
 from orrery.terminal.kubectl.verbs.delete import WEEK_NS, wait_gone
 from orrery.terminal.kubectl.verbs.generators import create_from_flags, require
-
-Document = dict[str, Any]
 
 
 async def run(kubectl: Kubectl) -> int:

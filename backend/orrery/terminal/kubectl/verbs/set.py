@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Any
 
 from orrery.machinery import selectors
-from orrery.machinery.objects import dig
+from orrery.machinery.objects import Document, dig
 from orrery.machinery.resources import SERVICES
 from orrery.terminal.kubectl import dryrun, manifests
 from orrery.terminal.kubectl.errors import ErrorList, error
@@ -15,8 +14,6 @@ from orrery.terminal.kubectl.flags import Flag
 from orrery.terminal.kubectl.output import formats
 from orrery.terminal.kubectl.results import ResultPrinter, for_each, patched
 from orrery.terminal.kubectl.verb import Kubectl, Verb
-
-Document = dict[str, Any]
 
 
 def _path(item: Found) -> tuple[str, ...]:

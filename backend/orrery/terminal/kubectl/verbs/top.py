@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
-from typing import Any
 
 from orrery.machinery import quantity
-from orrery.machinery.objects import dig, name_of, namespace_of
+from orrery.machinery.objects import Document, dig, name_of, namespace_of
 from orrery.machinery.resources import NODES, PODS
 from orrery.terminal.kubectl.errors import error, usage
 from orrery.terminal.kubectl.finding import ALL_NAMESPACES, FIELD_SELECTOR, SELECTOR
@@ -14,7 +13,6 @@ from orrery.terminal.kubectl.flags import Flag
 from orrery.terminal.kubectl.tabwriter import table_writer
 from orrery.terminal.kubectl.verb import Kubectl, Verb
 
-Document = dict[str, Any]
 Usage = tuple[int, int]  # thousandths of a core, bytes
 
 GROUP = "/apis/metrics.k8s.io"

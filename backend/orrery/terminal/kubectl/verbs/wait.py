@@ -3,11 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import Any
 
 from orrery.kernel import TimeoutExpired
 from orrery.machinery.expressions.jsonpath import PathError, Template, relaxed
-from orrery.machinery.objects import conditions_of
+from orrery.machinery.objects import Document, conditions_of
 from orrery.machinery.wire import StatusError
 from orrery.terminal.kubectl import manifests
 from orrery.terminal.kubectl.errors import ErrorList, Failure, error
@@ -16,7 +15,6 @@ from orrery.terminal.kubectl.flags import Flag
 from orrery.terminal.kubectl.output import formats
 from orrery.terminal.kubectl.verb import Kubectl, Verb
 
-Document = dict[str, Any]
 Test = Callable[[Document | None], bool]
 
 WEEK_NS = 7 * 24 * 3600 * 10**9
