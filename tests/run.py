@@ -69,7 +69,7 @@ def main() -> int:
         others = subprocess.Popen(
             ["sh", "-c", IN_THE_BACKGROUND, sys.executable, *ON_ALL_CORES, *QUICK, *ignored, "tests"], cwd=ROOT,
             stdout=output, stderr=subprocess.STDOUT, start_new_session=True, preexec_fn=yield_to_others,
-        )  # fmt: skip
+        )
         try:
             statuses = {BROWSER: BROWSER.run(*sys.argv[1:]), SERVERS: SERVERS.run(*ON_ALL_CORES)}
             print("The tests in the background go on; what they print follows.", flush=True)

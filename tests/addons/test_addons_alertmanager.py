@@ -34,7 +34,7 @@ receivers: [{name: everybody}, {name: database}, {name: critical}]
     ({"service": "redis", "severity": "critical"}, ["database", "critical"]),
     ({"severity": "critical", "team": "web"}, ["critical"]),
     ({"service": "mysqld"}, ["everybody"]),
-])  # fmt: skip
+])
 def test_an_alert_takes_the_deepest_routes_that_match(labels: dict[str, str], expected: list[str]) -> None:
     assert [route.receiver for route in configuration(ROUTES).route.match(labels)] == expected
 
@@ -56,7 +56,7 @@ def test_routes_inherit_what_they_do_not_set() -> None:
     ("route: {receiver: a, matcher: [x=y]}\nreceivers: [{name: a}]", "field matcher not found"),
     ("route: {receiver: a, routes: [{matchers: ['x~y']}]}\nreceivers: [{name: a}]", "bad matcher format: x~y"),
     ("route: {receiver: a, routes: [{matchers: ['x=~\"(\"']}]}\nreceivers: [{name: a}]", "error parsing regexp"),
-])  # fmt: skip
+])
 def test_a_wrong_configuration_is_refused_with_the_reason(text: str, problem: str) -> None:
     with pytest.raises(SettingsError, match=re.escape(problem)):
         configuration(text)
@@ -65,7 +65,7 @@ def test_a_wrong_configuration_is_refused_with_the_reason(text: str, problem: st
 @pytest.mark.parametrize(("text", "matches"), [
     ('{severity="critical", zone!~"b.*"}', True), ("severity=critical,zone=a", True), ('severity!="critical"', False),
     ('zone=~"a|b"', True), ('zone=~"ab?c"', False), ('other=""', True), ('a="x, \\"y\\""', False),
-])  # fmt: skip
+])
 def test_matchers_compare_whole_values(text: str, matches: bool) -> None:
     assert match_all(matchers(text), {"severity": "critical", "zone": "a"}) is matches
 
@@ -81,7 +81,7 @@ def test_the_fingerprint_is_that_of_prometheus() -> None:
     (("a", "", -241), "a", "", True),  # ... for longer than repeat_interval
     (("a", "", 0), "ab", "", True), (("ab", "", 0), "a", "b", True), (("ab", "b", 0), "a", "b", False),
     (("a", "", 0), "", "a", True), (("", "a", 0), "", "b", False),
-])  # fmt: skip
+])
 def test_a_receiver_hears_about_changes_only(
     last: tuple[str, str, int] | None, firing: str, resolved: str, expected: bool
 ) -> None:

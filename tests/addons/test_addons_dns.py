@@ -190,7 +190,7 @@ def test_a_stale_conntrack_entry_loses_queries_until_kube_proxy_deletes_it() -> 
     node, ask = field(terminal, "pod utils", ".spec.nodeName"), f"-b 0.0.0.0#5300 kubernetes.{SUFFIX}"
     assert [dig(terminal, ask) for _ in range(2)] == [["10.96.0.1"]] * 2
     (entry,) = [line for line in terminal.run(f"ssh {node} conntrack -L -p udp --sport 5300").splitlines()
-                if line.startswith("udp")]  # fmt: skip
+                if line.startswith("udp")]
     assert "UNREPLIED" not in entry
     terminal.run(f"ssh {node} systemctl stop kube-proxy")
     terminal.run("kubectl delete pod -n kube-system -l k8s-app=kube-dns", limit_s=60)

@@ -103,7 +103,7 @@ def test_verified_names_need_their_pod(terminal: TerminalClient) -> None:
     ("kubernetes {\nttl x\n}", 'plugin/kubernetes: strconv.Atoi: parsing "x": invalid syntax'),
     ("kubernetes {\npods\n}", "Corefile:3 - Error during parsing: Wrong argument count or unexpected line ending"),
     ("kubernetes {\nupstream\n}", "Corefile:3 - Error during parsing: unknown property 'upstream'"),
-])  # fmt: skip
+])
 def test_a_wrong_option_ends_coredns(terminal: TerminalClient, lines: str, error: str) -> None:
     restart(terminal, lines)
     assert error in log(terminal)

@@ -23,7 +23,7 @@ def store() -> SeriesStore:
         counts = [("a", 30.0 * step), ("b", 75.0 * (step if step < 10 else step - 10))]
         samples = [({"__name__": "hits", "code": "200", "pod": pod}, count) for pod, count in counts]
         samples += [({"__name__": "took_bucket", "le": le}, count)
-                    for le, count in (("0.1", 50.0), ("1", 90.0), ("+Inf", 100.0))]  # fmt: skip
+                    for le, count in (("0.1", 50.0), ("1", 90.0), ("+Inf", 100.0))]
         samples.append(({"__name__": "up", "pod": "a", "zone": "east"}, 1.0))
         store.put("target", step * 15_000, [(store.series(labels), value) for labels, value in samples])
     return store
@@ -37,7 +37,7 @@ def store() -> SeriesStore:
     ("hits and on (pod) up", 600), ("hits unless on (pod) up", 750), ("avg_over_time(up[5m]) offset 1m", None),
     ("predict_linear(hits{pod='a'}[2m], 60)", 720), ("deriv(hits{pod='a'}[2m])", 2),
     ("hits{pod='a'} offset 1m", 480), ("changes(hits{pod='a'}[1m])", 3), ("scalar(up) / 0", math.inf),
-])  # fmt: skip
+])
 def test_queries_give_what_prometheus_gives(store: SeriesStore, query: str, value: float | None) -> None:
     if value is None:
         with pytest.raises(QueryError, match="parse error: unexpected"):
@@ -45,7 +45,7 @@ def test_queries_give_what_prometheus_gives(store: SeriesStore, query: str, valu
         return
     found = evaluate(store, query, 300_000)
     assert (found if isinstance(found, float) else [one.value for one in found]) == (  # type: ignore[union-attr]
-        pytest.approx(value) if isinstance(found, float) else [pytest.approx(value)])  # fmt: skip
+        pytest.approx(value) if isinstance(found, float) else [pytest.approx(value)])
 
 
 def test_labels_can_be_replaced_and_joined(store: SeriesStore) -> None:
@@ -71,7 +71,7 @@ def test_a_series_that_a_target_no_longer_gives_has_ended() -> None:
     ("rule_file: []", "field rule_file not found in type config.plain"),
     ("rule_files: []\nrule_files: []", "line 2"),
     ("scrape_configs: [", "^yaml: line "),
-])  # fmt: skip
+])
 def test_a_wrong_configuration_is_refused_with_the_reason(text: str, problem: str) -> None:
     with pytest.raises(SettingsError, match=problem):
         configuration(text, {}, "/etc/prometheus")
@@ -88,7 +88,7 @@ def test_an_alert_is_pending_then_fires_and_is_sent_until_it_is_resolved() -> No
         sent = [bool(each.resolved_ms) for each in alerts.take_due(group, step * 15_000)]
         states.append(("".join(each.state for each in alerts.of(group.rules[0])), sent))
     assert states == [("pending", []), ("pending", []), ("firing", [False]), ("firing", []), ("firing", []),
-                      ("", [True]), ("", [])]  # fmt: skip
+                      ("", [True]), ("", [])]
 
 
 def test_it_asks_the_whole_cluster_and_raises_an_alert_when_a_node_fails() -> None:
@@ -110,7 +110,7 @@ def test_it_asks_the_whole_cluster_and_raises_an_alert_when_a_node_fails() -> No
     terminal.wait(70)
     assert 'alertname="NodeDown", alertstate="firing"' in terminal.run(f"{tool} ALERTS")
     alerts = json.loads(terminal.run("kubectl exec -n monitoring deploy/prometheus -- "
-                                     "wget -qO- http://localhost:9090/api/v1/alerts"))["data"]["alerts"]  # fmt: skip
+                                     "wget -qO- http://localhost:9090/api/v1/alerts"))["data"]["alerts"]
     assert [one["annotations"]["summary"] for one in alerts if one["labels"]["alertname"] == "NodeDown"] == [
         f"The kubelet of {other} does not answer."
     ]

@@ -44,7 +44,7 @@ def certificate(folder: Path) -> Path:
         .add_extension(address, critical=False)
         .add_extension(x509.BasicConstraints(ca=True, path_length=None), critical=True)
         .sign(key, hashes.SHA256())
-    )  # fmt: skip
+    )
     path = folder / "bridge.pem"
     path.write_bytes(
         key.private_bytes(
@@ -81,7 +81,7 @@ class Bridge:
             "clusters": [{"name": "lab", "cluster": cluster}],
             "users": [{"name": "admin", "user": {"token": "admin"}}],
             "contexts": [{"name": "lab", "context": {"cluster": "lab", "user": "admin"}}],
-        }))  # fmt: skip
+        }))
         self._threads = [
             threading.Thread(target=self._pump, daemon=True),
             threading.Thread(target=self._server.serve_forever, daemon=True),

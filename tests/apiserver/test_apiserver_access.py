@@ -59,7 +59,7 @@ def test_authenticated_users_can_review_their_own_identity_and_access(lab: Lab) 
     who = lab.call("POST", "/apis/authentication.k8s.io/v1/selfsubjectreviews", {}, who=someone)
     assert who.code == 201 and who.body["status"]["userInfo"] == {
         "username": "jane", "groups": ["developers", "system:authenticated"],
-    }  # fmt: skip
+    }
     reviews = "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews"
     for user, allowed in ((someone, False), (("root", ("system:masters",)), True)):
         asked = {"spec": {"resourceAttributes": {"verb": "delete", "resource": "nodes"}}}
@@ -226,5 +226,5 @@ def test_webhooks_see_the_selectors_of_a_list() -> None:
         "labelSelector": {"requirements": [
             {"key": "app", "operator": "In", "values": ["a", "b"]}, {"key": "old", "operator": "DoesNotExist"},
         ]},
-    }  # fmt: skip
+    }
     assert of_query("create", {"fieldSelector": "a=b"}) == NO_SELECTORS

@@ -26,11 +26,11 @@ def granted(lab: Lab, name: str, *rules: tuple[str, str, str]) -> tuple[str, tup
     """A user with these rights (verbs, group, resources) in the namespace default."""
     lab.ok("POST", f"{ROLES}/roles", {"metadata": {"name": name}, "rules": [
         {"verbs": verbs.split(), "apiGroups": [group], "resources": what.split()} for verbs, group, what in rules
-    ]})  # fmt: skip
+    ]})
     lab.ok("POST", f"{ROLES}/rolebindings", {
         "metadata": {"name": name}, "roleRef": {"apiGroup": "rbac.authorization.k8s.io", "kind": "Role", "name": name},
         "subjects": [{"apiGroup": "rbac.authorization.k8s.io", "kind": "User", "name": name}],
-    })  # fmt: skip
+    })
     lab.settle()
     return name, ("system:authenticated",)
 
@@ -72,7 +72,7 @@ def test_a_node_reads_nothing_through_its_mirror_pods(lab: Lab) -> None:
     secret = [{"name": "s", "secret": {"secretName": "s"}}]
     assert mirror("a", owner, volumes=secret) == (
         403, 'pods "a" is forbidden: node "worker-1" can not create pods that reference secrets',
-    )  # fmt: skip
+    )
     assert "UID mismatch" in mirror("a", owner | {"uid": "another"})[1]
     assert "a controller owner reference" in mirror("a", owner | {"controller": False})[1]
     assert mirror("a", owner)[0] == 201
@@ -89,7 +89,7 @@ def test_a_node_cannot_evict_pods_of_others(lab: Lab) -> None:
     code, _, message = lab.fails("POST", f"{PODS}/far/eviction", {"metadata": {"name": "far"}}, who=NODE)
     assert (code, message) == (
         403, 'pods "far" is forbidden: node worker-1 can only evict pods with spec.nodeName set to itself',
-    )  # fmt: skip
+    )
 
 
 def test_who_writes_a_policy_must_be_allowed_to_read_its_parameters(lab: Lab) -> None:
@@ -100,18 +100,18 @@ def test_who_writes_a_policy_must_be_allowed_to_read_its_parameters(lab: Lab) ->
         "metadata": {"name": "policies"},
         "roleRef": {"apiGroup": "rbac.authorization.k8s.io", "kind": "ClusterRole", "name": "policies"},
         "subjects": [{"apiGroup": "rbac.authorization.k8s.io", "kind": "User", "name": "una"}],
-    })  # fmt: skip
+    })
     lab.settle()
     una = ("una", ("system:authenticated",))
     everything = [{"apiGroups": [""], "apiVersions": ["v1"], "operations": ["CREATE"], "resources": ["configmaps"]}]
     policy = {"metadata": {"name": "p"}, "spec": {
         "paramKind": {"apiVersion": "v1", "kind": "Secret"}, "matchConstraints": {"resourceRules": everything},
         "validations": [{"expression": "true"}],
-    }}  # fmt: skip
+    }}
     binding = {"metadata": {"name": "p"}, "spec": {
         "policyName": "p", "validationActions": ["Deny"],
         "paramRef": {"name": "s", "namespace": "default", "parameterNotFoundAction": "Allow"},
-    }}  # fmt: skip
+    }}
     code, _, message = lab.fails("POST", f"{POLICIES}/validatingadmissionpolicies", policy, who=una)
     assert code == 422 and 'spec.paramKind: Forbidden: user &{una  [system:authenticated] map[]} must have' in message
     lab.ok("POST", f"{POLICIES}/validatingadmissionpolicies", policy)
@@ -127,7 +127,7 @@ def test_who_writes_a_policy_must_be_allowed_to_read_its_parameters(lab: Lab) ->
     ({"requirements": [{"key": "spec.nodeName", "operator": "In", "values": ["worker-1"]}]}, True),
     ({"requirements": [{"key": "spec.nodeName", "operator": "In", "values": ["worker-1", "worker-2"]}]}, False),
     ({"requirements": [{"key": "spec.nodeName", "operator": "NotIn", "values": ["worker-1"]}]}, False),
-])  # fmt: skip
+])
 def test_a_review_knows_which_pods_a_node_wants_to_list(lab: Lab, selector: dict[str, Any], allowed: bool) -> None:
     wanted = {"verb": "list", "resource": "pods", "version": "v1", **({"fieldSelector": selector} if selector else {})}
     review = {"spec": {"user": NODE[0], "groups": list(NODE[1]), "resourceAttributes": wanted}}
@@ -150,7 +150,7 @@ def test_a_node_asks_only_for_certificates_of_its_own_pods(lab: Lab) -> None:
             "signerName": "example.com/pods", "podName": name, "podUID": made[name], "nodeName": "worker-1",
             "nodeUID": "1", "serviceAccountName": "default", "serviceAccountUID": account,
             "stubPKCS10Request": base64.b64encode(request).decode(), **more,
-        }  # fmt: skip
+        }
         path = "/apis/certificates.k8s.io/v1/namespaces/default/podcertificaterequests"
         found = lab.call("POST", path, {"metadata": {"generateName": "r-"}, "spec": spec}, who=NODE)
         assert isinstance(found.body, dict)

@@ -57,7 +57,7 @@ def test_requests_for_another_servers_kinds_are_passed_on() -> None:
     lab.server().fetch = remote.fetch
     lab.ok("POST", SERVICES, {"metadata": {"name": "ice"}, "spec": {"ports": [{"port": 443}]}})
     spec = {"group": "ice.example.com", "version": "v1", "groupPriorityMinimum": 100, "versionPriority": 1,
-            "service": {"name": "ice", "namespace": "default"}}  # fmt: skip
+            "service": {"name": "ice", "namespace": "default"}}
     lab.ok("POST", API_SERVICES, {"metadata": {"name": "v1.ice.example.com"}, "spec": spec})
     lab.settle(1)
     assert available(lab, "v1.ice.example.com") == ("False", "EndpointsNotFound")
@@ -98,7 +98,7 @@ def test_priorities_order_groups_and_versions() -> None:
     wanted = (("a", "v1", 10, 1), ("b", "v1", 20, 1), ("b", "v1beta1", 5, 2), ("c", "v1", 17900, 1))
     for group, version, of_group, of_version in wanted:
         spec = {"group": f"{group}.io", "version": version, "groupPriorityMinimum": of_group,
-                "versionPriority": of_version, "service": {"name": "ice", "namespace": "default"}}  # fmt: skip
+                "versionPriority": of_version, "service": {"name": "ice", "namespace": "default"}}
         lab.ok("POST", API_SERVICES, {"metadata": {"name": f"{version}.{group}.io"}, "spec": spec})
     lab.settle(1)
     groups = lab.ok("GET", "/apis")["groups"]

@@ -82,7 +82,7 @@ def test_a_kubelet_may_not_choose_the_labels_that_separate_nodes(lab: Lab) -> No
     for key, allowed in (
         ("node-restriction.kubernetes.io/x", False), ("kubernetes.io/role", False), ("example.com/x", True),
         ("node.kubernetes.io/x", True),
-    ):  # fmt: skip
+    ):
         change = {"metadata": {"labels": {key: "y"}}}
         if allowed:
             lab.ok("PATCH", f"{NODES}/worker-1", change, content_type=MERGE, who=KUBELET)

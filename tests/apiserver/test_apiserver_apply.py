@@ -197,7 +197,7 @@ def test_a_field_that_is_no_longer_applied_gets_its_default(lab: Lab) -> None:
     ({"spec": {"template": {"spec": {"containers": [{"name": "c", "env": [{"name": "Y"}, {"name": "Y"}]}]}}}}, 500,
      '.spec.template.spec.containers[name="c"].env: duplicate entries for key [name="Y"]'),
     ({"metadata": {"name": "web", "uid": "abc"}}, 409, "uid mismatch: the provided object specified uid abc"),
-])  # fmt: skip
+])
 def test_an_apply_is_checked_against_the_schema(lab: Lab, change: dict[str, Any], code: int, says: str) -> None:
     found, _, message = lab.fails("PATCH", WEB, {**web(), **change}, **apply_as("me"))
     assert found == code and says in message
@@ -213,7 +213,7 @@ def test_the_options_of_a_patch_are_checked(lab: Lab) -> None:
 def test_a_status_can_be_applied_and_has_managers_of_its_own(lab: Lab) -> None:
     lab.ok("PATCH", WEB, web(), **apply_as("me"))
     status = {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "web"},
-              "status": {"conditions": [{"type": "Ready", "status": "True"}]}}  # fmt: skip
+              "status": {"conditions": [{"type": "Ready", "status": "True"}]}}
     applied = lab.ok("PATCH", f"{WEB}/status", {**status, "spec": {"replicas": 9}}, **apply_as("me"))
     assert applied["spec"]["replicas"] == 2 and applied["status"]["conditions"][0]["type"] == "Ready"
     parts = {each.get("subresource", ""): each for each in applied["metadata"]["managedFields"]}
@@ -237,7 +237,7 @@ def test_a_scale_can_be_applied_and_then_owns_the_replicas(lab: Lab) -> None:
     assert managers["scaler"] == {
         "apiVersion": "apps/v1", "fieldsType": "FieldsV1", "fieldsV1": {"f:spec": {"f:replicas": {}}},
         "manager": "scaler", "operation": "Apply", "subresource": "scale",
-    }  # fmt: skip
+    }
     assert "f:replicas" not in managers["helm"]["fieldsV1"]["f:spec"]
     lab.ok("PATCH", f"{WEB}/scale", scale(4), **apply_as("other"))  # the same value: they share the field
     assert len(lab.ok("GET", WEB)["metadata"]["managedFields"]) == 3
@@ -290,7 +290,7 @@ def test_kubectl_takes_over_from_its_client_side_apply_without_conflicts(lab: La
 
 
 @pytest.mark.parametrize("last", [{"metadata": {"labels": 3}, "spec": [1]}, {"metadata": {}, "spec": {"template": {
-    "spec": {"containers": 7}}}}, {"metadata": None}])  # fmt: skip
+    "spec": {"containers": 7}}}}, {"metadata": None}])
 def test_an_annotation_that_makes_no_sense_avoids_no_conflict(lab: Lab, last: dict[str, Any]) -> None:
     made = web()
     made["metadata"]["annotations"] = {LAST_APPLIED: json.dumps({"apiVersion": "apps/v1", **last})}

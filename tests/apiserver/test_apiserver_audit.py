@@ -103,7 +103,7 @@ def test_the_first_rule_that_matches_decides_what_is_logged() -> None:
         AuditRule("RequestResponse", resources=(AuditedResources("", ("configmaps",), ("settings",)),)),
         AuditRule("Request", verbs=("create",), resources=(AuditedResources("", ("*/status", "configmaps")),)),
         AuditRule("Metadata", groups=("dev",), paths=("/health*",), omitted=("RequestReceived",)),
-    ))  # fmt: skip
+    ))
     lab = Lab(audit_policy=policy)
     before = len(log(lab))
     lab.call("GET", CONFIGMAPS, who=("jane", ("dev",)))
@@ -118,7 +118,7 @@ def test_the_first_rule_that_matches_decides_what_is_logged() -> None:
         ("RequestReceived", "Request", False, False), ("ResponseComplete", "Request", True, False),
         ("RequestReceived", "Request", False, False), ("ResponseComplete", "Request", True, False),
         ("RequestReceived", "RequestResponse", False, False), ("ResponseComplete", "RequestResponse", False, True),
-    ]  # fmt: skip
+    ]
     assert "responseStatus" not in lines[1] and lines[1]["auditID"] == lines[2]["auditID"]
     assert lines[-1]["responseObject"]["metadata"]["name"] == "settings"
 
@@ -162,4 +162,4 @@ def test_a_watch_is_logged_when_it_begins_and_when_it_ends(lab: Lab) -> None:
     assert [(entry["objectRef"]["resource"], entry["stage"]) for entry in log(lab) if entry["verb"] == "watch"] == [
         ("configmaps", "ResponseStarted"), ("pods", "ResponseStarted"),
         ("pods", "ResponseComplete"), ("configmaps", "ResponseComplete"),
-    ]  # fmt: skip
+    ]

@@ -71,7 +71,7 @@ def test_a_certificate_counts_only_if_it_is_valid_now_and_from_the_clusters_auth
     assert reasons == [
         "", "certificate signed by unknown authority", "certificate specifies an incompatible key usage",
         "certificate has expired or is not yet valid",
-    ]  # fmt: skip
+    ]
     assert [message.name for message in seen[0].messages][:2] == ["ClientHello", "ServerHello"]
     assert {event.messages[-1].name for event in seen} == {"Finished"}, "a 401 comes after the handshake"
 
@@ -110,13 +110,13 @@ def test_a_bootstrap_token_is_a_secret(lab: Lab) -> None:
     values = {
         "token-id": "abcdef", "token-secret": "0123456789abcdef", "usage-bootstrap-authentication": "true",
         "auth-extra-groups": "system:bootstrappers:kubeadm:default-node-token",
-    }  # fmt: skip
+    }
     data = {name: base64.b64encode(value.encode()).decode() for name, value in values.items()}
     secret = {"metadata": {"name": "bootstrap-token-abcdef"}, "type": "bootstrap.kubernetes.io/token", "data": data}
     lab.ok("POST", "/api/v1/namespaces/kube-system/secrets", secret)
     assert who(lab, "abcdef.0123456789abcdef") == {"username": "system:bootstrap:abcdef", "groups": [
         "system:bootstrappers", "system:bootstrappers:kubeadm:default-node-token", "system:authenticated",
-    ]}  # fmt: skip
+    ]}
     assert who(lab, "abcdef.0123456789abcdee") == 401
     other = {"data": {"auth-extra-groups": base64.b64encode(b"system:bootstrappers:a,system:masters").decode()}}
     merge = "application/merge-patch+json"
@@ -184,7 +184,7 @@ def test_nobody_can_do_what_no_rule_allows(
             "metadata": {"name": "y", "namespace": "team"}, "roleRef": {"kind": "Role", "name": "narrow"},
             "subjects": subject,
         }],
-    })  # fmt: skip
+    })
     user = User("jane", ("people",) if is_member else ())
     decision = RbacAuthorizer(policy).decide(Attributes(user, RequestInfo(verb, "", kind, "", namespace, name)))
     wanted = (("verbs", verb), ("apiGroups", ""), ("resources", kind.plural))

@@ -56,7 +56,7 @@ def definition() -> dict[str, Any]:
             "group": "example.com", "scope": "Namespaced", "names": {"plural": "servers", "kind": "Server"},
             "versions": [version("v1", "address"), version("v2", "host", "port")], "conversion": conversion,
         },
-    }  # fmt: skip
+    }
 
 
 def server(name: str = "a", version: str = "v1", **spec: str) -> dict[str, Any]:
@@ -104,7 +104,7 @@ def test_watches_see_converted_objects_and_share_the_calls(lab: Lab, webhook: We
         kinds = [watch.next() for _ in range(2)]
         assert [(kind, obj["apiVersion"], obj["spec"]["host"]) for kind, obj in kinds] == [
             ("ADDED", "example.com/v2", "web"), ("DELETED", "example.com/v2", "web"),
-        ]  # fmt: skip
+        ]
     assert len(webhook.calls) == before + 1
     cached = lab.ok("GET", V2, query={"resourceVersion": "0"})
     assert [item["spec"]["host"] for item in cached["items"]] == ["db"] and len(webhook.calls) == before + 1
@@ -119,7 +119,7 @@ def test_without_the_webhook_only_the_stored_version_works(lab: Lab, webhook: We
         500, "", 'conversion webhook for example.com/v1, Kind=Server failed: Post "https://hook.default.svc:443/convert'
         f'?timeout=30s": dial tcp {lab.ok("GET", f"{SERVICES}/hook")["spec"]["clusterIP"]}:443: connect: '
         "connection refused",
-    )  # fmt: skip
+    )
     assert lab.ok("GET", f"{V1}/a")["spec"] == {"address": "db:5432"}
     lab.ok("POST", V1, server("b", address="web:80"))
     assert watch.ends()

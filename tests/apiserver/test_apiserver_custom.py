@@ -29,7 +29,7 @@ def definition(plural: str = "crontabs", kind: str = "CronTab", short: str = "ct
             "names": {"plural": plural, "kind": kind, "shortNames": [short]},
             "versions": [{"name": "v1", "storage": True, **version}, {"name": "v1beta1", "storage": False, **version}],
         },
-    }  # fmt: skip
+    }
 
 
 def crontab(name: str, **spec: Any) -> dict[str, Any]:
@@ -52,7 +52,7 @@ def conditions(lab: Lab, name: str) -> dict[str, tuple[str, str]]:
 def test_every_server_serves_the_kind_once_its_names_are_accepted(lab: Lab) -> None:
     assert conditions(lab, "crontabs.example.com") == {
         "NamesAccepted": ("True", "NoConflicts"), "Established": ("True", "InitialNamesAccepted"),
-    }  # fmt: skip
+    }
     made = lab.ok("POST", CRONTABS, crontab("a", when="now"))
     assert (made["spec"], made["metadata"]["generation"]) == ({"replicas": 1, "when": "now"}, 1)
     assert lab.ok("GET", f"{CRONTABS}/a", server=2) == made
@@ -65,7 +65,7 @@ def test_invalid_objects_and_unknown_fields_are_refused(lab: Lab) -> None:
         422, "Invalid",
         'CronTab.example.com "a" is invalid: spec.replicas: Invalid value: 10: '
         "spec.replicas in body should be less than or equal to 9",
-    )  # fmt: skip
+    )
     assert lab.fails("POST", CRONTABS, crontab("a", replicas=7))[2].endswith("seven is taken")
     strict = {"fieldValidation": "Strict"}
     assert 'unknown field "spec.x"' in lab.fails("POST", CRONTABS, crontab("a", x=1), query=strict)[2]
@@ -108,7 +108,7 @@ def test_a_definition_whose_names_are_taken_is_not_served(lab: Lab) -> None:
     lab.settle(1)
     assert conditions(lab, "others.example.com") == {
         "NamesAccepted": ("False", "ListKindConflict"), "Established": ("False", "NotAccepted"),
-    }  # fmt: skip
+    }
     assert lab.call("GET", "/apis/example.com/v1/others").code == 404
 
 

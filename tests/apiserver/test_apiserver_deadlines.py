@@ -26,7 +26,7 @@ def prepared() -> Lab:
             "rules": [{"apiGroups": [""], "apiVersions": ["v1"], "operations": ["*"], "resources": ["configmaps"]}],
             "sideEffects": "None", "admissionReviewVersions": ["v1"], "timeoutSeconds": 25, "failurePolicy": "Ignore",
         } for name in "abc"],
-    })  # fmt: skip
+    })
     lab.settle()
     return lab
 
@@ -48,7 +48,7 @@ def lab(prepared: Lab, monkeypatch: pytest.MonkeyPatch) -> Lab:
     ("PATCH", f"{CONFIGMAPS}/old", {"data": {"a": "b"}}, {}, 34, HANDLER),
     ("DELETE", f"{CONFIGMAPS}/old", None, {}, 34, HANDLER),
     ("DELETE", CONFIGMAPS, None, {}, 60, FILTER),
-])  # fmt: skip
+])
 def test_a_write_ends_at_its_deadline_and_changes_nothing(
     lab: Lab, method: str, path: str, body: Any, query: dict[str, str], seconds: int, message: str
 ) -> None:

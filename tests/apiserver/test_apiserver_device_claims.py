@@ -31,7 +31,7 @@ def allow(lab: Lab, user: str, verb: str, part: str, *names: str) -> None:
     lab.ok("POST", f"{RBAC}/clusterrolebindings", {
         "metadata": metadata, "roleRef": {"kind": "ClusterRole", **metadata},
         "subjects": [{"kind": "User", "name": user}],
-    })  # fmt: skip
+    })
 
 
 def write(lab: Lab, name: str, status: dict[str, Any], **how: Any) -> str:
@@ -95,7 +95,7 @@ def test_a_taint_counts_from_when_it_got_its_effect(lab: Lab) -> None:
     spec = {
         "driver": "gpu.example.com", "allNodes": True, "pool": {"name": "all", "resourceSliceCount": 1},
         "devices": [{"name": "gpu-0", "taints": [taint, {**taint, "timeAdded": times[0]}]}],
-    }  # fmt: skip
+    }
     made = lab.ok("POST", f"{ROOT}/resourceslices", {"metadata": {"name": "all"}, "spec": spec})
     added = [one["timeAdded"] for one in made["spec"]["devices"][0]["taints"]]
     assert added == [made["metadata"]["creationTimestamp"], times[0]]

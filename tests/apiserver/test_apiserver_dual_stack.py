@@ -27,7 +27,7 @@ def service(spec: str, name: str = "web") -> dict[str, Any]:
     ("ipFamilies: [IPv6]", ["IPv6"], 'spec.ipFamilies[0]: Invalid value: "IPv6": not configured on this cluster'),
     ("ipFamilyPolicy: PreferDualStack, ipFamilies: [IPv6, IPv4]", ["IPv6", "IPv4"], "spec.ipFamilies[0]"),
     ("ipFamilyPolicy: PreferDualStack, clusterIP: 'fd00:10:96::a'", ["IPv6", "IPv4"], "IPv6 is not configured"),
-])  # fmt: skip
+])
 def test_a_service_gets_an_address_of_each_of_its_families(spec: str, dual: list[str], single: list[str] | str) -> None:
     for lab, expected in ((Lab(service_cidr=BOTH), dual), (Lab(), single)):
         if isinstance(expected, str):

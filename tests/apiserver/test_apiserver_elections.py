@@ -76,6 +76,6 @@ def test_old_candidates_are_deleted() -> None:
     spec = {"leaseName": "demo", "binaryVersion": "1.37.0", "emulationVersion": "1.37.0"}
     lab.ok("POST", CANDIDATES, {"metadata": {"name": "a"}, "spec": {
         **spec, "strategy": "OldestEmulationVersion", "renewTime": "2025-12-31T00:00:00.000000Z",
-    }})  # fmt: skip
+    }})
     lab.wait(1900)
     assert lab.ok("GET", CANDIDATES)["items"] == []

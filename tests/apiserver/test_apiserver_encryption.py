@@ -159,7 +159,7 @@ def test_custom_resources_are_encrypted_by_name_or_group() -> None:
         version = {"name": "v1", "served": True, "storage": True, "schema": schema}
         spec = {"group": "example.com", "scope": "Cluster", "names": names, "versions": [version]}
         lab.ok("POST", "/apis/apiextensions.k8s.io/v1/customresourcedefinitions",
-               {"metadata": {"name": "notes.example.com"}, "spec": spec})  # fmt: skip
+               {"metadata": {"name": "notes.example.com"}, "spec": spec})
         lab.settle(1)
         note = {"apiVersion": "example.com/v1", "kind": "Note", "metadata": {"name": "a"}, "text": "hidden"}
         lab.ok("POST", "/apis/example.com/v1/notes", note)

@@ -81,7 +81,7 @@ def created(lab: Lab, path: str, text: str) -> str:
     (f"{BATCH}/jobs", f"metadata: {{name: {'a' * 64}}}, spec: {{{JOB}}}", ["spec.template.labels: Invalid"] * 2),
     (DEPLOYMENTS, "spec: {selector: {matchExpressions: [{key: a}]}}",
      ["operator: Invalid", '{"matchExpressions":[{"key":"a","operator":""}]}']),
-])  # fmt: skip
+])
 def test_a_new_object_gets_these_causes(lab: Lab, path: str, text: str, expected: list[str]) -> None:
     assert_causes(lab.call("POST", path, read(text), query={"dryRun": "All"}), expected)
 
@@ -100,7 +100,7 @@ def test_a_new_object_gets_these_causes(lab: Lab, path: str, text: str, expected
     (f"{BATCH}/jobs", f"spec: {{{JOB}}}", "/status", "status: {active: -1}", ["status.active: Invalid"]),
     (f"{BATCH}/jobs", f"spec: {{{JOB}, podReplacementPolicy: Failed}}", "", "spec: {podFailurePolicy: {}}",
      ['spec.podFailurePolicy: Invalid value: {"Rules":null}: field is immutable']),
-])  # fmt: skip
+])
 def test_a_change_gets_these_causes(lab: Lab, path: str, text: str, part: str, patch: str, expected: list[str]) -> None:
     change = yaml.safe_load(f"{{{patch}}}")
     assert_causes(lab.call("PATCH", created(lab, path, text) + part, change, content_type=MERGE), expected)
@@ -111,7 +111,7 @@ def test_a_change_gets_these_causes(lab: Lab, path: str, text: str, part: str, p
     (f"{APPS}/daemonsets", f"metadata: {{annotations: {{deprecated.daemonset.template.generation: x}}}}, "
      f"spec: {{{WORKLOAD}}}", 400, 'parsing "x": invalid syntax'),
     (SERVICES, f"spec: {{{BALANCER}, healthCheckNodePort: 80}}", 500, "NodePort 80: provided port is not in the valid"),
-])  # fmt: skip
+])
 def test_other_refusals(lab: Lab, path: str, text: str, code: int, message: str) -> None:
     found, _, said = lab.fails("POST", path, read(text))
     assert found == code and message in said
@@ -126,7 +126,7 @@ def test_a_port_for_health_checks_is_given_once(lab: Lab) -> None:
 @pytest.mark.parametrize(("path", "text", "field"), [
     (NODES, "", "allocatable"), (CLAIMS, CLAIM, "capacity"), (f"{CORE}/resourcequotas", "", "used"),
     (PODS, pod(""), "allocatedResources"),
-])  # fmt: skip
+])
 def test_amounts_in_a_status_are_rounded(lab: Lab, path: str, text: str, field: str) -> None:
     patch = {"status": {field: {"cpu": "100u"}}}
     assert lab.ok("PATCH", f"{created(lab, path, text)}/status", patch, content_type=MERGE)["status"][field] == {
@@ -147,7 +147,7 @@ def test_a_volume_says_since_when_it_is_in_its_phase(lab: Lab) -> None:
     (NODES, "spec: {podCIDRs: ['A::/64']}", "", "spec.podCIDRs[0]"),
     (f"{CORE}/endpoints", "subsets: [{addresses: [{ip: '1::A'}]}]", "", "subsets[0].addresses[0].ip"),
     (PODS, f"metadata: {{annotations: {{{APPARMOR}: unconfined}}}}, {pod('')}", "", f"annotations[{APPARMOR}]"),
-])  # fmt: skip
+])
 def test_a_warning_names_the_field(lab: Lab, path: str, text: str, status: str, field: str) -> None:
     if status:
         patch = {"status": yaml.safe_load(f"{{{status}}}")}
@@ -160,7 +160,7 @@ def test_a_warning_names_the_field(lab: Lab, path: str, text: str, status: str, 
 @pytest.mark.parametrize(("text", "stored"), [
     ("12.345M", "12.345M"), ("+1", "+1"), ("1.500", "1.500"), ("1E3", "1E3"), ("01Gi", "01Gi"),
     ("1.5", "1500m"), ("0.500", "500m"), ("1.000", "1"), ("08Gi", "8Gi"), ("1.5Gi", "1536Mi"),
-])  # fmt: skip
+])
 def test_a_quantity_that_looks_canonical_is_stored_as_written(text: str, stored: str) -> None:
     assert quantity.stored(text) == stored
 
@@ -178,7 +178,7 @@ def test_another_spelling_of_a_quantity_is_no_change(lab: Lab) -> None:
 @pytest.mark.parametrize(("spec", "message"), [
     ("volumes: [], $setElementOrder/volumes: [{name: a}]", "no elements in any of the given slices"),
     ("containers: [{name: c}, {$patch: replace}], $setElementOrder/containers: [{name: c}]", "map.name:c. map"),
-])  # fmt: skip
+])
 def test_an_order_that_does_not_fit_the_patch_is_refused(spec: str, message: str) -> None:
     with pytest.raises(PatchError, match=message):
         strategic_merge_patch(read(pod("")), read(f"spec: {{{spec}}}"), resources.PODS.schema)
@@ -196,7 +196,7 @@ GANG = "scheduling: {schedulingPolicy: {gang: {minCount: 2}}}"
      [f"status.healthStatus.healthConditions[0].{field}" for field in ("status", "reason")]),
     (resources.CRONJOBS, "", f"spec: {{schedule: '@daily', jobTemplate: {{spec: {{{JOB}, {GANG}}}}}}}",
      ["spec.jobTemplate.spec.scheduling.schedulingPolicy.gang.minCount"]),
-])  # fmt: skip
+])
 def test_fields_of_feature_gates_have_rules(kind: Resource, before: str, after: str, fields: list[str]) -> None:
     old, new = (apply_defaults(kind, read(f"metadata: {{namespace: a}}, {text}")) for text in (before, after))
     found = validation.validate_status(kind, new, old) if before else validation.validate_create(kind, new)

@@ -37,6 +37,6 @@ def test_refusals_have_the_messages_of_the_api_server() -> None:
         pod = {
             "apiVersion": "v1", "kind": "Pod", "metadata": {"name": "p", "namespace": namespace},
             "spec": {"containers": [{"name": "c", "image": "i", **container}]},
-        }  # fmt: skip
+        }
         _, _, message = lab.fails("POST", f"{base}/{namespace}/pods", pod)
         assert explain(objects, pod).message == f"the API server refuses the Pod: {message}"

@@ -197,7 +197,7 @@ def test_pythons_hash_seed_changes_nothing() -> None:
             capture_output=True, text=True, check=True,
         ).stdout.strip()
         for seed in ("1", "2")
-    ]  # fmt: skip
+    ]
     assert digests == [scenario(7)[0]] * 2
 
 

@@ -39,7 +39,7 @@ def lab() -> Lab:
      "kube-system-service-accounts", "workload-high"),
     ("system:serviceaccount:default:web", account_groups("default"), "GET", PODS, "service-accounts", "workload-low"),
     ("jane", (AUTHENTICATED,), "GET", PODS, "global-default", "global-default"),
-])  # fmt: skip
+])
 def test_requests_belong_to_the_levels_of_the_default_configuration(
     lab: Lab, user: str, groups: tuple[str, ...], method: str, path: str, schema: str, level: str
 ) -> None:
@@ -66,7 +66,7 @@ def test_a_new_schema_applies_by_its_precedence(lab: Lab) -> None:
                 "resourceRules": [{"verbs": ["list"], "apiGroups": [""], "resources": ["pods"], "namespaces": ["*"]}],
             }],
         },
-    })  # fmt: skip
+    })
     lab.settle()
     control, jane = lab.server().flow_control, User("jane", (AUTHENTICATED,))
     assert control.flow_of(jane, resolve(ApiRequest("GET", PODS))).level.name == "workload-high"
@@ -143,7 +143,7 @@ def test_unknown_kinds_are_forbidden_to_those_who_may_not_ask(lab: Lab) -> None:
     assert lab.fails("GET", path, who=("carl", ()))[::2] == (403, (
         'bars.foo.example.com is forbidden: User "carl" cannot list resource "bars" in API group "foo.example.com" at '
         "the cluster scope"
-    ))  # fmt: skip
+    ))
     assert lab.fails("GET", path)[0] == 404
 
 

@@ -19,30 +19,30 @@ JUNK: tuple[Any, ...] = (
     None, "", "abc", "10.96.0.300", "../../x", "a" * 300, "-1", "\u0000", "é", -1, 0, 1, 1.5, 2**31, 2**63, True,
     [], {}, [None], [[]], [{}], {"": ""}, {"a": None}, {"$patch": "delete"}, {"$patch": 7}, ["None"], ["abc"], "None",
     "2026-01-01T00:00:00Z", "99%", "%", "1Ti", "1e400",
-)  # fmt: skip
+)
 KEYS = (
     "metadata", "spec", "status", "clusterIP", "clusterIPs", "ports", "nodePort", "externalName", "type", "selector",
     "template", "containers", "resources", "limits", "requests", "finalizers", "labels", "annotations", "name",
     "namespace", "ownerReferences", "generateName", "resourceVersion", "uid", "priorityClassName", "tolerations",
     "replicas", "deleteOptions", "target", "subsets", "endpoints", "data", "stringData", "taints", "conditions",
     "gracePeriodSeconds", "preconditions", "propagationPolicy", "ipFamilies", "$setElementOrder/containers",
-)  # fmt: skip
+)
 QUERIES = (
     "limit", "continue", "resourceVersion", "resourceVersionMatch", "labelSelector", "fieldSelector", "dryRun",
     "fieldValidation", "includeObject", "gracePeriodSeconds", "propagationPolicy", "watch", "timeoutSeconds",
     "sendInitialEvents", "allowWatchBookmarks", "verbose", "exclude",
-)  # fmt: skip
+)
 WORDS = ("true", "0", "1", "5", "-1", "abc", "x in", "a=b,c", "spec.nodeName=a", "metadata.name=web", "Exact",
-         "NotOlderThan", "Strict", "All", "Orphan", "99999999999999999999", "!!", "eyJ2IjoxfQ", "é", "")  # fmt: skip
+         "NotOlderThan", "Strict", "All", "Orphan", "99999999999999999999", "!!", "eyJ2IjoxfQ", "é", "")
 TYPES = (
     "", "application/json", "application/yaml", "application/json-patch+json", "application/merge-patch+json",
     "application/strategic-merge-patch+json", "application/apply-patch+yaml", "application/vnd.kubernetes.protobuf",
     "x",
-)  # fmt: skip
+)
 ACCEPTS = (
     "", "application/json;as=Table;v=v1;g=meta.k8s.io", "application/json;as=PartialObjectMetadata;v=v1;g=meta.k8s.io",
     "text/html", ";;;=,,", "*/*",
-)  # fmt: skip
+)
 SERVICE: dict[str, Any] = {"metadata": {"name": "web"}, "spec": {"ports": [{"port": 80}], "type": "NodePort"}}
 _DEFAULT = "/api/v1/namespaces/default"
 SAMPLES: tuple[tuple[str, dict[str, Any]], ...] = (
@@ -67,7 +67,7 @@ SAMPLES: tuple[tuple[str, dict[str, Any]], ...] = (
                        "status": {"conditions": [{"type": "Ready", "status": "True"}], "capacity": {"cpu": "1"}}}),
     ("/api/v1/namespaces", {"metadata": {"name": "web"}, "spec": {"finalizers": ["kubernetes"]}}),
     ("/api/v1/namespaces/web/finalize", {"metadata": {"name": "web"}, "spec": {}}),
-)  # fmt: skip
+)
 
 
 PLURALS = tuple(resource.plural for resource in RESOURCES)
@@ -195,7 +195,7 @@ def test_an_integer_beyond_64_bits_is_refused_where_no_schema_has_checked_it() -
             "group": "example.org", "scope": "Namespaced", "names": names,
             "versions": [{"name": "v1", "served": True, "storage": True, "schema": schema}],
         },
-    })  # fmt: skip
+    })
     lab.settle(2)
     path = "/apis/example.org/v1/namespaces/default/things"
     thing = {"apiVersion": "example.org/v1", "kind": "Thing", "metadata": {"name": "a"}}

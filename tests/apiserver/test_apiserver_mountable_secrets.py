@@ -25,7 +25,7 @@ def lab() -> Lab:
     lab.ok("POST", ACCOUNTS, {
         "metadata": {"name": "strict", "annotations": {"kubernetes.io/enforce-mountable-secrets": "true"}},
         "secrets": [{"name": "mine"}], "imagePullSecrets": [{"name": "registry"}],
-    })  # fmt: skip
+    })
     return lab
 
 
@@ -38,7 +38,7 @@ def lab() -> Lab:
      'volume with secret.secretName="other"', "secret"),
     ({"imagePullSecrets": [{"name": "registry"}, {"name": "mine"}]}, 'imagePullSecrets[1].name="mine"',
      "imagePullSecret"),
-])  # fmt: skip
+])
 def test_an_account_can_limit_the_secrets_of_its_pods(lab: Lab, spec: dict[str, Any], used: str, what: str) -> None:
     _, _, message = lab.fails("POST", PODS, pod("a", spec={"serviceAccountName": "strict", **spec}))
     why = f"{used} is not allowed because service account strict does not reference that {what}"
@@ -64,7 +64,7 @@ def test_a_pod_that_already_has_a_token_volume_gets_no_second_one(lab: Lab) -> N
 @pytest.mark.parametrize(("spec", "why"), [
     ({"serviceAccountName": "strict"}, "reference service accounts"),
     ({"containers": [container(**ALL)]}, "reference secrets"),
-])  # fmt: skip
+])
 def test_mirror_pods_use_nothing_of_the_api(lab: Lab, spec: dict[str, Any], why: str) -> None:
     metadata = {"annotations": {"kubernetes.io/config.mirror": "x"}}
     mirror = pod("static", spec={**spec, "nodeName": "worker-1"}, metadata=metadata)

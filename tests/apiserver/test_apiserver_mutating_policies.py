@@ -62,7 +62,7 @@ def test_errors_refuse_the_write_unless_they_are_ignored(lab: Lab) -> None:
         403, "Invalid",
         "policy 'sidecars' with binding 'everywhere' denied request: error applying patch: "
         "invalid ApplyConfiguration: may not mutate atomic arrays, maps or structs: .spec.containers[0].args",
-    )  # fmt: skip
+    )
     (cause,) = lab.call("POST", PODS, pod()).body["details"]["causes"]
     assert cause["message"].endswith(".spec.containers[0].args"), "kubectl prints only the causes"
     ignoring = policy(atomic, failurePolicy="Ignore")
@@ -88,7 +88,7 @@ def test_expressions_are_checked_when_the_policy_is_created(lab: Lab, expression
     ("[JSONPatch{op: 'add', path: '/spec/containers', value: 7}]", "cannot unmarshal number"),
     ("[JSONPatch{op: 'add', path: '/kind', value: 'Secret'}]", "cannot be changed"),
     ("Object{spec: Object.spec{containers: [quantity('1')]}}", "not JSON serializable"),
-])  # fmt: skip
+])
 def test_a_mutation_must_leave_a_document_of_its_kind(lab: Lab, expression: str, says: str) -> None:
     bind(lab, expression)
     assert says in lab.fails("POST", PODS, pod())[2]

@@ -29,7 +29,7 @@ def running(lab: Lab, name: str, node: str) -> dict[str, Any]:
     tokens = [{"serviceAccountToken": {"path": "token", "audience": "vault"}}]
     return lab.ok("POST", PODS, pod(name, spec={
         "nodeName": node, "volumes": [{"name": "v", "projected": {"sources": tokens}}],
-    }))  # fmt: skip
+    }))
 
 
 def test_a_kubelet_asks_only_for_the_tokens_of_its_pods(lab: Lab) -> None:
@@ -71,7 +71,7 @@ def test_a_kubelet_asks_only_for_its_own_certificate(lab: Lab) -> None:
         wanted = {"metadata": {"name": f"r-{number}"}, "spec": {
             "request": text, "signerName": "kubernetes.io/kube-apiserver-client-kubelet",
             "usages": ["digital signature", "client auth"],
-        }}  # fmt: skip
+        }}
         if node == "worker-1" or who is ADMIN:
             lab.ok("POST", REQUESTS, wanted, who=who)
         else:

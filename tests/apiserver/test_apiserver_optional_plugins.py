@@ -103,7 +103,7 @@ def test_events_are_limited() -> None:
     code, reason, message = world.fails("POST", events, event("c"))
     assert (code, reason, message) == (
         429, "TooManyRequests", "limit reached on type Namespace for key default",
-    )  # fmt: skip
+    )
     world.settle(1)
     world.ok("POST", events, event("c"))
 
@@ -113,7 +113,7 @@ def test_only_who_may_delete_an_object_changes_its_owners() -> None:
     rules = "/apis/rbac.authorization.k8s.io/v1/namespaces/default"
     role = {"metadata": {"name": "w"}, "rules": [
         {"apiGroups": [""], "resources": ["configmaps"], "verbs": ["create", "update", "patch"]}
-    ]}  # fmt: skip
+    ]}
     world.ok("POST", f"{rules}/roles", role)
     subject = {"apiGroup": "rbac.authorization.k8s.io", "kind": "User", "name": "w"}
     reference = {"apiGroup": "rbac.authorization.k8s.io", "kind": "Role", "name": "w"}

@@ -16,7 +16,7 @@ MERGE = "application/merge-patch+json"
 HARDENED = {
     "allowPrivilegeEscalation": False, "capabilities": {"drop": ["ALL"]}, "runAsNonRoot": True,
     "seccompProfile": {"type": "RuntimeDefault"},
-}  # fmt: skip
+}
 PORT = [{"containerPort": 80, "hostPort": 80}]
 RESTRICTED = (
     '"restricted:latest": allowPrivilegeEscalation != false (container "app" must set '
@@ -105,7 +105,7 @@ BASELINE = [
      'procMount (containers "a", "b" must not set securityContext.procMount to "Unmasked")'),
     ({"securityContext": {"windowsOptions": {"hostProcess": True}}}, {},
      "hostProcess (pod must not set securityContext.windowsOptions.hostProcess=true)"),
-]  # fmt: skip
+]
 
 
 def found(spec: dict[str, Any], container: dict[str, Any], policy: SecurityLevel) -> list[str]:

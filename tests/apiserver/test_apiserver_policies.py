@@ -19,7 +19,7 @@ def lab() -> Iterator[Lab]:
 
 
 def bind(lab: Lab, *validations: dict[str, str], actions: Sequence[str] = ("Deny",), binding: Any = None,
-         **spec: Any) -> None:  # fmt: skip
+         **spec: Any) -> None:
     """A policy ``limits`` with one binding."""
     constraints = {"matchConstraints": {"resourceRules": [RULE]}, "validations": list(validations)}
     lab.ok("POST", POLICIES, {"metadata": {"name": "limits"}, "spec": {**constraints, **spec}})
@@ -30,16 +30,16 @@ def bind(lab: Lab, *validations: dict[str, str], actions: Sequence[str] = ("Deny
 
 def test_a_bound_policy_denies_writes_with_its_message(lab: Lab) -> None:
     most = {"expression": "object.kind != 'Deployment' || object.spec.replicas <= variables.most",
-            "messageExpression": "'at most ' + string(variables.most)"}  # fmt: skip
+            "messageExpression": "'at most ' + string(variables.most)"}
     bind(lab, most, variables=[{"name": "most", "expression": "2 + 3"}])
     assert lab.fails("POST", DEPLOYMENTS, deployment(replicas=6)) == (
         422, "Invalid",
         "deployments.apps \"web\" is forbidden: ValidatingAdmissionPolicy 'limits' with binding 'everywhere' "
         "denied request: at most 5",
-    )  # fmt: skip
+    )
     lab.ok("POST", DEPLOYMENTS, deployment(replicas=5))
     assert lab.fails("PATCH", f"{DEPLOYMENTS}/web", {"spec": {"replicas": 6}},
-                     content_type="application/merge-patch+json")[0] == 422  # fmt: skip
+                     content_type="application/merge-patch+json")[0] == 422
     lab.ok("DELETE", f"{BINDINGS}/everywhere")
     lab.settle(1)
     lab.ok("POST", DEPLOYMENTS, deployment("more", replicas=6))
@@ -58,7 +58,7 @@ def test_parameters_come_from_the_object_that_the_binding_names(lab: Lab) -> Non
     match = [{"name": "not-the-names", "expression": "request.name != 'names'"}]
     reference = {"name": "names", "namespace": "default", "parameterNotFoundAction": "Deny"}
     bind(lab, rule, paramKind={"apiVersion": "v1", "kind": "ConfigMap"}, matchConditions=match,
-         binding={"paramRef": reference})  # fmt: skip
+         binding={"paramRef": reference})
     lab.ok("POST", CONFIGMAPS, config_map("good"))
     assert "failed expression: object.metadata.name in params.data" in lab.fails("POST", CONFIGMAPS, config_map("a"))[2]
     lab.ok("DELETE", f"{CONFIGMAPS}/names")
@@ -78,7 +78,7 @@ def test_a_binding_may_choose_namespaces_and_a_policy_may_ask_the_authorizer(lab
     reference = {"apiGroup": "rbac.authorization.k8s.io", "kind": "ClusterRole", "name": "writer"}
     subject = {"apiGroup": "rbac.authorization.k8s.io", "kind": "User", "name": "ann"}
     lab.ok("POST", "/apis/rbac.authorization.k8s.io/v1/clusterrolebindings",
-           {"metadata": {"name": "ann"}, "roleRef": reference, "subjects": [subject]})  # fmt: skip
+           {"metadata": {"name": "ann"}, "roleRef": reference, "subjects": [subject]})
     lab.settle(1)
     assert "failed expression" in lab.fails("POST", CONFIGMAPS, config_map("by-ann"), who=person)[2]
     lab.ok("POST", "/api/v1/namespaces/kube-public/configmaps", config_map("by-ann"), who=person)
@@ -96,7 +96,7 @@ def test_errors_of_an_expression_deny_unless_they_are_ignored(lab: Lab) -> None:
     bind(lab, rule)
     assert "resulted in error: no such key: data" in lab.fails("POST", CONFIGMAPS, config_map())[2]
     lab.ok("PATCH", f"{POLICIES}/limits", {"spec": {"failurePolicy": "Ignore"}},
-           content_type="application/merge-patch+json")  # fmt: skip
+           content_type="application/merge-patch+json")
     lab.settle(1)
     lab.ok("POST", CONFIGMAPS, config_map())
 

@@ -87,7 +87,7 @@ def test_a_pod_with_its_own_resources_needs_none_in_its_containers() -> None:
     ({"exactly": {"deviceClassName": "gpu", "allocationMode": "All"}}, "32"),
     ({"firstAvailable": [{"name": "a", "deviceClassName": "gpu", "count": 3}, {"name": "b", "deviceClassName": "gpu"}]},
      "3"),
-])  # fmt: skip
+])
 def test_devices_are_counted_by_class(request_: dict[str, Any], count: str) -> None:
     lab, name = Lab(), "gpu.deviceclass.resource.k8s.io/devices"
     quota(lab, "q", {name: "32"})
@@ -103,7 +103,7 @@ def test_limited_resources_need_a_quota() -> None:
     assert lab.fails("POST", CLAIMS, claim) == (
         403, "Forbidden", 'persistentvolumeclaims "a" is forbidden: insufficient quota to consume: '
         "gold.storageclass.storage.k8s.io/requests.storage",
-    )  # fmt: skip
+    )
     lab.ok("POST", CLAIMS, {"metadata": {"name": "b"}, "spec": {**spec, "storageClassName": "silver"}})
     quota(lab, "gold", {"gold.storageclass.storage.k8s.io/requests.storage": "5Gi"})
     lab.ok("POST", CLAIMS, claim)
@@ -116,7 +116,7 @@ def test_limited_scopes_need_a_quota() -> None:
     refused = lab.call("POST", PODS, vital)
     assert (refused.code, refused.body["message"]) == (
         500, "insufficient quota to match these scopes: [{PriorityClass In [vital]}]"
-    )  # fmt: skip
+    )
     lab.ok("POST", PODS, sized("b", "1"))
     scopes = {"matchExpressions": [{"scopeName": "PriorityClass", "operator": "In", "values": ["vital"]}]}
     quota(lab, "vital", {"pods": "1"}, scopeSelector=scopes)

@@ -79,7 +79,7 @@ def causes(lab: Lab, method: str, path: str, body: Body, **options: Any) -> list
     (DEPLOYMENTS, f"spec: {{selector: {{matchExpressions: [{{key: a, operator: X}}]}}, {TEMPLATE}}}",
      ["not a valid selector operator", "invalid label selector"]),
     (f"{PODS}/x/binding", "target: {name: A}", ['target.name: Invalid value: "A"']),
-])  # fmt: skip
+])
 def test_a_new_object_has_exactly_these_errors(lab: Lab, path: str, text: str, expected: list[str]) -> None:
     found = causes(lab, "POST", path, read(text))
     assert len(found) == len(expected), found
@@ -104,7 +104,7 @@ def test_a_new_object_has_exactly_these_errors(lab: Lab, path: str, text: str, e
     (f"{APPS}/statefulsets",
      f"spec: {{{WORKLOAD}, volumeClaimTemplates: [{{kind: X, metadata: {{name: v}}, {CLAIM}}}]}}",
      "spec.volumeClaimTemplates.0.kind", "PersistentVolumeClaim"),
-])  # fmt: skip
+])
 def test_a_new_object_is_stored_with_this_value(lab: Lab, path: str, text: str, field: str, value: Any) -> None:
     stored = lab.ok("POST", path, read(text), query={"dryRun": "All"})
     assert dig(stored, *(int(step) if step.isdecimal() else step for step in field.split("."))) == value
@@ -116,7 +116,7 @@ def test_a_status_is_checked_and_completed(lab: Lab) -> None:
     found = causes(lab, "PATCH", f"{NODES}/n/status", {"status": {"allocatable": {"cpu": "-1"}}}, content_type=MERGE)
     assert found == ['status.allocatable.cpu: Invalid value: "-1": must be greater than or equal to 0']
     found = causes(lab, "PATCH", f"{PODS}/p/status", read(annotated("kubernetes.io/config.mirror", "a"), "p"),
-                   content_type=MERGE)  # fmt: skip
+                   content_type=MERGE)
     assert "may not add mirror pod annotation" in found[0]
     stored = lab.ok("PATCH", f"{PODS}/p/status", {"status": {"podIPs": [{"ip": "10.1.1.1"}]}}, content_type=MERGE)
     assert stored["status"]["podIP"] == "10.1.1.1"
@@ -140,7 +140,7 @@ def test_an_update_ignores_the_namespace_of_an_object_that_has_none(lab: Lab) ->
 @pytest.mark.parametrize(("plural", "text", "warning"), [
     ("secrets", "type: kubernetes.io/tls, stringData: {tls.crt: a, tls.key: b}", "any PEM data in certificate input"),
     ("podtemplates", f"template: {{{pod(spec='imagePullSecrets: [{}]')}}}", "invalid empty name"),
-])  # fmt: skip
+])
 def test_a_new_object_is_accepted_with_a_warning(lab: Lab, plural: str, text: str, warning: str) -> None:
     answer = lab.call("POST", f"{CORE}/{plural}", read(text))
     assert answer.ok and warning in answer.headers["Warning"]
@@ -190,7 +190,7 @@ def test_quantities_at_the_edges(text: str, canonical: str) -> None:
     ({"terminated": {"exitCode": 1, "reason": "Error"}}, "False", "Error"),
     ({"terminated": {"exitCode": 1, "reason": "Error"}}, "True", "Running"),
     ({"waiting": {"reason": "CrashLoopBackOff"}}, "False", "NotReady"),
-])  # fmt: skip
+])
 def test_the_status_of_a_pod_whose_first_container_completed(second: Body, ready: str, shown: str) -> None:
     states = [{"terminated": {"exitCode": 0, "reason": "Completed"}}, second, {"running": {}}]
     status = {

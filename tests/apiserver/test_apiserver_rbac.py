@@ -34,7 +34,7 @@ def binding(name: str, kind: str, bound: str, user: str = "jane") -> dict[str, A
     return {
         "metadata": {"name": name}, "roleRef": {"kind": kind, "name": bound},
         "subjects": [{"kind": "User", "name": user}],
-    }  # fmt: skip
+    }
 
 
 def test_a_role_binding_allows_its_rules_in_its_namespace_until_it_is_deleted(lab: Lab) -> None:
@@ -70,7 +70,7 @@ def test_nobody_can_give_permissions_that_they_do_not_have(lab: Lab) -> None:
         '"system:authenticated"]) is attempting to grant RBAC permissions not currently held:\n'
         '{APIGroups:[""], Resources:["pods"], Verbs:["delete"]}\n'
         '{APIGroups:[""], Resources:["secrets"], Verbs:["get" "delete"]}',
-    )  # fmt: skip
+    )
     admin = binding("self", "ClusterRole", "cluster-admin")
     assert "not currently held" in lab.fails("POST", f"{TEAM}/rolebindings", admin, who=JANE)[2]
     assert lab.fails("POST", f"{TEAM}/rolebindings", binding("x", "Role", "gone"), who=JANE)[0] == 404
@@ -186,7 +186,7 @@ def acting(lab: Lab, path: str, **wanted: str) -> int:
 def test_constrained_impersonation_needs_a_rule_for_the_user_and_one_for_the_request(lab: Lab) -> None:
     admin = {"user": "paul", "group": "kubeadm:cluster-admins"}
     grant(lab, "who", rule("impersonate:user-info", "authentication.k8s.io", "users", "paul"),
-          rule("impersonate:user-info", "authentication.k8s.io", "groups"))  # fmt: skip
+          rule("impersonate:user-info", "authentication.k8s.io", "groups"))
     assert acting(lab, PODS, **admin) == 403
     grant(lab, "what", rule("impersonate-on:user-info:list", "", "pods"))
     assert acting(lab, PODS, **admin) == 200
@@ -212,7 +212,7 @@ def test_a_refused_impersonation_names_the_mode_that_last_worked(lab: Lab) -> No
 
 def test_who_impersonates_a_node_in_the_constrained_way_gets_its_group(lab: Lab) -> None:
     grant(lab, "agent", rule("impersonate:arbitrary-node", "authentication.k8s.io", "nodes", "worker-1"),
-          rule("impersonate-on:arbitrary-node:list", "", "services"))  # fmt: skip
+          rule("impersonate-on:arbitrary-node:list", "", "services"))
     assert [acting(lab, "/api/v1/services", user=f"system:node:worker-{n}") for n in (1, 2)] == [200, 403]
 
 
@@ -222,12 +222,12 @@ def test_a_kubelet_reads_the_device_claims_and_volume_secrets_of_its_own_pods(la
     lab.ok("POST", "/api/v1/persistentvolumes", {"metadata": {"name": "disk"}, "spec": {
         "capacity": {"storage": "1Gi"}, "accessModes": ["ReadWriteOnce"], "csi": driver,
         "claimRef": {"namespace": "default", "name": "data"},
-    }})  # fmt: skip
+    }})
     assert [lab.call("GET", path, who=NODE).code for path in (claim, secret)] == [403, 403]
     lab.ok("POST", PODS, pod(spec={
         "nodeName": "worker-1", "resourceClaims": [{"name": "gpu", "resourceClaimName": "gpu"}],
         "volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "data"}}],
-    }))  # fmt: skip
+    }))
     assert [lab.call("GET", path, who=NODE).code for path in (claim, secret)] == [404, 404]
 
 

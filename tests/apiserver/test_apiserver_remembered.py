@@ -18,7 +18,7 @@ def test_a_rule_for_some_names_does_not_allow_the_next_request_for_another() -> 
     lab.ok("POST", f"{RBAC}/rolebindings", {
         "metadata": {"name": "some"}, "roleRef": {"kind": "Role", "name": "some"},
         "subjects": [{"kind": "User", "name": "jane"}],
-    })  # fmt: skip
+    })
     codes = [lab.call("GET", f"{MAPS}/{name}", who=JANE).code for name in "cbcad"]
     assert codes == [403, 404, 403, 404, 404]
 

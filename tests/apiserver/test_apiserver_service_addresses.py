@@ -36,7 +36,7 @@ def test_events_have_two_forms() -> None:
         "metadata": {"name": "a"}, "eventTime": "2026-01-01T00:00:00.000000Z", "reportingController": "example.com/me",
         "reportingInstance": "me-1", "action": "Looking", "reason": "Seen", "type": "Normal", "note": "hello",
         "regarding": {"kind": "Pod", "namespace": "default", "name": "web"},
-    }  # fmt: skip
+    }
     watch = lab.watch(EVENTS)
     lab.ok("POST", EVENTS, event)
     core = lab.ok("GET", "/api/v1/namespaces/default/events/a")

@@ -28,7 +28,7 @@ def definition(**properties: Any) -> dict[str, Any]:
     return {"metadata": {"name": "things.a.io"}, "spec": {
         "group": "a.io", "scope": "Cluster", "names": {"plural": "things", "kind": "Thing"},
         "versions": [{"name": "v1", "served": True, "storage": True, "schema": schema}],
-    }}  # fmt: skip
+    }}
 
 
 def test_nulls_reserved_words_and_embedded_objects_in_a_custom_resource(lab: Lab) -> None:
@@ -63,7 +63,7 @@ def test_version_1_of_an_autoscaler_has_its_own_forms_in_annotations(lab: Lab) -
     made = lab.ok("POST", path("v2"), {"metadata": {"name": "a"}, "spec": {
         "scaleTargetRef": {"apiVersion": "apps/v1", "kind": "Deployment", "name": "a"}, "maxReplicas": 3,
         "metrics": [{"type": "Pods", "pods": pods}], "behavior": {"scaleUp": {"selectPolicy": "Min"}},
-    }})  # fmt: skip
+    }})
     old = lab.ok("GET", f"{path('v1')}/a")
     kept = {key.partition("/")[2]: json.loads(text) for key, text in old["metadata"]["annotations"].items()}
     assert kept["metrics"] == [{"type": "Pods", "pods": {"metricName": "hits", "targetAverageValue": "1"}}]
@@ -91,7 +91,7 @@ def test_a_node_registers_only_with_the_roles_that_are_configured_for_it(lab: La
         lab.call("POST", "/api/v1/nodes", {"metadata": {"name": name, "labels": {role(key): ""}}},
                  who=(f"system:node:{name}", ("system:nodes",))).code
         for name, key in wanted
-    ]  # fmt: skip
+    ]
     assert answers == [403, 201, 403]
 
 
@@ -111,7 +111,7 @@ def test_a_refused_escalation_names_roles_that_are_missing(lab: Lab) -> None:
     ("variable", {"variables": [{"name": "v", "expression": "object.a"}], "validations": [
         {"expression": "variables.v == 1"}]}, 'composited variable "v" fails to evaluate: no such key: a'),
     ("options", {"validations": [{"expression": "request.options.fieldManager != 'me'"}]}, "!= 'me'"),
-])  # fmt: skip
+])
 def test_a_policy_denies(lab: Lab, name: str, spec: dict[str, Any], ending: str) -> None:
     path, metadata = "/apis/admissionregistration.k8s.io/v1/validatingadmission", {"name": name}
     rule = {"operations": ["CREATE"], "apiGroups": [""], "apiVersions": ["v1"], "resources": ["secrets"]}

@@ -44,7 +44,7 @@ def test_a_pod_gets_overhead_and_scheduling_of_its_runtime_class(lab: Lab) -> No
     lab.ok("POST", "/apis/node.k8s.io/v1/runtimeclasses", {
         "metadata": {"name": "gvisor"}, "handler": "runsc", "overhead": {"podFixed": {"memory": "120Mi"}},
         "scheduling": {"nodeSelector": {"sandbox": "yes"}, "tolerations": [toleration]},
-    })  # fmt: skip
+    })
     wanted = pod("sandboxed")
     wanted["spec"]["runtimeClassName"] = "gvisor"
     spec = lab.ok("POST", PODS, wanted)["spec"]
@@ -54,7 +54,7 @@ def test_a_pod_gets_overhead_and_scheduling_of_its_runtime_class(lab: Lab) -> No
     wanted["spec"]["runtimeClassName"] = "kata"
     assert lab.fails("POST", PODS, wanted) == (
         403, "Forbidden", 'pods "other" is forbidden: pod rejected: RuntimeClass "kata" not found'
-    )  # fmt: skip
+    )
 
 
 def test_a_flow_schema_reports_whether_its_priority_level_exists(lab: Lab) -> None:
@@ -66,7 +66,7 @@ def test_a_flow_schema_reports_whether_its_priority_level_exists(lab: Lab) -> No
     assert dangling("service-accounts") == "False"
     lab.ok("POST", f"{FLOW}/flowschemas", {
         "metadata": {"name": "mine"}, "spec": {"priorityLevelConfiguration": {"name": "mine"}},
-    })  # fmt: skip
+    })
     assert dangling("mine") == "True"
     limited = {"limitResponse": {"type": "Reject"}}
     body = {"metadata": {"name": "mine"}, "spec": {"type": "Limited", "limited": limited}}
@@ -90,14 +90,14 @@ def test_the_certificate_of_a_pod_is_for_the_key_in_its_request(lab: Lab) -> Non
         "signerName": "example.com/pods", "podName": "web", "podUID": "1", "serviceAccountName": "default",
         "serviceAccountUID": "2", "nodeName": "worker-1", "nodeUID": "3",
         "stubPKCS10Request": base64.b64encode(x509.request(x509.CertificateSubject(""), key)).decode(),
-    }})  # fmt: skip
+    }})
     assert made["spec"]["maxExpirationSeconds"] == 86400
     authority = cluster_authority(1, 0)
 
     def answer(key: p256.PrivateKey) -> tuple[int, str]:
         chain = authority.sign(x509.CertificateSubject("web"), key.public.der, 0, 7200, (x509.CLIENT_AUTH,))
         condition = {"type": "Issued", "status": "True", "reason": "Issued", "message": "",
-                     "lastTransitionTime": "2026-01-01T00:00:00Z"}  # fmt: skip
+                     "lastTransitionTime": "2026-01-01T00:00:00Z"}
         status = {"conditions": [condition], "certificateChain": x509.pem(x509.CERTIFICATE, chain)}
         leaf = x509.read_certificate(chain)
         times_s = {"notBefore": leaf.not_before_s, "notAfter": leaf.not_after_s, "beginRefreshAt": 3600}
@@ -123,7 +123,7 @@ def test_a_pod_certificate_needs_a_signed_request(lab: Lab) -> None:
     ("storage.k8s.io/v1/namespaces/default/csistoragecapacities", {"storageClassName": "fast"}),
     ("storage.k8s.io/v1/volumeattachments",
      {"spec": {"attacher": "a.io", "nodeName": "a", "source": {"persistentVolumeName": "a"}}}),
-])  # fmt: skip
+])
 def test_an_update_must_name_its_version(lab: Lab, path: str, body: dict[str, Any]) -> None:
     body = {"metadata": {"name": "versioned"}, **body}
     made = lab.ok("POST", f"/apis/{path}", body)
@@ -134,6 +134,6 @@ def test_an_update_must_name_its_version(lab: Lab, path: str, body: dict[str, An
 @pytest.mark.parametrize(("body", "error"), [
     ({"metadata": {"name": "a"}, "spec": {"resourceAttributes": {}}}, '{"name":"a"}: must be empty'),
     ({"spec": {}}, "spec: Invalid value: null: exactly one of nonResourceAttributes or resourceAttributes must be"),
-])  # fmt: skip
+])
 def test_an_access_review_has_one_question_and_no_name(lab: Lab, body: dict[str, Any], error: str) -> None:
     assert error in lab.fails("POST", "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews", body)[2]

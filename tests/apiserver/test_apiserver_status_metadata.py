@@ -24,7 +24,7 @@ def lab() -> Lab:
     (PODS, pod(), ["labels", "annotations"]),
     (DEPLOYMENTS, deployment(), ["annotations", "ownerReferences"]),
     (CLAIMS, {"metadata": {"name": "web"}, "spec": {}}, []),
-])  # fmt: skip
+])
 def test_it_depends_on_the_kind(lab: Lab, path: str, body: dict[str, Any], changed: list[str]) -> None:
     old = lab.ok("POST", path, body)["metadata"]
     new = lab.ok("PATCH", f"{path}/web/status", {"metadata": CHANGES}, content_type=MERGE)["metadata"]
@@ -34,7 +34,7 @@ def test_it_depends_on_the_kind(lab: Lab, path: str, body: dict[str, Any], chang
 @pytest.mark.parametrize("metadata", [
     {"labels": {"a b": "c"}}, {"annotations": {"a b": "c"}}, {"ownerReferences": [OWNER | {"uid": ""}]},
     {"finalizers": ["a b"]},
-])  # fmt: skip
+])
 def test_it_is_validated(lab: Lab, metadata: dict[str, Any]) -> None:
     code, _, message = lab.fails("PATCH", f"{NAMESPACES}/default/status", {"metadata": metadata}, content_type=MERGE)
     assert code == 422 and f"metadata.{next(iter(metadata))}" in message

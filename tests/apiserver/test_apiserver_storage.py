@@ -27,7 +27,7 @@ def storage_class(name: str, *, default: bool = False) -> dict[str, Any]:
     return {
         "apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "provisioner": "csi.example.com",
         "metadata": {"name": name, "annotations": marks},
-    }  # fmt: skip
+    }
 
 
 def test_a_new_claim_is_pending_whatever_status_it_is_created_with(lab: Lab) -> None:
@@ -53,7 +53,7 @@ def test_a_volume_is_stored_and_listed(lab: Lab) -> None:
     volume = {
         "apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "pv-1"},
         "spec": {"capacity": {"storage": "1Gi"}, "accessModes": ["ReadWriteOnce"], "hostPath": {"path": "/data"}},
-    }  # fmt: skip
+    }
     lab.ok("POST", VOLUMES, volume)
     (listed,) = lab.ok("GET", VOLUMES)["items"]
     assert listed["spec"]["persistentVolumeReclaimPolicy"] == "Retain" and listed["status"]["phase"] == "Pending"

@@ -12,7 +12,7 @@ MERGE = "application/merge-patch+json"
 TABLE = "application/json;as=Table;v=v1;g=meta.k8s.io,application/json"
 WATCH_LIST = {
     "sendInitialEvents": "true", "resourceVersionMatch": "NotOlderThan", "allowWatchBookmarks": "true",
-}  # fmt: skip
+}
 
 
 @pytest.fixture

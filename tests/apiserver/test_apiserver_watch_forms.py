@@ -24,7 +24,7 @@ def lab() -> Lab:
             "group": "example.com", "scope": "Namespaced", "names": {"plural": "widgets", "kind": "Widget"},
             "versions": [version],
         },
-    })  # fmt: skip
+    })
     lab.settle(3)
     lab.ok("POST", WIDGETS, {"apiVersion": "example.com/v1", "kind": "Widget", "metadata": {"name": "a"}})
     lab.ok("POST", CONFIGMAPS, config_map("a"))
@@ -44,7 +44,7 @@ def type_of(document: dict[str, Any]) -> tuple[str, str]:
         for path in (CONFIGMAPS, WIDGETS) for version in ("v1", "v1beta1")
         for written, kind in ((JSON, PARTIAL), (PROTOBUF, PARTIAL), (JSON, "Table"))
     ),
-])  # fmt: skip
+])
 def test_all_events_have_the_requested_kind(
     lab: Lab, path: str, written: str, form: str, expected: tuple[str, str]
 ) -> None:
@@ -62,7 +62,7 @@ def test_all_events_have_the_requested_kind(
 
 @pytest.mark.parametrize(("included", "first", "later"), [
     ("Metadata", PARTIAL, PARTIAL), ("Object", "ConfigMap", "ConfigMap"), ("None", PARTIAL, None),
-])  # fmt: skip
+])
 def test_the_row_of_a_bookmark_carries_what_the_client_asked_for(
     lab: Lab, included: str, first: str, later: str | None
 ) -> None:

@@ -71,16 +71,16 @@ def test_a_validating_webhook_may_refuse_and_warn(lab: Lab, hooks: Hooks) -> Non
     hooks.answers["/check"] = lambda request: (
         {"warnings": ["mind the gap"]} if request["name"] == "good"
         else {"allowed": False, "status": {"message": "bad name", "code": 422, "reason": "Invalid"}}
-    )  # fmt: skip
+    )
     configure(lab, VALIDATING, "check")
     assert lab.fails("POST", CONFIGMAPS, config_map("bad")) == (
         422, "Invalid", 'admission webhook "check.example.com" denied the request: bad name',
-    )  # fmt: skip
+    )
     assert "mind the gap" in lab.call("POST", CONFIGMAPS, config_map("good")).headers["Warning"]
     request = hooks.calls[-1][1]
     assert (request["operation"], request["resource"]["resource"], request["userInfo"]["username"]) == (
         "CREATE", "configmaps", "kubernetes-admin",
-    )  # fmt: skip
+    )
     assert request["object"]["metadata"]["name"] == "good" and request["dryRun"] is False
 
 
@@ -111,7 +111,7 @@ def test_the_failure_policy_decides_when_no_answer_comes(lab: Lab, hooks: Hooks)
 def test_conditions_and_selectors_spare_the_call(lab: Lab, hooks: Hooks) -> None:
     condition = {"name": "no-leases", "expression": "!request.name.startsWith('free')"}
     configure(lab, VALIDATING, "refuse", matchConditions=[condition],
-              objectSelector={"matchExpressions": [{"key": "free", "operator": "DoesNotExist"}]})  # fmt: skip
+              objectSelector={"matchExpressions": [{"key": "free", "operator": "DoesNotExist"}]})
     lab.ok("POST", CONFIGMAPS, config_map("free-a"))
     lab.ok("POST", CONFIGMAPS, config_map("a", labels={"free": "yes"}))
     assert not hooks.calls
@@ -127,13 +127,13 @@ def test_subresources_are_admitted_with_their_own_documents(lab: Lab, hooks: Hoo
     request = hooks.calls[-1][1]
     assert (request["requestKind"], request["subResource"], request["operation"]) == (
         {"group": "autoscaling", "version": "v1", "kind": "Scale"}, "scale", "UPDATE",
-    )  # fmt: skip
+    )
     assert (request["oldObject"]["spec"], request["object"]["spec"]) == ({"replicas": 1}, {"replicas": 3})
     lab.ok("POST", PODS, pod())
     lab.ok("POST", f"{PODS}/web/eviction", {"metadata": {"name": "web"}})
     assert [(call["requestKind"]["kind"], call["operation"]) for _, call in hooks.calls[2:]] == [
         ("Eviction", "CREATE"),
-    ]  # fmt: skip
+    ]
     lab.ok("POST", PODS, pod())
     lab.call("POST", f"{PODS}/web/exec", query={"container": "app"})
     request = hooks.calls[-1][1]

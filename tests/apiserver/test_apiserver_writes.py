@@ -12,7 +12,7 @@ from apiserver_lab import (
     config_map,
     deployment,
     pod,
-)  # fmt: skip
+)
 
 JSON_PATCH = "application/json-patch+json"
 MERGE = "application/merge-patch+json"
@@ -240,14 +240,14 @@ def test_a_patch_that_gives_no_document_of_its_kind_is_invalid(lab: Lab) -> None
     assert lab.fails("PATCH", f"{CONFIGMAPS}/settings", patch, content_type=strategic, query=strict) == (
         422, "Invalid",
         ' "" is invalid: patch: Invalid value: "map[dta:map[a:[true]]]": strict decoding error: unknown field "dta"',
-    )  # fmt: skip
+    )
 
 
 @pytest.mark.parametrize(("query", "says"), [
     ({"fieldValidation": "strict"}, 'Unsupported value: "strict": supported values: "", "Ignore", "Strict", "Warn"'),
     ({"fieldManager": "a" * 129}, "may not be more than 128 bytes"),
     ({"fieldManager": "a\x07"}, "invalid character U+0007 (at position 1)"),
-])  # fmt: skip
+])
 def test_the_options_of_a_creation_are_checked(lab: Lab, query: dict[str, str], says: str) -> None:
     status = lab.call("POST", CONFIGMAPS, config_map(), query=query).body
     assert status["message"].startswith('CreateOptions.meta.k8s.io "" is invalid: ') and says in status["message"]

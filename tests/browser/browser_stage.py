@@ -29,7 +29,7 @@ PODS = """
 VIEWS = (
     "overview", "applications", "scenes", "atlas", "pictures", "objects", "terminal", "raft", "sequence", "scheduling",
     "explain", "events", "charts", "compare", "access", "stage",
-)  # fmt: skip
+)
 AXE = ROOT / "frontend" / "node_modules" / "axe-core" / "axe.min.js"
 WCAG = """
 async (part) => {

@@ -61,7 +61,7 @@ def save_question(page: Page, server: LiveServer) -> None:
     for frame in teach(page, server, "lecture", ["en"]):
         if frame.step == 4:
             for asked in ({"action": "hands", "hands": [9, 8, 7]}, {"action": "again"},
-                          {"action": "hands", "hands": [3, 5, 16]}, {"action": "next"}):  # fmt: skip
+                          {"action": "hands", "hands": [3, 5, 16]}, {"action": "next"}):
                 server.post("/api/lesson", asked)
         elif frame.step == 5:
             return save(page, "question")

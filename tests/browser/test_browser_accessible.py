@@ -15,7 +15,7 @@ def _opened(stage: Stage) -> Iterator[str]:
         ("stage", "branches", "branch-list"), ("stage", "terminal-toggle", "terminal-drawer"),
         ("scheduling", "legacy-open", "legacy"), ("stage", "find", "finder"), ("stage", "tools", "tools-list"),
         ("stage", "view-more", "view-more-list"), ("stage", "step-menu", "step-menu-list"),
-    ):  # fmt: skip
+    ):
         stage.go(view)
         stage.part(button).click()
         stage.part(part).wait_for()

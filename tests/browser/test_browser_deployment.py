@@ -159,7 +159,7 @@ def _check_truth(stage: Stage, hops: list[dict[str, Any]], flow: int, calm: int)
     for hop in hops[:: max(1, len(hops) // 12)]:
         status, event = stage.server.get(f"/api/event/{stage.messages[hop['id']]['event']}")
         assert (status, event["type"], event["source"], event["flow"]) == (
-            200, "MessageSent", hop["source"], hop["flow"])  # fmt: skip
+            200, "MessageSent", hop["source"], hop["flow"])
     drawn = {hop["id"] for hop in hops}
     told = [sent for sent in stage.messages.values() if sent["flow"] == flow and not sent["quiet"]]
     sent_ids = [sent["id"] for sent in told if sent["id"] < calm]
@@ -206,7 +206,7 @@ def test_a_deployment_applied_with_real_kubectl_is_shown_on_the_stage(stage: Sta
     answer = subprocess.run(
         ["kubectl", "--kubeconfig", str(stage.server.kubeconfig), "apply", "-f", str(file)], check=True,
         capture_output=True, text=True, timeout=60,
-    )  # fmt: skip
+    )
     assert answer.stdout == "deployment.apps/visitor created\n"
     stage.wait("its Pod is running", lambda: stage.run_all("visitor-", 1), 60)
     assert any(sent["source"] == "client/kubectl" and "visitor" in sent["label"] for sent in stage.messages.values())

@@ -92,7 +92,7 @@ def check(entry: dict[str, Any], trace: dict[str, dict[int, dict[str, Any]]]) ->
     assert sent is not None, f"drawn, but never sent: {entry}"
     for field, traced in (("event", "id"), ("flow", "flow"), ("source", "source"), ("target", "target"),
                           ("protocol", "protocol"), ("kind", "kind"), ("sent_ns", "time_ns"),
-                          ("arrives_ns", "arrives_ns")):  # fmt: skip
+                          ("arrives_ns", "arrives_ns")):
         assert entry[field] == sent[traced], (field, entry, sent)
     assert entry["ns"] >= sent["time_ns"], "drawn before it was sent"
     if entry["what"] == "arrived":

@@ -58,7 +58,7 @@ def test_a_decision_shows_filter_results_scores_and_the_chosen_node(stage: Stage
 def _check_matrix(matrix: dict[str, Any], winner: str) -> None:
     told = " ".join(matrix["filters"] + matrix["scores"]).replace(" ", "")
     for plugin in ("NodeUnschedulable", "NodeName", "TaintToleration", "NodeResourcesFit",
-                   "NodeResourcesBalancedAllocation", "ImageLocality"):  # fmt: skip
+                   "NodeResourcesBalancedAllocation", "ImageLocality"):
         assert plugin.lower() in told.lower(), told
     assert "NodeAffinity" not in told, "a plugin that does nothing for this Pod is named below the table"
     everyone = {row["node"]: row for row in matrix["rows"]}

@@ -64,7 +64,7 @@ def _acts(stage: Stage, loop: str, action: str) -> None:
     assert len(labels) == 3
     stage.expect(lambda: all(
         text.removeprefix(label).strip() for label, text in zip(labels, steps.all_inner_texts(), strict=True)
-    ))  # fmt: skip
+    ))
 
 
 @pytest.mark.long

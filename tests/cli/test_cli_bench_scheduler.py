@@ -16,7 +16,7 @@ FLOORS = {
     "TopologySpreading": 460, "PreferredTopologySpreading": 340, "SchedulingNodeAffinity": 220,
     "SchedulingPreferredPodAffinity": 90, "SchedulingPodAntiAffinity": 60, "SchedulingPodAffinity": 35,
     "SchedulingWithMixedChurn": 710, "SchedulingWhileGated": 910,
-}  # fmt: skip
+}
 
 
 def test_the_required_speeds_are_the_published_ones() -> None:

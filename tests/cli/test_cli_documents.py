@@ -167,7 +167,7 @@ UNREADABLE: dict[str, tuple[Callable[[str], str], str, str]] = {  # with our err
     "typographic quotes": (
         lambda text: text.replace("name:", "“name”:", 1), "contains typographic quotes", "contains typographic quotes",
     ),
-}  # fmt: skip
+}
 
 
 @pytest.fixture

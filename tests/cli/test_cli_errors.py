@@ -22,7 +22,7 @@ READERS = {
     "replay": ["replay"],
     "explain -f": ["explain", "-f"],
     "explain --config": ["explain", "-f", "cluster.yaml", "--config"],
-}  # fmt: skip
+}
 ODD = {
     "missing": "cannot be read: No such file or directory",
     "folder/file": "cannot be read: No such file or directory",
@@ -120,5 +120,5 @@ def test_a_full_disk_and_a_closed_output_leave_no_traceback() -> None:
         done = subprocess.run(
             ["sh", "-c", f'"$0" -m orrery.cli --help {where}', sys.executable], env=os.environ, capture_output=True,
             text=True, timeout=60, check=False,
-        )  # fmt: skip
+        )
         assert (done.returncode, done.stderr.count("\n")) == (code, 1 if code else 0), done.stderr

@@ -67,7 +67,7 @@ def test_json_is_a_list_of_decisions_in_queue_order(
     assert [(each["pod"], each["selected"]) for each in found] == [("default/large", None), ("default/web", "medium")]
     assert list(found[0]) == [
         "pod", "selected", "filter", "score", "total", "candidates", "preemption", "why", "fixes", "causes",
-    ]  # fmt: skip
+    ]
     assert found[0]["fixes"][0]["sentence"] == "Uncordon cordoned."
 
 
@@ -140,7 +140,7 @@ def test_the_table_stays_short_and_narrow_with_many_nodes(tmp_path: Path, capsys
         {"kind": "Node", "metadata": {"name": name.format(i)},
          "spec": {"unschedulable": i % 2 == 0}, "status": {"allocatable": {"cpu": "4", "memory": "8Gi", "pods": "9"}}}
         for i in range(300)
-    ]  # fmt: skip
+    ]
     pod = {"kind": "Pod", "metadata": {"name": "p"}, "spec": {"containers": []}}
     (tmp_path / "all.json").write_text(json.dumps({"kind": "List", "items": [*nodes, pod]}))
     lines = explained(capsys, "-f", str(tmp_path))[1].splitlines()
@@ -180,10 +180,10 @@ def test_a_pod_that_involves_all_plugins_fits_into_the_table(
             "zone": f"z{i % 3}", "host": str(i), "there": "yes", "rank": str(i),
         }}, "status": {"allocatable": {"cpu": f"{3 + i}", "memory": "8Gi", "pods": "110"}}}
         for i in range(6)
-    ]  # fmt: skip
+    ]
     bound = {"pv.kubernetes.io/bind-completed": "yes"}
     claim = {"kind": "PersistentVolumeClaim", "metadata": {"name": "c", "annotations": bound},
-             "spec": {"volumeName": "v"}}  # fmt: skip
+             "spec": {"volumeName": "v"}}
     volume = {"kind": "PersistentVolume", "metadata": {"name": "v"}, "spec": {"capacity": {"storage": "1Gi"}}}
     (tmp_path / "1.json").write_text(json.dumps({"kind": "List", "items": [*nodes, claim, volume]}))
     names = [f"a-pod-with-a-rather-long-name-{i}" * 2 for i in (1, 2)]
@@ -289,7 +289,7 @@ def test_warnings_are_written_to_standard_error(tmp_path: Path, capsys: pytest.C
         ("a: &a [*a]", "bad.yaml: line 1"),
         ("\x00\x01", "bad.yaml: line 1"),
     ],
-)  # fmt: skip
+)
 def test_an_unreadable_file_is_named_with_the_position(
     tmp_path: Path, capsys: pytest.CaptureFixture[str], text: str, message: str
 ) -> None:
@@ -349,7 +349,7 @@ def test_for_a_new_manifest_the_pods_that_it_will_create_are_decided(
                 "spec": {"containers": [{"name": "c", "image": "i", "resources": {"requests": {"cpu": "1"}}}]},
             },
         },
-    }  # fmt: skip
+    }
     manifest = tmp_path / "shop.yaml"
     manifest.write_text(yaml.safe_dump(deployment))
     code, out, err = explained(capsys, "-f", files[0], "-f", str(manifest), "-o", "json")

@@ -18,7 +18,7 @@ def test_a_plugin_changes_the_run_which_stays_reproducible() -> None:
     words = ("run", "--for", "12s", "--seed", "3")
     plain = json.loads(orrery(*words).stdout)
     own = [json.loads(orrery(*words, "--scheduler-plugin", str(EXAMPLES / "scheduler_plugin.py")).stdout)
-           for _ in range(2)]  # fmt: skip
+           for _ in range(2)]
     assert own[0]["sha256"] == own[1]["sha256"] != plain["sha256"]
 
 

@@ -24,7 +24,7 @@ OBJECTS = st.fixed_dictionaries({
         "ownerReferences": st.lists(st.fixed_dictionaries({"uid": TWO, "controller": st.booleans()}), max_size=1),
     }),
     "spec": st.fixed_dictionaries({"nodeName": TWO, "selector": SELECTORS}),
-})  # fmt: skip
+})
 
 
 @settings(max_examples=40, deadline=None)

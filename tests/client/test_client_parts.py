@@ -413,7 +413,7 @@ def test_a_leader_whose_lease_was_taken_steps_down_and_leaves_the_lease_alone() 
     ({"holderIdentity": "outside", "leaseDurationSeconds": 1}, 1),
     ({"holderIdentity": ""}, 1),
     ({"leaseDurationSeconds": 1, "strategy": "OldestEmulationVersion", "preferredHolder": "outside"}, 0),
-])  # fmt: skip
+])
 def test_a_leader_takes_back_a_lease_that_no_other_candidate_holds(spec: dict[str, Any], transitions: int) -> None:
     lab = Lab()
 

@@ -45,7 +45,7 @@ CALLS: list[tuple[Any, ...]] = [
     (lambda api: api.ask("GET", "/version"), "GET", "/version", {}, None),
     (lambda api: api.send("GET", "/version"), "GET", "/version", {}, None),
     (lambda api: api.request(api.prepare("GET", "/version")), "GET", "/version", {}, None),
-]  # fmt: skip
+]
 
 
 @pytest.mark.parametrize(("call", "method", "path", "query", "body"), CALLS)

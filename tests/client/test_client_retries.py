@@ -151,7 +151,7 @@ def observe(correlator: Correlator, message: object, at_ns: int = 0, name: objec
     return correlator.observe({
         "metadata": {"annotations": {}, "a": 1, "name": "n"}, "involvedObject": {"name": str(name)}, "count": 1,
         "source": {"component": "c"}, "type": "Normal", "reason": "Why", "message": str(message), "firstTimestamp": "",
-    }, at_ns)  # fmt: skip
+    }, at_ns)
 
 
 @pytest.mark.parametrize(("pause_ns", "combined"), [(10 * MINUTE, True), (10 * MINUTE + 1, False)])
@@ -233,7 +233,7 @@ class Election(ScriptedServer):
         self.elector = kind(
             self.api, "b", "lease", identity="me", on_started_leading=lambda: self.changes.append(True),
             on_stopped_leading=lambda: self.changes.append(False), **options,
-        )  # fmt: skip
+        )
         self.process.spawn(self.elector.run(), name="elector")
         self.wait(0.1)
 
@@ -255,7 +255,7 @@ class Election(ScriptedServer):
         ({"holderIdentity": "", "leaseDurationSeconds": 99}, 1),
         ({"holderIdentity": "me", "leaseDurationSeconds": 99, "leaseTransitions": 6}, 6),
     ],
-)  # fmt: skip
+)
 def test_a_free_or_own_lease_is_taken_at_once_and_renewed_every_two_seconds(spec: Any, transitions: int) -> None:
     lab = Election(spec)
     assert lab.changes == [True] and (lab.elector.leads, lab.elector.holder) == (True, "me")
@@ -314,7 +314,7 @@ def test_a_leader_that_hangs_is_unhealthy_20_seconds_after_its_lease_has_ended()
         ({"holderIdentity": "other"}, False), ({"holderIdentity": "me", "preferredHolder": "other"}, False),
         ({"holderIdentity": "me", "leaseDurationSeconds": 0}, False),
     ],
-)  # fmt: skip
+)
 def test_a_coordinated_candidate_only_renews_a_lease_that_was_given_to_it(spec: Any, leads: bool) -> None:
     lab = Election(spec and {"leaseDurationSeconds": 5, **spec}, CoordinatedElector, version="v1.37.0")
     assert (lab.elector.leads, len(lab.writes("/leases"))) == (leads, leads)
@@ -328,7 +328,7 @@ def test_a_coordinated_candidate_answers_pings_and_renews_itself_every_five_minu
     assert (created.method, created.body["spec"]["binaryVersion"]) == ("POST", "1.37.0")
     early, late = (f"2026-01-01T00:00:0{second}.000000Z" for second in (1, 2))
     specs = [({}, 1), ({}, 1), ({"pingTime": early, "renewTime": late}, 1), ({"pingTime": late, "renewTime": late}, 1),
-             ({"pingTime": late, "renewTime": early}, 2), ({"pingTime": late}, 3)]  # fmt: skip
+             ({"pingTime": late, "renewTime": early}, 2), ({"pingTime": late}, 3)]
     for version, (spec, writes) in enumerate(specs):
         lab.push("MODIFIED", {**pod("me", version), "spec": spec})
         assert len(lab.writes("/leasecandidates")) == writes

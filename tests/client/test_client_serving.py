@@ -90,7 +90,7 @@ def test_each_kind_of_answer_is_reused_for_its_time(times: CacheTimes, kept_s: t
     questions: list[tuple[Any, object]] = [
         (lambda: reviews.user_of_token("good"), ALICE), (lambda: reviews.is_allowed(ALICE), True),
         (lambda: reviews.is_allowed({"username": "bob"}), False),
-    ]  # fmt: skip
+    ]
     for (ask, wanted), seconds in zip(questions, kept_s, strict=True):
         for wait_s, more in ((0, 1), (seconds - 0.5, 0), (0.5, 1)):
             before = len(lab.requests)

@@ -75,7 +75,7 @@ class Shell:
                 ["bash", "-o", "pipefail", "-c", command.text], cwd=self._folder, env=self._environment, text=True,
                 stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=COMMAND_S,
                 check=False,
-            )  # fmt: skip
+            )
         except subprocess.TimeoutExpired:
             return f"no end within {COMMAND_S} s"
         output = " ".join(done.stdout.split())

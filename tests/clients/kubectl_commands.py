@@ -148,7 +148,7 @@ spec: {defaultBackend: {service: {name: web, port: {name: http}}}}
 FILES = {
     "web.yaml": WEB, "agent.yaml": AGENT, "storage.yaml": STORAGE, "policies.yaml": POLICIES, "ingress.yaml": INGRESS,
     "signs.yaml": SIGNS, "empties.yaml": EMPTIES, "cm.yaml": CONFIG, "changed.yaml": CONFIG.replace("a: '1'", "a: '9'"),
-}  # fmt: skip
+}
 
 # Both clients read the same objects: every byte is compared.
 READS = r"""

@@ -61,7 +61,7 @@ def test_kubectl_works_with_a_custom_resource(server: LiveServer) -> None:
     assert kubectl.ok("apply", "-f", "-", text=CRONTAB) == "crontab.stable.example.com/my-new-cron-object created\n"
     assert [line.split() for line in kubectl.ok("get", "ct").splitlines()] == [
         ["NAME", "SPEC", "REPLICAS"], ["my-new-cron-object", "*", "*", "*", "*", "*/5", "1"],
-    ]  # fmt: skip
+    ]
     assert "When it runs." in kubectl.ok("explain", "crontab.spec.cronSpec")
     wrong = kubectl.run("apply", "-f", "-", text=CRONTAB.replace("*/5", "five")).stderr
     assert 'spec.cronSpec: Invalid value: "* * * * five"' in wrong
@@ -95,7 +95,7 @@ def test_the_python_client_works_with_a_custom_resource(server: LiveServer) -> N
     objects.delete_namespaced_custom_object(**where, name="a")
     watcher, seen = watch.Watch(), []
     for event in watcher.stream(objects.list_namespaced_custom_object, **where, resource_version=version,
-                                timeout_seconds=30):  # fmt: skip
+                                timeout_seconds=30):
         seen.append((event["type"], event["object"]["status"]))
         if event["type"] == "DELETED":
             watcher.stop()

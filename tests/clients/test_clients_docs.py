@@ -98,7 +98,7 @@ def test_every_code_block_has_a_language_that_is_tested() -> None:
     "pip install '.[rays]'", "pip install orrery",
     "docker build -f . -t orrery .", "docker run -p 8000:800 orrery",
     "docker run -v orrery:/data orrery", "docker run orrery serve --hots 0.0.0.0", "docker run orrrery",
-])  # fmt: skip
+])
 def test_a_wrong_command_line_is_noticed(line: str) -> None:
     program, *arguments = shlex.split(line)
     with pytest.raises((click.ClickException, SystemExit, WrongLine)):

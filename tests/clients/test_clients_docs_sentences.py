@@ -133,7 +133,7 @@ KUBE_PROXY = {"ipvsadm -Ln": "ipvs", "ipset list": "ipvs", "nft list ruleset": "
 DELETES_RULES = {
     "iptables -t nat -F": "iptables", "iptables -t mangle -X": "iptables", "nft flush ruleset": "nftables",
     "ipvsadm -C": "ipvs",
-}  # fmt: skip
+}
 
 
 def program(command: str) -> str:

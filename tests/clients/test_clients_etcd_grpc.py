@@ -84,7 +84,7 @@ REFUSED: dict[str, tuple[str, Any]] = {
     "a request of more than 1.5 MiB": (f"{KV}/Put", rpc_pb2.PutRequest(key=b"/g/a", value=b"x" * (1536 << 10))),
     "a message of more than 2 MiB": (f"{KV}/Put", rpc_pb2.PutRequest(key=b"/g/a", value=b"x" * (2 << 20))),
     "a lease to revoke that is none": (f"{LEASE}/LeaseRevoke", rpc_pb2.LeaseRevokeRequest(ID=7)),
-}  # fmt: skip
+}
 
 
 @pytest.mark.parametrize("what", REFUSED)
@@ -106,7 +106,7 @@ def test_nested_transactions_get_the_same_answers(wire: Wire) -> None:
     read = rpc_pb2.RequestOp(request_range=rpc_pb2.RangeRequest(key=b"/g/n", range_end=b"/g/o", limit=3, sort_order=2))
     gone = rpc_pb2.RequestOp(request_delete_range=rpc_pb2.DeleteRangeRequest(key=b"/g/n2", prev_kv=True))
     nested = rpc_pb2.RequestOp(request_txn=rpc_pb2.TxnRequest(
-        compare=[compare(target=0, result=1, version=0)], success=[gone, read], failure=[read]))  # fmt: skip
+        compare=[compare(target=0, result=1, version=0)], success=[gone, read], failure=[read]))
     for message in (
         rpc_pb2.TxnRequest(success=many), rpc_pb2.TxnRequest(success=[nested, *many[3:]]),
         rpc_pb2.TxnRequest(compare=[compare(target=3, result=3, value=b"x")], success=[nested], failure=[read]),
@@ -129,7 +129,7 @@ BROKEN = (
     b"\x0a\xff", b"\xff\xff\xff", b"\x0a\x05ab", b"\x00\x01", b"\x0f", b"\x08\x01", b"\x0c", b"\x0b\x0c", b"\x0d\x01",
     b"\x18", b"\x0a" + b"\xff" * 10 + b"\x01", b"\x1a\x01a", b"\xfa\x01\x01a", b"\xfa\x01\x05a", b"\x0a\x01a\x0b",
     b"\xff" * 12, b"\x0a" + b"\xff" * 9 + b"\x01", b"\xfb\x01\xfa\x01\x01a\xfc\x01", b"\xff\x01", b"\xf9\x01abc",
-)  # fmt: skip
+)
 
 
 @pytest.mark.parametrize("data", BROKEN)

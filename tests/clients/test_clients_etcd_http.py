@@ -20,7 +20,7 @@ pytestmark = [
     ("method", "path"),
     [("GET", "/health"), ("GET", "/health?exclude=NOSPACE"), ("GET", "/"), ("GET", "/nothing"),
      ("POST", "/health"), ("POST", "/version"), ("HEAD", "/version")],
-)  # fmt: skip
+)
 def test_http_requests_get_the_same_answers(pair: Pair, method: str, path: str) -> None:
     ours, real = asked(pair, path, method)
     assert ours == real
@@ -60,7 +60,7 @@ def test_metrics_have_the_same_types_and_labels(pair: Pair) -> None:
         "grpc_server_started_total", "etcd_disk_wal_fsync_duration_seconds", "etcd_server_quota_backend_bytes",
         "etcd_disk_backend_commit_duration_seconds", "etcd_mvcc_db_total_size_in_bytes",
         "etcd_mvcc_db_total_size_in_use_in_bytes",
-    ):  # fmt: skip
+    ):
         assert name in lease_suffixes
     for text in (ours[2], real[2]):
         assert re.search(r'handled_total\{grpc_code="OK",grpc_method="Put",.*KV",grpc_type="unary"\} [1-9]', text)

@@ -54,7 +54,7 @@ def test_del_works_with_all_options(pair: Pair) -> None:
 def test_transactions_choose_a_branch(pair: Pair) -> None:
     branches = "put /t/a one\nput /t/b two\n\nget /t/a\nget /t/ --prefix\n\n"
     for compares in ('mod("/t/a") = "0"', 'mod("/t/a") = "0"', 'value("/t/a") = "one"', 'version("/t/a") > "1"',
-                     'create("/t/a") != "0"', 'value("/t/a") < "a"'):  # fmt: skip
+                     'create("/t/a") != "0"', 'value("/t/a") < "a"'):
         pair.same("txn", stdin=f"{compares}\n\n{branches}")
         pair.same("txn", "-w", "json", stdin=f"{compares}\n\n{branches}")
     pair.same("txn", stdin="\n\ndel /t/a --prev-kv\nget /t/ --prefix --keys-only\n\n\n")
@@ -70,10 +70,10 @@ def test_watches_print_every_change_since_a_revision(pair: Pair) -> None:
         (f"/w/a --rev {begun}", 9), (f"/w/ --prefix --rev {begun}", 12), (f"/w/a /w/c --rev {begun + 1}", 9),
         (f"/w/ --prefix --prev-kv --rev {begun + 1}", 13), (f"/w/ --prefix --rev {begun} -w json", 1),
         (f"/w/ --prefix --rev {begun} -w fields", 32),
-    ):  # fmt: skip
+    ):
         pair.watch("watch", *words.split(), lines=lines, mask=_mask_member_id)
     live = pair.watch("watch", "/w/live", "--rev", str(begun), lines=6, meanwhile=lambda: (
-        pair.same("put", "/w/live", "1"), pair.same("put", "/w/live", "2")))  # fmt: skip
+        pair.same("put", "/w/live", "1"), pair.same("put", "/w/live", "2")))
     assert live.out == "PUT\n/w/live\n1\nPUT\n/w/live\n2\n"
     command = ("--", "sh", "-c", "echo $ETCD_WATCH_KEY $ETCD_WATCH_EVENT_TYPE")
     pair.watch("watch", f"--rev={begun}", "/w/b", *command, lines=4)
@@ -108,7 +108,7 @@ def test_leases_are_granted_renewed_revoked_and_expire(pair: Pair) -> None:
         "timetolive LEASE2 -w fields", "keep-alive LEASE1 --once", "keep-alive LEASE1 --once -w json", "revoke LEASE1",
         "revoke LEASE1", "timetolive LEASE1", "timetolive LEASE1 -w json", "keep-alive LEASE1 --once",
         "grant 9000000001", "grant x", "timetolive zz",
-    ):  # fmt: skip
+    ):
         pair.same("lease", *words.split(), mask=mask_ttl)
     pair.same("get", "/l/a", "-w", "json", mask=mask_ttl)
     wait_until(lambda: all(said.out == "" for said in pair.both("get", "/l/short")))
@@ -202,7 +202,7 @@ def test_a_learner_joins_refuses_most_requests_and_is_promoted(pair: Pair) -> No
         "member list", "alarm list", "defrag", "compaction 2", "lock /x", "move-leader M4", "elect /x me",
         "lease keep-alive 77 --once", "member add x --peer-urls=http://127.0.0.1:1", "member remove M2",
         "member update M2 --peer-urls=P2", "member promote M4", "snapshot save FILE4",
-    )), roles="4", mask=lambda text: _refused(sizes(timeouts(text))))  # fmt: skip
+    )), roles="4", mask=lambda text: _refused(sizes(timeouts(text))))
     for branch in ("put /learnt 2", "get /learnt"):
         assert "not supported for learner" in pair.same("txn", stdin=f"\n{branch}\n\n\n", roles="4").err
     silent = pair.watch("watch", "/learnt", "--rev", "2", lines=0, roles="4", meanwhile=lambda: time.sleep(1))

@@ -25,7 +25,7 @@ ASKED = (
     "lease revoke 77", "lock /lock", "elect /election me", "endpoint status", "endpoint status -w table",
     "endpoint status -w json", "endpoint health", "endpoint health -w json", "endpoint health -w table",
     "endpoint hashkv", "member list",
-)  # fmt: skip
+)
 
 
 @pytest.fixture(scope="module")

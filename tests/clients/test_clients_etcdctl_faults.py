@@ -31,7 +31,7 @@ def test_the_other_members_keep_working_when_one_is_down(pair: Pair) -> None:
             "compaction 3", "get /down --rev 2", "alarm list", "alarm disarm", "lock /lock echo held",
             "member list", f"member add a {NOWHERE}", f"member add a {NOWHERE} --learner", "member remove M2",
             "member update M3 --peer-urls=P3", "member promote M3", "member promote M2",
-        ):  # fmt: skip
+        ):
             pair.same(*words.split(), mask=_masked)
         pair.same("txn", stdin='version("/down") > "0"\n\nput /down 5\nget /down\n\nget /down\n\n')
         assert pair.watch("watch", "/down", "--rev", "6", lines=6).out == "PUT\n/down\n4\nPUT\n/down\n5\n"
@@ -52,7 +52,7 @@ def test_requests_to_a_member_that_is_down_fail(pair: Pair) -> None:
                 "endpoint health", "member remove M2", "snapshot save FILE2",
             )),
             roles="3", mask=timeouts,
-        )  # fmt: skip
+        )
 
 
 def test_requests_without_a_quorum_fail(pair: Pair) -> None:
@@ -64,7 +64,7 @@ def test_requests_without_a_quorum_fail(pair: Pair) -> None:
             "get /down --consistency s", "endpoint hashkv", "endpoint status", "watch /down --rev 2", "watch /down",
             "defrag", "snapshot save FILE3", "move-leader M2", f"member add a {NOWHERE}",
             f"member add a {NOWHERE} --learner",
-        ):  # fmt: skip
+        ):
             pair.same(*words.split(), roles="1", mask=_masked)
         pair.all_same(
             *(f"{words} --command-timeout 3s" for words in (
@@ -73,7 +73,7 @@ def test_requests_without_a_quorum_fail(pair: Pair) -> None:
                 "lease grant 10", "endpoint health", "lock /lock echo held", "elect /election me",
             )),
             roles="1", mask=_masked,
-        )  # fmt: skip
+        )
         pair.all_same(  # the client's timeout is longer than the member's, which is seven seconds
             *(f"{words} --command-timeout 10s" for words in ("put /lost 1", "member promote M3")),
             roles="1",

@@ -32,7 +32,7 @@ def test_the_example_csi_driver_registers_and_mounts_a_volume(server: LiveServer
     kubectl = Kubectl(server)
     assert kubectl.ok("apply", "-f", EXAMPLE).splitlines()[-2:] == [
         "daemonset.apps/csi-node created", "deployment.apps/csi-provisioner created",
-    ]  # fmt: skip
+    ]
     for workload in ("daemonset/csi-node", "deployment/csi-provisioner"):
         assert "successfully rolled out" in kubectl.ok("rollout", "status", "-n", "kube-system", workload)
     drivers = "jsonpath={.spec.drivers[0].name}"

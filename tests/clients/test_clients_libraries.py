@@ -37,7 +37,7 @@ GARDENS: dict[str, Any] = {
             }}},
         }],
     },
-}  # fmt: skip
+}
 OPERATOR = """
 import kopf
 
@@ -119,7 +119,7 @@ def test_an_operator_written_with_kopf_reconciles(client: Client, server: LiveSe
     operator = subprocess.Popen(
         [sys.executable, "-m", "kopf", "run", "--namespace=default", "--liveness=", str(tmp_path / "operator.py")],
         env={**os.environ, "KUBECONFIG": str(server.kubeconfig), "HOME": str(tmp_path)}, stdout=log, stderr=log,
-    )  # fmt: skip
+    )
     try:
         client.create(garden("kept", 3))
         until(lambda: (client.get(Garden, "kept").status or {}).get("trees") == 6)

@@ -25,14 +25,14 @@ pytestmark = [
 JOBS = {
     "etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet", "cadvisor", "kube-proxy",
     "coredns",
-}  # fmt: skip
+}
 # The linter dislikes these names of the real components, too.
 ODD_NAMES = {
     "etcd_debugging_mvcc_watcher_total", "etcd_disk_wal_write_bytes_total", "etcd_server_learner_promote_successes",
     "etcd_server_proposals_applied_total", "etcd_server_proposals_committed_total",
     "kubelet_certificate_manager_client_expiration_renew_errors", "kubeproxy_sync_proxy_rules_iptables_total",
     "kubeproxy_sync_proxy_rules_no_local_endpoints_total",
-}  # fmt: skip
+}
 Query = Callable[[str], dict[str, float]]
 
 
@@ -66,13 +66,13 @@ def query(server: LiveServer, tmp_path_factory: pytest.TempPathFactory) -> Itera
          "relabel_configs": [{"target_label": "way", "replacement": "each"}]},
         {"job_name": "all", "honor_labels": True,
          "static_configs": [{"targets": [f"127.0.0.1:{server.port}"], "labels": {"way": "all"}}]},
-    ]  # fmt: skip
+    ]
     (folder / "config").write_text(json.dumps({"global": {"scrape_interval": "2s"}, "scrape_configs": jobs}))
     with (folder / "log").open("wb") as log:
         process = subprocess.Popen(
             ["prometheus", "--config.file=config", "--storage.tsdb.path=data", f"--web.listen-address={address}"],
             cwd=folder, stdout=log, stderr=subprocess.STDOUT,
-        )  # fmt: skip
+        )
 
     def evaluate(expression: str) -> dict[str, float]:
         found: dict[str, float] = {}
@@ -118,7 +118,7 @@ def test_promtool_accepts_every_page(server: LiveServer) -> None:
     paths = {
         labels["job"]: f"{labels['__metrics_path__']}?page={labels.get('__param_page', '')}"
         for one in server.get("/api/prometheus")[1] for labels in [one["labels"]]
-    }  # fmt: skip
+    }
     assert set(paths) == JOBS
     for path in ("/metrics", *paths.values()):
         with urllib.request.urlopen(f"{server.address}{path}", timeout=60) as answer:

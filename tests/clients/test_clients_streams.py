@@ -19,7 +19,7 @@ pytestmark = [pytest.mark.clients, pytest.mark.skipif(not KUBECTLS, reason="this
 ETCDCTL = (
     "etcdctl", "--endpoints=https://127.0.0.1:2379", "--cacert=/etc/kubernetes/pki/etcd/ca.crt",
     "--cert=/etc/kubernetes/pki/etcd/server.crt", "--key=/etc/kubernetes/pki/etcd/server.key", "endpoint", "health",
-)  # fmt: skip
+)
 
 
 class Kubectl:

@@ -77,7 +77,7 @@ def test_get_and_describe_print_the_same_for_storage(both: SideBySide) -> None:
     both.real("apply", "-n", "real", "-f", "storage.yaml", files=FILES)
     both.pass_time(10)
     asked = ("get pv", "get pvc -n real -o wide", "get sc", "get csinodes", "describe sc slow", "describe pv folder",
-             "describe pv disk", "describe pvc data -n real", "describe csinode worker-1")  # fmt: skip
+             "describe pv disk", "describe pvc data -n real", "describe csinode worker-1")
     for line in asked:
         for _ in range(TRIES):
             ours, real = both.ours(*shlex.split(line)), both.real(*shlex.split(line))
@@ -97,7 +97,7 @@ def test_get_and_describe_print_the_same_for_storage(both: SideBySide) -> None:
              "describe ingressclass nginx"),
         ),
     ],
-)  # fmt: skip
+)
 def test_get_and_describe_print_the_same_for_network_rules(
     both: SideBySide, file: str, lines: tuple[str, ...]
 ) -> None:

@@ -52,7 +52,7 @@ def test_a_webhook_decides_where_rbac_has_no_opinion(tmp_path: Path) -> None:
     terminal = TerminalClient(Simulation(7, cluster(
         tmp_path, authorization_mode="Node,RBAC,Webhook",
         authorization_webhook_config_file=kubeconfig(tmp_path, "authz"),
-    )))  # fmt: skip
+    )))
     assert "InternalError" in terminal.run("kubectl get pods --as=jane")
     serve(terminal, "authz", "access-webhook", '--allow=spec.user == "jane" && spec.resourceAttributes.verb == "list"')
     assert "No resources found" in terminal.run("kubectl get pods --as=jane")
@@ -84,7 +84,7 @@ def test_a_policy_asks_all_authorizers_also_a_webhook(tmp_path: Path) -> None:
     terminal = TerminalClient(Simulation(7, cluster(
         tmp_path, authorization_mode="Node,RBAC,Webhook",
         authorization_webhook_config_file=kubeconfig(tmp_path, "authz"),
-    )))  # fmt: skip
+    )))
     for line in POLICY.splitlines():
         terminal.run(line)
     assert "denied request: no answer" in terminal.run("kubectl create secret generic good")
@@ -107,7 +107,7 @@ def test_tokens_of_an_openid_connect_issuer_name_user_and_groups(tmp_path: Path)
     config = cluster(
         tmp_path, oidc_issuer_url=url, oidc_client_id="kubernetes", oidc_groups_claim="groups",
         oidc_username_prefix="oidc:", oidc_username_claim="email", oidc_required_claim="dept=it",
-    )  # fmt: skip
+    )
     terminal = TerminalClient(Simulation(7, config))
     serve(terminal, "issuer", "oidc-issuer", f"--url={url}")
     token = issued(terminal, url, "email=jane&dept=it&groups=a,b&aud=kubernetes")
@@ -150,7 +150,7 @@ def test_a_policy_that_is_not_json_is_rejected_with_its_line(tmp_path: Path, lin
     ({"authorization_mode": "Webhook"}, "add authorization-webhook-config-file"),
     ({"oidc_issuer_url": "https://a.b.svc"}, "needs oidc-client-id as well"),
     ({"anonymous_auth": "maybe"}, 'neither "true" nor "false"'),
-])  # fmt: skip
+])
 def test_wrong_flags_are_rejected_with_the_remedy(tmp_path: Path, flags: dict[str, Any], complaint: str) -> None:
     with pytest.raises(ConfigError, match=complaint):
         cluster(tmp_path, **flags)

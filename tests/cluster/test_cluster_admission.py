@@ -31,7 +31,7 @@ def test_a_webhook_judges_the_images_of_pods(tmp_path: Path) -> None:
     terminal = TerminalClient(Simulation(7, cluster(
         tmp_path, enable_admission_plugins="NodeRestriction,ImagePolicyWebhook",
         admission_control_config_file="/etc/kubernetes/plugins.yaml",
-    )))  # fmt: skip
+    )))
     serve(terminal, "images", "access-webhook", '--allow=spec.containers.all(c, c.image.contains("nginx"))')
     assert terminal.run("kubectl run a --image=nginx:1.27") == "pod/a created\n"
     assert terminal.run("kubectl run b --image=redis:7") == (
@@ -49,7 +49,7 @@ def test_a_webhook_judges_the_images_of_pods(tmp_path: Path) -> None:
     ({"enable_admission_plugins": "EventRateLimit"}, "EventRateLimit needs its configuration"),
     ({"enable_admission_plugins": "PodSecurity", "disable_admission_plugins": "PodSecurity"}, "remove it from one"),
     ({"enable_admission_plugins": "AlwaysDeny"}, "the cluster cannot start"),
-])  # fmt: skip
+])
 def test_wrong_flags_are_refused(tmp_path: Path, flags: dict[str, str], problem: str) -> None:
     with pytest.raises(ConfigError, match=problem):
         cluster(tmp_path, **flags)

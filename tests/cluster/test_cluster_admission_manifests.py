@@ -72,7 +72,7 @@ def terminals(config: ClusterConfig) -> tuple[TerminalClient, TerminalClient]:
     ("{apiVersion: v1, kind: Pod}", "unsupported resource type /v1, Kind=Pod"),
     ("{apiVersion: v1, kind: List, items: 3}", "couldn't get version/kind"),
     (WEBHOOK.replace('url: "https://mark.example.com/review"', "service: {name: a, namespace: b}"), "url instead"),
-], ids=lambda text: "" if "apiVersion" in text else text[:30])  # fmt: skip
+], ids=lambda text: "" if "apiVersion" in text else text[:30])
 def test_a_cluster_with_a_wrong_manifest_is_refused(tmp_path: Path, text: str, message: str) -> None:
     with pytest.raises(ConfigError, match=message):
         configured(tmp_path, text)

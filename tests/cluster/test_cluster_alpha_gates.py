@@ -42,7 +42,7 @@ def started(folder: Path, gates: str) -> TerminalClient:
     ("Gt", "900", "950", True), ("Gt", "900", "900", False), ("Gt", "900", "1000", True), ("Lt", "900", "950", False),
     ("Lt", "0", "-1", True), ("Gt", "900", "0950", False), ("Gt", "900", "high", False), ("Lt", "900", "", False),
     ("Gt", "1", str(1 << 63), False),
-])  # fmt: skip
+])
 def test_a_toleration_compares_integers(operator: str, limit: str, value: str, expected: bool) -> None:
     assert tolerates({"key": "a", "operator": operator, "value": limit}, {"key": "a", "value": value}) is expected
 

@@ -68,7 +68,7 @@ def test_an_approved_request_gets_a_certificate_of_the_clusters_authority(termin
 @pytest.mark.parametrize(("uses", "seconds", "valid_s"), [
     ((), 8 * 3600 - 1, 8 * 3600 + 299), (("digital signature",), 8 * 3600, 8 * 3600),
     (("key encipherment",), 86400, 86400),
-])  # fmt: skip
+])
 def test_a_certificate_has_the_usages_and_the_lifetime_that_were_asked_for(
     terminal: TerminalClient, uses: tuple[str, ...], seconds: int, valid_s: int
 ) -> None:
@@ -87,7 +87,7 @@ def test_a_certificate_has_the_usages_and_the_lifetime_that_were_asked_for(
     (CLIENT, ["server auth"], "invalid usage for client certificate: server auth"),
     (CLIENT, ["digital signature"], "missing required usage for client certificate: client auth"),
     (KUBELET, ["client auth"], "usages did not match [client auth digital signature key encipherment]"),
-])  # fmt: skip
+])
 def test_a_signer_says_which_usage_is_wrong(signer: str, usages: list[str], why: str) -> None:
     assert problem(signer, x509.CertificateSubject("system:node:new", ("system:nodes",)), usages) == why
 
@@ -150,7 +150,7 @@ def _renew_all(terminal: TerminalClient) -> None:
     assert len(expired) == 16 and [line.split()[0] for line in expired if "<invalid>" in line] == [
         "admin.conf", "apiserver", "apiserver-etcd-client", "apiserver-kubelet-client", "controller-manager.conf",
         "etcd-healthcheck-client", "etcd-peer", "etcd-server", "front-proxy-client", "scheduler.conf",
-    ]  # fmt: skip
+    ]
     assert expired[-3].split() == ["ca", "Dec", "30,", "2035", "00:00", "UTC", "9y", "no"]
     assert terminal.run("kubeadm certs renew nothing").startswith("kubeadm: usage")
     assert terminal.run("kubeadm certs renew all").count(" renewed\n") == 10

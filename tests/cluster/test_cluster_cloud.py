@@ -28,7 +28,7 @@ def test_the_configuration_can_name_a_region() -> None:
 @pytest.mark.parametrize(("workers", "zones"), [
     ("2", ["zone-a", "zone-a", "zone-b"]), ("[{name: a, zone: east}, {name: b}]", ["east"] * 3),
     ("[{name: a}, {name: b, zone: east}]", ["eu-1-a", "eu-1-a", "east"]),
-])  # fmt: skip
+])
 def test_a_machine_without_a_zone_is_in_that_of_the_first_worker(workers: str, zones: list[str]) -> None:
     config = parse(f"apiVersion: orrery.dev/v1\nkind: Cluster\ncloud: {{region: eu-1}}\nworkers: {workers}\n")
     assert config.cloud is not None
@@ -86,7 +86,7 @@ def test_a_load_balancer_reports_changes_and_goes_even_without_its_finalizer() -
     assert events() == {
         "Type": ("ClusterIP -> LoadBalancer", 1), "ExternalTrafficPolicy": ("Cluster -> Local", 1),
         "EnsuringLoadBalancer": ("Ensuring load balancer", 2), "EnsuredLoadBalancer": ("Ensured load balancer", 2),
-    }  # fmt: skip
+    }
     excluded = {"metadata": {"labels": {EXCLUDED: ""}}}
     lab.ask(lambda api: api.patch(NODES, "worker-1", excluded, type="merge"))
     lab.until(lambda: "UnAvailableLoadBalancer" in events(), 5)
@@ -115,7 +115,7 @@ def test_a_stopped_machine_is_reported_once_and_then_polled_quietly() -> None:
     polls = [one.quiet for one in seen if getattr(one, "kind", "") == "DescribeInstance" and hasattr(one, "quiet")]
     assert len(polls) > 4 and all(polls)
     acts = [one.actions for one in seen if getattr(one, "controller", "") == "cloud-node-lifecycle"
-            and one.TYPE == "Reconciled"]  # fmt: skip
+            and one.TYPE == "Reconciled"]
     assert acts == [["added the taint node.cloudprovider.kubernetes.io/shutdown"]]
 
 

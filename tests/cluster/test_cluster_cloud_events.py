@@ -48,7 +48,7 @@ class Lab(ClusterLab):
         rules = self.ask(lambda api: api.get(CLUSTERROLES, ROLE))["rules"]
         kept = [rule for rule in rules if not {"nodes", "services"} & {*rule["resources"]}]
         own = [{"apiGroups": [""], "resources": [kind], "verbs": verbs}
-               for kind, verbs in (("nodes", nodes), ("services", services))]  # fmt: skip
+               for kind, verbs in (("nodes", nodes), ("services", services))]
         self.change(CLUSTERROLES, ROLE, {"rules": kept + own})
 
 
@@ -89,10 +89,10 @@ def test_each_change_of_a_service_has_its_event(lab: Lab) -> None:
     ({"metadata": {"uid": "a"}}, {"metadata": {"uid": "b"}}, ("UID", "a -> b")),
     ({}, {"metadata": {"annotations": {"a": "b"}}, "externalTrafficPolicy": "Local"}, ("", "")),
     ({}, {"selector": {"app": "other"}}, None),
-])  # fmt: skip
+])
 def test_rare_changes_of_a_service(before: dict[str, Any], after: dict[str, Any], event: Any) -> None:
     old, new = ({"metadata": each.get("metadata", {}), "spec": {"type": "LoadBalancer", **each}}
-                for each in (before, after))  # fmt: skip
+                for each in (before, after))
     assert _change(old, new) == event
 
 
@@ -110,10 +110,10 @@ def test_labels_and_addresses_of_a_node_are_restored(lab: Lab) -> None:
 def test_a_failed_load_balancer_is_retried_after_five_seconds_and_then_up_to_five_minutes(lab: Lab) -> None:
     tries: list[int] = []
     lab.kernel.trace.subscribe(lambda event: tries.append(lab.kernel.now_ns) if event.TYPE == "WorkChanged" and (
-        event.controller, event.key, event.change) == ("service", "default/bad", "taken") else None)  # fmt: skip
+        event.controller, event.key, event.change) == ("service", "default/bad", "taken") else None)
     lab.balancer("bad", loadBalancerIP="192.0.2.7")
     assert lab.event("bad", "SyncLoadBalancerFailed").startswith(
-        "Error syncing load balancer: failed to ensure load balancer: ")  # fmt: skip
+        "Error syncing load balancer: failed to ensure load balancer: ")
     lab.until(lambda: len(tries) == 8, 700, 10)
     assert [(after - before) // SECOND - 3 for before, after in pairwise(tries)] == [5, 10, 20, 40, 80, 160, 300]
     lab.ask(lambda api: api.delete(SERVICES, "bad", "default"))

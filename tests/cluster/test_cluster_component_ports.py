@@ -79,7 +79,7 @@ def test_the_scheduler_counts_what_it_does() -> None:
     terminal = reader()
     terminal.run("kubectl create deployment web --image=nginx --replicas=3")
     terminal.run("kubectl run big --image=nginx --overrides='{\"spec\": {\"containers\": [{\"name\": \"big\", "
-                 "\"image\": \"nginx\", \"resources\": {\"requests\": {\"cpu\": \"64\"}}}]}}'")  # fmt: skip
+                 "\"image\": \"nginx\", \"resources\": {\"requests\": {\"cpu\": \"64\"}}}]}}'")
     terminal.wait(10)
     terminal.run(f"ssh {leader_of(terminal, 'kube-scheduler')}")
     text = read(terminal, f"{SCHEDULER}/metrics")
@@ -112,7 +112,7 @@ controllerManager: {extraArgs: [{name: bind-address, value: 0.0.0.0}]}
     assert terminal.run("curl -sk https://cp-1:10257/healthz") == "ok"
     assert "curl: (7)" in terminal.run("curl -skS https://cp-1:10259/healthz")
     probe = terminal.run("kubectl get pod -n kube-system kube-controller-manager-cp-1 -o jsonpath="
-                         "'{.spec.containers[0].livenessProbe.httpGet}'")  # fmt: skip
+                         "'{.spec.containers[0].livenessProbe.httpGet}'")
     assert "host" not in json.loads(probe), "kubeadm lets the kubelet ask the machine's own address"
 
 
@@ -123,7 +123,7 @@ def test_the_settings_of_the_scheduler_are_those_of_its_configuration() -> None:
             "schedulerName": "packed", "plugins": {"score": {"disabled": [{"name": "ImageLocality"}]}},
             "pluginConfig": [{"name": "NodeResourcesFit", "args": {"scoringStrategy": {"type": "MostAllocated"}}}],
         }],
-    }  # fmt: skip
+    }
     terminal = TerminalClient(Simulation(7, default_config().replace(scheduler=document)), host="cp-1")
     for line in READER:
         terminal.run(line)

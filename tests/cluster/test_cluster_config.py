@@ -67,7 +67,7 @@ def test_kubelet_flags_and_settings_mean_the_same() -> None:
         "eviction-hard": "memory.available<500Mi,nodefs.inodesFree<5%", "eviction-soft": "memory.available<1Gi",
         "eviction-soft-grace-period": "memory.available=1m30s", "pod-max-pids": "100", "reserved-cpus": "0-1",
         "system-reserved": "memory=1Gi,cpu=200m", "node-ip": "10.0.0.1",
-    }  # fmt: skip
+    }
     begin = "apiVersion: kubeadm.k8s.io/v1beta4\nkind: InitConfiguration\nnodeRegistration:\n  kubeletExtraArgs:\n"
     lines = "".join(f'    - {{name: {name}, value: "{value}"}}\n' for name, value in flags.items())
     settings = (
@@ -96,7 +96,7 @@ def test_eviction_settings_that_turn_something_off_are_accepted() -> None:
     ("systemReserved: {gpu: 1}", "gpu cannot be reserved"), ("reservedSystemCPUs: all", "write for example 0-1,3"),
     ("allowedUnsafeSysctls: [vm.*]", "not known to be namespaced"), ("allowedUnsafeSysctls: [net.*.a]", "or a pattern"),
     ("evictionMinimumReclaim: {memory.available: 0%}", "must be positive"),
-])  # fmt: skip
+])
 def test_kubelet_settings_that_cannot_be_used_are_refused(settings: str, problem: str) -> None:
     with pytest.raises(ConfigError, match=problem):
         parse(f"apiVersion: kubelet.config.k8s.io/v1beta1\nkind: KubeletConfiguration\n{settings}\n")
@@ -108,7 +108,7 @@ def test_kubelet_settings_that_cannot_be_used_are_refused(settings: str, problem
     ("mode: kernelspace", "for Windows nodes"),
     ("ipvs: {scheduler: fastest}", "scheduler"),
     ("mod: ipvs", "unknown field; perhaps mode is meant"),
-])  # fmt: skip
+])
 def test_a_proxy_configuration_that_cannot_be_used_is_refused(settings: str, problem: str) -> None:
     with pytest.raises(ConfigError, match=problem):
         parse(f"apiVersion: kubeproxy.config.k8s.io/v1alpha1\nkind: KubeProxyConfiguration\n{settings}\n")
@@ -117,7 +117,7 @@ def test_a_proxy_configuration_that_cannot_be_used_is_refused(settings: str, pro
 @pytest.mark.parametrize(("asked", "used"), [
     ("stable", "v1.37.0"), ("latest-1", "v1.37.0"), ("stable-1.31", "v1.31.0"), ("1.28.0", "v1.28.0"),
     ("v1.37.0-rc.1", "v1.37.0-rc.1"),
-])  # fmt: skip
+])
 def test_every_version_that_kubeadm_knows_is_accepted(asked: str, used: str) -> None:
     assert parse(HEAD + f"kubernetesVersion: {asked}\n").kubernetes_version == used
 
@@ -140,7 +140,7 @@ def test_no_node_gets_the_ipv6_addresses_of_services() -> None:
     ("podSubnet", "fd00::/56", "one for IPv4 and one for IPv6"), ("podSubnet", "10.244.0.0/16,fd00::/63", "each of 7"),
     ("podSubnet", "10.244.0.0/16,fd00::/8", "must be /48"), ("podSubnet", "10.244.0.0/16,fc00::/56", "machines' own"),
     ("serviceSubnet", "10.96.0.0/16,fd00::/127", "valid size"), ("serviceSubnet", "10.96.0.0/16,x::", "not an IPv6"),
-])  # fmt: skip
+])
 def test_unusable_ipv6_subnets_are_refused(field: str, subnets: str, why: str) -> None:
     with pytest.raises(ConfigError, match=why):
         parse(HEAD + f'networking: {{{field}: "{subnets}"}}\n')
@@ -215,7 +215,7 @@ def test_etcd_gets_the_flags_that_kubeadm_writes() -> None:
     for flag in (
         "--feature-gates=InitialCorruptCheck=true", "--snapshot-count=10000", "--watch-progress-notify-interval=5s",
         "--listen-metrics-urls=http://127.0.0.1:2381",
-    ):  # fmt: skip
+    ):
         assert flag in usual
     for old in ('{experimental-initial-corrupt-check: "false"}', "{feature-gates: InitialCorruptCheck=false}"):
         changed = command(old)
@@ -313,7 +313,7 @@ def test_supported_controller_manager_flags_take_effect() -> None:
          "5s, not 'fast'"),
         (OURS + "images: {unknown: perhaps}\n", "line 3, images.unknown: must be one of pull, refuse, not 'perhaps'"),
     ],
-)  # fmt: skip
+)
 def test_errors_name_the_line_the_field_and_a_remedy(text: str, sentence: str) -> None:
     assert refused(text) == sentence
 

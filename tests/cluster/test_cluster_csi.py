@@ -73,7 +73,7 @@ def test_a_volume_is_not_detached_while_it_is_mounted_on_its_node() -> None:
     handle = lab.objects(PERSISTENTVOLUMES)[0]["spec"]["csi"]["volumeHandle"]
     assert lab.get(NODES, node)["status"]["volumesInUse"] == [f"kubernetes.io/csi/csi.orrery.dev^{handle}"]
     driver = next(name_of(pod) for pod in lab.objects(PODS, "kube-system")
-                  if name_of(pod).startswith("csi-node") and node_name_of(pod) == node)  # fmt: skip
+                  if name_of(pod).startswith("csi-node") and node_name_of(pod) == node)
     lab.fault("hang-process", component=f"{node}/{driver}")
     lab.ask(lambda api: api.delete(PODS, "web", "default", grace_period_s=0))
     lab.run(30)
@@ -132,7 +132,7 @@ def test_a_claim_that_names_another_attributes_class_gets_its_volume_changed() -
         lab.make({
             "apiVersion": "storage.k8s.io/v1", "kind": "VolumeAttributesClass", "metadata": {"name": name},
             "driverName": "csi.orrery.dev", "parameters": parameters,
-        })  # fmt: skip
+        })
     lab.make(a_claim(volumeAttributesClassName="silver"), a_pod())
     lab.until(lambda: lab.phase() == "Running", 60, 0.5)
     assert lab.claim()["status"]["currentVolumeAttributesClassName"] == "silver"

@@ -26,14 +26,14 @@ def provisioned(lab: Lab, provisioner: str, **more: Any) -> tuple[Any, Any]:
     size = {"requests": {"storage": "1Gi"}}
     wanted = {"storageClassName": "cloud", "accessModes": ["ReadWriteOnce"], "resources": size}
     main = kube.container(image="busybox", command=["sh", "-c", "echo kept > /data/file; sleep inf"],
-                          volumeMounts=[{"name": "data", "mountPath": "/data"}])  # fmt: skip
+                          volumeMounts=[{"name": "data", "mountPath": "/data"}])
     lab.make(
         {"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": {"name": "cloud"},
          "provisioner": provisioner, **more},
         kube.thing("PersistentVolumeClaim", "data", spec=wanted),
         kube.pod("writer", main, terminationGracePeriodSeconds=1,
                  volumes=[{"name": "data", "persistentVolumeClaim": {"claimName": "data"}}]),
-    )  # fmt: skip
+    )
     lab.output("writer", 120)
     return lab.objects(PERSISTENTVOLUMES)[0], lab.ask(lambda api: api.get(PODS, "writer", "default"))
 
@@ -82,10 +82,10 @@ def test_the_driver_provisions_expands_and_deletes_for_a_class_of_its_plugin() -
     lab = small_lab()
     install(lab, GCE)
     volume, _ = provisioned(lab, "kubernetes.io/gce-pd", parameters={"Zone": "zone-b", "fsType": "xfs"},
-                            allowVolumeExpansion=True)  # fmt: skip
+                            allowVolumeExpansion=True)
     assert volume["metadata"]["annotations"] == {
         "pv.kubernetes.io/provisioned-by": "kubernetes.io/gce-pd", "pv.kubernetes.io/migrated-to": GCE,
-    }  # fmt: skip
+    }
     assert (volume["spec"]["gcePersistentDisk"]["fsType"], reach(volume)) == (
         "xfs", ("topology.kubernetes.io/zone", ["zone-b"])
     )

@@ -48,7 +48,7 @@ def test_an_extender_filters_and_scores() -> None:
     assert node == "worker-2"
     log = [text for _, text in world.kernel.process("worker-1/extender").output]
     assert log == ["listening on :8888", "POST /scheduler/filter for default/web",
-                   "POST /scheduler/prioritize for default/web"]  # fmt: skip
+                   "POST /scheduler/prioritize for default/web"]
 
 
 def test_an_extender_that_hangs_or_answers_nonsense_is_named_in_the_pods_events() -> None:

@@ -15,7 +15,7 @@ from orrery.run.simulation import Simulation
     ("ContainerStopSignals=true,GenericWorkload=false,EventedPLEG=true", {"ContainerStopSignals"}),
     ("AllBeta=true", {"CoordinatedLeaderElection", "GenericWorkload"}),
     ("GenericWorkload=false, AllBeta=true", {"CoordinatedLeaderElection"}),
-])  # fmt: skip
+])
 def test_the_flag_turns_gates_on(tmp_path: Path, flag: str, enabled: set[str]) -> None:
     assert cluster(tmp_path, feature_gates=flag).features == enabled
 
@@ -32,7 +32,7 @@ def test_a_gate_is_true_or_false(tmp_path: Path) -> None:
     ("api/beta=true,coordination.k8s.io/v1beta1=false", set()),
     ("coordination.k8s.io/v1alpha2/leasecandidates=true", {"v1alpha2"}),
     ("batch/v2alpha1=true", set()),
-])  # fmt: skip
+])
 def test_the_flag_turns_api_versions_on(tmp_path: Path, flag: str, versions: set[str]) -> None:
     assert cluster(tmp_path, runtime_config=flag).api_versions == {f"coordination.k8s.io/{one}" for one in versions}
 
@@ -53,7 +53,7 @@ def test_lease_candidates_exist_if_their_version_is_on(tmp_path: Path) -> None:
     assert made == "leasecandidate.coordination.k8s.io/a created\n"
     assert terminal.run("kubectl get leasecandidates -n demo").split()[:9] == [
         "NAME", "LEASENAME", "BINARYVERSION", "EMULATIONVERSION", "AGE", "a", "lease", "1.37.0", "1.36.0",
-    ]  # fmt: skip
+    ]
     old = terminal.run("kubectl get --raw /apis/coordination.k8s.io/v1alpha2/namespaces/demo/leasecandidates/a")
     assert '"apiVersion":"coordination.k8s.io/v1alpha2"' in old
     assert "v1beta1.coordination.k8s.io" in terminal.run("kubectl get apiservices")
@@ -84,7 +84,7 @@ def test_api_servers_choose_the_leaders() -> None:
     candidates = terminal.run("kubectl get leasecandidates -n kube-system -o name").split()
     for component in ("kube-controller-manager", "kube-scheduler"):
         lease = terminal.run(f"kubectl get lease {component} -n kube-system -o jsonpath='{{.spec.holderIdentity}} "
-                             "{.spec.strategy}'")  # fmt: skip
+                             "{.spec.strategy}'")
         holder, strategy = lease.split()
         assert f"leasecandidate.coordination.k8s.io/{holder}" in candidates and strategy == "OldestEmulationVersion"
     terminal.run("kubectl create deployment web --image=nginx")

@@ -72,14 +72,14 @@ def apply(terminal: TerminalClient, text: str) -> None:
     ("GET a.test /cart", "exact"),
     ("PUT a.test /cart/1", "put"), ("GET a.test /cart/1?v=2", "query"), ("GET x.y.b.test /cart", "wild"),
     ("GET b.test /", "all"), ("POST c.test /shop.Cart/Add", "call"), ("POST c.test /shop.Cart/Drop", "all"),
-])  # fmt: skip
+])
 def test_the_most_specific_rule_counts(request_line: str, expected: str) -> None:
     routes = [
         route("all", "{}"), route("cart", "path: {value: /cart/}"), route("exact", "path: {type: Exact, value: /cart}"),
         route("put", "{path: {value: /cart/}, method: PUT}"), route("wild", "{}", "*.b.test"),
         route("query", "{path: {value: /cart/}, queryParams: [{name: v, value: '2'}]}"),
         route("call", "method: {service: shop.Cart, method: Add}", "c.test", "GRPCRoute"),
-    ]  # fmt: skip
+    ]
     method, host, target = request_line.split()
     found = rule_for(routes, host, method, target, {})
     assert found is not None and found[0]["metadata"]["name"] == expected
@@ -92,7 +92,7 @@ def test_the_most_specific_rule_counts(request_line: str, expected: str) -> None
     ("GET a.test /cart", "{env: canary}", "path"), ("POST c.test /shop.Cart/Drop", "{}", "call"),
     ("POST c.test /shop.Cart/Drop", "{env: canary}", "call-one"),
     ("POST c.test /shop.Cart/Add", "{env: canary}", "call-add"),
-])  # fmt: skip
+])
 def test_headers_count_after_the_method_and_before_the_query(request_line: str, headers: str, expected: str) -> None:
     canary = "{name: Env, value: canary}"
     routes = [
@@ -102,7 +102,7 @@ def test_headers_count_after_the_method_and_before_the_query(request_line: str, 
         route("call", "method: {service: shop.Cart}", "c.test", "GRPCRoute"),
         route("call-one", f"{{method: {{service: shop.Cart}}, headers: [{canary}]}}", "c.test", "GRPCRoute"),
         route("call-add", "method: {service: shop.Cart, method: Add}", "c.test", "GRPCRoute"),
-    ]  # fmt: skip
+    ]
     method, host, target = request_line.split()
     found = rule_for(routes, host, method, target, yaml.safe_load(headers))
     assert found is not None and found[0]["metadata"]["name"] == expected

@@ -42,12 +42,12 @@ def ingress(name: str, *rules: tuple[str, str, str], **spec: Any) -> dict[str, A
     ("blog.example.com", "/", "any"),
     ("old.blog.example.com", "/", "rest"),
     ("example.com", "/x", "rest"),
-])  # fmt: skip
+])
 def test_the_most_specific_rule_counts(host: str, path: str, service: str) -> None:
     routes = build_routes([ingress(
         "a", ("shop.example.com", "/", "shop"), ("shop.example.com", "/cart", "cart"),
         ("shop.example.com", "=/cart/help", "help"), ("*.example.com", "/", "any"), ("", "/", "rest"),
-    )])  # fmt: skip
+    )])
     route = routes.find(host, path)
     assert route is not None and route.backend.service == service
 
@@ -60,7 +60,7 @@ def test_each_host_has_the_default_backend_of_its_own_ingress() -> None:
         ingress("a", ("a.example.com", "/api", "api"), defaultBackend=fallback("first")),
         ingress("b", ("*.b.example.com", "/api", "api"), defaultBackend=fallback("second")),
         ingress("c", ("c.example.com", "/api", "api")),
-    ])  # fmt: skip
+    ])
     found = [routes.default_for(f"{host}.example.com") for host in ("a", "www.b", "c", "other")]
     assert [one and one.service for one in found] == ["first", "second", None, "first"]
 
@@ -131,7 +131,7 @@ def test_the_controller_forwards_requests_by_host_and_redirects_to_https() -> No
     page = curl(lab, f"http://{pod['status']['podIP']}:10254/metrics", host="worker-1")[1].splitlines()
     (failed,) = [line for line in page if line.startswith("nginx_ingress_controller_requests{") and '"503"' in line]
     assert failed.endswith('host="gone.example",ingress="web",method="GET",namespace="default",path="/",'
-                           'service="nothing",status="503"} 1')  # fmt: skip
+                           'service="nothing",status="503"} 1')
     for name, external in (("near", "web.default.svc.cluster.local"), ("site", "example.com"), ("lost", "no.invalid")):
         apply(lab, kube.thing("Service", name, spec={"type": "ExternalName", "externalName": external}))
         apply(lab, {**version, **ingress(name, (f"{name}.example", "/", name))})

@@ -43,7 +43,7 @@ def apply(terminal: TerminalClient, manifest: str) -> None:
 @pytest.mark.parametrize(("selections", "message"), [
     (f"{UDS}, {UDS}", "cluster is there twice"), (UDS.replace("cluster", "etcd"), "only the traffic to the cluster"),
     (UDS.replace("GRPC", "SOCKS"), "must be one of GRPC"), (UDS.replace("uds:", "tcp:"), "needs either uds"),
-], ids=range(4))  # fmt: skip
+], ids=range(4))
 def test_a_wrong_egress_selection_is_refused(tmp_path: Path, selections: str, message: str) -> None:
     with pytest.raises(ConfigError, match=message):
         configured(tmp_path, selections)
@@ -63,14 +63,14 @@ def test_all_traffic_to_the_cluster_needs_an_agent(tmp_path: Path) -> None:
     apply(terminal, (
         "{apiVersion: apiregistration.k8s.io/v1, kind: APIService, metadata: {name: v1.a.test}, spec: {group: a.test, "
         f"version: v1, groupPriorityMinimum: 9, versionPriority: 9, insecureSkipTLSVerify: true, {service}}}}}\n"
-    ).replace("mark", "more"))  # fmt: skip
+    ).replace("mark", "more"))
     terminal.wait(5)
     expected = {
         LOGS: "hello\n", "echo typed | kubectl exec -i talker -- cat": "typed\n",
         "kubectl create secret generic a --dry-run=server -o jsonpath='{.metadata.labels.seen}'": "yes",
         "kubectl get --raw /api/v1/nodes/worker-1/proxy/healthz": "ok",
         "kubectl get apiservice v1.a.test -o jsonpath='{.status.conditions[0].message}'": "all checks passed",
-    }  # fmt: skip
+    }
     assert {line: terminal.run(line).strip() for line in expected} == {k: v.strip() for k, v in expected.items()}
     assert "exit code 3" in terminal.run("kubectl exec talker -- sh -c 'exit 3'")
     assert "previous terminated container" in terminal.run(f"{LOGS} --previous")

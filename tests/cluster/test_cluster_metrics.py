@@ -34,7 +34,7 @@ SERIES = {
         "kubelet_running_containers", "kubelet_running_pods", "kubelet_runtime_operations_duration_seconds_bucket",
         "kubelet_runtime_operations_total", "kubernetes_build_info", "rest_client_requests_total",
     ),
-}  # fmt: skip
+}
 
 
 def test_the_mixin_finds_its_series() -> None:

@@ -91,7 +91,7 @@ def test_preemption_prefers_pods_that_no_budget_protects() -> None:
     budget = {
         "metadata": {"name": "keep", "namespace": "default"},
         "spec": {"minAvailable": 1, "selector": {"matchLabels": {"app": "kept"}}},
-    }  # fmt: skip
+    }
     lab.ask(lambda api: api.create(PODDISRUPTIONBUDGETS, budget))
     lab.until(lambda: dig(lab.objects(PODDISRUPTIONBUDGETS)[0], "status", "currentHealthy") == 1)
     lab.make("vip", "high")

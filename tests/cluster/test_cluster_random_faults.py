@@ -62,7 +62,7 @@ class RandomLoad:
         moves: tuple[Callable[[], None], ...] = (
             self.create, self.create, self.create, self.delete, self.hit_process, self.hit_process, self.hit_host,
             self.hit_link,
-        )  # fmt: skip
+        )
         for _ in range(STEPS):
             self.chance.choice(moves)()
             self.lab.kernel.run_for(self.chance.between(1, 40) * SECOND)
@@ -123,4 +123,4 @@ def test_the_checker_detects_an_unneeded_sandbox() -> None:
     lab.kernel.hosts["worker-1"].disk.write(f"{SANDBOXES}stray", orjson.dumps(stray))
     assert differences(lab) == [
         "worker-1 has stray, which is gone", "worker-1 holds 0 addresses for 1 sandboxes",
-    ]  # fmt: skip
+    ]

@@ -121,7 +121,7 @@ def test_custom_plugins_are_loaded_from_a_python_file_beside_the_cluster_file(tm
 def test_a_scheduler_configuration_can_enable_custom_plugins(tmp_path: Path) -> None:
     (tmp_path / "mine.py").write_text(PLUGIN)
     (tmp_path / "s.yaml").write_text(HEAD + "profiles: [{schedulerName: a}, {schedulerName: b, plugins: "
-                                     "{multiPoint: {enabled: [{name: Nowhere}]}}}]\n")  # fmt: skip
+                                     "{multiPoint: {enabled: [{name: Nowhere}]}}}]\n")
     text = OURS + "scheduler: {configuration: s.yaml, plugins: [{file: mine.py}]}\n"
     config = parse(text, base=tmp_path)
     assert "plugins" not in (config.scheduler or {})["profiles"][0]
@@ -154,7 +154,7 @@ def test_kubeadms_leader_election_flags_override_the_configuration() -> None:
     config = parse(f"{KUBEADM}{flags}---\n{HEAD}leaderElection: {{resourceName: theirs, retryPeriod: 3s}}\n")
     assert (config.scheduler or {})["leaderElection"] == {
         "leaseDuration": "30s", "resourceName": "mine", "retryPeriod": "3s",
-    }  # fmt: skip
+    }
     wrong = refused(f"{KUBEADM}scheduler: {{extraArgs: {{leader-elect-lease-duration: soon}}}}\n")
     assert wrong == "line 3, scheduler.extraArgs.leader-elect-lease-duration: " + (
         "must be a duration such as 15s or 1m30s, not 'soon'"

@@ -39,7 +39,7 @@ def _change(lab: Lab, kind: Resource, name: str, patch: Object) -> None:
 
 def _content(lab: Lab, name: str, snapshot: str, source: Object) -> None:
     spec = {"driver": "csi.orrery.dev", "deletionPolicy": "Retain", "source": source,
-            "volumeSnapshotRef": {"name": snapshot, "namespace": "default"}}  # fmt: skip
+            "volumeSnapshotRef": {"name": snapshot, "namespace": "default"}}
     lab.create(VOLUMESNAPSHOTCONTENTS, {"metadata": {"name": name}, "spec": spec})
 
 
@@ -97,7 +97,7 @@ def test_a_snapshot_that_exists_can_be_imported(lab: Lab) -> None:
     _snapshot(lab, "again", {"volumeSnapshotContentName": "imported"})
     lab.until(lambda: "SnapshotContentMissing" in lab.events_of("again"))
     spec = {"driver": "csi.orrery.dev", "deletionPolicy": "Delete", "source": {"snapshotHandle": handle},
-            "volumeSnapshotRef": {"name": "again", "namespace": "default"}}  # fmt: skip
+            "volumeSnapshotRef": {"name": "again", "namespace": "default"}}
     lab.create(VOLUMESNAPSHOTCONTENTS, {"metadata": {"name": "imported"}, "spec": spec})
     ready = _until_ready(lab, "again")
     assert ready["status"]["boundVolumeSnapshotContentName"] == "imported" and "error" not in ready["status"]
@@ -134,7 +134,7 @@ def test_a_snapshot_says_why_it_cannot_be_taken(lab: Lab) -> None:
 def test_a_snapshot_that_fails_is_tried_again_after_growing_delays(lab: Lab) -> None:
     tries: list[int] = []
     lab.kernel.trace.subscribe(lambda event: tries.append(lab.kernel.now_ns) if event.TYPE == "WorkChanged" and (
-        event.key, event.change) == ("default/orphan", "taken") else None)  # fmt: skip
+        event.key, event.change) == ("default/orphan", "taken") else None)
     _snapshot(lab, "orphan", {"persistentVolumeClaimName": "nobody"})
     assert "failed to retrieve PVC nobody" in _event(lab, "orphan", "SetDefaultSnapshotClassFailed")
     lab.run(30)
@@ -151,12 +151,12 @@ def test_contents_that_do_not_fit_their_snapshots(lab: Lab) -> None:
     for name, snapshot, source in (
         ("dynamic", "mismatch", {"volumeHandle": "vol-1"}), ("unknown", "unlisted", {"snapshotHandle": "snap-0"}),
         ("given", "rightful", _handle_of(lab, "original")),
-    ):  # fmt: skip
+    ):
         _content(lab, name, snapshot, source)
         _snapshot(lab, snapshot, {"volumeSnapshotContentName": name})
     _snapshot(lab, "thief", {"volumeSnapshotContentName": "given"})
     assert _event(lab, "mismatch", "SnapshotContentMismatch") == (
-        "VolumeSnapshotContent is dynamically provisioned while expecting a pre-provisioned one")  # fmt: skip
+        "VolumeSnapshotContent is dynamically provisioned while expecting a pre-provisioned one")
     assert "can not find snapshot" in _event(lab, "unknown", "SnapshotContentCheckandUpdateFailed")
     other = "VolumeSnapshotContent [given] is bound to a different snapshot"
     assert _event(lab, "thief", "SnapshotContentMisbound") == other
@@ -171,11 +171,11 @@ def test_a_claim_waits_for_its_source_and_keeps_its_mode(lab: Lab) -> None:
     origin = {"apiGroup": "snapshot.storage.k8s.io", "kind": "VolumeSnapshot", "name": "late"}
     clone = {"kind": "PersistentVolumeClaim", "name": "source"}
     lab.make({"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": {"name": "now"},
-              "provisioner": "csi.orrery.dev"})  # fmt: skip
+              "provisioner": "csi.orrery.dev"})
     lab.make(a_claim("early", dataSource=origin, storageClassName="now"),
              a_claim("raw", dataSource=origin, storageClassName="now", volumeMode="Block"),
              a_claim("tiny", "1Mi", dataSource=clone, storageClassName="now"),
-             a_claim("clone", dataSource=clone), _writer("cloned", "clone", "ls /data"))  # fmt: skip
+             a_claim("clone", dataSource=clone), _writer("cloned", "clone", "ls /data"))
     assert "requested 1048576 but source is 1073741824" in _event(lab, "tiny", "ProvisioningFailed")
     assert '"late" not found' in _event(lab, "early", "ProvisioningFailed")
     _snapshot(lab, "late", OF_SOURCE)
@@ -212,12 +212,12 @@ def test_a_driver_that_is_gone_and_a_claim_that_cannot_be_released(lab: Lab) -> 
     ("update volumesnapshots/status", "SnapshotStatusUpdateFailed", "Snapshot status update failed, "),
     ("update volumesnapshots", "SnapshotFinalizerError", "Failed to check and update snapshot: "),
     ("delete volumesnapshotcontents", "SnapshotContentObjectDeleteError", "Failed to delete snapshot content API"),
-])  # fmt: skip
+])
 def test_a_write_that_is_denied_is_an_event(lab: Lab, denied: str, reason: str, message: str) -> None:
     name, rules = reason.lower(), lab.get(CLUSTERROLES, "snapshots")["rules"]
     kinds = [f"volumesnapshot{end}" for end in ("s", "s/status", "contents", "contents/status", "classes")]
     fewer = [{**rules[-1], "resources": [kind], "verbs": [verb]}
-             for kind in kinds for verb in rules[-1]["verbs"] if f"{verb} {kind}" != denied]  # fmt: skip
+             for kind in kinds for verb in rules[-1]["verbs"] if f"{verb} {kind}" != denied]
     _change(lab, CLUSTERROLES, "snapshots", {"rules": [*rules[:-1], *fewer]})
     lab.run(1)
     if reason == "SnapshotBindFailed":

@@ -43,7 +43,7 @@ class Lab(ClusterLab):
             workers = len(config.workers)
             self.until(lambda: [len(each["spec"]["drivers"]) for each in self.objects(CSINODES)].count(1) == workers)
             self.until(lambda: any(dig(p, "status", "phase") == "Running" for p in self.objects(PODS, "kube-system")
-                                   if name_of(p).startswith("csi-provisioner")))  # fmt: skip
+                                   if name_of(p).startswith("csi-provisioner")))
 
     def create(self, resource: Resource, obj: Object) -> None:
         kind = {"apiVersion": resource.api_version, "kind": resource.kind}
@@ -73,7 +73,7 @@ class Lab(ClusterLab):
 def a_claim(name: str = "data", size: str = "1Gi", **spec: Any) -> Object:
     wanted = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": size}}, **spec}
     return {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": name, "namespace": "default"},
-            "spec": wanted}  # fmt: skip
+            "spec": wanted}
 
 
 def a_pod(name: str = "web", claim: str = "data", **spec: Any) -> Object:
@@ -123,7 +123,7 @@ def test_a_volume_is_attached_to_the_node_before_its_pod_starts(lab: Lab) -> Non
     assert attachment["spec"] == {
         "attacher": "csi.orrery.dev", "nodeName": node_name_of(lab.pod()),
         "source": {"persistentVolumeName": lab.claim()["spec"]["volumeName"]},
-    }  # fmt: skip
+    }
     assert attachment["status"] == {"attached": True}
     assert lab.actions_of("csi-attacher") == ["asked the driver to attach it"]
     reasons = list(lab.events_of("web"))
@@ -178,7 +178,7 @@ def test_without_a_provisioner_a_claim_gets_the_smallest_sufficient_volume(lab: 
         {"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": {"name": "slow"},
          "provisioner": "kubernetes.io/no-provisioner"},
         a_volume("large", "10Gi", **slow), a_volume("medium", "5Gi", **slow), a_volume("small", "1Gi", **slow),
-    )  # fmt: skip
+    )
     lab.run(2)
     assert {dig(each, "status", "phase") for each in lab.objects(PERSISTENTVOLUMES)} == {"Available"}
     lab.make(a_claim("wanted", "2Gi", **slow))
@@ -308,7 +308,7 @@ def test_the_sidecars_work_on_many_claims_at_once(lab: Lab) -> None:
 
     lab.kernel.trace.subscribe(count)
     lab.make({"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": {"name": "at-once"},
-              "provisioner": "csi.orrery.dev", "allowVolumeExpansion": True})  # fmt: skip
+              "provisioner": "csi.orrery.dev", "allowVolumeExpansion": True})
     names = [f"many-{number}" for number in range(12)]
     lab.make(*(a_claim(name, storageClassName="at-once") for name in names))
     lab.until(lambda: all(lab.claim(name)["status"]["phase"] == "Bound" for name in names), 20, 2)
@@ -340,7 +340,7 @@ def test_data_stays_with_its_volume_not_with_the_name_of_the_claim_or_the_node(l
     lab.make(_writer("first", "share", "echo kept > /data/file", nodeName="worker-1"))
     lab.until(lambda: lab.phase("first") == "Succeeded")
     lab.make(_writer("second", "share", "cat /data/file; stat -c %g /data", nodeName="worker-2",
-                     securityContext={"fsGroup": 2000}))  # fmt: skip
+                     securityContext={"fsGroup": 2000}))
     lab.until(lambda: lab.phase("second") == "Succeeded")
     assert _log(lab, "second") == "kept\n0\n", "fsGroup does not apply to NFS"
 

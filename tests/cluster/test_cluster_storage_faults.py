@@ -18,7 +18,7 @@ class Lab(ClusterLab):
     def begin(self) -> None:
         self.make(*yaml.safe_load_all(EXAMPLE.read_text()))
         self.until(lambda: any(dig(pod, "status", "phase") == "Running" for pod in self.objects(PODS, "kube-system")
-                               if name_of(pod).startswith("csi-provisioner")))  # fmt: skip
+                               if name_of(pod).startswith("csi-provisioner")))
         for number in range(self.PODS):
             self.make(a_claim(f"c{number}"), a_pod(f"p{number}", f"c{number}"))
 

@@ -19,14 +19,14 @@ class Lab(ClusterLab):
     def start(self, name: str, node: int, source: dict[str, Any], script: str = "true", **spec: Any) -> None:
         """A Pod that runs a script in the volume, and stays."""
         main = kube.container(image="busybox", command=["sh", "-c", f"cd /data; {script}; sleep inf"],
-                              volumeMounts=[{"name": "data", "mountPath": "/data"}])  # fmt: skip
+                              volumeMounts=[{"name": "data", "mountPath": "/data"}])
         self.make(kube.pod(name, main, volumes=[{"name": "data", **source}], nodeName=f"worker-{node}",
-                           terminationGracePeriodSeconds=1, **spec))  # fmt: skip
+                           terminationGracePeriodSeconds=1, **spec))
 
     def claim(self, name: str, source: dict[str, Any], mode: str = "ReadWriteOnce", **metadata: Any) -> dict[str, Any]:
         both, size = {"storageClassName": "", "accessModes": [mode]}, {"storage": "1Gi"}
         volume = {"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": name, **metadata},
-                  "spec": {**both, "capacity": size, **source}}  # fmt: skip
+                  "spec": {**both, "capacity": size, **source}}
         wanted = {**both, "volumeName": name, "resources": {"requests": size}}
         self.make(volume, kube.thing("PersistentVolumeClaim", name, spec=wanted))
         return {"persistentVolumeClaim": {"claimName": name}}

@@ -81,7 +81,7 @@ def timeline() -> Timeline:
         (DEPLOYMENTS, kube.workload("Deployment", "stuck", kube.container(image="nosuch"))),
         (HORIZONTALPODAUTOSCALERS, kube.thing("HorizontalPodAutoscaler", "scaler", version="autoscaling/v2",
                                               spec={"maxReplicas": 3, "scaleTargetRef": target})),
-    ):  # fmt: skip
+    ):
         lab.ask(lambda api, kind=kind, obj=obj: api.create(kind, obj))
     claim = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
     lab.make(
@@ -188,7 +188,7 @@ def deadline(run: Timeline) -> list[float]:
     """From the last progress."""
     versions = [(at_s, find_condition(each or {}, "Progressing") or {}) for at_s, each in run.of(STUCK)]
     return [at_s - recorded_s(before["lastUpdateTime"]) for (_, before), (at_s, now) in pairwise(versions)
-            if now.get("reason") == "ProgressDeadlineExceeded" != before["reason"]]  # fmt: skip
+            if now.get("reason") == "ProgressDeadlineExceeded" != before["reason"]]
 
 
 REQUEST_S = 0.01  # at most, for one write: network, Raft and disk
@@ -214,7 +214,7 @@ JITTER_S = 0.005  # by which two such writes differ
     ],
     ids=["leader's lease", "grace period", "startup", "eviction rate", "toleration", "Pod collection", "quarantine",
          "Job", "TTL", "progress deadline", "autoscaler", "volume binder", "quota"],
-)  # fmt: skip
+)
 def test_a_time_is_the_documented_one(
     timeline: Timeline, measured: Callable[[Timeline], list[float]], documented: list[float], requests: int
 ) -> None:

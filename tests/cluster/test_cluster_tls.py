@@ -27,7 +27,7 @@ NAMES = ("cp-1", "kubernetes.default.svc", "*.example.org", "10.96.0.1", "10.0.0
     (TlsPolicy("TLS 1.3"), OLD, TlsAlert(
         "protocol version not supported", "tls: client offered only unsupported versions: [303 302]")),
     (TlsPolicy("TLS 1.3", ()), ClientHello(), ServerHello("TLS 1.3", NEW_SUITES[0])),
-])  # fmt: skip
+])
 def test_both_sides_choose_what_they_have_in_common(
     policy: TlsPolicy, hello: ClientHello, chosen: ServerHello | TlsAlert
 ) -> None:
@@ -39,7 +39,7 @@ def test_both_sides_choose_what_they_have_in_common(
     ("a.b.example.org", "x509: certificate is valid for cp-1, kubernetes.default.svc, *.example.org, not "
                         "a.b.example.org"),
     ("10.0.0.12", "x509: certificate is valid for 10.96.0.1, 10.0.0.11, not 10.0.0.12"),
-])  # fmt: skip
+])
 def test_a_certificate_is_valid_only_for_its_names(host: str, problem: str) -> None:
     assert wrong_name(NAMES, host) == problem
 
@@ -63,7 +63,7 @@ def test_the_api_servers_flags_make_the_policy() -> None:
 @pytest.mark.parametrize(("version", "suites", "words"), [
     ("TLS13", SUITES[0], "unknown tls version 'TLS13'"),
     ("VersionTLS12", "TLS_NONE", "Cipher suite TLS_NONE not supported or doesn't exist"),
-])  # fmt: skip
+])
 def test_unknown_versions_and_suites_are_refused(version: str, suites: str, words: str) -> None:
     with pytest.raises(ConfigError, match=words):
         parse(_configuration(version, suites))

@@ -44,7 +44,7 @@ def test_a_claim_without_a_class_uses_the_default_class_and_its_pod_runs():
     assert (storage_class["metadata"]["name"], storage_class["volumeBindingMode"]) == ("standard", "Immediate")
     spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
     claim = {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "spec": spec,
-             "metadata": {"name": "data", "namespace": "default"}}  # fmt: skip
+             "metadata": {"name": "data", "namespace": "default"}}
     lab.ask(lambda api: api.create(PERSISTENTVOLUMECLAIMS, claim))
     lab.until(lambda: lab.objects(PERSISTENTVOLUMECLAIMS, "default")[0]["status"]["phase"] == "Bound", 10, 0.5)
     (volume,) = lab.objects(PERSISTENTVOLUMES)

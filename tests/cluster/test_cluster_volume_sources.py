@@ -22,7 +22,7 @@ GROUP = {"securityContext": {"fsGroup": 2000}}
 NO_ATTACH = '{"status": "Success", "capabilities": {"attach": false}}'
 OWNER = "stat -c '%g %a' ."
 ON_FIRST = {"required": {"nodeSelectorTerms": [{"matchExpressions": [
-    {"key": "kubernetes.io/hostname", "operator": "In", "values": ["worker-1"]}]}]}}  # fmt: skip
+    {"key": "kubernetes.io/hostname", "operator": "In", "values": ["worker-1"]}]}]}}
 
 
 @pytest.fixture(scope="module")
@@ -52,7 +52,7 @@ def set_driver(lab: Lab, **spec: Any) -> None:
 
 def driver_log(lab: Lab) -> str:
     pod = next(name_of(each) for each in lab.objects(PODS, "kube-system")
-               if name_of(each).startswith("csi-node") and node_name_of(each) == "worker-1")  # fmt: skip
+               if name_of(each).startswith("csi-node") and node_name_of(each) == "worker-1")
     return log_of(lab, "kube-system", pod, "csi-driver")
 
 
@@ -70,7 +70,7 @@ def log_of(lab: Lab, namespace: str, pod: str, container: str) -> str:
     ("local", {"local": {"path": "/srv/disk"}, "nodeAffinity": ON_FIRST}, True, "2000 2775"),
     ("disk", {"fc": {"wwids": ["1"]}}, False, "2000 2775"),
     ("locked", {"fc": {"wwids": ["2"], "readOnly": True}}, False, "0 755"),
-])  # fmt: skip
+])
 def test_only_some_volumes_are_given_to_the_group(
     lab: Lab, name: str, source: dict[str, Any], is_claimed: bool, expected: str
 ) -> None:
@@ -84,7 +84,7 @@ def test_only_some_volumes_are_given_to_the_group(
     ("untyped", "ReadWriteOnceWithFSType", "", "ReadWriteOnce", "0"),
     ("many", "ReadWriteOnceWithFSType", "ext4", "ReadWriteMany", "0"),
     ("file", "File", "", "ReadWriteMany", "2000"), ("none", "None", "ext4", "ReadWriteOnce", "0"),
-])  # fmt: skip
+])
 def test_the_policy_of_a_csi_driver_decides_about_the_group(
     lab: Lab, name: str, policy: str, fs_type: str, mode: str, group: str
 ) -> None:
@@ -101,7 +101,7 @@ def test_a_csi_driver_gets_what_its_object_asks_for(lab: Lab) -> None:
     refusal = f'volume mode "Ephemeral" not supported by driver {DRIVER} (only supports ["Persistent"])'
     lab.until(lambda: refusal in lab.events("inline"), 10)
     set_driver(lab, volumeLifecycleModes=["Ephemeral"], podInfoOnMount=True, requiresRepublish=True,
-               tokenRequests=[{"audience": "vault"}])  # fmt: skip
+               tokenRequests=[{"audience": "vault"}])
     lab.until(lambda: "fetching NodePublishSecretRef default/key failed" in lab.events("inline"), 10)
     lab.make(kube.thing("Secret", "key", stringData={"password": "x"}))
     assert lab.output("inline") == "file\n"
@@ -122,7 +122,7 @@ def test_a_csi_driver_gets_what_its_object_asks_for(lab: Lab) -> None:
     ("no-disk", {"local": {"path": "/srv/none"}, "nodeAffinity": ON_FIRST}, 'path "/srv/none" does not exist'),
     ("typed", {"hostPath": {"path": "/srv/none", "type": "Directory"}}, "/srv/none is not a directory"),
     ("options", {"hostPath": {"path": "/srv"}, "mountOptions": ["ro"]}, "mount options are not supported"),
-])  # fmt: skip
+])
 def test_a_persistent_volume_that_cannot_be_mounted(lab: Lab, name: str, source: dict[str, Any], message: str) -> None:
     lab.start(name, 1, lab.claim(name, source))
     fails(lab, name, message)
@@ -132,7 +132,7 @@ def test_a_persistent_volume_that_cannot_be_mounted(lab: Lab, name: str, source:
     ("no-parent", {"hostPath": {"path": "/no/file", "type": "FileOrCreate"}}, "open /no/file: no such file"),
     ("tape", {"emptyDir": {"medium": "Tape"}}, 'unknown storage medium "Tape"'),
     ("pages", {"emptyDir": {"medium": "HugePages-2Mi"}}, "there is no resource request for huge pages"),
-])  # fmt: skip
+])
 def test_a_volume_that_cannot_be_set_up(lab: Lab, name: str, source: dict[str, Any], message: str) -> None:
     lab.start(name, 1, source)
     fails(lab, name, message)
@@ -140,7 +140,7 @@ def test_a_volume_that_cannot_be_set_up(lab: Lab, name: str, source: dict[str, A
 
 def test_what_is_missing_in_a_config_map_is_an_empty_folder_but_in_an_image_an_error(lab: Lab) -> None:
     volumes = [{"name": "map", "configMap": {"name": "none", "optional": True}},
-               {"name": "image", "image": {"reference": "busybox"}}]  # fmt: skip
+               {"name": "image", "image": {"reference": "busybox"}}]
     for name in ("map", "image"):
         mounts = [{"name": name, "mountPath": "/v/all"}, {"name": name, "mountPath": "/v/part", "subPath": "typo"}]
         command = ["sh", "-c", "ls /v /v/part; touch /v/part/x; sleep inf"]
@@ -151,7 +151,7 @@ def test_what_is_missing_in_a_config_map_is_an_empty_folder_but_in_an_image_an_e
 
 @pytest.mark.parametrize(("name", "context", "expected"), [
     ("anybody", {}, "0 0 644"), ("user", {"runAsUser": 7}, "7 0 600"), ("group", {"fsGroup": 9}, "0 9 640"),
-])  # fmt: skip
+])
 def test_a_token_belongs_to_the_user_or_group_of_its_pod(
     lab: Lab, name: str, context: dict[str, int], expected: str
 ) -> None:
@@ -175,7 +175,7 @@ def test_a_reboot_empties_only_volumes_in_memory(lab: Lab) -> None:
     ("no-recycler", "Recycle", {"fc": {"wwids": ["7"]}}, "Failed", "No recycler plugin found for the volume!"),
     ("no-deleter", "Delete", {"fc": {"wwids": ["8"]}}, "Failed", "no deletable volume plugin matched"),
     ("not-tmp", "Delete", {"hostPath": {"path": "/srv/x"}}, "Failed", "only supports /tmp/.+ but received provided"),
-])  # fmt: skip
+])
 def test_a_volume_without_a_provisioner_is_reclaimed_by_the_controller(
     lab: Lab, name: str, policy: str, source: dict[str, Any], phase: str, message: str
 ) -> None:
@@ -213,12 +213,12 @@ def test_binary_data_sub_paths_memory_and_a_volume_that_no_container_mounts(lab:
     lab.make(kube.thing("ConfigMap", "binary", binaryData={"raw": base64.b64encode(b"\xff\x00a").decode()}))
     mounts = [{"name": "binary", "mountPath": "/binary"}, {"name": "memory", "mountPath": "/memory"},
               {"name": "parts", "mountPath": "/all"},
-              {"name": "parts", "mountPath": "/part", "subPathExpr": "logs/$(WHO)"}]  # fmt: skip
+              {"name": "parts", "mountPath": "/part", "subPathExpr": "logs/$(WHO)"}]
     script = "base64 /binary/raw; ls /all/logs; df /memory | tail -1 | awk '{print $2}'; sleep inf"
     volumes = [
         {"name": "binary", "configMap": {"name": "binary"}}, {"name": "memory", "emptyDir": {"medium": "Memory"}},
         {"name": "parts", "emptyDir": {}}, {"name": "unused", "secret": {"secretName": "missing"}},
-    ]  # fmt: skip
+    ]
     for name, who in (("parts", "me"), ("unset", ""), ("escape", "../..")):
         main = kube.container(image="busybox", command=["sh", "-c", script], volumeMounts=mounts,
                               env=[{"name": "WHO", "value": who}], resources={"limits": {"memory": "64Mi"}})
@@ -232,7 +232,7 @@ def test_who_sees_a_mount_below_a_volume_and_who_may_write_there(lab: Lab) -> No
     def start(name: str, script: str, *, privileged: bool = False, **mount: Any) -> None:
         main = kube.container(image="busybox", command=["sh", "-c", f"cd /mnt; {script}; sleep inf"],
                               volumeMounts=[{"name": "mnt", "mountPath": "/mnt", **mount}],
-                              securityContext={"privileged": privileged})  # fmt: skip
+                              securityContext={"privileged": privileged})
         lab.make(kube.pod(name, main, volumes=[{"name": "mnt", "hostPath": {"path": "/mnt"}}], nodeName="worker-2"))
         lab.output(name)
 
@@ -250,12 +250,12 @@ def test_who_sees_a_mount_below_a_volume_and_who_may_write_there(lab: Lab) -> No
         "alone": "umount: can't unmount own: Invalid argument\n",
         "shallow": "touch: x: Read-only file system\ntmpfs /mnt/shared tmpfs rw,relatime 0 0\n",
         "deep": "touch: shared/y: Read-only file system\n",
-    }  # fmt: skip
+    }
 
 
 def test_a_daemon_set_installs_a_flex_driver(lab: Lab) -> None:
     lab.make(*({**each, "metadata": {**each["metadata"], "namespace": "default"}}
-               for each in yaml.safe_load_all((EXAMPLES / "flexvolume.yaml").read_text())))  # fmt: skip
+               for each in yaml.safe_load_all((EXAMPLES / "flexvolume.yaml").read_text())))
     assert lab.output("flex-user") == "visit\n"
     node = node_name_of(lab.ask(lambda api: api.get(PODS, "flex-user", "default")))
     source = lab.claim("flex", {"flexVolume": {"driver": "example.com/share", "options": {"name": "visits"}}})
@@ -275,7 +275,7 @@ def test_a_daemon_set_installs_a_flex_driver(lab: Lab) -> None:
     ("chatty", "echo mounting", "invalid character 'm' looking for beginning of value"),
     ("code", """echo '{"status": "Success"}'; exit 3""", "exit status 3"),
     ("list", "echo '[1]'", "mount command failed, status: , reason: "),
-])  # fmt: skip
+])
 def test_the_errors_of_a_flex_driver_are_events(lab: Lab, name: str, mount: str, message: str) -> None:
     files, path = node_files(lab), f"{FLEX_DRIVERS}/acme~{name}/{name}"
     files[path] = f"#!/bin/sh\nif [ $1 = init ]; then echo '{NO_ATTACH}'; else {mount}; fi\n"
@@ -319,20 +319,20 @@ def test_the_controller_manager_attaches_a_flex_volume_to_one_node_at_a_time(lab
     assert lab.output("heir") == "kept\n"
     assert node_files(lab)["/tmp/calls"].split() == [
         "init", "waitforattach", "mountdevice", "mount", "unmount", "unmountdevice",
-    ]  # fmt: skip
+    ]
     assert node_files(lab, "cp-1")["/tmp/calls"].split()[-3:] == ["attach", "detach", "attach"]
 
 
 def test_a_flex_driver_can_be_installed_in_the_terminal() -> None:
     terminal, folder = fresh(), f"{FLEX_DRIVERS}/acme~hello"
     main = kube.container(image="busybox", command=["cat", "/data/who"],
-                          volumeMounts=[{"name": "data", "mountPath": "/data"}])  # fmt: skip
+                          volumeMounts=[{"name": "data", "mountPath": "/data"}])
     volumes = [{"name": "data", "flexVolume": {"driver": "acme/hello"}}]
     pod = kube.pod("user", main, volumes=volumes, nodeName="worker-1", restartPolicy="Never")
     script = """[ $1 = mount ] && echo "$3" | jq -r '."kubernetes.io/pod.name"' > $2/who
     """ + f"echo '{NO_ATTACH}'"
     for line in (f"kubectl apply -f - <<'EOF'\n{yaml.safe_dump(pod)}EOF", "ssh worker-1", f"mkdir -p {folder}",
-                 f"cat > {folder}/hello <<'EOF'\n#!/bin/sh\n{script}\nEOF"):  # fmt: skip
+                 f"cat > {folder}/hello <<'EOF'\n#!/bin/sh\n{script}\nEOF"):
         terminal.run(line)
     terminal.wait(3)
     assert "hello: permission denied" in terminal.run("journalctl -u kubelet")

@@ -28,7 +28,7 @@ def test_cached_objects_stay_what_etcd_stores_while_a_cluster_works(monkeypatch:
         "kubectl set image deployment/web nginx=nginx:1.27", "kubectl scale deployment web --replicas=5",
         "kubectl create cronjob tick --image=busybox --schedule='* * * * *' -- date",
         "kubectl drain worker-1 --ignore-daemonsets --delete-emptydir-data --force", "kubectl uncordon worker-1",
-    ):  # fmt: skip
+    ):
         terminal.run(command, limit_s=120)
         terminal.wait(30)
     changed = [key for (_, key), (text, obj) in cached.items() if storage.encode(obj) != text]

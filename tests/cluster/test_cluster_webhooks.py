@@ -35,7 +35,7 @@ def webhook(name: str) -> dict[str, Any]:
     return {"metadata": {"name": name}, "webhooks": [{
         "name": f"{name}.example.com", "clientConfig": {"service": {"name": "hook", "namespace": "default"}},
         "rules": [RULE], "sideEffects": "None", "admissionReviewVersions": ["v1"],
-    }]}  # fmt: skip
+    }]}
 
 
 def test_the_webhook_image_changes_and_refuses_objects() -> None:
@@ -59,7 +59,7 @@ def test_the_webhook_image_changes_and_refuses_objects() -> None:
 def test_the_webhook_image_converts_custom_resources() -> None:
     lab = ClusterLab(parse(CLUSTER))
     arguments = ["--convert=v2={'spec': {'minutes': object.spec.seconds / 60}}",
-                 "--convert=v1={'spec': {'seconds': object.spec.minutes * 60}}"]  # fmt: skip
+                 "--convert=v1={'spec': {'seconds': object.spec.minutes * 60}}"]
     container = {**kube.container(image="orrery/admission-webhook"), "args": arguments}
     lab.ask(lambda api: api.create(DEPLOYMENTS, kube.workload("Deployment", "hook", container)))
     ports = [{"port": 443, "targetPort": 8443}]
@@ -78,7 +78,7 @@ def test_the_webhook_image_converts_custom_resources() -> None:
         "group": "example.com", "scope": "Cluster", "names": {"plural": "timers", "kind": "Timer"},
         "versions": [version("v1", "seconds"), version("v2", "minutes")],
         "conversion": {"strategy": "Webhook", "webhook": webhook},
-    }}))  # fmt: skip
+    }}))
     lab.run(2)
     tea = {"apiVersion": "example.com/v2", "kind": "Timer", "metadata": {"name": "tea"}, "spec": {"minutes": 3}}
     made = lab.ask(lambda api: api.ask("POST", "/apis/example.com/v2/timers", None, tea))
@@ -103,7 +103,7 @@ def test_the_extension_server_answers_for_its_group() -> None:
     service = {"metadata": {"name": "ice"}, "spec": {"selector": {"app": "ice"}, "ports": ports}}
     lab.ask(lambda api: api.create(SERVICES, service, "default"))
     spec = {"group": "ice.example.com", "version": "v1", "groupPriorityMinimum": 100, "versionPriority": 1,
-            "service": {"name": "ice", "namespace": "default"}}  # fmt: skip
+            "service": {"name": "ice", "namespace": "default"}}
     lab.ask(lambda api: api.create(APISERVICES, {"metadata": {"name": "v1.ice.example.com"}, "spec": spec}))
     lab.run(20)
     with pytest.raises(StatusError, match="currently unable to handle the request"):  # no authority is named
@@ -145,7 +145,7 @@ def test_the_api_server_checks_the_certificate_of_a_webhook() -> None:
         hooks = webhook("check")
         hooks["webhooks"][0]["clientConfig"] = {
             "service": {"name": service, "namespace": "default"}, "caBundle": certificate(authority),
-        }  # fmt: skip
+        }
         lab.ask(lambda api: api.create(VALIDATINGWEBHOOKCONFIGURATIONS, hooks))
         lab.run(1)
         try:

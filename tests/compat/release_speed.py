@@ -19,7 +19,7 @@ FOLDER = ROOT / "build" / "first-release"
 WORKLOADS = Path(__file__).with_name("release_workloads.py")
 PAIRS = {
     "kernel": 20, "cluster": 100, "store": 20, "etcd": 10, "raft": 10, "api": 3, "decisions": 5, "scheduling": 3,
-}  # fmt: skip
+}
 
 
 def release_source() -> Path:
@@ -44,7 +44,7 @@ class Side:
         self._process = subprocess.Popen(
             [sys.executable, WORKLOADS, workload], env={**os.environ, "PYTHONPATH": str(source)},
             stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True, bufsize=1,
-        )  # fmt: skip
+        )
 
     def step(self) -> tuple[str, float]:
         """The title of the next piece, and how much of it is done in a second."""

@@ -16,7 +16,7 @@ KUBEADM = "apiVersion: kubeadm.k8s.io/v1beta3\nkind: ClusterConfiguration\n"
     ("authorization-policy-file", "authorization-mode: 'Node,RBAC,ABAC'"),
     ("authorization-webhook-config-file", "authorization-mode: Webhook"),
     ("egress-selector-config-file", ""),
-])  # fmt: skip
+])
 def test_a_flag_without_its_file_is_a_warning(tmp_path: Path, flag: str, others: str) -> None:
     config = parse(f"{KUBEADM}apiServer: {{extraArgs: {{{flag}: /etc/x.yaml, {others}}}}}", base=tmp_path)
     (warning,), usual = config.warnings, default_config()

@@ -40,7 +40,7 @@ def test_replicas_are_kept_within_bounds_without_metrics() -> None:
     assert conditions(lab) == {
         "AbleToScale": ("True", "SucceededGetScale"), "ScalingActive": ("False", "FailedGetResourceMetric"),
         "ScaledToZero": ("False", "NotScaledToZero"),
-    }  # fmt: skip
+    }
     assert lab.get(HORIZONTALPODAUTOSCALERS)["status"]["currentMetrics"] == [{"type": ""}]
     lab.scale(9, REPLICASETS)
     lab.until(lambda: lab.get(REPLICASETS)["spec"]["replicas"] == 4, 20)
@@ -92,7 +92,7 @@ def test_a_queue_without_work_needs_no_replicas(monkeypatch: pytest.MonkeyPatch)
     lab = RolloutLab(kinds=(ReplicaSetController, HorizontalPodAutoscalerController))
     lab.apply(replica_set(1))
     metric = {"metric": {"name": "jobs", "selector": {"matchLabels": {"queue": "a"}}},
-              "target": {"type": "AverageValue", "averageValue": "10"}}  # fmt: skip
+              "target": {"type": "AverageValue", "averageValue": "10"}}
     behavior = {"scaleDown": {"stabilizationWindowSeconds": 0}}
     lab.apply(autoscaler(minReplicas=0, metrics=[{"type": "External", "external": metric}], behavior=behavior))
     lab.until(lambda: lab.get(REPLICASETS)["spec"]["replicas"] == 0, 40)
@@ -214,7 +214,7 @@ def test_a_new_or_changed_autoscaler_acts_at_once() -> None:
             [{"containers": []}], "did not receive metrics for targeted pods (pods might be unready)",
         ),
     ],
-)  # fmt: skip
+)
 def test_answers_without_the_wanted_value_are_reported(
     monkeypatch: pytest.MonkeyPatch, metric: dict[str, Any], items: list[Any], ending: str
 ) -> None:

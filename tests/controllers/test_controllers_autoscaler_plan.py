@@ -29,7 +29,7 @@ def pod(name: str, *, age_s: int = OLD, ready: bool = True, ready_s: int | None 
     status = {
         "phase": "Running", "startTime": format_time(NOW - age_s * SECOND),
         "conditions": [{"type": "Ready", "status": str(ready), "lastTransitionTime": since}],
-    }  # fmt: skip
+    }
     return kube.pod(name, kube.container(resources={"requests": {"cpu": "200m"}}), status=status) | more
 
 
@@ -79,7 +79,7 @@ def test_cpu_usage_counts_from_a_full_window_after_a_new_pod_became_ready() -> N
 
 @pytest.mark.parametrize(("age_s", "ready_for_s", "counts"), [
     (299, 100, False), (300, 100, True), (OLD, 29, False), (OLD, 30, True),
-])  # fmt: skip
+])
 def test_an_unready_pod_counts_after_five_minutes_unless_it_turned_unready_in_its_first_thirty_seconds(
     age_s: int, ready_for_s: int, counts: bool
 ) -> None:
@@ -144,7 +144,7 @@ def test_policies_limit_the_change_in_a_period() -> None:
     """The documentation's example: at most 4 Pods or 10 % a minute; from 80 replicas to 10."""
     down = {"stabilizationWindowSeconds": 0, "policies": [
         {"type": "Pods", "value": 4, "periodSeconds": 60}, {"type": "Percent", "value": 10, "periodSeconds": 60},
-    ]}  # fmt: skip
+    ]}
     history, current, seen = ScalingHistory(), 80, [80]
     for minute in range(1, 5):
         current = act(history, 10, current, 60 * minute + minute, rules(down=down))
@@ -158,7 +158,7 @@ def test_a_direction_can_be_disabled_or_slow() -> None:
     assert act(history, 1, 5, 15, rules(down={"selectPolicy": "Disabled", "stabilizationWindowSeconds": 0})) == 5
     slow = rules(up={"selectPolicy": "Min", "policies": [
         {"type": "Pods", "value": 4, "periodSeconds": 15}, {"type": "Percent", "value": 100, "periodSeconds": 15},
-    ]})  # fmt: skip
+    ]})
     assert act(ScalingHistory(), 50, 2, 15, slow) == 4
     patient = rules(up={"stabilizationWindowSeconds": 60})
     history = ScalingHistory([(0, 1)])

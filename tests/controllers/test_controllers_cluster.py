@@ -230,7 +230,7 @@ def test_a_namespace_waits_for_an_aggregated_api_server_that_does_not_answer() -
     spec = {"group": "metrics.example.com", "version": "v1", "groupPriorityMinimum": 100, "versionPriority": 100}
     name = "v1.metrics.example.com"
     made = {"apiVersion": APISERVICES.api_version, "kind": "APIService", "metadata": {"name": name},
-            "spec": {**spec, "service": service, "insecureSkipTLSVerify": True}}  # fmt: skip
+            "spec": {**spec, "service": service, "insecureSkipTLSVerify": True}}
     world.ask(lambda api: api.create(APISERVICES, made))
     world.ask(lambda api: api.create(NAMESPACES, kube.thing("Namespace", "room", namespace="")))
     world.ask(lambda api: api.delete(NAMESPACES, "room"))

@@ -20,7 +20,7 @@ DEFINITION: dict[str, Any] = {
             {"name": "v1", "served": True, "storage": True, "schema": {"openAPIV3Schema": {"type": "object"}}}
         ],
     },
-}  # fmt: skip
+}
 
 
 def owned_by(owner: dict[str, Any]) -> list[dict[str, Any]]:

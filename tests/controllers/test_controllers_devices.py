@@ -61,7 +61,7 @@ class DeviceLab(World):
         self.add({
             "apiVersion": RESOURCECLAIMS.api_version, "kind": "ResourceClaim",
             "metadata": {"name": name, "namespace": "default"}, "spec": {"devices": {"requests": [request]}},
-        })  # fmt: skip
+        })
 
     def pod(self, name: str, claim: str = "", **spec: Any) -> None:
         """A Pod that prints its device; without `claim` it gets a claim from the example's template."""
@@ -204,7 +204,7 @@ def test_a_rule_taints_devices_and_its_condition_says_what_it_does(lab: DeviceLa
     lab.add({
         "apiVersion": DEVICETAINTRULES.api_version, "kind": "DeviceTaintRule", "metadata": {"name": "repair"},
         "spec": {"deviceSelector": {"driver": DRIVER, "pool": node}, "taint": taint},
-    })  # fmt: skip
+    })
 
     def condition() -> tuple[str, str, str]:
         (found,) = dig(lab.objects(DEVICETAINTRULES)[0], "status", "conditions", default=[{}])
@@ -257,7 +257,7 @@ def test_no_device_has_two_owners_under_random_faults(seed: int) -> None:
         component = random.choice([
             "cp-1/kube-scheduler", "cp-2/kube-scheduler", "cp-1/kube-controller-manager", "worker-1/kubelet",
             "worker-2/kubelet", "cp-1/kube-apiserver",
-        ])  # fmt: skip
+        ])
         lab.fault(fault, **({} if fault == "heal-all" else {"component": component}))
         name = random.choice(names)
         there = [name_of(pod) for pod in lab.all(PODS)]

@@ -29,7 +29,7 @@ def lab() -> ClusterLab:
 def budget(lab: ClusterLab, app: str = "web", **spec: Any) -> Document:
     """The status of a budget with this spec."""
     wanted = {"metadata": {"name": "keep", "namespace": "default"},
-              "spec": {"selector": {"matchLabels": {"app": app}}, **spec}}  # fmt: skip
+              "spec": {"selector": {"matchLabels": {"app": app}}, **spec}}
     lab.ask(lambda api: api.delete_collection(PODDISRUPTIONBUDGETS, "default"))
     lab.ask(lambda api: api.create(PODDISRUPTIONBUDGETS, wanted))
     lab.until(lambda: status_of(lab).get("observedGeneration") == 1)
@@ -83,7 +83,7 @@ def test_an_evicted_pod_counts_as_disrupted_until_it_is_replaced(lab: ClusterLab
 def test_the_disruption_target_condition_is_reset_if_the_pod_is_not_deleted(lab: ClusterLab) -> None:
     pod = next(pod for pod in lab.pods() if "deletionTimestamp" not in pod["metadata"])
     event_messages = {"type": "DisruptionTarget", "status": "True", "reason": "PreemptionByScheduler",
-            "lastTransitionTime": lab.cluster.client.timestamp()}  # fmt: skip
+            "lastTransitionTime": lab.cluster.client.timestamp()}
     patch, due_s = {"status": {"conditions": [event_messages]}}, int(lab.now_s) + 120
     lab.ask(lambda api: api.patch(PODS, name_of(pod), patch, "default", type="strategic", subresource="status"))
 

@@ -107,7 +107,7 @@ def test_the_traffic_distribution_becomes_hints_on_ready_endpoints(how: str | No
 def test_a_named_target_port_can_belong_to_a_sidecar_but_not_to_another_init_container() -> None:
     ports = [{"name": name, "port": 80, "targetPort": name} for name in ("proxy", "setup")]
     inits = [{"ports": [{"name": "proxy", "containerPort": 15001}], "restartPolicy": "Always"},
-             {"ports": [{"name": "setup", "containerPort": 9000}]}]  # fmt: skip
+             {"ports": [{"name": "setup", "containerPort": 9000}]}]
     found = ports_of({"spec": {"ports": ports}}, {"spec": {"containers": [{}], "initContainers": inits}})
     assert found == [{"name": "proxy", "port": 15001, "protocol": "TCP"}]
 

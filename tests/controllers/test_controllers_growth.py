@@ -57,7 +57,7 @@ def work_of_a_sync(lab: RolloutLab, controller: Any) -> int:
     ((CronJobController,), named("batch/v1", "CronJob", schedule="0 0 1 1 *", jobTemplate={"spec": JOB})),
     ((EndpointSliceController,), named("v1", "Service", selector={"app": "web"}, ports=[{"port": 80}])),
     ((DisruptionController,), named("policy/v1", "PodDisruptionBudget", selector=SELECTOR, minAvailable=0)),
-], ids=lambda value: value["kind"] if isinstance(value, dict) else "")  # fmt: skip
+], ids=lambda value: value["kind"] if isinstance(value, dict) else "")
 def test_a_sync_does_not_visit_the_objects_of_others(kinds: tuple[Any, ...], owner: dict[str, Any]) -> None:
     lab, controller = lab_with(*kinds)
     lab.apply(owner)

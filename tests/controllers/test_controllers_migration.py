@@ -68,7 +68,7 @@ def test_old_requests_for_certificates_of_pods_are_deleted(lab: ClusterLab) -> N
         "signerName": "example.com/pods", "podName": "a", "podUID": "1", "nodeName": "worker-1", "nodeUID": "1",
         "serviceAccountName": "default", "serviceAccountUID": "1",
         "stubPKCS10Request": base64.b64encode(request).decode(),
-    }  # fmt: skip
+    }
     made = {"metadata": {"name": "a"}, "spec": spec}
     lab.ask(lambda api: api.create(PODCERTIFICATEREQUESTS, made, "default"))
     lab.run(800)

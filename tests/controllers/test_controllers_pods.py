@@ -63,7 +63,7 @@ def test_a_pod_is_created_from_the_template_and_owned_by_its_replica_set() -> No
             "apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "web-abc", "uid": "web-abc", "controller": True,
             "blockOwnerDeletion": True,
         }],
-    }  # fmt: skip
+    }
     assert made["spec"] == owner["spec"]["template"]["spec"]
 
 
@@ -99,7 +99,7 @@ def test_the_first_failure_is_reported_until_no_failure_remains() -> None:
     assert failed["conditions"] == [{
         "type": "ReplicaFailure", "status": "True", "reason": "FailedCreate", "message": "no room for web-1",
         "lastTransitionTime": NOW,
-    }]  # fmt: skip
+    }]
     rs["status"] = failed
     assert status_of(rs, PodTally(), NOW_NS + SECOND, LATELY, ValueError("no room for web-2")) == failed
     assert "conditions" not in status_of(rs, PodTally(), NOW_NS, NOW, None)

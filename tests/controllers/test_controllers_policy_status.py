@@ -17,7 +17,7 @@ DEFINITION: dict[str, Any] = {
         "versions": [{"name": "v1", "served": True, "storage": True, "schema": {"openAPIV3Schema": {
             "type": "object", "properties": {"spec": SPEC}}}}],
     },
-}  # fmt: skip
+}
 
 
 def policy(name: str, expression: str, group: str, resource: str) -> dict[str, Any]:
@@ -47,7 +47,7 @@ def test_expressions_that_do_not_fit_the_kind_get_a_warning() -> None:
                  " | object.spec.replica < 5\n | ...........^\n",
         "custom": "example.com/v1, Kind=Garden: ERROR: <input>:1:19: found no matching overload for '_<_' applied to "
                   "'(int, string)'\n | object.spec.trees < 'a'\n | ..................^\n",
-    }  # fmt: skip
+    }
     for name, warning in problems.items():
         expected = [{"fieldRef": "spec.validations[0].expression", "warning": warning}]
         assert found[name]["typeChecking"] == {"expressionWarnings": expected}

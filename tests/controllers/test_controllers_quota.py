@@ -118,7 +118,7 @@ def test_a_limit_range_sets_defaults_and_bounds(lab: RolloutLab) -> None:
         {"type": "Container", "default": {"cpu": "500m"}, "defaultRequest": {"cpu": "250m"}, "max": {"cpu": "1"},
          "min": {"cpu": "100m"}},
         {"type": "PersistentVolumeClaim", "max": {"storage": "1Gi"}},
-    ]  # fmt: skip
+    ]
     lab.apply(kube.thing("LimitRange", "limits", spec={"limits": limits}))
     made = lab.apply(kube.pod("a"))
     assert made["spec"]["containers"][0]["resources"] == {"limits": {"cpu": "500m"}, "requests": {"cpu": "250m"}}

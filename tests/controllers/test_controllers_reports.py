@@ -83,12 +83,12 @@ def _requests() -> Iterator[dict[str, Any]]:
     yield kube.thing("CertificateSigningRequest", "node", version="certificates.k8s.io/v1", namespace="", spec={
         "request": certificate_request("system:node:worker-1", "system:nodes"),
         "signerName": "kubernetes.io/kube-apiserver-client-kubelet", "usages": ["digital signature", "client auth"],
-    })  # fmt: skip
+    })
     stub = base64.b64encode(x509.request(x509.CertificateSubject(""), p256.key_from(1, "pod"))).decode()
     yield _object(
         PODCERTIFICATEREQUESTS, signerName="example.com/pods", podName="a", podUID="1", nodeName="worker-1",
         nodeUID="1", serviceAccountName="default", serviceAccountUID="1", stubPKCS10Request=stub,
-    )  # fmt: skip
+    )
     yield _object(STORAGEVERSIONMIGRATIONS, resource={"resource": "configmaps"})
 
 
@@ -100,13 +100,13 @@ def _give_every_loop_work(busy: BusyCluster) -> None:
     deployment["spec"]["template"]["spec"]["containers"][0]["image"] = kube.IMAGE
     claim["spec"] |= {"resources": {"requests": {"storage": "2Gi"}}, "volumeAttributesClassName": "gold"}
     snapshot = kube.thing("VolumeSnapshot", "monday", version="snapshot.storage.k8s.io/v1",
-                          spec={"source": {"persistentVolumeClaimName": "data"}})  # fmt: skip
+                          spec={"source": {"persistentVolumeClaimName": "data"}})
     taint = _object(DEVICETAINTRULES, deviceSelector={}, taint={"key": "example.com/repair", "effect": "NoExecute"})
     busy.apply(deployment, claim, snapshot, taint, then_s=20)
     for gone in (
         ("volumesnapshots.snapshot.storage.k8s.io", "default", "monday"), ("pods", "default", "writer"),
         ("persistentvolumeclaims", "default", "data"), ("services", "default", "web"), ("namespaces", "", "short"),
-    ):  # fmt: skip
+    ):
         busy.run.actions.delete(*gone)
     busy.run.kernel.run_for(30 * SECOND)
     busy.run.store.settle()

@@ -47,7 +47,7 @@ def test_a_rollout_is_complete_when_all_pods_are_new_and_available_and_the_gener
     assert event_messages.is_complete(deployment(3), done)
     for field, short in (
         ("updatedReplicas", 2), ("replicas", 4), ("availableReplicas", 2), ("observedGeneration", 0),
-    ):  # fmt: skip
+    ):
         assert not event_messages.is_complete(deployment(3), {**done, field: short})
 
 
@@ -62,7 +62,7 @@ def test_a_complete_rollout_reports_that_the_new_replica_set_is_available() -> N
 def test_more_available_pods_count_as_progress_and_restart_the_deadline() -> None:
     stored = {"availableReplicas": 1, "replicas": 3, "updatedReplicas": 3, "conditions": [
         progressing("ReplicaSetUpdated"),
-    ]}  # fmt: skip
+    ]}
     status = rollout(deployment(3, status=stored), replica_set("new", 3, 2))
     assert condition_of(status) == ("True", "ReplicaSetUpdated", 'ReplicaSet "new" is progressing.')
     condition = event_messages.condition_in(status["conditions"], "Progressing")
@@ -73,7 +73,7 @@ def test_more_available_pods_count_as_progress_and_restart_the_deadline() -> Non
 def stuck_deployment(**spec: Any) -> dict[str, Any]:
     stored = {"availableReplicas": 2, "replicas": 3, "updatedReplicas": 3, "conditions": [
         progressing("ReplicaSetUpdated"),
-    ]}  # fmt: skip
+    ]}
     return deployment(3, status=stored, **spec)
 
 
@@ -123,7 +123,7 @@ def test_a_replica_sets_failure_to_create_pods_is_reported_on_the_deployment_unt
     failing["status"]["conditions"] = [{
         "type": "ReplicaFailure", "status": "True", "reason": "FailedCreate", "message": "quota",
         "lastTransitionTime": NOW,
-    }]  # fmt: skip
+    }]
     status = rollout(deployment(3), failing)
     assert condition_of(status, "ReplicaFailure") == ("True", "FailedCreate", "quota")
     healed = rollout(deployment(3, status=status), replica_set("new", 3))

@@ -26,12 +26,12 @@ def test_a_named_target_port_is_looked_up_in_each_pods_containers() -> None:
     wanted = service(
         {"name": "web", "port": 80, "targetPort": "http"}, {"port": 81, "targetPort": 8081},
         {"port": 82, "protocol": "UDP"}, {"port": 83, "targetPort": "missing"},
-    )  # fmt: skip
+    )
     one = pod("a", containers=[{"name": "side"}, {"name": "main", "ports": [HTTP]}])
     assert ports_of(wanted, one) == [
         {"name": "web", "port": 8080, "protocol": "TCP"}, {"name": "", "port": 8081, "protocol": "TCP"},
         {"name": "", "port": 82, "protocol": "UDP"},
-    ]  # fmt: skip
+    ]
 
 
 def test_a_service_selects_pods_with_all_its_labels_and_none_without_a_selector() -> None:
@@ -83,7 +83,7 @@ def test_endpoints_separate_ready_from_not_ready_addresses_and_omit_terminating_
     pods = [
         pod("b", ip="10.1.0.2"), pod("a", ready=READY, ip="10.1.0.1"), pod("c", phase="Succeeded", ip="10.1.0.3"),
         pod("d", ready=READY, deleting=True, ip="10.1.0.4"), pod("e", ready=READY),
-    ]  # fmt: skip
+    ]
     (subset,) = subsets_of(service({"port": 80}), pods)
     assert (addresses(subset, "addresses"), addresses(subset, "notReadyAddresses")) == (["10.1.0.1"], ["10.1.0.2"])
     assert subset["ports"] == [{"name": "", "port": 80, "protocol": "TCP"}]

@@ -140,7 +140,7 @@ def test_the_cloud_is_asked_about_a_silent_node_every_five_seconds(lab: ClusterL
 
 @pytest.mark.parametrize(("protocol", "state", "seconds"), [
     ("TCP", "", 120), ("TCP", "ESTABLISHED", 24 * 3600), ("UDP", "", 30),
-])  # fmt: skip
+])
 def test_a_tracked_connection_is_kept_for_the_time_of_its_state(protocol: str, state: str, seconds: int) -> None:
     table, key = Conntrack(), (protocol, "10.244.1.9", 40000, "10.96.0.10", 80)
     table.add(key, Endpoint("10.244.2.2", 80, "worker-2"), "default/web", 0)

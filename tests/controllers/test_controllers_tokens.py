@@ -25,7 +25,7 @@ def test_a_bootstrap_token_is_deleted_when_it_expires() -> None:
     world = World()
     for name, end in (("old", "2020-01-01T00:00:00Z"), ("soon", "2026-01-01T00:05:00Z"), ("kept", "")):
         made = {"metadata": {"name": f"bootstrap-token-{name}", "namespace": "kube-system"},
-                "type": "bootstrap.kubernetes.io/token", "stringData": {"expiration": end}}  # fmt: skip
+                "type": "bootstrap.kubernetes.io/token", "stringData": {"expiration": end}}
         world.ask(lambda api, made=made: api.create(SECRETS, made))
 
     def left() -> set[str]:
@@ -48,7 +48,7 @@ def test_the_address_of_the_cluster_is_signed_by_every_token() -> None:
     for name, end, use in (("abcdef", "2026-01-01T00:05:00Z", "true"), ("ghijkl", "", "false")):
         data = {"token-id": name, "token-secret": "0123456789abcdef", "expiration": end, "usage-bootstrap-signing": use}
         made = {"metadata": {"name": f"bootstrap-token-{name}", "namespace": "kube-system"},
-                "type": "bootstrap.kubernetes.io/token", "stringData": data}  # fmt: skip
+                "type": "bootstrap.kubernetes.io/token", "stringData": data}
         world.ask(lambda api, made=made: api.create(SECRETS, made))
     world.run(5)
     signed = info()

@@ -25,7 +25,7 @@ def node(zone: str, cpu: int, ready: str = "True", **labels: str) -> dict[str, A
         ("aabb", (4, 4), "aabb"), ("aaaa", (4, 4), "bbaa"), ("aaabbb", (8, 4), "aaaabb"),
         ("aaabb", (4, 4), None), ("aaaabbb", (4, 4), "aaaabbb"), ("aaaaaa", (4, 4, 4), "bcbcaa"),
     ],
-)  # fmt: skip
+)
 def test_zones_get_endpoints_by_their_cpu(endpoints: str, cpu: tuple[int, ...], hinted: str | None) -> None:
     nodes = [node(zone, amount) for zone, amount in zip("abc", cpu, strict=False)]
     nodes += [node("a", 64, "False"), node("", 64, **{"node-role.kubernetes.io/control-plane": ""})]
@@ -42,7 +42,7 @@ def test_zones_get_endpoints_by_their_cpu(endpoints: str, cpu: tuple[int, ...], 
         (["a"], ["a", "b"], "Insufficient number of endpoints"), (["a", ""], ["a", "b"], "do not have a zone"),
         (["a", "b"], ["a", "b", ""], "Insufficient Node information"), (["a"], ["a"], "Insufficient Node information"),
     ],
-)  # fmt: skip
+)
 def test_safeguards_prevent_hints(endpoints: list[str], zones: list[str], why: str) -> None:
     with pytest.raises(NoHints, match=why):
         allocate(endpoints, [node(zone, 4) for zone in zones])

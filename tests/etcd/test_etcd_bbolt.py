@@ -46,7 +46,7 @@ def page_of(data: bytes, flags: int) -> int:
     return next(
         at for at in range(2 * PAGE, len(data), PAGE)
         if struct.unpack_from("<QHHI", data, at)[:2] == (at // PAGE, flags)
-    )  # fmt: skip
+    )
 
 
 def test_a_written_database_can_be_read_back() -> None:

@@ -84,7 +84,7 @@ def test_each_second_of_expiries_is_spread_by_itself() -> None:
     late_ns = SECOND * 751 // 750
     assert Counter(lease.expires_ns for lease in lessor.leases.values()) == {
         10 * SECOND: 750, 10 * SECOND + late_ns: 1, 13 * SECOND: 750, 13 * SECOND + late_ns: 1, 16 * SECOND: 750,
-    }  # fmt: skip
+    }
 
 
 def test_the_state_machine_answers_lease_commands_and_moves_keys_between_leases() -> None:

@@ -130,7 +130,7 @@ def test_checksums_agree_and_a_corrupt_member_blocks_requests_to_the_cluster() -
     assert len({answer.hash for answer in hashes}) == 1 and hashes[0].revision == 21
     assert refused(cluster, leader, HashKv(99)) == (
         "OutOfRange", "etcdserver: mvcc: required revision is a future revision",
-    )  # fmt: skip
+    )
     ask(cluster, leader, AlarmRequest("ACTIVATE", hashes[0].header.member_id, "CORRUPT"))
     with pytest.raises(EtcdError, match="etcdserver: corrupt cluster") as refusal:
         cluster.run(cluster.client.put(b"a", b"b"))

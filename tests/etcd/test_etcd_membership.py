@@ -125,7 +125,7 @@ def test_a_learner_is_promoted_once_it_is_in_sync() -> None:
     assert cluster.ask("etcd-4", Range(b"a")).count == 0
     assert refused(cluster, leader, MemberPromote(learner.id)) == (
         "FailedPrecondition", "etcdserver: can only promote a learner member",
-    )  # fmt: skip
+    )
     cluster.no_bugs()
 
 
@@ -173,7 +173,7 @@ def test_changes_that_would_lose_the_quorum_are_refused() -> None:
     cluster.wait(1)
     assert refused(cluster, leader, MemberAdd((peer_url("etcd-9"),))) == (
         "Unavailable", "etcdserver: unhealthy cluster",
-    )  # fmt: skip
+    )
     said = next(line for line in cluster.of(LogLine) if "rejecting member add request; local member" in line.text)
     assert said.parent == next(event.id for event in cluster.of(ProcessExited) if event.source == f"{down}/etcd")
     up = next(host for host in cluster.hosts if host not in (leader, down))
@@ -188,18 +188,18 @@ def test_a_second_voter_is_not_added_before_the_first_has_started() -> None:
     cluster.ask(leader, MemberAdd((peer_url("etcd-8"),)))
     assert refused(cluster, leader, MemberAdd((peer_url("etcd-9"),))) == (
         "FailedPrecondition", "etcdserver: re-configuration failed due to not enough started members",
-    )  # fmt: skip
+    )
 
 
 def test_invalid_members_are_refused_with_etcds_errors() -> None:
     cluster, leader = running_cluster()
     assert refused(cluster, leader, MemberAdd(("no url",))) == (
         "InvalidArgument", "etcdserver: given member URLs are invalid",
-    )  # fmt: skip
+    )
     for url in (peer_url("etcd-1"), peer_url(cluster.kernel.hosts["etcd-1"].ip)):
         assert refused(cluster, leader, MemberAdd((url,))) == (
             "FailedPrecondition", "etcdserver: Peer URLs already exists",
-        )  # fmt: skip
+        )
     for body in (MemberRemove(1), MemberPromote(1), MemberUpdate(1, (peer_url("etcd-9"),))):
         assert refused(cluster, leader, body) == ("NotFound", "etcdserver: member not found")
 

@@ -41,7 +41,7 @@ REVISIONS = st.integers(-1, 14)
 PUTS = st.builds(
     Put, KEYS, st.binary(max_size=2), st.sampled_from([0, 0, 7, 8]), st.booleans(),
     ignore_lease=st.just(False), ignore_value=st.just(False),
-) | st.builds(Put, KEYS, st.just(b""), ignore_value=st.just(True))  # fmt: skip
+) | st.builds(Put, KEYS, st.just(b""), ignore_value=st.just(True))
 DELETES = st.builds(DeleteRange, KEYS, ENDS, st.booleans())
 RANGES = st.builds(Range, KEYS, ENDS, revision=REVISIONS, limit=st.integers(0, 3))
 TARGETS = st.sampled_from(["mod", "version"])

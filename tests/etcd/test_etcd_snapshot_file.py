@@ -101,7 +101,7 @@ def test_keys_and_values_are_serialized_as_protobuf_does_it() -> None:
         message = kv_pb2.KeyValue(
             key=kv.key, value=kv.value, create_revision=kv.create_revision, mod_revision=kv.mod_revision,
             version=kv.version, lease=kv.lease,
-        )  # fmt: skip
+        )
         assert content(kv, tombstone=False) == message.SerializeToString(deterministic=True)
         assert schema.parse_key_value(message.SerializeToString()) == kv
 
@@ -129,7 +129,7 @@ def test_members_alarms_and_users_are_restored() -> None:
         consistent_index=9, term=2, members=sorted(MEMBERS, key=lambda member: f"{member.id:x}"), removed=[77],
         alarms=[RaisedAlarm(MEMBERS[0].id, "NOSPACE")], auth_enabled=True, auth_revision=4,
         users=[StoredUser("root", b"hash", ("root",))], roles=[StoredRole("root", ())],
-    )  # fmt: skip
+    )
     assert decode(encode(contents)) == contents
 
 
@@ -211,7 +211,7 @@ def test_real_etcdutl_reports_the_same_status(saved: Path) -> None:
     told = json.loads(must("etcdutl", "snapshot", "status", "ours.db", "-w", "json", folder=saved))
     assert told == {
         "hash": ours.hash, "revision": ours.revision, "totalKey": ours.total_key, "totalSize": ours.total_size,
-    }  # fmt: skip
+    }
 
 
 def test_real_etcdutl_refuses_damaged_files_with_the_same_errors(saved: Path) -> None:

@@ -21,7 +21,7 @@ WRITES = (
     (Put(b"c", b"1", 5),), (Put(b"a", b"44"), Put(b"x", b"0")), (Put(b"d", b"2"),), (Put(b"b", b"5"),),
     (DeleteRange(b"x"), Put(b"a", b"4")), (Put(b"a", b"3"), Put(b"y", b"")), (DeleteRange(b"y"),),
     (Put(b"c", b"6", 5),),
-)  # fmt: skip
+)
 
 
 def filled(compacted: int = 0) -> MvccStore:
@@ -89,7 +89,7 @@ def test_a_txn_is_checked_whole_before_anything_is_written() -> None:
         (Put(b"n", b"", ignore_value=True), "key not found"), (Put(b"n", b"", ignore_lease=True), "key not found"),
         (Put(b"n", b"", 6), "lease not found"), (Range(b"a", revision=3), "compacted"),
         (Range(b"a", revision=11), "future"),
-    ):  # fmt: skip
+    ):
         for ops in ((op,), (Put(b"m", b""), Txn((never,), (), (op,)))):
             with pytest.raises(EtcdError, match=message):
                 store.txn(Txn((), ops, ()), lease_exists=lambda id: id == 5)
@@ -120,7 +120,7 @@ def test_records_size_and_history_survive_compaction_and_loading(compacted: int)
     kept = [
         each for each in everything
         if each.main >= compacted or (each.main == replaced[each.kv.key] and not each.tombstone)
-    ]  # fmt: skip
+    ]
     for one in (store, MvccStore.load(store.dump())):
         assert list(one.versions()) == kept
         assert one.size_bytes == sum(len(each.kv.key + each.kv.value) for each in kept if not each.tombstone)
@@ -155,7 +155,7 @@ def test_a_flipped_bit_changes_one_value_and_its_event(compacted: int, place: in
     store = filled(compacted)
     store.put(Put(b"empty", b""))
     wanted = [each._replace(kv=replace(each.kv, value=value)) if each.kv is store.get(key) else each
-              for each in store.versions()]  # fmt: skip
+              for each in store.versions()]
     assert store.flip_bit(place) == key
     assert store.get(key).value == value and list(store.versions()) == wanted
     store.put(Put(b"0", b"abc"))

@@ -75,7 +75,7 @@ def test_simtest_faults_become_cluster_faults_and_differences_are_noted() -> Non
     assert faults_of(document) == [
         "hang-process", "resume-process", "tear-disk", "crash-host", "heal-disk", "restart-host", "cut-link",
         "cut-link", "heal-cut-link", "heal-cut-link", "heal-all",
-    ]  # fmt: skip
+    ]
     assert joined == [("add-learner etcd-new-1/etcd", 3), ("add-voter etcd-new-1/etcd", 4)]
     assert notes == (
         "no message arrives twice, because this network does not duplicate any",

@@ -37,7 +37,7 @@ def made_outside(at_s: int, host: str = "") -> str:
 def made_inside() -> str:
     subject = subject_for("shop", ("b.test", "a.test", "fd00::1", "10.0.0.1"), ("second", "first"))
     return issued(cluster_authority(1, DEFAULT_EPOCH_S), subject, p256.key_from(1, "shop"), DEFAULT_EPOCH_S, 600,
-                  x509.SERVER_AUTH)  # fmt: skip
+                  x509.SERVER_AUTH)
 
 
 @pytest.mark.parametrize("ahead_s", [30, 3 * DAY_S, -3 * DAY_S])
@@ -85,7 +85,7 @@ def test_a_kubelet_renews_a_certificate_from_outside_by_the_outside_clock() -> N
     status = {
         "conditions": [{"type": "Issued", "status": "True"}], "certificateChain": chain,
         "beginRefreshAt": format_time((now_s + 1800) * SECOND),
-    }  # fmt: skip
+    }
 
     async def get(*_: object, **__: object) -> dict[str, Any]:
         return {"status": status}

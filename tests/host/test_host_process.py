@@ -32,7 +32,7 @@ class SlowPipe:
         self.call(1, "open", {
             "folder": str(folder.path), "branch": "main", "name": "main", "pace": "real-time", "plugins": [],
             "checkpoint_bytes": 0,
-        })  # fmt: skip
+        })
 
     def call(self, number: int, operation: str, arguments: dict[str, Any]) -> None:
         self._calls.append(pack(Kind.CALL, number, operation, arguments, ""))

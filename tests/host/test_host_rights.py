@@ -86,7 +86,7 @@ def test_a_composed_request_is_judged_by_the_api_server(
     ("impersonate", "users", 'APIGroups:[""], Resources:["users"]'),
     ("approve", "signers", 'APIGroups:["certificates.k8s.io"], Resources:["signers"]'),
     ("create", "tokenreviews", 'APIGroups:["authentication.k8s.io"], Resources:["tokenreviews"]'),
-])  # fmt: skip
+])
 def test_a_question_may_name_a_resource_that_is_not_stored(
     viewer: RunViewer, verb: str, resource: str, rule: str
 ) -> None:
@@ -135,7 +135,7 @@ def test_a_composed_request_carries_an_object_that_the_api_server_accepts(viewer
     patch = ask(viewer, "GET", "/rights/body", "verb=patch&resource=pods&name=tried&namespace=default")["text"]
     reply = ask(viewer, "POST", "/request", body={
         **boss, "verb": "patch", "resource": "pods", "name": "tried", "body": patch,
-    })  # fmt: skip
+    })
     assert reply["code"] == 200 and reply["event"]
     stored = ask(viewer, "GET", "/rights/body", "verb=update&resource=pods&name=tried&namespace=default")["text"]
     assert "tried: 'yes'" in stored or 'tried: "yes"' in stored

@@ -47,7 +47,7 @@ POD = "apiVersion: v1\nkind: Pod\nmetadata: {name: a}\n"
     ("  - say: a\n    start: {cluster: {scheduler: {plugins: [{file: /etc/hostname}]}}}", 8, "in this cluster"),
     ("  - say: a\n    question: {ask: q, options: [{text: a, right: 'true'}]}", 8, "at least 2"),
     ("  - say: &a " + "x" * 3000 + "\n    subjects: [" + "*a, " * 400 + "]", 7, "larger than 1 MiB"),
-], ids=lambda value: str(value)[:30])  # fmt: skip
+], ids=lambda value: str(value)[:30])
 def test_a_mistake_is_named_with_its_line(steps: str, line: int, words: str) -> None:
     with pytest.raises(LessonError) as raised:
         read(HEAD + steps + "\n")

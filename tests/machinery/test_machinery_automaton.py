@@ -14,7 +14,7 @@ PATTERNS = st.recursive(ATOMS, lambda inner: st.one_of(
     st.tuples(inner, inner).map("".join),
     st.tuples(inner, inner).map(lambda two: f"({two[0]}|{two[1]})"),
     st.tuples(inner, st.sampled_from(["*", "+", "?", "{1,2}", "{2}"])).map(lambda two: f"(?:{two[0]}){two[1]}"),
-), max_leaves=8)  # fmt: skip
+), max_leaves=8)
 
 
 @given(PATTERNS, st.text("ab1 A", max_size=8), st.sampled_from([0, re.IGNORECASE]))

@@ -318,7 +318,7 @@ def test_answers_in_protobuf_say_what_json_would() -> None:
 @pytest.mark.parametrize(("query", "agent", "pretty"), [
     ({}, "curl/8.5.0", True), ({}, "kubectl/v1.37.0", False), ({"pretty": "true"}, "kubectl/v1.37.0", True),
     ({"pretty": "0"}, "curl/8.5.0", False),
-])  # fmt: skip
+])
 def test_people_get_indented_json(query: dict[str, str], agent: str, pretty: bool) -> None:
     assert is_pretty(query, agent) == pretty
     assert encode_body({"a": {"b": 1}}, pretty=pretty).count(b"\n") == (4 if pretty else 1)
@@ -434,7 +434,7 @@ CONTAINERS = st.fixed_dictionaries({"name": WORDS}, optional={
     "ports": st.lists(st.fixed_dictionaries({"containerPort": NUMBERS}), min_size=1, max_size=2),
     "securityContext": st.fixed_dictionaries({"runAsUser": LARGE_NUMBERS, "privileged": st.booleans()}),
     "livenessProbe": st.fixed_dictionaries({"tcpSocket": st.fixed_dictionaries({"port": NUMBERS | WORDS})}),
-})  # fmt: skip
+})
 
 
 @settings(max_examples=40)

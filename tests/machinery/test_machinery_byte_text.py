@@ -7,7 +7,7 @@ from orrery.machinery.encoding.byte_text import ByteReader, bytes_of, text_of
 SAMPLES = (
     b"", b"plain\r\n", "é한글\U0001f680".encode(), bytes(range(256)) * 3, b"\xff\xfe\xc3", "a\uf780\uf7ffb".encode(),
     b"\xef\x9e\x80\xef", b"\xed\xa0\x80",
-)  # fmt: skip
+)
 
 
 @pytest.mark.parametrize("data", SAMPLES)

@@ -17,7 +17,7 @@ from orrery.machinery.cel.types import DYN, of_schema
 SELF = {
     "name": "web", "replicas": 3, "share": 0.5, "labels": {"app": "web", "tier": "b"}, "items": [{"a": 1}, {"a": 2}],
     "namespace": "demo", "x-y": 1, "none": None,
-}  # fmt: skip
+}
 
 
 def value(text: str) -> Any:
@@ -118,7 +118,7 @@ SCHEMA = {
         "replicas": {"type": "integer"}, "items": {"type": "array", "items": ITEM}, "name": {"type": "string"},
         "size": {"x-kubernetes-int-or-string": True}, "x-y": {"type": "string"},
     },
-}  # fmt: skip
+}
 SELF_TYPE = of_schema(SCHEMA, "selfType", root=True)
 assert SELF_TYPE is not None
 
@@ -196,7 +196,7 @@ VALUES = st.sampled_from([
     "true", "null", "0", "-1", "2u", "1e308", "0.0 / 0.0", "''", "'1s'", "b'a'", "[]", "[1, 'a']", "[[2.5]]", "{}",
     "{1: 'a', 'b': 2}", "self", "self.name", "x", "int", "self.?nope", "duration('1s')", "timestamp(0)", "ip('::1')",
     "quantity('1')", "semver('1.0.0')", "url('/a')", "cidr('10.0.0.0/8')", "format.uuid()",
-])  # fmt: skip
+])
 NAMES = [name for name in signatures() if name[0].isalpha()]
 FORMS = st.sampled_from([
     *(f"({{}}) {sign} ({{}})" for sign in ("+", "-", "/", "%", "<", "==", "in", "&&")),
@@ -204,7 +204,7 @@ FORMS = st.sampled_from([
     *(f"{name}({given})" for name in NAMES for given in ("{}", "{}, {}")),
     *(f"({{}}).{name}({given})" for name in NAMES if "." not in name for given in ("", "{}")),
     "-({})", "({})[{}]", "({})[?{}]", "({}).?a", "has(({}).a)", "[?{}]", "{{{}: {}}}", "({}) ? 1 : {}",
-])  # fmt: skip
+])
 
 
 @st.composite

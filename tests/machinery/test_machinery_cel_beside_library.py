@@ -34,7 +34,7 @@ FORMS = {
         ("self.labels[{}]", "text"), ("({} ? {} : {})", "bool", "text", "text"),
     ],
     "list": [("({} + {})", "list", "list"), ("{}.map(x, x * 2)", "list"), ("{}.filter(x, x > 1)", "list")],
-}  # fmt: skip
+}
 
 
 @st.composite

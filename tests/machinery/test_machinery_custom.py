@@ -31,7 +31,7 @@ def definition(spec: Document, **version: Any) -> Document:
             "group": "example.com", "scope": "Namespaced", "names": {"plural": "crontabs", "kind": "CronTab"},
             "versions": [first],
         },
-    }  # fmt: skip
+    }
     return apply_defaults(CUSTOMRESOURCEDEFINITIONS, document)
 
 
@@ -90,7 +90,7 @@ def test_a_schema_must_be_structural(spec: Document, complaint: str) -> None:
     ({"size": "abcde", "other": 2}, True), ({"size": "abcd"}, False), ({"sizes": ["abcde"], "other": 2}, True),
     ({"sizes": ["abcde", "a"]}, False), ({"named": [{"name": "b"}, {"name": "a", "size": "abcde"}]}, True),
     ({"named": [{"name": "c", "size": "abcde"}]}, False),
-])  # fmt: skip
+])
 def test_a_stricter_schema_tolerates_only_values_that_stay(new: Document, kept: bool) -> None:
     text = {"type": "string", "maxLength": 3}
     item = {"type": "object", "properties": {"name": {"type": "string"}, "size": text}}
@@ -105,7 +105,7 @@ def test_a_stricter_schema_tolerates_only_values_that_stay(new: Document, kept: 
     (".spec.a", None), (".spec.none", "is an invalid path: does not refer to a valid field"),
     (".spec", "must point to a field of type string, boolean or integer"),
     (".metadata.name", "must not point to fields in metadata"),
-])  # fmt: skip
+])
 def test_selectable_fields_are_plain_values_of_the_schema(path: str, complaint: str | None) -> None:
     crd = definition({"type": "object", "properties": {"a": {"type": "string"}}})
     crd["spec"]["versions"][0]["selectableFields"] = [{"jsonPath": path}]
@@ -139,7 +139,7 @@ def test_the_name_of_a_definition_is_plural_and_group() -> None:
         ({"type": "string"}, None, 'spec.a in body must be of type string: "null"'),
         ({"type": "object", "x-kubernetes-embedded-resource": True}, {"kind": "X"}, "a.apiVersion: Required value"),
     ],
-)  # fmt: skip
+)
 def test_an_object_must_fit_its_schema(schema: Document, value: Any, complaint: str) -> None:
     assert complaint in "\n".join(problems({"properties": {"a": schema}}, {"a": value}))
 
@@ -196,7 +196,7 @@ def test_versions_are_ordered_by_stability() -> None:
     names = ["foo1", "v1", "v11alpha2", "v3beta1", "v10", "v11beta2", "v2", "v12alpha1", "v10beta3", "foo10"]
     assert sorted(names, key=version_order) == [
         "v10", "v2", "v1", "v11beta2", "v10beta3", "v3beta1", "v12alpha1", "v11alpha2", "foo1", "foo10",
-    ]  # fmt: skip
+    ]
 
 
 def test_columns_show_what_their_paths_find() -> None:

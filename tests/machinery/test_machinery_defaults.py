@@ -92,7 +92,7 @@ def test_missing_requests_default_to_the_limits() -> None:
     ({"requests": {"cpu": "1"}}, [{"limits": {"cpu": "1"}}, {}], {"requests": {"cpu": "1"}}),
     ({"requests": {"cpu": "1"}}, [{"limits": {"hugepages-2Mi": "4Mi"}}],
      {"limits": {"hugepages-2Mi": "4Mi"}, "requests": {"cpu": "1", "hugepages-2Mi": "4Mi"}}),
-])  # fmt: skip
+])
 def test_resources_of_whole_pods_follow_from_their_containers(
     whole: dict[str, Any], containers: list[dict[str, Any]], filled: dict[str, Any]
 ) -> None:

@@ -19,7 +19,7 @@ def test_both_documents_list_the_values() -> None:
     name = "io.k8s.api.apps.v1.DeploymentStrategy"
     for schemas in (
         openapi.document("apps", "v1")["components"]["schemas"], openapi_v2.document()["definitions"]
-    ):  # fmt: skip
+    ):
         assert schemas[name]["properties"]["type"]["enum"] == ["Recreate", "RollingUpdate"]
         assert "enum" not in schemas["io.k8s.api.apps.v1.Deployment"]["properties"]["kind"]
 

@@ -59,7 +59,7 @@ CASES = [
     (r.NODES, "spec", "{podPreemptionPolicy: {}, unschedulable: true}", "{unschedulable: true}"),
     (r.LEASES, "spec", "{holderIdentity: a, strategy: x, preferredHolder: b}", "{holderIdentity: a}"),
     (r.RESOURCESLICES, "spec", SLICE, "{devices: [{name: a, attributes: {x: {}, y: {int: 1}}}, {name: b}]}"),
-]  # fmt: skip
+]
 
 
 @pytest.mark.parametrize(("kind", "path", "sent", "kept"), CASES, ids=lambda value: getattr(value, "kind", None))

@@ -17,7 +17,7 @@ ROOT, WEB = cluster_authority(1, NOW), subject_for("web", ["web"])
     (ec.derive_private_key(7, ec.SECP384R1()), "ECDSA", "ecdsa_secp384r1_sha384"),
     (ed25519.Ed25519PrivateKey.generate(), "ECDSA", "ed25519"),
     (rsa.generate_private_key(65537, 1024), "RSA", "rsa_pss_rsae_sha256"),
-])  # fmt: skip
+])
 def test_suite_and_signature_fit_the_servers_key(key: rsa.RSAPrivateKey, kind: str, algorithm: str) -> None:
     public = key.public_key().public_bytes(Encoding.DER, PublicFormat.SubjectPublicKeyInfo)
     shown = x509.pem(x509.CERTIFICATE, ROOT.sign(WEB, public, NOW, 60, ()))
@@ -43,7 +43,7 @@ def test_only_an_authority_may_stand_between(is_authority: bool, problem: str) -
     between = Authority("between", key, x509.issue(
         x509.CertificateSubject("between"), key.public.der, ROOT.name, ROOT.key, not_before_s=NOW,
         not_after_s=NOW + 60, is_authority=is_authority,
-    ), NOW + 60)  # fmt: skip
+    ), NOW + 60)
     leaf, bundle = issued(between, WEB, p256.key_from("web"), NOW, 60), cluster_authority(2, NOW).pem + ROOT.pem
     assert tls.problem(leaf + between.pem, bundle, NOW * 10**9, x509.SERVER_AUTH, "web") == problem
     assert tls.problem(leaf, bundle, NOW * 10**9, x509.SERVER_AUTH, "web") == tls.UNKNOWN_AUTHORITY

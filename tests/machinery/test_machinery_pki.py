@@ -68,7 +68,7 @@ def authority() -> bytes:
     return x509.issue(
         x509.CertificateSubject("kubernetes"), KEY.public.der, "kubernetes", KEY, not_before_s=NOW,
         not_after_s=NOW + 10**9, is_authority=True,
-    )  # fmt: skip
+    )
 
 
 def test_certificates_are_valid_for_other_implementations() -> None:
@@ -77,7 +77,7 @@ def test_certificates_are_valid_for_other_implementations() -> None:
     made = x509.issue(
         subject, p256.key_from(8).public.der, "kubernetes", KEY, not_before_s=NOW, not_after_s=NOW + 60,
         purposes=[x509.CLIENT_AUTH, x509.SERVER_AUTH],
-    )  # fmt: skip
+    )
     theirs = load_der_x509_certificate(made)
     theirs.verify_directly_issued_by(ca)
     assert theirs.subject.rfc4514_string() == "CN=system:node:a,O=x,O=system:nodes"
@@ -102,7 +102,7 @@ BAD_ECDSA, BAD_RSA = "x509: ECDSA verification failure", "crypto/rsa: verificati
     (RSA_KEY, {"algorithm": hashes.SHA256()}, BAD_RSA), (RSA_KEY, {"algorithm": hashes.SHA512()}, BAD_RSA),
     (RSA_KEY, {"algorithm": hashes.SHA256(), "rsa_padding": PSS}, BAD_RSA),
     (ed25519.Ed25519PrivateKey.generate(), {"algorithm": None}, "x509: Ed25519 verification failure"),
-])  # fmt: skip
+])
 def test_requests_of_openssl_are_read_checked_and_signed(key: Any, how: dict[str, Any], problem: str) -> None:
     name = Name([NameAttribute(NameOID.ORGANIZATION_NAME, "team"), NameAttribute(NameOID.COMMON_NAME, "jane")])
     builder = CertificateSigningRequestBuilder().subject_name(name)
@@ -142,7 +142,7 @@ def test_private_keys_can_be_used_by_openssl() -> None:
 @pytest.mark.parametrize("subject", [
     x509.CertificateSubject(""), x509.CertificateSubject("지수", ("a", "b"), ("*.a.b", "c"), ("10.0.0.1", "::1")),
     x509.CertificateSubject("system:node:" + "n" * 63, ("system:nodes",)),
-])  # fmt: skip
+])
 def test_the_library_and_plain_python_write_and_read_the_same(subject: x509.CertificateSubject) -> None:
     for number, purposes in enumerate([(), (x509.CLIENT_AUTH,), (x509.SERVER_AUTH, x509.CLIENT_AUTH)]):
         secret = p256.key_from(number).secret

@@ -110,7 +110,7 @@ WRONG: list[tuple[dict[str, Any], str, str]] = [
     ({"topologySpreadConstraints": spread(nodeTaintsPolicy="Maybe")},
      "spec.topologySpreadConstraints[0].nodeTaintsPolicy",
      'Unsupported value: "Maybe": supported values: "Honor", "Ignore"'),
-]  # fmt: skip
+]
 
 
 @pytest.mark.parametrize(("spec", "field", "message"), WRONG, ids=[f"{each[1]}" for each in WRONG])

@@ -31,7 +31,7 @@ PLAIN = "[{name: a, resources: {requests: {cpu: 1}}}, {name: b}]"
         "spec.resources.requests: Forbidden: pod-level resource requests cannot be removed",
         "spec: Forbidden: only cpu and memory resources are mutable at pod-level",
     ]),
-])  # fmt: skip
+])
 def test_only_cpu_and_memory_can_be_resized(old: str, new: str, expected: list[str]) -> None:
     before, after = ({"spec": yaml.safe_load(text)} for text in (old, new))
     assert [str(cause) for cause in resizing.check(after, before)] == expected
@@ -69,10 +69,10 @@ STAYS = ["status.containerStatuses[0].state: Forbidden: may not be transitioned 
         'status.containerStatuses[0].allocatedResourcesStatus[1].name: Invalid value: "cpu": must match one of the '
         "container's resource requests",
     ]),
-])  # fmt: skip
+])
 def test_a_status_fits_the_pod(spec: str, old: str, new: str, expected: list[str]) -> None:
     before, after = ({"metadata": {"name": "web"}, "spec": yaml.safe_load(spec), "status": yaml.safe_load(text)}
-                     for text in (old, new))  # fmt: skip
+                     for text in (old, new))
     assert [str(cause) for cause in validate_status(r.PODS, after, before)] == expected
 
 
@@ -86,4 +86,4 @@ def test_a_client_that_does_not_know_parts_of_a_status_keeps_them() -> None:
     assert strategy.prepare_for_status({**old, "status": sent}, old)["status"] == {
         "phase": "Running", "observedGeneration": 4, "resourceClaimStatuses": claims,
         "conditions": [{"type": "Own", "observedGeneration": 3}, {"type": "Ready", "observedGeneration": 5}],
-    }  # fmt: skip
+    }

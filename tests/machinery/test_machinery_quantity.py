@@ -64,7 +64,7 @@ def test_an_invalid_quantity_is_rejected(text: str) -> None:
 @pytest.mark.parametrize(("text", "why"), [
     ("1gb", "quantities must match"), ("5GB", "quantities must match"), ("1gi", "quantities must match"),
     ("5K", "suffix"), ("1KiKi", "suffix"),
-])  # fmt: skip
+])
 def test_the_message_tells_foreign_letters_from_unknown_suffixes(text: str, why: str) -> None:
     with pytest.raises(ValueError, match=why):
         quantity.nano(text)

@@ -24,7 +24,7 @@ OLD_TEMPLATES = {
     "sysctls": "{hostNetwork: true, securityContext: {sysctls: [{name: net.ipv4.a, value: '1'}]}}",
     "capabilities": "{containers: [{name: a, image: b, securityContext: "
                     "{allowPrivilegeEscalation: false, capabilities: {add: [CAP_SYS_ADMIN]}}}]}",
-}  # fmt: skip
+}
 
 
 def made(kind: Resource, spec: str, **more: Any) -> dict[str, Any]:
@@ -38,7 +38,7 @@ def workload(kind: Resource, pod: str, image: str = "b") -> dict[str, Any]:
     spec = {"containers": [{"name": "a", "image": image}], **yaml.safe_load(pod)}
     return apply_defaults(kind, {**found, "spec": {**found["spec"], "template": {
         "metadata": {"labels": {"app": "a"}}, "spec": spec,
-    }}})  # fmt: skip
+    }}})
 
 
 @pytest.mark.parametrize("kind", WORKLOADS, ids=lambda kind: kind.kind)
@@ -70,7 +70,7 @@ def test_a_stateful_set_with_an_invalid_template_can_be_scaled() -> None:
 
 POLICY = "{podSelector: {}, policyTypes: [Ingress], ingress: [{from: [{ipBlock: {cidr: %s}}]}]}"
 INGRESS = "{rules: [{host: '%s', http: {paths: [{pathType: Prefix, path: no, backend: {service: " \
-          "{name: a, port: {number: 80}}}}]}}]}"  # fmt: skip
+          "{name: a, port: {number: 80}}}}]}}]}"
 
 
 @pytest.mark.parametrize(("kind", "old", "new", "fields"), [
@@ -81,7 +81,7 @@ INGRESS = "{rules: [{host: '%s', http: {paths: [{pathType: Prefix, path: no, bac
     (r.PODDISRUPTIONBUDGETS, "{selector: {matchLabels: {a: '-'}}}", "{selector: {matchLabels: {a: '.'}}}", []),
     (r.PODDISRUPTIONBUDGETS, "{selector: {matchLabels: {a: b}}}", "{selector: {matchLabels: {a: '.'}}}",
      ["spec.selector.matchLabels"]),
-])  # fmt: skip
+])
 def test_other_kinds_tolerate_old_values_too(kind: Resource, old: str, new: str, fields: list[str]) -> None:
     before, after = made(kind, old), made(kind, new)
     assert [cause.field for cause in validate_update(kind, after, before)] == fields

@@ -60,7 +60,7 @@ def expect(causes: list[StatusCause], parts: list[str]) -> None:
         "uncorrelatable portion of the schema within spec.validation.openAPIV3Schema.properties[spec]",
     ]),
     ('type: integer, x-validations: [{rule: self > 0, message: "a\\rb"}]', [": must not contain line breaks"]),
-])  # fmt: skip
+])
 def test_a_field(field: str, errors: list[str]) -> None:
     expect(validate_create(DEFINITIONS, definition(f"type: object, properties: {{spec: {{{field}}}}}")), errors)
 
@@ -79,14 +79,14 @@ def test_a_field(field: str, errors: list[str]) -> None:
     ("type: object", "selectableFields: [{jsonPath: '.a[0]'}]", ["spec.selectableFields[0].jsonPath: Invalid value"]),
     ("type: object, properties: {a: {type: object, additionalProperties: {type: string}}}",
      "selectableFields: [{jsonPath: .a.b}]", []),
-])  # fmt: skip
+])
 def test_a_version(root: str, version: str, errors: list[str]) -> None:
     expect(validate_create(DEFINITIONS, definition(root, version)), errors)
 
 
 @pytest.mark.parametrize(("approval", "errors"), [
     ("https://example.com/pull/1", []), ("unapproved, an experiment", []), ("yes", ["with either a URL or a reason"]),
-])  # fmt: skip
+])
 def test_a_protected_group(approval: str, errors: list[str]) -> None:
     marked = put(definition(group="a.k8s.io"), "metadata", "annotations", value={APPROVAL: approval})
     expect(validate_create(DEFINITIONS, marked), errors)

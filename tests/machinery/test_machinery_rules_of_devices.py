@@ -54,7 +54,7 @@ def of_slice(device: str, **spec: Any) -> list[StatusCause]:
     ("{skipNodeOperations: [NodePrepareResources, All]}", [
         "skipNodeOperations[1]: Unsupported value", "skipNodeOperations: Invalid value",
     ]),
-])  # fmt: skip
+])
 def test_the_results_of_an_allocation(result: str, errors: list[str]) -> None:
     expect(of_status(yaml.safe_load(result)), "status.allocation.devices.results[0]", errors)
 
@@ -70,7 +70,7 @@ def test_the_results_of_an_allocation(result: str, errors: list[str]) -> None:
         '[0].networkData.ips[0]: Invalid value: "10.0.0.5": must be a valid address in CIDR form',
         '[0].networkData.ips[1]: Invalid value: "010.0.0.5/24": must be in canonical form ("10.0.0.5/24")',
     ]),
-])  # fmt: skip
+])
 def test_what_drivers_report(reports: str, errors: list[str]) -> None:
     expect(of_status({}, *yaml.safe_load(reports)), "status.devices", errors)
 
@@ -89,14 +89,14 @@ def test_what_drivers_report(reports: str, errors: list[str]) -> None:
         f'{TAKEN}[cpu].mapping.capacityKey: Not found: "cores"', f"{TAKEN}[cpu].mapping.capacityMultiplier: Required",
         f'{TAKEN}[cpu].overhead.perPod: Invalid value: "-1": must be non-negative',
     ]),
-])  # fmt: skip
+])
 def test_the_devices_of_a_slice(device: str, errors: list[str]) -> None:
     expect(of_slice(device), "spec.devices[0]", errors)
 
 
 @pytest.mark.parametrize(("attributes", "errors"), [
     ("{size: {string: half}}", []), ("{}", [": Required value"]), ("{gpu.io/size: {int: 1}}", [": Invalid value"]),
-])  # fmt: skip
+])
 def test_partitions_name_their_type(attributes: str, errors: list[str]) -> None:
     device = f"attributes: {attributes}, consumesCounters: [{{counterSet: a, counters: {{b: {{value: '1'}}}}}}]"
     causes = of_slice(device, allNodes=True, partitionTypeAttribute="gpu.io/size")

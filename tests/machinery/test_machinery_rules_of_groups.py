@@ -33,7 +33,7 @@ ALWAYS = "validations: [{expression: 'true'}]"
 KEY = p256.key_from(1, "pod")
 ROOT = x509.pem(x509.CERTIFICATE, x509.issue(
     x509.CertificateSubject("a"), KEY.public.der, "a", KEY, not_before_s=0, not_after_s=1, is_authority=True
-))  # fmt: skip
+))
 WITH_HEADER = ROOT.replace("-----\n", "-----\nComment: a\n\n", 1)
 SECRET = x509.pem(x509.PRIVATE_KEY, x509.private_key_der(KEY))
 
@@ -94,7 +94,7 @@ def expect(found: list[Any], starts: list[str]) -> None:
     (r.VALIDATINGADMISSIONPOLICIES, POLICY % ("pods", (
         "validations: [{expression: 'true', messageExpression: 'authorizer.requestResource.check(\"get\").reason()'}]"
     )), ["spec.validations[0].messageExpression: Invalid value"]),
-])  # fmt: skip
+])
 def test_what_is_refused(kind: Resource, content: str, errors: list[str]) -> None:
     expect(validate_create(kind, sent(kind, content)), errors)
 
@@ -104,7 +104,7 @@ def test_what_is_refused(kind: Resource, content: str, errors: list[str]) -> Non
     (r.CSISTORAGECAPACITIES, "nodeTopology: {matchLabels: {beta.kubernetes.io/os: linux}}", "nodeTopology.matchLabels"),
     (r.CSIDRIVERS, "spec: {tokenRequests: [{audience: a}]}", "spec.serviceAccountTokenInSecrets is unset"),
     (r.RESOURCESLICES, "spec: {driver: GPU.io}", "spec.driver: driver names should be lowercase"),
-])  # fmt: skip
+])
 def test_what_is_warned_of(kind: Resource, content: str, start: str) -> None:
     expect(warnings.of(sent(kind, content)), [start])
 
@@ -114,7 +114,7 @@ def test_what_is_warned_of(kind: Resource, content: str, start: str) -> None:
     ("a.io:b:c:d", ROOT, ["a lowercase RFC 1123 subdomain"]),
     ("a.io:b:c", ROOT + ROOT, ["duplicate trust anchor (indices [0 1])"]),
     ("a.io:b:c", ROOT + ROOT + WITH_HEADER + SECRET, ["entry 2 has PEM block headers", "entry 3 has bad block type"]),
-], ids=["windows", "name", "twice", "others"])  # fmt: skip
+], ids=["windows", "name", "twice", "others"])
 def test_a_trust_bundle(name: str, text: str, problems: list[str]) -> None:
     bundle = sent(r.CLUSTERTRUSTBUNDLES, {"spec": {"signerName": "a.io/b", "trustBundle": text}}, name)
     expect([cause.message.partition('": ')[2] for cause in validate_create(r.CLUSTERTRUSTBUNDLES, bundle)], problems)
@@ -132,7 +132,7 @@ def of_status(kind: Resource, old: Document, status: Document) -> list[Any]:
     (ROOT + ROOT, []), (ROOT + SECRET, ["only CERTIFICATE PEM blocks are allowed"]),
     (WITH_HEADER, ["no PEM block headers"]), (ROOT + x509.pem(x509.CERTIFICATE, b"a"), ["x509: malformed"]),
     ("text", ["must contain at least one"]),
-], ids=["chain", "key", "header", "malformed", "none"])  # fmt: skip
+], ids=["chain", "key", "header", "malformed", "none"])
 def test_what_a_signer_writes(text: str, problems: list[str]) -> None:
     kind = r.CERTIFICATESIGNINGREQUESTS
     causes = of_status(kind, sent(kind, {}), {"certificate": encoded(text.encode())})
@@ -143,7 +143,7 @@ def pod_request(stub: bytes) -> Document:
     return sent(r.PODCERTIFICATEREQUESTS, {"spec": {
         "signerName": "a.io/b", "podName": "a", "podUID": "1", "serviceAccountName": "a", "serviceAccountUID": "2",
         "nodeName": "a", "nodeUID": "3", "maxExpirationSeconds": 9000, "stubPKCS10Request": encoded(stub),
-    }})  # fmt: skip
+    }})
 
 
 def test_the_key_of_a_pod_must_be_strong() -> None:
@@ -162,7 +162,7 @@ def test_the_key_of_a_pod_must_be_strong() -> None:
     (7200, "web", {"beginRefreshAt": "1970-01-01T01:50:01Z"}, ["at least 10 minutes before status.notAfter"]),
     (7200, "web", {"conditions": None}, ["status: Invalid value: status is immutable unless transitioning"]),
     (7200, "web", {"conditions": [{"type": "Issued", "status": "True"}]}, ["lastTransitionTime: Req", "reason: Req"]),
-])  # fmt: skip
+])
 def test_the_certificate_of_a_pod(lifetime_s: int, host: str, changes: Document, problems: list[str]) -> None:
     subject, start = x509.CertificateSubject("web", dns_names=(host,)), format_time(0)
     leaf = x509.issue(subject, KEY.public.der, "a", KEY, not_before_s=0, not_after_s=lifetime_s)
@@ -170,7 +170,7 @@ def test_the_certificate_of_a_pod(lifetime_s: int, host: str, changes: Document,
         "conditions": [{"type": "Issued", "status": "True", "reason": "Done", "lastTransitionTime": start}],
         "certificateChain": x509.pem(x509.CERTIFICATE, leaf) + ROOT, "notBefore": start,
         "notAfter": format_time(lifetime_s * 10**9), "beginRefreshAt": format_time(1800 * 10**9), **changes,
-    }  # fmt: skip
+    }
     asked = pod_request(x509.request(x509.CertificateSubject(""), KEY))
     causes = of_status(r.PODCERTIFICATEREQUESTS, asked, {key: value for key, value in status.items() if value})
     assert len(causes) == len(problems) and all(map(str.__contains__, map(str, causes), problems)), causes
@@ -191,7 +191,7 @@ def test_a_migration_has_common_conditions() -> None:
      [["pods", "Failed"]]),
     (r.FLOWSCHEMAS, ["spec: {matchingPrecedence: 9}", "spec: {matchingPrecedence: 2}"],
      [["", number, "<none>", "<unknown>", "?"] for number in (2, 9)]),
-])  # fmt: skip
+])
 def test_what_is_printed(kind: Resource, contents: list[str], rows: list[list[Any]]) -> None:
     table = tables.table(kind, [sent(kind, content) for content in contents], now_s=9)
     assert [row["cells"][1:] for row in table["rows"]] == rows

@@ -150,7 +150,7 @@ CASES: list[tuple[Resource, str, list[str]]] = [
         'spec.devices.constraints[0].requests[0]: Invalid value: "b": must be the name of a request in the claim',
         'spec.devices.constraints[0].matchAttribute: Invalid value: "x": a fully qualified name must be a domain',
     ]),
-]  # fmt: skip
+]
 
 
 @pytest.mark.parametrize(("kind", "content", "expected"), CASES)
@@ -182,7 +182,7 @@ def test_an_object_breaks_exactly_these_rules(kind: Resource, content: str, expe
     (r.EVENTS_V1, "{regarding: {namespace: demo}, note: a}", "{regarding: {namespace: demo}, note: b}", [
         f'message: Invalid value: "b": {IMMUTABLE}',
     ]),
-])  # fmt: skip
+])
 def test_an_update_breaks_exactly_these_rules(kind: Resource, old: str, new: str, expected: list[str]) -> None:
     assert [str(cause) for cause in validate_update(kind, obj(kind, new), obj(kind, old))] == expected
 
@@ -244,7 +244,7 @@ def test_an_update_breaks_exactly_these_rules(kind: Resource, old: str, new: str
         "status.startTime: Required value: startTime is required for finished job",
         "status.failed: Invalid value: 1: cannot decrease the failed counter",
     ]),
-])  # fmt: skip
+])
 def test_a_status_breaks_exactly_these_rules(kind: Resource, old: str, new: str, expected: list[str]) -> None:
     before, after = ({**obj(kind, ""), "status": yaml.safe_load(text)} for text in (old, new))
     found = [str(cause) for cause in validate_status(kind, after, before)]
@@ -273,7 +273,7 @@ def test_what_says_where_pods_run_may_change_while_a_job_is_suspended() -> None:
 
 def test_definitions_with_formats_that_nothing_checks_are_warned_of() -> None:
     schema = {"type": "object", "properties": {"format": {"type": "string", "format": "colour"},
-                                               "count": {"type": "integer", "format": "int64"}}}  # fmt: skip
+                                               "count": {"type": "integer", "format": "int64"}}}
     version = {"name": "v1", "schema": {"openAPIV3Schema": schema}}
     definition = {"kind": "CustomResourceDefinition", "metadata": {}, "spec": {"versions": [version]}}
     assert warnings_of(definition) == ['unrecognized format "colour"']

@@ -60,7 +60,7 @@ def changes(resource: r.Resource, old: Object, new: Object) -> list[str]:
           "containers"]),
         ({}, {"hostUsers": False, "hostNetwork": True}, ["spec.hostNetwork: Forbidden: when `hostUsers` is false"]),
     ],
-)  # fmt: skip
+)
 def test_a_pod_breaks_exactly_these_rules(fields: Object, spec: Object, expected: list[str]) -> None:
     assert problems(r.PODS, pod("web", **{"containers": [container(**fields)], **spec})) == expected
 
@@ -78,14 +78,14 @@ def test_errors_are_listed_in_the_order_of_kubernetes() -> None:
         "web", container(image="", ports=[{"containerPort": 0}], resources={"limits": {"gpu": 1}}),
         volumes=[{"name": "A"}], dnsPolicy="x", hostname="A", nodeSelector={"a b": ""}, activeDeadlineSeconds=0,
         tolerations=[{"key": "a", "operator": "x"}], priorityClassName="A",
-    )  # fmt: skip
+    )
     fields = list(dict.fromkeys(text.partition(": ")[0] for text in problems(r.PODS, broken)))
     assert fields == [
         "spec.volumes[0].name", "spec.containers[0].image", "spec.containers[0].ports[0].containerPort",
         "spec.containers[0].resources.limits[gpu]", "spec.containers[0].resources.requests[gpu]", "spec.dnsPolicy",
         "spec.nodeSelector", "spec.activeDeadlineSeconds", "spec.hostname", "spec.tolerations[0].operator",
         "spec.priorityClassName",
-    ]  # fmt: skip
+    ]
 
 
 @pytest.mark.parametrize(
@@ -97,7 +97,7 @@ def test_errors_are_listed_in_the_order_of_kubernetes() -> None:
          {"securityContext": {"seccompProfile": {"type": "RuntimeDefault"}}},
          "spec.securityContext.seccompProfile.type: Forbidden: seccomp type in annotation and field must match"),
     ],
-)  # fmt: skip
+)
 def test_annotations_of_pods_are_checked(annotations: Object, spec: Object, expected: str) -> None:
     [found] = problems(r.PODS, pod(metadata={"annotations": annotations}, **spec))
     assert expected in found
@@ -133,7 +133,7 @@ def claim(phase: str = "", capacity: str = "", **spec: Any) -> Object:
         ({**claim("Bound", volumeAttributesClassName="gold"), "status": {"currentVolumeAttributesClassName": "gold"}},
          claim("Bound"), ["spec.volumeAttributesClassName: Forbidden: update to nil is forbidden when status.current"]),
     ],
-)  # fmt: skip
+)
 def test_a_claim_changes_only_in_what_kubernetes_allows(old: Object, new: Object, expected: list[str]) -> None:
     found = changes(r.PERSISTENTVOLUMECLAIMS, old, new)
     assert len(found) == len(expected) and all(one.startswith(text) for one, text in zip(found, expected, strict=True))
@@ -141,7 +141,7 @@ def test_a_claim_changes_only_in_what_kubernetes_allows(old: Object, new: Object
 
 def volume(**spec: Any) -> Object:
     return thing("PersistentVolume", "v", namespace="", spec={
-        "accessModes": ["ReadWriteOnce"], "capacity": {"storage": "1Gi"}, **spec})  # fmt: skip
+        "accessModes": ["ReadWriteOnce"], "capacity": {"storage": "1Gi"}, **spec})
 
 
 @pytest.mark.parametrize(
@@ -158,7 +158,7 @@ def volume(**spec: Any) -> Object:
         ({"iscsi": {"targetPortal": "a", "iqn": "iqn.2001-04.com.example"}},
          ['spec.iscsi.iqn: Invalid value: "iqn.2001-04.com.example": must be valid format']),
     ],
-)  # fmt: skip
+)
 def test_a_volume_breaks_exactly_these_rules(spec: Object, expected: list[str]) -> None:
     assert problems(r.PERSISTENTVOLUMES, volume(**spec)) == expected
 

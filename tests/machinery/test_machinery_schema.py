@@ -198,7 +198,7 @@ _POD_WITH_MUCH: dict[str, Any] = {
             ]},
         },
     },
-}  # fmt: skip
+}
 
 
 def _paths(value: Any, at: tuple[Any, ...] = ()) -> list[tuple[Any, ...]]:

@@ -109,7 +109,7 @@ def test_a_ratio_of_limits_is_possible_between_the_bounds() -> None:
     ([("Approved", "True")] * 2, 'status.conditions[1].type: Duplicate value: "Approved"'),
     ([("Approved", "False")], 'status.conditions[0].status: Unsupported value: "False": supported values: "True"'),
     ([("Approved", "True"), ("Denied", "True")], 'status.conditions: Invalid value: "Denied": Approved and'),
-])  # fmt: skip
+])
 def test_a_certificate_is_approved_or_denied_once(conditions: list[tuple[str, str]], complaint: str) -> None:
     listed = [{"type": kind, "status": status} for kind, status in conditions]
     assert complaint in "\n".join(problems(r.CERTIFICATESIGNINGREQUESTS, spec={}, status={"conditions": listed}))
@@ -131,7 +131,7 @@ def test_a_trust_bundle_has_each_certificate_once() -> None:
     assert problems(r.CLUSTERTRUSTBUNDLES, spec={"trustBundle": one + other}) == []
     assert "duplicate trust anchor (indices [0 2])" in problems(
         r.CLUSTERTRUSTBUNDLES, spec={"trustBundle": one + other + one}
-    )[0]  # fmt: skip
+    )[0]
 
 
 @pytest.mark.parametrize(("config", "complaint"), [
@@ -140,7 +140,7 @@ def test_a_trust_bundle_has_each_certificate_once() -> None:
     ({"url": "https://me@a"}, 'url: Invalid value: "me": user information is not permitted in the URL'),
     ({"service": {"name": "a", "namespace": "b", "path": "a"}}, "path: Invalid value: \"a\": must start with a '/'"),
     ({"service": {"name": "a", "namespace": "b", "path": "/a//b"}}, "segment[1] may not be empty"),
-])  # fmt: skip
+])
 def test_the_address_of_a_webhook_is_plain(config: dict[str, Any], complaint: str) -> None:
     assert complaint in "\n".join(map(str, client(config, "webhooks[0].clientConfig")))
 

@@ -23,7 +23,7 @@ def test_volumes_and_claims_get_defaults() -> None:
     assert filled["status"] == {"phase": "Pending"}
     assert filled["spec"] == {
         "hostPath": {"path": "/x", "type": ""}, "persistentVolumeReclaimPolicy": "Retain", "volumeMode": "Filesystem",
-    }  # fmt: skip
+    }
     claim = apply_defaults(r.PERSISTENTVOLUMECLAIMS, {"spec": {}})
     assert claim == {"spec": {"volumeMode": "Filesystem"}, "status": {"phase": "Pending"}}
 
@@ -102,7 +102,7 @@ def test_a_csi_driver_requires_attachment_by_default() -> None:
         (r.CSISTORAGECAPACITIES, lambda d: d.pop("storageClassName"), 'storageClassName: Invalid value: ""'),
         (r.VOLUMEATTACHMENTS, lambda d: d["spec"].update(attacher=""), "spec.attacher: Required value"),
     ],
-)  # fmt: skip
+)
 def test_validation_errors_use_kubernetes_messages(resource: r.Resource, change: Change, complaint: str) -> None:
     assert complaint in "\n".join(problems(resource, change))
 
@@ -166,7 +166,7 @@ def test_claims_and_volumes_are_printed_like_kubectl() -> None:
     bound = named(
         "data", spec={"volumeName": "pv-1", "storageClassName": "fast", "volumeMode": "Filesystem"},
         status={"phase": "Bound", "capacity": {"storage": "2Gi"}, "accessModes": ["ReadWriteMany", "ReadWriteOnce"]},
-    )  # fmt: skip
+    )
     waiting = named("logs", spec={"storageClassName": "fast"}, status={"phase": "Pending"})
     assert (
         printed(r.PERSISTENTVOLUMECLAIMS, bound, waiting, wide=True)
@@ -182,7 +182,7 @@ logs   Pending                                      fast           <unset>      
             "capacity": {"storage": "2Gi"}, "accessModes": ["ReadWriteOncePod"], "storageClassName": "fast",
             "persistentVolumeReclaimPolicy": "Delete", "claimRef": {"namespace": "demo", "name": "data"},
         },
-    )  # fmt: skip
+    )
     assert (
         printed(r.PERSISTENTVOLUMES, volume)
         == """
@@ -205,7 +205,7 @@ fast (default)   csi.example.com   Delete          WaitForFirstConsumer   False 
     driver = named("csi.example.com", spec={"storageCapacity": True, "volumeLifecycleModes": ["Persistent"]})
     assert printed(r.CSIDRIVERS, driver).splitlines()[2].split() == [
         "csi.example.com", "True", "False", "True", "<unset>", "False", "Persistent", "3m12s",
-    ]  # fmt: skip
+    ]
     node = named("worker-1", spec={"drivers": [{"name": "csi.example.com", "nodeID": "a"}]})
     assert printed(r.CSINODES, node).splitlines()[2].split() == ["worker-1", "1", "3m12s"]
 
@@ -220,7 +220,7 @@ CLAIM = {"kind": "PersistentVolumeClaim", "name": "b"}
     ({"dataSourceRef": VOLUME}, {"dataSource": VOLUME, "dataSourceRef": VOLUME}),
     ({"dataSource": VOLUME, "dataSourceRef": CLAIM}, {"dataSource": VOLUME, "dataSourceRef": CLAIM}),
     ({"dataSourceRef": {**CLAIM, "namespace": "other"}}, {}),
-])  # fmt: skip
+])
 def test_both_forms_of_a_data_source_say_the_same(given: dict[str, Any], stored: dict[str, Any]) -> None:
     kind = r.PERSISTENTVOLUMECLAIMS
     claim = kind.strategy(kind).prepare_for_create({"metadata": {"name": "a"}, "spec": given})

@@ -199,7 +199,7 @@ def test_daemon_sets_and_controller_revisions() -> None:
     status = {
         "desiredNumberScheduled": 5, "currentNumberScheduled": 4, "numberReady": 3, "updatedNumberScheduled": 2,
         "numberAvailable": 1,
-    }  # fmt: skip
+    }
     assert (
         printed(r.DAEMONSETS, named("csi", spec={"selector": SELECTOR, "template": template}, status=status), wide=True)
         == """

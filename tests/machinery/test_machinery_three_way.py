@@ -13,7 +13,7 @@ SEEDS = range(400)
 MERGE_KEYS = {
     "containers": "name", "env": "name", "ports": "containerPort", "volumeMounts": "mountPath", "volumes": "name",
     "hostAliases": "ip",
-}  # fmt: skip
+}
 Object = dict[str, Any]
 
 
@@ -41,7 +41,7 @@ def container(chance: Random, name: str) -> Object:
             {"name": word(), "mountPath": path, **fields(chance, subPath=word)} for path in some(chance, "abc")
         ],
         resources=lambda: {"limits": {key: word() for key in some(chance, ("cpu", "memory"))}},
-    )}  # fmt: skip
+    )}
 
 
 def pod(chance: Random) -> Object:
@@ -55,7 +55,7 @@ def pod(chance: Random) -> Object:
                 {"ip": ip, **fields(chance, hostnames=lambda: some(chance, "ab"))} for ip in some(chance, "123")
             ],
         )},
-    }  # fmt: skip
+    }
 
 
 def applied(last: Object, wanted: Object, live: Object) -> Object:

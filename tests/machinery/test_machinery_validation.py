@@ -22,7 +22,7 @@ BATCH = {**POD_SPEC, "restartPolicy": "Never"}
 JOB_LABELS = {
     "batch.kubernetes.io/controller-uid": "1", "batch.kubernetes.io/job-name": "web", "controller-uid": "1",
     "job-name": "web",
-}  # fmt: skip
+}
 RULE = {"apiGroups": [""], "apiVersions": ["v1"], "operations": ["CREATE"]}
 WEBHOOK = {
     "name": "web.example.com",
@@ -154,7 +154,7 @@ SPECIMENS: dict[r.Resource, dict[str, Any]] = {
                     "expression": "[JSONPatch{op: 'add', path: '/metadata/labels/x', value: 'y'}]"}},
             ],
         },
-    },  # fmt: skip
+    },
     r.DEVICETAINTRULES: {"spec": {"deviceSelector": {}, "taint": {"key": "repair", "effect": "NoExecute"}}},
     r.MUTATINGADMISSIONPOLICYBINDINGS: {"spec": {"policyName": "web"}},
     r.PODTEMPLATES: {"template": {"metadata": {"labels": {"app": "web"}}, "spec": POD_SPEC}},

@@ -54,7 +54,7 @@ def changes(old: Object, new: Object) -> list[str]:
     ({"lifecycle": {"preStop": {"sleep": {"seconds": 60}}}}, "less than terminationGracePeriodSeconds (30)"),
     ({"restartPolicy": "Sometimes"}, 'containers[0].restartPolicy: Unsupported value: "Sometimes"'),
     ({"image": " nginx"}, "must not have leading or trailing whitespace"),
-])  # fmt: skip
+])
 def test_a_container_is_refused(fields: Object, complaint: str) -> None:
     found = problems(pod("web", container(**fields), volumes=[{"name": "v", "emptyDir": {}}]))
     assert any(complaint in problem for problem in found), found
@@ -83,7 +83,7 @@ def test_a_container_is_refused(fields: Object, complaint: str) -> None:
     ({"securityContext": {"fsGroupChangePolicy": "Never"}}, 'fsGroupChangePolicy: Unsupported value: "Never"'),
     ({"ephemeralContainers": [container("debug")]}, "spec.ephemeralContainers: Forbidden: cannot be set on create"),
     ({"initContainers": [container("main")]}, 'spec.initContainers[0].name: Duplicate value: "main"'),
-])  # fmt: skip
+])
 def test_a_pod_is_refused(spec: Object, complaint: str) -> None:
     found = problems(pod("web", **spec))
     assert any(complaint in problem for problem in found), found
@@ -106,7 +106,7 @@ def test_a_pods_deletion_cost_is_a_number(cost: str, accepted: bool) -> None:
     ({}, {"schedulingGates": [{"name": "a"}]}, "only deletion is allowed, but found new scheduling gate 'a'"),
     ({}, {"nodeSelector": {"a": "b"}}, "pod updates may not change fields other than"),
     ({"schedulingGates": [{"name": "a"}], "nodeSelector": {"a": "b"}}, {}, "only additions to spec.nodeSel"),
-])  # fmt: skip
+])
 def test_an_update_is_refused(before: Object, after: Object, complaint: str) -> None:
     found = changes(pod("web", **before), pod("web", **after))
     assert any(complaint in problem for problem in found), found

@@ -27,7 +27,7 @@ LABELS = {"app": "a"}
 REPORTED = {
     "eventTime": "2026-01-01T00:00:00.000000Z", "involvedObject": {"namespace": "default"}, "action": "Binding",
     "reason": "Scheduled", "reportingComponent": "example.com/a", "reportingInstance": "a-1",
-}  # fmt: skip
+}
 
 
 def wrong(resource: Resource, obj: dict[str, Any]) -> list[str]:
@@ -57,7 +57,7 @@ def container(**more: Any) -> list[str]:
      "projected.sources[0]"),
     ({"ephemeral": {"volumeClaimTemplate": {"spec": {"resources": {"requests": {"storage": "1Gi"}}}}}},
      "ephemeral.volumeClaimTemplate.spec.accessModes"),
-])  # fmt: skip
+])
 def test_an_invalid_volume_is_reported_at_the_invalid_field(source: dict[str, Any], field: str) -> None:
     assert volume(**source) == [field]
 
@@ -77,7 +77,7 @@ def test_ordinary_volumes_are_valid() -> None:
     ({"volumeMounts": [{"name": "v", "mountPath": "/a", "subPath": "../b"}]}, "volumeMounts.subPath"),
     ({"resources": {"requests": {"example.com/gpu": "1"}}}, "resources.limits"),
     ({"terminationMessagePolicy": "Never"}, "terminationMessagePolicy"),
-])  # fmt: skip
+])
 def test_an_invalid_container_is_reported_at_the_invalid_field(more: dict[str, Any], field: str) -> None:
     assert container(**more) == [field]
 
@@ -115,7 +115,7 @@ def test_an_invalid_container_is_reported_at_the_invalid_field(more: dict[str, A
      "spec.drivers[0]"),
     (VOLUMEATTACHMENTS, {"spec": {"attacher": "a b", "nodeName": "n", "source": {"persistentVolumeName": "v"}}},
      "spec.attacher"),
-])  # fmt: skip
+])
 def test_other_objects_are_reported_at_the_invalid_field(resource: Resource, obj: dict[str, Any], field: str) -> None:
     assert wrong(resource, obj) == [field]
 

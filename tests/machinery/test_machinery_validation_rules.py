@@ -41,7 +41,7 @@ def pod(container: dict[str, Any], **spec: Any) -> list[str]:
         ({}, {"hostnameOverride": "a", "hostNetwork": True}, "hostnameOverride: Forbidden"),
         ({}, {"volumes": [{"name": "v", "image": {}}]}, "image.reference: Required value"),
     ],
-)  # fmt: skip
+)
 def test_fields_of_a_pod_must_fit_each_other(container: dict[str, Any], spec: dict[str, Any], problem: str) -> None:
     found = pod(container, **spec)
     assert any(problem in one for one in found) if problem else not found
@@ -62,7 +62,7 @@ def test_fields_of_a_pod_must_fit_each_other(container: dict[str, Any], spec: di
         ({"type": "ContainerResource", "containerResource": {"name": "cpu", "target": {
             "type": "Utilization", "averageUtilization": 50}}}, "container: Required value: must specify a container"),
     ],
-)  # fmt: skip
+)
 def test_a_metric_has_the_target_of_its_type(metric: dict[str, Any], problem: str) -> None:
     target = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "web"}
     found = causes(r.HORIZONTALPODAUTOSCALERS, spec={"maxReplicas": 3, "scaleTargetRef": target, "metrics": [metric]})
@@ -81,7 +81,7 @@ def test_a_metric_has_the_target_of_its_type(metric: dict[str, Any], problem: st
         ({"scopeSelector": {"matchExpressions": [{"scopeName": "Terminating", "operator": "DoesNotExist"}]}},
          "must be 'Exists'"),
     ],
-)  # fmt: skip
+)
 def test_a_quota_has_scopes_for_its_resources(spec: dict[str, Any], problem: str) -> None:
     found = causes(r.RESOURCEQUOTAS, spec=spec)
     assert any(problem in one for one in found) if problem else not found

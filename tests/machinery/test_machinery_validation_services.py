@@ -32,7 +32,7 @@ def problems(obj: Object) -> list[str]:
     ({"clusterIP": "fd00::1", "ipFamilies": ["IPv4"]}, "expected an IPv4 value as indicated by `ipFamilies[0]`"),
     ({"type": "ExternalName", "externalName": "a.b", "clusterIP": "10.96.0.9"}, "may not be set for ExternalName"),
     ({"externalIPs": ["127.0.0.1"]}, "may not be in the loopback range"),
-])  # fmt: skip
+])
 def test_a_service_is_refused(spec: Object, complaint: str) -> None:
     found = problems(service("web", **spec))
     assert any(complaint in problem for problem in found), found

@@ -40,7 +40,7 @@ def volume(**source: Any) -> list[str]:
     ({"downwardAPI": {"items": [{"path": "a", "resourceFieldRef": {
         "containerName": "c", "resource": "limits.memory", "divisor": "2Mi"}}]}},
      ["downwardAPI.resourceFieldRef.divisor"]),
-])  # fmt: skip
+])
 def test_a_volume_is_refused(source: Object, fields: list[str]) -> None:
     assert volume(**source) == fields
 
@@ -56,7 +56,7 @@ def test_a_volume_is_refused(source: Object, fields: list[str]) -> None:
      ["projected.sources[0].podCertificate.keyType"]),
     ([{"configMap": {"name": "a", "items": [{"key": "k", "path": "f"}]}},
       {"secret": {"name": "b", "items": [{"key": "k", "path": "f"}]}}], ["projected"]),
-])  # fmt: skip
+])
 def test_a_projected_volume_is_refused(parts: list[Object], fields: list[str]) -> None:
     assert volume(projected={"sources": parts}) == fields
 
@@ -77,7 +77,7 @@ def test_the_volume_of_a_service_account_is_valid() -> None:
     ({"azureFile": {"secretName": "s", "shareName": "a", "secretNamespace": ""}}, ["azureFile.secretNamespace"]),
     ({"nfs": {"server": "s"}}, ["nfs.path", "nfs.path"]),
     ({"hostPath": {"path": "/data", "type": "DirectoryOrCreate"}}, []),
-])  # fmt: skip
+])
 def test_a_persistent_volume_needs_a_complete_source(source: Object, fields: list[str]) -> None:
     spec = {"capacity": {"storage": "1Gi"}, "accessModes": ["ReadWriteOnce"], **source}
     assert [field.removeprefix("spec.") for field in wrong(PERSISTENTVOLUMES, {"spec": spec})] == fields

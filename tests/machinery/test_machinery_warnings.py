@@ -44,7 +44,7 @@ def pod(container: dict[str, Any] | None = None, **spec: Any) -> dict[str, Any]:
     (pod(dnsConfig={"nameservers": ["010.0.0.1"]}),
      'spec.dnsConfig.nameservers[0]: non-standard IP address "010.0.0.1" is invalid: use "10.0.0.1"'),
     (pod(), None),
-])  # fmt: skip
+])
 def test_pods_and_templates_are_warned_of_alike(template: dict[str, Any], warning: str | None) -> None:
     assert warnings.of({"kind": "Pod", **template}) == ([warning] if warning else [])
     cron_job = {"kind": "CronJob", "metadata": {"name": "n"}, "spec": {"jobTemplate": {"spec": {"template": template}}}}
@@ -64,7 +64,7 @@ def test_pods_and_templates_are_warned_of_alike(template: dict[str, Any], warnin
     ("NetworkPolicy", {}, {"ingress": [{"from": [{"ipBlock": {"cidr": "10.0.0.1/8"}}]}]},
      'is ambiguous in this context (should be "10.0.0.0/8" or "10.0.0.1/8"?)'),
     ("Deployment", {"name": "a.b"}, {}, "metadata.name: this is used in Pod names and hostnames"),
-])  # fmt: skip
+])
 def test_other_kinds(kind: str, metadata: dict[str, Any], spec: dict[str, Any], warning: str) -> None:
     (found,) = warnings.of({"kind": kind, "metadata": {"name": "a", **metadata}, "spec": spec})
     assert warning in found

@@ -107,7 +107,7 @@ def job(**spec: Any) -> dict[str, Any]:
     labels = {
         "batch.kubernetes.io/controller-uid": "1", "batch.kubernetes.io/job-name": "pi", "controller-uid": "1",
         "job-name": "pi",
-    }  # fmt: skip
+    }
     pod = {"restartPolicy": spec.pop("restart", "Never"), "containers": [kube.container()]}
     whole = {"selector": {"matchLabels": labels}, "template": {"metadata": {"labels": labels}, "spec": pod}, **spec}
     return kube.thing("Job", "pi", version="batch/v1", metadata={"uid": "1"}, spec=whole)
@@ -150,7 +150,7 @@ def test_a_job_gets_its_defaults() -> None:
          "spec.successPolicy.rules[0].succeededCount: Invalid value: 4: must be less than or equal to 3 (the number of "
          "specified completions)"),
     ],
-)  # fmt: skip
+)
 def test_wrong_jobs_are_refused(spec: dict[str, Any], complaint: str) -> None:
     assert problems(r.JOBS, job(**spec)) == [complaint]
 
@@ -180,7 +180,7 @@ def test_only_some_fields_of_a_job_can_change() -> None:
         ({"concurrencyPolicy": "Never"},
          'spec.concurrencyPolicy: Unsupported value: "Never": supported values: "Allow", "Forbid", "Replace"'),
     ],
-)  # fmt: skip
+)
 def test_wrong_cron_jobs_are_refused(spec: dict[str, Any], complaint: str) -> None:
     pod = {"restartPolicy": "Never", "containers": [kube.container()]}
     whole = {"schedule": "@daily", "jobTemplate": {"spec": {"template": {"spec": pod}}}, **spec}
@@ -196,7 +196,7 @@ def test_wrong_cron_jobs_are_refused(spec: dict[str, Any], complaint: str) -> No
                               "completionTime": "1970-01-01T00:00:08Z",
                               "conditions": [{"type": "Complete", "status": "True"}]}, ["Complete", "1/1", "8s"]),
     ],
-)  # fmt: skip
+)
 def test_kubectl_prints_state_and_duration_of_a_job(
     spec: dict[str, Any], status: dict[str, Any], shown: list[str]
 ) -> None:

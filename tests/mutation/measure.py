@@ -41,7 +41,7 @@ ETCD_TESTS = ("cluster", "cluster_watch", "lease", "lease_time", "model", "mvcc"
 TESTS = (
     "tests/raft", "tests/client", "tests/apiserver/test_apiserver_elections.py",
     *(f"tests/etcd/test_etcd_{name}.py" for name in ETCD_TESTS),
-)  # fmt: skip
+)
 CHAOS = {"raft": ("raft", 30), "etcd": ("etcd", 2), "client": ("api", 1)}  # by package: a profile, and its seeds
 PYTEST = ("-qq", "--assert=plain", "--tb=no", "-s", "-m", "not long", "-o", "faulthandler_timeout=0")
 CACHE = ROOT / "build" / "mutation"

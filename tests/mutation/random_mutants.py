@@ -78,7 +78,7 @@ def _places(source: str) -> dict[tuple[Position, Position], list[tuple[str, int]
     nodes = [
         node for node in ast_nodes(get_ast(source))
         if node.type not in PLAIN_TYPES and getattr(node, "value", "") not in PUNCTUATION
-    ]  # fmt: skip
+    ]
     places = defaultdict(list)
     for name, operator in OPERATORS.items():
         spans = (span for node in nodes for span in operator.mutation_positions(node))

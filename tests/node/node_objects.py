@@ -53,7 +53,7 @@ def _status(name: str, attempt: int, box: int, state: str, **more: Any) -> Conta
     return ContainerStatus(
         f"{name}-{attempt}", f"sandbox-{box}", UID, "default/web", name, attempt, "docker.io/library/nginx:1.27",
         "sha256:abc", state, 1, written_image=kube.IMAGE, **more,
-    )  # fmt: skip
+    )
 
 
 def has(*containers: ContainerStatus, box: SandboxStatus | None = None) -> PodRuntime:

@@ -25,7 +25,7 @@ class ShellLab:
         self.context = Context(
             self.kernel, "web", "10.244.1.2", self.files, profile, self.host.wall_ns, ask,
             processes=lambda: [VisibleProcess(1, 0, 0, " ".join(self.context.argv))], **context,
-        )  # fmt: skip
+        )
 
     def shell(self, **environment: str) -> Shell:
         return Shell(self.context, {"HOSTNAME": "web", **environment})

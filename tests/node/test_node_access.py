@@ -40,7 +40,7 @@ def test_a_service_account_needs_a_right_on_the_node(lab: KubeletLab) -> None:
     lab.do(lab.api.create(CLUSTERROLEBINDINGS, {
         "metadata": {"name": "scraper"}, "roleRef": {"apiGroup": GROUP, "kind": "ClusterRole", "name": "scraper"},
         "subjects": [{"kind": "ServiceAccount", "namespace": "default", "name": "default"}],
-    }))  # fmt: skip
+    }))
     lab.run(1)
     codes = {path: ask(lab, path, token).code for path in ("/metrics/resource", "/stats/summary", "/exec/a/b/c")}
     assert codes == {"/metrics/resource": 200, "/stats/summary": 403, "/exec/a/b/c": 403}
@@ -61,7 +61,7 @@ def test_answers_about_rights_are_reused_for_thirty_seconds_or_five_minutes() ->
     lab.do(lab.api.create(CLUSTERROLEBINDINGS, {
         "metadata": {"name": "open"}, "roleRef": {"apiGroup": GROUP, "kind": "ClusterRole", "name": "open"},
         "subjects": [{"apiGroup": GROUP, "kind": "User", "name": "system:anonymous"}],
-    }))  # fmt: skip
+    }))
     assert codes_around(30) == [403, 404]
     lab.do(lab.api.delete(CLUSTERROLEBINDINGS, "open"))
     assert codes_around(300) == [404, 403]

@@ -123,7 +123,7 @@ def test_an_extended_resource_from_a_claim_is_not_counted() -> None:
     ("kernel.domainname", "kernel.domainname", {"hostIPC": True}, ""),
     ("user.max_user_namespaces", "user.*", {}, '"user.max_user_namespaces" not allowed with host User enabled'),
     ("user.max_user_namespaces", "user.*", {"hostUsers": False}, ""),
-])  # fmt: skip
+])
 def test_a_kernel_parameter_must_be_allowed_and_in_a_namespace_of_the_pod(
     name: str, allowed: str, spec: dict[str, Any], problem: str
 ) -> None:

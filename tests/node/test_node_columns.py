@@ -27,6 +27,6 @@ from shell_lab import ShellLab
         ("debian", "strings /etc/passwd", "sh: strings: not found\n"),
         ("busybox", "apk add curl", "sh: apk: not found\n"), ("fedora", "apt-get update", "sh: apt-get: not found\n"),
     ],
-)  # fmt: skip
+)
 def test_a_script_prints(image: str, script: str, expected: str) -> None:
     assert ShellLab(image).run(script)[1] == expected

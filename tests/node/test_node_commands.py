@@ -61,7 +61,7 @@ def test_variables_come_from_the_pod_config_maps_and_secrets(lab: KubeletLab) ->
 @pytest.mark.parametrize(("source", "message"), [
     ({"secretKeyRef": {"name": "nobody", "key": "k"}}, 'secret "nobody" not found'),
     ({"configMapKeyRef": {"name": "nobody", "key": "k"}}, 'configmap "nobody" not found'),
-])  # fmt: skip
+])
 def test_a_container_waits_for_the_sources_of_its_variables(lab: KubeletLab, source: Any, message: str) -> None:
     name = next(iter(source)).lower()
     lab.pod(name, shell("sleep 600", env=[{"name": "K", "valueFrom": source}]), restartPolicy="Never")
@@ -180,7 +180,7 @@ def test_a_running_container_sees_changes_of_its_config_map(lab: KubeletLab) -> 
 @pytest.mark.parametrize(("items", "why"), [
     ([], 'configmap "mapless" not found'),
     ([{"key": "k", "path": "p"}], "configmap references non-existent config key: k"),
-])  # fmt: skip
+])
 def test_a_pod_has_no_ip_before_its_volumes_are_mounted(lab: KubeletLab, items: list[Any], why: str) -> None:
     name = "keyless" if items else "mapless"
     if items:
@@ -198,7 +198,7 @@ def test_a_pod_has_no_ip_before_its_volumes_are_mounted(lab: KubeletLab, items: 
     ("nginx", {}, "image will run as root"), ("nginx", {"runAsUser": 0}, "breaks non-root policy"),
     ("memcached", {}, "non-numeric user (memcache)"), ("nginx", {"runAsUser": 1000}, ""),
     ("nginxinc/nginx-unprivileged", {}, ""), ("bitnami/redis", {}, ""), ("example.com/shop", {}, ""),
-])  # fmt: skip
+])
 def test_run_as_non_root_blocks_root_containers(lab: KubeletLab, image: str, context: dict[str, Any], why: str) -> None:
     name = f"{image.rpartition('/')[2]}-{context.get('runAsUser', 'own')}"
     pod = {"name": "main", "image": image, "securityContext": context}

@@ -61,7 +61,7 @@ def test_only_a_privileged_container_changes_kernel_parameters(lab: KubeletLab) 
     assert output(lab, script) == [
         "sysctl: error setting key 'vm.max_map_count': Read-only file system", "4096",
         "sysctl: error: 'vm.nothing' is an unknown key",
-    ]  # fmt: skip
+    ]
     privileged = {"securityContext": {"privileged": True}}
     output(lab, "sysctl -w vm.max_map_count=262144 net.core.somaxconn=9", privileged)
     assert output(lab, "sysctl -n vm.max_map_count net.core.somaxconn") == ["262144", "4096"]  # of the node, of a Pod
@@ -104,7 +104,7 @@ def test_an_apparmor_profile_must_be_loaded_and_is_enforced(lab: KubeletLab) -> 
     lab.until("waits", "Running")
     assert output(lab, "cat /proc/self/attr/current; touch /tmp/test", securityContext=context) == [
         "deny-write (enforce)", "touch: /tmp/test: Permission denied",
-    ]  # fmt: skip
+    ]
 
 
 def test_a_profile_is_loaded_on_the_node(lab: KubeletLab) -> None:
@@ -122,7 +122,7 @@ def test_rules_of_apparmor_allow_and_deny_paths() -> None:
     allowed = {
         path for path in ("/data/x", "/data/x/secret", "/data/x/y/secrets", "/etc/hosts", "/etc/passwd")
         if not found["a"].forbids(path, READ)
-    }  # fmt: skip
+    }
     assert allowed == {"/data/x", "/data/x/y/secrets", "/etc/hosts"} and found["a"].forbids("/etc/hosts", WRITE)
     assert found["b"].title == "b (complain)" and not found["b"].forbids("/etc/passwd", READ)
     with pytest.raises(ValueError, match="syntax error"):
@@ -143,7 +143,7 @@ def test_a_seccomp_profile_must_exist_and_prevents_system_calls(lab: KubeletLab)
     assert HOST in lab.machine.folders
     assert output(lab, "touch /tmp/x; chmod 600 /tmp/x; mkdir /tmp/y; ls /tmp", securityContext=context) == [
         "chmod: /tmp/x: Operation not permitted", "x", "y",
-    ]  # fmt: skip
+    ]
 
 
     output(lab, "echo '{\"defaultAction\": \"SCMP_ACT_ERRNO\"}' > /profiles/no-chmod.json", mount, volumes=[volume])
@@ -159,12 +159,12 @@ def test_the_node_shows_loaded_profiles_and_logged_system_calls(lab: KubeletLab)
     folder = "/host/var/lib/kubelet/seccomp"
     output(lab, f"mkdir -p {folder}; echo '{json.dumps(profile)}' > {folder}/log.json", node, volumes=volumes)
     server = kube.container("main", image="hashicorp/http-echo:1.0", args=["-text=hi"],
-                            readinessProbe={"httpGet": {"path": "/", "port": 5678}})  # fmt: skip
+                            readinessProbe={"httpGet": {"path": "/", "port": 5678}})
     lab.pod("logged", server, securityContext={"seccompProfile": {"type": "Localhost", "localhostProfile": "log.json"}})
     lab.until("logged", "Running")
     lab.machine.profiles |= apparmor_profiles("profile listed { file, }")
     lines = output(lab, "sleep 12; cd /host; cat var/log/syslog sys/kernel/security/apparmor/profiles", node,
-                   volumes=volumes)  # fmt: skip
+                   volumes=volumes)
     calls = [line.partition("syscall=")[2].split()[0] for line in lines if 'comm="http-echo"' in line]
     assert calls[0] == "59" and "288" in calls and "202" not in calls  # execve, accept4, futex
     assert "listed (enforce)" in lines

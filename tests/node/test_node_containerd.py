@@ -51,7 +51,7 @@ class Lab:
         answer = await self.ask(
             "CreateContainer", sandbox_id=sandbox_id, name=name, attempt=0, image=image, command=command, args=(),
             ports=(),
-        )  # fmt: skip
+        )
         await self.ask("StartContainer", container_id=answer["container_id"])
         return str(answer["container_id"])
 

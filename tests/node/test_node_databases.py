@@ -17,7 +17,7 @@ def test_the_engine_stores_and_finds_rows() -> None:
         "insert into shop.fruit values ('it''s an apple', 3), (\"a (ripe) pear\", 5)",
         "insert into shop.fruit (name) values ('fig')", "update shop.fruit set amount = 7 where name = 'fig'",
         "delete from shop.fruit where amount = 3",
-    ):  # fmt: skip
+    ):
         assert engine.run(statement, "").writes
     found = engine.run("select name, amount from fruit limit 9", "shop")
     assert found.columns == ["name", "amount"] and found.rows == [["a (ripe) pear", 5], ["fig", 7]]
@@ -32,7 +32,7 @@ def test_the_engine_stores_and_finds_rows() -> None:
         ("select * from mine.t", "Table 'mine.t' doesn't exist"), ("selct 1", "You have an error in your SQL syntax"),
         ("create database mine", "database exists"), ("select hello", "Unknown column 'hello'"),
     ],
-)  # fmt: skip
+)
 def test_the_engine_reports_mistakes_as_mysql_does(statement: str, problem: str) -> None:
     with pytest.raises(SqlError, match=problem.replace("(", r"\(")):
         SqlEngine({"mine": {}}, {}).run(statement, "")
@@ -203,7 +203,7 @@ def test_wordpress_needs_the_database_that_mysql_creates_at_its_start(terminal: 
     terminal.run("kubectl expose pod db --port=3306")
     for name, password in (("blog", "abc"), ("locked-out", "wrong")):
         terminal.run(f"kubectl run {name} --image=wordpress --env=WORDPRESS_DB_HOST=db "
-                     f"--env=WORDPRESS_DB_PASSWORD={password}")  # fmt: skip
+                     f"--env=WORDPRESS_DB_PASSWORD={password}")
     terminal.wait(25)
     assert "302 Found" in terminal.run("kubectl exec blog -- curl -si localhost")
     assert "WordPress &rsaquo; Installation" in terminal.run("kubectl exec blog -- curl -sL localhost")

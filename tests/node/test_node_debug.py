@@ -52,7 +52,7 @@ def test_a_debug_container_sees_the_processes_and_files_of_its_target() -> None:
     assert lines(lab, lab.see("web")["status"]["ephemeralContainerStatuses"][0]) == [
         "nginx: master process nginx -g daemon off;", "nginx: worker process", "ps", "conf.d", "nginx.conf",
         "    listen 80;",
-    ]  # fmt: skip
+    ]
 
 
 def test_a_debug_pod_can_change_its_root_to_that_of_the_node() -> None:
@@ -68,7 +68,7 @@ def test_a_debug_pod_can_change_its_root_to_that_of_the_node() -> None:
     lab.until("node-debugger", "Error")
     assert lines(lab, lab.container("node-debugger")) == [
         "worker-1", "worker-1", "2", "active", "1", "sh: crictl: not found",
-    ]  # fmt: skip
+    ]
 
 
 def test_a_debug_pod_reads_the_logs_of_the_node_while_they_grow_and_rotate() -> None:

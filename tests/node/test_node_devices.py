@@ -84,7 +84,7 @@ def test_a_pod_shows_the_health_of_its_device_and_has_it_after_a_reboot() -> Non
 
 def test_a_broken_device_is_not_allocatable(lab: KubeletLab) -> None:
     touch = kube.container("main", image="busybox", command=["touch", "/host/dev/gpu0.broken"],
-                           volumeMounts=[{"name": "host", "mountPath": "/host"}])  # fmt: skip
+                           volumeMounts=[{"name": "host", "mountPath": "/host"}])
     lab.pod("breaker", touch, volumes=[{"name": "host", "hostPath": {"path": "/"}}], restartPolicy="Never")
     lab.until("breaker", "Completed")
     lab.run(10)

@@ -26,10 +26,10 @@ def test_other_lines_are_invalid(line: str) -> None:
 def pod(lab: KubeletLab, name: str, **reference: Any) -> None:
     mount = [{"name": "shared", "mountPath": "/shared"}]
     write = {"name": "write", "image": "busybox", "volumeMounts": mount,
-             "command": ["sh", "-c", "echo \"COLOUR='red'\" > /shared/all.env"]}  # fmt: skip
+             "command": ["sh", "-c", "echo \"COLOUR='red'\" > /shared/all.env"]}
     source = {"volumeName": "shared", "path": "all.env", "key": "COLOUR", **reference}
     read = {"name": "main", "image": "busybox", "command": ["sh", "-c", "test \"$COLOUR\" = red"],
-            "env": [{"name": "COLOUR", "valueFrom": {"fileKeyRef": source}}]}  # fmt: skip
+            "env": [{"name": "COLOUR", "valueFrom": {"fileKeyRef": source}}]}
     lab.pod(name, read, initContainers=[write], restartPolicy="Never", volumes=[{"name": "shared", "emptyDir": {}}])
     lab.run(8)
 

@@ -58,7 +58,7 @@ def test_pods_above_their_requests_go_first_then_by_priority_then_by_use() -> No
     pods = [
         using("within", 500, "600Mi"), using("important", 900, "100Mi", priority=5), using("small", 50),
         using("large", 300),
-    ]  # fmt: skip
+    ]
     order = []
     while pods:
         chosen = first_to_evict(pods, "memory")
@@ -154,7 +154,7 @@ def test_a_soft_threshold_spares_pods_for_its_grace_period() -> None:
     lab = KubeletLab(
         memory="2Gi", eviction_soft={"memory.available": "1400Mi"}, eviction_soft_ns={"memory.available": 60 * SECOND},
         eviction_grace_s=5,
-    )  # fmt: skip
+    )
     lab.pod("large", script("stress --vm 1 --vm-bytes 400M", "polinux/stress"))
     lab.until("large", "Running")
     lab.run(30)
@@ -174,7 +174,7 @@ def test_reserved_resources_are_not_allocatable() -> None:
     lab = KubeletLab(
         cpu="4", memory="8Gi", storage="40Gi", system_reserved={"memory": "1Gi", "cpu": "100m"},
         kube_reserved={"ephemeral-storage": "1Gi"}, reserved_cpus="0,2-3",
-    )  # fmt: skip
+    )
     allocatable = lab.node()["status"]["allocatable"]
     assert (allocatable["cpu"], allocatable["memory"], allocatable["ephemeral-storage"]) == ("1", "7068Mi", "35Gi")
 

@@ -112,7 +112,7 @@ def test_the_control_plane_answers_plain_http() -> None:
     ("my", "default", 3306, b"", b"mysql has a protocol of its own"),
     ("etcd-cp-1", "kube-system", 2379, b"\x16\x03\x01", b"the client speaks TLS"),
     ("etcd-cp-1", "kube-system", 81, GET, b"connection refused"),
-])  # fmt: skip
+])
 def test_a_connection_that_cannot_work_ends_with_the_reason(
     pod: str, namespace: str, port: int, sent: bytes, why: bytes
 ) -> None:

@@ -28,7 +28,7 @@ def test_a_short_reference_is_expanded(image: str, full: str) -> None:
     "NGINX", "nginx:", "a//b", "nginx:a b", "", "nginx@sha256:abc", "nginx@md5:" + "a" * 32, "a..b/c", "-a.b/c",
     "a" * 64,
     "example.com/" + "a" * 256,
-])  # fmt: skip
+])
 def test_an_invalid_reference_is_rejected(image: str) -> None:
     with pytest.raises(ValueError, match="invalid reference format|64-byte hexadecimal|255 characters|digest"):
         parse_reference(image)
@@ -79,7 +79,7 @@ def test_an_unknown_image_always_has_the_same_properties() -> None:
     "jenkins/jenkins:2.516.1-jdk21", "ghcr.io/dexidp/dex:v2.43.1", "haproxytech/haproxy-alpine:3.2.3",
     "nats:2.11.8-alpine", "natsio/nats-box:0.18.0", "openzipkin/zipkin-slim:3.5", "apache/superset:5.0.0",
     "docker.io/calico/typha:v3.30.2", "rancher/mirrored-pause:3.6", "istio/pilot:1.27.0", "postgres:18.1",
-])  # fmt: skip
+])
 def test_real_images_and_custom_images_exist(image: str) -> None:
     assert why_missing(parse_reference(image)) == ""
 
@@ -106,7 +106,7 @@ def test_names_that_people_give_their_images_are_not_treated_as_misspelt() -> No
     "registry.k8s.io/ingress-nginx/controler:v1.10.1", "registry.k8s.io/ingres-nginx/controller:v1.10.1",
     "dokcer.io/library/nginx", "quay.oi/prometheus/prometheus", "gchr.io/acme/shop", "postgresql:16", "mongodb",
     "nodejs:22", "nginx:missing", "nginx:1.27-alpin", "redis:seven", "mysql:80", "ubuntu:nobel",
-])  # fmt: skip
+])
 def test_misspelt_and_unreleased_images_do_not_exist(image: str) -> None:
     assert why_missing(parse_reference(image)) != ""
 

@@ -60,7 +60,7 @@ def test_a_medium_without_a_size_needs_requests_for_only_one(lab: KubeletLab) ->
 def test_the_containers_of_a_pod_share_one_hosts_file(lab: KubeletLab) -> None:
     writes = kube.container("side", image="busybox", restartPolicy="Always", command=[
         "sh", "-c", "echo '10.1.1.1 early' >> /etc/hosts; sleep 5; echo '10.2.2.2 late' >> /etc/hosts; sleep 5",
-    ])  # fmt: skip
+    ])
     assert output(lab, "sleep 7; grep -e early -e late /etc/hosts", initContainers=[writes]) == ["10.2.2.2 late"]
     assert output(lab, "rm /etc/hosts 2>/dev/null; grep -c -e late -e ip6-localnet /etc/hosts") == ["1"]
 
@@ -68,7 +68,7 @@ def test_the_containers_of_a_pod_share_one_hosts_file(lab: KubeletLab) -> None:
 @pytest.mark.parametrize(("name", "value"), [
     ("net.ipv4.ip_local_port_range", "5000 4000"), ("kernel.shm_rmid_forced", "yes"),
     ("net.ipv4.ip_local_reserved_ports", "80,70000"),
-])  # fmt: skip
+])
 def test_a_value_that_the_kernel_refuses_fails_the_sandbox(lab: KubeletLab, name: str, value: str) -> None:
     pod = name.replace("_", "-")
     lab.pod(pod, kube.container(), securityContext={"sysctls": [{"name": name, "value": value}]})
@@ -84,7 +84,7 @@ def test_a_kubelet_with_the_gate_stops_a_container_with_its_own_signal() -> None
     for node, signal in (("1", "SIGUSR1"), ("2", "SIGUSR1"), ("2", "SIGQUIT"), ("2", "SIGKILL")):
         main = kube.container(image="busybox", command=["sh", "-c", script], lifecycle={"stopSignal": signal})
         pod = kube.pod(f"{signal.lower()}-{node}", main, nodeName=f"worker-{node}", os={"name": "linux"},
-                       activeDeadlineSeconds=15)  # fmt: skip
+                       activeDeadlineSeconds=15)
         terminal.run(f"kubectl create -f - <<'EOF'\n{pod}\nEOF")
     terminal.wait(30)
     status = ".status.containerStatuses[0]"

@@ -261,7 +261,7 @@ def test_pulling_a_missing_image_is_retried_after_a_back_off(lab: KubeletLab) ->
 @pytest.mark.parametrize(("image", "word", "why"), [
     ("nginx:does-not-exist", "ImagePullBackOff", "trying and failing to pull image"),
     ("ngnix", "ErrImagePull", "image can't be pulled"),
-])  # fmt: skip
+])
 def test_logs_of_a_container_without_an_image_explain_that(lab: KubeletLab, image: str, word: str, why: str) -> None:
     lab.pod("blank", {"name": "main", "image": image})
     lab.until("blank", word)
@@ -361,7 +361,7 @@ def test_a_slow_container_is_not_restarted_before_its_startup_probe_succeeds(lab
         "name": "db", "image": "mysql:8", "env": [{"name": "MYSQL_ROOT_PASSWORD", "value": "secret"}],
         "startupProbe": {**get, "periodSeconds": 2, "failureThreshold": 30},
         "livenessProbe": {**get, "periodSeconds": 2, "failureThreshold": 1},
-    })  # fmt: skip
+    })
     lab.until("db", "Running")
     lab.run(20)
     container = lab.container("db")
@@ -441,7 +441,7 @@ def test_kube_proxy_writes_rules_for_services_and_reports_changes(lab: KubeletLa
         "apiVersion": "discovery.k8s.io/v1", "kind": "EndpointSlice", "addressType": "IPv4",
         "metadata": {"name": "web-1", "namespace": "default", "labels": {"kubernetes.io/service-name": "web"}},
         "ports": [{"port": 80}], "endpoints": [{"addresses": ["10.244.1.9"], "conditions": {"ready": True}}],
-    }))  # fmt: skip
+    }))
     lab.run(3)
     assert [str(jump.endpoint) for jump in lab.proxy.table.services["default/web"].jumps] == ["10.244.1.9:80"]
     assert [list(event.services) for event in lab.traced("ProxyRulesChanged")][-2:] == [["default/web"]] * 2

@@ -64,7 +64,7 @@ def rejection(lab: KubeletLab, name: str) -> str:
     ("0-11", 8, ("distribute-cpus-across-numa",), "0-1,3-4,6-7,9-10"),
     ("1-11", 7, ("distribute-cpus-across-numa",), "1,3-4,6-7,9-10"),
     ("1-11", 2, ("distribute-cpus-across-numa",), "3,9"),
-])  # fmt: skip
+])
 def test_whole_nodes_and_cores_are_taken_first_and_from_where_least_is_left(
     free: str, count: int, options: tuple[str, ...], chosen: str
 ) -> None:
@@ -80,7 +80,7 @@ ONE, OTHER, BOTH = Hint((0,), True), Hint((1,), True), Hint((0, 1))
     ("restricted", [[Hint((0, 1), True)], [ONE, OTHER, BOTH]], BOTH),
     ("restricted", [[Hint((0, 1), True)]], Hint((0, 1), True)), ("restricted", [[], [ONE]], Hint((0,))),
     ("single-numa-node", [[Hint((0, 1), True)]], Hint()), ("single-numa-node", [], Hint(None, True)),
-])  # fmt: skip
+])
 def test_hints_are_merged(policy: str, offers: list[list[Hint]], best: Hint) -> None:
     assert best_hint(policy, offers, 2) == best
 
@@ -116,7 +116,7 @@ def test_a_busy_neighbour_does_not_slow_a_container_with_exclusive_cpus() -> Non
 
 @pytest.mark.parametrize(("policy", "result"), [
     ("best-effort", "None: "), ("single-numa-node", "TopologyAffinityError: Resources cannot be allocated with Topo"),
-])  # fmt: skip
+])
 def test_the_policy_decides_about_a_container_that_needs_two_nodes(policy: str, result: str) -> None:
     lab = node(policy=policy)
     lab.pod("wide", idle("main", "5"))
@@ -186,7 +186,7 @@ def test_exclusive_cpus_cannot_be_resized() -> None:
     lab.until("whole", "Running")
     more = {"name": "main", "resources": {"limits": {"cpu": "2"}, "requests": {"cpu": "2"}}}
     lab.do(lab.api.patch(PODS, "whole", {"spec": {"containers": [more]}}, "default", type="strategic",
-                         subresource="resize"))  # fmt: skip
+                         subresource="resize"))
     lab.run(1)
     assert find_condition(lab.see("whole"), "PodResizePending")["message"].endswith('CPU Manager policy "static"')
 
@@ -201,12 +201,12 @@ def test_the_example_cluster_divides_the_budget_of_a_pod_by_scope() -> None:
     terminal = TerminalClient(Simulation(7, parse(EXAMPLE.read_text())))
     for name, worker, cpu in (("a", "worker-1", "2"), ("b", "worker-2", "2"), ("c", "worker-1", "4")):
         pod = kube.pod(name, idle("main", cpu, "2Gi"), initContainers=[idle("side", restartPolicy="Always")],
-                       nodeName=worker, resources=sized("4", "4Gi"))  # fmt: skip
+                       nodeName=worker, resources=sized("4", "4Gi"))
         terminal.run(f"kubectl create -f - <<'EOF'\n{pod}\nEOF")
     terminal.wait(30)
     script = "sh -c 'nproc; cd /sys/fs/cgroup; cat cpuset.cpus.effective cpuset.mems.effective cpu.max'"
     seen = [" ".join(terminal.run(f"kubectl exec {pod} -c {name} -- {script}").split())
-            for pod in "ab" for name in ("main", "side")]  # fmt: skip
+            for pod in "ab" for name in ("main", "side")]
     assert seen == ["2 1,9 0 max 100000", "2 2,10 0 400000 100000", "2 1-2 0 max 100000", "14 0,3-15 0-1 400000 100000"]
     assert terminal.run("kubectl get pod c -o jsonpath='{.status.reason}: {.status.message}'").strip() == (
         "TopologyAffinityError: Pod was rejected: Pod Scope pod with pod-level resources failed admission under "
@@ -218,12 +218,12 @@ def test_the_example_cluster_divides_the_budget_of_a_pod_by_scope() -> None:
     assert {
         "kubelet_cpu_manager_exclusive_cpu_allocation_count 4", "kubelet_topology_manager_admission_errors_total 1",
         'resource_manager_container_assignments_total{assignment_type="pod_shared",resource_name="cpu"} 1',
-    } <= {*metrics}  # fmt: skip
+    } <= {*metrics}
     terminal.simulation.store.settle()
     records = terminal.simulation.store.records.values()
     sandboxes = [each.part for each in records if isinstance(getattr(each, "part", None), SandboxPart)]
     shown = {one.name: (one.setup.cpus, one.setup.cpus_of_pod) for each in sandboxes if each.pod == "default/a"
-             for one in each.containers}  # fmt: skip
+             for one in each.containers}
     assert shown == {"side": ("2,10", True), "main": ("1,9", False)}
     assert terminal.run(f"ssh worker-1 rm {CPU_STATE}").strip() == ""
 
@@ -240,7 +240,7 @@ CLUSTER = "apiVersion: orrery.dev/v1\nkind: Cluster\nworkers:\n- "
     (f"{HEAD}featureGates: {{ContainerStopSignals: on-ish}}", "featureGates.ContainerStopSignals"),
     (f"{CLUSTER}{{numaNodes: 3}}", "worker-1: cpu must be a multiple"),
     (f"{CLUSTER}{{hugePages: {{1Gi: 8}}}}", "hugePages take 8Gi"), (f"{CLUSTER}{{hugePages: {{4Mi: 8}}}}", "4Mi"),
-])  # fmt: skip
+])
 def test_a_node_that_would_not_start_is_refused(text: str, why: str) -> None:
     with pytest.raises(ConfigError, match=re.escape(why)):
         parse(text)

@@ -21,7 +21,7 @@ def table_with(pods: range, **spec: Any) -> RuleTable:
     about = {"name": "web", "namespace": "default", "labels": {"kubernetes.io/service-name": "web"}}
     ports = [{"port": 80, "nodePort": 30080, "protocol": "TCP"}]
     service = {"metadata": about, "spec": {"type": "NodePort", "clusterIP": CLUSTER_IP, "ports": ports, **spec},
-               "status": {"loadBalancer": {"ingress": [{"ip": BALANCER}]}}}  # fmt: skip
+               "status": {"loadBalancer": {"ingress": [{"ip": BALANCER}]}}}
     endpoints = [{"addresses": [f"10.244.{at}.2"], "nodeName": f"worker-{at}"} for at in pods]
     piece = {"metadata": about, "addressType": "IPv4", "ports": [{"port": 8080, "protocol": "TCP"}]}
     return build_rules([service], [piece | {"endpoints": endpoints}], "worker-1")
@@ -61,7 +61,7 @@ def test_the_printed_rules_do_with_each_packet_what_the_node_does(mode: str, eve
         (range(0), range(1, 3), range(2, 3)), policies, policies, ([], ["10.244.0.0/16"], ["10.0.0.0/24"])
     ):
         table = table_with(pods, internalTrafficPolicy=inside, externalTrafficPolicy=outside, externalIPs=[EXTERNAL],
-                           loadBalancerSourceRanges=ranges)  # fmt: skip
+                           loadBalancerSourceRanges=ranges)
         netfilter, seen = node_with(table, config)
         printed, jumps = NodeRules(table, "worker-1", NODE, config), table.services["default/web"].every
         for client, (ip, port) in product(("10.244.1.2", NODE, OUTSIDE), targets):
@@ -90,7 +90,7 @@ UNMARKED = f"{FORWARD} FORWARD>SERVICES FORWARD>EXTERNAL-SERVICES POSTROUTING>PO
     (NODE, BALANCER, 80, 0,
      "OUTPUT>SERVICES OUTPUT>FIREWALL OUTPUT>PROXY-FIREWALL OUTPUT>SERVICES POSTROUTING>POSTROUTING "
      "POSTROUTING>RETURN"),
-])  # fmt: skip
+])
 def test_the_list_is_that_of_a_real_kernels_trace(client: str, to: str, port: int, pods: int, expected: str) -> None:
     assert chains_of(routed("iptables", client, to, port=port, pods=pods)) == expected
 
@@ -132,7 +132,7 @@ def test_the_rules_lead_to_the_chosen_endpoint(client: str, to: str, spec: dict[
     (POD, CLUSTER_IP, "Cluster", ""), (OUTSIDE, NODE, "Local", ""), (POD, NODE, "Local", ""),
     (NODE, CLUSTER_IP, "Cluster", "SVC"), (OUTSIDE, NODE, "Cluster", "EXT"), (NODE, NODE, "Local", "EXT"),
     ("10.244.1.2", CLUSTER_IP, "Cluster", "SEP"),
-])  # fmt: skip
+])
 def test_a_marked_packet_is_masqueraded_last(client: str, to: str, policy: str, marks: str) -> None:
     rules = routed("iptables", client, to, pods=1, externalTrafficPolicy=policy).rules
     assert [rule.split()[1].split("-")[1] for rule in rules if rule.endswith("MARK-MASQ")] == marks.split()
@@ -179,7 +179,7 @@ def test_a_service_without_endpoints_matches_a_rule_that_rejects(mode: str, to: 
     (OUTSIDE, BALANCER, "Cluster", "LOAD-BALANCER:KUBE-LOAD-BALANCER LOAD-BALANCER:ACCEPT", True),
     (OUTSIDE, BALANCER, "Local", "LOAD-BALANCER:KUBE-LOAD-BALANCER LOAD-BALANCER-LOCAL:RETURN LOAD-BALANCER:ACCEPT",
      False),
-])  # fmt: skip
+])
 def test_ipvs_masquerades_with_iptables_and_ipsets(
     client: str, to: str, policy: str, sets: str, masquerades: bool
 ) -> None:

@@ -81,7 +81,7 @@ def test_evictions_are_counted_by_signal() -> None:
     command = ["sh", "-c", "fallocate -l 20M /cache/x; sleep 3600"]
     lab.pod("writer", kube.container("main", image="busybox", command=command, volumeMounts=mount), volumes=[volume])
     lab.pod("leak", kube.container("main", image="polinux/stress",
-                                   command=["stress", "--bigheap", "1", "--bigheap-growth", "20M"]))  # fmt: skip
+                                   command=["stress", "--bigheap", "1", "--bigheap-growth", "20M"]))
     lab.run(110)
     assert lab.see("leak")["status"]["reason"] == "Evicted"
     assert value(lab, "kubelet_evictions", eviction_signal="memory.available") == 1

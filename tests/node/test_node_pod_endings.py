@@ -107,7 +107,7 @@ def test_a_rule_can_restart_all_containers_from_the_first(lab: KubeletLab) -> No
     rules = [{"action": "RestartAllContainers", "exitCodes": {"operator": "In", "values": [88]}}]
     mount = [{"name": "data", "mountPath": "/data"}]
     watcher = script("if [ -e /data/ran ]; then sleep 3600; fi; touch /data/ran; sleep 2; exit 88", "watcher",
-                     restartPolicy="Never", restartPolicyRules=rules, volumeMounts=mount)  # fmt: skip
+                     restartPolicy="Never", restartPolicyRules=rules, volumeMounts=mount)
     lab.pod("group", script("sleep 3600"), watcher, initContainers=[script("echo prepared", "setup")],
             restartPolicy="Never", volumes=[{"name": "data", "emptyDir": {}}], terminationGracePeriodSeconds=1)
     lab.run(20)
@@ -122,7 +122,7 @@ def test_a_sidecar_can_restart_all_containers(lab: KubeletLab) -> None:
     rules = [{"action": "RestartAllContainers", "exitCodes": {"operator": "In", "values": [88]}}]
     watcher = script("sleep 5; exit 88", "watcher", restartPolicy="Always", restartPolicyRules=rules)
     lab.pod("watched", script("sleep 3600"), initContainers=[script("echo prepared", "setup"), watcher],
-            restartPolicy="Never")  # fmt: skip
+            restartPolicy="Never")
     seen = []
     for _ in range(10):  # far less than the grace period
         lab.run(1)
@@ -230,7 +230,7 @@ def test_every_init_container_runs_again_after_a_reboot(lab: KubeletLab) -> None
     mount = {"volumeMounts": [{"name": "order", "mountPath": "/order"}]}
     inits = [script(f"echo {name} >> /order/names", name, **mount) for name in "abc"]
     lab.pod("again", script("cat /order/names; sleep inf", **mount), initContainers=inits,
-            volumes=[{"name": "order", "emptyDir": {}}])  # fmt: skip
+            volumes=[{"name": "order", "emptyDir": {}}])
     lab.until("again", "Running")
     lab.fault("crash-host", host="worker-1")
     lab.fault("restart-host", host="worker-1")

@@ -38,12 +38,12 @@ def claim(lab: KubeletLab, name: str, mode: str) -> dict[str, Any]:
         "apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": name, "namespace": "default"},
         "spec": {"accessModes": modes, "resources": {"requests": size}, "volumeMode": mode, "volumeName": name,
                  "storageClassName": ""},
-    }))  # fmt: skip
+    }))
     lab.do(lab.api.create(PERSISTENTVOLUMES, {
         "apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": name},
         "spec": {"accessModes": modes, "capacity": size, "volumeMode": mode, "hostPath": {"path": f"/srv/{name}"},
                  "claimRef": {**reference, "uid": made["metadata"]["uid"]}},
-    }))  # fmt: skip
+    }))
     lab.do(lab.api.update(PERSISTENTVOLUMECLAIMS, {**made, "status": {"phase": "Bound"}}, "status"))
     return {"name": "data", "persistentVolumeClaim": {"claimName": name}}
 
@@ -52,10 +52,10 @@ def test_the_status_tells_user_mounts_and_generation(lab: KubeletLab) -> None:
     mounts = [
         {"name": "data", "mountPath": "/data"}, {"name": "data", "mountPath": "/seen", "readOnly": True},
         {"name": "data", "mountPath": "/deep", "readOnly": True, "recursiveReadOnly": "Enabled"},
-    ]  # fmt: skip
+    ]
     context = {"runAsUser": 1000, "runAsGroup": 3000, "supplementalGroups": [4000]}
     lab.pod("known", script("sleep 99", volumeMounts=mounts), volumes=[{"name": "data", "emptyDir": {}}],
-            securityContext=context)  # fmt: skip
+            securityContext=context)
     lab.until("known", "Running")
     status = lab.see("known")["status"]
     (container,) = status["containerStatuses"]
@@ -79,7 +79,7 @@ def test_a_host_name_can_be_given(lab: KubeletLab) -> None:
 @pytest.mark.parametrize(("spec", "reason"), [
     ({"os": {"name": "windows"}}, "PodOSNotSupported"),
     ({"nodeSelector": {"kubernetes.io/os": "windows"}}, "NodeAffinity"),
-])  # fmt: skip
+])
 def test_a_node_takes_no_pod_for_another_system(lab: KubeletLab, spec: dict[str, Any], reason: str) -> None:
     lab.pod(reason.lower(), kube.container("main"), **spec)
     lab.until(reason.lower(), reason)
@@ -91,7 +91,7 @@ def test_a_volume_without_a_file_system_is_a_device(lab: KubeletLab) -> None:
     output(lab, "echo header > /dev/xvda", device, volumes=[volume])
     assert output(lab, "ls -l /dev/xvda | cut -c 1-10; cat /dev/xvda", device, volumes=[volume]) == [
         "brw-rw----", "header",
-    ]  # fmt: skip
+    ]
     lab.pod("folder", script("ls", volumeMounts=[{"name": "data", "mountPath": "/data"}]), volumes=[volume])
     lab.run(3)
     assert lab.events("folder")[-1].endswith("volume data has volumeMode Block, but is specified in volumeMounts")
@@ -103,7 +103,7 @@ def test_a_volume_without_a_file_system_is_a_device(lab: KubeletLab) -> None:
     ({"flexVolume": {"driver": "example.com/lvm"}}, "err=no volume plugin matched"),
     ({"nfs": {"server": "nfs.default.svc", "path": "/"}}, "Failed to resolve server nfs.default.svc: Name or service"),
     ({"csi": {"driver": "secrets.example.com"}}, "driver name secrets.example.com not found in the list"),
-])  # fmt: skip
+])
 def test_a_volume_without_a_plugin_is_not_mounted(lab: KubeletLab, source: dict[str, Any], problem: str) -> None:
     name = next(iter(source)).lower()
     mounts = [{"name": "data", "mountPath": "/data"}]
@@ -130,7 +130,7 @@ def test_the_limit_of_a_pod_applies_to_all_its_containers_together(lab: KubeletL
         return kube.container(name, image="polinux/stress", command=["stress", "--vm", "1", "--vm-bytes", size])
 
     lab.pod("together", stress("small", "60M"), stress("large", "90M"), restartPolicy="Never",
-            resources={"limits": {"memory": "128Mi"}})  # fmt: skip
+            resources={"limits": {"memory": "128Mi"}})
     lab.run(20)
     statuses = lab.see("together")["status"]["containerStatuses"]
     ended = [each["state"].get("terminated", {}).get("reason") for each in statuses]
@@ -151,7 +151,7 @@ def test_a_signer_gives_a_pod_its_certificate(key_type: str) -> None:
     authority, now_s = cluster_authority(lab.kernel.seed, lab.kernel.epoch_s), lab.client.wall_ns() // SECOND
     signed = authority.sign(x509.CertificateSubject("meshed"), request_in(asked).key, now_s, 7200, ("client auth",))
     times = {name: format_time((now_s + after_s) * SECOND)
-             for name, after_s in (("notBefore", -300), ("notAfter", 7200), ("beginRefreshAt", 3600))}  # fmt: skip
+             for name, after_s in (("notBefore", -300), ("notAfter", 7200), ("beginRefreshAt", 3600))}
     condition = {"type": "Issued", "status": "True", "reason": "Signed", "lastTransitionTime": times["notBefore"]}
     status = {"certificateChain": x509.pem(x509.CERTIFICATE, signed), "conditions": [condition], **times}
     lab.do(lab.api.update(PODCERTIFICATEREQUESTS, {**asked, "status": status}, "status"))
@@ -163,14 +163,14 @@ def test_pods_can_mount_the_authorities_that_they_trust(lab: KubeletLab) -> None
     source = {"name": "company", "path": "roots.pem"}
     volume = {"name": "trust", "projected": {"sources": [{"clusterTrustBundle": source}]}}
     lab.pod("trusts", script("cat /trust/roots.pem", volumeMounts=[{"name": "trust", "mountPath": "/trust"}]),
-            volumes=[volume], restartPolicy="Never")  # fmt: skip
+            volumes=[volume], restartPolicy="Never")
     lab.run(2)
     assert lab.events("trusts")[0].endswith('clustertrustbundle "company" not found')
     text = cluster_authority(1, 0).pem
     lab.do(lab.api.create(CLUSTERTRUSTBUNDLES, {
         "apiVersion": "certificates.k8s.io/v1", "kind": "ClusterTrustBundle", "metadata": {"name": "company"},
         "spec": {"trustBundle": text},
-    }))  # fmt: skip
+    }))
     lab.until("trusts", "Completed")
     assert "\n".join(lab.lines("trusts")) + "\n" == text
 
@@ -236,7 +236,7 @@ def test_a_host_port_is_only_open_at_its_address(lab: KubeletLab) -> None:
 def test_a_pod_in_the_hosts_network_gets_its_hosts_file(lab: KubeletLab) -> None:
     assert output(lab, "cat /etc/hosts", hostNetwork=True) == [
         "# Kubernetes-managed hosts file (host network).", "127.0.0.1\tlocalhost", "10.0.0.21\tworker-1",
-    ]  # fmt: skip
+    ]
 
 
 def test_a_sidecar_that_never_starts_gets_another_image_when_its_probe_gives_up(lab: KubeletLab) -> None:

@@ -74,7 +74,7 @@ def test_policies_add_up_and_the_decision_says_why_the_others_did_not_match() ->
     ({"ipBlock": {"cidr": "172.17.0.0/16", "except": ["172.17.1.0/24"]}}, []),
     ({"ipBlock": {"cidr": "0.0.0.0/0"}}, [WEB, OTHER, OUTSIDE]),
     ({"ipBlock": {"cidr": "fd00::/8"}}, []),
-])  # fmt: skip
+])
 def test_peers(entry: dict[str, Any], sources: list[PolicyPeer]) -> None:
     rule = policy(ingress=[{"from": [entry]}])
     assert [source for source in (WEB, OTHER, OUTSIDE) if allowed(rule, source=source)] == sources
@@ -93,7 +93,7 @@ def test_two_selectors_in_one_entry_must_both_match_and_in_two_entries_one_is_en
     ({"port": "dns"}, []),
     ({}, [53, 8000, 8080]),
     ({"protocol": "UDP"}, []),
-])  # fmt: skip
+])
 def test_ports(entry: dict[str, Any], ports: list[int]) -> None:
     rule = policy(ingress=[{"ports": [entry]}])
     assert [port for port in (53, 8000, 8080) if allowed(rule, port=port)] == ports

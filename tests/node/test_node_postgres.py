@@ -49,7 +49,7 @@ def test_results_are_printed_as_psql_does(terminal: TerminalClient) -> None:
     found = terminal.run(f"{PSQL} shop -c 'select * from fruit where amount > 3 order by amount desc'")
     assert found.split("\n") == [
         " id | name | amount ", "----+------+--------", "  2 | pear |     12", "  3 | fig  |      5", "(2 rows)", "", ""
-    ]  # fmt: skip
+    ]
     assert terminal.run(f"{PSQL} shop -tAc 'select id, name from public.fruit limit 1'") == "1|apple\n"
     assert "fruit | table | jane" in terminal.run(f"{PSQL} shop -c '\\dt'")
     assert "name   | varchar(20)" in terminal.run(f"{PSQL} shop -c '\\d fruit'")

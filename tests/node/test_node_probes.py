@@ -61,7 +61,7 @@ def lab() -> KubeletLab:
     lab.do(lab.api.create(CONFIGMAPS, kube.thing("ConfigMap", "site", data={"default.conf": SITE})))
     for name, (container, probe, _, _) in PROBES.items():
         lab.pod(name, kube.container("main", **container, readinessProbe=probe),
-                volumes=[{"name": "site", "configMap": {"name": "site"}}])  # fmt: skip
+                volumes=[{"name": "site", "configMap": {"name": "site"}}])
     lab.run(40)
     return lab
 
@@ -83,7 +83,7 @@ def test_after_a_failed_start_hook_the_container_is_stopped_as_usual(lab: Kubele
     name = next(iter(hook)).lower()
     lifecycle = {"postStart": hook, "preStop": runs("sh", "-c", "echo stopped > /dev/termination-log")}
     lab.pod(name, kube.container("main", **SLEEPS, lifecycle=lifecycle), restartPolicy="Never",
-            terminationGracePeriodSeconds=2)  # fmt: skip
+            terminationGracePeriodSeconds=2)
     lab.until(name, "Error")
     ended = lab.container(name)["state"]["terminated"]
     assert (ended["exitCode"], ended["message"]) == (137, "stopped\n")
@@ -104,7 +104,7 @@ def test_probes_that_cannot_be_made_while_the_runtime_is_down_do_not_count() -> 
 @pytest.mark.parametrize(("location", "expected"), [
     ("https://10.0.0.5/in?a=b", ("HTTPS", 443, "/in?a=b", [])), ("//10.0.0.5:81/", ("HTTP", 81, "/", ["Host"])),
     ("http://shop/", None), ("//shop/", None), ("http://10.0.0.5:x/", None), ("", None),
-])  # fmt: skip
+])
 def test_a_redirect_is_followed_to_any_port_of_the_same_address(location: str, expected: Any) -> None:
     found = _redirected({"path": "/", "httpHeaders": [{"name": "Host", "value": "shop"}]}, "10.0.0.5", 80, location)
     names = [each["name"] for each in found["httpHeaders"]] if found else []

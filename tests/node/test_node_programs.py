@@ -22,7 +22,7 @@ from orrery.userland.tools.python import MAX_LENGTH
         ("import json", (0, "python3: the simulation runs only simple programs, without import\n")),
         (f"print(len('ab' * {MAX_LENGTH}))", (0, "200000\n")),
     ],
-)  # fmt: skip
+)
 def test_simple_python_programs_run(code: str, result: tuple[int, str]) -> None:
     lab = ShellLab("python")
     lab.files.write("/tmp/code.py", code)

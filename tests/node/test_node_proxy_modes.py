@@ -111,7 +111,7 @@ def test_userspace_ignores_the_external_traffic_policy() -> None:
 
 def test_a_service_that_is_only_local_has_no_chain_for_the_cluster() -> None:
     table = build_rules([service(internalTrafficPolicy="Local")], [slice_of(
-        endpoint(IPS[0], "worker-1"), endpoint(IPS[1], "worker-2"))], "worker-1")  # fmt: skip
+        endpoint(IPS[0], "worker-1"), endpoint(IPS[1], "worker-2"))], "worker-1")
     text = saved(table, "nat")
     assert IPS[0] in text and IPS[1] not in text and "KUBE-SVC-" not in text
 
@@ -142,7 +142,7 @@ def test_ipvsadm_lists_a_virtual_server_for_each_address() -> None:
     assert [line for line in text.splitlines()[3:] if not line.startswith("  ")] == [
         "TCP  10.0.0.21:30080 rr persistent 10800", "TCP  10.96.0.10:80 rr persistent 10800",
         "TCP  203.0.113.50:80 rr persistent 10800",
-    ]  # fmt: skip
+    ]
     assert "  -> 10.244.1.2:8080              Masq    1      0          0         " in text.splitlines()
 
 
@@ -190,7 +190,7 @@ def test_nft_prints_maps_and_one_chain_for_a_service() -> None:
 
 @pytest.mark.parametrize(("mode", "wrong_port", "no_service"), [
     ("iptables", None, None), ("ipvs", "REJECT", None), ("nftables", "REJECT", "DROP"),
-])  # fmt: skip
+])
 def test_other_ports_of_a_cluster_ip_are_closed(mode: str, wrong_port: str | None, no_service: str | None) -> None:
     netfilter = Node(rules(*IPS), mode=mode).netfilter
     found = [netfilter.route("10.244.1.9", ip, 81) for ip in ("10.96.0.10", "10.96.7.7", "10.244.1.2", "cp-1")]

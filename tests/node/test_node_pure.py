@@ -51,7 +51,7 @@ def test_the_back_off_is_reset_after_a_container_has_run_long_enough() -> None:
 def test_a_component_that_is_kept_down_fails_to_start_again_and_again() -> None:
     assert [failed_starts(seconds) for seconds in (0, 9, 10, 30, 10_000)] == [
         (1, 10), (1, 10), (2, 20), (3, 40), (38, 300),
-    ]  # fmt: skip
+    ]
 
 
 # -- resources
@@ -116,7 +116,7 @@ def test_a_node_whose_runtime_is_down_is_not_ready_and_gives_the_reason() -> Non
     ready = describe(["container runtime is down"])["conditions"][-1]
     assert (ready["status"], ready["reason"], ready["message"]) == (
         "False", "KubeletNotReady", "container runtime is down",
-    )  # fmt: skip
+    )
 
 
 def test_a_new_heartbeat_time_alone_is_not_a_change() -> None:

@@ -38,7 +38,7 @@ def reason(new: Any, node: Any = NODE) -> str:
     (bound({"hugepages-32Mi": "32Mi"}), "OutOfhugepages-32Mi"),
     (bound({"cpu": "5"}, nodeSelector={"disk": "ssd"}), "OutOfcpu"),
     (bound({"cpu": "5"}, nodeSelector={"disk": "ssd"}, priority=CRITICAL_PRIORITY), "NodeAffinity"),
-])  # fmt: skip
+])
 def test_the_reason_for_rejecting_a_pod(new: Any, expected: str) -> None:
     assert reason(new) == expected
 
@@ -58,7 +58,7 @@ def test_a_static_pod_is_critical_without_a_priority() -> None:
 
 @pytest.mark.parametrize(("text", "expected"), [
     ("$(echo $(A)) $(A)", "$(echo $(A)) 1"), ("$(( $$ + 1 ))", "$(( $$ + 1 ))"), ("$($$ $A", "$($ $A"),
-])  # fmt: skip
+])
 def test_a_reference_ends_at_the_first_closing_bracket(text: str, expected: str) -> None:
     assert expanded(text, {"A": "1"}) == expected
 
@@ -101,7 +101,7 @@ def test_an_eviction_names_a_pod_that_has_its_own_request() -> None:
     (f"Nginx@sha256:{'a' * 64}", "invalid reference format: repository name (library/Nginx@sha256) must be lowercase"),
     ("My_team/app", "repository name must be lowercase"),
     ("-" * 300, "invalid reference format"),
-])  # fmt: skip
+])
 def test_why_an_image_name_is_invalid(image: str, problem: str) -> None:
     with pytest.raises(ValueError) as raised:
         parse_reference(image)
@@ -124,6 +124,6 @@ def test_a_combined_event_has_no_annotations() -> None:
     written: list[Any] = [correlator.observe({
         "metadata": {"name": f"web.{number}", "annotations": {"a": "b"}}, "involvedObject": {"name": "web"}, "count": 1,
         "source": {"component": "kubelet"}, "type": "Normal", "reason": "Why", "message": str(number),
-    }, 0) for number in range(10)]  # fmt: skip
+    }, 0) for number in range(10)]
     assert written[-1]["message"].startswith(COMBINED)
     assert ["annotations" in each["metadata"] for each in written[-2:]] == [True, False]

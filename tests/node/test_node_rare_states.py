@@ -76,7 +76,7 @@ def test_a_failed_pod_with_a_sidecar_was_initialized() -> None:
     (SETUP, running("setup", box=1), "Pending"),
     (SETUP, exited("setup", 1, box=1), "Running"),
     (SLOW_SIDECAR, running("proxy", box=1), "Pending"),
-])  # fmt: skip
+])
 def test_the_phase_while_init_containers_run_again_in_a_new_sandbox(first: Any, state: Any, phase: str) -> None:
     found = status(pod(init=(first,)), has(state, exited(code=255), box=sandbox(attempt=1)))
     assert (found["phase"], initialized(found)["status"]) == (phase, "True")

@@ -157,9 +157,9 @@ def test_memory_changes_before_cpu_and_decreases_before_increases(monkeypatch: p
     lab.pod("pair", kube.container("main", resources=resources("100m", "200Mi")), initContainers=[sidecar])
     lab.until("pair", "Running")
     monkeypatch.setattr("orrery.node.containerd.service.update_resources",
-                        lambda _, __, body: calls.append((body["cpu_milli"], body["memory_bytes"] >> 20)))  # fmt: skip
+                        lambda _, __, body: calls.append((body["cpu_milli"], body["memory_bytes"] >> 20)))
     spec = {"containers": [{"name": "main", "resources": resources("110m", "190Mi")}],
-            "initContainers": [{"name": "side", "resources": resources("190m", "110Mi")}]}  # fmt: skip
+            "initContainers": [{"name": "side", "resources": resources("190m", "110Mi")}]}
     lab.do(lab.api.patch(PODS, "pair", {"spec": spec}, "default", type="strategic", subresource="resize"))
     lab.run(2)
     assert calls == [(100, 190), (200, 110), (190, 110), (110, 190)]
@@ -205,7 +205,7 @@ def test_a_private_image_needs_a_pull_secret(lab: KubeletLab) -> None:
     assert "no basic auth credentials" in lab.container("anonymous")["state"]["waiting"]["message"]
     for name, login, word in (("wrong", "student:typo", "ErrImagePull"), ("right", "student:orrery", "Running")):
         secret = kube.thing("Secret", name, type="kubernetes.io/dockerconfigjson",
-                            data=docker_config("private.example.com", login))  # fmt: skip
+                            data=docker_config("private.example.com", login))
         lab.do(lab.api.create(SECRETS, secret))
         lab.pod(f"with-{name}", image, imagePullSecrets=[{"name": name}, {"name": "lost"}])
         lab.until(f"with-{name}", word)

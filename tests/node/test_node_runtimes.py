@@ -20,7 +20,7 @@ from orrery.machinery.workloads.runtimes import RUNTIMES, is_unknown_short_name
         ("nginx", True), ("nginx:1.27", True), ("bitnami/redis", True), ("alpine:3", False), ("localhost/app", False),
         ("docker.io/library/nginx", False), ("registry.k8s.io/pause:3.10", False), ("host:5000/app", False),
     ],
-)  # fmt: skip
+)
 def test_cri_o_does_not_guess_the_registry_of_a_short_name(image: str, is_unknown: bool) -> None:
     assert is_unknown_short_name(RUNTIMES["cri-o"], image) == is_unknown
     assert not is_unknown_short_name(RUNTIMES["containerd"], image)

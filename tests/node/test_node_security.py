@@ -22,7 +22,7 @@ def test_programs_run_as_the_user_and_groups_of_the_security_context(lab: Kubele
     context = {"runAsUser": 1000, "runAsGroup": 3000, "fsGroup": 2000, "supplementalGroups": [4000]}
     assert output(lab, "id; ps | tail -n 1 | cut -c 7-10", securityContext=context) == [
         "uid=1000 gid=3000 groups=2000,3000,4000", "1000",
-    ]  # fmt: skip
+    ]
     assert output(lab, "id -u; whoami", {"securityContext": {"runAsUser": 0}}, securityContext=context) == ["0", "root"]
 
 
@@ -33,7 +33,7 @@ def test_a_volume_belongs_to_the_fs_group_and_so_do_new_files(lab: KubeletLab) -
     context = {"runAsUser": 1000, "fsGroup": 2000}
     assert output(lab, script, mount, volumes=[volume], securityContext=context) == [
         "drwxrwsrwx 2000", "-rw-r--r-- 1000 2000",
-    ]  # fmt: skip
+    ]
 
 
 def test_the_fs_group_may_be_that_of_root(lab: KubeletLab) -> None:
@@ -42,14 +42,14 @@ def test_the_fs_group_may_be_that_of_root(lab: KubeletLab) -> None:
     volumes = [{"name": "data", "emptyDir": {}}]
     assert output(lab, "id; stat -c %A /data", mount, volumes=volumes, securityContext=context) == [
         "uid=1000 gid=1000 groups=0(root),1000", "drwxrwsrwx",
-    ]  # fmt: skip
+    ]
 
 
 def test_another_user_than_root_can_only_write_where_the_permissions_allow_it(lab: KubeletLab) -> None:
     script = "touch /etc/new; touch /tmp/new; echo $?; chown 1 /tmp/new; chmod 600 /tmp/new; stat -c %a /tmp/new"
     assert output(lab, script, securityContext={"runAsUser": 1000}) == [
         "touch: /etc/new: Permission denied", "0", "chown: /tmp/new: Operation not permitted", "600",
-    ]  # fmt: skip
+    ]
 
 
 def test_a_read_only_root_leaves_volumes_writable(lab: KubeletLab) -> None:
@@ -59,7 +59,7 @@ def test_a_read_only_root_leaves_volumes_writable(lab: KubeletLab) -> None:
     script = "echo 1 > /tmp/x; echo 2 > /cache/x; cat /seen/x; rm /seen/x"
     assert output(lab, script, container, volumes=[volume]) == [
         "sh: can't create /tmp/x: Read-only file system", "2", "rm: /seen/x: Read-only file system",
-    ]  # fmt: skip
+    ]
 
 
 @pytest.mark.parametrize(
@@ -73,7 +73,7 @@ def test_a_read_only_root_leaves_volumes_writable(lab: KubeletLab) -> None:
          ["CapEff:\t0000000000000000", "NoNewPrivs:\t1", "Seccomp:\t2"]),
         ({"privileged": True}, ["CapEff:\t000001ffffffffff", "NoNewPrivs:\t0", "Seccomp:\t0"]),
     ],
-)  # fmt: skip
+)
 def test_the_kernel_shows_the_rights_of_a_process(
     lab: KubeletLab, context: dict[str, Any], expected: list[str]
 ) -> None:
@@ -89,7 +89,7 @@ def test_files_of_a_config_map_have_the_requested_modes(lab: KubeletLab) -> None
     assert output(lab, script, mount, volumes=[volume], securityContext={"runAsUser": 1000}) == [
         "755", "400", "ran", "cat: can't open '/files/secret': Permission denied",
         "sh: can't create /files/new: Read-only file system",
-    ]  # fmt: skip
+    ]
 
 
 def test_a_script_without_permission_to_run_does_not_start(lab: KubeletLab) -> None:
@@ -103,7 +103,7 @@ def test_a_script_without_permission_to_run_does_not_start(lab: KubeletLab) -> N
 def test_a_part_of_a_volume_can_be_named_by_a_variable(lab: KubeletLab) -> None:
     mounts = [
         {"name": "logs", "mountPath": "/logs", "subPathExpr": "$(WHO)"}, {"name": "logs", "mountPath": "/all"},
-    ]  # fmt: skip
+    ]
     container = {"volumeMounts": mounts, "env": [{"name": "WHO", "value": "me"}], "workingDir": "/logs"}
     script = "pwd; echo hello > log; cat /all/me/log"
     assert output(lab, script, container, volumes=[{"name": "logs", "emptyDir": {}}]) == ["/logs", "hello"]
@@ -115,7 +115,7 @@ def test_a_volume_in_memory_is_limited(lab: KubeletLab) -> None:
     script = "mount | grep fast; dd if=/dev/zero of=/fast/x bs=1M count=6 2>&1 | head -n 1"
     assert output(lab, script, mount, volumes=[volume]) == [
         "tmpfs on /fast type tmpfs (rw,relatime)", "dd: error writing '/fast/x': No space left on device",
-    ]  # fmt: skip
+    ]
 
 
 def test_an_image_can_be_a_volume(lab: KubeletLab) -> None:
@@ -124,7 +124,7 @@ def test_an_image_can_be_a_volume(lab: KubeletLab) -> None:
     script = "ls /site/etc/nginx; touch /site/new"
     assert output(lab, script, mount, volumes=[volume]) == [
         "conf.d", "nginx.conf", "touch: /site/new: Read-only file system",
-    ]  # fmt: skip
+    ]
 
 
 def test_kernel_parameters_of_the_pod_are_set(lab: KubeletLab) -> None:
@@ -162,7 +162,7 @@ def test_a_container_can_signal_another_one_of_its_pod(lab: KubeletLab) -> None:
     assert log is not None
     assert [line for _, line in log.lines()] == [
         "   14 101      0:00 nginx: worker process", "user nginx;", "kill: can't kill pid 99: No such process",
-    ]  # fmt: skip
+    ]
     assert [lab.container("pair", at)["restartCount"] for at in (0, 1)] == [0, 1]  # shell, web
 
 

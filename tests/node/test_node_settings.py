@@ -48,7 +48,7 @@ def test_some_defaults_follow_other_settings() -> None:
     ("maxParallelImagePulls: 2\nserializeImagePulls: true", "cannot be above 1"),
     ("crashLoopBackOff: {maxContainerRestartPeriod: 6m}", "from 1s to 5m0s"),
     ("authorization: Webhook", "must be a mapping"), ("clusterDNS: [dns]", "clusterDNS[0]"),
-])  # fmt: skip
+])
 def test_a_wrong_setting_is_refused(setting: str, why: str) -> None:
     with pytest.raises(ConfigError, match=re.escape(why)):
         parse(HEAD + setting)

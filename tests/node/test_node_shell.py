@@ -80,7 +80,7 @@ def test_a_script_takes_realistic_time_and_returns_its_exit_code(script: str, co
 
 @pytest.mark.parametrize(("arguments", "seconds"), [
     (["30"], 30), (["1.5"], 1.5), (["2m"], 120), ([".5"], 0.5), (["1", "2s"], 3), (["inf"], None), (["infinity"], None),
-])  # fmt: skip
+])
 def test_sleep_accepts_the_same_arguments_as_the_real_one(arguments: list[str], seconds: float | None) -> None:
     assert sleep_ns(arguments) == (None if seconds is None else int(seconds * SECOND))
 
@@ -91,7 +91,7 @@ def test_sleep_rejects_an_invalid_duration() -> None:
 
 @pytest.mark.parametrize("line", [
     "sleep inf", "tail -f /dev/null", "tail -n+1 -F /var/log/x", "while true; do sleep 9; done",
-])  # fmt: skip
+])
 def test_endless_commands_never_return(line: str) -> None:
     with pytest.raises(TimeoutError):
         ShellLab().run(line, limit_s=100)
@@ -100,7 +100,7 @@ def test_endless_commands_never_return(line: str) -> None:
 @pytest.mark.parametrize("script", [
     "while true; do :; done", ":(){ :|:& };:", "while true; do date >> /tmp/f; done",
     "i=1; while true; do i=$((i*9999999)); done",
-])  # fmt: skip
+])
 def test_scripts_that_would_exhaust_a_machine_use_few_resources(script: str) -> None:
     lab = ShellLab()
     try:

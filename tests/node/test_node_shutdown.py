@@ -63,7 +63,7 @@ def test_a_kubelet_configuration_applies_to_all_nodes() -> None:
     assert parse(text).kubelet == {
         "pods_most": 50, "shutdown_ns": 30 * SECOND,
         "eviction_hard": {"memory.available": "500Mi", "nodefs.inodesFree": "5%"},
-    }  # fmt: skip
+    }
 
 
 def test_settings_for_shutdown_and_images_are_checked() -> None:
@@ -75,6 +75,6 @@ def test_settings_for_shutdown_and_images_are_checked() -> None:
          "replaces shutdownGracePeriod"),
         ("imageGCHighThresholdPercent: 70", "imageGCLowThresholdPercent (80) must be below"),
         ("imageMaximumGCAge: 1m", "must be longer than imageMinimumGCAge"),
-    ):  # fmt: skip
+    ):
         with pytest.raises(ConfigError, match=re.escape(why)):
             parse(head + more + "\n")

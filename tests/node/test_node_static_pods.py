@@ -98,7 +98,7 @@ def test_a_broken_file_is_logged_and_a_hidden_one_ignored(terminal: TerminalClie
         (b"{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: 3}}", "couldn't parse"),
         (manifest("a", ", envFrom: [{secretRef: {name: s}}]").encode(), "may not reference secrets"),
     ],
-)  # fmt: skip
+)
 def test_what_is_no_static_pod_is_refused(text: bytes, problem: str) -> None:
     with pytest.raises(BadManifest, match=problem):
         static_pod(text, "a.yaml", "worker-1")

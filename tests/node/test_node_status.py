@@ -91,7 +91,7 @@ def test_a_running_pod_is_ready_and_has_an_address() -> None:
     assert (result["podIP"], result["hostIP"]) == ("10.244.1.2", "10.0.0.21")
     assert [c["type"] for c in result["conditions"] if c["status"] == "True"] == [
         "PodReadyToStartContainers", "Initialized", "Ready", "ContainersReady", "PodScheduled",
-    ]  # fmt: skip
+    ]
 
 
 def test_a_container_with_a_readiness_probe_is_ready_when_the_probe_succeeds() -> None:
@@ -131,7 +131,7 @@ def test_a_completed_pod_reports_the_reason_completed() -> None:
     result = status(pod(policy="Never"), has(exited(), box=sandbox(ready=False)))
     assert find_condition({"status": result}, "Ready") == {
         "type": "Ready", "status": "False", "reason": "PodCompleted", "lastTransitionTime": NOW,
-    }  # fmt: skip
+    }
 
 
 def test_a_patch_contains_only_what_differs() -> None:
@@ -149,4 +149,4 @@ def test_a_condition_that_lost_its_reason_has_a_null_in_the_patch() -> None:
     wanted = {"conditions": [{"type": "Ready", "status": "True"}]}
     assert status_patch(reported, wanted)["conditions"][0] == {
         "type": "Ready", "status": "True", "reason": None, "message": None, "lastProbeTime": None,
-    }  # fmt: skip
+    }

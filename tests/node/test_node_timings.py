@@ -59,7 +59,7 @@ def idle() -> KubeletLab:
     token = {"sources": [{"serviceAccountToken": {"path": "token", "expirationSeconds": 600}}]}
     main = kube.container(volumeMounts=[{"name": name, "mountPath": f"/{name}"} for name in ("settings", "token")])
     lab.pod("reads", main, volumes=[{"name": "settings", "configMap": {"name": "settings"}},
-                                    {"name": "token", "projected": token}])  # fmt: skip
+                                    {"name": "token", "projected": token}])
     lab.run(1200)
     return lab
 
@@ -67,7 +67,7 @@ def idle() -> KubeletLab:
 def asked(lab: KubeletLab, method: str, path: str) -> list[float]:
     """When the kubelet sent such requests to the API server."""
     return [each.time_ns / SECOND for each in lab.traced("MessageSent") if each.source == "worker-1/kubelet"
-            and getattr(each.body, "method", "") == method and each.body.path.endswith(path)]  # fmt: skip
+            and getattr(each.body, "method", "") == method and each.body.path.endswith(path)]
 
 
 def test_the_lease_is_renewed_every_ten_seconds_with_a_jitter(idle: KubeletLab) -> None:
@@ -109,7 +109,7 @@ def test_a_new_annotation_updates_mounted_files_at_once() -> None:
     lab = KubeletLab()
     lab.do(lab.api.create(CONFIGMAPS, kube.thing("ConfigMap", "settings", data={"level": "old"})))
     waits = script("until grep new /etc/app/level; do sleep 1; done; sleep inf",
-                   volumeMounts=[{"name": "settings", "mountPath": "/etc/app"}])  # fmt: skip
+                   volumeMounts=[{"name": "settings", "mountPath": "/etc/app"}])
     lab.pod("reads", waits, volumes=[{"name": "settings", "configMap": {"name": "settings"}}])
     lab.until("reads", "Running")
     lab.do(lab.api.patch(CONFIGMAPS, "settings", {"data": {"level": "new"}}, "default", type="merge"))
@@ -174,7 +174,7 @@ def test_pulls_wait_twice_as_long_each_time_up_to_five_minutes() -> None:
     lab.pod("missing", kube.container(image="nosuch"))
     lab.run(920)
     failures = [each.time_ns / SECOND for each in lab.traced("MessageSent")
-                if each.part == "error" and each.target == "worker-1/kubelet"]  # fmt: skip
+                if each.part == "error" and each.target == "worker-1/kubelet"]
     looks = sent(lab, "ImageStatus")
     tries = [max(look for look in looks if look < pull) for pull in sent(lab, "PullImage")]
     assert waits(failures, tries) == exactly([10, 20, 40, 80, 160, 300, 300])
@@ -199,7 +199,7 @@ def test_a_probe_times_out_after_a_second_and_keeps_its_period() -> None:
 
 @pytest.mark.parametrize(("hook", "times"), [
     ({"sleep": {"seconds": 12}}, [12, 18]), ({"exec": {"command": ["sleep", "99"]}}, [30, 2]),
-])  # fmt: skip
+])
 def test_the_grace_period_includes_the_hook_and_is_extended_once(hook: dict[str, Any], times: list[float]) -> None:
     lab = KubeletLab()
     lab.pod("waits", script(DEAF, lifecycle={"preStop": hook}))
@@ -217,7 +217,7 @@ def test_a_soft_threshold_its_grace_periods_and_the_transition_period() -> None:
     lab.pod("forks", script(f"for i in $(seq 25); do sleep 999 & done; {DEAF}"))
     lab.run(400)
     reports = [(each.time_ns / SECOND, str(each.body)) for each in lab.traced("MessageSent")
-               if each.source == "worker-1/kubelet" and "PIDPressure" in str(each.body)]  # fmt: skip
+               if each.source == "worker-1/kubelet" and "PIDPressure" in str(each.body)]
     begun_s = next(at_s for at_s, body in reports if "InsufficientPID" in body)
     ended_s = next(at_s for at_s, body in reports if at_s > begun_s and "HasSufficientPID" in body)
     (evicted_s,), (killed_s,) = sent(lab, "StopContainer"), became(lab, "exited")

@@ -53,7 +53,7 @@ from orrery.userland import Hardware
     ("free -m | awk '/Mem/ {print $2, $4}'; df -h / | tail -n 1 | awk '{print $2, $6}'", "1024 1024\n10.0G /\n"),
     ("mount | grep shared", "/dev/vda1 on /shared type ext4 (rw,relatime)\n"),
     ("top -b -n 1 | wc -l", "4\n"),
-])  # fmt: skip
+])
 def test_a_tool_prints_what_the_one_of_busybox_does(script: str, written: str) -> None:
     hardware = Hardware(cpus=2, memory_bytes=1 << 30, disk_bytes=10 << 30)
     lab = ShellLab(files={"/etc/hostname": "web\n"}, hardware=hardware, open_ports=lambda: [(80, "nginx")])

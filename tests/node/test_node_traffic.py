@@ -98,7 +98,7 @@ def table(node: str, *addresses: str, **spec: Any) -> RuleTable:
     return build_rules([service], [{
         "metadata": {"name": "web-1", "namespace": "default", "labels": labels}, "ports": [{"port": 8080}],
         "endpoints": endpoints,
-    }], node)  # fmt: skip
+    }], node)
 
 
 @pytest.fixture

@@ -20,7 +20,7 @@ def terminal() -> TerminalClient:
     client = TerminalClient(Simulation(7, config))
     client.run("kubectl rollout status -n kube-system deployment/coredns", limit_s=60)
     for name, image in (("redis-follower", f"{SAMPLES}/gb-redis-follower:v2"), ("redis-leader", "redis:6.0.5"),
-                        ("redis", "redis:6.0.5"), ("frontend", f"{SAMPLES}/gb-frontend:v5")):  # fmt: skip
+                        ("redis", "redis:6.0.5"), ("frontend", f"{SAMPLES}/gb-frontend:v5")):
         port = 6379 if "redis" in name else 80
         client.run(f"kubectl run {name} --image {image}; kubectl expose pod {name} --port {port}")
     client.wait(30)
@@ -141,7 +141,7 @@ def test_a_shell_replaces_itself_with_its_last_command(terminal: TerminalClient)
         "sleep 1h": "sleep 1h", "echo hi && sleep 2h": "sleep 2h", "exec sleep 3h; echo": "sleep 3h",
         'sh -c "sleep 4h"': "sleep 4h", "sleep 1h; echo": "", 'sh -c "sleep 1h"; echo': "", "sleep 1h | cat": "",
         "trap date TERM; sleep 1h": "", "(exec sleep 1h); echo": "", "sleep 1h & wait": "",
-    }  # fmt: skip
+    }
     for number, script in enumerate(scripts):
         terminal.run(f"kubectl run sh-{number} --image=busybox:1.28 -- sh -c '{script}'")
     terminal.wait(10)

@@ -47,7 +47,7 @@ def test_a_container_sees_its_limits_and_its_program(lab: KubeletLab) -> None:
     assert seen == ["25000 100000", "67108864", "1"] and command.startswith("sh -c cd /sys/fs/cgroup")
     assert output(lab, "cat /sys/fs/cgroup/cpu.max /sys/fs/cgroup/memory.max /proc/self/cgroup") == [
         "max 100000", "max", "0::/",
-    ]  # fmt: skip
+    ]
     assert output(lab, "tr '\\0' '\\n' < /proc/1/environ | grep ^PATH; cat /proc/1/maps | grep -c stack")[1] == "1"
 
 

@@ -19,7 +19,7 @@ PLUGIN = {"name": "csi-driver", "image": "orrery.dev/csi-driver:v1.0.0", "args":
 REGISTRAR = {
     "name": "registrar", "image": "registry.k8s.io/sig-storage/csi-node-driver-registrar:v2.15.0",
     "args": [f"--kubelet-registration-path={node_socket(DRIVER)}"],
-}  # fmt: skip
+}
 WEB = {"name": "web", "image": "nginx:1.27", "volumeMounts": [{"name": "data", "mountPath": "/data"}]}
 CLAIM = {"name": "data", "persistentVolumeClaim": {"claimName": "data"}}
 BEGIN = ["GetInfo", "NodeGetInfo", "NotifyRegistrationStatus"]
@@ -43,14 +43,14 @@ class Lab(KubeletLab):
         claim = {"metadata": {"name": "data", "namespace": "default"}, "spec": {
             "accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}, "volumeName": "disk",
             "storageClassName": "",
-        }}  # fmt: skip
+        }}
         made = self.do(self.api.create(PERSISTENTVOLUMECLAIMS, claim))
         self.do(self.api.update(PERSISTENTVOLUMECLAIMS, {**made, "status": {"phase": "Bound"}}, "status"))
         self.do(self.api.create(PERSISTENTVOLUMES, {"metadata": {"name": "disk"}, "spec": {
             "capacity": {"storage": "1Gi"}, "accessModes": ["ReadWriteOnce"],
             "csi": {"driver": DRIVER, "volumeHandle": "vol-1"},
             "claimRef": {"namespace": "default", "name": "data", "uid": made["metadata"]["uid"]},
-        }}))  # fmt: skip
+        }}))
         if plugin:
             self.plugin()
 
@@ -74,7 +74,7 @@ def test_a_driver_registers_and_appears_in_the_csinode() -> None:
     node = lab.do(lab.api.get(CSINODES, "worker-1"))
     assert node["spec"]["drivers"] == [{
         "name": DRIVER, "nodeID": "worker-1", "topologyKeys": [*ZONE], "allocatable": {"count": 25},
-    }]  # fmt: skip
+    }]
     assert dig(node, "metadata", "ownerReferences", 0, "uid") == lab.node()["metadata"]["uid"]
     assert ZONE.items() <= lab.node()["metadata"]["labels"].items()
     lab.delete("plugin")

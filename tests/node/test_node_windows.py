@@ -30,9 +30,9 @@ def terminal() -> TerminalClient:
         kube.container("loop", image=IMAGE, command=["powershell.exe", "-Command", script],
                        securityContext=user("NT AUTHORITY\\SYSTEM"),
                        volumeMounts=[{"name": "data", "mountPath": "C:/shared"}]),
-    ]  # fmt: skip
+    ]
     spec = {"containers": containers, "nodeName": worker.name, "securityContext": user("ContainerUser"),
-            "os": {"name": "windows"}, "volumes": [{"name": "data", "emptyDir": {}}]}  # fmt: skip
+            "os": {"name": "windows"}, "volumes": [{"name": "data", "emptyDir": {}}]}
     client.run(f"kubectl create -f - <<'EOF'\n{orjson.dumps(kube.thing('Pod', 'win', spec=spec)).decode()}\nEOF")
     client.run("kubectl wait pod/win --for=condition=Ready --timeout=60s", limit_s=65)
     return client
@@ -64,7 +64,7 @@ def test_a_conversation_goes_on_after_an_unknown_command(terminal: TerminalClien
 @pytest.mark.parametrize(("image", "state"), [
     ("nginx:1.27", "BackOff"), ("python:3.12-slim", "BackOff"), ("redis:3.0-nanoserver", "Running"),
     ("myapp:v2", "Running"),
-])  # fmt: skip
+])
 def test_a_pod_needs_no_toleration_but_an_image_for_windows(terminal: TerminalClient, image: str, state: str) -> None:
     name = image.partition(":")[0]
     terminal.run(f"kubectl run {name} --image={image}")

@@ -185,7 +185,7 @@ def test_an_outage_under_load_is_slow_enough_to_watch(paced: PacedCluster) -> No
     world.actions.apply([
         manifests.pod("web", nodeName="worker-2"), manifests.service("web"),
         manifests.pod("load", image="busybox:1.36", container=load, nodeName="worker-1"),
-    ])  # fmt: skip
+    ])
     world.kernel.run_for(40 * SECOND)
     assert not world.projections.load.is_disturbed(world.kernel.now_ns)
     world.actions.fault("crash-host", host="worker-2")

@@ -72,7 +72,7 @@ def test_an_election_starts_exactly_at_the_deadline_and_a_candidate_takes_no_req
         (InstallSnapshot("n2", "n1", 1, RaftSnapshot(1, 1)), True), (VoteRequest("n2", "n1", 1, 4, 1), True),
         (VoteRequest("n2", "n1", 1, 3, 1), False), (VoteRequest("n2", "n1", 2, 4, 1, pre=True), False),
     ],
-)  # fmt: skip
+)
 def test_only_a_leader_or_a_granted_vote_resets_the_timer(message: object, resets: bool) -> None:
     node = member()
     for now_ns in (4 * SECOND, 4 * SECOND + 5):
@@ -99,7 +99,7 @@ def test_old_messages_are_refused_with_the_new_term() -> None:
     assert node.take() == [
         AppendEntriesResponse("n1", "n2", 3, False, 0), VoteDecision("n2", 1, False, False, "my term 3 is newer"),
         VoteResponse("n1", "n2", 3, False, False, 2, 1),
-    ]  # fmt: skip
+    ]
 
 
 def test_a_repeated_vote_is_not_written_again_and_a_refusal_names_its_reason() -> None:
@@ -132,7 +132,7 @@ def test_a_member_stops_instead_of_losing_committed_entries() -> None:
         (lambda: node.commit_to(5), "has it been lost"), (lambda: node.become_follower(0, "", 0), "would go back"),
         (lambda: node.compact(RaftSnapshot(3, 1), 1), "beyond the commit"), (lambda: node.shorten(2), "still needed"),
         (lambda: node.apply_change(Entry(1, 1), 0), "changes no membership"),
-    ):  # fmt: skip
+    ):
         with pytest.raises(RaftError, match=text):
             wrong()
     node.truncate(3)
@@ -234,7 +234,7 @@ def test_news_of_the_network_changes_only_a_follower_in_the_state_that_it_is_abo
     progress = node.role.progress
     assert [(each.state, each.next, each.paused) for each in progress.values()] == [
         ("replicating", 4, False), ("probing", 3, True),
-    ]  # fmt: skip
+    ]
     progress["n3"].begin_snapshot(RaftSnapshot(3, 2, b"data"))
     node.report_unreachable("n3")
     for index in (2, 4):

@@ -90,7 +90,7 @@ def test_invalid_changes_are_refused(before: str, change: ConfChange, words: str
 
 
 @pytest.mark.parametrize(("transition", "joint", "leaves"), [("auto", False, False), ("joint", True, True),
-                                                             ("explicit", True, False)])  # fmt: skip
+                                                             ("explicit", True, False)])
 def test_a_single_change_can_use_a_joint_configuration(transition: Transition, joint: bool, leaves: bool) -> None:
     after = conf_after(conf("a b c"), ConfChange((ConfChangeSingle("add-voter", "d"),), transition))
     assert (after.joint, after.auto_leave) == (joint, leaves)

@@ -52,7 +52,7 @@ def test_the_defaults_are_etcds_or_mean_none() -> None:
         (AppendEntriesResponse("a", "b", 1, True, 1), 5), (InstallSnapshot("a", "b", 1, RaftSnapshot(1, 1)), 4),
         (TransferRequest("a", "b", "c"), 3), (Proposal("a", "b", "x"), 3), (ReadIndexRequest("a", "b", "r"), 3),
         (ConfState(), 0), (Instability("code"), 1),
-    ):  # fmt: skip
+    ):
         assert not any(astuple(value)[given:]), value
     assert Entry(1, 1, "x", cause=1) == Entry(1, 1, "x", cause=2)
     assert Proposal("a", "b", "x", cause=1) == Proposal("a", "b", "x", cause=2)

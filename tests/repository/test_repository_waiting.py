@@ -10,7 +10,7 @@ TESTS = Path(__file__).resolve().parents[1]
 READERS = {
     "all_inner_texts", "get_attribute", "inner_text", "input_value", "is_checked", "is_disabled", "is_enabled",
     "is_hidden", "is_visible", "narration", "shown", "text", "text_content",
-}  # fmt: skip
+}
 
 
 def reads_the_page(node: ast.AST) -> bool:

@@ -75,7 +75,7 @@ def test_the_page_lists_changes_and_deletes_custom_resources() -> None:
         "apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition",
         "metadata": {"name": "gardens.example.com"},
         "spec": {"group": "example.com", "scope": "Namespaced", "names": names, "versions": [version]},
-    }) == "created"  # fmt: skip
+    }) == "created"
     world.kernel.run_for(2 * SECOND)
     garden: dict[str, Any] = {"apiVersion": "example.com/v1", "kind": "Garden", "metadata": {"name": "a"}}
     assert apply(world, {**garden, "spec": {"trees": 1}}) == "created"

@@ -58,7 +58,7 @@ def test_the_requests_of_old_watches_are_compressed_and_the_oldest_dropped(monke
             MessageSent(message=2 * call + hop, target="cp-1/kube-apiserver", protocol="api", kind="GET", part="stream",
                         call=call, quiet=False, body=None, arrives_ns=0) for hop in (0, 1)
         ) for call in range(1, 3 * watch_requests.UNPACKED)
-    }  # fmt: skip
+    }
     for hops in sent.values():
         for hop in hops:
             opened.handlers()[MessageSent](hop)
@@ -103,7 +103,7 @@ def test_an_older_flow_is_rebuilt_from_its_events(driver: RunViewer) -> None:
     assert known is not None and again is not None
     assert (again.title, again.what, again.arguments, again.steps) == (
         known.title, known.what, known.arguments, known.steps,
-    )  # fmt: skip
+    )
     assert flow_from_events(events[1:]) is None and flow_from_events([]) is None
 
 

@@ -43,7 +43,7 @@ def test_the_record_of_a_service_visits_only_its_own_pods() -> None:
         puts = [(key, orjson.dumps(obj).decode(), 1, 1)]
         objects.handlers()[EtcdApplied](EtcdApplied(
             member="a", index=0, term=0, revision=next(revisions), puts=puts, deletes=[], quiet=False
-        ))  # fmt: skip
+        ))
 
     def add_pod(name: str, app: str) -> None:
         metadata = {"name": name, "namespace": "default", "uid": name, "labels": {"app": app}}
@@ -67,7 +67,7 @@ def test_kube_proxy_builds_only_the_rules_of_services_that_have_changed() -> Non
     endpoints = {
         "metadata": {"namespace": "default", "labels": {"kubernetes.io/service-name": "moved"}}, "addressType": "IPv4",
         "ports": [{"port": 80, "protocol": "TCP"}], "endpoints": [{"addresses": ["10.244.0.7"]}],
-    }  # fmt: skip
+    }
     after = build_rules([kept, moved], [endpoints], "worker-1", built=built)
     assert after == build_rules([kept, moved], [endpoints], "worker-1") and after.services["default/moved"].jumps
     assert after.services["default/kept"] is before.services["default/kept"] and len(built) == 2

@@ -36,7 +36,7 @@ FAILING = (
     (EtcdClusterView, "_changed"), (Consensus, "_log_changed"), (Consensus, "_record"), (EtcdMembers, "_applied"),
     (Machines, "_component"), (Objects, "_put"), (Quorum, "_record"), (PendingWork, "_changed"),
     (ElectionTimers, "_update"), (TimingAdvice, "_update_timings"), (Workloads, "_changed"), (Workloads, "_pod"),
-)  # fmt: skip
+)
 
 
 class PlantedErrors:

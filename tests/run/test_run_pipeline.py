@@ -68,7 +68,7 @@ def test_a_write_names_its_watchers_and_a_read_or_a_dry_run_has_none(run: Simula
 
 @pytest.mark.parametrize(("line", "resource", "call"), [
     ("kubectl attach web", "pods/attach", "Attach"), ("kubectl exec web -- true", "pods/exec", "Exec"),
-])  # fmt: skip
+])
 def test_a_stream_names_its_kubelet_and_runtime(run: Simulation, line: str, resource: str, call: str) -> None:
     def check() -> None:
         node = state.node_of(state.pods(run, "web")[0])
@@ -107,14 +107,14 @@ def test_a_custom_resource_is_pruned_defaulted_and_checked_by_its_rules(run: Sim
         spec = {
             "type": "object", "properties": {"keep": {"type": "integer", "default": 7}},
             "x-kubernetes-validations": [{"rule": "self.keep > 0"}],
-        }  # fmt: skip
+        }
         schema = {"openAPIV3Schema": {"type": "object", "properties": {"spec": spec}}}
         versions = [{"name": name, "served": True, "storage": name == "v1", "schema": schema} for name in ("v1", "v2")]
         api.send(run, "definition", "POST", CUSTOMRESOURCEDEFINITIONS.path(""), {
             "metadata": {"name": "backups.example.com"},
             "spec": {"group": "example.com", "scope": "Cluster", "names": {"plural": "backups", "kind": "Backup"},
                      "versions": versions},
-        })  # fmt: skip
+        })
         run.kernel.run_for(2 * SECOND)
         backup = {"apiVersion": "example.com/v2", "kind": "Backup", "metadata": {"name": "a"}, "spec": {"typo": 1}}
         api.send(run, "backup", "POST", "/apis/example.com/v2/backups", backup)

@@ -27,7 +27,7 @@ POD = {"pod": "default/web", "uid": "u", "node": "n"}
 
 
 def a_phase(point: str, code: str, t_s: int, plugin: str = "", *reasons: str, waits: dict[str, int] | None = None,
-            plugins: tuple[tuple[str, int], ...] = ()) -> BindingPhase:  # fmt: skip
+            plugins: tuple[tuple[str, int], ...] = ()) -> BindingPhase:
     asked = plugins or tuple((name, wait_s * SECOND) for name, wait_s in (waits or {}).items())
     event = BindingPhase(decision=7, point=point, code=code, plugin=plugin, reasons=reasons, plugins=asked, **POD)
     event.time_ns = t_s * SECOND
@@ -76,7 +76,7 @@ def test_a_permitted_pod_continues_to_binding() -> None:
         a_phase("PreBind", "", 5, plugins=(("Volumes", 0),)),
         a_phase("PreBind", "Success", 8, plugins=(("Volumes", 0),)),
         asked, ended,
-    )  # fmt: skip
+    )
     assert record is not None
     assert record.state == "bound"
     assert phases(record)[1:] == [("WaitOnPermit", "Success", 1, 5), ("PreBind", "Success", 5, 8)]
@@ -87,7 +87,7 @@ def test_an_unreserved_pod_shows_which_plugin_refused_and_why() -> None:
     record = played(
         a_phase("Reserve", "Success", 1), a_phase("Permit", "Unschedulable", 1, "Gang", "too few"),
         a_phase("Unreserve", "Unschedulable", 1, "Gang", "too few"),
-    )  # fmt: skip
+    )
     assert record is not None
     assert (record.state, record.phases[-1].plugin, record.phases[-1].reasons) == ("given-back", "Gang", ("too few",))
 
@@ -101,7 +101,7 @@ def test_a_preemption_is_one_record_from_start_to_end() -> None:
     placements = Placements(store)
     for t_s, state in ((1, "begun"), (4, "done")):
         event = PreemptionPhase(decision=7, plugin="DefaultPreemption", victims=("default/old",), state=state,
-                                reason="", **POD)  # fmt: skip
+                                reason="", **POD)
         event.time_ns = t_s * SECOND
         placements.preemption(event)
     [change] = store.settle()
@@ -117,7 +117,7 @@ def test_a_preemption_is_one_record_from_start_to_end() -> None:
 def test_the_queue_shows_nominated_pods_and_pods_waiting_on_permit() -> None:
     waiting = OnPermit("default/web", "u", "n", 5, (("Gang", 30),))
     event = QueueChanged(active=(), backoff=(), unschedulable=(), in_hand=None, counts=(0, 0, 0),
-                         nominated=(("n", "default/high"),), permits=(waiting,))  # fmt: skip
+                         nominated=(("n", "default/high"),), permits=(waiting,))
     event.source = "cp-1/kube-scheduler"
     record = queue_record(event)
     assert [(each.node, each.pod) for each in record.nominated] == [("n", "default/high")]
@@ -126,9 +126,9 @@ def test_the_queue_shows_nominated_pods_and_pods_waiting_on_permit() -> None:
 
 def test_a_scheduler_with_several_profiles_has_one_record() -> None:
     first = SchedulerStarted(profile="default-scheduler", points=(("Filter", ("A",)),), weights=(("A", 1),),
-                             hints=(("A", ("Node/Add",)),))  # fmt: skip
+                             hints=(("A", ("Node/Add",)),))
     second = SchedulerStarted(profile="packing", points=(("Filter", ("A", "B")),), weights=(("A", 5),),
-                              hints=(("B", ("Node/Delete",)),))  # fmt: skip
+                              hints=(("B", ("Node/Delete",)),))
     record = scheduler_record("cp-1/kube-scheduler", (first, second))
     assert record.profile == "default-scheduler"
     weights = [(each.name, each.weights) for each in record.profiles]
@@ -142,7 +142,7 @@ def test_titles_describe_permit_refusals_and_preemptions() -> None:
         ko="default/web → n: Gang의 Permit: unschedulable (too few)",
     )
     event = PreemptionPhase(decision=7, plugin="DefaultPreemption", victims=("default/a", "default/b"), state="begun",
-                            reason="", **POD)  # fmt: skip
+                            reason="", **POD)
     told = title(event)
     assert isinstance(told, Words) and told.en == "DefaultPreemption evicts default/a, default/b from n for default/web"
 
@@ -154,7 +154,7 @@ def test_a_decision_lists_victims_reprieved_pods_and_other_candidate_nodes() -> 
         pod="default/web", uid="u", selected=None, nodes=(), refusals=(), all_nodes=2, evaluated=2, feasible=0, tied=(),
         ties=0, attempts=1, message="0/2 nodes are available: 2 Insufficient cpu.", began_ns=0, priority=9, requests=(),
         constraints=(), skipped=(), refused_by=(), failed=False, way_in=None, preemption=made, nominated="n",
-    )  # fmt: skip
+    )
     record = decision_record(event, None)
     assert (record.nominated, record.victims, record.profile) == ("n", ("default/a",), "default-scheduler")
     assert record.preemption is not None
@@ -177,7 +177,7 @@ def test_the_timeline_marks_preemptions_and_waits_on_permit() -> None:
         ties=0, attempts=1, message="0/2 nodes are available: 2 Insufficient cpu.", began_ns=0, priority=9, requests=(),
         constraints=(), skipped=(), refused_by=(), failed=False, way_in=None, nominated="n",
         preemption=Preemption("n", (Victim("default/a", "a", 1), Victim("default/b", "b", 1))),
-    )  # fmt: skip
+    )
     assert marks_of(refused, a_phase("Permit", "Wait", 1, waits={"Gang": 30}), a_phase("Permit", "Success", 2)) == [
         ("nominated", "default/web", {"node": "n", "victims": 2}),
         ("permit-wait", "default/web", {"node": "n", "plugin": "Gang"}),

@@ -40,7 +40,7 @@ def a_decision(pod: PodInfo, cpus: list[str], **labels: str) -> SchedulingDecisi
         constraints=constraints_of(pod), refusals=refusal_counts(summary_of(decision.nodes)), ties=len(decision.tied),
         **{name: getattr(decision, name) for name in Decision.__slots__ if name in SchedulingDecision.__slots__
            and name not in ("pod", "uid")},
-    )  # fmt: skip
+    )
     event.source, event.id, event.time_ns, event.flow = "cp-1/kube-scheduler", 9, 10, 3
     return event
 
@@ -73,10 +73,10 @@ def test_plugin_columns_follow_the_scheduling_cycle_and_show_skipped_plugins() -
         ("NodePorts", True), ("NodeResourcesFit", False), ("VolumeRestrictions", True), ("NodeVolumeLimits", True),
         ("VolumeBinding", True), ("VolumeZone", True), ("PodTopologySpread", True), ("InterPodAffinity", True),
         ("DynamicResources", True),
-    ]  # fmt: skip
+    ]
     assert [each.plugin for each in record.scorers if each.skipped] == [
         "NodeAffinity", "VolumeBinding", "PodTopologySpread", "InterPodAffinity", "DynamicResources",
-    ]  # fmt: skip
+    ]
     ran = [each for each in record.scorers if not each.skipped]
     for node in record.nodes:
         assert len(node.raw) == len(node.normalized) == len(node.weighted) == len(ran)
@@ -101,7 +101,7 @@ def test_nodes_with_the_same_refusal_share_one_entry() -> None:
     assert record.refusals[0].reasons == ("Insufficient cpu",)
     assert [record.remedies[index].arguments["amount"] for node in record.nodes for index in node.remedies] == [
         500, 500, 250,
-    ]  # fmt: skip
+    ]
     assert record.way_in is not None
     assert (record.way_in.node, record.way_in.nodes) == ("worker-3", 3)
 
@@ -126,7 +126,7 @@ def test_the_current_pod_is_described_by_its_requests_and_constraints() -> None:
     assert [(each.resource, each.amount) for each in record.requests] == [("cpu", "1"), ("memory", "512Mi")]
     assert [(each.field, each.text) for each in record.constraints] == [
         ("nodeSelector", "disk=ssd"), ("required", "zone in (a, b)"), ("toleration", "dedicated=db:NoSchedule"),
-    ]  # fmt: skip
+    ]
 
 
 def test_an_extender_that_refuses_a_node_has_a_column_after_the_filters() -> None:

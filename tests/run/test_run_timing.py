@@ -33,7 +33,7 @@ def timings(simulation: Simulation) -> list[tuple[int, int]]:
     return [
         (raft.timing.heartbeat_ns // MILLISECOND, raft.timing.election_ns // MILLISECOND)
         for raft in rafts if raft is not None
-    ]  # fmt: skip
+    ]
 
 
 def codes(simulation: Simulation) -> list[str]:
@@ -105,7 +105,7 @@ def test_unknown_members_and_zero_intervals_are_refused(simulation: Simulation) 
         (RaftTiming(0, 0), 0, 0), (RaftTiming(100 * MILLISECOND, 60 * SECOND), 0, 0), (RaftTiming(), 200, 300),
         (RaftTiming(500 * MILLISECOND, 9 * SECOND), 1, 0), (RaftTiming(400 * MILLISECOND, 300 * MILLISECOND), 0, 0),
     ],
-)  # fmt: skip
+)
 def test_every_warning_has_a_text_in_both_languages(timing: RaftTiming, round_trip_ms: int, sync_ms: int) -> None:
     told = timing_record({"a": timing, "b": RaftTiming()}, round_trip_ms * MILLISECOND, sync_ms * MILLISECOND)
     assert told.problems

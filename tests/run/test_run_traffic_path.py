@@ -28,7 +28,7 @@ EOF""")
     terminal.run("ssh client")
     assert "Hello" in terminal.run(f"curl {other}:{port}")
     asked = [event for event in seen if isinstance(event, MessageSent) and event.part == "request"
-             and event.protocol == "traffic"]  # fmt: skip
+             and event.protocol == "traffic"]
     facts = [*hops_and_rules(asked[0], history)]
     chains = [fact.text.split()[1].removeprefix("KUBE-").partition("-")[0] for fact in facts if fact.key == "matched"]
     assert chains[:8] == ["PREROUTING", "SERVICES", "NODEPORTS", "EXT", "MARK", "EXT", "SVC", "SEP"]

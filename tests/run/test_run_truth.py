@@ -79,7 +79,7 @@ def test_the_host_and_the_api_server_agree_on_a_healthy_pod(driver: RunDriver) -
     ("crash-process", "restart-process", {"component": "worker-1/kubelet"}),
     ("hang-process", "resume-process", {"component": "worker-1/kubelet"}),
     ("cut-link", "heal-cut-link", {"a": "worker-1", "b": "lb"}),
-])  # fmt: skip
+])
 def test_containers_keep_running_when_the_api_server_loses_contact(
     driver: RunDriver, fault: str, mend: str, arguments: dict[str, str]
 ) -> None:
@@ -164,7 +164,7 @@ def test_repeated_failed_elections_are_reported_as_a_lost_quorum(driver: RunDriv
 def test_a_disruption_budget_that_blocks_a_drain_is_named(driver: RunDriver) -> None:
     terminal = TerminalClient(driver.simulation)
     budget = {"apiVersion": "policy/v1", "kind": "PodDisruptionBudget", "metadata": {"name": "web"},
-              "spec": {"minAvailable": 6, "selector": {"matchLabels": {"app": "web"}}}}  # fmt: skip
+              "spec": {"minAvailable": 6, "selector": {"matchLabels": {"app": "web"}}}}
     driver.simulation.actions.apply([budget])
     driver.until(lambda: terminal.run("kubectl get pdb web -o jsonpath={.status.desiredHealthy}").strip() == "6")
     terminal.run("kubectl cordon worker-2")
@@ -179,7 +179,7 @@ def test_a_disruption_budget_that_blocks_a_drain_is_named(driver: RunDriver) -> 
 
 @pytest.mark.parametrize(("name", "kind"), [
     ("kube-scheduler", "scheduler"), ("kube-controller-manager", "controllers"),
-])  # fmt: skip
+])
 def test_work_stops_until_another_replica_takes_over_the_lease(driver: RunDriver, name: str, kind: str) -> None:
     leads = driver.simulation.projections.machines.leads
     leader = next(each for each, leading in leads.items() if leading and each.endswith(name))
@@ -198,7 +198,7 @@ def test_work_stops_until_another_replica_takes_over_the_lease(driver: RunDriver
 
 @pytest.mark.parametrize(("process", "hosts", "kind"), [
     ("etcd", ("cp-1", "cp-2"), "quorum"), ("kube-apiserver", ("cp-1", "cp-2", "cp-3"), "api"),
-])  # fmt: skip
+])
 def test_only_the_root_cause_of_an_outage_is_reported(
     driver: RunDriver, process: str, hosts: tuple[str, ...], kind: str
 ) -> None:

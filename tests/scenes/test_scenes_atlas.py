@@ -13,7 +13,7 @@ from orrery.scenes.atlas import ATLAS, GROUPS, TOTAL, by_scene
 NUMBERED = {
     "ARCH": 11, "API": 19, "ETCD": 19, "SCHED": 18, "CM": 17, "KLET": 18, "PROXY": 15, "RT": 13, "FLOW": 1, "SEC": 22,
     "RAFT": 12, "DATA": 12, "STATE": 18, "CONF": 1, "CMD": 9, "CLASS": 4,
-}  # fmt: skip
+}
 HANGUL = re.compile("[가-힣]")
 
 

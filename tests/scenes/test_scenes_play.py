@@ -38,7 +38,7 @@ from orrery.scenes.scene_actions import left_by_scenes
 MORE_SEEDS = (1, 3, 4, 5, 6, 8, 9, 10)
 HANGUL = re.compile("[가-힣]")
 VIEWS = re.findall(r"'(\w+)'", re.search(  # type: ignore[union-attr]
-    r"VIEWS = \[(.*?)\]", Path("frontend/src/state/route.svelte.ts").read_text(), re.DOTALL)[1])  # fmt: skip
+    r"VIEWS = \[(.*?)\]", Path("frontend/src/state/route.svelte.ts").read_text(), re.DOTALL)[1])
 # The concepts that have a place in the request pipeline, and what their scene must show there.
 IN_THE_PIPELINE = {
     "API-11": "TLS 1.3",
@@ -240,7 +240,7 @@ def test_scenes_can_be_played_one_after_another_on_one_cluster() -> None:
     for scene_id in (
         "first-deployment", "scheduler-decision", "taints", "csi-hang", "extender", "custom-resource",
         "first-deployment",
-    ):  # fmt: skip
+    ):
         run_headless(SCENES[scene_id], run)
         run.kernel.run_for(SECOND)
         assert is_free(run), scene_id
@@ -273,7 +273,7 @@ def test_a_cluster_with_any_fault_is_not_free_for_scenes() -> None:
     run = Simulation(SEED, default_config())
     targets: dict[str, dict[str, str]] = {
         "process": {"component": "cp-1/kube-scheduler"}, "link": {"a": "cp-2", "b": "cp-3"}, "network": {},
-    }  # fmt: skip
+    }
     for fault in FAULTS.values():
         if isinstance(fault, Fault):
             given = {each.name: each.from_request(each.steps[-1]) for each in fault.arguments if each.steps}
@@ -338,7 +338,7 @@ def test_time_pauses_until_each_caption_is_read() -> None:
     player = ScenePlayer(_scene(
         Say(texts[0]), Wait("no time", lambda run: True), Say(texts[1]),
         Do("it", lambda run: actions.append(wall.now_s)),
-    ), run, wall.clock)  # fmt: skip
+    ), run, wall.clock)
     up: dict[str, float] = {}
     while player.state == "playing":
         player.proceed()
@@ -393,7 +393,7 @@ def test_a_caption_appears_with_its_steps_and_waits_after_them() -> None:
     ("crash-host", {"host": "worker-1"}), ("hang-process", {"component": "cp-1/etcd"}),
     ("cut-link", {"a": "cp-1", "b": "cp-2"}), ("partition", {"groups": [["cp-1"], ["cp-2", "cp-3"]]}),
     ("slow-disk", {"host": "cp-2", "extra_ns": SECOND}),
-])  # fmt: skip
+])
 def test_what_a_presenter_breaks_is_repaired_before_the_scene_continues(fault: str, arguments: dict) -> None:
     def play() -> None:
         run, wall = booted(), WallClock()

@@ -46,7 +46,7 @@ EFFECTS = ("NoSchedule", "NoExecute", "PreferNoSchedule")
 FIELDS = (
     "pod", "uid", "selected", "all_nodes", "evaluated", "feasible", "tied", "refused_by", "message", "failed",
     "next_start", "skipped", "way_in", "preemption", "nominated",
-)  # fmt: skip
+)
 
 
 class Chance:
@@ -271,14 +271,14 @@ class Objects:
             {"matchLabels": {"app": "web"}}, {"matchLabels": {"app": "db"}}, {"matchLabels": {"tier": "x"}}, {},
             {"matchExpressions": [{"key": "app", "operator": "NotIn", "values": ["db"]}]},
             {"matchExpressions": [{"key": "tier", "operator": "Exists"}]},
-        ))  # fmt: skip
+        ))
 
     def spread(self) -> Object:
         chance = self.chance
         found: Object = {
             "maxSkew": chance.choice((1, 1, 2)), "topologyKey": chance.choice((ZONE, HOST, "disk")),
             "whenUnsatisfiable": chance.choice(("DoNotSchedule", "ScheduleAnyway")), "labelSelector": self.selector(),
-        }  # fmt: skip
+        }
         if self.some(0.15):
             found["minDomains"] = chance.choice((1, 2, 5))
         if self.some(0.2):

@@ -130,7 +130,7 @@ class FirstOf:
 
 
 def decide(pod: Object, nodes: list[Object], pods: list[Object] | None = None, *, framework: Framework | None = None,
-           chance: Any = None, **options: Any) -> Decision:  # fmt: skip
+           chance: Any = None, **options: Any) -> Decision:
     """Runs one scheduling cycle, with the default profile unless another is given."""
     snapshot = a_snapshot(nodes, pods)
     return schedule(PodInfo(pod), snapshot, framework or default_framework(), chance or FirstOf(), **options)

@@ -41,7 +41,7 @@ def a_claim(
     metadata = {"name": name, "namespace": "default", "uid": f"uid-{name}", "resourceVersion": "1"}
     status = {"phase": phase or ("Bound" if volume else "Pending")}
     return {"kind": "PersistentVolumeClaim", "metadata": {**metadata, "annotations": marks}, "spec": wanted,
-            "status": status}  # fmt: skip
+            "status": status}
 
 
 def a_volume(
@@ -73,7 +73,7 @@ def a_volume(
 def a_class(name: str = "fast", provisioner: str = DRIVER, mode: str = WAIT, *, zones: Iterable[str] = ()) -> Object:
     """A StorageClass."""
     found: Object = {"kind": "StorageClass", "metadata": {"name": name}, "provisioner": provisioner,
-                     "volumeBindingMode": mode}  # fmt: skip
+                     "volumeBindingMode": mode}
     if zones:
         found["allowedTopologies"] = [{"matchLabelExpressions": [{"key": ZONE, "values": [*zones]}]}]
     return found
@@ -97,7 +97,7 @@ def a_capacity(
     found: Object = {
         "kind": "CSIStorageCapacity", "metadata": {"name": name, "namespace": "kube-system"},
         "storageClassName": storage_class, "nodeTopology": {"matchLabels": {ZONE: zone}},
-    }  # fmt: skip
+    }
     if capacity is not None:
         found["capacity"] = capacity
     return found | ({"maximumVolumeSize": most} if most else {})
@@ -105,13 +105,13 @@ def a_capacity(
 
 def an_attachment(volume: str, node: str) -> Object:
     return {"kind": "VolumeAttachment", "metadata": {"name": f"{volume}-{node}"},
-            "spec": {"attacher": DRIVER, "nodeName": node, "source": {"persistentVolumeName": volume}}}  # fmt: skip
+            "spec": {"attacher": DRIVER, "nodeName": node, "source": {"persistentVolumeName": volume}}}
 
 
 def using(*claims: str, **source: Any) -> list[Object]:
     """The ``volumes`` of a Pod that uses these claims."""
     return [{"name": f"v{number}", "persistentVolumeClaim": {"claimName": name, **source}}
-            for number, name in enumerate(claims)]  # fmt: skip
+            for number, name in enumerate(claims)]
 
 
 def storage_snapshot(nodes: list[Object], storage: Iterable[Object], pods: Iterable[Object] = ()) -> Snapshot:

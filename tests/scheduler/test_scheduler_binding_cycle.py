@@ -136,7 +136,7 @@ def test_extension_points_run_and_are_reported_in_order() -> None:
     assert calls == ["Keeper reserves web on n1", "web is on n1"]
     assert phases(world) == [
         ("Reserve", "Success"), ("Permit", "Success"), ("PreBind", ""), ("PreBind", "Success"), ("PostBind", "Success"),
-    ]  # fmt: skip
+    ]
 
 
 def test_without_binding_plugins_only_the_binding_is_reported() -> None:
@@ -156,7 +156,7 @@ def test_a_failed_reserve_unreserves_in_reverse_order_and_the_pod_waits_for_that
     assert calls == [
         "First reserves web on n1", "Refusing reserves web on n1",
         "Never unreserves web", "Refusing unreserves web", "First unreserves web",
-    ]  # fmt: skip
+    ]
     assert condition_of(world) == ("Unschedulable", "0/1 nodes are available: 1 node(s) had no more licences.")
     assert pods_on_nodes(world) == 0
     [waiting] = [event for event in world.events if isinstance(event, QueueChanged)][-1].unschedulable
@@ -179,7 +179,7 @@ def test_an_error_in_reserve_names_the_plugin_and_the_pod_backs_off(answer: Call
     reason, message = condition_of(world)
     assert reason == "SchedulerError"
     assert message in ('running Reserve plugin "Keeper": the licence server is down',
-                       "running Reserve plugin \"Keeper\": KeyError: 'no such licence'")  # fmt: skip
+                       "running Reserve plugin \"Keeper\": KeyError: 'no such licence'")
     assert (pods_on_nodes(world), calls[-1]) == (0, "Keeper unreserves web")
     world.run_for(2 * SECOND)
     assert world.node_of("web") == "n1"
@@ -411,7 +411,7 @@ def test_each_pod_is_scheduled_by_the_profile_it_names() -> None:
     world.run_for(1 * SECOND)
     assert {each.pod: each.profile for each in world.decisions()} == {
         "default/web": "default-scheduler", "default/special": "second",
-    }  # fmt: skip
+    }
     assert calls == ["Keeper reserves special on n"]
     assert world.node_of("foreign") == ""
     reporters = {each["involvedObject"]["name"]: each["reportingComponent"] for each in world.api.all("events")}

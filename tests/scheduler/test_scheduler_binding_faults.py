@@ -194,7 +194,7 @@ def a_deleted_pod_stays_at_permit(patch: pytest.MonkeyPatch) -> None:
 @pytest.mark.parametrize("plant", [
     assumed_pods_are_not_forgotten, plugins_do_not_unreserve, permit_never_times_out, a_refused_pod_is_dropped,
     unschedulable_pods_are_never_retried, a_deleted_pod_stays_at_permit,
-])  # fmt: skip
+])
 def test_some_seed_finds_each_planted_bug(
     plant: Callable[[pytest.MonkeyPatch], None], monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -139,7 +139,7 @@ def old_pods(count: int) -> list[Object]:
     (4, {"rollingUpdate": {"maxUnavailable": 0}}, "replace-old-first"),
     (2, {"rollingUpdate": {"maxSurge": 0}}, "await-rollout"),
     (2, {"type": "Recreate"}, "await-rollout"),
-])  # fmt: skip
+])
 def test_the_strategy_decides_whether_a_rollout_blocks_itself(replicas: int, strategy: Object, fix: str) -> None:
     decision = explain_all([*old_pods(replicas), a_deployment(replicas, "3", strategy=strategy)])[0]
     assert (causes(decision)[0], fixes(decision)[0]) == ("rollout-proceeds" if "await" in fix else "rollout", fix)
@@ -186,7 +186,7 @@ def test_requests_that_the_containers_do_not_show_are_named() -> None:
     assert "more-than-containers" in causes(explain([node("a")], a_pod(cpu="1", initContainers=[a_container("6")])))
     assert causes(explain([node("a", "1", "8Gi"), node("b", "4", "1Gi")], a_pod(cpu="2", memory="2Gi"))) == [
         "resources-apart",
-    ]  # fmt: skip
+    ]
 
 
 # -- names
@@ -196,7 +196,7 @@ def test_requests_that_the_containers_do_not_show_are_named() -> None:
     ("SSD", ["hdd", "ssd"], "ssd"), ("prodution", ["staging", "production"], "production"), ("gup", ["gpu"], "gpu"),
     ("ssd", ["hdd"], None), ("data-db-1", ["data-db-0"], None), ("us-east-1a", ["us-east-1b"], None),
     ("europe-west1-b", ["europe-west1-c"], None), ("", ["a"], None),
-])  # fmt: skip
+])
 def test_a_name_is_corrected_only_to_another_spelling(name: str, known: list[str], found: str | None) -> None:
     assert meant(name, known) == found
 
@@ -224,7 +224,7 @@ CACHE = a_pod("cache", node="a", labels={"app": "redis-cache"})
      "add-namespace"),
     ([node("a", labels={"disktype": "ssd"}, taints=[taint("dedicated")])],
      {"nodeSelector": {"disktyp": "ssd"}, "tolerations": [taint("Dedicated")]}, "label", "correct+correct"),
-])  # fmt: skip
+])
 def test_a_typing_error_is_named_and_corrected(objects: list[Object], spec: Object, cause: str, fix: str) -> None:
     decision = explain(objects, a_pod(**spec))
     assert (causes(decision)[0], fixes(decision)[0]) == (cause, fix)
@@ -240,7 +240,7 @@ def test_a_typing_error_is_named_and_corrected(objects: list[Object], spec: Obje
     ([node("a"), an_object("PersistentVolumeClaim", "orders", spec={"volumeName": "v"}, status={"phase": "Bound"}),
       an_object("PersistentVolume", "v", spec={}), a_pod("user", node="a", volumes=using("orders"))],
      {"volumes": using("order")}),
-], ids=["processor", "condition", "vendor", "claim in use"])  # fmt: skip
+], ids=["processor", "condition", "vendor", "claim in use"])
 def test_what_only_looks_like_a_typing_error_is_not_corrected(objects: list[Object], spec: Object) -> None:
     decision = explain(objects, a_pod(**spec))
     assert decision.selected is None and "correct" not in "+".join(fixes(decision))
@@ -250,7 +250,7 @@ def test_the_closest_scheduler_and_priority_class_are_suggested() -> None:
     profiles = [{"schedulerName": name} for name in ("default-scheduler", "bin-packing")]
     config = {
         "apiVersion": "kubescheduler.config.k8s.io/v1", "kind": "KubeSchedulerConfiguration", "profiles": profiles,
-    }  # fmt: skip
+    }
     decision = explain([node("a")], a_pod(schedulerName="binpacking"), config=config)
     assert decision.fixes[0].sentence == "Set the Pod's schedulerName to bin-packing."
     (warning,) = read_cluster([an_object("PriorityClass", "urgent"), a_pod(priorityClassName="urgnet")]).warnings
@@ -277,7 +277,7 @@ def test_a_spread_that_leads_to_a_closed_node_is_named() -> None:
     ({"storageClassName": "manual"}, {}, "volume-mismatch", "match-volume"),
     ({"claimRef": {"name": "data", "uid": "gone"}}, {"phase": "Released"}, "volume-released", "reuse-volume"),
     ({"claimRef": {"name": "other"}}, {"phase": "Bound"}, "volume-taken", "provide-volume"),
-])  # fmt: skip
+])
 def test_what_keeps_a_claim_from_a_volume_is_named(volume: Object, status: Object, cause: str, fix: str) -> None:
     modes = {"accessModes": ["ReadWriteOnce"]}
     claim = an_object("PersistentVolumeClaim", "data", spec={**modes, "resources": {"requests": {"storage": "1Gi"}}})

@@ -51,7 +51,7 @@ def test_thousands_of_consecutive_decisions_give_the_same_placement() -> None:
     draws = Chance(1), Chance(1)
     for number in range(300):
         spread = {"topologyKey": "topology.kubernetes.io/zone", "maxSkew": 1, "whenUnsatisfiable": "DoNotSchedule",
-                  "labelSelector": {"matchLabels": {"app": "web"}}}  # fmt: skip
+                  "labelSelector": {"matchLabels": {"app": "web"}}}
         pod = PodInfo(a_pod(f"p{number}", "500m", labels={"app": "web"}, topologySpreadConstraints=[spread]))
         one = engine.decide(pod, ours.snapshot(), framework, draws[0], percentage=100).decision.selected
         two = decide(pod, theirs.snapshot(), framework, draws[1], percentage=100).decision.selected
@@ -127,7 +127,7 @@ def test_columns_and_reference_agree_on_invalid_objects() -> None:
         a_pod("huge", "1", "10000000E"), a_pod("less", "-1", "-1Gi"), a_pod("odd", "1", nodeSelector={"a": None}),
         a_pod("skew", "1", topologySpreadConstraints=[{"maxSkew": -4, "topologyKey": "kubernetes.io/hostname",
               "whenUnsatisfiable": "ScheduleAnyway", "labelSelector": {}}]),
-    ]  # fmt: skip
+    ]
     for pod in pods:
         for _ in range(2):
             info, snapshot = PodInfo(pod), replace(cache.snapshot())

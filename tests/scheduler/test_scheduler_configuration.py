@@ -164,7 +164,7 @@ WRONG: list[tuple[str, str, str]] = [
      "extenders", "only one"),
     ("extenders: [{urlPrefix: 'http://x', managedResources: [{name: cpu}]}]",
      "extenders[0].managedResources[0].name", "not an extended resource"),
-]  # fmt: skip
+]
 
 WRONG_PLUGINS: list[tuple[str, str, str]] = [
     ("{score: {enabled: [{name: NodeAfinity}]}}", "score.enabled[0].name", "did you mean NodeAffinity?"),
@@ -201,7 +201,7 @@ WRONG_ARGS: list[tuple[str, str, str, str]] = [
      "[{matchExpressions: [{key: a, operator: In}]}]}}}",
      ".addedAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms[0].matchExpressions[0]",
      "In needs values"),
-]  # fmt: skip
+]
 
 
 @pytest.mark.parametrize(("text", "path", "problem"), WRONG, ids=[each[0] for each in WRONG])

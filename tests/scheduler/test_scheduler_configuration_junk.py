@@ -56,7 +56,7 @@ profiles:
 JUNK: list[Any] = [
     None, 0, -1, 1, 2**70, 1.5, float("nan"), True, False, "", "x", "*", "15s", [], [None], [[]], {}, {"a": 1}, {1: 2},
     [1, "a"], "a/b/c", "\0", "http://", "http://[", {"name": 3},
-]  # fmt: skip
+]
 Path = tuple[Any, ...]
 
 

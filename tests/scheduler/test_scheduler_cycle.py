@@ -212,7 +212,7 @@ def clusters(draw: st.DrawFn) -> tuple[Any, list[Any], list[Any]]:
         a_node(f"n{index}", draw(sizes), pods=draw(st.sampled_from(["1", "110"])), taints=draw(some_taints),
                unschedulable=draw(st.booleans()))
         for index in range(count)
-    ]  # fmt: skip
+    ]
     there = [
         a_pod(f"p{index}", draw(sizes), node=f"n{draw(st.integers(0, count - 1))}")
         for index in range(draw(st.integers(0, 8)))
@@ -309,11 +309,11 @@ def test_the_default_profile_has_the_extension_points_of_kubernetes() -> None:
     assert list(points) == [
         "PreEnqueue", "QueueSort", "PreFilter", "Filter", "PostFilter", "PreScore", "Score", "NormalizeScore",
         "Reserve", "Permit", "PreBind", "Bind", "PostBind",
-    ]  # fmt: skip
+    ]
     assert points["PreEnqueue"] == ("SchedulingGates", "DynamicResources", "DefaultPreemption")
     assert points["PostFilter"] == ("DynamicResources", "DefaultPreemption")
     assert points["QueueSort"] == ("PrioritySort",)
     assert points["NormalizeScore"] == (
         "TaintToleration", "NodeAffinity", "PodTopologySpread", "InterPodAffinity", "DynamicResources",
-    )  # fmt: skip
+    )
     assert points["Bind"] == ("DefaultBinder",)

@@ -39,14 +39,14 @@ def gpu(name: str, model: str = "a100", memory: str = "40Gi", **more: Any) -> Ob
     return {
         "name": name, "attributes": {"model": {"string": model}, "driverVersion": {"version": "1.2.3"}},
         "capacity": {"memory": {"value": memory}}, **more,
-    }  # fmt: skip
+    }
 
 
 def slice_of(on: str, *devices: Object, count: int = 1, **pool: Any) -> Object:
     return resource_object("ResourceSlice", f"{on}-{pool or ''}", spec={
         "driver": DRIVER, "nodeName": on, "devices": list(devices),
         "pool": {"name": on, "generation": 1, "resourceSliceCount": count, **pool},
-    })  # fmt: skip
+    })
 
 
 def offered(on: str, count: int) -> Object:
@@ -159,7 +159,7 @@ def test_the_first_alternative_that_is_possible_is_used() -> None:
 
     spec = {"devices": {"requests": [{"name": "gpu", "firstAvailable": [
         option("large", "h100", 1), option("small", "a100", 2),
-    ]}]}}  # fmt: skip
+    ]}]}}
     assert devices(allocation(spec, *NODES)) == [("gpu/small", "gpu-0"), ("gpu/small", "gpu-1")]
     better = [node("b"), a_class(), slice_of("b", gpu("a1"), gpu("a2"), gpu("h1", "h100"))]
     assert devices(allocation(spec, *better)) == [("gpu/large", "h1")]
@@ -178,7 +178,7 @@ def test_nodes_with_a_better_alternative_score_higher() -> None:
     scores = {each.node: next(s for s in each.scores if s.plugin == "DynamicResources") for each in decision.nodes}
     assert {name: (score.raw, score.normalized, score.weight) for name, score in scores.items()} == {
         "a": (6, 75, 2), "b": (8, 100, 2), "c": (7, 87, 2),
-    }  # fmt: skip
+    }
 
 
 def test_all_devices_means_every_one_and_at_least_one() -> None:
@@ -281,7 +281,7 @@ def test_the_allocation_has_the_parameters_for_the_driver_and_the_node() -> None
     found = allocation(spec, *objects)
     assert [(each["source"], each["opaque"]["parameters"]["mode"]) for each in found["devices"]["config"]] == [
         ("FromClass", "usual"), ("FromClaim", "fast"),
-    ]  # fmt: skip
+    ]
     field = {"key": "metadata.name", "operator": "In", "values": ["b"]}
     assert found["nodeSelector"] == {"nodeSelectorTerms": [{"matchFields": [field]}]}
 

@@ -57,11 +57,11 @@ def test_the_document_has_each_plugins_result_for_each_node() -> None:
     found = explain([small, large, node("tiny", "100m")], a_pod(cpu="500m", memory="1Gi")).document()
     assert list(found) == [
         "pod", "selected", "filter", "score", "total", "candidates", "preemption", "why", "fixes", "causes",
-    ]  # fmt: skip
+    ]
     assert (found["pod"], found["selected"], found["preemption"], found["fixes"]) == ("default/web", "large", None, [])
     assert found["filter"]["tiny"]["NodeResourcesFit"] == {
         "code": "UnschedulableAndUnresolvable", "reasons": ["Insufficient cpu"],
-    }  # fmt: skip
+    }
     assert found["filter"]["large"]["NodeResourcesFit"] == {"code": "Success", "reasons": []}
     assert found["candidates"] == ["small", "large"]
     # (8000 - 500) * 100 / 8000 = 93 of cpu, (16 - 1) * 100 / 16 = 93 of memory: 93.
@@ -85,7 +85,7 @@ def test_a_plugin_run_alone_gets_its_arguments_unchanged() -> None:
     config = {
         "apiVersion": "kubescheduler.config.k8s.io/v1", "kind": "KubeSchedulerConfiguration",
         "profiles": [{"pluginConfig": [{"name": "NodeResourcesFit", "args": args}]}],
-    }  # fmt: skip
+    }
     nodes, pod = [node("a", "4"), node("b", "8")], a_pod(cpu="2")
     whole = explain(nodes, pod, config=config).document()["score"]
     alone = explain(nodes, pod, config=config, only=("NodeResourcesFit",)).document()["score"]
@@ -166,7 +166,7 @@ def test_a_refusal_in_pre_filter_is_listed_for_every_node() -> None:
         name: {"NodeAffinity": {
             "code": "UnschedulableAndUnresolvable", "reasons": ["pod affinity terms conflict"],
         }} for name in ("a", "b")
-    }  # fmt: skip
+    }
     assert [fix["kind"] for fix in found["fixes"]] == ["drop-affinity"]
 
 
@@ -211,7 +211,7 @@ def test_lists_are_expanded_and_finished_pods_are_ignored() -> None:
 
 def test_a_namespace_missing_from_the_input_still_has_its_name_label() -> None:
     apart = [{"topologyKey": "kubernetes.io/hostname", "labelSelector": {},
-              "namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": "prod"}}}]  # fmt: skip
+              "namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": "prod"}}}]
     far = {"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": apart}}
     there = {**a_pod("db", node="a", namespace="prod"), "kind": "Pod"}
     assert explain([node("a"), node("b", "1m"), there], a_pod(cpu="1", affinity=far)).selected is None
@@ -261,7 +261,7 @@ def test_a_pod_that_never_preempts_stays_pending() -> None:
 )
 def test_a_disruption_budget_without_status_is_computed(spec: Object, chosen_node: str) -> None:
     budget = {"kind": "PodDisruptionBudget", "metadata": {"name": "b"},
-              "spec": {**spec, "selector": {"matchLabels": {"app": "low"}}}}  # fmt: skip
+              "spec": {**spec, "selector": {"matchLabels": {"app": "low"}}}}
     there = [pod_on("low", "a", "1", 1, app="low"), pod_on("higher", "b", "1", 5)]
     (decision,) = explain_all([node("a", "1"), node("b", "1"), budget, *there, a_pod("urgent", "1", priority=9)])
     assert decision.preemption is not None
@@ -357,10 +357,10 @@ def test_a_fix_adds_the_new_node_in_the_zone_of_the_pods_volume() -> None:
     zone = "topology.kubernetes.io/zone"
     tie = {"required": {"nodeSelectorTerms": [{"matchExpressions": [
         {"key": zone, "operator": "In", "values": ["b"]},
-    ]}]}}  # fmt: skip
+    ]}]}}
     claim = {"kind": "PersistentVolumeClaim", "metadata": {"name": "c", "annotations": {
         "pv.kubernetes.io/bind-completed": "yes",
-    }}, "spec": {"volumeName": "v"}}  # fmt: skip
+    }}, "spec": {"volumeName": "v"}}
     volume = {"kind": "PersistentVolume", "metadata": {"name": "v"}, "spec": {"nodeAffinity": tie}}
     nodes = [node("a", labels={zone: "a"}), node("b", "1", labels={zone: "b"})]
     pod = a_pod(cpu="8", volumes=[{"name": "v", "persistentVolumeClaim": {"claimName": "c"}}])
@@ -414,7 +414,7 @@ def test_fixes_for_pod_anti_affinity_drop_it_or_add_a_node() -> None:
 
 def test_fixes_for_a_spread_constraint_raise_max_skew_or_make_it_soft() -> None:
     spread = {"maxSkew": 1, "topologyKey": "zone", "whenUnsatisfiable": "DoNotSchedule",
-              "labelSelector": {"matchLabels": {"app": "w"}}}  # fmt: skip
+              "labelSelector": {"matchLabels": {"app": "w"}}}
     there = [{**a_pod(f"w{i}", node="a", labels={"app": "w"}), "kind": "Pod"} for i in range(2)]
     nodes = [node("a", labels={"zone": "1"}), node("b", "10m", labels={"zone": "2"})]
     pod = a_pod(cpu="1", labels={"app": "w"}, topologySpreadConstraints=[spread])
@@ -434,7 +434,7 @@ def test_fixes_for_contradictory_node_affinity_change_the_affinity() -> None:
     never = [{"key": "a", "operator": "In", "values": ["x"]}, {"key": "a", "operator": "DoesNotExist"}]
     wanted = {"nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": {
         "nodeSelectorTerms": [{"matchExpressions": never}],
-    }}}  # fmt: skip
+    }}}
     assert lets_in([node("a")], a_pod(affinity=wanted)) == ["allow-node", "drop-affinity"]
 
 
@@ -455,7 +455,7 @@ def test_each_ignored_part_of_the_input_gives_one_warning() -> None:
         LocatedObject(deployment, "a.yaml, document 1"), a_pod("lost", node="gone"),
         a_pod("classy", priorityClassName="none"),
         {**a_pod("odd"), "spec": {"containers": [], "nodeSelektor": {}}},
-    ])  # fmt: skip
+    ])
     assert given.warnings == [
         "a.yaml, document 1: Deployment web is ignored: the scheduler does not use that kind.",
         'Pod default/odd has an unknown field "spec.nodeSelektor", which is ignored.',

@@ -41,7 +41,7 @@ def test_priority_classes_determine_the_order_of_pods() -> None:
         {"kind": "PriorityClass", "metadata": {"name": "usual"}, "value": 10, "globalDefault": True},
     ]
     pods = [a_pod("plain"), a_pod("low", priority=1), a_pod("high", priorityClassName="high"),
-            a_pod("system", priorityClassName="system-node-critical")]  # fmt: skip
+            a_pod("system", priorityClassName="system-node-critical")]
     found = explain_all([*classes, node("a"), *pods])
     assert [decision.pod for decision in found] == [f"default/{n}" for n in ("system", "high", "plain", "low")]
 
@@ -81,7 +81,7 @@ def test_a_runtime_class_adds_overhead_and_restricts_nodes() -> None:
         "apiVersion": "node.k8s.io/v1", "kind": "RuntimeClass", "metadata": {"name": "gvisor"}, "handler": "runsc",
         "overhead": {"podFixed": {"cpu": "500m"}},
         "scheduling": {"nodeSelector": {"sandbox": "yes"}, "tolerations": [{"key": "sandboxed", "operator": "Exists"}]},
-    }  # fmt: skip
+    }
     taints = [{"key": "sandboxed", "effect": "NoSchedule"}]
     nodes = [node("plain", "4"), node("with", "1", labels={"sandbox": "yes"}, taints=taints)]
     pod = a_pod(cpu="400m", runtimeClassName="gvisor")

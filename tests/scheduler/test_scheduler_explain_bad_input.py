@@ -22,7 +22,7 @@ Object = dict[str, Any]
         ({"kind": "PodList", "items": [7]}, "here, items[0]: a number is not an object: it must have apiVersion, kind "
          "and metadata"),
     ],
-)  # fmt: skip
+)
 def test_input_that_is_not_an_object_is_rejected_with_its_location(document: Any, message: str) -> None:
     with pytest.raises(ObjectError) as error:
         read_cluster([LocatedObject(document, "here")])
@@ -56,7 +56,7 @@ WRONG_PODS = [
      "spec.containers[0].ports[0].hostPort: Invalid value: 99999999: must be between 1 and 65535, inclusive"),
     (a_pod(affinity={"nodeAffinity": {"preferredDuringSchedulingIgnoredDuringExecution": [{"weight": -5}]}}),
      "[0].weight: Invalid value: -5: must be in the range 1-100"),
-]  # fmt: skip
+]
 
 
 @pytest.mark.parametrize(("pod", "culprit"), WRONG_PODS, ids=[culprit[:60] for _, culprit in WRONG_PODS])

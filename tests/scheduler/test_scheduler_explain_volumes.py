@@ -25,7 +25,7 @@ STATIC = a_class(provisioner="kubernetes.io/no-provisioner")
 FULL: list[Object] = [
     a_claim(volume="new"), a_volume("new", handle="new"), a_claim("used", volume="old"), a_volume("old", handle="old"),
     {"kind": "Pod", **a_pod("user", node="a", volumes=using("used"))}, a_csi_node("a", 1), a_class(),
-]  # fmt: skip
+]
 
 
 @pytest.mark.parametrize(
@@ -41,7 +41,7 @@ FULL: list[Object] = [
          "install-driver"),
         (FULL, "attach-more"),
     ],
-)  # fmt: skip
+)
 def test_fixes_for_volumes_make_the_pod_schedulable(objects: list[Object], first: str) -> None:
     kinds = lets_in([A, *objects], POD)
     assert kinds and first in kinds

@@ -112,7 +112,7 @@ def test_an_extenders_scores_count_ten_times_its_weight() -> None:
     scores = {node.node: node.scores[-1] for node in world.decisions()[-1].nodes}
     assert {name: (score.plugin, score.raw, score.weighted) for name, score in scores.items()} == {
         "a": (URL, 1, 30), "b": (URL, 7, 210),
-    }  # fmt: skip
+    }
 
 
 @pytest.mark.parametrize("found", ["nonsense", [{"Host": "a", "Score": 11}], [{"Host": "a", "Score": "7"}]])
@@ -242,7 +242,7 @@ def test_the_preemption_node_is_chosen_by_the_extenders_victims() -> None:
     pods = [
         a_pod("small", cpu="3", node="a", priority=1), a_pod("large", cpu="1", node="a", priority=7),
         a_pod("other", cpu="4", node="b", priority=3),
-    ]  # fmt: skip
+    ]
 
     def another(body: Any) -> object:
         victims = body["NodeNameToMetaVictims"]

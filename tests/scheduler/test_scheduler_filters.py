@@ -145,7 +145,7 @@ LABELS = {"disk": "ssd", "cores": "16"}
         ),
         ({"nodeSelector": {"disk": "hdd"}, "affinity": required(expression("disk", "Exists"))}, False),  # both apply
     ],
-)  # fmt: skip
+)
 def test_node_selector_and_required_affinity_must_both_match(spec: Any, fits: bool) -> None:
     [status] = verdicts(NodeAffinity(), a_pod(**spec), a_snapshot([a_node("n", labels=LABELS)]))
     assert status.code is (Code.SUCCESS if fits else UNRESOLVABLE)

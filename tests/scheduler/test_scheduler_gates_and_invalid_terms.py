@@ -36,7 +36,7 @@ def test_spreading_counts_a_tainted_zone_only_behind_the_gate(is_on: bool) -> No
     rule = {
         "topologyKey": "zone", "maxSkew": 1, "whenUnsatisfiable": "DoNotSchedule", "nodeTaintsPolicy": "Honor",
         "labelSelector": {"matchLabels": {"app": "web"}},
-    }  # fmt: skip
+    }
     pod = a_pod(tolerations=ABOVE, topologySpreadConstraints=[rule])
     pod["metadata"]["labels"] = {"app": "web"}
     placed = {"metadata": {"name": "first", "labels": {"app": "web"}}, "spec": {"nodeName": "a"}}

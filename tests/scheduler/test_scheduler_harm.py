@@ -49,7 +49,7 @@ def test_a_fix_moves_a_pod_that_drain_would_evict() -> None:
     }}},
     shop_pod(priority=7),
     shop_pod(volumes=[{"name": "scratch", "emptyDir": {}}]),
-], ids=["daemon", "static", "nobody's", "system", "annotated", "more important", "local data"])  # fmt: skip
+], ids=["daemon", "static", "nobody's", "system", "annotated", "more important", "local data"])
 def test_no_fix_moves_a_pod_that_drain_would_keep(other: Object) -> None:
     assert "pods-leave" not in fixes_if_moved(other)
 
@@ -66,11 +66,11 @@ def test_a_disruption_budget_protects_its_pods(least: int, moved: bool) -> None:
 def test_a_pod_with_a_local_volume_is_not_moved() -> None:
     tie = {"required": {"nodeSelectorTerms": [{"matchExpressions": [
         {"key": HOSTNAME, "operator": "In", "values": ["large"]},
-    ]}]}}  # fmt: skip
+    ]}]}}
     volume = {"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "v"},
-              "spec": {"local": {"path": "/data"}, "nodeAffinity": tie}}  # fmt: skip
+              "spec": {"local": {"path": "/data"}, "nodeAffinity": tie}}
     claim = {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "c", "namespace": "default"},
-             "spec": {"volumeName": "v"}, "status": {"phase": "Bound"}}  # fmt: skip
+             "spec": {"volumeName": "v"}, "status": {"phase": "Bound"}}
     stateful = owned_by("StatefulSet", shop_pod(volumes=[{"name": "v", "persistentVolumeClaim": {"claimName": "c"}}]))
     assert "pods-leave" not in fixes_if_moved(stateful, volume, claim)
 
@@ -78,7 +78,7 @@ def test_a_pod_with_a_local_volume_is_not_moved() -> None:
 def test_a_daemon_set_pod_gets_a_higher_priority_and_not_another_node() -> None:
     pinned = {"nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": {"nodeSelectorTerms": [
         {"matchFields": [{"key": "metadata.name", "operator": "In", "values": ["large"]}]},
-    ]}}}  # fmt: skip
+    ]}}}
     agent = owned_by("DaemonSet", a_pod("agent", "3", affinity=pinned), "agent")
     decision = explain([node("small", "2"), node("large", "4"), node("free", "8"), shop_pod()], agent)
     assert fix_kinds(decision)[0] == "raise-priority"
@@ -95,7 +95,7 @@ def test_a_host_port_in_use_is_not_changed() -> None:
 @pytest.mark.parametrize("key", [
     "node-role.kubernetes.io/control-plane", "node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable",
     "node.kubernetes.io/disk-pressure", "node.cloudprovider.kubernetes.io/uninitialized",
-])  # fmt: skip
+])
 def test_taints_that_report_a_node_condition_are_neither_removed_nor_tolerated(key: str) -> None:
     decision = explain([node("a", taints=[taint(key)])], a_pod())
     assert {"tolerate", "relieve"}.isdisjoint(fix_kinds(decision))
@@ -118,7 +118,7 @@ def test_a_node_is_not_uncordoned_while_it_is_drained() -> None:
 @pytest.mark.parametrize(("labels", "wanted"), [
     ({}, {"topology.kubernetes.io/zone": "a"}), ({}, {"node.kubernetes.io/instance-type": "large"}),
     ({"disk": "hdd"}, {"disk": "ssd"}),
-])  # fmt: skip
+])
 def test_no_fix_sets_a_label_to_a_false_value(labels: dict[str, str], wanted: dict[str, str]) -> None:
     decision = explain([node("a", labels=labels)], a_pod(nodeSelector=wanted))
     assert all(fix.at != "a" or "label" not in [each.kind for each in fix.changes] for fix in decision.fixes)
@@ -127,7 +127,7 @@ def test_no_fix_sets_a_label_to_a_false_value(labels: dict[str, str], wanted: di
 def test_the_architecture_selector_is_not_dropped() -> None:
     decision = explain([node("a", labels={"kubernetes.io/arch": "arm64"})], a_pod(nodeSelector={
         "kubernetes.io/arch": "s390x",
-    }))  # fmt: skip
+    }))
     assert "drop-selector" not in fix_kinds(decision)
 
 
@@ -135,7 +135,7 @@ def test_the_architecture_selector_is_not_dropped() -> None:
 def test_anti_affinity_of_a_stateful_set_is_not_dropped(kind: str, dropped: bool) -> None:
     apart = {"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [
         {"topologyKey": HOSTNAME, "labelSelector": {"matchLabels": {"app": "shop"}}},
-    ]}}  # fmt: skip
+    ]}}
     second = owned_by(kind, a_pod("shop-2", labels={"app": "shop"}, affinity=apart))
     assert ("drop-anti-affinity" in fix_kinds(explain([node("large"), shop_pod()], second))) is dropped
 
@@ -145,7 +145,7 @@ def test_anti_affinity_of_a_stateful_set_is_not_dropped(kind: str, dropped: bool
     (a_container("5"), False),
     ({**a_container("2"), "resources": {"requests": {"cpu": "2"}, "limits": {"cpu": "2"}}}, False),
     ({**a_container("2"), "resources": {"requests": {"cpu": "2"}, "limits": {"cpu": "4"}}}, False),
-], ids=["a little less", "next to nothing", "guaranteed", "below its limit"])  # fmt: skip
+], ids=["a little less", "next to nothing", "guaranteed", "below its limit"])
 def test_requests_are_lowered_only_a_little(container: Object, less: bool) -> None:
     assert ("ask-less" in fix_kinds(explain([node("a", "1500m")], a_pod(containers=[container])))) is less
 
@@ -164,7 +164,7 @@ def test_a_device_request_is_not_dropped() -> None:
 
 def spread(**more: str) -> list[Object]:
     return [{"maxSkew": 1, "topologyKey": HOSTNAME, "whenUnsatisfiable": "DoNotSchedule",
-             "labelSelector": {"matchLabels": {"app": "shop"}}, **more}]  # fmt: skip
+             "labelSelector": {"matchLabels": {"app": "shop"}}, **more}]
 
 
 def test_a_spread_constraint_can_ignore_tainted_nodes() -> None:
@@ -179,11 +179,11 @@ def test_a_spread_constraint_can_ignore_tainted_nodes() -> None:
 def test_if_a_local_volumes_node_is_gone_the_only_fix_is_to_bring_it_back() -> None:
     tie = {"required": {"nodeSelectorTerms": [{"matchExpressions": [
         {"key": HOSTNAME, "operator": "In", "values": ["old"]},
-    ]}]}}  # fmt: skip
+    ]}]}}
     volume = {"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "v"},
-              "spec": {"local": {"path": "/data"}, "nodeAffinity": tie}}  # fmt: skip
+              "spec": {"local": {"path": "/data"}, "nodeAffinity": tie}}
     claim = {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "c", "namespace": "default"},
-             "spec": {"volumeName": "v"}, "status": {"phase": "Bound"}}  # fmt: skip
+             "spec": {"volumeName": "v"}, "status": {"phase": "Bound"}}
     pod = a_pod(volumes=[{"name": "v", "persistentVolumeClaim": {"claimName": "c"}}])
     (fix,) = explain([node("a"), volume, claim], pod).fixes
     assert (fix.node, fix.changes[0].kind) == ("old", "return-node")
@@ -191,7 +191,7 @@ def test_if_a_local_volumes_node_is_gone_the_only_fix_is_to_bring_it_back() -> N
 
 def test_the_fix_for_a_claim_without_a_class_is_a_default_storage_class() -> None:
     claim = {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "c", "namespace": "default"},
-             "spec": {"resources": {"requests": {"storage": "1Gi"}}}}  # fmt: skip
+             "spec": {"resources": {"requests": {"storage": "1Gi"}}}}
     decision = explain([node("a"), claim], a_pod(volumes=[{"name": "v", "persistentVolumeClaim": {"claimName": "c"}}]))
     assert decision.fixes[0].sentence.startswith("Create a default StorageClass with a provisioner")
 

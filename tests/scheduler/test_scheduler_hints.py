@@ -35,7 +35,7 @@ def affinity(kind: str, **more: Any) -> Object:
 
 def spread(**more: Any) -> list[Object]:
     return [{"topologyKey": ZONE, "maxSkew": 1, "whenUnsatisfiable": "DoNotSchedule",
-             "labelSelector": {"matchLabels": {"app": "web"}}, **more}]  # fmt: skip
+             "labelSelector": {"matchLabels": {"app": "web"}}, **more}]
 
 
 def a_namespace(name: str, **labels: str) -> Object:
@@ -136,11 +136,11 @@ ROWS: list[tuple[str, Object, ClusterEvent, bool]] = [
     ("SchedulingGates", GATED, changed(GATED, WEB, UNSCHEDULED_POD), True),
     ("SchedulingGates", GATED, changed(GATED, a_pod("web", labels={"a": "b"}), UNSCHEDULED_POD), True),
     ("SchedulingGates", GATED, node_change(None, a_node("n")), False),
-]  # fmt: skip
+]
 
 
 @pytest.mark.parametrize(("plugin", "pod", "event", "wakes"), ROWS,
-                         ids=[f"{row[0]}-{row[2].label}-{place}" for place, row in enumerate(ROWS)])  # fmt: skip
+                         ids=[f"{row[0]}-{row[2].label}-{place}" for place, row in enumerate(ROWS)])
 def test_an_event_requeues_only_the_pods_it_may_help(
     plugin: str, pod: Object, event: ClusterEvent, wakes: bool
 ) -> None:
@@ -152,7 +152,7 @@ def test_an_event_requeues_only_the_pods_it_may_help(
 @pytest.mark.parametrize(("old", "new"), [
     (a_node("n"), {**a_node("n"), "status": {**a_node("n")["status"], "conditions": [{"type": "Ready"}]}}),
     (a_node("n"), {**a_node("n"), "metadata": {**a_node("n")["metadata"], "annotations": {"a": "b"}}}),
-])  # fmt: skip
+])
 def test_a_node_heartbeat_requeues_no_pod(old: Object, new: Object) -> None:
     assert node_change(old, new).actions is Action.NONE
 

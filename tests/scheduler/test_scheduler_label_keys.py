@@ -10,7 +10,7 @@ from orrery.scheduler import explain
 def rollout(name: str, revision: str, **more: Any) -> dict[str, Any]:
     """A Pod that keeps away from Pods of its own revision, as a Deployment's do with matchLabelKeys."""
     term = {"topologyKey": "kubernetes.io/hostname", "labelSelector": {"matchLabels": {"app": "web"}},
-            "matchLabelKeys": ["pod-template-hash"]}  # fmt: skip
+            "matchLabelKeys": ["pod-template-hash"]}
     labels = {"app": "web", "pod-template-hash": revision}
     affinity = {"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [term]}}
     return a_pod(name, labels=labels, affinity=affinity, **more)

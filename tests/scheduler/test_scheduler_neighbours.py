@@ -215,7 +215,7 @@ def test_a_domain_may_have_max_skew_more_pods_than_the_emptiest() -> None:
     # z1 has 2, z2 has 1, z3 has none: only z3 is allowed.
     assert codes_and_reasons(verdicts(PodTopologySpread(), pod, snapshot)) == [
         (MAYBE, UNEVEN), (MAYBE, UNEVEN), FINE, (NEVER, NO_LABEL),
-    ]  # fmt: skip
+    ]
     loose = a_pod(labels=WEB, topologySpreadConstraints=[spread(2)])
     assert [status.code for status in verdicts(PodTopologySpread(), loose, snapshot)] == [MAYBE, OK, OK, NEVER]
 

@@ -59,7 +59,7 @@ def test_if_the_nominated_node_refuses_the_pod_all_nodes_are_tried() -> None:
 def test_a_nominated_pod_does_not_satisfy_affinity() -> None:
     """It may never be bound to that node."""
     near = {"podAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [
-        {"topologyKey": "kubernetes.io/hostname", "labelSelector": {"matchLabels": {"app": "db"}}}]}}  # fmt: skip
+        {"topologyKey": "kubernetes.io/hostname", "labelSelector": {"matchLabels": {"app": "db"}}}]}}
     snapshot = nominated([a_node("n")], [], {"n": [a_pod("db", labels={"app": "db"}, priority=9)]})
     assert decide(a_pod("web", affinity=near), snapshot).selected is None
 
@@ -81,7 +81,7 @@ def passes(check: FilterCheck, snapshot: Snapshot) -> list[bool]:
 
 
 SPREAD = [{"topologyKey": ZONE, "maxSkew": 1, "whenUnsatisfiable": "DoNotSchedule",
-           "labelSelector": {"matchLabels": {"app": "web"}}}]  # fmt: skip
+           "labelSelector": {"matchLabels": {"app": "web"}}}]
 
 
 def test_adding_a_pod_to_a_check_gives_the_same_result_as_a_new_check() -> None:
@@ -99,10 +99,10 @@ def test_adding_a_pod_to_a_check_gives_the_same_result_as_a_new_check() -> None:
 
 @pytest.mark.parametrize("other", [
     a_pod("other", node="b", namespace="elsewhere", labels={"app": "web"}), a_pod("other", node="b"),
-])  # fmt: skip
+])
 def test_pods_that_do_not_match_the_constraint_do_not_change_the_spread(other: Object) -> None:
     snapshot = a_snapshot([a_node("a", labels={ZONE: "1"}), a_node("b", labels={ZONE: "2"})],
-                          [a_pod("web-1", node="a", labels={"app": "web"})])  # fmt: skip
+                          [a_pod("web-1", node="a", labels={"app": "web"})])
     comes = a_pod("web-3", labels={"app": "web"}, topologySpreadConstraints=SPREAD)
     check = check_of(PodTopologySpread(), comes, snapshot)
     assert passes(check.with_pod(PodInfo(other), snapshot.nodes[1]), snapshot) == [False, True]

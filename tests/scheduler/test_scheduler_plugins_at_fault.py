@@ -313,7 +313,7 @@ class NoStatus(FilterCheck):
 @pytest.mark.parametrize(("answer", "message"), [
     (None, 'running PreFilter plugin "Nonsense": it returned neither a check nor a verdict but NoneType'),
     (NoStatus(), "running \"Nonsense\" filter plugin: AttributeError: 'NoneType' object has no attribute 'code'"),
-])  # fmt: skip
+])
 def test_a_plugin_that_returns_none_gets_an_error(answer: Any, message: str) -> None:
     decision = decide(a_pod(), [a_node("n")], framework=Framework([Nonsense(answer)]))
     assert (decision.failed, decision.message) == (True, message)
@@ -414,7 +414,7 @@ def test_a_pod_is_retried_after_a_failed_preemption(outcome: Status | None) -> N
     (lambda snapshot: failure("cannot list"), None, " cannot list"),
     (lambda snapshot: a_bug(), None, f' running PostFilter plugin "Preempting": {BUG}'),
     (lambda snapshot: 7, None, ' running PostFilter plugin "Preempting": it returned int'),
-])  # fmt: skip
+])
 def test_the_message_of_post_filter_follows_the_reasons(answer: Any, nominated: str | None, after: str) -> None:
     others = ("DefaultPreemption", "DynamicResources")
     framework = Framework([Preempting(answer), *(plugin() for plugin in PLUGINS if plugin.name not in others)])

@@ -48,13 +48,13 @@ def budget(allowed: int, labels: dict[str, str], disrupted: tuple[str, ...] = ()
     return {
         "metadata": {"name": "keep", "namespace": namespace}, "spec": {"selector": {"matchLabels": labels}},
         "status": {"disruptionsAllowed": allowed, "disruptedPods": dict.fromkeys(disrupted, "2026-01-01T00:00:00Z")},
-    }  # fmt: skip
+    }
 
 
 def tried(
     pod: Object, nodes: list[Object], pods: list[Object], *, budgets: tuple[Object, ...] = (),
     nominated: dict[str, tuple[Object, ...]] | None = None, framework: Framework | None = None, chance: Any = None,
-) -> Decision:  # fmt: skip
+) -> Decision:
     waiting = {node: tuple(PodInfo(each) for each in those) for node, those in (nominated or {}).items()}
     snapshot = replace(a_snapshot(nodes, pods), budgets=budgets, nominated=waiting)
     return schedule(PodInfo(pod), snapshot, framework or default_framework(), chance or FirstOf())
@@ -229,7 +229,7 @@ TWO = [a_node("a", "2"), a_node("b", "2")]
         ("priority-sum", [low("a1", "a", "1", -1), low("a2", "a", "1", -1)], [low("b1", "b", "2", -1)], ()),
         ("start-time", [low("a1", "a", "2", 10, started=1)], [low("b1", "b", "2", 10, started=2)], ()),
     ],
-)  # fmt: skip
+)
 def test_the_node_with_the_cheapest_victims_is_chosen(criterion: str, on_a: Any, on_b: Any, budgets: Any) -> None:
     found = preempted(high("2"), TWO, [*on_a, *on_b], budgets=budgets)
     (other,) = found.candidates
@@ -384,7 +384,7 @@ def random_cluster(seed: int) -> tuple[list[Object], list[Object], tuple[Object,
             started=chance.below(50), labels={"app": f"a{chance.below(3)}"},
         )
         for number in range(3 * len(nodes))
-    ]  # fmt: skip
+    ]
     budgets = tuple(budget(chance.below(2), {"app": f"a{number}"}) for number in range(chance.below(3)))
     return nodes, pods, budgets, high(str(1 + chance.below(4)), chance.below(5) * 10)
 
@@ -427,7 +427,7 @@ def test_the_chosen_node_is_the_cheapest_of_all_candidates(seed: int) -> None:
         stay = [
             pod for pod in pods
             if pod["spec"]["nodeName"] != name or pod["spec"]["priority"] >= vip["spec"]["priority"]
-        ]  # fmt: skip
+        ]
         if len(stay) < len(pods) and fits(vip, nodes, stay, name):
             able.append(name)
     if tried(vip, nodes, pods).feasible:

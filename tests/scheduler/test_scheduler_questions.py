@@ -42,7 +42,7 @@ def test_the_answer_names_cause_and_remedy(path: Path) -> None:
     ("volume-outside-the-node-pool", "default/keeper-0", r"volume disk-1 .*east-b.* ties the Pod to .*nodeSelector"),
     ("volume-against-anti-affinity", "default/db-1", r"volume disk-1 .*zone-b.* ties the Pod to .*anti-affinity"),
     ("volumes-in-two-zones", "default/notebook", r"No node can use all of the Pod's volumes: disk-.*disk-"),
-])  # fmt: skip
+])
 def test_one_cause_connects_a_volume_with_what_it_conflicts_with(name: str, pod: str, pattern: str) -> None:
     text = (QUESTIONS[0].parent / f"{name}.yaml").read_text()
     (answer,) = [each.document() for each in explain_all(parse_objects(text)) if each.pod == pod]

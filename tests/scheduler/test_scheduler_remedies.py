@@ -92,7 +92,7 @@ def sentences(decision: Decision) -> dict[str, str]:
         (a_pod(affinity=required(names("In", "m"))), a_node("n"), "include n in the Pod's node affinity"),
         (a_pod(node="m"), a_node("n"), "set the Pod's nodeName to n"),
     ],
-)  # fmt: skip
+)
 def test_the_plugin_that_refused_suggests_the_smallest_change(pod: Object, node: Object, sentence: str) -> None:
     assert sentences(decide(pod, [node])) == {"n": sentence}
 
@@ -108,7 +108,7 @@ def test_remedies_also_cover_filters_after_the_first_refusal() -> None:
     assert [filter.plugin for filter in verdict.filters] == ["NodeUnschedulable"]
     assert [(each.plugin, each.kind) for each in verdict.remedies] == [
         ("NodeUnschedulable", "uncordon"), ("TaintToleration", "tolerate"), ("NodeResourcesFit", "ask-less"),
-    ]  # fmt: skip
+    ]
 
 
 def test_nodes_excluded_before_filtering_also_have_remedies() -> None:
@@ -197,7 +197,7 @@ def _a_random_pod(chance: random.Random) -> Object:
         a_container(f"{chance.randrange(0, 3000)}m", f"{chance.randrange(0, 6 * 1024 * MIB)}",
                     requests={"example.com/gpu": str(chance.randrange(3))} if chance.random() < 0.2 else {})
         for _ in range(chance.randint(1, 3))
-    ]  # fmt: skip
+    ]
     return a_pod(containers=containers, **more)
 
 
@@ -215,7 +215,7 @@ def _a_random_node(chance: random.Random, name: str) -> Object:
         name, f"{chance.randrange(0, 4)}", f"{chance.randrange(0, 8)}Gi", str(chance.choice((0, 1, 2, 110))),
         labels=labels, taints=taints, unschedulable=cordoned,
         more={"example.com/gpu": "1"} if chance.random() < 0.3 else {},
-    )  # fmt: skip
+    )
 
 
 def _without_taints(node: Object, *keys: str) -> None:

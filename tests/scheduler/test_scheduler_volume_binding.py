@@ -81,7 +81,7 @@ def test_a_node_can_use_volumes_of_its_zone_and_those_without_a_zone() -> None:
         # a driver without CSIStorageCapacity objects scores 0
         ([a_claim(), a_class()], [0, 0]),
     ],
-)  # fmt: skip
+)
 def test_nodes_score_by_how_much_of_the_capacity_is_used(storage: list[Object], wanted: list[int]) -> None:
     assert scores(VolumeBinding(), POD, storage_snapshot([A, B], storage)) == (wanted, wanted)
 
@@ -91,7 +91,7 @@ def test_the_score_is_the_mean_over_storage_classes_and_depends_on_the_shape() -
     storage = [
         a_claim(), a_claim("logs", storage_class="slow"), STATIC, a_class("slow", "kubernetes.io/no-provisioner"),
         a_volume("x", "5Gi"), a_volume("y", "1Gi", storage_class="slow"),
-    ]  # fmt: skip
+    ]
     snapshot = storage_snapshot([A], storage)
     assert scores(VolumeBinding(), pod, snapshot)[0] == [40]  # the mean of 80 and 0
     assert scores(VolumeBinding(shape=((0, 0), (100, 10))), pod, snapshot)[0] == [60]
@@ -142,7 +142,7 @@ def test_columns_and_reference_agree_on_pods_with_volumes() -> None:
         storage += [a_claim(f"static-{number}", f"{1 + number % 3}Gi"), a_claim(f"made-{number}", storage_class="made"),
                     a_claim(f"bound-{number}", volume=f"old-{number}"),
                     a_volume(f"pv-{number}", f"{1 + number % 4}Gi", zone="abc"[number % 3]),
-                    a_volume(f"old-{number}", zone="abc"[number % 3], handle=f"h{number}")]  # fmt: skip
+                    a_volume(f"old-{number}", zone="abc"[number % 3], handle=f"h{number}")]
     kinds = ("static", "made", "bound", "")
     ours, theirs = storage_cache(nodes, storage), storage_cache(nodes, storage)
     engine, draws = Engine(least_nodes=0), (Chance(1), Chance(1))
@@ -175,14 +175,14 @@ class Lab:
         def profile() -> Any:
             framework = default_framework()
             plugins = [VolumeBinding(timeout_s * SECOND) if each.name == "VolumeBinding" else each
-                       for each in framework.plugins]  # fmt: skip
+                       for each in framework.plugins]
             return type(framework)(plugins)
 
         self.world = World(config=SchedulerConfig(leader_elect=False, profiles=(profile,)))
         for node in (A, B):
             self.world.api.put("nodes", node)
         plurals = {"PersistentVolumeClaim": "persistentvolumeclaims", "PersistentVolume": "persistentvolumes",
-                   "StorageClass": "storageclasses"}  # fmt: skip
+                   "StorageClass": "storageclasses"}
         for obj in storage:
             self.world.api.put(plurals[obj["kind"]], obj)
         self.world.run_for(1 * SECOND)
@@ -203,7 +203,7 @@ class Lab:
         self.world.api.put("persistentvolumeclaims", {
             **claim, "metadata": {**claim["metadata"], "annotations": marks},
             "spec": {**claim["spec"], "volumeName": volume},
-        })  # fmt: skip
+        })
 
     def why(self) -> str:
         condition = find_condition(self.world.api.get("pods", "default/web"), "PodScheduled") or {}

@@ -81,7 +81,7 @@ RBD_FAR = {"rbd": {"monitors": ["m3"], "image": "i"}}
         (RBD, RBD, False), (RBD, RBD_READ, False), (RBD_READ, RBD_READ, True), (RBD, RBD_FAR, True),
         (GCE, AWS, True), (GCE, {"emptyDir": {}}, True),
     ],
-)  # fmt: skip
+)
 def test_a_disk_in_a_pods_spec_can_be_used_by_one_pod_per_node(ours: Object, theirs: Object, fits: bool) -> None:
     other = a_pod("other", node="a", volumes=[{"name": "v", **theirs}])
     pod = a_pod(volumes=[{"name": "v", **ours}])
@@ -200,7 +200,7 @@ def test_a_driver_can_refuse_nodes_where_it_is_not_installed() -> None:
     missing = f"{DRIVER} CSI driver is not installed on the node"
     assert node_reasons(NodeVolumeLimits(), pod, nodes, [*storage, a_driver(preventPodSchedulingIfMissing=True)]) == [
         "ok", missing,
-    ]  # fmt: skip
+    ]
     assert node_reasons(NodeVolumeLimits(), pod, nodes, [*storage, a_driver()]) == ["ok", "ok"]
 
 
@@ -224,7 +224,7 @@ NO_SPACE = "node(s) did not have enough free storage"
         (a_claim(storage_class="unknown"), "pod has unbound immediate PersistentVolumeClaims"),
         (a_claim(volume="pv-1", bound=False), "pod has unbound immediate PersistentVolumeClaims"),
     ],
-)  # fmt: skip
+)
 def test_an_unusable_claim_refuses_every_node(claim: Object, reason: str) -> None:
     status = pre_filter_refusal(VolumeBinding(), POD, [claim, a_class(), a_class("slow", mode="Immediate")])
     assert (status.code, status.reasons) == (UNRESOLVABLE, (reason,))
@@ -255,7 +255,7 @@ def test_a_bound_claim_restricts_the_pod_to_nodes_that_can_use_its_volume() -> N
     found = verdicts(VolumeBinding(), POD, storage_snapshot([A, B, PLAIN], storage))
     assert [(status.code, status.reasons) for status in found] == [
         (UNRESOLVABLE, (NODE_CONFLICT,)), (Code.SUCCESS, ()), (UNRESOLVABLE, (NODE_CONFLICT,)),
-    ]  # fmt: skip
+    ]
     missing = "node(s) unavailable due to one or more pvc(s) bound to non-existent pv(s)"
     assert node_reasons(VolumeBinding(), POD, [A], [a_claim(volume="pv")]) == [missing]
 
@@ -285,7 +285,7 @@ STATIC = a_class(provisioner="kubernetes.io/no-provisioner")
         (a_claim(selector={"matchLabels": {"disk": "ssd"}}), [a_volume()], [BIND_CONFLICT] * 2),
         (a_claim(selector={"matchLabels": {"disk": "ssd"}}), [a_volume(labels={"disk": "ssd"})], ["ok", "ok"]),
     ],
-)  # fmt: skip
+)
 def test_an_unbound_claim_needs_a_free_volume_that_the_node_can_use(
     claim: Object, volumes: list[Object], answers: list[str]
 ) -> None:
@@ -333,7 +333,7 @@ def test_several_reasons_are_listed_in_the_order_of_kubernetes() -> None:
     assert not isinstance(check, Status)
     assert [text_of(each, "a") for each in check.remedies(snapshot.nodes[0])] == [
         "make volume pv available on a", "create a PersistentVolume of class fast with 1Gi that a can use",
-    ]  # fmt: skip
+    ]
 
 
 # VolumeZone
@@ -424,7 +424,7 @@ OTHER_NAMESPACE = {**a_claim(), "metadata": {**a_claim()["metadata"], "namespace
         (VolumeZone, changed(a_volume(), a_volume(phase="Bound")), False),
         (VolumeZone, changed(a_claim(), a_claim(volume="pv")), True),
     ],
-)  # fmt: skip
+)
 def test_only_events_that_may_help_requeue_a_refused_pod(
     plugin: type[FilterPlugin], event: ClusterEvent, wakes: bool
 ) -> None:

@@ -48,7 +48,7 @@ def test_the_model_knows_groups_names_and_namespaces(question: PermissionQuestio
     binding: dict[str, Any] = {
         "metadata": {"name": "r", "namespace": "default"}, "roleRef": {"kind": "Role", "name": "r"},
         "subjects": [{"kind": "Group", "name": "developers"}],
-    }  # fmt: skip
+    }
     role = {"metadata": {"name": "r", "namespace": "default"}, "rules": [rule]}
     stored = {"roles": [role], "clusterroles": [], "rolebindings": [binding], "clusterrolebindings": []}
     assert PermissionModel(stored).may(question) is allowed

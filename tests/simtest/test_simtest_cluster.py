@@ -48,7 +48,7 @@ def test_two_owners_of_an_ipv6_address_are_found(monkeypatch: pytest.MonkeyPatch
     world.create(
         {"apiVersion": "v1", "kind": kind, "metadata": {"name": name, "namespace": "default"}, "spec": spec}
         for kind, spec in specs.items() for name in "ab"
-    )  # fmt: skip
+    )
     world.kernel.run_for(20 * SECOND)
     assert {each.invariant for each in checker.broken} == {"SinglePodIP", "SingleServiceAddress"}
 

@@ -9,7 +9,7 @@ from orrery.simtest.mutants import MUTANTS, hunt
 
 QUICK = ("raft", "etcd", "scheduler", "api")
 SAMPLE = ("pod-addresses-given-twice", "replica-sets-take-pods-of-others", "volumes-attached-to-two-nodes",
-          "volumes-mounted-before-they-are-attached", "taints-stay-on-ready-nodes")  # fmt: skip
+          "volumes-mounted-before-they-are-attached", "taints-stay-on-ready-nodes")
 
 
 def marked(name: str) -> object:

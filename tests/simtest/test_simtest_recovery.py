@@ -66,7 +66,7 @@ def with_add_ons() -> AddOnTrial:
 
 @pytest.mark.long
 @pytest.mark.parametrize("faults", first_of(dict.fromkeys(WITH_ADD_ONS)),
-                         ids=lambda faults: "+".join(map("-".join, faults)))  # fmt: skip
+                         ids=lambda faults: "+".join(map("-".join, faults)))
 def test_a_cloud_and_add_ons_recover_too(with_add_ons: AddOnTrial, faults: tuple[Fault, ...]) -> None:
     check(with_add_ons, *faults)
 

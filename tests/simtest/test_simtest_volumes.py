@@ -30,5 +30,5 @@ def test_the_random_clusters_cover_every_refusal_and_every_way_to_get_a_volume()
                     met["bound" if volume else "made"] = met.get("bound" if volume else "made", 0) + 1
     assert set(met) == {
         "VolumeRestrictions", "NodeVolumeLimits", "VolumeBinding", "VolumeZone", "none", "bound", "made",
-    }  # fmt: skip
+    }
     assert min(met.values()) > 10, met

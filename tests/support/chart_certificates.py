@@ -25,7 +25,7 @@ def certificate(authority: str, host: str = "", *, begin: datetime.datetime = BE
     builder = (
         x509.CertificateBuilder().subject_name(subject).issuer_name(issuer).public_key(_key(owner).public_key())
         .serial_number(7).not_valid_before(begin).not_valid_after(begin + datetime.timedelta(days=days))
-    )  # fmt: skip
+    )
     if host:
         builder = builder.add_extension(x509.SubjectAlternativeName([x509.DNSName(host)]), critical=False)
     made = builder.sign(_key(authority), hashes.SHA256())

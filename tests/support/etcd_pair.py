@@ -195,7 +195,7 @@ class Pair:
                 stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True,
             ))
             for side in self.sides
-        ]  # fmt: skip
+        ]
         meanwhile()
 
         def read(each: tuple[Side, subprocess.Popen[str]]) -> Said:

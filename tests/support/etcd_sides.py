@@ -165,7 +165,7 @@ class RealEtcd:
                 *flags,
             ]
             for name, port, peer in zip(names, self.ports, self.peer_urls, strict=True)
-        ]  # fmt: skip
+        ]
         self._folder = folder
         self._processes: list[subprocess.Popen[bytes] | None] = [None] * len(names)
         for number in range(len(HOSTS)):

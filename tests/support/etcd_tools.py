@@ -45,7 +45,7 @@ def running_etcd(data: Path) -> Iterator[str]:
                 "--initial-cluster", f"default={peer}", "--logger", "zap",
             ],
             stdout=log, stderr=log, env={"PATH": os.environ["PATH"]},
-        )  # fmt: skip
+        )
         try:
             until = time.monotonic() + START_S
             while tool("etcdctl", "--endpoints", client, "endpoint", "health")[0]:

@@ -9,4 +9,4 @@ OTHER_WORDS = (  # and the right ones
     ("롤바인딩", "RoleBinding"), ("클러스터롤", "ClusterRole"), ("런타임 클래스", "RuntimeClass"),
     ("데피니션", "CustomResourceDefinition"), ("네트워크 폴리시", "네트워크 정책"), ("잡 컨트롤러", "Job 컨트롤러"),
     ("디바이스", "장치"),
-)  # fmt: skip
+)

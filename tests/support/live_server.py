@@ -36,7 +36,7 @@ class LiveServer:
                 [sys.executable, "-m", "orrery.cli", "serve", "--seed", "7", "--port", str(self.port), "--kube-port",
                  str(self.kube_port), "--etcd-ports", "off", *arguments],
                 env=self._environment, stdout=log, stderr=subprocess.STDOUT,
-            )  # fmt: skip
+            )
         self.folder = folder
         self._wait()
 

@@ -8,7 +8,7 @@ REFERENCE = [ROOT / "README.md", *sorted((ROOT / "docs").glob("*.md"))]
 PAGES = [
     *REFERENCE, ROOT / "ARCHITECTURE.md", ROOT / "frontend" / "README.md",
     *sorted((ROOT / "docs" / "decisions").glob("*.md")),
-]  # fmt: skip
+]
 BLOCK = re.compile(r"^```(\w+)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 _ANY_BLOCK = re.compile(r"^```.*?^```$", re.MULTILINE | re.DOTALL)
 _QUOTED = re.compile(r"(`+)(.+?)\1(?!`)", re.DOTALL)

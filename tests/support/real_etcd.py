@@ -110,7 +110,7 @@ class RealEtcd:
                 "--initial-cluster", f"default={peer_url}",
             ],
             stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL,
-        )  # fmt: skip
+        )
         self.channel = grpc.insecure_channel(self.endpoint)
         self.kv = rpc_pb2_grpc.KVStub(self.channel)
         self.leases = rpc_pb2_grpc.LeaseStub(self.channel)
@@ -206,14 +206,14 @@ def _range(op: Range) -> Any:
         sort_order=op.sort_order.upper(), sort_target=op.sort_target.upper(), keys_only=op.keys_only,
         count_only=op.count_only, min_mod_revision=op.min_mod_revision, max_mod_revision=op.max_mod_revision,
         min_create_revision=op.min_create_revision, max_create_revision=op.max_create_revision,
-    )  # fmt: skip
+    )
 
 
 def _put(op: Put) -> Any:
     return rpc_pb2.PutRequest(
         key=op.key, value=op.value, lease=op.lease, prev_kv=op.prev_kv,
         ignore_value=op.ignore_value, ignore_lease=op.ignore_lease,
-    )  # fmt: skip
+    )
 
 
 def _delete(op: DeleteRange) -> Any:
@@ -233,7 +233,7 @@ def _compare(compare: Compare) -> Any:
     return rpc_pb2.Compare(
         key=compare.key, range_end=compare.range_end or b"", target=compare.target.upper(),
         result=_OPERATIONS[compare.op], **{field: compare.operand},
-    )  # fmt: skip
+    )
 
 
 def _op(op: Op) -> Any:
@@ -269,6 +269,6 @@ def _txn_answer(answer: Any) -> TxnResponse:
         make = {
             "response_range": _range_answer, "response_put": _put_answer,
             "response_delete_range": _delete_answer, "response_txn": _txn_answer,
-        }[kind]  # fmt: skip
+        }[kind]
         responses.append(make(getattr(part, kind)))
     return TxnResponse(answer.succeeded, tuple(responses), answer.header.revision)

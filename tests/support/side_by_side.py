@@ -73,7 +73,7 @@ class SideBySide:
         self._server = uvicorn.Server(uvicorn.Config(
             self._gateway, host="127.0.0.1", port=port, log_level="warning", access_log=False, lifespan="off",
             ws="none", ssl_certfile=secrets.certificate_file, ssl_keyfile=secrets.key_file, timeout_graceful_shutdown=1,
-        ))  # fmt: skip
+        ))
         self.kubeconfig = folder / "kubeconfig"
         self.kubeconfig.write_text(kubeconfig(f"https://127.0.0.1:{port}", secrets))
         self._thread = threading.Thread(target=self._run, daemon=True)

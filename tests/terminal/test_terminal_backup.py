@@ -29,7 +29,7 @@ def terminal() -> TerminalClient:
     assert out.endswith(f"Snapshot saved at {SAVED}\n")
     assert [orjson.loads(line)["msg"] for line in out.splitlines()[:-1]] == [
         "created temporary db file", "fetching snapshot", "fetched snapshot", "saved",
-    ]  # fmt: skip
+    ]
     return terminal
 
 
@@ -82,7 +82,7 @@ def test_error_messages_match_the_real_tools(terminal: TerminalClient, tmp_path:
         ("etcdutl", "snapshot restore nosuch"),
         ("etcdctl", "snapshot save"), ("etcdctl", "snapshot save a b"), ("etcdctl", "snapshot save /nodir/x"),
         ("etcdctl", "snapshot status nosuch"),
-    ):  # fmt: skip
+    ):
         code, stdout, stderr = tool(name, *line.split(), folder=tmp_path)
         *ours, our_code = terminal.run(f"{name} {line}; echo $?").splitlines()
         assert (relevant_lines(ours), int(our_code)) == (

@@ -70,7 +70,7 @@ def test_etcd_accepts_a_certificate_that_is_signed_by_hand(terminal: TerminalCli
     for signer, trusted, answer in (
         ("ca", "etcd/ca", "remote error: tls: unknown certificate authority"), ("etcd/ca", "etcd/ca", "is healthy"),
         ("etcd/ca", "ca", "tls: failed to verify certificate: x509: certificate signed by unknown authority"),
-    ):  # fmt: skip
+    ):
         terminal.run(f"openssl x509 -req -in ann.csr -CA {PKI}/{signer}.crt -CAkey {PKI}/{signer}.key -out ann.crt")
         assert answer in terminal.run(ask.format(trusted), limit_s=30)
 
@@ -89,7 +89,7 @@ def test_a_certificate_that_is_signed_by_hand_names_a_user(terminal: TerminalCli
 @pytest.mark.parametrize(("name", "answer"), [
     ("apiserver-kubelet-client", '"kind": "PodList"'), ("apiserver-etcd-client", "Unauthorized"),
     ("apiserver", "Unauthorized"),
-])  # fmt: skip
+])
 def test_a_kubelet_accepts_client_certificates_of_the_cluster(terminal: TerminalClient, name: str, answer: str) -> None:
     assert answer in terminal.run(f"curl -k --cert {PKI}/{name}.crt --key {PKI}/{name}.key https://worker-1:10250/pods")
 
@@ -99,6 +99,6 @@ def test_a_kubelet_accepts_client_certificates_of_the_cluster(terminal: Terminal
     (f"--cacert {PKI}/etcd/ca.crt", "(60) SSL certificate problem: unable to get local issuer"),
     ("-k --cert /etc/hosts", "(58) could not load PEM client certificate"),
     (f"-k --cert {PKI}/apiserver.crt --key {PKI}/ca.key", "(58) unable to set private key file"),
-])  # fmt: skip
+])
 def test_curl_refuses_files_that_do_not_fit(terminal: TerminalClient, options: str, problem: str) -> None:
     assert problem in terminal.run(f"curl {options} https://cp-1:6443/livez")

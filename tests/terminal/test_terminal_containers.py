@@ -45,7 +45,7 @@ def test_without_a_way_out_nothing_is_installed(terminal: TerminalClient) -> Non
     start(terminal, "shut", "{containers: [{name: a, image: alpine, command: [sleep, inf]}]}")
     policy = "{podSelector: {matchLabels: {closed: y}}, policyTypes: [Egress]}"
     terminal.run(f"cat > p.yaml <<'END'\napiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\n"
-                 f"metadata: {{name: closed}}\nspec: {policy}\nEND")  # fmt: skip
+                 f"metadata: {{name: closed}}\nspec: {policy}\nEND")
     terminal.run("kubectl apply -f p.yaml")
     assert "Installing curl" in terminal.run("kubectl exec shut -- apk add curl")
     terminal.run("kubectl label pod shut closed=y")
@@ -145,7 +145,7 @@ def test_a_missing_program_gets_the_message_of_the_container_runtime(terminal: T
     start(terminal, "bare", "{containers: [{name: a, image: nginx}]}")
     printed = terminal.run("kubectl exec bare -- nosuch")
     assert re.match(r'error: Internal error occurred: error executing command in container: failed to exec in '
-                    r'container: failed to start exec "[0-9a-f]{64}": OCI runtime exec failed: ', printed)  # fmt: skip
+                    r'container: failed to start exec "[0-9a-f]{64}": OCI runtime exec failed: ', printed)
     assert "Debian" in terminal.run("kubectl exec bare -- cat /etc/os-release")
     assert "<h1>404 Not Found</h1>" in terminal.run("kubectl exec bare -- curl -s localhost/nosuch")
 
@@ -193,11 +193,11 @@ def test_checks_of_a_port_tell_open_from_closed_and_blocked(terminal: TerminalCl
     def succeed(port: int) -> set[bool]:
         checks = (f"nc -z -w 1 {ip} {port}", *(
             f'timeout 1 bash -c "{opens}/dev/tcp/{ip}/{port}"' for opens in ("echo > ", "<", "exec 3<>")
-        ))  # fmt: skip
+        ))
         return {
             terminal.run(f"kubectl exec {pod} -- sh -c '{check} && echo open'") == "open\n"
             for pod in ("own", "shoot") for check in checks
-        }  # fmt: skip
+        }
 
     assert succeed(80) == {True}
     assert succeed(81) == {False}

@@ -41,7 +41,7 @@ def test_an_ephemeral_container_sees_the_processes_of_its_target() -> None:
 def test_a_copy_has_other_images_no_labels_and_another_container() -> None:
     user = terminal()
     user.run("kubectl debug web --copy-to=other --set-image=*=nginx:1.26 --image=busybox:1.36 -c shell "
-             "--profile=general --env=A=1,B=2 -- sleep 100; kubectl wait --for=condition=Ready pod/other")  # fmt: skip
+             "--profile=general --env=A=1,B=2 -- sleep 100; kubectl wait --for=condition=Ready pod/other")
     copy = see("other")
     web, shell = copy["spec"]["containers"]
     assert (web["image"], shell["image"], shell["command"]) == ("nginx:1.26", "busybox:1.36", ["sleep", "100"])
@@ -65,7 +65,7 @@ def test_a_node_is_debugged_by_a_pod_with_its_files() -> None:
 def test_a_custom_profile_changes_the_container() -> None:
     user = terminal()
     user.run("cat > custom.yaml <<EOF\nenv: [{name: ENV_VAR_1, value: value_1}]\n"
-             "securityContext: {capabilities: {add: [NET_ADMIN, SYS_TIME]}}\nEOF")  # fmt: skip
+             "securityContext: {capabilities: {add: [NET_ADMIN, SYS_TIME]}}\nEOF")
     user.run("kubectl debug web --image=busybox:1.36 -c custom --profile=general --custom=custom.yaml -- env")
     user.wait(5)
     assert "ENV_VAR_1=value_1" in user.run("kubectl logs web -c custom")
@@ -84,6 +84,6 @@ def test_a_custom_profile_changes_the_container() -> None:
         ("service/kubernetes --image=busybox", "not supported by debug"),
         ("nobody --image=busybox", 'pods "nobody" not found'),
     ],
-)  # fmt: skip
+)
 def test_impossible_requests_are_refused(flags: str, sentence: str) -> None:
     assert sentence in terminal().run(f"kubectl debug {flags}; echo $?")

@@ -50,7 +50,7 @@ def status(terminal: TerminalClient, name: str) -> dict[str, Any]:
 def test_a_rule_fails_one_index_without_a_retry(terminal: TerminalClient) -> None:
     rule = {"action": "FailIndex", "onExitCodes": {"operator": "In", "values": [2]}}
     job(terminal, "parts", "exit $JOB_COMPLETION_INDEX", rule, completions=3, parallelism=3, completionMode="Indexed",
-        backoffLimitPerIndex=1)  # fmt: skip
+        backoffLimitPerIndex=1)
     terminal.wait(20)
     found = status(terminal, "job/parts")
     assert (found["completedIndexes"], found["failedIndexes"], found["failed"]) == ("0", "1,2", 3)
@@ -103,7 +103,7 @@ def test_a_quota_counts_only_the_claims_of_its_attributes_class(terminal: Termin
     terminal.wait(1)
     for name in ("fast", "slow"):
         spec = {"volumeAttributesClassName": name, "accessModes": ["ReadWriteOnce"],
-                "resources": {"requests": {"storage": "2Gi"}}}  # fmt: skip
+                "resources": {"requests": {"storage": "2Gi"}}}
         create(terminal, kube.thing("PersistentVolumeClaim", name, spec=spec))
     assert status(terminal, "quota/fast")["used"] == {"requests.storage": "2Gi"}
 
@@ -149,7 +149,7 @@ def test_a_deployment_is_changed_through_its_scale_and_a_saved_configuration(ter
 
 def test_openssl_makes_a_certificate_for_a_tls_secret(terminal: TerminalClient) -> None:
     terminal.run("openssl req -x509 -nodes -days 365 -newkey rsa:2048 -keyout own.key -out own.crt -subj /CN=shop "
-                 "-addext 'subjectAltName = DNS:shop.example,IP:10.0.0.9'")  # fmt: skip
+                 "-addext 'subjectAltName = DNS:shop.example,IP:10.0.0.9'")
     assert terminal.run("kubectl create secret tls own --key own.key --cert own.crt") == "secret/own created\n"
     shown = terminal.run("openssl x509 -in own.crt -noout -issuer -enddate -ext subjectAltName")
     assert "issuer=CN=shop" in shown and "2027 GMT" in shown and "DNS:shop.example, IP Address:10.0.0.9" in shown

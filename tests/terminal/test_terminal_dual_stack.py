@@ -65,7 +65,7 @@ def test_nodes_pods_and_services_have_addresses_and_names_of_both_families() -> 
     for question, answer in (
         ("AAAA six.default.svc.cluster.local", "fd00:10:96::a"), ("A six.default.svc.cluster.local", ""),
         ("AAAA head.default.svc.cluster.local", WEB), ("-x fd00:10:96::a", "six.default.svc.cluster.local."),
-    ):  # fmt: skip
+    ):
         assert terminal.run(f"kubectl exec c -- dig +short {question}").strip() == answer
     assert "fd00-10-244-1--3.head.default.svc" in terminal.run(f"kubectl exec c -- dig +short -x {WEB}")
     assert f"[{WEB}]:80" in terminal.run("kubectl describe service six")
@@ -98,7 +98,7 @@ def test_a_kubelet_keeps_reporting_a_node_with_two_internal_addresses(cloud: str
     ("iptables", "ip6tables-save", f"-j DNAT --to-destination [{WEB}]:80", "ip6tables -t nat -F"),
     ("nftables", "nft list table ip6 kube-proxy", "fd00:10:96::a . tcp . 80 : goto", "nft delete table ip6 kube-proxy"),
     ("ipvs", "ipvsadm -Ln", "TCP  [fd00:10:96::a]:80 rr persistent", ""),
-])  # fmt: skip
+])
 def test_requests_follow_the_rules_of_their_family(mode: str, tool: str, rule: str, flush: str) -> None:
     terminal = started(mode)
     assert rule in terminal.run(f"ssh worker-2 {tool}")

@@ -26,7 +26,7 @@ def terminal() -> Iterator[TerminalClient]:
     ("run a --image=nginx --port=99999999999999999999", 'Error from server (BadRequest): Pod in version "v1" cannot'),
     (f"run a --image=nginx --overrides='{'[' * 3000}'", "error: Invalid JSON Patch: json: line 1 column 1026: depth"),
     ("set image deploy/missing", 'Error from server (NotFound): deployments.apps "missing" not found'),
-])  # fmt: skip
+])
 def test_the_first_problem_is_reported(terminal: TerminalClient, command: str, problem: str) -> None:
     assert terminal.run(f"kubectl {command}").startswith(problem)
 

@@ -56,7 +56,7 @@ def test_the_lectures_health_command_works(terminal: TerminalClient) -> None:
     ("etcd/ca.pem", "etcd/server.crt", "etcd/server.key", "etcd/ca.pem: no such file or directory"),
     ("etcd/ca.crt", "etcd/server.crt", "etcd/peer.key", "private key does not match public key"),
     ("etcd/ca.crt", "etcd/server.crt", "", "KeyFile and CertFile must both be present"),
-])  # fmt: skip
+])
 def test_wrong_files_for_tls_are_refused(
     terminal: TerminalClient, authority: str, certificate: str, key: str, problem: str
 ) -> None:
@@ -77,7 +77,7 @@ def test_status_and_members_are_printed_as_lines_or_tables(terminal: TerminalCli
         "ENDPOINT", "ID", "VERSION", "STORAGE VERSION", "DB SIZE", "IN USE", "PERCENTAGE NOT IN USE", "QUOTA",
         "IS LEADER", "IS LEARNER", "RAFT TERM", "RAFT INDEX", "RAFT APPLIED INDEX", "ERRORS",
         "DOWNGRADE TARGET VERSION", "DOWNGRADE ENABLED",
-    ]  # fmt: skip
+    ]
     version = terminal.run("kubectl exec -n kube-system etcd-cp-1 -- etcdctl version")
     assert version == "etcdctl version: 3.7.0\nAPI version: 3.7\n"
     members = terminal.run("etcdctl member list").splitlines()
@@ -136,7 +136,7 @@ def test_external_etcd_members_are_the_default_endpoints() -> None:
     terminal = TerminalClient(Simulation(7, config))
     assert [line.partition(" ")[0] for line in terminal.run("etcdctl endpoint health").splitlines()] == [
         "https://10.0.0.51:2379", "https://10.0.0.52:2379", "https://10.0.0.53:2379"
-    ]  # fmt: skip
+    ]
     assert "etcd2, https://10.0.0.52:2380" in terminal.run("etcdctl member list")
 
 

@@ -35,7 +35,7 @@ COMMANDS = (
     "user revoke-role ann dev", "role revoke-permission dev a b", "role revoke-permission dev c --prefix",
     "user delete ann", "role delete dev", "role delete dev", "auth enable", "auth disable", "auth status",
     "auth status -w json", "frob", "version",
-)  # fmt: skip
+)
 
 
 @pytest.fixture(scope="module")
@@ -54,7 +54,7 @@ def terminal() -> TerminalClient:
 ADDED = "|".join((
     r',"(storageVersion|dbSizeQuota|hash_revision)":[^,}]+', r',"downgradeInfo":{}',
     r'^"(StorageVersion|DBSizeInUse|DBSizeQuota|HashRevision|DowngradeTargetVersion|DowngradeEnabled)" : .*\n?',
-))  # fmt: skip
+))
 
 
 def masked(text: str) -> str:
@@ -89,7 +89,7 @@ SCRIPTS = (
     'mod("k") > "0"\n\nput k 2\nget k\ndel k --prev-kv\n\nput k 3\n\n',
     'value("k") = "3"\n\nget k --prefix\n\n\n',
     "frob\n", 'mod("k") = "x"\n', "\nfrob k\n",
-)  # fmt: skip
+)
 
 
 @pytest.mark.parametrize("output", ["simple", "json", "fields"])
@@ -105,7 +105,7 @@ def test_lease_commands_have_the_same_output_in_every_format(real: str, terminal
     theirs = tool("etcdctl", "--endpoints", real, "lease", "grant", "500")[1].split()[1]
     ours = terminal.run("etcdctl lease grant 500").split()[1]
     for line in ("put held 1 --lease=ID", "lease timetolive ID", "lease keep-alive ID --once", "lease revoke ID",
-                 "lease timetolive ID --keys"):  # fmt: skip
+                 "lease timetolive ID --keys"):
         for output in ("simple", "json", "fields") if not line.startswith(("put", "lease revoke")) else ("simple",):
             words = f"{line} -w {output}"
             code, stdout, stderr = tool("etcdctl", "--endpoints", real, *words.replace("ID", theirs).split())
@@ -123,7 +123,7 @@ def test_a_watch_has_the_same_output(words: str, real: str, terminal: TerminalCl
     watched = subprocess.Popen(
         [BINARIES / "etcdctl", "--endpoints", real, "watch", key, "--rev", "1", *words.split()],
         stdout=subprocess.PIPE, text=True,
-    )  # fmt: skip
+    )
     terminal.stream(f"etcdctl watch {key} --rev 1 {words}", 1)
     ours = masked(terminal.interrupt())
     assert watched.stdout is not None

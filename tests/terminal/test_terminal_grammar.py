@@ -40,7 +40,7 @@ def test_a_pipeline_is_split_into_commands_and_words(text: str, expected: list[l
 def test_lists_are_pipelines_with_their_operators() -> None:
     assert [(p.joint, len(p.commands)) for p in parse("a && b | c || d; e")] == [
         (";", 1), ("&&", 2), ("||", 1), (";", 1)
-    ]  # fmt: skip
+    ]
 
 
 def test_redirections_belong_to_their_command() -> None:
@@ -48,7 +48,7 @@ def test_redirections_belong_to_their_command() -> None:
     first, second = pipeline.commands
     assert [(r.operator, "".join(p.text for p in r.target)) for r in first.redirections] == [
         ("<", "in.txt"), ("2>&1", ""), (">>", "out.txt")
-    ]  # fmt: skip
+    ]
     assert [r.operator for r in second.redirections] == ["2>"]
 
 
@@ -88,7 +88,7 @@ def test_wrong_syntax_is_refused_by_name(text: str, sentence: str) -> None:
         "for x in 1 2; do echo; done", "echo $(date)", 'echo "$(date)"', "echo a`date`", "(a)", "a {1..3}", "! a",
         "echo ${X:-y}", "cat <<EOF\n$(date)\nEOF", "f() { a; }", "a <<< b", "[[ a == b ]]",
     ],
-)  # fmt: skip
+)
 def test_more_than_pipelines_needs_a_script(text: str) -> None:
     with pytest.raises(NeedsScript):
         parse(text)
@@ -158,7 +158,7 @@ def test_a_backslash_joins_two_lines_except_in_single_quotes_and_quoted_document
         "echo a \\\n  b": "a b\n", "echo a\\\nb": "ab\n", 'echo "a\\\nb"': "ab\n", "echo 'a\\\nb'": "a\\\nb\n",
         "cat <<'END'\na\\\n  b\nEND": "a\\\n  b\n", "cat <<END\na\\\n  b\nEND": "a  b\n",
         "echo a |\\\n cat": "a\n",
-    }  # fmt: skip
+    }
     for line, expected in printed.items():
         assert terminal.run(line) == expected, line
         assert terminal.run(f"x=$(true); {line}") == expected, line  # the interpreter of scripts reads this one

@@ -10,5 +10,5 @@ def test_lists_of_objects_share_their_lines_and_texts_keep_theirs() -> None:
     assert text.splitlines() == [
         "---", "{", '  "1": "\\', "     a\\n\\", '    \\  \\"b\\"\\n\\', '    ",', "  a.b/c: [{", "    args: [",
         '      "x",', "    ],", "  }, {", '    "no": null,', "  }],", "  z: {},", "}",
-    ]  # fmt: skip
+    ]
     assert read_documents(text) == [document]

@@ -109,7 +109,7 @@ def test_an_external_ip_works_from_outside_only_if_it_leads_to_a_node() -> None:
     assert f"198.51.100.0/24 via {node} dev eth0" in outside.run("ip route")
     assert "Hello" in outside.run("curl -m 1 198.51.100.7") and "timed out" in outside.run("curl -m 1 198.51.100.8")
     for wrong, problem in ((f"198.51.100.0/24 via {node}", "File exists"), (f"a via {node}", "valid prefix"),
-                           ("1.1.1.1 via 9.9.9.9", "invalid gateway"), ("1.1.1.1", "Usage")):  # fmt: skip
+                           ("1.1.1.1 via 9.9.9.9", "invalid gateway"), ("1.1.1.1", "Usage")):
         assert problem in outside.run(f"ip route add {wrong}")
     outside.run("ip route del 198.51.100.0/24")
     assert "Hello" not in outside.run("curl -m 1 198.51.100.7")

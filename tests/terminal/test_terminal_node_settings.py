@@ -55,7 +55,7 @@ def test_the_file_holds_all_settings_and_a_wrong_one_stops_the_kubelet(terminal:
     for content, problem in (
         (b"", "was empty"), (b"\xff: [", "line 1"), (b"- 1", "line 1"), (b"maxPods: 5", "apiVersion"),
         (written + b"syncFrequency: soon\n", "syncFrequency"), (written.replace(b"'0'", b"'9'"), "CPUs 0 to 3"),
-    ):  # fmt: skip
+    ):
         host.disk.install(FILE, content)
         with pytest.raises(Fatal, match=problem):
             file.read()

@@ -34,7 +34,7 @@ def terminal() -> TerminalClient:
             kube.pod(f"typo-{node}", kube.container(image="busybox", command=["slep"]), nodeName=node,
                      restartPolicy="Never"),
             kube.pod(f"tag-{node}", kube.container(image="docker.io/library/nginx:nosuch"), nodeName=node),
-        ]  # fmt: skip
+        ]
     for pod in pods:
         assert "created" in terminal.run(f"kubectl create -f - <<'EOF'\n{pod}\nEOF")
     terminal.wait(10)
@@ -61,7 +61,7 @@ def test_cri_o_grants_fewer_capabilities_so_ping_needs_net_raw(terminal: Termina
     ("usual", "StartError", "failed to create containerd task"),
     ("crio", "CreateContainerError", r'exec: \"slep\": executable file not found in $PATH"'),
     ("moby", "ContainerCannotRun", "failed to create task for container"),
-])  # fmt: skip
+])
 def test_a_missing_program_is_reported_differently(
     terminal: TerminalClient, node: str, reason: str, words: str
 ) -> None:
@@ -73,7 +73,7 @@ def test_a_missing_program_is_reported_differently(
     ("usual", "failed to resolve reference"),
     ("crio", "reading manifest nosuch in docker.io/library/nginx: manifest unknown"),
     ("moby", "Error response from daemon: manifest for nginx:nosuch not found"),
-])  # fmt: skip
+])
 def test_a_missing_tag_is_reported_differently(terminal: TerminalClient, node: str, words: str) -> None:
     assert words in terminal.run(f"kubectl describe pod tag-{node}")
 
@@ -147,7 +147,7 @@ def test_logs_tell_errors_from_output(terminal: TerminalClient) -> None:
     script = "echo one; echo two >&2; sleep 1; cat /log/containers/talks-*; sleep inf"
     for node in ("usual", "moby"):
         talks = kube.container(image="busybox", command=["sh", "-c", script.replace("talks-*", f"talks-{node}*")],
-                               volumeMounts=[{"name": "v", "mountPath": "/log"}])  # fmt: skip
+                               volumeMounts=[{"name": "v", "mountPath": "/log"}])
         volumes = [{"name": "v", "hostPath": {"path": "/var/log"}}]
         pod = kube.pod(f"talks-{node}", talks, nodeName=node, volumes=volumes)
         terminal.run(f"kubectl create -f - <<'EOF'\n{pod}\nEOF")

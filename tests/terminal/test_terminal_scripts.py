@@ -52,7 +52,7 @@ def terminal() -> Iterator[TerminalClient]:
         ("ls ~/web.yaml; X=$(cd /tmp && pwd); echo $X; pwd", "/root/web.yaml\n/tmp\n/root\n"),
         ("echo 'echo in $1' > s.sh; bash s.sh file", "in file\n"),
     ],
-)  # fmt: skip
+)
 def test_a_line_of_a_tutorial_prints_what_a_real_shell_prints(
     terminal: TerminalClient, line: str, printed: str
 ) -> None:

@@ -69,7 +69,7 @@ def test_cmd_08_shows_each_message_over_a_port_and_counts_them(terminal: Termina
     count = len(packets)
     assert lines[-3:] == [
         f"{count} packets captured", f"{count} packets received by filter", "0 packets dropped by kernel"
-    ]  # fmt: skip
+    ]
 
 
 def test_tcpdump_filters_packets(terminal: TerminalClient) -> None:

@@ -84,7 +84,7 @@ def test_an_issued_certificate_names_its_user(server: LiveServer, tmp_path: Path
     spec = {
         "request": certificate_request("jane"), "signerName": "kubernetes.io/kube-apiserver-client",
         "usages": ["client auth"],
-    }  # fmt: skip
+    }
     made = ask("POST", REQUESTS, {"metadata": {"name": "jane"}, "spec": spec})[1]
     made["status"] = {"conditions": [{"type": "Approved", "status": "True", "reason": "Test"}]}
     assert ask("PUT", f"{REQUESTS}/jane/approval", made)[0] == 200

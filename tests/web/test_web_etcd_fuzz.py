@@ -18,7 +18,7 @@ from orrery.etcd_api.methods import METHODS
 CODES = (
     "OK", "INVALID_ARGUMENT", "INTERNAL", "NOT_FOUND", "FAILED_PRECONDITION", "OUT_OF_RANGE", "RESOURCE_EXHAUSTED",
     "UNIMPLEMENTED", "UNAVAILABLE", "DEADLINE_EXCEEDED", "PERMISSION_DENIED", "UNAUTHENTICATED", "UNKNOWN",
-)  # fmt: skip
+)
 
 
 @pytest.fixture(scope="module")

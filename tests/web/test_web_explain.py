@@ -47,7 +47,7 @@ def test_every_pending_pod_is_decided_with_all_the_data_that_the_page_needs(serv
     assert (large["pod"], large["selected"], large["priority"]) == ("default/large", None, 3)
     assert {(each["plugin"], each["nodes"]) for each in large["refusals"]} == {
         ("NodeResourcesFit", 2), ("NodeUnschedulable", 1),
-    }  # fmt: skip
+    }
     fix = large["fixes"][0]
     assert (fix["kind"], fix["node"], fix["commands"]) == ("uncordon", "c", ["kubectl uncordon c"])
     (edit,) = fix["edits"]
@@ -91,7 +91,7 @@ def test_an_invalid_pod_is_reported_with_its_field_and_the_others_are_decided(se
         ({"objects": "[]\n---\n" * 20_001}, "objects", "there are 20,001 objects, and the limit is 20,000"),
         ({"object": ""}, "objects", "Field required"),
     ],
-)  # fmt: skip
+)
 def test_unreadable_input_is_rejected_in_one_sentence_with_its_position(
     server: LiveServer, request_: Any, field: str, message: str
 ) -> None:
@@ -115,7 +115,7 @@ def test_with_many_nodes_only_the_most_relevant_are_listed(server: LiveServer) -
         "plugin": "NodeResourcesFit", "code": "UnschedulableAndUnresolvable", "reasons": ["Insufficient cpu"],
         "nodes": 600,
         "in_advance": False,
-    }]  # fmt: skip
+    }]
 
 
 def test_with_too_many_pods_only_the_first_are_decided_and_a_warning_says_so(server: LiveServer) -> None:

@@ -122,7 +122,7 @@ class TestedServer:
              b"content-length: 90\r\n\r\n{"), (self.kube_port, b""), (self.kube_port, b"\x16\x03\x01\x02\x00\x01\x00"),
             (self.etcd_port, b""), (self.etcd_port, SETTINGS[:20]), (self.etcd_port, SETTINGS),
             (self.etcd_port, b"GET /hea"), (self.etcd_port, b"GET /health HTTP/1.1\r\n\r\n"),
-        ):  # fmt: skip
+        ):
             for goodbye in (_reset, _half_closed):
                 _, writer = await asyncio.open_connection("127.0.0.1", port)
                 writer.write(word)
@@ -162,7 +162,7 @@ def tested(tmp_path_factory: pytest.TempPathFactory) -> Iterator[TestedServer]:
 KINDS: tuple[Callable[[TestedServer], Awaitable[None]], ...] = (
     TestedServer.page, TestedServer.viewer, TestedServer.terminal, TestedServer.kubectl, TestedServer.watch,
     TestedServer.grpc, TestedServer.silent,
-)  # fmt: skip
+)
 
 
 def _more(now: Counter[str], before: Counter[str], most: int = AT_ONCE // 2) -> dict[str, int]:

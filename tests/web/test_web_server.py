@@ -285,7 +285,7 @@ def test_a_websocket_with_wrong_credentials_is_refused(server: LiveServer) -> No
     connection.request("GET", "/api/v1/namespaces/default/pods/web/exec", headers={
         "Connection": "Upgrade", "Upgrade": "websocket", "Sec-WebSocket-Version": "13",
         "Sec-WebSocket-Key": f"{'A' * 22}==", "Authorization": "Bearer wrong",
-    })  # fmt: skip
+    })
     assert connection.getresponse().status == 401
     connection.close()
     assert "ERROR" not in server.log.read_text()

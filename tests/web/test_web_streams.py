@@ -31,7 +31,7 @@ def test_kubectl_forwards_connections_as_pairs_of_spdy_streams() -> None:
     assert [(frame.kind, frame.stream) for frame in replies] == [(SYN_REPLY, 1), (SYN_REPLY, 3)]
     assert list(server.received(kubectl.data(3, b"GET /"))) == [{"connection": 3, "channel": 0, "data": b"GET /"}]
     sent = [*server.sent({"connection": 3, "channel": 3, "data": b"refused"}),
-            *server.sent({"connection": 3, "channel": 255, "data": b""})]  # fmt: skip
+            *server.sent({"connection": 3, "channel": 255, "data": b""})]
     frames = list(kubectl.feed(b"".join(sent)))
     assert [(frame.stream, frame.data, frame.is_last) for frame in frames] == [
         (1, b"refused", False), (1, b"", True), (3, b"", True),

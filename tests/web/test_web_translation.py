@@ -218,7 +218,7 @@ def test_a_webhooks_certificate_that_was_just_made_outside_is_valid(cluster: Clu
     container = {
         "name": "hook", "image": "orrery/admission-webhook", "args": ["--label=checked=yes"],
         "volumeMounts": [{"name": "tls", "mountPath": "/tls"}],
-    }  # fmt: skip
+    }
     spec = {"containers": [container], "volumes": [{"name": "tls", "secret": {"secretName": "hook"}}]}
     named = {"name": "hook", "labels": {"app": "hook"}}
     cluster.ask("POST", "/api/v1/namespaces/default/pods", {"metadata": named, "spec": spec})
@@ -231,7 +231,7 @@ def test_a_webhooks_certificate_that_was_just_made_outside_is_valid(cluster: Clu
             "service": {"name": "hook", "namespace": "default"}, "caBundle": certificate("shop-ca", begin=now),
         },
         "rules": [{"apiGroups": [""], "apiVersions": ["v1"], "operations": ["CREATE"], "resources": ["configmaps"]}],
-    }]})  # fmt: skip
+    }]})
     cluster.live_run.kernel.run_for(15 * SECOND)
     made = cluster.ask("POST", MAPS, {"metadata": {"name": "checked"}})
     cluster.ask("DELETE", f"{hooks}/hook")

@@ -66,7 +66,7 @@ PHRASES = {
     404: "Not Found", 405: "Method Not Allowed", 406: "Not Acceptable", 409: "Conflict", 410: "Gone",
     413: "Request Entity Too Large", 415: "Unsupported Media Type", 422: "Unprocessable Entity",
     429: "Too Many Requests", 500: "Internal Server Error", 503: "Service Unavailable", 504: "Gateway Timeout",
-}  # fmt: skip
+}
 
 
 async def serve(server: ApiServer, call: Call) -> object:
@@ -180,7 +180,7 @@ def _explain(exchange: Exchange, attributes: Attributes) -> None:
     found = explain(exchange.server.cacher, attributes)
     exchange.server.process.emit(AccessRefused(
         call=exchange.call.number, user=exchange.user, checked=found.checked, roles=found.roles, rule=found.rule,
-    ), follow=False)  # fmt: skip
+    ), follow=False)
 
 
 async def _dispatch(exchange: Exchange) -> ApiResponse:

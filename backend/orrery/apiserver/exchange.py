@@ -37,7 +37,7 @@ class Exchange:
         "_audit_id", "_strategy", "allowed", "annotations", "announced", "call", "constraint", "dry_run", "flow",
         "identity", "info", "quiet", "reason", "request", "resource", "sender", "server", "stage", "started_ns",
         "ticket", "traced", "verdicts", "warnings", "webhooks_ns",
-    )  # fmt: skip
+    )
 
     def __init__(self, server: ApiServer, call: Call, request: ApiRequest, info: RequestInfo) -> None:
         self.server = server

@@ -41,7 +41,7 @@ class User(NamedTuple):
         parts = {
             "username": self.name, "uid": self.uid, "groups": list(self.groups),
             "extra": {key: list(values) for key, values in self.extra},
-        }  # fmt: skip
+        }
         return {key: value for key, value in parts.items() if value}
 
 

@@ -25,7 +25,7 @@ _LIFETIMES_S = tuple(
 )
 TOO_MANY, TIMED_OUT = 429, 504
 _VERBS = {"get": "GET", "list": "LIST", "watch": "WATCH", "create": "POST", "update": "PUT", "patch": "PATCH",
-          "delete": "DELETE", "deletecollection": "DELETECOLLECTION"}  # fmt: skip
+          "delete": "DELETE", "deletecollection": "DELETECOLLECTION"}
 _HEALTH_PATHS = ("/healthz", "/livez", "/readyz")  # their series name no component
 _STREAMS = ("exec", "attach", "portforward", "log", "proxy")
 _OF_KIND = ("group", "version", "resource", "subresource", "scope")
@@ -51,41 +51,41 @@ class ServerMetrics:
             "Counter of apiserver requests broken out for each verb, dry run value, group, version, resource, scope, "
             "component, and HTTP response code.",
             "verb", "dry_run", *_OF_KIND, "component", "code",
-        )  # fmt: skip
+        )
         self._durations = metrics.histogram(
             "apiserver_request_duration_seconds",
             "Response latency distribution in seconds for each verb, dry run value, group, version, resource, "
             "subresource, scope and component.",
             "verb", "dry_run", *_OF_KIND, "component", bounds=_DURATIONS_S,
-        )  # fmt: skip
+        )
         self._objectives = metrics.histogram(
             "apiserver_request_sli_duration_seconds",
             "Response latency distribution (not counting webhook duration and priority & fairness queue wait times) in "
             "seconds for each verb, group, version, resource, subresource, scope and component.",
             "verb", *_OF_KIND, "component", bounds=_OBJECTIVES_S,
-        )  # fmt: skip
+        )
         self._terminations = metrics.counter(
             "apiserver_request_terminations_total",
             "Number of requests which apiserver terminated in self-defense.", "verb", *_OF_KIND, "component", "code",
-        )  # fmt: skip
+        )
         self._expiration = metrics.histogram(
             "apiserver_client_certificate_expiration_seconds",
             "Distribution of the remaining lifetime on the certificate used to authenticate a request.",
             bounds=_LIFETIMES_S,
-        )  # fmt: skip
+        )
         self.unavailable = metrics.counter(
             "aggregator_unavailable_apiservice_total",
             "Counter of APIServices which are marked as unavailable broken down by APIService name and reason.",
             "name", "reason",
-        )  # fmt: skip
+        )
         metrics.gauge(
             "aggregator_unavailable_apiservice",
             "Gauge of APIServices which are marked as unavailable broken down by APIService name.", "name",
             read=self._services,
-        )  # fmt: skip
+        )
         self.audited = metrics.counter("apiserver_audit_event_total", "Counter of audit events generated.")
         metrics.gauge("apiserver_longrunning_requests", "Gauge of all active long-running apiserver requests.",
-                      "verb", *_OF_KIND, "component", read=self._watches)  # fmt: skip
+                      "verb", *_OF_KIND, "component", read=self._watches)
         stored = "Number of stored objects at the time of last check split by kind."
         metrics.gauge("apiserver_resource_objects", stored, "group", "resource", read=self._objects)
         metrics.gauge("apiserver_storage_objects", stored, "resource", read=self._objects_by_full_name)

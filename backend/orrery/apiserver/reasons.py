@@ -29,7 +29,7 @@ def authenticated(method: str, user: User, acts_as: str) -> str:
     text = localized(
         '{method}: user "{name}", groups {groups}', '{method}: 사용자 "{name}", 그룹 {groups}',
         method=method, name=user.name, groups=user.groups,
-    )  # fmt: skip
+    )
     if acts_as == user.name:
         return text
     return localized('{text}, acts as "{name}"', '{text}, "{name}" 사용자로 가장', text=text, name=acts_as)
@@ -41,7 +41,7 @@ def seated(schema: str, level: str, waited_ns: int) -> str:
     text = localized(
         "FlowSchema {schema}, priority level {level}", "FlowSchema {schema}, 우선순위 레벨 {level}",
         schema=schema, level=level,
-    )  # fmt: skip
+    )
     if not waited_ns:
         return text
     return localized("{text}, waited {ms} ms", "{text}, {ms} ms 대기", text=text, ms=f"{waited_ns / MILLISECOND:.3g}")
@@ -67,7 +67,7 @@ def undecided(error: str) -> str:
     return localized(
         "no authorizer allows it, and the webhook has failed: {error}",
         "허용하는 권한 부여 방식이 없고 웹훅 호출은 실패함: {error}", error=error,
-    )  # fmt: skip
+    )
 
 
 def handler(info: RequestInfo, silent: Sequence[tuple[str, ...]]) -> str:
@@ -86,14 +86,14 @@ def handler(info: RequestInfo, silent: Sequence[tuple[str, ...]]) -> str:
             "애그리게이션: APIService {api}에 따라 서비스 {namespace}/{name}의 {port}번 포트로 전달",
             api=f"{resource.version}.{resource.group}", namespace=resource.served_by[0], name=resource.served_by[1],
             port=resource.served_by[2],
-        )  # fmt: skip
+        )
     if resource.custom is None:
         return _built_in(resource.api_version, info.qualified)
     text = localized(
         "custom resource: the CustomResourceDefinition {name}, version {version}",
         "커스텀 리소스: CustomResourceDefinition {name}, 버전 {version}",
         name=resource.group_resource, version=resource.version,
-    )  # fmt: skip
+    )
     stored = resource.custom.stored_version
     if stored == resource.api_version:
         return text
@@ -102,7 +102,7 @@ def handler(info: RequestInfo, silent: Sequence[tuple[str, ...]]) -> str:
     return localized(
         "{text}; stored as {stored}, converted by a webhook", "{text}. 저장은 {stored}, 웹훅이 변환",
         text=text, stored=stored,
-    )  # fmt: skip
+    )
 
 
 @lru_cache(maxsize=KEPT)
@@ -120,7 +120,7 @@ def decoded(kind: CustomKind, sent: Document, pruned: Document) -> tuple[bool, s
         "unknown fields pruned: {dropped}; defaults set: {defaults}",
         "제거한 알 수 없는 필드: {dropped}, 채운 기본값: {defaults}",
         dropped=dropped or none, defaults=defaults or none,
-    )  # fmt: skip
+    )
 
 
 def _only_in(one: Any, other: Any, path: str) -> Iterator[str]:

@@ -163,4 +163,4 @@ def extra_of(request: ApiRequest, prefix: str) -> tuple[tuple[str, tuple[str, ..
     return tuple(sorted(
         (unquote(key.lower().removeprefix(prefix)), tuple(value.split("\n")))
         for key, value in request.headers.items() if key.lower().startswith(prefix)
-    ))  # fmt: skip
+    ))

@@ -142,7 +142,7 @@ def _families(server: ApiServer, service: Document, spec: Document) -> list[str]
     causes = [
         invalid(f"spec.clusterIPs[{index}]", listed, f"{family_of(address)} is not configured on this cluster")
         for index, address in enumerate(listed) if family_of(address) not in configured
-    ]  # fmt: skip
+    ]
     if not causes:
         if policy == "RequireDualStack" and len(configured) < 2:
             why = "this cluster is not configured for dual-stack services"
@@ -150,7 +150,7 @@ def _families(server: ApiServer, service: Document, spec: Document) -> list[str]
         causes += [
             invalid(f"spec.ipFamilies[{index}]", family, "not configured on this cluster")
             for index, family in enumerate(families) if family not in configured
-        ]  # fmt: skip
+        ]
     if causes:
         raise StatusError.invalid(SERVICES, name_of(service), causes)
     return families if policy == "SingleStack" else [*dict.fromkeys((*families, *configured))]

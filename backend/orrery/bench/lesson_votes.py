@@ -49,7 +49,7 @@ class Device:
         return connect(
             f"ws{self._address.removeprefix('http')}/ws", additional_headers={"cookie": cookie}, compression=None,
             max_size=None, ping_interval=None, close_timeout=0.1, open_timeout=PATIENCE_S, proxy=None,
-        )  # fmt: skip
+        )
 
     async def follow(self) -> None:
         """Reads all frames, and changes to the lesson's branch as a page does."""

@@ -35,7 +35,7 @@ WEB = {
             "metadata": {"labels": {"app": "web"}}, "spec": {"containers": [{"name": "web", "image": "nginx:1.27"}]},
         },
     },
-}  # fmt: skip
+}
 
 
 def measure(scale: float, say: Callable[[str], object]) -> Iterator[BenchRow]:
@@ -44,7 +44,7 @@ def measure(scale: float, say: Callable[[str], object]) -> Iterator[BenchRow]:
     say(f"memory: {reads:,.0f} reads by etcd clients ...")
     _, before, end = _in_a_process("reads", scale)
     yield BenchRow(f"{reads:,.0f} reads after {READS_BEFORE * scale:,.0f} others add", "MB", MAX_READS_MB,
-                   max(end - before, 0.1), 1 if scale == 1 else None)  # fmt: skip
+                   max(end - before, 0.1), 1 if scale == 1 else None)
     say(f"memory: {minutes:,.0f} virtual minutes with chaos ...")
     _, half, end = _in_a_process("chaos", scale)
     yield BenchRow(f"a run after {minutes:,.0f} virtual minutes with chaos", "MB", MAX_CHAOS_MB, end, 1)
@@ -57,7 +57,7 @@ def _in_a_process(what: str, scale: float) -> list[float]:
     ran = subprocess.run(
         [sys.executable, "-m", __name__, what, str(scale)], check=True, capture_output=True, text=True,
         env={**os.environ, "PYTHONPATH": os.pathsep.join(sys.path)},
-    )  # fmt: skip
+    )
     return [int(size_bytes) / 1e6 for size_bytes in json.loads(ran.stdout)]
 
 

@@ -63,7 +63,7 @@ def measure(scale: float, say: Callable[[str], object]) -> list[BenchRow]:
         BenchRow(large.title, "ms", MAX_MS, large.scaled_ms, wanted),
         BenchRow(f"the same, beside {MAX_GROWTH} times the first", "ms", small.scaled_ms * MAX_GROWTH, large.scaled_ms,
                  wanted),
-    ]  # fmt: skip
+    ]
 
 
 def cost(workers: int, pods: int, say: Callable[[str], object]) -> PodCost:

@@ -117,7 +117,7 @@ class _Stage:
         decision, _ = self._engine.decide(
             info, self._cache.snapshot(), self._framework, self._chance,
             start=self._start, percentage=self._percentage,
-        )  # fmt: skip
+        )
         self._start = decision.next_start
         if decision.selected is not None:
             self._cache.assume(info, decision.selected)

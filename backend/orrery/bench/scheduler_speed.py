@@ -79,7 +79,7 @@ def line(speed: Speed) -> str:
     return _line(
         f"{speed.workload.name} {speed.workload.size}", f"{floor:,}", f"{speed.decisions:,.0f}",
         f"{speed.decisions / floor:.1f}", f"{speed.path:,.0f}", f"{speed.path / floor:.2f}",
-    ) + (f"  too slow: {', '.join(speed.missed)}" if speed.missed else "  fast enough")  # fmt: skip
+    ) + (f"  too slow: {', '.join(speed.missed)}" if speed.missed else "  fast enough")
 
 
 def _line(title: str, *cells: str) -> str:
@@ -93,7 +93,7 @@ def memory_workload(scale: float) -> Workload:
     """5,000 Nodes and 50,000 Pods, created and scheduled through the whole path."""
     workload = Workload("Memory", "5000Nodes_50000Pods", 810, (
         CreateNodes(5000), CreatePods(50_000, templates.plain_pod),
-    ))  # fmt: skip
+    ))
     return workload.scaled(scale)
 
 
@@ -102,7 +102,7 @@ def memory_bytes(scale: float) -> int:
     ran = subprocess.run(
         [sys.executable, "-m", __name__, str(scale)], check=True, capture_output=True, text=True,
         env={**os.environ, "PYTHONPATH": os.pathsep.join(sys.path)},
-    )  # fmt: skip
+    )
     held: int = json.loads(ran.stdout)
     return held
 

@@ -25,7 +25,7 @@ def node(prefix: str = "scheduler-perf-", *, name: str = "", pods: int = 110) ->
             "capacity": {"pods": str(pods), "cpu": "4", "memory": "32Gi"},
             "conditions": [{"status": "True", "type": "Ready"}], "phase": "Running",
         },
-    }  # fmt: skip
+    }
 
 
 def roomless_node() -> Document:
@@ -119,7 +119,7 @@ def _spreading(otherwise: str) -> Document:
     labels = {"color": "blue"}
     constraint = {
         "maxSkew": 5, "topologyKey": ZONE, "whenUnsatisfiable": otherwise, "labelSelector": {"matchLabels": labels},
-    }  # fmt: skip
+    }
     return _pod("spreading-pod-", cpu="100m", labels=labels, topologySpreadConstraints=[constraint])
 
 
@@ -130,4 +130,4 @@ def _required_node(term: Document) -> Document:
 def _term(color: str, topology_key: str) -> Document:
     return {
         "labelSelector": {"matchLabels": {"color": color}}, "topologyKey": topology_key, "namespaces": _NAMESPACES,
-    }  # fmt: skip
+    }

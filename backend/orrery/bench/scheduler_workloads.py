@@ -155,7 +155,7 @@ WORKLOADS: tuple[Workload, ...] = (
         DeletePods("deleted", per_second=50),
         CreatePods(20_000, templates.light_pod),
     )),
-)  # fmt: skip
+)
 
 
 def with_namespaces(workload: Workload) -> tuple[Operation, ...]:

@@ -81,7 +81,7 @@ async def page(server: Server, *, branch: str = "main", queue: int | None = None
     async with connect(
         f"{address}/ws", compression=None, max_size=None, max_queue=queue, ping_interval=None, close_timeout=0.1,
         proxy=None,
-    ) as socket:  # fmt: skip
+    ) as socket:
         await socket.send(json.dumps({"type": "hello", "branch": branch, "packs": True}))
         yield socket
 

@@ -95,7 +95,7 @@ def run(arguments: Sequence[str]) -> int:
         if os.environ.get(TRACEBACK):
             raise
         _refuse(f"orrery: internal error: {type(error).__name__}: {' '.join(str(error).split())[:300]}. "
-                f"{TRACEBACK}=1 shows the traceback.")  # fmt: skip
+                f"{TRACEBACK}=1 shows the traceback.")
         return INTERNAL_ERROR
 
 

@@ -28,12 +28,12 @@ SHORT = {
     "VolumeBinding": "VolBind", "VolumeZone": "VolZone", "PodTopologySpread": "Spread", "InterPodAffinity": "PodAff",
     "DynamicResources": "Devices",
     "NodeResourcesBalancedAllocation": "Balance", "ImageLocality": "Image",
-}  # fmt: skip
+}
 WHY_NOT = {
     "budget-violations": "violates more budgets", "highest-priority": "evicts a Pod of higher priority",
     "priority-sum": "a higher sum of priorities", "victim-count": "more victims",
     "start-time": "evicts Pods that started earlier", "order": "equal, but later in the list",
-}  # fmt: skip
+}
 """The criterion by which a node lost to the one where Pods are evicted."""
 
 

@@ -27,7 +27,7 @@ def tell_addresses(options: "ServerOptions", etcd_members: int) -> str:
         names = options.allowed_hosts or (network_addresses() if hosts.listens_everywhere else [here])
         others = " or ".join(f"http://{hosts.for_clients(name)}:{options.port}" for name in names)
         click.echo(f"Other machines can connect{f' at {others}' if others else ''}. Everyone who does can {rights}.",
-                   err=True)  # fmt: skip
+                   err=True)
     if options.is_class:
         click.echo("For kubectl: download the kubeconfig of your branch at the top of the page.", err=True)
     else:

@@ -91,4 +91,4 @@ class CoordinatedElector(LeaderElector):
                 "leaseName": self.name, "binaryVersion": self._version, "emulationVersion": self._version,
                 "strategy": OLDEST, "renewTime": now,
             },
-        }, quiet=True)  # fmt: skip
+        }, quiet=True)

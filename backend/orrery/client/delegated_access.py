@@ -53,7 +53,7 @@ class AccessReviews:
         status = await self._review(SUBJECTACCESSREVIEWS, {
             "user": user.get("username"), "groups": user.get("groups") or [], "uid": user.get("uid", ""),
             "extra": user.get("extra") or {}, **attributes,
-        })  # fmt: skip
+        })
         return bool(status.get("allowed"))
 
     async def _review(self, resource: Resource, spec: Mapping[str, Any]) -> Mapping[str, Any]:

@@ -13,7 +13,7 @@ from orrery.machinery.serving.metrics import Labels, Metrics
 _BUILD = {
     "build_date": "buildDate", "compiler": "compiler", "git_commit": "gitCommit", "git_tree_state": "gitTreeState",
     "git_version": "gitVersion", "go_version": "goVersion", "major": "major", "minor": "minor", "platform": "platform",
-}  # fmt: skip
+}
 """By label: the key in the answer to ``/version``."""
 
 
@@ -28,17 +28,17 @@ def component_metrics(
     metrics.gauge(
         "rest_client_requests_total", "Number of HTTP requests, partitioned by status code, method, and host.",
         "code", "host", "method", kind="counter", read=lambda: _requests(api),
-    )  # fmt: skip
+    )
     metrics.show(
         "rest_client_request_duration_seconds", "Request latency in seconds. Broken down by verb, and host.",
         api.durations, "host", "verb",
-    )  # fmt: skip
+    )
     if leads is not None:
         metrics.gauge(
             "leader_election_master_status",
             "Gauge of if the reporting system is master of the relevant lease, 0 indicates backup, 1 indicates master.",
             "name", read=lambda: {(name,): int(does) for name, does in leads().items()},
-        )  # fmt: skip
+        )
     return metrics
 
 
@@ -46,11 +46,11 @@ def add_process_metrics(metrics: Metrics, process: Process) -> None:
     """What Go's client for Prometheus tells about each process."""
     started_s = process.wall_ns() / SECOND
     metrics.gauge("process_start_time_seconds", "Start time of the process since unix epoch in seconds.",
-                  read=lambda: {(): started_s})  # fmt: skip
+                  read=lambda: {(): started_s})
     metrics.gauge("process_cpu_seconds_total", "Total user and system CPU time spent in seconds.", kind="counter",
-                  read=lambda: {(): process_cpu_ns(process.host, process.name) / SECOND})  # fmt: skip
+                  read=lambda: {(): process_cpu_ns(process.host, process.name) / SECOND})
     metrics.gauge("process_resident_memory_bytes", "Resident memory size in bytes.",
-                  read=lambda: {(): process_memory_bytes(process.name)})  # fmt: skip
+                  read=lambda: {(): process_memory_bytes(process.name)})
 
 
 def add_build_info(metrics: Metrics, version: str) -> None:
@@ -61,7 +61,7 @@ def add_build_info(metrics: Metrics, version: str) -> None:
         "A metric with a constant '1' value labeled by major, minor, git version, git commit, git tree state, build "
         "date, Go version, and compiler from which Kubernetes was built, and platform on which it is running.",
         *_BUILD, read=lambda: {tuple(build[key] for key in _BUILD.values()): 1},
-    )  # fmt: skip
+    )
 
 
 def _requests(api: ApiClient) -> Mapping[Labels, float]:

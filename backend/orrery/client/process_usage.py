@@ -8,7 +8,7 @@ from orrery.kernel import Host
 PROCESSES = {
     "kube-apiserver": (55, 290), "etcd": (25, 70), "kube-controller-manager": (18, 60), "kube-scheduler": (4, 28),
     "kubelet": (20, 55), "containerd": (12, 60), "kube-proxy": (1, 22), "coredns": (2, 18), "metrics-server": (4, 22),
-}  # fmt: skip
+}
 
 
 def process_memory_bytes(name: str) -> int:

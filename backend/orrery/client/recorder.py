@@ -38,7 +38,7 @@ class EventRecorder:
     def event(
         self, involved: Mapping[str, Any], type: str, reason: str, message: str,
         annotations: Mapping[str, str] | None = None,
-    ) -> None:  # fmt: skip
+    ) -> None:
         """Records an Event about an object. `type` is Normal or Warning."""
         if len(self._waiting) >= MAX_WAITING:
             return

@@ -192,7 +192,7 @@ class TlsEndpoint:
             client=subject.common_name if subject else "", authority=shown.issuer if shown else "",
             expires=format_time(shown.not_after_s * SECOND) if shown else "", version=version, cipher=suite,
             refused=refused or unauthorized, messages=handshake.messages, server=server,
-        )  # fmt: skip
+        )
         return self._process.emit(event, follow=False)
 
 

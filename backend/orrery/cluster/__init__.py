@@ -28,4 +28,4 @@ from orrery.cluster.scheduling import with_plugins
 __all__ = [
     "EXAMPLES", "BootFailure", "Cluster", "ClusterConfig", "ConfigError", "build", "default_config", "load", "parse",
     "with_plugins",
-]  # fmt: skip
+]

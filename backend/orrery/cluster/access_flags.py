@@ -20,7 +20,7 @@ _OIDC = {
     "oidc-issuer-url": "issuer_url", "oidc-client-id": "client_id", "oidc-username-claim": "username_claim",
     "oidc-username-prefix": "username_prefix", "oidc-groups-claim": "groups_claim",
     "oidc-groups-prefix": "groups_prefix", "oidc-required-claim": "required_claim",
-}  # fmt: skip
+}
 
 
 def access_flags(arguments: Mapping[str, Field], base: AccessConfig, folder: Path | None) -> AccessConfig:

@@ -138,7 +138,7 @@ def _event_limits(document: Field, folder: Path | None) -> Settings:
             "type": item.need("type", events.SERVER).choice(*events.TYPES),
             "qps": item.need("qps", "50").integer(1, 1 << 31), "burst": item.need("burst", "100").integer(1, 1 << 31),
             "cacheSize": 0 if size is None else size.integer(0, events.MAX_BUCKETS),
-        })  # fmt: skip
+        })
         item.done()
     return {"limits": found}
 
@@ -187,7 +187,7 @@ def _quota_limits(document: Field, folder: Path | None) -> Settings:
             "resource": item.need("resource", "pods").text(),
             "matchContains": [] if texts is None else [text.text() for text in texts.list()],
             "matchScopes": [] if scopes is None else [_scope(scope) for scope in scopes.list()],
-        })  # fmt: skip
+        })
         item.done()
     return {resource_quota.LIMITED: found}
 
@@ -198,7 +198,7 @@ def _scope(scope: Field) -> dict[str, Any]:
         "scopeName": scope.need("scopeName", "PriorityClass").choice(*SCOPES),
         "operator": scope.need("operator", "In").choice("In", "NotIn", "Exists", "DoesNotExist"),
         "values": [] if values is None else [value.text() for value in values.list()],
-    }  # fmt: skip
+    }
     scope.done()
     return found
 
@@ -206,4 +206,4 @@ def _scope(scope: Field) -> dict[str, Any]:
 _READERS: dict[str, Callable[[Field, Path | None], Settings]] = {
     pod_security.NAME: _pod_security, events.NAME: _event_limits, images.NAME: _image_policy,
     resource_quota.NAME: _quota_limits, selectors.NAME: _node_selectors, pod_toleration_restriction.NAME: _tolerations,
-}  # fmt: skip
+}

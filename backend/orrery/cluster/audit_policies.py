@@ -44,7 +44,7 @@ def _rule(item: Field, unmanaged: bool) -> AuditRule:
         level, _texts(item, "users"), _texts(item, "userGroups"), _texts(item, "verbs"),
         tuple(map(_resources, resources.list())) if resources is not None else (), _texts(item, "namespaces"),
         _texts(item, "nonResourceURLs"), _stages(item), _omits_managed_fields(item, unmanaged),
-    )  # fmt: skip
+    )
     item.done()
     if rule.paths and (rule.resources or rule.namespaces):
         raise item.error("can be about resources or about nonResourceURLs, not both; make two rules")

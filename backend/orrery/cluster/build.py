@@ -80,7 +80,7 @@ CONTROLLER_MANAGER = "kube-controller-manager"
 
 _KUBECONFIGS = {
     SCHEDULER: "/etc/kubernetes/scheduler.conf", CONTROLLER_MANAGER: "/etc/kubernetes/controller-manager.conf",
-}  # fmt: skip
+}
 _ZONE = "topology.kubernetes.io/zone"
 _SYSTEM_ACCOUNTS = "system:serviceaccounts:kube-system"
 
@@ -102,7 +102,7 @@ def build(kernel: Kernel, config: ClusterConfig) -> Cluster:
     if config.cloud is not None:
         add_cloud(cluster, config.cloud)
     _add(cluster, config.load_balancer.name, LOAD_BALANCER,
-         lambda process: LoadBalancer(process, config.endpoint.port, backends))  # fmt: skip
+         lambda process: LoadBalancer(process, config.endpoint.port, backends))
     if config.control_plane_nodes:
         for host, pod_cidr in zip(config.control_planes, config.control_plane_cidrs(), strict=True):
             _add_control_plane_node(cluster, host, pod_cidr, registry)
@@ -133,7 +133,7 @@ def _etcd_member(cluster: Cluster, process: Process, members: list[str]) -> Etcd
     options = replace(
         flags, heartbeat_ns=timing.heartbeat_ns, election_ns=timing.election_ns,
         trust=MemberTls(own.trusted, own.trusted, serving), existing=cluster.booted_ns is not None,
-    )  # fmt: skip
+    )
     environment = (process.disk.read(ETCD_ENVIRONMENT) or b"").decode("utf-8", "replace")
     return EtcdMember(process, members, options=options.with_environment(environment))
 
@@ -145,7 +145,7 @@ def join_etcd(cluster: Cluster, host: HostConfig) -> Process:
     added.announce()
     members = [*(member.name for member in cluster.config.etcd_hosts), host.name]
     process = _add(cluster, host.name, "etcd",
-                   lambda process: _etcd_member(cluster, process, members), start=False)  # fmt: skip
+                   lambda process: _etcd_member(cluster, process, members), start=False)
     process.start()
     return process
 
@@ -188,7 +188,7 @@ def _add_registry(cluster: Cluster) -> RegistryConfig:
         host=config.registry.name, catalogue=images.catalogue, unknown=images.unknown,
         line_bytes_per_s=images.line_bytes_per_s, client_bytes_per_s=images.client_bytes_per_s,
         logins=images.logins,
-    )  # fmt: skip
+    )
     _add(cluster, config.registry.name, "registry", lambda process: ImageRegistry(process, registry))
     return registry
 
@@ -281,7 +281,7 @@ def _add_control_plane(cluster: Cluster, host: HostConfig) -> None:
         now = replace(
             api_config, certificate=read("apiserver.crt"), kubelet_certificate=read("apiserver-kubelet-client.crt"),
             proxy_certificate=read("front-proxy-client.crt"),
-        )  # fmt: skip
+        )
         if cluster.booted_ns is not None:
             now = replace(now, uploads=())
         return ApiServer(process, now, fetch=partial(fetch_from_pod, cluster.pods))
@@ -309,7 +309,7 @@ def _add_control_plane_node(
         node_name=host.name, pod_cidr=pod_cidr, labels=dict.fromkeys(CONTROL_PLANE_LABELS, ""),
         taints=({"key": CONTROL_PLANE_LABELS[0], "effect": "NoSchedule"},), version=config.kubernetes_version,
         dns=config.dns,
-    )  # fmt: skip
+    )
     pods = static_pods(config, host)
     for pod in pods:
         cluster.kernel.hosts[host.name].disk.install(pod.path, yaml.safe_dump(manifest(pod)).encode())
@@ -322,7 +322,7 @@ def _add_worker(cluster: Cluster, worker: WorkerConfig, pod_cidr: str, registry:
         node_name=worker.name, pod_cidr=pod_cidr,
         labels={**zone, **worker.labels}, taints=worker.taints, version=cluster.config.kubernetes_version,
         os=worker.os, dns=cluster.config.dns, runtime_version=RUNTIMES[worker.runtime].reported,
-    )  # fmt: skip
+    )
     _add_node(cluster, machine_of(worker, kubelet_config), registry, runtime=RUNTIMES[worker.runtime])
 
 
@@ -380,7 +380,7 @@ def _add_node(
         config.proxy, mode=mode, cluster_cidr=config.pod_subnet, service_cidr=config.service_subnet,
         cluster_cidr_ipv6=config.pod_subnet_ipv6, service_cidr_ipv6=config.service_subnet_ipv6,
         version=config.kubernetes_version,
-    )  # fmt: skip
+    )
 
     def client(process: Process, account: str) -> ApiClient:
         user, groups = f"system:serviceaccount:kube-system:{account}", ("system:serviceaccounts", _SYSTEM_ACCOUNTS)
@@ -394,7 +394,7 @@ def _add_node(
         return node.plugin
 
     _add(cluster, name, runtime.process,
-         lambda process: Containerd(process, machine, pod_cidr=pod_cidr, registry=registry, kind=runtime))  # fmt: skip
+         lambda process: Containerd(process, machine, pod_cidr=pod_cidr, registry=registry, kind=runtime))
     _add(cluster, name, "kubelet", kubelet)
     _add(cluster, name, "kube-proxy", proxy)
     if config.network_plugin == "kindnet":

@@ -30,7 +30,7 @@ def joining_objects(kernel: Kernel, config: ClusterConfig) -> Objects:
             "users": None, "clusters": [{"name": "", "cluster": cluster_entry(kernel, config.endpoint)}],
         })}),
         *_readable("kubeadm:bootstrap-signer-clusterinfo", "kube-public", "cluster-info", user="system:anonymous"),
-    )  # fmt: skip
+    )
 
 
 def _text(document: dict[str, Any]) -> str:
@@ -51,7 +51,7 @@ def _readable(name: str, namespace: str, config_map: str, *groups: str, user: st
         {**version, "kind": "RoleBinding", "metadata": metadata,
          "roleRef": {"apiGroup": GROUP, "kind": "Role", "name": name},
          "subjects": [{"apiGroup": GROUP, "kind": kind, "name": subject} for kind, subject in subjects]},
-    )  # fmt: skip
+    )
 
 
 def _authentication(kernel: Kernel) -> dict[str, str]:
@@ -78,4 +78,4 @@ def _kubelet(config: ClusterConfig) -> dict[str, Any]:
         "healthzBindAddress": "127.0.0.1", "healthzPort": 10248, "rotateCertificates": True,
         "staticPodPath": "/etc/kubernetes/manifests",
         "shutdownGracePeriod": zero, "shutdownGracePeriodCriticalPods": zero, **config.kubelet_document,
-    }  # fmt: skip
+    }

@@ -50,7 +50,7 @@ _NEWEST = re.compile(r"(?:stable|latest)(?:-1(?:\.(\d+))?)?")
 _ENDPOINT = re.compile(r"https?://([^:/]+):(\d+)/?")
 _FLAG = re.compile(r"[a-z0-9]+(-[a-z0-9]+)*")
 _WITHOUT_EFFECT = ("certificatesDir", "imageRepository", "featureGates", "proxy", "encryptionAlgorithm",
-                   "caCertificateValidityPeriod", "useHyperKubeImage")  # fmt: skip
+                   "caCertificateValidityPeriod", "useHyperKubeImage")
 
 # Flags that have an effect; all others are only shown.
 _NODE_MONITOR = {
@@ -202,7 +202,7 @@ def _components(document: Field, config: ClusterConfig, folder: Path | None) -> 
         ("apiServer", "kube-apiserver"),
         ("controllerManager", "kube-controller-manager"),
         ("scheduler", "kube-scheduler"),
-    ):  # fmt: skip
+    ):
         section = document.get(field_name)
         if section is None:
             continue

@@ -56,7 +56,7 @@ def _document(kernel: Kernel, server: Address, user: str, credentials: dict[str,
         "clusters": [{"name": "kubernetes", "cluster": cluster_entry(kernel, server)}],
         "contexts": [{"name": context, "context": {"cluster": "kubernetes", "user": user}}],
         "users": [{"name": user, "user": credentials}],
-    }, sort_keys=True)  # fmt: skip
+    }, sort_keys=True)
 
 
 def cluster_entry(kernel: Kernel, server: Address) -> dict[str, str]:

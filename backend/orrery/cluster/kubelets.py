@@ -99,7 +99,7 @@ _FLAGS = {
     "cpu-manager-policy-options": ("cpuManagerPolicyOptions", "="),
     "cpu-manager-reconcile-period": ("cpuManagerReconcilePeriod", ""),
     "topology-manager-policy": ("topologyManagerPolicy", ""), "topology-manager-scope": ("topologyManagerScope", ""),
-}  # fmt: skip
+}
 
 
 def kubelet_settings(document: Field) -> dict[str, Any]:
@@ -142,7 +142,7 @@ def _gates(document: Field) -> dict[str, bool]:
     field = document.get("featureGates")
     given = {name: resource_managers.is_on(item) for name, item in field.items()} if field is not None else {}
     states = {name: given.get(gate, given.get("AllBeta" if gate in _BETA_GATES else "AllAlpha"))
-              for gate, name in GATES.items()}  # fmt: skip
+              for gate, name in GATES.items()}
     return {name: state for name, state in states.items() if state is not None}
 
 
@@ -167,7 +167,7 @@ def configured(node: KubeletConfig, settings: Mapping[str, Any]) -> KubeletConfi
     return replace(node, **whole | {
         "dns": replace(node.dns, **parts("dns")), "access_times": node.access_times._replace(**parts("access_times")),
         "taints": (*node.taints, *whole.get("taints", ())), "managers": node.managers._replace(**parts("managers")),
-    })  # fmt: skip
+    })
 
 
 def machine_of(worker: WorkerConfig, node: KubeletConfig) -> KubeletConfig:
@@ -175,7 +175,7 @@ def machine_of(worker: WorkerConfig, node: KubeletConfig) -> KubeletConfig:
     return replace(
         node, cpu=worker.cpu, memory=worker.memory, storage=worker.storage, numa_nodes=worker.numa_nodes,
         threads=worker.threads, huge_pages=worker.huge_pages,
-    )  # fmt: skip
+    )
 
 
 def settings_for(config: ClusterConfig, name: str) -> dict[str, Any]:
@@ -228,7 +228,7 @@ def _eviction(document: Field) -> dict[str, Any]:
     for key, name, read in (
         ("evictionHard", "eviction_hard", _threshold), ("evictionSoft", "eviction_soft", _threshold),
         ("evictionMinimumReclaim", "eviction_reclaim", _minimum),
-    ):  # fmt: skip
+    ):
         field = document.get(key)
         if field is not None:
             found[name] = {signal: read(item) for signal, item in field.items() if _is_signal(signal, item)}
@@ -247,7 +247,7 @@ def _eviction(document: Field) -> dict[str, Any]:
 def _is_signal(name: str, item: Field) -> bool:
     """Whether the signal is simulated. Raises ConfigError if it does not exist."""
     if name not in SIGNALS and name not in ("containerfs.available", "containerfs.inodesFree",
-                                            "allocatableMemory.available"):  # fmt: skip
+                                            "allocatableMemory.available"):
         raise item.error(f"{name} is no eviction signal; known are {', '.join(SIGNALS)}")
     return name in SIGNALS
 
@@ -298,7 +298,7 @@ def kubelet_flags(document: Field) -> Field | None:
     if given is None:
         return None
     pairs = [(one.need("name", "max-pods").text(), one.need("value", '"50"')) for one in given.value] if isinstance(
-        given.value, list) else given.items()  # fmt: skip
+        given.value, list) else given.items()
     found = {_FLAGS[name][0]: _flag(value, _FLAGS[name][1]) for name, value in pairs if name in _FLAGS}
     return Field(found, given.line, given.path) if found else None
 

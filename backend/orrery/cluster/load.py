@@ -66,7 +66,7 @@ _VERSIONS: dict[str, tuple[str, ...]] = {
     "Cluster": (API_VERSION,), KIND: API_VERSIONS, scheduling.KIND: (),  # () is checked with the rest of the document
     proxying.KIND: (proxying.API_VERSION,), kubelets.KIND: (kubelets.API_VERSION,),
     encryption.KIND: (encryption.API_VERSION,), audit_policies.KIND: (audit_policies.API_VERSION,),
-}  # fmt: skip
+}
 EXAMPLES = Path(__file__).parent / "examples"
 
 
@@ -105,7 +105,7 @@ def parse(text: str, *, base: Path | None = None) -> ClusterConfig:
         config = config.replace(proxy=proxying.proxy_config(by_kind[proxying.KIND]))
     for each in (*([by_kind[kubelets.KIND]] if kubelets.KIND in by_kind else []), *flags):
         config = config.replace(kubelet={**config.kubelet, **kubelets.kubelet_settings(each)},
-                                kubelet_document={**config.kubelet_document, **each.plain()})  # fmt: skip
+                                kubelet_document={**config.kubelet_document, **each.plain()})
     if "Cluster" in by_kind:
         config = _cluster(by_kind["Cluster"], config, base, alone=KIND not in by_kind)
     if audit_policies.KIND in by_kind:
@@ -272,7 +272,7 @@ def _network(network: Field, config: ClusterConfig) -> ClusterConfig:
     for key, attribute in (
         ("latency", "lan_ns"), ("jitter", "lan_jitter_ns"), ("registryLatency", "outside_ns"),
         ("registryJitter", "outside_jitter_ns"),
-    ):  # fmt: skip
+    ):
         span = network.get(key)
         if span is not None:
             latency = replace(latency, **{attribute: span.span_ns(0, 10 * SECOND)})

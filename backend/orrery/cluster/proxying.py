@@ -28,7 +28,7 @@ _WITHOUT_EFFECT = (
     "healthzBindAddress", "bindAddressHardFail", "enableProfiling", "showHiddenMetricsForVersion",
     "winkernel", "detectLocalMode", "detectLocal", "clusterCIDR", "nodePortAddresses", "oomScoreAdj", "conntrack",
     "configSyncPeriod", "portRange", "windowsRunAsService", "udpIdleTimeout",
-)  # fmt: skip
+)
 _USERSPACE_UNTIL = 26  # the first minor version without it
 
 
@@ -83,7 +83,7 @@ def proxy_objects(config: ClusterConfig) -> tuple[dict[str, Any], ...]:
     document: dict[str, Any] = {
         "apiVersion": API_VERSION, "kind": KIND, "clusterCIDR": config.pod_subnets, "mode": settings.mode,
         "ipvs": {"scheduler": settings.scheduler}, "metricsBindAddress": f"{settings.metrics_address}:{METRICS_PORT}",
-    }  # fmt: skip
+    }
     document.setdefault(settings.mode, {}).update(
         minSyncPeriod=go_duration(settings.min_sync_period_ns), syncPeriod=go_duration(settings.sync_period_ns)
     )
@@ -97,4 +97,4 @@ def proxy_objects(config: ClusterConfig) -> tuple[dict[str, Any], ...]:
             {"apiGroups": [""], "resources": ["configmaps"], "resourceNames": [CONFIG_MAP], "verbs": ["get"]}]},
         {"apiVersion": f"{RBAC}/v1", "kind": "RoleBinding", "metadata": name, "subjects": [account],
          "roleRef": {"apiGroup": RBAC, "kind": "Role", "name": CONFIG_MAP}},
-    )  # fmt: skip
+    )

@@ -43,7 +43,7 @@ _ELECTION = {
 __all__ = [
     "API_VERSION", "CONFIG_PATH", "KIND", "checked_document", "named_file", "of_cluster", "scheduler_config",
     "second_scheduler", "with_config_file", "with_flags", "with_plugins",
-]  # fmt: skip
+]
 
 
 def of_cluster(found: Field, config: ClusterConfig, base: Path | None) -> ClusterConfig:

@@ -18,7 +18,7 @@ from orrery.node.kubelet.manifests.static_pods import ProbePaths
 
 CONTROL_PLANE_LABELS = (
     "node-role.kubernetes.io/control-plane", "node.kubernetes.io/exclude-from-external-load-balancers",
-)  # fmt: skip
+)
 PKI = "/etc/kubernetes/pki"
 _MOUNTS = {
     "etcd": (("etcd-certs", f"{PKI}/etcd"), ("etcd-data", DATA_DIRECTORY)),
@@ -32,7 +32,7 @@ _ADDRESSES = {
     "kube-apiserver": (
         "kubeadm.kubernetes.io/kube-apiserver.advertise-address.endpoint", "{advertise-address}:{secure-port}",
     ),
-}  # fmt: skip
+}
 
 
 def static_pods(config: ClusterConfig, host: HostConfig) -> tuple[StaticPod, ...]:
@@ -45,7 +45,7 @@ def static_pods(config: ClusterConfig, host: HostConfig) -> tuple[StaticPod, ...
             ("kube-controller-manager", _controller_manager(config), "200m"),
             ("kube-scheduler", _scheduler(config), "100m"),
         )
-    ))  # fmt: skip
+    ))
 
 
 def _pod(config: ClusterConfig, component: str, image: str, arguments: Mapping[str, str], cpu: str) -> StaticPod:
@@ -58,7 +58,7 @@ def _pod(config: ClusterConfig, component: str, image: str, arguments: Mapping[s
         component, image, (component, *(f"--{flag}={every[flag]}" for flag in sorted(every))), cpu,
         mounts=_MOUNTS[component], written=component == "etcd",
         annotations=((name, address.format_map(every)),) if name else (), probes=_probes(component, every),
-    )  # fmt: skip
+    )
 
 
 def _probes(component: str, flags: Mapping[str, str]) -> ProbePaths:
@@ -87,7 +87,7 @@ def _etcd(config: ClusterConfig, host: HostConfig) -> dict[str, str]:
         "peer-client-cert-auth": "true", "peer-key-file": f"{PKI}/etcd/peer.key",
         "peer-trusted-ca-file": f"{PKI}/etcd/ca.crt", "trusted-ca-file": f"{PKI}/etcd/ca.crt",
         **config.etcd_flags.arguments(),
-    }  # fmt: skip
+    }
 
 
 def _api_server(config: ClusterConfig, host: HostConfig) -> dict[str, str]:
@@ -110,7 +110,7 @@ def _api_server(config: ClusterConfig, host: HostConfig) -> dict[str, str]:
         "service-account-key-file": f"{PKI}/sa.pub", "service-account-signing-key-file": f"{PKI}/sa.key",
         "service-cluster-ip-range": config.service_subnets, "tls-cert-file": f"{PKI}/apiserver.crt",
         "tls-private-key-file": f"{PKI}/apiserver.key", **sealed,
-    }  # fmt: skip
+    }
 
 
 def _controller_manager(config: ClusterConfig) -> dict[str, str]:
@@ -123,7 +123,7 @@ def _controller_manager(config: ClusterConfig) -> dict[str, str]:
         "requestheader-client-ca-file": f"{PKI}/front-proxy-ca.crt", "root-ca-file": f"{PKI}/ca.crt",
         "service-account-private-key-file": f"{PKI}/sa.key", "service-cluster-ip-range": config.service_subnets,
         "use-service-account-credentials": "true",
-    }  # fmt: skip
+    }
 
 
 def _scheduler(config: ClusterConfig) -> dict[str, str]:

@@ -45,7 +45,7 @@ def storage_programs(machine: Machine, endpoint: Address) -> dict[str, Program]:
         "csi-snapshotter": _sidecar(machine, endpoint, "csi-snapshotter", take_snapshots),
         "snapshot-controller": _snapshot_controller(endpoint),
         "csi-driver": csi_driver(machine, topology), "csi-node-driver-registrar": csi_registrar(machine),
-    }  # fmt: skip
+    }
 
 
 def _provisioner(machine: Machine, endpoint: Address) -> Program:

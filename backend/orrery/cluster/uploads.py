@@ -27,7 +27,7 @@ def _binding(name: str, role: str, kind: str, subject: str, **more: str) -> dict
         "apiVersion": f"{GROUP}/v1", "kind": "ClusterRoleBinding", "metadata": {"name": name},
         "roleRef": {"apiGroup": GROUP, "kind": "ClusterRole", "name": role},
         "subjects": [{**group, "kind": kind, "name": subject, **more}],
-    }  # fmt: skip
+    }
 
 
 _JOINING = "system:bootstrappers:kubeadm:default-node-token"
@@ -43,7 +43,7 @@ KUBEADM_POLICY: tuple[dict[str, Any], ...] = (
     _binding("kubeadm:node-autoapprove-bootstrap", f"{_REQUESTS}:nodeclient", "Group", _JOINING),
     _binding("kubeadm:node-autoapprove-certificate-rotation", f"{_REQUESTS}:selfnodeclient", "Group", "system:nodes"),
     _binding("kubeadm:node-proxier", "system:node-proxier", "ServiceAccount", "kube-proxy", namespace="kube-system"),
-)  # fmt: skip
+)
 
 
 def coredns(config: ClusterConfig) -> tuple[dict[str, Any], ...]:

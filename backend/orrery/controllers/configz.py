@@ -57,7 +57,7 @@ def written_configuration(config: ControllerManagerConfig, kinds: Sequence[type[
             "NodeMonitorGracePeriod": go_duration(config.node_monitor_grace_period_ns),
         },
         "PodGCController": {"TerminatedPodGCThreshold": config.terminated_pod_gc_threshold},
-    }  # fmt: skip
+    }
     for kind in kinds:
         if kind.name in _WORKERS:
             section, setting = _WORKERS[kind.name]

@@ -41,7 +41,7 @@ class ControllerManager:
             health={"healthz": self._checks, "livez": lambda: {"ping": True},
                     "readyz": lambda: {**self._checks(), "shutdown": True}},
             metrics={"/metrics": self.metrics.text}, configz=lambda: {GROUP: written_configuration(self.config, kinds)},
-        )  # fmt: skip
+        )
 
     def _checks(self) -> dict[str, bool]:
         """The election, and each controller that runs."""

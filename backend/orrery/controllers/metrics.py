@@ -24,7 +24,7 @@ _QUEUES: Mapping[str, tuple[str, str, Callable[[WorkQueue[str]], float]]] = {
         "gauge", "How many seconds has the longest running processor for workqueue been running.",
         lambda queue: max(queue.working_ns(), default=0) / SECOND,
     ),
-}  # fmt: skip
+}
 _DURATIONS: Mapping[str, tuple[str, Callable[[WorkQueue[str]], Histogram]]] = {
     "workqueue_queue_duration_seconds": (
         "How long in seconds an item stays in workqueue before being requested.", lambda queue: queue.waits,
@@ -32,7 +32,7 @@ _DURATIONS: Mapping[str, tuple[str, Callable[[WorkQueue[str]], Histogram]]] = {
     "workqueue_work_duration_seconds": (
         "How long in seconds processing an item from workqueue takes.", lambda queue: queue.works,
     ),
-}  # fmt: skip
+}
 _ZONES: Mapping[str, tuple[str, str, Callable[[ZoneState], float]]] = {
     "zone_size": ("gauge", "Gauge measuring number of registered Nodes per zones.", lambda zone: zone.size),
     "zone_health": (
@@ -45,7 +45,7 @@ _ZONES: Mapping[str, tuple[str, str, Callable[[ZoneState], float]]] = {
         "counter", "Number of Node evictions that happened since current instance of NodeController started.",
         lambda zone: zone.evictions,
     ),
-}  # fmt: skip
+}
 _QUEUE_NAMES = {
     "certificatesigningrequest-signing": "certificate", "clusterrole-aggregation": "ClusterRoleAggregator",
     "endpoints": "endpoint", "endpointslice": "endpoint_slice", "endpointslicemirroring": "endpoint_slice_mirroring",
@@ -56,7 +56,7 @@ _QUEUE_NAMES = {
     "resource-claim": "resource_claim", "resourcequota": "resourcequota_primary",
     "root-ca-certificate-publisher": "root_ca_cert_publisher", "taint-eviction": "noexec_taint_pod",
     "ttl-after-finished": "ttl_jobs_to_delete", "volume-protection": "pvcprotection",
-}  # fmt: skip
+}
 """By controller: what Kubernetes calls its main queue, if that is another name."""
 
 
@@ -86,7 +86,7 @@ def manager_metrics(
     metrics.gauge(
         "running_managed_controllers", "Indicates where instances of a controller are currently running",
         "manager", "name", read=lambda: {(process.name, f"{one.name}-controller"): 1 for one in controllers()},
-    )  # fmt: skip
+    )
     _add_zones(metrics, lambda: [one for one in controllers() if isinstance(one, NodeLifecycleController)])
     _add_jobs(metrics, lambda: [one for one in controllers() if isinstance(one, JobController)])
     return metrics
@@ -99,11 +99,11 @@ def _add_jobs(metrics: Metrics, running: Callable[[], Sequence[JobController]]) 
     metrics.gauge(
         "job_controller_job_pods_finished_total", "The number of finished Pods that are fully tracked",
         "completion_mode", "result", kind="counter", read=read(lambda one: one.finished_pods),
-    )  # fmt: skip
+    )
     metrics.gauge(
         "job_controller_jobs_finished_total", "The number of finished jobs", "completion_mode", "reason", "result",
         kind="counter", read=read(lambda one: one.finished_jobs),
-    )  # fmt: skip
+    )
 
 
 def _add_zones(metrics: Metrics, running: Callable[[], Sequence[NodeLifecycleController]]) -> None:

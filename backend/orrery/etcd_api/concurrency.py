@@ -28,7 +28,7 @@ LOCK = described("v3lockpb", {
     "LockResponse": {"header": _HEADER, "key": "bytes"},
     "UnlockRequest": {"key": "bytes"},
     "UnlockResponse": {"header": _HEADER},
-})  # fmt: skip
+})
 ELECTION = described("v3electionpb", {
     "LeaderKey": {"name": "bytes", "key": "bytes", "rev": "int64", "lease": "int64"},
     "CampaignRequest": {"name": "bytes", "lease": "int64", "value": "bytes"},
@@ -39,7 +39,7 @@ ELECTION = described("v3electionpb", {
     "LeaderResponse": {"header": _HEADER, "kv": _KEY_VALUE},
     "ResignRequest": {"leader": ".v3electionpb.LeaderKey"},
     "ResignResponse": {"header": _HEADER},
-})  # fmt: skip
+})
 
 
 @dataclass(slots=True)
@@ -235,7 +235,7 @@ SERVICES: Sequence[tuple[str, dict[str, Any], str, Any, Any, tuple[str, ...]]] =
      lambda m: f"elect --listen {_text(m.name)}", ("answers",)),
     ("v3electionpb.Election/Resign", ELECTION, "ResignRequest", resign,
      lambda m: f"elect {_text(m.leader.name)}: resign", ("writes",)),
-)  # fmt: skip
+)
 
 
 def _text(key: bytes) -> str:

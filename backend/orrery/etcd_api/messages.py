@@ -66,4 +66,4 @@ MAINTENANCE = described("orrery.maintenance", {  # as of etcd 3.6
         "downgradeInfo": ".orrery.maintenance.DowngradeInfo",
     },
     "HashKVResponse": {"header": _HEADER, "hash": "uint32", "compact_revision": "int64", "hash_revision": "int64"},
-})  # fmt: skip
+})

@@ -134,7 +134,7 @@ _ROWS: tuple[tuple[Any, ...], ...] = (
     ("Auth", "RoleRevokePermission", decoding.role_revoke_permission,
      encoding.only_header(rpc_pb2.AuthRoleRevokePermissionResponse),
      lambda m: f"role revoke-permission {m.role} {text(m.key)}", "writes"),
-)  # fmt: skip
+)
 
 
 def _method(service: str, name: str, ask: Any, answer: Any, words: Any, *traits: str) -> Method:

@@ -78,7 +78,7 @@ class _Exchange:
             ResponseHandler(self._respond, self._send, self._end),
             identity=identity_of(asked),
             certificate=asked.get("certificate", ""),
-        )  # fmt: skip
+        )
         self._run.poke()
 
     def _respond(self, response: ApiResponse) -> None:

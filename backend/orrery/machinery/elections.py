@@ -41,7 +41,7 @@ def strategy_of(candidates: Sequence[Fields]) -> str:
     found: dict[str, str] = {
         candidate["spec"]["strategy"]: name_of(candidate)
         for candidate in candidates if _version(candidate, "binaryVersion") == newest
-    }  # fmt: skip
+    }
     if len(found) > 1:
         names, strategies = ", ".join(found.values()), ", ".join(found)
         raise ValueError(f"the candidates {names} have the same version, but different strategies: {strategies}")

@@ -14,7 +14,7 @@ CLUSTER_CRITICAL, NODE_CRITICAL = "system-cluster-critical", "system-node-critic
 def _system(name: str, value: int, description: str) -> dict[str, Any]:
     return {
         "metadata": {"name": name}, "value": value, "preemptionPolicy": PREEMPT_LOWER, "description": description,
-    }  # fmt: skip
+    }
 
 
 SYSTEM_CLASSES: dict[str, dict[str, Any]] = {
@@ -26,5 +26,5 @@ SYSTEM_CLASSES: dict[str, dict[str, Any]] = {
         CLUSTER_CRITICAL, 2 * HIGHEST_OF_USERS,
         "Used for system critical pods that must run in the cluster, but can be moved to another node if necessary.",
     ),
-}  # fmt: skip
+}
 """The classes that the API server makes, by name."""

@@ -117,7 +117,7 @@ def to_object(selector: LabelSelector) -> dict[str, Any]:
     others = [
         {"key": each.key, "operator": names[each.operator], **({"values": list(each.values)} if each.values else {})}
         for each in selector.requirements if not _is_equality(each)
-    ]  # fmt: skip
+    ]
     return ({"matchLabels": equal} if equal else {}) | ({"matchExpressions": others} if others else {})
 
 
@@ -132,7 +132,7 @@ def go_text(selector: Mapping[str, Any] | None) -> str:
         for one in selector.get("matchExpressions") or ()
     )
     return (f"&LabelSelector{{MatchLabels:map[string]string{{{labels}}},"
-            f"MatchExpressions:[]LabelSelectorRequirement{{{rules}}},}}")  # fmt: skip
+            f"MatchExpressions:[]LabelSelectorRequirement{{{rules}}},}}")
 
 
 def _is_equality(requirement: Requirement) -> bool:

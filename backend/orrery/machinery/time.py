@@ -118,7 +118,7 @@ _DURATION_PART = re.compile(r"([0-9]*)(?:\.([0-9]*))?([^0-9.]*)")
 _UNITS_NS = {
     "ns": 1, "us": 1000, "µs": 1000, "μs": 1000, "ms": 1_000_000, "s": _SECOND_NS, "m": 60 * _SECOND_NS,
     "h": 3600 * _SECOND_NS,
-}  # fmt: skip
+}
 _LONGEST_NS = 2**63 - 1
 
 

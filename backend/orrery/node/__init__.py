@@ -43,4 +43,4 @@ from orrery.node.traffic import LOOKUPS, PodNetwork, curl, fetch_from_pod, ping,
 __all__ = [
     "KINDNET_POLICY", "LOOKUPS", "Containerd", "ImageRegistry", "Kindnetd", "KubeProxy", "Kubelet", "KubeletConfig",
     "Machine", "PodNetwork", "ProxyConfig", "RegistryConfig", "StaticPod", "curl", "fetch_from_pod", "ping", "wget",
-]  # fmt: skip
+]

@@ -23,7 +23,7 @@ _NAMED_AS_MISSING = re.compile(
 _REGISTRIES = (
     "docker.io", "registry.k8s.io", "k8s.gcr.io", "gcr.io", "ghcr.io", "quay.io", "public.ecr.aws", "mcr.microsoft.com",
     "registry.gitlab.com", "docker.elastic.co", "nvcr.io", "lscr.io", "us.gcr.io", "eu.gcr.io", "asia.gcr.io",
-)  # fmt: skip
+)
 _OFFICIAL = "docker.io/library"
 _REPUBLISHERS = ("docker.io/bitnami", "docker.io/bitnamilegacy")  # they have most official images under the same name
 _SHORTEST = 5  # shorter names are similar to too many others

@@ -50,7 +50,7 @@ VERSIONS = {
     "registry.k8s.io/coredns/coredns": "v1.6-14+.0-10",
     "registry.k8s.io/e2e-test-images/agnhost": "2.10-63+.0-2",
     "registry.k8s.io/pause": "0.8.0 1.0 2.0 3.0-10+.0-2",
-}  # fmt: skip
+}
 
 NAMES = frozenset(VERSIONS) | frozenset("""
 docker.io/library/adminer docker.io/library/almalinux docker.io/library/amazonlinux docker.io/library/archlinux

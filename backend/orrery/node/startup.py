@@ -53,7 +53,7 @@ _NEEDED: dict[str, tuple[_Folder, ...]] = {
         _Folder(("/tmp",), True,
                 'Failed to unlink socket file "/tmp/mongodb-27017.sock": {problem}'),
     ),
-}  # fmt: skip
+}
 
 _NGINX_CHOWN = 'nginx: [emerg] chown("/var/cache/nginx/client_temp", 101) failed (1: Operation not permitted)'
 _SWITCHES = {
@@ -63,7 +63,7 @@ _SWITCHES = {
             ("SETUID", f"error: failed switching to '{server_user(name)}': operation not permitted")
         for name in ("redis", "postgres", "mysql", "mariadb", "mongo")
     },
-}  # fmt: skip
+}
 """The capability with which each server leaves root, and what it says without it."""
 
 
@@ -93,7 +93,7 @@ _IN_USE = {
         "[ERROR] [MY-010262] [Server] Can't start server: Bind on TCP/IP port: Address already in use",
     "docker.io/hashicorp/http-echo": "listen tcp :{port}: bind: address already in use",
     "gcr.io/google-samples/hello-app": "listen tcp :{port}: bind: address already in use",
-}  # fmt: skip
+}
 """What servers say whose ports are known exactly."""
 
 

@@ -31,7 +31,7 @@ _SERVERS: dict[str, tuple[int, int, int, int]] = {
     "rabbitmq": (140, 70, 12, 500), "wordpress": (60, 25, 1, 40_000), "tomcat": (220, 90, 3, 1500),
     "grafana": (85, 45, 4, 3000), "prometheus": (70, 35, 6, 3000), "alertmanager": (22, 14, 1, 500),
     "hpa-example": (12, 5, 1, 60_000),
-}  # fmt: skip
+}
 
 _SYSTEM = ProgramLoad(8, 230 * MIB)  # the operating system
 
@@ -58,4 +58,4 @@ def system_load(host: Host) -> ProgramLoad:
     """What the operating system and all processes of the machine use."""
     loads = [process_load(name) for name, process in host.processes.items() if name in PROCESSES and process.alive]
     return ProgramLoad(_SYSTEM.cpu_milli + sum(each.cpu_milli for each in loads),
-                _SYSTEM.memory_bytes + sum(each.memory_bytes for each in loads))  # fmt: skip
+                _SYSTEM.memory_bytes + sum(each.memory_bytes for each in loads))

@@ -35,7 +35,7 @@ if TYPE_CHECKING:
 
 class Leader:
     __slots__ = ("_check_ns", "_early_reads", "_followers", "_halves", "_lease_until_ns", "_send", "_transfer_until_ns",
-                 "_uncommitted_bytes", "node", "own", "progress", "reads", "transferee")  # fmt: skip
+                 "_uncommitted_bytes", "node", "own", "progress", "reads", "transferee")
     name: ClassVar[str] = "leader"
 
     def __init__(self, node: Raft, now_ns: int) -> None:

@@ -40,7 +40,7 @@ class Raft:
 
     __slots__ = ("_announced", "_started_ns", "_unsaved", "between", "change_index", "commit", "conf",
                  "deadline_ns", "durable_index", "lease_reads", "limits", "log", "make_snapshot", "member", "outputs",
-                 "role", "size_of", "term", "timing", "vote")  # fmt: skip
+                 "role", "size_of", "term", "timing", "vote")
 
     role: Follower | Candidate | Leader
     deadline_ns: int

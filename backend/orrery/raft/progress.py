@@ -26,7 +26,7 @@ class FollowerProgress:
     """`max_inflight`: how many AppendEntries may be unanswered while replicating."""
 
     __slots__ = ("active", "heartbeat", "inflight", "learner", "match", "max_inflight", "member", "next", "offset",
-                 "paused", "snapshot", "snapshot_sent_ns", "state")  # fmt: skip
+                 "paused", "snapshot", "snapshot_sent_ns", "state")
 
     def __init__(self, member: str, next_index: int, max_inflight: int = 512) -> None:
         self.member = member

@@ -41,7 +41,7 @@ class SnapshotAssembler:
         mine, other = self.head, message.snapshot
         return (self.source, mine.index, mine.term, self._size_bytes) == (
             message.source, other.index, other.term, message.size_bytes,
-        )  # fmt: skip
+        )
 
     def add(self, message: InstallSnapshot) -> RaftSnapshot | None:
         """Add a chunk if it is the next one (others are ignored); returns the snapshot once it is complete."""

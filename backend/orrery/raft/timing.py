@@ -79,7 +79,7 @@ def disagreement(timings: Mapping[str, RaftTiming]) -> Instability | None:
     facts = {
         "shortest_election_ns": min(elections), "longest_election_ns": max(elections),
         "shortest_heartbeat_ns": min(heartbeats), "longest_heartbeat_ns": max(heartbeats),
-    }  # fmt: skip
+    }
     return Instability("members-differ", facts)
 
 

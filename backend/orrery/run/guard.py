@@ -71,7 +71,7 @@ class ErrorGuard:
             log.error(
                 "The display of the cluster failed in %s (%d times so far). The run continues.", part, entry.total,
                 exc_info=error,
-            )  # fmt: skip
+            )
         if entry.errors == 1:
             entry.pause = entry.next_pause
             entry.next_pause = min(LONGEST_PAUSE, 2 * entry.next_pause + 1)

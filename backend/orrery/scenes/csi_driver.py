@@ -42,7 +42,7 @@ def claim(name: str) -> dict[str, Any]:
             "accessModes": ["ReadWriteOnce"], "storageClassName": CLASS,
             "resources": {"requests": {"storage": "1Gi"}},
         },
-    }  # fmt: skip
+    }
 
 
 def _workload(kind: str, name: str, containers: list[dict[str, Any]], **spec: Any) -> dict[str, Any]:
@@ -52,7 +52,7 @@ def _workload(kind: str, name: str, containers: list[dict[str, Any]], **spec: An
         "spec": {**spec, "selector": {"matchLabels": labels}, "template": {
             "metadata": {"labels": labels}, "spec": {"serviceAccountName": name, "containers": containers},
         }},
-    }  # fmt: skip
+    }
 
 
 def _apply(run: SceneRun) -> None:
@@ -79,7 +79,7 @@ def _apply(run: SceneRun) -> None:
          "provisioner": DRIVER, "volumeBindingMode": "WaitForFirstConsumer"},
         _workload("DaemonSet", PLUGIN, [{**part, "args": ["node"]}, registrar]),
         _workload("Deployment", PROVISIONER, [provisioner, {**part, "args": ["controller"]}], replicas=1),
-    ])  # fmt: skip
+    ])
 
 
 def _registered(run: SceneRun) -> bool:

@@ -16,7 +16,7 @@ def priority_class(name: str, value: int, **more: Any) -> dict[str, Any]:
     return {
         "apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": name}, "value": value,
         **more,
-    }  # fmt: skip
+    }
 
 
 def pod_requesting(name: str, cpu_m: int, priority_class_name: str, **spec: Any) -> dict[str, Any]:

@@ -66,7 +66,7 @@ def service_account(name: str, *roles: str, namespace: str = "default") -> list[
         "apiVersion": f"{GROUP}/v1", "kind": "ClusterRoleBinding", "metadata": {"name": f"{name}-as-{role}"},
         "roleRef": {"apiGroup": GROUP, "kind": "ClusterRole", "name": role},
         "subjects": [{"kind": "ServiceAccount", **account}],
-    } for role in roles]  # fmt: skip
+    } for role in roles]
     return [{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": account}, *bindings]
 
 

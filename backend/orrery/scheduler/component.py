@@ -92,7 +92,7 @@ class Scheduler:
             process, self.cache, self.queue, self.permits,
             self._failures.binding_failed, self._failures.announce_node,
             lambda item, began_ns, result: self.metrics.count_attempt(item, began_ns, result),
-        )  # fmt: skip
+        )
         self._wake = process.event()
         self._leading = False
         self.metrics = SchedulerMetrics(
@@ -137,7 +137,7 @@ class Scheduler:
             self._api, self.config.lease_namespace, self.config.lease_name, on_started_leading=self._started_leading,
             lease_duration_ns=self.config.lease_duration_ns, renew_deadline_ns=self.config.renew_deadline_ns,
             retry_period_ns=self.config.retry_period_ns,
-        )  # fmt: skip
+        )
         await self._elector.run()
         # As in Kubernetes, the process exits and starts again, because its cache may be outdated.
         self._process.log("Leaderelection lost", level="error")
@@ -291,7 +291,7 @@ class Scheduler:
                 decided = decide(
                     pod, snapshot, framework, draws.again(), start=self._start, percentage=percentage,
                     extenders=extenders,
-                )  # fmt: skip
+                )
             except AnswerNeeded as asked:
                 extenders.answer(asked.question, await self._extender_client.ask(asked.question))
                 continue

@@ -142,13 +142,13 @@ def _decide(cycle: _Cycle, percentage: int) -> Decision:
 def _found(
     cycle: _Cycle, plan: _PreparedFilters, verdicts: list[NodeVerdict], selected: str | None = None,
     skipped: tuple[tuple[str, str], ...] = (), **more: Any,
-) -> Decision:  # fmt: skip
+) -> Decision:
     """The decision after checking nodes; ``skipped`` are plugins other than filters."""
     pod, all_nodes, evaluated = cycle.pod, len(cycle.snapshot.nodes), len(verdicts)
     return Decision(
         pod.key, pod.uid, selected, (*verdicts, *plan.excluded), all_nodes, evaluated,
         next_start=(cycle.start + evaluated) % all_nodes, skipped=plan.skipped_filters + skipped, **more,
-    )  # fmt: skip
+    )
 
 
 def _nowhere(cycle: _Cycle, plan: _PreparedFilters, search: _Search) -> Decision:
@@ -226,7 +226,7 @@ def _choose(cycle: _Cycle, plan: _PreparedFilters, search: _Search) -> Decision:
     return _found(
         cycle, plan, verdicts, selected, scored.skipped, feasible=len(feasible),
         tied=tuple(tied) if len(tied) > 1 else (),
-    )  # fmt: skip
+    )
 
 
 @dataclass(slots=True)

@@ -75,7 +75,7 @@ class SchedulingDecision(TraceEvent):
             {"node": each.node, "filters": text(each.filters), "scores": text(each.scores), "total": each.total,
              "remedies": each.remedies}
             for each in self.nodes
-        ]  # fmt: skip
+        ]
         return TraceEvent.line(replace(self, nodes=nodes), plain)
 
 

@@ -40,7 +40,7 @@ MAX_EXTENDER_SCORE = 10
 _PER_POINT = MAX_NODE_SCORE // MAX_EXTENDER_SCORE
 _ANYTHING = Action.ADD | Action.DELETE | Action.UPDATE | Action.UPDATE_LABELS | Action.UPDATE_TAINTS | (
     Action.UPDATE_ALLOCATABLE | Action.UPDATE_TOLERATIONS | Action.UPDATE_RESOURCES | Action.UPDATE_GATES
-)  # fmt: skip
+)
 HINTS = tuple(
     EventHint(resource, _ANYTHING, lambda pod, event: True)
     for resource in (NODE, ASSIGNED_POD, UNSCHEDULED_POD, NAMESPACE, CLAIM, VOLUME, STORAGE_CLASS)
@@ -302,7 +302,7 @@ def _preemption(extender: ExtenderConfig, pod: PodInfo, candidates: Mapping[str,
     return {
         "Pod": pod.object, "NodeNameToVictims": None if meta else victims,
         "NodeNameToMetaVictims": victims if meta else None,
-    }  # fmt: skip
+    }
 
 
 def _agreed(extender: ExtenderConfig, found: Any, asked: Mapping[str, Victims]) -> dict[str, Victims]:

@@ -93,7 +93,7 @@ class Framework:
     __slots__ = (
         "binds", "called", "filters", "gates", "hints", "percentage", "permits", "plugins", "post_binds",
         "post_filters", "pre_binds", "profile", "queue_sorts", "reserves", "scores", "weights",
-    )  # fmt: skip
+    )
 
     def __init__(
         self,

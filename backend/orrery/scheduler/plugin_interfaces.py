@@ -22,7 +22,7 @@ MAX_NODE_SCORE = 100
 POINTS = (
     "PreEnqueue", "QueueSort", "PreFilter", "Filter", "PostFilter", "PreScore", "Score", "NormalizeScore", "Reserve",
     "Permit", "PreBind", "Bind", "PostBind",
-)  # fmt: skip
+)
 """All extension points, in order (kube-scheduler framework)."""
 DEFAULT_PROFILE = "default-scheduler"
 

@@ -159,7 +159,7 @@ class SchedulingQueue:
         return (
             uid in self._unschedulable or uid in self._active.members or uid in self._backoff.members
             or uid in self._errors.members
-        )  # fmt: skip
+        )
 
     def add(self, pod: PodInfo, now: int, cause: Cause = NO_CAUSE) -> None:
         """Adds a new Pod to the active queue."""

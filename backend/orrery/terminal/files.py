@@ -310,7 +310,7 @@ class SessionFiles:
         if directory == "/":
             found |= {path[1:]: DirectoryEntry(path[1:], 4096, True) for path in WRITABLE}
         for path in (*(f"{each}/" for each in self._made if each.startswith(f"{directory.rstrip('/')}/")),
-                     *self.below(directory)):  # fmt: skip
+                     *self.below(directory)):
             name, slash, _ = path[len(directory.rstrip("/")) + 1 :].partition("/")
             if slash:
                 found[name] = DirectoryEntry(name, 4096, True)

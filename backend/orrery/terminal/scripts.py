@@ -51,7 +51,7 @@ _MORE = (
     "basename", "dirname", "printenv", "expr",
     "fold", "nl", "rev", "tac", "egrep", "fgrep", "more", "md5sum", "sha1sum", "sha512sum", "nohup", "time", "yes",
     "readlink", "realpath", "rmdir", "stat", "sudo", "apparmor_parser", "aa-status", "nproc", "lscpu",
-)  # fmt: skip
+)
 _OWN = ("env", "set", "declare")  # those that print or set the session's variables, when in a script
 _PROGRAMS = ("head", *_SUMMARIES, *_SHELL_SUMMARIES, *_MORE, *_OWN)
 _HOST = ImageProfile(NODE_IMAGE.name, 0, base="scratch", tools=_PROGRAMS)
@@ -150,7 +150,7 @@ class _Surroundings:
         context = Context(
             state.services.kernel, host.name, host.ip, _HostFiles(state.files), _HOST, host.wall_ns, _no_client,
             commands=dict.fromkeys((*names, *state.aliases), self.run), directory=state.files.directory,
-        )  # fmt: skip
+        )
         if (node := state.services.pods.nodes.get(host.name)) is not None:
             context = replace(context, profiles=node.machine.profiles, hardware=node.machine.hardware)
         shell = Shell(context, {}, "-sh")
@@ -187,7 +187,7 @@ class _Surroundings:
             self._invocation, arguments=tuple(words[1:]), process=process,
             stdout=partial(write, io.out), stderr=partial(write, io.err),
             stdin=self._input(tool, io), is_terminal=self._invocation.is_terminal and io.out is self.io.out,
-        )  # fmt: skip
+        )
         command = launch(state, name, tool, call, lambda: None)
         try:
             await command.task.finished.wait()

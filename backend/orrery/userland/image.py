@@ -110,13 +110,13 @@ def _frozen(value: Any) -> Any:
 def _server(name: str, mib: int, cmd: str, ports: tuple[int, ...], ready_ms: int, **more: Any) -> ImageProfile:
     return ImageProfile(
         name, mib * MIB, cmd=tuple(cmd.split()), ports=ports, ready_ns=ready_ms * 1_000_000, **more,
-    )  # fmt: skip
+    )
 
 
 def _general(name: str, mib: int, cmd: str, clients: str, **more: Any) -> ImageProfile:
     return ImageProfile(
         name, mib * MIB, cmd=(cmd,), server=False, shell=True, ready_ns=0, clients=tuple(clients.split()), **more,
-    )  # fmt: skip
+    )
 
 
 _NGINX = (
@@ -150,7 +150,7 @@ def _mysql(name: str, mib: int, cmd: str, ready_ms: int, prefix: str, **more: An
 _REDIS_LOG = (
     "1:C {time} * oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo", "1:M {time} * Running mode=standalone, port=6379.",
     "1:M {time} * Server initialized", "1:M {time} * Ready to accept connections tcp",
-)  # fmt: skip
+)
 _SAMPLES = ("gcr.io/google-samples", "us-docker.pkg.dev/google-samples/containers/gke")
 PAUSE = "registry.k8s.io/pause:3.10.1"
 
@@ -296,7 +296,7 @@ CATALOGUE: tuple[ImageProfile, ...] = (
                  ready_ns=100_000_000, base="scratch"),
     ImageProfile("docker.io/vish/stress", 4 * MIB, entrypoint=("/stress",), server=False, shell=True, ready_ns=0,
                  base="scratch", tools=("stress",)),
-)  # fmt: skip
+)
 
 
 def find(reference: Reference, catalogue: Sequence[ImageProfile] = CATALOGUE) -> ImageProfile | None:
@@ -351,4 +351,4 @@ def layers_of(reference: Reference, size_bytes: int) -> tuple[tuple[str, int], .
         (f"sha256:{hashlib.sha256(f'{reference.name}:{reference.tag}/{index}'.encode()).hexdigest()}",
          max(1, size_bytes * share // 100))
         for index, share in enumerate(shares)
-    )  # fmt: skip
+    )

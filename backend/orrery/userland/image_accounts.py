@@ -92,7 +92,7 @@ _OWN = {
     "controller": "www-data 101 101 /usr/local/nginx /sbin/nologin",
     "kubernetes-zookeeper": "zookeeper 1000 1000 /home/zookeeper /bin/sh",
     "agnhost": "user-defined-in-image 1000 1000 /home/user-defined-in-image /bin/ash",
-}  # fmt: skip
+}
 _LEAVE_ROOT = ("redis", "postgres", "mysql", "mariadb", "mongo", "rabbitmq")
 _OWN_GROUPS = {"agnhost": "group-defined-in-image:50000=user-defined-in-image"}
 

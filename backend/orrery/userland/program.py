@@ -34,7 +34,7 @@ PROGRAMS: Mapping[str, tuple[int, ...]] = {
     "csi-snapshotter": (8083,), "snapshot-controller": (8080,), "alertmanager": (9093,), "pager": (8080,),
     "node-problem-detector": (20256,), "cloud-controller-manager": (10258,),
     "pod-certificate-signer": (), "gateway-controller": (), "proxy-server": (), "proxy-agent": (),
-}  # fmt: skip
+}
 """By the name of the executable: the ports at which its health can be asked."""
 
 

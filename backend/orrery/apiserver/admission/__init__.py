@@ -46,7 +46,7 @@ from orrery.apiserver.admission import (
 from orrery.apiserver.admission.plugin import CONNECT, CREATE, DELETE, UPDATE, AdmissionPlugin, Write
 
 __all__ = ["CONNECT", "CREATE", "DELETE", "PLUGINS", "UPDATE", "AdmissionPlugin", "Write", "mutating", "needed",
-           "validating"]  # fmt: skip
+           "validating"]
 
 PLUGINS: tuple[AdmissionPlugin, ...] = (
     namespace_autoprovision.PLUGIN,
@@ -106,7 +106,7 @@ def needed(write: Write, plugins: tuple[AdmissionPlugin, ...]) -> list[Admission
     return [
         each for each in plugins
         if not each.needs or (kind := kinds[each.needs]).objects or kind.unreadable or each.needs in static
-    ]  # fmt: skip
+    ]
 
 
 @cache

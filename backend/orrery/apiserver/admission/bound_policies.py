@@ -65,11 +65,11 @@ def params_of(write: Write, spec: Fields, reference: Fields | None) -> list[Docu
     resource = server.kinds.by_kind(kind["apiVersion"], kind["kind"])
     if resource is None:
         raise Misconfigured(f"failed to configure policy: failed to find resource referenced by paramKind: "
-                             f"'{kind['apiVersion']}, Kind={kind['kind']}'")  # fmt: skip
+                             f"'{kind['apiVersion']}, Kind={kind['kind']}'")
     namespace = reference.get("namespace") or write.exchange.info.namespace if resource.namespaced else ""
     if reference.get("namespace") and not resource.namespaced:
         raise Misconfigured("failed to configure binding: paramRef.namespace must not be provided for a "
-                            "cluster-scoped `paramKind`")  # fmt: skip
+                            "cluster-scoped `paramKind`")
     found: list[Document | None] = []
     if reference.get("name"):
         one = server.cacher.find(resource, namespace, reference["name"])
@@ -79,7 +79,7 @@ def params_of(write: Write, spec: Fields, reference: Fields | None) -> list[Docu
         found = [one for one in server.cacher.listed(resource, namespace) if selector.matches(meta(one).get("labels"))]
     if not found and reference.get("parameterNotFoundAction") == "Deny":
         raise Misconfigured("failed to configure binding: no params found for policy binding with `Deny` "
-                             "parameterNotFoundAction")  # fmt: skip
+                             "parameterNotFoundAction")
     return found
 
 

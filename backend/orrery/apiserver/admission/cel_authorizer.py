@@ -60,7 +60,7 @@ class CelAuthorizer:
             raise CelError(f"no such key: {name}")
         info = self._exchange.info
         return self.asking(group=info.group, resource=info.plural, subresource=info.subresource,
-                           namespace=info.namespace, name=info.name)  # fmt: skip
+                           namespace=info.namespace, name=info.name)
 
     def asking(self, **more: str) -> CelAuthorizer:
         """The same question with more details."""

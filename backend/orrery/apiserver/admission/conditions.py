@@ -47,7 +47,7 @@ def request_of(write: Write, uid: str = "") -> Document:
         "name": named, "namespace": info.namespace if resource.namespaced else "", "operation": write.operation,
         "userInfo": exchange.identity.document(), "object": write.new, "oldObject": write.old,
         "dryRun": exchange.dry_run,
-    }  # fmt: skip
+    }
     if write.operation in _OPTIONS:
         query = exchange.request.query
         options: Document = {name: query[name] for name in ("fieldManager", "fieldValidation") if query.get(name)}
@@ -65,7 +65,7 @@ def variables_of(write: Write) -> dict[str, Any]:
         "object": write.new, "oldObject": write.old, "request": request,
         "namespaceObject": target_of(write).namespace,
         "authorizer": CelAuthorizer(write.exchange, write.exchange.identity, {}),
-    }  # fmt: skip
+    }
 
 
 async def all_hold(

@@ -22,4 +22,4 @@ async def _validate(write: Write) -> None:
 PLUGIN = AdmissionPlugin(
     "DenyServiceExternalIPs", lambda operation, what: operation in (CREATE, UPDATE) and what == "services",
     validate=_validate, default=False,
-)  # fmt: skip
+)

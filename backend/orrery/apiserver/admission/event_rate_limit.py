@@ -66,4 +66,4 @@ def _accepts(limit: dict[str, Any], buckets: Buckets, key: str, now_ns: int) -> 
 PLUGIN = AdmissionPlugin(
     NAME, lambda operation, what: operation in (CREATE, UPDATE) and what == "events", validate=_validate,
     default=False,
-)  # fmt: skip
+)

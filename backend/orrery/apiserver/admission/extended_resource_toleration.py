@@ -24,4 +24,4 @@ async def _admit(write: Write) -> None:
 PLUGIN = AdmissionPlugin(
     "ExtendedResourceToleration", lambda operation, what: operation in (CREATE, UPDATE) and what == "pods",
     admit=_admit, default=False,
-)  # fmt: skip
+)

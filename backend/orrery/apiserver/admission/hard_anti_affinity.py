@@ -26,4 +26,4 @@ async def _validate(write: Write) -> None:
 PLUGIN = AdmissionPlugin(
     "LimitPodHardAntiAffinityTopology", lambda operation, what: operation in (CREATE, UPDATE) and what == "pods",
     validate=_validate, default=False,
-)  # fmt: skip
+)

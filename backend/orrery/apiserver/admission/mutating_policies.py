@@ -75,4 +75,4 @@ def _denied(write: Write, policy: Document, binding: Document, why: str) -> Stat
 PLUGIN = AdmissionPlugin(
     "MutatingAdmissionPolicy", lambda operation, what: operation != DELETE, admit=_admit,
     needs=MUTATINGADMISSIONPOLICYBINDINGS.plural,
-)  # fmt: skip
+)

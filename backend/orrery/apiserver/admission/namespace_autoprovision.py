@@ -23,4 +23,4 @@ async def _admit(write: Write) -> None:
 PLUGIN = AdmissionPlugin(
     "NamespaceAutoProvision", lambda operation, what: operation == CREATE and "/" not in what, admit=_admit,
     default=False,
-)  # fmt: skip
+)

@@ -16,7 +16,7 @@ HANDLED = {
     "leases": (CREATE,), "csinodes": (CREATE,), "resourceslices": (CREATE, DELETE),
     "certificatesigningrequests": (CREATE,), "persistentvolumeclaims/status": (UPDATE,),
     "serviceaccounts/token": (CREATE,),
-}  # fmt: skip
+}
 _OF_KUBELETS = ("kubernetes.io/kubelet-serving", "kubernetes.io/kube-apiserver-client-kubelet")
 _OF_CLAIMS = ("capacity", "conditions", "allocatedResources", "allocatedResourceStatuses")
 _AUDIENCE = "request-serviceaccounts-token-audience"

@@ -17,7 +17,7 @@ _OF_KUBELETS = (
     "topology.kubernetes.io/region", "failure-domain.beta.kubernetes.io/zone",
     "failure-domain.beta.kubernetes.io/region", "beta.kubernetes.io/instance-type", "beta.kubernetes.io/os",
     "beta.kubernetes.io/arch",
-)  # fmt: skip
+)
 
 _OF_OTHERS = {
     "resourceClaimStatuses": "resource claim statues",  # as Kubernetes spells it
@@ -75,7 +75,7 @@ def _why_not(write: Write, node: str) -> str:
     if write.operation == UPDATE:
         changed = (why for field, why in _OF_OTHERS.items() if dig(write.old, "status", field) != dig(
             write.new, "status", field
-        ))  # fmt: skip
+        ))
         return next((f'node "{node}" cannot update {why}' for why in changed), "")
     return ""
 
@@ -132,7 +132,7 @@ def _reference(pod: Document, node: str) -> str:
         "clustertrustbundles": any("clusterTrustBundle" in one for one in sources),
         "persistentvolumeclaims": any(used_by(pod, "persistentvolumeclaims")),
         "resourceclaims": spec.get("resourceClaims"),
-    }  # fmt: skip
+    }
     what = next((what for what, used in found.items() if used), "")
     return f'node "{node}" can not create pods that reference {what}' if what else ""
 

@@ -29,12 +29,12 @@ async def _validate(write: Write) -> None:
             raise write.refusal(
                 f"cannot set blockOwnerDeletion in this case because cannot find RESTMapping for APIVersion "
                 f"{owner.get('apiVersion')} Kind {owner.get('kind')}"
-            )  # fmt: skip
+            )
         namespace = info.namespace if kind.namespaced else ""
         if not await _may(write, RequestInfo("update", "", kind, "finalizers", namespace, owner.get("name", ""))):
             raise write.refusal(
                 "cannot set blockOwnerDeletion if an ownerReference refers to a resource you can't set finalizers on: "
-            )  # fmt: skip
+            )
 
 
 async def _may(write: Write, info: RequestInfo) -> bool:

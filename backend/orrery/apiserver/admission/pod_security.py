@@ -30,7 +30,7 @@ _TEMPLATE = ("spec", "template")
 _TEMPLATES = {
     "replicationcontrollers": _TEMPLATE, "replicasets": _TEMPLATE, "deployments": _TEMPLATE, "statefulsets": _TEMPLATE,
     "daemonsets": _TEMPLATE, "jobs": _TEMPLATE, "cronjobs": ("spec", "jobTemplate", *_TEMPLATE),
-}  # fmt: skip
+}
 
 
 async def _validate(write: Write) -> None:
@@ -67,7 +67,7 @@ def _exemption(write: Write) -> str:
     for field, kind, value in (
         ("namespaces", "namespace", write.exchange.info.namespace), ("usernames", "user", write.exchange.identity.name),
         ("runtimeClasses", "runtimeClass", runtime),
-    ):  # fmt: skip
+    ):
         if value in (exempt.get(field) or ()):
             return kind
     return ""
@@ -125,7 +125,7 @@ def _existing(write: Write, policy: SecurityLevel) -> list[str]:
         f'existing pods in namespace "{namespace}" violate the new PodSecurity enforce level "{policy}"',
         *sorted(f"{min(names)}{more.get(len(names), f' (and {len(names) - 1} other pods)')}: {reasons}"
                 for reasons, names in pods.items()),
-    ]  # fmt: skip
+    ]
 
 
 def _handles(operation: str, what: str) -> bool:

@@ -43,7 +43,7 @@ async def _validate(write: Write) -> None:
         raise StatusError.of(500, "", (
             "pod tolerations (possibly merged with namespace default tolerations) conflict with its "
             f"{scope} whitelist"
-        ))  # fmt: skip
+        ))
 
 
 def _configured(write: Write, field: str) -> list[Toleration]:
@@ -71,4 +71,4 @@ async def _of_namespace(write: Write, annotation: str) -> list[Toleration] | Non
 PLUGIN = AdmissionPlugin(
     NAME, lambda operation, what: operation in (CREATE, UPDATE) and what == "pods", admit=_admit, validate=_validate,
     default=False,
-)  # fmt: skip
+)

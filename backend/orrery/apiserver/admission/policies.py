@@ -50,7 +50,7 @@ async def _validate(write: Write) -> None:
                 audited.append({
                     "message": failure.message, "policy": name_of(policy), "binding": name_of(binding),
                     "expressionIndex": failure.place, "validationActions": list(actions),
-                })  # fmt: skip
+                })
     if audited:
         exchange.annotations[_FAILURES] = orjson.dumps(audited).decode()
 
@@ -119,4 +119,4 @@ def _denied(write: Write, policy: Document, binding: Document, failure: FailedEx
 PLUGIN = AdmissionPlugin(
     "ValidatingAdmissionPolicy", lambda operation, what: True, validate=_validate,
     needs=VALIDATINGADMISSIONPOLICYBINDINGS.plural,
-)  # fmt: skip
+)

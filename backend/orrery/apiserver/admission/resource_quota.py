@@ -24,7 +24,7 @@ NAME, LIMITED = "ResourceQuota", "limitedResources"
 TRIES = 20
 _UPDATED = (  # a new version may use more
     "services", "persistentvolumeclaims", "persistentvolumeclaims/status", "resourceclaims", "pods", "pods/resize",
-)  # fmt: skip
+)
 
 Usage = Mapping[str, str]
 
@@ -102,12 +102,12 @@ def _check_limits(
     chosen = [
         scope["scopeName"] for quota in found for scope in quotas.scopes_of(quota)
         if quotas.in_scope(scope, resource, write.obj)
-    ]  # fmt: skip
+    ]
     missing = [
         f"{{{scope['scopeName']} {scope['operator']} [{' '.join(scope.get('values') or ())}]}}"
         for each in limits for scope in each.get("matchScopes") or ()
         if quotas.in_scope(scope, resource, write.obj) and scope["scopeName"] not in chosen
-    ]  # fmt: skip
+    ]
     if missing:
         raise StatusError.of(500, "", f"insufficient quota to match these scopes: [{' '.join(missing)}]")
 

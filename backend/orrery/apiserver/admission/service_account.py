@@ -30,7 +30,7 @@ _VOLUME = {"projected": {"defaultMode": 0o644, "sources": [
     {"downwardAPI": {"items": [
         {"path": "namespace", "fieldRef": {"apiVersion": "v1", "fieldPath": "metadata.namespace"}},
     ]}},
-]}}  # fmt: skip
+]}}
 _LOOKUPS = 10
 _LOOKUP_PAUSE_NS = 100 * MILLISECOND
 
@@ -116,7 +116,7 @@ def with_token(pod: Document) -> Document:
             one if any(each.get("mountPath") == TOKEN_PATH for each in one.get("volumeMounts") or ())
             else {**one, "volumeMounts": [*(one.get("volumeMounts") or ()), mount]}
             for one in listed
-        ]  # fmt: skip
+        ]
         if changed[field] == listed:
             del changed[field]
     if not changed:

@@ -180,6 +180,6 @@ MUTATING = AdmissionPlugin(
 VALIDATING = AdmissionPlugin(
     "ValidatingAdmissionWebhook", lambda operation, what: True, validate=_validate,
     needs=VALIDATINGWEBHOOKCONFIGURATIONS.plural,
-)  # fmt: skip
+)
 
 __all__ = ["MUTATING", "VALIDATING"]

@@ -100,7 +100,7 @@ class Auditor:
         name = info.name if self._names_objects else ""
         path = info.path if info.resource is None else ""
         key = (stage, user.name, user.groups, info.verb, info.group, info.plural, info.subresource, info.namespace,
-               name, path)  # fmt: skip
+               name, path)
         rule = self._rules.get(key)
         if rule is None:
             if len(self._rules) >= MAX_RULES:

@@ -99,6 +99,6 @@ USUAL = AuditPolicy((
     AuditRule(METADATA, verbs=READS),
     AuditRule(REQUEST, resources=(AuditedResources("", ("pods", "pods/*")),)),
     AuditRule(METADATA),
-), omitted=(RECEIVED,))  # fmt: skip
+), omitted=(RECEIVED,))
 """Without --audit-policy-file: writes to Pods with their body, everything else without. Health checks, leases, Events
 and reads by the system's own components are left out."""

@@ -60,7 +60,7 @@ class AccountTokens:
         private: dict[str, Any] = {
             "namespace": namespace_of(account), "serviceaccount": {"name": name_of(account), "uid": uid_of(account)},
             **{kind: {"name": name_of(obj), "uid": uid_of(obj)} for kind, obj in bound.items()},
-        }  # fmt: skip
+        }
         expires_s = now_s + lifetime_s
         if lifetime_s == COMPATIBLE_S and "pod" in bound and list(audiences) == [self.issuer]:
             private["warnafter"] = expires_s
@@ -69,7 +69,7 @@ class AccountTokens:
             "aud": list(audiences), "exp": expires_s, "iat": now_s, "iss": self.issuer, "jti": process.random.uuid(),
             "kubernetes.io": dict(sorted(private.items())), "nbf": now_s,
             "sub": f"{ACCOUNT_PREFIX}{namespace_of(account)}:{name_of(account)}",
-        }  # fmt: skip
+        }
         return IssuedToken(tokens.signed(claims, self._key), now_s + lifetime_s)
 
     def is_own(self, token: str) -> bool:

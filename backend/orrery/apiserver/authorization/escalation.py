@@ -26,7 +26,7 @@ _OF_THE_COLLECTOR = ("ownerReferences", "finalizers", "managedFields")
 _POLICIES = (
     "validatingadmissionpolicies", "validatingadmissionpolicybindings", "mutatingadmissionpolicies",
     "mutatingadmissionpolicybindings",
-)  # fmt: skip
+)
 
 
 async def check(exchange: Exchange, new: Document, old: Document | None) -> None:

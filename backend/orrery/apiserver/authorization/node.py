@@ -40,7 +40,7 @@ class NodeAuthorizer:
             "persistentvolumes": self._single, "volumeattachments": self._single,
             "serviceaccounts": self._token, "leases": _lease, "csinodes": _csi_node, "pods": self._pod, "nodes": _node,
             "resourceclaims": self._single,
-        }  # fmt: skip
+        }
 
     def decide(self, request: Attributes) -> AuthorizationDecision:
         """Allowed, or no opinion with the reason."""
@@ -132,7 +132,7 @@ class NodeAuthorizer:
         return plural == "secrets" and any(
             self._has_path(node, "persistentvolumes", "", name_of(volume))
             for volume in self._source.indexed(PERSISTENTVOLUMES, _by_secret, f"{namespace}/{name}")
-        )  # fmt: skip
+        )
 
 
 def _by_secret(volume: Document) -> list[str]:

@@ -96,7 +96,7 @@ def _causes(one: Mapping[str, Any], path: str, *, is_field: bool) -> list[Status
     if not is_field:
         causes += [invalid(f"{path}.key", key, problem) for problem in names.qualified(key)]
         causes += [invalid(f"{path}.values[{index}]", value, problem)
-                   for index, value in enumerate(values) for problem in names.label_value(value)]  # fmt: skip
+                   for index, value in enumerate(values) for problem in names.label_value(value)]
     return causes
 
 

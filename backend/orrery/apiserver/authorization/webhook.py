@@ -49,7 +49,7 @@ class WebhookAuthorizer:
         review = {
             "kind": SUBJECTACCESSREVIEWS.kind, "apiVersion": SUBJECTACCESSREVIEWS.api_version, "metadata": {},
             "spec": _spec(attributes),
-        }  # fmt: skip
+        }
         answer = await call_service(
             self._server, self._service.reference, "POST", self._service.path, review, direct=True
         )
@@ -72,6 +72,6 @@ def _spec(attributes: Attributes) -> Document:
     target = {
         "namespace": info.namespace, "verb": info.verb, "group": info.group, "version": info.version,
         "resource": info.plural, "subresource": info.subresource, "name": info.name,
-    }  # fmt: skip
+    }
     selectors = attributes.selectors.document()
     return {**spec, "resourceAttributes": {key: value for key, value in target.items() if value} | selectors}

@@ -126,7 +126,7 @@ class _Election:
             await self._api.create(LEASES, {
                 "apiVersion": LEASES.api_version, "kind": LEASES.kind,
                 "metadata": {"name": name, "namespace": namespace}, "spec": {**term, "strategy": strategy},
-            })  # fmt: skip
+            })
             self._process.log(f'Created lease {namespace}/{name} for "{holder}"')
             return
         spec = {**(found.get("spec") or {}), "strategy": strategy}

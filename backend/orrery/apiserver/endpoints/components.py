@@ -37,4 +37,4 @@ def _component(name: str, problem: str) -> Document:
     return {
         "kind": COMPONENTSTATUSES.kind, "apiVersion": COMPONENTSTATUSES.api_version, "metadata": {"name": name},
         "conditions": [condition],
-    }  # fmt: skip
+    }

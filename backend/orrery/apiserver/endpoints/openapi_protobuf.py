@@ -104,7 +104,7 @@ _PLAIN = {"required": (1, _text), "in": (2, _text), "description": (3, _text), "
 _QUERY: Fields = {**_PLAIN, "type": (6, _text), "uniqueItems": (20, _text)}
 _PATH: Fields = {**_PLAIN, "type": (5, _text), "uniqueItems": (19, _text)}
 _BODY: Fields = {"description": (1, _text), "name": (2, _text), "in": (3, _text), "required": (4, _text),
-                 "schema": (5, _schema)}  # fmt: skip
+                 "schema": (5, _schema)}
 
 
 def _parameter(value: Mapping[str, Any]) -> bytes:

@@ -68,7 +68,7 @@ def _issuer(exchange: Exchange) -> ApiResponse:
         "issuer": accounts.issuer, "jwks_uri": f"https://{exchange.server.address}:6443{_ISSUER_KEYS}",
         "response_types_supported": ["id_token"], "subject_types_supported": ["public"],
         "id_token_signing_alg_values_supported": [tokens.ALGORITHM],
-    })  # fmt: skip
+    })
 
 
 def _discovery(exchange: Exchange) -> ApiResponse:

@@ -57,9 +57,9 @@ def _status(exchange: Exchange) -> tuple[Document, list[str]]:
     fields = {
         "startTime": format_time(server.started_wall_ns), "uptimeSeconds": up_s, "binaryVersion": binary,
         "emulationVersion": emulated, "paths": list(_LISTED),
-    }  # fmt: skip
+    }
     return fields, [
         f"Started: {started[:-4]}UTC {started[-4:]}",
         f"Up: {up_s // 3600} hr {up_s // 60 % 60:02} min {up_s % 60:02} sec",
         f"Binary version: {binary}", f"Emulation version: {emulated}", f"Paths: {' '.join(_LISTED)}",
-    ]  # fmt: skip
+    ]

@@ -150,7 +150,7 @@ def _order(services: Sequence[Document]) -> tuple[tuple[str, str], ...]:
     highest = {one["group"]: one["groupPriorityMinimum"] for one in sorted(specs, key=_GROUP_PRIORITY)}
     specs.sort(key=lambda one: (
         -highest[one["group"]], one["group"], -one["versionPriority"], version_order(one["version"]),
-    ))  # fmt: skip
+    ))
     return ((APISERVICES.group, APISERVICES.version), *((one["group"], one["version"]) for one in specs))
 
 
@@ -160,7 +160,7 @@ async def _follow_custom_kinds(server: ApiServer) -> None:
         f"{version['name']}.{crd['spec']['group']}": (crd["spec"]["group"], version["name"])
         for crd in server.cacher.listed(CUSTOMRESOURCEDEFINITIONS) if condition_is_true(crd, ESTABLISHED)
         for version in crd["spec"]["versions"] if version["served"]
-    }  # fmt: skip
+    }
     for name, (group, version) in wanted.items():
         if server.cacher.find(APISERVICES, "", name) is None:
             made = api_services.local(group, version)
@@ -168,7 +168,7 @@ async def _follow_custom_kinds(server: ApiServer) -> None:
             made = server.strategy(APISERVICES).prepare_for_create({
                 "kind": APISERVICES.kind, "apiVersion": APISERVICES.api_version, **made,
                 "metadata": {**made["metadata"], **identity},
-            })  # fmt: skip
+            })
             try:
                 await server.storage.create(APISERVICES, "", name, made, quiet=True)
             except KeyTaken:
@@ -248,7 +248,7 @@ def _kinds(
             subresources=tuple(below.get(one["name"], ())), served_by=where,
         )
         for one in listed if "/" not in str(one["name"])
-    ]  # fmt: skip
+    ]
 
 
 async def _report(server: ApiServer, service: Document, reason: str, message: str) -> None:

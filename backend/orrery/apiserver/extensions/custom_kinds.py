@@ -105,11 +105,11 @@ async def _judge_names(server: ApiServer, crd: Document, others: Sequence[Docume
         (NAMES_ACCEPTED, not conflict[0], conflict[0] or "NoConflicts", conflict[1] or "no conflicts found"),
         (ESTABLISHED, established, "InitialNamesAccepted" if established else "NotAccepted",
          "the initial names have been accepted" if established else "not all names are accepted"),
-    ]  # fmt: skip
+    ]
     status = {
         **(crd.get("status") or {}), "acceptedNames": accepted,
         "conditions": _conditions(crd, conditions, server.process.timestamp()),
-    }  # fmt: skip
+    }
     if status == crd.get("status"):
         return
     try:

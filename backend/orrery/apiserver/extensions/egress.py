@@ -95,7 +95,7 @@ class Tunnel(Channel):
         config, end_ns = self._config, self._process.now_ns + DIAL_NS
         why = f"dial unix {config.socket}: connect: no such file or directory" if config.socket else (
             f"dial tcp {config.host}:{config.port}: connect: connection refused"
-        )  # fmt: skip
+        )
         while self._process.now_ns < end_ns:
             try:
                 return await attempt()

@@ -40,7 +40,7 @@ class RemoteWatch:
             address for one in slices if labels_of(one).get(_OF_SERVICE) == name
             for endpoint in one.get("endpoints") or () if dig(endpoint, "conditions", "ready", default=True)
             for address in endpoint.get("addresses") or ()
-        ]  # fmt: skip
+        ]
 
     def _note(self, change: Change) -> None:
         assert self._exchange.resource.served_by is not None

@@ -91,8 +91,8 @@ class StaticManifests:
         metrics.gauge(
             f"{_METRIC}automatic_reload_last_timestamp_seconds", f"Timestamp of the last automatic reload of {split}",
             *labels, read=lambda: self._reloaded_s,
-        )  # fmt: skip
+        )
         metrics.gauge(
             f"{_METRIC}last_config_info", "Information about the last applied admission manifest configuration.",
             *labels[1:], "hash", read=lambda: {(plugin, self._id, text): 1 for plugin, text in self._hashes.items()},
-        )  # fmt: skip
+        )

@@ -46,7 +46,7 @@ class TooManyRequests(StatusError):
         self._headers = {
             "Content-Type": "text/plain; charset=utf-8", "Retry-After": str(retry_after_s),
             "X-Content-Type-Options": "nosniff",
-        }  # fmt: skip
+        }
 
     def response(self) -> ApiResponse:
         return ApiResponse(429, f"{self.message}\n", self._headers)
@@ -199,7 +199,7 @@ class FlowControl:
         self._shown[level.name] = state
         self._process.emit(PriorityLevelChanged(
             level=level.name, seats=level.in_use, limit=level.limit, waiting=level.waiting, rejected=level.rejected,
-        ), follow=False)  # fmt: skip
+        ), follow=False)
         if not level.in_use:
             del self._shown[level.name]
 

@@ -11,7 +11,7 @@ PATH = "/debug/api_priority_and_fairness/dump_priority_levels"
 _TITLES = (
     "PriorityLevelName", "ActiveQueues", "IsIdle", "IsQuiescing", "WaitingRequests", "ExecutingRequests",
     "DispatchedRequests", "RejectedRequests", "TimedoutRequests", "CancelledRequests",
-)  # fmt: skip
+)
 
 
 def priority_levels(control: FlowControl) -> str:

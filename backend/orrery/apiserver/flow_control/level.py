@@ -35,7 +35,7 @@ class Ticket:
 
     __slots__ = (
         "arrived_ns", "begun", "hand", "level", "lingers_ns", "queue", "schema", "seats", "served", "started_ns",
-    )  # fmt: skip
+    )
 
     def __init__(self, level: PriorityLevel, hand: Sequence[int], seats: int, lingers_ns: int, now_ns: int) -> None:
         self.level = level

@@ -30,17 +30,17 @@ class FlowMetrics:
         self._rejected = metrics.counter(
             f"{_PREFIX}_rejected_requests_total", "Number of requests rejected by API Priority and Fairness subsystem",
             *_BOTH, "reason",
-        )  # fmt: skip
+        )
         self._waits = metrics.histogram(
             f"{_PREFIX}_request_wait_duration_seconds", "Length of time a request spent waiting in its queue", *_BOTH,
             "execute", bounds=_WAITS_S,
-        )  # fmt: skip
+        )
         self._dispatched = metrics.counter(
             f"{_PREFIX}_dispatched_requests_total",
             "Number of requests executed by API Priority and Fairness subsystem", *_BOTH,
-        )  # fmt: skip
+        )
         metrics.gauge(f"{_PREFIX}_current_inqueue_requests", "Number of requests currently pending in queues of the "
-                      "API Priority and Fairness subsystem", *_BOTH, read=lambda: self._waiting)  # fmt: skip
+                      "API Priority and Fairness subsystem", *_BOTH, read=lambda: self._waiting)
 
         def of_levels(attribute: str) -> Read:
             return lambda: {(level.name,): getattr(level, attribute) for level in control.levels.values()}
@@ -59,11 +59,11 @@ class FlowMetrics:
         metrics.gauge(
             f"{_PREFIX}_current_executing_requests", "Number of requests in initial (for a WATCH) or any (for a "
             "non-WATCH) execution stage", *_BOTH, read=lambda: executing(lambda ticket: 1),
-        )  # fmt: skip
+        )
         metrics.gauge(
             f"{_PREFIX}_current_executing_seats", "Concurrency (number of seats) occupied by the currently executing "
             "requests", *_BOTH, read=lambda: executing(lambda ticket: ticket.seats),
-        )  # fmt: skip
+        )
 
     def begun(self, flow: RequestFlow, waited_ns: int = 0) -> None:
         """A request has its seats."""

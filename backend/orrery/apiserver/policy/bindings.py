@@ -48,7 +48,7 @@ _NAMESPACED: tuple[tuple[str, str, Rules], ...] = (
     (_SYSTEM, _MANAGER, _ELECTION),
     (_SYSTEM, _SCHEDULER, _ELECTION),
     (_PUBLIC, _SIGNER, (rule(READ, "configmaps"), rule("update", "configmaps", names="cluster-info"), EVENTS)),
-)  # fmt: skip
+)
 _NAMESPACED_BINDINGS = (
     (_SYSTEM, f"system::{_READER}", _READER, ("user system:kube-controller-manager", "user system:kube-scheduler")),
     (_SYSTEM, _MANAGER, _MANAGER, (
@@ -60,7 +60,7 @@ _NAMESPACED_BINDINGS = (
     (_SYSTEM, _CLOUD, _CLOUD, ("account kube-system/cloud-provider",)),
     (_SYSTEM, _CLEANER, _CLEANER, ("account kube-system/token-cleaner",)),
     (_PUBLIC, _SIGNER, _SIGNER, ("account kube-system/bootstrap-signer",)),
-)  # fmt: skip
+)
 
 
 @cache
@@ -74,7 +74,7 @@ def _cluster_roles() -> Iterator[tuple[Resource, Document]]:
         selectors = [{"matchLabels": {f"{GROUP}/{label}": "true"}}]
         yield CLUSTERROLES, {
             "metadata": _metadata(name), "aggregationRule": {"clusterRoleSelectors": selectors}, "rules": None,
-        }  # fmt: skip
+        }
     controllers = {f"system:controller:{name}": rules for name, rules in CONTROLLER_ROLES.items()}
     for name, rules in (PEOPLE | COMPONENTS | controllers).items():
         yield CLUSTERROLES, {"metadata": _metadata(name), "rules": list(rules)}

@@ -12,7 +12,7 @@ _SIGNERS = {
     "legacy-unknown": "kubernetes.io/legacy-unknown", "kubelet-serving": "kubernetes.io/kubelet-serving",
     "kube-apiserver-client": "kubernetes.io/kube-apiserver-client",
     "kube-apiserver-client-kubelet": "kubernetes.io/kube-apiserver-client-kubelet",
-}  # fmt: skip
+}
 
 # What the Node authorizer allows a kubelet, within the limits of ``authorization/node.py``.
 NODE_RULES: Rules = (
@@ -134,5 +134,5 @@ COMPONENTS: dict[str, Rules] = {
     ),
     "system:kube-scheduler": _SCHEDULER,
     "system:cluster-trust-bundle-discovery": (rule(READ, "clustertrustbundles", _CERTIFICATES),),
-}  # fmt: skip
+}
 

@@ -21,7 +21,7 @@ def _workload(plural: str, groups: str, verbs: str) -> Rules:
     return (
         rule(verbs, plural, groups), rule("update", f"{plural}/status", groups),
         rule("update", f"{plural}/finalizers", groups),
-    )  # fmt: skip
+    )
 
 
 _WITHOUT_EVENTS: dict[str, Rules] = {
@@ -45,7 +45,7 @@ _WITHOUT_EVENTS: dict[str, Rules] = {
     "pod-garbage-collector": (
         rule("delete list watch", "pods"), rule(READ, "nodes"), rule("patch", "pods/status"),
     ),
-}  # fmt: skip
+}
 
 _WITH_EVENTS: dict[str, Rules] = {
     "attachdetach-controller": (
@@ -209,8 +209,8 @@ _WITH_EVENTS: dict[str, Rules] = {
         rule(READ, "persistentvolumeclaims"), rule(READ, "persistentvolumes"),
         rule("get list update watch", "volumeattributesclasses", _STORAGE),
     ),
-}  # fmt: skip
+}
 
 CONTROLLER_ROLES: dict[str, Rules] = {
     **_WITHOUT_EVENTS, **{name: (*rules, EVENTS) for name, rules in _WITH_EVENTS.items()},
-}  # fmt: skip
+}

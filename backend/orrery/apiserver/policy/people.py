@@ -13,7 +13,7 @@ AGGREGATED = {"admin": "aggregate-to-admin", "edit": "aggregate-to-edit", "view"
 PART_OF = {
     "edit": "aggregate-to-admin", "view": "aggregate-to-edit", "system:aggregate-to-admin": "aggregate-to-admin",
     "system:aggregate-to-edit": "aggregate-to-edit", "system:aggregate-to-view": "aggregate-to-view",
-}  # fmt: skip
+}
 
 _APPS = "daemonsets deployments deployments/rollback deployments/scale replicasets replicasets/scale"
 _OLD_APPS = f"{_APPS} ingresses networkpolicies replicationcontrollers/scale"
@@ -76,4 +76,4 @@ PEOPLE: dict[str, Rules] = {
         rule(READ, "ingresses ingresses/status networkpolicies", "networking.k8s.io"),
         rule(READ, "resourceclaims resourceclaims/status resourceclaimtemplates", "resource.k8s.io"),
     ),
-}  # fmt: skip
+}

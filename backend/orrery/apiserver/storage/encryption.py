@@ -72,7 +72,7 @@ class Encryption:
         self._rules = tuple(rules)
         self._providers = {  # by storage prefix; custom kinds are added when they are first seen
             resource.storage_prefix: self._chosen(resource.plural, resource.group) for resource in RESOURCES
-        } if self._rules else {}  # fmt: skip
+        } if self._rules else {}
 
     @property
     def is_used(self) -> bool:

@@ -38,12 +38,12 @@ async def create(exchange: Exchange) -> ApiResponse:
     issued = server.authenticator.accounts.issue(account, audiences, lifetime_s, bound)
     metadata = {
         "name": info.name, "namespace": info.namespace, "creationTimestamp": server.process.timestamp(),
-    }  # fmt: skip
+    }
     status = {"token": issued.token, "expirationTimestamp": format_time(issued.expires_s * SECOND)}
     return ApiResponse(201, {
         "kind": KIND, "apiVersion": VERSION, "metadata": metadata,
         "spec": {**spec, "audiences": audiences, "expirationSeconds": lifetime_s}, "status": status,
-    })  # fmt: skip
+    })
 
 
 def _check_lifetime(lifetime_s: int) -> None:

@@ -13,7 +13,7 @@ from orrery.machinery.objects import (
     node_name_of,
     set_condition,
     uid_of,
-)  # fmt: skip
+)
 from orrery.machinery.resources import PODS
 from orrery.machinery.validation import names
 from orrery.machinery.validation.causes import named, one_of

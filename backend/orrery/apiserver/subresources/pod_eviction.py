@@ -40,7 +40,7 @@ REFUSED = "Cannot evict pod as it would violate the pod's disruption budget."
 CONDITION = {
     "type": "DisruptionTarget", "status": "True", "reason": "EvictionByEvictionAPI",
     "message": "Eviction API: evicting",
-}  # fmt: skip
+}
 
 
 async def evict(exchange: Exchange) -> ApiResponse:

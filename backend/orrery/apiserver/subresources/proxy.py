@@ -80,7 +80,7 @@ async def _of_service(exchange: Exchange, service: Document, port: str) -> tuple
         (str(address["ip"]), int(each["port"]))
         for subset in (endpoints or {}).get("subsets") or () for each in subset.get("ports") or ()
         if each.get("name", "") == chosen.get("name", "") for address in subset.get("addresses") or ()
-    ]  # fmt: skip
+    ]
     if not ready:
         raise StatusError.service_unavailable(f'no endpoints available for service "{name}"')
     return ready[exchange.server.process.random.below(len(ready))]

@@ -83,7 +83,7 @@ async def scale(exchange: Exchange) -> ApiResponse:
         elif kind:
             wanted = patches.apply(kind, scale_of(old, custom), body, SCALE_VERSION, SCALE_KIND)
         write = Write(exchange, UPDATE, documents.decode(exchange, wanted, SCALE_VERSION, SCALE_KIND),
-                      scale_of(old, custom))  # fmt: skip
+                      scale_of(old, custom))
         await writing.mutate(write)
         exchange.stage = "validation"
         _check(exchange, write.obj, old)
@@ -157,4 +157,4 @@ _SCALES = Resource(
         NAME, Column("Desired", "How many replicas are wanted.", "integer"),
         Column("Available", "How many replicas there are.", "integer"), AGE,
     ),
-)  # fmt: skip
+)

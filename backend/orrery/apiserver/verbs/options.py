@@ -13,7 +13,7 @@ MANAGER_LONGEST = 128  # bytes
 _KINDS = {
     "create": "CreateOptions", "update": "UpdateOptions", "patch": "PatchOptions", "delete": "DeleteOptions",
     "deletecollection": "DeleteOptions",
-}  # fmt: skip
+}
 _VALIDATIONS = ("", IGNORE, STRICT, WARN)
 
 
@@ -44,7 +44,7 @@ def _of_manager(manager: str) -> list[StatusCause]:
     return causes + [
         invalid("fieldManager", manager, f"invalid character U+{ord(sign):04X} (at position {at})")
         for at, sign in enumerate(manager) if not is_printable(sign)
-    ]  # fmt: skip
+    ]
 
 
 def check_patch(exchange: Exchange, *, applies: bool) -> None:

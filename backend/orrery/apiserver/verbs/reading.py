@@ -161,7 +161,7 @@ def _check_options(exchange: Exchange, version: str, match: str) -> None:
         (match and not version, "is forbidden unless resourceVersion is provided"),
         (match and exchange.query("continue"), "is forbidden when continue is provided"),
         (match == "Exact" and version == "0", '"exact" is forbidden for resourceVersion "0"'),
-    ) if wrong]  # fmt: skip
+    ) if wrong]
     if match not in _MATCHES:
         causes.append(not_supported(field, match, _MATCHES))
     if exchange.query("sendInitialEvents"):

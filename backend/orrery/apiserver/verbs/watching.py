@@ -37,7 +37,7 @@ class Watcher:
     """One open watch."""
 
     __slots__ = ("_after", "_chosen", "_columns_sent", "_exchange", "_form", "_limit", "_meta_version", "bookmarks",
-                 "ended", "sent_revision")  # fmt: skip
+                 "ended", "sent_revision")
 
     def __init__(self, exchange: Exchange) -> None:
         self._exchange = exchange

@@ -122,7 +122,7 @@ def _pods(scale: float, progress: Progress) -> str:
     except pod_start.PodsNotReady as error:
         return f"Starting a Pod: not measured: {error}."
     return measure.table("CPU time for starting a Pod, scaled to the machine of the stored figures", "limit",
-                         "measured", rows)  # fmt: skip
+                         "measured", rows)
 
 
 def _memory(scale: float, progress: Progress) -> str:
@@ -144,7 +144,7 @@ def _etcd(repetitions: int, progress: Progress) -> Iterator[str]:
     yield measure.table("etcd, compared with the simple prototype before the first release", "now", "then", rows)
     target_row = measure.BenchRow(*etcd_speed.raft_tests_beside_target(figures, before), target=1)
     yield measure.table("Raft under random faults: tests per second, compared with the target",
-                        "this core", "wanted", [target_row])  # fmt: skip
+                        "this core", "wanted", [target_row])
     try:
         progress.say("a real etcd of three members ...")
         real = etcd_real.measure_all()

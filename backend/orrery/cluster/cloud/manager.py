@@ -38,7 +38,7 @@ CLOUD_POLICY: tuple[dict[str, Any], ...] = (
         "roleRef": {"apiGroup": GROUP, "kind": "ClusterRole", "name": USER},
         "subjects": [{"apiGroup": GROUP, "kind": "User", "name": USER}],
     },
-)  # fmt: skip
+)
 """What it may do."""
 
 _CONTROLLERS = (CloudNodeController, CloudNodeLifecycleController, ServiceController, RouteController)

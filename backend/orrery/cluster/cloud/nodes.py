@@ -130,7 +130,7 @@ class CloudNodeController(CloudController):
         addresses = [
             *({"type": "InternalIP", "address": ip} for ip in machine["ips"]),
             {"type": "ExternalIP", "address": machine["externalIP"]}, {"type": "Hostname", "address": machine["name"]},
-        ]  # fmt: skip
+        ]
         if addresses == _addresses(node):
             return node
         return await self.api.patch(NODES, name_of(node), {"status": {"addresses": addresses}}, subresource="status")

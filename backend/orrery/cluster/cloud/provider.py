@@ -71,7 +71,7 @@ class Cloud:
             "EnsureLoadBalancer": self._ensure, "DeleteLoadBalancer": self._delete,
             "GetLoadBalancer": self._exists, "ListLoadBalancers": self._balancers,
             "CreateRoute": self._create_route, "DeleteRoute": self._delete_route, "ListRoutes": self._list_routes,
-        }  # fmt: skip
+        }
 
         async def answer(call: Call) -> object:
             await sleep(_CALL_NS)
@@ -103,7 +103,7 @@ class Cloud:
             "name": instance.name, "id": instance.id, "ip": instance.ip, "ips": host.ips,
             "externalIP": instance.external_ip, "zone": instance.zone, "region": self.settings.region,
             "type": instance.kind, "state": "running" if host.up else "stopped",
-        }  # fmt: skip
+        }
 
     async def _list(self, process: Process, body: Body) -> object:
         return [self._shown(process, instance) for instance in self.instances.values()]
@@ -191,10 +191,10 @@ class Cloud:
 def _report_machine(process: Process, one: Instance, *, deleted: bool = False) -> None:
     process.emit(CloudMachineChanged(
         name=one.name, zone=one.zone, machine_type=one.kind, ip=one.ip, external_ip=one.external_ip, deleted=deleted,
-    ), follow=False)  # fmt: skip
+    ), follow=False)
 
 
 def _report_balancer(process: Process, one: CloudLoadBalancer, *, deleted: bool = False) -> None:
     process.emit(CloudBalancerChanged(
         name=one.name, service=one.service, ips=one.ips, ports=one.ports, nodes=one.nodes, deleted=deleted,
-    ), follow=False)  # fmt: skip
+    ), follow=False)

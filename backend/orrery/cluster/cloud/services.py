@@ -39,7 +39,7 @@ _SETTINGS = {
     "sessionAffinityConfig": "", "loadBalancerIP": "LoadbalancerIP", "externalIPs": "ExternalIP", "annotations": "",
     "uid": "UID", "externalTrafficPolicy": "ExternalTrafficPolicy", "healthCheckNodePort": "HealthCheckNodePort",
     "ipFamilies": "IPFamilies",
-}  # fmt: skip
+}
 
 
 class _Failed(RpcError):
@@ -117,7 +117,7 @@ class ServiceController(CloudController):
             "ports": [port["port"] for port in spec.get("ports") or ()], "wantedIP": spec.get("loadBalancerIP") or "",
             "nodes": [*map(name_of, nodes)], "instances": [*map(_provider_id, nodes)],
             "healthPort": spec.get("healthCheckNodePort") if spec.get("externalTrafficPolicy") == "Local" else None,
-        }  # fmt: skip
+        }
 
     async def _ensure(self, key: str, service: Document) -> None:
         before, wanted = self._ensured.get(key), self._wanted(key, service)
@@ -158,7 +158,7 @@ class ServiceController(CloudController):
         except RpcError as error:
             more = [f"<{len(names) - _NAMES_SHOWN} more>"] if len(names) > _NAMES_SHOWN else []
             message = (f"Error updating load balancer with new hosts {_go_list(names[:_NAMES_SHOWN] + more)} "
-                       f"[node names limited, total number of nodes: {len(names)}], error: {error}")  # fmt: skip
+                       f"[node names limited, total number of nodes: {len(names)}], error: {error}")
             self.recorder.event(service, "Warning", "UpdateLoadBalancerFailed", message)
             return False
         self._ensured[key] = wanted
@@ -181,7 +181,7 @@ class ServiceController(CloudController):
                 "updated it to nodes: {nodes}, ports: {ports}", "노드 {nodes}개, 포트 {ports}개로 갱신",
                 nodes=len(wanted["nodes"]), ports=len(wanted["ports"]),
             )],
-        )  # fmt: skip
+        )
 
     async def _remove(self, key: str, service: Document) -> None:
         """The Service is being deleted, or has another type now."""

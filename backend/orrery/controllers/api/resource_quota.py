@@ -81,7 +81,7 @@ class ResourceQuotaController(Controller):
         objects = [
             (resource, obj) for kind in kinds if kind in self._counted
             for resource, informer in [self._counted[kind]] for obj in informer.cache.list(namespace_of(quota))
-        ]  # fmt: skip
+        ]
         status = {"hard": hard, "used": quotas.usage(quota, objects, self.process.wall_ns())}
         self.queue.add_after(key, RESYNC_NS)
         if status == quota.get("status"):

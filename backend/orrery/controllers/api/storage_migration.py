@@ -74,13 +74,13 @@ class StorageMigrationController(Controller):
             key, observed=localized("a migration was requested", "마이그레이션이 요청됨"),
             difference=localized("objects may be stored in an old form", "예전 형식의 오브젝트가 있을 수 있음"),
             actions=[localized("wrote {count} objects again", "오브젝트 {count}개 다시 기록", count=len(objects))],
-        )  # fmt: skip
+        )
 
     async def _rewrite(self, kind: Resource, objects: list[Document]) -> str:
         """Sends each object an empty patch; returns the error that ends the migration."""
         for obj in objects:
             patch = {"apiVersion": kind.api_version, "kind": kind.kind,
-                     "metadata": {"resourceVersion": meta(obj)["resourceVersion"]}}  # fmt: skip
+                     "metadata": {"resourceVersion": meta(obj)["resourceVersion"]}}
             try:
                 await self.api.patch(kind, name_of(obj), patch, namespace_of(obj))
             except StatusError as error:
@@ -96,7 +96,7 @@ class StorageMigrationController(Controller):
         now, conditions = self.process.timestamp(), conditions_of(migration)
         if kind != RUNNING:
             completed = {"type": RUNNING, "status": "False", "reason": "MigrationCompleted",
-                         "message": "Migration completed"}  # fmt: skip
+                         "message": "Migration completed"}
             conditions = set_condition(conditions, completed, now)
         conditions = set_condition(
             conditions, {"type": kind, "status": "True", "reason": reason, "message": message}, now
@@ -117,10 +117,10 @@ class StorageMigrationController(Controller):
 
     async def _mark(self, definition: Document, status: str, reason: str, message: str, **more: Any) -> None:
         condition = {"type": MIGRATING, "status": status, "reason": reason, "message": message,
-                     "observedGeneration": meta(definition).get("generation")}  # fmt: skip
+                     "observedGeneration": meta(definition).get("generation")}
         conditions = set_condition(conditions_of(definition), condition, self.process.timestamp())
         patch = {"metadata": {"resourceVersion": meta(definition)["resourceVersion"]},
-                 "status": {"conditions": conditions, **more}}  # fmt: skip
+                 "status": {"conditions": conditions, **more}}
         await self.api.patch(CUSTOMRESOURCEDEFINITIONS, name_of(definition), patch, subresource="status")
 
     async def _finish(self, before: Document, *, succeeded: bool) -> None:

@@ -250,7 +250,7 @@ class _Review:
         return ScaleTarget(
             namespace, text, pods, current, replicas, self._controller.process.wall_ns(),
             behavior.tolerances(self._spec.get("behavior")),
-        )  # fmt: skip
+        )
 
     async def _rescale(self, path: str, scale: Document, current: int, wanted: int, why: str) -> None:
         controller = self._controller
@@ -307,6 +307,6 @@ def _prefixed(metric: Document, why: str) -> str:
             return f"failed to get {name} external metric value: failed to get {title}: {why}"
         case "Object" if metric["object"]["target"].get("averageValue") is not None:
             return f"failed to get object metric value: failed to get {metric['object']['metric']['name']} " \
-                f"object metric: {why}"  # fmt: skip
+                f"object metric: {why}"
         case kind:
             return f"failed to get {kind.lower()} metric value: {why}"

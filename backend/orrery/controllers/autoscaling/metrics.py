@@ -26,7 +26,7 @@ async def usage(
 ) -> dict[str, UsageSample]:
     """The usage of each Pod, or of one of its containers. NoProposal if nothing is known."""
     items = await _items(api, RESOURCE, f"metrics.k8s.io/v1beta1/namespaces/{namespace}/pods",
-                         "pods.metrics.k8s.io", {"labelSelector": selector})  # fmt: skip
+                         "pods.metrics.k8s.io", {"labelSelector": selector})
     found: dict[str, UsageSample] = {}
     for item in items:
         used = [one["usage"].get(resource) for one in item["containers"] if container in ("", one["name"])]
@@ -64,7 +64,7 @@ async def external(api: ApiClient, namespace: str, metric: Object) -> int:
     """The sum of an external metric, in thousandths."""
     name, selector = metric["name"], _selector_of(metric)
     items = await _items(api, EXTERNAL, f"external.metrics.k8s.io/v1beta1/namespaces/{namespace}/{name}",
-                         f"{name}.external.metrics.k8s.io", {"labelSelector": selector})  # fmt: skip
+                         f"{name}.external.metrics.k8s.io", {"labelSelector": selector})
     return sum(quantity.milli(item["value"]) for item in items)
 
 

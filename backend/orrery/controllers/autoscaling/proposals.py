@@ -98,7 +98,7 @@ def _of_pods(
     return proposed(
         target.current, target.pods, samples, goal, target.now_ns, resource=resource, requests=requests,
         tolerances=target.tolerances,
-    )  # fmt: skip
+    )
 
 
 async def _pods(api: ApiClient, target: ScaleTarget, source: Document) -> MetricProposal:

@@ -19,12 +19,12 @@ def _reading(metric: Document, status: Document) -> LocalizedText:
     source, current = metric[field], status[field]["current"]
     name = source.get("name") or source["metric"]["name"]
     kind = next(kind for kind in ("averageUtilization", "averageValue", "value")
-                if kind in current and source["target"].get(kind) is not None)  # fmt: skip
+                if kind in current and source["target"].get(kind) is not None)
     unit = "%" if kind == "averageUtilization" else ""
     return localized(
         "{name} {value} (target {target})", "{name} {value}(목표 {target})",
         name=name, value=f"{current[kind]}{unit}", target=f"{source['target'][kind]}{unit}",
-    )  # fmt: skip
+    )
 
 
 def asked_for(replicas: int) -> LocalizedText:
@@ -38,5 +38,5 @@ def obstacle(status: Document) -> Document | None:
     candidates = (
         (able, able.get("status") == "False"), (active, active.get("status") == "False"),
         (able, able.get("reason", "").endswith("Stabilized")), (limited, limited.get("status") == "True"),
-    )  # fmt: skip
+    )
     return next((condition for condition, holds in candidates if holds), None)

@@ -67,7 +67,7 @@ class BootstrapSigner(Controller):
             key, observed=localized("the bootstrap tokens have changed", "부트스트랩 토큰이 변경됨"),
             difference=localized("the signatures are out of date", "서명이 뒤처져 있음"),
             actions=[localized("signed it", "서명")],
-        )  # fmt: skip
+        )
 
 
 def signing_token(secret: Mapping[str, Any], now_ns: int) -> tuple[str, str] | None:

@@ -52,12 +52,12 @@ class CertificateApprover(RequestController):
         target = {
             "group": CERTIFICATESIGNINGREQUESTS.group, "resource": CERTIFICATESIGNINGREQUESTS.plural, "verb": "create",
             "subresource": subresource,
-        }  # fmt: skip
+        }
         user: dict[str, Any] = {"user": spec.get("username"), "groups": spec.get("groups"), "uid": spec.get("uid", "")}
         review = {
             "apiVersion": SUBJECTACCESSREVIEWS.api_version, "kind": SUBJECTACCESSREVIEWS.kind,
             "spec": {**user, "resourceAttributes": target},
-        }  # fmt: skip
+        }
         answer = await self.api.create(SUBJECTACCESSREVIEWS, review, "")
         return bool(dig(answer, "status", "allowed"))
 

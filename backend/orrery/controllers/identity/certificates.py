@@ -23,7 +23,7 @@ from orrery.machinery.resources import CERTIFICATESIGNINGREQUESTS
 _SHORT_S = 8 * 3600  # a certificate that lasts less ends as if it were not backdated
 _PURPOSES = {
     CLIENT: x509.CLIENT_AUTH, KUBELET_CLIENT: x509.CLIENT_AUTH, KUBELET_SERVING: x509.SERVER_AUTH,
-}  # fmt: skip
+}
 
 
 def problem(signer: str, subject: x509.CertificateSubject, usages: list[str]) -> str:
@@ -76,7 +76,7 @@ class CertificateSigner(RequestController):
             condition = {
                 "type": FAILED, "status": "True", "reason": "SignerValidationFailure", "message": why,
                 "lastUpdateTime": now, "lastTransitionTime": now,
-            }  # fmt: skip
+            }
             await self._write(put(found, "status", "conditions", value=[*conditions_of(found), condition]))
             return
         issued = self._issue(found, asked, _PURPOSES[signer])
@@ -87,7 +87,7 @@ class CertificateSigner(RequestController):
             difference=localized("there is no certificate", "인증서가 없음"),
             actions=[localized("issued a certificate for {subject}", "{subject}의 인증서 발급",
                                subject=asked.subject.common_name)],
-        )  # fmt: skip
+        )
 
     def _issue(self, found: Document, asked: x509.CertificateRequest, purpose: str) -> str:
         longest_s = self.config.cluster_signing_duration_ns // SECOND

@@ -51,7 +51,7 @@ class TokenCleaner(Controller):
         self.acted(
             key, observed=localized("the token has expired", "토큰이 만료됨"), difference=reports.MUST_BE_DELETED,
             actions=[reports.DELETED_IT],
-        )  # fmt: skip
+        )
         await self.api.delete(SECRETS, name_of(secret), namespace_of(secret), uid=uid_of(secret))
 
 

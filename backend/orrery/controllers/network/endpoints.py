@@ -65,7 +65,7 @@ class EndpointsController(ServicePodsController):
                     key, observed=localized("the Service is gone", "서비스가 없어짐"),
                     difference=localized("its Endpoints are still there", "Endpoints가 남아 있음"),
                     actions=[reports.DELETED_IT],
-                )  # fmt: skip
+                )
                 await self.api.delete(ENDPOINTS, name_of(there), namespace_of(there))
             return
         if is_deleting(service) or not has_endpoints(service):
@@ -76,13 +76,13 @@ class EndpointsController(ServicePodsController):
         mark = None if subsets is whole else "truncated"
         if there is not None and (subsets, labels, mark) == (
             there.get("subsets") or [], labels_of(there), annotations_of(there).get(OVER_CAPACITY),
-        ):  # fmt: skip
+        ):
             return
         self.acted(
             key, observed=reports.behind_service(len(pods), sum(map(pod_is_ready, pods))),
             difference=localized("its Endpoints do not match that", "Endpoints가 이와 다름"),
             actions=[localized("wrote its Endpoints", "Endpoints 기록")],
-        )  # fmt: skip
+        )
         if there is None:
             metadata = {"name": name_of(service), "namespace": namespace_of(service), "labels": labels}
             new: Document = {"apiVersion": "v1", "kind": "Endpoints", "metadata": metadata, "subsets": subsets}

@@ -170,7 +170,7 @@ class DeviceTaintEvictionController(Controller):
         conditions = set_condition(conditions_of(pod), {
             "type": "DisruptionTarget", "status": "True", "reason": "DeletionByDeviceTaintManager",
             "message": "Device Taint manager: deleting due to NoExecute taint",
-        }, self.process.timestamp())  # fmt: skip
+        }, self.process.timestamp())
         patch = {"metadata": {"uid": uid_of(pod)}, "status": {"conditions": conditions}}
         await self.api.patch(PODS, name_of(pod), patch, namespace_of(pod), type="strategic", subresource="status")
         await self.api.delete(PODS, name_of(pod), namespace_of(pod), uid=uid_of(pod))
@@ -184,11 +184,11 @@ class DeviceTaintEvictionController(Controller):
         pods = [
             pod for pod in self._pods.cache.list() if dig(pod, "spec", "resourceClaims") and not is_deleting(pod)
             and any(each.rule == name_of(rule) for each in self._evictions_of(pod, trial))
-        ]  # fmt: skip
+        ]
         published = [
             (str(dig(each, "spec", "driver")), str(dig(each, "spec", "pool", "name")), str(device["name"]))
             for each in self._slices.cache.list() for device in dig(each, "spec", "devices", default=None) or ()
-        ]  # fmt: skip
+        ]
         allocated = [device_of(result) for claim in self._claims.cache.list() for result in results_of(claim)]
         counts = [sum(rule_selects(rule, device) for device in devices) for devices in (published, allocated)]
         new = condition_of(rule, RuleEffect(pods, self._evicted.get(name_of(rule), 0), *counts))

@@ -180,7 +180,7 @@ class NodeLifecycleController(Controller):
         self.process.emit(ZonesChanged(controller=self.name, zones=[
             (zone, *both, taints.zone_state(*both), (taints.eviction_period_ns(*both) or 0) if evicts else 0)
             for zone, both in sorted(counts.items())
-        ]), follow=False)  # fmt: skip
+        ]), follow=False)
 
     async def _mark_unknown(self, node: Document) -> Document:
         now = self.process.timestamp()

@@ -50,5 +50,5 @@ class NodeTtlController(Controller):
             key, observed=localized("Nodes: {count}", "노드 {count}개", count=len(self._nodes.cache)),
             difference=localized("its cache time is missing or wrong", "캐시 시간이 없거나 다름"),
             actions=[localized("set it to {seconds} s", "{seconds}초로 설정", seconds=seconds)],
-        )  # fmt: skip
+        )
         await self.api.patch(NODES, key, {"metadata": {"annotations": {ANNOTATION: seconds}}}, type="strategic")

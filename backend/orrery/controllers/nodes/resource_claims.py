@@ -104,7 +104,7 @@ class ResourceClaimController(Controller):
                 made[entry["name"]] = await self._generated(pod, entry["name"], template)
         if made:
             listed = [*(each for name, each in statuses.items() if name not in made),
-                      *({"name": name, "resourceClaimName": claim} for name, claim in made.items())]  # fmt: skip
+                      *({"name": name, "resourceClaimName": claim} for name, claim in made.items())]
             patch = {"metadata": {"uid": uid_of(pod)}, "status": {"resourceClaimStatuses": listed}}
             await self.api.patch(PODS, name_of(pod), patch, namespace_of(pod), type="strategic", subresource="status")
             self.acted(
@@ -137,7 +137,7 @@ class ResourceClaimController(Controller):
                 "ownerReferences": [owner], **({"labels": given["labels"]} if given.get("labels") else {}),
             },
             "spec": dig(source, "spec", "spec", default={}),
-        })  # fmt: skip
+        })
         return name_of(claim)
 
     async def _reserve(self, pod: Document) -> None:
@@ -171,7 +171,7 @@ class ResourceClaimController(Controller):
             self.acted(
                 CLAIM + key_of(claim), observed=_POD_IS_DONE, difference=reports.MUST_BE_DELETED,
                 actions=[reports.DELETED_IT],
-            )  # fmt: skip
+            )
             await self.api.delete(RESOURCECLAIMS, name_of(claim), namespace_of(claim), uid=uid_of(claim))
 
     async def _is_used_by(self, claim: Document, entry: Document) -> bool:
@@ -186,7 +186,7 @@ class ResourceClaimController(Controller):
                 CLAIM + key_of(claim), observed=_POD_IS_DONE,
                 difference=localized("the claim is still reserved for it", "클레임이 아직 그 Pod에 예약되어 있음"),
                 actions=[localized("removed the reservation", "예약 해제")],
-            )  # fmt: skip
+            )
             return await self.api.update(RESOURCECLAIMS, put(claim, "status", "reservedFor", value=valid), "status")
         freed = drop(claim, "status", "reservedFor")
         if has_finalizer:
@@ -205,7 +205,7 @@ class ResourceClaimController(Controller):
                 CLAIM + key_of(claim), observed=localized("the claim has no devices", "클레임에 장치가 없음"),
                 difference=localized("a finalizer still protects it", "파이널라이저가 아직 보호하고 있음"),
                 actions=[reports.REMOVED_FINALIZER],
-            )  # fmt: skip
+            )
             freed = await self.api.update(RESOURCECLAIMS, put(freed, "metadata", "finalizers", value=left))
         return freed
 

@@ -230,7 +230,7 @@ class AttachDetachController(Controller):
                 key, observed=localized("its Pods use {count} disks", "Pod가 디스크 {count}개 사용", count=len(disks)),
                 difference=reports.STATUS_IS_OLD,
                 actions=[localized("listed them as attached", "연결된 디스크로 기록")],
-            )  # fmt: skip
+            )
             status = {"volumesAttached": [{"name": disk, "devicePath": path} for disk, path in disks.items()] or None}
             await self.api.patch(NODES, key, {"status": status}, type="merge", subresource="status")
         self._disks[key] = disks
@@ -270,7 +270,7 @@ class AttachDetachController(Controller):
             self._report_attaching(attachment, (
                 f"timed out waiting for external-attacher of {csi['driver']} CSI driver to attach volume "
                 f"{csi['volumeHandle']}"
-            ))  # fmt: skip
+            ))
         self.queue.add_after(node, self._asked[name] + ATTACH_NS - now_ns)
 
     def _is_in_use(self, key: str, volume: str, attachment: str) -> bool:
@@ -314,7 +314,7 @@ class AttachDetachController(Controller):
         await self.api.create(VOLUMEATTACHMENTS, {
             "apiVersion": VOLUMEATTACHMENTS.api_version, "kind": VOLUMEATTACHMENTS.kind, "metadata": {"name": name},
             "spec": {"attacher": volume["spec"]["csi"]["driver"], "nodeName": node, "source": source},
-        })  # fmt: skip
+        })
         self.acted(
             node,
             observed=localized("a Pod uses {volume}", "{volume}(을/를) 쓰는 Pod가 있음", volume=name_of(volume)),

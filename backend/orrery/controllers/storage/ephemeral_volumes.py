@@ -62,7 +62,7 @@ class EphemeralVolumeController(Controller):
             "apiVersion": "v1", "kind": "PersistentVolumeClaim",
             "metadata": metadata | {field: value for field, value in kept.items() if value},
             "spec": template.get("spec") or {},
-        })  # fmt: skip
+        })
         self.acted(
             key,
             observed=localized(

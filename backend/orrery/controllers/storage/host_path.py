@@ -20,7 +20,7 @@ def volume_for(claim: Document, storage_class: Document) -> Document:
     reference = {
         "kind": "PersistentVolumeClaim", "apiVersion": "v1", "namespace": namespace_of(claim), "name": name_of(claim),
         "uid": uid_of(claim),
-    }  # fmt: skip
+    }
     return {
         "apiVersion": "v1", "kind": "PersistentVolume",
         "metadata": {
@@ -36,4 +36,4 @@ def volume_for(claim: Document, storage_class: Document) -> Document:
             "persistentVolumeReclaimPolicy": storage_class.get("reclaimPolicy") or "Delete",
             "storageClassName": name_of(storage_class), "volumeMode": spec.get("volumeMode") or "Filesystem",
         },
-    }  # fmt: skip
+    }

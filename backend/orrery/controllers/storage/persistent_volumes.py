@@ -132,7 +132,7 @@ class PersistentVolumeBinder(Controller):
             key, observed=localized("{plugin} has provisioned it", "{plugin}(이/가) 프로비저닝함", plugin=plugin.name),
             difference=localized("a CSI driver has replaced that plugin", "그 플러그인은 CSI 드라이버로 대체됨"),
             actions=[localized("left it to {driver}", "{driver}에 맡김", driver=plugin.driver)],
-        )  # fmt: skip
+        )
         changed = annotated(obj, {MIGRATED_TO_ANNOTATION: plugin.driver})
         await self.api.update(PERSISTENTVOLUMECLAIMS if is_claim else PERSISTENTVOLUMES, changed)
         return True
@@ -386,7 +386,7 @@ class PersistentVolumeBinder(Controller):
             self.acted(
                 key, observed=reports.CLAIM_IS_GONE, difference=localized("it must be emptied", "비워야 함"),
                 actions=[reports.created(name_of(wanted))],
-            )  # fmt: skip
+            )
             await self.api.create(PODS, wanted)
         elif dig(pod, "status", "phase") == "Succeeded":
             self._recycled_ns.pop(key, None)
@@ -407,7 +407,7 @@ class PersistentVolumeBinder(Controller):
         listed, _ = await self.api.list(
             PERSISTENTVOLUMECLAIMS, reference.get("namespace", ""),
             field_selector=f"metadata.name={reference.get('name', '')}",
-        )  # fmt: skip
+        )
         return any(uid_of(claim) == reference["uid"] for claim in listed)
 
     async def _unbind(self, volume: Document, observed: str) -> None:
@@ -416,7 +416,7 @@ class PersistentVolumeBinder(Controller):
             name_of(volume), observed=observed,
             difference=localized("it is still reserved for that claim", "아직 그 클레임에 예약되어 있음"),
             actions=[localized("made it available", "사용 가능으로 변경")],
-        )  # fmt: skip
+        )
         freed = annotated(volume, {BOUND_BY_CONTROLLER_ANNOTATION: None})
         spec = {field: value for field, value in freed["spec"].items() if field != "claimRef"}
         if BOUND_BY_CONTROLLER_ANNOTATION not in annotations_of(volume):

@@ -31,7 +31,7 @@ def deletion_problem(volume: Document) -> str:
     path = dig(volume, "spec", "hostPath", "path")
     if path is None:
         return (f'error getting deleter volume plugin for volume "{name_of(volume)}": no deletable volume plugin '
-                "matched")  # fmt: skip
+                "matched")
     is_temporary = "/tmp/" in path[:-1]
     return "" if is_temporary else f"host_path deleter only supports /tmp/.+ but received provided {path}"
 
@@ -45,7 +45,7 @@ def recycler_for(volume: Document) -> Document | None:
     container = {
         "name": "pv-recycler", "image": _IMAGE, "command": ["/bin/sh"], "args": ["-c", _SCRIPT],
         "volumeMounts": [{"name": "vol", "mountPath": "/scrub"}],
-    }  # fmt: skip
+    }
     limit_s = max(_LEAST_S[kind], (quantity.units(capacity_of(volume)) >> 30) * _FOR_EACH_GIB_S)
     return {
         "apiVersion": "v1", "kind": "Pod", "metadata": {"name": RECYCLER + name_of(volume), "namespace": NAMESPACE},
@@ -53,4 +53,4 @@ def recycler_for(volume: Document) -> Document | None:
             "activeDeadlineSeconds": limit_s, "restartPolicy": "Never", "containers": [container],
             "volumes": [{"name": "vol", kind: source}],
         },
-    }  # fmt: skip
+    }

@@ -166,7 +166,7 @@ class CronJobController(Controller):
         reference = {
             "kind": JOBS.kind, "apiVersion": JOBS.api_version, "name": name_of(made), "namespace": namespace_of(made),
             "uid": uid_of(made), "resourceVersion": meta(made)["resourceVersion"],
-        }  # fmt: skip
+        }
         active = [each for each in status.get("active") or () if each["uid"] != uid_of(made)]
         return {**_with_active(status, [*active, reference]), "lastScheduleTime": format_time(due_s * SECOND)}
 

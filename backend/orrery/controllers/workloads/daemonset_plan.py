@@ -36,7 +36,7 @@ _TAINTS = "node.kubernetes.io/"
 _TOLERATED = (
     ("not-ready", NO_EXECUTE), ("unreachable", NO_EXECUTE), ("disk-pressure", NO_SCHEDULE),
     ("memory-pressure", NO_SCHEDULE), ("pid-pressure", NO_SCHEDULE), ("unschedulable", NO_SCHEDULE),
-)  # fmt: skip
+)
 _REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
 
 

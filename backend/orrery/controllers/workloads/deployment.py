@@ -298,7 +298,7 @@ class DeploymentController(Controller):
             self.acted(
                 key_of(deployment), observed=reports.old_revisions(len(old)), difference=reports.BEYOND_HISTORY,
                 actions=[reports.deleted(name_of(rs))],
-            )  # fmt: skip
+            )
             await self.api.delete(REPLICASETS, name_of(rs), namespace_of(rs), uid=uid_of(rs))
 
     # -- events and status

@@ -112,7 +112,7 @@ class DisruptionController(Controller):
         counts = {
             "currentHealthy": healthy, "desiredHealthy": desired, "expectedPods": expected,
             "disruptionsAllowed": allowed, "observedGeneration": generation,
-        }  # fmt: skip
+        }
         await self._write(key, budget, counts, disrupted, allowed_condition(allowed, generation))
         if disrupted:
             oldest_ns = min(parse_time(since) for since in disrupted.values())
@@ -198,7 +198,7 @@ class DisruptionController(Controller):
         condition = {
             "type": "DisruptionAllowed", "status": "False", "reason": "SyncFailed", "message": why,
             "observedGeneration": status.get("observedGeneration", 0),
-        }  # fmt: skip
+        }
         counts = {name: value for name, value in status.items() if name not in ("conditions", "disruptedPods")}
         disrupted = status.get("disruptedPods") or {}
         await self._write(key, budget, {**counts, "disruptionsAllowed": 0}, disrupted, condition)
@@ -275,7 +275,7 @@ def still_disrupted(budget: Document, pods: list[Document], now_ns: int) -> dict
     return {
         name: since for name, since in noted.items()
         if name in waiting and parse_time(since) + DELETION_TIMEOUT_NS >= now_ns
-    }  # fmt: skip
+    }
 
 
 def scaled(share: int | str, whole: int) -> int:

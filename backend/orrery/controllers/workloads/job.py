@@ -222,7 +222,7 @@ class _Sync:
         self.controller.acted(
             self.key, observed=reports.has_pods(len(found.active)), difference=reports.needs(wanted),
             actions=[reports.creates(len(new))],
-        )  # fmt: skip
+        )
         failure = await self.controller.control.create(self.key, self.job, new)
         self.active += 0 if failure else len(new)
         return failure
@@ -255,7 +255,7 @@ class _Sync:
         self.controller.acted(
             self.key, observed=reports.has_pods(len(self.found.active)), difference=why,
             actions=[reports.deletes(len(pods))],
-        )  # fmt: skip
+        )
         if release:
             for pod in pods:
                 await self.controller.release(self.key, pod)

@@ -121,7 +121,7 @@ def tally(job: Document, pods: list[Document]) -> Tally:
         succeeded=int(status.get("succeeded") or 0) + len(succeeded) + len(uncounted(job, "succeeded")),
         failed=int(status.get("failed") or 0) + len(uncounted(job, "failed"))
         + sum(1 for pod in failed if match_failure(job, pod).counts),
-    )  # fmt: skip
+    )
     if indexed:
         earlier = parse_indexes(status.get("completedIndexes") or "", 2**31)
         found.ending_indexes = [index_of(pod) for pod in ending] if waits_for_end(job) else []

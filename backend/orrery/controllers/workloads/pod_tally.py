@@ -59,7 +59,7 @@ class PodTally:
         waits = [
             (available_after_ns(parse_time(since), min_ready_s, now_ns), count)
             for since, count in self.ready.items() if since
-        ]  # fmt: skip
+        ]
         soonest_ns = min((wait_ns for wait_ns, _ in waits if wait_ns), default=None)
         return sum(count for wait_ns, count in waits if wait_ns == 0), soonest_ns
 

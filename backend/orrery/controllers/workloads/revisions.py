@@ -87,7 +87,7 @@ async def keep(controller: Controller, owners: Resource, owner: Document, revisi
         key_of(owner), observed=reports.old_revisions(len(old)),
         difference=localized("the template is not the newest revision", "템플릿이 최신 리비전이 아님"),
         actions=[localized("kept it as revision {number}", "리비전 {number}(으로/로) 기록", number=number)],
-    )  # fmt: skip
+    )
     if present is None:
         return await _make(controller.api, owners, owner, number)
     return await controller.api.update(CONTROLLERREVISIONS, {**present, "revision": number})
@@ -123,6 +123,6 @@ async def forget(
         controller.acted(
             key_of(owner), observed=reports.old_revisions(len(old)), difference=reports.BEYOND_HISTORY,
             actions=[reports.deleted(name_of(each)) for each in unused],
-        )  # fmt: skip
+        )
     for each in unused:
         await controller.api.delete(CONTROLLERREVISIONS, name_of(each), namespace_of(each), uid=uid_of(each))

@@ -155,7 +155,7 @@ class StatefulSetController(Controller):
                 key, observed=name_of(pod),
                 difference=localized("a label lacks its name", "레이블에 이름이 없음"),
                 actions=[localized("restored {labels}", "{labels} 복원", labels=[*labels])],
-            )  # fmt: skip
+            )
             patch = {"metadata": {"uid": uid_of(pod), "labels": labels}}
             written = await self.api.patch(PODS, name_of(pod), patch, namespace_of(pod), type="merge")
             self._control.written.note(key, written)
@@ -180,7 +180,7 @@ class StatefulSetController(Controller):
                     stateful_set, "Warning", "ConflictingController",
                     f"PersistentVolumeClaim {name_of(found)} has a conflicting OwnerReference that acts as a manging "
                     "controller, the retention policy is ignored for this claim",  # the spelling is Kubernetes'
-                )  # fmt: skip
+                )
             self.acted(
                 key,
                 observed=localized("the claim {claim}", "클레임 {claim}", claim=name_of(found)),
@@ -212,7 +212,7 @@ class StatefulSetController(Controller):
             self.acted(
                 key_of(stateful_set), observed=localized("{pod} exists", "{pod} 있음", pod=name_of(pod)),
                 difference=reports.NO_CLAIM, actions=[reports.created_claim(name_of(wanted))],
-            )  # fmt: skip
+            )
         owners = plan.claim_owners(stateful_set, pod, wanted)
         try:
             await self.api.create(

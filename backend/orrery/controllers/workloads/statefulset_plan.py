@@ -226,7 +226,7 @@ class _Plan:
         most = max(1, resolve(rolling.get("maxUnavailable", 1), len(self.wanted), up=False))
         after = self.wanted.start + int(rolling.get("partition") or 0)
         old = [self.pods[number] for number in reversed(self.wanted) if number >= after
-               and self.is_old(self.pods.get(number))]  # fmt: skip
+               and self.is_old(self.pods.get(number))]
         spare = max(0, most - sum(1 for number in self.wanted if not self.is_available(self.pods.get(number))))
         if not self.parallel:
             return old[:spare]

@@ -43,7 +43,7 @@ class TtlAfterFinishedController(Controller):
             key,
             observed=localized("finished {seconds} seconds ago", "{seconds}초 전에 종료됨", seconds=ttl_s),
             difference=reports.MUST_BE_DELETED, actions=[reports.DELETED_IT],
-        )  # fmt: skip
+        )
         await self.api.delete(JOBS, name_of(job), namespace_of(job), uid=uid_of(job), propagation="Foreground")
 
 

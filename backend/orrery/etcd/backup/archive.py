@@ -147,7 +147,7 @@ def roll_forward(contents: DatabaseContents, records: Sequence[Archived], *, to_
 def _missing(first: int, last: int) -> str:
     return f"revision {first} is not in the archive" if first == last else (
         f"revisions {first} to {last} are not in the archive"
-    )  # fmt: skip
+    )
 
 
 def revision_at(records: Sequence[Archived], time_ns: int) -> int:

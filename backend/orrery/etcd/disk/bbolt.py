@@ -346,7 +346,7 @@ class _DatabaseReader:
     def _leaf(
         self, number: int, data: bytes, extent: tuple[int, int, int], into: Bucket,
         bounds: tuple[bytes, bytes, bytes | None], depth: int,
-    ) -> bytes:  # fmt: skip
+    ) -> bytes:
         """Read a leaf's items; returns its last key. `bounds`: the previous key, the least, and the first that is too
         great."""
         begin, end, count = extent

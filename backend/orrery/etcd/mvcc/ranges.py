@@ -44,7 +44,7 @@ def filtered_and_sorted(kvs: Iterable[KeyValue], request: Range) -> list[KeyValu
     bounded = (
         request.min_mod_revision or request.max_mod_revision
         or request.min_create_revision or request.max_create_revision
-    )  # fmt: skip
+    )
     found = list(kvs)
     if request.limit > 0 and request.sort_order == "none" and not bounded:
         found = found[: request.limit + 1]

@@ -67,7 +67,7 @@ _RECORDS: tuple[type, ...] = (
     auth.AuthUserRevokeRole, auth.AuthRoleAdd, auth.AuthRoleGet, auth.AuthRoleList, auth.AuthRoleDelete,
     auth.AuthRoleGrantPermission, auth.AuthRoleRevokePermission, auth.Permission, ConfChange, ConfChangeSingle,
     cluster.MemberChange,
-)  # fmt: skip
+)
 _NUMBERS = {record: number for number, record in enumerate(_RECORDS)}
 
 

@@ -60,7 +60,7 @@ _COUNTERS = (
     ("etcd_debugging_lease_revoked_total", "The total number of revoked leases.", "leases_revoked"),
     ("etcd_debugging_lease_renewed_total", "The number of renewed leases seen by the leader.", "leases_renewed"),
     ("etcd_debugging_server_lease_expired_total", "The total number of expired leases.", "leases_expired"),
-)  # fmt: skip
+)
 
 
 class MemberMetrics:
@@ -83,25 +83,25 @@ class MemberMetrics:
             "etcd_cluster_version",
             "Which version is running. 1 for 'cluster_version' label with current cluster version",
             "cluster_version", read=lambda: {(self._cluster_version(),): 1},
-        )  # fmt: skip
+        )
         page.gauge(
             "etcd_server_id", "Server or member ID in hexadecimal format. 1 for 'server_id' label with current ID.",
             "server_id", read=lambda: {(f"{member.id:x}",): 1},
-        )  # fmt: skip
+        )
         page.gauge(
             "etcd_server_version", "Which version is running. 1 for 'server_version' label with current version.",
             "server_version", read=lambda: {(VERSION,): 1},
-        )  # fmt: skip
+        )
         page.gauge(
             "grpc_server_started_total", "Total number of RPCs started on the server.", *_CALL, kind="counter",
             read=lambda: {_call(method): number for method, number in self.started.items()},
-        )  # fmt: skip
+        )
         page.gauge(
             "grpc_server_handled_total",
             "Total number of RPCs completed on the server, regardless of success or failure.",
             "grpc_code", *_CALL, kind="counter",
             read=lambda: {(code, *_call(method)): number for (code, method), number in self.handled.items()},
-        )  # fmt: skip
+        )
         self.fsync = self._durations("disk_wal_fsync", "The latency distributions of fsync called by WAL.")
         self.commit = self._durations("disk_backend_commit", "The latency distributions of commit called by backend.")
         self.snapshot = self._durations(

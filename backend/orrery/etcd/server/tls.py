@@ -113,7 +113,7 @@ class CertificateVerifier:
                 common_name=shown.subject.common_name if shown else "", authority=shown.issuer if shown else "",
                 version=chosen.version if is_tls and isinstance(chosen, tls.ServerHello) else "",
                 messages=handshake.messages if is_tls else (),
-            ), follow=False)  # fmt: skip
+            ), follow=False)
         if handshake.refused:
             reason = handshake.refused if handshake.refuser == SERVER else _remote("")
             self._process.log(f'rejected connection from "{caller.id}" (error "{reason}", ServerName "")', "warning")

@@ -101,7 +101,7 @@ _FIELDS: dict[str, dict[str, Any]] = {
     "SelfSubjectAccessReview": {"spec": _READ_PODS},
     "SelfSubjectRulesReview": {"spec": {"namespace": "default"}},
     "SubjectAccessReview": {"spec": {"user": "jane", **_READ_PODS}},
-}  # fmt: skip
+}
 
 
 def example_of(kind: Resource, name: str = "", namespace: str = "") -> dict[str, Any]:
@@ -132,7 +132,7 @@ def _fields(kind: Resource, name: str, namespace: str) -> dict[str, Any]:
             return {"spec": {
                 "group": group, "scope": "Namespaced", "names": {"plural": first, "kind": first.title()},
                 "versions": [{"name": "v1", "served": True, "storage": True, "schema": schema}],
-            }}  # fmt: skip
+            }}
         case "APIService":
             return {"spec": {"group": group, "version": first, "groupPriorityMinimum": 100, "versionPriority": 10}}
         case "Event" if kind.group:
@@ -140,7 +140,7 @@ def _fields(kind: Resource, name: str, namespace: str) -> dict[str, Any]:
                 "regarding": pod, "type": "Normal", "reason": "Tried", "action": "Try", "note": "An example",
                 "eventTime": "2026-01-01T00:00:00.000000Z", "reportingController": f"{_DOMAIN}/example",
                 "reportingInstance": "example",
-            }  # fmt: skip
+            }
         case "Event":
             return {"involvedObject": pod, "type": "Normal", "reason": "Tried", "message": "An example"}
         case "LocalSubjectAccessReview":
@@ -155,7 +155,7 @@ def _fields(kind: Resource, name: str, namespace: str) -> dict[str, Any]:
                 "signerName": f"{_DOMAIN}/signer", "podName": "example", "podUID": "pod-uid", "nodeName": "worker-1",
                 "nodeUID": "node-uid", "serviceAccountName": "default", "serviceAccountUID": "account-uid",
                 "stubPKCS10Request": base64.b64encode(_request()).decode(),
-            }}  # fmt: skip
+            }}
         case "ClusterTrustBundle":
             return {"spec": {"trustBundle": cluster_authority(0, _NEW_YEAR_S, "example-ca").pem}}
     return _FIELDS.get(kind.kind, {})

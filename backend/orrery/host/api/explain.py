@@ -96,7 +96,7 @@ def explain(request: ExplainRequest) -> HttpReply:
     for decided in decide_pending(cluster, options, request.scheduler or None):
         if len(decisions) == MAX_PODS or rows <= 0 or time.monotonic() - begun_s > WALL_S:
             cluster.warn(f"Of {pending:,} Pods without a node the first {len(decisions):,} were decided; there is no "
-                       "time or room for more here.")  # fmt: skip
+                       "time or room for more here.")
             break
         profile = profiles.get(decided.scheduler)
         problems = problems_of(decided.pod, cluster.wrong_values.get(decided.pod.uid, ()))
@@ -112,7 +112,7 @@ def explain(request: ExplainRequest) -> HttpReply:
     reply = ExplainReply(
         decisions=tuple(decisions), pods=tuple(documents), warnings=tuple(cluster.warnings),
         name_end=common_end([name_of(node) for node in cluster.nodes]),
-    )  # fmt: skip
+    )
     return HttpReply(orjson.dumps(reply.model_dump(), option=orjson.OPT_NON_STR_KEYS))
 
 
@@ -137,7 +137,7 @@ def _document(decided: PodDecision, explained: ExplainedPod) -> dict[str, Any]:
     same = explained.model_dump(include={
         "priority", "gates", "failed", "refused_by", "all_nodes", "feasible", "tied", "problems", "refusals", "timings",
         "weights",
-    })  # fmt: skip
+    })
     return {
         **document_of(decision, listed),
         **same,
@@ -160,4 +160,4 @@ def _document(decided: PodDecision, explained: ExplainedPod) -> dict[str, Any]:
         "skipped": {
             point: [plugin for where, plugin in decision.skipped if where == point] for point in ("Filter", "Score")
         },
-    }  # fmt: skip
+    }

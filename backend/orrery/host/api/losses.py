@@ -29,4 +29,4 @@ def _view(seen: LossResult) -> ClusterLosses:
         members=seen.members, needed=seen.members // 2 + 1, borne=seen.borne, losses_ns=seen.losses_ns,
         writes_ns=seen.writes_ns, until_ns=seen.until_ns,
         moments=tuple(LossMoment.model_validate({"at_ns": each.at_ns, "roles": each.roles}) for each in seen.moments),
-    )  # fmt: skip
+    )

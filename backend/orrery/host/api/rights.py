@@ -149,7 +149,7 @@ def _granted(policy: StoredPolicy, config: AccessConfig, user: User, namespace: 
     unbound: dict[str, Iterable[Mapping[str, Any]]] = {
         MASTERS: EVERYTHING if MASTERS in user.groups else (), ALWAYS_ALLOW: EVERYTHING, WEBHOOK: ({},),
         NODE: NODE_RULES if user.node else (), ABAC: AbacAuthorizer(config.policies).rules(user, namespace),
-    }  # fmt: skip
+    }
     for mode in (MASTERS,) if MASTERS in user.groups else config.modes:
         bound = RbacAuthorizer(policy).grants(user, namespace).rules if mode == RBAC else ()
         for rule, source in (*bound, *((rule, "") for rule in unbound.get(mode, ()))):

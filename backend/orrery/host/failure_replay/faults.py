@@ -33,7 +33,7 @@ def cluster_steps(script: Sequence[ScriptedFault], hosts: Hosts) -> tuple[list[S
         elif fault.kind.startswith(CRASH_PREFIX):
             arguments = {"host": hosts_hit[0], "condition": fault.kind.removeprefix(CRASH_PREFIX), "for_ns":
             fault.for_ns,
-                         "torn": fault.amount > 0}  # fmt: skip
+                         "torn": fault.amount > 0}
             steps.append((fault.at_ns, CRASH_AT, arguments))
         elif fault.kind in EQUIVALENTS:
             translated = ScriptedFault(fault.at_ns, fault.kind, hosts_hit, fault.for_ns, fault.amount)
@@ -63,7 +63,7 @@ def _etcd_fault(
     return ScriptedFault(
         fault.at_ns, kind, fault.members if members is None else members, fault.for_ns,
         fault.amount if amount is None else amount,
-    )  # fmt: skip
+    )
 
 
 def _crash(fault: ScriptedFault, hosts: Hosts) -> list[ScriptedFault]:

@@ -102,7 +102,7 @@ class FaultPlayer:
                 self._change(arguments["member"])
             elif name == REMOVE:
                 self._call(self._leader(), "Cluster/MemberRemove",
-                           rpc_pb2.MemberRemoveRequest(ID=self._part(arguments["host"]).id))  # fmt: skip
+                           rpc_pb2.MemberRemoveRequest(ID=self._part(arguments["host"]).id))
             elif name in ADMIN_REQUESTS:
                 self._send_admin_request(name, str(arguments["host"]))
             else:

@@ -33,7 +33,7 @@ from orrery.machinery.resources import (
     SERVICES,
     STATEFULSETS,
     Resource,
-)  # fmt: skip
+)
 from orrery.machinery.wire import ApiResponse
 from orrery.node.traffic.pages import HttpPage, Request
 from orrery.userland.program import Launch
@@ -108,7 +108,7 @@ class Dashboard:
             client=who, path=f"/{wanted}", user=api.user or "token", code=content.code,
             heading=content.error or content.title, columns=[*content.columns], count=len(content.rows),
             rows=[[*map(_text, row)] for row in content.rows[:_ROWS_TRACED]],
-        ), follow=False)  # fmt: skip
+        ), follow=False)
         return HttpPage(code=200 if content.code else 500, text=_page(content.title, namespace, content.html()))
 
     def _with_token(self, token: str) -> ApiClient:
@@ -117,7 +117,7 @@ class Dashboard:
 
     def _login(self) -> str:
         skip = [html.paragraph("Or go on with the rights of the dashboard itself:"),
-                '<p><a href="deployments?skip=1">Skip</a></p>'] if self._has("enable-skip-login") else []  # fmt: skip
+                '<p><a href="deployments?skip=1">Skip</a></p>'] if self._has("enable-skip-login") else []
         text = html.paragraph("Enter a token, for example from: kubectl create token NAME")
         return html.document(_NAME, (), "Sign in", text, html.form("deployments", "token", "Sign in"), *skip)
 

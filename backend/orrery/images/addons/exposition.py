@@ -39,7 +39,7 @@ def series_of(text: str) -> tuple[str, dict[str, str]]:
     """Name and labels of ``name{label="value"}``."""
     name, _, labels = text.partition("{")
     return name, {label: re.sub(r"\\.", lambda one: _ESCAPES.get(one[0], one[0]), value) if "\\" in value else value
-                  for label, value in _LABEL.findall(labels)}  # fmt: skip
+                  for label, value in _LABEL.findall(labels)}
 
 
 def parse(text: str) -> Iterator[MetricSample]:

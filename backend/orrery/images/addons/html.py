@@ -34,7 +34,7 @@ def document(program: str, links: Iterable[HtmlLink], title: str, *parts: str) -
     menu = "".join(map(_cell, links))
     return (f'<!doctype html>\n<html lang="en">\n<meta charset="utf-8">\n<title>{escape(title)} - {program}</title>\n'
             f"<style>\n{_STYLE}</style>\n<nav><b>{program}</b>{menu}</nav>\n<h1>{escape(title)}</h1>\n"
-            + "".join(f"{part}\n" for part in parts))  # fmt: skip
+            + "".join(f"{part}\n" for part in parts))
 
 
 def table(head: Sequence[str], rows: Iterable[Sequence[Cell]]) -> str:
@@ -56,7 +56,7 @@ def preformatted(text: str) -> str:
 def form(action: str, field: str, button: str, value: str = "") -> str:
     """One field to fill in; its content becomes part of the address."""
     return (f'<form action="{action}"><input name="{field}" aria-label="{field}" value="{escape(value)}"> '
-            f"<button>{button}</button></form>")  # fmt: skip
+            f"<button>{button}</button></form>")
 
 
 def _cell(cell: Cell) -> str:

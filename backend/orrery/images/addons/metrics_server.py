@@ -151,7 +151,7 @@ class MetricsServer:
         metadata = {"name": name_of(obj), "creationTimestamp": self._process.timestamp()}
         metadata |= {key: obj["metadata"][key] for key in ("namespace", "labels") if obj["metadata"].get(key)}
         return {"kind": kind, "apiVersion": GROUP, "metadata": metadata,
-                "timestamp": format_time(earliest.time_ns), "window": go_duration(earliest.window_ns)}  # fmt: skip
+                "timestamp": format_time(earliest.time_ns), "window": go_duration(earliest.window_ns)}
 
 
 def _missing(path: str) -> str:
@@ -200,4 +200,4 @@ _DISCOVERY: Document = {
         {"name": "nodes", "singularName": "", "namespaced": False, "kind": "NodeMetrics", "verbs": _VERBS},
         {"name": "pods", "singularName": "", "namespaced": True, "kind": "PodMetrics", "verbs": _VERBS},
     ],
-}  # fmt: skip
+}

@@ -59,7 +59,7 @@ class PodCertificateSigner:
                 "apiVersion": CLUSTERTRUSTBUNDLES.api_version, "kind": CLUSTERTRUSTBUNDLES.kind,
                 "metadata": {"name": name, "labels": {"version": "live"}},
                 "spec": {"signerName": self._name, "trustBundle": self._authority.pem},
-            })  # fmt: skip
+            })
 
     async def _issue(self, request: Document) -> None:
         """For as long as the request allows. The kubelet renews it after half of that time."""
@@ -68,20 +68,20 @@ class PodCertificateSigner:
         made = self._authority.sign(
             x509.CertificateSubject(user[:64]), request_in(request).key, now_s,
             spec["maxExpirationSeconds"] - BACKDATED_S, (x509.SERVER_AUTH, x509.CLIENT_AUTH),
-        )  # fmt: skip
+        )
         leaf = x509.read_certificate(made)
         times = {
             "notBefore": leaf.not_before_s, "notAfter": leaf.not_after_s,
             "beginRefreshAt": (leaf.not_before_s + leaf.not_after_s) // 2,
-        }  # fmt: skip
+        }
         condition = {
             "type": ISSUED, "status": "True", "reason": ISSUED, "message": f"for {user}",
             "lastTransitionTime": self._process.timestamp(),
-        }  # fmt: skip
+        }
         status = {
             "conditions": [condition], "certificateChain": x509.pem(x509.CERTIFICATE, made),
             **{field: format_time(at_s * SECOND) for field, at_s in times.items()},
-        }  # fmt: skip
+        }
         try:
             await self._api.update(PODCERTIFICATEREQUESTS, {**request, "status": status}, "status")
         except StatusError as error:

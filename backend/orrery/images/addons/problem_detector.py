@@ -127,7 +127,7 @@ class _KernelMonitor:
         self._conditions[kind] = {
             "type": kind, "status": status, "lastTransitionTime": self._process.timestamp(), "reason": reason,
             "message": message,
-        }  # fmt: skip
+        }
         self._changed.set()
 
     async def report(self) -> None:

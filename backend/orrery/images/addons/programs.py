@@ -65,4 +65,4 @@ def addon_programs(endpoint: Address, network: PodNetwork) -> dict[str, Program]
         "cluster-proportional-autoscaler": proportional_autoscaler,
         "coredns": coredns, "dashboard": dashboard, "metrics-server": metrics_server,
         "pager": pager, "pod-certificate-signer": signer, "prometheus": prometheus,
-    }  # fmt: skip
+    }

@@ -72,7 +72,7 @@ class ProportionalAutoscaler:
             stored = await self._api.create(CONFIGMAPS, {
                 "apiVersion": "v1", "kind": "ConfigMap", "data": data,
                 "metadata": {"name": self._config, "namespace": self._namespace},
-            })  # fmt: skip
+            })
         return dict(stored.get("data") or {})
 
 
@@ -93,7 +93,7 @@ def replicas(data: dict[str, str], nodes: list[Document]) -> int:
     needs = [
         -(-amount // int(per)) for amount, per in
         ((cores, parameters.get("coresPerReplica")), (len(counted), parameters.get("nodesPerReplica"))) if per
-    ]  # fmt: skip
+    ]
     spare = bool(parameters.get("preventSinglePointFailure")) and len(counted) > 1
     least = max(int(parameters.get("min") or 1), 2 if spare else 1)
     most = int(parameters.get("max") or 1 << 30)

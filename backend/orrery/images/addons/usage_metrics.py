@@ -22,16 +22,16 @@ class UsageMetrics:
         self._durations = metrics.histogram(
             "metrics_server_kubelet_request_duration_seconds", "Duration of requests to Kubelet API in seconds", "node",
             bounds=DEFAULT_BOUNDS,
-        )  # fmt: skip
+        )
         metrics.gauge(
             "metrics_server_kubelet_last_request_time_seconds",
             "Time of last request performed to Kubelet API since unix epoch in seconds", "node",
             read=lambda: self._asked_s,
-        )  # fmt: skip
+        )
         metrics.gauge(
             "metrics_server_storage_points", "Number of metrics points stored in memory.", "type",
             read=lambda: {("node",): len(store.nodes), ("container",): sum(map(len, store.pods.values()))},
-        )  # fmt: skip
+        )
 
     def count_request(self, node: str, begin_ns: int, *, succeeded: bool) -> None:
         """Counts a request to a kubelet when it has ended."""

@@ -77,7 +77,7 @@ class UsageStore:
         self.nodes = {
             name: usage for name, now in scrapes.items() if now.node is not None
             for usage in [_between(self._node_before(name), now.node)] if usage is not None
-        }  # fmt: skip
+        }
         self.pods = {}
         for name, now in scrapes.items():
             before = self._last[name].pods if name in self._last else {}

@@ -64,7 +64,7 @@ def issuer_page(arguments: Sequence[str], path: str, seed: int, now_s: int) -> s
     if parts.path == "/.well-known/openid-configuration":
         found: dict[str, Any] = {
             "issuer": url, "jwks_uri": f"{url}/keys", "id_token_signing_alg_values_supported": [tokens.ALGORITHM],
-        }  # fmt: skip
+        }
         return orjson.dumps(found).decode()
     if parts.path == "/keys":
         return orjson.dumps(tokens.key_set(key.public)).decode()

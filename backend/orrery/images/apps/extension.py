@@ -35,9 +35,9 @@ def answer(arguments: Sequence[str], path: str) -> tuple[int, str]:
         match parts[3:]:
             case []:
                 entry = {"name": plural, "singularName": kind.lower(), "namespaced": False, "kind": kind,
-                         "verbs": ["get", "list", "watch"]}  # fmt: skip
+                         "verbs": ["get", "list", "watch"]}
                 found = {"kind": "APIResourceList", "apiVersion": "v1", "groupVersion": api_version,
-                         "resources": [entry]}  # fmt: skip
+                         "resources": [entry]}
             case [wanted] if wanted == plural:
                 query = dict(parse_qsl(path.partition("?")[2]))
                 try:
@@ -47,13 +47,13 @@ def answer(arguments: Sequence[str], path: str) -> tuple[int, str]:
                 if query.get("watch") in ("1", "true"):
                     return 200, _events(items, query, _object(api_version, kind, "", revision))
                 found = {"kind": f"{kind}List", "apiVersion": api_version, "metadata": {"resourceVersion": revision},
-                         "items": items}  # fmt: skip
+                         "items": items}
             case [wanted, name] if wanted == plural and name in names:
                 found = _object(api_version, kind, name, revision)
     if found is None:
         message = "the server could not find the requested resource"
         return 404, orjson.dumps({"kind": "Status", "apiVersion": "v1", "metadata": {}, "status": "Failure",
-                                  "message": message, "reason": "NotFound", "code": 404}).decode()  # fmt: skip
+                                  "message": message, "reason": "NotFound", "code": 404}).decode()
     return 200, orjson.dumps(found).decode()
 
 

@@ -74,7 +74,7 @@ def _sites(text: str) -> tuple[Site, ...]:
     upstreams = {
         each.words[1]: next((one.words[1] for one in each.block if one.words[0] == "server" and len(one.words) > 1), "")
         for each in every if each.words[0] == "upstream" and len(each.words) > 1
-    }  # fmt: skip
+    }
     return tuple(_site(each.block, upstreams) for each in every if each.words == ("server",))
 
 
@@ -83,12 +83,12 @@ def _site(block: tuple[NginxDirective, ...], upstreams: dict[str, str]) -> Site:
         int(found[1]): "ssl" in each.words
         for each in block if each.words[0] == "listen" and len(each.words) > 1
         for found in [_LISTEN.fullmatch(each.words[1])] if found is not None
-    }  # fmt: skip
+    }
     locations = [Location("/", _value(block, "return"), _target(block, upstreams))]
     locations += [
         Location(each.words[-1], _value(each.block, "return"), _target(each.block, upstreams))
         for each in block if each.words[0] == "location" and len(each.words) in (2, 3) and "~" not in each.words[1]
-    ]  # fmt: skip
+    ]
     return Site(ports or {80: False}, tuple(reversed(locations)))
 
 

@@ -19,7 +19,7 @@ def query(variables: Mapping[str, str], ip: str) -> tuple[str, ...]:
     body = {
         "text": "SHOW TABLES", "user": variables.get("WORDPRESS_DB_USER", "root"), "client": ip,
         "password": variables.get("WORDPRESS_DB_PASSWORD", ""), "database": variables.get("WORDPRESS_DB_NAME", IMAGE),
-    }  # fmt: skip
+    }
     return COMMAND, host, port or "3306", body["text"], orjson.dumps(body).decode()
 
 

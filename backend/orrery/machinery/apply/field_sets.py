@@ -27,7 +27,7 @@ _APART = (*_TYPE, "metadata", "status")
 _METADATA_NOT_OWNED = (
     "name", "namespace", "uid", "resourceVersion", "generation", "creationTimestamp", "deletionTimestamp",
     "deletionGracePeriodSeconds", "managedFields", "selfLink",
-)  # fmt: skip
+)
 _KEY_DEFAULTS = {"protocol": "TCP"}
 _MAP_TYPE = "x-kubernetes-map-type"
 _LABELS = frozenset(("labels", "annotations", "generateName"))
@@ -36,7 +36,7 @@ _POD_SPEC = reference_to("io.k8s.api.core.v1.PodSpec")
 _THERE_AT_ONCE = (
     "metadata", "spec", "status", "template", "jobTemplate", "strategy", "updateStrategy", "containers", "loadBalancer",
     "scaleTargetRef", "daemonEndpoints", "kubeletEndpoint", "nodeInfo",
-)  # fmt: skip
+)
 _SCALARS = frozenset((str, int, bool, float, type(None)))  # leaves, whatever their schema says
 
 
@@ -174,7 +174,7 @@ def changes(old: Mapping[str, Any], new: Mapping[str, Any], schema: Schema | Non
         {key: value for key, value in new.items() if key not in _TYPE and key != "metadata"}, schema,
     )
     before, after = ({key: value for key, value in one.get("metadata", {}).items() if key not in _METADATA_NOT_OWNED}
-                     for one in (old, new))  # fmt: skip
+                     for one in (old, new))
     if before != after:
         _compare("f:metadata", before, after, field_schema(schema, "metadata"), changed, gone)
     return changed, gone

@@ -70,7 +70,7 @@ def entry(
     made: Document = {
         "apiVersion": api_version, "fieldsType": "FieldsV1", "fieldsV1": fields, "manager": manager,
         "operation": operation,
-    }  # fmt: skip
+    }
     if time:
         made["time"] = time
     return {**made, "subresource": subresource} if subresource else made
@@ -89,7 +89,7 @@ def _is_readable(one: Any) -> bool:
     return (
         isinstance(one, Mapping) and one.get("operation") in (APPLY, UPDATE)
         and all(isinstance(one.get(name), str) for name in ("manager", "apiVersion")) and _is_set(one.get("fieldsV1"))
-    )  # fmt: skip
+    )
 
 
 def _is_set(fields: Any) -> bool:
@@ -139,7 +139,7 @@ def in_order(entries: Sequence[Document]) -> list[Document]:
     """Managers that apply first, then the others; each from the oldest to the newest."""
     return sorted(entries, key=lambda one: (
         one["operation"], one.get("time", ""), one["manager"], one["apiVersion"], one.get("subresource", "")
-    ))  # fmt: skip
+    ))
 
 
 def _capped(entries: list[Document]) -> list[Document]:

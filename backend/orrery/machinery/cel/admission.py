@@ -23,23 +23,23 @@ _USER = _texts("kubernetes.UserInfo", "username", "uid", groups=_TEXTS, extra=ma
 _REQUEST = _texts(
     "kubernetes.AdmissionRequest", "subResource", "requestSubResource", "name", "namespace", "operation", kind=_KIND,
     resource=_RESOURCE, requestKind=_KIND, requestResource=_RESOURCE, userInfo=_USER, dryRun=BOOL, options=DYN,
-)  # fmt: skip
+)
 _METADATA = _texts(
     "kubernetes.NamespaceMetadata", "name", "generateName", "namespace", "UID", "resourceVersion", labels=_LABELS,
     annotations=_LABELS, creationTimestamp=TIMESTAMP, deletionTimestamp=TIMESTAMP, deletionGracePeriodSeconds=INT,
     generation=INT, finalizers=_TEXTS,
-)  # fmt: skip
+)
 _CONDITION = _texts(
     "kubernetes.NamespaceCondition", "status", "type", "message", "reason", lastTransitionTime=TIMESTAMP
-)  # fmt: skip
+)
 _NAMESPACE = object_of("kubernetes.Namespace", {
     "metadata": _METADATA, "spec": object_of("kubernetes.NamespaceSpec", {"finalizers": _TEXTS}),
     "status": _texts("kubernetes.NamespaceStatus", "phase", conditions=list_of(_CONDITION)),
-})  # fmt: skip
+})
 _AUTHORIZER = object_of(
     "kubernetes.authorization.Authorizer", {"requestResource": CelType("kubernetes.authorization.ResourceCheck")}
 )
 
 NAMES: Mapping[str, CelType] = {
     "object": DYN, "oldObject": DYN, "request": _REQUEST, "namespaceObject": _NAMESPACE, "authorizer": _AUTHORIZER,
-}  # fmt: skip
+}

@@ -51,12 +51,12 @@ _OPERATORS = {
     "relation_lt": "<", "relation_le": "<=", "relation_gt": ">", "relation_ge": ">=", "relation_eq": "==",
     "relation_ne": "!=", "relation_in": "in", "addition_add": "+", "addition_sub": "-", "multiplication_mul": "*",
     "multiplication_div": "/", "multiplication_mod": "%",
-}  # fmt: skip
+}
 # Functions that exist only beside a certain variable: in selectors of devices, and in policies that change objects.
 _LIBRARIES = {"cel": "device", "jsonpatch": "JSONPatch"}
 _LITERALS = {
     "INT_LIT": INT, "UINT_LIT": UINT, "FLOAT_LIT": DOUBLE, "BOOL_LIT": BOOL, "NULL_LIT": NULL, "BYTES_LIT": BYTES,
-}  # fmt: skip
+}
 
 
 class Checked(NamedTuple):

@@ -16,7 +16,7 @@ _VARIABLES = {
     **{name: {2: 1, 3: 2} for name in ("all", "exists", "exists_one", "existsOne")},
     "map": {2: 1, 3: 1}, "filter": {2: 1}, "sortBy": {2: 1},
     "transformList": _TRANSFORMS, "transformMap": _TRANSFORMS, "transformMapEntry": _TRANSFORMS,
-}  # fmt: skip
+}
 
 
 def variables(name: str, count: int) -> int:

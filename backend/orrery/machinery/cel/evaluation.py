@@ -395,7 +395,7 @@ _LITERALS: dict[str, tuple[str, Callable[[str], Any]]] = {
 _LEVELS = (
     "expr", "conditionalor", "conditionaland", "relation", "addition", "multiplication", "unary", "member", "primary",
     "paren_expr",
-)  # fmt: skip
+)
 _HANDLERS: dict[str, Callable[[Any], Code]] = {
     "expr": _conditional,
     "conditionalor": _logical(decisive=True),

@@ -243,7 +243,7 @@ FUNCTIONS: dict[str, Function] = {
     "optional.ofNonZeroValue": _none_if_empty, "optional.unwrap": _present,
     "jsonpatch.escapeKey": lambda text: text.replace("~", "~0").replace("/", "~1"),
     **texts.FUNCTIONS, **lists.FUNCTIONS, **kubernetes.FUNCTIONS,
-}  # fmt: skip
+}
 
 _NAMESPACES = {name.partition(".")[0]: None for name in FUNCTIONS if "." in name}
 
@@ -268,6 +268,6 @@ METHODS: dict[str, dict[type, Function]] = {
     "first": {list: lambda items: Optional(True, items[0]) if items else ABSENT},
     "last": {list: lambda items: Optional(True, items[-1]) if items else ABSENT},
     **texts.METHODS,
-}  # fmt: skip
+}
 for _name, _overloads in lists.METHODS.items():
     METHODS[_name] = {**METHODS.get(_name, {}), **_overloads}

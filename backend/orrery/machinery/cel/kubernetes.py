@@ -194,7 +194,7 @@ class Ip(_Comparable):
             self.address.is_unspecified or self.address.is_loopback or self.address.is_multicast
             or self.address.is_link_local or str(self.address) == "255.255.255.255"
         ),
-    }  # fmt: skip
+    }
 
 
 class Cidr:
@@ -320,7 +320,7 @@ FORMATS: dict[str, Callable[[str], list[str]]] = {
     "byte": _schema_format("byte", "invalid base64"),
     "date": _schema_format("date", "invalid date"),
     "datetime": _schema_format("datetime", "invalid datetime"),
-}  # fmt: skip
+}
 
 
 def _named(name: str) -> Optional:
@@ -341,4 +341,4 @@ FUNCTIONS: dict[str, Function] = {
     "cidr": Cidr, "isCIDR": _can(Cidr),
     "semver": Semver, "isSemver": _can(Semver),
     "format.named": _named, **_formats(),
-}  # fmt: skip
+}

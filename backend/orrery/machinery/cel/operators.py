@@ -47,7 +47,7 @@ RELATIONS: dict[str, Callable[[Any, Any], bool]] = {
     "relation_lt": _less(operator.lt), "relation_le": _less(operator.le), "relation_gt": _less(operator.gt),
     "relation_ge": _less(operator.ge), "relation_eq": equal, "relation_ne": lambda a, b: not equal(a, b),
     "relation_in": _contains,
-}  # fmt: skip
+}
 
 
 def calculate(name: str, a: Any, b: Any) -> Any:

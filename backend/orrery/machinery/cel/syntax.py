@@ -43,7 +43,7 @@ def _parser() -> Lark:
         files("celpy").joinpath("cel.lark").read_text("utf-8") + _ADDITIONS, parser="lalr", start="expr",
         priority="invert",
         propagate_positions=True, maybe_placeholders=False, lexer_callbacks={"IDENT": _keyword},
-    )  # fmt: skip
+    )
 
 
 def _keyword(token: Token) -> Token:

@@ -20,7 +20,7 @@ _NAMES = {".": "__dot__", "-": "__dash__", "/": "__slash__"}
 RESERVED = (
     "true", "false", "null", "in", "as", "break", "const", "continue", "else", "for", "function", "if", "import", "let",
     "loop", "package", "namespace", "return", "var", "void", "while",
-)  # fmt: skip
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -207,4 +207,4 @@ def least_bytes(schema: Schema) -> int:
     return 2 + sum(
         len(name) + least_bytes(inner) + 4
         for name, inner in properties.items() if name in needed and "default" not in inner
-    )  # fmt: skip
+    )

@@ -76,7 +76,7 @@ TYPES = {
     "bool": bool, "int": int, "uint": Uint, "double": float, "string": str, "bytes": bytes, "list": list, "map": dict,
     "null_type": type(None), "google.protobuf.Timestamp": Timestamp, "google.protobuf.Duration": Duration,
     "type": Type, "optional_type": Optional,
-}  # fmt: skip
+}
 _NAMES = {kind: name for name, kind in TYPES.items()}
 
 

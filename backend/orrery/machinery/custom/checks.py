@@ -19,7 +19,7 @@ INT_OR_STRING = "x-kubernetes-int-or-string"
 _TYPES: dict[str, tuple[type, ...]] = {
     "object": (dict,), "array": (list,), "string": (str,), "boolean": (bool,), "number": (int, float),
     "integer": (int,),
-}  # fmt: skip
+}
 
 
 def check(value: Any, schema: Schema, path: str) -> Iterator[StatusCause]:
@@ -69,7 +69,7 @@ def _json(value: Any) -> str:
 def _wrong_type(path: str, value: Any, kind: str) -> StatusCause:
     found = "null" if value is None else next(
         (name for name in ("boolean", "integer", "number", "string", "array", "object") if has_type(value, name)), ""
-    )  # fmt: skip
+    )
     text = f'Invalid value: "{found}": {_body(path)} must be of type {kind}: "{found}"'
     return StatusCause("FieldValueTypeInvalid", text, path or "<nil>")
 

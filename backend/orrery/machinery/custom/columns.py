@@ -18,7 +18,7 @@ def columns(given: Sequence[Mapping[str, Any]]) -> tuple[Column, ...]:
     return (NAME, *(
         Column(one["name"], one.get("description", ""), one["type"], one.get("format", ""), one.get("priority", 0))
         for one in given or (_AGE,)
-    ))  # fmt: skip
+    ))
 
 
 def cells(given: Sequence[Mapping[str, Any]]) -> Callable[[Mapping[str, Any], int], Cells]:

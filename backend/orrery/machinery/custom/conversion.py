@@ -53,7 +53,7 @@ def _objects(asked: Document, answer: Any) -> Sequence[Any]:
     if (given.get("apiVersion"), given.get("kind")) != (asked["apiVersion"], asked["kind"]):
         shown = f"{given.get('apiVersion') or '/'}, Kind={given.get('kind') or ''}"
         raise Unconverted(f"failed: expected webhook response of {asked['apiVersion']}, Kind=ConversionReview, "
-                          f"got {shown}")  # fmt: skip
+                          f"got {shown}")
     response = given.get("response")
     if not isinstance(response, Mapping):
         raise Unconverted("failed: no response provided")

@@ -27,7 +27,7 @@ Fields = Mapping[str, Any]
 
 _BLOCKING = (
     "FieldValueRequired", "FieldValueNotSupported", "FieldValueTooLong", "FieldValueTooMany", "FieldValueTypeInvalid",
-)  # fmt: skip
+)
 _NOT_CHECKED = (
     "some validation rules were not checked because the object was invalid; correct the existing errors to complete "
     "validation"
@@ -75,7 +75,7 @@ class CustomKind:
                 **(self._schema.get("properties") or {}), **described, "metadata": like_others["metadata"],
             },
             "x-kubernetes-group-version-kind": [{"group": group, "kind": self.kind, "version": version}],
-        }  # fmt: skip
+        }
 
     def decode(self, document: Fields, field_validation: str = STRICT) -> Decoded:
         """A request's body without unknown fields. Raises StatusError 400 for these, if strict, and for wrong

@@ -187,7 +187,7 @@ def _shown(rule: Schema) -> dict[str, Any]:
         "Rule": rule.get("rule") or "", "Message": rule.get("message") or "",
         "MessageExpression": rule.get("messageExpression") or "", "Reason": rule.get("reason"),
         "FieldPath": rule.get("fieldPath") or "", "OptionalOldSelf": rule.get("optionalOldSelf"),
-    }  # fmt: skip
+    }
 
 
 __all__ = ["COST_LIMIT", "REASONS", "TOTAL_COST_LIMIT", "problems", "refused_defaults"]

@@ -24,7 +24,7 @@ RULES = "x-kubernetes-validations"
 _LABELS = {
     "FieldValueInvalid": "Invalid value", "FieldValueForbidden": "Forbidden", "FieldValueRequired": "Required value",
     "FieldValueDuplicate": "Duplicate value",
-}  # fmt: skip
+}
 _OUT_OF_BUDGET = "validation failed due to running out of cost budget, no further validation rules will be run"
 _READERS: dict[str, Callable[[str], Any]] = {
     "date-time": lambda text: Timestamp(parse_time(text)),
@@ -42,7 +42,7 @@ class RuleChecker:
         self._kind = str(schema.get("type") or "object")
         self._convert = converter(schema) if self._rules else None
         self._fields = {name: found for name, inner in (schema.get("properties") or {}).items()
-                        if (found := checker(inner)) is not None}  # fmt: skip
+                        if (found := checker(inner)) is not None}
         self._every = checker(schema.get("additionalProperties"))
         self._items = checker(schema.get("items"))
         by_key = schema.get("x-kubernetes-list-type") == "map"
@@ -148,7 +148,7 @@ def converter(schema: Any) -> Callable[[Any], Any] | None:
         return partial(_read, reader)
     items, every = converter(schema.get("items")), converter(schema.get("additionalProperties"))
     fields = {name: found for name, inner in (schema.get("properties") or {}).items()
-              if (found := converter(inner)) is not None}  # fmt: skip
+              if (found := converter(inner)) is not None}
     if items is None and every is None and not fields:
         return None
 

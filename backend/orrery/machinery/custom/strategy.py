@@ -54,7 +54,7 @@ class CustomStrategy(Strategy):
         known = custom.check(old, old) if causes else []
         return [
             cause for cause in causes if cause not in known or not is_kept(new, old, custom.schema, cause.field)
-        ]  # fmt: skip
+        ]
 
 
 def _with_status(obj: Mapping[str, Any], source: Mapping[str, Any]) -> Document:

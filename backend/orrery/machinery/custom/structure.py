@@ -23,7 +23,7 @@ _ONLY_OUTSIDE = {
     "type": "empty", "additionalProperties": "undefined", "default": "undefined", "title": "empty",
     "description": "empty", "nullable": "false", PRESERVE: "false", EMBEDDED: "false", checks.INT_OR_STRING: "false",
     _KEYS: "empty", _LIST_TYPE: "undefined", _MAP_TYPE: "undefined", RULES: "empty",
-}  # fmt: skip
+}
 _INT_OR_STRING = [{"type": "integer"}, {"type": "string"}]  # the one anyOf that may name types
 _OF_EVERY_OBJECT = {"kind": "string", "apiVersion": "string", "metadata": "object"}
 _ANY_OBJECT = {"apiVersion": "v1", "kind": "Any"}

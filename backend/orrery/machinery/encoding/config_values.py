@@ -133,7 +133,7 @@ class ConfigValue:
 
     def _kind(self) -> str:
         kinds = {dict: "a mapping", list: "a list", str: "a string", bool: "true or false", int: "a number",
-                 float: "a number", type(None): "nothing"}  # fmt: skip
+                 float: "a number", type(None): "nothing"}
         return kinds.get(type(self.value), "this")
 
     def _shown(self) -> str:

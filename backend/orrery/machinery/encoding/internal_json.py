@@ -20,7 +20,7 @@ _BATCH = "io.k8s.api.batch.v1."
 _ZEROS = {"string": "", "integer": 0, "boolean": False}
 _OWN_ZEROS = {
     "io.k8s.apimachinery.pkg.api.resource.Quantity": "0", "io.k8s.apimachinery.pkg.util.intstr.IntOrString": 0,
-}  # fmt: skip
+}
 
 
 class _Field(NamedTuple):
@@ -100,4 +100,4 @@ def _shaped(value: Any, schema: Schema) -> Any:
     return {  # a type that Kubernetes' own code shares with the API
         field: _shaped(value[field], resolved["properties"][field])
         for field in fields_of(message_of(name)) if value.get(field) is not None
-    }  # fmt: skip
+    }

@@ -21,7 +21,7 @@ _DAYS = ["sun", "mon", "tue", "wed", "thu", "fri", "sat"]
 _NAMED = {
     "@yearly": "0 0 1 1 *", "@annually": "0 0 1 1 *", "@monthly": "0 0 1 * *", "@weekly": "0 0 * * 0",
     "@daily": "0 0 * * *", "@midnight": "0 0 * * *", "@hourly": "0 * * * *",
-}  # fmt: skip
+}
 _MAX_YEARS = 5  # a schedule without a match in so many years has none, such as 31 February
 
 
@@ -36,7 +36,7 @@ _FIELDS = (
     _Field(0, 59, {}), _Field(0, 23, {}), _Field(1, 31, {}),
     _Field(1, 12, {name: number for number, name in enumerate(_MONTHS, 1)}),
     _Field(0, 6, {name: number for number, name in enumerate(_DAYS)}),
-)  # fmt: skip
+)
 
 
 @dataclass(frozen=True, slots=True)

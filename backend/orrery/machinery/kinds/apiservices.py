@@ -94,7 +94,7 @@ def _is_remote(service: Document) -> bool:
 def _available(service: Document) -> Document:
     since = service["metadata"].get("creationTimestamp")
     condition = {"type": AVAILABLE, "status": "True", "lastTransitionTime": since, "reason": "Local",
-                 "message": "Local APIServices are always available"}  # fmt: skip
+                 "message": "Local APIServices are always available"}
     return {**service, "status": {"conditions": [condition]}}
 
 

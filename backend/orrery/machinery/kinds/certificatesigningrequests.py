@@ -31,7 +31,7 @@ USAGES = (
     "cert sign", "crl sign", "encipher only", "decipher only", "any", "server auth", "client auth", "code signing",
     "email protection", "s/mime", "ipsec end system", "ipsec tunnel", "ipsec user", "timestamping", "ocsp signing",
     "microsoft sgc", "netscape sgc",
-)  # fmt: skip
+)
 
 
 def request_of(obj: Mapping[str, Any]) -> x509.CertificateRequest:
@@ -126,7 +126,7 @@ def _validate_update(new: Mapping[str, Any], old: Mapping[str, Any]) -> list[Sta
     return [
         forbidden("status.conditions", f'updates may not remove a condition of type "{kind}"')
         for kind in (APPROVED, DENIED, FAILED) if has_condition(old, kind) and not has_condition(new, kind)
-    ]  # fmt: skip
+    ]
 
 
 def _validate_status(new: Mapping[str, Any], old: Mapping[str, Any]) -> list[StatusCause]:
@@ -155,7 +155,7 @@ def _cells(obj: Mapping[str, Any], now_s: int) -> Cells:
     return [
         name_of(obj), age(obj, now_s), spec.get("signerName") or NONE, spec.get("username", ""), wanted,
         condition_text(obj),
-    ]  # fmt: skip
+    ]
 
 
 _COLUMNS = (
@@ -164,7 +164,7 @@ _COLUMNS = (
     Column("Requestor", "The user who asks."),
     Column("RequestedDuration", "For how long the certificate should be valid."),
     Column("Condition", "Whether the request was approved, and the certificate issued."),
-)  # fmt: skip
+)
 
 
 class RequestStrategy(Strategy):

@@ -54,7 +54,7 @@ def _validate(obj: Mapping[str, Any]) -> list[StatusCause]:
     causes += [
         not_supported("spec.volumeLifecycleModes", mode, LIFECYCLE_MODES)
         for mode in modes if mode not in LIFECYCLE_MODES
-    ]  # fmt: skip
+    ]
     period_s = spec.get("nodeAllocatableUpdatePeriodSeconds")
     if period_s is not None and period_s < SHORTEST_UPDATE_S:
         detail = f"must be greater than or equal to {SHORTEST_UPDATE_S} seconds"
@@ -80,7 +80,7 @@ def _cells(obj: Mapping[str, Any], now_s: int) -> Cells:
         bool(spec.get("storageCapacity")), ",".join(audiences) if audiences else UNSET,
         bool(spec.get("requiresRepublish")), ",".join(spec.get("volumeLifecycleModes") or ()) or UNKNOWN,
         age(obj, now_s),
-    ]  # fmt: skip
+    ]
 
 
 _COLUMNS = (

@@ -33,7 +33,7 @@ _AT_ROOT = (
     "Description", "Type", "Format", "Title", "Maximum", "ExclusiveMaximum", "Minimum", "ExclusiveMinimum", "MaxLength",
     "MinLength", "Pattern", "MaxItems", "MinItems", "UniqueItems", "MultipleOf", "Required", "Items", "Properties",
     "ExternalDocs", "Example", "XPreserveUnknownFields", "XValidations",
-)  # fmt: skip
+)
 _SCOPES = ("Cluster", "Namespaced")
 _COLUMN_FORMATS = ("byte", "date", "date-time", "double", "float", "int32", "int64", "password")
 _SELECTABLE, _MAX_SELECTABLE, _WARNING_LONGEST = "selectableFields", 8, 256
@@ -58,12 +58,12 @@ def _validate(obj: Fields) -> list[StatusCause]:
     wanted = f"{called.get('plural', '')}.{spec.get('group', '')}"
     causes = [] if name_of(obj) == wanted else [
         invalid("metadata.name", name_of(obj), 'must be spec.names.plural+"."+spec.group')
-    ]  # fmt: skip
+    ]
     causes += _group(spec.get("group") or "") + choice(spec.get("scope") or "", _SCOPES, "spec.scope")
     causes += [
         required(f"spec.versions[{index}].schema.openAPIV3Schema")
         for index, version in enumerate(versions) if dig(version, "schema", "openAPIV3Schema") is None
-    ]  # fmt: skip
+    ]
     shared = [(part, *found) for part in _PARTS for found in _parts(versions, part)]
     for index, version in enumerate(versions):
         path = f"spec.versions[{index}]"
@@ -132,7 +132,7 @@ def _words(listed: Sequence[str], path: str) -> list[StatusCause]:
     return [
         invalid(f"{path}[{index}]", word, ",".join(names.dns_1035(word)))
         for index, word in enumerate(listed) if names.dns_1035(word)
-    ]  # fmt: skip
+    ]
 
 
 def _parts(versions: Sequence[Fields], part: str) -> list[tuple[Any, str]]:
@@ -242,7 +242,7 @@ def _scale(scale: Fields, path: str) -> Iterator[StatusCause]:
     for field, roots in (
         ("specReplicasPath", (".spec.",)), ("statusReplicasPath", (".status.",)),
         ("labelSelectorPath", (".spec.", ".status.")),
-    ):  # fmt: skip
+    ):
         value = scale.get(field) or ""
         if not value:
             if field != "labelSelectorPath":
@@ -256,7 +256,7 @@ def _scale(scale: Fields, path: str) -> Iterator[StatusCause]:
 
 _PARTS: dict[str, Callable[[Any, str], list[StatusCause]]] = {
     "schema": _schema, "subresources": _subresources, "additionalPrinterColumns": _columns,
-}  # fmt: skip
+}
 
 
 def _conversion(conversion: Fields, path: str) -> list[StatusCause]:
@@ -320,7 +320,7 @@ class DefinitionStrategy(Strategy):
     def initial_status(self, obj: Document) -> Document:
         status = {
             "conditions": [], "acceptedNames": {"plural": "", "kind": ""}, "storedVersions": [stored_version(obj)],
-        }  # fmt: skip
+        }
         return {**obj, "status": status}
 
     def prepare_for_update(self, new: Document, old: Document) -> Document:

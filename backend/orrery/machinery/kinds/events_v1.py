@@ -18,12 +18,12 @@ _RENAMED = {
     "note": "message", "regarding": "involvedObject", "reportingController": "reportingComponent",
     "deprecatedCount": "count", "deprecatedFirstTimestamp": "firstTimestamp",
     "deprecatedLastTimestamp": "lastTimestamp", "deprecatedSource": "source",
-}  # fmt: skip
+}
 _REPORTER = ("reportingComponent", "reportingController")
 _FIXED = (
     "involvedObject", "reason", "message", "source", "firstTimestamp", "lastTimestamp", "count", "type", "eventTime",
     "action", "related", "reportingComponent", "reportingInstance",
-)  # fmt: skip
+)
 _BACK = {core: name for name, core in _RENAMED.items()}
 
 
@@ -86,7 +86,7 @@ EVENTS_V1 = Resource(
     selectable_fields=readers(
         "regarding.kind", "regarding.namespace", "regarding.name", "regarding.uid", "regarding.apiVersion",
         "regarding.resourceVersion", "regarding.fieldPath", "reason", "reportingController", "type",
-    ),  # fmt: skip
+    ),
     strategy=EVENTS.strategy,
     conversion=Conversion(to_core, from_core),
 )

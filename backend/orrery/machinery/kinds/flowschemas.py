@@ -161,7 +161,7 @@ def _cells(schema: Fields, now_s: int) -> Cells:
         name_of(schema), dig(spec, "priorityLevelConfiguration", "name", default=""),
         spec.get("matchingPrecedence", 0), dig(spec, "distinguisherMethod", "type", default=NONE), age(schema, now_s),
         (find_condition(schema, DANGLING) or {}).get("status", "?"),
-    ]  # fmt: skip
+    ]
 
 
 _COLUMNS = (

@@ -25,13 +25,13 @@ CPU_PERCENT = 80
 SOURCES = {
     "ContainerResource": "containerResource", "External": "external", "Object": "object", "Pods": "pods",
     "Resource": "resource",
-}  # fmt: skip
+}
 _COUNTED_WITHOUT_PODS = ("Object", "External")
 _KEPT = "autoscaling.alpha.kubernetes.io/"
 _ANNOTATED = {
     "behavior": ("spec", "behavior"), "conditions": ("status", "conditions"), "metrics": ("spec", "metrics"),
     "current-metrics": ("status", "currentMetrics"),
-}  # fmt: skip
+}
 MAX_SHOWN = 2
 MAX_WINDOW_S, MAX_PERIOD_S = 3600, 1800
 _UP = ({"type": "Pods", "value": 4, "periodSeconds": 15}, {"type": "Percent", "value": 100, "periodSeconds": 15})
@@ -143,7 +143,7 @@ def _cells(autoscaler: Object, now_s: int) -> Cells:
         name_of(autoscaler), f"{target.get('kind', '')}/{target.get('name', '')}", shown,
         str(spec.get("minReplicas", UNSET)), spec.get("maxReplicas", 0), status.get("currentReplicas", 0),
         age(autoscaler, now_s),
-    ]  # fmt: skip
+    ]
 
 
 _COLUMNS = (
@@ -179,7 +179,7 @@ def to_v1(obj: Document) -> Document:
     behavior = spec.pop("behavior", None)
     kept: dict[str, Any] = {
         "behavior": behavior and go_behavior(behavior), "conditions": status.pop("conditions", None),
-    }  # fmt: skip
+    }
     for part, field, name, old in (
         (spec, "metrics", "target", "targetCPUUtilizationPercentage"),
         (status, "currentMetrics", "current", "currentCPUUtilizationPercentage"),
@@ -216,7 +216,7 @@ def from_v1(obj: Document) -> Document:
     spec |= {name: value for name, value in (("metrics", metrics), ("behavior", kept.get("behavior"))) if value}
     status |= {
         name: value for name, value in (("currentMetrics", current), ("conditions", kept.get("conditions"))) if value
-    }  # fmt: skip
+    }
     metadata = {key: value for key, value in obj["metadata"].items() if key != "annotations"}
     if annotations:
         metadata["annotations"] = annotations

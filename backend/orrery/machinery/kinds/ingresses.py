@@ -138,7 +138,7 @@ def typed_reference(reference: Fields, path: str) -> list[StatusCause]:
         problems = names.path_segment(value)
         causes += [required(f"{path}.{field}")] if not value else [
             invalid(f"{path}.{field}", value, problem) for problem in problems
-        ]  # fmt: skip
+        ]
     return causes
 
 
@@ -159,7 +159,7 @@ def _cells(ingress: Fields, now_s: int) -> Cells:
     return [
         name_of(ingress), spec.get("ingressClassName") or NONE, _hosts(spec.get("rules") or ()), addresses(ingress),
         "80, 443" if spec.get("tls") else "80", age(ingress, now_s),
-    ]  # fmt: skip
+    ]
 
 
 _COLUMNS = (

@@ -22,7 +22,7 @@ def _validate(obj: Mapping[str, Any]) -> list[StatusCause]:
         return [required("spec.parentRef")]
     causes: list[StatusCause] = []
     for field, rule in (("group", names.subdomain), ("resource", names.path_segment), ("name", names.path_segment),
-                        ("namespace", names.path_segment)):  # fmt: skip
+                        ("namespace", names.path_segment)):
         value, path = reference.get(field) or "", f"spec.parentRef.{field}"
         if value or field in ("resource", "name"):
             causes += named(path, value, rule)
@@ -59,7 +59,7 @@ def address_of(service: Mapping[str, Any], address: str) -> Document:
                        "ipaddress.kubernetes.io/managed-by": "ipallocator.k8s.io"},
         },
         "spec": {"parentRef": parent},
-    }  # fmt: skip
+    }
 
 
 class AddressStrategy(Strategy):

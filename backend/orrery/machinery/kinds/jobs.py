@@ -57,7 +57,7 @@ def _fill_defaults(job: Document) -> None:
         spec, parallelism=1, backoffLimit=UNLIMITED if limited else BACKOFF_LIMIT, completionMode=NON_INDEXED,
         suspend=False, manualSelector=False,
         podReplacementPolicy="TerminatingOrFailed" if spec.get("podFailurePolicy") is None else "Failed",
-    )  # fmt: skip
+    )
     labels = labels_of(spec.get("template") or {})
     if labels and not labels_of(job):
         part_of(job, "metadata")["labels"] = dict(labels)
@@ -127,7 +127,7 @@ def _validate_update(new: Mapping[str, Any], old: Mapping[str, Any]) -> list[Sta
     causes += [
         invalid(f"spec.{field}", shown(new["spec"], field), IMMUTABLE)
         for field in _FIXED if dig(new, "spec", field) != dig(old, "spec", field)
-    ]  # fmt: skip
+    ]
     return causes + job_scheduling.update(new, old)
 
 

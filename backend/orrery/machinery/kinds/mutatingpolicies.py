@@ -63,7 +63,7 @@ def _mutation(mutation: Fields, path: str, known: Names) -> list[StatusCause]:
     return causes + [
         invalid(f"{path}.{other}", f"{{{other}}}", f"must not be specified when patchType is {kind}")
         for other, _ in _PATCHES.values() if other != field and mutation.get(other) is not None
-    ]  # fmt: skip
+    ]
 
 
 def _validate_binding(obj: Fields) -> list[StatusCause]:

@@ -32,10 +32,10 @@ _TAINTS = list_of("Taint")
 _AVOID = "scheduler.alpha.kubernetes.io/preferAvoidPods"
 _SIGNATURE = {"type": "object", "properties": {
     "podController": {"type": "object", "properties": {"controller": {"type": "boolean"}}},
-}}  # fmt: skip
+}}
 _AVOIDED = {"type": "object", "properties": {
     "preferAvoidPods": {"type": "array", "items": {"type": "object", "properties": {"podSignature": _SIGNATURE}}},
-}}  # fmt: skip
+}}
 
 
 def _fill_defaults(node: Document) -> None:
@@ -65,7 +65,7 @@ def _amounts(status: Mapping[str, Any]) -> list[StatusCause]:
     return [
         cause for kind in ("capacity", "allocatable") for name, amount in (status.get(kind) or {}).items()
         for cause in amount_of(name, amount, f"status.{kind}.{name}")
-    ]  # fmt: skip
+    ]
 
 
 def _annotations(given: Mapping[str, str]) -> list[StatusCause]:
@@ -170,7 +170,7 @@ def _addresses(new: Mapping[str, Any]) -> list[StatusCause]:
     return [
         duplicate(f"status.addresses[{index}]", {"Type": address.get("type"), "Address": address.get("address")})
         for index, address in enumerate(listed) if address in listed[:index]
-    ]  # fmt: skip
+    ]
 
 
 def node_status(node: Mapping[str, Any]) -> str:

@@ -24,7 +24,7 @@ _CLAIM_IMMUTABLE = (
 _PROGRESS = (
     "ControllerResizeInProgress", "ControllerResizeInfeasible", "NodeResizeInProgress", "NodeResizeInfeasible",
     "NodeResizePending",
-)  # fmt: skip
+)
 _PLAIN_SOURCES = (("", "PersistentVolumeClaim"), ("snapshot.storage.k8s.io", "VolumeSnapshot"))
 
 
@@ -117,7 +117,7 @@ def _cells(claim: Mapping[str, Any], now_s: int) -> Cells:
         access_modes_text(status.get("accessModes")) if bound else "",
         class_of(claim), spec.get("volumeAttributesClassName") or UNSET, age(claim, now_s),
         spec.get("volumeMode") or UNSET,
-    ]  # fmt: skip
+    ]
 
 
 _COLUMNS = (

@@ -111,7 +111,7 @@ def _today(nodes: Mapping[str, Any]) -> Any:
             for each in term.get("matchExpressions") or ()
         ]}
         for term in dig(nodes, "required", "nodeSelectorTerms", default=())
-    ]  # fmt: skip
+    ]
     return {**nodes, "required": {**(nodes.get("required") or {}), "nodeSelectorTerms": terms}}
 
 
@@ -140,7 +140,7 @@ def _cells(volume: Mapping[str, Any], now_s: int) -> Cells:
         f"{claim.get('namespace', '')}/{claim.get('name', '')}" if claim else "",
         class_of(volume), spec.get("volumeAttributesClassName") or UNSET, dig(volume, "status", "reason", default=""),
         age(volume, now_s), spec.get("volumeMode") or UNSET,
-    ]  # fmt: skip
+    ]
 
 
 _COLUMNS = (

@@ -118,7 +118,7 @@ _COLUMNS = (
     Column("SignerName", "The signer that is asked."),
     Column("State", "Is the request Pending, Issued, Denied, or Failed?"),
     Column("UnverifiedUserAnnotations", "What the author of the Pod tells the signer.", priority=1),
-)  # fmt: skip
+)
 
 
 class PodCertificateStrategy(Strategy):

@@ -43,7 +43,7 @@ def _validate_status(new: Mapping[str, Any], old: Mapping[str, Any]) -> list[Sta
 def _cells(budget: Mapping[str, Any], now_s: int) -> Cells:
     spec = budget.get("spec") or {}
     least, most = (str(spec[field]) if spec.get(field) is not None else "N/A"
-                   for field in ("minAvailable", "maxUnavailable"))  # fmt: skip
+                   for field in ("minAvailable", "maxUnavailable"))
     allowed = dig(budget, "status", "disruptionsAllowed", default=0)
     return [name_of(budget), least, most, allowed, age(budget, now_s)]
 

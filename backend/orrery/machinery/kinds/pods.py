@@ -40,7 +40,7 @@ _KEPT = ("observedGeneration", "resourceClaimStatuses", "extendedResourceClaimSt
 GATED = {
     "type": "PodScheduled", "status": "False", "reason": "SchedulingGated",
     "message": "Scheduling is blocked due to non-empty scheduling gates",
-}  # fmt: skip
+}
 
 
 def _fill_defaults(pod: Document) -> None:

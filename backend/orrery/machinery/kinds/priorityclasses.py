@@ -57,7 +57,7 @@ def _cells(priority_class: Mapping[str, Any], now_s: int) -> Cells:
     return [
         name_of(priority_class), priority_class.get("value", 0), bool(priority_class.get("globalDefault")),
         age(priority_class, now_s), priority_class.get("preemptionPolicy", "PreemptLowerPriority"),
-    ]  # fmt: skip
+    ]
 
 
 _COLUMNS = (

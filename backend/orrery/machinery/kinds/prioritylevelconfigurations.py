@@ -69,7 +69,7 @@ def _shares(given: Fields, path: str) -> list[StatusCause]:
     shares = given.get("nominalConcurrencyShares", 0)
     return [] if shares >= 0 else [
         invalid(f"{path}.nominalConcurrencyShares", shares, "must be a non-negative integer")
-    ]  # fmt: skip
+    ]
 
 
 def _lendable(given: Fields, path: str) -> list[StatusCause]:
@@ -106,7 +106,7 @@ def _queuing(queuing: Fields, path: str) -> list[StatusCause]:
     causes = [
         invalid(f"{path}.{field}", queuing.get(field, 0), "must be positive")
         for field in ("queueLengthLimit", "queues", "handSize") if queuing.get(field, 0) <= 0
-    ]  # fmt: skip
+    ]
     queues, hand = queuing.get("queues", 0), queuing.get("handSize", 0)
     if queues > _MAX_QUEUES:
         causes.append(invalid(f"{path}.queues", queues, f"must not be greater than {_MAX_QUEUES}"))

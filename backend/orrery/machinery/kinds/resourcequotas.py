@@ -17,7 +17,7 @@ from orrery.machinery.writing.defaults import round_amounts
 STANDARD = (
     *quotas.COMPUTE, *quotas.COUNTED_BY_NAME, "ephemeral-storage", "limits.ephemeral-storage",
     "requests.ephemeral-storage", "requests.storage", "services.loadbalancers", "services.nodeports",
-)  # fmt: skip
+)
 _ONLY_EXISTS = (
     "must be 'Exists' when scope is any of ResourceQuotaScopeTerminating, ResourceQuotaScopeNotTerminating, "
     "ResourceQuotaScopeBestEffort, ResourceQuotaScopeNotBestEffort or ResourceQuotaScopeCrossNamespacePodAffinity"
@@ -98,7 +98,7 @@ def _validate_status(new: Mapping[str, Any], old: Mapping[str, Any]) -> list[Sta
     return [
         cause for part in ("hard", "used")
         for cause in _amounts(dig(new, "status", part, default={}), f"status.{part}")
-    ]  # fmt: skip
+    ]
 
 
 def _validate_update(new: Mapping[str, Any], old: Mapping[str, Any]) -> list[StatusCause]:

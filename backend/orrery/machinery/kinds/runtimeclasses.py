@@ -29,7 +29,7 @@ def _validate(obj: Mapping[str, Any]) -> list[StatusCause]:
     return causes + [
         duplicate(f"scheduling.tolerations[{index}]", internal(tolerated[index], "Toleration"))
         for index, key in enumerate(keys) if key in keys[:index]
-    ]  # fmt: skip
+    ]
 
 
 def _validate_update(new: Mapping[str, Any], old: Mapping[str, Any]) -> list[StatusCause]:

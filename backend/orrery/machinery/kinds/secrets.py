@@ -21,7 +21,7 @@ from orrery.machinery.writing.defaults import part_of, set_defaults
 _KEYS = {
     "dockercfg": (".dockercfg",), "dockerconfigjson": (".dockerconfigjson",), "ssh-auth": ("ssh-privatekey",),
     "tls": ("tls.crt", "tls.key"),
-}  # fmt: skip
+}
 
 
 BOOTSTRAP_TOKEN = "bootstrap.kubernetes.io/token"  # a type of Secret

@@ -37,7 +37,7 @@ def _validate_update(new: Mapping[str, Any], old: Mapping[str, Any]) -> list[Sta
     return [
         invalid(f"spec.cidrs[{index}]", cidr, IMMUTABLE)
         for index, (cidr, before) in enumerate(zip(cidrs, stored, strict=False)) if cidr != before
-    ]  # fmt: skip
+    ]
 
 
 def _cells(obj: Mapping[str, Any], now_s: int) -> Cells:
@@ -54,7 +54,7 @@ class CidrStrategy(Strategy):
         ready = {
             "type": "Ready", "status": "True", "reason": "", "message": "Kubernetes Service CIDR is ready",
             "lastTransitionTime": meta(obj).get("creationTimestamp"),
-        }  # fmt: skip
+        }
         return {**obj, "status": {"conditions": [ready]}}
 
     def with_identity(self, obj: Document) -> Document:

@@ -46,7 +46,7 @@ def driver(field: str, name: str) -> list[StatusCause]:
     """The name of a storage driver; capitals are allowed."""
     return [invalid(field, name.lower(), problem) for problem in names.qualified(name.lower())] if name else [
         required(field)
-    ]  # fmt: skip
+    ]
 
 
 def parameters(given: Mapping[str, str]) -> list[StatusCause]:
@@ -82,7 +82,7 @@ def _cells(obj: Mapping[str, Any], now_s: int) -> Cells:
     return [
         name, obj.get("provisioner", ""), obj.get("reclaimPolicy") or "Delete",
         obj.get("volumeBindingMode") or "Immediate", bool(obj.get("allowVolumeExpansion")), age(obj, now_s),
-    ]  # fmt: skip
+    ]
 
 
 _COLUMNS = (

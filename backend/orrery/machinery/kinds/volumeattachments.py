@@ -80,7 +80,7 @@ def _cells(obj: Mapping[str, Any], now_s: int) -> Cells:
     return [
         name_of(obj), spec.get("attacher", ""), dig(spec, "source", "persistentVolumeName", default=""),
         spec.get("nodeName", ""), bool(dig(obj, "status", "attached")), age(obj, now_s),
-    ]  # fmt: skip
+    ]
 
 
 _COLUMNS = (

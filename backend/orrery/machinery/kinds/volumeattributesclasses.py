@@ -24,7 +24,7 @@ def _validate_update(new: Mapping[str, Any], old: Mapping[str, Any]) -> list[Sta
     return [
         forbidden(field, f"updates to {field} are forbidden.")
         for field in ("driverName", "parameters") if (new.get(field) or None) != (old.get(field) or None)
-    ]  # fmt: skip
+    ]
 
 
 def _cells(obj: Mapping[str, Any], now_s: int) -> Cells:

@@ -23,7 +23,7 @@ _SIDE_EFFECTS = ("None", "NoneOnDryRun")
 REVIEW_VERSIONS, _AGAIN = ("v1", "v1beta1"), ("IfNeeded", "Never")
 CHOICES = {
     "failurePolicy": ("Fail", "Ignore"), "matchPolicy": ("Equivalent", "Exact"), "sideEffects": _SIDE_EFFECTS,
-}  # fmt: skip
+}
 _LONGEST_S = 30
 
 
@@ -101,11 +101,11 @@ def client(config: Fields, path: str) -> list[StatusCause]:
         return list(_address(url, f"{path}.url"))
     assert service is not None  # one of the two is given
     causes = [required(f"{path}.service.{field}", f"service {field} is required")
-              for field in ("name", "namespace") if not service.get(field)]  # fmt: skip
+              for field in ("name", "namespace") if not service.get(field)]
     causes += _service_path(service.get("path") or "", f"{path}.service.path")
     port = service.get("port", 443)
     return causes + [invalid(f"{path}.service.port", port, f"port is not valid: {each}")
-                     for each in names.port_number(port)]  # fmt: skip
+                     for each in names.port_number(port)]
 
 
 def _address(url: str, path: str) -> Iterator[StatusCause]:
@@ -122,7 +122,7 @@ def _address(url: str, path: str) -> Iterator[StatusCause]:
     for value, what in (
         (parts.netloc.rpartition("@")[0], "user information is"), (parts.fragment, "fragments are"),
         (parts.query, "query parameters are"),
-    ):  # fmt: skip
+    ):
         if value:
             yield invalid(path, value, f"{what} not permitted in the URL")
 

@@ -39,7 +39,7 @@ class Authority(NamedTuple):
         return x509.issue(
             subject, key, self.name, self.key, not_before_s=now_s - backdated_s,
             not_after_s=min(now_s + lifetime_s, self.not_after_s), purposes=purposes, key_uses=key_uses,
-        )  # fmt: skip
+        )
 
 
 @lru_cache(maxsize=16)
@@ -49,7 +49,7 @@ def cluster_authority(seed: int, epoch_s: int, name: str = NAME) -> Authority:
     subject, end_s = x509.CertificateSubject(name), epoch_s + VALID_S
     made = x509.issue(
         subject, key.public.der, name, key, not_before_s=epoch_s - BACKDATED_S, not_after_s=end_s, is_authority=True,
-    )  # fmt: skip
+    )
     return Authority(name, key, made, end_s)
 
 

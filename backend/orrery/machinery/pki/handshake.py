@@ -20,7 +20,7 @@ _ALERTS = {
 _SIGNATURES = {
     x509.RSA: "rsa_pss_rsae_sha256", x509.ED25519: "ed25519", x509.P256: "ecdsa_secp256r1_sha256",
     x509.P384: "ecdsa_secp384r1_sha384", x509.P521: "ecdsa_secp521r1_sha512",
-}  # fmt: skip
+}
 _SHARE = "key_share: x25519"
 
 
@@ -60,7 +60,7 @@ class Handshake(NamedTuple):
             f"supported_versions: {', '.join(reversed(hello.versions))}", f"cipher_suites: {', '.join(hello.suites)}",
             *([f"server_name: {hello.host}"] if hello.host and not tls.is_address(hello.host) else []),
             *([_SHARE] if is_new else []),
-        ))  # fmt: skip
+        ))
         if isinstance(chosen, tls.TlsAlert):
             return first, HandshakeMessage(SERVER, "Alert", (chosen.text,))
         said = [first, *(self._of_tls13(chosen) if chosen.version == tls.VERSIONS[-1] else self._of_tls12(chosen))]
@@ -76,7 +76,7 @@ class Handshake(NamedTuple):
             HandshakeMessage(SERVER, "ServerHello", (*_choice(chosen), _SHARE)), *self._request(),
             _certificate(SERVER, self.server), HandshakeMessage(SERVER, "CertificateVerify", _signature(self.server)),
             HandshakeMessage(SERVER, "Finished"), *self._answer(), *self._proof(), HandshakeMessage(CLIENT, "Finished"),
-        ]  # fmt: skip
+        ]
 
     def _of_tls12(self, chosen: tls.ServerHello) -> list[HandshakeMessage]:
         exchange = HandshakeMessage(SERVER, "ServerKeyExchange", ("named_curve: x25519", *_signature(self.server)))
@@ -85,7 +85,7 @@ class Handshake(NamedTuple):
             *([exchange] if "ECDHE" in chosen.suite else []), *self._request(),
             HandshakeMessage(SERVER, "ServerHelloDone"), *self._answer(), HandshakeMessage(CLIENT, "ClientKeyExchange"),
             *self._proof(), HandshakeMessage(CLIENT, "Finished"), HandshakeMessage(SERVER, "Finished"),
-        ]  # fmt: skip
+        ]
 
     def _request(self) -> list[HandshakeMessage]:
         content = (f"certificate_authorities: CN={self.authority}",)
@@ -127,7 +127,7 @@ def _certificate(sender: str, text: str) -> HandshakeMessage:
         _subject(subject), f"issuer: CN={shown.issuer}", f"key: {x509.key_type(shown.key)}",
         f"valid until: {format_time(shown.not_after_s * 10**9)}",
         *([f"names: {', '.join(subject.hosts)}"] if subject.hosts else []),
-    ))  # fmt: skip
+    ))
 
 
 def _subject(subject: x509.CertificateSubject) -> str:

@@ -30,7 +30,7 @@ _Signed = x509.Certificate | x509.CertificateSigningRequest
 _UNREADABLE = (
     UnsupportedAlgorithm, TypeError, KeyError, x509.InvalidVersion, x509.DuplicateExtension,
     x509.UnsupportedGeneralNameType,
-)  # fmt: skip
+)
 _LONGEST_NAME = 64  # in bytes. The library refuses a longer common name, which Go accepts and Nodes can have.
 
 
@@ -76,7 +76,7 @@ def certificate(wanted: X509Certificate, secret: int) -> bytes:
             digital_signature=SIGNATURE in wanted.key_uses, content_commitment=False,
             key_encipherment=ENCIPHERMENT in wanted.key_uses, data_encipherment=False, key_agreement=False,
             key_cert_sign=wanted.is_authority, crl_sign=False, encipher_only=False, decipher_only=False,
-        ), critical=True)  # fmt: skip
+        ), critical=True)
     if wanted.purposes:
         purposes = [x509.ObjectIdentifier(PURPOSES[purpose]) for purpose in wanted.purposes]
         builder = builder.add_extension(x509.ExtendedKeyUsage(purposes), critical=False)
@@ -140,7 +140,7 @@ def read_certificate(data: bytes) -> X509Certificate:
             tuple(name for one in listed for name, known in PURPOSES.items() if one == known),
             _written(found.public_key()), constraints is not None and constraints.ca, data,
             tuple(use for use, is_set in uses.items() if is_set),
-        )  # fmt: skip
+        )
 
 
 def read_request(data: bytes) -> tuple[CertificateSubject, bytes]:

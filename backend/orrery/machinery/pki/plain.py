@@ -66,7 +66,7 @@ def certificate(wanted: X509Certificate, secret: int) -> bytes:
         _name(CertificateSubject(wanted.issuer)),
         der.sequence(der.moment(wanted.not_before_s), der.moment(wanted.not_after_s)), _name(wanted.subject),
         wanted.key, der.element(0xA3, der.sequence(*extensions)),
-    ))  # fmt: skip
+    ))
 
 
 def request(subject: CertificateSubject, secret: int) -> bytes:

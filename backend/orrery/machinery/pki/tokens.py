@@ -68,7 +68,7 @@ def key_set(*keys: PublicKey) -> dict[str, Any]:
     return {"keys": [{
         "use": "sig", "kty": "EC", "kid": key_id(key), "crv": "P-256", "alg": ALGORITHM,
         "x": _encoded(key.x.to_bytes(32, "big")), "y": _encoded(key.y.to_bytes(32, "big")),
-    } for key in keys]}  # fmt: skip
+    } for key in keys]}
 
 
 def _object(data: bytes) -> Claims:

@@ -23,16 +23,16 @@ from orrery.machinery.portable import strict_base64
 
 CERTIFICATE, REQUEST, PUBLIC_KEY, PRIVATE_KEY = (
     "CERTIFICATE", "CERTIFICATE REQUEST", "PUBLIC KEY", "EC PRIVATE KEY",
-)  # fmt: skip
+)
 RSA, ED25519, P256, P384, P521 = "RSA", "Ed25519", "P-256", "P-384", "P-521"
 _KEY_TYPES = {
     identifier("1.2.840.113549.1.1.1"): RSA, identifier("1.3.101.112"): ED25519,
     identifier("1.2.840.10045.3.1.7"): P256, identifier("1.3.132.0.34"): P384, identifier("1.3.132.0.35"): P521,
-}  # fmt: skip
+}
 _WRONG_SIGNATURE = {
     RSA: "crypto/rsa: verification error", ED25519: "x509: Ed25519 verification failure",
     **dict.fromkeys((P256, P384, P521), "x509: ECDSA verification failure"),
-}  # fmt: skip
+}
 
 
 class CertificateRequest(NamedTuple):

@@ -27,14 +27,14 @@ def filled(secret: Mapping[str, Any], account: Mapping[str, Any], key: PrivateKe
         "iss": ISSUER, "sub": f"system:serviceaccount:{namespace_of(account)}:{name_of(account)}",
         f"{_CLAIM}/namespace": namespace_of(account), f"{_CLAIM}/secret.name": name_of(secret),
         f"{_CLAIM}/service-account.name": name_of(account), f"{_CLAIM}/service-account.uid": uid_of(account),
-    }  # fmt: skip
+    }
     values = {"ca.crt": authority, "namespace": namespace_of(secret), "token": tokens.signed(claims, key)}
     data = {name: base64.b64encode(text.encode()).decode() for name, text in values.items()}
     annotations = {**annotations_of(secret), ACCOUNT_UID: uid_of(account)}
     return {
         **secret, "metadata": {**secret["metadata"], "annotations": annotations},
         "data": {**(secret.get("data") or {}), **data},
-    }  # fmt: skip
+    }
 
 
 def references(claims: Mapping[str, Any]) -> tuple[str, Document, str]:

@@ -12,7 +12,7 @@ Fields = Mapping[str, Any]
 _LIMITED = "kubernetes.io/enforce-mountable-secrets"
 _KINDS = {
     "initContainers": "init container", "containers": "container", "ephemeralContainers": "ephemeral container",
-}  # fmt: skip
+}
 
 
 def are_limited(account: Fields) -> bool:

@@ -143,7 +143,7 @@ def _apparmor(pod: _Subject) -> ViolatedControl | None:
     annotations = [
         f'{key}="{value}"' for key, value in sorted(pod.annotations.items())
         if key.startswith(prefix) and value not in ("", "runtime/default") and not value.startswith("localhost/")
-    ]  # fmt: skip
+    ]
     noted = f"annotation{'s' if len(annotations) > 1 else ''}" if annotations else ""
     setters = " and ".join(filter(None, (pod.setters(wrong), noted)))
     if not setters:
@@ -178,7 +178,7 @@ def _host_paths(pod: _Subject) -> ViolatedControl | None:
 
 def _host_ports(pod: _Subject) -> ViolatedControl | None:
     ports = {each["name"]: [port["hostPort"] for port in each.get("ports") or () if port.get("hostPort")]
-             for each in pod.containers}  # fmt: skip
+             for each in pod.containers}
     names = [name for name, own in ports.items() if own]
     used = sorted({str(port) for own in ports.values() for port in own})
     if not names:
@@ -189,12 +189,12 @@ def _host_ports(pod: _Subject) -> ViolatedControl | None:
 
 def _host_probes(pod: _Subject) -> ViolatedControl | None:
     handlers = (("livenessProbe",), ("readinessProbe",), ("startupProbe",), ("lifecycle", "postStart"),
-                ("lifecycle", "preStop"))  # fmt: skip
+                ("lifecycle", "preStop"))
     hosts = {
         each["name"]: {host for path in handlers for kind in ("httpGet", "tcpSocket")
                        if (host := dig(each, *path, kind, "host"))}
         for each in pod.containers
-    }  # fmt: skip
+    }
     names = sorted(name for name, own in hosts.items() if own)
     if not names:
         return None
@@ -322,10 +322,10 @@ _PROFILES = ("RuntimeDefault", "Localhost")
 _DEFAULT_CAPABILITIES = frozenset({
     "AUDIT_WRITE", "CHOWN", "DAC_OVERRIDE", "FOWNER", "FSETID", "KILL", "MKNOD", "NET_BIND_SERVICE", "SETFCAP",
     "SETGID", "SETPCAP", "SETUID", "SYS_CHROOT",
-})  # fmt: skip
+})
 _VOLUMES = (
     "configMap", "csi", "downwardAPI", "emptyDir", "ephemeral", "image", "persistentVolumeClaim", "projected", "secret",
-)  # fmt: skip
+)
 
 
 class _Control(NamedTuple):

@@ -123,7 +123,7 @@ def only_changing(given: Fields | None, path: str) -> list[StatusCause]:
         not_supported(f"{path}.resourceRules.operations", operation, _CHANGING)
         for rule in (given or {}).get("resourceRules") or () for operation in rule.get("operations") or ()
         if operation not in _CHANGING
-    ]  # fmt: skip
+    ]
 
 
 def binding_causes(spec: Fields) -> list[StatusCause]:
@@ -158,7 +158,7 @@ def param_ref(binding: Fields) -> str:
     reference = dig(binding, "spec", "paramRef")
     return "" if reference is None else "/".join(
         filter(None, (reference.get("namespace") or "*", reference.get("name") or ""))
-    )  # fmt: skip
+    )
 
 
 def binding_cells(binding: Fields, now_s: int) -> Cells:

@@ -19,11 +19,11 @@ Usage = dict[str, str]
 SCOPES = (
     "BestEffort", "CrossNamespacePodAffinity", "NotBestEffort", "NotTerminating", "PriorityClass", "Terminating",
     "VolumeAttributesClass",
-)  # fmt: skip
+)
 WITHOUT_VALUES = (*SCOPES[:4], "Terminating")
 COUNTED_BY_NAME = (
     "configmaps", "persistentvolumeclaims", "pods", "replicationcontrollers", "resourcequotas", "secrets", "services",
-)  # fmt: skip
+)
 COMPUTE = ("cpu", "limits.cpu", "limits.memory", "memory", "requests.cpu", "requests.memory")
 OF_CLASS = ".storageclass.storage.k8s.io/"
 DEVICES = ".deviceclass.resource.k8s.io/devices"
@@ -158,7 +158,7 @@ def _has_attributes(wanted: Object, claim: Object) -> bool:
     found = [
         dig(claim, "spec", "volumeAttributesClassName"), dig(claim, "status", "currentVolumeAttributesClassName"),
         dig(claim, "status", "modifyVolumeStatus", "targetVolumeAttributesClassName"),
-    ]  # fmt: skip
+    ]
     return any(_has_value(wanted, str(name)) for name in [name for name in found if name] or [""])
 
 

@@ -17,12 +17,12 @@ USER, GROUP_KIND, SERVICE_ACCOUNT = "User", "Group", "ServiceAccount"
 _FIELDS = (
     ("APIGroups", "apiGroups"), ("Resources", "resources"), ("NonResourceURLs", "nonResourceURLs"),
     ("ResourceNames", "resourceNames"), ("Verbs", "verbs"),
-)  # fmt: skip
+)
 
 PolicyRule = Mapping[str, Any]
 EVERYTHING: tuple[PolicyRule, ...] = (
     {"apiGroups": [ALL], "resources": [ALL], "verbs": [ALL]}, {"nonResourceURLs": [ALL], "verbs": [ALL]},
-)  # fmt: skip
+)
 
 
 class RequestedAction(NamedTuple):

@@ -21,11 +21,11 @@ _GROUPS = {
     "rbac.authorization.k8s.io": 17000, "storage.k8s.io": 16800, "apiextensions.k8s.io": 16700,
     "admissionregistration.k8s.io": 16700, "scheduling.k8s.io": 16600, "coordination.k8s.io": 16500,
     "node.k8s.io": 16300, "discovery.k8s.io": 16200, "flowcontrol.apiserver.k8s.io": 16100, "resource.k8s.io": 15900,
-}  # fmt: skip
+}
 _VERSIONS = {
     ("", "v1"): 1, ("autoscaling", "v2"): 30, ("flowcontrol.apiserver.k8s.io", "v1"): 21,
     ("coordination.k8s.io", "v1beta1"): 13, ("coordination.k8s.io", "v1alpha2"): 12,
-}  # fmt: skip
+}
 
 
 @cache
@@ -34,7 +34,7 @@ def built_in() -> tuple[Document, ...]:
     return tuple(
         local(group, version, (_GROUPS.get(group, 15800), _VERSIONS.get((group, version), 15)), "onstart")
         for group, version in BUILT_IN.versions if group != APISERVICES.group
-    )  # fmt: skip
+    )
 
 
 def optional(kinds: Iterable[Resource]) -> list[Document]:

@@ -77,7 +77,7 @@ CHOICES: Mapping[str, Mapping[str, Mapping[str, Sequence[str]]]] = {
     "networking.v1": {
         "HTTPIngressPath": {"pathType": ingresses.PATH_TYPES},
     },
-}  # fmt: skip
+}
 
 
 def with_choices(name: str, schema: Schema) -> Schema:

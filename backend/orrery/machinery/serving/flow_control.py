@@ -64,7 +64,7 @@ def _resources(verbs: Sequence[str], group: str, resources: Sequence[str], *, cl
 def _schema(
     name: str, level: str, precedence: int, method: str, subjects: list[Fields], *rules: Fields,
     paths: Sequence[str] = (),
-) -> Fields:  # fmt: skip
+) -> Fields:
     """A schema for these subjects: all that they do, unless there are rules or paths."""
     every = not rules and not paths
     rule: Fields = {"subjects": subjects}
@@ -103,7 +103,7 @@ FLOW_SCHEMAS: dict[str, Fields] = {
         _schema("global-default", "global-default", 9900, _BY_USER, _groups(*_EVERYONE)),
         _schema(CATCH_ALL, CATCH_ALL, 10000, _BY_USER, _groups(*_EVERYONE)),
     )
-}  # fmt: skip
+}
 
 
 def fixed_spec(objects: dict[str, Fields], name: str) -> Fields | None:

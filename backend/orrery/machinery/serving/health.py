@@ -18,11 +18,11 @@ class HealthMetrics:
         metrics, self._last = Metrics(), dict[Labels, float]()
         self.text = metrics.text
         metrics.gauge("kubernetes_healthcheck", "This metric records the result of a single healthcheck.",
-                      "name", "type", read=lambda: self._last)  # fmt: skip
+                      "name", "type", read=lambda: self._last)
         self._all = metrics.counter(
             "kubernetes_healthchecks_total", "This metric records the results of all healthcheck.", "name", "status",
             "type",
-        )  # fmt: skip
+        )
 
     def note(self, kind: str, passed: Mapping[str, bool]) -> None:
         """Somebody has asked for the health."""

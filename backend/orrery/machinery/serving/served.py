@@ -37,7 +37,7 @@ class ServedKinds:
         return ServedKinds(
             self.custom if custom is None else custom, self.remote if remote is None else remote,
             self.silent if silent is None else silent, self.optional, self.order if order is None else order,
-        )  # fmt: skip
+        )
 
     def lookup(self, group: str, version: str, plural: str) -> Resource | None:
         """The kind in a request's path; None if it is not served."""

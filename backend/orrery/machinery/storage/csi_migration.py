@@ -39,7 +39,7 @@ IN_TREE = (
     InTreePlugin("kubernetes.io/portworx-volume", "portworxVolume", "volumeID", "pxd.portworx.com"),
     InTreePlugin("kubernetes.io/vsphere-volume", "vsphereVolume", "volumePath", "csi.vsphere.vmware.com",
                  "topology.csi.vmware.com/zone"),
-)  # fmt: skip
+)
 BY_NAME = {plugin.name: plugin for plugin in IN_TREE}
 _BY_FIELD = {plugin.field: plugin for plugin in IN_TREE}
 
@@ -75,7 +75,7 @@ def as_csi(volume: Object) -> Object:
     csi = {
         "driver": plugin.driver, "volumeHandle": _handle(plugin, source, volume), "fsType": source.get("fsType"),
         "readOnly": source.get("readOnly"), "volumeAttributes": attributes,
-    }  # fmt: skip
+    }
     if plugin.field == "gcePersistentDisk" and modes != ["ReadOnlyMany"]:  # such a disk never had several writers
         modes = ["ReadWriteOnce"]
     rest = {field: value for field, value in spec.items() if field != plugin.field}
@@ -124,5 +124,5 @@ def in_tree_source(plugin: InTreePlugin, csi: Object, parameters: Mapping[str, s
         return {plugin.field: {"secretName": secret, "shareName": disk}}
     source = {"diskName": disk, "diskURI": _AZURE_DISKS + disk, "kind": "Managed"} if plugin.field == "azureDisk" else {
         plugin.disk: disk
-    }  # fmt: skip
+    }
     return {plugin.field: source | ({"fsType": csi["fsType"]} if "fsType" in csi else {})}

@@ -45,7 +45,7 @@ ISCSI_PORT = 3260
 
 _SHORT_MODES = {
     "ReadWriteOnce": "RWO", "ReadOnlyMany": "ROX", "ReadWriteMany": "RWX", "ReadWriteOncePod": "RWOP",
-}  # fmt: skip
+}
 
 TOKEN_VOLUME = "kube-api-access-"  # how the name of the volume with a Pod's token begins
 _ANYWHERE = ("name", "projected", "configMap", "secret", "emptyDir", "downwardAPI", "hostPath", "image")
@@ -129,7 +129,7 @@ def used_volumes(pod: Object) -> list[Object]:
         use.get("name") for group in ("initContainers", "containers", "ephemeralContainers")
         for each in spec.get(group) or () for field in ("volumeMounts", "volumeDevices")
         for use in each.get(field) or ()
-    }  # fmt: skip
+    }
     return [volume for volume in spec["volumes"] if volume.get("name") in names]
 
 
@@ -249,7 +249,7 @@ def reserved_for(volume: Object, claim: Object) -> Document:
         claim_reference = {
             "kind": "PersistentVolumeClaim", "apiVersion": "v1", "namespace": namespace_of(claim),
             "name": name_of(claim), "uid": uid_of(claim), "resourceVersion": str(resource_version_of(claim)),
-        }  # fmt: skip
+        }
         bound = {**bound, "spec": {**bound["spec"], "claimRef": claim_reference}}
     return dict(bound)
 

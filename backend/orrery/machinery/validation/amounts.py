@@ -25,11 +25,11 @@ OF_CONTAINERS = ("cpu", "memory", "ephemeral-storage")
 COUNTED = (
     "pods", "resourcequotas", "services", "replicationcontrollers", "secrets", "configmaps", "persistentvolumeclaims",
     "services.nodeports", "services.loadbalancers",
-)  # fmt: skip
+)
 STANDARD = (
     *OF_CONTAINERS, *COUNTED, "storage", "requests.cpu", "requests.memory", "requests.storage",
     "requests.ephemeral-storage", "limits.cpu", "limits.memory", "limits.ephemeral-storage",
-)  # fmt: skip
+)
 _RESIZABLE, _RESIZE_POLICIES = ("cpu", "memory"), ("NotRequired", "RestartContainer")
 
 

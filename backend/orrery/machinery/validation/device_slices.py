@@ -181,7 +181,7 @@ def _options(values: Sequence[Any], usual: Any, whole: Any, path: str) -> list[S
     causes = [
         invalid(f"{path}[{index}]", quantity.canonical(value), "values must be sorted in ascending order")
         for index, value in enumerate(values) if index and quantity.compare(values[index - 1], value) > 0
-    ]  # fmt: skip
+    ]
 
     def option(value: Any, at: str) -> list[StatusCause]:
         if quantity.compare(value, whole) <= 0:
@@ -213,7 +213,7 @@ def _range(span: Fields, usual: Any, whole: Any, path: str) -> list[StatusCause]
     causes = [
         invalid(f"{path}.{field}", quantity.canonical(shown), f"{detail}: {quantity.canonical(bound)}")
         for field, shown, small, large, detail, bound in checks if quantity.compare(small, large) > 0
-    ]  # fmt: skip
+    ]
     if step is None:
         return causes
     if quantity.nano(step) <= 0:
@@ -224,7 +224,7 @@ def _range(span: Fields, usual: Any, whole: Any, path: str) -> list[StatusCause]
     negative = [
         invalid(f"{path}.{field}", quantity.canonical(value), "must be greater than or equal to 0")
         for field, value in (("default", usual), ("min", least), ("max", most or 0)) if quantity.nano(value) < 0
-    ]  # fmt: skip
+    ]
     if negative:
         return causes + negative
     for value in (usual, most):

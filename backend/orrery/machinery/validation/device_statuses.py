@@ -25,7 +25,7 @@ def check(claim: Fields) -> list[StatusCause]:
     return causes + [
         duplicate(f"status.devices[{index}]", _shown(share))
         for index, share in enumerate(shares) if share in shares[:index]
-    ]  # fmt: skip
+    ]
 
 
 def _shown(share: Share) -> dict[str, str]:
@@ -50,7 +50,7 @@ def _network(network: Fields, path: str) -> list[StatusCause]:
     causes = [
         too_long(f"{path}.{field}", most)
         for field, most in _LONGEST_BYTES.items() if len((network.get(field) or "").encode()) > most
-    ]  # fmt: skip
+    ]
     ips, path = network.get("ips") or (), f"{path}.ips"
     causes += each(ips, path, _MAX_ADDRESSES, lambda text, at: by_rule(at, text, addresses.interface_address))
     return causes + repeated(ips, path)

@@ -157,7 +157,7 @@ def _derived(request: Fields, path: str, constraints: Sequence[Fields]) -> list[
         used = [
             one.get("matchAttribute", one.get("distinctAttribute")) for one in constraints
             if any(target in (name, whole_name) for target in one.get("requests") or (name,))
-        ]  # fmt: skip
+        ]
         for index, attribute in enumerate(listed):
             at, own = f"{where}.derivedAttributes[{index}]", attribute.get("name")
             causes += [invalid(f"{at}.name", own, _UNUSED)] if own and own not in used else []
@@ -222,7 +222,7 @@ def binding_conditions(device: Fields, path: str) -> list[StatusCause]:
     causes += [
         invalid(f"{path}.{fields[1]}[{index}]", name, detail)
         for index, name in enumerate(listed[1]) if name in listed[0]
-    ]  # fmt: skip
+    ]
     for missing, present in ((0, 1), (1, 0)):
         if listed[present] and not listed[missing]:
             why = f"{fields[missing]} are required to use {fields[present]}"
@@ -279,7 +279,7 @@ def _variables() -> Mapping[str, CelType]:
     device = {
         "driver": replace(STRING, size=_DRIVER_LONGEST), "attributes": map_of(map_of(value, _MAX), _MAX),
         "capacity": map_of(map_of(amount, _MAX), _MAX), "allowMultipleAllocations": BOOL,
-    }  # fmt: skip
+    }
     return {"device": object_of("kubernetes.DRADevice", device)}
 
 

@@ -56,7 +56,7 @@ def _mapping(mapping: Fields, path: str, capacity: Fields) -> list[StatusCause]:
     return causes + [
         invalid(f"{path}.{field}", quantity.canonical(mapping[field]), "must be positive")
         for field in ("capacityMultiplier", "deviceMultiplier") if quantity.nano(mapping.get(field, 1)) <= 0
-    ]  # fmt: skip
+    ]
 
 
 def _overhead(overhead: Fields, path: str) -> list[StatusCause]:
@@ -65,4 +65,4 @@ def _overhead(overhead: Fields, path: str) -> list[StatusCause]:
     return [
         invalid(f"{path}.{field}", quantity.canonical(overhead[field]), "must be non-negative")
         for field in ("perPod", "perContainer") if quantity.nano(overhead.get(field, 0)) < 0
-    ]  # fmt: skip
+    ]

@@ -34,7 +34,7 @@ _POLICIES = {"podFailurePolicy": "PodFailurePolicy", "successPolicy": "SuccessPo
 _COUNTS = (
     "parallelism", "completions", "activeDeadlineSeconds", "backoffLimit", "ttlSecondsAfterFinished",
     "backoffLimitPerIndex", "maxFailedIndexes",
-)  # fmt: skip
+)
 
 
 def job_spec(spec: Object, path: str) -> list[StatusCause]:
@@ -95,7 +95,7 @@ def _only_indexed(spec: Object, path: str, *fields: str) -> list[StatusCause]:
     return [
         invalid(f"{path}.{field}", shown(spec, field), "requires indexed completion mode")
         for field in fields if spec.get(field) is not None
-    ]  # fmt: skip
+    ]
 
 
 def shown(spec: Object, field: str) -> Any:

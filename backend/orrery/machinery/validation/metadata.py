@@ -106,7 +106,7 @@ def of_template(metadata: Mapping[str, Any], path: str) -> list[StatusCause]:
     return causes + [
         forbidden(f"{path}.{field}", "cannot be set")
         for field, value in metadata.items() if value is not None and field not in _TEMPLATE_METADATA
-    ]  # fmt: skip
+    ]
 
 
 def user_annotations(given: Mapping[str, str], field: str) -> list[StatusCause]:
@@ -130,7 +130,7 @@ def _owners(references: Sequence[Mapping[str, Any]]) -> list[StatusCause]:
         causes += [
             required(f"{path}.{field}", "must not be empty")
             for field in ("apiVersion", "kind", "name", "uid") if not reference.get(field)
-        ]  # fmt: skip
+        ]
         if (version, reference.get("kind")) == ("v1", "Event"):
             causes.append(invalid(path, reference, "/v1, Kind=Event is disallowed from being an owner"))
         if reference.get("controller"):

@@ -17,11 +17,11 @@ _NOT_ON_WINDOWS = ("hostUsers", "hostPID", "hostIPC", "shareProcessNamespace")
 _POD_CONTEXT = (
     "appArmorProfile", "seLinuxOptions", "seccompProfile", "fsGroup", "fsGroupChangePolicy", "sysctls", "runAsUser",
     "runAsGroup", "supplementalGroups", "supplementalGroupsPolicy", "seLinuxChangePolicy",
-)  # fmt: skip
+)
 _CONTAINER_CONTEXT = (
     "appArmorProfile", "seLinuxOptions", "seccompProfile", "capabilities", "readOnlyRootFilesystem", "privileged",
     "allowPrivilegeEscalation", "procMount", "runAsUser", "runAsGroup",
-)  # fmt: skip
+)
 _REAL_TIME = ("", *(f"+{number}" for number in range(1, 16)))
 _PLAIN_SIGNALS = """
 ABRT ALRM BUS CHLD CLD CONT FPE HUP ILL INT IO IOT KILL PIPE POLL PROF PWR QUIT SEGV STKFLT STOP SYS TERM TRAP TSTP TTIN
@@ -30,7 +30,7 @@ TTOU URG USR1 USR2 VTALRM WINCH XCPU XFSZ
 _LINUX_SIGNALS = tuple(sorted(f"SIG{name}" for name in (
     *_PLAIN_SIGNALS.split(), *(f"RTMIN{more}" for more in _REAL_TIME), *(f"RTMAX-{less}" for less in range(1, 15)),
     "RTMAX",
-)))  # fmt: skip
+)))
 _SIGNALS = {"linux": _LINUX_SIGNALS, "windows": ("SIGKILL", "SIGTERM")}
 _LARGEST_SPEC_BYTES, _LONGEST_DOMAIN, _LONGEST_USER = 64 * 1024, 256, 104
 _NET_NAME, _LABEL = r'[^\\/:*?"<>|.][^\\/:*?"<>|]{0,14}', "[a-zA-Z0-9](?:[a-zA-Z0-9-]{0,61}[a-zA-Z0-9])?"

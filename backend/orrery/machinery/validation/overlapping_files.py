@@ -54,7 +54,7 @@ def _projected(source: Fields) -> list[_File]:
     return [
         _File(str(certificate[field]), f"PodCertificate {what}")
         for field, what in parts if certificate is not None and certificate.get(field)
-    ]  # fmt: skip
+    ]
 
 
 def _overlaps(volume: Fields, title: str, files: Sequence[_File]) -> Iterator[str]:

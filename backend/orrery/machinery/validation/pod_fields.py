@@ -69,7 +69,7 @@ def hostname_override(spec: Fields, path: str) -> list[StatusCause]:
     causes = [
         forbidden(path, f"may not be specified when {other} is true")
         for other in ("setHostnameAsFQDN", "hostNetwork") if spec.get(other)
-    ]  # fmt: skip
+    ]
     if len(name) > _HOSTNAME_LONGEST:
         causes.append(too_long(path, _HOSTNAME_LONGEST))
     return causes + by_rule(path, name, names.subdomain)

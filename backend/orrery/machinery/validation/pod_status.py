@@ -73,7 +73,7 @@ def _restarted(spec: Object, group: str, status: Object, before: Object) -> list
         for index, each in enumerate(before.get(field) or ())
         if (end := _end(each)) is not None and each.get("name") in running
         and (debugs or not restarts_after(spec, known.get(each.get("name")) or _ONCE, end.get("exitCode") or 0))
-    ]  # fmt: skip
+    ]
 
 
 _ONCE = {"restartPolicy": "Never"}  # a container that the Pod does not have
@@ -141,7 +141,7 @@ def _addresses(status: Object, before: Object, single: str) -> list[StatusCause]
     causes = [
         cause for index, text in enumerate(texts) if text not in known
         for cause in by_rule(f"{field}[{index}]", text, addresses.address)
-    ]  # fmt: skip
+    ]
     shown = [{"IP": text} for text in texts]
     if len(texts) > 1:
         families = [addresses.version(text) for text in texts]

@@ -87,7 +87,7 @@ def of_template(path: str, template: Fields) -> Iterator[str]:
     yield from _ports([
         (f"{where}.ports[{index}]", port)
         for where, container in containers for index, port in enumerate(container.get("ports") or ())
-    ])  # fmt: skip
+    ])
     if (pod.get("terminationGracePeriodSeconds") or 0) < 0:
         yield (
             f"{at}.terminationGracePeriodSeconds: must be >= 0; negative values are invalid and will be treated as 1"

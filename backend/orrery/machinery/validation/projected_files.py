@@ -176,4 +176,4 @@ def _certificate(part: Source, path: str, volume: str) -> list[StatusCause]:
 _PARTS = {
     "secret": _named, "configMap": _named, "downwardAPI": lambda part, path, volume: downward(part, path),
     "serviceAccountToken": _token, "clusterTrustBundle": _authorities, "podCertificate": _certificate,
-}  # fmt: skip
+}

@@ -72,7 +72,7 @@ _BY_KIND: dict[str, tuple[Tolerated, ...]] = {
     "mutatingadmissionpolicies.admissionregistration.k8s.io": (_same("xpression"),),
     "validatingwebhookconfigurations.admissionregistration.k8s.io": (_same("matchConditions"),),
     "mutatingwebhookconfigurations.admissionregistration.k8s.io": (_same("matchConditions"),),
-}  # fmt: skip
+}
 _ALL = (
     _same(r"^metadata\.(name|generateName): "),  # it cannot change
     _same(r"must not have (leading 0s|an? IPv4-mapped)|must not be an IPv4-mapped|must not have bits set beyond the"),

@@ -16,7 +16,7 @@ Reference = Mapping[str, Any]
 IN_VARIABLES = (
     "metadata.name", "metadata.namespace", "metadata.uid", "spec.nodeName", "spec.serviceAccountName", "status.hostIP",
     "status.hostIPs", "status.podIP", "status.podIPs",
-)  # fmt: skip
+)
 IN_FILES = ("metadata.annotations", "metadata.labels", "metadata.name", "metadata.namespace", "metadata.uid")
 _KNOWN = (*IN_VARIABLES, *IN_FILES, "spec.restartPolicy", "spec.schedulerName", "status.phase")
 _KEYED = re.compile(r"metadata\.(annotations|labels)\['(.*)'\]")
@@ -24,7 +24,7 @@ _SUBSCRIPT = re.compile(r".+\['.*'\]")
 _AMOUNTS = (
     "limits.cpu", "limits.ephemeral-storage", "limits.memory", "requests.cpu", "requests.ephemeral-storage",
     "requests.memory",
-)  # fmt: skip
+)
 _RESOURCES = re.compile(r"(?:limits|requests)\.(?:cpu|memory|ephemeral-storage|hugepages-.*)")
 _CPU_UNITS = ("1m", "1")
 _BYTE_UNITS = ("1", "1k", "1M", "1G", "1T", "1P", "1E", "1Ki", "1Mi", "1Gi", "1Ti", "1Pi", "1Ei")

@@ -69,14 +69,14 @@ def _moved(new: list[Fields], old: list[Fields], group: str) -> list[StatusCause
     return [
         forbidden(f"spec.{group}[{index}].name", f"{group} may not be renamed or reordered on resize")
         for index, (one, other) in enumerate(zip(new, old, strict=True)) if one.get("name") != other.get("name")
-    ]  # fmt: skip
+    ]
 
 
 def _removed(new: Fields, old: Fields, path: str, what: str) -> list[StatusCause]:
     return [
         forbidden(f"{path}.{kind}", f"{what} {kind} cannot be removed")
         for kind in _KINDS if set(old.get(kind) or ()) - set(new.get(kind) or ())
-    ]  # fmt: skip
+    ]
 
 
 def _of_init_container(new: Fields, old: Fields, path: str) -> list[StatusCause]:

@@ -22,7 +22,7 @@ _SYSCTL = re.compile(r"([a-z0-9]([-_a-z0-9]*[a-z0-9])?[\./])*[a-z0-9]([-_a-z0-9]
 _CHOICES = {
     "fsGroupChangePolicy": ("Always", "OnRootMismatch"), "supplementalGroupsPolicy": ("Merge", "Strict"),
     "seLinuxChangePolicy": ("MountOption", "Recursive"),
-}  # fmt: skip
+}
 
 
 def pod_context(spec: Fields, field: str) -> list[StatusCause]:

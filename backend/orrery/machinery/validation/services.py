@@ -120,7 +120,7 @@ def _released(fresh: Spec, stored: Spec) -> list[StatusCause]:
         invalid("spec.ipFamilyPolicy", policy, f"must be 'SingleStack' to release the secondary {what}")
         for what, field in (("cluster IP", "clusterIPs"), ("IP family", "ipFamilies"))
         if policy != "SingleStack" and 0 < len(fresh.get(field) or ()) < len(stored.get(field) or ())
-    ]  # fmt: skip
+    ]
 
 
 def _kept_addresses(fresh: Spec, stored: Spec) -> list[StatusCause]:
@@ -132,7 +132,7 @@ def _kept_addresses(fresh: Spec, stored: Spec) -> list[StatusCause]:
     return [
         invalid(f"spec.clusterIPs[{index}]", after, "may not change once set")
         for index, (one, other) in enumerate(zip(before, after, strict=False)) if one != other
-    ]  # fmt: skip
+    ]
 
 
 def _kept_families(fresh: Spec, stored: Spec) -> list[StatusCause]:
@@ -154,7 +154,7 @@ def _external_name(spec: Spec) -> list[StatusCause]:
     causes = [
         forbidden(f"spec.{field}", "may not be set for ExternalName services")
         for field in ("clusterIPs", "ipFamilies", "ipFamilyPolicy") if given.get(field) is not None
-    ]  # fmt: skip
+    ]
     return causes + named("spec.externalName", str(spec.get("externalName") or "").removesuffix("."), names.subdomain)
 
 
@@ -181,7 +181,7 @@ def _cluster_addresses(spec: Spec) -> list[StatusCause]:
     wrong = [
         cause for index, address in enumerate(listed)
         for cause in by_rule(f"spec.clusterIPs[{index}]", address, addresses.address)
-    ]  # fmt: skip
+    ]
     causes += wrong
     if len(listed) > 2:
         causes.append(invalid("spec.clusterIPs", listed, "may only hold up to 2 values"))
@@ -194,7 +194,7 @@ def _single_stack(spec: Spec) -> list[StatusCause]:
         invalid("spec.ipFamilyPolicy", "SingleStack", f"{_DUAL_STACK} when multiple {what} are specified")
         for what, field in (("cluster IPs", "clusterIPs"), ("IP families", "ipFamilies"))
         if spec.get("ipFamilyPolicy") == "SingleStack" and len(spec.get(field) or ()) == 2
-    ]  # fmt: skip
+    ]
 
 
 def _matching_families(listed: Sequence[str], families: Sequence[str]) -> list[StatusCause]:
@@ -232,11 +232,11 @@ def _taken_ports(ports: Sequence[Spec], kind: str) -> list[StatusCause]:
     causes = [
         forbidden(f"spec.ports[{index}].nodePort", "may not be used when `type` is 'ClusterIP'")
         for index, (_, number) in enumerate(on_nodes) if number and kind == "ClusterIP"
-    ]  # fmt: skip
+    ]
     causes += [
         duplicate(f"spec.ports[{index}].nodePort", each[1])
         for index, each in enumerate(on_nodes) if each[1] and each in on_nodes[:index]
-    ]  # fmt: skip
+    ]
     for index, each in enumerate(served):
         if each in served[:index]:
             shown = {"Name": "", "Protocol": each[0], "AppProtocol": None, "Port": each[1], "TargetPort": 0}

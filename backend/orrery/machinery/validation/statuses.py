@@ -45,7 +45,7 @@ def of_daemons(new: Object, old: Object) -> list[StatusCause]:
     causes = not_negative(
         status, "currentNumberScheduled", "numberMisscheduled", "desiredNumberScheduled", "numberReady", _GENERATION,
         "updatedNumberScheduled", "numberAvailable", "numberUnavailable",
-    )  # fmt: skip
+    )
     return causes + _collisions(status, old.get("status") or {})
 
 

@@ -40,5 +40,5 @@ def conditions(report: Object, path: str) -> list[StatusCause]:
         causes += [
             too_long(f"{where}.{part}", limit)
             for part, limit in _LONGEST.items() if len((condition.get(part) or "").encode()) > limit
-        ]  # fmt: skip
+        ]
     return causes

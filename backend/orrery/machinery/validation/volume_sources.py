@@ -37,13 +37,13 @@ _REQUIRED: Mapping[str, tuple[str, ...]] = {
     "persistentVolumeClaim": ("claimName",), "photonPersistentDisk": ("pdID",), "portworxVolume": ("volumeID",),
     "quobyte": ("volume",), "rbd": ("monitors", "image"), "scaleIO": ("gateway", "system", "volumeName"),
     "secret": ("secretName",), "storageos": ("volumeName",), "vsphereVolume": ("volumePath",),
-}  # fmt: skip
+}
 SOURCES = (
     "emptyDir", "hostPath", "gitRepo", "gcePersistentDisk", "awsElasticBlockStore", "secret", "nfs", "iscsi",
     "glusterfs", "flocker", "persistentVolumeClaim", "rbd", "cinder", "cephfs", "quobyte", "downwardAPI", "fc",
     "flexVolume", "configMap", "azureFile", "vsphereVolume", "photonPersistentDisk", "portworxVolume", "azureDisk",
     "storageos", "projected", "scaleIO", "csi", "ephemeral", "image",
-)  # fmt: skip
+)
 _IQN = re.compile(r"iqn\.\d{4}-\d{2}\.[0-9A-Za-z.-]+:[^,;*&$|\s]+|eui.[0-9A-Za-z]{16}|naa.[0-9A-Za-z]{32}")
 _LONGEST_PORTAL = 64
 _PORTAL_DETAIL = (
@@ -55,14 +55,14 @@ _SHOWN_AS_OTHER = {"cephfs": "cephFS", "downwardAPI": "downwarAPI"}
 _OWN_DOMAINS = (".kubernetes.io", ".k8s.io")
 FOLDER_TYPES = (
     "", "BlockDevice", "CharDevice", "Directory", "DirectoryOrCreate", "File", "FileOrCreate", "Socket",
-)  # fmt: skip
+)
 CACHING_MODES = ("None", "ReadOnly", "ReadWrite")
 DISK_KINDS = ("Dedicated", "Managed", "Shared")
 _DISK_ADDRESSES = {
     True: ("/subscriptions/",
            "/subscriptions/{sub-id}/resourcegroups/{group-name}/providers/microsoft.compute/disks/{disk-id}"),
     False: ("https://", "https://{account-name}.blob.core.windows.net/{container-name}/{disk-name}.vhd"),
-}  # fmt: skip
+}
 
 
 def of_pod(volumes: Sequence[Source], field: str) -> tuple[dict[str, Source], list[StatusCause]]:
@@ -226,7 +226,7 @@ def _storageos(given: Source, path: str) -> list[StatusCause]:
     causes = [
         cause for field in ("volumeName", "volumeNamespace") if given.get(field)
         for cause in by_rule(f"{path}.{field}", given[field], names.label)
-    ]  # fmt: skip
+    ]
     return causes + _secret_name(given, path)
 
 
@@ -264,16 +264,16 @@ _CHECKS: Mapping[str, Callable[[Source, str], list[StatusCause]]] = {
     "flocker": _flocker, "gcePersistentDisk": _partition, "gitRepo": _git, "hostPath": _host_path, "image": _image,
     "iscsi": _iscsi, "local": _local, "nfs": _nfs, "projected": projected, "quobyte": _quobyte, "secret": items,
     "storageos": _storageos,
-}  # fmt: skip
+}
 
 PERSISTENT = (
     "hostPath", "gcePersistentDisk", "awsElasticBlockStore", "glusterfs", "flocker", "nfs", "rbd", "quobyte", "cephfs",
     "iscsi", "cinder", "fc", "flexVolume", "azureFile", "vsphereVolume", "photonPersistentDisk", "portworxVolume",
     "azureDisk", "scaleIO", "local", "storageos", "csi",
-)  # fmt: skip
+)
 _SECRETS_OF_DRIVERS = (
     "controllerPublishSecretRef", "controllerExpandSecretRef", "nodePublishSecretRef", "nodeExpandSecretRef",
-)  # fmt: skip
+)
 
 
 def of_volume(spec: Source, name: str) -> list[StatusCause]:

@@ -23,13 +23,13 @@ _FORMATS = (
     "bsonobjectid", "uri", "email", "hostname", "ipv4", "ipv6", "cidr", "mac", "uuid", "uuid3", "uuid4", "uuid5",
     "isbn", "isbn10", "isbn13", "creditcard", "ssn", "hexcolor", "rgbcolor", "byte", "password", "date",
     "duration", "datetime", "date-time", "k8s-short-name", "k8s-long-name", "int32", "int64", "float", "double",
-)  # fmt: skip
+)
 _NO_SCHEMAS = ("additionalPrinterColumns", "default", "enum", "example")
 _INGRESS_CLASS = "kubernetes.io/ingress.class"
 _BALANCER = {"status.loadBalancer.ingress": ""}
 _STATUS_ADDRESSES = {  # lists of addresses, and what follows the index in warnings
     "Pod": {"status.podIPs": ".ip", "status.hostIPs": ".ip"}, "Service": _BALANCER, "Ingress": _BALANCER,
-}  # fmt: skip
+}
 _SILENT_IN_VOLUMES = ("flocker", "quobyte")  # deprecated, but only Pods get a warning
 
 
@@ -45,7 +45,7 @@ def of_status(obj: Document) -> list[str]:
     return [
         text for path, end in lists.items() for index, one in enumerate(dig(obj, *path.split("."), default=()))
         for text in addresses.address_warnings(f"{path}[{index}]{end}", one.get("ip") or "")
-    ]  # fmt: skip
+    ]
 
 
 def _annotations(obj: Document) -> Mapping[str, str]:
@@ -277,4 +277,4 @@ _CHECKS: dict[str, Callable[[Document, Document | None], Iterator[str]]] = {
     "NetworkPolicy": _policy, "CustomResourceDefinition": _definition, "ResourceSlice": _devices,
     "PodTemplate": _pod_template, "Secret": _secret, "Endpoints": _endpoints,
     "RuntimeClass": _runtime_class, "CSIStorageCapacity": _capacity, "CSIDriver": _csi_driver,
-}  # fmt: skip
+}

@@ -13,7 +13,7 @@ from orrery.machinery.wire import StatusCause
 
 _NAMES = {
     "daemonset": "DaemonSet", "statefulset": "StatefulSet", "replicationcontroller": "ReplicationController",
-}  # fmt: skip
+}
 
 
 def selector_update(new: Mapping[str, Any], old: Mapping[str, Any]) -> list[StatusCause]:

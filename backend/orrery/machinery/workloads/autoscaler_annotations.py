@@ -22,7 +22,7 @@ _FIELDS = {
     "resource": _RESOURCE,
     "containerResource": {**_RESOURCE, "container": "container"},
     "external": {"metricName": "metric.name", "metricSelector": "metric.selector", "%Value": "%.value", **_AVERAGE},
-}  # fmt: skip
+}
 _TARGET_TYPES = {"averageUtilization": "Utilization", "averageValue": "AverageValue", "value": "Value"}
 _RULES = ("stabilizationWindowSeconds", "selectPolicy", "policies", "tolerance")
 

@@ -14,7 +14,7 @@ def parse_indexes(text: str, completions: int) -> list[int]:
         limits = interval.split("-")
         if len(limits) > 2:
             raise ValueError(f'the fragment "{interval}" violates the requirement that an index interval can have at '
-                             "most two parts separated by '-'")  # fmt: skip
+                             "most two parts separated by '-'")
         first, last = (_limit(limit, interval, completions) for limit in (limits[0], limits[-1]))
         if len(limits) == 2 and first >= last:
             raise ValueError(f"non-increasing order, previous: {first}, current: {last}")

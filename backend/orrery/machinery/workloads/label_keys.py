@@ -44,7 +44,7 @@ def _affinity(affinity: Document, labels: Mapping[str, str], unless_written: boo
                 {**each, "podAffinityTerm": _merged(each["podAffinityTerm"], labels, unless_written)}
                 if each.get("podAffinityTerm") else each
                 for each in part[_PREFERRED]
-            ]  # fmt: skip
+            ]
     return result
 
 

@@ -102,4 +102,4 @@ def add(one: Mapping[str, Any], other: Mapping[str, Any]) -> Amounts:
 def _most(one: Mapping[str, Any], other: Mapping[str, Any]) -> Amounts:
     return {
         name: str(max(one.get(name, "0"), other.get(name, "0"), key=quantity.nano)) for name in (*one, *other)
-    }  # fmt: skip
+    }

@@ -41,7 +41,7 @@ class RuntimeKind:
         return {
             **security, "drop": (*self.withheld, *(security.get("drop") or ())),
             "sysctls": (*sysctls, *(security.get("sysctls") or ())),
-        }  # fmt: skip
+        }
 
     @property
     def socket_files(self) -> list[str]:

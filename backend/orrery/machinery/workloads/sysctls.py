@@ -13,7 +13,7 @@ SAFE: Mapping[str, int] = {
     "net.ipv4.tcp_keepalive_time": 29, "net.ipv4.tcp_fin_timeout": 29, "net.ipv4.tcp_keepalive_intvl": 29,
     "net.ipv4.tcp_keepalive_probes": 29, "net.ipv4.tcp_rmem": 32, "net.ipv4.tcp_wmem": 32,
     "net.ipv4.tcp_slow_start_after_idle": 37, "net.ipv4.tcp_notsent_lowat": 37,
-}  # fmt: skip
+}
 """Those that cannot affect other Pods, with the minor version since which Pod Security allows them."""
 
 _BY_NAME = {"kernel.domainname": UTS} | {

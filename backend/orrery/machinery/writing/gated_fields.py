@@ -46,7 +46,7 @@ _POD_SPEC = (
         f"{_PROBES}.httpGet.protocol", f"{_CONTAINERS}.lifecycle.postStart|preStop.httpGet.protocol",
     )),
     Gated("VolumeBindMountOptions", (f"{_CONTAINERS}.volumeMounts.*.bindMountOptions",)),
-)  # fmt: skip
+)
 _POD_STATUS = (
     Gated("CSIVolumeHealth", ("volumeHealth",)),
     Gated("DRANodeAllocatableResources", ("nodeAllocatableResourceClaimStatuses",)),
@@ -55,7 +55,7 @@ _POD_STATUS = (
 _JOB = (Gated("WorkloadWithJob", ("scheduling",)),)
 _DEVICE_CLAIM = (Gated("DRADerivedAttributes", (
     "devices.requests.*.exactly.derivedAttributes", "devices.requests.*.firstAvailable.*.derivedAttributes",
-)),)  # fmt: skip
+)),)
 
 
 def _at(path: str, fields: tuple[Gated, ...]) -> tuple[Gated, ...]:
@@ -92,7 +92,7 @@ _FIELDS: dict[str, tuple[Gated, ...]] = {
         Gated("DRAOptionalNodeOperations", ("spec.skipNodeOperations",)),
         Gated("DRAPartitionableDevicesType", ("spec.partitionTypeAttribute",)),
     ),
-}  # fmt: skip
+}
 _VANISHING = ("lifecycle",)  # fields that go when nothing is left in them
 
 GATES = frozenset(each.gate for fields in _FIELDS.values() for each in fields if each.gate)

@@ -32,7 +32,7 @@ def description(
         "env": [f"{key}={value}" for key, value in variables.items()],
         "deviceNodes": [{"path": path} for path in nodes],
         "mounts": [{"hostPath": own, "containerPath": path, "options": ["ro", "bind"]} for path, own in mounts.items()],
-    }  # fmt: skip
+    }
     document = {"cdiVersion": "0.8.0", "kind": kind, "devices": [{"name": name, "containerEdits": edits}]}
     return kept_json(document).decode()
 

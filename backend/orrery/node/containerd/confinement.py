@@ -31,7 +31,7 @@ def confinement_of(machine: Machine, security: Mapping[str, Any], usual_profile:
         found = machine.profiles.get(name)
         if found is None:
             raise RpcFailure("Unknown", "failed to get container spec opts: failed to generate apparmor spec opts: "
-                                        f"apparmor profile not found {name}")  # fmt: skip
+                                        f"apparmor profile not found {name}")
         profile = found
     if security.get("seccomp") != "Localhost" or security.get("privileged"):
         return Confinement(profile)

@@ -24,7 +24,7 @@ _LIMITS = (
     ("Max core file size", "unlimited", "unlimited", "bytes"),
     ("Max processes", "unlimited", "unlimited", "processes"), ("Max open files", "1048576", "1048576", "files"),
     ("Max locked memory", "8388608", "8388608", "bytes"), ("Max address space", "unlimited", "unlimited", "bytes"),
-)  # fmt: skip
+)
 
 
 def container_files(running: Running, hardware: Hardware) -> Mapping[str, Callable[[], str]]:
@@ -83,7 +83,7 @@ def _huge_pages(use: HugePageUse) -> dict[str, Callable[[], str]]:
     return {
         f"hugetlb.{name.removeprefix('hugepages-')[:-1]}B.{file}": partial(text, amounts, size)
         for name, size in PAGE_SIZES.items() for file, amounts in (("max", use.limits), ("current", use.used))
-    }  # fmt: skip
+    }
 
 
 def _command(argv: tuple[str, ...]) -> str:
@@ -108,7 +108,7 @@ def _cpu(running: Running, now_ns: int) -> str:
     used = running.meter.cpu_ns(now_ns) // _MICROSECOND
     ran, stopped = running.meter.periods(now_ns)
     values = {"usage_usec": used, "user_usec": used, "system_usec": 0, "nr_periods": ran, "nr_throttled": stopped,
-              "throttled_usec": stopped * PERIOD_NS // _MICROSECOND}  # fmt: skip
+              "throttled_usec": stopped * PERIOD_NS // _MICROSECOND}
     return "".join(f"{name} {value}\n" for name, value in values.items())
 
 

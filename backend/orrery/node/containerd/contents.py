@@ -142,7 +142,7 @@ def contents_of(
         log_limits=config.get("log_limits") or (FILE_BYTES, MAX_FILES, CHECK_NS),
         cpu_request_milli=int(config.get("cpu_request_milli") or 0),
         pod_cpu_milli=int(config.get("pod_cpu_milli") or 0), cpuset=CpuSet(cpus, nodes, config.get("cpu_owner") or ""),
-    )  # fmt: skip
+    )
 
 
 def identity_of(security: Mapping[str, Any], profile: ImageProfile) -> Identity:
@@ -160,7 +160,7 @@ def identity_of(security: Mapping[str, Any], profile: ImageProfile) -> Identity:
         uid, int(gid or 0), tuple(dict.fromkeys((*(security.get("groups") or ()), *more))), _capabilities(security),
         seccomp=security.get("seccomp", "Unconfined") != "Unconfined" and not security.get("privileged"),
         escalates=bool(security.get("escalates", True)),
-    )  # fmt: skip
+    )
 
 
 def _capabilities(security: Mapping[str, Any]) -> frozenset[str]:

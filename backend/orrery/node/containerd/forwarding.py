@@ -99,7 +99,7 @@ def _connection(machine: Machine, server: Running, number: int, port: int, write
         asked = Request(
             source=source, method=request.method, path=request.path, host=request.host, body=request.body,
             agent=request.agent, headers=request.headers,
-        )  # fmt: skip
+        )
         return await answer_of(machine, server, port, asked)
 
     return HttpConnection(answer, write, server.host.wall_ns).take
@@ -171,7 +171,7 @@ class PortForwarder:
             f'failed to execute portforward in network namespace "/var/run/netns/cni-{self._pod_uid}": failed to '
             f'connect to localhost:{port} inside namespace "{self._sandbox_id}", IPv4: dial tcp4 {LOCALHOST}:{port}: '
             f"connect: connection refused IPv6 dial tcp6 [::1]:{port}: connect: connection refused"
-        ))  # fmt: skip
+        ))
 
     async def _pass_on(self, number: int, text: str) -> None:
         port, take = self._connections[number]

@@ -28,7 +28,7 @@ _FOLDERS = (
     "/proc", "/root", "/run", "/srv", "/sys/fs/bpf", "/sys/fs/cgroup", "/tmp", "/usr/bin", "/usr/lib", FLEX_DRIVERS,
     "/var/lib/containerd", "/var/lib/kubelet/device-plugins", "/var/lib/kubelet/plugins",
     "/var/lib/kubelet/plugins_registry", "/var/lib/kubelet/pods", "/var/log/containers", "/var/log/pods", "/var/run",
-)  # fmt: skip
+)
 _SOCKETS = frozenset(path for kind in RUNTIMES.values() for path in kind.socket_files)
 DEVICES = ("/dev/null", "/dev/zero", "/dev/random", "/dev/urandom", "/dev/fuse", "/dev/net/tun")
 _LARGEST = 64 * 1024
@@ -94,7 +94,7 @@ def host_root(host: Host) -> Folder:
         "/etc/machine-id": f"{machine_id(host)}\n",
         "/etc/os-release": 'PRETTY_NAME="Debian GNU/Linux 13 (trixie)"\nNAME="Debian GNU/Linux"\nID=debian\n',
         **dict.fromkeys(_FOLDERS), **dict.fromkeys(kind_on(host).socket_files, ""),
-    }  # fmt: skip
+    }
     for begin in _SHOWN:
         for path in host.disk.list(begin):
             data = host.disk.read(path) or b""

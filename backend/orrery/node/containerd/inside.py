@@ -117,7 +117,7 @@ def context(machine: Machine, running: Running, *, main: bool = False, assumes: 
         mount=partial(change_mount, machine, running), commands=WINDOWS_SHELLS if machine.system == "windows" else {},
         reach=partial(reach, machine, running) if has_servers else None,
         node_tools=partial(_node_tools, machine, running), first_io=lambda: first.console.io, memory=running.memory,
-    )  # fmt: skip
+    )
 
 
 def _node_tools(machine: Machine, running: Running) -> Mapping[str, Tool]:
@@ -267,7 +267,7 @@ async def execute(
         execution = Execution(
             process, arguments, out, err, running.ip, running.launch.pod, running.launch.image,
             read, write, running.interior.files.user,
-        )  # fmt: skip
+        )
         try:
             codes.append(await machine.commands[name](execution))
         except (Closed, OutOfMemory) as error:  # nobody reads its output any more, or it is too much

@@ -39,7 +39,7 @@ def plan_launch(
     interior = contents_of(
         config, profile, sandbox, machine.folders, machine.hardware, machine.namespaces, confinement,
         machine.kernel_files,
-    )  # fmt: skip
+    )
     if machine.system == "windows":
         interior.environment = {**_of_windows(config, container.image, interior.hostname), **interior.environment}
     behaviour = behaviour_of(
@@ -58,7 +58,7 @@ def plan_launch(
         behaviour.program[1:], sandbox.namespace, sandbox.name, container.name,
         str(config.get("account", "default")), container.image, dict(config.get("files") or ()),
         environment=interior.environment,
-    )  # fmt: skip
+    )
     problem = ""
     if "execve" in confinement.blocked:
         problem = f'exec: "{(behaviour.argv or ("",))[0]}": operation not permitted'

@@ -262,7 +262,7 @@ class Machine:
         launch = replace(
             launch, serve=running.handlers.__setitem__, receive=running.receivers.__setitem__,
             close=running.handlers.__delitem__, read=running.interior.files.read, ip=running.ip,
-        )  # fmt: skip
+        )
         there = self.host.processes.get(launch.pod)
         name = f"{launch.pod}.{launch.container}" if there is not None and there.alive else launch.pod
         process = running.process = running.log.process = self.host.add_process(
@@ -365,7 +365,7 @@ class Machine:
         return next(
             ((there, each.launch.host_ports[key]) for each in self._running.values() for key in keys
              if key in each.launch.host_ports and (there := each.ip6 if ":" in ip else each.ip)), None,
-        )  # fmt: skip
+        )
 
     def execute(self, running: Running, name: str, main: Callable[[Process], Awaitable[object]]) -> Process:
         """Runs a command in a container, as a process "pod:name" of the host that ends with the container."""

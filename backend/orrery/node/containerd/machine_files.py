@@ -32,7 +32,7 @@ def machine_files(machine: Machine) -> LiveFolder:
         "/cpuinfo": lambda: "".join(_cpu(number, machine.hardware) for number in range(machine.hardware.cpus)),
         "/loadavg": lambda: _load(machine), "/meminfo": lambda: _memory(machine), "/stat": lambda: _stat(machine),
         "/uptime": lambda: _uptime(machine), "/version": lambda: LINUX.text,
-    }, FilePermissions(mode=0o555))  # fmt: skip
+    }, FilePermissions(mode=0o555))
 
 
 def own_kernel_files(machine: Machine) -> dict[str, Callable[[], str]]:
@@ -70,7 +70,7 @@ def _layout(hardware: Hardware) -> dict[str, Callable[[], str]]:
         **{f"{devices}/node/node{node}/cpulist": partial(cpus, node) for node in nodes},
         **{f"{place}/hugepages/hugepages-{size >> 10}kB/nr_hugepages": partial(pages, name, node)
            for place, node in places.items() for name, size in PAGE_SIZES.items()},
-    }  # fmt: skip
+    }
 
 
 def _memory_of_pods(machine: Machine) -> int:
@@ -91,7 +91,7 @@ def _cpu(number: int, hardware: Hardware) -> str:
         "core id": hardware.core_of(number) % cores, "cpu cores": cores,
         "apicid": number, "fpu": "yes", "cpuid level": 13, "flags": _FLAGS, "bogomips": "5187.81",
         "address sizes": "46 bits physical, 48 bits virtual",
-    }  # fmt: skip
+    }
     tabs = {name: "\t\t" if len(name) < 8 else "\t" for name in values}
     return "".join(f"{name}{tabs[name]}: {value}\n" for name, value in values.items()) + "\n"
 
@@ -107,7 +107,7 @@ def _memory(machine: Machine) -> str:
     sizes = {
         "MemTotal": total, "MemFree": free, "MemAvailable": free, "Buffers": 0, "Cached": 0, "SwapCached": 0,
         "Active": used, "Inactive": 0, "SwapTotal": 0, "SwapFree": 0, "Dirty": 0, "AnonPages": used, "Shmem": 0,
-    }  # fmt: skip
+    }
     page, pages = PAGE_SIZES[_USUAL_PAGES], machine.hardware.pages(_USUAL_PAGES)
     taken = sum(folder.size_bytes for folder in machine.folders.values() if folder.page_bytes == page) // page
     counts = {"Total": pages, "Free": max(0, pages - taken), "Rsvd": 0, "Surp": 0}

@@ -19,7 +19,7 @@ class Meter:
     __slots__ = (
         "_at_ns", "_averages", "_burst_ns", "_held_bytes", "_milli", "_share_milli", "_throttled", "_used_ns",
         "_waiting_ns", "growth", "limit_milli", "load", "started_ns",
-    )  # fmt: skip
+    )
 
     def __init__(self, now_ns: int, load: ProgramLoad, limit_milli: int) -> None:
         self.load = load

@@ -24,7 +24,7 @@ _NETWORK = {
     "ipv4/ping_group_range": "0\t2147483647", "ipv4/tcp_fin_timeout": "60", "ipv4/tcp_keepalive_intvl": "75",
     "ipv4/tcp_keepalive_probes": "9", "ipv4/tcp_keepalive_time": "7200", "ipv4/tcp_rmem": "4096\t131072\t6291456",
     "ipv4/tcp_syncookies": "1", "ipv4/tcp_wmem": "4096\t16384\t4194304",
-}  # fmt: skip
+}
 _MACHINE = {
     "fs/file-max": "9223372036854775807", "fs/inotify/max_user_instances": "128",
     "fs/inotify/max_user_watches": "65536", "fs/mqueue/msg_max": "10", "fs/nr_open": "1048576", "kernel/msgmax": "8192",
@@ -34,7 +34,7 @@ _MACHINE = {
     "kernel/shm_rmid_forced": "0", "kernel/shmall": "18446744073692774399", "kernel/shmmax": "18446744073692774399",
     "kernel/shmmni": "4096", "vm/dirty_ratio": "20", "vm/max_map_count": "65530", "vm/overcommit_memory": "1",
     "vm/panic_on_oom": "0", "vm/swappiness": "60",
-}  # fmt: skip
+}
 
 
 class IdRange(NamedTuple):

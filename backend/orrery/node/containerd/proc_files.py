@@ -23,7 +23,7 @@ def proc_files(
         "attr/current": f"{profile}\n", "uid_map": ids.map_text, "gid_map": ids.map_text,
         "mountinfo": "".join(_mount_lines(mounts)),
         **{f"ns/{kind}": text for kind, text in _namespaces(security, sandbox, machine).items()},
-    }  # fmt: skip
+    }
     return {f"/proc/{process}/{name}": text for process in _ITSELF for name, text in about.items()}
 
 

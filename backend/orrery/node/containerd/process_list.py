@@ -74,7 +74,7 @@ def _of(running: Running, number: int, *, on_node: bool = False) -> list[Visible
         number, (running.interior.first_id if on_node else 0) + main_user(running).uid,
         running.meter.cpu_ns(now_ns) // SECOND, title_of(running.behaviour.argv), running.meter.memory_bytes(now_ns),
         running.host.wall_ns() - now_ns + running.started_ns, running.id,
-    )  # fmt: skip
+    )
     if not main.command.startswith("nginx: master"):
         return [main]
     uid = main.uid + (0 if running.interior.files.user.uid else _NGINX_USER)

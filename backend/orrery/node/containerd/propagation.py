@@ -59,7 +59,7 @@ def change_mount(machine: Machine, running: Running, path: str, folder: Folder |
         else:
             machine.namespaces.mounts[place] = folder
         seen += [(each.interior.files, bind.place_of(*place)) for each in machine.every()
-                 for bind in each.interior.binds if bind.propagation != "None" and bind.place_of(*place)]  # fmt: skip
+                 for bind in each.interior.binds if bind.propagation != "None" and bind.place_of(*place)]
     for files, where in seen:
         files.mount(where, folder)
         _update_table(files)

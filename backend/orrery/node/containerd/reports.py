@@ -42,7 +42,7 @@ class StateReports:
             privileged=bool((config.get("security") or {}).get("privileged")), read_only=contents.files.is_locked,
             mounts={path: path not in locked for path in paths},
             cpus=list_text(cpuset.cpus) if cpuset.owner else "", cpus_of_pod=cpuset.owner == "pod",
-        ))  # fmt: skip
+        ))
 
     def show_container(self, container: ContainerStatus, state: str = "", setup: ContainerSetup | None = None) -> None:
         self._process.emit(
@@ -51,13 +51,13 @@ class StateReports:
                 attempt=container.attempt, image=container.image, state=state or _STATES[container.state],
                 exit_code=container.exit_code, reason=container.reason, setup=setup,
             )
-        )  # fmt: skip
+        )
 
     def show_sandbox(self, sandbox: SandboxStatus, state: str) -> None:
         self._process.emit(SandboxChanged(
             pod=sandbox.pod, uid=sandbox.pod_uid, sandbox=sandbox.id, state=state, ip=sandbox.ip, ip6=sandbox.ip6,
             handler=sandbox.handler,
-        ))  # fmt: skip
+        ))
 
     async def watch(self, call: Call) -> None:
         self._watchers[call.number] = call
@@ -74,6 +74,6 @@ class StateReports:
             kind, container_id, pod_uid,
             tuple(s for s in store.sandboxes.values() if s.pod_uid == pod_uid),
             tuple(c for c in store.containers.values() if c.pod_uid == pod_uid),
-        )  # fmt: skip
+        )
         for call in self._watchers.values():
             call.push(kind, event)

@@ -28,7 +28,7 @@ class Running:
         "behaviour", "commands", "console", "handlers", "host", "id", "interior", "ip", "launch", "log", "meter",
         "pod_uid", "process", "receivers", "scripts", "shell", "started_ns", "stopping", "tasks", "timer", "waiting",
         "forked", "ip6", "memory", "replication", "worker_after",
-    )  # fmt: skip
+    )
 
     def __init__(
         self, host: Host, container_id: str, pod_uid: str, ip: str, behaviour: Behaviour, launch: Launch,

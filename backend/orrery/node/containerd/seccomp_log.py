@@ -36,4 +36,4 @@ def log_calls(running: Running, calls: Mapping[str, int]) -> None:
                 f"audit({wall_ns // SECOND}.{wall_ns % SECOND // MILLISECOND:03}:{serial}): auid=4294967295 "
                 f'uid={user.uid} gid={user.gid} ses=4294967295 comm="{program.rpartition("/")[2][:15]}" '
                 f'exe="{program}" sig=0 arch=c000003e syscall={number} compat=0 code=0x7ffc0000\n'
-            ).encode(errors="replace"))  # fmt: skip
+            ).encode(errors="replace"))

@@ -156,7 +156,7 @@ class Containerd:
                 sandbox_id, uid, str(body["namespace"]), str(body["name"]), int(body["attempt"]), SANDBOX_READY,
                 process.wall_ns(), ip, handler, self._free_ids() if body.get("user_namespace") else 0,
                 self._machine.ipv6_of(ip),
-            )  # fmt: skip
+            )
             await self._store.put_sandbox(sandbox)
         except BaseException:  # the caller gave up: undo what was started
             self._store.drop_sandbox(sandbox_id)
@@ -228,7 +228,7 @@ class Containerd:
             image.reference, image.image_id, CREATED, process.wall_ns(), runtime=self.kind.scheme,
             user=(user.uid, *user.all_groups), written_image=str(body["image"]),
             stop_signal=str(body.get("stop_signal") or ""),
-        )  # fmt: skip
+        )
         if self.kind.checks_at_creation:
             problem = plan_launch(self._machine, self.kind, sandbox, container, body, image.profile).problem
             if problem:
@@ -342,7 +342,7 @@ class Containerd:
         """Connects a client to a container's main program."""
         body = cast(Body, call.body)
         await attach(call, self._process, self._running(self._container(str(body["container_id"])), "attach to"),
-                     stdin=bool(body.get("stdin")))  # fmt: skip
+                     stdin=bool(body.get("stdin")))
 
     async def _port_forward(self, call: Call) -> None:
         """Connects a client to the ports of a Pod."""

@@ -103,7 +103,7 @@ class KubeletConfig:
         return Hardware(
             max(1, quantity.milli(self.cpu) // 1000), quantity.units(self.memory), quantity.units(self.storage),
             numa_nodes=self.numa_nodes, threads=self.threads, huge_pages=self.huge_pages,
-        )  # fmt: skip
+        )
 
     def _reserved(self, resource: str) -> list[str]:
         return [each[resource] for each in (self.system_reserved, self.kube_reserved) if resource in each]

@@ -332,7 +332,7 @@ class Kubelet:
     def record(
         self, pod: Pod, container: Container | None, kind: str, reason: str, message: str,
         annotations: Mapping[str, str] | None = None,
-    ) -> None:  # fmt: skip
+    ) -> None:
         """Records an event about a Pod or one of its containers."""
         involved: dict[str, Any] = {**reference_to(pod)}
         if container is not None:
@@ -382,7 +382,7 @@ class Kubelet:
         ending = [
             (each.pod, each.demand) for each in self.workers.values()
             if each.admitted and each.state == TERMINATING and not each.removed
-        ]  # fmt: skip
+        ]
         found = self._pressure.refusal(pod) or refusal(pod, demand, [*others, *ending], node)
         found = found or self._shutdown.refusal()
         if found is not None and found.reason.startswith("OutOf"):

@@ -19,4 +19,4 @@ from orrery.node.policies.rules import (
 __all__ = [
     "KINDNET_POLICY", "Direction", "IsolationPolicy", "Kindnetd", "NewConnection", "PolicyDecision", "PolicyPeer",
     "decide", "explain", "explained", "parse_policy",
-]  # fmt: skip
+]

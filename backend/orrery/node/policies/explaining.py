@@ -21,7 +21,7 @@ def explained(
         return localized(
             "allowed by NetworkPolicy {policy}, rule {rule}", "네트워크 정책 {policy}의 규칙 {rule}(이/가) 허용",
             policy=policy, rule=rule,
-        )  # fmt: skip
+        )
     reasons = [_why(direction, name, found) for name, found in missed.items()]
     if direction == "Ingress":
         return localized(

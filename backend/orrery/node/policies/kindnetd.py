@@ -40,7 +40,7 @@ KINDNET_POLICY: tuple[dict[str, Any], ...] = (
         "roleRef": {"apiGroup": GROUP, "kind": "ClusterRole", "name": ACCOUNT},
         "subjects": [{"kind": "ServiceAccount", "name": ACCOUNT, "namespace": "kube-system"}],
     },
-)  # fmt: skip
+)
 """What the plugin's ServiceAccount may do."""
 
 

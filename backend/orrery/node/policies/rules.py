@@ -194,4 +194,4 @@ def _has_port(pod: Object | None, name: str, flow: NewConnection) -> bool:
         and (port.get("protocol") or "TCP") == flow.protocol
         for container in (*(spec.get("initContainers") or ()), *(spec.get("containers") or ()))
         for port in container.get("ports") or ()
-    )  # fmt: skip
+    )

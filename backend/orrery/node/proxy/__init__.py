@@ -21,4 +21,4 @@ from orrery.node.proxy.rules import RuleTable, build_rules, choose
 __all__ = [
     "MODES", "SCHEDULERS", "Endpoint", "KubeProxy", "Netfilter", "PacketVerdict", "ProxyConfig", "RuleTable",
     "build_rules", "choose",
-]  # fmt: skip
+]

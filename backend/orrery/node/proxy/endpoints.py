@@ -95,7 +95,7 @@ def _candidates(
                         silent += (Endpoint(ip, int(port["port"]), node) for ip in (entry.get("addresses") or ())[:1])
                     continue
                 nodes, zones = (tuple(str(one.get("name")) for one in hints.get(key) or ())
-                                for key in ("forNodes", "forZones"))  # fmt: skip
+                                for key in ("forNodes", "forZones"))
                 for address in (entry.get("addresses") or ())[:1]:  # the others have no defined meaning
                     endpoint = Endpoint(str(address), int(port["port"]), str(entry.get("nodeName") or ""))
                     known = found.get(endpoint[:2])

@@ -23,7 +23,7 @@ def serve_metrics(process: Process, metrics: ProxyMetrics, mode: Callable[[], st
     """Answers programs on the same machine, or all (``metricsBindAddress``), also in which mode kube-proxy works."""
     serve_locally(process, METRICS_PORT, {
         "/healthz": (lambda: "ok", TEXT), "/metrics": (metrics.text, TEXT_TYPE), "/proxyMode": (mode, TEXT),
-    }, address=address)  # fmt: skip
+    }, address=address)
 
 
 class HealthChecks:
@@ -97,7 +97,7 @@ class HealthChecks:
             count = self._endpoints[self._services[port]]
             body = {
                 "service": {"namespace": namespace, "name": name}, "localEndpoints": count, "serviceProxyHealthy": True,
-            }  # fmt: skip
+            }
             return ApiResponse(200 if count else 503, body)
 
         return answer

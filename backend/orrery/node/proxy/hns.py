@@ -17,7 +17,7 @@ def load_balancers(table: RuleTable, node_ip: str) -> str:
         balancer_row(service, kind, ip, node_ip) for service in table.services.values()
         for ip, kind in (*((to.ip, kind) for to, kind in service.destinations), ("", NODE_PORT))
         if (ip or service.node_port) and targets(service, kind)
-    ]  # fmt: skip
+    ]
     return "".join(f"{row}\n" for row in (f"{'ID':<36} | {'Virtual IPs':<16} | Direct IP IDs", *rows))
 
 

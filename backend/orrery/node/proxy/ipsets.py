@@ -133,5 +133,5 @@ def listing(sets: Members, name: str, rules: str) -> str:
         f"Size in memory: {kind.empty_bytes + kind.entry_bytes * len(entries)}",
         f"References: {rules.count(f'--match-set {name} ')}", f"Number of entries: {len(entries)}", "Members:",
         *(sorted(entries, key=int) if kind == _PORT else entries),
-    ]  # fmt: skip
+    ]
     return "".join(f"{line}\n" for line in lines)

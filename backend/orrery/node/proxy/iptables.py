@@ -24,7 +24,7 @@ _BUILT_IN = {
     "nat": ("PREROUTING", "INPUT", "OUTPUT", "POSTROUTING"),
 }
 _FILTER_CHAINS = ("KUBE-EXTERNAL-SERVICES", "KUBE-FIREWALL", "KUBE-FORWARD", "KUBE-NODEPORTS", _CANARY,
-                  "KUBE-PROXY-FIREWALL", "KUBE-SERVICES")  # fmt: skip
+                  "KUBE-PROXY-FIREWALL", "KUBE-SERVICES")
 _NAT_CHAINS = (MARK_MASQ, "KUBE-NODEPORTS", "KUBE-POSTROUTING", _CANARY, "KUBE-SERVICES")
 _PROBABILITY_STEPS = 1 << 31  # the kernel keeps a probability as a whole number
 _NEW = "-m conntrack --ctstate NEW"
@@ -71,7 +71,7 @@ def tables(table: RuleTable, node_ip: str, config: ProxyConfig) -> Tables:
     return {
         **by_chain("mangle", [_CANARY], ()), **by_chain("filter", *_filter(table, family_of(node_ip))),
         **by_chain("nat", *_nat(table, node_ip, config)),
-    }  # fmt: skip
+    }
 
 
 def by_chain(name: str, chains: Iterable[str], rules: Iterable[str]) -> Tables:
@@ -90,7 +90,7 @@ def save(found: Tables) -> str:
     lines: list[str] = []
     for name, chains in found.items():
         lines += [f"*{name}", *(f":{chain} {'ACCEPT' if is_built_in(chain) else '-'} [0:0]" for chain in chains),
-                  *(rule for rules in chains.values() for rule in rules), "COMMIT"]  # fmt: skip
+                  *(rule for rules in chains.values() for rule in rules), "COMMIT"]
     return "".join(f"{line}\n" for line in lines)
 
 
@@ -214,7 +214,7 @@ def _balancing(service: ServiceRules, chain: str, jumps: Iterable[Jump]) -> list
         f'-A {chain} -m comment --comment "{service.name} -> {jump.endpoint}" -m recent --rcheck --seconds '
         f"{service.affinity_s} --reap {_recent(jump)} -j {jump.chain}"
         for jump in jumps if service.affinity_s
-    ]  # fmt: skip
+    ]
     for jump in jumps:
         stored = round(round(jump.probability, 10) * _PROBABILITY_STEPS) / _PROBABILITY_STEPS
         chance = f"-m statistic --mode random --probability {stored:.11f} " if jump.probability < 1 else ""
@@ -242,7 +242,7 @@ def userspace_tables(table: RuleTable, node_ip: str) -> Tables:
             rules += [f"-A {portals} {_to(to, service.name)} -j {target}" for to, _ in service.destinations]
             if service.node_port:
                 rules.append(f'-A {ports} -p {protocol} -m comment --comment "{service.name}" '
-                             f"-m {protocol} --dport {service.node_port} -j {target}")  # fmt: skip
+                             f"-m {protocol} --dport {service.node_port} -j {target}")
     return by_chain("nat", chains, rules)
 
 

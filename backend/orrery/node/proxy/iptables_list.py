@@ -29,7 +29,7 @@ _WORDING = tuple((re.compile(option), words) for option, words in (
     (r"-j DNAT --to-destination ", "to:"),
     (r"-j REDIRECT --to-ports", "redir ports"),
     (r"-j \S+( --)?", ""),
-))  # fmt: skip
+))
 
 
 def listing(chains: dict[str, list[str]], chain: str, *, numeric: bool, numbered: bool, family: str = IPV4) -> str:
@@ -37,9 +37,9 @@ def listing(chains: dict[str, list[str]], chain: str, *, numeric: bool, numbered
     everywhere = "anywhere" if not numeric else "0.0.0.0/0" if family == IPV4 else "::/0"
     references = sum(rule.endswith(f" -j {chain}") for rules in chains.values() for rule in rules)
     lines = [f"Chain {chain} ({'policy ACCEPT' if is_built_in(chain) else f'{references} references'})",
-             "num  " * numbered + _HEAD]  # fmt: skip
+             "num  " * numbered + _HEAD]
     lines += (f"{at:<5}" * numbered + _row(rule, numeric, everywhere)
-              for at, rule in enumerate(chains[chain], start=1))  # fmt: skip
+              for at, rule in enumerate(chains[chain], start=1))
     return "".join(f"{line}\n" for line in lines)
 
 

@@ -52,7 +52,7 @@ def rows(table: RuleTable, node_ip: str, scheduler: str, entries: Iterable[Track
     known = Connections(entries)
     servers = [(to, kind, service) for service in table.services.values() for to, kind in service.destinations]
     servers += [(Destination(node_ip, service.node_port, service.protocol), NODE_PORT, service)
-                for service in table.services.values() if service.node_port]  # fmt: skip
+                for service in table.services.values() if service.node_port]
     lines: list[str] = []
     for to, kind, service in sorted(servers, key=lambda one: (one[0].protocol, ip_address(one[0].ip).packed, one[0])):
         lines.append(virtual_server(to, service, scheduler))

@@ -14,7 +14,7 @@ from orrery.node.proxy.rules import RuleTable
 _RANGES = "KUBE-SOURCE-RANGES-FIREWALL"
 _NAT_CHAINS = ("KUBE-LOAD-BALANCER", MARK_MASQ, "KUBE-NODE-PORT", "KUBE-POSTROUTING", "KUBE-SERVICES")
 _FILTER_CHAINS = ("KUBE-FORWARD", "KUBE-IPVS-FILTER", "KUBE-IPVS-OUT-FILTER", "KUBE-NODE-PORT", "KUBE-PROXY-FIREWALL",
-                  _RANGES)  # fmt: skip
+                  _RANGES)
 _FILTER_JUMPS = (
     ("INPUT", "kubernetes ipvs access filter", "KUBE-IPVS-FILTER"),
     ("INPUT", "kube-proxy firewall rules", "KUBE-PROXY-FIREWALL"),
@@ -72,7 +72,7 @@ def _nat_rules(sets: Members, config: ProxyConfig, family: str) -> list[str]:
         f"-A KUBE-SERVICES {_TO_NODE} -j KUBE-NODE-PORT",
         *(f"-A KUBE-SERVICES {_in_set(name)} -j ACCEPT" for name in ("KUBE-CLUSTER-IP", "KUBE-LOAD-BALANCER")
           if sets[name]),
-    ]  # fmt: skip
+    ]
     for protocol in ("TCP", "UDP", "SCTP"):
         (every, local), start = node_port_sets(protocol), f"KUBE-NODE-PORT -p {protocol.lower()}"
         rules += [*_if_used(sets, start, local, "-j RETURN"), *_if_used(sets, start, every, mark)]
@@ -93,4 +93,4 @@ def _filter_rules(table: RuleTable, sets: Members, node_ip: str) -> list[str]:
         *_if_used(sets, _RANGES, "KUBE-LOAD-BALANCER-SOURCE-CIDR", "-j RETURN"),
         *_if_used(sets, _RANGES, "KUBE-LOAD-BALANCER-SOURCE-IP", "-j RETURN"),
         f"-A {_RANGES} -j DROP",
-    ]  # fmt: skip
+    ]

@@ -53,7 +53,7 @@ class NodeRules:
         walk = PacketWalk(
             client, packet.to, self._own, is_in(client, self._config.cluster_cidr), packet.jump, packet.kept,
             packet.tracked, ESTABLISHED if packet.answered else NEW,
-        )  # fmt: skip
+        )
         if mode == KERNELSPACE:
             self._windows(walk)
         elif mode == NFTABLES:

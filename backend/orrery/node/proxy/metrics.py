@@ -45,30 +45,30 @@ class ProxyMetrics:
         self._durations = metrics.histogram(
             "kubeproxy_sync_proxy_rules_duration_seconds", "SyncProxyRules latency in seconds", "ip_family",
             bounds=_DURATIONS_S,
-        )  # fmt: skip
+        )
         self._delays = metrics.histogram(
             "kubeproxy_network_programming_duration_seconds", "In Cluster Network Programming Latency in seconds",
             "ip_family", bounds=_DELAYS_S,
-        )  # fmt: skip
+        )
         metrics.gauge(
             "kubeproxy_sync_proxy_rules_iptables_total", "Total number of iptables rules owned by kube-proxy",
             "ip_family", "table",
             read=lambda: {(family, "nat"): table.rules for family, table in tables.items() if mode() == IPTABLES},
-        )  # fmt: skip
+        )
         metrics.gauge(
             "kubeproxy_sync_proxy_rules_no_local_endpoints_total",
             "Number of services with a Local traffic policy and no endpoints", "ip_family", "traffic_policy",
             read=lambda: _without_local(tables, by_port=mode() != IPVS),
-        )  # fmt: skip
+        )
         metrics.gauge(
             "kubeproxy_sync_proxy_rules_last_timestamp_seconds", "The last time proxy rules were successfully synced",
             "ip_family", read=lambda: {(family,): self._synced_s for family in tables},
-        )  # fmt: skip
+        )
         metrics.gauge(
             "kubeproxy_sync_proxy_rules_last_queued_timestamp_seconds",
             "The last time a sync of proxy rules was queued", "ip_family",
             read=lambda: {(family,): self._queued_s for family in tables},
-        )  # fmt: skip
+        )
         self.answers = {
             kind: metrics.counter(f"kubeproxy_proxy_{kind}_total", f"Cumulative proxy {kind} HTTP status", "code")
             for kind in ("healthz", "livez")
@@ -114,7 +114,7 @@ def _without_local(tables: Mapping[str, RuleTable], *, by_port: bool) -> Mapping
         lacking = {
             name if by_port else name.partition(":")[0]: service
             for name, service in table.services.items() if service.exist and not service.local
-        }.values()  # fmt: skip
+        }.values()
         found[family, "internal"] = sum(service.internal_local for service in lacking)
         found[family, "external"] = sum(service.external_local for service in lacking)
     return found

@@ -83,7 +83,7 @@ class Netfilter:
             kept = {jump.chain for service in table.services.values() if service.affinity_s for jump in service.every}
             now_ns = self._host.kernel.now_ns
             self._recent = {key: until_ns for key, until_ns in self._recent.items()
-                            if key[0] in kept and until_ns > now_ns and self._boots == self._host.boots}  # fmt: skip
+                            if key[0] in kept and until_ns > now_ns and self._boots == self._host.boots}
         self._table, self._boots, self.config = table, self._host.boots, config or self.config
         self._flushed_in = -1
 
@@ -145,7 +145,7 @@ class Netfilter:
         self._trace(
             service, RoutedPacket(client_ip, to, jump, kept is not None), verdict, service.name, chain,
             endpoint_chain=endpoint_chain if verdict.ip else "", among=len(jumps),
-        )  # fmt: skip
+        )
         return None if verdict.action == "ACCEPT" else verdict
 
     def _follow(self, entry: Tracked, service: ServiceRules | None) -> PacketVerdict | None:
@@ -154,7 +154,7 @@ class Netfilter:
         packet = RoutedPacket(
             client_ip, Destination(ip, port, protocol), tracked=Destination(there.ip, there.port, protocol),
             answered=entry.answered,
-        )  # fmt: skip
+        )
         if entry.service:
             verdict = PacketVerdict("DNAT", there.ip, there.port, bool(entry.masqueraded))
         else:
@@ -244,7 +244,7 @@ class Netfilter:
     def _trace(
         self, rules: ServiceRules | None, packet: RoutedPacket, verdict: PacketVerdict, service: str, chain: str, *,
         endpoint_chain: str = "", among: int = 0, before: tuple[str, ...] = (),
-    ) -> None:  # fmt: skip
+    ) -> None:
         host, kernel = self._host, self._host.kernel
         number = kernel.trace.emit(
             ServiceRouted(
@@ -254,6 +254,6 @@ class Netfilter:
                 among=among, kept=packet.kept,
                 rules=before + matched_rules(rules, host.name, self.ip, self.config, packet),
             )
-        )  # fmt: skip
+        )
         if number:
             kernel.cause = kernel.cause._replace(parent=number)

@@ -44,7 +44,7 @@ def ruleset(table: RuleTable, node: str, node_ip: str, config: ProxyConfig) -> s
     """The table of kube-proxy for the IP family of ``node_ip``. ``node``: the name of this one."""
     services = [*table.services.values()]
     lines = ["table ip kube-proxy {", '\tcomment "rules for kube-proxy"', *_sets(services, node, node_ip),
-             *_maps(services), *_affinity_sets(services), *_base(config)]  # fmt: skip
+             *_maps(services), *_affinity_sets(services), *_base(config)]
     for service in services:
         lines += _chains(service, node_ip, config.cluster_cidr)
     text = "\n".join([*lines[:-1], "}"]) + "\n"
@@ -99,13 +99,13 @@ def _sets(services: Sequence[ServiceRules], node: str, node_ip: str) -> list[str
                 *_elements([node_ip])),
         *_block("set hairpin-connections", "type ipv4_addr . ipv4_addr . inet_proto . inet_service",
                 'comment "service hairpin connections"', *_elements(own)),
-    ]  # fmt: skip
+    ]
 
 
 def _affinity_sets(services: Sequence[ServiceRules]) -> list[str]:
     return [line for service in services if service.affinity_s for jump in service.every
             for line in _block(f"set {chain_of('affinity', service, jump)}", "type ipv4_addr", "size 65535",
-                               "flags dynamic,timeout", f"timeout {_duration(service.affinity_s)}")]  # fmt: skip
+                               "flags dynamic,timeout", f"timeout {_duration(service.affinity_s)}")]
 
 
 def _maps(services: Sequence[ServiceRules]) -> list[str]:
@@ -139,7 +139,7 @@ def _maps(services: Sequence[ServiceRules]) -> list[str]:
             f"goto {chain_of('firewall', service)}"
             for service in services if service.sources for destination in service.balancers]),
     ) for line in _block(f"map {name}", f"type {key} : verdict", f'comment "{comment}"', *_elements(elements))
-    ]  # fmt: skip
+    ]
 
 
 def _base(config: ProxyConfig) -> list[str]:
@@ -155,7 +155,7 @@ def _base(config: ProxyConfig) -> list[str]:
              ("filter-forward", "filter", "forward", "filter",
               ("ct state new jump service-endpoints-check", "ct state new jump cluster-ips-check")),
              ("filter-output", "filter", "output", "filter",
-              ("ct state new jump service-endpoints-check", "ct state new jump cluster-ips-check")))  # fmt: skip
+              ("ct state new jump service-endpoints-check", "ct state new jump cluster-ips-check")))
     found: list[str] = []
     for name, kind, hook, priority, rules in hooks:
         found += _block(f"chain {name}", f"type {kind} hook {hook} priority {priority}; policy accept;", *rules)
@@ -179,7 +179,7 @@ def _base(config: ProxyConfig) -> list[str]:
                 "meta mark & 0x00004000 != 0x00000000 meta mark set meta mark ^ 0x00004000 masquerade fully-random",
                 "ct status dnat ip saddr . ip daddr . meta l4proto . th dport @hairpin-connections masquerade "
                 "fully-random"),
-    ]  # fmt: skip
+    ]
 
 
 def _chains(service: ServiceRules, node_ip: str, cluster_cidr: str) -> list[str]:
@@ -216,7 +216,7 @@ def _balancing(service: ServiceRules, jumps: Sequence[Jump]) -> list[str]:
     protocol = service.protocol.lower()
     if service.affinity_s:
         kept = [f"ip saddr @{chain_of('affinity', service, jump)} goto {chain_of('endpoint', service, jump)}"
-                for jump in jumps]  # fmt: skip
+                for jump in jumps]
         chains = ", ".join(f"{at} : goto {chain_of('endpoint', service, jump)}" for at, jump in enumerate(jumps))
         return [*kept, f"numgen random mod {len(jumps)} vmap {{ {chains} }}"]
     if len(jumps) == 1:

@@ -156,7 +156,7 @@ class KubeProxy:
                           for family, difference in written.items() for name, rules in difference.items()},
                 chains=sum(table.chains for table in tables.values()),
                 rules=sum(table.rules for table in tables.values()), mode=self.config.mode,
-            ))  # fmt: skip
+            ))
 
     async def _write(self, family: str, table: RuleTable) -> dict[str, object] | None:
         """Writes the rules of one IP family, and returns those that have changed; None if it wrote nothing."""

@@ -22,14 +22,14 @@ _IPTABLES_VERSION = "v1.8.11 (nf_tables)"
 _LONG_OPTIONS = {
     "--table": "-t", "--list": "-L", "--list-rules": "-S", "--numeric": "-n", "--verbose": "-v", "--flush": "-F",
     "--delete-chain": "-X",
-}  # fmt: skip
+}
 _OPERATIONS = {"--dump": "-L", "--delete": "-D", "--flush": "-F", "--count": "-C"}
 _FILTERS = {
     "-p": "protocol", "--proto": "protocol", "-s": "src", "--src": "src", "--orig-src": "src", "-d": "dst",
     "--dst": "dst", "--orig-dst": "dst", "--sport": "sport", "--dport": "dport", "--orig-port-dst": "dport",
     "-r": "reply", "--reply-src": "reply", "--dst-nat": "reply", "--state": "state",
     "-f": "family", "--family": "family",
-}  # fmt: skip
+}
 
 
 class RuleCall(NamedTuple):
@@ -64,7 +64,7 @@ def _in_mode(call: RuleCall, *modes: str, family: str = "") -> list[Netfilter]:
             "-- kube-proxy runs in the mode {mode} here: {command} --",
             "-- 이 호스트의 kube-proxy는 {mode} 모드입니다: {command} --",
             mode=mode, command=_SAVED.get(mode, "hnsdiag list loadbalancers"),
-        )  # fmt: skip
+        )
     call.stderr(f"{call.translated(note)}\n")
     return []
 
@@ -179,7 +179,7 @@ def _nft(call: RuleCall) -> int:
     if words[:1] != ["list"] or len(words) < 2:
         return _usage(call, "nft: only list and flush ruleset are simulated, for example: nft list ruleset")
     texts = [nft.ruleset(found.table, call.host.name, found.ip, found.config)
-             for found in _in_mode(call, NFTABLES, family=wanted) if not found.is_flushed]  # fmt: skip
+             for found in _in_mode(call, NFTABLES, family=wanted) if not found.is_flushed]
     if words[1] == "tables":
         texts = [f"{text.partition(' {')[0]}\n" for text in texts]
     elif words[1] in ("chain", "map", "set"):
@@ -248,4 +248,4 @@ def _hnsdiag(call: RuleCall) -> int:
 RULE_TOOLS: Mapping[str, Callable[[RuleCall], int]] = {
     "iptables-save": _iptables_save, "iptables": _iptables, "ip6tables-save": _ip6tables_save, "ip6tables": _ip6tables,
     "ipvsadm": _ipvsadm, "ipset": _ipset, "nft": _nft, "conntrack": _conntrack, "hnsdiag": _hnsdiag,
-}  # fmt: skip
+}

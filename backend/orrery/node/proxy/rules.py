@@ -196,7 +196,7 @@ def changed(
     result: dict[str, object] = {
         name: service.describe(name_of(service)) for name, service in new.services.items()
         if old.services.get(name) != service
-    }  # fmt: skip
+    }
     for name in old.services:
         if name not in new.services:
             result[name] = None
@@ -229,9 +229,9 @@ def _service(service: Object, slices: list[Object], place: Place) -> Iterable[Se
     internal_local = spec.get("internalTrafficPolicy") == "Local"
     external_local = spec.get("externalTrafficPolicy") == "Local"
     outside = [*((ip, EXTERNAL_IP) for ip in spec.get("externalIPs") or ()),
-               *((ip, BALANCER_IP) for ip in _balancers(service))]  # fmt: skip
+               *((ip, BALANCER_IP) for ip in _balancers(service))]
     addresses = [(cluster_ip, CLUSTER_IP),
-                 *((canonical(ip), kind) for ip, kind in outside if family_of(ip) == place.family)]  # fmt: skip
+                 *((canonical(ip), kind) for ip, kind in outside if family_of(ip) == place.family)]
     sources = _sources(spec, place.family) if addresses[-1][1] == BALANCER_IP else ()
     for port in spec.get("ports") or ():
         protocol = str(port.get("protocol") or "TCP")

@@ -68,14 +68,14 @@ class NftWalker:
     def _key(self, statement: re.Match[str]) -> str:
         walk = self._walk
         fields = {"ip saddr": walk.source, "ip daddr": walk.to.ip, "meta l4proto": walk.to.protocol.lower(),
-                  "th dport": str(walk.to.port)}  # fmt: skip
+                  "th dport": str(walk.to.port)}
         return " . ".join(fields[field] for field in statement["key"].replace("ip6 ", "ip ").split(" . "))
 
     def _holds(self, statement: re.Match[str]) -> bool:
         walk, word, value = self._walk, statement["word"], statement["value"]
         if word:
             facts = {"ct state": walk.state == NEW, "ct status": walk.translated, "fib saddr": walk.from_node,
-                     "meta mark": walk.marked}  # fmt: skip
+                     "meta mark": walk.marked}
             return facts[" ".join(word.split()[:2])]
         if not value:
             return True

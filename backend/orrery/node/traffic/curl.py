@@ -38,7 +38,7 @@ _LONG = {
     "data=": "-d", "data-raw=": "-d", "data-binary=": "-d", "json=": "--json", "resolve=": "--resolve",
     "cert=": "-E", "cacert=": "--cacert", "key=": "--key",
     "connect-timeout=": "--connect-timeout", **tls_options.LONG,
-}  # fmt: skip
+}
 _HELP = "curl: try 'curl --help' or 'curl --manual' for more information\n"
 MAX_RANGE = 1000
 _RANGE = re.compile(r"\[(\d{1,9})-(\d{1,9})\]")
@@ -69,7 +69,7 @@ class _Options:
         self.addresses = {
             f"{host}:{port}": canonical(ip.strip("[]")) for name, value in found if name == "--resolve"
             for host, port, ip in [(*value.split(":", 2), "", "")[:3]]
-        }  # fmt: skip
+        }
 
     def __contains__(self, name: object) -> bool:
         return name in self._values
@@ -152,7 +152,7 @@ class _Transfer:
         wanted = HttpTarget(
             url, method, AGENT, trusting="-k" in options or "--cacert" in options,
             headers=options.headers, body=options.get("-d") or options.get("--json"), family=family_asked(options),
-        )  # fmt: skip
+        )
         wanted = replace(wanted, address=options.addresses.get(f"{wanted.host}:{wanted.port}", ""))
         try:
             if url.scheme == "https":
@@ -237,7 +237,7 @@ class _Transfer:
         values = {
             "http_code": code, "response_code": code, "remote_ip": self._ip, "size_download": str(size),
             "time_total": f"{(self._execution.process.now_ns - self._begin_ns) / SECOND:.6f}",
-        }  # fmt: skip
+        }
         text = self._options.get("-w").replace("\\n", "\n").replace("\\t", "\t")
         if text:
             self._execution.stdout(_VARIABLE.sub(lambda found: values.get(found[1], ""), text))

@@ -105,7 +105,7 @@ class _Exchange:
         verdict = netfilter.route(
             flow.source, flow.target, flow.port, "UDP", client_port=self._port, at_node=at_node,
             from_outside=self._network.is_outside(flow.source, host),
-        )  # fmt: skip
+        )
         if verdict is None:
             mapped = node.machine.forwarded(flow.target, flow.port, "UDP") if at_node else None
             flow = NewConnection(flow.source, *mapped, "UDP") if mapped else flow

@@ -24,7 +24,7 @@ _DURATION = re.compile(r"(\d{1,9}(?:\.\d{1,9})?)(ms|s|m|h)")
 _ERRORS = {
     "timeout": "context deadline exceeded (Client.Timeout exceeded while awaiting headers)",
     "refused": "connect: connection refused", "unresolved": "no such host", "broken": "connection reset by peer",
-}  # fmt: skip
+}
 
 Options = dict[str, str]
 
@@ -176,7 +176,7 @@ def _hey_report(results: Results, url: str) -> list[str]:
         "", "Status code distribution:",
         *(f"  [{code}]\t{many} responses" for code, many in sorted(results.codes.items())),
         *(["", "Error distribution:", *errors] if errors else []),
-    ]  # fmt: skip
+    ]
 
 
 def _fortio_plan(options: Options) -> Plan:
@@ -184,7 +184,7 @@ def _fortio_plan(options: Options) -> Plan:
     return Plan(
         int(options.get("c", "4")), _duration_ns(options.get("timeout", "3s")), max(0, float(options.get("qps", "8"))),
         count, 0 if count else _duration_ns(options.get("t", "5s")),
-    )  # fmt: skip
+    )
 
 
 def _fortio_report(results: Results, url: str) -> list[str]:
@@ -212,7 +212,7 @@ def _ab_report(results: Results, url: str) -> list[str]:
         f"Requests per second:    {results.rate:.2f} [#/sec] (mean)",
         "", "Percentage of the requests served within a certain time (ms)",
         *(f"{percent:4}% {results.percentile_s(percent) * 1000:6.0f}" for percent in (50, 66, 75, 80, 90, 95, 98, 99)),
-    ]  # fmt: skip
+    ]
 
 
 LOAD_GENERATORS = (
@@ -229,4 +229,4 @@ LOAD_GENERATORS = (
         "ab", "ab [-n NUMBER] [-c WORKERS] [-t SECONDS] [-s SECONDS] [-m METHOD] [-H HEADER] URL",
         ("k", "r", "q", "l", "d", "S"), _ab_plan, _ab_report,
     ),
-)  # fmt: skip
+)

@@ -29,18 +29,18 @@ from orrery.userland.program import Command, Execution
 _NO_SERVER = ";; connection timed out; no servers could be reached\n\n"
 _WORDS = {
     "CNAME": "canonical name =", "NS": "nameserver =", "PTR": "name =", "SRV": "service =", "TXT": "text =",
-}  # fmt: skip
+}
 _HOST_WORDS = {
     "A": "has address", "AAAA": "has IPv6 address", "CNAME": "is an alias for", "NS": "name server",
     "PTR": "domain name pointer", "TXT": "descriptive text",
-}  # fmt: skip
+}
 _NUMBERS = {SERVFAIL: 2, NXDOMAIN: 3, REFUSED: 5}
 _TYPE_OPTION = re.compile(r"-(?:type|ty|querytype|query|q)=(\w+)")
 _OLD_BUSYBOX = re.compile(r"1\.(?:\d|1\d|2[0-8])(?:\D.*)?")
 _OLD_IMAGES = (  # each of their tags has an old busybox
     "registry.k8s.io/busybox", "k8s.gcr.io/busybox", "gcr.io/google-containers/busybox",
     "gcr.io/google_containers/busybox", "docker.io/radial/busyboxplus",
-)  # fmt: skip
+)
 
 
 def _bare(name: str) -> str:
@@ -245,7 +245,7 @@ def _addresses(ip: str, name: str) -> str:
 _DATABASES: dict[str, Callable[[str, str], str]] = {
     "hosts": lambda ip, name: f"{ip:<15} {name}\n", "ahosts": _addresses, "ahostsv4": _addresses,
     "ahostsv6": _addresses,
-}  # fmt: skip
+}
 
 LOOKUPS: dict[str, Callable[[PodNetwork], Command]] = {"dig": dig, "getent": getent, "host": host, "nslookup": nslookup}
 """The commands by name."""

@@ -77,7 +77,7 @@ def read_config(text: str) -> ResolverConfig:
     return ResolverConfig(
         tuple(servers[:MAX_SERVERS]), search, min(options.get("ndots", 1), MAX_NDOTS),
         min(options.get("timeout", 5), MAX_TIMEOUT_S) or 1, min(options.get("attempts", 2), MAX_ATTEMPTS) or 1,
-    )  # fmt: skip
+    )
 
 
 class Resolver:

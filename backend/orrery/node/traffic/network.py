@@ -160,6 +160,6 @@ class PodNetwork:
                 policy=decision.policy, rule=decision.rule,
                 missed={name: [*rules] for name, rules in decision.missed.items()},
             )
-        )  # fmt: skip
+        )
         if number:
             kernel.cause = kernel.cause._replace(parent=number)

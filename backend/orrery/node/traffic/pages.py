@@ -265,4 +265,4 @@ _PAGES: dict[str, Make] = {
     guestbook.IMAGE: lambda running, reference, request: guestbook.PAGE,
     "kubernetes-bootcamp": _bootcamp, "http-echo": _http_echo, "agnhost": _agnhost, "whoami": _whoami,
     "serve_hostname": _serve_hostname, "echoserver": _echoserver,
-}  # fmt: skip
+}

@@ -16,7 +16,7 @@ _OPENSSL = {
     suite.removeprefix("TLS_").replace("_WITH_", "_").replace("_CBC_SHA", "_SHA").replace("AES_", "AES")
     .removesuffix("_SHA256" if "CHACHA" in suite else "\0").replace("_", "-"): suite
     for suite in SUITES
-}  # fmt: skip
+}
 _ALERTS = {
     "protocol version not supported": "0A00042E:SSL routines::tlsv1 alert protocol version",
     "handshake failure": "0A000410:SSL routines::sslv3 alert handshake failure",

@@ -12,7 +12,7 @@ _NAMES = (
     "kubernetes.io", "k8s.io", "github.com", "raw.githubusercontent.com", "deb.debian.org", "archive.ubuntu.com",
     "security.ubuntu.com", "dl-cdn.alpinelinux.org", "mirrors.fedoraproject.org", "pypi.org", "registry.npmjs.org",
     "www.wikipedia.org", "ifconfig.me",
-)  # fmt: skip
+)
 _HEADINGS = {"info.cern.ch": "http://info.cern.ch - home of the first website"}
 _ADDRESSES = {name: (f"203.0.113.{at}", f"2001:db8:113::{at}") for at, name in enumerate(_NAMES, start=100)}
 _BY_ADDRESS = {address: name for name, addresses in _ADDRESSES.items() for address in addresses}

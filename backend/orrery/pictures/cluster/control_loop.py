@@ -25,7 +25,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
         ))
     turn = turns[-1]
     said = [tuple(Line(text=localize(text, MOST_LETTERS)) for text in texts)
-            for texts in ([turn.observed], [turn.difference], turn.actions[:MOST_ACTIONS])]  # fmt: skip
+            for texts in ([turn.observed], [turn.difference], turn.actions[:MOST_ACTIONS])]
     steps = (
         Box(id="observe", title=localized("Observe", "관찰"), tone="teal", lines=said[0]),
         Box(id="compare", title=localized("Compare", "비교"), tone="orange", lines=said[1]),

@@ -119,7 +119,7 @@ def _chain(node: _Node, pods: list[Box]) -> tuple[list[Box | Border], list[Arrow
 def _one_step(node: _Node, pods: list[Box]) -> tuple[list[Box | Border], list[Arrow]]:
     """The other modes find the Service at once, and then choose."""
     kinds = {IPVS: localized("IPVS virtual server", "IPVS 가상 서버"), USERSPACE: KERNEL,
-             KERNELSPACE: localized("Windows HNS load balancer", "윈도우 HNS 로드 밸런서")}  # fmt: skip
+             KERNELSPACE: localized("Windows HNS load balancer", "윈도우 HNS 로드 밸런서")}
     how = SCHEDULERS.get(node.scheduler, node.scheduler) if node.mode == IPVS else ""
     entry = Box(id="entry", kind=kinds.get(node.mode, node.mode), title=node.address, state=how, tone="pink")
     inside: list[Box | Border] = [entry]
@@ -130,7 +130,7 @@ def _one_step(node: _Node, pods: list[Box]) -> tuple[list[Box | Border], list[Ar
         source = node.proxy.id
         label = shared_words.REFUSED if is_down else "REDIRECT"
         arrows.append(Arrow(source=entry.id, target=source, label=label, tone="bad" if is_down else "pink",
-                            refused=is_down))  # fmt: skip
+                            refused=is_down))
     in_turn = node.mode == IPVS and len(node.routed) <= MOST_NUMBERED
     for jump, pod in zip(node.jumps, pods, strict=True) if not is_down else ():
         numbers = node.numbers(jump)

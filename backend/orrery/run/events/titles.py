@@ -275,7 +275,7 @@ def _link(event: LinkChanged) -> str:
             "link {a} – {b}: {slow:g} ms slower, loses {loss:.0f} %",
             "{a} – {b} 링크: {slow:g} ms 느려짐, 손실 {loss:.0f} %",
             slow=event.slow_ns / MILLISECOND, loss=event.drop * 100, **ends,
-        )  # fmt: skip
+        )
     return localized("link {a} – {b} works again", "{a} – {b} 링크 정상", **ends)
 
 

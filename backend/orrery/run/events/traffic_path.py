@@ -24,7 +24,7 @@ def hops_and_rules(event: MessageSent, history: EventHistory) -> Iterator[Fact]:
     hops = [
         each for each in history.flow_events(event.flow)
         if isinstance(each, MessageSent) and each.call == event.call and each.part == "request"
-    ] if event.call else [event]  # fmt: skip
+    ] if event.call else [event]
     rules = [*_causes(hops[0] if hops else event, history)]
     rules.reverse()
     for hop in hops or [event]:

@@ -76,7 +76,7 @@ class Applications:
             selecting = [
                 (resource, name_of(one)) for resource, cache in self._selecting.items()
                 for one in _SELECTORS.selecting(cache, pod)
-            ]  # fmt: skip
+            ]
             for resource, name in (*selecting, *((PERSISTENTVOLUMECLAIMS, name) for name, _ in claims_of(pod))):
                 if stored := self._objects.get(resource, namespace, name):
                     self._touch(t_ns, stored)

@@ -50,5 +50,5 @@ class CustomKindsByPrefix:
             self._known[prefix] = Resource(
                 group, api_version.partition("/")[2], plural, kind.lower(), kind, namespaced=len(names) == 2,
                 storage_prefix=f"{group}/{plural}",
-            )  # fmt: skip
+            )
         return self._known[prefix], names[0] if len(names) == 2 else "", names[-1]

@@ -44,7 +44,7 @@ def decision_record(event: SchedulingDecision, profile: SchedulerStarted | None)
     return DecisionRecord(
         **_shared_fields(event, profile), id=f"decision/{event.id}", event=event.id, flow=event.flow,
         began_ns=event.began_ns, time_ns=event.time_ns, scheduler=event.source, attempt=event.attempts,
-    )  # fmt: skip
+    )
 
 
 def explained_pod(
@@ -59,7 +59,7 @@ def explained_pod(
         gates=tuple(gate.get("name", "") for gate in pod.spec.get("schedulingGates") or ()),
         weights={} if framework is None else dict(framework.weights),
         timings=tuple(PluginTime(**asdict(each)) for each in decision.timings),
-    )  # fmt: skip
+    )
 
 
 def _fix(fix: Fix) -> FixView:
@@ -69,7 +69,7 @@ def _fix(fix: Fix) -> FixView:
             ObjectEdit(kind=each.kind, namespace=each.namespace, name=each.name, old=each.old, new=each.new)
             for each in fix.edits
         ),
-    )  # fmt: skip
+    )
 
 
 def _shared_fields(event: SchedulingDecision, profile: SchedulerStarted | None) -> dict[str, Any]:
@@ -94,7 +94,7 @@ def _shared_fields(event: SchedulingDecision, profile: SchedulerStarted | None) 
         "victims": tuple(victim.pod for victim in event.preemption.victims) if event.preemption else (),
         "preemption": _preemption(event.preemption) if event.preemption else None,
         "nominated": event.nominated, "profile": event.profile,
-    }  # fmt: skip
+    }
 
 
 def _preemption(made: Made) -> PreemptionView:
@@ -106,7 +106,7 @@ def _preemption(made: Made) -> PreemptionView:
                       why_not=each.why_not)
             for each in made.candidates
         ),
-    )  # fmt: skip
+    )
 
 
 def _victims(pods: Iterable[Evicted]) -> tuple[VictimView, ...]:
@@ -125,7 +125,7 @@ def _refusal(count: RefusalCount, in_advance: Container[tuple[str, tuple[str, ..
     return RefusalView(
         plugin=count.plugin, code=code, reasons=count.reasons, nodes=count.nodes,
         in_advance=(count.plugin, count.reasons) in in_advance,
-    )  # fmt: skip
+    )
 
 
 def _node(

@@ -163,7 +163,7 @@ class Outages:
                 "리더 리스를 가진 {host}의 {name}(이/가) 동작하지 않습니다. 리스가 만료되면 다른 인스턴스가 "
                 "넘겨받습니다.",
                 name=name, host=holder.host.name,
-            )  # fmt: skip
+            )
         if not all(_works(each) for one in ("kube-apiserver", "etcd") if (each := holder.host.processes.get(one))):
             return localized(
                 "{name} on {host} is the leader, but its API server does not answer. Another one takes over when the "
@@ -171,7 +171,7 @@ class Outages:
                 "리더인 {host}의 {name}(이/가) 쓰는 API 서버가 응답하지 않습니다. 리스가 만료되면 다른 인스턴스가 "
                 "넘겨받습니다.",
                 name=name, host=holder.host.name,
-            )  # fmt: skip
+            )
         return None
 
     def _eviction(self) -> Iterator[OutageRecord]:
@@ -197,7 +197,7 @@ class Outages:
                     "축출할 수 없습니다. 레플리카를 늘리거나 예산을 낮추면 kubectl drain이 끝납니다.",
                     budget=undrained.budget, wanted=undrained.wanted, healthy=undrained.healthy,
                 ),
-            )  # fmt: skip
+            )
 
 
 def _disruption(nodes: list[dict[str, Any]]) -> OutageRecord | None:

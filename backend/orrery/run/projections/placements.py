@@ -47,10 +47,10 @@ class Placements:
         phases = (*earlier, phase)
         if event.code == "Wait":
             phases += (Phase(point="WaitOnPermit", plugin="", code="", reasons=(), began_ns=event.time_ns,
-                             ended_ns=None, waits=waits),)  # fmt: skip
+                             ended_ns=None, waits=waits),)
         self._keep(event.time_ns, event.decision, way.model_copy(update={
             "phases": phases, "state": _state(event) or way.state,
-        }))  # fmt: skip
+        }))
 
     def asked_to_bind(self, event: BindingRequested) -> None:
         """The scheduler has sent the binding."""

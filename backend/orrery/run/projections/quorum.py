@@ -126,7 +126,7 @@ def _verdict(
                 "리더는 {leader}이고, 자신을 포함해 멤버 {size}개 중 {reached}개와 연결됩니다. 쿼럼은 {needed}개이므로 "
                 "쓰기가 커밋됩니다.",
                 leader=name, reached=reached, size=size, needed=needed,
-            )  # fmt: skip
+            )
         return localized(
             "{leader} still leads but reaches only {reached} members, itself included; a quorum needs {needed}. It "
             "cannot commit anything, and steps down at its next quorum check.",
@@ -140,7 +140,7 @@ def _verdict(
             "for election.",
             "리더가 없습니다. 선출될 수 있는 멤버: {names}. 선거 타이머가 먼저 끝난 멤버가 출마합니다.",
             names=winners,
-        )  # fmt: skip
+        )
     if together >= needed:
         return localized(
             "There is no leader, and none can be elected: {together} members reach one another, but none has a log "
@@ -148,14 +148,14 @@ def _verdict(
             "리더가 없고 새로 선출할 수도 없습니다. 멤버 {together}개가 서로 연결되지만, {needed}표를 얻을 만큼 로그가 "
             "최신인 멤버가 없습니다.",
             together=together, needed=needed,
-        )  # fmt: skip
+        )
     return localized(
         "No quorum: {needed} votes are needed, but at most {together} of {size} members reach one another. No leader "
         "can be elected, and nothing can be written.",
         "쿼럼이 없습니다. {needed}표가 필요하지만 멤버 {size}개 중 최대 {together}개만 서로 연결됩니다. 리더를 선출할 "
         "수 없고, 아무것도 쓸 수 없습니다.",
         needed=needed, together=together, size=size,
-    )  # fmt: skip
+    )
 
 
 def _voter(member: MemberView, members: list[MemberView], leader: MemberView | None, needed: int, held: bool) -> Voter:

@@ -46,7 +46,7 @@ class RefusedEvictions:
         for node_name, budgets in found.items():
             status = budgets[0]["status"]
             return Undrained(node_name, len(budgets), budgets[0]["metadata"]["name"], status.get("currentHealthy", 0),
-                             status.get("desiredHealthy", 0))  # fmt: skip
+                             status.get("desiredHealthy", 0))
         return None
 
     def _exhausted(self, namespace: str, pod: dict[str, Any]) -> dict[str, Any] | None:

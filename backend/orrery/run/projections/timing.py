@@ -60,7 +60,7 @@ WARNINGS: Mapping[str, Callable[[dict[str, str]], str]] = {
         "{shortest_election}~{longest_election}. 모두 같아야 합니다.",
         **facts,
     ),
-}  # fmt: skip
+}
 """What each code of `orrery.raft.timing` means."""
 
 

@@ -85,7 +85,7 @@ class FailureHandler:
             phase = PreemptionPhase(
                 decision=decision, pod=pod.key, uid=pod.uid, node=nomination.node, plugin=plugin.name,
                 victims=victims, state=state, reason=reason,
-            )  # fmt: skip
+            )
             self._process.emit(phase, follow=state == "begun")
 
         emit_phase("begun")

@@ -46,7 +46,7 @@ def runtime_class_conflict(pod: PodInfo, key: str, value: str) -> Diagnosis:
         "The Pod is never created: it selects nodes with {own}, and its RuntimeClass those with {right}.",
         "Pod가 생성되지 않습니다. Pod는 {own} 노드를, RuntimeClass는 {right} 노드를 선택합니다.",
         own=own, right=right,
-    ), (correction("nodeSelector", own, right, [setting(("spec", "nodeSelector", key), value)]),))  # fmt: skip
+    ), (correction("nodeSelector", own, right, [setting(("spec", "nodeSelector", key), value)]),))
 
 
 def low_limit(pod: PodInfo) -> Diagnosis:
@@ -55,13 +55,13 @@ def low_limit(pod: PodInfo) -> Diagnosis:
         (path, "limits", name, amount) for path, container in containers_in(pod.spec)
         for name, amount in dig(container, "resources", "requests", default={}).items()
         if quantity.compare(amount, dig(container, "resources", "limits", name, default=amount)) > 0
-    ]  # fmt: skip
+    ]
     return Diagnosis("limit-range", localized(
         "The Pod is never created: a request is above its limit. A container without a limit gets the default of the "
         "namespace's LimitRange.",
         "Pod가 생성되지 않습니다. 요청이 limit보다 큽니다. limit이 없는 컨테이너에는 네임스페이스의 LimitRange "
         "기본값이 적용됩니다.",
-    ), _set_resources(pod, changes))  # fmt: skip
+    ), _set_resources(pod, changes))
 
 
 def out_of_bounds(pod: PodInfo, limit_range: Document) -> Diagnosis:
@@ -72,7 +72,7 @@ def out_of_bounds(pod: PodInfo, limit_range: Document) -> Diagnosis:
         if limit_ranges.violations(
             {"spec": {"limits": [{"type": item.get("type"), field: {name: bound}}]}}, PODS.plural, pod.object
         )
-    ]  # fmt: skip
+    ]
     changes: list[_Change] = []
     for kind, field, name, bound in broken:
         for path, container in containers_in(pod.spec) if kind == limit_ranges.CONTAINER else ():
@@ -103,7 +103,7 @@ def insecure(pod: PodInfo, level: pod_security.SecurityLevel) -> Diagnosis:
     else:
         passed = [
             each for each in pod_security.LEVELS if not pod_security.violations(pod.object, level._replace(level=each))
-        ]  # fmt: skip
+        ]
         helps = remedy("lower-pod-security", namespace=pod.namespace, level=passed[-1])
     return Diagnosis("pod-security", localized(
         "The Pod is never created: the namespace {namespace} enforces the Pod Security level {level}, which it "
@@ -112,7 +112,7 @@ def insecure(pod: PodInfo, level: pod_security.SecurityLevel) -> Diagnosis:
         "위반합니다({controls}).",
         namespace=pod.namespace, level=level.level,
         controls=[each.reason for each in pod_security.violations(pod.object, level)],
-    ), (helps,))  # fmt: skip
+    ), (helps,))
 
 
 def unstated(pod: PodInfo, quota: str, limited: Sequence[str]) -> Diagnosis:
@@ -123,7 +123,7 @@ def unstated(pod: PodInfo, quota: str, limited: Sequence[str]) -> Diagnosis:
         (path, part, name, dig(container, "resources", "requests", name, default=_EXAMPLES[name]))
         for path, container in containers_in(pod.spec) for part, name in dict.fromkeys(wanted)
         if dig(container, "resources", part, name) is None
-    ]  # fmt: skip
+    ]
     defaults = remedy("add-limit-range", namespace=pod.namespace, amounts=_amounts_text(changes))
     return Diagnosis("quota", localized(
         "The Pod is never created: the ResourceQuota {quota} limits {names}, so every container must state that. A "
@@ -131,7 +131,7 @@ def unstated(pod: PodInfo, quota: str, limited: Sequence[str]) -> Diagnosis:
         "Pod가 생성되지 않습니다. ResourceQuota {quota}(이/가) {names}(을/를) 제한하므로 모든 컨테이너가 이 값을 "
         "지정해야 합니다. 워크로드에는 FailedCreate로 표시됩니다.",
         quota=quota, names=few(f"{part}.{name}" for _, part, name, _ in changes),
-    ), (*_set_resources(pod, changes), defaults))  # fmt: skip
+    ), (*_set_resources(pod, changes), defaults))
 
 
 def exceeded(pod: PodInfo, quota: str, over: Mapping[str, tuple[str, str, str]]) -> Diagnosis:
@@ -150,4 +150,4 @@ def exceeded(pod: PodInfo, quota: str, over: Mapping[str, tuple[str, str, str]])
         "노드에 여유가 있어도 ResourceQuota {quota}의 {names}에 여유가 없으면 Pod가 생성되지 않습니다. 워크로드에는 "
         "FailedCreate로 표시됩니다.",
         quota=quota, names=few(over),
-    ), tuple(remedies))  # fmt: skip
+    ), tuple(remedies))

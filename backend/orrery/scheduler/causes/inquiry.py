@@ -39,7 +39,7 @@ class Inquiry:
         self._obstacles = {
             each.node: tuple(dict.fromkeys([each.filters[-1].plugin, *(change.plugin for change in each.remedies)]))
             for each in decision.nodes if not each.passed
-        }  # fmt: skip
+        }
 
     def obstacles(self, node: NodeInfo) -> tuple[str, ...]:
         """The plugins that reject the node, including those after the first."""

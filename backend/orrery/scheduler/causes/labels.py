@@ -121,7 +121,7 @@ def missing_labels(inquiry: Inquiry) -> Iterator[Diagnosis]:
             "Some node has each label that the Pod asks for, but no node meets all its requirements at once: {labels}.",
             "Pod가 요구하는 레이블은 각각 어느 노드엔가 있지만, 모든 요구를 만족하는 노드는 없습니다: {labels}.",
             labels=few(map(str, wanted)),
-        ))  # fmt: skip
+        ))
 
 
 def _missing(wanted: WantedLabel, known: LabelValues) -> Diagnosis:
@@ -131,18 +131,18 @@ def _missing(wanted: WantedLabel, known: LabelValues) -> Diagnosis:
             "No node has the label {label} of the Pod's {field}; the closest is {right}.",
             "Pod의 {field}에 있는 {label} 레이블을 가진 노드가 없습니다. 가장 비슷한 것은 {right}입니다.",
             label=str(wanted), field=wanted.field, right=close[0],
-        ), (close[1],))  # fmt: skip
+        ), (close[1],))
     if wanted.key in known:
         return Diagnosis("label", localized(
             "No node has the label {label} of the Pod's {field}; the nodes have {others}.",
             "Pod의 {field}에 있는 {label} 레이블을 가진 노드가 없습니다. 노드에 있는 것은 {others}입니다.",
             label=str(wanted), field=wanted.field, others=few(_label(wanted.key, each) for each in known[wanted.key]),
-        ))  # fmt: skip
+        ))
     return Diagnosis("label", localized(
         "No node has the label {label} of the Pod's {field}.",
         "Pod의 {field}에 있는 {label} 레이블을 가진 노드가 없습니다.",
         label=str(wanted), field=wanted.field,
-    ))  # fmt: skip
+    ))
 
 
 def missing_topology(inquiry: Inquiry) -> Iterator[Diagnosis]:
@@ -166,4 +166,4 @@ def missing_topology(inquiry: Inquiry) -> Iterator[Diagnosis]:
                 "No node has the label {key}, which the Pod's {field} needs as its topologyKey.",
                 "Pod의 {field}에서 topologyKey로 쓰는 {key} 레이블을 가진 노드가 없습니다.",
                 key=key, field=field,
-            ), (correction(field, key, right, [setting((*path, "topologyKey"), right)]),) if right else ())  # fmt: skip
+            ), (correction(field, key, right, [setting((*path, "topologyKey"), right)]),) if right else ())

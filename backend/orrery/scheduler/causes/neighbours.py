@@ -32,7 +32,7 @@ def missing_neighbours(inquiry: Inquiry) -> Iterator[Diagnosis]:
                 "The Pod's affinity ties it to the {key} of a Pod with {labels}; such Pods run only on {nodes}.",
                 "Pod 어피니티 때문에 {labels} Pod와 같은 {key}에 있어야 하는데, 그런 Pod는 {nodes}에만 있습니다.",
                 key=term.topology_key, labels=labels, nodes=few(chosen),
-            ))  # fmt: skip
+            ))
         elif _picks(inquiry, term, inquiry.pod):
             continue  # the first of its group may go anywhere
         elif alike:
@@ -43,7 +43,7 @@ def missing_neighbours(inquiry: Inquiry) -> Iterator[Diagnosis]:
                 "one runs.",
                 "Pod 어피니티에 {labels} Pod가 필요한데, 그런 Pod가 있는 {namespace} 네임스페이스는 대상이 아닙니다.",
                 labels=labels, namespace=namespace,
-            ), (remedy("add-namespace", namespace=namespace, patch=patch),))  # fmt: skip
+            ), (remedy("add-namespace", namespace=namespace, patch=patch),))
         else:
             known = values_by_key([other.labels for _, other in inquiry.placed()])
             selector = dig(inquiry.pod.object, *path, "labelSelector", default={})
@@ -56,7 +56,7 @@ def missing_neighbours(inquiry: Inquiry) -> Iterator[Diagnosis]:
                 "The Pod's affinity needs a Pod with {labels}, and none has a node.",
                 "Pod 어피니티에 {labels} Pod가 필요한데, 노드에 배치된 그런 Pod가 없습니다.",
                 labels=labels,
-            ), () if first is None else (first,))  # fmt: skip
+            ), () if first is None else (first,))
 
 
 def anti_affinity(inquiry: Inquiry) -> Iterator[Diagnosis]:
@@ -71,14 +71,14 @@ def anti_affinity(inquiry: Inquiry) -> Iterator[Diagnosis]:
         others = [
             other.key for node, other in inquiry.placed()
             if (key, node.labels.get(key)) in domains and _picks(inquiry, term, other)
-        ]  # fmt: skip
+        ]
         avoided.update(dict.fromkeys(others))
         if others:
             yield Diagnosis("anti-affinity", localized(
                 "The Pod's anti-affinity needs a {key} without a Pod with {labels}; in the way: {pods}.",
                 "Pod 안티어피니티 때문에 {labels} Pod가 없는 {key}(이/가) 필요합니다. 막고 있는 Pod: {pods}.",
                 key=key, labels=str(term.selector) or "*", pods=few(others),
-            ))  # fmt: skip
+            ))
     rejecting: dict[tuple[str, str], list[str]] = {}
     for node, other in inquiry.placed():
         for term in other.terms.required_anti if other.key not in avoided else ():
@@ -91,7 +91,7 @@ def anti_affinity(inquiry: Inquiry) -> Iterator[Diagnosis]:
             "안티어피니티는 양방향으로 적용됩니다. {pods}의 안티어피니티가 이 Pod 같은 {labels} Pod를 같은 {key}에 "
             "들이지 않습니다.",
             pods=few(others), labels=labels, key=key,
-        ))  # fmt: skip
+        ))
 
 
 def host_ports(inquiry: Inquiry) -> Iterator[Diagnosis]:
@@ -100,7 +100,7 @@ def host_ports(inquiry: Inquiry) -> Iterator[Diagnosis]:
     holders = [
         other.key for node in inquiry.rejected_by("NodePorts") for other in node.pods.values()
         if clashes(wanted, other.host_ports)
-    ]  # fmt: skip
+    ]
     if holders:
         yield Diagnosis("host-port", localized(
             "Only one Pod on a node can use a host port (with hostNetwork, every containerPort is one); in the way: "
@@ -108,7 +108,7 @@ def host_ports(inquiry: Inquiry) -> Iterator[Diagnosis]:
             "호스트 포트는 노드마다 Pod 하나만 쓸 수 있습니다(hostNetwork에서는 모든 containerPort가 호스트 "
             "포트입니다). 막고 있는 Pod: {pods}.",
             pods=few(holders),
-        ))  # fmt: skip
+        ))
 
 
 def uneven_spread(inquiry: Inquiry) -> Iterator[Diagnosis]:
@@ -118,7 +118,7 @@ def uneven_spread(inquiry: Inquiry) -> Iterator[Diagnosis]:
         node for node in inquiry.nodes
         if inquiry.obstacles(node) and plugin not in inquiry.obstacles(node)
         and "NodeAffinity" not in inquiry.obstacles(node)
-    ]  # fmt: skip
+    ]
     if allowed and inquiry.rejected_only_by(plugin):
         yield Diagnosis("spread", localized(
             "The Pod's topology spread allows only {nodes}, where it is rejected by {plugins}. Nodes that cannot take "
@@ -127,4 +127,4 @@ def uneven_spread(inquiry: Inquiry) -> Iterator[Diagnosis]:
             "노드도 skew 계산에 들어갑니다.",
             nodes=few(node.name for node in allowed),
             plugins=few(each for node in allowed for each in inquiry.obstacles(node)),
-        ))  # fmt: skip
+        ))

@@ -23,7 +23,7 @@ def old_replicas(inquiry: Inquiry) -> Iterator[Diagnosis]:
     running = [
         other for _, other in inquiry.placed()
         if other.namespace == pod.namespace and not other.is_deleting and deployment_of(other) == name
-    ]  # fmt: skip
+    ]
     old = [other for other in running if is_old_replica(other, pod)]
     if not old:
         return
@@ -45,7 +45,7 @@ def old_replicas(inquiry: Inquiry) -> Iterator[Diagnosis]:
             "Deployment {name}의 이전 Pod({pods})가 자리를 차지하고 있지만, 롤아웃이 이 Pod를 기다리지 않고 이전 Pod를 "
             "제거합니다.",
             name=name, pods=keys,
-        )  # fmt: skip
+        )
         waiting = tuple(remedy("await-rollout", **without(each)) for each in groups)
         yield Diagnosis("rollout-proceeds", sentence, waiting, tentative=True)
         return
@@ -55,7 +55,7 @@ def old_replicas(inquiry: Inquiry) -> Iterator[Diagnosis]:
         "Deployment {name}의 롤링 업데이트가 스스로를 막고 있습니다. 이전 Pod({pods})는 새 Pod가 준비될 때까지 남아 "
         "있는데, 새 Pod에는 이전 Pod의 자리가 필요합니다.",
         name=name, pods=keys,
-    )  # fmt: skip
+    )
     one_by_one = [remedy("replace-old-first", **without(each), count=down + 1) for each in groups]
     yield Diagnosis("rollout", sentence, (*one_by_one, remedy("recreate", **without(old))), tentative=True)
 

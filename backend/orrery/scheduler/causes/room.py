@@ -39,7 +39,7 @@ def lack_of_room(inquiry: Inquiry) -> Iterator[Diagnosis]:
             "Each of {resources} is free on some node, but no node has enough of all of them.",
             "{resources} 각각은 여유가 있는 노드가 있지만, 모두 충분한 노드는 없습니다.",
             resources=few(name for each in short for name in each),
-        ))  # fmt: skip
+        ))
 
 
 def _short_of(inquiry: Inquiry, nodes: Sequence[NodeInfo], resource: str, asked: int) -> Diagnosis:
@@ -48,7 +48,7 @@ def _short_of(inquiry: Inquiry, nodes: Sequence[NodeInfo], resource: str, asked:
             "The limit for the number of Pods is reached on {nodes}, whatever else is free there.",
             "다른 리소스의 여유와 관계없이 {nodes}의 Pod 수가 한도에 도달했습니다.",
             nodes=few(node.name for node in nodes),
-        ))  # fmt: skip
+        ))
     if not any(node.allocatable.get(resource) for node in inquiry.nodes):
         return _not_offered(inquiry, resource)
     largest = max(node.allocatable.get(resource, 0) for node in nodes)
@@ -63,7 +63,7 @@ def _short_of(inquiry: Inquiry, nodes: Sequence[NodeInfo], resource: str, asked:
             "Pod가 쓸 수 있는 노드에 남은 {resource}(은/는) 모두 합해 {total}입니다. 하지만 한 노드에 {asked}(이/가) "
             "필요하고, 가장 많이 남은 노드도 {most}뿐입니다.",
             total=total, resource=resource, asked=wanted, most=most,
-        ))  # fmt: skip
+        ))
     others = sorted(
         (other for node in nodes for other in node.pods.values() if other.requests.get(resource)),
         key=lambda other: -other.requests[resource],
@@ -74,7 +74,7 @@ def _short_of(inquiry: Inquiry, nodes: Sequence[NodeInfo], resource: str, asked:
         "Pod는 {resource} {asked}(을/를) 요청하지만, {pods}의 요청을 빼면 쓸 수 있는 노드에 많아야 {most}만 남습니다. "
         "기준은 실제 사용량이 아니라 요청입니다.",
         asked=wanted, resource=resource, most=most, pods=few(other.key for other in others),
-    ))  # fmt: skip
+    ))
 
 
 def _not_offered(inquiry: Inquiry, resource: str) -> Diagnosis:
@@ -83,13 +83,13 @@ def _not_offered(inquiry: Inquiry, resource: str) -> Diagnosis:
     if right is None:
         return Diagnosis("resource", localized(
             "No node offers {resource}.", "{resource}(을/를) 제공하는 노드가 없습니다.", resource=resource,
-        ))  # fmt: skip
+        ))
     changes = [renaming(path, right) for path, _ in amounts_in(inquiry.pod.spec, resource)]
     return Diagnosis("resource", localized(
         "No node offers {resource}; the closest is {right}.",
         "{resource}(을/를) 제공하는 노드가 없습니다. 가장 비슷한 것은 {right}입니다.",
         resource=resource, right=right,
-    ), (correction("resources", resource, right, changes),))  # fmt: skip
+    ), (correction("resources", resource, right, changes),))
 
 
 def _too_large(inquiry: Inquiry, resource: str, asked: int, largest: int) -> Diagnosis:
@@ -99,14 +99,14 @@ def _too_large(inquiry: Inquiry, resource: str, asked: int, largest: int) -> Dia
         "Pod는 {resource} {asked}(을/를) 요청하는데, 쓸 수 있는 노드의 최대 할당 가능량({largest})보다 많습니다. 같은 "
         "크기의 노드를 늘려도 소용없습니다.",
         asked=amount_text(resource, asked), resource=resource, largest=amount_text(resource, largest),
-    )  # fmt: skip
+    )
     if resource not in _SLIPS or asked < 4 * largest:
         return Diagnosis("too-large", sentence)
     pattern, unit = _SLIPS[resource]
     slips = [
         (path, match[0], f"{match[1]}{unit}") for path, amount in amounts_in(inquiry.pod.spec, resource)
         if (match := pattern.fullmatch(str(amount)))
-    ]  # fmt: skip
+    ]
     if not slips:
         return Diagnosis("too-large", sentence)
     _, wrong, right = slips[0]
@@ -114,7 +114,7 @@ def _too_large(inquiry: Inquiry, resource: str, asked: int, largest: int) -> Dia
         "The Pod asks for {resource}: {wrong}, far more than any node has. Perhaps {right} was meant.",
         "{resource}: {wrong}(은/는) 어느 노드보다도 훨씬 큽니다. {right}(을/를) 잘못 쓴 것일 수 있습니다.",
         resource=resource, wrong=wrong, right=right,
-    ), (correction("resources", wrong, right, [setting(path, value) for path, _, value in slips]),))  # fmt: skip
+    ), (correction("resources", wrong, right, [setting(path, value) for path, _, value in slips]),))
 
 
 def hidden_requests(inquiry: Inquiry) -> Iterator[Diagnosis]:
@@ -129,7 +129,7 @@ def hidden_requests(inquiry: Inquiry) -> Iterator[Diagnosis]:
                 "A container requests no {resource} itself, and got the default of a LimitRange.",
                 "{resource} 요청이 없는 컨테이너에 LimitRange의 기본값이 적용되었습니다.",
                 resource=resource,
-            ))  # fmt: skip
+            ))
         elif pod.requests[resource] > own.get(resource, 0) and any(
             free_on(node, resource) >= own.get(resource, 0) for node in nodes
         ):
@@ -140,4 +140,4 @@ def hidden_requests(inquiry: Inquiry) -> Iterator[Diagnosis]:
                 "리소스 때문에 {asked}(이/가) 됩니다.",
                 own=amount_text(resource, own.get(resource, 0)), resource=resource,
                 asked=amount_text(resource, pod.requests[resource]),
-            ))  # fmt: skip
+            ))

@@ -13,7 +13,7 @@ RULES = (
     labels.missing_labels, labels.missing_topology, taints.wrong_tolerations, storage.missing_claims,
     storage.unbound_claims, storage.distant_volumes, neighbours.missing_neighbours, neighbours.anti_affinity,
     neighbours.host_ports, neighbours.uneven_spread, room.lack_of_room, room.hidden_requests, taints.closed_nodes,
-)  # fmt: skip
+)
 
 
 def diagnose(inquiry: Inquiry) -> list[Diagnosis]:

@@ -57,14 +57,14 @@ def missing_claims(inquiry: Inquiry) -> Iterator[Diagnosis]:
                 "The claim {claim} is in the namespace {other}, but the Pod can only use claims in its own, {own}.",
                 "클레임 {claim}(은/는) {other} 네임스페이스에 있지만, Pod는 {own}의 클레임만 쓸 수 있습니다.",
                 claim=name, other=few(elsewhere), own=pod.namespace,
-            ))  # fmt: skip
+            ))
         elif right := meant(name, here):
             change = setting(("spec", "volumes", index, "persistentVolumeClaim", "claimName"), right)
             yield Diagnosis("claim", localized(
                 "There is no claim {claim}; the closest is {right}.",
                 "클레임 {claim}(이/가) 없습니다. 가장 비슷한 것은 {right}입니다.",
                 claim=name, right=right,
-            ), (correction("claimName", name, right, [change]),))  # fmt: skip
+            ), (correction("claimName", name, right, [change]),))
 
 
 def unbound_claims(inquiry: Inquiry) -> Iterator[Diagnosis]:
@@ -91,7 +91,7 @@ def _taken(inquiry: Inquiry, claim: Document) -> Iterator[Diagnosis]:
                 "볼륨 {volume}(이/가) 맞지만 클레임 {owner}(이/가) 쓰고 있습니다. 볼륨 하나는 클레임 하나에만 "
                 "바인딩되며, claimRef로 미리 예약할 수 있습니다.",
                 volume=name_of(volume), owner=owner,
-            ))  # fmt: skip
+            ))
             return
 
 
@@ -113,14 +113,14 @@ def _unbound(inquiry: Inquiry, claim: Document) -> Diagnosis | None:
                 "StorageClass {name}(은/는) 클레임 {claim}의 볼륨을 {places}인 곳에만 만드는데(allowedTopologies), "
                 "그곳에는 Pod에 맞는 노드가 없습니다.",
                 claim=name, name=wanted, places=few(places),
-            ))  # fmt: skip
+            ))
         return None if is_delayed(claim, volumes) else Diagnosis("provisioner", localized(
             "The claim {claim} waits for the provisioner {provisioner} to create its volume. If that lasts, check that "
             "a provisioner of this name runs.",
             "클레임 {claim}(은/는) 프로비저너 {provisioner}(이/가) 볼륨을 만들기를 기다립니다. 오래 걸리면 이 이름의 "
             "프로비저너가 실행 중인지 확인하세요.",
             claim=name, provisioner=provisioner,
-        ))  # fmt: skip
+        ))
     every = volumes.all(VOLUME)
     classes = [name_of(each) for each in volumes.all(STORAGE_CLASS)]
     unknown = bool(wanted) and storage_class is None and not any(class_of(each) == wanted for each in every)
@@ -129,11 +129,11 @@ def _unbound(inquiry: Inquiry, claim: Document) -> Diagnosis | None:
             "The claim {claim} names the StorageClass {name}, which does not exist; the closest is {right}.",
             "클레임 {claim}에 지정된 StorageClass {name}(이/가) 없습니다. 가장 비슷한 것은 {right}입니다.",
             claim=name, name=wanted, right=right,
-        ), (remedy("change-class", claim=name, name=right),))  # fmt: skip
+        ), (remedy("change-class", claim=name, name=right),))
     unused = [
         each for each in every if named in ("", name_of(each))
         and (not dig(each, "spec", "claimRef") or is_meant_for(each, claim) or _is_released(each))
-    ]  # fmt: skip
+    ]
     closest = min(unused, key=lambda each: len(differences(each, claim)) + _is_released(each), default=None)
     if closest is not None and len(differences(closest, claim)) + _is_released(closest) <= 2:
         return _unmatched(inquiry, claim, closest)
@@ -142,12 +142,12 @@ def _unbound(inquiry: Inquiry, claim: Document) -> Diagnosis | None:
             "The claim {claim} names the StorageClass {name}, which does not exist.",
             "클레임 {claim}에 지정된 StorageClass {name}(이/가) 없습니다.",
             claim=name, name=wanted,
-        ), tuple(remedy("change-class", claim=name, name=each) for each in classes[:1]))  # fmt: skip
+        ), tuple(remedy("change-class", claim=name, name=each) for each in classes[:1]))
     return Diagnosis("no-volume", localized(
         "No free volume matches the claim {claim}, and it has no StorageClass that creates volumes.",
         "클레임 {claim}에 맞는 빈 볼륨이 없고, 볼륨을 만들어 줄 StorageClass도 없습니다.",
         claim=name,
-    ))  # fmt: skip
+    ))
 
 
 def _is_released(volume: Document) -> bool:
@@ -165,13 +165,13 @@ def _unmatched(inquiry: Inquiry, claim: Document, volume: Document) -> Diagnosis
             why=mismatch(volume, claim) or "selector",
         ), () if _is_released(volume) else (
             remedy("match-volume", claim=name, volume=offered, fields=", ".join(fields.values())),
-        ))  # fmt: skip
+        ))
     if _is_released(volume):
         return Diagnosis("volume-released", localized(
             "The volume {volume} would match the claim {claim}, but is Released: it still refers to a deleted claim.",
             "볼륨 {volume}(은/는) 클레임 {claim}에 맞지만 Released 상태입니다. 삭제된 클레임을 아직 참조하고 있습니다.",
             volume=offered, claim=name,
-        ), (remedy("reuse-volume", claim=name, volume=offered),))  # fmt: skip
+        ), (remedy("reuse-volume", claim=name, volume=offered),))
     return _out_of_reach(inquiry, volume)
 
 
@@ -186,7 +186,7 @@ def distant_volumes(inquiry: Inquiry) -> Iterator[Diagnosis]:
             "No node can use all of the Pod's volumes: {volumes}.",
             "Pod의 볼륨을 모두 쓸 수 있는 노드가 없습니다: {volumes}.",
             volumes=few(f"{name_of(each)} [{_place(each)}]" for each in tied),
-        ))  # fmt: skip
+        ))
         return
     yield from (found for each in tied if (found := _out_of_reach(inquiry, each)) is not None)
 
@@ -211,7 +211,7 @@ def _out_of_reach(inquiry: Inquiry, volume: Document) -> Diagnosis | None:
             "The volume {volume} needs a node with {place}, and there is none.",
             "볼륨 {volume}에는 {place}인 노드가 필요한데, 그런 노드가 없습니다.",
             volume=name_of(volume), place=_place(volume),
-        ))  # fmt: skip
+        ))
     obstacles = dict.fromkeys(each for node in nodes for each in inquiry.obstacles(node) if each not in _PLUGINS)
     if not obstacles or len(nodes) == len(inquiry.nodes):
         return None
@@ -220,4 +220,4 @@ def _out_of_reach(inquiry: Inquiry, volume: Document) -> Diagnosis | None:
         "볼륨 {volume}({place}) 때문에 Pod는 {nodes}에만 갈 수 있는데, {obstacles} 때문에 실행할 수 없습니다.",
         volume=name_of(volume), place=_place(volume), nodes=few(node.name for node in nodes),
         obstacles=[_OBSTACLES.get(each, each) for each in obstacles],
-    ))  # fmt: skip
+    ))

@@ -29,7 +29,7 @@ def wrong_tolerations(inquiry: Inquiry) -> Iterator[Diagnosis]:
     taints = [
         each for each in _against(inquiry, inquiry.rejected_by("TaintToleration"))
         if not is_reserved(key := each.get("key", "")) or key.startswith(ROLE_PREFIX)
-    ]  # fmt: skip
+    ]
     for index, own in enumerate(inquiry.pod.tolerations if taints else ()):
         if any(tolerates(own, taint) for node in inquiry.nodes for taint in node.taints):
             continue
@@ -51,7 +51,7 @@ def wrong_tolerations(inquiry: Inquiry) -> Iterator[Diagnosis]:
             "Pod의 톨러레이션 {toleration}(이/가) 테인트 {taint}(와/과) 맞지 않습니다. 키, 값, 효과가 "
             "모두 같아야 합니다.",
             toleration=wrong, taint=taint_text(taint),
-        ), (correction("tolerations", wrong, toleration_text(right), [change]),))  # fmt: skip
+        ), (correction("tolerations", wrong, toleration_text(right), [change]),))
 
 
 def closed_nodes(inquiry: Inquiry) -> Iterator[Diagnosis]:
@@ -61,7 +61,7 @@ def closed_nodes(inquiry: Inquiry) -> Iterator[Diagnosis]:
             "The Pod would fit on {nodes} but for a cordon.",
             "cordon 상태만 아니면 Pod가 {nodes}에 들어갈 수 있습니다.",
             nodes=few(node.name for node in cordoned),
-        ))  # fmt: skip
+        ))
     tainted: list[NodeInfo] = []
     unwell: list[NodeInfo] = []
     for node in inquiry.rejected_only_by("TaintToleration"):
@@ -73,10 +73,10 @@ def closed_nodes(inquiry: Inquiry) -> Iterator[Diagnosis]:
             "Pod가 {nodes}에 들어갈 수 있지만 쿠버네티스가 그 노드의 문제를 보고하고 있습니다: {taints}.",
             nodes=few(node.name for node in unwell),
             taints=few(each.get("key", "") for each in _against(inquiry, unwell)),
-        ))  # fmt: skip
+        ))
     if tainted:
         yield Diagnosis("taint", localized(
             "The Pod would fit on {nodes}, but does not tolerate {taints}.",
             "Pod가 {nodes}에 들어갈 수 있지만 {taints}에 대한 톨러레이션이 없습니다.",
             nodes=few(node.name for node in tainted), taints=few(map(taint_text, _against(inquiry, tainted))),
-        ))  # fmt: skip
+        ))

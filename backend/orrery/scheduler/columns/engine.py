@@ -126,7 +126,7 @@ class Engine:
     def _select(
         self, pod: PodInfo, snapshot: Snapshot, framework: Framework, results: NodeResults, row: int, start: int,
         rows: list[int] | None = None, *, scored: bool = False,
-    ) -> CycleResult:  # fmt: skip
+    ) -> CycleResult:
         verdicts = results.verdicts(pod, snapshot, rows, start, scored)
         evaluated = results.evaluated if rows is None else len(rows)
         all_nodes = len(snapshot.nodes)
@@ -135,7 +135,7 @@ class Engine:
             evaluated=evaluated, feasible=results.feasible_rows if scored else 1,
             next_start=(start + evaluated) % all_nodes,
             skipped=results.skipped_filters + results.skipped_scores if scored else results.skipped_filters,
-        )  # fmt: skip
+        )
         return CycleResult(decision, Attempt(framework, snapshot, verdicts.checks))
 
 
@@ -167,7 +167,7 @@ def _nowhere(
         next_start=(start + evaluated) % all_nodes, skipped=results.skipped_filters,
         refused_by=tuple(dict.fromkeys(blamed)), message=fit_error(all_nodes, counts, post_filter=message),
         nominated=nominated, preemption=preemption,
-    )  # fmt: skip
+    )
     return CycleResult(decision, attempt)
 
 
@@ -182,5 +182,5 @@ def signature(pod: PodInfo) -> bytes:
         spec.get("topologySpreadConstraints"), owners and [each for each in owners if each.get("controller")],
         [container.get("image") for container in containers], uses_storage(spec),
         bool(spec.get("resourceClaims")),
-    )  # fmt: skip
+    )
     return kept_json(requirements)

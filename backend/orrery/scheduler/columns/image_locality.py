@@ -20,7 +20,7 @@ class _Score(LocalScore):
     """An image's score depends on how many nodes have it, so a change of images rebuilds the column."""
 
     def __init__(self, table: Table, scorer: Scorer, images: list[str], plugin: ImageLocality, snapshot: Snapshot
-                 ) -> None:  # fmt: skip
+                 ) -> None:
         self.images = images
         self.plugin = plugin
         self._known = snapshot.image_nodes
@@ -42,7 +42,7 @@ class _Score(LocalScore):
                 continue
             size = table.ints(
                 ("image", image), lambda node, image=image: node.images.get(image, 0), minds_pods=False  # type: ignore[misc]
-            )  # fmt: skip
+            )
             if not size.exact:
                 super().fill()
                 return

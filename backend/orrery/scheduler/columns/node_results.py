@@ -154,7 +154,7 @@ class NodeResults:
         refusing = [
             (place, column.codes) for place, (_, column) in enumerate(self.filters, 1)
             if column is not None and column not in self._passing_all
-        ]  # fmt: skip
+        ]
         for row in rows:
             if self.first[row] == EXCLUDED:
                 continue
@@ -238,7 +238,7 @@ class NodeResults:
         volatile = [
             column for column in (self._scoring if nodes or moved else self._scoring_pods)
             if column.update(pod, snapshot, rows if column.minds_pods else nodes, feasible, moved) == ALL
-        ]  # fmt: skip
+        ]
         if not self._summed:
             self._sum_stable([])  # every column is new, so it is not known yet which ones change often
         elif volatile and not self._are_volatile(volatile):

@@ -130,7 +130,7 @@ class Table:
         other = [
             row for row, (node, place) in enumerate(zip(nodes, was, strict=True))
             if place < 0 or before[place] is not node
-        ]  # fmt: skip
+        ]
         self._move(np.array(was, np.int64) if len(other) < len(nodes) // 2 else None, other)
         self.rows = rows
         self.nodes = nodes

@@ -198,7 +198,7 @@ class NodeVerdicts(Sequence[NodeVerdict]):
             scores = self._shared_scores[numbers] = tuple([
                 PluginScore(name, int(raw), int(scaled), weight, int(scaled) * weight)
                 for (name, weight, _, _), (raw, scaled) in zip(self.scores, numbers, strict=True)
-            ])  # fmt: skip
+            ])
         total = self.ranked.item(row) if self.scored else None
         return NodeVerdict(self._node(row).name, self._passed_all, scores, total)
 

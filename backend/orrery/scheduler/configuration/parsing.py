@@ -21,7 +21,7 @@ _REMOVED = {"v1beta3": "v1.29", "v1beta2": "v1.28", "v1beta1": "v1.25", "v1alpha
 _WITHOUT_EFFECT = (
     "clientConnection", "enableProfiling", "enableContentionProfiling", "delayCacheUntilActive",
     "percentageOfPlacementsToScore",
-)  # fmt: skip
+)
 _FIT = "NodeResourcesFit"
 
 

@@ -24,7 +24,7 @@ OF_POD_GROUPS = ("placementGenerate", "placementScore", "placementFeasible", "po
 UNSIMULATED = (
     "DeferredPodScheduling", "GangScheduling", "NodeDeclaredFeatures", "PodGroupPodsCount",
     "TopologyPlacementGenerator",
-)  # fmt: skip
+)
 """Kubernetes' plugins that have no effect here. A configuration may name them."""
 _MAX_TOTAL = 2**63 - 1
 _PREPARES = {"PreFilter": "Filter", "PreScore": "Score"}

@@ -32,9 +32,9 @@ def written_configuration(config: SchedulerConfig) -> Document:
         "leaderElect": config.leader_elect, "leaseDuration": go_duration(config.lease_duration_ns),
         "renewDeadline": go_duration(config.renew_deadline_ns), "retryPeriod": go_duration(config.retry_period_ns),
         "resourceLock": "leases", "resourceName": config.lease_name, "resourceNamespace": config.lease_namespace,
-    }  # fmt: skip
+    }
     connection = {"kubeconfig": "", "acceptContentTypes": "", "contentType": "application/vnd.kubernetes.protobuf",
-                  "qps": 50, "burst": 100}  # fmt: skip
+                  "qps": 50, "burst": 100}
     profiles = {str(each.get("schedulerName")): each for each in config.document.get("profiles") or ()}
     only: Mapping[str, Any] = next(iter(profiles.values()), {}) if len(profiles) == 1 else {}
     return {

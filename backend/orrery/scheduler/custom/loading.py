@@ -19,7 +19,7 @@ IMPORTS = (
     "__future__", "abc", "bisect", "collections", "dataclasses", "enum", "fractions", "functools", "heapq", "json",
     "math", "operator", "orrery.kernel", "orrery.machinery", "orrery.scheduler", "re", "statistics", "string",
     "textwrap", "typing",
-)  # fmt: skip
+)
 _NOT_HERE = ("open", "exec", "eval", "compile", "input", "breakpoint", "id", "hash", "globals", "memoryview", "help")
 MAX_SOURCE = 256 * 1024
 

@@ -29,7 +29,7 @@ def _is_list_of(kind: type) -> Rule:
 def _is_permit(found: Any) -> bool:
     return (
         isinstance(found, tuple) and len(found) == 2 and isinstance(found[0], Status) and isinstance(found[1], int)
-    )  # fmt: skip
+    )
 
 
 def _is_score(found: Any) -> bool:

@@ -107,7 +107,7 @@ class _Search:
                 (pool, device) for device in devices
                 if not pool.problem and (request.takes_all or self._is_free(claim, request, device))
                 and self.allocator.selects(document, request, device)
-            ]  # fmt: skip
+            ]
         return found
 
     def _is_free(self, claim: int, request: DeviceRequest, device: OfferedDevice) -> bool:
@@ -120,7 +120,7 @@ class _Search:
     def _take(
         self, claim: int, request: DeviceRequest, candidates: list[tuple[Pool, OfferedDevice]], first: int, left: int,
         go_on: Callable[[], bool],
-    ) -> bool:  # fmt: skip
+    ) -> bool:
         """Takes ``left`` of the candidates from ``first`` on, in their order, and goes on."""
         if not left:
             return go_on()

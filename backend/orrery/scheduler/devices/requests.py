@@ -57,7 +57,7 @@ def requests_of(claim: Document, classes: Mapping[str, Document]) -> Requests:
         found.append([
             DeviceRequest(each, classes[each["deviceClassName"]], str(each.get("name")), name)
             for each in request.get("firstAvailable") or ()
-        ])  # fmt: skip
+        ])
     return found
 
 
@@ -67,7 +67,7 @@ def missing_class(claim: Document, classes: Mapping[str, Document]) -> str:
         name = request.get("name")
         options = [(name, request["exactly"])] if request.get("exactly") is not None else [
             (f"{name}/{each.get('name')}", each) for each in request.get("firstAvailable") or ()
-        ]  # fmt: skip
+        ]
         if not options:
             return f"resource claim {key_of(claim)}, request {name}: unknown request type"
         for label, fields in options:

@@ -15,7 +15,7 @@ from orrery.scheduler.devices.pools import OfferedDevice
 
 _TYPES: Mapping[str, Callable[[Any], Any]] = {
     "version": Semver, "versions": lambda values: [Semver(each) for each in values],
-}  # fmt: skip
+}
 """Attributes that are more than a value of JSON."""
 
 

@@ -64,7 +64,7 @@ async def release_claim(handle: Handle, pod: PodInfo, claim: Document) -> None:
     """Removes the reservation for a Pod that could not be bound. The claim stays allocated."""
     patch = {
         "metadata": {"uid": uid_of(claim)}, "status": {"reservedFor": [{"$patch": "delete", "uid": pod.uid}]},
-    }  # fmt: skip
+    }
     await _try(handle, claim, "unreserve", patch, "strategic")
 
 
@@ -81,6 +81,6 @@ async def _try(handle: Handle, claim: Document, what: str, patch: Document, kind
         await handle.api.patch(
             RESOURCECLAIMS, name_of(claim), patch, namespace_of(claim),
             type="strategic" if kind == "strategic" else "merge", subresource="status",
-        )  # fmt: skip
+        )
     except (StatusError, RpcError) as error:
         handle.log(f'"{what}" resourceclaim="{key_of(claim)}" err="{error}"', "error")

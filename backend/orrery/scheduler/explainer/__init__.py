@@ -31,4 +31,4 @@ __all__ = [
     "ExplainOptions", "LocatedObject", "ObjectError", "OfflineCluster", "PodDecision", "configuration",
     "decide_pending", "explain", "explain_all", "in_queue_order", "parse_objects", "profiles_of", "read_cluster",
     "with_scheduler",
-]  # fmt: skip
+]

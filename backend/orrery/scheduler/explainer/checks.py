@@ -120,7 +120,7 @@ class AdmissionChecks:
             above = [
                 each for each in pod_spec(pod.spec, "spec")
                 if each.field.endswith(".resources.requests") and "must be less than or equal to" in each.message
-            ]  # fmt: skip
+            ]
             if above:
                 yield AdmissionRefusal(str(StatusError.invalid(PODS, pod.name, above)), admission.low_limit(pod))
 
@@ -144,7 +144,7 @@ class AdmissionChecks:
             yield {
                 "metadata": quota["metadata"], "spec": {"hard": hard, "scopeSelector": {"matchExpressions": scopes}},
                 "status": {"hard": hard, "used": dig(quota, "status", "used", default={})},
-            }  # fmt: skip
+            }
 
     def _quota(self, pod: PodInfo) -> Iterator[AdmissionRefusal]:
         matching = [each for each in self._quotas(pod.namespace) if quotas.matches(each, PODS, pod.object)]
@@ -162,7 +162,7 @@ class AdmissionChecks:
             over = [
                 name for name in quotas.limited_names(quota, PODS) if quantity.nano(asked.get(name, "0")) > 0
                 and quantity.compare(quantity.add(used[name], asked[name]), hard[name]) > 0
-            ]  # fmt: skip
+            ]
             if over:
                 parts = ("requested", asked), ("used", used), ("limited", hard)
                 texts = (f"{word}: {','.join(f'{each}={amounts[each]}' for each in over)}" for word, amounts in parts)

@@ -72,7 +72,7 @@ KINDS: Mapping[str, Resource] = {
         PERSISTENTVOLUMECLAIMS, STORAGECLASSES, CSINODES, CSIDRIVERS, CSISTORAGECAPACITIES, VOLUMEATTACHMENTS,
         LIMITRANGES, RUNTIMECLASSES, RESOURCEQUOTAS, DEPLOYMENTS, *devices.KINDS,
     )
-}  # fmt: skip
+}
 """The kinds that the scheduler uses, and those that decide whether and when a Pod is created."""
 NAMESPACE_LABEL = "kubernetes.io/metadata.name"
 SOON = "9999-12-31T23:59:59Z"

@@ -220,7 +220,7 @@ def _decide(cluster: OfflineCluster, pod: PodInfo, options: ExplainOptions) -> D
         return cycle(
             pod, snapshot, profile.framework, chance, percentage=profile.percentage, clock=options.clock,
             extenders=extenders,
-        ).decision  # fmt: skip
+        ).decision
 
     if options.ask is None or not options.extenders:
         decision = run(None, FirstChoice())
@@ -269,7 +269,7 @@ def _scored(
             for node in decision.nodes
         ),
         skipped=tuple(each for each in decision.skipped if each[0] != "Score") + scored.skipped,
-    )  # fmt: skip
+    )
 
 
 def _scheduler_of(pod: PodInfo) -> str:

@@ -34,6 +34,6 @@ def with_generated_claims(
             "apiVersion": RESOURCECLAIMS.api_version, "kind": RESOURCECLAIMS.kind,
             "metadata": {"name": name, "namespace": namespace_of(pod), "ownerReferences": [owner]},
             "spec": dig(template, "spec", "spec", default={}),
-        })  # fmt: skip
+        })
         statuses.append({"name": entry.get("name"), "resourceClaimName": name})
     return (put(pod, "status", "resourceClaimStatuses", value=statuses) if made else pod), made

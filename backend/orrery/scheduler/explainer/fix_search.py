@@ -238,7 +238,7 @@ def _with_a_new_node(cluster: OfflineCluster, pod: PodInfo, first: tuple[Remedy,
     needs = [pod.spec, *(
         {"affinity": {"nodeAffinity": {REQUIRED: {"nodeSelectorTerms": volume_terms(each)}}}}
         for each in bound_volumes(pod, cluster.snapshot().volumes) if volume_terms(each)
-    )]  # fmt: skip
+    )]
     labels = [each for spec in needs for each in ways_to_match(spec, blank) if each.kind in ("label", "unlabel")]
     yield _fix_candidate(name, (*first, adding, *labels))
     keys = [term.topology_key for term in pod.terms.required]

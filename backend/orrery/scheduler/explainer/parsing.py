@@ -21,7 +21,7 @@ def parse_objects(text: str | bytes, source: str = "", *, most: int = MAX_VALUES
     return [
         placed for number, each in enumerate(found, start=1)
         for placed in _objects(each, source, f"document {number}" if several else "")
-    ]  # fmt: skip
+    ]
 
 
 def _objects(found: Located, source: str, number: str) -> Iterator[LocatedObject]:

@@ -19,7 +19,7 @@ _WANTED = {
     "integer": "a whole number", "IntOrString": "a whole number or a text",
     "Quantity": "a quantity, such as 500m, 2 or 1Gi", "Time": "a time, such as 2026-05-01T12:00:00Z",
     "MicroTime": "a time, such as 2026-05-01T12:00:00.000000Z",
-}  # fmt: skip
+}
 _WISHES = re.compile(r"spec\.(affinity|tolerations|topologySpreadConstraints)\b|.*\.hostPort$")
 _SENSELESS = re.compile(
     r'Unsupported value: (?!"":)|'
@@ -44,7 +44,7 @@ def problems_of(pod: PodInfo, wrong_values: Sequence[str] = (), *, strict: bool 
     read; ``strict``: include fields that an API server validates but a scheduler could ignore."""
     found = list(dict.fromkeys([
         *wrong_values, *_amounts(pod.spec), *_spreads(pod.spec), *(_validated(pod.spec) if strict else ()),
-    ]))  # fmt: skip
+    ]))
     return found[:MAX_PROBLEMS] + ([f"and {len(found) - MAX_PROBLEMS} more"] if len(found) > MAX_PROBLEMS else [])
 
 

@@ -15,7 +15,7 @@ MAX_PODS = 500
 COUNTS: Mapping[str, str] = {
     "Deployment": "replicas", "ReplicaSet": "replicas", "StatefulSet": "replicas", "ReplicationController": "replicas",
     "Job": "parallelism",
-}  # fmt: skip
+}
 """The kinds, and the field with the number of Pods."""
 
 
@@ -43,7 +43,7 @@ def objects_of(document: Document) -> tuple[list[Document], int]:
             "spec": {"replicas": count, "selector": dig(document, "spec", "selector") or {}, "template": template},
         })
     owner = {"apiVersion": document.get("apiVersion", "apps/v1"), "kind": kind, "name": name, "uid": uid,
-             "controller": True}  # fmt: skip
+             "controller": True}
     first = 0 if kind == "StatefulSet" else 1
     numbers = range(first, first + min(count, MAX_PODS))
     made += [_pod(template, f"{name}-{number}", namespace, owner) for number in numbers]

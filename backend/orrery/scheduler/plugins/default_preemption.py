@@ -201,7 +201,7 @@ async def _add_condition(victim: PodInfo, pod: PodInfo, handle: Handle) -> None:
         "type": "DisruptionTarget", "status": "True", "reason": BY_SCHEDULER,
         "message": f"{pod.scheduler_name}: preempting to accommodate a higher priority pod",
         "observedGeneration": meta(known).get("generation", 1),
-    }  # fmt: skip
+    }
     conditions = set_condition(conditions_of(known), condition, handle.api.process.timestamp())
     patch = {"metadata": {"uid": victim.uid}, "status": {"conditions": conditions}}
     await handle.api.patch(PODS, victim.name, patch, victim.namespace, type="strategic", subresource="status")

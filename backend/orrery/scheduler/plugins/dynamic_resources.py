@@ -140,7 +140,7 @@ def _rank(claim: Document) -> int:
         MAX_ALTERNATIVES - place for request in dig(claim, "spec", "devices", "requests", default=None) or ()
         for place, option in enumerate(request.get("firstAvailable") or ())
         if f"{request['name']}/{option['name']}" in chosen
-    )  # fmt: skip
+    )
 
 
 class DynamicResources(FilterPlugin, PostFilterPlugin, ScorePlugin, ReservePlugin, PreBindPlugin):

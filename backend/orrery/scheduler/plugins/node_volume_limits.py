@@ -148,7 +148,7 @@ class _Check(FilterCheck):
         return tuple(
             remedy("attach-more", driver=driver, count=count - limits[driver])
             for driver, count in counts.items() if driver in limits and count > limits[driver]
-        )  # fmt: skip
+        )
 
 
 def _keeps_off(driver: Document | None) -> bool:
@@ -187,6 +187,6 @@ def _had_claims(event: ClusterEvent) -> bool:
 def _limit_was_raised(pod: PodInfo, event: ClusterEvent) -> bool:
     before, after = _limits(event.old), _limits(event.new)
     names = [[each.get("name") for each in dig(obj or {}, "spec", "drivers", default=None) or ()]
-             for obj in (event.old, event.new)]  # fmt: skip
+             for obj in (event.old, event.new)]
     installed = any(name not in names[0] for name in names[1])
     return installed or any(after[name] > before.get(name, 0) for name in after)

@@ -50,7 +50,7 @@ _CORDONED = _KUBERNETES + "unschedulable"
 _LOST = (_KUBERNETES + "not-ready", _KUBERNETES + "unreachable")
 _STRAINED = tuple(_KUBERNETES + each for each in (
     "memory-pressure", "disk-pressure", "pid-pressure", "network-unavailable",
-))  # fmt: skip
+))
 
 
 class TaintCheck(FilterCheck):

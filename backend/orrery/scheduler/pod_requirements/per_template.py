@@ -42,7 +42,7 @@ def _requirements_of(written: bytes) -> Requirements:
         "initContainers": [dict(zip(_PARTS, each, strict=True)) for each in inits],
         "resources": resources,
         "overhead": overhead,
-    })  # fmt: skip
+    })
 
 
 def read_requirements(spec: dict[str, Any]) -> Requirements:

@@ -106,7 +106,7 @@ def during_resize(spec: Document, status: Document) -> Document:
     return {**spec, "containers": [
         _raised(each, given[each["name"]]) if each.get("name") in given else each
         for each in spec.get("containers") or ()
-    ]}  # fmt: skip
+    ]}
 
 
 def _raised(container: Document, others: list[Mapping[str, Any] | None]) -> Document:

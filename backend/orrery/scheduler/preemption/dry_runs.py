@@ -105,7 +105,7 @@ class DryRunner:
     def __init__(
         self, pod: PodInfo, checks: Checks, snapshot: Snapshot, budgets: Sequence[Budget],
         known: _KnownDryRuns | None,
-    ) -> None:  # fmt: skip
+    ) -> None:
         self._pod = pod
         self._checks = checks
         self._nominated = snapshot.nominated

@@ -194,8 +194,8 @@ def new_node(draft: Draft) -> Document:
         allocatable[resource] = amount_text(resource, max(least, draft.info.requests.get(resource, 0)))
     labels = {
         "kubernetes.io/hostname": draft.node_name, "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64",
-    }  # fmt: skip
+    }
     return {
         "apiVersion": "v1", "kind": "Node", "metadata": {"name": draft.node_name, "labels": labels}, "spec": {},
         "status": {"allocatable": allocatable, "capacity": allocatable},
-    }  # fmt: skip
+    }

@@ -46,7 +46,7 @@ class AddLimitRange(RemedyKind):
         made = {
             "apiVersion": "v1", "kind": "LimitRange", "metadata": {"name": name, "namespace": namespace},
             "spec": {"limits": [item]},
-        }  # fmt: skip
+        }
         draft.pod = with_default_resources(draft.pod, made)
         return ("LimitRange", namespace, name) not in draft.cluster.objects and draft.put(
             "LimitRange", namespace, name, made

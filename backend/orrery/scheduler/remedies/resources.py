@@ -265,7 +265,7 @@ class RunNeighbour(RemedyKind):
                 "apiVersion": "v1", "kind": "Pod",
                 "metadata": {"name": "neighbour", "namespace": namespace, "uid": "neighbour", "labels": labels},
                 "spec": {"nodeName": draft.node_name, "containers": []},
-            }  # fmt: skip
+            }
             return draft.put("Pod", namespace, f"neighbour-{term.topology_key}-{arguments['labels']}", wanted)
         return False
 

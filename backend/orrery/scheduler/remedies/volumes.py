@@ -74,7 +74,7 @@ def differences(volume: Document, claim: Document) -> dict[str, str]:
         ("volumeMode", f"volumeMode: {dig(volume, 'spec', 'volumeMode', default='Filesystem')}",
          has_volume_mode(volume, claim)),
         ("selector", "selector: null", selected),
-    )  # fmt: skip
+    )
     return {field: text for field, text, agrees in fields if not agrees}
 
 
@@ -96,7 +96,7 @@ class CreateClaim(RemedyKind):
         claim: Document = {
             "apiVersion": "v1", "kind": CLAIM, "spec": spec, "status": {"phase": "Pending"},
             "metadata": {"name": arguments["claim"], "namespace": draft.info.namespace},
-        }  # fmt: skip
+        }
         for each in classes:
             spec["storageClassName"] = name_of(each)
             if is_delayed(claim, volumes):
@@ -264,7 +264,7 @@ class FreeStorage(RemedyKind):
             "apiVersion": "storage.k8s.io/v1", "kind": CSI_CAPACITY, "capacity": arguments["size"],
             "metadata": {"name": f"room-{draft.node_name}", "namespace": "kube-system"},
             "storageClassName": arguments["name"], "nodeTopology": {"matchLabels": {key: labels[key]}},
-        })  # fmt: skip
+        })
 
 
 def _change_drivers(draft: Draft, change: Callable[[list[Document]], list[Document]]) -> bool:

@@ -119,7 +119,7 @@ def _rejecting(other: Remedy, target: FixTarget) -> list[PodInfo]:
         each for node in (snapshot.nodes if other.plugin == "InterPodAffinity" else ()) for each in node.affine.values()
         if each.key in keys
         and any(term.picks(pod.namespace, pod.labels, snapshot.namespaces) for term in each.terms.required_anti)
-    ]  # fmt: skip
+    ]
 
 
 def _preferring(pod: Document) -> Document:
@@ -146,7 +146,7 @@ class PreferApart(RemedyKind):
         protected = any(
             keeps_data(each) or belongs_to_its_node(each.object) or each.namespace == SYSTEM_NAMESPACE
             or is_old_replica(each, pod) for each in changed
-        )  # fmt: skip
+        )
         return [{"pods": ", ".join(each.key for each in changed)}] if others and not protected else ()
 
     def apply(self, draft: Draft, arguments: Arguments) -> bool:
@@ -172,7 +172,7 @@ class RemovePodLabel(RemedyKind):
             kind == "Service" and namespace == target.pod.namespace
             and arguments["key"] in dig(each, "spec", "selector", default={})
             for (kind, namespace, _), each in target.cluster.objects.items()
-        )  # fmt: skip
+        )
 
     def instead_of(self, other: Remedy, target: FixTarget) -> Iterable[Arguments]:
         terms = (term for each in _rejecting(other, target) for term in each.terms.required_anti)

@@ -29,25 +29,25 @@ class SchedulerMetrics:
             "scheduler_schedule_attempts_total",
             "Number of attempts to schedule pods, by the result. 'unschedulable' means a pod could not be scheduled, "
             "while 'error' means an internal scheduler problem.", "profile", "result",
-        )  # fmt: skip
+        )
         self._durations = metrics.histogram(
             "scheduler_scheduling_attempt_duration_seconds",
             "Scheduling attempt latency in seconds (scheduling algorithm + binding)", "profile", "result",
             bounds=_DURATIONS_S,
-        )  # fmt: skip
+        )
         self._algorithm = metrics.histogram(
             "scheduler_scheduling_algorithm_duration_seconds", "Scheduling algorithm latency in seconds",
             bounds=_DURATIONS_S,
-        )  # fmt: skip
+        )
         self._whole = metrics.histogram(
             "scheduler_pod_scheduling_sli_duration_seconds",
             "E2e latency for a pod being scheduled, from the time the pod enters the scheduling queue and might "
             "involve multiple scheduling attempts.", "attempts", bounds=tuple(0.01 * 2**number for number in range(20)),
-        )  # fmt: skip
+        )
         self._tries = metrics.histogram(
             "scheduler_pod_scheduling_attempts", "Number of attempts to successfully schedule a pod.",
             bounds=(1, 2, 4, 8, 16),
-        )  # fmt: skip
+        )
         self._preemptions = metrics.counter(
             "scheduler_preemption_attempts_total", "Total preemption attempts in the cluster till now"
         )
@@ -61,15 +61,15 @@ class SchedulerMetrics:
             "attempted to schedule and failed; 'gated' is the number of unschedulable pods that the scheduler never "
             "attempted to schedule because they are gated.",
             "queue", read=lambda: _pending(queue),
-        )  # fmt: skip
+        )
         metrics.gauge(
             "scheduler_unschedulable_pods",
             "The number of unschedulable pods broken down by plugin name. A pod will increment the gauge for all "
             "plugins that caused it to not schedule and so this metric have meaning only when broken down by plugin.",
             "plugin", "profile", read=lambda: _refusals(queue),
-        )  # fmt: skip
+        )
         metrics.gauge("scheduler_cache_size", "Number of nodes, pods, and assumed (bound) pods in the scheduler cache.",
-                      "type", read=lambda: _sizes(cache))  # fmt: skip
+                      "type", read=lambda: _sizes(cache))
 
     def count_decision(self, began_ns: int, victims: int | None) -> None:
         """Counts a scheduling cycle. ``victims``: how many Pods a preemption ends; None without one."""

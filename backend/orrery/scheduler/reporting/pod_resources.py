@@ -29,7 +29,7 @@ def pod_resources(pods: Callable[[], Iterable[Mapping[str, Any]]]) -> Metrics:
         metrics.gauge(
             name, text, "namespace", "pod", "node", "scheduler", "priority", "resource", "unit",
             read=lambda field=field: dict(_amounts(pods(), field)),  # type: ignore[misc]
-        )  # fmt: skip
+        )
     return metrics
 
 
@@ -38,7 +38,7 @@ def _amounts(pods: Iterable[Mapping[str, Any]], field: str) -> Iterator[tuple[La
         if node_name_of(pod) and pod_is_terminal(pod):
             continue
         head = (namespace_of(pod), name_of(pod), node_name_of(pod), dig(pod, "spec", "schedulerName", default=""),
-                str(dig(pod, "spec", "priority", default="")))  # fmt: skip
+                str(dig(pod, "spec", "priority", default="")))
         for resource, text in total(pod, field).items():
             unit = "bytes" if resource.startswith(HUGE) else _UNITS.get(resource, "")
             amount = quantity.nano(text) / 10**9

@@ -30,7 +30,7 @@ def why(decision: Decision) -> str:
             "{node} is the only one of {count} nodes that passes every filter.",
             "노드 {count}개 중 {node}만 모든 필터를 통과합니다.",
             node=decision.selected, count=decision.all_nodes,
-        )  # fmt: skip
+        )
     if decision.tied:
         return localized(
             "{node} has the highest total, {total}, of {count} nodes that pass. {others} got the same total; the "
@@ -40,7 +40,7 @@ def why(decision: Decision) -> str:
             node=decision.selected, count=len(scored),
             total=f"{next(node.total or 0 for node in scored if node.node == decision.selected):,}",
             others=shortlist([name for name in decision.tied if name != decision.selected]),
-        )  # fmt: skip
+        )
     return _ahead(decision, scored)
 
 
@@ -60,7 +60,7 @@ def _ahead(decision: Decision, scored: list[NodeVerdict]) -> str:
         node=best.node, total=f"{best.total or 0:,}", count=len(scored), second=second.node,
         ahead=f"{(best.total or 0) - (second.total or 0):,}",
         reasons=[f"{plugin} (+{lead})" for lead, plugin in leads if lead > 0][:2],
-    )  # fmt: skip
+    )
 
 
 def _preempting(decision: Decision, preemption: Preemption) -> str:
@@ -70,13 +70,13 @@ def _preempting(decision: Decision, preemption: Preemption) -> str:
             "{message}. The Pod waits for room on {node}, where other Pods are terminating.",
             "{message}. {node}에서 종료 중인 Pod의 자리가 나기를 기다립니다.",
             message=message, node=preemption.node,
-        )  # fmt: skip
+        )
     victims = [f"{victim.pod} ({victim.priority:,})" for victim in preemption.victims]
     return localized(
         "{message}. Preemption evicts less important Pods from {node}: {victims}. The Pod waits until they are gone.",
         "{message}. {node}에서 우선순위가 낮은 Pod를 축출합니다: {victims}. 모두 사라질 때까지 기다립니다.",
         message=message, node=preemption.node, victims=shortlist(victims),
-    )  # fmt: skip
+    )
 
 
 def shortlist(names: list[str]) -> str:

@@ -188,7 +188,7 @@ def _same_for_scheduling(old: Document, new: Document) -> bool:
     return bool(
         before.get("labels") == after.get("labels") and old["spec"] == new["spec"]
         and before.get("deletionTimestamp") == after.get("deletionTimestamp")
-    )  # fmt: skip
+    )
 
 
 def _zone_of(node: NodeInfo) -> tuple[str, str]:

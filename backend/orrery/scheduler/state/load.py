@@ -33,7 +33,7 @@ class Load:
     __slots__ = ("__weakref__", "_before", "_next", "nonzero_requested", "pods", "requested")
 
     def __init__(self, requested: Amounts, nonzero_requested: Amounts, pods: int = 0, before: Load | None = None
-                 ) -> None:  # fmt: skip
+                 ) -> None:
         self.requested = requested
         self.nonzero_requested = nonzero_requested
         self.pods = pods

@@ -27,7 +27,7 @@ class PodInfo:
     """A Pod with the properties that plugins read often."""
 
     __slots__ = ("asked", "host_ports", "is_deleting", "key", "labels", "name", "namespace", "nonzero_requests",
-                 "object", "priority", "requests", "spec", "terms", "uid")  # fmt: skip
+                 "object", "priority", "requests", "spec", "terms", "uid")
 
     def __init__(self, pod: Document) -> None:
         metadata = pod["metadata"]
@@ -165,7 +165,7 @@ class NodeInfo:
         return NodeInfo(
             self.name, self.node, generation, self.allocatable, load, pods, affine,
             self.labels, self.taints, self.unschedulable, self.images,
-        )  # fmt: skip
+        )
 
 
 @dataclass(slots=True)  # made for every cycle; frozen would take three times as long

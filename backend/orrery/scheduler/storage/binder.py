@@ -109,4 +109,4 @@ def _is_provisioned(
 def _check_reach(volume: Document, labels: dict[str, str], node_name: str) -> None:
     if not reaches(volume, labels):
         raise _BindingError(f'pv "{name_of(volume)}" node affinity doesn\'t match node "{node_name}": no matching '
-                       "NodeSelectorTerms")  # fmt: skip
+                       "NodeSelectorTerms")

@@ -31,11 +31,11 @@ def provisioned(name: str, claim: Document, node: NodeInfo | None = None) -> Doc
         "capacity": {"storage": requested_by(claim)}, "accessModes": spec.get("accessModes") or ["ReadWriteOnce"],
         "storageClassName": class_of(claim), "volumeMode": spec.get("volumeMode") or "Filesystem",
         "hostPath": {"path": f"/volumes/{name}"},
-    }  # fmt: skip
+    }
     key = next((key for key in (ZONE, HOSTNAME) if node is not None and key in node.labels), None)
     if node is not None and key is not None:
         tie = {"key": key, "operator": "In", "values": [node.labels[key]]}
         whole["nodeAffinity"] = {"required": {"nodeSelectorTerms": [{"matchExpressions": [tie]}]}}
     labels = dict(dig(spec, "selector", "matchLabels", default=None) or {})
     return {"apiVersion": "v1", "kind": VOLUME, "metadata": {"name": name, "labels": labels}, "spec": whole,
-            "status": {"phase": "Available"}}  # fmt: skip
+            "status": {"phase": "Available"}}

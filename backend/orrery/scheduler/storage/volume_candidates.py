@@ -27,7 +27,7 @@ def keys_of(volume: Document) -> dict[str, None]:
     return {
         each.get("key") or "": None
         for term in _terms(volume) or () for each in term.get("matchExpressions") or ()
-    }  # fmt: skip
+    }
 
 
 def _terms(volume: Document) -> list[Document] | None:

@@ -103,7 +103,7 @@ class ApiClients:
         versions = {
             revision: changes for revision, all_changes in sorted(self.world.history.items())
             if (changes := {key: value for key, value in all_changes.items() if key.startswith(PREFIX)})
-        }  # fmt: skip
+        }
         yield from self._check_writes(versions)
         for number, follower in enumerate(self.followers):
             wanted = [revision for revision in versions if revision > follower.begins]

@@ -39,7 +39,7 @@ def _random_rule(random: RandomStream) -> dict[str, Any]:
     rule: dict[str, Any] = {
         "verbs": ["*"] if random.chance(0.15) else [verb for verb in VERBS if random.chance(0.5)] or ["get"],
         "apiGroups": [RESOURCES[resource] if random.chance(0.9) else "apps"], "resources": [resource],
-    }  # fmt: skip
+    }
     return rule | ({"resourceNames": ["a"]} if random.chance(0.3) else {})
 
 
@@ -83,7 +83,7 @@ class PermissionModel:
         self.roles = {
             (role["metadata"].get("namespace", ""), role["metadata"]["name"]): _permissions(role)
             for kind in ("roles", "clusterroles") for role in stored[kind]
-        }  # fmt: skip
+        }
         self.bindings = [*stored["rolebindings"], *stored["clusterrolebindings"]]
 
     def owned(self, user: str, namespace: str) -> set[Permission]:
@@ -117,7 +117,7 @@ def _permissions(role: dict[str, Any]) -> set[Permission]:
         for verb in ((*VERBS, "*") if verbs == "*" else (verbs,))
         for group in rule.get("apiGroups") or () for resource in rule.get("resources") or ()
         for name in rule.get("resourceNames") or ("",)
-    }  # fmt: skip
+    }
 
 
 async def check_permissions(world: ApiWorld) -> tuple[list[BrokenInvariant], int]:

@@ -33,7 +33,7 @@ def run(seed: int, members: int = 3, script: Sequence[ScriptedFault] | None = No
     facts = {
         "writes": len(clients.writes), "deletions": len(clients.deleted),
         "allowed requests": allowed, "watch events": sum(len(follower.versions) for follower in clients.followers),
-    }  # fmt: skip
+    }
     return SeedOutcome(seed, (*broken, *wrong), world.injected, facts)
 
 

@@ -39,7 +39,7 @@ _METADATA = {"name": "late", "namespace": "default"}
 _BACKEND = {"service": {"name": "late", "port": {"number": 80}}}
 _BALANCED = {
     "type": "LoadBalancer", "ipFamilyPolicy": "RequireDualStack", "selector": {"app": "web"}, "ports": [{"port": 80}],
-}  # fmt: skip
+}
 _SERVICE = {"metadata": _METADATA, "spec": _BALANCED}
 _INGRESS = {"metadata": _METADATA, "spec": {"ingressClassName": "nginx", "defaultBackend": _BACKEND}}
 

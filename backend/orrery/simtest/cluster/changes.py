@@ -28,7 +28,7 @@ class RandomUsers:
         actions = (
             self._evict, self._force_delete, self._delete_pods, self._bind, self._roll_out, self._expose, self._scale,
             self._evict, self._evict,
-        )  # fmt: skip
+        )
         left = [*actions]
         while self.working:
             action = left.pop(0) if left else self._random.choice(actions)

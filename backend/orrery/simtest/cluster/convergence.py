@@ -60,7 +60,7 @@ def selected(world: ClusterWorld, owner: Document, labels: Document) -> list[Doc
         pod for pod in world.all(PODS)
         if pod["metadata"]["namespace"] == owner["metadata"]["namespace"] and not has_ended(pod)
         and labels.items() <= pod["metadata"].get("labels", {}).items()
-    ]  # fmt: skip
+    ]
 
 
 def owned(world: ClusterWorld, owner: Document) -> list[Document]:
@@ -71,7 +71,7 @@ def owned(world: ClusterWorld, owner: Document) -> list[Document]:
         if not has_ended(pod) and any(
             each["uid"] == uid and each.get("controller") for each in pod["metadata"].get("ownerReferences", ())
         )
-    ]  # fmt: skip
+    ]
 
 
 # -- nodes and workloads
@@ -100,9 +100,9 @@ def rollouts_complete(world: ClusterWorld) -> Iterator[str]:
         image = deployment["spec"]["template"]["spec"]["containers"][0]["image"]
         sets = [each for each in world.all(REPLICASETS) if any(
             owner["uid"] == deployment["metadata"]["uid"] for owner in each["metadata"].get("ownerReferences", ())
-        )]  # fmt: skip
+        )]
         current = [each["spec"]["template"]["spec"]["containers"][0]["image"] for each in sets if
-                   each["spec"]["replicas"]]  # fmt: skip
+                   each["spec"]["replicas"]]
         if counts != [wanted] * 3 or current != [image] * bool(wanted):
             yield f"{name(deployment)} wants {wanted} Pods with {image}, has {counts}, and sets with {current}"
 
@@ -157,7 +157,7 @@ def endpoints_match_readiness(world: ClusterWorld) -> Iterator[str]:
             if slice_["metadata"].get("labels", {}).get("kubernetes.io/service-name") == service["metadata"]["name"]
             and slice_["metadata"]["namespace"] == service["metadata"]["namespace"]
             for endpoint in slice_.get("endpoints") or () if endpoint["conditions"]["ready"]
-        )  # fmt: skip
+        )
         ready = ready_addresses(world, service)
         if listed != ready:
             yield f"{name(service)} has the endpoints {listed}, and ready are {ready}"
@@ -168,7 +168,7 @@ def rules_match_endpoints(world: ClusterWorld) -> Iterator[str]:
     services = {
         name(service): ready_addresses(world, service) for service in world.all(SERVICES)
         if service["spec"].get("selector") and service["spec"].get("clusterIP") != "None"
-    }  # fmt: skip
+    }
     for node, network in world.cluster.pods.nodes.items():
         targets: dict[str, set[str]] = {}
         for port, rules in (item for each in network.netfilters for item in each.table.services.items()):
@@ -198,4 +198,4 @@ def sandboxes_match_pods(world: ClusterWorld) -> Iterator[str]:
 CHECKS = (
     nodes_ready, replicas_ready, rollouts_complete, daemons_everywhere, jobs_complete, claims_bound, budgets_counted,
     endpoints_match_readiness, rules_match_endpoints, sandboxes_match_pods,
-)  # fmt: skip
+)

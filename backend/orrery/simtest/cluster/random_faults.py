@@ -16,7 +16,7 @@ LONGEST_S = (10, 40, 40, 400)
 def components(cluster: Cluster) -> list[tuple[str, str]]:
     """The host and name of every process that is not a person's."""
     return [(process.host.name, process.name) for process in cluster.processes
-            if process.host.role != "client" and ":" not in process.name]  # fmt: skip
+            if process.host.role != "client" and ":" not in process.name]
 
 
 def random_faults(seed: int, processes: Sequence[tuple[str, str]]) -> list[ScriptedFault]:

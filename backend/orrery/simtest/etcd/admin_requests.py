@@ -110,4 +110,4 @@ def send_admin_request(world: EtcdWorld, name: str, host: str) -> bool:
 KINDS: dict[type, str] = {
     MoveLeader: "MoveLeader", Compaction: "Compact", Defragment: "Defragment", MemberAdd: "MemberAdd",
     MemberPromote: "MemberPromote", MemberRemove: "MemberRemove",
-}  # fmt: skip
+}

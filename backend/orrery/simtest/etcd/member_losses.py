@@ -78,7 +78,7 @@ class LossExperiment:
         return LossResult(
             len(self._roles), tuple(self._moments), tuple(self._losses_ns), tuple(ended for ended, _ in self._writes),
             self._now_ns, max((lost for _, lost in self._writes), default=-1),
-        )  # fmt: skip
+        )
 
     def _on_event(self, event: TraceEvent) -> None:
         if isinstance(event, RaftStateChanged):

@@ -50,7 +50,7 @@ def _judged(world: EtcdWorld) -> tuple[tuple[BrokenInvariant, ...], dict[str, in
     facts = {
         "operations": len(clients.operations), "answered": answered, "revisions": newest, "leases": len(clients.leases),
         "elections": max((member.raft.term for member in world.alive()), default=1) - 1,  # the first term is 1
-    }  # fmt: skip
+    }
     return tuple(broken), world.injected, facts, unknown
 
 

@@ -47,7 +47,7 @@ def kernel_fault(
         host, other = fault.members[0], fault.members[-1]
         where = {
             "process": {"component": f"{host}/{process}"}, "link": {"a": host, "b": other if other != host else CLIENT},
-        }.get(target, {"host": host})  # fmt: skip
+        }.get(target, {"host": host})
         return [(name, {**where, **arguments(fault.amount)})]
 
     return injected

@@ -96,4 +96,4 @@ MUTANTS = tuple(
         (resource_names_ignored, "a rule for one object covers all objects of its kind"),
         (roles_granted_without_having_them, "a user can bind a role with more permissions than their own"),
     )
-)  # fmt: skip
+)

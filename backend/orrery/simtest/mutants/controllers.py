@@ -152,4 +152,4 @@ MUTANTS = (
     ),
     Mutant(taints_stay_on_ready_nodes, "a Node that is ready again keeps its taints", a_worker_is_isolated, "cluster"),
     Mutant(pods_deleted_before_they_stop, "a Pod's name is free while it still runs", a_worker_is_lost, "cluster"),
-)  # fmt: skip
+)

@@ -126,4 +126,4 @@ MUTANTS = (
            schedules.deposed_leader_answers_reads),
     Mutant(old_round_confirms_later_reads, "a round of heartbeats also confirms reads that came after it"),
     Mutant(read_before_first_commit, "a new leader trusts its commit index at once", first=397),
-)  # fmt: skip
+)

@@ -61,4 +61,4 @@ MUTANTS = (
            schedules.joint_commit),
     Mutant(joint_election_without_the_old_majority, "in a joint configuration a majority of the new half elects",
            schedules.joint_election),
-)  # fmt: skip
+)

@@ -66,4 +66,4 @@ MUTANTS = (
     ),
     Mutant(failed_status_updates_are_not_repeated, "a Pod's status is sent once", all_workers_are_isolated, "cluster"),
     Mutant(pods_deleted_during_an_outage_remain, "a new kubelet keeps deleted Pods", kubelets_are_killed, "cluster"),
-)  # fmt: skip
+)

@@ -136,4 +136,4 @@ MUTANTS = (
     Mutant(log_truncated_before_the_snapshot, "old segments are deleted before the snapshot is durable",
            power_cuts.while_a_snapshot_is_saved),
     Mutant(torn_record_not_truncated, "the log continues behind a torn record", profile="etcd"),
-)  # fmt: skip
+)

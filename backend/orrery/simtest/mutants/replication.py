@@ -212,4 +212,4 @@ MUTANTS = (
     Mutant(snapshot_over_newer_log, "an old snapshot replaces a newer state", schedules.old_snapshot),
     Mutant(chunks_of_two_snapshots, "chunks of different snapshots are combined", schedules.chunks_of_two_snapshots),
     Mutant(compaction_beyond_applied, "a snapshot includes entries that were not applied", first=79),
-)  # fmt: skip
+)

@@ -202,4 +202,4 @@ MUTANTS = tuple(
         (leases_not_in_snapshots, "a member that starts from a snapshot has no leases"),
         (log_not_synced, "a member answers although its log is not durable"),
     )
-)  # fmt: skip
+)

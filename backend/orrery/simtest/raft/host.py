@@ -17,7 +17,7 @@ class RaftHost:
         "answered_ns", "applied", "armed_ns", "backlog", "clock_at_ns", "clock_ns", "disk", "life", "name", "node",
         "offset_ns", "paused", "permille", "queue", "slow_ns", "state", "trap", "trap_for_ns", "trap_until_ns",
         "trap_torn", "writing",
-    )  # fmt: skip
+    )
 
     def __init__(self, name: str) -> None:
         self.name = name

@@ -24,7 +24,7 @@ def play(seed: int, conditions: RunConditions, script: Sequence[ScriptedFault] |
         script=conditions.script if script is None else script, compact_after=conditions.compact_after,
         proposals_s=conditions.proposals_s, reads_s=conditions.reads_s, limits=conditions.limits,
         short_appends=conditions.short_appends,
-    )  # fmt: skip
+    )
     world.run(FAULTS_NS)
     if not world.invariants.own:
         world.make_peace()
@@ -41,7 +41,7 @@ def outcome_of(seed: int, world: RaftWorld) -> SeedOutcome:
     facts = {
         "elections": world.elections, "entries committed": world.committed, "reads": world.reads_done,
         "snapshots installed": world.snapshots,
-    }  # fmt: skip
+    }
     return SeedOutcome(seed, tuple(world.invariants.broken), world.injected, facts)
 
 

@@ -59,7 +59,7 @@ def random_conditions(seed: int, members: int = 3) -> RunConditions:
         random.choice((4.0, 8.0)), 2.0,
         replace(LIMITS, max_message_bytes=random.choice((1, 3, 1000)), max_inflight=random.choice((2, 512))),
         random.choice((0.3, 0.7)),
-    )  # fmt: skip
+    )
 
 
 def _fault(random: RandomStream, at_ns: int, kind: str, names: Sequence[str], down_ms: int) -> ScriptedFault:

@@ -169,7 +169,7 @@ class RaftWorld:
             name, ConfState(), between=self._between[name], now_ns=host.local_ns(self.now_ns), hard=disk.hard, log=log,
             commit=disk.commit, timing=self.timing, limits=self.limits, lease_reads=self.lease_reads,
             size_of=lambda data: 1,
-        )  # fmt: skip
+        )
         self.after_input(host, host.node)
 
     def crash(self, name: str, torn: float = 0.0) -> None:
@@ -251,7 +251,7 @@ class RaftWorld:
             AppendEntries: self._append, HeartbeatResponse: self._answer_heartbeat,
             **dict.fromkeys((RoleChanged, VoteDecision, VoteCount), self._nothing), Persist: self.write,
             Apply: self._apply, Restore: self._restore, ReadReady: self._read_ready,
-        }  # fmt: skip
+        }
 
     def carry_out(self, host: RaftHost, outputs: list[Output]) -> None:
         """Carry out outputs in order, until one takes time: the following ones wait."""

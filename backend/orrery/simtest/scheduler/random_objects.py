@@ -16,7 +16,7 @@ SERVICES: tuple[Document, ...] = (
 BUDGETS: tuple[Document, ...] = tuple(
     {"metadata": {"name": app, "namespace": "default"}, "spec": {"selector": {"matchLabels": {"app": app}}},
      "status": {"disruptionsAllowed": allowed}} for app, allowed in (("web", 0), ("db", 1))
-)  # fmt: skip
+)
 _MIB = 1024 * 1024
 _IMAGES = {"nginx:1": 70 * _MIB, "big:2": 900 * _MIB, "db:3": 300 * _MIB}
 
@@ -48,7 +48,7 @@ def allocatable(chance: RandomStream) -> dict[str, str]:
     return {
         "cpu": f"{chance.choice((1000, 2000, 4000))}m", "memory": f"{chance.choice((1024, 2048, 4096))}Mi",
         "pods": chance.choice(("2", "4", "8")), **more,
-    }  # fmt: skip
+    }
 
 
 def a_taint(chance: RandomStream) -> Document:
@@ -73,7 +73,7 @@ def a_pod(chance: RandomStream, name: str, created: int) -> Document:
         "metadata": {"name": name, "namespace": chance.choice(("default", "default", "shop")), "uid": name,
                      "labels": labels, "creationTimestamp": f"2026-01-01T00:{created // 60:02}:{created % 60:02}Z"},
         "spec": spec,
-    }  # fmt: skip
+    }
 
 
 def _container(chance: RandomStream) -> Document:
@@ -106,7 +106,7 @@ def _tolerations(chance: RandomStream) -> list[Document]:
         {"key": "gpu", "operator": "Exists", "effect": "NoSchedule"}, {"operator": "Exists"},
         {"key": "node.kubernetes.io/unschedulable", "operator": "Exists", "effect": "NoSchedule"},
         {"key": "dedicated", "value": "x", "effect": "PreferNoSchedule"},
-    )  # fmt: skip
+    )
     return [chance.choice(kinds) for _ in range(chance.between(1, 2))]
 
 
@@ -116,7 +116,7 @@ def _expression(chance: RandomStream) -> Document:
         {"key": ZONE, "operator": "NotIn", "values": ["east"]}, {"key": "rack", "operator": "DoesNotExist"},
         {"key": "size", "operator": "Gt", "values": ["1"]}, {"key": "size", "operator": "Lt", "values": ["5"]},
         {"key": ZONE, "operator": "In", "values": ["east", "west"]},
-    ))  # fmt: skip
+    ))
 
 
 def _node_term(chance: RandomStream) -> Document:
@@ -166,7 +166,7 @@ def _spread(chance: RandomStream) -> list[Document]:
     for _ in range(chance.between(1, 2)):
         action = chance.choice(("DoNotSchedule", "ScheduleAnyway"))
         each: Document = {"topologyKey": chance.choice(KEYS), "maxSkew": chance.between(1, 2),
-                        "whenUnsatisfiable": action, "labelSelector": _selector(chance)}  # fmt: skip
+                        "whenUnsatisfiable": action, "labelSelector": _selector(chance)}
         if any((one["topologyKey"], one["whenUnsatisfiable"]) == (each["topologyKey"], action) for one in found):
             continue  # an API server rejects duplicates
         if action == "DoNotSchedule" and chance.chance(0.2):

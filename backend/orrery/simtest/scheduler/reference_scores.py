@@ -31,7 +31,7 @@ HOSTNAME, ZONE = "kubernetes.io/hostname", "topology.kubernetes.io/zone"
 WEIGHTS = {
     "TaintToleration": 3, "NodeAffinity": 2, "NodeResourcesFit": 1, "PodTopologySpread": 2, "InterPodAffinity": 2,
     "NodeResourcesBalancedAllocation": 1, "ImageLocality": 1,
-}  # fmt: skip
+}
 LEAST = {"cpu": 100, "memory": 200}  # assumed requests of containers without any
 MIB = 1024 * 1024
 

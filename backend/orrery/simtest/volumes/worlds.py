@@ -58,7 +58,7 @@ def _add_node(world: StorageObjects, chance: RandomStream, name: str) -> None:
     world.nodes[name] = {
         "metadata": {"name": name, "labels": {"kubernetes.io/hostname": name} | ({ZONE: zone} if zone else {})},
         "spec": {}, "status": {"allocatable": {"cpu": "8", "memory": "8Gi", "pods": "110"}},
-    }  # fmt: skip
+    }
     if chance.chance(0.6):
         driver: Document = {"name": DRIVER, "nodeID": name}
         if chance.chance(0.7):
@@ -71,7 +71,7 @@ def _add_classes(world: StorageObjects, chance: RandomStream) -> None:
         mode = "Immediate" if name == "now" else "WaitForFirstConsumer"
         provisioner = "kubernetes.io/no-provisioner" if name in ("static", "now") else DRIVER
         made: Document = {"kind": "StorageClass", "metadata": {"name": name}, "provisioner": provisioner,
-                        "volumeBindingMode": mode}  # fmt: skip
+                        "volumeBindingMode": mode}
         if name == "near":
             made["allowedTopologies"] = [{"matchLabelExpressions": [{"key": ZONE, "values": ["a"]}]}]
         world.classes[name] = made
@@ -81,14 +81,14 @@ def _add_classes(world: StorageObjects, chance: RandomStream) -> None:
                  "spec": {"preventPodSchedulingIfMissing": chance.chance(0.3)}},
         "counting.example.com": {"kind": "CSIDriver", "metadata": {"name": "counting.example.com"},
                                  "spec": {"storageCapacity": True}},
-    }  # fmt: skip
+    }
     for zone in ("a", "b"):
         if chance.chance(0.8):
             world.rooms[zone] = {
                 "kind": "CSIStorageCapacity", "metadata": {"name": zone, "namespace": "kube-system"},
                 "storageClassName": "counted", "capacity": f"{chance.between(1, 3)}Gi",
                 "nodeTopology": {"matchLabels": {ZONE: zone}},
-            }  # fmt: skip
+            }
 
 
 def _add_volume(world: StorageObjects, chance: RandomStream, name: str, storage_class: str) -> Document:
@@ -96,7 +96,7 @@ def _add_volume(world: StorageObjects, chance: RandomStream, name: str, storage_
     spec: Document = {
         "capacity": {"storage": f"{chance.between(1, 4)}Gi"}, "storageClassName": storage_class,
         "accessModes": ["ReadWriteOnce", "ReadOnlyMany", "ReadWriteOncePod"][: chance.between(1, 3)],
-    }  # fmt: skip
+    }
     if zone:
         tie = {"key": ZONE, "operator": "In", "values": [zone]}
         spec["nodeAffinity"] = {"required": {"nodeSelectorTerms": [{"matchExpressions": [tie]}]}}
@@ -105,7 +105,7 @@ def _add_volume(world: StorageObjects, chance: RandomStream, name: str, storage_
     labels = {ZONE: chance.choice(("a", "b", "a__b"))} if chance.chance(0.2) else {}
     phase = "Released" if chance.chance(0.15) else "Available"
     volume = {"kind": "PersistentVolume", "metadata": {"name": name, "labels": labels, "resourceVersion": "1"},
-              "spec": spec, "status": {"phase": phase}}  # fmt: skip
+              "spec": spec, "status": {"phase": phase}}
     world.volumes[name] = volume
     return volume
 
@@ -114,7 +114,7 @@ def _add_claim(world: StorageObjects, chance: RandomStream, name: str) -> None:
     spec: Document = {
         "accessModes": [*chance.choice(MODES)], "storageClassName": chance.choice(CLASSES[:4] * 3 + CLASSES[4:]),
         "resources": {"requests": {"storage": f"{chance.between(1, 3)}Gi"}},
-    }  # fmt: skip
+    }
     metadata: Document = {"name": name, "namespace": "default", "uid": f"uid-{name}", "resourceVersion": "1"}
     claim = {"kind": "PersistentVolumeClaim", "metadata": metadata, "spec": spec, "status": {"phase": "Pending"}}
     world.claims[name] = claim
@@ -130,7 +130,7 @@ def _add_claim(world: StorageObjects, chance: RandomStream, name: str) -> None:
             world.attachments[name] = {
                 "kind": "VolumeAttachment", "metadata": {"name": name},
                 "spec": {"attacher": DRIVER, "nodeName": node, "source": {"persistentVolumeName": f"of-{name}"}},
-            }  # fmt: skip
+            }
 
 
 def _pod(world: StorageObjects, chance: RandomStream, name: str, node: str = "") -> Document:

@@ -214,7 +214,7 @@ async def role_revoke_permission(context: EtcdctlContext) -> int:
     key, end = _range_of(context, arguments[1:], "revoke-permission")
     what = f"key {printable(key)}" if end is None else (
         f"range [{printable(key)}, <open ended>" if end == FROM_KEY else f"range [{printable(key)}, {printable(end)})"
-    )  # fmt: skip
+    )
     words = f"Permission of {what} is revoked from role {arguments[0]}"
     request = AuthRoleRevokePermission(arguments[0], key, end)
     return await _change(context, request, rpc_pb2.AuthRoleRevokePermissionResponse, words)

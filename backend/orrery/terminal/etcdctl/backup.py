@@ -32,7 +32,7 @@ AGAIN_NS = 500 * MILLISECOND
 FLAGS = {
     "dir": True, "endpoints": True, "every": True, "revision": True, "time": True, "help": False, "cacert": True,
     "cert": True, "key": True,
-}  # fmt: skip
+}
 USAGE = (__doc__ or "").partition("\n\n")[2].partition("\n\n")[2]
 
 

@@ -17,7 +17,7 @@ _TITLES = (
     "endpoint", "ID", "version", "storage version", "db size", "in use", "percentage not in use", "quota", "is leader",
     "is learner", "raft term", "raft index", "raft applied index", "errors", "downgrade target version",
     "downgrade enabled",
-)  # fmt: skip
+)
 
 
 @dataclass(slots=True)
@@ -123,7 +123,7 @@ def _status_row(endpoint: str, answer: StatusResponse) -> list[str]:
         f"{100 - 100 * used // whole if whole else 0}%", size(answer.quota_bytes), leads,
         str(answer.is_learner).lower(), str(answer.term), str(answer.raft_index), str(answer.raft_applied_index),
         ", ".join(answer.errors), "", "false",
-    ]  # fmt: skip
+    ]
 
 
 async def requested_endpoints(context: EtcdctlContext) -> Sequence[EtcdEndpoint]:

@@ -92,7 +92,7 @@ async def _wait_for_older(client: Client, prefix: bytes, revision: int) -> None:
         older: RangeResponse = await client.ask(
             Range(prefix, prefix_end(prefix), limit=1, sort_order="descend", sort_target="create",
                   max_create_revision=revision - 1)
-        )  # fmt: skip
+        )
         if not older.kvs:
             return
         await _wait_for_delete(client, older.kvs[0].key, older.revision)

@@ -69,7 +69,7 @@ async def time_to_live(context: EtcdctlContext) -> int:
         document = go_json(message)
         _flat(context, message, {
             "id": lease, "ttl": message.TTL, "granted-ttl": message.grantedTTL, "keys": document.get("keys"),
-        })  # fmt: skip
+        })
     elif context.output == "fields":
         print_header(context, message)
         context.print(f'"ID" : {lease}\n"TTL" : {message.TTL}\n"GrantedTTL" : {message.grantedTTL}')

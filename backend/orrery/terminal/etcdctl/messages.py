@@ -55,7 +55,7 @@ def print_pair(context: EtcdctlContext, pair: Any, prefix: str = "") -> None:
     for name, value in (
         ("Key", quoted(pair.key)), ("CreateRevision", pair.create_revision), ("ModRevision", pair.mod_revision),
         ("Version", pair.version), ("Value", quoted(pair.value)), ("Lease", pair.lease),
-    ):  # fmt: skip
+    ):
         context.print(f'"{prefix}{name}" : {value}')
 
 

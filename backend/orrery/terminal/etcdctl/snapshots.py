@@ -103,7 +103,7 @@ def show_status(invocation: Invocation, files: HostFiles, arguments: list[str], 
     numbers = {
         "hash": found.hash, "revision": found.revision, "totalKey": found.total_key, "totalSize": found.total_size,
         "version": found.version,
-    }  # fmt: skip
+    }
     match output:
         case "json":
             invocation.stdout(as_json(numbers) + "\n")
@@ -131,7 +131,7 @@ async def make_data_directory(
     facts = {
         "path": arguments[0], "wal-dir": f"{directory}/member/wal", "data-dir": directory,
         "snap-dir": f"{directory}/member/snap",
-    }  # fmt: skip
+    }
     try:
         cluster = InitialCluster.parse(
             options.last("initial-cluster", "default=http://localhost:2380"),
@@ -160,7 +160,7 @@ async def make_data_directory(
                     "cluster-id": f"{cluster.id:x}", "local-member-id": "0", "added-peer-id": f"{each.id:x}",
                     "added-peer-peer-urls": list(each.peer_urls),
                 }
-            )  # fmt: skip
+            )
     except SnapshotError as error:
         invocation.stderr(f"Error: {error}\n")
         return ERROR

@@ -16,7 +16,7 @@ _COMPARISON = re.compile(r'(\w+)\("?([^"]*)"?\)\s*([=<>]|!=)\s*"?([^"]*)"?')
 _TARGETS = {
     "val": "value", "value": "value", "ver": "version", "version": "version", "c": "create", "create": "create",
     "m": "mod", "mod": "mod", "lease": "lease",
-}  # fmt: skip
+}
 
 
 async def txn(context: EtcdctlContext) -> int:

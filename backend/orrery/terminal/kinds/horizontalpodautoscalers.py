@@ -101,4 +101,4 @@ def _summary(document: Mapping[str, Any]) -> str:
 DISPLAY = Display(
     HORIZONTALPODAUTOSCALERS, describe=_describe, status_rows=_status_rows, summary=_summary,
     controllers=("horizontal-pod-autoscaler",),
-)  # fmt: skip
+)

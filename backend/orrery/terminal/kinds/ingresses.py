@@ -76,7 +76,7 @@ def _status_rows(document: Mapping[str, Any], objects: ObjectLookup, time_ns: in
     """Whether the Services of the rules exist."""
     metadata = document["metadata"]
     present = {row.name: None for row, _ in objects.all_of(SERVICES, time_ns)
-               if row.namespace == metadata.get("namespace")}  # fmt: skip
+               if row.namespace == metadata.get("namespace")}
     for name in _services(document):
         yield StatusRow(
             key="backend",

@@ -10,4 +10,4 @@ from orrery.terminal.kubectl.describe.generic import describe_generic
 DISPLAY = Display(
     LEASECANDIDATES, describe=describe_generic,
     summary=lambda candidate: str(dig(candidate, "spec", "leaseName", default="")),
-)  # fmt: skip
+)

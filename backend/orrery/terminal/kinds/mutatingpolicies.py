@@ -16,7 +16,7 @@ def _expressions(document: Mapping[str, Any]) -> str:
     return ", ".join(
         str(dig(one, field, "expression")) for one in mutations for field in ("applyConfiguration", "jsonPatch")
         if one.get(field)
-    )  # fmt: skip
+    )
 
 
 def _policy(document: Mapping[str, Any]) -> str:

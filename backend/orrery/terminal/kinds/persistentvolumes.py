@@ -117,7 +117,7 @@ _SOURCES: dict[str, Any] = {
     "vsphereVolume": lambda v: _disk(
         v, "vSphereVolume (a Persistent Disk resource in vSphere)", "VolumePath FSType StoragePolicyName"
     ),
-}  # fmt: skip
+}
 
 
 def _disk(source: Mapping[str, Any], kind: str, fields: str) -> list[str]:
@@ -128,7 +128,7 @@ def _disk(source: Mapping[str, Any], kind: str, fields: str) -> list[str]:
         "partition": source.get("partition", 0), "readonly": go_bool(source.get("readOnly")),
         "secretref": f"&SecretReference{{Name:{secret.get('name', '')},Namespace:{secret.get('namespace', '')},}}"
         if secret else "nil",
-    }  # fmt: skip
+    }
     return [f"Type:\t{kind}", *(f"{field}:\t{given.get(field.lower(), '')}" for field in fields.split())]
 
 

@@ -10,4 +10,4 @@ from orrery.terminal.kinds.display import Display
 DISPLAY = Display(
     REPLICATIONCONTROLLERS, describe=replicasets.describe, status_rows=replicasets.status_rows, summary=ready_summary,
     controllers=("replication",),
-)  # fmt: skip
+)

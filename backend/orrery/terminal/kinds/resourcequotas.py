@@ -33,7 +33,7 @@ def _status_rows(document: Mapping[str, Any], objects: ObjectLookup, time_ns: in
         yield StatusRow(
             key="quota", name=name, wanted=str(most), actual=str(now), wanted_count=quantity.nano(most) / 10**9,
             actual_count=share, state="good" if quantity.compare(now, most) < 0 else "moving",
-        )  # fmt: skip
+        )
 
 
 def _summary(document: Mapping[str, Any]) -> str:

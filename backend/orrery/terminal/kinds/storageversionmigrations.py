@@ -20,4 +20,4 @@ def _status_rows(document: Mapping[str, Any], objects: ObjectLookup, time_ns: in
 DISPLAY = Display(
     STORAGEVERSIONMIGRATIONS, describe=describe_generic, status_rows=_status_rows, summary=migrated,
     controllers=("storage-version-migrator",),
-)  # fmt: skip
+)

@@ -49,7 +49,7 @@ class KnownKinds:
             )
             for group in groups for version in group["versions"] for one in version["resources"]
             if BUILT_IN.lookup(group["metadata"]["name"], version["version"], one["resource"]) is None
-        )  # fmt: skip
+        )
 
 
 async def served_kind(api: ApiClient, api_version: str, kind: str) -> Resource | None:

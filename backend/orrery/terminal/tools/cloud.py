@@ -21,7 +21,7 @@ async def cloud(shell: ShellState, invocation: Invocation) -> int:
         invocation.stderr(shell.translated(localized(
             "This cluster belongs to no cloud: add cloud: {} to its configuration",
             "이 클러스터는 클라우드에 있지 않습니다. 설정에 cloud: {}를 더하세요",
-        )) + "\n")  # fmt: skip
+        )) + "\n")
         return 1
     kind, body = _request(words)
     channel = invocation.process.dial(Address(settings.host.name, PORT), protocol=PROTOCOL)
@@ -53,7 +53,7 @@ def _rows(kind: str, answer: Any) -> list[list[str]]:
     if kind == "ListLoadBalancers":
         return [["SERVICE", "ADDRESS", "PORTS", "NODES"], *(
             [each["service"], each["ip"], ",".join(map(str, each["ports"])), str(len(each["nodes"]))]
-            for each in answer)]  # fmt: skip
+            for each in answer)]
     shown = ("name", "state", "zone", "type", "ip", "externalIP")
     return [["NAME", "STATE", "ZONE", "TYPE", "INTERNAL-IP", "EXTERNAL-IP"], *(_fields(each, shown) for each in answer)]
 

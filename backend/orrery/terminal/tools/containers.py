@@ -45,7 +45,7 @@ async def crictl(shell: ShellState, invocation: Invocation) -> int:
     ask = {
         "ps": _ps, "pods": _pods, "images": _images, "image": _images, "info": _info, "inspect": _inspect,
         "pull": _pull, "stop": _stop, "version": _version,
-    }.get(name)  # fmt: skip
+    }.get(name)
     if ask is None:
         raise UsageError(f"{name or 'no command'}: it is one of ps, pods, images, pull, inspect, info, stop, version")
     channel = invocation.process.dial(cri.address(invocation.process.host.name), protocol=cri.PROTOCOL)

@@ -47,7 +47,7 @@ async def _move(name: str, shell: ShellState, invocation: Invocation, *, keep: b
         invocation.stderr(f"{name}: target '{target}': No such file or directory\n")
         return 1
     codes = [await _move_one(name, shell, invocation, source, target, keep, "recursive" in options)
-             for source in sources]  # fmt: skip
+             for source in sources]
     return max(codes)
 
 

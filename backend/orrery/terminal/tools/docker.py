@@ -24,12 +24,12 @@ from orrery.userland.system.kernel import LINUX
 _FLAGS = {
     "all": False, "quiet": False, "no-trunc": False, "filter": True, "version": False, "tail": True,
     "timestamps": False, "format": True,
-}  # fmt: skip
+}
 _SHORT = {"a": "all", "q": "quiet", "f": "filter", "v": "version", "n": "tail", "t": "timestamps"}
 _LONG_FORMS = {
     "container ls": "ps", "container ps": "ps", "image ls": "images", "system info": "info", "container logs": "logs",
     "container inspect": "inspect",
-}  # fmt: skip
+}
 _FIELD = re.compile(r"\{\{\s*(json\s+)?((?:\.\w+)+|\.)\s*\}\}")
 _NEVER = "0001-01-01T00:00:00Z"
 _NO_DAEMON = "Cannot connect to the Docker daemon at unix:///var/run/docker.sock. Is the docker daemon running?\n"
@@ -63,7 +63,7 @@ async def docker(shell: ShellState, invocation: Invocation) -> int:
         invocation.stderr(shell.translated(localized(
             "docker: command not found. Only a worker with runtime: docker has it; on other nodes, use crictl.",
             "docker: command not found. runtime: docker인 워커에만 있습니다. 다른 노드에서는 crictl을 쓰세요.",
-        )) + "\n")  # fmt: skip
+        )) + "\n")
         return 127
     if "logs" in invocation.arguments[:2] and {"-f", "--follow"} & {*invocation.arguments}:
         raise UsageError("logs: --follow is not simulated; use kubectl logs -f")
@@ -127,7 +127,7 @@ def _pause_container(invocation: Invocation, sandbox: cri.SandboxStatus) -> _Con
         sandbox.id, PAUSE, "/pause", sandbox.created_ns, "running" if is_up else "exited",
         _up(invocation, sandbox.created_ns) if is_up else "Exited (0)",
         _name("POD", sandbox.pod, sandbox.pod_uid, sandbox.attempt), sandbox,
-    )  # fmt: skip
+    )
 
 
 def _container(invocation: Invocation, machine: Machine, container: cri.ContainerStatus) -> _Container:
@@ -141,7 +141,7 @@ def _container(invocation: Invocation, machine: Machine, container: cri.Containe
         container.id, familiar(container.image), " ".join(running.behaviour.argv) if running else "",
         container.created_ns, container.state.removeprefix("CONTAINER_").lower(), status,
         _name(container.name, container.pod, container.pod_uid, container.attempt), container,
-    )  # fmt: skip
+    )
 
 
 def _ps(invocation: Invocation, options: ParsedOptions, engine: _Engine) -> None:
@@ -156,13 +156,13 @@ def _ps(invocation: Invocation, options: ParsedOptions, engine: _Engine) -> None
         if each.state in wanted.get("status", [each.state if "all" in options else "running"])
         and any(part in each.name for part in wanted.get("name", [""]))
         and each.id.startswith(tuple(wanted.get("id", [""])))
-    ]  # fmt: skip
+    ]
     whole = "no-trunc" in options
     rows = [
         (each.id if whole else each.id[:12], each.image, _quoted(each.command, whole=whole),
          ago(invocation, each.created_ns), each.status, "", each.name)
         for each in kept
-    ]  # fmt: skip
+    ]
     if "quiet" in options:
         invocation.stdout("".join(f"{row[0]}\n" for row in rows))
     else:
@@ -184,7 +184,7 @@ def _images(invocation: Invocation, options: ParsedOptions, engine: _Engine) -> 
             familiar(f"{reference.registry}/{reference.repository}"), reference.tag or "<none>",
             image.image_id if "no-trunc" in options else image.image_id.removeprefix("sha256:")[:12],
             f"{size / 1e9:.3g}GB" if size >= 1e9 else f"{size / 1e6:.3g}MB" if size >= 1e6 else f"{size / 1e3:.3g}kB",
-        ))  # fmt: skip
+        ))
     if "quiet" in options:
         invocation.stdout("".join(f"{row[2]}\n" for row in sorted(rows)))
     else:
@@ -258,7 +258,7 @@ def _details(machine: Machine, container: _Container) -> dict[str, Any]:
         "io.kubernetes.docker.type": "container" if own else "podsandbox",
         "io.kubernetes.pod.name": pod, "io.kubernetes.pod.namespace": namespace,
         "io.kubernetes.pod.uid": source.pod_uid, **({"io.kubernetes.sandbox.id": own.sandbox_id} if own else {}),
-    }  # fmt: skip
+    }
     return {
         "Id": container.id, "Created": precise_time(container.created_ns), "Path": "".join(argv[:1]),
         "Args": [*argv[1:]],
@@ -274,7 +274,7 @@ def _details(machine: Machine, container: _Container) -> dict[str, Any]:
             "RestartPolicy": {"Name": "no"},
         },
         "Config": {"Image": container.image, "Labels": labels},
-    }  # fmt: skip
+    }
 
 
 def _table(invocation: Invocation, rows: Sequence[Sequence[str]]) -> None:
@@ -286,8 +286,8 @@ def _table(invocation: Invocation, rows: Sequence[Sequence[str]]) -> None:
 
 _COMMANDS: dict[str, Callable[[Invocation, ParsedOptions, _Engine], None]] = {
     "ps": _ps, "images": _images, "info": _info, "version": _version,
-}  # fmt: skip
+}
 _ON_CONTAINERS: dict[str, Callable[[Invocation, ParsedOptions, Machine, list[_Container]], None]] = {
     "logs": _logs, "inspect": _inspect,
-}  # fmt: skip
+}
 _NAMES = (*_COMMANDS, *_ON_CONTAINERS)

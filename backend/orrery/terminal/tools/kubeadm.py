@@ -81,7 +81,7 @@ async def kubeadm(shell: ShellState, invocation: Invocation) -> int:
         invocation.stderr(shell.translated(localized(
             "this is no control plane; use ssh {host} first", "컨트롤 플레인이 아닙니다. 먼저 ssh {host}를 실행하세요",
             host=shell.services.config.control_planes[0].name,
-        )) + "\n")  # fmt: skip
+        )) + "\n")
         return 1
     if words[1:] == ["check-expiration"]:
         _print_expiration(shell, invocation)
@@ -100,7 +100,7 @@ async def kubeadm(shell: ShellState, invocation: Invocation) -> int:
             "-- copied to {host}:{path}, which kubectl uses here --",
             "-- kubectl이 쓰는 {host}:{path}에도 복사했습니다 --",
             host=client, path=KUBECONFIG_PATH,
-        )) + "\n")  # fmt: skip
+        )) + "\n")
     return 0
 
 

@@ -41,7 +41,7 @@ async def run(shell: ShellState, invocation: Invocation, words: list[str]) -> in
     api = ApiClient(
         invocation.process, config.endpoint, user="kubernetes-admin", groups=("kubeadm:cluster-admins",),
         user_agent="kubeadm",
-    )  # fmt: skip
+    )
     try:
         if verb == "create":
             await _create(shell, invocation, api, given[0] if given else _new(invocation), options)
@@ -76,7 +76,7 @@ async def _create(
     data = {
         "token-id": parts[1], "token-secret": parts[2], "auth-extra-groups": options.last("groups", _NODES),
         **{f"{_USAGE}{use}": "true" for use in options.last("usages", "signing,authentication").split(",")},
-    }  # fmt: skip
+    }
     if options.last("description"):
         data["description"] = options.last("description")
     if ttl_ns:
@@ -84,7 +84,7 @@ async def _create(
     await api.create(SECRETS, {
         "metadata": {"name": f"{_PREFIX}{parts[1]}", "namespace": _NAMESPACE}, "type": BOOTSTRAP_TOKEN,
         "data": {key: base64.b64encode(value.encode()).decode() for key, value in data.items()},
-    })  # fmt: skip
+    })
     if "print-join-command" not in options:
         invocation.stdout(f"{token}\n")
         return
@@ -117,4 +117,4 @@ def _row(secret: Document, now_ns: int) -> tuple[str, ...]:
         f"{data.get('token-id', name_of(secret).removeprefix(_PREFIX))}.{data.get('token-secret', '')}", left,
         expires or "<never>", ",".join(uses) or "<none>", data.get("description") or "<none>",
         data.get("auth-extra-groups") or "<none>",
-    )  # fmt: skip
+    )

@@ -265,7 +265,7 @@ def _power_off(shell: ShellState, invocation: Invocation, *, reboot: bool) -> in
     node = shell.services.pods.nodes.get(shell.host.name)
     if node is None:
         only = localized("only Nodes shut down here; use a fault for other hosts",
-                         "여기서는 노드만 종료할 수 있습니다. 다른 호스트에는 장애 주입을 사용하세요")  # fmt: skip
+                         "여기서는 노드만 종료할 수 있습니다. 다른 호스트에는 장애 주입을 사용하세요")
         invocation.stderr(f"systemctl: {shell.translated(only)}\n")
         return 1
     node.machine.power_off(reboot=reboot)

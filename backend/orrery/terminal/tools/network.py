@@ -135,7 +135,7 @@ async def dropped(shell: ShellState, invocation: Invocation) -> int:
             "The network plugin {plugin} does not enforce NetworkPolicies",
             "네트워크 플러그인 {plugin}은(는) 네트워크 정책을 적용하지 않습니다",
             plugin=shell.services.config.network_plugin,
-        )) + "\n")  # fmt: skip
+        )) + "\n")
         return 1
     for time_ns, node, decision in shell.services.pods.dropped:
         names = [name for end in (decision.pod, decision.other) for name in (end, end.partition("/")[2])]

@@ -17,7 +17,7 @@ from orrery.userland.options import UsageError
 _VALUED = (
     "-out", "-in", "-key", "-subj", "-algorithm", "-pkeyopt", "-name", "-days", "-config", "-hex", "-base64", "-ext",
     "-CA", "-CAkey", "-newkey", "-keyout", "-addext",
-)  # fmt: skip
+)
 _DAY_S = 24 * 3600
 _PURPOSES = {x509.SERVER_AUTH: "TLS Web Server Authentication", x509.CLIENT_AUTH: "TLS Web Client Authentication"}
 _NAMES = ("CN", "O")
@@ -70,7 +70,7 @@ def _new_request(shell: ShellState, invocation: Invocation, options: dict[str, s
     begin_s, end_s = _validity(shell, options)
     return x509.pem(x509.CERTIFICATE, x509.issue(
         subject, key.public.der, subject.common_name, key, not_before_s=begin_s, not_after_s=end_s, is_authority=True,
-    ))  # fmt: skip
+    ))
 
 
 def _validity(shell: ShellState, options: dict[str, str]) -> tuple[int, int]:
@@ -91,7 +91,7 @@ async def _x509(shell: ShellState, invocation: Invocation, options: dict[str, st
         "-serial": f"serial={found.serial:X}", "-issuer": f"issuer=CN={found.issuer}",
         "-startdate": f"notBefore={_date(found.not_before_s)}", "-enddate": f"notAfter={_date(found.not_after_s)}",
         "-subject": f"subject={_shown(found.subject)}",
-    }  # fmt: skip
+    }
     wanted = {*options} | ({"-startdate", "-enddate"} if "-dates" in options else set())
     lines = [line for name, line in shown.items() if name in wanted]
     extensions = _extensions(found)
@@ -114,7 +114,7 @@ def _signed(shell: ShellState, text: str, options: dict[str, str]) -> str:
     begin_s, end_s = _validity(shell, options)
     return x509.pem(x509.CERTIFICATE, x509.issue(
         asked.subject, asked.key, authority.subject.common_name, key, not_before_s=begin_s, not_after_s=end_s,
-    ))  # fmt: skip
+    ))
 
 
 def _described(found: x509.X509Certificate) -> list[str]:
@@ -124,7 +124,7 @@ def _described(found: x509.X509Certificate) -> list[str]:
         f"        Issuer: CN={found.issuer}", "        Validity",
         f"            Not Before: {_date(found.not_before_s)}", f"            Not After : {_date(found.not_after_s)}",
         f"        Subject: {_shown(found.subject)}", "        X509v3 extensions:",
-    ]  # fmt: skip
+    ]
 
 
 def _extensions(found: x509.X509Certificate) -> dict[str, tuple[str, str]]:

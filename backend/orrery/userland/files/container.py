@@ -36,7 +36,7 @@ _DEEP = ("dev", "etc", "home", "lib", "opt", "proc", "root", "run", "srv", "sys"
 _USUAL = (
     "etc/nginx", "usr/bin", "usr/lib", "usr/local", "usr/local/bin", "usr/share", "var/cache", "var/lib", "var/log",
     "var/run", "var/tmp",
-)  # fmt: skip
+)
 _TOP = (*_DEEP, "bin", "mnt", "sbin", "tmp")
 _FOR_ALL = ("/tmp", "/var/tmp", "/dev/shm")
 _SYSTEM = ("", "bin", "boot", "dev", "etc", "lib", "lib64", "proc", "root", "sbin", "sys", "usr")  # belong to root
@@ -445,7 +445,7 @@ class ContainerFiles:
                                  folder.limit_bytes if folder.in_memory else folder.capacity_bytes, folder.export,
                                  folder.page_bytes)
             for where, folder in self._mounts if not where.startswith("/proc") and self.kind(where) == "d"
-        }  # fmt: skip
+        }
         return dict(sorted((given | folders).items()))
 
     @property

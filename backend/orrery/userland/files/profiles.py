@@ -22,7 +22,7 @@ _GLOBS = {"**": ".*", "*": "[^/]*", "?": "[^/]", "{": "(?:", "}": ")", ",": "|"}
 _CALLS = {
     "chmod": ("chmod", "fchmod", "fchmodat", "fchmodat2"), "chown": ("chown", "fchown", "fchownat", "lchown"),
     "mkdir": ("mkdir", "mkdirat"), "execve": ("execve", "execveat"),
-}  # fmt: skip
+}
 
 
 class FileRule(NamedTuple):
@@ -104,7 +104,7 @@ def _actions(text: str) -> tuple[str, dict[str, str]]:
     document: Any = orjson.loads(text)
     try:
         named = {name: str(each.get("action")) for each in document.get("syscalls") or ()
-                 for name in each.get("names") or [each.get("name")]}  # fmt: skip
+                 for name in each.get("names") or [each.get("name")]}
     except (AttributeError, TypeError):
         raise ValueError("invalid seccomp profile") from None
     if not isinstance(document.get("defaultAction"), str):

@@ -28,14 +28,14 @@ def accounts_in(text: str) -> list[Account]:
     """The users in a ``/etc/passwd``; invalid lines are left out."""
     lines = (line.split(":") for line in text.splitlines())
     return [Account(line[0], int(line[2]), int(line[3]), line[5], line[6]) for line in lines
-            if len(line) == 7 and line[2].isdecimal() and line[3].isdecimal()]  # fmt: skip
+            if len(line) == 7 and line[2].isdecimal() and line[3].isdecimal()]
 
 
 def groups_in(text: str) -> list[Group]:
     """The groups in a ``/etc/group``; invalid lines are left out."""
     lines = (line.split(":") for line in text.splitlines())
     return [Group(line[0], int(line[2]), tuple(filter(None, line[3].split(",")))) for line in lines
-            if len(line) == 4 and line[2].isdecimal()]  # fmt: skip
+            if len(line) == 4 and line[2].isdecimal()]
 
 
 def accounts(files: ContainerFiles) -> list[Account]:

@@ -32,7 +32,7 @@ _LIMITS = {
     "c": ("core file size", "unlimited"), "f": ("file size", "unlimited"), "l": ("max locked memory", "8192"),
     "n": ("open files", "1048576"), "s": ("stack size", "8192"), "t": ("cpu time", "unlimited"),
     "u": ("max user processes", "unlimited"), "v": ("virtual memory", "unlimited"),
-}  # fmt: skip
+}
 _FORMAT = re.compile(r"%([-0 +]*\d{0,3}(?:\.\d{1,3})?)([sdifuxcbq%])")
 WIDEST = 10_000
 
@@ -356,7 +356,7 @@ BUILTINS: Mapping[str, Builtin] = {
     "set": _set, "shift": _shift, "read": _read, "trap": _trap, "wait": _wait, "eval": _eval, ".": _source,
     "source": _source, "exec": _exec, "command": _command, "type": _type, "umask": _true, "ulimit": _ulimit,
     "shopt": _true, "alias": _true, "complete": _true,
-}  # fmt: skip
+}
 
 PROGRAMS = ("echo", "printf", "sleep", "test", "[", "true", "false", "pwd")
 """Those that are programs of their own as well."""

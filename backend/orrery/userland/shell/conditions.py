@@ -14,7 +14,7 @@ _RIGHTS = {"-r": READ, "-w": WRITE, "-x": EXECUTE}
 _NUMBERS: Mapping[str, Callable[[int, int], bool]] = {
     "-eq": operator.eq, "-ne": operator.ne, "-lt": operator.lt, "-le": operator.le, "-gt": operator.gt,
     "-ge": operator.ge,
-}  # fmt: skip
+}
 
 
 class Comparison(Protocol):

@@ -132,7 +132,7 @@ class Expansion:
             folders = [f"{each}/" for each in found] if at else found
             if _is_pattern(part):
                 found = [folder + entry for folder in folders for entry in files.entries(path(folder or "."))
-                         if matches(entry, part) and entry[0] != "."][:MAX_FIELDS]  # fmt: skip
+                         if matches(entry, part) and entry[0] != "."][:MAX_FIELDS]
             else:
                 found = [folder + _ESCAPED.sub(r"\1", part) for folder in folders]
             if not found:
@@ -234,7 +234,7 @@ class Expansion:
         special = {
             "?": str(shell.status), "#": str(len(shell.arguments)), "$": "1", "-": "", "@": " ".join(shell.arguments),
             "*": " ".join(shell.arguments),
-        }  # fmt: skip
+        }
         return special.get(name, shell.variables.get(name, next(iter(shell.arrays.get(name, ())), None)))
 
 

@@ -117,7 +117,7 @@ class Shell:
     def size(self) -> int:
         """The characters that it holds."""
         lists = (self.variables, self.variables.values(), self.exported, self.arrays, self.arguments, self.functions,
-                 self.traps, self.traps.values(), *self.arrays.values())  # fmt: skip
+                 self.traps, self.traps.values(), *self.arrays.values())
         return sum(map(size_of_words, lists)) + _FUNCTION_SIZE * len(self.functions) + self.other_size
 
     def _account(self) -> None:

@@ -41,7 +41,7 @@ async def redirected(shell: Shell, redirect: grammar.Redirect, io: Io, failed: l
         return io, f"can't open {target}: {IO_ERROR}"
     if redirect.mode in ("<", "<>"):
         text = "" if path == "/dev/null" else random_text(shell) if path in RANDOM_DEVICES else \
-            shell.context.files.read(path)  # fmt: skip
+            shell.context.files.read(path)
         problem = f"can't open {target}: no such file" if text is None else ""
         return _reading(io, redirect, text or ""), problem
     device = _device(path, io, shell.context.first_io() or io)

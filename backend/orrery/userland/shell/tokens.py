@@ -9,7 +9,7 @@ from orrery.userland.shell.escapes import unescaped
 
 _OPERATORS = (
     "&&", "||", ";;", "<<<", "<<-", "<<", ">>", "&>", ">&", "<&", "<>", "<", ">", ";", "&", "|", "(", ")", "\n",
-)  # fmt: skip
+)
 _WITH_ESCAPES = re.compile(r"\$'((?:[^'\\]|\\.)*)'", re.DOTALL)
 
 

@@ -22,7 +22,7 @@ _COMMANDS = {  # by their names on Windows
     "ls": "ls", "dir": "ls", "get-childitem": "ls", "mkdir": "mkdir", "del": "rm", "rm": "rm", "remove-item": "rm",
     "cd": "cd", "sleep": "sleep", "start-sleep": "sleep", "date": "date", "get-date": "date", "set": "env",
     "hostname": "hostname", "ping": "ping", "curl": "curl", "nslookup": "nslookup", "exit": "exit",
-}  # fmt: skip
+}
 _WITH_PATHS = ("cat", "ls", "mkdir", "rm", "cd")
 _OPTIONS = ("-path", "-s", "-seconds", "-force")  # that change nothing here
 _TOKEN = re.compile(r"""(?i:while\s*\(\s*\$true\s*\)\s*\{)|>>|[;\n>}]|"[^"]*"|'[^']*'|[^\s;>}"']+|\S""")

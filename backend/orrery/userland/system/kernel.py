@@ -24,7 +24,7 @@ LINUX = KernelVersion(
     "6.12.57+deb13-amd64", "#1 SMP PREEMPT_DYNAMIC Debian 6.12.57-1 (2025-11-05)",
     "(debian-kernel@lists.debian.org) (x86_64-linux-gnu-gcc-14 (Debian 14.2.0-19) 14.2.0, "
     "GNU ld (GNU Binutils for Debian) 2.44)",
-)  # fmt: skip
+)
 GVISOR = KernelVersion("4.4.0", "#1 SMP Sun Jan 10 15:06:54 PST 2016")
 
 

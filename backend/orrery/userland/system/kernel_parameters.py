@@ -22,7 +22,7 @@ _RANGES = {
     "net.ipv4.tcp_keepalive_time": (1, -_INT, _INT), "net.ipv4.tcp_rmem": (3, 1, _INT),
     "net.ipv4.tcp_syncookies": (1, 0, 255), "net.ipv4.tcp_wmem": (3, 1, _INT),
     "vm.max_map_count": (1, 0, _INT), "vm.overcommit_memory": (1, 0, 2), "vm.swappiness": (1, 0, 200),
-}  # fmt: skip
+}
 
 
 def accepts(name: str, value: str) -> bool:

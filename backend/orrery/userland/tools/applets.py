@@ -42,15 +42,15 @@ _EDITORS = ("vi", "vim", "nano")
 _ONLY_BUSYBOX = frozenset((
     "ash", "ps", "top", "free", "vi", "ip", "ifconfig", "route", "netstat", "nc", "killall", "pidof", "pgrep", "pkill",
     "watch", "httpd", "uptime", "rev", "apk", "usleep", "less", "hexdump", "strings", "tree", "lsof", "xxd",
-)) | _RARE  # fmt: skip
+)) | _RARE
 _ONLY_DEBIAN = frozenset((
     "ipcmk", "bash", "dash", "perl", "tac", "vim", "nano", "lscpu", "runuser", "useradd", "usermod",
     "userdel", "groupadd", "groupdel", "join", "stdbuf",
-))  # fmt: skip
+))
 # In no image, unless its contents are unknown.
 _EXTRA = (
     "vim", "nano", "systemctl", "journalctl", "crictl", "apparmor_parser", "aa-status", "gosu", "su-exec", "ss", "jq",
-)  # fmt: skip
+)
 
 
 _MANAGERS = {
@@ -99,4 +99,4 @@ async def _edits(shell: Shell, words: list[str], io: Io) -> int:
 
 APPLETS: Mapping[str, Tool] = {
     **dict.fromkeys(sorted({*_COMMON, *_RARE, *_ANALYSERS}), _not_simulated), **dict.fromkeys(_EDITORS, _edits),
-}  # fmt: skip
+}

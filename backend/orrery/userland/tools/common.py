@@ -376,7 +376,7 @@ def _seq(shell: Shell, words: list[str]) -> str:
     first, step, end = (
         (1, 1, numbers[0]) if len(numbers) == 1 else (numbers[0], 1, numbers[1]) if len(numbers) == 2
         else (numbers[0], numbers[1] or 1, numbers[2]) if numbers else (1, 1, 0)
-    )  # fmt: skip
+    )
     width = max(len(str(first)), len(str(end))) if is_padded else 0
     found = [str(each).zfill(width) for each in range(first, end + (1 if step > 0 else -1), step)[:10_000]]
     return f"{separator.join(found)}\n" if found else ""
@@ -425,4 +425,4 @@ TOOLS: Mapping[str, Tool] = {
     "rmdir": _rm, "seq": prints(_seq), "sha1sum": _digest, "sha256sum": _digest, "sha512sum": _digest,
     "sync": _short, "tar": tar, "tee": _tee,
     "touch": _touch, "usleep": _usleep, "yes": _yes,
-}  # fmt: skip
+}

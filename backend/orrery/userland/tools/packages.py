@@ -27,7 +27,7 @@ PROGRAMS_OF = {
     **dict.fromkeys(("postgresql-client", "postgresql"), ("psql", "pg_isready", "pg_dump", "createdb", "dropdb")),
     "amqp-tools": ("amqp-declare-queue", "amqp-delete-queue", "amqp-publish", "amqp-get", "amqp-consume"),
     **dict.fromkeys(("default-mysql-client", "mysql-client", "mariadb-client"), ("mysql", "mysqladmin")),
-}  # fmt: skip
+}
 """The programs of packages that have another name."""
 
 

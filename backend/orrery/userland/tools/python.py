@@ -26,21 +26,21 @@ _MODULES = ("os", "sys", "time", "random", "socket")
 _BINARY: Mapping[type[ast.operator], Callable[[Any, Any], Any]] = {
     ast.Add: operator.add, ast.Sub: operator.sub, ast.Mult: operator.mul, ast.Div: operator.truediv,
     ast.FloorDiv: operator.floordiv, ast.Mod: operator.mod,
-}  # fmt: skip
+}
 _COMPARE: Mapping[type[ast.cmpop], Callable[[Any, Any], bool]] = {
     ast.Eq: operator.eq, ast.NotEq: operator.ne, ast.Lt: operator.lt, ast.LtE: operator.le, ast.Gt: operator.gt,
     ast.GtE: operator.ge, ast.Is: operator.is_, ast.IsNot: operator.is_not,
     ast.In: lambda one, many: one in many, ast.NotIn: lambda one, many: one not in many,
-}  # fmt: skip
+}
 _FUNCTIONS: Mapping[str, Callable[..., Any]] = {
     "abs": abs, "bool": bool, "float": float, "int": int, "len": len, "list": list, "max": max, "min": min,
     "range": lambda *bounds: range(*bounds)[:MAX_LENGTH], "round": round, "sorted": sorted, "str": str,
     "sum": float_sum,
-}  # fmt: skip
+}
 _METHODS: Mapping[type, tuple[str, ...]] = {
     str: ("endswith", "isdigit", "join", "lower", "replace", "split", "startswith", "strip", "upper"),
     list: ("append", "pop", "reverse", "sort"), dict: ("get", "items", "keys", "values"),
-}  # fmt: skip
+}
 _ERRORS = (ArithmeticError, AttributeError, LookupError, NameError, TypeError, ValueError)
 
 
@@ -95,11 +95,11 @@ async def run_python(shell: Shell, code: str, arguments: list[str], io: Io) -> i
 _STATEMENTS = (
     ast.Import, ast.ImportFrom, ast.Assign, ast.AugAssign, ast.Expr, ast.If, ast.While, ast.For, ast.Pass, ast.Break,
     ast.Continue,
-)  # fmt: skip
+)
 _EXPRESSIONS = (
     ast.Constant, ast.Name, ast.Attribute, ast.Call, ast.BinOp, ast.UnaryOp, ast.BoolOp, ast.Compare, ast.IfExp,
     ast.Subscript, ast.List, ast.Tuple, ast.Dict, ast.JoinedStr, ast.FormattedValue,
-)  # fmt: skip
+)
 
 
 def _check(tree: ast.Module) -> None:
@@ -132,7 +132,7 @@ class _Program:
             "random.random": lambda: self._random(1 << 30) / (1 << 30),
             "random.randint": lambda low, high: low + self._random(high - low + 1),
             "random.choice": lambda many: many[self._random(len(many))], "print": self._print,
-        }  # fmt: skip
+        }
 
     def _random(self, below: int) -> int:
         return self._shell.context.kernel.stream(f"shell/{self._shell.context.hostname}").below(max(1, below))
@@ -256,7 +256,7 @@ class _Program:
                 return tuple([self._new(await self._value(each)) for each in parts])
             case ast.Dict(keys=keys, values=values):
                 return {self._new(await self._value(key)): self._new(await self._value(each))
-                        for key, each in zip(keys, values, strict=True) if key is not None}  # fmt: skip
+                        for key, each in zip(keys, values, strict=True) if key is not None}
             case ast.JoinedStr(values=parts):
                 return "".join([str(await self._value(each)) for each in parts])
             case ast.FormattedValue(value=value):

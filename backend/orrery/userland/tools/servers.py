@@ -116,7 +116,7 @@ async def _nginx(shell: Shell, words: list[str], io: Io) -> int:
         io.err("nginx version: nginx/1.29\n")
     elif "-t" in words or "-T" in words:
         io.err("nginx: the configuration file /etc/nginx/nginx.conf syntax is ok\n"
-               "nginx: configuration file /etc/nginx/nginx.conf test is successful\n")  # fmt: skip
+               "nginx: configuration file /etc/nginx/nginx.conf test is successful\n")
         if "-T" in words:
             text = shell.context.files.read("/etc/nginx/nginx.conf")
             io.out(f"# configuration file /etc/nginx/nginx.conf:\n{text}\n")
@@ -196,4 +196,4 @@ CLIENTS: Mapping[str, Server] = {"nc": _nc, "telnet": _telnet, **DATABASE_CLIENT
 SERVERS: Mapping[str, Server] = {
     "httpd": _httpd, "nginx": _nginx, **CLIENTS,
     **dict.fromkeys(("python", "python3", "node", "perl", "ruby", "php", "java"), _interpreter),
-}  # fmt: skip
+}

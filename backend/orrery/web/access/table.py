@@ -122,4 +122,4 @@ def need_of(method: str, path: str) -> Need:
     """What a request needs; for one that is not in the table, the most."""
     method = "GET" if method in ("HEAD", "OPTIONS") else method
     return next((need for known, pattern, need in _PATTERNS if known == method and pattern.fullmatch(path)),
-                Need.PRESENT)  # fmt: skip
+                Need.PRESENT)

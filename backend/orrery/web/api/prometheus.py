@@ -29,4 +29,4 @@ def add(api: APIRouter, manager: RunManager) -> None:
                 **({"pod": one["pod"]} if "pod" in one else {}), **({"__param_branch": branch} if branch else {}),
                 **({"__param_page": page} if page else {}),
             }} for one in orjson.loads(reply.body) for page in (("", "cadvisor") if one["name"] == "kubelet" else ("",))
-        ]  # fmt: skip
+        ]

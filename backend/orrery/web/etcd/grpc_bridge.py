@@ -25,7 +25,7 @@ _CODES = {re.sub(r"(?<!^)(?=[A-Z])", "_", name).upper(): name for name in (
     "Cancelled", "Unknown", "InvalidArgument", "DeadlineExceeded", "NotFound", "AlreadyExists", "PermissionDenied",
     "ResourceExhausted", "FailedPrecondition", "Aborted", "OutOfRange", "Unimplemented", "Internal", "Unavailable",
     "DataLoss", "Unauthenticated",
-)}  # fmt: skip
+)}
 CODES: Mapping[str, grpc.StatusCode] = {name: grpc.StatusCode[upper] for upper, name in _CODES.items()}
 
 Message = Any

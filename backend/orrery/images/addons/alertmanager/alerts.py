@@ -94,4 +94,4 @@ def shown_alert(alert: Alert, receivers: list[str], status: Mapping[str, Any]) -
         "fingerprint": alert.fingerprint, "receivers": [{"name": each} for each in receivers],
         "startsAt": format_micro_time(alert.starts_ns), "status": status,
         "updatedAt": format_micro_time(alert.updated_ns), "generatorURL": alert.source, "labels": dict(alert.labels),
-    }  # fmt: skip
+    }

@@ -99,7 +99,7 @@ async def _run(client: _Client, line: _Line) -> str:
             return _table(("Alertname", "Starts At", "Summary", "State"), [
                 (one["labels"].get("alertname", ""), _time(one["startsAt"]), one["annotations"].get("summary", ""),
                  one["status"]["state"]) for one in await client.ask("GET", f"alerts?{_filter(words)}")
-            ])  # fmt: skip
+            ])
         case ("silence", "add", *words):
             return await _add_silence(client, line, words)
         case ("silence", "expire", *words) if words:
@@ -108,17 +108,17 @@ async def _run(client: _Client, line: _Line) -> str:
             return ""
         case ("silence", "query", *words) | ("silence", *words):
             found = [one for one in await client.ask("GET", f"silences?{_filter(words)}")
-                     if (one["status"]["state"] == "expired") == ("expired" in line.flags)]  # fmt: skip
+                     if (one["status"]["state"] == "expired") == ("expired" in line.flags)]
             if "quiet" in line.flags:
                 return "".join(f"{one['id']}\n" for one in found)
             return _table(("ID", "Matchers", "Ends At", "Created By", "Comment"), [
                 (one["id"], conditions(one), _time(one["endsAt"]), one["createdBy"], one["comment"]) for one in found
-            ])  # fmt: skip
+            ])
         case ("check-config", path):
             return _check(path, _file(client, path))
         case ("config", "routes", "test", *words):
             text = _file(client, line.flag("config.file")) if line.flag("config.file") else (
-                (await client.ask("GET", "status"))["config"]["original"])  # fmt: skip
+                (await client.ask("GET", "status"))["config"]["original"])
             return ",".join(route.receiver for route in configuration(text).route.match(_labels(words))) + "\n"
         case ("config",) | ("config", "show"):
             return str((await client.ask("GET", "status"))["config"]["original"])
@@ -130,7 +130,7 @@ async def _add_alert(client: _Client, line: _Line, words: list[str]) -> str:
         words[0] = f"alertname={words[0]}"
     times = {f"{end}sAt": line.flag(end) for end in ("start", "end") if line.flag(end)}
     await client.ask("POST", "alerts", [{"labels": _labels(words), **times,
-                                         "annotations": _labels(line.flags.get("annotation", []))}])  # fmt: skip
+                                         "annotations": _labels(line.flags.get("annotation", []))}])
     return ""
 
 
@@ -147,7 +147,7 @@ async def _add_silence(client: _Client, line: _Line, words: list[str]) -> str:
                       "isEqual": one.sign in ("=", "=~")} for one in found],
         "startsAt": format_micro_time(now_ns), "endsAt": format_micro_time(until_ns),
         "createdBy": line.flag("author", "root"), "comment": line.flag("comment"),
-    })  # fmt: skip
+    })
     return f"{answer['silenceID']}\n"
 
 
@@ -177,7 +177,7 @@ def _check(path: str, text: str) -> str:
     except SettingsError as error:
         raise _Refused(f"Checking '{path}'  FAILED: {error}") from None
     parts = ("global config", "route", f"{len(found.inhibit_rules)} inhibit rules", f"{len(found.receivers)} receivers",
-             "0 templates")  # fmt: skip
+             "0 templates")
     return f"Checking '{path}'  SUCCESS\nFound:\n" + "".join(f" - {part}\n" for part in parts)
 
 
@@ -188,4 +188,4 @@ def _time(text: str) -> str:
 def _table(head: Sequence[str], rows: list[tuple[str, ...]]) -> str:
     widths = [max(len(row[at]) for row in (tuple(head), *rows)) + 2 for at in range(len(head))]
     return "".join("".join(f"{cell:<{width}}" for cell, width in zip(row, widths, strict=True)) + "\n"
-                   for row in (tuple(head), *rows))  # fmt: skip
+                   for row in (tuple(head), *rows))

@@ -176,11 +176,11 @@ def _integrations(document: Mapping[str, Any]) -> Iterator[Integration]:
             url = str(way.get("url") or "") if kind[1] == "webhook" else ""
             if kind[1] == "webhook" and not url.startswith(("http://", "https://")):
                 raise SettingsError(f'unsupported scheme "{url.partition(":")[0]}" for URL' if url else
-                                         "one of url or url_file must be configured")  # fmt: skip
+                                         "one of url or url_file must be configured")
             yield Integration(kind[1], url, bool(way.get("send_resolved", kind[1] not in _SILENT_ABOUT_RESOLVED)))
 
 
 def _inhibit_rule(document: dict[str, Any]) -> InhibitRule:
     check_fields(document, _INHIBIT_FIELDS, "plain")
     return InhibitRule(tuple(_matchers(document, "source_")), tuple(_matchers(document, "target_")),
-                       tuple(map(str, document.get("equal") or ())))  # fmt: skip
+                       tuple(map(str, document.get("equal") or ())))

@@ -119,7 +119,7 @@ class Dispatcher:
         resolved = [alert for alert in alerts if alert.is_resolved(now_ns)]
         firing = [alert for alert in alerts if not alert.is_resolved(now_ns)]
         now = Sent(frozenset(each.fingerprint for each in firing), frozenset(each.fingerprint for each in resolved),
-                   now_ns)  # fmt: skip
+                   now_ns)
         log = group.key, group.route.receiver, number
         if not needs_update(
             self._sent.get(log), now.firing, now.resolved, group.route, now_ns, sends_resolved=way.sends_resolved

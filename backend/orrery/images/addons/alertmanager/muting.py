@@ -23,7 +23,7 @@ class Muting:
         """The alert's ``status`` in the API: whether it is silenced or inhibited, and by what."""
         silenced, inhibited = self._silences.of(alert.labels), self._inhibited_by(alert.labels, now_ns)
         return {"inhibitedBy": inhibited, "mutedBy": [], "silencedBy": silenced,
-                "state": "suppressed" if silenced or inhibited else "active"}  # fmt: skip
+                "state": "suppressed" if silenced or inhibited else "active"}
 
     def _inhibited_by(self, labels: Labels, now_ns: int) -> list[str]:
         """The fingerprint of the alert that inhibits one with these labels."""
@@ -34,6 +34,6 @@ class Muting:
             for source in self._alerts.firing(now_ns):
                 if (match_all(rule.source, source.labels)
                         and all(source.labels.get(name) == labels.get(name) for name in rule.equal)
-                        and not (both and match_all(rule.target, source.labels))):  # fmt: skip
+                        and not (both and match_all(rule.target, source.labels))):
                     return [source.fingerprint]
         return []

@@ -38,7 +38,7 @@ class Notifier:
             text = f'receiver={receiver} integration={way} attempts={attempts} err="{problem}"'
             if self._process.now_ns + pause_ns >= until_ns or "unexpected status code 4" in problem:
                 self._process.log(f'level=ERROR msg="Notify for alerts failed" num_alerts={len(what.firing)} {text}',
-                                  level="error")  # fmt: skip
+                                  level="error")
                 return False
             if attempts == 1:
                 self._process.log(f'level=WARN msg="Notify attempt failed, will retry later" {text}', level="warning")
@@ -46,13 +46,13 @@ class Notifier:
             pause_ns, attempts = min(_MAX_RETRY_NS, pause_ns * 3 // 2), attempts + 1
         if attempts > 1:
             self._process.log(f'level=INFO msg="Notify success" receiver={receiver} integration={way} '
-                              f"attempts={attempts}")  # fmt: skip
+                              f"attempts={attempts}")
         alerts = what.firing or what.resolved
         self._process.emit(AlertsNotified(
             pod=self._pod, receiver=receiver, status="firing" if what.firing else "resolved", count=len(alerts),
             names=sorted({alert.name for alert in alerts}),
             summary=alerts[0].annotations.get("summary", "") if alerts else "",
-        ))  # fmt: skip
+        ))
         return True
 
     async def _try(self, what: Notification) -> str:
@@ -61,7 +61,7 @@ class Notifier:
             return ""
         url = what.integration.url
         target = HttpTarget(parse(url), method="POST", agent="Alertmanager", trusting=True,
-                            body=orjson.dumps(payload(what)).decode())  # fmt: skip
+                            body=orjson.dumps(payload(what)).decode())
         try:
             with self._process.timeout(10 * SECOND):
                 answer = await fetch(self._network, self._execution, target)
@@ -81,7 +81,7 @@ def payload(what: Notification) -> dict[str, Any]:
         "groupLabels": what.group.labels, "commonLabels": _common([alert.labels for alert in alerts]),
         "commonAnnotations": _common([alert.annotations for alert in alerts]),
         "externalURL": "http://alertmanager:9093", "version": "4", "groupKey": what.group.key, "truncatedAlerts": 0,
-    }  # fmt: skip
+    }
 
 
 def _shown(alert: Alert, status: str) -> dict[str, Any]:
@@ -90,7 +90,7 @@ def _shown(alert: Alert, status: str) -> dict[str, Any]:
         "startsAt": format_micro_time(alert.starts_ns),
         "endsAt": format_micro_time(alert.ends_ns) if status == "resolved" else "0001-01-01T00:00:00Z",
         "generatorURL": alert.source, "fingerprint": alert.fingerprint,
-    }  # fmt: skip
+    }
 
 
 def _common(sets: Iterable[Mapping[str, str]]) -> dict[str, str]:

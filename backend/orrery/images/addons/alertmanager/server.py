@@ -46,7 +46,7 @@ class Alertmanager:
         self._dispatcher = Dispatcher(
             process, lambda name: self._configuration.receivers[name],
             lambda alert, now_ns: self._muting.mutes(alert.labels, now_ns), notifier.send,
-        )  # fmt: skip
+        )
 
     async def run(self) -> None:
         self._launch.serve(PORT, self.answer)
@@ -80,7 +80,7 @@ class Alertmanager:
             case "/metrics":
                 firing = len(self._alerts.firing(now_ns))
                 return HttpPage(code=200, text=f'alertmanager_build_info{{version="{VERSION}"}} 1\n'
-                                f'alertmanager_alerts{{state="active"}} {firing}\n')  # fmt: skip
+                                f'alertmanager_alerts{{state="active"}} {firing}\n')
             case "/" | "/alerts":
                 return HttpPage(code=200, text=pages.alerts_page(self._found_alerts({})))
             case "/silences":
@@ -137,7 +137,7 @@ class Alertmanager:
         return {
             "cluster": {"status": "disabled"}, "config": {"original": self._text},
             "uptime": format_micro_time(self._begun_ns), "versionInfo": {"version": VERSION},
-        }  # fmt: skip
+        }
 
     def _filter(self, query: Query) -> Callable[[Alert], bool]:
         """Which alerts a request asks for."""
@@ -147,7 +147,7 @@ class Alertmanager:
             status = self._muting.status(alert, now_ns)
             hidden = (_refuses(query, "active") and status["state"] == "active") or (
                 _refuses(query, "silenced") and status["silencedBy"]) or (
-                _refuses(query, "inhibited") and status["inhibitedBy"])  # fmt: skip
+                _refuses(query, "inhibited") and status["inhibitedBy"])
             return not hidden and match_all(wanted, alert.labels)
 
         return fits
@@ -165,16 +165,16 @@ class Alertmanager:
         fits, now_ns, found = self._filter(query), self._process.wall_ns(), []
         for group in sorted(self._dispatcher.groups.values(), key=lambda one: (one.key, one.route.receiver)):
             alerts = [alert for _, alert in sorted(group.alerts.items())
-                      if not alert.is_resolved(now_ns) and fits(alert)]  # fmt: skip
+                      if not alert.is_resolved(now_ns) and fits(alert)]
             if alerts:
                 found.append({"alerts": [*map(self._shown, alerts)], "labels": group.labels,
-                              "receiver": {"name": group.route.receiver}})  # fmt: skip
+                              "receiver": {"name": group.route.receiver}})
         return found
 
     def _found_silences(self, query: Query) -> list[dict[str, Any]]:
         wanted, now_ns = _conditions(query), self._process.wall_ns()
         return [shown_silence(one, now_ns) for one in self._silences.all()
-                if all(each in one.matchers for each in wanted)]  # fmt: skip
+                if all(each in one.matchers for each in wanted)]
 
 
 def _conditions(query: Query) -> list[Matcher]:

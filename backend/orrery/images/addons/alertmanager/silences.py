@@ -54,7 +54,7 @@ class Silences:
         """The ids of the silences that an alert with these labels has now."""
         now_ns = self._now_ns()
         return [one.id for one in self._known.values()
-                if one.state(now_ns) == "active" and match_all(one.matchers, labels)]  # fmt: skip
+                if one.state(now_ns) == "active" and match_all(one.matchers, labels)]
 
     def put(self, document: Mapping[str, Any]) -> str:
         """Creates a silence, or with the id of an old one changes that. Returns its id. Raises ValueError, and KeyError
@@ -80,7 +80,7 @@ class Silences:
         now_ns, old = self._now_ns(), self._known[silence_id]
         if old.state(now_ns) != "expired":
             self._known[silence_id] = replace(old, starts_ns=min(old.starts_ns, now_ns), ends_ns=now_ns,
-                                              updated_ns=now_ns)  # fmt: skip
+                                              updated_ns=now_ns)
 
     def _read(self, document: Mapping[str, Any], now_ns: int) -> Silence:
         found = tuple(map(_matcher, document.get("matchers") or ()))
@@ -94,7 +94,7 @@ class Silences:
         if ends_ns < now_ns:
             raise ValueError("Failed to create silence: end time can't be in the past")
         return Silence("", found, starts_ns, ends_ns, now_ns, str(document.get("createdBy") or ""),
-                       str(document.get("comment") or ""))  # fmt: skip
+                       str(document.get("comment") or ""))
 
 
 def _matcher(document: Mapping[str, Any]) -> Matcher:
@@ -111,4 +111,4 @@ def shown_silence(silence: Silence, now_ns: int) -> dict[str, Any]:
         "startsAt": format_micro_time(silence.starts_ns),
         "matchers": [{"isEqual": one.sign in ("=", "=~"), "isRegex": "~" in one.sign, "name": one.label,
                       "value": one.value} for one in silence.matchers],
-    }  # fmt: skip
+    }

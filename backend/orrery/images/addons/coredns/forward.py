@@ -20,7 +20,7 @@ MAX_ROUNDS = 50  # of one question through a loop that nothing else ends
 _OPTIONS = (
     "except", "expire", "failfast_all_unhealthy_upstreams", "failover", "force_tcp", "health_check", "max_concurrent",
     "max_connect_attempts", "max_fails", "max_idle_conns", "next", "policy", "prefer_udp", "tls", "tls_servername",
-)  # fmt: skip
+)
 _ADDRESS = re.compile(r"(?:dns://|tls://)?(\d+\.\d+\.\d+\.\d+|\[?[0-9a-f]*:[0-9a-f]*:[0-9a-f:]*\]?)(?::\d+)?")
 
 

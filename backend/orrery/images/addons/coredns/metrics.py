@@ -25,7 +25,7 @@ class DnsMetrics:
             "coredns_build_info",
             "A metric with a constant '1' value labeled by version, revision, and goversion from which CoreDNS was "
             "built.", "goversion", "revision", "version", read=lambda: {(GO_VERSION, "", VERSION): 1},
-        )  # fmt: skip
+        )
         metrics.counter("coredns_panics_total", "A metrics that counts the number of panics.")
         self.failed_reloads = metrics.counter(
             "coredns_reload_failed_total", "Counter of the number of failed reload attempts."
@@ -33,15 +33,15 @@ class DnsMetrics:
         self._requests = metrics.counter(
             "coredns_dns_requests_total", "Counter of DNS requests made per zone, protocol and family.",
             "server", "zone", "view", "proto", "family", "type",
-        )  # fmt: skip
+        )
         self._responses = metrics.counter(
             "coredns_dns_responses_total", "Counter of response status codes.",
             "server", "zone", "view", "rcode", "plugin",
-        )  # fmt: skip
+        )
         self._durations = metrics.histogram(
             "coredns_dns_request_duration_seconds", "Histogram of the time (in seconds) each request took per zone.",
             "server", "zone", "view", bounds=_DURATIONS_S,
-        )  # fmt: skip
+        )
         cache = ("server", "zones", "view")
         self._lookups = metrics.counter("coredns_cache_requests_total", "The count of cache requests.", *cache)
         self._hits = metrics.counter("coredns_cache_hits_total", "The count of cache hits.", *cache, "type")
@@ -57,11 +57,11 @@ class DnsMetrics:
         self._forwarded = metrics.histogram(
             "coredns_proxy_request_duration_seconds", "Histogram of the time each request took.",
             "proxy_name", "to", "rcode", bounds=_DURATIONS_S,
-        )  # fmt: skip
+        )
         self._failures = metrics.counter(
             "coredns_proxy_healthcheck_failures_total", "Counter of the number of failed healthchecks.",
             "proxy_name", "to",
-        )  # fmt: skip
+        )
 
     def count_forwarded(self, server: str, code: str, took_ns: int) -> None:
         self._forwarded.observe(took_ns, "forward", f"{server}:{DNS_PORT}", code)

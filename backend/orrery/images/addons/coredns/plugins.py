@@ -23,7 +23,7 @@ _KUBERNETES_OPTIONS = (
     "apiserver_burst", "apiserver_max_inflight", "apiserver_qps", "endpoint", "endpoint_pod_names", "fallthrough",
     "ignore", "kubeconfig", "labels", "multicluster", "namespace_labels", "namespaces", "noendpoints", "pods",
     "startup_timeout", "tls", "ttl",
-)  # fmt: skip
+)
 
 Ask = Callable[[Question], Awaitable[DnsAnswer]]
 """Raises PluginFailure."""
@@ -125,7 +125,7 @@ class PluginChain:
         disabled = {
             (option.arguments[0], zone_of(zone)) for option in directive.options if option.name == "disable"
             for zone in option.arguments[1:] or (".",) if option.arguments
-        }  # fmt: skip
+        }
 
         async def ask(question: Question) -> DnsAnswer:
             now_ns = self._process.now_ns
@@ -194,7 +194,7 @@ class PluginChain:
             primary, caches.services, caches.slices, caches.namespaces, pods=pods, ttl=5 if ttl is None else ttl,
             pod_names=directive.option("endpoint_pod_names") is not None,
             known_pods=caches.pods() if pods == "verified" else None,
-        )  # fmt: skip
+        )
 
         async def ask(question: Question) -> DnsAnswer:
             zone = next((zone for zone in zones if covers(zone, question.name)), None)
@@ -222,4 +222,4 @@ class PluginChain:
 _ORDER: dict[str, Callable[[PluginChain, Directive, Ask], Ask]] = {
     "cache": PluginChain._cache, "rewrite": PluginChain._rewrite, "hosts": PluginChain._hosts,
     "kubernetes": PluginChain._kubernetes, "forward": PluginChain._forward,
-}  # fmt: skip
+}

@@ -84,7 +84,7 @@ class CoreDns:
             PluginChain(self._process, block, self._caches, [
                 Forwarder(self._process, self._launch, one, self._ask_server, self._metrics) for one in block.forwards
             ], self._metrics) for block in blocks
-        ]  # fmt: skip
+        ]
         return sorted(chains, key=lambda chain: -max(len(zone) for zone in chain.block.zones))
 
     def _has(self, plugin: str) -> bool:
@@ -169,7 +169,7 @@ class CoreDns:
             self._process.emit(NameAnswered(
                 client=without_port(source) or source, name=query.name, types=query.types, code=answer.code,
                 records=[record.data for record in answer.records],
-            ), follow=False)  # fmt: skip
+            ), follow=False)
         return answer
 
     async def _look_up(self, query: DnsQuery, source: str) -> DnsAnswer:

@@ -88,7 +88,7 @@ class ServiceRecords:
             found = [
                 ServiceAddress("", ip, each.get("name") or "", each["port"], str(each.get("protocol") or "TCP"))
                 for ip in cluster_ips(service["spec"]) for each in service["spec"].get("ports") or ()
-            ]  # fmt: skip
+            ]
         found = [one for one in found if port in ("", one.port_name) and protocol in ("", one.protocol.lower())]
         if not found:
             return self._nothing(NXDOMAIN)

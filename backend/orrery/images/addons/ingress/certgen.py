@@ -45,4 +45,4 @@ def _secret(process: Process, name: str, namespace: str, hosts: str) -> dict[str
     return {
         "apiVersion": "v1", "kind": "Secret", "type": "Opaque", "metadata": {"name": name, "namespace": namespace},
         "data": {file: base64.b64encode(text.encode()).decode() for file, text in files.items()},
-    }  # fmt: skip
+    }

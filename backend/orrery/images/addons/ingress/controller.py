@@ -34,7 +34,7 @@ _RELOAD_NS = 1 * SECOND  # changes within this time are applied together
 _REASONS = {
     301: "Moved Permanently", 308: "Permanent Redirect", 400: "Bad Request", 404: "Not Found", 502: "Bad Gateway",
     503: "Service Temporarily Unavailable", 504: "Gateway Time-out",
-}  # fmt: skip
+}
 
 
 class IngressController:
@@ -65,7 +65,7 @@ class IngressController:
         self._process.emit(LoopStarted(
             controller=_LOOP, watches=[kind.kind for kind in (INGRESSES, INGRESSCLASSES, SERVICES, ENDPOINTSLICES)],
             compares=localized("the Ingresses of its class with nginx's rules", "담당 클래스의 Ingress와 nginx의 규칙"),
-        ), follow=False)  # fmt: skip
+        ), follow=False)
         self._launch.serve(HTTP, self._plain)
         self._launch.serve(HTTPS, self._secure)
         self._launch.serve(WEBHOOK, self._review)
@@ -132,7 +132,7 @@ class IngressController:
         """Tells the page what the controller does about an Ingress."""
         key = key_of(ingress)
         paths = [f"{host or '*'}{route.path} → {route.backend.service}:{route.backend.port}"
-                 for host, routes in self.routes.hosts.items() for route in routes if route.ingress == key]  # fmt: skip
+                 for host, routes in self.routes.hosts.items() for route in routes if route.ingress == key]
         observed = ", ".join(paths) or localized("no paths", "경로 없음")
         self._process.emit(
             Reconciled(controller=_LOOP, key=key, observed=observed, difference=difference, actions=[action])
@@ -238,4 +238,4 @@ def _page(code: int, title: str = "", *, location: str = "") -> HttpPage:
             f"<html>\r\n<head><title>{text}</title></head>\r\n<body>\r\n<center><h1>{text}</h1></center>\r\n"
             "<hr><center>nginx</center>\r\n</body>\r\n</html>\r\n"
         ),
-    )  # fmt: skip
+    )

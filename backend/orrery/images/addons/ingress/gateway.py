@@ -50,7 +50,7 @@ _MESSAGES = {
     "RefNotPermitted": "A backend is in another namespace", "UnsupportedProtocol": "Only HTTP is supported",
     "InvalidRouteKinds": "Only HTTPRoutes and GRPCRoutes are supported", "ListenersNotValid": "No listener is valid",
     "AddressNotAssigned": "The Gateway has no Service of its own", "Invalid": "The listener is not valid",
-}  # fmt: skip
+}
 
 
 class GatewayController:
@@ -81,7 +81,7 @@ class GatewayController:
         self._process.emit(LoopStarted(
             controller=_LOOP, watches=[informer.resource.kind for informer in informers],
             compares=localized("Gateways and routes with their status", "Gateway, 라우트와 그 status"),
-        ), follow=False)  # fmt: skip
+        ), follow=False)
         while True:
             self._wake.clear()
             self._process.kernel.cause, self._failed = self._cause, False
@@ -102,7 +102,7 @@ class GatewayController:
         mine = {
             (namespace_of(one), name_of(one)): one
             for one in self._gateways.cache.list() if one["spec"]["gatewayClassName"] in classes
-        }  # fmt: skip
+        }
         self._attached = {}
         routes = [(each.resource, route) for each in self._routes for route in each.cache.list()]
         parents = [self._attach({**route, "kind": kind.kind}, mine) for kind, route in routes]
@@ -154,7 +154,7 @@ class GatewayController:
             return ""
         metadata = {"name": name, "namespace": namespace_of(gateway), "ownerReferences": [{
             **owner_reference(gateway), "apiVersion": GATEWAYS.api_version, "kind": GATEWAYS.kind,
-        }]}  # fmt: skip
+        }]}
         if service is None or [one["port"] for one in service["spec"].get("ports") or ()] != ports:
             spec = {"type": "LoadBalancer", "ports": [{"name": f"http-{port}", "port": port} for port in ports]}
             await self._write(SERVICES, {"metadata": metadata, "spec": spec}, exists=service is not None)
@@ -165,7 +165,7 @@ class GatewayController:
                 {"name": f"http-{port}", "port": self._ports[uid_of(gateway), port], "protocol": "TCP"}
                 for port in ports
             ],
-        }  # fmt: skip
+        }
         there = self._backends.slices.cache.get(namespace_of(gateway), name)
         if there is None or any(there.get(field) != value for field, value in content.items()):
             labels = {SERVICE_LABEL: name, "endpointslice.kubernetes.io/managed-by": PROGRAM}
@@ -185,11 +185,11 @@ class GatewayController:
                     gateway, before.get(one["name"], {}), Accepted="" if is_http else "UnsupportedProtocol",
                     Programmed="" if kinds else "Invalid", ResolvedRefs="InvalidRouteKinds" * (is_http and not kinds),
                 ),
-            })  # fmt: skip
+            })
         conditions = self._conditions(
             gateway, gateway, Accepted="" if _ports_of(gateway) else "ListenersNotValid",
             Programmed="" if address else "AddressNotAssigned",
-        )  # fmt: skip
+        )
         addresses = [{"type": "IPAddress", "value": address}] if address else []
         return {"addresses": addresses, "conditions": conditions, "listeners": listeners}
 
@@ -200,7 +200,7 @@ class GatewayController:
             conditions = set_condition(conditions, {
                 "type": kind, "status": str(not reason), "reason": reason or kind, "message": _MESSAGES.get(reason, ""),
                 "observedGeneration": obj["metadata"].get("generation", 0),
-            }, self._process.timestamp())  # fmt: skip
+            }, self._process.timestamp())
         return conditions
 
     async def _report(self, kind: Resource, obj: Document, status: Document) -> None:
@@ -212,7 +212,7 @@ class GatewayController:
         self._process.emit(Reconciled(
             controller=_LOOP, key=key, observed=observed, difference=localized("its status differs", "status가 다름"),
             actions=[localized("write the status", "status 기록")],
-        ))  # fmt: skip
+        ))
         self._process.emit(WorkChanged(controller=_LOOP, key=key, change="done", waiting=0))
         try:
             await self._api.update(kind, {**obj, "status": status}, "status")

@@ -110,7 +110,7 @@ def listener_for(gateway: Object, port: int, host: str) -> str:
     names = {
         one.get("hostname", ""): str(one["name"]) for one in reversed(gateway["spec"]["listeners"])
         if one["port"] == port and route_kinds(one) and covers(one.get("hostname", ""), host)
-    }  # fmt: skip
+    }
     return names[max(names, key=_specificity)] if names else ""
 
 
@@ -127,7 +127,7 @@ def rule_for(
         for rule in route["spec"].get("rules") or ()
         for match in rule.get("matches") or [{}] if _headers_of(match).items() <= headers.items()
         if (rank := _grpc(match, method, path) if route["kind"] == "GRPCRoute" else _http(match, method, path, given))
-    ]  # fmt: skip
+    ]
     return max(found, key=lambda each: each[0])[1:] if found else None
 
 

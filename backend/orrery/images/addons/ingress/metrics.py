@@ -27,7 +27,7 @@ class IngressMetrics:
         self._durations = metrics.histogram(
             f"{_PREFIX}_request_duration_seconds", "The request processing time in milliseconds", *_OF_REQUEST,
             bounds=DEFAULT_BOUNDS,
-        )  # fmt: skip
+        )
         self._reloads = metrics.counter(
             f"{_PREFIX}_success", "Cumulative number of Ingress controller reload operations", *_OWN
         )

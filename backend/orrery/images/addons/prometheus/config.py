@@ -140,14 +140,14 @@ def _job(document: dict[str, Any], interval: str) -> Job:
     if not document.get("job_name"):
         raise SettingsError("job_name is empty")
     fixed = [Fixed(tuple(map(str, one.get("targets") or ())), one.get("labels") or {})
-             for one in document.get("static_configs") or ()]  # fmt: skip
+             for one in document.get("static_configs") or ()]
     discoveries = [_discovery(one) for one in document.get("kubernetes_sd_configs") or ()]
     relabels = [_relabel(one) for one in document.get("relabel_configs") or ()]
     return Job(
         str(document["job_name"]), _ns(document.get("scrape_interval", interval)),
         str(document.get("metrics_path", "/metrics")), str(document.get("scheme", "http")),
         tuple(fixed), tuple(discoveries), tuple(relabels),
-    )  # fmt: skip
+    )
 
 
 def _alertmanager(document: dict[str, Any], number: int) -> Job:
@@ -206,7 +206,7 @@ _CASES: Mapping[str, Callable[[str], str]] = {"lowercase": str.lower, "uppercase
 def _groups(path: str, text: str) -> list[RuleGroup]:
     try:
         return [RuleGroup(str(group["name"]), path, tuple(map(_rule, group.get("rules") or ())))
-                for group in read_settings(text).get("groups") or ()]  # fmt: skip
+                for group in read_settings(text).get("groups") or ()]
     except (AttributeError, KeyError, TypeError, ValueError) as error:
         raise SettingsError(f"{path}: {error}") from None
 
@@ -222,4 +222,4 @@ def _rule(document: dict[str, Any]) -> Rule:
         raise ValueError(f'group rule "{alert or record}": could not parse expression: {error}') from None
     return Rule(expression, alert, record, duration_ms(str(document.get("for", "0"))),
                 document.get("labels") or {}, document.get("annotations") or {},
-                duration_ms(str(document.get("keep_firing_for", "0"))))  # fmt: skip
+                duration_ms(str(document.get("keep_firing_for", "0"))))

@@ -22,7 +22,7 @@ from orrery.images.addons.prometheus.promql import (
     SeriesMatcher,
     StringLiteral,
     read,
-)  # fmt: skip
+)
 from orrery.images.addons.prometheus.series import Labels, SeriesStore
 from orrery.machinery.portable import float_sum
 
@@ -130,11 +130,11 @@ class _Evaluation:
                     Sample(replaced(each.labels, first, second, *rest) if name == "label_replace" else
                            joined(each.labels, first, second, rest), each.value)
                     for each in self._vector(arguments[0], where)
-                ]  # fmt: skip
+                ]
             case "clamp_min" | "clamp_max" if len(arguments) == 2:
                 limit, choose = self._number(last, where), max if name == "clamp_min" else min
                 return [Sample(_unnamed(each.labels), choose(limit, each.value))
-                        for each in self._vector(arguments[0], where)]  # fmt: skip
+                        for each in self._vector(arguments[0], where)]
             case "predict_linear" | "deriv":
                 ahead_s = self._number(last, where) if name == "predict_linear" else None
                 return self._lines(arguments[0], where, ahead_s)
@@ -142,7 +142,7 @@ class _Evaluation:
             raise QueryError(f"parse error: wrong number of arguments in {where}")
         if name in _FUNCTIONS:
             return [Sample(_unnamed(each.labels), float(_FUNCTIONS[name](each.value)))
-                    for each in self._vector(last, where)]  # fmt: skip
+                    for each in self._vector(last, where)]
         windows = self.value(last)
         if not isinstance(last, Selector) or not last.range_ms or not isinstance(windows, list):
             raise QueryError(f"parse error: expected type range vector in {where}, got instant vector")
@@ -156,7 +156,7 @@ class _Evaluation:
             raise QueryError(f"parse error: expected type range vector in {where}, got instant vector")
         lines = [(each.labels, line_through(each.points, self._time_ms)) for each in found if isinstance(each, Window)]
         return [Sample(_unnamed(labels), line[0] if ahead_s is None else line[1] + line[0] * ahead_s)
-                for labels, line in lines if line is not None]  # fmt: skip
+                for labels, line in lines if line is not None]
 
     def _text(self, node: Node, where: str) -> str:
         found = self.value(node)
@@ -173,7 +173,7 @@ class _Evaluation:
         if node.operation in ("topk", "bottomk"):
             first = node.operation == "topk"
             return [each for group in groups.values()
-                    for each in sorted(group, key=lambda one: one.value, reverse=first)[:int(parameter)]]  # fmt: skip
+                    for each in sorted(group, key=lambda one: one.value, reverse=first)[:int(parameter)]]
         combine = _AGGREGATIONS[node.operation]
         return [Sample(dict(key), combine([each.value for each in group], parameter)) for key, group in groups.items()]
 
@@ -194,7 +194,7 @@ class _Evaluation:
         vector, number = (right, left) if swapped else (left, right)
         assert isinstance(vector, list) and isinstance(number, float | int)
         pairs = ((each, (number, each.value) if swapped else (each.value, number))
-                 for each in vector if isinstance(each, Sample))  # fmt: skip
+                 for each in vector if isinstance(each, Sample))
         results = (_result(node, each.labels, combine(*pair), each.value) for each, pair in pairs)
         return [each for each in results if each is not None]
 
@@ -366,32 +366,32 @@ def _deviation(values: list[float], _: float) -> float:
 
 _COMPARISONS: Mapping[str, Callable[[float, float], bool]] = {
     "==": operator.eq, "!=": operator.ne, "<": operator.lt, ">": operator.gt, "<=": operator.le, ">=": operator.ge,
-}  # fmt: skip
+}
 _OPERATORS: Mapping[str, Callable[[float, float], float]] = {
     "+": operator.add, "-": operator.sub, "*": operator.mul, "/": _divided, "^": operator.pow,
     "%": lambda left, right: math.fmod(left, right) if right else math.nan, **_COMPARISONS,
-}  # fmt: skip
+}
 _AGGREGATIONS: Mapping[str, Callable[[list[float], float], float]] = {
     "sum": lambda values, _: float_sum(values),
     "min": lambda values, _: min(values), "max": lambda values, _: max(values),
     "avg": lambda values, _: float_sum(values) / len(values), "count": lambda values, _: float(len(values)),
     "group": lambda values, _: 1.0, "quantile": _quantile, "stddev": _deviation,
-}  # fmt: skip
+}
 _FUNCTIONS: Mapping[str, Callable[[float], float]] = {
     "abs": abs, "ceil": math.ceil, "floor": math.floor, "round": lambda value: math.floor(value + 0.5),
     "sqrt": math.sqrt, "ln": math.log,
-}  # fmt: skip
+}
 _OVER_TIME: Mapping[str, Callable[[Window], float | None]] = {
     "rate": _rate, "irate": _instant_rate, "increase": _increase, "changes": _changes,
     "delta": lambda window: _increase(window, counter=False),
     "avg_over_time": _over(lambda values: float_sum(values) / len(values)), "sum_over_time": _over(float_sum),
     "min_over_time": _over(min), "max_over_time": _over(max), "count_over_time": _over(len),
     "last_over_time": _over(lambda values: values[-1]),
-}  # fmt: skip
+}
 _OTHERS = (
     "vector", "scalar", "absent", "histogram_quantile", "label_replace", "label_join", "clamp_min", "clamp_max",
     "predict_linear", "deriv",
-)  # fmt: skip
+)
 
 
 def shown(labels: Labels) -> str:

@@ -23,7 +23,7 @@ def replaced(labels: Labels, target: str, text: str, source: str, expression: st
     if found is None:
         return dict(labels)
     groups = {**{str(number): value or "" for number, value in enumerate((found[0], *found.groups()))},
-              **{name: value or "" for name, value in found.groupdict().items()}}  # fmt: skip
+              **{name: value or "" for name, value in found.groupdict().items()}}
 
     def filled(place: re.Match[str]) -> str:
         return "$" if place[0] == "$$" else groups.get(place[1] or place[2], "")

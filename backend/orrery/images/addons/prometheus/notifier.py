@@ -38,4 +38,4 @@ class AlertSender:
             "labels": alert.labels, "annotations": alert.annotations,
             "startsAt": format_micro_time(alert.fired_ms * MILLISECOND),
             "endsAt": format_micro_time(ends_ms * MILLISECOND), "generatorURL": f"http://{self._pod}:9090/graph",
-        }  # fmt: skip
+        }

@@ -10,7 +10,7 @@ _UNITS_MS = {"ms": 1, "s": 1000, "m": 60_000, "h": 3_600_000, "d": 86_400_000, "
 _TOKEN = re.compile(r"""(?:\s|\#[^\n]*)*(?:
     (?P<duration>(?:\d+(?:ms|[smhdwy]))+(?!\w)) | (?P<number>(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?) |
     (?P<text>"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|`[^`]*`) | (?P<word>[A-Za-z_:][\w:]*) |
-    (?P<sign>=~|!~|==|!=|<=|>=|[-+*/%^<>(){}\[\],=]) | (?P<end>$) )""", re.VERBOSE)  # fmt: skip
+    (?P<sign>=~|!~|==|!=|<=|>=|[-+*/%^<>(){}\[\],=]) | (?P<end>$) )""", re.VERBOSE)
 _BINDING = ({"or"}, {"and", "unless"}, {"==", "!=", "<", ">", "<=", ">="}, {"+", "-"}, {"*", "/", "%"})
 """Operators, from the weakest."""
 AGGREGATIONS = ("sum", "min", "max", "avg", "count", "group", "topk", "bottomk", "quantile", "stddev")

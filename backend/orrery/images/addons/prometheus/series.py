@@ -35,7 +35,7 @@ class Series:
 
     def between(self, after_ms: int, until_ms: int) -> list[tuple[int, float]]:
         return [(when_ms, value) for when_ms, value in self.points if after_ms < when_ms <= until_ms
-                and value is not None]  # fmt: skip
+                and value is not None]
 
 
 class SeriesStore:
@@ -70,7 +70,7 @@ class SeriesStore:
             del self._origins[origin]
         for named in self._by_name.values():
             for key in [key for key, series in named.items()
-                        if series.points and series.points[-1][0] < time_ms - KEPT_MS]:  # fmt: skip
+                        if series.points and series.points[-1][0] < time_ms - KEPT_MS]:
                 named.pop(key).points.clear()
 
     def named(self, name: str) -> Iterator[Series]:

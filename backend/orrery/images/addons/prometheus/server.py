@@ -78,7 +78,7 @@ class Prometheus:
                 for target in targets:
                     group.spawn(self._read(target), name=target.url)
             self._store.end_others(targets, lambda one: isinstance(one, ScrapeTarget) and one.labels["job"] == job.name,
-                                   self._now_ms())  # fmt: skip
+                                   self._now_ms())
             for gone in [each for each in self._errors if each.labels["job"] == job.name and each not in targets]:
                 del self._errors[gone], self._known[gone]
             self._trace_targets()
@@ -100,7 +100,7 @@ class Prometheus:
             samples.append((series, value))
         took_s = (self._process.now_ns - begin_ns) / SECOND
         results = {"up": float(not self._errors[target]), "scrape_duration_seconds": took_s,
-                   "scrape_samples_scraped": float(len(samples))}  # fmt: skip
+                   "scrape_samples_scraped": float(len(samples))}
         samples += [(self._store.series({**own, NAME: name}), value) for name, value in results.items()]
         self._store.put(target, begin_ms, samples)
 
@@ -126,7 +126,7 @@ class Prometheus:
         alerts: list[tuple[str, str, str]] = [
             (rule.alert, one.state, one.annotations.get("summary") or one.labels.get("instance", ""))
             for rule in rules for one in self._alerts.of(rule)
-        ]  # fmt: skip
+        ]
         if alerts != self._traced_alerts:
             self._traced_alerts = alerts
             self._process.emit(AlertsChanged(rules=len(rules), alerts=alerts), follow=False)
@@ -159,7 +159,7 @@ class Prometheus:
                 return _answer({"activeAlertmanagers": active, "droppedAlertmanagers": []})
             case "/api/v1/rules":
                 groups = [{"name": group.name, "file": group.file, "rules": [*map(self._shown_rule, group.rules)]}
-                          for group in self._configuration.groups]  # fmt: skip
+                          for group in self._configuration.groups]
                 return _answer({"groups": groups})
             case "/" | "/query" | "/graph":
                 asked = query.get("query", "")
@@ -190,18 +190,18 @@ class Prometheus:
     def _shown_target(self, target: ScrapeTarget) -> dict[str, Any]:
         error = self._errors[target]
         return {"labels": target.labels, "scrapePool": target.labels["job"], "scrapeUrl": target.url,
-                "lastError": error, "health": "down" if error else "up"}  # fmt: skip
+                "lastError": error, "health": "down" if error else "up"}
 
     def _shown_rule(self, rule: Rule) -> dict[str, Any]:
         problem = self._alerts.problems.get(id(rule), "")
         health = {"query": rule.expression, "labels": rule.labels, "health": "err" if problem else "ok",
-                  **({"lastError": problem} if problem else {})}  # fmt: skip
+                  **({"lastError": problem} if problem else {})}
         if not rule.alert:
             return {"name": rule.record, "type": "recording", **health}
         alerts = self._alerts.of(rule)
         state = max((one.state for one in alerts), default="inactive", key=("pending", "firing").index)
         return {"name": rule.alert, "type": "alerting", "state": state, "duration": rule.for_ms // 1000,
-                "annotations": rule.annotations, "alerts": [*map(_shown_alert, alerts)], **health}  # fmt: skip
+                "annotations": rule.annotations, "alerts": [*map(_shown_alert, alerts)], **health}
 
 
 def _refused(path: str, problem: str) -> Fatal:
@@ -226,4 +226,4 @@ def _number(value: float) -> str:
 def _shown_alert(alert: RuleAlert) -> dict[str, Any]:
     labels: Labels = alert.labels
     return {"labels": labels, "annotations": alert.annotations, "state": alert.state,
-            "activeAt": format_time(alert.since_ms * MILLISECOND), "value": _number(alert.value)}  # fmt: skip
+            "activeAt": format_time(alert.since_ms * MILLISECOND), "value": _number(alert.value)}

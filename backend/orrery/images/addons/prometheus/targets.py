@@ -20,7 +20,7 @@ META = "__meta_kubernetes_"
 _RESOURCES = {
     "node": (NODES,), "pod": (PODS,), "service": (SERVICES,), "endpoints": (ENDPOINTSLICES, SERVICES, PODS),
     "endpointslice": (ENDPOINTSLICES, SERVICES, PODS),
-}  # fmt: skip
+}
 Labels = dict[str, str]
 
 
@@ -53,7 +53,7 @@ class Targets:
     def of(self, job: Job) -> list[ScrapeTarget]:
         usual = {"job": job.name, "__scheme__": job.scheme, "__metrics_path__": job.path}
         found = [{**usual, **fixed.labels, "__address__": address}
-                 for fixed in job.fixed for address in fixed.addresses]  # fmt: skip
+                 for fixed in job.fixed for address in fixed.addresses]
         found += [{**usual, **labels} for one in job.discoveries for labels in self._discovered(one)]
         chosen = (relabelled(labels, job.relabels) for labels in found)
         return sorted({_target(labels) for labels in chosen if labels})
@@ -81,7 +81,7 @@ class Targets:
                 for ip in (endpoint.get("addresses") or ())[:1]:
                     yield {**shared, **more, f"{META}endpoint_ready": ready,
                            "__address__": with_port(ip, port.get("port")),
-                           f"{META}endpoint_port_name": port.get("name") or ""}  # fmt: skip
+                           f"{META}endpoint_port_name": port.get("name") or ""}
 
 
 def _target(labels: Mapping[str, str]) -> ScrapeTarget:
@@ -114,7 +114,7 @@ def _of_pod(document: Document) -> Labels:
         f"{META}pod_ip": dig(document, "status", "podIP", default=""),
         f"{META}pod_phase": dig(document, "status", "phase", default=""),
         f"{META}pod_ready": str(pod_is_ready(document)).lower(),
-    }  # fmt: skip
+    }
 
 
 def _pod(document: Document) -> Iterator[Labels]:
@@ -124,7 +124,7 @@ def _pod(document: Document) -> Iterator[Labels]:
         for port in container.get("ports") or ():
             yield {**named, "__address__": f"{ip}:{port['containerPort']}",
                    f"{META}pod_container_port_name": port.get("name") or "",
-                   f"{META}pod_container_port_number": str(port["containerPort"])}  # fmt: skip
+                   f"{META}pod_container_port_number": str(port["containerPort"])}
         if not container.get("ports"):
             yield {**named, "__address__": ip}
 

@@ -38,7 +38,7 @@ MYSQL = Dialect(
         "full": "ERROR 1114 (HY000): The table '{table}' is full",
     },
     databases=("information_schema", "mysql", "performance_schema", "sys"), title=lambda text: text,
-)  # fmt: skip
+)
 
 POSTGRES = Dialect(
     errors={
@@ -56,4 +56,4 @@ POSTGRES = Dialect(
         "full": 'ERROR:  could not extend file "{table}": No space left on device',
     },
     databases=("postgres", "template0", "template1"), title=_postgres_title,
-)  # fmt: skip
+)

@@ -15,7 +15,7 @@ _WANTS_NO_ANSWER = 2  # a flag of a message
 _HELLO = {
     "helloOk": True, "ismaster": True, "isWritablePrimary": True, "maxBsonObjectSize": MAX_MESSAGE,
     "maxMessageSizeBytes": MAX_MESSAGE, "minWireVersion": 0, "maxWireVersion": 21, "readOnly": False,
-}  # fmt: skip
+}
 _ANSWERS: dict[str, dict[str, Any]] = {"hello": _HELLO, "ismaster": _HELLO, "ping": {}, "buildinfo": {"version": "7.0"}}
 
 

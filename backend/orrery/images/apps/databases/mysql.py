@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 DATA = "/var/lib/mysql/ibdata1"
 PORT = "3306"
 _SOURCE = re.compile(r"change\s+(?:master|replication\s+source)\s+to\b.*?(?:master|source)_host\s*=\s*'([^']+)'.*",
-                     re.IGNORECASE | re.DOTALL)  # fmt: skip
+                     re.IGNORECASE | re.DOTALL)
 _START = re.compile(r"start\s+(?:slave|replica)", re.IGNORECASE)
 _WRITES = re.compile(r"(?:create|drop|insert|update|delete|truncate|alter)\b", re.IGNORECASE)
 _FULL = "ERROR 1030 (HY000): Got error 28 - 'No space left on device' from storage engine"
@@ -94,7 +94,7 @@ def _take_copy(running: Running, stored: Stored, copy: Stored) -> list[Tell]:
         return []
     own = {name: tables for name, tables in stored["tables"].items() if name not in stored.get("of_source", ())}
     stored |= {"tables": own | copy["tables"], "of_source": [*copy["tables"]], "copied": copy["position"],
-               "position": stored.get("position", 0) + 1}  # fmt: skip
+               "position": stored.get("position", 0) + 1}
     return [_copy(stored, ip) for ip in stored.get("replicas", {}).values()]
 
 
@@ -134,7 +134,7 @@ def _refusal(running: Running, asked: dict[str, Any]) -> str:
     wanted = None
     if user in names:
         wanted = next((around[f"{kind}_{names[user]}"] for kind in ("MARIADB", "MYSQL")
-                       if f"{kind}_{names[user]}" in around), "")  # fmt: skip
+                       if f"{kind}_{names[user]}" in around), "")
     if wanted == given:
         return ""
     using = "YES" if given else "NO"
@@ -161,4 +161,4 @@ def _functions(running: Running) -> dict[str, Any]:
         "now()": lambda: f"{datetime.fromtimestamp(running.host.wall_ns() // SECOND, UTC):%Y-%m-%d %H:%M:%S}",
         "@@server_id": lambda: int(_option(running, "server-id") or 1), "@@hostname": lambda: running.interior.hostname,
         "version()": lambda: version, "@@version": lambda: version, "database()": lambda: None,
-    }  # fmt: skip
+    }

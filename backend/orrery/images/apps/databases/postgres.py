@@ -77,7 +77,7 @@ def _new(running: Running) -> dict[str, Any]:
     user = around.get("POSTGRES_USER") or "postgres"
     names = dict.fromkeys(("postgres", around.get("POSTGRES_DB") or user))
     return {"tables": {name: {} for name in names}, "owners": dict.fromkeys(names, user),
-            "roles": {user: around.get("POSTGRES_PASSWORD", "")}}  # fmt: skip
+            "roles": {user: around.get("POSTGRES_PASSWORD", "")}}
 
 
 def _refusal(running: Running, stored: dict[str, Any], asked: dict[str, Any], user: str, database: str) -> str:
@@ -136,10 +136,10 @@ def _functions(running: Running, user: str, database: str) -> dict[str, Any]:
         "now()": now, "current_timestamp": now, "version()": lambda: version, "current_user": lambda: user,
         "current_database()": lambda: database, "pg_is_in_recovery()": lambda: "f",
         "inet_server_addr()": lambda: running.ip,
-    }  # fmt: skip
+    }
 
 
 def _reply(results: list[Result] | None = None, error: str = "", *, fatal: bool = False) -> DatabaseReply:
     shown = [{"columns": each.columns, "rows": each.rows, "verb": each.verb, "count": each.count}
-             for each in results or ()]  # fmt: skip
+             for each in results or ()]
     return DatabaseReply(orjson.dumps({"results": shown, "error": error, "fatal": fatal}).decode())

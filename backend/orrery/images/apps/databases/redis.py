@@ -53,7 +53,7 @@ def leader_of(running: Running) -> tuple[str, str] | None:
     given = re.search(r" --(?:replicaof|slaveof) (\S+ \S+)", " ".join(running.behaviour.argv))
     written = _settings(running)
     found = re.fullmatch(r"(\S+)\s+([0-9]{1,5})", given[1] if given else written.get("replicaof") or
-                         written.get("slaveof", ""))  # fmt: skip
+                         written.get("slaveof", ""))
     return (found[1], found[2]) if found is not None else None
 
 
@@ -150,7 +150,7 @@ def _info(running: Running, keys: int, wanted: str) -> str:
     role = {"role": "master"} if leader is None else {
         "role": "slave", "master_host": leader[0], "master_port": leader[1],
         "master_link_status": "up" if state.is_linked else "down",
-    }  # fmt: skip
+    }
     sections: dict[str, dict[str, object]] = {
         "Server": {"redis_version": tag if "." in tag else "8.2.3", "redis_mode": "standalone", "process_id": 1,
                    "tcp_port": 6379, "uptime_in_seconds": (now_ns - running.started_ns) // SECOND},
@@ -159,9 +159,9 @@ def _info(running: Running, keys: int, wanted: str) -> str:
                    "maxmemory": _config(running, ["get", "maxmemory"])[1]},
         "Replication": {**role, "connected_slaves": len(state.replicas)},
         "Keyspace": {"db0": f"keys={keys},expires=0,avg_ttl=0"} if keys else {},
-    }  # fmt: skip
+    }
     shown = [f"# {title}\n" + "".join(f"{name}:{value}\n" for name, value in values.items())
-             for title, values in sections.items() if wanted in ("", "all", "everything", title.lower())]  # fmt: skip
+             for title, values in sections.items() if wanted in ("", "all", "everything", title.lower())]
     return "\n".join(shown).rstrip("\n")
 
 
@@ -262,5 +262,5 @@ _COMMANDS: dict[str, tuple[int, Callable[[dict[str, Any], list[str]], Any]]] = {
     "llen": (1, lambda stored, rest: len(_list(stored, rest[0]))), "lrange": (3, _range),
     "keys": (1, lambda stored, rest: sorted(stored) if rest[0] == "*" else [key for key in rest[:1] if key in stored]),
     "dbsize": (0, lambda stored, rest: len(stored)), "flushall": (0, _flush), "flushdb": (0, _flush),
-}  # fmt: skip
+}
 """By name: the least number of arguments, and what it does."""

@@ -276,7 +276,7 @@ def _comparison(at: int, sign: str, wanted: Any) -> Callable[[Row], bool]:
             return False
         one, other = (mine, wanted) if type(mine) is type(wanted) else (str(mine), str(wanted))
         return {"=": one == other, "<>": one != other, "!=": one != other, "<": one < other, ">": one > other,
-                "<=": one <= other, ">=": one >= other}[sign]  # fmt: skip
+                "<=": one <= other, ">=": one >= other}[sign]
 
     return compare
 
@@ -303,4 +303,4 @@ _STATEMENTS: Iterable[tuple[re.Pattern[str], Callable[[SqlEngine, re.Match[str]]
     (_pattern(rf"delete from {_NAME}{_WHERE}"), SqlEngine._delete),
     (_pattern(rf"update {_NAME} set (.+?){_WHERE}"), SqlEngine._update),
     (_pattern(r"(?:set|flush|grant|create user|alter user|commit|begin|start transaction)\b.*"), SqlEngine._nothing),
-)  # fmt: skip
+)

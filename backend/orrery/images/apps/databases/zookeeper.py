@@ -91,7 +91,7 @@ def _run(tree: dict[str, Node], words: list[str], change: list[int]) -> tuple[li
         return [], 0
     tree[path] = {
         "text": text, "created": change, "modified": change, "children": change[0], "version": 0, "child_version": 0,
-    }  # fmt: skip
+    }
     return [f"Created {path}"], 0
 
 
@@ -109,4 +109,4 @@ def _description(tree: dict[str, Node], path: str) -> list[str]:
         *lines, f"pZxid = {node['children']:#x}", f"cversion = {node['child_version']}",
         f"dataVersion = {node['version']}", "aclVersion = 0", "ephemeralOwner = 0x0",
         f"dataLength = {len(node['text'].encode())}", f"numChildren = {len(_children(tree, path))}",
-    ]  # fmt: skip
+    ]

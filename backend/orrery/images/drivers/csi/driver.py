@@ -38,7 +38,7 @@ _TAKES_NS = {
     "ListSnapshots": 50 * MILLISECOND, "NodeExpandVolume": 300 * MILLISECOND,
     "NodeStageVolume": 250 * MILLISECOND, "NodeUnstageVolume": 60 * MILLISECOND,
     "NodePublishVolume": 30 * MILLISECOND, "NodeUnpublishVolume": 20 * MILLISECOND,
-}  # fmt: skip
+}
 
 
 def csi_driver(machine: Machine, topology: Topology) -> Program:
@@ -65,7 +65,7 @@ async def _serve_node(process: Process, launch: Launch, machine: Machine, topolo
     about = {
         "node_id": process.host.name, "max_volumes_per_node": int(launch.flag("volume-limit") or MAX_VOLUMES),
         "accessible_topology": {"segments": dict(segments)},
-    }  # fmt: skip
+    }
     capabilities = [{"rpc": {"type": kind}} for kind in ("STAGE_UNSTAGE_VOLUME", "EXPAND_VOLUME")]
 
     async def answer(call: Call) -> object:
@@ -142,7 +142,7 @@ async def _serve_controller(process: Process, launch: Launch, machine: Machine, 
         return {"volume": {
             "volume_id": handle, "capacity_bytes": body["capacity_range"]["required_bytes"],
             "accessible_topology": list(wanted.get("preferred") or ())[:1],
-        }}  # fmt: skip
+        }}
 
     port = machine.sockets.bind(process, shared_socket(launch.namespace, launch.pod))
     process.serve(port, answer, protocol=PROTOCOL)
@@ -194,7 +194,7 @@ async def _work(process: Process, kind: str, body: Body) -> None:
     if took_ns is None:
         raise RpcFailure("Unimplemented", f"unknown method {kind}")
     context = "".join(f' {name}="{"***" if name == TOKENS else value}"'
-                      for name, value in (body.get("volume_context") or {}).items())  # fmt: skip
+                      for name, value in (body.get("volume_context") or {}).items())
     secrets = f' secrets="{",".join(body["secrets"])}"' if body.get("secrets") else ""
     process.log(f'"{kind}" volume="{body.get("volume_id") or body.get("name")}"{context}{secrets}')
     await sleep(took_ns + process.random.below(took_ns // 4))

@@ -82,7 +82,7 @@ class Modifier(Controller):
             key, observed=localized("the claim names the class {name}", "클레임의 클래스가 {name}임", name=wanted),
             difference=localized("its volume has other settings", "볼륨의 설정이 다름"),
             actions=[localized("changed {volume}", "{volume} 변경", volume=name)],
-        )  # fmt: skip
+        )
         spec = {**volume["spec"], "volumeAttributesClassName": wanted}
         await self.api.update(PERSISTENTVOLUMES, {**volume, "spec": spec})
         claim = await self._write(claim, modifyVolumeStatus=None, currentVolumeAttributesClassName=wanted)

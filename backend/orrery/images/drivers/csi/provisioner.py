@@ -203,20 +203,20 @@ class Provisioner(Controller):
         other = self._claims.cache.get(namespace_of(claim), name)
         if other is None:
             raise LookupError(f'error getting PVC {name} (namespace "{namespace_of(claim)}") from api server: '
-                              f'persistentvolumeclaim "{name}" not found')  # fmt: skip
+                              f'persistentvolumeclaim "{name}" not found')
         if (phase := dig(other, "status", "phase")) != "Bound":
             raise LookupError(f"the PVC DataSource {name} must have a status of Bound.  Got {phase}")
         wanted, least = (quantity.units(requested_by(each)) for each in (claim, other))
         if wanted < least:
             raise LookupError("error, new PVC request must be greater than or equal in size to the specified PVC data "
-                              f"source, requested {wanted} but source is {least}")  # fmt: skip
+                              f"source, requested {wanted} but source is {least}")
         volume = self._volumes.cache.get("", volume_name_of(other))
         if csi_of(volume).get("driver") != self.driver:
             raise LookupError("claim in dataSource not bound or invalid")
         mode, old_mode = (dig(each, "spec", "volumeMode") for each in (claim, volume))
         if mode != old_mode:
             raise LookupError("the source PVC and destination PVCs must have the same volume mode for cloning.  "
-                              f'Source is {old_mode}, but new PVC requested {mode}')  # fmt: skip
+                              f'Source is {old_mode}, but new PVC requested {mode}')
         return str(csi_of(volume)["volumeHandle"])
 
     async def _snapshot_of(self, claim: Document, name: str) -> str:
@@ -251,7 +251,7 @@ class Provisioner(Controller):
             "name": name, "capacity_range": {"required_bytes": size_bytes}, **where,
             **({} if source is None else {"volume_content_source": source}),
             **({} if chosen is None else {"mutable_parameters": chosen.get("parameters") or {}}),
-        })  # fmt: skip
+        })
         return str(answer["volume"]["volume_id"])
 
     async def _attributes(self, claim: Document) -> Document | None:
@@ -274,7 +274,7 @@ class Provisioner(Controller):
                 difference=localized("none can be made for {node}", "{node}에서 쓸 볼륨을 만들 수 없음", node=node),
                 actions=[localized("removed the selected node, so that the scheduler chooses again",
                                    "스케줄러가 다시 고르도록 선택된 노드를 지움")],
-            )  # fmt: skip
+            )
 
     def _volume(
         self, name: str, handle: str, claim: Document, storage_class: Document, tie: tuple[str, str] | None
@@ -294,7 +294,7 @@ class Provisioner(Controller):
                 "driver": self.driver, "volumeHandle": handle,
                 "volumeAttributes": {"storage.kubernetes.io/csiProvisionerIdentity": self.component},
             },
-        }  # fmt: skip
+        }
         provisioner, parameters = str(storage_class["provisioner"]), in_tree_parameters(storage_class)
         fs_type = dig(storage_class, "parameters", FS_TYPE) or parameters.get("fstype") or self.fs_type
         if fs_type and made["volumeMode"] != "Block":
@@ -327,7 +327,7 @@ class Provisioner(Controller):
         keeps = dig(volume, "spec", "persistentVolumeReclaimPolicy") != "Delete"
         attachments = self._attachments.cache.list()
         node = next((dig(each, "spec", "nodeName") for each in attachments
-                     if dig(each, "spec", "source", "persistentVolumeName") == key), None)  # fmt: skip
+                     if dig(each, "spec", "source", "persistentVolumeName") == key), None)
         if node is not None and not keeps:  # a driver may not delete a volume that is still attached
             message = f"persistentvolume {key} is still attached to node {node}"
             self.recorder.event(volume, "Warning", "VolumeFailedDelete", message)
@@ -347,6 +347,6 @@ class Provisioner(Controller):
                 key, observed=localized("the volume is being deleted", "볼륨 삭제 중"),
                 difference=localized("its finalizer is no longer needed", "파이널라이저가 더는 필요 없음"),
                 actions=[reports.REMOVED_FINALIZER],
-            )  # fmt: skip
+            )
             left = [each for each in there if each != FINALIZER]
             await self.api.update(PERSISTENTVOLUMES, {**volume, "metadata": {**meta(volume), "finalizers": left}})

@@ -101,7 +101,7 @@ class SnapshotController(Controller):
         self._volumes = self.informers.of(PERSISTENTVOLUMES)
         self._snapshots.add_handlers(self.enqueue, lambda _, new: self.enqueue(new))
         self._contents.add_handlers(self._content_changed, lambda _, new: self._content_changed(new),
-                                    self._content_changed)  # fmt: skip
+                                    self._content_changed)
 
     def _content_changed(self, content: Document) -> None:
         if not has_one_source(content) and not is_deleting(content):
@@ -137,7 +137,7 @@ class SnapshotController(Controller):
     def _is_read(self, claim: Document) -> bool:
         """Whether a snapshot of the claim is still being taken."""
         return any(_claim_name(one) == name_of(claim) and not _is_ready(one) and not is_deleting(one)
-                   for one in self._snapshots.cache.list(namespace_of(claim)))  # fmt: skip
+                   for one in self._snapshots.cache.list(namespace_of(claim)))
 
     async def _advance(self, snapshot: Document, claim: Document | None) -> None:
         """The next step towards a snapshot that is ready. Raises _Refused."""
@@ -165,7 +165,7 @@ class SnapshotController(Controller):
             content = await self._bind(snapshot, content)
         with _if_denied(lambda error: _refuse(
             "SnapshotStatusUpdateFailed", f"Snapshot status update failed, {_not_updated(snapshot, error)}"
-        )):  # fmt: skip
+        )):
             await self._report(snapshot, content)
 
     def _finalizers_failed(self, snapshot: Document, why: str) -> None:
@@ -175,7 +175,7 @@ class SnapshotController(Controller):
         reference = {**content["spec"]["volumeSnapshotRef"], "uid": uid_of(snapshot)}
         chosen = dig(snapshot, "spec", "volumeSnapshotClassName")
         spec = {**content["spec"], "volumeSnapshotRef": reference,
-                **({"volumeSnapshotClassName": chosen} if chosen else {})}  # fmt: skip
+                **({"volumeSnapshotClassName": chosen} if chosen else {})}
         self.acted(
             key_of(snapshot),
             observed=localized("a content names this snapshot", "이 스냅샷을 가리키는 콘텐츠가 있음"),
@@ -200,7 +200,7 @@ class SnapshotController(Controller):
         except LookupError as error:
             problem = str(error.args[0])
         usual = [one for one in self._classes.cache.list()
-                 if annotations_of(one).get(DEFAULT_CLASS) == "true" and one.get("driver") == driver]  # fmt: skip
+                 if annotations_of(one).get(DEFAULT_CLASS) == "true" and one.get("driver") == driver]
         if problem or len(usual) != 1:
             many = f"{len(usual)} default snapshot classes were found"
             why = problem or (many if usual else "cannot find default snapshot class")
@@ -209,7 +209,7 @@ class SnapshotController(Controller):
             key_of(snapshot), observed=localized("the snapshot names no class", "스냅샷에 클래스가 없음"),
             difference=reports.ONE_IS_NEEDED,
             actions=[localized("chose the default, {name}", "기본 클래스 {name} 선택", name=name_of(usual[0]))],
-        )  # fmt: skip
+        )
         spec = {**snapshot["spec"], "volumeSnapshotClassName": name_of(usual[0])}
         return await self.api.update(VOLUMESNAPSHOTS, {**snapshot, "spec": spec})
 
@@ -250,7 +250,7 @@ class SnapshotController(Controller):
         failed = "Failed to create snapshot content with error"
         if claim is None or is_deleting(claim):
             why = "cannot get claim from snapshot" if claim is None else \
-                "cannot add finalizer on claim because it is being deleted"  # fmt: skip
+                "cannot add finalizer on claim because it is being deleted"
             named = name_of(snapshot) if claim is None else name_of(claim)
             message = f"{failed} snapshot controller failed to update {named} on API server: {why}"
             raise _Refused("SnapshotContentCreationFailed", message)
@@ -269,7 +269,7 @@ class SnapshotController(Controller):
             "apiVersion": VOLUMESNAPSHOTS.api_version, "kind": "VolumeSnapshot", "namespace": namespace_of(snapshot),
             "name": name_of(snapshot), "uid": uid_of(snapshot),
             "resourceVersion": meta(snapshot).get("resourceVersion", ""),
-        }  # fmt: skip
+        }
         try:
             content = await self.api.create(VOLUMESNAPSHOTCONTENTS, {
                 "apiVersion": VOLUMESNAPSHOTCONTENTS.api_version, "kind": "VolumeSnapshotContent",
@@ -279,7 +279,7 @@ class SnapshotController(Controller):
                     "source": {"volumeHandle": volume["spec"]["csi"]["volumeHandle"]},
                     "sourceVolumeMode": volume["spec"].get("volumeMode", "Filesystem"),
                 },
-            })  # fmt: skip
+            })
         except StatusError as error:
             if error.reason == "AlreadyExists":
                 return await self.api.get(VOLUMESNAPSHOTCONTENTS, name)
@@ -303,7 +303,7 @@ class SnapshotController(Controller):
             **({"restoreSize": quantity.format_bytes(known["restoreSize"])} if known.get("restoreSize") else {}),
             **({"creationTime": format_time(known["creationTime"])} if "creationTime" in known else {}),
             **({"error": known["error"]} if known.get("error") else {}),
-        }  # fmt: skip
+        }
         if status == before:
             return
         await self.api.update(VOLUMESNAPSHOTS, {**snapshot, "status": status}, "status")
@@ -328,7 +328,7 @@ class SnapshotController(Controller):
         self.acted(
             key_of(snapshot), observed=localized("the snapshot is being deleted", "스냅샷 삭제 중"),
             difference=localized("its content is still there", "콘텐츠가 남아 있음"), actions=[action],
-        )  # fmt: skip
+        )
 
     async def _delete(self, snapshot: Document) -> None:
         """Deletes the content if its policy says so, and then lets the snapshot go."""
@@ -377,7 +377,7 @@ class SnapshotController(Controller):
             difference=localized("a snapshot depends on it", "스냅샷에 필요함") if more
             else localized("no snapshot depends on it any more", "더는 스냅샷에 필요하지 않음"),
             actions=[localized("added a finalizer", "파이널라이저 추가") if more else reports.REMOVED_FINALIZER],
-        )  # fmt: skip
+        )
         return await self.api.update(kind, {**obj, "metadata": {**meta(obj), "finalizers": after}})
 
 

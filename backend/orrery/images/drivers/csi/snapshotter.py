@@ -60,7 +60,7 @@ class Snapshotter(Controller):
                     key, observed=localized("the content is being deleted", "콘텐츠가 삭제되는 중"),
                     difference=localized("its snapshot must be deleted too", "스냅샷도 삭제해야 함"),
                     actions=[localized("asked the driver to delete the snapshot", "드라이버에 스냅샷 삭제 요청")],
-                )  # fmt: skip
+                )
                 try:
                     await self.ask("DeleteSnapshot", {"snapshot_id": handle})
                 except RpcError:
@@ -90,10 +90,10 @@ class Snapshotter(Controller):
                 self.ask("ListSnapshots", {"snapshot_id": given}) if given else self.ask("CreateSnapshot", {
                     "source_volume_id": source, "name": name_of(content).replace("snapcontent-", "snapshot-"),
                 })
-            )  # fmt: skip
+            )
         except RpcError as error:
             message = f"Failed to check and update snapshot content: failed to list snapshot: {error}" if given else \
-                f'Failed to create snapshot: failed to take snapshot of the volume {source}: "{error}"'  # fmt: skip
+                f'Failed to create snapshot: failed to take snapshot of the volume {source}: "{error}"'
             reason = "SnapshotContentCheckandUpdateFailed" if given else "SnapshotCreationFailed"
             await self._fail(content, reason, message)
             raise

@@ -94,7 +94,7 @@ class _Driver:
             "apiVersion": RESOURCESLICES.api_version, "kind": RESOURCESLICES.kind,
             "metadata": {"generateName": f"{self._node}-{self._driver}-", "ownerReferences": [owner]},
             "spec": {"driver": self._driver, "nodeName": self._node, "pool": pool, "devices": devices},
-        })  # fmt: skip
+        })
 
     def _device(self, name: str) -> dict[str, Any]:
         device: dict[str, Any] = {
@@ -157,15 +157,15 @@ class _Driver:
             described.setdefault(request, []).append({
                 "driver": self._driver, "pool": result["pool"], "name": name,
                 "attributes": self._device(name)["attributes"],
-            })  # fmt: skip
+            })
             files[own] = metadata_text(claim, result["request"], described[request])
             files[device_file(self._kind, unique)] = description(
                 self._kind, unique, {variable: name}, [f"/dev/{name}"],
                 {container_path(claim, request, self._driver): own},
-            )  # fmt: skip
+            )
             prepared.append({
                 "requests": [request], "pool": result["pool"], "device": name, "cdi": [f"{self._kind}={unique}"],
-            })  # fmt: skip
+            })
         self._process.log(f'"Prepared claim" claim="{key_of(claim)}" devices={[each["device"] for each in prepared]}')
         return {"devices": prepared}
 

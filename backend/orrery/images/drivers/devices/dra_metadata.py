@@ -34,5 +34,5 @@ def metadata_text(claim: Object, request: str, devices: Sequence[Object]) -> str
         "kind": "DeviceMetadata", "apiVersion": "metadata.resource.k8s.io/v1beta1",
         "metadata": {"name": name_of(claim), "namespace": namespace_of(claim), "uid": uid_of(claim), "generation": 1},
         **({"podClaimName": entry} if entry else {}), "requests": [{"name": request, "devices": devices}],
-    }  # fmt: skip
+    }
     return orjson.dumps(document, option=orjson.OPT_INDENT_2 | orjson.OPT_APPEND_NEWLINE).decode()

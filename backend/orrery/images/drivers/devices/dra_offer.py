@@ -47,7 +47,7 @@ def with_arguments(offer: DeviceOffer, launch: Launch) -> DeviceOffer:
     attributes: dict[str, Attribute] = {
         "model": {"string": launch.flag("model") or "orrery-80"}, "driverVersion": {"version": _VERSION},
         **{name: _attribute(value) for name, value in _pairs(launch, "attributes").items()},
-    }  # fmt: skip
+    }
     capacity = {"memory": launch.flag("memory") or "80Gi", **_pairs(launch, "capacity")}
     for name, amount in capacity.items():
         if not quantity.is_valid(amount):
@@ -55,7 +55,7 @@ def with_arguments(offer: DeviceOffer, launch: Launch) -> DeviceOffer:
     return replace(
         offer, driver=launch.flag("driver") or offer.driver, amount=int(count), attributes=attributes,
         capacity={name: quantity.stored(amount) for name, amount in capacity.items()},
-    )  # fmt: skip
+    )
 
 
 def _pairs(launch: Launch, flag: str) -> dict[str, str]:

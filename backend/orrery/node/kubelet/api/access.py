@@ -12,7 +12,7 @@ _SUBRESOURCES = {
     "stats": ["stats"], "metrics": ["metrics"], "logs": ["log"], "checkpoint": ["checkpoint"],
     "pods": ["pods", "proxy"], "runningpods": ["pods", "proxy"], "healthz": ["healthz", "proxy"],
     "configz": ["configz", "proxy"],
-}  # fmt: skip
+}
 _NOBODY = ApiResponse(401, "Unauthorized")
 
 

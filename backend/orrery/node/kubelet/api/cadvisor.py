@@ -51,7 +51,7 @@ def container_metrics(pods: Iterable[PodUse], now_ns: int, hardware: Hardware) -
         ("machine_cpu_cores", "gauge", "Number of logical CPU cores.", [({}, str(hardware.cpus))]),
         ("machine_memory_bytes", "gauge", "Amount of memory installed on the machine.",
          [({}, str(hardware.memory_bytes))]),
-    ]  # fmt: skip
+    ]
 
 
 def _labels(pod: PodUse, container: ContainerUse) -> Labels:

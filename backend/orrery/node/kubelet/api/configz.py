@@ -14,7 +14,7 @@ VERIFY, NEVER_VERIFY = "NeverVerifyPreloadedImages", "NeverVerify"
 GATES = {
     "ContainerStopSignals": "stop_signals", "CPUManagerPolicyAlphaOptions": "managers.alpha_options",
     "PodLevelResourceManagers": "managers.pod_level",
-}  # fmt: skip
+}
 """The feature gates that have an effect, all off by default, and their fields of ``KubeletConfig``."""
 
 
@@ -29,7 +29,7 @@ def written_configuration(config: KubeletConfig) -> dict[str, Any]:
         "shutdownGracePeriodCriticalPods": config.critical_ns, "syncFrequency": config.sync_interval_ns,
         "runtimeRequestTimeout": config.runtime_timeout_ns, "containerLogMonitorInterval": config.log_check_ns,
         "cpuManagerReconcilePeriod": managers.reconcile_ns,
-    }  # fmt: skip
+    }
     optional = {
         "allowedUnsafeSysctls": list(config.unsafe_sysctls), "evictionSoft": dict(config.eviction_soft),
         "evictionSoftGracePeriod": {name: go_duration(span_ns) for name, span_ns in config.eviction_soft_ns.items()},
@@ -47,7 +47,7 @@ def written_configuration(config: KubeletConfig) -> dict[str, Any]:
             {"priority": priority, "shutdownGracePeriodSeconds": span_ns // SECOND}
             for priority, span_ns in config.shutdown_periods
         ],
-    }  # fmt: skip
+    }
     return {
         "kind": "KubeletConfiguration", "apiVersion": "kubelet.config.k8s.io/v1beta1",
         "clusterDNS": [config.dns.server], "clusterDomain": config.dns.domain, "maxPods": config.pods_most,
@@ -67,4 +67,4 @@ def written_configuration(config: KubeletConfig) -> dict[str, Any]:
                           "webhook": {"cacheAuthorizedTTL": allowed, "cacheUnauthorizedTTL": denied}},
         **{name: go_duration(span_ns) for name, span_ns in spans.items()},
         **{name: value for name, value in optional.items() if value},
-    }  # fmt: skip
+    }

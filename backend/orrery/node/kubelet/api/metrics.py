@@ -16,7 +16,7 @@ from orrery.node.kubelet.volumes.folders import VolumeUse
 
 _STATES = {CREATED: "created", EXITED: "exited", RUNNING: "running"}
 _STARTUP_S = (0.5, 1, 2, 3, 4, 5, 6, 8, 10, 20, 30, 45, 60, 120, 180, 240, 300, 360, 480, 600, 900, 1200, 1800, 2700,
-              3600)  # fmt: skip
+              3600)
 _VOLUME = "kubelet_volume_stats_"
 
 
@@ -39,7 +39,7 @@ class KubeletMetrics:
             "kubelet_image_garbage_collected_total",
             "Total number of images garbage collected by the kubelet, whether through disk usage or image age.",
             "reason",
-        )  # fmt: skip
+        )
         self.renew_errors = metrics.counter(
             "kubelet_certificate_manager_client_expiration_renew_errors", "Counter of certificate renewal errors."
         )
@@ -47,26 +47,26 @@ class KubeletMetrics:
             "kubelet_pod_worker_duration_seconds",
             "Duration in seconds to sync a single pod. Broken down by operation type: create, update, or sync",
             "operation_type", bounds=DEFAULT_BOUNDS,
-        )  # fmt: skip
+        )
         self.starts = metrics.histogram(
             "kubelet_pod_start_duration_seconds",
             "Duration in seconds from kubelet seeing a pod for the first time to the pod starting to run",
             bounds=_STARTUP_S,
-        )  # fmt: skip
+        )
         self.total_starts = metrics.histogram(
             "kubelet_pod_start_total_duration_seconds",
             "Duration in seconds to start a pod since creation, including time to pull images and run init containers, "
             "measured from pod creation timestamp to when all its containers are reported as started and observed via "
             "watch", bounds=_STARTUP_S,
-        )  # fmt: skip
+        )
         metrics.gauge("kubelet_node_name", "The node's name. The count is always 1.", "node",
-                      read=lambda: {(node,): 1})  # fmt: skip
+                      read=lambda: {(node,): 1})
         metrics.gauge(
             "kubelet_certificate_manager_client_ttl_seconds",
             "Gauge of the TTL (time-to-live) of the Kubelet's client certificate. The value is in seconds until "
             "certificate expiry (negative if already expired). If client certificate is invalid or unused, the value "
             "will be +INF.", read=lambda: _certificate_ttl(process, api),
-        )  # fmt: skip
+        )
         _add_runtime(metrics, runtime, process)
         for name, help_text, value in _VOLUMES:
             metrics.gauge(
@@ -98,12 +98,12 @@ def _add_runtime(metrics: Metrics, runtime: Runtime, process: Process) -> None:
         return {(): runtime.calls.get("RunPodSandbox", 0) - runtime.failures.get("RunPodSandbox", 0)}
 
     metrics.gauge("kubelet_running_pods", "Number of pods that have a running pod sandbox",
-                  read=lambda: {(): sum(pod.ready_sandbox is not None for pod in runtime.pods.values())})  # fmt: skip
+                  read=lambda: {(): sum(pod.ready_sandbox is not None for pod in runtime.pods.values())})
     metrics.gauge("kubelet_running_containers", "Number of containers currently running",
-                  "container_state", read=lambda: _containers(runtime))  # fmt: skip
+                  "container_state", read=lambda: _containers(runtime))
     metrics.gauge("kubelet_started_pods_total", "Cumulative number of pods started", kind="counter", read=started)
     metrics.gauge("kubelet_started_pods_errors_total", "Cumulative number of errors when starting pods", kind="counter",
-                  read=lambda: {(): runtime.failures.get("RunPodSandbox", 0)})  # fmt: skip
+                  read=lambda: {(): runtime.failures.get("RunPodSandbox", 0)})
     for name, help_text, calls in (
         ("kubelet_runtime_operations_total", "runtime operations", runtime.calls),
         ("kubelet_runtime_operations_errors_total", "runtime operation errors", runtime.failures),
@@ -120,7 +120,7 @@ def _add_runtime(metrics: Metrics, runtime: Runtime, process: Process) -> None:
          runtime.relists, ()),
         ("kubelet_pleg_relist_interval_seconds", "Interval in seconds between relisting in PLEG.",
          runtime.relist_intervals, ()),
-    )  # fmt: skip
+    )
     for name, help_text, histogram, labels in durations:
         metrics.show(name, help_text, histogram, *labels)
     metrics.gauge(
@@ -128,7 +128,7 @@ def _add_runtime(metrics: Metrics, runtime: Runtime, process: Process) -> None:
         read=lambda: {} if runtime.relisted_ns is None else {
             (): (process.wall_ns() - process.now_ns + runtime.relisted_ns) / SECOND
         },
-    )  # fmt: skip
+    )
 
 
 def _by_operation(calls: Mapping[str, int]) -> Mapping[Labels, float]:

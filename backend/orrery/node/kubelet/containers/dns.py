@@ -71,10 +71,10 @@ def omissions(pod: Pod, cluster: ClusterDns) -> list[str]:
     found = []
     if len(servers) > MAX_SERVERS:
         found.append("Nameserver limits were exceeded, some nameservers have been omitted, the applied nameserver line "
-                     f"is: {' '.join(servers[:MAX_SERVERS])}")  # fmt: skip
+                     f"is: {' '.join(servers[:MAX_SERVERS])}")
     if len(searches) > MAX_SEARCHES:
         found.append("Search Line limits were exceeded, some search paths have been omitted, the applied search line "
-                     f"is: {' '.join(searches[:MAX_SEARCHES])}")  # fmt: skip
+                     f"is: {' '.join(searches[:MAX_SEARCHES])}")
     return found
 
 

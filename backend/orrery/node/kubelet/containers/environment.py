@@ -70,7 +70,7 @@ def field_value(pod: Pod, path: str, ips: Mapping[str, str]) -> str:
         "spec.serviceAccountName": lambda: str(spec.get("serviceAccountName") or ""),
         "status.podIP": lambda: ips["podIP"].partition(",")[0], "status.podIPs": lambda: ips["podIP"],
         "status.hostIP": lambda: ips["hostIP"].partition(",")[0], "status.hostIPs": lambda: ips["hostIP"],
-    }  # fmt: skip
+    }
     if path not in values:
         raise NoEnvironment(f"unsupported fieldPath: {path}")
     return values[path]()

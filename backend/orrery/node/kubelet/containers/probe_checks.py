@@ -161,7 +161,7 @@ class ProbeChecks:
             host=headers.get("host") or with_port(ip, port),
             agent=headers.get("user-agent", f"{program}/{self._release}"),
             headers=further_headers(headers), secure=http.get("scheme") == "HTTPS",
-        )  # fmt: skip
+        )
 
     def _servers(self, pod: Pod, target: str) -> list[Running]:
         """The containers at an address on this machine, or those of the Pod. Probes come from the node, so that
@@ -237,7 +237,7 @@ class ProbeChecks:
             reply = await self._runtime.call(
                 "ExecSync", quiet=True, timeout_ns=limit_ns + _SLACK_NS, container_id=status.id, command=command,
                 timeout_s=limit_ns // SECOND,
-            )  # fmt: skip
+            )
         except RpcError as error:
             is_late = isinstance(error, RpcFailure) and error.code == "DeadlineExceeded"
             if not is_late and not isinstance(error, DeadlineExceeded):
@@ -269,7 +269,7 @@ def _redirected(http: Mapping[str, Any], ip: str, port: int, location: str) -> d
     return {
         "scheme": url.scheme.upper(), "port": port, "path": f"{url.path}?{url.query}" if url.query else url.path,
         "httpHeaders": [each for each in http.get("httpHeaders") or () if each["name"].lower() != dropped],
-    }  # fmt: skip
+    }
 
 
 def _unknown_port(socket: Mapping[str, Any]) -> str:

@@ -51,7 +51,7 @@ class Prober:
             "prober_probe_total",
             "Cumulative number of a liveness, readiness or startup probe for a container by result.",
             "container", "namespace", "pod", "pod_uid", "probe_type", "result",
-        )  # fmt: skip
+        )
         self._unready: dict[str, Event] = {}  # by container: its readiness probe waits for the next period
 
     def follow(self, pod: Pod, containers: list[Container], *, stopping: bool = False) -> None:
@@ -138,7 +138,7 @@ class Prober:
                 self._results.add(
                     str(container["name"]), namespace_of(pod), name_of(pod), uid_of(pod), probe.capitalize(),
                     "successful" if answer.success else "failed",
-                )  # fmt: skip
+                )
                 run = run + 1 if answer.success == last else 1
                 last = answer.success
                 needed = int(spec.get("successThreshold" if last else "failureThreshold") or (1 if last else 3))
@@ -174,7 +174,7 @@ class Prober:
                 pod=key_of(pod), uid=uid, container=str(container["name"]), probe=probe, success=answer.success,
                 output=answer.output,
             )
-        )  # fmt: skip
+        )
         self._on_change(uid)
 
     def _has_started(self, container: Container, status: ContainerStatus) -> bool:

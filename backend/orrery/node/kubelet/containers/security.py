@@ -37,7 +37,7 @@ def security_of(
         "windows_user": dig(own, *_WINDOWS_USER, default="") or dig(whole, *_WINDOWS_USER, default=""),
         "processes": _process_namespace(pod),
         "sysctls": sysctls_of(pod),
-    }  # fmt: skip
+    }
 
 
 def sysctls_of(pod: Pod) -> tuple[tuple[str, str], ...]:

@@ -167,7 +167,7 @@ class Starter:
         raise NotStarted(
             "CrashLoopBackOff", f"back-off {span} restarting failed container={name} pod={title}",
             self._process.now_ns + until_ns - now_ns,
-        )  # fmt: skip
+        )
 
     # -- image
 
@@ -233,7 +233,7 @@ class Starter:
             pod, container, "Normal", "Pulled",
             f'Successfully pulled image "{image}" in {took} ({waited} including waiting). '
             f"Image size: {pulled.size_bytes} bytes.",
-        )  # fmt: skip
+        )
 
     def _no_secrets(self, pod: Pod, names: str) -> None:
         message = (
@@ -304,7 +304,7 @@ class Starter:
                 tty=bool(container.get("tty")), target=str(container.get("targetContainerName") or ""),
                 log_limits=(self._config.log_bytes, self._config.log_files, self._config.log_check_ns),
                 cdi_devices=self._claims.devices_of(pod, container), **(signal if self._config.stop_signals else {}),
-            )  # fmt: skip
+            )
         except RpcError as error:
             self._record(pod, container, "Warning", "Failed", f"Error: {_error_text(error)}")
             raise NotStarted("CreateContainerError", _error_text(error)) from None

@@ -25,7 +25,7 @@ _REFERENCES = {
     **dict.fromkeys(("persistentVolumeClaim", "ephemeral"), "persistentvolumeclaims"),
     "csi": "csidrivers", "resourceClaims": "resourceclaims", "clusterTrustBundle": "clustertrustbundles",
     "podCertificate": "podcertificates",
-}  # fmt: skip
+}
 """By field of a spec: the objects of the API server that it names."""
 _FREE_KEYS = ("nodeSelector", "matchLabels", "options")  # maps whose keys are not fields
 
@@ -49,7 +49,7 @@ def static_pod(text: bytes, path: str, node_name: str) -> Document:
             "annotations": {**annotations_of(written), HASH: uid, SOURCE: "file"},
         },
         "spec": {**spec, "nodeName": node_name, "tolerations": [*(spec.get("tolerations") or ()), TOLERATION]},
-    }))  # fmt: skip
+    }))
     if causes := validate_create(PODS, pod):
         raise BadManifest(f"invalid pod: [{' '.join(map(str, causes))}]")
     if referenced := next(_references(pod["spec"]), ""):

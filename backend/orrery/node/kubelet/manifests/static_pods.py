@@ -144,7 +144,7 @@ def _probes(paths: ProbePaths) -> Document:
             "failureThreshold": failures, "timeoutSeconds": PROBE_TIMEOUT_S, **periods,
         }
         for kind, (path, periods, failures) in limits.items() if path
-    }  # fmt: skip
+    }
 
 
 def _volume_type(path: str) -> str:

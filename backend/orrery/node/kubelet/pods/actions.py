@@ -126,7 +126,7 @@ def _has_failed(pod: Pod, container: Container, status: ContainerStatus | None) 
     return (
         status is not None and status.state == EXITED and status.exit_code != 0
         and not restarts_after(pod, container, status.exit_code)
-    )  # fmt: skip
+    )
 
 
 def _keep_running(sidecar: Container, status: ContainerStatus | None, verdicts: Verdicts, actions: PodActions) -> None:

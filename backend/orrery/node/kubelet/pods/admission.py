@@ -45,13 +45,13 @@ def refusal(pod: Pod, demand: Demand, others: Iterable[tuple[Pod, Demand]], node
     there, system = [*others], labels_of(node).get(OS_LABEL)
     if system and labels_of(pod).get(OS_LABEL, system) != system:
         return _rejected("PodOSSelectorNodeLabelDoesNotMatch",
-                         f"Failed to admit pod as the `{OS_LABEL}` label doesn't match node label")  # fmt: skip
+                         f"Failed to admit pod as the `{OS_LABEL}` label doesn't match node label")
     if system and dig(pod, "spec", "os", "name", default=system) != system:
         return _rejected("PodOSNotSupported", "Failed to admit pod as the OS field doesn't match node OS")
     is_strict = dig(pod, "spec", "securityContext", "supplementalGroupsPolicy") == "Strict"
     if is_strict and not dig(node, "status", "features", "supplementalGroupsPolicy"):
         return _rejected("SupplementalGroupsPolicyNotSupported",
-                         "SupplementalGroupsPolicy=Strict is not supported in this node")  # fmt: skip
+                         "SupplementalGroupsPolicy=Strict is not supported in this node")
     demand = _without_claimed(pod, demand)
     shortage = _shortage(demand, [each for _, each in there], dig(node, "status", "allocatable", default={}))
     unfit = (
@@ -63,7 +63,7 @@ def refusal(pod: Pod, demand: Demand, others: Iterable[tuple[Pod, Demand]], node
         if _has_port_conflict(pod, [each for each, _ in there]) else
         _predicate("TaintToleration", "node(s) had taints that the pod didn't tolerate")
         if _is_repelled(pod, node) else None
-    )  # fmt: skip
+    )
     return (unfit or shortage) if is_critical(pod) else (shortage or unfit)  # no room is made for a Pod that is unfit
 
 
@@ -91,7 +91,7 @@ def sysctl_refusal(pod: Pod, unsafe: Iterable[str]) -> Ending | None:
     for each in dig(spec, "securityContext", "sysctls", default=()):
         name, namespace = sysctls.dotted(each["name"]), sysctls.linux_namespace(each["name"])
         of_host = {sysctls.NET: spec.get("hostNetwork"), sysctls.IPC: spec.get("hostIPC"),
-                   sysctls.USER: spec.get("hostUsers") is not False}  # fmt: skip
+                   sysctls.USER: spec.get("hostUsers") is not False}
         if name not in sysctls.SAFE and not any(sysctls.matches(name, pattern) for pattern in unsafe):
             return _rejected("SysctlForbidden", f'forbidden sysctl: "{name}" not allowlisted')
         if of_host.get(namespace):
@@ -172,7 +172,7 @@ def port_mappings(pod: Pod) -> dict[str, int]:
     return {
         f"{canonical(_host_ip(port))}:{port['hostPort']}/{port.get('protocol') or 'TCP'}": int(port["containerPort"])
         for port in ports if port.get("hostPort")
-    }  # fmt: skip
+    }
 
 
 def _host_ports(pod: Pod) -> list[tuple[str, int, str]]:

@@ -10,17 +10,17 @@ Status = dict[str, Any]
 _LOST = {
     "exitCode": 137, "reason": "ContainerStatusUnknown",
     "message": "The container could not be located when the pod was terminated",
-}  # fmt: skip
+}
 _VANISHED = {
     **_LOST, "message": "The container could not be located when the pod was deleted.  The container used to be Running"
-}  # fmt: skip
+}
 RESTARTING_ALL = "RestartingAllContainers"
 _REMOVED = {"reason": RESTARTING_ALL, "message": "The container is removed because RestartAllContainers in place"}
 ASSUMED_DONE = {
     "exitCode": 0, "reason": "Completed",
     "message": "Unable to get init container status from container runtime and pod has been initialized, treat it as "
     "exited normally",
-}  # fmt: skip
+}
 
 
 def without_container(reported: Status, waiting: Status, *, restarting: bool, deleting: bool) -> Status:

@@ -41,7 +41,7 @@ DISRUPTION = "DisruptionTarget"
 CONDITIONS = (
     "PodReadyToStartContainers", "Initialized", "Ready", "ContainersReady", "PodScheduled", DISRUPTION,
     "AllContainersRestarting",
-)  # fmt: skip
+)
 
 _MESSAGES_BYTES = 12 * 1024  # the termination messages of a Pod's containers share this much
 _by_name = itemgetter("name")
@@ -177,7 +177,7 @@ def _states(
     if latest.state == CREATED:
         state = {"waiting": _waiting(*blocked) if blocked else {}}
     elif (latest.state == EXITED and blocked and _starts_again(pod, container, latest)
-          and (latest.exit_code or not initial)):  # fmt: skip
+          and (latest.exit_code or not initial)):
         state, before = {"waiting": _waiting(*blocked)}, latest
     else:
         state = _state(pod, latest)
@@ -295,7 +295,7 @@ def _conditions(
         disruption = {"reason": around.ending.disruption, "message": around.ending.message}
         new.append({"type": DISRUPTION, "status": "True", **disruption})
     if any(rule.get("action") == ALL for c in (*init_containers(pod), *containers(pod))
-           for rule in c.get("restartPolicyRules") or ()):  # fmt: skip
+           for rule in c.get("restartPolicyRules") or ()):
         new.append({"type": "AllContainersRestarting", **_restarting(phase, around)})
     result: list[Status] = [*conditions_of(pod)]
     for condition in new:
@@ -346,7 +346,7 @@ def _initialization(pod: Pod, phase: str, inits: list[Status], mains: list[Statu
     if phase == "Succeeded":
         return {"type": "Initialized", "status": "True", "reason": "PodCompleted"}
     left = [s["name"] for c, s in zip(init_containers(pod), inits, strict=True)
-            if not s.get("started" if is_sidecar(c) else "ready")]  # fmt: skip
+            if not s.get("started" if is_sidecar(c) else "ready")]
     if not left or any("waiting" not in s["state"] for s in mains) or condition_is_true(pod, "Initialized"):
         return {"type": "Initialized", "status": "True"}
     return {

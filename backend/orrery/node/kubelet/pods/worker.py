@@ -336,7 +336,7 @@ class PodWorker:
                 attempt=attempt, host_network=bool(spec.get("hostNetwork")), port_mappings=ports,
                 user_namespace=spec.get("hostUsers") is False, sysctls=sysctls_of(self.pod),
                 runtime_handler=await handler_of(self._kubelet.api, self.pod),
-            )  # fmt: skip
+            )
         except RpcError as error:
             message = f"Failed to create pod sandbox: {described(error)}"
             self._kubelet.record(self.pod, None, "Warning", "FailedCreatePodSandBox", message)
@@ -389,7 +389,7 @@ class PodWorker:
             waiting=self._waiting, ending=self._ending, final=final, given=self.resize.outdated(runtime),
             resizing=self.resize.conditions(is_ending=self.state != SYNC), restarting=restarting, removed=removed,
             devices=self._devices_of,
-        )  # fmt: skip
+        )
         if self._ending is not None and not self._ending.admitted:
             status = rejected_status(self.pod, self._ending, around)
             self._kubelet.statuses.set(self.pod, status)

@@ -244,7 +244,7 @@ class NodeAgent:
         return node_status(
             self._config, process.host.ips, self._ids, images, self.pressure(),
             [*self._runtime.errors(), *self.errors()], known, process.timestamp(),
-        )  # fmt: skip
+        )
 
     def _record_changes(self, status: Document, *, cordoned: bool) -> None:
         """Records an event for each changed condition, and when the Node is cordoned or uncordoned."""

@@ -70,7 +70,7 @@ class ClientCertificate:
         process.emit(ClientCertificateLoaded(
             server=f"https://{server.host}:{server.port}", user=subject.common_name, groups=[*subject.organizations],
             expires_ns=process.now_ns + not_after_s * SECOND - process.wall_ns(), renewed=renewed,
-        ), follow=False)  # fmt: skip
+        ), follow=False)
 
     async def _request(self, subject: x509.CertificateSubject, key: p256.PrivateKey) -> str:
         """A new certificate for a new key. Raises TimeoutError if nobody signs it."""
@@ -82,7 +82,7 @@ class ClientCertificate:
                 "request": base64.b64encode(text.encode()).decode(), "signerName": KUBELET_CLIENT,
                 "usages": ["digital signature", "client auth"],
             },
-        })  # fmt: skip
+        })
         end_ns = self._process.now_ns + PATIENCE_NS
         while self._process.now_ns < end_ns:
             await sleep(SECOND)

@@ -29,7 +29,7 @@ _RUNTIME = {"recursiveReadOnlyMounts": True, "userNamespaces": True}
 _FEATURES: Document = {
     "features": {"supplementalGroupsPolicy": True},
     "runtimeHandlers": [{"features": _RUNTIME, "name": name} for name in ("", "runc", "runsc")],
-}  # fmt: skip
+}
 
 # The event for a changed condition, by its new status.
 NODE_EVENTS: dict[tuple[str, str], str] = {
@@ -150,7 +150,7 @@ def _conditions(
                 "type": kind, "status": status, "lastHeartbeatTime": now, "lastTransitionTime": since,
                 "reason": reason, "message": message,
             }
-        )  # fmt: skip
+        )
     return result
 
 

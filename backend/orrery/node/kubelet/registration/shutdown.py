@@ -67,7 +67,7 @@ class ShutdownManager:
         process.log('"Shutdown manager detected new shutdown event, isNodeShuttingDownNow"')
         self._kubelet.report_node()
         running = [(int(dig(each.pod, "spec", "priority", default=0) or 0), each)
-                   for each in workers if each.state == SYNC]  # fmt: skip
+                   for each in workers if each.state == SYNC]
         end_ns = process.now_ns + sum(period.span_ns for period in self._periods)
         for period, group in zip(self._periods, grouped(self._periods, running), strict=True):
             if group:

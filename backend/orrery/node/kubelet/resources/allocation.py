@@ -45,7 +45,7 @@ def reported_resources(pod: Pod) -> Allocation:
             kind: {name: quantity.subtract(whole[kind][name], overhead.get(name, "0"))
                    for name in wanted[WHOLE_POD][kind] if name in whole.get(kind, ())}
             for kind in _KINDS if kind in wanted[WHOLE_POD]
-        }  # fmt: skip
+        }
     return found
 
 
@@ -109,6 +109,6 @@ def _pod_level_statuses(spec: Document) -> tuple[Mapping[str, Any], Mapping[str,
         kind: kept for kind, amounts in every.items()
         if (kept := {name: text for name, text in amounts.items()
                      if name in OF_PODS or dig(spec, "resources", kind, name)})
-    }  # fmt: skip
+    }
     allocated = {"allocatedResources": every["requests"]} if "requests" in every else {}
     return {"resources": every, **allocated}, {"resources": running, **allocated}

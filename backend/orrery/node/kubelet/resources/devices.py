@@ -112,7 +112,7 @@ class DeviceManager:
         self._process.emit(DevicesChanged(devices=[
             (resource, device, healthy and resource in self._plugins, holders.get((resource, device), ""))
             for resource, devices in self._known.items() for device, healthy in devices.items()
-        ]), follow=False)  # fmt: skip
+        ]), follow=False)
 
     def _save(self) -> None:
         """Keeps who has which device, for the next kubelet."""
@@ -127,7 +127,7 @@ class DeviceManager:
         """Devices for a container: first those of its Pod's init containers, which have ended by now."""
         ended = [f"{uid_of(pod)}/{each['name']}" for each in init_containers(pod) if not is_sidecar(each)]
         taken = {device for holder, given in self._given.items() if holder not in ended
-                 for device in given.get(resource, ())}  # fmt: skip
+                 for device in given.get(resource, ())}
         earlier = [device for holder in ended for device in self._given.get(holder, {}).get(resource, ())]
         healthy = [device for device, works in self._known[resource].items() if works]
         free = [device for device in dict.fromkeys((*earlier, *healthy)) if device not in taken]

@@ -29,11 +29,11 @@ SIGNALS: Mapping[str, tuple[str, str]] = {
     "nodefs.inodesFree": ("DiskPressure", INODES),
     "imagefs.inodesFree": ("DiskPressure", INODES),
     "pid.available": ("PIDPressure", PIDS),
-}  # fmt: skip
+}
 DEFAULTS: Mapping[str, str] = {
     "memory.available": "100Mi", "nodefs.available": "10%", "nodefs.inodesFree": "5%", "imagefs.available": "15%",
     "imagefs.inodesFree": "5%",
-}  # fmt: skip
+}
 
 
 class Shortage(NamedTuple):
@@ -120,18 +120,18 @@ def event_annotations(resource: str, pod: Pod, use: PodUse | None) -> dict[str, 
     return whole | {
         "offending_containers": ",".join(name for name, _, _ in found),
         "offending_containers_usage": ",".join(used for _, used, _ in found), "starved_resource": resource,
-    }  # fmt: skip
+    }
 
 
 def _above_requests(resource: str, pod: Pod, use: PodUse) -> list[tuple[str, str, str]]:
     """Name, usage and request of each container that uses more than it requested. Ephemeral ones are not blamed."""
     requests = {c["name"]: str(dig(c, "resources", "requests", resource, default="0"))
-                for c in (*containers(pod), *init_containers(pod))}  # fmt: skip
+                for c in (*containers(pod), *init_containers(pod))}
     return [
         (each.name, _bytes(_used(each, resource)), requests[each.name]) for each in use.containers
         if resource in (MEMORY, STORAGE) and each.name in requests
         and _used(each, resource) > quantity.units(requests[each.name])
-    ]  # fmt: skip
+    ]
 
 
 def _bytes(amount: int) -> str:

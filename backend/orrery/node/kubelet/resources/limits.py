@@ -24,4 +24,4 @@ def limits_of(pod: Pod, container: Container, *, cpu_quota: bool) -> dict[str, A
         "cpu_milli": quantity.milli(own.get("cpu") or whole.get("cpu") or 0) if cpu_quota else 0,
         **({"pod_cpu_milli": quantity.milli(whole["cpu"])} if cpu_quota and "cpu" in whole else {}),
         **({"hugepage_limits": pages} if pages else {}),
-    }  # fmt: skip
+    }

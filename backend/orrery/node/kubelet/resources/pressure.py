@@ -93,7 +93,7 @@ class PressureManager:
         soft = shortages(config.eviction_soft, observed, self._minimums(is_soft=True))
         self._soft_ns = {each.signal: self._soft_ns.get(each.signal, now_ns) for each in soft}
         over = [each._replace(is_soft=True) for each in soft
-                if now_ns - self._soft_ns[each.signal] >= config.eviction_soft_ns[each.signal]]  # fmt: skip
+                if now_ns - self._soft_ns[each.signal] >= config.eviction_soft_ns[each.signal]]
         self._met = sorted([*hard, *over], key=lambda each: [*SIGNALS].index(each.signal))
         before, period_ns = self._seen_ns, config.eviction_transition_ns
         self._seen_ns = {kind: at_ns for kind, at_ns in before.items() if now_ns - at_ns < period_ns}
@@ -129,7 +129,7 @@ class PressureManager:
             "memory.available": (hardware.memory_bytes - machine.memory_bytes(), hardware.memory_bytes),
             "nodefs.available": disk, "imagefs.available": disk, "nodefs.inodesFree": inodes,
             "imagefs.inodesFree": inodes, "pid.available": (hardware.pids - machine.process_count(), hardware.pids),
-        }  # fmt: skip
+        }
 
     # -- relieving
 

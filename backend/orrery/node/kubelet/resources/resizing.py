@@ -78,7 +78,7 @@ class ContainerResizer:
             worker for worker in self._kubelet.workers.values()
             if (worker.resize.pending or worker.resize.wanted != worker.resize.allocated)
             and worker.admitted and worker.state == SYNC
-        ]  # fmt: skip
+        ]
         for worker in sorted(waiting, key=_urgency):
             before = worker.resize.pending, worker.resize.in_progress
             self._allocate(worker)
@@ -103,7 +103,7 @@ class ContainerResizer:
             self._record(pod, reason, generation, message)
         state.pending = (before or self._condition(PENDING, generation)) | {
             "reason": reason, "message": message, "observedGeneration": generation,
-        }  # fmt: skip
+        }
 
     def _condition(self, kind: str, generation: int) -> Condition:
         now = self._kubelet.process.timestamp()
@@ -131,7 +131,7 @@ class ContainerResizer:
             if all(kill.container.id != status.id for kill in actions.kill) and any(
                 amounts_of(given, status.name, resource) != amounts_of(worker.resize.current, status.name, resource)
                 for resource, policy in policies.items() if policy == "RestartContainer"
-            ):  # fmt: skip
+            ):
                 actions.kill.append(ContainerKill(status, f"Container {status.name} resize requires restart"))
                 actions.start.append(status.name)
 
@@ -212,7 +212,7 @@ def _urgency(worker: PodWorker) -> tuple[bool, int, bool, bool, str]:
         any(wanted.get(name, 0) > worker.demand.get(name, 0) for name in ("cpu", "memory")),
         -int(dig(pod, "spec", "priority", default=0)), qos_class(pod) != "Guaranteed",
         not pending, pending.get("lastTransitionTime", ""),
-    )  # fmt: skip
+    )
 
 
 def _is_too_low(before: int, after: int, used: int) -> bool:

@@ -94,7 +94,7 @@ class ResourceClaims:
             (driver, f"{device['pool']}/{device['device']}"): next(iter(claim["pods"]), "")
             for claim in self._claims.values() for driver, devices in claim["drivers"].items()
             for device in devices or ()
-        }  # fmt: skip
+        }
         health = {(driver, name): works for driver, known in self._health.items() for name, works in known.items()}
         found = [
             (driver, name.rpartition("/")[2], health.get((driver, name)), users.get((driver, name), ""))
@@ -180,7 +180,7 @@ class ResourceClaims:
         entries = [_Entry(each) for each in (container.get("resources") or {}).get("claims") or ()]
         return tuple(dict.fromkeys(
             name for entry in entries for device in self._devices(pod, entry) for name in device["cdi"]
-        ))  # fmt: skip
+        ))
 
     def health_of(self, pod: Pod, container: Container) -> list[dict[str, Any]]:
         """The container's ``allocatedResourcesStatus``."""
@@ -204,7 +204,7 @@ class ResourceClaims:
             if entry.name in claim["pods"].get(uid_of(pod), ())
             for driver, devices in claim["drivers"].items()
             for device in devices or () if not entry.request or entry.request in device["requests"]
-        ]  # fmt: skip
+        ]
 
     # -- after the containers
 

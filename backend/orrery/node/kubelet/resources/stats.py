@@ -118,7 +118,7 @@ class Stats:
             running.launch.container, self._process.wall_ns() - (now_ns - running.started_ns), meter.cpu_ns(now_ns),
             meter.memory_bytes(now_ns), files.own_bytes, running.log.size_bytes, files.own_inodes, running,
             running.launch.image,
-        )  # fmt: skip
+        )
 
     def _rate(self, key: str, cpu_ns: int) -> int:
         """The CPU time used a second, in nanoseconds, since an earlier request."""
@@ -146,7 +146,7 @@ class Stats:
             },
             "fs": disk, "runtime": {"imageFs": disk},
             "rlimit": {"time": self._now(), "maxpid": machine.hardware.pids, "curproc": machine.process_count()},
-        }  # fmt: skip
+        }
         return {"node": node, "pods": [self._pod(pod) for pod in self.pods()]}
 
     def _pod(self, pod: PodUse) -> Document:
@@ -164,7 +164,7 @@ class Stats:
             "cpu": self._cpu(pod.uid, pod.cpu_ns), "memory": self._memory(pod.memory_bytes),
             "volume": [{**self._filesystem(size), "name": name} for name, size in pod.volumes],
             "ephemeral-storage": self._filesystem(pod.disk_bytes),
-        }  # fmt: skip
+        }
 
     def _now(self) -> str:
         return format_time(self._process.wall_ns())
@@ -180,7 +180,7 @@ class Stats:
         free = max(0, capacity - self._machine.disk_used_bytes())
         inodes, taken = self._machine.hardware.inodes, self._machine.inodes_used()
         return {"time": self._now(), "availableBytes": free, "capacityBytes": capacity, "usedBytes": used_bytes,
-                "inodes": inodes, "inodesFree": max(0, inodes - taken), "inodesUsed": taken}  # fmt: skip
+                "inodes": inodes, "inodesFree": max(0, inodes - taken), "inodesUsed": taken}
 
     # -- /metrics/resource
 
@@ -214,7 +214,7 @@ class Stats:
             ("pod_memory_working_set_bytes", "gauge", "Current working set of the pod in bytes", of_pods("memory")),
             ("resource_scrape_error", "gauge",
              "1 if there was an error while getting container metrics, 0 otherwise", [({}, "0")]),
-        ]  # fmt: skip
+        ]
         return "".join(_lines(metric, at_ms) for metric in metrics)
 
     def cadvisor_metrics(self, *, with_times: bool = True) -> str:

@@ -72,7 +72,7 @@ class PodCertificates:
                 "unverifiedUserAnnotations": source.get("userAnnotations"),
                 "stubPKCS10Request": base64.b64encode(signed).decode(),
             },
-        })  # fmt: skip
+        })
         return _Credentials(key, name_of(made))
 
     async def _answered(self, pod: Object, pending: _Credentials) -> _Credentials | None:
@@ -102,14 +102,14 @@ async def trust_bundle(api: ApiClient, source: Object) -> dict[str, str]:
             each for each in (await api.list(CLUSTERTRUSTBUNDLES))[0]
             if dig(each, "spec", "signerName") == signer and selector is not None
             and from_object(selector).matches(labels_of(each))
-        ]  # fmt: skip
+        ]
     except StatusError as error:
         if error.reason != "NotFound":
             raise
         found = []
     if not found and not source.get("optional"):
         raise LookupError(f'clustertrustbundle "{name}" not found' if name else (
-            "combination of signerName and labelSelector matched zero ClusterTrustBundles"))  # fmt: skip
+            "combination of signerName and labelSelector matched zero ClusterTrustBundles"))
     blocks = {block for each in found for block in _BLOCK.findall(str(dig(each, "spec", "trustBundle") or ""))}
     return {str(source["path"]): "".join(f"{block}\n" for block in sorted(blocks))}
 

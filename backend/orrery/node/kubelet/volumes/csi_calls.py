@@ -27,23 +27,23 @@ class CsiStep(NamedTuple):
 STAGE = CsiStep(
     "NodeStageVolume", "MountVolume.MountDevice failed",
     "attacher.MountDevice failed to create newCsiDriverClient", "",
-)  # fmt: skip
+)
 PUBLISH = CsiStep(
     "NodePublishVolume", "MountVolume.SetUp failed", "mounter.SetUpAt failed to get CSI client",
     "mounter.SetUpAt failed to check for STAGE_UNSTAGE_VOLUME capability",
-)  # fmt: skip
+)
 EXPAND = CsiStep(
     "NodeExpandVolume", "MountVolume.NodeExpandVolume failed", "Expander.NodeExpand failed to get CSI client",
     "Expander.NodeExpand failed to check if node supports expansion", "Expander.NodeExpand failed to expand the volume",
-)  # fmt: skip
+)
 UNPUBLISH = CsiStep(
     "NodeUnpublishVolume", "UnmountVolume.TearDown failed", "Unmounter.TearDownAt failed to get CSI client", None,
     "Unmounter.TearDownAt failed",
-)  # fmt: skip
+)
 UNSTAGE = CsiStep(
     "NodeUnstageVolume", "UnmountDevice failed", "attacher.UnmountDevice failed to create newCsiDriverClient",
     "attacher.UnmountDevice failed to check whether STAGE_UNSTAGE_VOLUME set", "attacher.UnmountDevice failed",
-)  # fmt: skip
+)
 
 
 class CsiCallFailed(Exception):

@@ -27,7 +27,7 @@ async def ensure(api: ApiClient, node: Object) -> Object:
     made: Object = await api.create(CSINODES, {
         "apiVersion": CSINODES.api_version, "kind": CSINODES.kind,
         "metadata": {"name": name_of(node), "annotations": marks, "ownerReferences": [owner]}, "spec": {"drivers": []},
-    })  # fmt: skip
+    })
     return made
 
 
@@ -49,4 +49,4 @@ def _driver(name: str, about: Object) -> dict[str, Any]:
         "name": name, "nodeID": about["node_id"],
         "topologyKeys": sorted(dig(about, "accessible_topology", "segments", default={})),
         **({"allocatable": {"count": most}} if most else {}),
-    }  # fmt: skip
+    }

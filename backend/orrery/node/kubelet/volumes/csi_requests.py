@@ -87,7 +87,7 @@ class CsiRequests:
                 "pod.name": name_of(pod), "pod.namespace": namespace_of(pod), "pod.uid": uid_of(pod),
                 "serviceAccount.name": dig(pod, "spec", "serviceAccountName", default=""),
                 "ephemeral": str(volume.is_inline).lower(),
-            }  # fmt: skip
+            }
             request["volume_context"] |= {CONTEXT + name: value for name, value in about.items()}
         if tokens := await self._tokens(pod, volume):
             field = "secrets" if dig(volume.settings, "serviceAccountTokenInSecrets") else "volume_context"
@@ -113,7 +113,7 @@ class CsiRequests:
             raise CsiCallFailed(step, volume.name, (
                 f"fetching N{field[1:]} {namespace}/{name} failed: kubernetes.io/csi: failed to find the secret "
                 f"{name} in the namespace {namespace} with error: {error}"
-            )) from None  # fmt: skip
+            )) from None
 
 
 def _fields(volume: CsiVolume) -> dict[str, Any]:
@@ -123,7 +123,7 @@ def _fields(volume: CsiVolume) -> dict[str, Any]:
     return {
         "volume_id": source["volumeHandle"], "volume_context": dict(source.get("volumeAttributes") or {}),
         "volume_capability": {**kind, "access_mode": ",".join(spec.get("accessModes") or ())},
-    }  # fmt: skip
+    }
 
 
 def _lifecycle_problem(volume: CsiVolume) -> str:

@@ -73,7 +73,7 @@ class VolumeExpander:
             await call_driver(self._plugins, str(source.get("driver")), EXPAND, name_of(volume), {
                 "volume_id": source.get("volumeHandle"), "capacity_range": {"required_bytes": quantity.units(size)},
                 "volume_path": f"{pod_folder(uid_of(pod), name_of(volume))}/mount",
-            })  # fmt: skip
+            })
         except CsiCallFailed as error:
             if (failed := after_error(claim, error.why, self._api.process.timestamp(), on_node=True)) != claim:
                 await self._api.update(PERSISTENTVOLUMECLAIMS, failed, "status")

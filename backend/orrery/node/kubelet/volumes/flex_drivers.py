@@ -64,7 +64,7 @@ class FlexDrivers:
             where = "after top-level value" if "after document" in error.msg else "looking for beginning of value"
             raise FlexFailed(f"invalid character '{output[error.pos:][:1]}' {where}") from None
         status, message = (dig(answer, key, default="") if isinstance(answer, dict) else ""
-                           for key in ("status", "message"))  # fmt: skip
+                           for key in ("status", "message"))
         if status == _NOT_SUPPORTED:
             return None
         if status != "Success":
@@ -88,7 +88,7 @@ class FlexDrivers:
         context = Context(
             host.kernel, host.name, host.ip, files, NODE_IMAGE, host.wall_ns, _no_client,
             hardware=self._machine.hardware, commands={"mount": self._mount, "umount": self._umount},
-        )  # fmt: skip
+        )
 
         def keep(text: str) -> None:
             if len(output) < _MAX_OUTPUT:

@@ -117,7 +117,7 @@ class FlexVolumes:
             "serviceAccount.name": dig(pod, "spec", "serviceAccountName", default=""),
             **{f"secret/{key}": value for key, value in secrets.items()},
             **({"mounterArgs.FsGroup": str(fs_group(pod))} if fs_group(pod) is not None else {}),
-        }  # fmt: skip
+        }
 
 
 def _staged(driver: str, name: str) -> str:

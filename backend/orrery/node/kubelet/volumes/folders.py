@@ -178,7 +178,7 @@ def propagation(container: Container) -> tuple[tuple[str, str, bool], ...]:
         (normal(str(each.get("mountPath"))), str(each.get("mountPropagation") or "None"),
          each.get("recursiveReadOnly") in ("Enabled", "IfPossible"))
         for each in container.get("volumeMounts") or ()
-    )  # fmt: skip
+    )
 
 
 def sub_path(mount: Mapping[str, Any], variables: Mapping[str, str]) -> str:
@@ -208,7 +208,7 @@ def make_sub_paths(
             if path not in folder and not any(other.startswith(f"{path}/") for other in folder):
                 if image := dig(volume, "image", "reference"):
                     return (f"failed to mount image volume: ImageVolumeMountFailed: failed to ensure image subpath "
-                            f'"{path[1:]}" in "{image}": no such file or directory')  # fmt: skip
+                            f'"{path[1:]}" in "{image}": no such file or directory')
                 folder[path] = None
                 folder.access[path] = FilePermissions(0, top.gid if top.mode & _SETGID else 0, top.mode)
     return ""
@@ -280,7 +280,7 @@ def _huge_pages(pod: Pod, medium: str) -> dict[str, int]:
     return {
         name: quantity.units(amount) for name, amount in total(pod, "requests").items() if name.startswith(HUGE)
         and (not size or (quantity.is_valid(size) and quantity.nano(size) == quantity.nano(name.removeprefix(HUGE))))
-    }  # fmt: skip
+    }
 
 
 def _medium_problem(pod: Pod, medium: str) -> str:

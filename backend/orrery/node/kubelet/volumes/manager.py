@@ -105,7 +105,7 @@ class VolumeManager:
                 data = orjson.loads(self._process.disk.read(path) or b"{}")
                 uid, volume = path.removeprefix(f"{KUBELET}/pods/").split("/")[0], data["specVolID"]
                 known = _Mounted(volume, data["driverName"], data["volumeHandle"],
-                                 data.get("volumeLifecycleMode") == "Ephemeral")  # fmt: skip
+                                 data.get("volumeLifecycleMode") == "Ephemeral")
                 self._mounted.setdefault(uid, {})[volume] = known
 
     @property
@@ -117,15 +117,15 @@ class VolumeManager:
     def in_use(self) -> list[str]:
         """The volumes that must not be detached yet (``volumesInUse`` of the Node)."""
         mounted = {unique_name(each.driver, each.handle) for volumes in self._mounted.values()
-                   for each in volumes.values() if not each.is_inline}  # fmt: skip
+                   for each in volumes.values() if not each.is_inline}
         return sorted(mounted.union(*self._disks.values()))
 
     def used(self, pods: Iterable[Pod]) -> list[VolumeUse]:
         """How full the volumes are that these Pods have mounted."""
         claims = {(namespace_of(pod), name): None for pod in pods if uid_of(pod) in self._ready
-                  for name, _ in claims_of(pod)}  # fmt: skip
+                  for name, _ in claims_of(pod)}
         return [use_of(self._machine, *claim, self.data[key]) for claim in claims
-                if (key := "/".join(claim)) in self.data]  # fmt: skip
+                if (key := "/".join(claim)) in self.data]
 
     # -- setting up
 
@@ -235,7 +235,7 @@ class VolumeManager:
 
     def _report_device(self, pod: Pod, name: str) -> None:
         for path in (f'globalMapPath "{KUBELET}/plugins/kubernetes.io/csi/volumeDevices/{name}/dev"',
-                     f'volumeMapPath "{KUBELET}/pods/{uid_of(pod)}/volumeDevices/kubernetes.io~csi"'):  # fmt: skip
+                     f'volumeMapPath "{KUBELET}/pods/{uid_of(pod)}/volumeDevices/kubernetes.io~csi"'):
             message = f'MapVolume.MapPodDevice succeeded for volume "{name}" {path}'
             self._recorder.event(pod, "Normal", "SuccessfulMountVolume", message)
 
@@ -364,7 +364,7 @@ class VolumeManager:
         self._notify_if_changed(before)
         mode = "Ephemeral" if mounted.is_inline else "Persistent"
         data = {"specVolID": mounted.volume, "driverName": mounted.driver, "volumeHandle": mounted.handle,
-                "nodeName": self._node, "volumeLifecycleMode": mode}  # fmt: skip
+                "nodeName": self._node, "volumeLifecycleMode": mode}
         try:
             self._process.disk.write(pod_folder(uid, mounted.volume) + _DATA, kept_json(data))
         except DiskFull:

@@ -11,7 +11,7 @@ _NO_GIT = (
 )
 _WITHOUT_PLUGIN = (
     "cephfs", "flocker", "glusterfs", "photonPersistentDisk", "quobyte", "rbd", "scaleIO", "storageos",
-)  # fmt: skip
+)
 
 
 def mount_problem(volume: Mapping[str, Any], has_driver: Callable[[str], bool]) -> str:
@@ -23,11 +23,11 @@ def mount_problem(volume: Mapping[str, Any], has_driver: Callable[[str], bool]) 
         return no_plugin(name)
     if volume.get("mountOptions") and any(volume.get(kind) is not None for kind in ("hostPath", "flexVolume")):
         return (f'MountVolume.MountOptionSupport check failed for volume "{name}" : mount options are not supported '
-                "for this volume type")  # fmt: skip
+                "for this volume type")
     driver = str((volume.get("csi") or {}).get("driver") or "")
     if driver and not has_driver(driver):
         return (f'MountVolume.SetUp failed for volume "{name}" : kubernetes.io/csi: mounter.SetUpAt failed to get CSI '
-                f"client: driver name {driver} not found in the list of registered CSI drivers")  # fmt: skip
+                f"client: driver name {driver} not found in the list of registered CSI drivers")
     return ""
 
 
@@ -42,12 +42,12 @@ def mode_problem(pod: Mapping[str, Any], volume: str, *, is_block: bool) -> str:
     spec = pod.get("spec") or {}
     field = "volumeMounts" if is_block else "volumeDevices"
     used = [mount.get("name") for group in ("initContainers", "containers") for each in spec.get(group) or ()
-            for mount in each.get(field) or ()]  # fmt: skip
+            for mount in each.get(field) or ()]
     mode = "Block" if is_block else "Filesystem"
     return _unprocessed(volume, f"volume {volume} has volumeMode {mode}, but is specified in {field}") if (
-        volume in used) else ""  # fmt: skip
+        volume in used) else ""
 
 
 def _unprocessed(volume: str, why: str) -> str:
     return (f"Unable to attach or mount volumes: unmounted volumes=[{volume}], unattached volumes=[], "
-            f"failed to process volumes=[{volume}]: {why}")  # fmt: skip
+            f"failed to process volumes=[{volume}]: {why}")

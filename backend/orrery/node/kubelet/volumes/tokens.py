@@ -38,7 +38,7 @@ class PodTokens:
         spec = {
             "audiences": [audience] if audience else None, "expirationSeconds": source.get("expirationSeconds"),
             "boundObjectRef": {"apiVersion": "v1", "kind": "Pod", "name": name_of(pod), "uid": uid_of(pod)},
-        }  # fmt: skip
+        }
         account = str(dig(pod, "spec", "serviceAccountName") or "default")
         body = {"apiVersion": "authentication.k8s.io/v1", "kind": "TokenRequest", "spec": spec}
         path = SERVICEACCOUNTS.path(namespace_of(pod), account, "token")

@@ -57,7 +57,7 @@ class Handshakes(InteriorProjection):
             t_ns=event.time_ns, client=client, server=server, version=event.version, refused=event.refused,
             messages=tuple(HandshakeStep(sender=by, name=name, fields=fields) for by, name, fields in event.messages),
             event=event.id,
-        ))  # fmt: skip
+        ))
         same = [number for number, other in kept.items() if other == side]
         is_component = side.startswith(COMPONENT_PREFIXES)
         alike = [number for number, other in kept.items() if other.startswith(COMPONENT_PREFIXES) == is_component]

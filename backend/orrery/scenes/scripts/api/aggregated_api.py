@@ -25,11 +25,11 @@ def _documents() -> list[dict[str, Any]]:
     spec = {
         "group": GROUP, "version": "v1", "groupPriorityMinimum": 100, "versionPriority": 1,
         "insecureSkipTLSVerify": True, "service": {"name": NAME, "namespace": "default"},
-    }  # fmt: skip
+    }
     return [
         manifests.pod(NAME, image="orrery/extension-apiserver:v1.0.0", container=container), service,
         {"apiVersion": APISERVICES.api_version, "kind": "APIService", "metadata": {"name": SERVICE}, "spec": spec},
-    ]  # fmt: skip
+    ]
 
 
 def _is_available(run: SceneRun) -> bool:

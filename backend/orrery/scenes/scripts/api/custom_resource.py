@@ -33,7 +33,7 @@ def _definition() -> dict[str, Any]:
             "volume": {"type": "string", "description": "The volume to back up."},
             "keep": {"type": "integer", "minimum": 1, "default": 7, "description": "How many backups to keep."},
         },
-    }  # fmt: skip
+    }
     columns = [
         {"name": "Volume", "type": "string", "jsonPath": ".spec.volume"},
         {"name": "Keep", "type": "integer", "jsonPath": ".spec.keep"},
@@ -49,7 +49,7 @@ def _definition() -> dict[str, Any]:
                 "name": "v1", "served": True, "storage": True, "schema": schema, "additionalPrinterColumns": columns,
             }],
         },
-    }  # fmt: skip
+    }
 
 
 def _is_established(run: SceneRun) -> bool:

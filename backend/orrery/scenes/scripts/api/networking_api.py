@@ -21,7 +21,7 @@ def _ingress(path_type: str = "Prefix") -> dict[str, Any]:
     return {
         "apiVersion": VERSION, "kind": "Ingress", "metadata": {"name": "shop", "namespace": "default"},
         "spec": {"ingressClassName": "public", "rules": [{"host": "shop.example.com", "http": {"paths": [path]}}]},
-    }  # fmt: skip
+    }
 
 
 def _ingress_class() -> dict[str, Any]:
@@ -37,7 +37,7 @@ def _policy() -> dict[str, Any]:
             "podSelector": {"matchLabels": {"app": "database"}},
             "ingress": [{"from": [source], "ports": [{"port": 5432}]}],
         },
-    }  # fmt: skip
+    }
 
 
 def _cart_is_ready(run: SceneRun) -> bool:

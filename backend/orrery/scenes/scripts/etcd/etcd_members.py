@@ -25,7 +25,7 @@ def _choose(run: SceneRun) -> None:
     run.notes.update(
         leader=leader, stays=leader.partition("/")[0], goes=goes, host=goes.partition("/")[0],
         id=f"{_member(run, goes).id:x}",
-    )  # fmt: skip
+    )
 
 
 def _conf(run: SceneRun) -> ConfState:

@@ -54,7 +54,7 @@ def _is_gone(run: SceneRun) -> bool:
 def _scale(replicas: int) -> Do:
     path, patch = DEPLOYMENTS.path("kube-system", "coredns"), {"spec": {"replicas": replicas}}
     return Do(f"scale CoreDNS to {replicas}",
-              lambda run: api.send(run, "scale", "PATCH", path, patch, content_type=api.MERGE_PATCH))  # fmt: skip
+              lambda run: api.send(run, "scale", "PATCH", path, patch, content_type=api.MERGE_PATCH))
 
 
 SCENE = Scene(

@@ -35,11 +35,11 @@ def _make(run: SceneRun) -> None:
     ingress = {
         "apiVersion": "networking.k8s.io/v1", "kind": "Ingress", "metadata": {"name": "shop", "namespace": "default"},
         "spec": {"ingressClassName": "nginx", "rules": [rule]},
-    }  # fmt: skip
+    }
     run.actions.apply([
         *(manifests.deployment(name, replicas=2, image=callers.IMAGE) for name in ("shop", "cart")),
         *(manifests.service(name, ports=PORTS) for name in ("shop", "cart")), ingress,
-    ])  # fmt: skip
+    ])
 
 
 def _is_ready(run: SceneRun) -> bool:

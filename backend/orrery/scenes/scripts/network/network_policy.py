@@ -27,14 +27,14 @@ def _policy(name: str, **spec: Any) -> dict[str, Any]:
     return {
         "apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy",
         "metadata": {"name": name, "namespace": "default"}, "spec": spec,
-    }  # fmt: skip
+    }
 
 
 _DENY = _policy("default-deny", podSelector={}, policyTypes=["Ingress"])
 _ALLOW = _policy(
     "database", podSelector={"matchLabels": {"app": "database"}},
     ingress=[{"from": [{"podSelector": {"matchLabels": {"app": "shop"}}}], "ports": [{"port": 8080}]}],
-)  # fmt: skip
+)
 
 
 def _is_ready(run: SceneRun) -> bool:

@@ -31,7 +31,7 @@ def _ready(run: SceneRun) -> bool:
     return (
         len(state.ready_pods(run, "site")) == 2 and len(state.ready_pods(run, "web")) == 3
         and callers.follows(run, app="site", count=2) and state.is_reachable(run, "kube-dns:dns", "kube-system")
-    )  # fmt: skip
+    )
 
 
 def _nodes(run: SceneRun, app: str) -> set[str]:

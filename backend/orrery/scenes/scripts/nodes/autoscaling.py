@@ -27,7 +27,7 @@ def _autoscaler() -> dict[str, Any]:
             "minReplicas": 1, "maxReplicas": 10,
             "metrics": [{"type": "Resource", "resource": {"name": "cpu", "target": target}}],
         },
-    }  # fmt: skip
+    }
 
 
 def _install(run: SceneRun) -> None:

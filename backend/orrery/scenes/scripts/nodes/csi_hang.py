@@ -28,7 +28,7 @@ def _apply(run: SceneRun) -> None:
         POD, nodeSelector={"kubernetes.io/hostname": run.notes["node"]},
         volumes=[{"name": "data", "persistentVolumeClaim": {"claimName": CLAIM}}],
         container={"volumeMounts": [{"name": "data", "mountPath": "/data"}]},
-    )])  # fmt: skip
+    )])
 
 
 def _complaint(run: SceneRun) -> str:

@@ -23,7 +23,7 @@ def _apply_plugin(run: SceneRun) -> None:
     run.actions.apply([manifests.pod(
         PLUGIN, image="orrery.dev/device-plugin:v1.0.0", nodeSelector={"kubernetes.io/hostname": node},
         terminationGracePeriodSeconds=1,
-    )])  # fmt: skip
+    )])
 
 
 def _devices(run: SceneRun) -> int:

@@ -29,7 +29,7 @@ def _install(run: SceneRun) -> None:
          "spec": {"selector": {"matchLabels": labels}, "template": {"metadata": {"labels": labels}, "spec": spec}}},
         {"apiVersion": DEVICECLASSES.api_version, "kind": "DeviceClass", "metadata": {"name": DRIVER},
          "spec": {"selectors": [{"cel": {"expression": f'device.driver == "{DRIVER}"'}}]}},
-    ])  # fmt: skip
+    ])
 
 
 def _apply_trainer(run: SceneRun) -> None:
@@ -38,14 +38,14 @@ def _apply_trainer(run: SceneRun) -> None:
     trainer = manifests.deployment(TRAINER, replicas=1, image="busybox:1.36")
     pod: dict[str, Any] = trainer["spec"]["template"]["spec"]
     pod |= {"resourceClaims": [{"name": "gpu", "resourceClaimTemplateName": TEMPLATE}],
-            "terminationGracePeriodSeconds": 1}  # fmt: skip
+            "terminationGracePeriodSeconds": 1}
     pod["containers"][0] |= {"command": ["sleep", "infinity"], "resources": {"claims": [{"name": "gpu"}]}}
     run.actions.apply([
         {"apiVersion": RESOURCECLAIMTEMPLATES.api_version, "kind": "ResourceClaimTemplate",
          "metadata": {"name": TEMPLATE, "namespace": "default"},
          "spec": {"spec": {"devices": {"requests": [{"name": "gpu", "exactly": exactly}]}}}},
         trainer,
-    ])  # fmt: skip
+    ])
 
 
 def _device(run: SceneRun) -> str:

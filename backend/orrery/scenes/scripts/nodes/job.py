@@ -29,7 +29,7 @@ def _job() -> dict[str, Any]:
                 "spec": {"restartPolicy": "Never", "terminationGracePeriodSeconds": 1, "containers": [container]},
             },
         },
-    }  # fmt: skip
+    }
 
 
 def _in_phase(run: SceneRun, phase: str) -> list[str]:

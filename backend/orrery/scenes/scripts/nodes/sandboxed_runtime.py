@@ -22,7 +22,7 @@ def _create(run: SceneRun) -> None:
         {"apiVersion": RUNTIMECLASSES.api_version, "kind": "RuntimeClass", "metadata": {"name": "gvisor"},
          "handler": "runsc"},
         manifests.pod(NAMES[0], nodeName=node), manifests.pod(NAMES[1], nodeName=node, runtimeClassName="gvisor"),
-    ])  # fmt: skip
+    ])
 
 
 def _inside(aspect: str, *names: str) -> Show:

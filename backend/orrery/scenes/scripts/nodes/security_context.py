@@ -24,7 +24,7 @@ def _careful() -> dict[str, Any]:
     return manifests.pod(
         CAREFUL, container={"securityContext": context, "volumeMounts": mounts},
         volumes=[{"name": "writable", "emptyDir": {}}], securityContext={"fsGroup": 2000},
-    )  # fmt: skip
+    )
 
 
 def _inside(aspect: str, *names: str) -> Show:

@@ -44,7 +44,7 @@ def _run_extender(run: SceneRun) -> None:
     run.actions.apply([manifests.pod(
         EXTENDER, image="example.com/thermometer:1", nodeName=state.workers(run)[0], hostNetwork=True,
         container=container,
-    )])  # fmt: skip
+    )])
 
 
 def _ask(run: SceneRun, name: str) -> None:

@@ -16,7 +16,7 @@ KEPT = "kept"
 BUDGET = {
     "apiVersion": "policy/v1", "kind": "PodDisruptionBudget", "metadata": {"name": KEPT, "namespace": "default"},
     "spec": {"minAvailable": 1, "selector": {"matchLabels": {"budget": KEPT}}},
-}  # fmt: skip
+}
 
 
 def _kept(run: SceneRun) -> str:

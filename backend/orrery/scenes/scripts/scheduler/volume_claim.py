@@ -40,7 +40,7 @@ def _pod(name: str, zone: str) -> dict[str, Any]:
     return manifests.pod(
         name, nodeSelector={ZONE: zone}, volumes=[{"name": "data", "persistentVolumeClaim": {"claimName": CLAIM}}],
         container={"volumeMounts": [{"name": "data", "mountPath": "/data"}]},
-    )  # fmt: skip
+    )
 
 
 def _zones(run: SceneRun) -> list[str]:

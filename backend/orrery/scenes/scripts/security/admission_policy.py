@@ -42,7 +42,7 @@ def _policy() -> dict[str, Any]:
                 "message": "name a version of the image, not latest",
             }],
         },
-    }  # fmt: skip
+    }
 
 
 def _binding() -> dict[str, Any]:
@@ -52,7 +52,7 @@ def _binding() -> dict[str, Any]:
         "spec": {
             "policyName": NAME, "validationActions": ["Deny"], "matchResources": {"namespaceSelector": selector},
         },
-    }  # fmt: skip
+    }
 
 
 def _is_bound(run: SceneRun) -> bool:

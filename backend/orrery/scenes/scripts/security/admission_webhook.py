@@ -50,7 +50,7 @@ def _configuration(kind: str) -> dict[str, Any]:
             "name": f"{NAME}.example.com", "clientConfig": {"service": {"name": NAME, "namespace": "default"}},
             "rules": [rule], "sideEffects": "None", "admissionReviewVersions": ["v1"], "failurePolicy": "Fail",
         }],
-    }  # fmt: skip
+    }
 
 
 CONFIGURATIONS = (MUTATINGWEBHOOKCONFIGURATIONS, VALIDATINGWEBHOOKCONFIGURATIONS)

@@ -17,7 +17,7 @@ _type = terminal.typed(LINES)
 def _config() -> ClusterConfig:
     return default_config().replace(access_of={
         "cp-2": AccessConfig(modes=("AlwaysAllow",)), "cp-3": AccessConfig(modes=("Node", "RBAC", "AlwaysDeny")),
-    })  # fmt: skip
+    })
 
 
 def _judged_by(run: SceneRun, host: str) -> str:

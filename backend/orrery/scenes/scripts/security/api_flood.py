@@ -37,7 +37,7 @@ def _allow(run: SceneRun) -> None:
         "apiVersion": f"{GROUP}/v1", "kind": "ClusterRoleBinding", "metadata": {"name": "programs-view"},
         "roleRef": {"apiGroup": GROUP, "kind": "ClusterRole", "name": "view"},
         "subjects": [{"apiGroup": GROUP, "kind": "Group", "name": "system:serviceaccounts:default"}],
-    }])  # fmt: skip
+    }])
 
 
 def _limit(run: SceneRun) -> None:
@@ -45,19 +45,19 @@ def _limit(run: SceneRun) -> None:
     limited: dict[str, Any] = {
         "nominalConcurrencyShares": 5, "lendablePercent": 0, "borrowingLimitPercent": 0,
         "limitResponse": {"type": "Reject"},
-    }  # fmt: skip
+    }
     rule = {
         "subjects": [{"kind": "ServiceAccount", "serviceAccount": {"name": "crawler", "namespace": "default"}}],
         "resourceRules": [{
             "verbs": ["*"], "apiGroups": ["*"], "resources": ["*"], "namespaces": ["*"], "clusterScope": True,
         }],
-    }  # fmt: skip
+    }
     run.actions.apply([
         {"apiVersion": _FLOW_CONTROL, "kind": "PriorityLevelConfiguration", "metadata": {"name": CRAWLERS},
          "spec": {"type": "Limited", "limited": limited}},
         {"apiVersion": _FLOW_CONTROL, "kind": "FlowSchema", "metadata": {"name": CRAWLERS},
          "spec": {"matchingPrecedence": 500, "priorityLevelConfiguration": {"name": CRAWLERS}, "rules": [rule]}},
-    ])  # fmt: skip
+    ])
 
 
 def _applies(run: SceneRun) -> bool:

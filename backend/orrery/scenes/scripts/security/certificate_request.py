@@ -24,7 +24,7 @@ def _request() -> dict[str, Any]:
             "request": base64.b64encode(x509.pem(x509.REQUEST, asked).encode()).decode(), "signerName": CLIENT,
             "usages": ["client auth"], "expirationSeconds": 3600,
         },
-    }  # fmt: skip
+    }
 
 
 def _stored(run: SceneRun) -> dict[str, Any]:

@@ -38,7 +38,7 @@ def _start(run: SceneRun) -> None:
     run.actions.apply([
         *_server(ISSUER, "oidc-issuer", f"--url={URL}"),
         *_server(WEBHOOK, "access-webhook", "--token=badge-4711=lee,operators"),
-    ])  # fmt: skip
+    ])
 
 
 def _create_bootstrap_token(run: SceneRun) -> None:
@@ -65,7 +65,7 @@ def _ask_over_proxy(run: SceneRun) -> None:
     api.send(
         run, "proxied", "POST", REVIEWS, review, certificate=x509.pem(x509.CERTIFICATE, made),
         headers={"x-remote-user": "kim", "x-remote-group": "sales"},
-    )  # fmt: skip
+    )
 
 
 def _authentication(*users: str) -> Show:

@@ -17,7 +17,7 @@ def _quota(cpu: str) -> dict[str, Any]:
     return {
         "apiVersion": "v1", "kind": "ResourceQuota", "metadata": {"name": "share", "namespace": TEAM},
         "spec": {"hard": {"requests.cpu": cpu}},
-    }  # fmt: skip
+    }
 
 
 def _deployment() -> dict[str, Any]:

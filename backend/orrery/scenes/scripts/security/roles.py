@@ -27,24 +27,24 @@ def _binding(kind: str, role_kind: str, role: str) -> dict[str, Any]:
         "apiVersion": f"{GROUP}/v1", "kind": kind, "metadata": metadata,
         "roleRef": {"apiGroup": GROUP, "kind": role_kind, "name": role},
         "subjects": [{"apiGroup": GROUP, "kind": "User", "name": "jane"}],
-    }  # fmt: skip
+    }
 
 
 def _bind_in_namespace(run: SceneRun) -> None:
     rule = {"apiGroups": [GROUP], "resources": ["rolebindings"], "verbs": ["create"]}
     role = {"apiVersion": f"{GROUP}/v1", "kind": "Role", "metadata": {"name": "binder", "namespace": TEAM},
-            "rules": [rule]}  # fmt: skip
+            "rules": [rule]}
     run.actions.apply([
         manifests.namespace(TEAM), role, _binding("RoleBinding", "Role", "binder"),
         _binding("RoleBinding", "ClusterRole", "view"),
-    ])  # fmt: skip
+    ])
 
 
 def _bind_everywhere(run: SceneRun) -> None:
     rule = {"apiGroups": [""], "resources": ["nodes"], "verbs": ["get", "list"]}
     run.actions.apply([
         manifests.cluster_role("node-reader", rule), _binding("ClusterRoleBinding", "ClusterRole", "node-reader"),
-    ])  # fmt: skip
+    ])
 
 
 SCENE = Scene(

@@ -31,7 +31,7 @@ def _role() -> list[dict[str, Any]]:
         {"apiVersion": f"{GROUP}/v1", "kind": "RoleBinding", "metadata": {**metadata, "name": ACCOUNT},
          "roleRef": {"apiGroup": GROUP, "kind": "Role", "name": "reader"},
          "subjects": [{"kind": "ServiceAccount", "name": ACCOUNT, "namespace": "default"}]},
-    ]  # fmt: skip
+    ]
 
 
 def _claims(run: SceneRun) -> dict[str, Any]:

@@ -19,7 +19,7 @@ _SCOPES = {
                   "of service.",
     "NotBestEffort": "Matches all pods that have at least one resource requirement set. These pods have a burstable or "
                      "guaranteed quality of service.",
-}  # fmt: skip
+}
 
 
 def limits(writer: PrefixWriter, ranges: Sequence[Object], indent: str) -> None:

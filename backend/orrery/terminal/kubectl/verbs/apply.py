@@ -84,7 +84,7 @@ async def _apply(kubectl: Kubectl, manifest: Manifest, dry: str) -> tuple[Docume
     wanted = with_last_applied(manifest.document)
     live = await kubectl.api.find(resource, name, namespace)
     query = {**dryrun.query(dry), "fieldManager": "kubectl-client-side-apply",
-             "fieldValidation": manifests.field_validation(kubectl)}  # fmt: skip
+             "fieldValidation": manifests.field_validation(kubectl)}
     if live is None:
         if dry == "client":
             return wanted, "created"

@@ -22,10 +22,10 @@ async def run(kubectl: Kubectl) -> int:
     require(kubectl, "max")
     if flags["max"] < 1:
         raise error("--max=MAXPODS is required and must be at least 1, "
-                    f"max: {flags['max']}")  # fmt: skip
+                    f"max: {flags['max']}")
     if flags["max"] < flags["min"]:
         raise error(f"--max=MAXPODS must be larger or equal to --min=MINPODS, max: {flags['max']}, "
-                    f"min: {flags['min']}")  # fmt: skip
+                    f"min: {flags['min']}")
     teller = ResultPrinter(kubectl)
 
     async def act(item: Found) -> None:
@@ -38,7 +38,7 @@ async def run(kubectl: Kubectl) -> int:
             query = {**teller.query, "fieldManager": "kubectl-autoscale"}
             autoscaler = await kubectl.api.create(
                 HORIZONTALPODAUTOSCALERS, autoscaler, kubectl.namespace, query=query
-            )  # fmt: skip
+            )
         teller.tell(printed_name(HORIZONTALPODAUTOSCALERS, autoscaler["metadata"]["name"]), "autoscaled", autoscaler)
 
     return await for_each(kubectl, act)
@@ -61,7 +61,7 @@ def _autoscaler(kubectl: Kubectl, item: Found) -> Document:
     return {
         "apiVersion": HORIZONTALPODAUTOSCALERS.api_version, "kind": HORIZONTALPODAUTOSCALERS.kind,
         "metadata": {"name": flags["name"] or item.name}, "spec": spec,
-    }  # fmt: skip
+    }
 
 
 def _target(name: str, value: str, unit: str) -> Document:
@@ -95,4 +95,4 @@ VERB = Verb(
 # Auto scale a deployment "foo", with the number of pods between 2 and 10
 kubectl autoscale deployment foo --min=2 --max=10
 """,
-)  # fmt: skip
+)

@@ -28,7 +28,7 @@ def _runner(kind: str, word: str) -> Run:
                 condition = {
                     "type": kind, "status": "True", "reason": f"Kubectl{word.title()}",
                     "message": f"This CSR was {kind.lower()} by kubectl certificate {word}.", "lastUpdateTime": now,
-                }  # fmt: skip
+                }
                 others = [each for each in conditions_of(obj) if each["type"] != kind]
                 changed = put(obj, "status", "conditions", value=[*others, condition])
                 obj = await kubectl.api.update(CERTIFICATESIGNINGREQUESTS, changed, "approval")
@@ -43,7 +43,7 @@ def _runner(kind: str, word: str) -> Run:
 _FLAGS = (
     *manifests.FILES, finding.SELECTOR, formats.OUTPUT,
     Flag("force", False, "Update the CSR even if it is already decided.", "bool"),
-)  # fmt: skip
+)
 
 VERB = Verb(
     "certificate", "Modify certificate resources.", "SUBCOMMAND",
@@ -53,4 +53,4 @@ VERB = Verb(
         Verb("certificate deny", "Deny a certificate signing request", "(-f FILENAME | NAME)",
              _runner(DENIED, "deny"), _FLAGS, writes=True),
     ),
-)  # fmt: skip
+)

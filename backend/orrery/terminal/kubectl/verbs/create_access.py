@@ -23,7 +23,7 @@ from orrery.terminal.kubectl.verbs.generators import COMMON, runner
 _VERBS = (
     ALL, "get", "delete", "list", "create", "update", "patch", "watch", "proxy", "deletecollection", "use", "bind",
     "escalate", "impersonate",
-)  # fmt: skip
+)
 _PATH_VERBS = (ALL, "get", "post", "put", "delete", "patch", "head", "options")
 # Verbs that only a few resources have.
 _SPECIAL = {
@@ -33,7 +33,7 @@ _SPECIAL = {
     "impersonate": (
         ("", "users"), ("", "serviceaccounts"), ("", "groups"), ("authentication.k8s.io", "userextras"),
     ),
-}  # fmt: skip
+}
 
 
 class _Target(NamedTuple):
@@ -120,7 +120,7 @@ def _cluster_role(kubectl: Kubectl, name: str) -> Document:
         labels = dict(_label(text) for text in flags["aggregation-rule"])
         return _object(CLUSTERROLES, name) | {
             "aggregationRule": {"clusterRoleSelectors": [{"matchLabels": labels}]}, "rules": None,
-        }  # fmt: skip
+        }
     verbs, targets = _verbs(kubectl), _targets(kubectl)
     if not targets and not paths:
         raise error("one of resource or nonResourceURL must be specified")

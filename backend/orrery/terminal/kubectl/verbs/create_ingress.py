@@ -45,7 +45,7 @@ def ingress(kubectl: Kubectl, name: str) -> Document:
     return {
         "apiVersion": INGRESSES.api_version, "kind": "Ingress", "metadata": metadata, "spec": spec,
         "status": {"loadBalancer": {}},
-    }  # fmt: skip
+    }
 
 
 def _annotation(text: str) -> tuple[str, str]:

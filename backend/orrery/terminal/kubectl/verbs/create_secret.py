@@ -47,7 +47,7 @@ def _registry(kubectl: Kubectl, name: str) -> Document:
         raise error("either --from-file or the combination of --docker-username, --docker-password and --docker-server "
                     "is required")
     entry = {"username": user, "password": password, **({"email": mail} if mail else {}),
-             "auth": base64.b64encode(f"{user}:{password}".encode()).decode()}  # fmt: skip
+             "auth": base64.b64encode(f"{user}:{password}".encode()).decode()}
     content = json.dumps({"auths": {flags["docker-server"]: entry}}, separators=(",", ":"))
     return _made(name, "kubernetes.io/dockerconfigjson", {".dockerconfigjson": content})
 
@@ -68,4 +68,4 @@ VERB = Verb("create secret", "Create a secret with specified type", "(docker-reg
          runner(SECRETS, _tls, "create secret tls", "secret"),
          (*COMMON, Flag("cert", "", "Path to PEM encoded public key certificate."),
           Flag("key", "", "Path to private key associated with given certificate.")), writes=True),
-))  # fmt: skip
+))

@@ -47,7 +47,7 @@ def _template(name: str, image: str, command: list[str], restart: str) -> Docume
 def _from_cron_job(name: str, cron_job: Document) -> Document:
     template = cron_job["spec"]["jobTemplate"]
     owner = {"apiVersion": "batch/v1", "controller": True, "kind": "CronJob", "name": name_of(cron_job),
-             "uid": uid_of(cron_job)}  # fmt: skip
+             "uid": uid_of(cron_job)}
     labels = {"labels": labels_of(template)} if labels_of(template) else {}
     annotations = {"cronjob.kubernetes.io/instantiate": "manual", **annotations_of(template)}
     return _job(name, template["spec"], annotations=annotations, **labels, ownerReferences=[owner])
@@ -65,7 +65,7 @@ async def _create_cron_job(kubectl: Kubectl) -> int | None:
         return {
             "apiVersion": "batch/v1", "kind": "CronJob", "metadata": {"name": name},
             "spec": {"jobTemplate": template, "schedule": flags["schedule"]}, "status": {},
-        }  # fmt: skip
+        }
 
     return await runner(CRONJOBS, make, "create cronjob", "cronjob")(kubectl)
 
@@ -103,4 +103,4 @@ VERBS = (
          (*COMMON, Flag("hard", "", "A comma-delimited set of resource=quantity pairs that define a hard limit."),
           Flag("scopes", "", "A comma-delimited set of quota scopes that must all match each object.")),
          aliases=("resourcequota",), writes=True),
-)  # fmt: skip
+)

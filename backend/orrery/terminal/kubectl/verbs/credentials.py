@@ -45,11 +45,11 @@ SET_CLUSTER = Verb(
     "NAME [--server=server] [--certificate-authority=path/to/certificate/authority]", set_cluster,
     (Flag("certificate-authority", "", "Path to the certificate of the cluster's authority."),
      Flag("embed-certs", False, "Embed the certificate in the kubeconfig; this terminal always does.", "bool")),
-)  # fmt: skip
+)
 VERB = Verb(
     "config set-credentials", "Set a user entry in kubeconfig",
     "NAME [--client-certificate=path/to/certfile] [--client-key=path/to/keyfile] [--token=bearer_token]", run,
     (Flag("client-certificate", "", "Path to the client certificate file of the user."),
      Flag("client-key", "", "Path to the client key file of the user."),
      Flag("embed-certs", False, "Embed the certificate and key in the kubeconfig; this terminal always does.", "bool")),
-)  # fmt: skip
+)

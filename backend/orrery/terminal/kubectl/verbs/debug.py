@@ -204,7 +204,7 @@ async def _in_copy(kubectl: Kubectl, pod: Found, command: list[str], custom: Doc
         copy["spec"] = {**copy["spec"], "containers": [
             _container(kubectl, each, command, "copy", custom) if each["name"] == name else each
             for each in copy["spec"]["containers"]
-        ]}  # fmt: skip
+        ]}
     new = await kubectl.api.create(PODS, copy, pod.namespace)
     if flags["replace"]:
         await kubectl.api.delete(PODS, pod.name, pod.namespace, grace_period_s=0)
@@ -227,7 +227,7 @@ async def _on_node(kubectl: Kubectl, node: Found, command: list[str], custom: Do
             "nodeName": node.name, "restartPolicy": "Never", "tolerations": [{"operator": "Exists"}],
             **node_pod(flags["profile"]),
         },
-    }  # fmt: skip
+    }
     return await kubectl.api.create(PODS, pod, kubectl.namespace), container
 
 
@@ -271,4 +271,4 @@ kubectl debug mypod --copy-to=my-debugger --set-image=*=busybox
 # Create a pod in the host namespaces of a node, with its files in /host
 kubectl debug node/mynode -i --image=busybox
 """,
-)  # fmt: skip
+)

@@ -39,7 +39,7 @@ class Row(NamedTuple):
             "name": self.name, "singularName": self.singular, "namespaced": self.namespaced, "group": self.group,
             "version": self.version, "kind": self.kind, "verbs": self.verbs, "shortNames": self.short_names,
             "categories": self.categories,
-        }  # fmt: skip
+        }
         return {key: value for key, value in made.items() if value or key == "namespaced"}
 
 

@@ -200,7 +200,7 @@ def _budget(kubectl: Kubectl, name: str) -> Document:
     return {
         "apiVersion": PODDISRUPTIONBUDGETS.api_version, "kind": "PodDisruptionBudget", "metadata": {"name": name},
         "spec": spec,
-    }  # fmt: skip
+    }
 
 
 def _priority_class(kubectl: Kubectl, name: str) -> Document:
@@ -208,7 +208,7 @@ def _priority_class(kubectl: Kubectl, name: str) -> Document:
     made = {
         "apiVersion": PRIORITYCLASSES.api_version, "kind": "PriorityClass", "metadata": {"name": name},
         "value": flags["value"], "preemptionPolicy": flags["preemption-policy"],
-    }  # fmt: skip
+    }
     if flags["global-default"]:
         made["globalDefault"] = True
     if flags["description"]:

@@ -19,7 +19,7 @@ from orrery.terminal.kubectl.verb import Kubectl, Verb
 _RULE_FIELDS = {
     "Verbs": "verbs", "APIGroups": "apiGroups", "Resources": "resources", "ResourceNames": "resourceNames",
     "NonResourceURLs": "nonResourceURLs",
-}  # fmt: skip
+}
 _SUBJECT_FIELDS = {"Kind": "kind", "APIGroup": "apiGroup", "Name": "name", "Namespace": "namespace"}
 
 

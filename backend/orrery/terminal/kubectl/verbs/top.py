@@ -148,4 +148,4 @@ VERB = Verb(
             aliases=("pods", "po"), completes="pod",
         ),
     ),
-)  # fmt: skip
+)

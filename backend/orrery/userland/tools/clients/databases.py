@@ -97,7 +97,7 @@ class _Client:
             "text": text, "user": self._options.get("u") or "root", "database": self._database,
             "password": self._options.get("p") or self._shell.variables.get("MYSQL_PWD", ""),
             "client": self._shell.context.ip if self.host not in LOCAL else "localhost",
-        })  # fmt: skip
+        })
         if answer is None:
             self._io.err(f"{self._failure(code)}\n")
             return 1
@@ -114,7 +114,7 @@ class _Client:
             return f"ERROR 2005 (HY000): Unknown MySQL server host '{self.host}' (-2)"
         if self.host in LOCAL:
             return ("ERROR 2002 (HY000): Can't connect to local MySQL server through socket "
-                    "'/var/run/mysqld/mysqld.sock' (2)")  # fmt: skip
+                    "'/var/run/mysqld/mysqld.sock' (2)")
         return f"ERROR 2003 (HY000): Can't connect to MySQL server on '{self.host}:{self._port}' (111)"
 
 
@@ -128,7 +128,7 @@ def _table(result: Mapping[str, Any], *, plain: bool, headless: bool) -> str:
     widths = [max(len(line[at]) for line in lines) for at in range(len(lines[0]))]
     rule = "+" + "+".join("-" * (width + 2) for width in widths) + "+\n"
     shown = ["|" + "|".join(f" {text:<{width}} " for text, width in zip(line, widths, strict=True)) + "|\n"
-             for line in lines]  # fmt: skip
+             for line in lines]
     return rule + ("" if headless else shown.pop(0) + rule) + "".join(shown) + rule
 
 
@@ -161,7 +161,7 @@ async def _mysqladmin(shell: Shell, words: list[str], io: Io) -> int:
     code, _ = await send(shell, host, options.get("P") or "3306", "ping", {"text": "select 1"})
     if code:
         io.err(f"mysqladmin: connect to server at '{host}' failed\nerror: 'Can't connect to MySQL server on '{host}' "
-               "(111)'\n")  # fmt: skip
+               "(111)'\n")
         return 1
     io.out("mysqld is alive\n")
     return 0
@@ -213,7 +213,7 @@ async def _ncat(shell: Shell, words: list[str], io: Io) -> int:
     code = await shell.context.ask(QUERY, (rest[0], rest[1], "read", ""), io.out, io.err)
     if code:
         why = f'Could not resolve hostname "{rest[0]}": Name or service not known' if code == UNRESOLVED else \
-            "Connection refused."  # fmt: skip
+            "Connection refused."
         io.err(f"Ncat: {why}\n")
     return int(code != 0)
 
@@ -325,4 +325,4 @@ DATABASE_CLIENTS: Mapping[str, Tool] = {
     "mysql": _mysql, "mariadb": _mysql, "mysqladmin": _mysqladmin, "mariadb-admin": _mysqladmin, "redis-cli": _redis,
     "xtrabackup": _xtrabackup, "xbstream": _xbstream, "ncat": _ncat,
     "zkCli.sh": _zookeeper, "mongo": _mongo, "mongosh": _mongo,
-}  # fmt: skip
+}

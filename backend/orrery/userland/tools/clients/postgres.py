@@ -36,7 +36,7 @@ def _address(text: str) -> dict[str, str]:
     if text.startswith(("postgres://", "postgresql://")):
         url = urlsplit(text)
         given = {"h": url.hostname, "p": url.netloc.rpartition("@")[2].partition(":")[2], "U": url.username,
-                 "password": url.password, "d": url.path[1:]}  # fmt: skip
+                 "password": url.password, "d": url.path[1:]}
         return {name: unquote(value or "") for name, value in given.items() if value or name == "d"}
     if "=" in text:
         words = dict(word.partition("=")[::2] for word in text.split())
@@ -66,7 +66,7 @@ class _Connection:
             code, answer = await send(self._shell, self.host or "localhost", self.port, text, {
                 "text": text, "user": self.user, "database": self.database, "password": self._password,
                 "client": "localhost" if self.host in LOCAL else self._shell.context.ip,
-            })  # fmt: skip
+            })
             if answer is None:
                 self._io.err(f"{self._program}: error: {self._failure(code)}\n")
                 return None
@@ -89,9 +89,9 @@ class _Connection:
             return f'could not translate host name "{self.host}" to address: Name or service not known'
         if not self.host:
             return (f"connection to server {self._where} failed: No such file or directory\n\tIs the server running "
-                    "locally and accepting connections on that socket?")  # fmt: skip
+                    "locally and accepting connections on that socket?")
         return (f"connection to server {self._where} failed: Connection refused\n\tIs the server running on that host "
-                "and accepting TCP/IP connections?")  # fmt: skip
+                "and accepting TCP/IP connections?")
 
     # -- psql
 
@@ -111,7 +111,7 @@ class _Connection:
             bare = "t" in self._options
             return table(result["columns"], result["rows"], bare=bare, plain="A" in self._options)
         counted = {"INSERT": f"INSERT 0 {result['count']}", "UPDATE": f"UPDATE {result['count']}",
-                   "DELETE": f"DELETE {result['count']}"}  # fmt: skip
+                   "DELETE": f"DELETE {result['count']}"}
         return "" if "q" in self._options else f"{counted.get(result['verb'], result['verb'])}\n"
 
     async def meta(self, line: str) -> int:
@@ -174,13 +174,13 @@ def table(columns: Sequence[str], rows: Sequence[Sequence[Any]], *, bare: bool =
         return "".join("|".join(row) + "\n" for row in (shown if bare else [columns, *shown])) + ("" if bare else end)
     widths = [max(len(each) for each in (name, *(row[at] for row in shown))) for at, name in enumerate(columns)]
     numbers = [bool(rows) and all(isinstance(row[at], int) or row[at] is None for row in rows)
-               for at in range(len(columns))]  # fmt: skip
+               for at in range(len(columns))]
     head = "|".join(f" {name:^{width}} " for name, width in zip(columns, widths, strict=True))
     lines = [
         "|".join(f" {text:>{width}} " if number else f" {text:<{width}} "
                  for text, width, number in zip(row, widths, numbers, strict=True)).rstrip()
         for row in shown
-    ]  # fmt: skip
+    ]
     rule = "+".join("-" * (width + 2) for width in widths)
     body = "".join(f"{line}\n" for line in lines)
     return f"{body}\n" if bare else f"{head}\n{rule}\n{body}{end}\n"
@@ -283,4 +283,4 @@ def _literal(value: Any) -> str:
 POSTGRES_CLIENTS: Mapping[str, Tool] = {
     "psql": _psql, "pg_isready": _is_ready, "pg_dump": _dump, "createdb": _statement("create database"),
     "dropdb": _statement("drop database"),
-}  # fmt: skip
+}

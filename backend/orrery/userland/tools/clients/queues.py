@@ -22,7 +22,7 @@ _LONG = {
     "url": "u", "server": "s", "port": "P", "username": "U", "password": "W", "vhost": "v", "queue": "q",
     "routing-key": "r", "exchange": "e", "body": "b", "count": "c", "prefetch": "f", "content-type": "C",
     "durable": "d", "persistent": "p", "no-ack": "A", "exclusive": "x",
-}  # fmt: skip
+}
 _FLAGS = ("durable", "persistent", "no-ack", "exclusive")
 
 
@@ -50,7 +50,7 @@ class _Connection:
             raise _Failure("parsing URL: invalid AMQP URL")
         self._port = port
         self._login = {"user": found.get("U") or url.username or "guest",
-                       "password": found.get("W") or url.password or "guest"}  # fmt: skip
+                       "password": found.get("W") or url.password or "guest"}
 
     async def ask(self, action: str, **more: object) -> Any:
         """The server's answer. Raises _Failure."""
@@ -144,4 +144,4 @@ def _client(work: Any) -> Tool:
 QUEUE_CLIENTS: Mapping[str, Tool] = {
     "amqp-declare-queue": _client(_declare), "amqp-delete-queue": _client(_delete), "amqp-publish": _client(_publish),
     "amqp-get": _client(_get), "amqp-consume": _client(_consume),
-}  # fmt: skip
+}

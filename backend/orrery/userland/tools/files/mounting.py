@@ -25,7 +25,7 @@ async def _mount(shell: Shell, words: list[str], io: Io) -> int:
     files, kind = context.files, words[words.index("-t") + 1] if "-t" in words[:-1] else ""
     if not given:
         io.out("".join(f"{device} on {folder} type {found} ({options})\n"
-                       for device, folder, found, options in mounts(files) if kind in ("", found)))  # fmt: skip
+                       for device, folder, found, options in mounts(files) if kind in ("", found)))
         return 0
     if not files.user.can("SYS_ADMIN"):
         io.err("mount: permission denied (are you root?)\n")

@@ -112,7 +112,7 @@ async def _stat(shell: Shell, words: list[str], io: Io) -> int:
             "n": path, "s": str(size), "F": kind, "a": f"{mode:o}", "A": rights,
             "U": user_name(files, uid), "G": group_name(files, gid),
             "u": str(uid), "g": str(gid),
-        }  # fmt: skip
+        }
         if "-f" in words:
             facts["T"] = _file_system(normal(path))
         if form:
@@ -292,4 +292,4 @@ PATH_TOOLS: Mapping[str, Tool] = {
     "which": _which, "mktemp": _mktemp, "realpath": _realpath, "readlink": _readlink, "ln": _ln, "stat": _stat,
     "diff": _diff, "cmp": _diff, "du": _du, "dd": _dd, "base64": _base64, "gzip": _gzip, "gunzip": _gzip, "zcat": _gzip,
     "fallocate": _allocate, "truncate": _allocate,
-}  # fmt: skip
+}

@@ -129,4 +129,4 @@ def _number(text: str, usual: int, numbers: Mapping[str, int]) -> int | None:
 ACCOUNT_TOOLS: Mapping[str, Tool] = {
     "id": _id, "groups": prints(_groups), "whoami": _whoami, "chmod": _changes(_moded),
     "chown": _changes(_owned), "chgrp": _changes(lambda files, old, text: _owned(files, old, f":{text}")),
-}  # fmt: skip
+}

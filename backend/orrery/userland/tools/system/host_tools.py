@@ -27,7 +27,7 @@ NODE_IMAGE = ImageProfile(
     "orrery.dev/node", 0, cmd=("bash",), server=False, shell=True,
     tools=("ps", "top", "free", "ip", "ifconfig", "netstat", "ss", "uptime", "systemctl", "journalctl", "crictl",
            "apparmor_parser", "aa-status"),
-)  # fmt: skip
+)
 _DATA = "/var/lib/containerd"
 _LINES_USUAL = 10
 
@@ -169,7 +169,7 @@ def _row(kind: str, one: Mapping[str, Any], now_ns: int) -> list[str]:
     return [
         one["id"][:13], one["image_id"][7:20], age, state, one["name"], str(one["attempt"]), one["sandbox_id"][:13],
         one["pod"].rpartition("/")[2],
-    ]  # fmt: skip
+    ]
 
 
 async def _apparmor_parser(shell: Shell, words: list[str], io: Io) -> int:
@@ -200,11 +200,11 @@ async def _aa_status(shell: Shell, words: list[str], io: Io) -> int:
         return 1
     loaded = shell.context.profiles
     io.out(f"apparmor module is loaded.\n{len(loaded)} profiles are loaded.\n"
-           + "".join(f"   {profile.title}\n" for _, profile in sorted(loaded.items())))  # fmt: skip
+           + "".join(f"   {profile.title}\n" for _, profile in sorted(loaded.items())))
     return 0
 
 
 HOST_TOOLS: Mapping[str, Tool] = {
     "chroot": _chroot, "systemctl": _systemctl, "journalctl": _journalctl, "crictl": crictl,
     "apparmor_parser": _apparmor_parser, "aa-status": _aa_status,
-}  # fmt: skip
+}

@@ -70,7 +70,7 @@ async def _ipcs(shell: Shell, words: list[str], io: Io) -> int:
         io.out("\n------ Message Queues --------\nkey        msqid      owner      perms      used-bytes   messages\n")
     if every or "m" in flags:
         io.out("\n------ Shared Memory Segments --------\n"
-               "key        shmid      owner      perms      bytes      nattch     status\n")  # fmt: skip
+               "key        shmid      owner      perms      bytes      nattch     status\n")
         for number, (size, owner) in sorted(shell.context.shared_memory.segments.items()):
             name = user_name(shell.context.files, owner)
             io.out(f"0x{0x5A00 + number:08x} {number:<10} {name:<10} 644        {size:<10} 0\n")

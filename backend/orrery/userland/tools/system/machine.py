@@ -28,7 +28,7 @@ _MASKS = (
     *(("tmpfs", folder, "tmpfs", "ro,relatime") for folder in ("/proc/acpi", "/proc/scsi", "/sys/firmware")),
     *(("tmpfs", f"/proc/{name}", "tmpfs", "rw,nosuid,size=65536k,mode=755")
       for name in ("kcore", "keys", "timer_list")),
-)  # fmt: skip
+)
 _REFRESH_NS = 5 * SECOND  # of top
 
 
@@ -82,7 +82,7 @@ def mounts(files: ContainerFiles) -> list[tuple[str, str, str, str]]:
     found = [
         ("overlay", "/", "overlay", f"{'ro' if files.is_locked else 'rw'},relatime"),
         ("proc", "/proc", "proc", "rw,nosuid,nodev,noexec,relatime"),
-    ]  # fmt: skip
+    ]
     if files.has_masks:
         found += _MASKS
     for folder, mounted in files.mounted.items():
@@ -113,7 +113,7 @@ def _uname(shell: Shell, words: list[str]) -> str:
         return "Linux\n"
     kernel = kernel_of(sandboxed=shell.context.is_sandboxed)
     every = {"s": "Linux", "n": shell.context.hostname, "r": kernel.release, "v": kernel.build, "m": "x86_64",
-             "o": "GNU/Linux"}  # fmt: skip
+             "o": "GNU/Linux"}
     flags = every if "-a" in words else [flag for flag in every if flag in "".join(words[1:])]
     return " ".join(every[flag] for flag in flags) + "\n"
 
@@ -144,14 +144,14 @@ def _lscpu(shell: Shell, words: list[str]) -> str:
         "Core(s) per socket": hardware.cores // nodes, "Socket(s)": nodes,
         "Hypervisor vendor": "KVM", "Virtualization type": "full", "NUMA node(s)": nodes,
         **{f"NUMA node{node} CPU(s)": list_text(hardware.cpus_of(node)) for node in range(nodes)},
-    }  # fmt: skip
+    }
     return "".join(f"{f'{name}:':<24} {value}\n" for name, value in rows.items())
 
 
 async def _getconf(shell: Shell, words: list[str], io: Io) -> int:
     cpus = str(shell.context.hardware.cpus)
     known = {"_NPROCESSORS_ONLN": cpus, "_NPROCESSORS_CONF": cpus, "PAGESIZE": "4096", "PAGE_SIZE": "4096",
-             "CLK_TCK": "100", "LONG_BIT": "64", "ARG_MAX": "2097152"}  # fmt: skip
+             "CLK_TCK": "100", "LONG_BIT": "64", "ARG_MAX": "2097152"}
     if words[-1] not in known:
         io.err(f"getconf: Unrecognized variable `{words[-1]}'\n")
         return 1
@@ -193,10 +193,10 @@ def _lsof(shell: Shell, words: list[str]) -> str:
         begin = f"{program[:9]:<9} {each.pid:>3} {owner(context, each).strip():>8}"
         if not paths_of(words) and "-i" not in words:
             lines += [f"{begin}  cwd    DIR   0,50     4096    2 {context.directory}",
-                      f"{begin}  txt    REG   0,50        -    - /usr/bin/{program}"]  # fmt: skip
+                      f"{begin}  txt    REG   0,50        -    - /usr/bin/{program}"]
         ports = context.open_ports() if number == 0 else []
         lines += [f"{begin}  {at:>2}u  IPv4      -      0t0  TCP *:{port} (LISTEN)"
-                  for at, (port, _) in enumerate(ports, start=6)]  # fmt: skip
+                  for at, (port, _) in enumerate(ports, start=6)]
     return "\n".join(lines) + "\n"
 
 
@@ -314,9 +314,9 @@ def _ss(shell: Shell, words: list[str]) -> str:
     owners = (f'users:(("{program}",pid=1,fd=6))' if "p" in flags else "" for _, program in ports)
     rows = [("State", "Recv-Q", "Send-Q", "Local Address:Port", "Peer Address:Port", "Process"),
             *(("LISTEN", "0", "511", f"0.0.0.0:{port}", "0.0.0.0:*", owner)
-              for (port, _), owner in zip(ports, owners, strict=True))]  # fmt: skip
+              for (port, _), owner in zip(ports, owners, strict=True))]
     return "".join(f"{state:<7}{received:<7}{sent:<7}{here:>20} {there:>18} {who}".rstrip() + "\n"
-                   for state, received, sent, here, there, who in rows)  # fmt: skip
+                   for state, received, sent, here, there, who in rows)
 
 
 SYSTEM_TOOLS: Mapping[str, Tool] = {
@@ -326,4 +326,4 @@ SYSTEM_TOOLS: Mapping[str, Tool] = {
     "lscpu": prints(_lscpu), "getconf": _getconf, "tty": _tty, "stty": _stty, "mountpoint": _mountpoint,
     "lsof": prints(_lsof), "nproc": prints(_nproc), "ip": _ip, "ifconfig": prints(_ifconfig),
     "route": prints(_route), "netstat": prints(_netstat), "ss": prints(_ss),
-}  # fmt: skip
+}

@@ -35,12 +35,12 @@ def _ps(shell: Shell, words: list[str]) -> str:
         return "F S UID          PID    PPID  C PRI  NI ADDR SZ WCHAN  STIME TTY          TIME CMD\n" + "".join(
             f"4 S {owner(context, each)} {each.pid:7} {0:7}  0  80   0 - {each.memory_bytes // _PAGE:5} -      "
             f"{date(each.started_ns, ['+%H:%M'])} ?        {_long_clock(each.cpu_s)} {each.command}\n" for each in every
-        )  # fmt: skip
+        )
     if "f" in flags:
         return "UID          PID    PPID  C STIME TTY          TIME CMD\n" + "".join(
             f"{owner(context, each)} {each.pid:7} {0:7}  0 {date(each.started_ns, ['+%H:%M'])} ?        "
             f"{_long_clock(each.cpu_s)} {each.command}\n" for each in every
-        )  # fmt: skip
+        )
     if "x" in flags:
         return "    PID TTY      STAT   TIME COMMAND\n" + "".join(
             f"{each.pid:7} ?        Ss   {clock(each.cpu_s):>6} {each.command}\n" for each in every
@@ -88,7 +88,7 @@ async def _kill(shell: Shell, words: list[str], io: Io) -> int:
         found = [each for each in context.processes() if wanted in (str(each.pid), _name(each))]
         if not found:
             io.err(f"{words[0]}: " + (f"can't kill pid {wanted}: No such process\n" if wanted.isdecimal()
-                                      else f"{wanted}: no process found\n"))  # fmt: skip
+                                      else f"{wanted}: no process found\n"))
             status = 1
         for process in found:
             if context.files.user.uid != process.uid and not context.files.user.can("KILL"):
@@ -110,4 +110,4 @@ async def _pidof(shell: Shell, words: list[str], io: Io) -> int:
 
 PROCESS_TOOLS: Mapping[str, Tool] = {
     "kill": _kill, "killall": _kill, "pgrep": _pidof, "pidof": _pidof, "pkill": _kill, "ps": prints(_ps),
-}  # fmt: skip
+}

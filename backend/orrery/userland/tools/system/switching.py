@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 _SU = {"command": "c", "shell": "s", "group": "g", "user": "u"}
 _FIRST = 1000  # the number of the first user or group that is added
 _CLOSED = {"/usr/sbin/nologin": "This account is currently not available.\n", "/sbin/nologin": (
-    "This account is not available\n"), "/bin/false": ""}  # fmt: skip
+    "This account is not available\n"), "/bin/false": ""}
 
 
 async def _su(shell: Shell, words: list[str], io: Io) -> int:
@@ -61,7 +61,7 @@ async def _as(shell: Shell, wanted: str, command: list[str], io: Io) -> int:
     who = account(shell.context.files, wanted)
     if who is None or shell.context.files.user.uid != 0:
         io.err(f"error: failed switching to \"{wanted}\": "
-               f"{'operation not permitted' if who is not None else f'unable to find user {wanted}'}\n")  # fmt: skip
+               f"{'operation not permitted' if who is not None else f'unable to find user {wanted}'}\n")
         return 1
     return await _run(_switched(shell, who, logs_in=False), command, io, command[0])
 
@@ -98,7 +98,7 @@ async def _add_user(shell: Shell, words: list[str], io: Io) -> int:
     """``useradd`` and ``adduser``; busybox's ``adduser USER GROUP`` adds a user to a group."""
     files, name = shell.context.files, words[0].rpartition("/")[2]
     valued = {"uid": "u", "ingroup": "G", "gid": "g", "groups": "G", "shell": "s", "home": "h", "home-dir": "d",
-              "gecos": "c", "comment": "c"}  # fmt: skip
+              "gecos": "c", "comment": "c"}
     options, rest = options_of(words[1:], valued)
     if not rest:
         io.err(f"Usage: {name} [options] LOGIN\n")
@@ -130,7 +130,7 @@ async def _add_user(shell: Shell, words: list[str], io: Io) -> int:
         files.set_access(home, files.access(home)._replace(uid=uid, gid=gid))
     if name == "useradd":
         return max((_join(shell, user, each, io, name) for each in filter(None, options.get("G", "").split(","))),
-                   default=0)  # fmt: skip
+                   default=0)
     return 0
 
 
@@ -206,4 +206,4 @@ SWITCHING_TOOLS: Mapping[str, Tool] = {
     "su": _su, "runuser": _su, "gosu": _gosu, "su-exec": _gosu, "useradd": _add_user, "adduser": _add_user,
     "groupadd": _add_group, "addgroup": _add_group, "usermod": _change_user, "userdel": _removes(PASSWD, GROUP),
     "deluser": _removes(PASSWD, GROUP), "groupdel": _removes(GROUP), "delgroup": _removes(GROUP),
-}  # fmt: skip
+}

@@ -116,7 +116,7 @@ async def _split(shell: Shell, words: list[str], io: Io) -> int:
     step = int(size[1]) << {"": 0, "k": 10, "m": 20}[size[2].lower()]
     lines, data = text.splitlines(keepends=True), bytes_of(text)
     parts = [text_of(data[at:at + step]) for at in range(0, len(data), step)] if "b" in options else \
-        ["".join(lines[at:at + step]) for at in range(0, len(lines), step)]  # fmt: skip
+        ["".join(lines[at:at + step]) for at in range(0, len(lines), step)]
     if len(parts) > 26 * 26:
         io.err(f"{words[0]}: output file suffixes exhausted\n")
         return 1
@@ -222,4 +222,4 @@ COLUMN_TOOLS: Mapping[str, Tool] = {
     "strings": _of_texts(_strings, {"bytes": "n"}), "od": _of_texts(_od, {"address-radix": "A", "format": "t"}),
     "hexdump": _of_texts(_hexdump, {"length": "n"}), "xxd": _of_texts(_xxd, {}), "shuf": _shuf, "split": _split,
     "tree": _tree,
-}  # fmt: skip
+}

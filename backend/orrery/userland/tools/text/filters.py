@@ -129,7 +129,7 @@ def _grep(name: str, arguments: list[str]) -> Editor:
     pattern = compile_pattern(
         wanted, extended=name == "egrep" or "-E" in flags or "-P" in flags, fixed=name == "fgrep" or "-F" in flags,
         ignore_case="-i" in flags, whole_word="-w" in flags,
-    )  # fmt: skip
+    )
     return _Grep(pattern, flags | ({"-q": ""} if "--quiet" in flags else {}), rest)
 
 
@@ -430,7 +430,7 @@ EDITORS: Mapping[str, Callable[[str, list[str]], Editor]] = {
     "cat": _cat, "grep": _grep, "egrep": _grep, "fgrep": _grep, "head": _head, "tail": _tail, "wc": _wc, "sort": _sort,
     "uniq": _uniq, "cut": _cut, "tr": _tr, "sed": _sed, "awk": _awk, "less": _pager,
     "more": _pager, "nl": _numbered, "fold": _folded, "tac": _turned, "rev": _turned,
-}  # fmt: skip
+}
 
 
 class LineFilter:

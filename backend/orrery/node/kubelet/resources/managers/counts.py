@@ -23,12 +23,12 @@ class ManagerCounts:
             name: count(f"kubelet_{name}_manager_pinning_requests_total",
                         f"The number of {what} allocations which required pinning.")
             for name, what in _PINNED.items()
-        }  # fmt: skip
+        }
         self._pinning_errors = {
             name: count(f"kubelet_{name}_manager_pinning_errors_total",
                         f"The number of {what} allocations which required pinning failed.")
             for name, what in _PINNED.items()
-        }  # fmt: skip
+        }
         self.admissions = count(
             "kubelet_topology_manager_admission_requests_total",
             "The number of admission requests where resources have to be aligned.",
@@ -41,23 +41,23 @@ class ManagerCounts:
             f"{_ALIGNED}_count",
             "Cumulative number of aligned compute resources allocated to containers by alignment type.",
             "boundary", "scope",
-        )  # fmt: skip
+        )
         self.unaligned = count(
             f"{_ALIGNED}_failure_count",
             "Cumulative number of failures to allocate aligned compute resources to containers by alignment type.",
             "boundary", "scope",
-        )  # fmt: skip
+        )
         self._allocations = count(
             "resource_manager_allocations_total", "Number of exclusive resource allocations.", "resource_name", "source"
         )
         self._errors = count(
             "resource_manager_allocation_errors_total", "Number of errors in exclusive resource allocations.",
             "resource_name", "source",
-        )  # fmt: skip
+        )
         self._assignments = count(
             "resource_manager_container_assignments_total", "Number of containers by type of resource assignment.",
             "assignment_type", "resource_name",
-        )  # fmt: skip
+        )
 
     def show_cpus(
         self, hardware: Hardware, free: Callable[[], frozenset[int]], exclusive: Callable[[], frozenset[int]]
@@ -65,13 +65,13 @@ class ManagerCounts:
         gauge = self._metrics.gauge
         gauge("kubelet_cpu_manager_shared_pool_size_millicores",
               "The size of the shared CPU pool for non-guaranteed QoS pods, in millicores.",
-              read=lambda: {(): 1000 * len(free())})  # fmt: skip
+              read=lambda: {(): 1000 * len(free())})
         gauge("kubelet_cpu_manager_exclusive_cpu_allocation_count",
               "The total number of CPUs exclusively allocated to containers running on this node",
-              read=lambda: {(): len(exclusive())})  # fmt: skip
+              read=lambda: {(): len(exclusive())})
         gauge("kubelet_cpu_manager_allocation_per_numa", "Number of CPUs allocated per NUMA node", "numa_node",
               read=lambda: {(str(node),): len(exclusive() & hardware.cpus_of(node))
-                            for node in range(hardware.numa_nodes)})  # fmt: skip
+                            for node in range(hardware.numa_nodes)})
 
     def assigned(self, resource: str, kind: str) -> None:
         """A container has got its part. ``kind``: node_exclusive, pod_exclusive or pod_shared."""

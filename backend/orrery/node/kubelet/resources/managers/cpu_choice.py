@@ -23,7 +23,7 @@ def choose(hardware: Hardware, free: Cpus, count: int, options: Collection[str] 
         return _packed(hardware, free, count, spread=ACROSS_CORES in options)
     return Cpus().union(*(
         _packed(hardware, free & hardware.cpus_of(node), part, spread=False) for node, part in parts.items()
-    ))  # fmt: skip
+    ))
 
 
 def _packed(hardware: Hardware, free: Cpus, count: int, *, spread: bool) -> Cpus:

@@ -81,7 +81,7 @@ class CpuManager:
         return [hints_for(
             (nodes for nodes, there in cpus.items() if reusable <= there and len(there & usable) >= count),
             (nodes for nodes, there in cpus.items() if len(there) >= count),
-        )]  # fmt: skip
+        )]
 
     def _reusable(self, pod: Pod) -> Cpus:
         """The CPUs of the Pod's init containers that no later container has kept."""

@@ -175,7 +175,7 @@ class MemoryManager:
                 raise unexpected("[memorymanager] failed to " + (
                     "find NUMA nodes to extend the current topology hint" if nodes else
                     "get the default NUMA affinity, no NUMA nodes with enough memory is available"
-                ))  # fmt: skip
+                ))
             best = min(wider, key=lambda each: (not each.preferred, narrowness(each.nodes)))
             if hint.preferred and not best.preferred:
                 which = "extended" if nodes else "default"
@@ -205,7 +205,7 @@ class MemoryManager:
             name: {"total": total, "systemReserved": reserved.get(name, 0), "allocatable": usable[name],
                    "reserved": usable[name] - free[name], "free": free[name]}
             for name, total in installed(self._config.hardware, node).items()
-        }  # fmt: skip
+        }
         return {"numberOfAssignments": len(blocks), "memoryMap": table, "cells": blocks[0].nodes if blocks else [node]}
 
     def restore(self, state: Mapping[str, Any]) -> None:

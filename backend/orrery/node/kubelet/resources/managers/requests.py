@@ -82,4 +82,4 @@ def empty_pool(pod: Pod, resource: str, whole: int, own: Callable[[Container], i
     return NotAllocated(reason, (
         f"pod rejected, sum of exclusive container {resource} requests equals pod budget, leaving no "
         f"{'cpus' if resource == 'cpu' else 'memory'} for shared containers"
-    ))  # fmt: skip
+    ))

@@ -100,7 +100,7 @@ class TopologyManager:
             "Resources cannot be allocated with Topology locality" if not has_budget(pod) else
             f"{_WITH_BUDGET} under pod-scope topology manager" if scope == POD else
             f"{_WITH_BUDGET} with a container-level topology manager"
-        ))  # fmt: skip
+        ))
 
     def release(self, uid: str) -> None:
         """Takes back what a Pod has."""

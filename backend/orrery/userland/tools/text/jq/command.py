@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 _LONG = {
     "--raw-output": "r", "--join-output": "j", "--compact-output": "c", "--null-input": "n", "--exit-status": "e",
     "--slurp": "s", "--sort-keys": "S", "--raw-input": "R", "--monochrome-output": "M", "--color-output": "C",
-}  # fmt: skip
+}
 _DECODER = json.JSONDecoder(parse_int=float)
 
 

@@ -49,7 +49,7 @@ def _flatten(work: JqBudget, value: Any) -> list[Any]:
 def _from_entries(work: JqBudget, value: Any) -> dict[str, Any]:
     return {
         work.plain(each.get("key", each.get("name"))): each.get("value") for each in _values(work, value)
-    }  # fmt: skip
+    }
 
 
 def _row(work: JqBudget, value: Any, between: str, cell: Callable[[str], str]) -> str:

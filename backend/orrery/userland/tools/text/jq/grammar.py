@@ -15,7 +15,7 @@ _NUMBER = r"[0-9]+(?:\.[0-9]*)?(?:[eE][-+]?[0-9]+)?"
 # From the weakest to the strongest.
 _OPERATORS = (
     r",", r"//(?!=)", r"\|=|[-+*]=|=(?!=)", r"or\b", r"and\b", r"[=!<>]=|[<>]", r"[-+](?!=)", r"[*%](?!=)|/(?![/=])",
-)  # fmt: skip
+)
 _CONSTANTS = {"true": True, "false": False, "null": None}
 
 

@@ -52,7 +52,7 @@ class JqBudget:
             parts, ends = [self.text(each, indent, sort=sort, margin=inner) for each in value], "[]"
         else:
             parts, ends = [self.text(key) + colon + self.text(value[key], indent, sort=sort, margin=inner)
-                           for key in (sorted(value) if sort else value)], "{}"  # fmt: skip
+                           for key in (sorted(value) if sort else value)], "{}"
         return ends[0] + inner + f",{inner}".join(parts) + outer + ends[1]
 
     def plain(self, value: Any) -> str:
