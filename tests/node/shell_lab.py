@@ -4,9 +4,12 @@ from collections.abc import Mapping
 from typing import Any
 
 from orrery.kernel import SECOND, Kernel
-from orrery.userland import ContainerFiles, Context, Folder, Io, LineInput, Shell
+from orrery.userland.files.container import ContainerFiles
+from orrery.userland.files.folders import Folder
 from orrery.userland.image import parse_reference, profile_of
-from orrery.userland.shell.context import VisibleProcess
+from orrery.userland.shell.context import Context, Io, VisibleProcess
+from orrery.userland.shell.inputs import LineInput
+from orrery.userland.shell.interpreter import Shell
 
 
 class ShellLab:

@@ -16,8 +16,9 @@ from orrery.kernel import SECOND
 from orrery.machinery.encoding.byte_text import text_of
 from orrery.node.containerd.log import MAX_CHARACTERS, MAX_LINE, Log
 from orrery.run.simulation import Simulation
-from orrery.userland import Io, LineInput
 from orrery.userland.files.folders import MAX_ENTRIES
+from orrery.userland.shell.context import Io
+from orrery.userland.shell.inputs import LineInput
 from orrery.userland.system.memory import MAX_OF_MACHINE, ProgramMemory
 
 DOUBLING = "a=x; while true; do a=$a$a; done"

@@ -5,7 +5,7 @@ from shell_lab import ShellLab
 
 from orrery.images.apps.nginx import site_at, sites_of
 from orrery.node.behaviour import behaviour_of
-from orrery.userland import ContainerFiles
+from orrery.userland.files.container import ContainerFiles
 from orrery.userland.image import parse_reference, profile_of
 from orrery.userland.tools.python import MAX_LENGTH
 

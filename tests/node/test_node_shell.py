@@ -4,7 +4,9 @@ import pytest
 from shell_lab import ShellLab
 
 from orrery.kernel import SECOND
-from orrery.userland import Io, LineInput, sleep_ns
+from orrery.userland.shell.builtins import sleep_ns
+from orrery.userland.shell.context import Io
+from orrery.userland.shell.inputs import LineInput
 
 
 @pytest.mark.parametrize(

@@ -8,7 +8,9 @@ from shell_lab import ShellLab
 
 from orrery.kernel import SECOND
 from orrery.machinery.encoding.byte_text import bytes_of, text_of
-from orrery.userland import ContainerTerminal, Io, LineInput, LiveInput
+from orrery.userland.shell.context import Io
+from orrery.userland.shell.inputs import LineInput, LiveInput
+from orrery.userland.shell.terminal import ContainerTerminal
 
 
 class Person:

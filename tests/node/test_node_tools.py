@@ -12,7 +12,7 @@ from orrery.machinery.resources import PODS
 from orrery.machinery.wire import ApiRequest
 from orrery.node import ping
 from orrery.node.traffic import PodNetwork
-from orrery.userland import Hardware
+from orrery.userland.system.hardware import Hardware
 
 
 @pytest.mark.parametrize(("script", "written"), [

@@ -10,7 +10,7 @@ from orrery.cluster.readiness import Readiness
 from orrery.kernel import MILLISECOND, SECOND, Address, Host, Kernel, Process
 from orrery.node import PodNetwork
 from orrery.raft import RaftTiming
-from orrery.userland import Folder
+from orrery.userland.files.folders import Folder
 
 BOOT_LIMIT_NS = 120 * SECOND
 _STEP_NS = 100 * MILLISECOND

@@ -10,10 +10,10 @@ import re
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
 
-from orrery.userland import SHELLS
 from orrery.userland.image import ImageProfile
 from orrery.userland.image_accounts import server_user
 from orrery.userland.program import PROGRAMS
+from orrery.userland.shell.lookup import SHELLS
 
 _HEALTH = ("/healthz", "/livez", "/readyz")
 _LIVENESS_FAILS_NS = 10_000_000_000

@@ -18,11 +18,14 @@ from orrery.terminal.files import SessionFiles
 from orrery.terminal.grammar import split_words
 from orrery.terminal.launching import KILLED, NOT_FOUND, launch, process_of
 from orrery.terminal.pipes import MAX_WAITING, TypedInput
-from orrery.userland import ContainerFiles, Context, Io, LineInput, NotFound, Shell, Write
+from orrery.userland.files.container import ContainerFiles
 from orrery.userland.files.identity import FilePermissions
 from orrery.userland.image import ImageProfile
 from orrery.userland.shell.builtins import BUILTINS
-from orrery.userland.shell.flow import Closed
+from orrery.userland.shell.context import Context, Io, Write
+from orrery.userland.shell.flow import Closed, NotFound
+from orrery.userland.shell.inputs import LineInput
+from orrery.userland.shell.interpreter import Shell
 from orrery.userland.system.memory import OutOfMemory
 from orrery.userland.tools.system.host_tools import NODE_IMAGE
 

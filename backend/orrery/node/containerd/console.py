@@ -7,7 +7,9 @@ from collections.abc import Callable
 from orrery.kernel import Kernel
 from orrery.machinery.encoding.streams import STDERR, STDOUT
 from orrery.node.containerd.log import Log
-from orrery.userland import ContainerTerminal, Io, LineInput, LiveInput, Write
+from orrery.userland.shell.context import Io, Write
+from orrery.userland.shell.inputs import LineInput, LiveInput
+from orrery.userland.shell.terminal import ContainerTerminal
 
 Viewer = Callable[[int, str], object]
 

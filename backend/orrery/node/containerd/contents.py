@@ -13,13 +13,13 @@ from orrery.node.containerd.namespaces import MachineNamespaces
 from orrery.node.containerd.proc_files import NAMESPACE_LINKS, proc_files, shared
 from orrery.node.containerd.propagation import Bind, binds_of, show_mounts
 from orrery.node.cri import SandboxStatus
-from orrery.userland import ContainerFiles, Folder, Hardware
-from orrery.userland.files.container import FileRules
+from orrery.userland.files.container import ContainerFiles, FileRules
+from orrery.userland.files.folders import Folder
 from orrery.userland.files.identity import CAPABILITIES, DEFAULT_CAPABILITIES, FilePermissions, Identity
 from orrery.userland.files.users import accounts_in, groups_in, groups_of
 from orrery.userland.image import ImageProfile
 from orrery.userland.shell.context import SharedMemory
-from orrery.userland.system.hardware import HugePageUse, parse_list
+from orrery.userland.system.hardware import Hardware, HugePageUse, parse_list
 from orrery.userland.system.kernel import GVISOR
 
 PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"

@@ -6,8 +6,8 @@ from collections.abc import Sequence
 
 from orrery.kernel import Process, RpcFailure
 from orrery.node import cri
-from orrery.userland import Write
 from orrery.userland.image import parse_reference
+from orrery.userland.shell.context import Write
 
 
 async def pull_command(process: Process, images: Sequence[str], out: Write, err: Write) -> int:

@@ -18,10 +18,12 @@ from orrery.node.containerd.process_list import visible_processes
 from orrery.node.containerd.propagation import change_mount
 from orrery.node.proxy.rule_tools import RULE_TOOLS, RuleCall
 from orrery.node.usage import load_of
-from orrery.userland import Context, Interrupted, Io, LineInput, LiveInput, NotFound, Shell, Write
 from orrery.userland.files.file_servers import FileServer
 from orrery.userland.program import Execution
-from orrery.userland.shell.flow import Closed
+from orrery.userland.shell.context import Context, Io, Write
+from orrery.userland.shell.flow import Closed, NotFound
+from orrery.userland.shell.inputs import Interrupted, LineInput, LiveInput
+from orrery.userland.shell.interpreter import Shell
 from orrery.userland.shell.windows import WINDOWS_SHELLS
 from orrery.userland.system.memory import OutOfMemory
 from orrery.userland.tools.system.host_tools import crictl

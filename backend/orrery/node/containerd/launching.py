@@ -16,9 +16,9 @@ from orrery.node.containerd.inside import context
 from orrery.node.containerd.machine import Machine, Running
 from orrery.node.cri import ContainerStatus, SandboxStatus
 from orrery.node.startup import port_problem, startup_problem
-from orrery.userland import Shell
 from orrery.userland.image import ImageProfile
 from orrery.userland.program import Launch
+from orrery.userland.shell.interpreter import Shell
 
 
 class LaunchPlan(NamedTuple):

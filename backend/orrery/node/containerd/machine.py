@@ -31,10 +31,11 @@ from orrery.node.containerd.running import Running
 from orrery.node.containerd.seccomp_log import AT_START, log_calls
 from orrery.node.csi import Sockets
 from orrery.node.usage import system_load
-from orrery.userland import Folder, Hardware
 from orrery.userland.files.file_servers import FileServer
+from orrery.userland.files.folders import Folder
 from orrery.userland.files.profiles import Profile
 from orrery.userland.program import Command, Launch, Program
+from orrery.userland.system.hardware import Hardware
 
 if TYPE_CHECKING:
     from orrery.node.traffic.network import PodNetwork

@@ -9,7 +9,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from orrery.userland import ContainerFiles, Folder
+from orrery.userland.files.container import ContainerFiles
+from orrery.userland.files.folders import Folder
 from orrery.userland.tools.system.machine import mounts
 
 if TYPE_CHECKING:

@@ -12,8 +12,8 @@ from orrery.node.containerd.log import Log
 from orrery.node.containerd.meter import Meter
 from orrery.node.containerd.seccomp_log import FOR_REQUEST, log_calls
 from orrery.node.usage import PAUSE, SHELL, ProgramLoad, load_of, process_load
-from orrery.userland import Shell
 from orrery.userland.program import Handler, Launch, QueryHandler
+from orrery.userland.shell.interpreter import Shell
 from orrery.userland.system.memory import ProgramMemory
 
 if TYPE_CHECKING:

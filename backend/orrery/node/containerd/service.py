@@ -39,9 +39,11 @@ from orrery.node.cri import (
 )
 from orrery.node.registry import RegistryConfig
 from orrery.node.runtime_errors import creation_failure, sandbox_failure, start_failure
-from orrery.userland import Io, LineInput, NotFound
 from orrery.userland.image import PAUSE
 from orrery.userland.program import Launch
+from orrery.userland.shell.context import Io
+from orrery.userland.shell.flow import NotFound
+from orrery.userland.shell.inputs import LineInput
 from orrery.userland.system.kernel_parameters import sysctl_problem
 from orrery.userland.system.memory import FirstOutput
 

@@ -9,7 +9,9 @@ from typing import Any
 from orrery.kernel import MILLISECOND, Call, Kernel, Process, sleep
 from orrery.machinery.encoding.streams import CLOSE, ERROR, RESIZE, STARTED, STDERR, STDIN, STDOUT, ended
 from orrery.node.containerd.machine import Running
-from orrery.userland import ContainerTerminal, Io, LineInput, LiveInput, Write
+from orrery.userland.shell.context import Io, Write
+from orrery.userland.shell.inputs import LineInput, LiveInput
+from orrery.userland.shell.terminal import ContainerTerminal
 
 LAST_NS = 50 * MILLISECOND  # for the output of the last input
 POLL_NS = 250 * MILLISECOND  # between two looks at the output of a program that has no console

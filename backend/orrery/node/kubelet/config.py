@@ -15,8 +15,7 @@ from orrery.node.kubelet.backoff import MAX_NS
 from orrery.node.kubelet.containers.dns import ClusterDns
 from orrery.node.kubelet.resources import eviction
 from orrery.node.kubelet.resources.managers.settings import ManagerSettings
-from orrery.userland import Hardware
-from orrery.userland.system.hardware import parse_list
+from orrery.userland.system.hardware import Hardware, parse_list
 
 ACCESS_TIMES = CacheTimes(token_ns=2 * MINUTE, allowed_ns=5 * MINUTE, denied_ns=30 * SECOND)
 

@@ -17,7 +17,7 @@ from orrery.kernel import MILLISECOND, Call, Fatal, Process, RpcFailure, sleep
 from orrery.machinery.storage.csi_migration import disk_of
 from orrery.node.containerd.machine import NETWORK, Machine
 from orrery.node.csi import PROTOCOL, TOKENS, node_socket, shared_socket
-from orrery.userland import Folder
+from orrery.userland.files.folders import Folder
 from orrery.userland.program import Launch, Program
 
 Body = Mapping[str, Any]

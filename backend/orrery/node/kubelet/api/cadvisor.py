@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 
 from orrery.kernel import SECOND
 from orrery.node.containerd.meter import PERIOD_NS
-from orrery.userland import Hardware
+from orrery.userland.system.hardware import Hardware
 
 if TYPE_CHECKING:
     from orrery.node.kubelet.resources.stats import ContainerUse, Metric, PodUse

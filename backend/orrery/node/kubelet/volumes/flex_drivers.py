@@ -18,8 +18,12 @@ from orrery.node.containerd.host_root import FLEX_DRIVERS, root_of
 from orrery.node.containerd.machine import NETWORK, Machine
 from orrery.node.kubelet.resources.plugins import CALL_NS
 from orrery.node.kubelet.volumes.storage_servers import export_of, mount_nfs
-from orrery.userland import ContainerFiles, Context, Io, LineInput, NotFound, Shell
+from orrery.userland.files.container import ContainerFiles
 from orrery.userland.files.folders import normal
+from orrery.userland.shell.context import Context, Io
+from orrery.userland.shell.flow import NotFound
+from orrery.userland.shell.inputs import LineInput
+from orrery.userland.shell.interpreter import Shell
 from orrery.userland.system.memory import SMALL
 from orrery.userland.tools.system.host_tools import NODE_IMAGE
 from orrery.userland.tools.tool import paths_of
