@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+from collections import deque
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
 
 class UsageError(ValueError):
-    """An unknown flag, or a flag without its value."""
+    """A tool was called in a way that is wrong, or not simulated."""
 
 
 @dataclass(slots=True)
@@ -16,6 +17,12 @@ class ParsedOptions:
 
     values: dict[str, list[str]] = field(default_factory=dict)
     rest: list[str] = field(default_factory=list)
+    command: str = ""
+    order: list[tuple[str, str]] = field(default_factory=list)  # names and values, as they were given
+
+    def add(self, name: str, value: str) -> None:
+        self.values.setdefault(name, []).append(value)
+        self.order.append((name, value))
 
     def __contains__(self, name: str) -> bool:
         return name in self.values
@@ -103,3 +110,57 @@ def _value(flag: str, waiting: list[str], may_lack: bool) -> str:
     if may_lack:
         return ""
     raise UsageError(f"flag needs an argument: {flag}")
+
+
+class OptionSyntax:
+    """All options that a tool simulates. It refuses any other, so none is accepted and ignored.
+
+    `options` are separated by spaces, and the names of one by `|`; the last name is the one to ask for. `=` ends an
+    option with a value, `[=]` one whose value can only follow `=`: "-i|--ignore-case -A|--after-context= --color[=]".
+    `harmless` options are accepted because the real tool would do the same without them here. `mixed`: options may
+    follow other arguments. `number`: the option that `-5` gives a value to.
+    """
+
+    def __init__(self, options: str = "", *, harmless: str = "", mixed: bool = True, number: str = "") -> None:
+        self._mixed, self._number = mixed, number
+        self._listed = " ".join(option.partition("|")[0].rstrip("[=]") for option in options.split()) or "none"
+        self._known: dict[str, tuple[str, bool]] = {}  # by spelling: the name, and whether it needs a value
+        for option in (*options.split(), *harmless.split()):
+            spellings = option.removesuffix("[=]").removesuffix("=").split("|")
+            self._known |= dict.fromkeys(spellings, (spellings[-1].lstrip("-"), option.endswith("=")))
+
+    def read(self, words: Sequence[str]) -> ParsedOptions:
+        """`words`: the command's name and its arguments. Raises UsageError."""
+        given = ParsedOptions(command=words[0].rpartition("/")[2])
+        waiting = deque(words[1:])
+        while waiting:
+            word = waiting.popleft()
+            if word == "--":
+                break
+            spelling, equals, value = word.partition("=")
+            if word.startswith("--") or (len(spelling) > 2 and spelling in self._known):
+                self._take(given, spelling, value if equals else None, waiting)
+            elif self._number and word[:1] == "-" and word[1:].isdecimal():
+                given.add(self._number, word[1:])
+            elif word[:1] == "-" and len(word) > 1:
+                for place, letter in enumerate(word[1:], 2):
+                    has_value = self._known.get(f"-{letter}", ("", False))[1]
+                    self._take(given, f"-{letter}", (word[place:] or None) if has_value else None, waiting)
+                    if has_value:
+                        break
+            else:
+                given.rest.append(word)
+                if not self._mixed:
+                    break
+        given.rest += waiting
+        return given
+
+    def _take(self, given: ParsedOptions, spelling: str, value: str | None, waiting: deque[str]) -> None:
+        if spelling not in self._known:
+            raise UsageError(f"option {spelling} is unknown or not simulated; simulated are: {self._listed}")
+        name, needs_value = self._known[spelling]
+        if needs_value and value is None:
+            if not waiting:
+                raise UsageError(f"option {spelling} requires an argument")
+            value = waiting.popleft()
+        given.add(name, value or "")

@@ -6,6 +6,7 @@ from collections.abc import Awaitable, Callable
 from typing import TYPE_CHECKING
 
 from orrery.machinery.encoding.byte_text import text_of
+from orrery.userland.options import OptionSyntax, ParsedOptions, UsageError
 from orrery.userland.shell.context import Io
 
 if TYPE_CHECKING:
@@ -15,6 +16,26 @@ Tool = Callable[["Shell", list[str], Io], Awaitable[int]]
 
 RANDOM_DEVICES = ("/dev/random", "/dev/urandom")
 _RANDOM = 4096  # bytes that they give to a program
+
+
+def tool(
+    options: str = "", *, harmless: str = "", mixed: bool = True, number: str = "", status: int = 1
+) -> Callable[[Callable[[Shell, ParsedOptions, Io], Awaitable[int]]], Tool]:
+    """Makes a tool of a coroutine that gets its options as `OptionSyntax` has read them. A UsageError, also one of the
+    coroutine, is printed and ends the tool with `status`."""
+    syntax = OptionSyntax(options, harmless=harmless, mixed=mixed, number=number)
+
+    def make(work: Callable[[Shell, ParsedOptions, Io], Awaitable[int]]) -> Tool:
+        async def run(shell: Shell, words: list[str], io: Io) -> int:
+            try:
+                return await work(shell, syntax.read(words), io)
+            except UsageError as error:
+                io.err(f"{words[0].rpartition('/')[2]}: {error}\n")
+                return status
+
+        return run
+
+    return make
 
 
 def random_text(shell: Shell) -> str:
