@@ -6,7 +6,7 @@ from contextlib import suppress
 
 from orrery.kernel import SECOND
 from orrery.machinery.apply.client_apply import with_last_applied
-from orrery.machinery.objects import meta, put
+from orrery.machinery.objects import Document, meta, put
 from orrery.machinery.wire import StatusError
 from orrery.terminal.kubectl import dryrun, manifests, raw
 from orrery.terminal.kubectl.errors import ErrorList, error, with_source
@@ -56,7 +56,7 @@ async def run(kubectl: Kubectl) -> int:
     return 0
 
 
-async def _write(kubectl: Kubectl, manifest: Manifest, query: dict[str, str]) -> manifests.Document:
+async def _write(kubectl: Kubectl, manifest: Manifest, query: dict[str, str]) -> Document:
     document = manifest.document
     if kubectl.flags["force"]:
         metadata = {key: value for key, value in (document.get("metadata") or {}).items() if key != "resourceVersion"}
