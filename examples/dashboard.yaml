@@ -1,1 +1,1 @@
-../backend/orrery/addons/manifests/dashboard.yaml
+../backend/orrery/images/addons/manifests/dashboard.yaml

@@ -1,1 +1,1 @@
-../backend/orrery/addons/manifests/ingress-nginx.yaml
+../backend/orrery/images/addons/manifests/ingress-nginx.yaml

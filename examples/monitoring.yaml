@@ -1,1 +1,1 @@
-../backend/orrery/addons/manifests/monitoring.yaml
+../backend/orrery/images/addons/manifests/monitoring.yaml
