@@ -12,7 +12,7 @@ from orrery.machinery.cel.kubernetes import Cidr
 from orrery.machinery.cel.lists import _sum
 from orrery.machinery.ip_families import canonical
 from orrery.node.traffic.dig import reverse_name
-from orrery.node.traffic.pages import HttpPage
+from orrery.userland.http import HttpPage
 from orrery.userland.shell.builtins import date
 
 MOMENT = datetime(2026, 3, 4, 5, 6, 7, tzinfo=UTC)

@@ -10,7 +10,7 @@ from orrery.kernel import SECOND
 from orrery.machinery.objects import find_condition
 from orrery.machinery.resources import PODS
 from orrery.node import cri
-from orrery.node.traffic.pages import HttpPage, Request
+from orrery.userland.http import HttpPage, Request
 
 
 @pytest.fixture(scope="module")

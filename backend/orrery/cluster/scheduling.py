@@ -21,12 +21,12 @@ from orrery.machinery.encoding.documents import DocumentError, read_document
 from orrery.machinery.encoding.text import NotText, read_text
 from orrery.machinery.wire import ApiRequest
 from orrery.node.traffic.http_text import text_of
-from orrery.node.traffic.pages import HttpPage, Request
 from orrery.scheduler.component import Scheduler
 from orrery.scheduler.config import SchedulerConfig
 from orrery.scheduler.configuration import API_VERSION, KIND, ConfigurationError, enabling, parse_configuration
 from orrery.scheduler.custom import PluginError, PluginFile, keep, plugins_of
 from orrery.scheduler.release import release_of
+from orrery.userland.http import HttpPage, Request
 from orrery.userland.program import Launch, Program, account_client
 
 CONFIG_PATH = "/etc/kubernetes/scheduler-config.yaml"

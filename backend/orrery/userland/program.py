@@ -17,7 +17,7 @@ from orrery.userland.files.identity import ROOT, Identity
 
 if TYPE_CHECKING:
     from orrery.node.traffic.dns import DnsAnswer, DnsQuery
-    from orrery.node.traffic.pages import HttpPage, Request
+    from orrery.userland.http import HttpPage, Request
 
 Handler = Callable[["Request"], Awaitable["HttpPage | None"]]
 """Answers an HTTP request; None closes the connection without an answer."""

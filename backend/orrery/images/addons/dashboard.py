@@ -35,7 +35,7 @@ from orrery.machinery.resources import (
     Resource,
 )
 from orrery.machinery.wire import ApiResponse
-from orrery.node.traffic.pages import HttpPage, Request
+from orrery.userland.http import HttpPage, Request
 from orrery.userland.program import Launch
 
 HTTP, HTTPS = 9090, 8443

@@ -20,7 +20,7 @@ from orrery.machinery.resources import NODES, PODS
 from orrery.machinery.selectors import parse_label_selector
 from orrery.machinery.time import format_time, go_duration, parse_go_duration
 from orrery.machinery.wire import ApiResponse, StatusError
-from orrery.node.traffic.pages import HttpPage, Request
+from orrery.userland.http import HttpPage, Request
 from orrery.userland.program import Launch
 
 GROUP = "metrics.k8s.io/v1beta1"

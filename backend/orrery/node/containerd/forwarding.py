@@ -17,7 +17,8 @@ from orrery.machinery.encoding.streams import CLOSE, ERROR, STARTED, STDIN
 from orrery.node.containerd.machine import Machine, Running
 from orrery.node.traffic.errands import run_errand
 from orrery.node.traffic.http_text import ReceivedRequest, RequestReader, response_text
-from orrery.node.traffic.pages import NOT_HTTP, HttpPage, Request, page, passed_on, speaks_http
+from orrery.node.traffic.pages import page, passed_on, speaks_http
+from orrery.userland.http import NOT_HTTP, HttpPage, Request
 from orrery.userland.image import parse_reference
 
 LOCALHOST = "127.0.0.1"

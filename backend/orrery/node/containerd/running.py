@@ -18,7 +18,7 @@ from orrery.userland.system.memory import ProgramMemory
 
 if TYPE_CHECKING:
     from orrery.images.apps.databases.redis import Replication
-    from orrery.node.traffic.pages import HttpPage, Request
+    from orrery.userland.http import HttpPage, Request
 
 
 class Running:

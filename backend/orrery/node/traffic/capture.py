@@ -18,8 +18,8 @@ from orrery.machinery.ip_families import without_port
 from orrery.machinery.portable import address_text
 from orrery.node.traffic.capture_filter import FilterError, Packet, parse_filter
 from orrery.node.traffic.network import PodNetwork
-from orrery.node.traffic.pages import Segment
 from orrery.node.traffic.wire import ephemeral, ports
+from orrery.userland.http import Segment
 
 BRIDGE, TUNNEL = "cni0", "flannel.1"
 _TCP = {"syn": "S", "syn-ack": "S.", "fin": "F.", "reset": "R"}

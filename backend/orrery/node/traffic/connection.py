@@ -33,7 +33,8 @@ from orrery.node.proxy.conntrack import Key
 from orrery.node.traffic.errands import run_errand
 from orrery.node.traffic.network import Balancer, PodNetwork
 from orrery.node.traffic.packets import ACK, FIN, NO_HOST, RST, SYN, SYN_ACK, PacketContents, Stop, answer_packet
-from orrery.node.traffic.pages import HttpPage, Request, encrypted, page, passed_on
+from orrery.node.traffic.pages import encrypted, page, passed_on
+from orrery.userland.http import HttpPage, Request
 
 EPHEMERAL_FIRST, EPHEMERAL_COUNT = 32768, 28232
 SYN_RETRY_NS = 1 * SECOND

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from orrery.node.containerd.inside import execute, run_script
 from orrery.node.containerd.machine import Machine, Running
-from orrery.node.traffic.pages import SCRIPT
+from orrery.userland.http import SCRIPT
 from orrery.userland.system.memory import MAX_HELD, FirstOutput
 
 

@@ -19,8 +19,8 @@ from orrery.node.traffic.connection import PodConnection
 from orrery.node.traffic.http_text import text_of
 from orrery.node.traffic.names import address_of, is_loopback
 from orrery.node.traffic.network import PodNetwork
-from orrery.node.traffic.pages import NOT_HTTP, Request, further_headers
 from orrery.node.traffic.websites import ANSWER_NS, is_site, page_at
+from orrery.userland.http import NOT_HTTP, Request, further_headers
 from orrery.userland.program import Execution
 
 _SELF_SIGNED = ("kube-scheduler", "kube-controller-manager")

@@ -8,7 +8,7 @@ from typing import NamedTuple
 from orrery.machinery.encoding.bodies import JSON, encode_body
 from orrery.machinery.encoding.byte_text import bytes_of
 from orrery.machinery.wire import ApiResponse
-from orrery.node.traffic.pages import MAX_HEAD, HttpPage, further_headers
+from orrery.userland.http import MAX_HEAD, HttpPage, further_headers
 
 MAX_BODY = 1 << 20  # bytes of a request; a larger one counts as empty
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from orrery.kernel import Host
-from orrery.node.traffic.pages import HttpPage, Segment
+from orrery.userland.http import HttpPage, Segment
 
 
 class Stop(NamedTuple):

@@ -14,8 +14,8 @@ from orrery.machinery.wire import ApiResponse, StatusError
 from orrery.node.traffic.connection import PodConnection
 from orrery.node.traffic.http_text import media_type
 from orrery.node.traffic.network import PodNetwork
-from orrery.node.traffic.pages import NOT_HTTP, Request
 from orrery.node.traffic.serving_certificate import shake_hands
+from orrery.userland.http import NOT_HTTP, Request
 
 
 async def fetch_from_pod(network: PodNetwork, process: Process, wanted: HttpRequest, source: str = "") -> ApiResponse:

@@ -7,7 +7,7 @@ from orrery.kernel import ConnectionRefused, RpcError, TimeoutExpired
 from orrery.node.traffic.connection import PodConnection
 from orrery.node.traffic.names import Unresolved, address_of, is_loopback
 from orrery.node.traffic.network import PodNetwork
-from orrery.node.traffic.pages import Request
+from orrery.userland.http import Request
 from orrery.userland.program import Command, Execution
 
 LATEST_NS = 30_000_000_000

@@ -12,10 +12,10 @@ from orrery.kernel import Kernel, MessageDelayed, MessageDropped, MessageSent, T
 from orrery.kernel.trace import json_of
 from orrery.machinery.wire import ApiRequest, ApiResponse
 from orrery.node.events import ServiceRouted
-from orrery.node.traffic.pages import HttpPage, Request
 from orrery.records import Fact, Layer
 from orrery.run.events.labels import name_of
 from orrery.run.events.traffic_path import hops_and_rules, service_rules
+from orrery.userland.http import HttpPage, Request
 
 if TYPE_CHECKING:
     from orrery.run.events.history import EventHistory

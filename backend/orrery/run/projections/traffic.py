@@ -13,12 +13,12 @@ from orrery.machinery.resources import PODS
 from orrery.node.events import PolicyDecided, RequestEnded, ServiceRouted
 from orrery.node.policies.rules import PORT
 from orrery.node.traffic.packets import NO_HOST
-from orrery.node.traffic.pages import Request, Segment
 from orrery.records.applications import TrafficRecord
 from orrery.records.texts import localize
 from orrery.run.projections.handlers import Handlers
 from orrery.run.projections.objects import Objects, Stored
 from orrery.run.record_store import RecordStore
+from orrery.userland.http import Request, Segment
 
 WAYS_KEPT = 160
 OPEN_KEPT = 1_000

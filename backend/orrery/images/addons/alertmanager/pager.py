@@ -9,7 +9,7 @@ import orjson
 
 from orrery.images.addons import html
 from orrery.kernel import Process
-from orrery.node.traffic.pages import HttpPage, Request
+from orrery.userland.http import HttpPage, Request
 from orrery.userland.program import Launch
 
 PORT = 8080

@@ -21,7 +21,7 @@ from orrery.images.addons.settings import SettingsError
 from orrery.kernel import Fatal, Process
 from orrery.machinery.time import format_micro_time
 from orrery.node import PodNetwork
-from orrery.node.traffic.pages import HttpPage, Request
+from orrery.userland.http import HttpPage, Request
 from orrery.userland.program import Execution, Launch
 
 PORT = 9093

@@ -6,7 +6,7 @@ from orrery.client.metrics import add_process_metrics
 from orrery.kernel import Process
 from orrery.machinery.serving.metrics import Metrics
 from orrery.node.traffic.dns import DNS_PORT
-from orrery.node.traffic.pages import HttpPage, Request
+from orrery.userland.http import HttpPage, Request
 
 VERSION, GO_VERSION = "1.14.2", "go1.26.1"
 MISSING = HttpPage(code=404, text="404 page not found\n")

@@ -14,7 +14,7 @@ from orrery.images.addons.events import NameAnswered
 from orrery.kernel import MILLISECOND, NO_CAUSE, SECOND, Fatal, Process, sleep
 from orrery.machinery.ip_families import without_port
 from orrery.node.traffic.dns import DNS_PORT, MACHINE_SERVER, REFUSED, SERVFAIL, DnsAnswer, DnsQuery, DnsRecord
-from orrery.node.traffic.pages import HttpPage, Request
+from orrery.userland.http import HttpPage, Request
 from orrery.userland.program import Handler, Launch
 
 RELOAD_NS = 30 * SECOND

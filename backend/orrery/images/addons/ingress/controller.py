@@ -23,7 +23,7 @@ from orrery.machinery.objects import Object, annotations_of, dig, key_of, uid_of
 from orrery.machinery.resources import ENDPOINTSLICES, INGRESSCLASSES, INGRESSES, SERVICES
 from orrery.machinery.wire import StatusError
 from orrery.node.traffic.network import PodNetwork
-from orrery.node.traffic.pages import HttpPage, Request
+from orrery.userland.http import HttpPage, Request
 from orrery.userland.program import Launch
 
 HTTP, HTTPS, WEBHOOK, METRICS = 80, 443, 8443, 10254

@@ -35,7 +35,7 @@ from orrery.machinery.resource import Resource
 from orrery.machinery.resources import ENDPOINTSLICES, NAMESPACES, SERVICES
 from orrery.machinery.wire import StatusError
 from orrery.node.traffic.network import PodNetwork
-from orrery.node.traffic.pages import HttpPage, Request
+from orrery.userland.http import HttpPage, Request
 from orrery.userland.program import Launch
 
 PROGRAM = "gateway-controller"

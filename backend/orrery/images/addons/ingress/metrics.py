@@ -6,7 +6,7 @@ from orrery.client.metrics import add_process_metrics
 from orrery.images.addons.ingress.routing import IngressPath
 from orrery.kernel import Process
 from orrery.machinery.serving.metrics import DEFAULT_BOUNDS, Metrics
-from orrery.node.traffic.pages import HttpPage, Request
+from orrery.userland.http import HttpPage, Request
 from orrery.userland.program import Launch
 
 _PREFIX = "nginx_ingress_controller"

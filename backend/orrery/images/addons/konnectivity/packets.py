@@ -6,7 +6,7 @@ from collections.abc import Callable
 from typing import Any, NamedTuple
 
 from orrery.kernel import Fatal
-from orrery.node.traffic.pages import HttpPage, Request
+from orrery.userland.http import HttpPage, Request
 from orrery.userland.program import Launch
 
 DIAL_REQ, DIAL_RSP, DATA, CLOSE_REQ, CLOSE_RSP = "DIAL_REQ", "DIAL_RSP", "DATA", "CLOSE_REQ", "CLOSE_RSP"

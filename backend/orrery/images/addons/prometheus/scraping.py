@@ -14,7 +14,7 @@ from orrery.node import PodNetwork
 from orrery.node.traffic.connection import PodConnection
 from orrery.node.traffic.fetch import HttpTarget, fetch, parse
 from orrery.node.traffic.names import address_of
-from orrery.node.traffic.pages import Request
+from orrery.userland.http import Request
 from orrery.userland.program import Execution, Launch
 
 TIMEOUT_NS = 10 * SECOND

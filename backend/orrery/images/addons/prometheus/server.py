@@ -22,7 +22,7 @@ from orrery.images.addons.prometheus.targets import ScrapeTarget, Targets
 from orrery.images.addons.settings import SettingsError
 from orrery.kernel import MILLISECOND, NO_CAUSE, SECOND, Fatal, Process, sleep
 from orrery.machinery.time import format_time
-from orrery.node.traffic.pages import HttpPage, Request
+from orrery.userland.http import HttpPage, Request
 from orrery.userland.program import Launch
 
 PORT = 9090

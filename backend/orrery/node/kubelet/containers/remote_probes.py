@@ -12,8 +12,8 @@ from orrery.node.traffic.dns import DNS_PORT, MACHINE_SERVER
 from orrery.node.traffic.fetch import HttpTarget, NoReply, NotHttp, NotTls, fetch, listens
 from orrery.node.traffic.names import Unresolved, address_of
 from orrery.node.traffic.network import PodNetwork
-from orrery.node.traffic.pages import NOT_HTTP, HttpPage, Request
 from orrery.node.traffic.websites import ANSWER_NS, is_site
+from orrery.userland.http import NOT_HTTP, HttpPage, Request
 from orrery.userland.program import Execution
 
 FAILED = -1  # in place of a status: the text says why there is no answer

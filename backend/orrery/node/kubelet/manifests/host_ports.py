@@ -6,7 +6,7 @@ from orrery.kernel import Process, RpcError
 from orrery.node.containerd.forwarding import LOCALHOST, Connect, Connection, HttpConnection, Write
 from orrery.node.traffic.fetch import HttpTarget, ask_process, listens, parse
 from orrery.node.traffic.http_text import ReceivedRequest
-from orrery.node.traffic.pages import HttpPage
+from orrery.userland.http import HttpPage
 
 
 def to_host(process: Process) -> Connect:
