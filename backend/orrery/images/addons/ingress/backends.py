@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Any
+from collections.abc import Callable, Iterable
+from functools import partial
 
 from orrery.client import ApiClient, Informer
 from orrery.images.addons.ingress.routing import Backend
 from orrery.kernel import SECOND, Process, RpcError, TimeoutExpired, sleep
 from orrery.machinery.ip_families import service_families
-from orrery.machinery.objects import dig, labels_of, namespace_of
+from orrery.machinery.objects import Object, dig, labels_of, namespace_of
 from orrery.machinery.resources import ENDPOINTSLICES, SERVICES
 from orrery.node.traffic.connection import PodConnection
 from orrery.node.traffic.names import Unresolved, address_of
@@ -32,6 +32,22 @@ class ServiceBackends:
         self._launch = launch
         self._network = network
         self._turns: dict[Backend, int] = {}
+        self._slices_of: Callable[[str], Iterable[Object]] = partial(self.slices.cache.by_index, "service")
+
+    async def sync_every(self, period_ns: int) -> None:
+        """From now on, a change of endpoints has its effect only at the end of the period in which it arrives."""
+        changed = self._process.event()
+        self.slices.add_handlers(*[lambda *_: changed.set()] * 3)
+        known: dict[str, list[Object]] = {}
+        self._slices_of = lambda service: known.get(service, ())
+        while True:
+            changed.clear()
+            known.clear()
+            for item in self.slices.cache.list():
+                for service in _service_of(item):
+                    known.setdefault(service, []).append(item)
+            await changed.wait()
+            await sleep(period_ns - self._process.now_ns % period_ns)
 
     async def next_endpoint(self, backend: Backend) -> tuple[str, int] | None:
         """The address and port whose turn it is; None if the backend has none."""
@@ -67,7 +83,7 @@ class ServiceBackends:
         names = [port.get("name") or "" for port in ports if backend.port in (port.get("port"), port.get("name"))]
         found: dict[tuple[str, int], None] = {}
         family = service_families(service or {})[0]
-        for item in self.slices.cache.by_index("service", f"{backend.namespace}/{backend.service}"):
+        for item in self._slices_of(f"{backend.namespace}/{backend.service}"):
             for port in (item.get("ports") or ()) if item.get("addressType") == family else ():
                 for endpoint in (item.get("endpoints") or ()) if port.get("port") else ():
                     if (port.get("name") or "") in names and dig(endpoint, "conditions", "ready") is not False:
@@ -90,6 +106,6 @@ class ServiceBackends:
         return [(ip, port)] if isinstance(port, int) else []
 
 
-def _service_of(item: Mapping[str, Any]) -> list[str]:
+def _service_of(item: Object) -> list[str]:
     service = labels_of(item).get(SERVICE_LABEL)
     return [f"{namespace_of(item)}/{service}"] if service else []

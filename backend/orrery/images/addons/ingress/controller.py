@@ -31,6 +31,7 @@ CLASS_ANNOTATION = "kubernetes.io/ingress.class"
 _LOOP = "ingress"
 _FAKE_CERTIFICATE = "Kubernetes Ingress Controller Fake Certificate"
 _RELOAD_NS = 1 * SECOND  # changes within this time are applied together
+_BACKENDS_SYNC_NS = 1 * SECOND  # nginx's workers read the endpoints this often; until then they use ended Pods
 _REASONS = {
     301: "Moved Permanently", 308: "Permanent Redirect", 400: "Bad Request", 404: "Not Found", 502: "Bad Gateway",
     503: "Service Temporarily Unavailable", 504: "Gateway Time-out",
@@ -62,6 +63,7 @@ class IngressController:
         for informer in (self._ingresses, self._classes, self._services, self._backends.slices):
             informer.start()
             await informer.synced()
+        self._process.spawn(self._backends.sync_every(_BACKENDS_SYNC_NS), name="sync backends")
         self._process.emit(LoopStarted(
             controller=_LOOP, watches=[kind.kind for kind in (INGRESSES, INGRESSCLASSES, SERVICES, ENDPOINTSLICES)],
             compares=localized("the Ingresses of its class with nginx's rules", "담당 클래스의 Ingress와 nginx의 규칙"),
