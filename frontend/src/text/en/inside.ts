@@ -144,7 +144,7 @@ export const inside = {
   'inside.rulesHintHash': 'In the mode {mode}, the kernel finds a Service in one step. This scheduler chooses the endpoint by a hash of an address.',
   'inside.rulesHintOther': 'In the mode {mode}, the kernel finds a Service in one step, and every endpoint is equally likely.',
   'inside.lookup': 'How long a node searches',
-  'inside.lookupNote': 'rules that a packet to the last Service is compared with',
+  'inside.lookupNote': 'calculated, not measured: rules that a packet to the last Service is compared with',
   'inside.refused': 'No endpoints: connections fail.',
   'inside.noRules': 'No rules: somebody has deleted them, or kube-proxy has not written any since it started.',
   'inside.services': 'Services',

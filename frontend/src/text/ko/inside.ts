@@ -144,7 +144,7 @@ export const inside = {
   'inside.rulesHintHash': '{mode} 모드에서는 커널이 서비스를 한 번에 찾습니다. 이 스케줄러는 주소의 해시로 엔드포인트를 고릅니다.',
   'inside.rulesHintOther': '{mode} 모드에서는 커널이 서비스를 한 번에 찾고, 엔드포인트마다 확률이 같습니다.',
   'inside.lookup': '노드가 규칙을 찾는 데 드는 단계',
-  'inside.lookupNote': '마지막 서비스로 가는 패킷과 비교하는 규칙의 수',
+  'inside.lookupNote': '마지막 서비스로 가는 패킷과 비교하는 규칙의 수(측정값이 아닌 계산값)',
   'inside.refused': '엔드포인트가 없어 연결에 실패합니다.',
   'inside.noRules': '규칙이 없습니다. 누군가 삭제했거나, kube-proxy가 시작된 뒤 아직 쓰지 않았습니다.',
   'inside.services': '서비스',
