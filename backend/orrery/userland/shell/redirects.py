@@ -11,7 +11,7 @@ from orrery.userland.shell.context import Io, Write
 from orrery.userland.shell.inputs import LineInput
 from orrery.userland.system.memory import MAX_WRITES, TOO_MANY_WRITES, OutOfMemory
 from orrery.userland.tools.applets import runs_in
-from orrery.userland.tools.servers import why_not_connected
+from orrery.userland.tools.network.netcat import why_not_connected
 from orrery.userland.tools.tool import RANDOM_DEVICES, random_text
 
 if TYPE_CHECKING:

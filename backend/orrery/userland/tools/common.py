@@ -24,6 +24,7 @@ from orrery.userland.tools.applets import APPLETS
 from orrery.userland.tools.files.archives import tar
 from orrery.userland.tools.files.mounting import MOUNT_TOOLS
 from orrery.userland.tools.files.paths import PATH_TOOLS, human_size
+from orrery.userland.tools.network.table import NETWORK_TOOLS
 from orrery.userland.tools.packages import PACKAGE_TOOLS, move_program
 from orrery.userland.tools.runners import RUNNERS
 from orrery.userland.tools.servers import SERVERS
@@ -415,7 +416,7 @@ async def _short(shell: Shell, words: list[str], io: Io) -> int:
 
 TOOLS: Mapping[str, Tool] = {
     **APPLETS, **dict.fromkeys(EDITORS, _edit), **SERVERS, **PROCESS_TOOLS, **PATH_TOOLS, **SYSTEM_TOOLS, **HOGS,
-    **MOUNT_TOOLS,
+    **MOUNT_TOOLS, **NETWORK_TOOLS,
     **ACCOUNT_TOOLS, **COLUMN_TOOLS, **HOST_TOOLS, **PACKAGE_TOOLS, **KERNEL_TOOLS, **RUNNERS, **SWITCHING_TOOLS,
     "basename": prints(lambda shell, words: f"{words[-1].rstrip('/').rpartition('/')[2]}\n"),
     "clear": prints(lambda shell, words: "\x1b[H\x1b[J"), "cp": _copy, "date": prints(_date),

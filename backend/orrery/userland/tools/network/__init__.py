@@ -1,0 +1,1 @@
+"""The network tools. They reach the simulated network only through `Context.network`."""
