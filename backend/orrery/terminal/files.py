@@ -18,7 +18,7 @@ from orrery.node import PodNetwork
 from orrery.node.containerd.host_root import CONFIGURATION, FLEX_DRIVERS, HOST, MANIFESTS, root_of
 from orrery.node.containerd.machine_files import own_kernel_files
 from orrery.node.kubelet.resources.managers.state_files import STATE_FILES
-from orrery.node.traffic.dns import MACHINE_RESOLV_CONF
+from orrery.userland.dns import MACHINE_RESOLV_CONF
 from orrery.userland.files.container import ContainerFiles
 from orrery.userland.files.folders import Folder
 from orrery.userland.tools.system.accounts import changed_mode

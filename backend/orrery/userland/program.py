@@ -16,7 +16,7 @@ from orrery.kernel import Address, Process
 from orrery.userland.files.identity import ROOT, Identity
 
 if TYPE_CHECKING:
-    from orrery.node.traffic.dns import DnsAnswer, DnsQuery
+    from orrery.userland.dns import DnsAnswer, DnsQuery
     from orrery.userland.http import HttpPage, Request
 
 Handler = Callable[["Request"], Awaitable["HttpPage | None"]]

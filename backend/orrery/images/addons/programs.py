@@ -13,7 +13,7 @@ from orrery.images.addons.proportional_autoscaler import ProportionalAutoscaler
 from orrery.kernel import Address, Process
 from orrery.node import PodNetwork
 from orrery.node.traffic.datagram import ask_name_server
-from orrery.node.traffic.dns import DnsAnswer, DnsQuery
+from orrery.userland.dns import DnsAnswer, DnsQuery
 from orrery.userland.program import Launch, Program, account_client
 
 

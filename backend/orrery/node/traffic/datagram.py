@@ -15,9 +15,9 @@ from orrery.node.policies import NewConnection
 from orrery.node.proxy import Netfilter
 from orrery.node.proxy.conntrack import Key
 from orrery.node.traffic.connection import EPHEMERAL_COUNT, EPHEMERAL_FIRST
-from orrery.node.traffic.dns import DNS_PORT, MACHINE_SERVER, NXDOMAIN, DnsAnswer, DnsQuery, address_record
 from orrery.node.traffic.network import PodNetwork
 from orrery.node.traffic.websites import addresses_of_site
+from orrery.userland.dns import DNS_PORT, MACHINE_SERVER, NXDOMAIN, DnsAnswer, DnsQuery, address_record
 
 _OUTSIDE_NS = 10 * MILLISECOND
 

@@ -9,9 +9,9 @@ from datetime import UTC, datetime
 from ipaddress import ip_address
 
 from orrery.kernel import MILLISECOND, SECOND
-from orrery.node.traffic.dns import DNS_PORT, NOERROR, DnsAnswer, DnsRecord
 from orrery.node.traffic.names import Resolver, Unresolved, address_of, is_address
 from orrery.node.traffic.network import PodNetwork
+from orrery.userland.dns import DNS_PORT, NOERROR, DnsAnswer, DnsRecord
 from orrery.userland.program import Command, Execution
 
 TYPES = ("A", "AAAA", "CNAME", "MX", "NS", "PTR", "SOA", "SRV", "TXT", "ANY")

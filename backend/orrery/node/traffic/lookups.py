@@ -12,7 +12,6 @@ from dataclasses import replace
 
 from orrery.machinery.ip_families import IPV4, IPV6, with_port
 from orrery.node.traffic.dig import TYPES, bind_resolver, dig, first_existing, no_server, reverse_name
-from orrery.node.traffic.dns import DNS_PORT, NOERROR, NXDOMAIN, REFUSED, SERVFAIL, DnsAnswer
 from orrery.node.traffic.names import (
     ADDRESSES,
     CONNECTION_REFUSED,
@@ -23,6 +22,7 @@ from orrery.node.traffic.names import (
     is_address,
 )
 from orrery.node.traffic.network import PodNetwork
+from orrery.userland.dns import DNS_PORT, NOERROR, NXDOMAIN, REFUSED, SERVFAIL, DnsAnswer
 from orrery.userland.image import parse_reference
 from orrery.userland.program import Command, Execution
 

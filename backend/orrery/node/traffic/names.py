@@ -9,9 +9,9 @@ from ipaddress import ip_address
 from orrery.kernel import SECOND, ConnectionRefused, RpcError, Unreachable
 from orrery.machinery.ip_families import IPV4, IPV6, canonical, family_of
 from orrery.node.traffic.datagram import ask_name_server
-from orrery.node.traffic.dns import NOERROR, NXDOMAIN, SERVFAIL, DnsAnswer, DnsQuery
 from orrery.node.traffic.network import PodNetwork
 from orrery.node.traffic.websites import addresses_of_site
+from orrery.userland.dns import NOERROR, NXDOMAIN, SERVFAIL, DnsAnswer, DnsQuery
 from orrery.userland.program import Execution
 
 MAX_SERVERS = 3

@@ -10,7 +10,7 @@ from zlib import crc32
 from orrery.kernel import MessageSent, Process
 from orrery.machinery.etcd_ports import CLIENT_PORT, PEER_PORT
 from orrery.node.traffic.connection import EPHEMERAL_COUNT, EPHEMERAL_FIRST
-from orrery.node.traffic.dns import DNS_PORT
+from orrery.userland.dns import DNS_PORT
 from orrery.userland.http import Segment
 
 _FROM_CLIENT = ("request", "stream", "cancel", "ping", "syn", "datagram")

@@ -11,8 +11,8 @@ from orrery.images.addons.coredns.corefile import Directive, covers, zone_of
 from orrery.images.addons.coredns.metrics import DnsMetrics
 from orrery.kernel import SECOND, ConnectionRefused, Process
 from orrery.node.traffic.connection import EPHEMERAL_COUNT, EPHEMERAL_FIRST
-from orrery.node.traffic.dns import DNS_PORT, REFUSED, SERVFAIL, DnsAnswer
 from orrery.node.traffic.names import read_config
+from orrery.userland.dns import DNS_PORT, REFUSED, SERVFAIL, DnsAnswer
 from orrery.userland.program import Launch
 
 READ_NS, GIVE_UP_NS = 2 * SECOND, 5 * SECOND  # for one try, and until no further one begins

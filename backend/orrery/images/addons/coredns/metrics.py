@@ -5,7 +5,7 @@ from __future__ import annotations
 from orrery.client.metrics import add_process_metrics
 from orrery.kernel import Process
 from orrery.machinery.serving.metrics import Metrics
-from orrery.node.traffic.dns import DNS_PORT
+from orrery.userland.dns import DNS_PORT
 from orrery.userland.http import HttpPage, Request
 
 VERSION, GO_VERSION = "1.14.2", "go1.26.1"

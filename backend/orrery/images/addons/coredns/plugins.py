@@ -13,7 +13,7 @@ from orrery.images.addons.coredns.services import ServiceRecords
 from orrery.kernel import SECOND, Process
 from orrery.machinery.resource import Resource
 from orrery.machinery.resources import ENDPOINTSLICES, NAMESPACES, PODS, SERVICES
-from orrery.node.traffic.dns import NOERROR, NXDOMAIN, SERVFAIL, DnsAnswer, DnsRecord, address_record
+from orrery.userland.dns import NOERROR, NXDOMAIN, SERVFAIL, DnsAnswer, DnsRecord, address_record
 
 CACHE_S, MAX_CACHE = 3600, 9984  # the longest time and the most answers that `cache` keeps by default
 MAX_TTL_S = 3600

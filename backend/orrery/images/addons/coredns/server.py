@@ -13,7 +13,7 @@ from orrery.images.addons.coredns.services import service_of
 from orrery.images.addons.events import NameAnswered
 from orrery.kernel import MILLISECOND, NO_CAUSE, SECOND, Fatal, Process, sleep
 from orrery.machinery.ip_families import without_port
-from orrery.node.traffic.dns import DNS_PORT, MACHINE_SERVER, REFUSED, SERVFAIL, DnsAnswer, DnsQuery, DnsRecord
+from orrery.userland.dns import DNS_PORT, MACHINE_SERVER, REFUSED, SERVFAIL, DnsAnswer, DnsQuery, DnsRecord
 from orrery.userland.http import HttpPage, Request
 from orrery.userland.program import Handler, Launch
 

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from orrery.machinery.objects import name_of, namespace_of
-from orrery.node.traffic.dns import MACHINE_SERVER
+from orrery.userland.dns import MACHINE_SERVER
 
 Pod = Mapping[str, Any]
 
