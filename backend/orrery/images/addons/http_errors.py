@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from orrery.kernel import RpcError, TimeoutExpired
-from orrery.node.traffic.names import Unresolved
+from orrery.userland.resolver import Unresolved
 
 
 def error_text(method: str, url: str, error: RpcError | TimeoutExpired) -> str:

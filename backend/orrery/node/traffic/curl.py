@@ -13,7 +13,10 @@ from orrery.kernel import SECOND, ConnectionRefused, ConnectionReset, RpcError, 
 from orrery.machinery.ip_families import canonical, with_port
 from orrery.node.traffic import tls_options
 from orrery.node.traffic.connection import NO_NETWORK
-from orrery.node.traffic.fetch import (
+from orrery.node.traffic.fetch import fetch
+from orrery.node.traffic.network import PodNetwork
+from orrery.node.traffic.outcomes import reported
+from orrery.userland.http_client import (
     HttpAnswer,
     HttpTarget,
     NoReply,
@@ -21,13 +24,11 @@ from orrery.node.traffic.fetch import (
     NotTls,
     SelfSigned,
     UnknownAuthority,
-    fetch,
+    header_of,
     parse,
 )
-from orrery.node.traffic.names import Unresolved, family_asked
-from orrery.node.traffic.network import PodNetwork
-from orrery.node.traffic.outcomes import reported
 from orrery.userland.program import Command, Execution
+from orrery.userland.resolver import Unresolved, family_asked
 
 AGENT = "curl/8.5.0"
 _SHORT = "46gksSviIfLOm:H:X:o:w:E:d:"
@@ -87,12 +88,6 @@ class _Options:
             return int(float(value) * SECOND) if value else None
         except ValueError:
             raise GetoptError(f"option {name}: expected a proper numerical parameter", name) from None
-
-
-def header_of(text: str) -> tuple[str, str]:
-    """A header's name in lower case, and its value."""
-    name, _, value = text.partition(":")
-    return name.strip().lower(), value.strip()
 
 
 def curl(network: PodNetwork) -> Command:

@@ -6,13 +6,16 @@ import re
 from collections.abc import Iterable
 from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
+from functools import partial
 from ipaddress import ip_address
 
 from orrery.kernel import MILLISECOND, SECOND
-from orrery.node.traffic.names import Resolver, Unresolved, address_of, is_address
+from orrery.node.traffic.datagram import ask_name_server
+from orrery.node.traffic.names import address_of
 from orrery.node.traffic.network import PodNetwork
 from orrery.userland.dns import DNS_PORT, NOERROR, DnsAnswer, DnsRecord
 from orrery.userland.program import Command, Execution
+from orrery.userland.resolver import Resolver, Unresolved, is_address
 
 TYPES = ("A", "AAAA", "CNAME", "MX", "NS", "PTR", "SOA", "SRV", "TXT", "ANY")
 _SETTING = re.compile(r"\+(time|timeout|tries)=([0-9]{1,2})")
@@ -38,7 +41,8 @@ def bind_resolver(
     network: PodNetwork, execution: Execution, *, tries: int = 3, timeout_s: int = 5, client_port: int = 0
 ) -> Resolver:
     """A resolver that reports each failed try."""
-    resolver = Resolver(network, execution, client_port)
+    resolver = Resolver(partial(ask_name_server, network, execution.process, execution.ip, client_port=client_port),
+                        execution.read)
     resolver.config = replace(resolver.config, attempts=tries, timeout_s=timeout_s)
     if not _is_old(execution):
         resolver.on_error = lambda ip, why: execution.stdout(f";; communications error to {ip}#{DNS_PORT}: {why}\n")

@@ -2,106 +2,38 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
-from dataclasses import dataclass, field
-from urllib.parse import SplitResult, parse_qsl, urlsplit
+from collections.abc import Callable
+from urllib.parse import parse_qsl
 
 import orjson
 
 from orrery.client.tls import shake_hands
-from orrery.kernel import Address, ConnectionRefused, ConnectionReset, Host, Process, RpcError, sleep
+from orrery.kernel import Address, ConnectionRefused, ConnectionReset, Host, Process, sleep
 from orrery.machinery.pki.authority import cluster_authority
-from orrery.machinery.pki.tls import ClientHello
-from orrery.machinery.portable import http_phrase
 from orrery.machinery.wire import ApiRequest, ApiResponse
 from orrery.node.local_pages import HEALTHZ_PORT
 from orrery.node.traffic.connection import PodConnection
 from orrery.node.traffic.http_text import text_of
-from orrery.node.traffic.names import address_of, is_loopback
+from orrery.node.traffic.names import address_of
 from orrery.node.traffic.network import PodNetwork
 from orrery.node.traffic.websites import ANSWER_NS, is_site, page_at
 from orrery.userland.http import NOT_HTTP, Request, further_headers
+from orrery.userland.http_client import (
+    HttpAnswer,
+    HttpTarget,
+    NoReply,
+    NotHttp,
+    NotTls,
+    SelfSigned,
+    UnknownAuthority,
+)
 from orrery.userland.program import Execution
+from orrery.userland.resolver import is_loopback
 
 _SELF_SIGNED = ("kube-scheduler", "kube-controller-manager")
 SPEAK_THE_API = ("kube-apiserver", "load-balancer", "kubelet", *_SELF_SIGNED)
 _SPEAK_PLAIN_HTTP = ("kube-proxy", "etcd")
 _PLAIN = "Client sent an HTTP request to an HTTPS server.\n"
-
-
-class NoReply(RpcError):
-    """The server closed the connection without an answer."""
-
-
-class NotHttp(RpcError):
-    """The answer is not HTTP."""
-
-
-class UnknownAuthority(RpcError):
-    """The client does not trust the authority of the server's certificate."""
-
-
-class SelfSigned(UnknownAuthority):
-    """The server has a certificate that it has signed itself."""
-
-
-class NotTls(RpcError):
-    """The server answers a TLS handshake in plain text."""
-
-
-@dataclass(frozen=True, slots=True)
-class HttpTarget:
-    """A request from a user. ``address`` replaces that of the URL; ``headers`` by name in lower case."""
-
-    url: SplitResult
-    method: str = "GET"
-    agent: str = ""
-    trusting: bool = False  # the client trusts the cluster's authority, or does not check
-    address: str = ""
-    headers: Mapping[str, str] = field(default_factory=dict)
-    body: str = ""
-    hello: ClientHello | None = None  # set if the client has TLS settings of its own, or checks the server's name
-    checks_name: bool = False
-    trusted: str = ""  # the only authorities that the client trusts, as PEM
-    certificate: str = ""  # the client's, as PEM
-    family: str = ""  # the only IP family that the client uses
-
-    @property
-    def host(self) -> str:
-        return self.url.hostname or ""
-
-    @property
-    def port(self) -> int:
-        return self.url.port or (443 if self.url.scheme == "https" else 80)
-
-    @property
-    def path(self) -> str:
-        return self.url.path or "/"
-
-
-@dataclass(frozen=True, slots=True)
-class HttpAnswer:
-    """An HTTP answer; ``version`` is that of the protocol."""
-
-    code: int
-    text: str
-    version: str = "1.1"
-    server: str = ""
-    location: str = ""
-    certificate: str = ""
-    headers: Mapping[str, str] = field(default_factory=dict)  # further ones
-
-    @property
-    def reason(self) -> str:
-        return http_phrase(self.code)
-
-
-def parse(url: str) -> SplitResult:
-    """A URL as people type it. Raises ValueError."""
-    found = urlsplit(url if "://" in url else f"http://{url}")
-    if not found.hostname or found.port == 0 or found.scheme not in ("http", "https"):
-        raise ValueError(url)
-    return found
 
 
 async def fetch(

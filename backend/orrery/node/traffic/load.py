@@ -11,10 +11,10 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 
 from orrery.kernel import MILLISECOND, SECOND, RpcError, TimeoutExpired, sleep
-from orrery.node.traffic.curl import header_of
-from orrery.node.traffic.fetch import HttpTarget, fetch, parse
+from orrery.node.traffic.fetch import fetch
 from orrery.node.traffic.network import PodNetwork
 from orrery.node.traffic.outcomes import outcome_of, reported
+from orrery.userland.http_client import HttpTarget, header_of, parse
 from orrery.userland.program import Command, Execution
 
 MOST_PER_SECOND = 50  # every packet is simulated and shown

@@ -9,22 +9,17 @@ from __future__ import annotations
 import re
 from collections.abc import Callable
 from dataclasses import replace
+from functools import partial
 
 from orrery.machinery.ip_families import IPV4, IPV6, with_port
+from orrery.node.traffic.datagram import ask_name_server
 from orrery.node.traffic.dig import TYPES, bind_resolver, dig, first_existing, no_server, reverse_name
-from orrery.node.traffic.names import (
-    ADDRESSES,
-    CONNECTION_REFUSED,
-    RECORD_TYPES,
-    Resolver,
-    Unresolved,
-    address_of,
-    is_address,
-)
+from orrery.node.traffic.names import address_of
 from orrery.node.traffic.network import PodNetwork
 from orrery.userland.dns import DNS_PORT, NOERROR, NXDOMAIN, REFUSED, SERVFAIL, DnsAnswer
 from orrery.userland.image import parse_reference
 from orrery.userland.program import Command, Execution
+from orrery.userland.resolver import ADDRESSES, CONNECTION_REFUSED, RECORD_TYPES, Resolver, Unresolved, is_address
 
 _NO_SERVER = ";; connection timed out; no servers could be reached\n\n"
 _WORDS = {
@@ -73,7 +68,7 @@ class _NsLookup:
     def __init__(self, network: PodNetwork, execution: Execution, name: str, kind: str, server: str) -> None:
         self._network = network
         self._execution = execution
-        self._resolver = Resolver(network, execution)
+        self._resolver = Resolver(partial(ask_name_server, network, execution.process, execution.ip), execution.read)
         self._name = reverse_name(name) if is_address(name) else name
         self._types = (kind,) if kind else ("PTR",) if is_address(name) else ADDRESSES
         self._server = server
@@ -211,7 +206,7 @@ def getent(network: PodNetwork) -> Command:
             execution.stderr("Usage: getent hosts|ahosts|ahostsv4|ahostsv6|passwd|group NAME\n")
             return 1
         database, name = execution.arguments
-        resolver = Resolver(network, execution)
+        resolver = Resolver(partial(ask_name_server, network, execution.process, execution.ip), execution.read)
         family = {"ahostsv4": IPV4, "ahostsv6": IPV6}.get(database, "")
         known = name if is_address(name) else resolver.in_hosts_file(name, family)
         full, ips = name, [known]

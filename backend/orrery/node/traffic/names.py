@@ -1,173 +1,44 @@
-"""Name resolution as in the C library: /etc/hosts, then the name servers in /etc/resolv.conf with its search list."""
+"""The address that a name has for a program in a Pod, or on a machine."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Container, Iterator, Sequence
-from dataclasses import dataclass, replace
-from ipaddress import ip_address
+from functools import partial
 
-from orrery.kernel import SECOND, ConnectionRefused, RpcError, Unreachable
-from orrery.machinery.ip_families import IPV4, IPV6, canonical, family_of
+from orrery.kernel import Unreachable
+from orrery.machinery.ip_families import IPV6
 from orrery.node.traffic.datagram import ask_name_server
 from orrery.node.traffic.network import PodNetwork
 from orrery.node.traffic.websites import addresses_of_site
-from orrery.userland.dns import NOERROR, NXDOMAIN, SERVFAIL, DnsAnswer, DnsQuery
 from orrery.userland.program import Execution
-
-MAX_SERVERS = 3
-MAX_NDOTS, MAX_TIMEOUT_S, MAX_ATTEMPTS = 15, 30, 5
-CONNECTION_REFUSED = "connection refused"
-ADDRESSES = ("A", "AAAA")
-RECORD_TYPES = {"": ADDRESSES, IPV4: ("A",), IPV6: ("AAAA",)}  # by the IP family that a program asks for
+from orrery.userland.resolver import RECORD_TYPES, Resolver, Unresolved, is_address, is_loopback, preferred_address
 
 
-class Unresolved(RpcError):
-    """The name does not resolve. ``answered`` False: no name server answered, or one has failed."""
-
-    def __init__(self, name: str, *, answered: bool = True) -> None:
-        super().__init__(name)
-        self.answered = answered
-
-
-@dataclass(frozen=True, slots=True)
-class ResolverConfig:
-    """The contents of /etc/resolv.conf."""
-
-    servers: tuple[str, ...] = ()
-    search: tuple[str, ...] = ()
-    ndots: int = 1
-    timeout_s: int = 5
-    attempts: int = 2
-
-    def candidates(self, name: str) -> Iterator[str]:
-        """The full names that are tried for a name. One with fewer than ``ndots`` dots is tried last as it is."""
-        if name.endswith("."):
-            yield name
-            return
-        whole = f"{name}."
-        if name.count(".") >= self.ndots:
-            yield whole
-        yield from (f"{name}.{domain.rstrip('.')}." for domain in self.search)
-        if name.count(".") < self.ndots:
-            yield whole
+async def look_up(network: PodNetwork, execution: Execution, name: str, family: str = "") -> str:
+    """The IP address of a name; with ``family`` only one of that. Raises Unresolved."""
+    if name == "localhost":
+        ip = "::1" if family == IPV6 else "127.0.0.1"
+    elif is_loopback(name) or is_address(name):
+        ip = preferred_address([name], family)
+    elif not execution.pod:
+        try:
+            ip = preferred_address(execution.process.kernel.network.resolve(name).ips, family)
+        except Unreachable:
+            ip = preferred_address(addresses_of_site(name), family)
+    else:
+        resolver = Resolver(partial(ask_name_server, network, execution.process, execution.ip), execution.read)
+        if not (ip := resolver.in_hosts_file(name, family)):
+            _, answer = await resolver.search(name, RECORD_TYPES[family])
+            ip = preferred_address([*answer.of("A"), *answer.of("AAAA")], family)
+    if not ip:
+        raise Unresolved(name)
+    return ip
 
 
-def is_address(text: str) -> bool:
-    try:
-        ip_address(text)
-    except ValueError:
-        return False
-    return "%" not in text
-
-
-def read_config(text: str) -> ResolverConfig:
-    """Reads resolv.conf; like the C library, it ignores what it does not know, and limits numbers."""
-    servers, search, options = list[str](), tuple[str, ...](), dict[str, int]()
-    for line in text.splitlines():
-        match line.split():
-            case ["nameserver", address, *_] if is_address(address):
-                servers.append(address)
-            case ["search" | "domain", *domains]:
-                search = tuple(domains)
-            case ["options", *words]:
-                for word in words:
-                    name, _, value = word.partition(":")
-                    if value.isdecimal():
-                        options[name] = int(value)
-    return ResolverConfig(
-        tuple(servers[:MAX_SERVERS]), search, min(options.get("ndots", 1), MAX_NDOTS),
-        min(options.get("timeout", 5), MAX_TIMEOUT_S) or 1, min(options.get("attempts", 2), MAX_ATTEMPTS) or 1,
-    )
-
-
-class Resolver:
-    """The resolver of one container, or of a machine. ``on_error`` gets the server and the reason of each try that has
-    no answer."""
-
-    def __init__(self, network: PodNetwork, execution: Execution, client_port: int = 0) -> None:
-        self._network = network
-        self._client_port = client_port
-        self._execution = execution
-        self.on_error: Callable[[str, str], object] = lambda server, reason: None
-        self.config = read_config(execution.read("/etc/resolv.conf") or "")
-
-    async def query(self, name: str, types: tuple[str, ...], *, server: str = "") -> tuple[DnsAnswer, str]:
-        """Asks for one full name, each server in turn; gives the answer and its server. Raises Unresolved."""
-        execution, config = self._execution, self.config
-        query, failed = DnsQuery(name, types), list[tuple[DnsAnswer, str]]()
-        for _ in range(config.attempts):
-            for address in (server,) if server else config.servers:
-                try:
-                    answer = await ask_name_server(
-                        self._network, execution.process, execution.ip, address, query, config.timeout_s * SECOND,
-                        self._client_port,
-                    )
-                except ConnectionRefused:
-                    self.on_error(address, CONNECTION_REFUSED)
-                    continue
-                if answer is None:
-                    self.on_error(address, "timed out")
-                if answer is not None and answer.code in (NOERROR, NXDOMAIN):
-                    return answer, address
-                if answer is not None:
-                    failed.append((answer, address))
-            if failed:
-                return failed[0]
-        raise Unresolved(name, answered=False)
-
-    async def search(self, name: str, types: tuple[str, ...] = ADDRESSES) -> tuple[str, DnsAnswer]:
-        """The first full name that has records of these types, with its answer. Raises Unresolved."""
-        has_failed, is_musl = False, "\nID=alpine\n" in (self._execution.read("/etc/os-release") or "")
-        if is_musl:  # all its tries share one timeout
-            self.config = replace(self.config, attempts=1)
-        for place, candidate in enumerate(self.config.candidates(name)):
-            try:
-                answer, _ = await self.query(candidate, types)
-            except Unresolved:  # glibc gives up the search list, but still tries the name as it is
-                if is_musl or f"{name.rstrip('.')}." in [*self.config.candidates(name)][: place + 1]:
-                    raise
-                return await self.search(f"{name}.", types)
-            if any(record.type in types for record in answer.records):
-                return candidate, answer
-            has_failed |= answer.code == SERVFAIL
-        raise Unresolved(name, answered=not has_failed)
-
-    def in_hosts_file(self, name: str, family: str = "") -> str:
-        """The address of a name in /etc/hosts; "" if it is not there."""
-        lines = (line.partition("#")[0].split() for line in (self._execution.read("/etc/hosts") or "").splitlines())
-        return _preferred([ip for ip, *names in filter(None, lines) if name in names and is_address(ip)], family)
-
-
-def is_loopback(name: str) -> bool:
-    return name in ("localhost", "::1") or name.startswith("127.")
-
-
-def family_asked(words: Container[str]) -> str:
-    """The IP family that the option -4 or -6 of a command asks for; "": any."""
-    return IPV6 if "-6" in words else IPV4 if "-4" in words else ""
-
-
-def _preferred(ips: Sequence[str], family: str) -> str:
-    """The first address of a family, or else ""; without a family, IPv4 comes before IPv6."""
-    fitting = (ip for wanted in ([family] if family else [IPV4, IPV6]) for ip in ips if family_of(ip) == wanted)
-    return canonical(next(fitting, ""))
+def routable(network: PodNetwork, execution: Execution, ip: str) -> str:
+    """The address, or for one of loopback the program's own."""
+    return (network.source_for(execution.process.host, execution.ip, ip) or execution.ip) if is_loopback(ip) else ip
 
 
 async def address_of(network: PodNetwork, execution: Execution, name: str, family: str = "") -> str:
-    """The IP address of a name; with ``family`` only one of that. Raises Unresolved."""
-    host = execution.process.host
-    if name == "localhost":
-        ip = "::1" if family == IPV6 else name
-    elif is_loopback(name) or is_address(name):
-        ip = _preferred([name], family)
-    elif not execution.pod:
-        try:
-            ip = _preferred(host.kernel.network.resolve(name).ips, family)
-        except Unreachable:
-            ip = _preferred(addresses_of_site(name), family)
-    elif not (ip := (resolver := Resolver(network, execution)).in_hosts_file(name, family)):
-        _, answer = await resolver.search(name, RECORD_TYPES[family])
-        ip = _preferred([*answer.of("A"), *answer.of("AAAA")], family)
-    if not ip:
-        raise Unresolved(name)
-    return (network.source_for(host, execution.ip, ip) or execution.ip) if is_loopback(ip) else ip
+    """The address to which packets for a name are sent. Raises Unresolved."""
+    return routable(network, execution, await look_up(network, execution, name, family))

@@ -7,9 +7,9 @@ from contextlib import contextmanager
 
 from orrery.kernel import ConnectionRefused, RpcError, TimeoutExpired, Unreachable
 from orrery.node.events import RequestEnded
-from orrery.node.traffic.fetch import HttpTarget
-from orrery.node.traffic.names import Unresolved
+from orrery.userland.http_client import HttpTarget
 from orrery.userland.program import Execution
+from orrery.userland.resolver import Unresolved
 
 
 class ReportedRequest:

@@ -10,9 +10,10 @@ import re
 from orrery.kernel import SECOND, ConnectionRefused, RpcError, TimeoutExpired, sleep
 from orrery.machinery.portable import float_sum
 from orrery.node.traffic.connection import PodConnection
-from orrery.node.traffic.names import Unresolved, address_of, family_asked
+from orrery.node.traffic.names import address_of
 from orrery.node.traffic.network import PodNetwork
 from orrery.userland.program import Command, Execution
+from orrery.userland.resolver import Unresolved, family_asked
 
 _ECHO_PORT = 7  # nothing listens there
 _ALLOWED_GROUPS = "/proc/sys/net/ipv4/ping_group_range"

@@ -5,10 +5,11 @@ from __future__ import annotations
 from orrery.images.apps.databases import QUERY
 from orrery.kernel import ConnectionRefused, RpcError, TimeoutExpired
 from orrery.node.traffic.connection import PodConnection
-from orrery.node.traffic.names import Unresolved, address_of, is_loopback
+from orrery.node.traffic.names import address_of
 from orrery.node.traffic.network import PodNetwork
 from orrery.userland.http import Request
 from orrery.userland.program import Command, Execution
+from orrery.userland.resolver import Unresolved, is_loopback
 
 LATEST_NS = 30_000_000_000
 _UNRESOLVED, _REFUSED, _TOO_LATE, _NO_ANSWER = 6, 7, 28, 52

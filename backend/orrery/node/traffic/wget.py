@@ -10,12 +10,13 @@ from getopt import GetoptError, gnu_getopt
 from orrery.kernel import SECOND, ConnectionRefused, RpcError, TimeoutExpired, Unreachable
 from orrery.machinery.ip_families import with_port
 from orrery.node.traffic.connection import NO_NETWORK
-from orrery.node.traffic.curl import header_of
-from orrery.node.traffic.fetch import HttpAnswer, HttpTarget, NotTls, fetch, parse
-from orrery.node.traffic.names import Unresolved, address_of, family_asked
+from orrery.node.traffic.fetch import fetch
+from orrery.node.traffic.names import address_of
 from orrery.node.traffic.network import PodNetwork
 from orrery.node.traffic.outcomes import reported
+from orrery.userland.http_client import HttpAnswer, HttpTarget, NotTls, header_of, parse
 from orrery.userland.program import Command, Execution
+from orrery.userland.resolver import Unresolved, family_asked
 
 _USAGE = "Usage: wget [-qS] [-O FILE] [-T SEC] [--spider] URL...\n"
 _LONG = ["spider", "timeout=", "output-document=", "header=", "post-data=", "no-check-certificate", "quiet"]

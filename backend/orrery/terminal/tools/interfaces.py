@@ -10,10 +10,10 @@ from orrery.kernel import Host
 from orrery.machinery.ip_families import IPV6, as_block, family_of
 from orrery.node.proxy.config import IPVS
 from orrery.node.traffic.capture import BRIDGE, TUNNEL
-from orrery.node.traffic.names import family_asked
 from orrery.node.traffic.network import ETHERNET_MTU, PodNetwork
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import ShellState
+from orrery.userland.resolver import family_asked
 
 SERVICES = "kube-ipvs0"
 _UP = "BROADCAST,MULTICAST,UP,LOWER_UP"

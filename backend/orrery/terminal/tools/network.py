@@ -13,12 +13,12 @@ from orrery.node.containerd.host_root import root_of
 from orrery.node.policies import explain
 from orrery.node.proxy.rules import is_in
 from orrery.node.traffic import LOOKUPS
-from orrery.node.traffic.fetch import parse
 from orrery.terminal import grammar
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import ShellState
 from orrery.terminal.files import ReadableFiles, SessionFiles
 from orrery.terminal.scripts import UNLISTED
+from orrery.userland.http_client import parse
 from orrery.userland.options import UsageError, read
 from orrery.userland.program import Execution
 

@@ -17,7 +17,8 @@ from orrery.images.addons.settings import SettingsError
 from orrery.kernel import MILLISECOND, RpcError
 from orrery.machinery.time import format_micro_time
 from orrery.node import PodNetwork
-from orrery.node.traffic.fetch import HttpTarget, fetch, parse
+from orrery.node.traffic.fetch import fetch
+from orrery.userland.http_client import HttpTarget, parse
 from orrery.userland.program import Command, Execution
 
 USAGE = """\

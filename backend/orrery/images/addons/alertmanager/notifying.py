@@ -15,7 +15,8 @@ from orrery.kernel import SECOND, Process, RpcError, TimeoutExpired, sleep
 from orrery.machinery.portable import http_phrase
 from orrery.machinery.time import format_micro_time
 from orrery.node import PodNetwork
-from orrery.node.traffic.fetch import HttpTarget, fetch, parse
+from orrery.node.traffic.fetch import fetch
+from orrery.userland.http_client import HttpTarget, parse
 from orrery.userland.program import Execution
 
 _FIRST_RETRY_NS, _MAX_RETRY_NS = SECOND // 2, 60 * SECOND

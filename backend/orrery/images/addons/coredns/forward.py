@@ -11,9 +11,9 @@ from orrery.images.addons.coredns.corefile import Directive, covers, zone_of
 from orrery.images.addons.coredns.metrics import DnsMetrics
 from orrery.kernel import SECOND, ConnectionRefused, Process
 from orrery.node.traffic.connection import EPHEMERAL_COUNT, EPHEMERAL_FIRST
-from orrery.node.traffic.names import read_config
 from orrery.userland.dns import DNS_PORT, REFUSED, SERVFAIL, DnsAnswer
 from orrery.userland.program import Launch
+from orrery.userland.resolver import read_config
 
 READ_NS, GIVE_UP_NS = 2 * SECOND, 5 * SECOND  # for one try, and until no further one begins
 MAX_ROUNDS = 50  # of one question through a loop that nothing else ends

@@ -8,8 +8,8 @@ from typing import NamedTuple
 from orrery.client import Informer
 from orrery.machinery.ip_families import canonical, cluster_ips, pod_ips
 from orrery.machinery.objects import Object, dig, labels_of, name_of, namespace_of
-from orrery.node.traffic.names import is_address
 from orrery.userland.dns import NOERROR, NXDOMAIN, DnsAnswer, DnsRecord, address_record
+from orrery.userland.resolver import is_address
 
 SCHEMA = "1.1.0"  # of the names, as the record "dns-version" says
 _SERVICE = "kubernetes.io/service-name"

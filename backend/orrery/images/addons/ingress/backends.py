@@ -12,11 +12,12 @@ from orrery.machinery.ip_families import service_families
 from orrery.machinery.objects import Object, dig, labels_of, namespace_of
 from orrery.machinery.resources import ENDPOINTSLICES, SERVICES
 from orrery.node.traffic.connection import PodConnection
-from orrery.node.traffic.names import Unresolved, address_of
+from orrery.node.traffic.names import address_of
 from orrery.node.traffic.network import PodNetwork
 from orrery.node.traffic.websites import ANSWER_NS, is_site, page_at
 from orrery.userland.http import HttpPage, Request
 from orrery.userland.program import Execution, Launch
+from orrery.userland.resolver import Unresolved
 
 CONNECT_NS, READ_NS = 5 * SECOND, 60 * SECOND  # nginx's proxy-connect-timeout and proxy-read-timeout
 SERVICE_LABEL = "kubernetes.io/service-name"

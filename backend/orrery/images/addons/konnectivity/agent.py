@@ -38,9 +38,10 @@ from orrery.kernel import (
 )
 from orrery.node import PodNetwork
 from orrery.node.traffic.connection import PodConnection
-from orrery.node.traffic.names import Unresolved, address_of
+from orrery.node.traffic.names import address_of
 from orrery.node.traffic.proxying import fetch_from_pod
 from orrery.userland.program import Execution, Launch
+from orrery.userland.resolver import Unresolved
 
 _SYNC_NS, _SYNC_CAP_NS = 1 * SECOND, 10 * SECOND  # between two attempts to connect
 

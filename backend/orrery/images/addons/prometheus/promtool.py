@@ -9,7 +9,8 @@ import orjson
 from orrery.images.addons.prometheus.evaluation import shown
 from orrery.kernel import RpcError
 from orrery.node import PodNetwork
-from orrery.node.traffic.fetch import HttpTarget, fetch, parse
+from orrery.node.traffic.fetch import fetch
+from orrery.userland.http_client import HttpTarget, parse
 from orrery.userland.program import Command, Execution
 
 USAGE = "usage: promtool query instant <server> <expr>\n"

@@ -12,9 +12,10 @@ from orrery.machinery.portable import http_phrase
 from orrery.machinery.wire import ApiRequest, ApiResponse
 from orrery.node import PodNetwork
 from orrery.node.traffic.connection import PodConnection
-from orrery.node.traffic.fetch import HttpTarget, fetch, parse
+from orrery.node.traffic.fetch import fetch
 from orrery.node.traffic.names import address_of
 from orrery.userland.http import Request
+from orrery.userland.http_client import HttpTarget, parse
 from orrery.userland.program import Execution, Launch
 
 TIMEOUT_NS = 10 * SECOND

@@ -36,8 +36,8 @@ from orrery.node.kubelet.containers.remote_probes import ACCEPTED, CLOSED, FAILE
 from orrery.node.kubelet.runtime import Runtime, described
 from orrery.node.kubelet.view import Container, Pod
 from orrery.node.traffic.encryption import speaks_tls
-from orrery.node.traffic.names import is_loopback
 from orrery.userland.http import NOT_HTTP, HttpPage, Request, further_headers
+from orrery.userland.resolver import is_loopback
 
 ERRORED = "errored and resulted in unknown state"
 _SLACK_NS = 2 * SECOND  # after which the runtime should have ended a command that took too long

@@ -8,13 +8,15 @@ from urllib.parse import SplitResult
 from orrery.kernel import Address, ConnectionRefused, Process, RpcError, Unreachable, sleep
 from orrery.machinery.ip_families import with_port
 from orrery.node.traffic.connection import PodConnection
-from orrery.node.traffic.fetch import HttpTarget, NoReply, NotHttp, NotTls, fetch, listens
-from orrery.node.traffic.names import Unresolved, address_of
+from orrery.node.traffic.fetch import fetch, listens
+from orrery.node.traffic.names import address_of
 from orrery.node.traffic.network import PodNetwork
 from orrery.node.traffic.websites import ANSWER_NS, is_site
 from orrery.userland.dns import DNS_PORT, MACHINE_SERVER
 from orrery.userland.http import NOT_HTTP, HttpPage, Request
+from orrery.userland.http_client import HttpTarget, NoReply, NotHttp, NotTls
 from orrery.userland.program import Execution
+from orrery.userland.resolver import Unresolved
 
 FAILED = -1  # in place of a status: the text says why there is no answer
 ACCEPTED = HttpPage(code=200, text="")

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from orrery.kernel import Process, RpcError
 from orrery.node.containerd.forwarding import LOCALHOST, Connect, Connection, HttpConnection, Write
-from orrery.node.traffic.fetch import HttpTarget, ask_process, listens, parse
+from orrery.node.traffic.fetch import ask_process, listens
 from orrery.node.traffic.http_text import ReceivedRequest
 from orrery.userland.http import HttpPage
+from orrery.userland.http_client import HttpTarget, parse
 
 
 def to_host(process: Process) -> Connect:
