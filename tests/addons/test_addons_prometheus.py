@@ -8,7 +8,7 @@ from addons_lab import small
 
 from orrery.images.addons import documents
 from orrery.images.addons.prometheus.alerts import Alerts
-from orrery.images.addons.prometheus.config import configuration
+from orrery.images.addons.prometheus.config import configuration, relabelled
 from orrery.images.addons.prometheus.evaluation import evaluate
 from orrery.images.addons.prometheus.promql import QueryError
 from orrery.images.addons.prometheus.series import SeriesStore
@@ -75,6 +75,22 @@ def test_a_series_that_a_target_no_longer_gives_has_ended() -> None:
 def test_a_wrong_configuration_is_refused_with_the_reason(text: str, problem: str) -> None:
     with pytest.raises(SettingsError, match=problem):
         configuration(text, {}, "/etc/prometheus")
+
+
+def test_deprecated_keys_and_rare_actions_are_valid() -> None:
+    text = """
+    alerting: {alertmanagers: [{bearer_token: x, proxy_connect_header: {}}]}
+    scrape_configs:
+    - job_name: a
+      bearer_token_file: /token
+      kubernetes_sd_configs: [{role: ingress}]
+      relabel_configs:
+      - {action: hashmod, source_labels: [name], modulus: 1000, target_label: shard}
+      - {action: keepequal, source_labels: [mine], target_label: shard}
+    """
+    (job,) = configuration(text, {}, "/etc").jobs
+    assert relabelled({"name": "baz", "mine": "976"}, job.relabels) == {"name": "baz", "mine": "976", "shard": "976"}
+    assert relabelled({"name": "baz", "mine": "1"}, job.relabels) is None
 
 
 def test_an_alert_is_pending_then_fires_and_is_sent_until_it_is_resolved() -> None:

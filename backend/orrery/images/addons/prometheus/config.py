@@ -5,30 +5,34 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field
+from hashlib import md5
 from typing import Any, NamedTuple
 
 from orrery.images.addons.prometheus.promql import QueryError, duration_ms, read
 from orrery.images.addons.settings import SettingsError, check_fields, read_settings
 from orrery.kernel import MILLISECOND
 
-ROLES = ("node", "pod", "service", "endpoints", "endpointslice")
+ROLES = ("node", "pod", "service", "endpoints", "endpointslice", "ingress")
 _FIELDS = """
 global runtime rule_files scrape_config_files scrape_configs alerting remote_write remote_read storage tracing otlp
 """
-_JOB_FIELDS = """
+_CLIENT_FIELDS = """
+basic_auth authorization oauth2 bearer_token bearer_token_file tls_config follow_redirects enable_http2 http_headers
+proxy_url no_proxy proxy_from_environment proxy_connect_header scheme static_configs relabel_configs
+"""
+_JOB_FIELDS = f"""{_CLIENT_FIELDS}
 job_name scrape_interval scrape_timeout scrape_protocols fallback_scrape_protocol scrape_native_histograms
-always_scrape_classic_histograms convert_classic_histograms_to_nhcb metrics_path honor_labels honor_timestamps
-track_timestamps_staleness scheme params enable_compression enable_http2 scrape_failure_log_file basic_auth
-authorization oauth2 follow_redirects tls_config proxy_url no_proxy proxy_from_environment proxy_connect_header
-http_headers relabel_configs metric_relabel_configs body_size_limit sample_limit label_limit target_limit
-label_name_length_limit label_value_length_limit native_histogram_bucket_limit native_histogram_min_bucket_factor
-keep_dropped_targets metric_name_validation_scheme metric_name_escaping_scheme extra_scrape_metrics static_configs
+always_scrape_classic_histograms scrape_classic_histograms convert_classic_histograms_to_nhcb metrics_path honor_labels
+honor_timestamps track_timestamps_staleness params enable_compression scrape_failure_log_file metric_relabel_configs
+body_size_limit sample_limit label_limit target_limit label_name_length_limit label_value_length_limit
+native_histogram_bucket_limit native_histogram_min_bucket_factor keep_dropped_targets metric_name_validation_scheme
+metric_name_escaping_scheme extra_scrape_metrics
 """
-_MANAGER_FIELDS = """
-api_version path_prefix timeout scheme static_configs relabel_configs alert_relabel_configs basic_auth authorization
-oauth2 sigv4 tls_config proxy_url no_proxy proxy_from_environment follow_redirects enable_http2 http_headers
-"""
-ACTIONS = ("replace", "keep", "drop", "labelmap", "labeldrop", "labelkeep", "lowercase", "uppercase")
+_MANAGER_FIELDS = f"{_CLIENT_FIELDS} api_version path_prefix timeout alert_relabel_configs sigv4"
+ACTIONS = (
+    "replace", "keep", "drop", "keepequal", "dropequal", "hashmod", "labelmap", "labeldrop", "labelkeep", "lowercase",
+    "uppercase",
+)
 
 
 class Relabel(NamedTuple):
@@ -40,6 +44,7 @@ class Relabel(NamedTuple):
     regex: re.Pattern[str]
     target: str
     replacement: str
+    modulus: int = 0
 
 
 class Fixed(NamedTuple):
@@ -171,10 +176,14 @@ def _relabel(document: dict[str, Any]) -> Relabel:
     action = str(document.get("action", "replace")).lower()
     if action not in ACTIONS:
         raise SettingsError(f'unknown relabel action "{action}"')
+    modulus = int(document.get("modulus") or 0)
+    if action == "hashmod" and modulus <= 0:
+        raise SettingsError("relabel configuration for hashmod requires non-zero modulus")
     replacement = re.sub(r"\$(?:\{(\w+)\}|(\w+))", r"\\g<\1\2>", str(document.get("replacement", "$1")))
     return Relabel(
         action, tuple(document.get("source_labels") or ()), str(document.get("separator", ";")),
         re.compile(str(document.get("regex", "(.*)")), re.DOTALL), str(document.get("target_label", "")), replacement,
+        modulus,
     )
 
 
@@ -187,6 +196,12 @@ def relabelled(labels: Mapping[str, str], relabels: Iterable[Relabel]) -> dict[s
         if each.action in ("keep", "drop"):
             if (match is None) == (each.action == "keep"):
                 return None
+        elif each.action in ("keepequal", "dropequal"):
+            if (value == found.get(each.target, "")) == (each.action == "dropequal"):
+                return None
+        elif each.action == "hashmod":
+            digest = md5(value.encode(), usedforsecurity=False).digest()
+            found[each.target] = str(int.from_bytes(digest[8:]) % each.modulus)
         elif each.action == "labelmap":
             matches = [(each.regex.fullmatch(label), text) for label, text in found.items()]
             found.update({one.expand(each.replacement): text for one, text in matches if one is not None})

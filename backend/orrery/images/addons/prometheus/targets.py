@@ -13,13 +13,14 @@ from typing import NamedTuple
 from orrery.client import ApiClient, Informer
 from orrery.images.addons.prometheus.config import Discovery, Job, relabelled
 from orrery.machinery.ip_families import with_port
+from orrery.machinery.kinds.ingresses import INGRESSES
 from orrery.machinery.objects import Document, annotations_of, dig, labels_of, name_of, namespace_of, pod_is_ready
 from orrery.machinery.resources import ENDPOINTSLICES, NODES, PODS, SERVICES
 
 META = "__meta_kubernetes_"
 _RESOURCES = {
     "node": (NODES,), "pod": (PODS,), "service": (SERVICES,), "endpoints": (ENDPOINTSLICES, SERVICES, PODS),
-    "endpointslice": (ENDPOINTSLICES, SERVICES, PODS),
+    "endpointslice": (ENDPOINTSLICES, SERVICES, PODS), "ingress": (INGRESSES,),
 }
 Labels = dict[str, str]
 
@@ -59,7 +60,8 @@ class Targets:
         return sorted({_target(labels) for labels in chosen if labels})
 
     def _discovered(self, discovery: Discovery) -> Iterator[Labels]:
-        make = {"node": _node, "pod": _pod, "service": _service}.get(discovery.role, self._endpoints)
+        makers = {"node": _node, "pod": _pod, "service": _service, "ingress": _ingress}
+        make = makers.get(discovery.role, self._endpoints)
         for document in self._informers[_RESOURCES[discovery.role][0]].cache.list():
             if not discovery.namespaces or namespace_of(document) in discovery.namespaces:
                 yield from make(document)
@@ -136,3 +138,12 @@ def _service(document: Document) -> Iterator[Labels]:
         yield {**shared, "__address__": f"{host}:{port['port']}", f"{META}service_port_name": port.get("name") or ""}
 
 
+def _ingress(document: Document) -> Iterator[Labels]:
+    shared = {**_described("ingress", document), f"{META}namespace": namespace_of(document)}
+    secure = [host for each in dig(document, "spec", "tls", default=()) for host in each.get("hosts") or ()]
+    for rule in dig(document, "spec", "rules", default=()):
+        host = rule.get("host") or ""
+        for each in dig(rule, "http", "paths", default=[{}]) if host else ():
+            yield {**shared, "__address__": host, f"{META}ingress_host": host,
+                   f"{META}ingress_path": each.get("path") or "/",
+                   f"{META}ingress_scheme": "https" if host in secure else "http"}
