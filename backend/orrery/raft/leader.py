@@ -5,7 +5,8 @@ replicate.py has the sending to followers.
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, ClassVar
+from collections.abc import Callable
+from typing import ClassVar
 
 from orrery.raft.entries import Entry
 from orrery.raft.errors import ConfError
@@ -28,18 +29,22 @@ from orrery.raft.progress import PROBING, REPLICATING, FollowerProgress
 from orrery.raft.quorum import majority, quorum_index, reached
 from orrery.raft.reads import ReadQueue
 from orrery.raft.replicate import Replicator
-
-if TYPE_CHECKING:
-    from orrery.raft.node import Raft
+from orrery.raft.state import RaftState
 
 
 class Leader:
-    __slots__ = ("_check_ns", "_early_reads", "_followers", "_halves", "_lease_until_ns", "_send", "_transfer_until_ns",
-                 "_uncommitted_bytes", "node", "own", "progress", "reads", "transferee")
+    __slots__ = ("_answer_vote_request", "_become_follower", "_check_ns", "_early_reads", "_followers", "_halves",
+                 "_lease_until_ns", "_send", "_transfer_until_ns", "_uncommitted_bytes", "node", "own", "progress",
+                 "reads", "transferee")
     name: ClassVar[str] = "leader"
 
-    def __init__(self, node: Raft, now_ns: int) -> None:
+    def __init__(
+        self, node: RaftState, now_ns: int, become_follower: Callable[[int, str, int], None],
+        answer_vote_request: Callable[[VoteRequest, int], bool],
+    ) -> None:
         self.node = node
+        self._become_follower = become_follower
+        self._answer_vote_request = answer_vote_request
         self.own = FollowerProgress(node.member, node.log.last_index + 1)
         self.own.match = node.durable_index
         self.progress: dict[str, FollowerProgress] = {}
@@ -87,7 +92,7 @@ class Leader:
         if now_ns >= self._check_ns:
             self._check_ns = now_ns + node.timing.election_ns
             if not self._quorum_is_active():
-                node.become_follower(node.term, "", now_ns)
+                self._become_follower(node.term, "", now_ns)
                 return
         if self.transferee and now_ns >= self._transfer_until_ns:
             self.transferee = ""  # "if leadership transfer does not complete after about an election timeout" (3.10)
@@ -136,7 +141,7 @@ class Leader:
         elif isinstance(message, InstallSnapshotResponse):
             self.on_snapshot_response(message, now_ns)
         elif isinstance(message, VoteRequest):
-            self.node.answer_vote_request(message, now_ns)
+            self._answer_vote_request(message, now_ns)
         elif isinstance(message, TransferRequest):
             self.transfer(message.transferee, now_ns)
 
@@ -252,7 +257,7 @@ class Leader:
         node = self.node
         if not node.conf.votes(node.member):
             # It was needed until its removal was committed (thesis 4.2.2).
-            node.become_follower(node.term, "", now_ns)
+            self._become_follower(node.term, "", now_ns)
             return
         self._follow_conf(active=True)
         self._lease_until_ns = 0  # other members granted it

@@ -1,4 +1,4 @@
-"""One member: checks the term of every message, changes roles, and has what all roles share."""
+"""One member: checks the term of every message, votes, and changes roles."""
 
 from __future__ import annotations
 
@@ -20,7 +20,8 @@ from orrery.raft.messages import (
     VoteRequest,
     VoteResponse,
 )
-from orrery.raft.outputs import Apply, Output, Persist, Restore, RoleChanged, VoteDecision
+from orrery.raft.outputs import Output, RoleChanged, VoteDecision
+from orrery.raft.state import RaftState
 from orrery.raft.timing import Limits, RaftTiming
 
 
@@ -29,7 +30,7 @@ def zero_size(data: object) -> int:
     return 0
 
 
-class Raft:
+class Raft(RaftState):
     """One member of a Raft group; see the package's docstring.
 
     `hard`, `log` and `commit` come from the disk. `conf` are the members after applying everything up to `applied`: for
@@ -38,13 +39,9 @@ class Raft:
     data. `lease_reads`: see `read`. `make_snapshot`: see `shorten`.
     """
 
-    __slots__ = ("_announced", "_started_ns", "_unsaved", "between", "change_index", "commit", "conf",
-                 "deadline_ns", "durable_index", "lease_reads", "limits", "log", "make_snapshot", "member", "outputs",
-                 "role", "size_of", "term", "timing", "vote")
+    __slots__ = ("_announced", "_started_ns", "between", "role")
 
     role: Follower | Candidate | Leader
-    deadline_ns: int
-    """When to call `tick`; each role sets it."""
 
     def __init__(
         self,
@@ -63,23 +60,14 @@ class Raft:
         lease_reads: bool = False,
         make_snapshot: Callable[[], RaftSnapshot] | None = None,
     ) -> None:
-        self.member = member
+        super().__init__(
+            member, conf, hard or HardState(0, ""), log or RaftLog(), timing or RaftTiming(), limits or Limits(),
+            size_of, lease_reads, make_snapshot,
+        )
         self.between = between
-        self.timing = timing or RaftTiming()
-        self.limits = limits or Limits()
-        self.size_of = size_of
-        self.lease_reads = lease_reads
-        self.make_snapshot = make_snapshot
-        self.term = hard.term if hard else 0
-        self.vote = hard.vote if hard else ""
-        self.log = log or RaftLog()
-        self.durable_index = self.log.last_index
-        self.outputs: list[Output] = []
-        self._unsaved = False  # term or vote changed since the last Persist
         self._announced = ("", -1, "")
         self._started_ns = now_ns
         snapshot = self.log.snapshot
-        self.conf = conf
         if snapshot is not None and snapshot.index > applied:
             applied, self.conf = snapshot.index, snapshot.conf
         if applied > self.log.last_index:
@@ -183,13 +171,6 @@ class Raft:
         if self.make_snapshot is None or keep_from > self.commit + 1:
             raise RaftError(f"entries before {keep_from} are still needed")
         self.log.drop_before(keep_from)
-
-    def newest_snapshot(self) -> RaftSnapshot | None:
-        """A snapshot that the log continues, if there is one."""
-        snapshot = self.log.snapshot
-        if self.make_snapshot is not None and (snapshot is None or snapshot.index < self.log.base_index):
-            return self.make_snapshot()
-        return snapshot
 
     def set_timing(self, timing: RaftTiming, now_ns: int) -> None:
         """Change heartbeat interval and election timeout while running; `timing.instabilities` checks them. The
@@ -325,7 +306,7 @@ class Raft:
 
     def become_leader(self, now_ns: int) -> None:
         """A majority voted for us. The no-op commits what earlier leaders left (section 8)."""
-        leader = Leader(self, now_ns)
+        leader = Leader(self, now_ns, self.become_follower, self.answer_vote_request)
         self.role = leader
         self.announce()
         leader.append(None, None, now_ns)
@@ -341,40 +322,3 @@ class Raft:
             raise RaftError(f"term would go back from {self.term} to {term}")
         self.term, self.vote = term, vote
         self._unsaved = True
-
-    # -------------------------------------------------------------------------------------------- outputs
-
-    def emit(self, output: Output) -> None:
-        """Add a command to the list, after the hard state if that has changed."""
-        if self._unsaved:
-            self.persist()
-        self.outputs.append(output)
-
-    def persist(self, entries: tuple[Entry, ...] = (), truncate_from: int = 0, commit: int = 0) -> None:
-        hard = HardState(self.term, self.vote) if self._unsaved else None
-        self._unsaved = False
-        self.outputs.append(Persist(hard, entries, truncate_from, None, commit))
-
-    def truncate(self, first: int) -> None:
-        if first <= self.commit:
-            raise RaftError(f"entry {first} conflicts with a committed one (commit index {self.commit})")
-        self.log.truncate(first)
-        self.durable_index = min(self.durable_index, first - 1)
-
-    def commit_to(self, index: int) -> None:
-        if index <= self.commit:
-            return
-        if index > self.log.last_index:
-            raise RaftError(f"entry {index} is committed, but the log ends at {self.log.last_index}: has it been lost?")
-        entries = self.log.slice(self.commit + 1, index)
-        self.commit = index
-        self.emit(Apply(entries))
-
-    def restore(self, snapshot: RaftSnapshot) -> None:
-        self.log.restore(snapshot)
-        self.commit = self.durable_index = snapshot.index
-        self.conf, self.change_index = snapshot.conf, snapshot.index
-        hard = HardState(self.term, self.vote) if self._unsaved else None
-        self._unsaved = False
-        self.outputs.append(Persist(hard, snapshot=snapshot, commit=snapshot.index))
-        self.outputs.append(Restore(snapshot))

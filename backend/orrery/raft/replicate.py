@@ -2,21 +2,17 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
 from orrery.raft.entries import Entry
 from orrery.raft.messages import AppendEntries
 from orrery.raft.progress import REPLICATING, FollowerProgress
 from orrery.raft.snapshots import snapshot_message
-
-if TYPE_CHECKING:
-    from orrery.raft.node import Raft
+from orrery.raft.state import RaftState
 
 
 class Replicator:
     __slots__ = ("_node",)
 
-    def __init__(self, node: Raft) -> None:
+    def __init__(self, node: RaftState) -> None:
         self._node = node
 
     def append(self, progress: FollowerProgress, now_ns: int) -> bool:
