@@ -6,8 +6,6 @@ Permissions are checked in two places: for requests that go through the log, whe
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
 from orrery.etcd.auth import access as auth_access
 from orrery.etcd.auth import errors as auth_errors
 from orrery.etcd.auth.passwords import SALT_BYTES, hashed
@@ -35,10 +33,10 @@ from orrery.etcd.requests import (
     Txn,
     WatchRequest,
 )
+from orrery.etcd.server.linearizable_reads import LinearizableReads
+from orrery.etcd.server.local_member import LocalMember
+from orrery.etcd.server.proposer import Proposer
 from orrery.kernel import Certificate, TimeoutExpired
-
-if TYPE_CHECKING:
-    from orrery.etcd.server.service import EtcdServer
 
 FOR_ADMINISTRATORS = (
     Defragment | Hash | HashKv | SnapshotRequest | MoveLeader | MemberAdd | MemberRemove | MemberUpdate | MemberPromote
@@ -46,10 +44,11 @@ FOR_ADMINISTRATORS = (
 
 
 class AuthService:
-    def __init__(self, server: EtcdServer) -> None:
-        self._server = server
-        self._member = server.member
-        self._process = server.member.process
+    def __init__(self, member: LocalMember, proposer: Proposer, reads: LinearizableReads) -> None:
+        self._member = member
+        self._proposer = proposer
+        self._reads = reads
+        self._process = member.process
 
     @property
     def _auth(self) -> AuthStore:
@@ -64,8 +63,8 @@ class AuthService:
         index = index_of(envelope.token) or 0
         if index > self._member.state.applied_index:
             try:
-                with self._process.timeout(self._server.request_timeout_ns):
-                    await self._server.reads.until_applied(index)
+                with self._process.timeout(self._proposer.request_timeout_ns):
+                    await self._reads.until_applied(index)
             except TimeoutExpired:
                 raise auth_errors.invalid_auth_token() from None
         return self._auth.asker(envelope.token, envelope.common_name or shown, self._process.now_ns)
@@ -73,10 +72,6 @@ class AuthService:
     def root(self) -> AuthInfo:
         """The user under which a member sends its own requests."""
         return AuthInfo(ROOT, self._auth.revision) if self._auth.enabled else NOBODY
-
-    def renewed(self, asker: AuthInfo) -> AuthInfo:
-        """The same user at the current auth revision."""
-        return AuthInfo(asker.user, self._auth.revision) if asker.user else NOBODY
 
     def check(self, body: object, asker: AuthInfo) -> None:
         """Check a request that the member answers alone. Raises EtcdError."""
@@ -90,7 +85,7 @@ class AuthService:
 
     def may_watch(self, asker: AuthInfo, request: WatchRequest) -> bool:
         try:
-            self._auth.check(self.renewed(asker), request.key, request.range_end, READ)
+            self._auth.check(self._proposer.renewed(asker), request.key, request.range_end, READ)
         except EtcdError:
             return False
         return True
@@ -103,22 +98,17 @@ class AuthService:
             command = AuthUserAdd(command.name, Secret(), False, self._hash(command.password))
         elif isinstance(command, AuthUserChangePassword):
             command = AuthUserChangePassword(command.name, Secret(), self._hash(command.password))
-        return await self._server.propose(command, quiet=quiet, asker=asker)
+        return await self._proposer.propose(command, quiet=quiet, asker=asker)
 
     async def _authenticate(self, command: Authenticate, *, quiet: bool) -> Response:
         """Check the password here, and make the new token known through the log. Repeats if users changed meanwhile."""
-        await self._server.read_barrier(quiet=quiet)
+        await self._reads.barrier(quiet=quiet)
         while True:
             revision = self._auth.check_password(command.name, command.password)
             token = prefix(self._process.random.below)
-            response = await self._server.propose(Authenticate(command.name, Secret(), Secret(token)), quiet=quiet)
+            response = await self._proposer.propose(Authenticate(command.name, Secret(), Secret(token)), quiet=quiet)
             if revision == self._auth.revision:
                 return response
 
     def _hash(self, password: str) -> Secret:
         return Secret(hashed(password, self._process.random.bits(8 * SALT_BYTES).to_bytes(SALT_BYTES, "big")))
-
-
-def is_old_revision(error: EtcdError) -> bool:
-    """Whether users have changed since the caller was identified."""
-    return error.message == auth_errors.auth_revision_old().message

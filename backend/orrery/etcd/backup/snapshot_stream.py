@@ -3,22 +3,18 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from typing import TYPE_CHECKING
 
 from orrery.etcd.backup.restore import contents_of
 from orrery.etcd.backup.snapshot_file import chunks, encode
 from orrery.etcd.requests import SnapshotChunk
+from orrery.etcd.server.local_member import LocalMember
 from orrery.etcd.version import CLUSTER_VERSION
-from orrery.kernel import RpcFailure, Stream, StreamEnded
-
-if TYPE_CHECKING:
-    from orrery.etcd.member import EtcdMember
-    from orrery.kernel import Call
+from orrery.kernel import Call, RpcFailure, Stream, StreamEnded
 
 PUSH = "SnapshotChunk"
 
 
-def database_of(member: EtcdMember) -> bytes:
+def database_of(member: LocalMember) -> bytes:
     """The database of a member as it is now."""
     state = member.state
     contents = contents_of(
@@ -28,9 +24,9 @@ def database_of(member: EtcdMember) -> bytes:
     return encode(replace(contents, removed=removed, alarms=state.alarms.raised(), cluster_version=version))
 
 
-def send(call: Call, member: EtcdMember) -> None:
+def send(call: Call, member: LocalMember) -> None:
     """Send the member's database and its checksum."""
-    revision, header = member.machine.store.revision, member.server.header()
+    revision, header = member.machine.store.revision, member.header()
     for blob, remaining_bytes in chunks(database_of(member)):
         call.push(PUSH, SnapshotChunk(remaining_bytes, blob, revision, header), quiet=call.quiet)
 

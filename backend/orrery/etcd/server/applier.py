@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from collections import deque
-from typing import TYPE_CHECKING
+from functools import partial
 
 from orrery.etcd import errors
 from orrery.etcd.events import (
@@ -33,60 +32,32 @@ from orrery.etcd.requests import (
     WatchEvent,
     summary,
 )
-from orrery.kernel import NO_CAUSE, SECOND, Cause, Event, Fatal
+from orrery.etcd.server.local_member import LocalMember
+from orrery.etcd.server.peers import on_removed
+from orrery.etcd.server.service import EtcdServer
+from orrery.kernel import NO_CAUSE, SECOND, Cause, Fatal
 from orrery.raft import Apply, ConfChange, Entry, RaftSnapshot, Restore
-
-if TYPE_CHECKING:
-    from orrery.etcd.member import EtcdMember
-
 
 STOP_NS = 1 * SECOND  # how long a member keeps running after it applied its own removal
 SHORTENED_EVERY = 100  # entries: how often the log in memory is shortened (memorySnapshotCount)
 
 
 class Applier:
-    def __init__(self, member: EtcdMember) -> None:
+    def __init__(self, member: LocalMember, server: EtcdServer) -> None:
+        self._server = server
+        self._gate = member.gate
         self._member = member
         self._process = member.process
         self._kernel = member.process.kernel
         self._state = member.state
         self._storage = member.storage
-        # what waits while the database is defragmented
-        self._held: deque[tuple[Apply | Restore, bool, Cause]] | None = None
-        self._free = Event(self._kernel)
-        self._free.set()
         self.traced_last = 0  # last index in the latest RaftLogChanged event: what is durable
-
-    # -------------------------------------------------------------------------------------------- holding
-
-    def pause(self) -> None:
-        """Stop applying until `resume`; entries that arrive meanwhile wait."""
-        if self._held is None:
-            self._held = deque()
-            self._free.clear()
-
-    def resume(self) -> None:
-        held, self._held = self._held, None
-        self._free.set()
-        cause = self._kernel.cause
-        for output, quiet, then in held or ():
-            self._kernel.cause = then
-            if isinstance(output, Apply):
-                self.apply(output, quiet)
-            else:
-                self.install(output)
-        self._kernel.cause = cause
-
-    async def free(self) -> None:
-        """Wait until nothing is held back."""
-        if self._held is not None:
-            await self._free.wait()
 
     # -------------------------------------------------------------------------------------------- entries
 
     def apply(self, output: Apply, quiet: bool) -> None:
-        if self._held is not None:
-            self._held.append((output, quiet, self._kernel.cause))
+        if self._gate.held is not None:
+            self._gate.held.append((partial(self.apply, output, quiet), self._kernel.cause))
             return
         last_index = output.entries[-1].index
         self._storage.note_commit(last_index)
@@ -103,7 +74,7 @@ class Applier:
             elif isinstance(entry.data, ConfChange):
                 self._apply_change(entry, entry.data)
         self._kernel.cause = cause
-        self._member.server.reads.applied(last_index)
+        self._server.reads.applied(last_index)
 
     def _apply_request(self, entry: Entry, request: InternalRaftRequest) -> None:
         machine = self._state.machine
@@ -117,7 +88,7 @@ class Applier:
             revision = machine.store.revision
             if self._kernel.trace.enabled:
                 self._trace_applied(entry, revision, applied.events, quiet=request.quiet)
-            self._member.server.watches.notify(applied.events, revision, quiet=request.quiet)
+            self._server.watches.notify(applied.events, revision, quiet=request.quiet)
         command = request.command
         if type(command) is Txn:
             pass  # nearly all commands; they have no further effects
@@ -129,18 +100,18 @@ class Applier:
             change = "granted" if granted else "revoked"
             lease = f"{command.id:x}"
             self._process.emit(LeaseChanged(member=self._member.name, lease=lease, ttl_s=ttl_s, change=change))
-            self._member.server.lease_service.changed()
+            self._server.lease_service.changed()
         elif applied.error is None and isinstance(command, AlarmRequest) and command.action != "GET":
             self._alarm_changed(command, applied.response)
         if full and applied.error is None:
             applied = Applied(None, errors.no_space(), ())
-            self._process.spawn(self._member.server.maintenance.raise_no_space(), name="alarm")
-        self._member.server.complete(request.id, applied)
+            self._process.spawn(self._server.maintenance.raise_no_space(), name="alarm")
+        self._server.proposer.complete(request.id, applied)
 
     def _is_full_for(self, command: Command) -> bool:
         """Whether a command exceeds this member's quota although another member, whose file is smaller, accepted it. It
         is applied as on every member, and the alarm is raised (quotaApplierV3)."""
-        return not self._member.server.maintenance.fits_quota(command) and isinstance(command, Put | Txn | LeaseGrant)
+        return not self._server.maintenance.fits_quota(command) and isinstance(command, Put | Txn | LeaseGrant)
 
     def _trace_applied(self, entry: Entry, revision: int, events: tuple[WatchEvent, ...], *, quiet: bool) -> None:
         self._process.emit(
@@ -165,19 +136,19 @@ class Applier:
         change = conf_change.context
         refusal = state.change_members(change) if isinstance(change, MemberChange) else None
         state.conf = member.raft.apply_change(entry, self._kernel.now_ns, veto=refusal is not None)
-        member.driver.peers_changed()
+        member.senders.clear()
         member.arm()
         if not isinstance(change, MemberChange):
             return
-        member.server.cluster_service.trace_change(
+        self._server.cluster_service.trace_change(
             entry.index, change, str(conf_change), refusal.message if refusal else ""
         )
         response = MembersResponse(state.cluster.members, state.machine.store.revision)
         if change.kind == "add":
             response.member = change.member
-        member.server.complete(change.request, Applied(None if refusal else response, refusal, ()))
+        self._server.proposer.complete(change.request, Applied(None if refusal else response, refusal, ()))
         if refusal is None and change.kind == "remove" and change.member.id == member.id:
-            self._process.call_later(STOP_NS, member.peers.on_removed)
+            self._process.call_later(STOP_NS, on_removed)
 
     def _cluster_version_changed(self, old: str) -> None:
         known, new = old.rpartition(".")[0], self._state.cluster.version.rpartition(".")[0]
@@ -219,7 +190,7 @@ class Applier:
     async def maybe_snapshot(self) -> None:
         """Save a snapshot once enough entries were applied since the last one. In memory, only the newest entries are
         kept, for followers that are a little behind."""
-        if self._held is not None:
+        if self._gate.held is not None:
             return
         member = self._member
         log, options = member.raft.log, member.options
@@ -250,8 +221,8 @@ class Applier:
         return RaftSnapshot(index, term, self._state.image(), self._member.raft.conf)
 
     def install(self, output: Restore) -> None:
-        if self._held is not None:
-            self._held.append((output, False, self._kernel.cause))
+        if self._gate.held is not None:
+            self._gate.held.append((partial(self.install, output), self._kernel.cause))
             return
         snapshot = output.snapshot
         old_revision = self._state.machine.store.revision
@@ -270,15 +241,15 @@ class Applier:
         )
         self.traced_last = snapshot.index
         self.trace_log((), 0, False)
-        self._member.server.watches.store_replaced(old_revision)
-        self._member.server.reads.applied(snapshot.index)
+        self._server.watches.store_replaced(old_revision)
+        self._server.reads.applied(snapshot.index)
 
     def restore(self, image: bytes) -> None:
         try:
             self._state.restore(image)
         except ValueError as error:
             raise Fatal(f"failed to open database: {error}") from None
-        self._member.driver.peers_changed()
+        self._member.senders.clear()
 
     def trace_log(
         self, entries: tuple[Entry, ...], truncated_from: int, quiet: bool, *, applied: int | None = None

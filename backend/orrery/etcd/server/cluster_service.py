@@ -7,8 +7,6 @@ and depends on which peers this member can reach. Checks at the time of applying
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
 from orrery.etcd import errors
 from orrery.etcd.events import EtcdMembershipChanged
 from orrery.etcd.requests import (
@@ -23,12 +21,13 @@ from orrery.etcd.requests import (
     MembersResponse,
     MemberUpdate,
 )
+from orrery.etcd.server.linearizable_reads import LinearizableReads
+from orrery.etcd.server.local_member import LocalMember
 from orrery.etcd.server.membership import CLUSTER_TOKEN, conf_change, initial_member, member_id, peer_urls_of, raft_name
+from orrery.etcd.server.peers import Peers
+from orrery.etcd.server.proposer import Proposer
 from orrery.etcd.version import CLUSTER_VERSION
 from orrery.kernel import MILLISECOND, SECOND, RpcError, RpcFailure, TimeoutExpired, sleep
-
-if TYPE_CHECKING:
-    from orrery.etcd.server.service import EtcdServer
 
 READY_SHARE = 0.9  # how much of the leader's log a learner must have to be promoted
 FORWARD_PAUSE_NS = 100 * MILLISECOND
@@ -37,16 +36,18 @@ ClusterRequest = MemberAdd | MemberRemove | MemberUpdate | MemberPromote | Membe
 
 
 class ClusterService:
-    def __init__(self, server: EtcdServer) -> None:
-        self._server = server
-        self._member = server.member
-        self._process = server.member.process
+    def __init__(self, member: LocalMember, proposer: Proposer, reads: LinearizableReads, peers: Peers) -> None:
+        self._member = member
+        self._proposer = proposer
+        self._reads = reads
+        self._peers = peers
+        self._process = member.process
 
     async def answer(self, request: ClusterRequest, *, quiet: bool) -> MembersResponse:
         match request:
             case MemberList(linearizable):
                 if linearizable:
-                    await self._server.read_barrier(quiet=quiet)
+                    await self._reads.barrier(quiet=quiet)
                 return self.listed()
             case MemberAdd():
                 return await self._add(request)
@@ -73,7 +74,7 @@ class ClusterService:
             if not request.is_learner and not cluster.may_add_voter():
                 self._log_rejection("add", "not enough healthy members")
                 raise errors.not_enough_started_members()
-            if not all((await self._member.peers.reachable(cluster.voters)).values()):
+            if not all((await self._peers.reachable(cluster.voters)).values()):
                 raise self._breaks_quorum("add")
         added_s = self._process.wall_ns() // SECOND
         member = Member(member_id(urls, CLUSTER_TOKEN, added_s=added_s), "", urls, (), request.is_learner)
@@ -89,7 +90,7 @@ class ClusterService:
             self._log_rejection("remove", "not enough healthy members")
             raise errors.not_enough_started_members()
         voters = cluster.voters
-        reachable = await self._member.peers.reachable(voters)
+        reachable = await self._peers.reachable(voters)
         if not reachable[id]:
             return
         active = sum(reachable.values())
@@ -109,25 +110,25 @@ class ClusterService:
 
     async def _promote(self, request: MemberPromote) -> MembersResponse:
         """Only the leader knows how far a learner's log is; other members ask the leader."""
-        server = self._server
-        if request.forwarded and server.leader != self._member.name:
+        proposer = self._proposer
+        if request.forwarded and proposer.leader != self._member.name:
             raise errors.not_leader()
         try:
-            with self._process.timeout(server.request_timeout_ns):
-                while server.leader != self._member.name:
+            with self._process.timeout(proposer.request_timeout_ns):
+                while proposer.leader != self._member.name:
                     answer = await self._ask_leader(request)
                     if answer is not None:
                         return answer
                     await sleep(FORWARD_PAUSE_NS)
         except TimeoutExpired:
-            raise server.no_answer_of_leader() from None
+            raise proposer.no_answer_of_leader() from None
         return await self._promote_here(request.id)
 
     async def _ask_leader(self, request: MemberPromote) -> MembersResponse | None:
-        if not self._server.leader:
-            await self._server.leader_known.wait()
+        if not self._proposer.leader:
+            await self._proposer.leader_known.wait()
             return None
-        address = self._member.state.cluster.peer_address(self._server.leader)
+        address = self._member.state.cluster.peer_address(self._proposer.leader)
         channel = self._process.dial(address, protocol="etcd")
         try:
             answer = await channel.call("MemberPromote", MemberPromote(request.id, True))
@@ -170,7 +171,7 @@ class ClusterService:
             if known is not None and (known.name, known.client_urls) == (attributes.name, attributes.client_urls):
                 return
             try:
-                await self._server.propose(attributes, quiet=True)
+                await self._proposer.propose(attributes, quiet=True)
             except errors.EtcdError:
                 pass  # no leader yet
 
@@ -178,7 +179,7 @@ class ClusterService:
         """The leader sets the cluster version, or raises it after a restore from a snapshot of an older etcd."""
         if self._member.state.cluster.version != CLUSTER_VERSION:
             try:
-                await self._server.propose(ClusterVersion(CLUSTER_VERSION), quiet=True)
+                await self._proposer.propose(ClusterVersion(CLUSTER_VERSION), quiet=True)
             except errors.EtcdError:
                 pass  # the next leader does it
 
@@ -187,10 +188,10 @@ class ClusterService:
     async def _change(self, kind: str, member: Member, name: str) -> MembersResponse:
         """Send a change through the log. Like etcd, this has no timeout of its own: it waits as long as the client
         does."""
-        server = self._server
-        request = server.next_id()
+        proposer = self._proposer
+        request = proposer.next_id()
         change = conf_change(MemberChange(request, kind, member, name or f"{member.id:x}"))
-        response = await server.wait_for(request, lambda: self._member.propose_change(change))
+        response = await proposer.wait_for(request, lambda: self._member.propose_change(change))
         assert isinstance(response, MembersResponse)
         return response
 

@@ -3,22 +3,28 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
 from orrery.etcd import errors
 from orrery.etcd.requests import AlarmRequest, HashKv, HashKvResponse, Member
 from orrery.etcd.server.alarms import CORRUPT
+from orrery.etcd.server.linearizable_reads import LinearizableReads
+from orrery.etcd.server.local_member import LocalMember
+from orrery.etcd.server.maintenance_service import MaintenanceService
 from orrery.etcd.server.membership import address_of
+from orrery.etcd.server.peers import Peers
+from orrery.etcd.server.proposer import Proposer
 from orrery.kernel import SECOND, Fatal, RpcError, sleep
-
-if TYPE_CHECKING:
-    from orrery.etcd.server.service import EtcdServer
 
 
 class CorruptionChecker:
-    def __init__(self, server: EtcdServer) -> None:
-        self._server = server
-        self._member = server.member
+    def __init__(
+        self, member: LocalMember, proposer: Proposer, reads: LinearizableReads, peers: Peers,
+        maintenance: MaintenanceService,
+    ) -> None:
+        self._member = member
+        self._proposer = proposer
+        self._reads = reads
+        self._peers = peers
+        self._maintenance = maintenance
 
     # -------------------------------------------------------------------------------------------- at the start
 
@@ -27,10 +33,9 @@ class CorruptionChecker:
         answer are skipped. Raises Fatal if keys differ."""
         member = self._member
         local = f"local-member-id {member.id:x}"
-        member.say(
-            "info", f"starting initial corruption check: {local}, timeout {self._server.request_timeout_ns // SECOND}s"
-        )
-        mine = self._server.maintenance.hash_kv(0)
+        timeout_s = self._proposer.request_timeout_ns // SECOND
+        member.say("info", f"starting initial corruption check: {local}, timeout {timeout_s}s")
+        mine = self._maintenance.hash_kv(0)
         differ = 0
         for peer, theirs in await self._hashes(mine.revision):
             remote = f"{local}, remote-peer-id {peer.id:x}"
@@ -58,8 +63,8 @@ class CorruptionChecker:
                 continue
             url = peer.peer_urls[0]
             try:
-                answer = await self._member.peers.ask(
-                    address_of(url), "HashKV", HashKv(revision), timeout_ns=self._server.peer_dial_timeout_ns
+                answer = await self._peers.ask(
+                    address_of(url), "HashKV", HashKv(revision), timeout_ns=self._proposer.peer_dial_timeout_ns
                 )
                 assert isinstance(answer, HashKvResponse)
                 found.append((peer, answer))
@@ -77,7 +82,7 @@ class CorruptionChecker:
         """While this member leads, check every `corrupt_check_ns`."""
         while True:
             await sleep(self._member.options.corrupt_check_ns)
-            if self._server.leader == self._member.name:
+            if self._proposer.leader == self._member.name:
                 try:
                     await self.check()
                 except errors.EtcdError as error:
@@ -87,10 +92,10 @@ class CorruptionChecker:
         """Compare all members' checksums with this one's, and raise the alarm for the first that differs. Raises
         EtcdError."""
         member = self._member
-        mine = self._server.maintenance.hash_kv(0)
+        mine = self._maintenance.hash_kv(0)
         answers = await self._hashes(mine.revision)
-        await self._server.read_barrier(quiet=True)
-        now = self._server.maintenance.hash_kv(0)
+        await self._reads.barrier(quiet=True)
+        now = self._maintenance.hash_kv(0)
         if now.hash != mine.hash and (now.revision, now.compact_revision) == (mine.revision, mine.compact_revision):
             member.say("warning", "found hash mismatch")
             await self._alarm(member.id)
@@ -105,7 +110,7 @@ class CorruptionChecker:
         member.say("info", f"finished peer corruption check: number-of-peers-checked {len(hashes)}")
 
     async def _alarm(self, member_id: int) -> None:
-        await self._server.maintenance.alarm(AlarmRequest("ACTIVATE", member_id, CORRUPT), quiet=False)
+        await self._maintenance.alarm(AlarmRequest("ACTIVATE", member_id, CORRUPT), quiet=False)
 
 
 def _mismatch(mine: HashKvResponse, now: HashKvResponse, theirs: HashKvResponse) -> str:

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from typing import TYPE_CHECKING
 
 from orrery.etcd import errors
+from orrery.etcd.auth.service import AuthService
 from orrery.etcd.requests import (
     LeaseCheckpoint,
     LeaseKeepAlive,
@@ -14,21 +14,21 @@ from orrery.etcd.requests import (
     LeaseTimeToLive,
     LeaseTimeToLiveResponse,
 )
+from orrery.etcd.server.local_member import LocalMember
+from orrery.etcd.server.proposer import Proposer
 from orrery.kernel import MILLISECOND, NO_CAUSE, SECOND, Channel, RpcError, RpcFailure, TimeoutExpired, sleep
-
-if TYPE_CHECKING:
-    from orrery.etcd.server.service import EtcdServer
 
 LEASE_CHECK_NS = 500 * MILLISECOND
 LEASE_RETRY_NS = 3 * SECOND
 
 
 class LeaseService:
-    def __init__(self, server: EtcdServer) -> None:
-        self._server = server
-        self._member = server.member
-        self._process = server.member.process
-        self._kernel = server.member.process.kernel
+    def __init__(self, member: LocalMember, proposer: Proposer, authority: AuthService) -> None:
+        self._member = member
+        self._proposer = proposer
+        self._authority = authority
+        self._process = member.process
+        self._kernel = member.process.kernel
         self._timer_set = False
         self._channels: dict[str, Channel] = {}
 
@@ -36,13 +36,13 @@ class LeaseService:
         self, kind: str, request: LeaseKeepAlive | LeaseTimeToLive
     ) -> LeaseResponse | LeaseTimeToLiveResponse:
         """The leader's answer. Raises EtcdError."""
-        member, server = self._member, self._server
+        member, proposer = self._member, self._proposer
         try:
-            with self._process.timeout(server.request_timeout_ns):
+            with self._process.timeout(proposer.request_timeout_ns):
                 while not member.machine.lessor.primary:
                     if request.forwarded:
-                        raise server.no_leader()
-                    if server.leader and server.leader != member.name:
+                        raise proposer.no_leader()
+                    if proposer.leader and proposer.leader != member.name:
                         try:
                             answer = await self.leader_channel().call(kind, forwarded(request), quiet=True)
                             assert isinstance(answer, LeaseResponse | LeaseTimeToLiveResponse)
@@ -54,14 +54,14 @@ class LeaseService:
                         except RpcError:
                             await sleep(50 * MILLISECOND)
                     else:
-                        await server.wait_for_leader()
+                        await proposer.wait_for_leader()
         except TimeoutExpired:
-            raise server.no_answer_of_leader() from None
+            raise proposer.no_answer_of_leader() from None
         lessor, revision = member.machine.lessor, member.machine.store.revision
         if isinstance(request, LeaseKeepAlive):
             outdated = lessor.outdated(request.id)
             if outdated is not None:
-                await server.propose(outdated, quiet=True)
+                await proposer.propose(outdated, quiet=True)
             return LeaseResponse(request.id, lessor.renew(request.id, self._kernel.now_ns), revision)
         lease = lessor.leases.get(request.id)
         left_s = lessor.remaining_s(request.id, self._kernel.now_ns)
@@ -69,7 +69,7 @@ class LeaseService:
         return LeaseTimeToLiveResponse(request.id, left_s, granted_s, keys if request.keys else (), revision)
 
     def leader_channel(self) -> Channel:
-        leader = self._server.leader
+        leader = self._proposer.leader
         channel = self._channels.get(leader)
         if channel is None:
             address = self._member.state.cluster.peer_address(leader)
@@ -96,9 +96,9 @@ class LeaseService:
         self.changed()
 
     async def _propose(self, command: LeaseRevoke | LeaseCheckpoint) -> None:
-        server = self._server
+        proposer = self._proposer
         try:
-            await server.propose(command, quiet=True, asker=server.authority.root())
+            await proposer.propose(command, quiet=True, asker=self._authority.root())
         except errors.EtcdError:
             return  # the next leader will do it
         self._member.metrics.leases_expired += isinstance(command, LeaseRevoke)

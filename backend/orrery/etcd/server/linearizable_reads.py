@@ -3,12 +3,10 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 
+from orrery.etcd.server.local_member import LocalMember
+from orrery.etcd.server.proposer import Proposer
 from orrery.kernel import MILLISECOND, Cause, Event, TimeoutExpired
-
-if TYPE_CHECKING:
-    from orrery.etcd.server.service import EtcdServer
 
 READ_INDEX_RETRY_NS = 500 * MILLISECOND
 
@@ -25,11 +23,11 @@ class _PendingRead:
 
 
 class LinearizableReads:
-    def __init__(self, server: EtcdServer) -> None:
-        self._server = server
-        self._member = server.member
-        self._process = server.member.process
-        self._kernel = server.member.process.kernel
+    def __init__(self, member: LocalMember, proposer: Proposer) -> None:
+        self._member = member
+        self._proposer = proposer
+        self._process = member.process
+        self._kernel = member.process.kernel
         self._readers: list[_PendingRead] = []
         self._for_index: list[tuple[int, Event]] = []
         self._wanted = Event(self._kernel)
@@ -39,17 +37,17 @@ class LinearizableReads:
 
     async def barrier(self, *, quiet: bool) -> None:
         """Wait until this member has applied everything that was committed when the read arrived. Raises EtcdError."""
-        server = self._server
+        proposer = self._proposer
         reader = _PendingRead(Event(self._kernel), self._kernel.cause, quiet)
         self._readers.append(reader)
         self._wanted.set()
         begun_ns = self._kernel.now_ns
         try:
-            with self._process.timeout(server.request_timeout_ns):
+            with self._process.timeout(proposer.request_timeout_ns):
                 await reader.done.wait()
                 await self.until_applied(reader.index)
         except TimeoutExpired:
-            raise server.timed_out(begun_ns) from None
+            raise proposer.timed_out(begun_ns) from None
         finally:
             reader.given_up = True
 
@@ -88,7 +86,7 @@ class LinearizableReads:
                     if asked:
                         await self._settled.wait()
                     else:
-                        await self._server.wait_for_leader()
+                        await self._proposer.wait_for_leader()
             except TimeoutExpired:
                 self._member.metrics.slow_reads += 1
                 continue

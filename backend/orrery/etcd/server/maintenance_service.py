@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
 from orrery.etcd import errors
 from orrery.etcd.backup import snapshot_stream
 from orrery.etcd.mvcc.hashing import crc32c
@@ -24,10 +22,9 @@ from orrery.etcd.requests import (
     StatusResponse,
 )
 from orrery.etcd.server import alarms
+from orrery.etcd.server.local_member import LocalMember
+from orrery.etcd.server.proposer import Proposer
 from orrery.kernel import MILLISECOND, Call, sleep
-
-if TYPE_CHECKING:
-    from orrery.etcd.server.service import EtcdServer
 
 DEFRAGMENT_BYTES_PER_S = 100 << 20
 PLENTY_BYTES = 256 << 20  # more than any request can need: with so much left the cost is not calculated
@@ -37,10 +34,10 @@ MaintenanceRequest = AlarmRequest | StatusRequest | Defragment | Hash | HashKv |
 
 
 class MaintenanceService:
-    def __init__(self, server: EtcdServer) -> None:
-        self._server = server
-        self._member = server.member
-        self._process = server.member.process
+    def __init__(self, member: LocalMember, proposer: Proposer) -> None:
+        self._member = member
+        self._proposer = proposer
+        self._process = member.process
 
     async def answer(self, call: Call, request: MaintenanceRequest) -> object:
         member = self._member
@@ -96,7 +93,7 @@ class MaintenanceService:
     # -------------------------------------------------------------------------------------------- alarms and quota
 
     async def alarm(self, request: AlarmRequest, *, quiet: bool) -> AlarmResponse:
-        response = await self._server.propose(request, quiet=quiet)
+        response = await self._proposer.propose(request, quiet=quiet)
         assert isinstance(response, AlarmResponse)
         return response
 
@@ -128,7 +125,7 @@ class MaintenanceService:
         before_bytes, used_bytes = member.state.size_bytes, member.state.used_bytes
         member.say("info", f"defragmenting: size {before_bytes} bytes, in use {used_bytes} bytes")
         begun_ns = self._process.now_ns
-        member.applier.pause()
+        member.gate.pause()
         try:
             member.metrics.defragmenting = True
             await sleep(used_bytes * 1_000_000_000 // DEFRAGMENT_BYTES_PER_S)
@@ -136,7 +133,7 @@ class MaintenanceService:
             member.state.defragment()
         finally:
             member.metrics.defragmenting = False
-            member.applier.resume()
+            member.gate.resume()
         member.metrics.defragment.observe(self._process.now_ns - begun_ns)
         took_ms = (self._process.now_ns - begun_ns) // MILLISECOND
         member.say(

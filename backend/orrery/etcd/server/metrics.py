@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from functools import partial
-from typing import TYPE_CHECKING
 
 from orrery.etcd.version import VERSION
 from orrery.machinery.serving.metrics import Histogram, Metrics
 
-if TYPE_CHECKING:
-    from orrery.etcd.member import EtcdMember
+MemberReadings = tuple[int, str, dict[str, float]]  # its id, the cluster's version, and the values of `_GAUGES`
 
 _METHODS = {
     "KV": ("Range", "Put", "DeleteRange", "Txn", "Compact"),
@@ -64,16 +63,18 @@ _COUNTERS = (
 
 
 class MemberMetrics:
-    """Counted since the process started."""
+    """Counted since the process started. The member sets `read`."""
 
-    def __init__(self, member: EtcdMember) -> None:
+    read: Callable[[], MemberReadings]
+
+    def __init__(self) -> None:
         self.leader_changes = self.proposals_failed = self.slow_reads = self.failed_reads = self.slow_applies = 0
         self.puts = self.deletes = self.ranges = self.txns = self.learners_promoted = 0
         self.leases_granted = self.leases_revoked = self.leases_renewed = self.leases_expired = 0
         self.defragmenting = False
         self.started: dict[str, int] = {}  # calls, by method
         self.handled: dict[tuple[str, str], int] = {}  # by gRPC code and method
-        self._member = member
+        self._member_id, self._cluster_version, self._gauges = 0, "", dict[str, float]()  # as last read
         self._page = page = Metrics()
         for name, help_text in _GAUGES.items():
             page.gauge(name, help_text, read=partial(self._gauge, name))
@@ -82,11 +83,11 @@ class MemberMetrics:
         page.gauge(
             "etcd_cluster_version",
             "Which version is running. 1 for 'cluster_version' label with current cluster version",
-            "cluster_version", read=lambda: {(self._cluster_version(),): 1},
+            "cluster_version", read=lambda: {(self._cluster_version,): 1},
         )
         page.gauge(
             "etcd_server_id", "Server or member ID in hexadecimal format. 1 for 'server_id' label with current ID.",
-            "server_id", read=lambda: {(f"{member.id:x}",): 1},
+            "server_id", read=lambda: {(f"{self._member_id:x}",): 1},
         )
         page.gauge(
             "etcd_server_version", "Which version is running. 1 for 'server_version' label with current version.",
@@ -113,6 +114,7 @@ class MemberMetrics:
 
     def text(self) -> str:
         """The page /metrics."""
+        self._member_id, self._cluster_version, self._gauges = self.read()
         return self._page.text()
 
     def _durations(self, what: str, help_text: str, *, first_s: float = 0.001, buckets: int = 14) -> Histogram:
@@ -121,34 +123,11 @@ class MemberMetrics:
         return self._page.histogram(f"etcd_{what}_duration_seconds", help_text, bounds=bounds)
 
     def _gauge(self, name: str) -> dict[tuple[str, ...], float]:
-        return {(): _gauges(self._member)[name]}
+        return {(): self._gauges[name]}
 
     def _count(self, field: str) -> dict[tuple[str, ...], float]:
         return {(): getattr(self, field)}
 
-    def _cluster_version(self) -> str:
-        return (self._member.state.cluster.version or VERSION).rpartition(".")[0]
-
 
 def _call(method: str) -> tuple[str, str, str]:
     return method, f"etcdserverpb.{_SERVICES.get(method, 'Auth')}", _TYPES.get(method, "unary")
-
-
-def _gauges(member: EtcdMember) -> dict[str, float]:
-    store, state = member.machine.store, member.state
-    return {
-        "etcd_server_has_leader": bool(member.raft.leader),
-        "etcd_server_is_leader": member.raft.role.name == "leader",
-        "etcd_server_is_learner": member.server.maintenance.status().is_learner,
-        "etcd_server_proposals_committed_total": member.raft.commit,
-        "etcd_server_proposals_applied_total": state.applied_index,
-        "etcd_server_proposals_pending": member.server.pending,
-        "etcd_server_quota_backend_bytes": member.options.quota_bytes,
-        "etcd_mvcc_db_total_size_in_bytes": state.size_bytes,
-        "etcd_mvcc_db_total_size_in_use_in_bytes": state.used_bytes,
-        "etcd_debugging_mvcc_current_revision": store.revision,
-        "etcd_debugging_mvcc_compact_revision": store.compacted,
-        "etcd_debugging_mvcc_watcher_total": len(member.server.watches),
-        "etcd_disk_defrag_inflight": member.metrics.defragmenting,
-        "etcd_disk_wal_write_bytes_total": member.storage.written_bytes,
-    }

@@ -7,32 +7,29 @@ They use the same port as Raft: the list of members (/members), checksums (/memb
 from __future__ import annotations
 
 from collections.abc import Iterable
-from typing import TYPE_CHECKING
 
-from orrery.etcd import errors
 from orrery.etcd.requests import (
-    HashKv,
-    LeaseKeepAlive,
-    LeaseTimeToLive,
     Member,
     MemberList,
-    MemberPromote,
     MembersResponse,
 )
+from orrery.etcd.server.local_member import LocalMember
 from orrery.etcd.server.membership import address_of, peer_url, raft_name
-from orrery.kernel import SECOND, Address, Call, Fatal, Message, RpcError, RpcFailure
+from orrery.kernel import SECOND, Address, Fatal, Message, RpcError
 from orrery.machinery.etcd_ports import PEER_PORT
-
-if TYPE_CHECKING:
-    from orrery.etcd.member import EtcdMember
 
 REMOVED = "MemberRemoved"
 ASK_NS = 7 * SECOND
 PROBE_NS = 1 * SECOND
 
 
+def on_removed() -> None:
+    """This member was removed from the cluster: it has applied that, or a peer says so (410 Gone)."""
+    raise Fatal("the member has been permanently removed from the cluster")
+
+
 class Peers:
-    def __init__(self, member: EtcdMember) -> None:
+    def __init__(self, member: LocalMember) -> None:
         self._member = member
         self._process = member.process
         self._kernel = member.process.kernel
@@ -49,29 +46,7 @@ class Peers:
         )
         return True
 
-    def on_removed(self) -> None:
-        """A peer says that this member was removed from the cluster (410 Gone)."""
-        raise Fatal("the member has been permanently removed from the cluster")
-
     # -------------------------------------------------------------------------------------------- questions
-
-    async def answer(self, call: Call) -> object:
-        member = self._member
-        try:
-            match call.body:
-                case MemberList():
-                    return member.server.with_header(member.server.cluster_service.listed())
-                case HashKv(revision):
-                    return member.server.with_header(member.server.maintenance.hash_kv(revision))
-                case LeaseKeepAlive() | LeaseTimeToLive():
-                    return member.server.with_header(await member.server.lease_service.ask_lessor(call.kind, call.body))
-                case MemberPromote():
-                    return member.server.with_header(
-                        await member.server.cluster_service.answer(call.body, quiet=call.quiet)
-                    )
-        except errors.EtcdError as error:
-            raise RpcFailure(error.code, error.message) from None
-        raise RpcFailure(errors.UNIMPLEMENTED, f"unknown method {call.kind}")
 
     async def reachable(self, members: Iterable[Member]) -> dict[int, bool]:
         """Which members can be reached now. (etcd looks at how long its permanent connections have existed; here the

@@ -8,10 +8,12 @@ flow of their write.
 from __future__ import annotations
 
 from collections import deque
-from typing import TYPE_CHECKING
 
 from orrery.etcd.events import RaftStateChanged, VoteCast, VotesCounted
 from orrery.etcd.requests import InternalRaftRequest
+from orrery.etcd.server.applier import Applier
+from orrery.etcd.server.local_member import LocalMember
+from orrery.etcd.server.service import EtcdServer
 from orrery.kernel import Cause, DatagramSender, Unreachable
 from orrery.raft import (
     AppendEntries,
@@ -37,9 +39,6 @@ from orrery.raft import (
     VoteResponse,
 )
 
-if TYPE_CHECKING:
-    from orrery.etcd.member import EtcdMember
-
 # The names of messages in the trace.
 KINDS: dict[type, str] = {
     Heartbeat: "Heartbeat",
@@ -57,8 +56,11 @@ KINDS: dict[type, str] = {
     ReadIndexResponse: "ReadIndexReply",
 }
 
+
 class RaftDriver:
-    def __init__(self, member: EtcdMember) -> None:
+    def __init__(self, member: LocalMember, applier: Applier, server: EtcdServer) -> None:
+        self._applier = applier
+        self._server = server
         self._member = member
         self._process = member.process
         self._kernel = member.process.kernel
@@ -67,7 +69,7 @@ class RaftDriver:
         self._queue: deque[tuple[Output, Cause, bool]] = deque()
         self._synced = 0  # how many Persists at the head of the queue are durable
         self._syncing = False
-        self._peers: dict[str, DatagramSender] = {}
+        self._peers = member.senders
 
     def drive(self, *, quiet: bool) -> None:
         """Carry out what Raft has asked for, as far as finished syncs allow."""
@@ -96,8 +98,8 @@ class RaftDriver:
                 queue.popleft()
                 self._synced -= 1
                 if output.entries:
-                    self._member.applier.traced_last = output.entries[-1].index
-                    self._member.applier.trace_log(output.entries, output.truncate_from, quiet)
+                    self._applier.traced_last = output.entries[-1].index
+                    self._applier.trace_log(output.entries, output.truncate_from, quiet)
                     raft.persisted(output.entries[-1], self._kernel.now_ns)
             if raft.outputs:
                 queue.extend([(more, cause, quiet) for more in raft.take()])
@@ -122,7 +124,7 @@ class RaftDriver:
             begun_ns = self._kernel.now_ns
             await self._storage.sync()
             self._member.metrics.fsync.observe(self._kernel.now_ns - begun_ns)
-            await self._member.applier.maybe_snapshot()
+            await self._applier.maybe_snapshot()
         elif isinstance(head, Persist) and head.snapshot is not None:
             count = 1
             if head.hard is not None:
@@ -137,13 +139,13 @@ class RaftDriver:
         if type(output) in KINDS:
             self._send(output, quiet)
         elif type(output) is Apply:
-            self._member.applier.apply(output, quiet)
+            self._applier.apply(output, quiet)
         elif isinstance(output, RoleChanged):
             self._role_changed(output)
         elif isinstance(output, ReadReady):
-            self._member.server.reads.ready(output.context, output.index)
+            self._server.reads.ready(output.context, output.index)
         elif isinstance(output, Restore):
-            self._member.applier.install(output)
+            self._applier.install(output)
         elif isinstance(output, VoteDecision):
             self._process.emit(
                 VoteCast(
@@ -202,9 +204,6 @@ class RaftDriver:
             return None
         return peer
 
-    def peers_changed(self) -> None:
-        self._peers.clear()
-
     def _role_changed(self, change: RoleChanged) -> None:
         waits = change.role != "leader"
         self._process.emit(
@@ -220,4 +219,4 @@ class RaftDriver:
         )
         if change.leader:
             self._member.leader_since_ns = self._kernel.now_ns
-        self._member.server.leader_changed(change.leader)
+        self._server.leader_changed(change.leader)

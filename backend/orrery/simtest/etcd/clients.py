@@ -2,17 +2,14 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from collections.abc import Callable, Sequence
 
 from orrery.etcd import Client, EtcdError
 from orrery.etcd.requests import Compare, Op, Put, Range, RangeResponse
-from orrery.kernel import MILLISECOND, SECOND, RandomStream, Task, sleep
+from orrery.kernel import MILLISECOND, SECOND, Process, RandomStream, Task, sleep
 from orrery.simtest.etcd.checks import TXN_KEYS, KeyRead, KeyState, LeaseRecord, WatchRecord
 from orrery.simtest.etcd.linearizable import ClientOperation
 from orrery.simtest.outcome import BrokenInvariant
-
-if TYPE_CHECKING:
-    from orrery.simtest.etcd.world import EtcdWorld
 
 KEYS = ("a", "b", "c")
 USERS = 4
@@ -22,8 +19,10 @@ TTL_S = 3
 class EtcdClients:
     """Several users of a few keys, a reader of their past, two owners of leases, two watches."""
 
-    def __init__(self, world: EtcdWorld, seed: int) -> None:
-        self._world = world
+    def __init__(self, process: Process, hosts: Sequence[str], client: Callable[..., Client], seed: int) -> None:
+        self._process = process
+        self._hosts = hosts
+        self._client = client  # of the given hosts, or of all
         self._seed = seed
         self._tasks: list[Task] = []
         self._open = True
@@ -34,21 +33,20 @@ class EtcdClients:
         self.broken: list[BrokenInvariant] = []
 
     def begin(self) -> None:
-        world, hosts = self._world, self._world.hosts
-        spawn = world.process.spawn
+        spawn, hosts = self._process.spawn, self._hosts
         for number in range(USERS):
             own = hosts[number % len(hosts)]  # each starts with another member
-            client = world.client(own, *(host for host in hosts if host != own))
+            client = self._client(own, *(host for host in hosts if host != own))
             self._tasks.append(spawn(self._use(number, client), name="user"))
         for number in range(2):
-            self._tasks.append(spawn(self._hold(number, world.client()), name="lease holder"))
-        self._tasks.append(spawn(self._look_back(world.client()), name="reader of the past"))
+            self._tasks.append(spawn(self._hold(number, self._client()), name="lease holder"))
+        self._tasks.append(spawn(self._look_back(self._client()), name="reader of the past"))
         self.watch()
 
     def watch(self) -> None:
         """Start the watches, or resume them."""
         for watching in self.watchings:
-            task = self._world.process.spawn(self._watch(watching, self._world.client()), name="watcher")
+            task = self._process.spawn(self._watch(watching, self._client()), name="watcher")
             self._tasks.append(task)
 
     def stop(self) -> None:
@@ -195,7 +193,7 @@ class EtcdClients:
 
     @property
     def _now_ns(self) -> int:
-        return self._world.kernel.now_ns
+        return self._process.kernel.now_ns
 
 
 async def _carry_out(client: Client, op: ClientOperation) -> None:

@@ -38,7 +38,7 @@ class EtcdWorld:
             self.kernel.hosts[host].add_process("etcd", self._main(host))
         client_host = self.kernel.add_host("client", ip="10.0.0.100", role="client")
         self.process = client_host.add_process("tester", _idle)
-        self.clients = EtcdClients(self, seed)
+        self.clients = EtcdClients(self.process, self.hosts, self.client, seed)
 
     def _main(self, host: str, *, joins: bool = False) -> Callable[[Process], Awaitable[object]]:
         options = MemberOptions(
