@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from orrery.client import ApiClient, EventRecorder, Informer, reference_to
+from orrery.client import ApiClient, EventRecorder, Informer
 from orrery.kernel import SECOND, Call, Process, RpcFailure, sleep
 from orrery.machinery.objects import (
     annotations_of,
@@ -23,6 +23,7 @@ from orrery.node.containerd.machine import Machine
 from orrery.node.cri import CREATED, RUNNING, ContainerStatus
 from orrery.node.kubelet.api.metrics import KubeletMetrics
 from orrery.node.kubelet.api.server import ContainerTarget, KubeletServer, Lines
+from orrery.node.kubelet.basics import KubeletBasics
 from orrery.node.kubelet.config import KubeletConfig
 from orrery.node.kubelet.containers.container_collector import ContainerCollector
 from orrery.node.kubelet.containers.environment import Environments
@@ -40,6 +41,7 @@ from orrery.node.kubelet.pods.ending import Ending
 from orrery.node.kubelet.pods.lifecycle import SYNC, TERMINATING
 from orrery.node.kubelet.pods.preemption import PREEMPTED, make_room, no_room
 from orrery.node.kubelet.pods.status_manager import StatusManager
+from orrery.node.kubelet.pods.tracked import TrackedPod
 from orrery.node.kubelet.pods.worker import PodWorker
 from orrery.node.kubelet.registration.agent import NodeAgent
 from orrery.node.kubelet.registration.client_certificate import ClientCertificate
@@ -87,7 +89,6 @@ class Kubelet:
             lambda: self._agent.latest, self._recorder,
         )
         self.hooks = Hooks(self.runtime, checks.get)
-        self.stopper = Stopper(self)
         self._services = Informer(api, SERVICES, quiet=True)
         environments = Environments(
             api, self._services.cache.list, self._allocatable, lambda key: machine.folders.get(key) or {}, self._as_seen
@@ -101,22 +102,25 @@ class Kubelet:
         )
         self.topology = TopologyManager(process, config, self.metrics.registry)
         self.cpusets = CpuSets(process, self.runtime, self.topology, config.managers.reconcile_ns)
+        self._agent = NodeAgent(process, api, config, self.runtime, self._recorder)
+        basics = KubeletBasics(process, config, self.runtime, self.metrics, self._agent, self._recorder, self.workers)
+        self.record = basics.record
+        self.stopper = Stopper(basics, self.hooks)
         self.starter = Starter(
             process, self.runtime, self.mounts, self.volumes, environments, self.hooks, self.record, config,
             self.devices, self.claims, self.stopper, self.cpusets,
         )
-        self._agent = NodeAgent(process, api, config, self.runtime, self._recorder)
         self._agent.volumes_in_use = lambda: self.volumes.in_use
         self.volumes.on_change = self._agent.report_soon
         self._machine = machine
         self._certificate = ClientCertificate(process, api, self.metrics.renew_errors)
         self._stats = Stats(process, machine, self.runtime, config.node_name, static)
-        self.resizer = ContainerResizer(self, self._stats)
-        self.images = ImageCollector(self, machine)
-        self.containers = ContainerCollector(self)
-        self._pressure = PressureManager(self, machine, self._stats)
+        self.resizer = ContainerResizer(basics, self._stats, self.topology, self.cpusets, self._resize_refusal)
+        self.images = ImageCollector(basics, machine)
+        self.containers = ContainerCollector(basics)
+        self._pressure = PressureManager(basics, machine, self._stats, self.containers, self.images)
         self._agent.pressure = self._pressure.conditions
-        self._shutdown = ShutdownManager(self, machine)
+        self._shutdown = ShutdownManager(basics, machine)
         self._agent.errors = lambda: [NOT_READY] if self._shutdown.active else []
         self._agent.devices = lambda: self.devices.amounts
         self._server = KubeletServer(
@@ -329,24 +333,6 @@ class Kubelet:
 
     # -- used by the parts
 
-    def record(
-        self, pod: Pod, container: Container | None, kind: str, reason: str, message: str,
-        annotations: Mapping[str, str] | None = None,
-    ) -> None:
-        """Records an event about a Pod or one of its containers."""
-        involved: dict[str, Any] = {**reference_to(pod)}
-        if container is not None:
-            involved["fieldPath"] = f"spec.{_group_of(pod, container)}{{{container['name']}}}"
-        self._recorder.event(involved, kind, reason, message, annotations)
-
-    def report_node(self) -> None:
-        """Reports the Node's status now."""
-        self._agent.report_soon()
-
-    def record_node(self, kind: str, reason: str, message: str) -> None:
-        """Records an event about the Node."""
-        self._agent.record(kind, reason, message)
-
     def _allocatable(self) -> Mapping[str, str]:
         there: Mapping[str, str] = dig(self._agent.node, "status", "allocatable", default={})
         return there
@@ -364,7 +350,7 @@ class Kubelet:
             return None
         return self._manifests.mirror(worker.pod) if self._manifests.runs(worker) else worker.pod
 
-    def _beside(self, worker: PodWorker) -> list[tuple[Pod, Demand]]:
+    def _beside(self, worker: TrackedPod) -> list[tuple[Pod, Demand]]:
         """The other Pods on this node, with what they request."""
         workers = [
             other for other in self.workers.values()
@@ -373,7 +359,7 @@ class Kubelet:
         static = map(manifest, self._static.pods)
         return [*((other.pod, other.demand) for other in workers), *((pod, demand_of(pod)) for pod in static)]
 
-    def resize_refusal(self, worker: PodWorker, pod: Pod) -> tuple[str, str] | None:
+    def _resize_refusal(self, worker: TrackedPod, pod: Pod) -> tuple[str, str] | None:
         """Why a Pod cannot have other resources now (Deferred) or ever (Infeasible), and the message. It must pass the
         checks of a new Pod. Pods that are being stopped still take room, and a critical Pod ends others to get it."""
         demand, others, node = demand_of(pod), self._beside(worker), self._agent.latest
@@ -427,14 +413,6 @@ class Kubelet:
             self.record(each.pod, None, "Warning", PREEMPTED.reason, PREEMPTED.message)
             each.fail(PREEMPTED, grace_period_s(each.pod))
         return ended
-
-
-def _group_of(pod: Pod, container: Container) -> str:
-    """The list of the Pod's spec in which a container is."""
-    for group in ("initContainers", "ephemeralContainers"):
-        if any(each["name"] == container["name"] for each in (pod.get("spec") or {}).get(group) or ()):
-            return group
-    return "containers"
 
 
 def _ended_last(status: Mapping[str, Any], name: str, runtime: PodRuntime) -> ContainerStatus | None:

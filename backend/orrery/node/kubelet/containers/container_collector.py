@@ -2,13 +2,9 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
 from orrery.kernel import MINUTE, NO_CAUSE, RpcError, sleep
 from orrery.node.cri import SANDBOX_READY
-
-if TYPE_CHECKING:
-    from orrery.node.kubelet.kubelet import Kubelet
+from orrery.node.kubelet.basics import KubeletBasics
 
 PERIOD_NS = 1 * MINUTE
 
@@ -16,7 +12,7 @@ PERIOD_NS = 1 * MINUTE
 class ContainerCollector:
     """A Pod keeps its newest sandbox and the last ended container of each name; an evicted one keeps nothing."""
 
-    def __init__(self, kubelet: Kubelet) -> None:
+    def __init__(self, kubelet: KubeletBasics) -> None:
         self._kubelet = kubelet
         self._process = kubelet.process
 

@@ -4,16 +4,13 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 
 from orrery.kernel import MINUTE, NO_CAUSE, RpcError, sleep
 from orrery.machinery.quantity import format_bytes
 from orrery.node.containerd.machine import Machine
 from orrery.node.cri import Image
+from orrery.node.kubelet.basics import KubeletBasics
 from orrery.userland.image import PAUSE, parse_reference
-
-if TYPE_CHECKING:
-    from orrery.node.kubelet.kubelet import Kubelet
 
 PERIOD_NS = 5 * MINUTE
 AGE, SPACE = "age", "space"
@@ -30,7 +27,7 @@ class _Record:
 class ImageCollector:
     """Looks at the images every five minutes."""
 
-    def __init__(self, kubelet: Kubelet, machine: Machine) -> None:
+    def __init__(self, kubelet: KubeletBasics, machine: Machine) -> None:
         self._kubelet = kubelet
         self._process = kubelet.process
         self._machine = machine
@@ -50,7 +47,7 @@ class ImageCollector:
                 problem = str(error)
             if problem:
                 if self._failed:  # as a rule, the first failure has no meaning
-                    self._kubelet.record_node("Warning", "ImageGCFailed", problem)
+                    self._kubelet.agent.record("Warning", "ImageGCFailed", problem)
                 self._process.log(f'"Image garbage collection failed" err="{problem}"', level="error")
             self._failed = bool(problem)
             await sleep(PERIOD_NS)
@@ -82,7 +79,7 @@ class ImageCollector:
             f"used). Failed to free sufficient space by deleting unused images (freed {freed} bytes). Investigate disk "
             "usage, as it could be used by active images, logs, volumes, or other data."
         )
-        self._kubelet.record_node("Warning", "FreeDiskSpaceFailed", text)
+        self._kubelet.agent.record("Warning", "FreeDiskSpaceFailed", text)
         return text
 
     async def delete_unused(self) -> bool:

@@ -4,12 +4,13 @@ from __future__ import annotations
 
 import contextlib
 from collections.abc import Collection, Mapping
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from orrery.kernel import SECOND, Event, TimeoutExpired
 from orrery.machinery.objects import key_of, uid_of
 from orrery.node.cri import ContainerStatus
-from orrery.node.kubelet.containers.hooks import HookFailed
+from orrery.node.kubelet.basics import KubeletBasics
+from orrery.node.kubelet.containers.hooks import HookFailed, Hooks
 from orrery.node.kubelet.pods.actions import ContainerKill
 from orrery.node.kubelet.view import (
     Container,
@@ -21,16 +22,14 @@ from orrery.node.kubelet.view import (
     is_sidecar,
 )
 
-if TYPE_CHECKING:
-    from orrery.node.kubelet.kubelet import Kubelet
-
 MIN_S = 2  # every container gets this much time to end
 
 
 class Stopper:
     """``grace_s`` None: the grace period of the Pod, or of the probe that failed."""
 
-    def __init__(self, kubelet: Kubelet) -> None:
+    def __init__(self, kubelet: KubeletBasics, hooks: Hooks) -> None:
+        self._hooks = hooks
         self._kubelet = kubelet
         self._process = kubelet.process
 
@@ -83,7 +82,7 @@ class Stopper:
         where = f'pod="{key_of(pod)}" containerName="{status.name}"'
         try:
             with self._process.timeout(grace_s * SECOND):
-                await self._kubelet.hooks.run(pod, container, status, hook)
+                await self._hooks.run(pod, container, status, hook)
         except TimeoutExpired:
             self._process.log(f'"PreStop hook not completed in grace period" {where} gracePeriod={grace_s}')
         except HookFailed as error:

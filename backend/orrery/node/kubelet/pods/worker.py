@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Awaitable, Callable
 from typing import TYPE_CHECKING, Any
 
-from orrery.kernel import SECOND, Cancelled, Cause, RpcError, Task, Timer
+from orrery.kernel import SECOND, Cancelled, RpcError, Timer
 from orrery.machinery.objects import (
     conditions_of,
     is_deleting,
@@ -17,8 +17,6 @@ from orrery.machinery.objects import (
     meta,
     name_of,
     namespace_of,
-    pod_is_terminal,
-    uid_of,
 )
 from orrery.machinery.time import parse_time
 from orrery.node.cri import EXITED, SandboxStatus
@@ -28,9 +26,9 @@ from orrery.node.kubelet.containers.runtime_classes import handler_of
 from orrery.node.kubelet.containers.security import sysctls_of
 from orrery.node.kubelet.containers.starter import NotStarted
 from orrery.node.kubelet.pods.actions import ContainerKill, PodActions, compute_actions, restarts_all
-from orrery.node.kubelet.pods.admission import demand_of, port_mappings
-from orrery.node.kubelet.pods.ending import OVERDUE, Ending
-from orrery.node.kubelet.pods.lifecycle import SYNC, TERMINATED, TERMINATING, after
+from orrery.node.kubelet.pods.admission import port_mappings
+from orrery.node.kubelet.pods.ending import OVERDUE
+from orrery.node.kubelet.pods.lifecycle import SYNC, TERMINATED, TERMINATING
 from orrery.node.kubelet.pods.status import (
     CONDITIONS,
     DISRUPTION,
@@ -39,9 +37,7 @@ from orrery.node.kubelet.pods.status import (
     pod_status,
     rejected_status,
 )
-from orrery.node.kubelet.resources.allocation import reported_resources, resources_of, with_resources
-from orrery.node.kubelet.resources.eviction import EVICTED, limits_storage
-from orrery.node.kubelet.resources.resizing import ResizeState
+from orrery.node.kubelet.pods.tracked import TrackedPod
 from orrery.node.kubelet.runtime import described
 from orrery.node.kubelet.view import (
     Container,
@@ -61,99 +57,27 @@ Step = Callable[[], Awaitable[None]]
 _ERROR_BACKOFF_NS = 10 * SECOND
 _JITTER_PERCENT = 50  # of the time between two syncs, also after an error
 _AFTER_ERROR_NS = 1 * SECOND
-_ORPHAN_GRACE_S = 1
 _FOR_EVER_NS = 1 << 62
 _RELIST_NS = 1 * SECOND  # after which the kubelet notices that a container runs, and looks at its Pod again
 
 
-class PodWorker:
+class PodWorker(TrackedPod):
     """The life of one Pod on this node."""
 
     def __init__(self, kubelet: Kubelet, pod: Pod) -> None:
-        allocated = reported_resources(pod)
-        self.pod = with_resources(pod, allocated)  # allocated resources; a resize may still be pending
-        self.resize = ResizeState(resources_of(pod), allocated, allocated)
-        self.uid = uid_of(pod)
-        self.state = SYNC
-        self.demand = demand_of(self.pod)
-        self.limits_storage = limits_storage(pod)
-        self.admitted = pod_is_terminal(pod) or (
-            self.uid in kubelet.runtime.pods and not kubelet.topology.lacking(pod)
-        )
-        self.removed = False  # deleted at the API server
-        self.grace_s: int | None = None
+        super().__init__(kubelet.process, kubelet.statuses, pod)
+        self.admitted |= self.uid in kubelet.runtime.pods and not kubelet.topology.lacking(pod)
         self._kubelet = kubelet
-        self._process = kubelet.process
-        self._wake = self._process.event()
-        self._cause: Cause = self._process.kernel.cause
-        self._not_before_ns = 0
         self._timer: Timer | None = None
         self._waiting: dict[str, tuple[str, str]] = {}
-        self._ending: Ending | None = None
-        self._concluded = False  # its last status is set
         self._restarting = False  # all containers are being removed, to start them again
         status = pod.get("status") or {}
         self._start_time = str(status.get("startTime") or self._process.timestamp())
         self._seen_ns = self._process.now_ns
         self.seen_wall_ns = self._process.wall_ns()
-        self._kind = "create"  # of the next sync, in metrics
-        self._relabelled = False  # its labels or annotations have changed since the last sync
-        self._busy = False
-        self._overtaken = False
         self._process.emit(PodWorkerChanged(pod=key_of(pod), uid=self.uid, state=SYNC))
-        self._task: Task = self._process.spawn(self._run(), name=f"pod worker {key_of(pod)}")
+        self._task = self._process.spawn(self._run(), name=f"pod worker {key_of(pod)}")
         self.wake()
-
-    # -- changes
-
-    @property
-    def is_evicted(self) -> bool:
-        """Whether the node has evicted the Pod, and its last status is set."""
-        return self._concluded and (self._kubelet.statuses.status_of(self.uid) or {}).get("reason") == EVICTED
-
-    def wake(self) -> None:
-        """Something has changed: syncs the Pod again, with the current cause."""
-        self._cause = self._process.kernel.cause
-        self._wake.set()
-
-    def update(self, pod: Pod) -> None:
-        """Another version of the Pod."""
-        old, wanted, self.resize.wanted = self.pod, self.resize.wanted, resources_of(pod)
-        self.pod = with_resources(pod, self.resize.current)
-        grace_s = int(meta(pod).get("deletionGracePeriodSeconds") or 0)
-        if is_deleting(pod) and (self.state == SYNC or not is_deleting(old) or grace_s < (self.grace_s or 0)):
-            self._end("deleted", grace_s)
-        elif _inputs(old) != _inputs(self.pod) or wanted != self.resize.wanted:
-            self._relabelled |= _labelling(old) != _labelling(pod)
-            self._kind = "update" if self._kind == "sync" else self._kind
-            self.wake()
-
-    def remove(self, *, orphan: bool = False) -> None:
-        """The Pod is gone from the API server."""
-        self.removed = True
-        self._end("removed", _ORPHAN_GRACE_S if orphan else grace_period_s(self.pod))
-
-    def fail(self, ending: Ending, grace_s: int = 0) -> None:
-        """The node does not take the Pod, or ends it early."""
-        if self.state == SYNC:
-            self._ending = ending
-            self._end("completed" if ending.admitted else "rejected", grace_s)
-
-    def _end(self, what: str, grace_s: int) -> None:
-        shorter = self.grace_s is None or grace_s < self.grace_s
-        self.grace_s = grace_s if self.grace_s is None else min(self.grace_s, grace_s)
-        overtaken = self.state == SYNC or (self.state == TERMINATING and shorter)
-        self._move(what)
-        self._not_before_ns = 0
-        self.wake()
-        if overtaken and self._busy and self._process.kernel.current is not self._task:
-            self._overtaken = True
-            self._task.cancel()
-
-    def _move(self, what: str) -> None:
-        before, self.state = self.state, after(self.state, what)
-        if self.state != before:
-            self._process.emit(PodWorkerChanged(pod=key_of(self.pod), uid=self.uid, state=self.state))
 
     # -- the loop
 
@@ -428,15 +352,3 @@ def _with_phase(status: dict[str, Any], phase: str | None) -> dict[str, Any]:
     kept = {key: value for key, value in status.items() if key not in ("reason", "message")}
     conditions = [each for each in status["conditions"] if each["type"] != DISRUPTION]
     return {**kept, "phase": phase or "Pending", "conditions": conditions}
-
-
-def _inputs(pod: Pod) -> tuple[object, ...]:
-    """The parts of a Pod that its worker acts on: a change of others does not wake it."""
-    spec = pod.get("spec") or {}
-    gates = [each["conditionType"] for each in spec.get("readinessGates") or ()]
-    met = [each["type"] for each in conditions_of(pod) if each["type"] in gates and each["status"] == "True"]
-    return spec, _labelling(pod), met
-
-
-def _labelling(pod: Pod) -> tuple[object, ...]:
-    return meta(pod).get("labels"), meta(pod).get("annotations")

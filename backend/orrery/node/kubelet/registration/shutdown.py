@@ -4,19 +4,17 @@ ones last (``pkg/kubelet/nodeshutdown``). Without a grace period it does nothing
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from typing import TYPE_CHECKING, TypeVar
+from typing import TypeVar
 
 from orrery.kernel import SECOND, sleep
 from orrery.machinery.objects import dig
 from orrery.node.containerd.machine import Machine
+from orrery.node.kubelet.basics import KubeletBasics
 from orrery.node.kubelet.config import KubeletConfig, ShutdownPeriod
 from orrery.node.kubelet.pods.ending import Ending
 from orrery.node.kubelet.pods.lifecycle import SYNC
+from orrery.node.kubelet.pods.tracked import TrackedPod
 from orrery.node.kubelet.view import grace_period_s
-
-if TYPE_CHECKING:
-    from orrery.node.kubelet.kubelet import Kubelet
-    from orrery.node.kubelet.pods.worker import PodWorker
 
 NOT_READY = "node is shutting down"
 CRITICAL = 2_000_000_000  # the priority of system-cluster-critical
@@ -47,7 +45,7 @@ def grouped(found: Sequence[ShutdownPeriod], items: Iterable[tuple[int, Item]]) 
 class ShutdownManager:
     """Delays the machine's shutdown. ``active``: it has begun."""
 
-    def __init__(self, kubelet: Kubelet, machine: Machine) -> None:
+    def __init__(self, kubelet: KubeletBasics, machine: Machine) -> None:
         self.active = False
         self._kubelet = kubelet
         self._periods = periods(kubelet.config)
@@ -65,7 +63,7 @@ class ShutdownManager:
             return
         self.active = True
         process.log('"Shutdown manager detected new shutdown event, isNodeShuttingDownNow"')
-        self._kubelet.report_node()
+        self._kubelet.agent.report_soon()
         running = [(int(dig(each.pod, "spec", "priority", default=0) or 0), each)
                    for each in workers if each.state == SYNC]
         end_ns = process.now_ns + sum(period.span_ns for period in self._periods)
@@ -74,7 +72,7 @@ class ShutdownManager:
                 await self._end(group, period.span_ns)
         await sleep(max(0, min(SECOND, end_ns - process.now_ns)))  # for their last status
 
-    async def _end(self, workers: list[PodWorker], limit_ns: int) -> None:
+    async def _end(self, workers: list[TrackedPod], limit_ns: int) -> None:
         """Ends the Pods of one group, and waits until they are gone or the time is over."""
         kubelet = self._kubelet
         for worker in workers:

@@ -4,7 +4,6 @@ evicts one Pod after another until there is enough again (the eviction manager).
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from typing import TYPE_CHECKING
 
 from orrery.kernel import NO_CAUSE, SECOND, RpcError, sleep
 from orrery.machinery import quantity
@@ -12,8 +11,12 @@ from orrery.machinery.objects import key_of, name_of, namespace_of, pod_is_termi
 from orrery.machinery.workloads.pod_resources import qos_class
 from orrery.machinery.workloads.tolerations import NO_SCHEDULE, untolerated
 from orrery.node.containerd.machine import Machine
+from orrery.node.kubelet.basics import KubeletBasics
+from orrery.node.kubelet.containers.container_collector import ContainerCollector
+from orrery.node.kubelet.containers.image_collector import ImageCollector
 from orrery.node.kubelet.pods.ending import Ending
 from orrery.node.kubelet.pods.lifecycle import SYNC
+from orrery.node.kubelet.pods.tracked import TrackedPod
 from orrery.node.kubelet.resources.eviction import (
     ALLOCATABLE,
     EVICTED,
@@ -33,10 +36,6 @@ from orrery.node.kubelet.resources.stats import PodUse, Stats
 from orrery.node.kubelet.resources.use_events import UseEvents
 from orrery.node.kubelet.view import Pod, grace_period_s
 
-if TYPE_CHECKING:
-    from orrery.node.kubelet.kubelet import Kubelet
-    from orrery.node.kubelet.pods.worker import PodWorker
-
 GRACE_S = 1
 PERIOD_NS = 10 * SECOND
 _CLEANED_AFTER_S = 30
@@ -46,7 +45,11 @@ _MEMORY_TAINT = {"key": "node.kubernetes.io/memory-pressure", "effect": NO_SCHED
 class PressureManager:
     """Checks every ten seconds, also without an API server, and at once after an evicted Pod has ended."""
 
-    def __init__(self, kubelet: Kubelet, machine: Machine, stats: Stats) -> None:
+    def __init__(
+        self, kubelet: KubeletBasics, machine: Machine, stats: Stats, containers: ContainerCollector,
+        images: ImageCollector,
+    ) -> None:
+        self._containers, self._images = containers, images
         self._kubelet = kubelet
         self._process = kubelet.process
         self._machine = machine
@@ -99,7 +102,7 @@ class PressureManager:
         self._seen_ns = {kind: at_ns for kind, at_ns in before.items() if now_ns - at_ns < period_ns}
         self._seen_ns.update((each.condition, now_ns) for each in (*hard, *soft))
         if before.keys() != self._seen_ns.keys():
-            self._kubelet.report_node()
+            self._kubelet.agent.report_soon()
 
     def _minimums(self, *, is_soft: bool) -> dict[str, str]:
         return {each.signal: self._reclaim.get(each.signal, "0") for each in self._met if each.is_soft == is_soft}
@@ -133,12 +136,12 @@ class PressureManager:
 
     # -- relieving
 
-    async def _relieve(self) -> list[PodWorker]:
+    async def _relieve(self) -> list[TrackedPod]:
         """Evicts at most one Pod, and returns it."""
         if not self._met:
             return []
         worst = self._met[0]
-        self._kubelet.record_node("Warning", "EvictionThresholdMet", f"Attempting to reclaim {worst.resource}")
+        self._kubelet.agent.record("Warning", "EvictionThresholdMet", f"Attempting to reclaim {worst.resource}")
         if worst.resource in (STORAGE, INODES):
             await self._delete_unused()
             self._check()
@@ -157,7 +160,8 @@ class PressureManager:
         return [worker]
 
     def _evict(
-        self, worker: PodWorker, signal: str, ending: Ending, grace_s: int, annotations: Mapping[str, str] | None = None
+        self, worker: TrackedPod, signal: str, ending: Ending, grace_s: int,
+        annotations: Mapping[str, str] | None = None,
     ) -> None:
         text = ending.message
         self._kubelet.metrics.evictions.add(signal)
@@ -165,7 +169,7 @@ class PressureManager:
         self._kubelet.record(worker.pod, None, "Warning", EVICTED, text, annotations)
         worker.fail(ending, grace_s)
 
-    def _evictable(self) -> Iterator[tuple[PodWorker, PodUse | None]]:
+    def _evictable(self) -> Iterator[tuple[TrackedPod, PodUse | None]]:
         """A Pod has statistics once it has a sandbox."""
         for worker in self._kubelet.workers.values():
             pod = worker.pod
@@ -175,7 +179,7 @@ class PressureManager:
                     use = PodUse(namespace_of(pod), name_of(pod), worker.uid, 0, ())
                 yield worker, use
 
-    def _evict_above_limits(self) -> list[PodWorker]:
+    def _evict_above_limits(self) -> list[TrackedPod]:
         """Evicts the Pods that have written more than they may, and returns them."""
         evicted = []
         for worker in [each for each in self._kubelet.workers.values() if each.limits_storage and each.state == SYNC]:
@@ -189,8 +193,8 @@ class PressureManager:
     async def _delete_unused(self) -> None:
         """Deletes ended containers and unused images."""
         try:
-            await self._kubelet.containers.collect()
-            await self._kubelet.images.delete_unused()
+            await self._containers.collect()
+            await self._images.delete_unused()
         except RpcError as error:
             self._process.log(f'"Eviction manager: failed to delete unused images" err="{error}"', level="error")
 
@@ -198,4 +202,4 @@ class PressureManager:
         """The kernel has ended a program because the machine had no memory left."""
         if self._process.alive:
             text = f"System OOM encountered, victim process: {program}, pid: {pid}"
-            self._kubelet.record_node("Warning", "SystemOOM", text)
+            self._kubelet.agent.record("Warning", "SystemOOM", text)

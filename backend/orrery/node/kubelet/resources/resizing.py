@@ -3,9 +3,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Any
+from collections.abc import Callable, Iterator
+from typing import Any
 
 import orjson
 
@@ -13,9 +12,11 @@ from orrery.kernel import RpcError
 from orrery.machinery.objects import dig, meta
 from orrery.machinery.workloads.pod_resources import qos_class
 from orrery.node.cri import ContainerStatus
+from orrery.node.kubelet.basics import KubeletBasics
 from orrery.node.kubelet.pods.actions import ContainerKill, PodActions
 from orrery.node.kubelet.pods.admission import demand_of
 from orrery.node.kubelet.pods.lifecycle import SYNC
+from orrery.node.kubelet.pods.tracked import Condition, TrackedPod
 from orrery.node.kubelet.resources.allocation import (
     RESIZE_CONDITIONS,
     WHOLE_POD,
@@ -26,47 +27,23 @@ from orrery.node.kubelet.resources.allocation import (
     with_resources,
 )
 from orrery.node.kubelet.resources.limits import limits_of
+from orrery.node.kubelet.resources.managers.cpusets import CpuSets
+from orrery.node.kubelet.resources.managers.topology import TopologyManager
+from orrery.node.kubelet.resources.stats import Stats
 from orrery.node.kubelet.runtime import described
-from orrery.node.kubelet.view import Container, Pod, PodRuntime, containers, init_containers
+from orrery.node.kubelet.view import Container, Pod, containers, init_containers
 
-if TYPE_CHECKING:
-    from orrery.node.kubelet.kubelet import Kubelet
-    from orrery.node.kubelet.pods.worker import PodWorker
-    from orrery.node.kubelet.resources.stats import Stats
-
-Condition = dict[str, Any]
 PENDING, IN_PROGRESS = RESIZE_CONDITIONS
-
-
-@dataclass(slots=True)
-class ResizeState:
-    """The resources of one Pod: ``wanted`` by its spec, ``allocated`` by the node, and ``current`` for new containers.
-    ``given``: what running containers still have instead, their own and their Pod's, by container id."""
-
-    wanted: Allocation
-    allocated: Allocation
-    current: Allocation
-    given: dict[str, Allocation] = field(default_factory=dict)
-    pending: Condition | None = None
-    in_progress: Condition | None = None
-
-    @property
-    def is_settled(self) -> bool:
-        return not self.pending and not self.in_progress and self.wanted == self.allocated
-
-    def outdated(self, runtime: PodRuntime) -> Allocation:
-        """``given`` by the names of the containers that still run."""
-        running = runtime.running if self.given else ()
-        return {name: own for status in running for name, own in self.given.get(status.id, {}).items()}
-
-    def conditions(self, *, is_ending: bool) -> list[Condition]:
-        return [each for each in (None if is_ending else self.pending, self.in_progress) if each]
+Refusal = Callable[[TrackedPod, Pod], tuple[str, str] | None]  # why the node has no room: reason and message
 
 
 class ContainerResizer:
     """Gives containers other resources than those that they started with."""
 
-    def __init__(self, kubelet: Kubelet, stats: Stats) -> None:
+    def __init__(
+        self, kubelet: KubeletBasics, stats: Stats, topology: TopologyManager, cpusets: CpuSets, refusal: Refusal
+    ) -> None:
+        self._topology, self._cpusets, self._refusal = topology, cpusets, refusal
         self._kubelet = kubelet
         self._stats = stats
 
@@ -85,14 +62,14 @@ class ContainerResizer:
             if before != (worker.resize.pending, worker.resize.in_progress):
                 worker.wake()
 
-    def _allocate(self, worker: PodWorker) -> None:
+    def _allocate(self, worker: TrackedPod) -> None:
         state, generation = worker.resize, meta(worker.pod).get("generation", 1)
         if state.wanted == state.allocated or worker.state != SYNC:
             state.pending = None
             return
         pod = with_resources(worker.pod, state.wanted)
-        refused = self._kubelet.topology.resize_refusal(pod, state.allocated, state.wanted)
-        refused = refused or self._kubelet.resize_refusal(worker, pod)
+        refused = self._topology.resize_refusal(pod, state.allocated, state.wanted)
+        refused = refused or self._refusal(worker, pod)
         if refused is None:
             state.allocated, state.pending, worker.demand = state.wanted, None, demand_of(pod)
             state.in_progress = self._condition(IN_PROGRESS, generation)
@@ -111,7 +88,7 @@ class ContainerResizer:
 
     # -- the steps of one sync of a worker
 
-    def begin(self, worker: PodWorker) -> None:
+    def begin(self, worker: TrackedPod) -> None:
         """From now on, containers start with the allocated resources; those that run are to be changed."""
         state = worker.resize
         if state.pending or state.wanted != state.allocated:
@@ -124,7 +101,7 @@ class ContainerResizer:
                 state.given.setdefault(status.id, {status.name: state.current[status.name], **whole})
         state.current, worker.pod = state.allocated, with_resources(worker.pod, state.allocated)
 
-    def add_restarts(self, worker: PodWorker, actions: PodActions) -> None:
+    def add_restarts(self, worker: TrackedPod, actions: PodActions) -> None:
         """A resizePolicy restarts a container regardless of how it ends."""
         for status, container, given in () if actions.kill_pod else self._outdated(worker):
             policies = {each["resourceName"]: each["restartPolicy"] for each in container.get("resizePolicy") or ()}
@@ -135,7 +112,7 @@ class ContainerResizer:
                 actions.kill.append(ContainerKill(status, f"Container {status.name} resize requires restart"))
                 actions.start.append(status.name)
 
-    async def apply(self, worker: PodWorker) -> None:
+    async def apply(self, worker: TrackedPod) -> None:
         """Changes the limits of the running containers: memory before CPU, and decreases before increases."""
         state, problem = worker.resize, self._memory_problem(worker)
         try:
@@ -149,14 +126,14 @@ class ContainerResizer:
             state.in_progress = state.in_progress | {"reason": "Error", "message": problem}
             self._record(worker.pod, "error", state.in_progress["observedGeneration"], problem)
 
-    def finish(self, worker: PodWorker) -> None:
+    def finish(self, worker: TrackedPod) -> None:
         """The resize is complete when no running container has other resources than the allocated ones."""
         state = worker.resize
         if state.in_progress and state.current is state.allocated and not any(self._outdated(worker)):
             self._record(worker.pod, "completed", state.in_progress["observedGeneration"])
             state.given, state.in_progress = {}, None
 
-    def _outdated(self, worker: PodWorker) -> Iterator[tuple[ContainerStatus, Container, Allocation]]:
+    def _outdated(self, worker: TrackedPod) -> Iterator[tuple[ContainerStatus, Container, Allocation]]:
         """The running containers that started with earlier resources, and what they have."""
         running = {status.name: status for status in self._kubelet.runtime.pod(worker.uid).running}
         for container in (*init_containers(worker.pod), *containers(worker.pod)):
@@ -164,7 +141,7 @@ class ContainerResizer:
             if status is not None and status.id in worker.resize.given:
                 yield status, container, worker.resize.given[status.id]
 
-    async def _update(self, worker: PodWorker, resource: str) -> None:
+    async def _update(self, worker: TrackedPod, resource: str) -> None:
         kubelet, state = self._kubelet, worker.resize
 
         def grows(one: tuple[ContainerStatus, Container, Allocation]) -> bool:
@@ -175,11 +152,11 @@ class ContainerResizer:
             if changed != given:
                 pod = with_resources(worker.pod, changed)
                 resized = {**container, "resources": changed[status.name]}
-                limits = limits_of(pod, resized, cpu_quota=kubelet.config.cpu_quota) | kubelet.cpusets.of(pod, resized)
+                limits = limits_of(pod, resized, cpu_quota=kubelet.config.cpu_quota) | self._cpusets.of(pod, resized)
                 await kubelet.runtime.call("UpdateContainerResources", container_id=status.id, **limits)
                 state.given[status.id] = changed
 
-    def _memory_problem(self, worker: PodWorker) -> str:
+    def _memory_problem(self, worker: TrackedPod) -> str:
         """No limit is lowered to what is in use. Kubernetes names the whole Pod's usage also for a container."""
         use, had, problems = self._stats.pod(worker.uid), dict(worker.resize.current), list[str]()
         if use is None:
@@ -204,7 +181,7 @@ class ContainerResizer:
         self._kubelet.record(pod, None, "Warning" if error else "Normal", f"Resize{what.capitalize()}", text)
 
 
-def _urgency(worker: PodWorker) -> tuple[bool, int, bool, bool, str]:
+def _urgency(worker: TrackedPod) -> tuple[bool, int, bool, bool, str]:
     """Resizes that request no more come first, then high priorities, Guaranteed Pods, and those that waited longest."""
     pod, pending = worker.pod, worker.resize.pending or {}
     wanted = demand_of(with_resources(pod, worker.resize.wanted))
