@@ -11,7 +11,7 @@ from orrery.apiserver.authorization.rbac import RBAC
 from orrery.apiserver.identity import MASTERS, User
 from orrery.apiserver.requests import RequestInfo
 from orrery.kernel import MILLISECOND, localized
-from orrery.machinery.custom.kinds import CustomKind
+from orrery.machinery.custom.kind import CustomKind
 from orrery.machinery.objects import Document
 from orrery.machinery.resource import Resource
 

@@ -7,14 +7,12 @@ message; the API server answers 400.
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-if TYPE_CHECKING:
-    from orrery.machinery.resource import Resource
-
-Reader = Callable[[Mapping[str, Any]], str]
+from orrery.machinery.resource import Reader as Reader
+from orrery.machinery.resource import Resource
 
 
 def path_reader(*steps: str, default: str = "") -> Reader:

@@ -4,19 +4,17 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
+from orrery.machinery.custom.kind import CustomKind
 from orrery.machinery.definitions import Schema, schema_of
-from orrery.machinery.fields import Reader
 from orrery.machinery.objects import Document, Object
 from orrery.machinery.serving.columns import AGE, NAME, Cells, Column, name_and_age
 from orrery.machinery.validation import names
 from orrery.machinery.wire import StatusCause
 from orrery.machinery.writing.strategy import Strategy
 
-if TYPE_CHECKING:
-    from orrery.machinery.custom.kinds import CustomKind
-
+Reader = Callable[[Mapping[str, Any]], str]  # one field of an object, for field selectors
 
 CRUD_VERBS = ("create", "delete", "deletecollection", "get", "list", "patch", "update", "watch")
 WITHOUT_COLLECTION_DELETE = tuple(verb for verb in CRUD_VERBS if verb != "deletecollection")

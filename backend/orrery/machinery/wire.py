@@ -9,10 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Any, NamedTuple
-
-if TYPE_CHECKING:
-    from orrery.machinery.resource import Resource
+from typing import Any, NamedTuple, Protocol
 
 _DEADLINE = "request did not complete within requested timeout - context deadline exceeded"
 
@@ -95,7 +92,20 @@ def status_success(details: Mapping[str, Any] | None = None) -> dict[str, Any]:
     return status
 
 
-def _details(resource: Resource | None, name: str = "", **more: Any) -> dict[str, Any]:
+class ResourceNames(Protocol):
+    """How errors name a ``Resource``."""
+
+    @property
+    def group(self) -> str: ...
+    @property
+    def kind(self) -> str: ...
+    @property
+    def plural(self) -> str: ...
+    @property
+    def group_resource(self) -> str: ...
+
+
+def _details(resource: ResourceNames | None, name: str = "", **more: Any) -> dict[str, Any]:
     details: dict[str, Any] = {}
     if name:
         details["name"] = name
@@ -146,7 +156,7 @@ class StatusError(Exception):
         return cls(status_failure(code, reason, message, details))
 
     @classmethod
-    def not_found(cls, resource: Resource, name: str) -> StatusError:
+    def not_found(cls, resource: ResourceNames, name: str) -> StatusError:
         """404: the object does not exist."""
         message = f'{resource.group_resource} "{name}" not found'
         return cls.of(404, "NotFound", message, _details(resource, name))
@@ -157,20 +167,20 @@ class StatusError(Exception):
         return cls.of(404, "NotFound", "the server could not find the requested resource", {})
 
     @classmethod
-    def already_exists(cls, resource: Resource, name: str) -> StatusError:
+    def already_exists(cls, resource: ResourceNames, name: str) -> StatusError:
         """409: an object of that name exists."""
         message = f'{resource.group_resource} "{name}" already exists'
         return cls.of(409, "AlreadyExists", message, _details(resource, name))
 
     @classmethod
-    def conflict(cls, resource: Resource, name: str, why: str = "") -> StatusError:
+    def conflict(cls, resource: ResourceNames, name: str, why: str = "") -> StatusError:
         """409: the write was made against an old version of the object (or ``why``)."""
         why = why or "the object has been modified; please apply your changes to the latest version and try again"
         message = f'Operation cannot be fulfilled on {resource.group_resource} "{name}": {why}'
         return cls.of(409, "Conflict", message, _details(resource, name))
 
     @classmethod
-    def invalid(cls, resource: Resource, name: str, causes: Sequence[StatusCause]) -> StatusError:
+    def invalid(cls, resource: ResourceNames, name: str, causes: Sequence[StatusCause]) -> StatusError:
         """422: the object is well-formed and wrong; one cause for each thing that is wrong."""
         return cls.invalid_kind(resource.group, resource.kind, name, causes)
 
@@ -196,7 +206,7 @@ class StatusError(Exception):
         return cls.of(401, "Unauthorized", "Unauthorized")
 
     @classmethod
-    def forbidden(cls, resource: Resource | None, name: str, why: str) -> StatusError:
+    def forbidden(cls, resource: ResourceNames | None, name: str, why: str) -> StatusError:
         """403: refused by authorization or admission, with the reason."""
         if resource is None:
             return cls.of(403, "Forbidden", f"forbidden: {why}")
@@ -214,7 +224,7 @@ class StatusError(Exception):
         return cls.of(410, "Gone", message)
 
     @classmethod
-    def method_not_allowed(cls, resource: Resource | None, verb: str) -> StatusError:
+    def method_not_allowed(cls, resource: ResourceNames | None, verb: str) -> StatusError:
         """405: the resource has no such verb."""
         if resource is None:
             message = "the server does not allow this method on the requested resource"
@@ -255,7 +265,7 @@ class StatusError(Exception):
         return cls.of(504, "Timeout", f"Timeout: {message}")
 
     @classmethod
-    def server_timeout(cls, resource: Resource, operation: str, retry_after_s: int = 0) -> StatusError:
+    def server_timeout(cls, resource: ResourceNames, operation: str, retry_after_s: int = 0) -> StatusError:
         """500: the server gave up for now; the client may try again."""
         message = (
             f"The {operation} operation against {resource.group_resource} "

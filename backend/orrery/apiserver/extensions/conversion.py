@@ -17,7 +17,7 @@ from orrery.apiserver.storage.cacher import DELETED, Change, KindCache
 from orrery.apiserver.storage.store import with_version
 from orrery.kernel import SECOND, Event, Queue, TimeoutExpired, sleep
 from orrery.machinery.custom import conversion
-from orrery.machinery.custom.kinds import CustomKind
+from orrery.machinery.custom.kind import CustomKind
 from orrery.machinery.objects import Document
 from orrery.machinery.resource import Resource
 from orrery.machinery.wire import StatusError

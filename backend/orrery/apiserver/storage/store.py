@@ -18,7 +18,7 @@ from orrery.apiserver.storage.encryption import Encryption, Unreadable
 from orrery.etcd import Client, Compare, DeleteRange, KeyValue, Op, Put, Range, RangeResponse
 from orrery.etcd.requests import prefix_end
 from orrery.kernel.kept_json import kept_json
-from orrery.machinery.custom.kinds import CustomKind
+from orrery.machinery.custom.kind import CustomKind
 from orrery.machinery.objects import Document, name_of, namespace_of, resource_version_of
 from orrery.machinery.resources import IPADDRESSES, Resource
 from orrery.machinery.wire import StatusError

@@ -17,7 +17,7 @@ from orrery.machinery import selectors
 from orrery.machinery.apply import managed_fields
 from orrery.machinery.apply.scale_managers import REPLICAS, SCALE_KIND, SCALE_VERSION, SUBRESOURCE, of_object, of_scale
 from orrery.machinery.custom import paths
-from orrery.machinery.custom.kinds import CustomKind
+from orrery.machinery.custom.kind import CustomKind
 from orrery.machinery.definitions import Schema, schema_for
 from orrery.machinery.encoding.bodies import media_type
 from orrery.machinery.objects import Document, meta, name_of, put, uid_of

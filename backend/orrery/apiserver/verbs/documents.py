@@ -7,7 +7,7 @@ from typing import Any
 from orrery.apiserver import reasons
 from orrery.apiserver.exchange import CHANGED, PASS, Exchange
 from orrery.apiserver.requests import header
-from orrery.machinery.custom.kinds import CustomKind
+from orrery.machinery.custom.kind import CustomKind
 from orrery.machinery.encoding.bodies import decode_body, media_type, repeated_fields
 from orrery.machinery.encoding.go_json import compact_json
 from orrery.machinery.objects import Document, name_of, namespace_of

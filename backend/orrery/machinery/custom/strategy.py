@@ -7,7 +7,7 @@ from typing import Any
 
 from orrery.machinery.custom.ratcheting import is_kept
 from orrery.machinery.objects import Document, drop, meta
-from orrery.machinery.validation import metadata
+from orrery.machinery.validation import metadata, validate_metadata
 from orrery.machinery.wire import StatusCause
 from orrery.machinery.writing.strategy import ALL_METADATA, Strategy
 
@@ -39,7 +39,7 @@ class CustomStrategy(Strategy):
         return _with_status({**old, "apiVersion": new["apiVersion"]}, new)
 
     def check_update(self, new: Document, old: Document) -> list[StatusCause]:
-        causes = metadata.on_update(new, old) + metadata.on_create(self.resource, new)
+        causes = metadata.on_update(new, old) + validate_metadata(self.resource, new)
         return causes + self._changed(new, old)
 
     def check_status(self, new: Document, old: Document) -> list[StatusCause]:

@@ -22,6 +22,7 @@ if TYPE_CHECKING:
     from orrery.machinery.resource import Resource
 
 _WITH_ALL_RULES = ("", "apps", "batch")  # the schema would only add errors that Kubernetes does not list
+_LOOSE_GROUPS = ("apiextensions.k8s.io", "apiregistration.k8s.io")  # served by servers of their own
 _FINE = object()  # the key of what is remembered of a Pod's spec that has no errors
 
 
@@ -31,9 +32,18 @@ def validate_create(resource: Resource, obj: Mapping[str, Any]) -> list[StatusCa
     return causes + (resource.validate_new(obj) if resource.validate_new is not None else [])
 
 
+def validate_metadata(resource: Resource, obj: Mapping[str, Any]) -> list[StatusCause]:
+    """The errors in the metadata of a new object, or of the new version of one."""
+    return metadata.on_create(obj, resource.name_rule, namespaced=resource.namespaced, loose=_is_loose(resource))
+
+
+def _is_loose(resource: Resource) -> bool:
+    return resource.custom is not None or resource.group in _LOOSE_GROUPS or resource.group_resource == "events"
+
+
 def _validate(resource: Resource, obj: Mapping[str, Any]) -> list[StatusCause]:
     """All errors of an object, new or not."""
-    causes = metadata.on_create(resource, obj)
+    causes = validate_metadata(resource, obj)
     if resource.kind != "Pod":
         return causes + _beyond_metadata(resource, obj, causes)
     causes += pods.name_and_annotations(obj)
@@ -67,14 +77,18 @@ def validate_parts(
     resource: Resource, new: Mapping[str, Any], old: Mapping[str, Any], changes: list[StatusCause]
 ) -> list[StatusCause]:
     """All errors of a new version. ``changes``: those in what was changed."""
-    now = without_tolerated(resource, _validate(resource, new), new, old, partial(_validate, resource))
+    now = _validate(resource, new)
+    if resource.custom is None:
+        now = without_tolerated(resource.group_resource, now, new, old, partial(_validate, resource))
     both = changes + now if resource.strategy.changes_first else now + changes
     return list(dict.fromkeys(metadata.on_update(new, old) + both))
 
 
 def validate_status(resource: Resource, new: Mapping[str, Any], old: Mapping[str, Any]) -> list[StatusCause]:
     """The checks of a write that changes only the status."""
-    check, causes = resource.validate_status, metadata.on_update(new, old) + metadata.changed(resource, new, old)
+    check = resource.validate_status
+    causes = metadata.on_update(new, old) + metadata.changed(new, old, loose=_is_loose(resource))
     if check is None:
         return causes
-    return causes + without_tolerated(resource, check(new, old), new, old, lambda stored: check(stored, stored))
+    now = check(new, old)
+    return causes + without_tolerated(resource.group_resource, now, new, old, lambda stored: check(stored, stored))

@@ -2,28 +2,25 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
-from typing import TYPE_CHECKING, Any
+from collections.abc import Callable, Mapping, Sequence
+from typing import Any
 
 from orrery.machinery.objects import meta
 from orrery.machinery.validation import names
 from orrery.machinery.validation.causes import IMMUTABLE, by_rule, forbidden, invalid, required, too_long
 from orrery.machinery.wire import StatusCause
 
-if TYPE_CHECKING:
-    from orrery.machinery.resource import Resource
-
 _ANNOTATIONS_LIMIT_BYTES = 256 * 1024
 _ORPHAN, _FOREGROUND = "orphan", "foregroundDeletion"
-_LOOSE_GROUPS = ("apiextensions.k8s.io", "apiregistration.k8s.io")  # served by servers of their own
 _TEMPLATE_METADATA = ("annotations", "labels")
 _OWN_FINALIZERS = ("kubernetes", _ORPHAN, _FOREGROUND)
 
 
-def on_create(resource: Resource, obj: Mapping[str, Any]) -> list[StatusCause]:
-    """The metadata of a new object, or of the new version of one."""
+def on_create(
+    obj: Mapping[str, Any], rule: Callable[[str], list[str]], *, namespaced: bool, loose: bool
+) -> list[StatusCause]:
+    """``rule`` checks the name. ``loose``: finalizers need no domain."""
     metadata = meta(obj)
-    rule = resource.name_rule
     causes: list[StatusCause] = []
     prefix, name = metadata.get("generateName", ""), metadata.get("name", "")
     if prefix:
@@ -34,7 +31,7 @@ def on_create(resource: Resource, obj: Mapping[str, Any]) -> list[StatusCause]:
             causes += [invalid("metadata.name", name, problem) for problem in problems]
     elif not prefix:
         causes.append(required("metadata.name", "name or generateName is required"))
-    if resource.namespaced:
+    if namespaced:
         namespace = metadata.get("namespace", "")
         if not namespace:
             causes.append(required("metadata.namespace"))
@@ -43,17 +40,17 @@ def on_create(resource: Resource, obj: Mapping[str, Any]) -> list[StatusCause]:
     elif metadata.get("namespace"):
         causes.append(forbidden("metadata.namespace", "not allowed on this type"))
     causes += names.at_least("metadata.generation", metadata.get("generation"))
-    return _changeable(resource, metadata, causes)
+    return _changeable(metadata, causes, loose)
 
 
-def changed(resource: Resource, new: Mapping[str, Any], old: Mapping[str, Any]) -> list[StatusCause]:
+def changed(new: Mapping[str, Any], old: Mapping[str, Any], *, loose: bool) -> list[StatusCause]:
     """The metadata that a write to a subresource changes."""
     stored = meta(old)
     different = {field: value for field, value in meta(new).items() if value != stored.get(field)}
-    return _changeable(resource, different, []) if different else []
+    return _changeable(different, [], loose) if different else []
 
 
-def _changeable(resource: Resource, metadata: Mapping[str, Any], causes: list[StatusCause]) -> list[StatusCause]:
+def _changeable(metadata: Mapping[str, Any], causes: list[StatusCause], loose: bool) -> list[StatusCause]:
     """Adds the errors of labels, annotations, owners and finalizers to ``causes``."""
     causes += names.labels("metadata.labels", metadata.get("labels"))
     if annotations := metadata.get("annotations"):
@@ -61,7 +58,6 @@ def _changeable(resource: Resource, metadata: Mapping[str, Any], causes: list[St
     if owners := metadata.get("ownerReferences"):
         causes += _owners(owners)
     if finalizers := metadata.get("finalizers"):
-        loose = resource.custom is not None or resource.group in _LOOSE_GROUPS or resource.group_resource == "events"
         causes += _finalizers(finalizers, short=loose)
     return causes
 

@@ -8,13 +8,10 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Sequence
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from orrery.machinery.objects import Object, dig
 from orrery.machinery.wire import StatusCause
-
-if TYPE_CHECKING:
-    from orrery.machinery.resource import Resource
 
 
 class Tolerated(NamedTuple):
@@ -81,14 +78,14 @@ _INDEX = re.compile(r"\[\d+\]")
 
 
 def without_tolerated(
-    resource: Resource, errors: list[StatusCause], new: Object, old: Object,
+    group_resource: str, errors: list[StatusCause], new: Object, old: Object,
     check: Callable[[Object], Sequence[StatusCause]],
 ) -> list[StatusCause]:
     """The errors of a new version that block the update. ``check`` finds those of the stored one."""
-    if not errors or resource.custom is not None:
+    if not errors:
         return errors
-    rules = (*_ALL, *_BY_KIND.get(resource.group_resource, ()))
-    if resource.kind == "Ingress":
+    rules = (*_ALL, *_BY_KIND.get(group_resource, ()))
+    if group_resource == "ingresses.networking.k8s.io":
         rules = (*rules, Tolerated(_under_wildcards(new), _under_wildcards(old)))
     if not any(rule.errors.search(str(error)) for error in errors for rule in rules):
         return errors
