@@ -10,8 +10,9 @@ import kube
 from orrery.records import DecisionRecord
 from orrery.run.projections.decisions import decision_record
 from orrery.scheduler import schedule
-from orrery.scheduler.decision import Decision, FilterVerdict, PluginScore
+from orrery.scheduler.decision import Decision
 from orrery.scheduler.events import SchedulerStarted, SchedulingDecision
+from orrery.scheduler.node_verdict import FilterVerdict, PluginScore
 from orrery.scheduler.plugins import default_framework
 from orrery.scheduler.reporting.describe import constraints_of, requests_of
 from orrery.scheduler.reporting.excerpt import refusal_counts, summary_of

@@ -9,8 +9,9 @@ from typing import Any
 import pytest
 from scheduler_objects import MIB, a_container, a_node, a_pod, decide, taint
 
-from orrery.scheduler.decision import Decision, NodeVerdict
+from orrery.scheduler.decision import Decision
 from orrery.scheduler.framework import FilterPlugin
+from orrery.scheduler.node_verdict import NodeVerdict
 from orrery.scheduler.plugins import PLUGINS
 from orrery.scheduler.remedies import Remedy
 from orrery.scheduler.remedies.kinds import text_of

@@ -10,8 +10,9 @@ from dataclasses import dataclass
 
 import click
 
-from orrery.scheduler.decision import Decision, NodeVerdict, PluginScore, Preemption
+from orrery.scheduler.decision import Decision, Preemption
 from orrery.scheduler.explainer import OfflineCluster, PodDecision
+from orrery.scheduler.node_verdict import NodeVerdict, PluginScore
 from orrery.scheduler.remedies.fix import Fix
 from orrery.scheduler.reporting.describe import common_end
 from orrery.scheduler.state.nodeinfo import PodInfo

@@ -35,10 +35,11 @@ This package knows nothing of who created a Pod, of etcd or of the network. Plug
 from orrery.scheduler.component import Scheduler
 from orrery.scheduler.config import SchedulerConfig
 from orrery.scheduler.cycle import schedule
-from orrery.scheduler.decision import Decision, FilterVerdict, NodeVerdict, PluginScore
+from orrery.scheduler.decision import Decision
 from orrery.scheduler.events import QueueChanged, SchedulingDecision
 from orrery.scheduler.explainer import explain, explain_all
 from orrery.scheduler.framework import Framework
+from orrery.scheduler.node_verdict import FilterVerdict, NodeVerdict, PluginScore
 from orrery.scheduler.plugins import default_framework
 
 __all__ = [

@@ -16,13 +16,7 @@ from dataclasses import dataclass, replace
 from functools import lru_cache
 from typing import Any, NamedTuple
 
-from orrery.scheduler.decision import (
-    NO_NODES_MESSAGE,
-    Decision,
-    FilterVerdict,
-    NodeVerdict,
-    fit_error,
-)
+from orrery.scheduler.decision import NO_NODES_MESSAGE, Decision, fit_error
 from orrery.scheduler.diagnosis import MAX_DIAGNOSED, remedies_by_node, remedies_for
 from orrery.scheduler.extenders import ExtenderFailed, Extenders
 from orrery.scheduler.filtering import first_refusal, first_refusal_with_nominated, timed
@@ -38,6 +32,7 @@ from orrery.scheduler.framework import (
     failure,
     raised,
 )
+from orrery.scheduler.node_verdict import FilterVerdict, NodeVerdict
 from orrery.scheduler.plugin_timer import PluginTimer
 from orrery.scheduler.post_filtering import post_filter
 from orrery.scheduler.remedies import CheapestFix, remedy

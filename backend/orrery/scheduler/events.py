@@ -9,7 +9,8 @@ import orjson
 
 from orrery.kernel import TraceEvent, event
 from orrery.kernel.trace import Plain, json_of, plain
-from orrery.scheduler.decision import NodeVerdict, Preemption
+from orrery.scheduler.decision import Preemption
+from orrery.scheduler.node_verdict import NodeVerdict
 from orrery.scheduler.remedies import CheapestFix
 from orrery.scheduler.reporting.excerpt import RefusalCount
 

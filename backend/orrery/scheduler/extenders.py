@@ -29,8 +29,8 @@ from orrery.scheduler.changes import (
     Action,
 )
 from orrery.scheduler.config import ExtenderConfig
-from orrery.scheduler.decision import PluginScore
 from orrery.scheduler.framework import MAX_NODE_SCORE, Chance, EventHint, Victims
+from orrery.scheduler.node_verdict import PluginScore
 from orrery.scheduler.pod_requirements.requests import CPU
 from orrery.scheduler.state.nodeinfo import NodeInfo, PodInfo
 from orrery.scheduler.verdict import Code, Status

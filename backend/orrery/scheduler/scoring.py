@@ -9,8 +9,8 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
-from orrery.scheduler.decision import PluginScore
 from orrery.scheduler.framework import FAULTS, MAX_NODE_SCORE, Code, Framework, Scorer, Status, raised
+from orrery.scheduler.node_verdict import PluginScore
 from orrery.scheduler.plugin_timer import PluginTimer
 from orrery.scheduler.state.nodeinfo import NodeInfo, PodInfo, Snapshot
 

@@ -8,8 +8,8 @@ from orrery.pictures.picture import Asked, NothingToDraw, Picture, PictureRun, f
 from orrery.pictures.scheduling import placing
 from orrery.pictures.things import shortened
 from orrery.records.figures import Bar, Bars, Cell, Figure, Grid, GridRow, Line, Listing, Panel, Stretch, Tone
-from orrery.scheduler.decision import NodeVerdict
 from orrery.scheduler.events import SchedulingDecision
+from orrery.scheduler.node_verdict import NodeVerdict
 
 MOST_SCORED, MOST_REFUSALS, MOST_PLUGINS = 4, 4, 5
 _OTHER_TONES: tuple[Tone, ...] = ("pink", "orange")

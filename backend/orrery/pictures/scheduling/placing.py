@@ -11,8 +11,8 @@ from orrery.pictures import shared_words
 from orrery.pictures.picture import Asked, PictureRun
 from orrery.pictures.things import short_name, shortened
 from orrery.records.figures import Border, Box, Tone
-from orrery.scheduler.decision import FilterVerdict
 from orrery.scheduler.events import SchedulingDecision
+from orrery.scheduler.node_verdict import FilterVerdict
 
 Column = tuple[Box | Border, ...]
 

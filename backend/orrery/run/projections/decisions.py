@@ -24,11 +24,11 @@ from orrery.records import (
 )
 from orrery.records.texts import localize
 from orrery.scheduler.decision import Decision
-from orrery.scheduler.decision import NodeVerdict as Verdict
 from orrery.scheduler.decision import Preemption as Made
 from orrery.scheduler.decision import Victim as Evicted
 from orrery.scheduler.events import SchedulerStarted, SchedulingDecision
 from orrery.scheduler.framework import Framework
+from orrery.scheduler.node_verdict import NodeVerdict as Verdict
 from orrery.scheduler.remedies import CheapestFix
 from orrery.scheduler.remedies import Remedy as Found
 from orrery.scheduler.remedies.fix import Fix

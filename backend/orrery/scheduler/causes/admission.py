@@ -12,7 +12,7 @@ from orrery.machinery.patch import json_patch
 from orrery.machinery.policies import limit_ranges, pod_security
 from orrery.machinery.policies.quotas import COMPUTE
 from orrery.machinery.resources import PODS
-from orrery.scheduler.causes.inquiry import Diagnosis, few
+from orrery.scheduler.causes.diagnosis import Diagnosis, few
 from orrery.scheduler.pod_requirements.requests import CPU, MEMORY, amounts
 from orrery.scheduler.remedies import Remedy, remedy
 from orrery.scheduler.remedies.corrections import Path, containers_in, correction, patch_text, setting

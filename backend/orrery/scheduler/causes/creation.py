@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from orrery.kernel import localized
-from orrery.scheduler.causes.inquiry import Diagnosis, Inquiry
+from orrery.scheduler.causes.diagnosis import Diagnosis
+from orrery.scheduler.causes.inquiry import Inquiry
 from orrery.scheduler.causes.similar import meant
 from orrery.scheduler.remedies import remedy
 

@@ -1,29 +1,12 @@
-"""What a rule is given, and what it returns."""
+"""What a rule is given."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
-from typing import TYPE_CHECKING
+from collections.abc import Iterator, Sequence
 
 from orrery.scheduler.decision import Decision
-from orrery.scheduler.remedies import Remedy
-from orrery.scheduler.reporting.why import shortlist
+from orrery.scheduler.explainer.cluster import OfflineCluster
 from orrery.scheduler.state.nodeinfo import NodeInfo, PodInfo
-
-if TYPE_CHECKING:
-    from orrery.scheduler.explainer.cluster import OfflineCluster
-
-
-@dataclass(frozen=True, slots=True)
-class Diagnosis:
-    """A cause, and ``remedies`` of which each alone may remove it. ``tentative``: it counts as a cause only if one of
-    them lets the Pod in."""
-
-    kind: str
-    sentence: str
-    remedies: tuple[Remedy, ...] = ()
-    tentative: bool = False
 
 
 class Inquiry:
@@ -56,8 +39,3 @@ class Inquiry:
     def placed(self) -> Iterator[tuple[NodeInfo, PodInfo]]:
         """All Pods that have a node."""
         return ((node, pod) for node in self.nodes for pod in node.pods.values())
-
-
-def few(names: Iterable[str]) -> str:
-    """The first few different names, and how many more there are."""
-    return shortlist(list(dict.fromkeys(names)))

@@ -7,7 +7,8 @@ from dataclasses import dataclass
 
 from orrery.kernel import localized
 from orrery.machinery.objects import Document
-from orrery.scheduler.causes.inquiry import Diagnosis, Inquiry, few
+from orrery.scheduler.causes.diagnosis import Diagnosis, few
+from orrery.scheduler.causes.inquiry import Inquiry
 from orrery.scheduler.causes.similar import meant, meant_key
 from orrery.scheduler.pod_requirements.node_selector import pod_matches_node, required_terms
 from orrery.scheduler.remedies import Remedy

@@ -6,7 +6,8 @@ from collections.abc import Iterator
 
 from orrery.kernel import localized
 from orrery.machinery.objects import dig
-from orrery.scheduler.causes.inquiry import Diagnosis, Inquiry, few
+from orrery.scheduler.causes.diagnosis import Diagnosis, few
+from orrery.scheduler.causes.inquiry import Inquiry
 from orrery.scheduler.causes.labels import values_by_key, wanted_labels
 from orrery.scheduler.pod_requirements.affinity_terms import AffinityTerm
 from orrery.scheduler.pod_requirements.host_ports import clashes

@@ -6,7 +6,8 @@ from collections.abc import Iterator, Sequence
 
 from orrery.kernel import localized
 from orrery.machinery.objects import Document, dig
-from orrery.scheduler.causes.inquiry import Diagnosis, Inquiry, few
+from orrery.scheduler.causes.diagnosis import Diagnosis, few
+from orrery.scheduler.causes.inquiry import Inquiry
 from orrery.scheduler.remedies import remedy
 from orrery.scheduler.remedies.workloads import deployment_of, is_old_replica
 from orrery.scheduler.state.nodeinfo import PodInfo

@@ -8,7 +8,8 @@ from collections.abc import Iterator, Sequence
 from orrery.kernel import localized
 from orrery.machinery.objects import annotations_of
 from orrery.machinery.policies.limit_ranges import ANNOTATION
-from orrery.scheduler.causes.inquiry import Diagnosis, Inquiry, few
+from orrery.scheduler.causes.diagnosis import Diagnosis, few
+from orrery.scheduler.causes.inquiry import Inquiry
 from orrery.scheduler.causes.similar import meant
 from orrery.scheduler.pod_requirements.requests import CPU, MEMORY, PODS, pod_requests
 from orrery.scheduler.remedies.corrections import amounts_in, correction, renaming, setting

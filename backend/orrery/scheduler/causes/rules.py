@@ -5,7 +5,8 @@ from __future__ import annotations
 from itertools import islice
 
 from orrery.scheduler.causes import creation, labels, neighbours, rollout, room, storage, taints
-from orrery.scheduler.causes.inquiry import Diagnosis, Inquiry
+from orrery.scheduler.causes.diagnosis import Diagnosis
+from orrery.scheduler.causes.inquiry import Inquiry
 
 MAX_OF_A_RULE = 3
 RULES = (

@@ -18,7 +18,8 @@ from orrery.machinery.storage.volumes import (
     requested_by,
     volume_name_of,
 )
-from orrery.scheduler.causes.inquiry import Diagnosis, Inquiry, few
+from orrery.scheduler.causes.diagnosis import Diagnosis, few
+from orrery.scheduler.causes.inquiry import Inquiry
 from orrery.scheduler.causes.similar import meant
 from orrery.scheduler.changes import CLAIM, STORAGE_CLASS, VOLUME
 from orrery.scheduler.remedies import remedy

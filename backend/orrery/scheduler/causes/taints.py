@@ -7,7 +7,8 @@ from collections.abc import Iterator, Sequence
 from orrery.kernel import localized
 from orrery.machinery.objects import Document
 from orrery.machinery.workloads.tolerations import NO_EXECUTE, NO_SCHEDULE, tolerates, untolerated
-from orrery.scheduler.causes.inquiry import Diagnosis, Inquiry, few
+from orrery.scheduler.causes.diagnosis import Diagnosis, few
+from orrery.scheduler.causes.inquiry import Inquiry
 from orrery.scheduler.causes.similar import meant, meant_key
 from orrery.scheduler.remedies.corrections import correction, setting
 from orrery.scheduler.remedies.safety import ROLE_PREFIX, is_reserved

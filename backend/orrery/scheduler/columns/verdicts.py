@@ -12,9 +12,9 @@ from numpy.typing import NDArray
 
 from orrery.scheduler.columns.column import FilterColumn, LocalFilter
 from orrery.scheduler.columns.table import Ints
-from orrery.scheduler.decision import FilterVerdict, NodeVerdict, PluginScore
 from orrery.scheduler.diagnosis import MAX_DIAGNOSED, remedies_for
 from orrery.scheduler.framework import Code, FilterCheck, FilterPlugin, Status
+from orrery.scheduler.node_verdict import FilterVerdict, NodeVerdict, PluginScore
 from orrery.scheduler.remedies import Remedy
 from orrery.scheduler.reporting.excerpt import NodeSummary
 from orrery.scheduler.state.nodeinfo import NodeInfo, PodInfo, Snapshot

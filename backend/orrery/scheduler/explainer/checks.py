@@ -16,7 +16,7 @@ from orrery.machinery.resources import PODS
 from orrery.machinery.validation.pods import pod_spec
 from orrery.machinery.wire import StatusError
 from orrery.scheduler.causes import admission
-from orrery.scheduler.causes.inquiry import Diagnosis
+from orrery.scheduler.causes.diagnosis import Diagnosis
 from orrery.scheduler.state.nodeinfo import PodInfo
 
 POLICY_KINDS = ("RuntimeClass", "LimitRange", "Namespace", "ResourceQuota")

@@ -10,7 +10,7 @@ from orrery.machinery.objects import Document, name_of, put
 from orrery.machinery.time import parse_time
 from orrery.scheduler.config import ExtenderConfig
 from orrery.scheduler.cycle import decide as cycle
-from orrery.scheduler.decision import Decision, FilterVerdict, NodeVerdict
+from orrery.scheduler.decision import Decision
 from orrery.scheduler.explainer.cluster import LocatedObject, OfflineCluster, flattened, read_cluster
 from orrery.scheduler.explainer.fix_search import with_fixes
 from orrery.scheduler.explainer.problems import problems_of
@@ -23,6 +23,7 @@ from orrery.scheduler.explainer.profiles import (
 )
 from orrery.scheduler.extenders import ExtenderReply, ExtenderRequest, Extenders, run_with_answers
 from orrery.scheduler.framework import DEFAULT_PROFILE, Chance, Status
+from orrery.scheduler.node_verdict import FilterVerdict, NodeVerdict
 from orrery.scheduler.plugins.dynamic_resources import ClaimsCheck, DynamicResources
 from orrery.scheduler.queue import rank_of, sort_of
 from orrery.scheduler.release import CURRENT, Release

@@ -14,7 +14,8 @@ from itertools import islice, product
 
 from orrery.machinery.objects import Document, drop, put
 from orrery.scheduler.causes import PendingCause
-from orrery.scheduler.causes.inquiry import Diagnosis, Inquiry
+from orrery.scheduler.causes.diagnosis import Diagnosis
+from orrery.scheduler.causes.inquiry import Inquiry
 from orrery.scheduler.causes.rules import diagnose
 from orrery.scheduler.decision import Decision
 from orrery.scheduler.explainer.cluster import OfflineCluster

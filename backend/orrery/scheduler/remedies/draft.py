@@ -2,14 +2,22 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any
+from typing import Any, Protocol
 
 from orrery.machinery.objects import Document, name_of, put
-from orrery.scheduler.state.nodeinfo import PodInfo
+from orrery.scheduler.state.nodeinfo import PodInfo, Snapshot
 
-if TYPE_CHECKING:
-    from orrery.scheduler.explainer.cluster import OfflineCluster
+
+class GivenObjects(Protocol):
+    """What remedies may read of a cluster. ``objects``: by kind, namespace and name."""
+
+    @property
+    def objects(self) -> Mapping[tuple[str, str, str], Document]: ...
+    @property
+    def pods(self) -> list[Document]: ...
+    def snapshot(self) -> Snapshot: ...
 
 
 @dataclass(frozen=True, slots=True)
@@ -26,7 +34,7 @@ class Edit:
 class Draft:
     """The objects with the changes made so far. ``pod`` is the Pod that has to fit, ``node`` where."""
 
-    def __init__(self, cluster: OfflineCluster, pod: PodInfo, node: str) -> None:
+    def __init__(self, cluster: GivenObjects, pod: PodInfo, node: str) -> None:
         self.cluster = cluster
         self.info = pod
         self.pod = pod.object

@@ -4,15 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from orrery.kernel import LocalizedText
 from orrery.scheduler.remedies import Remedy
+from orrery.scheduler.remedies.draft import Draft, GivenObjects
 from orrery.scheduler.state.nodeinfo import NodeInfo, PodInfo
-
-if TYPE_CHECKING:
-    from orrery.scheduler.explainer.cluster import OfflineCluster
-    from orrery.scheduler.remedies.draft import Draft
 
 Arguments = Mapping[str, Any]
 
@@ -21,7 +18,7 @@ Arguments = Mapping[str, Any]
 class FixTarget:
     """The Pod that has to fit, and the node to get it onto (None: a node that would be added)."""
 
-    cluster: OfflineCluster
+    cluster: GivenObjects
     pod: PodInfo
     node: NodeInfo | None
 

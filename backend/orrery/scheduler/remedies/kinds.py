@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from orrery.kernel import LocalizedText, Part, localized
-from orrery.scheduler.decision import NodeVerdict
+from orrery.scheduler.node_verdict import NodeVerdict
 from orrery.scheduler.remedies import (
     CheapestFix,
     Remedy,

@@ -17,17 +17,14 @@ protection.
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from typing import TYPE_CHECKING
 
 from orrery.machinery.objects import Document, annotations_of, dig
 from orrery.machinery.selectors import from_object
 from orrery.scheduler.changes import VOLUME
 from orrery.scheduler.preemption.budgets import with_allowance
+from orrery.scheduler.remedies.draft import GivenObjects
 from orrery.scheduler.state.nodeinfo import PodInfo
 from orrery.scheduler.storage.claims import existing_claims, has_claims
-
-if TYPE_CHECKING:
-    from orrery.scheduler.explainer.cluster import OfflineCluster
 
 SYSTEM_NAMESPACE = "kube-system"
 ROLE_PREFIX = "node-role.kubernetes.io/"
@@ -55,12 +52,12 @@ def keeps_data(pod: PodInfo) -> bool:
     return has_claims(pod) or any(owner.get("kind") == "StatefulSet" for owner in owners)
 
 
-def may_leave(cluster: OfflineCluster, pod: PodInfo, leaving: Sequence[PodInfo]) -> bool:
+def may_leave(cluster: GivenObjects, pod: PodInfo, leaving: Sequence[PodInfo]) -> bool:
     """Whether all of these may be moved to make room for the Pod."""
     return bool(leaving) and all(_may_move(cluster, pod, each) for each in leaving) and _budgets_allow(cluster, leaving)
 
 
-def _may_move(cluster: OfflineCluster, pod: PodInfo, other: PodInfo) -> bool:
+def _may_move(cluster: GivenObjects, pod: PodInfo, other: PodInfo) -> bool:
     owners = other.object["metadata"].get("ownerReferences") or ()
     return (
         any(owner.get("controller") for owner in owners)
@@ -72,7 +69,7 @@ def _may_move(cluster: OfflineCluster, pod: PodInfo, other: PodInfo) -> bool:
     )
 
 
-def _has_local_data(cluster: OfflineCluster, pod: PodInfo) -> bool:
+def _has_local_data(cluster: GivenObjects, pod: PodInfo) -> bool:
     if any("emptyDir" in volume or "hostPath" in volume for volume in pod.spec.get("volumes") or ()):
         return True
     volumes = cluster.snapshot().volumes
@@ -97,7 +94,7 @@ def hosts_of(volume: Document) -> list[str]:
     ]
 
 
-def _budgets_allow(cluster: OfflineCluster, leaving: Iterable[PodInfo]) -> bool:
+def _budgets_allow(cluster: GivenObjects, leaving: Iterable[PodInfo]) -> bool:
     pods = list(leaving)
     for (kind, namespace, _), budget in cluster.objects.items():
         if kind != "PodDisruptionBudget":

@@ -8,7 +8,8 @@ from typing import TYPE_CHECKING, Any
 from orrery.scheduler.reporting.why import why
 
 if TYPE_CHECKING:
-    from orrery.scheduler.decision import Decision, NodeVerdict
+    from orrery.scheduler.decision import Decision
+    from orrery.scheduler.node_verdict import NodeVerdict
 
 _SUCCESS, _SKIP = "Success", "Skip"
 

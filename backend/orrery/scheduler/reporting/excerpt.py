@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from itertools import chain
 from typing import Protocol, runtime_checkable
 
-from orrery.scheduler.decision import FilterVerdict, NodeVerdict
+from orrery.scheduler.node_verdict import FilterVerdict, NodeVerdict
 
 LISTED_NODES = 200
 _REFUSING = ("Error", "Unschedulable", "UnschedulableAndUnresolvable")

@@ -7,7 +7,8 @@ from typing import TYPE_CHECKING
 from orrery.kernel import localized
 
 if TYPE_CHECKING:
-    from orrery.scheduler.decision import Decision, NodeVerdict, Preemption
+    from orrery.scheduler.decision import Decision, Preemption
+    from orrery.scheduler.node_verdict import NodeVerdict
 
 _LISTED = 3
 

@@ -12,10 +12,11 @@ from typing import TYPE_CHECKING, Any, Generic, TypeVar
 from weakref import ref
 
 from orrery.scheduler.pod_requirements.requests import Amounts, add, subtract
+from orrery.scheduler.state.podinfo import PodInfo
 from orrery.scheduler.state.pods import MANY, Pods
 
 if TYPE_CHECKING:
-    from orrery.scheduler.state.nodeinfo import NodeInfo, PodInfo
+    from orrery.scheduler.state.nodeinfo import NodeInfo
 
 _MAX_NEXT = 64
 _MAX_KNOWN = 256

@@ -8,10 +8,9 @@ from __future__ import annotations
 
 from collections.abc import ItemsView, Iterator, Mapping, ValuesView
 from itertools import islice
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-if TYPE_CHECKING:
-    from orrery.scheduler.state.nodeinfo import PodInfo
+from orrery.scheduler.state.podinfo import PodInfo
 
 MANY = 128
 """The number of Pods from which storage is shared."""
@@ -20,7 +19,7 @@ _NONE: dict[str, None] = {}
 _NOWHERE: dict[str, str] = {}
 
 
-class Pods(Mapping[str, "PodInfo"]):
+class Pods(Mapping[str, PodInfo]):
     """Pods by UID: the first ``_length`` of ``_shared`` without ``_gone``. A Pod that was removed and added again has
     its own key in ``_shared`` (``_again``)."""
 

@@ -34,7 +34,7 @@ from orrery.scheduler.preemption import dry_runs
 from orrery.scheduler.preemption import victims as preemption
 from orrery.scheduler.preemption.victims import Cost, NodeVictims
 from orrery.scheduler.queue import QueuedPod, SchedulingQueue
-from orrery.scheduler.state import nodeinfo
+from orrery.scheduler.state import podinfo
 from orrery.scheduler.state.cache import Cache
 from orrery.scheduler.state.nodeinfo import NodeInfo, PodInfo
 from orrery.simtest.mutants.mutant import Mutant, swap
@@ -69,7 +69,7 @@ def _with_reading(read: Callable[[dict[str, Any]], dict[str, Any]]) -> Planted:
         requests, nonzero, _, written = read_requirements(read(spec))
         return requests, nonzero, host_ports(spec), written
 
-    return swap(nodeinfo, requirements_of=requirements_of)
+    return swap(podinfo, requirements_of=requirements_of)
 
 
 def sidecars_not_counted() -> Planted:

@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from orrery.machinery.objects import Document
-from orrery.scheduler.decision import Decision, NodeVerdict, Preemption, Victim
+from orrery.scheduler.decision import Decision, Preemption, Victim
+from orrery.scheduler.node_verdict import NodeVerdict
 from orrery.scheduler.queue import QueuedPod
 from orrery.scheduler.state.nodeinfo import Snapshot
 from orrery.simtest.outcome import BrokenInvariant

@@ -6,8 +6,8 @@ from orrery.machinery.objects import dig
 from orrery.machinery.resources import NODES
 from orrery.scenes import api, focus, manifests, state, trace
 from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
-from orrery.scheduler.decision import NodeVerdict
 from orrery.scheduler.events import SchedulingDecision
+from orrery.scheduler.node_verdict import NodeVerdict
 
 BIG = {"resources": {"requests": {"cpu": "2", "memory": "1Gi"}}}
 SIZED = {"resources": {"requests": {"cpu": "2500m", "memory": "1Gi"}}}
