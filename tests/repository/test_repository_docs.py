@@ -40,13 +40,32 @@ def test_every_configuration_key_is_documented() -> None:
     assert sorted(key for key in keys if not re.search(rf"\b{key}\b", described)) == []
 
 
+def docstrings_of_packages() -> list[tuple[Path, str]]:
+    files = sorted(BACKEND.rglob("__init__.py"))
+    return [(file.parent, ast.get_docstring(ast.parse(file.read_text())) or "") for file in files]
+
+
+def listed(docstring: str) -> list[str]:
+    """The modules and folders at the start of the rows of a table."""
+    rows = re.findall(r"(?m)^ {0,8}((?:`*[a-z]\w*(?:\.py|/)?`*(?:, )?)+) {2,}\S", docstring)
+    return re.findall(r"\w+", " ".join(rows).replace(".py", ""))
+
+
 def test_the_modules_in_a_packages_docstring_exist() -> None:
-    row = re.compile(r" {0,8}((?:`*[a-z]\w*(?:\.py)?`*(?:, )?)+) {2,}\S")
-    missing = []
-    for file in sorted(BACKEND.rglob("__init__.py")):
-        for line in (ast.get_docstring(ast.parse(file.read_text())) or "").splitlines():
-            found = row.match(line)
-            for name in re.findall(r"\w+", found[1].replace(".py", "")) if found else ():
-                if not any((file.parent / each).exists() for each in (f"{name}.py", name)):
-                    missing.append(f"{file.parent.name}: {name}")
-    assert missing == ["machinery: module", "raft: inputs", "raft: output"], "these three are no modules"
+    missing = [
+        f"{package.relative_to(BACKEND)}: {name}"
+        for package, docstring in docstrings_of_packages() for name in listed(docstring)
+        if not (package / name).exists() and not (package / f"{name}.py").exists()
+    ]
+    assert not missing, ", ".join(missing)
+
+
+def test_a_docstring_that_lists_folders_lists_all_of_them() -> None:
+    """A folder is listed at the start of a row, or anywhere as `name/`."""
+    forgotten = []
+    for package, docstring in docstrings_of_packages():
+        folders = {file.parent.name for file in package.glob("*/__init__.py")}
+        named = {*listed(docstring), *re.findall(r"(?<![\w/])(\w+)/(?!\w)", docstring)}
+        if folders & named:
+            forgotten += [f"{package.relative_to(BACKEND)}: {name}" for name in sorted(folders - named)]
+    assert not forgotten, ", ".join(forgotten)

@@ -1,15 +1,14 @@
 """Builds a running cluster from a configuration.
 
-config        the configuration of a cluster, and ``default_config``
-load          reads it from a file: a kubeadm ``ClusterConfiguration``, Orrery's ``Cluster``, or both
-kubeadm       reads kubeadm's document; ``etcd_flags`` has the flags of etcd
-scheduling    the schedulers' configuration, and plugins from users' files
-document      YAML values that know their line, for error messages
-build         creates hosts and processes, connected as kubeadm does
-cluster       the running cluster, and how it boots; ``readiness``: whether it has booted
-loadbalancer  the layer-4 proxy in front of the API servers; ``events``: its trace events
-extender      an example of a scheduler extender
-examples/     example files
+    config     the configuration of a cluster, and ``default_config``
+    load       reads it from a file: a kubeadm ``ClusterConfiguration``, Orrery's ``Cluster``, or both
+    build      creates hosts and processes, connected as kubeadm does
+    cluster    the running cluster, and how it boots
+    cloud/     a simulated cloud, with its cloud-controller-manager
+    examples/  example files
+
+Most other modules read one document or one group of flags (``kubeadm``, ``*_flags``), or make what kubeadm leaves on
+the machines and in the cluster (``pki_files``, ``static_pods``, ``uploads``).
 
     kernel = Kernel(seed=1)
     cluster = build(kernel, default_config())

@@ -2,7 +2,7 @@
 
 * JSON patch, RFC 6902: a list of operations.
 * JSON merge patch, RFC 7386: a partial document; null deletes, lists are replaced.
-* Strategic merge patch, Kubernetes' own (see ``strategic``): lists of objects are merged by key.
+* Strategic merge patch, Kubernetes' own (see ``apply.strategic``): lists of objects are merged by key.
 
 The functions raise ``PatchError``; ``apply`` turns it into the ``Status`` that the API server answers.
 """

@@ -1,7 +1,7 @@
 """Parts of Python's library whose results differ between its versions or between systems, with one result everywhere.
 
 A run uses these, so that its digest does not depend on where it is computed. Each gives the result of Python 3.11 on
-Linux. Time zones are in `cron`.
+Linux. Time zones are in `expressions.cron`.
 """
 
 from __future__ import annotations

@@ -1,5 +1,5 @@
 """The grammar of YAML and JSON, as Kubernetes reads it. Request bodies are read by this alone; text that people write,
-paste or save is read by ``machinery.documents``, which also accepts what editors and chats do to it.
+paste or save is read by ``encoding.documents``, which also accepts what editors and chats do to it.
 
 Every key is a string, a timestamp stays text, ``yes`` is true, ``1:30`` is not a number, and a mapping must not repeat
 a key. A text may have MAX_NODES values, MAX_DEPTH levels, and MAX_ALIASED values that come from aliases and merges,

@@ -3,7 +3,8 @@ cluster (`#/pictures/NAME`).
 
 A picture is a function from a run and its subjects to a figure (`orrery.records.figures`). It only reads: projections,
 recent events, and the state of simulated components. It knows no scene. To add one, write a file with `PICTURE` in
-the folder of a topic, and add its name to TOPICS.
+the folder of a topic, and add its name to TOPICS. The topics are `cluster/`, `api/`, `etcd/`, `scheduling/`, `nodes/`,
+`network/` and `security/`.
 
 picture        what a picture is
 things         boxes for Pods, nodes and components, so that they look the same in all pictures

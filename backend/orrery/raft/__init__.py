@@ -4,7 +4,7 @@
 nanoseconds), randomness comes from a function, and everything it wants done is an ordered list of commands. Two members
 and a loop make a cluster; a test network takes forty lines.
 
-    inputs    step(message, now_ns)           a message arrived
+    inputs:   step(message, now_ns)           a message arrived
               tick(now_ns)                    `deadline_ns` has been reached
               propose(data, now_ns)           append an entry to the log
               propose_change(change, now_ns)  change the membership
@@ -16,7 +16,7 @@ and a loop make a cluster; a test network takes forty lines.
               shorten(index)                  drop old entries between two snapshots
               set_timing(timing, now_ns)      change heartbeat interval and election timeout
               report_unreachable(member), report_snapshot_failure(member)   the network gave up
-    output    take() -> list[Output]
+    output:   take() -> list[Output]
 
 Rules for the driver:
 

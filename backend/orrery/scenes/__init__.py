@@ -3,19 +3,14 @@
 To add a scene, write a file in its chapter's folder in `scripts/`, named like the scene's id, and add the id to
 CHAPTERS.
 
-scene             what a scene is: captions, actions, waits and checks
-player            plays a scene on the page; `headless` without one
-scene_run         the run as a scene uses it; `scene_actions` records what a scene changes, to undo it
-interruption      repairs what a presenter has broken in the middle of a scene
-cleanup           deletes the objects of earlier scenes
-failure_reasons   why a scene failed
-atlas             the lecture's concepts, each with the scene that shows it
+    scene      what a scene is: captions, actions, waits and checks. Begin here
+    player     plays a scene on the page; `headless` without one
+    scene_run  the run as a scene uses it; `scene_actions` records what a scene changes, to undo it
+    scripts/   the scenes, one folder for each chapter
+    atlas/     the lecture's concepts, each with the scene that shows it
 
-For the steps of scenes:
-state             the state of the cluster              trace      events of the trace
-api, terminal     REST requests, commands               manifests  objects to apply
-focus             the picture of a caption
-callers, csi_driver, second_scheduler, full_nodes, leader_losses, etcd_shell   set-ups that several scenes share
+Steps read the cluster with `state` and `trace`, act with `api`, `terminal` and `manifests`, and choose their picture
+with `focus`. Set-ups that several scenes share, such as `full_nodes`, stand beside these.
 
 A scene changes a cluster only through the inbox, and reads it through projections and the trace.
 """

@@ -6,23 +6,25 @@
          |                                 +--> cycle --> component
          +----------> queue --> next Pod --+
 
-- ``framework``: the plugins of a profile, and when each is called; ``plugin_interfaces``: what they implement;
-  ``plugins/``: one file each and one line in its registry; ``custom/``: plugins from a user's own Python file.
-- ``cycle``: ``schedule(pod, snapshot, framework, chance) -> Decision``, a pure function; ``filtering``, ``scoring`` and
-  ``post_filtering`` are its parts; ``plugin_timer`` measures plugins.
-- ``columns/``: the same decisions over thousands of nodes, computed in arrays.
-- ``state/``: the scheduler's cache: nodes, and Pods that are assigned or assumed. ``pod_requirements/``: what a Pod
-  requires, read from its spec. ``storage/``: claims and volumes; ``devices/``: devices.
-- ``queue``: active, back-off and unschedulable Pods; plugins name the events that move a Pod back (``changes``);
-  ``nominator``: Pods that wait for room on a node. ``event_handlers``: what each watch event changes.
-- ``preemption/``: which Pods to evict for another. ``binding/``: from the decision to the binding, and what happens if
-  that fails.
-- ``remedies/``: what would let a rejected Pod in; ``diagnosis`` asks the plugins for it.
-- ``decision``: everything known about a decision; ``reporting/``: that as JSON, sentences and trace events.
-  ``explainer/``: decisions without a cluster, about objects that a user gives.
-- ``component``: the process; ``config``: its settings; ``configuration/``: those from a KubeSchedulerConfiguration;
-  ``events``: its trace events.
-- ``extenders``: webhooks that filter, score and bind; ``extender_client`` calls them.
+    cycle              ``schedule(pod, snapshot, framework, chance) -> Decision``, a pure function: begin here
+    framework          the plugins of a profile, and when each is called
+    queue              active, back-off and unschedulable Pods; plugins name the events that move a Pod back
+    component          the process
+
+    plugins/           Kubernetes' plugins: one file each and one line in its registry
+    custom/            plugins from a user's own Python file
+    columns/           the same decisions over thousands of nodes, computed in arrays
+    state/             the cache: nodes, and Pods that are assigned or assumed
+    pod_requirements/  what a Pod requires, read from its spec
+    storage/           claims and volumes
+    devices/           ResourceClaims and devices
+    preemption/        which Pods to evict for another
+    binding/           from the decision to the binding, and what happens if that fails
+    configuration/     reads a KubeSchedulerConfiguration
+    reporting/         a decision as JSON, sentences and trace events
+    remedies/          what would let a rejected Pod in
+    causes/            why a Pod gets no node, beyond the message of its event
+    explainer/         decisions without a cluster, about objects that a user gives
 
 Rules: only ``component``, ``extender_client`` and ``binding/`` know the time; other code takes ``now`` as a parameter.
 Formulas, weights and messages are Kubernetes' own; each file names its source. Some formulas depend on the release,

@@ -1,7 +1,7 @@
 """Adapts the replicas of a workload to its metrics, every 15 seconds.
 
-``autoscaler_metrics`` reads them, ``autoscaler_plan`` calculates the number of replicas, ``autoscaler_behavior`` limits
-how fast it changes. Source: Kubernetes, pkg/controller/podautoscaler.
+``metrics`` reads them, ``plan`` calculates the number of replicas, ``behavior`` limits how fast it changes.
+Source: Kubernetes, pkg/controller/podautoscaler.
 """
 
 from __future__ import annotations

@@ -1,6 +1,6 @@
 """Tells the users of a claim that requests more than it has who must expand its volume.
 
-Kubernetes expands no volume itself any more: ``csi_resizer`` does. Without a resizer, this event is the only answer.
+Kubernetes expands no volume itself any more: CSI's resizer does. Without a resizer, this event is the only answer.
 Source: Kubernetes, pkg/controller/volume/expand.
 """
 

@@ -1,7 +1,7 @@
 """Keeps the number of Pods of each ReplicaSet, and of each ReplicationController.
 
-Instead of client-go's "expectations", it waits until its own writes have reached its cache (``own_writes``). Source:
-Kubernetes, pkg/controller/replicaset.
+Instead of client-go's "expectations", it waits until its own writes have reached its cache (``common.own_writes``).
+Source: Kubernetes, pkg/controller/replicaset.
 """
 
 from __future__ import annotations

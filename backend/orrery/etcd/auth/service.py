@@ -1,7 +1,7 @@
 """The Auth service of one member: it identifies users by token or certificate, and hashes passwords.
 
 Permissions are checked in two places: for requests that go through the log, when they are applied, on every member
-(auth_access.py); for requests that a member answers alone, here.
+(access.py); for requests that a member answers alone, here.
 """
 
 from __future__ import annotations

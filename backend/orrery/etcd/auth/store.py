@@ -4,8 +4,8 @@ Authentication can only be enabled once a user "root" with the role "root" exist
 change except enabling makes a new auth revision. A member records the auth revision at which it identified a user, and
 refuses the request if users have changed since: the user may have lost the permission.
 
-Pure: it changes only through entries of the log, so all members hold the same. `auth_access.py` says which permissions
-a request needs. Passwords arrive hashed (`auth_passwords.py`).
+Pure: it changes only through entries of the log, so all members hold the same. `access.py` says which permissions
+a request needs. Passwords arrive hashed (`passwords.py`).
 """
 
 from __future__ import annotations

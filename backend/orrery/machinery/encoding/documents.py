@@ -6,14 +6,14 @@ read by ``machinery.yaml`` alone, by Kubernetes' own rules.
 
 Accepted, although the grammar does not allow it, because the meaning is clear:
 
-- UTF-8 and UTF-16, with and without a byte-order mark (``machinery.text``), and every kind of line end;
+- UTF-8 and UTF-16, with and without a byte-order mark (``text``), and every kind of line end;
 - several JSON objects one after the other;
 - the ``` lines around a text that was copied from a chat or a README; several such blocks are several documents;
 - no-break, full-width and other special spaces that indent a line, follow a key or a dash, or end a line.
 
 Rejected, with the line: everything else that is not YAML or JSON, keys in typographic quotes, control characters.
 
-Limits: MAX_BYTES for a file (``machinery.text``); MAX_NODES values, MAX_DEPTH levels and MAX_ALIASED values from
+Limits: MAX_BYTES for a file (``text``); MAX_NODES values, MAX_DEPTH levels and MAX_ALIASED values from
 aliases (``machinery.yaml``). Single places allow less, or more for large clusters.
 """
 

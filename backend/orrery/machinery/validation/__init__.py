@@ -1,7 +1,7 @@
 """Semantic checks of objects, beyond what their schema says (``k8s.io/kubernetes/pkg/apis/*/validation``).
 
 ``validate_create`` and ``validate_update`` return causes, with Kubernetes' wording, for an ``Invalid`` status; no cause
-means the object may be stored. Both expect a document that was decoded (``schema``) and defaulted (``defaults``).
+means the object may be stored. Both expect a document that was decoded and defaulted (``writing``).
 
 What only one kind needs is in its module in ``kinds``; the modules here hold what several kinds share.
 """

@@ -1,4 +1,4 @@
-"""Checks of the fields in ResourceSlices that exist only while their feature gate is on (``gated_fields``)."""
+"""Checks of the fields in ResourceSlices that exist only while their feature gate is on (``writing.gated_fields``)."""
 
 from __future__ import annotations
 

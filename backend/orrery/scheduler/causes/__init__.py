@@ -3,7 +3,8 @@
 A *rule* looks at an ``Inquiry`` (the cluster, the Pod and its decision) and yields ``Diagnosis``: a sentence that names
 the cause, and the remedies that follow from it. ``explainer.fix_search`` tries those.
 
-- ``rules``: all rules, in the order of the answer. ``inquiry``: what they are given and what they return.
+- ``rules``: all rules, in the order of the answer. ``inquiry``: what they are given; ``diagnosis``: what
+  they return.
 - ``creation``: the API server refuses the Pod (``admission``), or no scheduler takes it.
 - ``rollout``: Pods that will go are in the way.
 - ``labels``, ``taints``, ``room``, ``neighbours``, ``storage``: one for each group of filters.

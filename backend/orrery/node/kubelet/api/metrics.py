@@ -1,4 +1,4 @@
-"""What a kubelet counts, under its metrics' names; usage of resources is in ``stats`` and ``cadvisor``."""
+"""What a kubelet counts, under its metrics' names; usage of resources is in ``resources.stats`` and ``cadvisor``."""
 
 from __future__ import annotations
 
