@@ -7,7 +7,8 @@ from collections.abc import Collection, Iterable
 from typing import NamedTuple
 
 from orrery.node.behaviour import Behaviour
-from orrery.userland.files.container import READ_ONLY, ContainerFiles
+from orrery.userland.files.container import ContainerFiles
+from orrery.userland.files.interface import READ_ONLY
 from orrery.userland.image import ImageProfile
 from orrery.userland.image_accounts import server_user
 

@@ -24,7 +24,6 @@ from orrery.terminal.tools import (
     docker,
     interfaces,
     kubeadm,
-    listing,
     logs,
     machine,
     network,
@@ -63,7 +62,7 @@ def _etcd_backup_words(shell: ShellState, words: list[str], current: str) -> lis
 
 
 def _host_files(shell: ShellState) -> HostFiles:
-    return HostFiles(shell.host, shell.files.directory)
+    return HostFiles(shell.host, shell.files.directory, shell.files.system.is_folder)
 
 
 def _etcdutl_words(shell: ShellState, words: list[str], current: str) -> list[str]:
@@ -349,14 +348,14 @@ COMMANDS: dict[str, Tool] = {
     "ss": Tool(machine.ss, localized("shows sockets: ss -ltn", "소켓 보기: ss -ltn"), "host"),
     "ip": Tool(interfaces.ip, localized("shows network addresses: ip addr", "네트워크 주소 보기: ip addr"), "host"),
     "ps": Tool(machine.ps, localized("shows the processes on this host", "이 호스트의 프로세스 보기"), "host"),
-    "df": Tool(listing.df, localized("shows disk usage", "디스크 사용량 보기"), "host"),
+    "df": Tool(shared("df"), localized("shows disk usage", "디스크 사용량 보기"), "host"),
     "hostname": Tool(machine.hostname, localized("shows the name of this host", "이 호스트의 이름 보기"), "host"),
     "date": Tool(machine.date, localized("shows the time on this host", "이 호스트의 시각 보기"), "host"),
     "uptime": Tool(machine.uptime, localized("shows how long this host has been up", "부팅 후 지난 시간 보기"), "host"),
     "uname": Tool(machine.uname, localized("shows the operating system", "운영 체제 정보 보기"), "host"),
     "whoami": Tool(machine.whoami, localized("shows the current user", "현재 사용자 보기"), "host"),
     "ls": Tool(
-        listing.ls,
+        shared("ls"),
         localized("lists files: ls -l /var/lib/etcd", "파일 목록 보기: ls -l /var/lib/etcd"),
         "files",
     ),
@@ -395,12 +394,12 @@ COMMANDS: dict[str, Tool] = {
     "uniq": Tool(text.uniq, localized("merges repeated lines", "연속된 같은 줄을 하나로 합치기"), "files"),
     **TEXT_COMMANDS,
     "tee": Tool(text.tee, localized("also writes the output to a file", "출력을 파일에도 저장"), "files"),
-    "chmod": Tool(listing.chmod, localized("changes the permissions of a file", "파일 권한 바꾸기"), "files"),
-    "mkdir": Tool(listing.mkdir, localized("makes a directory", "디렉터리 만들기"), "files"),
-    "touch": Tool(listing.touch, localized("creates an empty file", "빈 파일 만들기"), "files"),
-    "rm": Tool(listing.rm, localized("deletes files: rm -r DIRECTORY", "파일 삭제: rm -r 디렉터리"), "files"),
-    "mv": Tool(copying.mv, localized("moves files", "파일 이동"), "files"),
-    "cp": Tool(copying.cp, localized("copies files", "파일 복사"), "files"),
+    "chmod": Tool(shared("chmod"), localized("changes the permissions of a file", "파일 권한 바꾸기"), "files"),
+    "mkdir": Tool(shared("mkdir"), localized("makes a directory", "디렉터리 만들기"), "files"),
+    "touch": Tool(shared("touch"), localized("creates an empty file", "빈 파일 만들기"), "files"),
+    "rm": Tool(shared("rm"), localized("deletes files: rm -r DIRECTORY", "파일 삭제: rm -r 디렉터리"), "files"),
+    "mv": Tool(shared("mv"), localized("moves files", "파일 이동"), "files"),
+    "cp": Tool(shared("cp"), localized("copies files", "파일 복사"), "files"),
     "scp": Tool(
         copying.scp,
         localized("copies a file to another host: scp a.db cp-2:/tmp/", "다른 호스트로 파일 복사: scp a.db cp-2:/tmp/"),

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import posixpath
+from collections.abc import Callable
 from dataclasses import dataclass
 
 from orrery.kernel import DiskFull, Host
@@ -16,6 +17,7 @@ class HostFiles:
 
     host: Host
     directory: str = "/"
+    is_folder: Callable[[str], bool] = MADE_BY_THE_SYSTEM.__contains__  # even without files on the disk
 
     def resolve(self, path: str) -> str:
         if path == "~" or path.startswith("~/"):
@@ -33,7 +35,7 @@ class HostFiles:
         """Replace a file; it is durable when this returns. Raises OSError with the system's message."""
         path = self.resolve(path)
         parent = posixpath.dirname(path)
-        if parent != "/" and parent not in MADE_BY_THE_SYSTEM and parent != self.directory and not self.below(parent):
+        if parent != "/" and not self.is_folder(parent) and not self.below(parent):
             raise OSError("no such file or directory")
         if self.below(path):
             raise OSError("is a directory")

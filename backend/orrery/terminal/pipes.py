@@ -109,12 +109,12 @@ class FileWriter:
         files.write(path, "".join(self._chunks))  # creates the file now, or fails now
 
     def write(self, text: str) -> None:
-        if self._size <= self._files.room:
+        if self._size <= MAX_WAITING:
             self._size += len(text)
             self._chunks.append(text)
 
     def close(self) -> None:
-        self._files.write(self._path, "".join(self._chunks)[: self._files.room])
+        self._files.write(self._path, "".join(self._chunks)[: MAX_WAITING])
 
 
 def _nothing() -> None:

@@ -11,15 +11,11 @@ from dataclasses import replace
 from functools import partial
 
 from orrery.kernel import LocalizedText, localized
-from orrery.node.containerd.proc_files import NAMESPACE_LINKS
 from orrery.terminal.command import InputStream, Invocation
 from orrery.terminal.context import ShellState, Tool
-from orrery.terminal.files import SessionFiles
 from orrery.terminal.grammar import split_words
 from orrery.terminal.launching import KILLED, NOT_FOUND, launch, process_of
 from orrery.terminal.pipes import MAX_WAITING, TypedInput
-from orrery.userland.files.container import ContainerFiles
-from orrery.userland.files.identity import FilePermissions
 from orrery.userland.image import ImageProfile
 from orrery.userland.shell.builtins import BUILTINS
 from orrery.userland.shell.context import Context, Io, Write
@@ -53,63 +49,13 @@ _MORE = (
     "[", ".", "source", "eval", "read", "unset", "command", "type", "which", "complete", "sh",
     "basename", "dirname", "printenv", "expr",
     "fold", "nl", "rev", "tac", "egrep", "fgrep", "more", "md5sum", "sha1sum", "sha512sum", "nohup", "time", "yes",
+    "id", "free", "du", "tar",
     "readlink", "realpath", "rmdir", "stat", "sudo", "apparmor_parser", "aa-status", "nproc", "lscpu",
 )
 _OWN = ("env", "set", "declare")  # those that print or set the session's variables, when in a script
-_PROGRAMS = ("head", *_SUMMARIES, *_SHELL_SUMMARIES, *_MORE, *_OWN)
+_PROGRAMS = ("head", "ls", "df", "chmod", "mkdir", "touch", "rm", "mv", "cp",
+             *_SUMMARIES, *_SHELL_SUMMARIES, *_MORE, *_OWN)
 _HOST = ImageProfile(NODE_IMAGE.name, 0, base="scratch", tools=_PROGRAMS)
-
-
-class _HostFiles(ContainerFiles):
-    """The files of the session, as the shared programs use them. Its user is root."""
-
-    def __init__(self, files: SessionFiles) -> None:
-        super().__init__()
-        self._files = files
-
-    def read(self, path: str) -> str | None:
-        return "" if path == "/dev/null" else self._files.text(path)
-
-    def size(self, path: str) -> int:
-        return self._files.size_bytes(path)
-
-    def access(self, path: str) -> FilePermissions:
-        return FilePermissions(mode=0o755)
-
-    def target(self, path: str) -> str | None:
-        return self._files.text(path) if path in NAMESPACE_LINKS else None
-
-    def exists(self, path: str) -> bool:
-        return self._files.exists(path) or self._files.is_directory(path)
-
-    def is_folder(self, path: str) -> bool:
-        return self._files.is_directory(path)
-
-    def why_not(self, path: str) -> str:
-        return "Is a directory" if self._files.is_directory(path) else "No such file or directory"
-
-    def entries(self, path: str, *, hidden: bool = False) -> list[str]:
-        return [entry.name for entry in self._files.entries(path)]
-
-    def write(self, path: str, text: str, *, append: bool = False) -> str:
-        if path.startswith("/dev/fd/"):
-            self._files.outputs[path] = text
-            return ""
-        return _problem(lambda: self._files.write(path, (self._files.text(path) or "") + text if append else text))
-
-    def make_folder(self, path: str) -> str:
-        return _problem(lambda: self._files.make_directory(path))
-
-    def remove(self, path: str) -> bool:
-        return not _problem(lambda: self._files.remove(path, recursive=True))
-
-
-def _problem(work: Callable[[], object]) -> str:
-    try:
-        work()
-    except OSError as error:
-        return str(error)
-    return ""
 
 
 class _Stream(LineInput):
@@ -151,7 +97,7 @@ class _Surroundings:
         state, host = self._state, self._state.host
         names = [name for name in state.commands if name not in BUILTINS and name not in _PROGRAMS]
         context = Context(
-            state.services.kernel, host.name, host.ip, _HostFiles(state.files), _HOST, host.wall_ns, _no_client,
+            state.services.kernel, host.name, host.ip, state.files.system, _HOST, host.wall_ns, _no_client,
             commands=dict.fromkeys((*names, *state.aliases), self.run), directory=state.files.directory,
         )
         if (node := state.services.pods.nodes.get(host.name)) is not None:
@@ -246,7 +192,6 @@ def shared(name: str) -> Callable[[ShellState, Invocation], Awaitable[int]]:
                 state.arrays.clear()
                 state.arrays.update(arrays)
             state.files.directory = shell.directory
-            state.files.outputs.clear()
             for job in shell.context.tasks:
                 job.kill()
 

@@ -163,5 +163,5 @@ class Terminal:
         return process
 
     async def _wait(self, process: Process) -> None:
-        copying.serve(process, SessionFiles(self._config, process.host, {}, self._services.pods))
+        copying.serve(process, SessionFiles(self._config, process.host, None, self._services.pods))
         await process.event().wait()

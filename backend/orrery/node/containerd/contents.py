@@ -13,9 +13,10 @@ from orrery.node.containerd.namespaces import MachineNamespaces
 from orrery.node.containerd.proc_files import NAMESPACE_LINKS, proc_files, shared
 from orrery.node.containerd.propagation import Bind, binds_of, show_mounts
 from orrery.node.cri import SandboxStatus
-from orrery.userland.files.container import ContainerFiles, FileRules
+from orrery.userland.files.container import ContainerFiles
 from orrery.userland.files.folders import Folder
 from orrery.userland.files.identity import CAPABILITIES, DEFAULT_CAPABILITIES, FilePermissions, Identity
+from orrery.userland.files.layout import FileRules
 from orrery.userland.files.users import accounts_in, groups_in, groups_of
 from orrery.userland.image import ImageProfile
 from orrery.userland.shell.context import SharedMemory

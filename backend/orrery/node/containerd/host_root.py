@@ -8,6 +8,7 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from orrery.kernel import DiskFull, Host
+from orrery.machinery.encoding.byte_text import bytes_of, text_of
 from orrery.machinery.workloads.runtimes import RUNTIMES, kind_on
 from orrery.node.containerd.machine_files import own_kernel_files
 from orrery.userland.files.folders import Folder, LiveFolder, normal
@@ -20,7 +21,7 @@ HOST = "host"  # its key among a machine's folders
 MANIFESTS = "/etc/kubernetes/manifests"  # of static Pods
 FLEX_DRIVERS = "/usr/libexec/kubernetes/kubelet-plugins/volume/exec"
 CONFIGURATION = "/etc/kubernetes"
-_LOGS = "/var/log/"
+_FOLLOWED = ("/var/log/", "/var/backups/", "/mnt/", "/srv/", "/data/", "/opt/", "/home/", "/tmp/")
 _KUBELET = "/var/lib/kubelet/"
 _SHOWN = ("/etc/", _KUBELET)
 _FOLDERS = (
@@ -40,16 +41,24 @@ class HostRoot(LiveFolder):
     host: Host
 
     def __setitem__(self, path: str, text: str | None) -> None:
-        if text is None or not _is_on_disk(self.host, path):
+        if text is None or not self._is_on_disk(path):
             super().__setitem__(path, text)
             return
         with suppress(DiskFull):  # writers ask for space before
-            self.host.disk.install(path, text.encode(errors="replace"))
+            self.host.disk.install(path, bytes_of(text))
 
     def __delitem__(self, path: str) -> None:
         super().__delitem__(path)
-        if _is_on_disk(self.host, path):
+        if self._is_on_disk(path):
             self.host.disk.delete(path)
+
+    def takes(self, name: str) -> bool:
+        return name not in self.live or self.host.disk.exists(name)
+
+    def _is_on_disk(self, path: str) -> bool:
+        if not path.startswith(f"{CONFIGURATION}/"):
+            return self.host.disk.exists(path)
+        return not path.startswith(f"{CONFIGURATION}/pki/")
 
     def follow_disk(self, path: str) -> None:
         """Shows a file as the disk has it now."""
@@ -57,24 +66,19 @@ class HostRoot(LiveFolder):
         if data is None:
             self.pop(path, None)
         else:
-            super().__setitem__(path, data.decode("utf-8", "replace"))
+            super().__setitem__(path, text_of(data))
 
     def follow_log(self, path: str) -> None:
-        """Shows a log on the disk, such as the audit log, with the lines that it has when somebody reads it."""
+        """Shows a file of the disk, such as the audit log, with the text that it has when somebody reads it."""
         if self.host.disk.exists(path):
-            self[path], self.live[path] = "", partial(self._read_disk, path)
+            super().__setitem__(path, "")
+            self.live[path] = partial(self._read_disk, path)
         else:
             self.pop(path, None)
             self.live.pop(path, None)
 
     def _read_disk(self, path: str) -> str:
-        return (self.host.disk.read(path) or b"").decode("utf-8", "replace")
-
-
-def _is_on_disk(host: Host, path: str) -> bool:
-    if path.startswith(_KUBELET):
-        return host.disk.exists(path)
-    return path.startswith(f"{CONFIGURATION}/") and not path.startswith(f"{CONFIGURATION}/pki/")
+        return text_of(self.host.disk.read(path) or b"")
 
 
 def machine_id(host: Host) -> str:
@@ -113,9 +117,10 @@ def root_of(machine: Machine) -> Folder:
         folder.host = machine.host
         machine.host.disk.watch(f"{CONFIGURATION}/", folder.follow_disk)
         machine.host.disk.watch(_KUBELET, folder.follow_disk)
-        machine.host.disk.watch(_LOGS, folder.follow_log)
-        for path in machine.host.disk.list(_LOGS):
-            folder.follow_log(path)
+        for begin in _FOLLOWED:
+            machine.host.disk.watch(begin, folder.follow_log)
+            for path in machine.host.disk.list(begin):
+                folder.follow_log(path)
         folder.access |= plain.access
         machine.logs.show_in(folder)
     return machine.folders[HOST]

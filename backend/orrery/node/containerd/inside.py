@@ -112,7 +112,7 @@ def context(machine: Machine, running: Running, *, main: bool = False, assumes: 
         assumes=assumes or not interior.image.described, tasks=running.tasks, ip6=running.ip6,
         hardware=machine.hardware, open_ports=open_ports, processes=lambda: visible_processes(machine, first),
         power_off=lambda reboot: machine.power_off(reboot=reboot),
-        cpuset=lambda: interior.cpuset.cpus,
+        cpuset=lambda: interior.cpuset.cpus, disk_in_use=machine.disk_used_bytes,
         memory_in_use=machine.memory_bytes, directory=interior.directory, is_sandboxed=interior.is_sandboxed,
         can_fork=lambda: free_pids() > 0, fork=fork,
         shared_memory=interior.shared_memory, profiles=machine.profiles,

@@ -1,89 +1,38 @@
-"""mv, cp, scp: for files of the session and of simulated disks; scp sends them over the simulated network."""
+"""scp: sends files to another host over the simulated network."""
 
 from __future__ import annotations
 
-from contextlib import suppress
+from dataclasses import dataclass
 
-from orrery.kernel import SECOND, Address, Call, DiskFull, Process, RpcError, RpcFailure
+from orrery.kernel import SECOND, Address, Call, Process, RpcError, RpcFailure
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import ShellState
 from orrery.terminal.files import SessionFiles
-from orrery.userland.options import UsageError, read
+from orrery.userland.files.folders import parent_of
+from orrery.userland.files.interface import MISSING
+from orrery.userland.options import OptionSyntax
 
 SSH_PORT = 22
-_FLAGS = {"recursive": False, "force": False, "quiet": False, "preserve": False}
-_SHORT = {"r": "recursive", "R": "recursive", "f": "force", "q": "quiet", "p": "preserve", "a": "recursive"}
+_OPTIONS = OptionSyntax("-q -r", harmless="-p -C")
 
 
+@dataclass(frozen=True, slots=True)
 class SentFile:
-    """A file that is sent to another host. `name`: its own, for a path that is a directory there. The trace has only
-    its path and size."""
+    """A file that is sent to another host. `name`: that of the source, for a path that is a directory there. `inner`:
+    its place in a source that is a directory. The trace has only its path and size."""
 
-    __slots__ = ("data", "name", "path")
-
-    def __init__(self, path: str, name: str, data: bytes) -> None:
-        self.name = name
-        self.path = path
-        self.data = data
+    path: str
+    name: str
+    inner: str
+    data: bytes
 
     def to_trace(self) -> dict[str, object]:
         return {"path": self.path, "size_bytes": len(self.data)}
 
 
-async def mv(shell: ShellState, invocation: Invocation) -> int:
-    return await _move("mv", shell, invocation, keep=False)
-
-
-async def cp(shell: ShellState, invocation: Invocation) -> int:
-    return await _move("cp", shell, invocation, keep=True)
-
-
-async def _move(name: str, shell: ShellState, invocation: Invocation, *, keep: bool) -> int:
-    options = read(invocation.arguments, _FLAGS, _SHORT)
-    if len(options.rest) < 2:
-        raise UsageError("missing file operand")
-    *sources, target = options.rest
-    if len(sources) > 1 and not shell.files.is_directory(target):
-        invocation.stderr(f"{name}: target '{target}': No such file or directory\n")
-        return 1
-    codes = [await _move_one(name, shell, invocation, source, target, keep, "recursive" in options)
-             for source in sources]
-    return max(codes)
-
-
-async def _move_one(
-    name: str, shell: ShellState, invocation: Invocation, given: str, where: str, keep: bool, recursive: bool
-) -> int:
-    source, target = shell.files.resolve(given), shell.files.resolve(where)
-    if shell.files.is_directory(target):
-        target = f"{target.rstrip('/')}/{source.rpartition('/')[2]}"
-    pairs = _pairs(shell.files, source, target)
-    if not pairs:
-        invocation.stderr(f"{name}: cannot stat '{given}': No such file or directory\n")
-        return 1
-    if keep and shell.files.is_directory(source) and not recursive:
-        invocation.stderr(f"cp: -r not specified; omitting directory '{given}'\n")
-        return 1
-    if f"{target}/".startswith(f"{source}/"):
-        problem = "are the same file" if target == source else "are a directory and a place inside it"
-        invocation.stderr(f"{name}: '{given}' and '{where}' {problem}\n")
-        return 1
-    try:
-        await shell.files.store({new: shell.files.content(old) for old, new in pairs})
-    except DiskFull:
-        invocation.stderr(f"{name}: error writing '{target}': No space left on device\n")
-        return 1
-    for old, _ in pairs if not keep else ():
-        shell.files.discard(old)
-    if not keep and shell.files.is_directory(source):
-        with suppress(OSError):  # a directory of the system stays
-            shell.files.remove(source, recursive=True)
-    return 0
-
-
 async def scp(shell: ShellState, invocation: Invocation) -> int:
-    """scp FILE… HOST:PATH: copies files to another host's disk, over the network."""
-    options = read(invocation.arguments, _FLAGS, _SHORT)
+    """scp FILE… HOST:PATH"""
+    options, files = _OPTIONS.read(("scp", *invocation.arguments)), shell.files.system
     *sources, target = options.rest or [""]
     host, colon, path = target.partition(":")
     host = host.rpartition("@")[2]
@@ -93,22 +42,24 @@ async def scp(shell: ShellState, invocation: Invocation) -> int:
     code = 0
     for source in sources:
         resolved = shell.files.resolve(source)
-        if shell.files.is_directory(resolved) or not shell.files.exists(resolved):
-            what = "not a regular file" if shell.files.is_directory(resolved) else "No such file or directory"
-            invocation.stderr(f"scp: {source}: {what}\n")
+        if not files.exists(resolved) or (files.is_folder(resolved) and "r" not in options):
+            invocation.stderr(f"scp: {source}: {'not a regular file' if files.exists(resolved) else MISSING}\n")
             code = 1
             continue
-        name = resolved.rpartition("/")[2]
-        where = f"{path.rstrip('/')}/{name}" if path.endswith("/") or not path else path
-        where = where if where.startswith("/") else f"/root/{where.removeprefix('/')}"
-        data = shell.files.content(resolved)
-        error = await _send(shell, invocation.process, host, SentFile(where, name, data))
-        if error:
-            invocation.stderr(f"{error}\nscp: Connection closed\n")
-            return 255
-        size_kb = max(1, len(data) // 1024)
-        if "quiet" not in options and invocation.is_terminal:
-            invocation.stdout(f"{name:<40} 100% {size_kb:>4}KB\n")
+        top = resolved.rpartition("/")[2]
+        for inner in files.walk(resolved):
+            data = None if files.is_folder(inner) else files.content(inner)
+            if data is None and not files.is_folder(inner):
+                invocation.stderr(f"scp: {inner}: {files.why_not(inner)}\n")
+                return 1
+            if data is None:
+                continue
+            sent = SentFile(path or ".", top, inner.removeprefix(resolved), data)
+            if error := await _send(shell, invocation.process, host, sent):
+                invocation.stderr(f"{error}\nscp: Connection closed\n")
+                return 255
+            if "q" not in options and invocation.is_terminal:
+                invocation.stdout(f"{inner.rpartition('/')[2]:<40} 100% {max(1, len(data) // 1024):>4}KB\n")
     return code
 
 
@@ -134,22 +85,19 @@ async def _send(shell: ShellState, process: Process, host: str, file: SentFile) 
 
 def serve(process: Process, files: SessionFiles) -> None:
     """Receives files for the shell's host."""
+    made: dict[str, str] = {}  # the directory that is being created as a copy of another, and that one's name
 
     async def answer(call: Call) -> None:
         if not isinstance(call.body, SentFile):
             raise RpcFailure("Unimplemented", "Protocol error")
-        path = call.body.path
-        path = files.resolve(f"{path}/{call.body.name}" if files.is_directory(path) else path)
-        try:
-            await files.store({path: call.body.data})
-        except DiskFull:
-            raise RpcFailure("ResourceExhausted", "No space left on device") from None
+        sent, path = call.body, files.resolve(call.body.path)
+        if sent.path.endswith("/") or (files.is_directory(path) and made.get(path) != sent.name):
+            path = f"{path}/{sent.name}"
+        elif sent.inner:
+            made.clear()
+            made[path] = sent.name
+        path += sent.inner
+        if problem := files.system.make_folder(parent_of(path)) or files.system.store(path, sent.data):
+            raise RpcFailure("ResourceExhausted", problem)
 
     process.serve(SSH_PORT, answer, protocol="tcp")
-
-
-def _pairs(files: SessionFiles, source: str, target: str) -> list[tuple[str, str]]:
-    """The files to copy: (source, target)."""
-    if files.exists(source):
-        return [(source, target)]
-    return [(path, target + path.removeprefix(source)) for path in files.below(source)]

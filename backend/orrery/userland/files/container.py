@@ -4,71 +4,47 @@ permissions, which apply to the container's user."""
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping
-from copy import copy
-from types import MappingProxyType
-from typing import NamedTuple
 
 from orrery.userland.files.folders import (
     MAX_ENTRIES,
+    MAX_FILE,
     Folder,
     LiveFolder,
     MountedFolder,
     PartialText,
+    appended_text,
     normal,
-    partial_text,
+    parent_of,
     size_of,
     zeros,
 )
-from orrery.userland.files.identity import EXECUTE, READ, ROOT, WRITE, FilePermissions, Identity
-from orrery.userland.files.profiles import UNCONFINED, Profile
-from orrery.userland.system.hardware import HugePageUse
-from orrery.userland.system.memory import ALL_MEMORY
+from orrery.userland.files.identity import READ, WRITE, FilePermissions
+from orrery.userland.files.interface import (
+    BUSY,
+    DENIED,
+    EXISTS,
+    INVALID,
+    IS_FOLDER,
+    MISSING,
+    NO_FOLDER,
+    NO_SPACE,
+    NOT_EMPTY,
+    NOT_PERMITTED,
+    READ_ONLY,
+    FileSystem,
+)
+from orrery.userland.files.layout import DEEP, KERNEL, TOP, USUAL, FileRules, image_access
+from orrery.userland.files.space import Space
 
-MAX_CHARACTERS = 256 * 1024  # in a file that grows: appending more drops the oldest text, but not its size
 MAX_LINKS = 16  # followed one after the other
 MAX_PATH = 4096
-MAX_FILE = 1024 * 1024  # of a file that is written at once, such as a copied one
+MAX_DEPTH = 64  # of folders in folders
 
-MISSING, DENIED, READ_ONLY = "No such file or directory", "Permission denied", "Read-only file system"
-NO_SPACE, NOT_PERMITTED, INVALID = "No space left on device", "Operation not permitted", "Invalid argument"
-
-_DEEP = ("dev", "etc", "home", "lib", "opt", "proc", "root", "run", "srv", "sys", "usr", "var")  # large folders
-_USUAL = (
-    "etc/nginx", "usr/bin", "usr/lib", "usr/local", "usr/local/bin", "usr/share", "var/cache", "var/lib", "var/log",
-    "var/run", "var/tmp",
-)
-_TOP = (*_DEEP, "bin", "mnt", "sbin", "tmp")
-_FOR_ALL = ("/tmp", "/var/tmp", "/dev/shm")
-_SYSTEM = ("", "bin", "boot", "dev", "etc", "lib", "lib64", "proc", "root", "sbin", "sys", "usr")  # belong to root
 _NAMING = ("/etc/hosts", "/etc/hostname", "/etc/resolv.conf")  # given, but they can be written
-_KERNEL = ("/dev", "/proc", "/sys")  # not part of the root file system
-
 _FOLDER, _FILE = FilePermissions(mode=0o755), FilePermissions(mode=0o644)
 
 
-class FileRules(NamedTuple):
-    """``user`` runs the container's programs; ``owner`` is the image's user. ``access``: the rights of given files.
-    ``locked``: the folders that are mounted read-only; "/": the image's files are, too. ``open_file`` can always be
-    written. ``parts``: by path, the part of a folder that is mounted there, where it is not the whole. ``links``:
-    the given files that are symbolic links. ``profile`` is AppArmor's; ``blocked``: what seccomp prevents. ``masks``:
-    parts of /proc are hidden. ``volumes``: folders whose files are replaced all at once, through a link ``..data`` to a
-    hidden folder with the name ``version``."""
-
-    user: Identity = ROOT
-    owner: int = 0
-    access: Mapping[str, FilePermissions] = MappingProxyType({})
-    locked: frozenset[str] = frozenset()
-    open_file: str = ""
-    parts: Mapping[str, str] = MappingProxyType({})
-    links: frozenset[str] = frozenset()
-    profile: Profile = UNCONFINED
-    blocked: frozenset[str] = frozenset()
-    masks: bool = False
-    volumes: frozenset[str] = frozenset()
-    version: str = ""
-
-
-class ContainerFiles:
+class ContainerFiles(Space, FileSystem):
     """``given``: read-only files (ConfigMaps, Secrets); ``mounts``: folders that may be shared; both by absolute path.
     ``own``: the image's files."""
 
@@ -76,33 +52,23 @@ class ContainerFiles:
         self, given: Mapping[str, str] | None = None, mounts: Mapping[str, Folder] | None = None,
         own: Mapping[str, str] | None = None, rules: FileRules = FileRules(),  # noqa: B008
     ) -> None:
-        self.user = rules.user
-        self.is_full: Callable[[int], bool] = lambda size: False  # whether the disk has no room for that many bytes
-        self.on_memory: Callable[[int], object] = lambda size: None  # called when files in memory grow or shrink
-        self.huge_pages = HugePageUse({})
-        self.programs: dict[str, str] = {}  # those that differ from the image's: what each is; "" if it is gone
+        self.user, self.programs, self.clock, self.added = rules.user, {}, int, set()
+        super().__init__()
         self._rules = rules
         self._locked = set(rules.locked)
-        self.added: set[str] = set()  # where programs have mounted something
         self._given = LiveFolder({}, _FOLDER, given)
         self._mounts = sorted((mounts or {}).items(), key=lambda item: -len(item[0]))
         self._own = Folder(own, _FOLDER)
         if rules.open_file:
             self._own[rules.open_file], self._own.access[rules.open_file] = "", FilePermissions(mode=0o666)
-        self._links: dict[str, str] = {"/proc/1/root": "/", "/proc/self/root": "/"}  # by path, where they point
+        self._own.links |= {"/proc/1/root": "/", "/proc/self/root": "/"}
         self.processes: Callable[[], Iterable[int]] = lambda: (1,)  # that /proc shows
         self._others: dict[str, ContainerFiles] = {}  # by path: the root of another container
-
-    def seen_by(self, user: Identity) -> ContainerFiles:
-        """The same files for another user."""
-        other = copy(self)
-        other.user = user
-        return other
 
     def show(self, path: str, other: ContainerFiles) -> None:
         """Lets programs see another container's files at a path, such as ``/proc/1/root``."""
         if other is not self:
-            self._links.pop(path, None)
+            self._own.links.pop(path, None)
             self._others[path] = other
 
     def mount(self, path: str, folder: Folder | None, *, is_locked: bool = False) -> None:
@@ -117,10 +83,11 @@ class ContainerFiles:
             self.added.add(path)
 
     def rooted(self, path: str) -> ContainerFiles:
-        """The files as ``chroot`` shows them, for a mounted folder."""
-        folder, part = self._place(self.real(path))
+        path = self.real(path)
+        folder, part = self._place(path)
         kernel = {where: each for where, each in self._mounts if where.startswith("/proc")}
-        rules = FileRules(self.user, locked=frozenset(self._locked - {"/"}), parts={"": part.rstrip("/")})
+        locked = frozenset("/" if each == path else each for each in self._locked - {"/"})
+        rules = FileRules(self.user, locked=locked, parts={"": part.rstrip("/")})
         return ContainerFiles(None, {"": folder, **kernel}, rules=rules)
 
     def _elsewhere(self, path: str) -> tuple[ContainerFiles, str] | None:
@@ -130,22 +97,16 @@ class ContainerFiles:
                 return other, path[len(where):] or "/"
         return None
 
-    def read(self, path: str) -> str | None:
-        """A file's text; None if it does not exist, or the user may not read it."""
+    def kept(self, path: str) -> str | None:
         path = self.real(path)
         if there := self._elsewhere(path):
-            return there[0].read(there[1])
+            return there[0].kept(there[1])
         text = self._text(path)
         return text if text is None or self._allows(path, READ) else None
 
     def _allows(self, path: str, what: int) -> bool:
         """Whether the permissions and AppArmor's profile allow it."""
         return self.access(path).allows(self.user, what) and not self._rules.profile.forbids(path, what)
-
-    def why_not(self, path: str) -> str:
-        """Why a file cannot be read."""
-        path = self.real(path)
-        return "Is a directory" if self.is_folder(path) else MISSING if self._text(path) is None else DENIED
 
     def _text(self, path: str) -> str | None:
         if path in self._given:
@@ -154,7 +115,6 @@ class ContainerFiles:
         return folder.get(rest)
 
     def size(self, path: str) -> int:
-        """The bytes of a file; 0 for anything else."""
         return self._size(path) or 0
 
     def _size(self, path: str) -> int | None:
@@ -164,10 +124,21 @@ class ContainerFiles:
         text = self._text(path)
         return None if text is None else size_of(text)
 
+    def changed_ns(self, path: str) -> int:
+        folder, rest = self._place(self.real(path))
+        return folder.changed_ns.get(rest, 0)
+
+    def touch(self, path: str, time_ns: int) -> str:
+        path = self.real(path)
+        folder, rest = self._place(path)
+        if self._is_locked(path) or not self._allows(path, WRITE):
+            return READ_ONLY if self._is_locked(path) else DENIED
+        folder.changed_ns[rest] = time_ns
+        return ""
+
     # -- owners and permissions
 
     def access(self, path: str) -> FilePermissions:
-        """The owner and permissions of a path that exists."""
         path = self.real(path)
         if there := self._elsewhere(path):
             return there[0].access(there[1])
@@ -178,28 +149,16 @@ class ContainerFiles:
             return _FOLDER
         if rest in folder.access:
             return folder.access[rest]
-        text = folder.get(rest)
-        is_file = text is not None
         if folder is not self._own:
-            return _FILE if is_file else folder.access[""]
-        if path in _FOR_ALL:
-            return FilePermissions(mode=0o1777)
-        owner = 0 if path[1:].partition("/")[0] in _SYSTEM or path in ("/home", "/var", "/run") else self._rules.owner
-        is_plain = text is not None and "/bin/" not in path and not path.endswith(".sh") and text[:2] != "#!"
-        return FilePermissions(owner, owner, 0o644 if is_plain else 0o700 if path == "/root" else 0o755)
+            return _FILE if self._size(path) is not None else folder.access[""]
+        return image_access(path, folder.get(rest), self._rules.owner)
 
     def can(self, path: str, what: int) -> bool:
-        """Whether the user may read, write or execute what is at a path."""
         if what == WRITE and self._is_locked(self.real(path)):
             return False
         return self.access(path).allows(self.user, what)
 
-    def can_run(self, path: str) -> bool:
-        """Whether a file can be run as a program."""
-        return self.access(path).allows(self.user, EXECUTE)
-
     def set_access(self, path: str, new: FilePermissions) -> str:
-        """chmod and chown; returns the error message, or ""."""
         path, old = self.real(path), self.access(path)
         if self._is_locked(path):
             return READ_ONLY
@@ -220,67 +179,77 @@ class ContainerFiles:
         places = {*self._locked, *(where for where, _ in self._mounts)}
         on = [where for where in places if path == where or path.startswith(f"{where.rstrip('/')}/")]
         place = max(on, key=len, default="")
-        return place in self._locked and not (place == "/" and path.startswith(_KERNEL))
+        return place in self._locked and not (place == "/" and path.startswith(KERNEL))
 
     def refusal(self, path: str) -> str:
         """Why nothing can be created or removed at a path; "" if it can."""
-        path = self.real(path)
-        if self._is_locked(path):
+        path = self.entry(path)
+        if self._is_locked(path) or self._elsewhere(path):
             return READ_ONLY
-        parent = path.rpartition("/")[0] or "/"
-        while parent != "/" and not self.is_folder(parent):
-            parent = parent.rpartition("/")[0] or "/"
+        if len(path) > MAX_PATH or path.count("/") > MAX_DEPTH:
+            return "File name too long"
+        parent = parent_of(path)
+        while not self.exists(parent):
+            parent = parent_of(parent)
+        if not self.is_folder(parent):
+            return NO_FOLDER
         forbidden = self._rules.profile.forbids(path, WRITE)
         return "" if self.access(parent).allows(self.user, WRITE) and not forbidden else DENIED
 
     def _adopt(self, folder: Folder, rest: str, parent: str, mode: int) -> None:
         """Notes the owner of something new. In a folder with the setgid bit, it gets the folder's group."""
-        above = self.access(parent)
+        above, folder.changed_ns[rest] = self.access(parent), self.clock()
         group = above.gid if above.mode & 0o2000 else self.user.gid
         folder.access[rest] = FilePermissions(self.user.uid, group, mode | (above.mode & 0o2000 if mode & 0o100 else 0))
 
+    # -- links
+
+    @property
+    def _links(self) -> dict[str, str]:
+        """By path, where they point."""
+        return {
+            f"{where}{name[len(part):]}": target
+            for where, folder in (*self._mounts, ("", self._own)) if folder.links
+            for part in (self._rules.parts.get(where, ""),)
+            for name, target in folder.links.items() if name.startswith(f"{part}/")
+        }
+
     def real(self, path: str) -> str:
-        """The path without symbolic links."""
-        path = normal(path)
-        if "/.." in path:
-            path = self._without_version(path)
+        path, links = normal(path), self._links
         for _ in range(MAX_LINKS):
-            link = next((each for each in self._links if path == each or path.startswith(f"{each}/")), None)
+            path = self._rules.without_version(path) if "/.." in path else path
+            link = next((each for each in links if path == each or path.startswith(f"{each}/")), None)
             if link is None:
                 return path
-            target = self._links[link]
+            target = links[link]
             begin = "" if target.startswith("/") else f"{link.rpartition('/')[0]}/"
             path = normal(f"{begin}{target}{path[len(link):]}")
         return "/dev/endless"
 
-    def _without_version(self, path: str) -> str:
-        """The path of a file below ``..data``."""
-        volume, _, rest = path.partition("/..")
-        name, slash, rest = rest.partition("/")
-        is_hidden = volume in self._rules.volumes and f"..{name}" in ("..data", self._rules.version)
-        return f"{volume}{slash}{rest}" if is_hidden else path
-
     def target(self, path: str) -> str | None:
-        """Where a symbolic link points; None for anything else."""
         path = normal(path)
         parent, _, name = path.rpartition("/")
-        if parent in self._rules.volumes and name != self._rules.version:
+        if parent in self._rules.volumes and name != self._rules.version and self.exists(path):
             return self._rules.version if name == "..data" else f"..data/{name}"
-        return self._given.get(path) if path in self._rules.links else self._links.get(path)
+        return self._given.get(path) if path in self._rules.links else self._links.get(self.entry(path))
 
     def link(self, path: str, target: str) -> str:
-        """Makes a symbolic link; returns the error message, or ""."""
-        path = normal(path)
-        if path in self._links or self.exists(path):
-            return "File exists"
-        if not self.is_folder(path.rpartition("/")[0] or "/"):
-            return MISSING
-        if problem := self.refusal(path):
+        path = self.entry(path)
+        folder, rest = self._place(path)
+        if rest in folder.links or self.exists(path):
+            return EXISTS
+        if problem := self.refusal(path) if self.takes_files(parent_of(path)) else MISSING:
             return problem
-        if len(self._links) >= MAX_ENTRIES or len(path) + len(target) > MAX_PATH:
+        if len(folder.links) >= MAX_ENTRIES or len(path) + len(target) > MAX_PATH:
             return NO_SPACE
-        self._links[path] = target
+        folder.links[rest] = target
         return ""
+
+    # -- files and folders
+
+    def takes_files(self, path: str) -> bool:
+        path = self.real(path)
+        return self.is_folder(path) or (self._place(path)[0] is self._own and path[1:].partition("/")[0] in DEEP)
 
     def is_folder(self, path: str) -> bool:
         path = self.real(path)
@@ -295,12 +264,11 @@ class ContainerFiles:
             return True
         if any(name.startswith(f"{path}/") for name in (*self._given, *self._locked, *dict(self._mounts))):
             return True
-        if any(name.startswith(f"{rest}/") for name in folder):
+        if any(name.startswith(f"{rest}/") for name in (*folder, *folder.links)):
             return True
-        return folder is self._own and path[1:] in (*_TOP, *_USUAL)
+        return path[1:] in TOP or path[1:] in USUAL
 
     def kind(self, path: str) -> str:
-        """As ``ls -l`` shows it: d for a folder, b for a device, - for a file."""
         is_device = path.startswith("/dev/") and any(where == path for where, _ in self._mounts)
         return "d" if self.is_folder(path) else "b" if is_device else "-"
 
@@ -318,27 +286,27 @@ class ContainerFiles:
         return self._size(path) is not None or self.is_folder(path)
 
     def write(self, path: str, text: str, *, append: bool = False) -> str:
-        """Writes a file; returns the error message, or ""."""
         path = self.real(path)
         folder, rest = self._place(path)
-        parent = path.rpartition("/")[0] or "/"
+        parent, known = parent_of(path), folder.get(rest)
         if path in _NAMING and path in self._given and not self._locked & {path, "/etc", "/"}:
-            folder, rest = self._given, path
-        elif self._is_locked(path):
+            folder, rest, known = self._given, path, self._given[path]
+        elif self._is_locked(path) or not folder.takes(rest):
             return READ_ONLY
-        if not self.is_folder(parent) and not (folder is self._own and parent[1:].partition("/")[0] in _DEEP):
-            return "nonexistent directory"
-        if rest in folder and folder[rest] is None:
-            return "Is a directory"
-        known = folder.get(rest)
-        if not (self._allows(path, WRITE) if known is not None else not self.refusal(path)):
-            return DENIED
+        if known is not None:
+            problem = "" if self._allows(path, WRITE) else DENIED
+        elif self.takes_files(parent):
+            problem = IS_FOLDER if self.is_folder(path) else self.refusal(path)
+        else:
+            problem = NO_FOLDER if self.exists(parent) else MISSING
+        if problem:
+            return problem
         if not append and not isinstance(text, PartialText) and len(text) > MAX_FILE:
             return NO_SPACE
         if folder.page_bytes and text:  # such a file can be allocated and mapped, but not written
             return INVALID
         more = folder.rounded(size_of(text)) - (0 if append else folder.rounded(size_of(known)))
-        new = _appended("" if known is None else known, text) if append else text
+        new = appended_text("" if known is None else known, text) if append else text
         if new and not folder.has_room(rest, new) and not new.strip("\0"):
             new = zeros(size_of(new))
         if not folder.has_room(rest, new):
@@ -346,31 +314,11 @@ class ContainerFiles:
         if problem := self._reserve_space(folder, more):
             return problem
         folder[rest] = new
+        if text or not append:
+            folder.changed_ns[rest] = self.clock()
         if known is None:
             self._adopt(folder, rest, parent, 0o644)
         return ""
-
-    def _overflow(self, folder: Folder) -> str:
-        """The error for more than the simulation stores. A folder in memory is taken to fill up, for which the
-        container may be killed."""
-        if folder.in_memory:
-            rest = max(0, folder.limit_bytes - folder.size_bytes) if folder.limit_bytes else ALL_MEMORY
-            self.on_memory(rest)
-            self.on_memory(-rest)
-        return NO_SPACE
-
-    def _reserve_space(self, folder: Folder, more: int) -> str:
-        """Takes space for that many bytes more; returns the error message, or ""."""
-        if folder.in_memory:
-            if more > 0 and 0 < folder.limit_bytes < folder.size_bytes + more:
-                return NO_SPACE
-            if folder.page_bytes:
-                return "" if self.huge_pages.take(folder.page_bytes, more) else NO_SPACE
-            self.on_memory(more)
-            return ""
-        if folder.capacity_bytes:
-            return NO_SPACE if more > 0 and folder.size_bytes + more > folder.capacity_bytes else ""
-        return NO_SPACE if more > 0 and self.is_full(more) else ""
 
     def replace(self, old: Iterable[str], new: Mapping[str, str]) -> None:
         """Replaces the read-only files, because their source has changed."""
@@ -384,9 +332,8 @@ class ContainerFiles:
         self._given |= dict.fromkeys(live, "")
 
     def make_folder(self, path: str) -> str:
-        """Creates a folder; returns the error message, or ""."""
         path = self.real(path)
-        if problem := "" if self.is_folder(path) else self.refusal(path):
+        if problem := "" if self.is_folder(path) else EXISTS if self.exists(path) else self.refusal(path):
             return problem
         if "mkdir" in self._rules.blocked:
             return NOT_PERMITTED
@@ -394,28 +341,69 @@ class ContainerFiles:
         if rest not in folder and not folder.has_room(rest, None):
             return self._overflow(folder)
         if rest not in folder and not self.is_folder(path):
-            self._adopt(folder, rest, path.rpartition("/")[0] or "/", 0o755)
+            self._adopt(folder, rest, parent_of(path), 0o755)
         folder.setdefault(rest, None)
         return ""
 
-    def remove(self, path: str) -> bool:
-        """Removes a file, a link, or a folder and its contents; returns whether it did."""
-        if self.refusal(path) or (path in _NAMING and self.is_mounted(path)):
-            return False
-        if self._links.pop(normal(path), None) is not None:
-            return True
-        path = self.real(path)
+    def _stays(self, path: str) -> str:
+        """Why something cannot be removed or moved; "" if it can."""
+        if path not in self._links and not self.exists(path):
+            return MISSING
         folder, rest = self._place(path)
-        gone = [name for name in folder if name == rest or name.startswith(f"{rest}/")]
+        is_busy = path == "/" or path in dict(self._mounts) or (path in _NAMING and path in self._given)
+        return BUSY if is_busy else self.refusal(path) or ("" if folder.takes(rest) else READ_ONLY)
+
+    def remove(self, path: str) -> str:
+        path = self.entry(path)
+        if problem := self._stays(path) or (NOT_EMPTY if self.is_tree(path) and self.entries(path) else ""):
+            return problem
+        folder, rest = self._place(path)
         if folder.in_memory:
-            self._reserve_space(folder, -sum(folder.rounded(size_of(folder[name])) for name in gone))
-        for name in gone:
-            del folder[name]
-            folder.access.pop(name, None)
-        return bool(gone)
+            self._reserve_space(folder, -folder.rounded(size_of(folder.get(rest))))
+        self._forget(path)
+        return ""
+
+    def _forget(self, path: str) -> None:
+        folder, rest = self._place(path)
+        if rest in folder:
+            del folder[rest]
+        for facts in (folder.access, folder.changed_ns, folder.links):
+            facts.pop(rest, None)
+        if not self.is_folder(parent_of(path)):  # it had existed only through its files
+            folder[parent_of(rest)] = None
+
+    def rename(self, path: str, target: str) -> str:
+        path, target = self.entry(path), self.entry(target)
+        problem = self._stays(path) or (self.refusal(target) if self.takes_files(parent_of(target)) else MISSING)
+        if problem or f"{target}/".startswith(f"{path}/"):
+            return problem or INVALID
+        if self.exists(target) and self.is_tree(path) != self.is_tree(target):
+            return NO_FOLDER if self.is_tree(path) else IS_FOLDER
+        if (target in self._links or self.is_tree(target)) and (problem := self.remove(target)):
+            return problem
+        if (link := self.target(path)) is not None:
+            return (self.remove(target) if self.exists(target) else "") or self.link(target, link) or self.remove(path)
+        access, changed_ns = self.access(path), self.changed_ns(path)
+        if self.is_folder(path):
+            moves = (self.rename(f"{path}/{name}", f"{target}/{name}") for name in self.entries(path))
+            problem = self.make_folder(target) or next(filter(None, moves), "") or self.remove(path)
+        else:
+            problem = self._move(path, target)
+        if not problem:
+            folder, rest = self._place(target)
+            folder.access[rest], folder.changed_ns[rest] = access, changed_ns
+        return problem
+
+    def _move(self, path: str, target: str) -> str:
+        """Within one file system, a file needs no room to move."""
+        (folder, old), (other, new) = self._place(path), self._place(target)
+        if folder is not other or old not in folder or self.exists(target):
+            return self.copy(path, target) or self.remove(path)
+        folder[new] = folder[old]
+        self._forget(path)
+        return ""
 
     def entries(self, path: str, *, hidden: bool = False) -> list[str]:
-        """The names in a folder, in order; with ``hidden``, also those that lead to a volume's files again."""
         if hidden and normal(path) in self._rules.volumes:
             return [self._rules.version, "..data", *self.entries(path)]
         path = self.real(path)
@@ -427,9 +415,8 @@ class ContainerFiles:
             for where, folder in (*self._mounts, ("", self._own)) for part in (self._rules.parts.get(where, ""),)
             for name in folder if name.startswith(part)
         ]
-        names += [*self._given, *self._links, *self._locked, *(where for where, _ in self._mounts)]
-        if path == "/":
-            names += [f"/{top}" for top in _TOP]
+        names += [*self._given, *self._links, *self._locked, *dict(self._mounts)]
+        names += [f"/{name}" for name in (*TOP, *USUAL) if self._place(f"/{name}")[1] == f"/{name}"]
         if path == "/proc":
             names += [f"/proc/{number}" for number in self.processes()]
         below = [name[len(begin):] for name in names if name.startswith(begin) and name != begin]
@@ -437,21 +424,14 @@ class ContainerFiles:
 
     @property
     def mounted(self) -> dict[str, MountedFolder]:
-        """The mounted folders by path."""
-        parents = {path.rpartition("/")[0] for path in self._given if not path.startswith(_KERNEL)} - {"/etc"}
-        given = dict.fromkeys(sorted(parents), MountedFolder(writable=False, in_memory=True))
+        parents = {parent_of(path) for path in self._given if not path.startswith(KERNEL)} - {"/etc", "/"}
+        given = dict.fromkeys(parents, MountedFolder(writable=False, in_memory=True))
         folders = {
-            where: MountedFolder(where not in self._locked, folder.in_memory,
-                                 folder.limit_bytes if folder.in_memory else folder.capacity_bytes, folder.export,
-                                 folder.page_bytes)
+            where or "/": folder.mounted(writable=(where or "/") not in self._locked)
             for where, folder in self._mounts if not where.startswith("/proc") and self.kind(where) == "d"
         }
-        return dict(sorted((given | folders).items()))
-
-    @property
-    def has_masks(self) -> bool:
-        """Whether parts of /proc are hidden."""
-        return self._rules.masks
+        root = MountedFolder(not self.is_locked, is_overlay=True, has_masks=self._rules.masks)
+        return dict(sorted(({"/": root} | given | folders).items()))
 
     @property
     def is_locked(self) -> bool:
@@ -474,11 +454,3 @@ class ContainerFiles:
             if path == where or path.startswith(f"{where}/"):
                 return folder, self._rules.parts.get(where, "") + path[len(where):]
         return self._own, path
-
-
-def _appended(before: str, text: str) -> str:
-    """A file's text after another has been added."""
-    whole = before + text
-    if len(whole) <= MAX_CHARACTERS and not isinstance(before, PartialText) and not isinstance(text, PartialText):
-        return whole
-    return partial_text(whole[-MAX_CHARACTERS:], size_of(before) + size_of(text))

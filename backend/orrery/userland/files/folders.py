@@ -17,8 +17,13 @@ class MountedFolder(NamedTuple):
     capacity_bytes: int = 0
     export: str = ""
     page_bytes: int = 0
+    used_bytes: int = 0
+    is_overlay: bool = False  # a container's root
+    has_masks: bool = False  # of a root: parts of /proc are hidden
 
 
+MAX_FILE = 1024 * 1024  # characters of a file that is kept whole
+MAX_CHARACTERS = 256 * 1024  # kept of a file that has grown beyond that
 MAX_STORED = 8 << 20  # characters that the files of one folder really have
 MAX_ENTRIES = 5000
 
@@ -44,7 +49,17 @@ def zeros(size: int) -> PartialText:
 
 def size_of(text: str | None) -> int:
     """The bytes of a file."""
-    return text.size if isinstance(text, PartialText) else len(bytes_of(text)) if text else 0
+    if isinstance(text, PartialText):
+        return text.size
+    return 0 if text is None else len(text) if text.isascii() else len(bytes_of(text))
+
+
+def appended_text(before: str, text: str) -> str:
+    """A file's text after another has been added."""
+    if not isinstance(before, PartialText) and not isinstance(text, PartialText) and len(before + text) <= MAX_FILE:
+        return before + text
+    end = text if isinstance(text, PartialText) else before + text
+    return partial_text(end[-MAX_CHARACTERS:], size_of(before) + size_of(text))
 
 
 class Folder(dict[str, str | None]):
@@ -55,6 +70,8 @@ class Folder(dict[str, str | None]):
     def __init__(self, content: Mapping[str, str | None] | None = None, top: FilePermissions = OPEN) -> None:
         super().__init__(content or {})
         self.access: dict[str, FilePermissions] = {"": top}
+        self.links: dict[str, str] = {}  # by path, where they point
+        self.changed_ns: dict[str, int] = {}
         self.in_memory = False
         self.limit_bytes = 0
         self.capacity_bytes = 0
@@ -65,8 +82,16 @@ class Folder(dict[str, str | None]):
     def copy(self) -> Folder:
         """A folder with the same files now."""
         made = Folder(self)
-        made.access = dict(self.access)
+        made.access, made.links, made.changed_ns = dict(self.access), dict(self.links), dict(self.changed_ns)
         return made
+
+    def mounted(self, *, writable: bool) -> MountedFolder:
+        capacity = self.limit_bytes if self.in_memory else self.capacity_bytes
+        return MountedFolder(writable, self.in_memory, capacity, self.export, self.page_bytes, self.size_bytes)
+
+    def takes(self, name: str) -> bool:
+        """Whether a change of this file would have an effect."""
+        return True
 
     @property
     def size_bytes(self) -> int:
@@ -97,6 +122,9 @@ class LiveFolder(Folder):
         super().__init__({**(content or {}), **dict.fromkeys(live, "")}, top)
         self.live = dict(live)
 
+    def takes(self, name: str) -> bool:
+        return name not in self.live
+
     def __getitem__(self, path: str) -> str | None:
         text = super().__getitem__(path)
         return self.live[path]() if path in self.live else text
@@ -109,6 +137,10 @@ class LiveFolder(Folder):
 def posix_path(path: str) -> str:
     """A path of Windows as the simulation has it: without ``C:``, and with slashes."""
     return (path[2:] if path[:2] in ("C:", "c:") else path).replace("\\", "/")
+
+
+def parent_of(path: str) -> str:
+    return path.rpartition("/")[0] or "/"
 
 
 def normal(path: str) -> str:

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from orrery.userland.files.container import ContainerFiles
 from orrery.userland.files.identity import Identity
+from orrery.userland.files.interface import FileSystem
 
 PASSWD, GROUP = "/etc/passwd", "/etc/group"
 
@@ -38,25 +38,25 @@ def groups_in(text: str) -> list[Group]:
             if len(line) == 4 and line[2].isdecimal()]
 
 
-def accounts(files: ContainerFiles) -> list[Account]:
+def accounts(files: FileSystem) -> list[Account]:
     return accounts_in(files.read(PASSWD) or "")
 
 
-def groups(files: ContainerFiles) -> list[Group]:
+def groups(files: FileSystem) -> list[Group]:
     return groups_in(files.read(GROUP) or "")
 
 
-def account(files: ContainerFiles, name: str) -> Account | None:
+def account(files: FileSystem, name: str) -> Account | None:
     """The user of this name, or with this number; None if there is none."""
     return next((each for each in accounts(files) if name in (each.name, str(each.uid))), None)
 
 
-def user_name(files: ContainerFiles, uid: int) -> str:
+def user_name(files: FileSystem, uid: int) -> str:
     """The name of a user; the number if it has none."""
     return next((each.name for each in accounts(files) if each.uid == uid), str(uid))
 
 
-def group_name(files: ContainerFiles, gid: int) -> str:
+def group_name(files: FileSystem, gid: int) -> str:
     """The name of a group; the number if it has none."""
     return next((each.name for each in groups(files) if each.gid == gid), str(gid))
 
@@ -66,6 +66,6 @@ def groups_of(every: list[Group], name: str) -> tuple[int, ...]:
     return tuple(each.gid for each in every if name in each.members)
 
 
-def identity(files: ContainerFiles, who: Account) -> Identity:
+def identity(files: FileSystem, who: Account) -> Identity:
     """Who a program is that runs as this user from now on."""
     return files.user._replace(uid=who.uid, gid=who.gid, groups=groups_of(groups(files), who.name))

@@ -7,8 +7,8 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, NamedTuple, Protocol
 
 from orrery.kernel import Kernel, Task
-from orrery.userland.files.container import ContainerFiles
 from orrery.userland.files.folders import Folder
+from orrery.userland.files.interface import FileSystem
 from orrery.userland.files.profiles import Profile
 from orrery.userland.image import ImageProfile
 from orrery.userland.shell.inputs import LineInput
@@ -69,7 +69,7 @@ class Context:
     kernel: Kernel
     hostname: str
     ip: str
-    files: ContainerFiles
+    files: FileSystem
     image: ImageProfile
     wall_ns: Callable[[], int]
     ask: Ask
@@ -92,6 +92,7 @@ class Context:
     processes: Callable[[], list[VisibleProcess]] = list
     power_off: Callable[[bool], object] = _nothing  # or, with True, reboots the machine
     memory_in_use: Callable[[], int] = int  # of the whole machine
+    disk_in_use: Callable[[], int] = int
     directory: str = "/"  # in which programs start
     is_sandboxed: bool = False  # the kernel is gVisor, not the machine's
     can_fork: Callable[[], bool] = lambda: True  # whether there may be one more process
@@ -103,6 +104,9 @@ class Context:
     node_tools: Callable[[], Mapping[str, Tool]] = dict  # more commands after a chroot into the node's files
     profiles: dict[str, Profile] = field(default_factory=dict)  # of AppArmor, which the machine's kernel has
     memory: ProgramMemory = field(default_factory=ProgramMemory)
+
+    def __post_init__(self) -> None:
+        self.files.clock = self.wall_ns
 
 
 class Io(NamedTuple):

@@ -6,8 +6,8 @@ import re
 from typing import TYPE_CHECKING
 
 from orrery.kernel import MILLISECOND
-from orrery.userland.files.container import DENIED
 from orrery.userland.files.file_servers import IO_ERROR, files_answer
+from orrery.userland.files.interface import DENIED
 from orrery.userland.shell.builtins import BUILTINS, PROGRAMS
 from orrery.userland.shell.context import Io
 from orrery.userland.shell.flow import AssumedToWork, NotFound

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from orrery.userland.files.container import MAX_FILE
+from orrery.userland.files.folders import MAX_FILE
 
 if TYPE_CHECKING:
     from orrery.node.containerd.machine import Running

@@ -6,9 +6,9 @@ import re
 from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
-from orrery.userland.files.container import MISSING
 from orrery.userland.files.folders import Folder
 from orrery.userland.files.identity import FilePermissions
+from orrery.userland.files.interface import MISSING
 from orrery.userland.shell.context import Io
 from orrery.userland.tools.system.machine import mounts
 from orrery.userland.tools.tool import Tool, paths_of

@@ -12,9 +12,9 @@ from typing import TYPE_CHECKING
 from orrery.kernel import SECOND
 from orrery.machinery.encoding.byte_text import bytes_of, text_of
 from orrery.machinery.portable import gzipped
-from orrery.userland.files.container import MAX_FILE, MISSING
-from orrery.userland.files.folders import normal, zeros
+from orrery.userland.files.folders import MAX_FILE, normal, zeros
 from orrery.userland.files.identity import shown_mode
+from orrery.userland.files.interface import MISSING
 from orrery.userland.files.users import group_name, user_name
 from orrery.userland.shell.context import Io
 from orrery.userland.system.kernel import CGROUPS

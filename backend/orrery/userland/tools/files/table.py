@@ -7,8 +7,9 @@ import re
 from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
-from orrery.userland.files.container import DENIED, MISSING, ContainerFiles
+from orrery.userland.files.container import ContainerFiles
 from orrery.userland.files.identity import READ, shown_mode
+from orrery.userland.files.interface import DENIED, MISSING
 from orrery.userland.files.users import group_name, user_name
 from orrery.userland.shell.builtins import date
 from orrery.userland.shell.context import Io
@@ -72,8 +73,8 @@ async def _rm(shell: Shell, words: list[str], io: Io) -> int:
                 return "Not a directory"
             if files.entries(path, hidden=True):
                 return "Directory not empty"
-        problem = files.refusal(path) if files.exists(path) else "" if forced else MISSING
-        return problem or ("" if files.remove(path) or forced else MISSING)
+        problem = next(filter(None, map(files.remove, files.walk(path, top_first=False))), "")
+        return "" if forced and problem == MISSING else problem
 
     return each(shell, words, io, remove)
 

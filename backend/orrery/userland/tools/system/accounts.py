@@ -6,8 +6,9 @@ import re
 from collections.abc import Callable, Mapping
 from typing import TYPE_CHECKING
 
-from orrery.userland.files.container import MISSING, ContainerFiles
+from orrery.userland.files.container import ContainerFiles
 from orrery.userland.files.identity import FilePermissions
+from orrery.userland.files.interface import MISSING
 from orrery.userland.files.users import account, accounts, group_name, groups, identity, user_name
 from orrery.userland.shell.context import Io
 from orrery.userland.tools.tool import Tool, each, paths_of, prints

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
-from orrery.userland.files.container import INVALID
 from orrery.userland.files.identity import WRITE
+from orrery.userland.files.interface import INVALID
 from orrery.userland.files.users import user_name
 from orrery.userland.shell.context import Io
 from orrery.userland.system.kernel_parameters import accepts

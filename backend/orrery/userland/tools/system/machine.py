@@ -56,7 +56,7 @@ def _device(mounted: MountedFolder) -> str:
 def _df(shell: Shell, words: list[str]) -> str:
     human = any("h" in word for word in words[1:] if word.startswith("-"))
     files = shell.context.files
-    folders = {"/": MountedFolder(not files.is_locked), **files.mounted}
+    folders = files.mounted
     wanted = [files.real(shell.path(path)) for path in paths_of(words)]
     if wanted:
         on = [max((each for each in folders if f"{path}/".startswith(each)), key=len) for path in wanted]
@@ -79,12 +79,12 @@ def _df(shell: Shell, words: list[str]) -> str:
 def mounts(files: ContainerFiles) -> list[tuple[str, str, str, str]]:
     """The mounted file systems: device, folder, kind, options."""
     found = [
-        ("overlay", "/", "overlay", f"{'ro' if files.is_locked else 'rw'},relatime"),
+        ("overlay", "/", "overlay", f"{'rw' if files.mounted['/'].writable else 'ro'},relatime"),
         ("proc", "/proc", "proc", "rw,nosuid,nodev,noexec,relatime"),
     ]
-    if files.has_masks:
+    if files.mounted["/"].has_masks:
         found += _MASKS
-    for folder, mounted in files.mounted.items():
+    for folder, mounted in [*files.mounted.items()][1:]:
         kind = "tmpfs" if mounted.in_memory else "nfs4" if mounted.export else "ext4"
         options = f"{'rw' if mounted.writable else 'ro'},relatime"
         if mounted.page_bytes:

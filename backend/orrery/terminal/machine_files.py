@@ -1,0 +1,249 @@
+"""The files of a host, as the terminal sees them.
+
+They are kept in four places. The home directory is the session's. The host's disk has what its components read and
+write, and binary files. Certificates and the like are computed. All else is in the Node's root folder, which Pods mount
+with hostPath volumes; a host that is no Node keeps it on its disk.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+
+from orrery.cluster import ClusterConfig, pki_files
+from orrery.cluster.kubelet_file import KUBELET_FILE
+from orrery.kernel import DiskFull, Host, LocalizedText, localized
+from orrery.machinery.encoding.byte_text import bytes_of, text_of
+from orrery.node.containerd.host_root import CONFIGURATION, MANIFESTS, root_of
+from orrery.node.containerd.machine import Machine
+from orrery.userland.dns import MACHINE_RESOLV_CONF
+from orrery.userland.files.container import ContainerFiles
+from orrery.userland.files.folders import MAX_ENTRIES, MAX_FILE, Folder, MountedFolder, PartialText, parent_of, zeros
+from orrery.userland.files.identity import CAPABILITIES, FilePermissions, Identity
+from orrery.userland.files.interface import IS_FOLDER, MISSING, NO_SPACE, READ_ONLY
+from orrery.userland.files.layout import FileRules
+
+HOME = "/root"
+MAX_HOME = 2 << 20  # bytes of text in a session's home directory
+MAX_DISK = 256 << 20  # of a host's disk, beyond which tools write nothing more
+MAX_SETTING, MAX_SETTINGS = 512 << 10, 64  # the size of a manifest or kubeconfig, and their number in a directory
+
+_RUNTIME = "/var/lib/containerd/"
+_LAYERS = f"{_RUNTIME}layers"  # stands for the unpacked images
+_FIXED = ("/proc/", "/sys/", "/dev/", _RUNTIME)
+_KUBEADMS = tuple(
+    f"{CONFIGURATION}/{name}.conf" for name in ("admin", "super-admin", "kubelet", "scheduler", "controller-manager")
+)
+_FOLDERS = (MANIFESTS, "/etc/default", "/var/backups")
+_GIVEN = {
+    "/etc/resolv.conf": MACHINE_RESOLV_CONF, "/dev/null": "",
+    "/etc/passwd": "root:x:0:0:root:/root:/bin/bash\nnobody:x:65534:65534:nobody:/nonexistent:/usr/sbin/nologin\n",
+    "/etc/group": "root:x:0:\nnogroup:x:65534:\n",
+}
+
+
+def home_folder(files: Mapping[str, str | None]) -> Folder:
+    folder = Folder(files, FilePermissions())
+    folder.capacity_bytes = MAX_HOME
+    return folder
+
+
+class MachineFiles(ContainerFiles):
+    """``machine``: None if the host is no Node. ``home``: None if nobody is logged in."""
+
+    def __init__(
+        self, config: ClusterConfig, host: Host, machine: Machine | None, home: Folder | None,
+        translated: Callable[[LocalizedText], str] = str,
+    ) -> None:
+        rules = FileRules(Identity(capabilities=frozenset(CAPABILITIES)))
+        super().__init__(None, {"": root_of(machine)} if machine else None, rules=rules)
+        self.host, self._config, self._machine, self._translated = host, config, machine, translated
+        self.clock, self._has_home = host.wall_ns, home is not None
+        self._own = home if home is not None else self._own
+        self.is_full = machine.is_full if machine else lambda size: host.disk.full
+        self._is_control_plane = any(each.name == host.name for each in config.control_planes)
+        folders = config.admission.manifest_folders.values() if self._is_control_plane else ()
+        self._admission = tuple(folder.prefix for folder in folders)
+
+    # -- reading
+
+    def _is_private(self, path: str) -> bool:
+        return self._has_home and path.startswith((f"{HOME}/", "/dev/fd/"))
+
+    def _place(self, path: str) -> tuple[Folder, str]:
+        folder, rest = super()._place(path)
+        is_own = path in self._own or (self._is_private(path) and rest not in folder)
+        return (self._own, path) if is_own else (folder, rest)
+
+    def _computed(self) -> list[str]:
+        layers = [_LAYERS] if self._machine else []
+        return ["/etc/hostname", "/etc/hosts", *_GIVEN, *layers, *pki_files.paths(self._config, self.host)]
+
+    def _text(self, path: str) -> str | None:
+        host = self.host
+        if path not in self._own and (data := host.disk.read(path)) is not None:
+            return text_of(data)
+        if path == "/etc/hosts":
+            names = host.kernel.network.names()
+            lines = [f"{each.ip}\t{' '.join(names[each.name])}\n" for each in host.kernel.hosts.values()]
+            return "127.0.0.1\tlocalhost\n" + "".join(lines)
+        if path == _LAYERS and self._machine:
+            return zeros(self._machine.image_bytes)
+        if (text := super()._text(path)) is not None:
+            return text
+        given = {**_GIVEN, "/etc/hostname": f"{host.name}\n"}
+        return given[path] if path in given else pki_files.text(self._config, host, path)
+
+    def _is_on_disk(self, path: str) -> bool:
+        return path not in self._own and self.host.disk.exists(path)
+
+    def _size(self, path: str) -> int | None:
+        path = self.real(path)
+        return self.host.disk.size_bytes(path) if self._is_on_disk(path) else super()._size(path)
+
+    def content(self, path: str) -> bytes | None:
+        """Like `read`, as bytes."""
+        if self._is_on_disk(path := self.real(path)):
+            return self.host.disk.read(path)
+        return None if (text := self.read(path)) is None else bytes_of(text)
+
+    def why_not(self, path: str) -> str:
+        """For a missing file, it adds on which other hosts there is one."""
+        path = self.real(path)
+        hosts = [host.name for host in self.host.kernel.hosts.values() if host.disk.exists(path)]
+        if not hosts or self.exists(path):
+            return super().why_not(path)
+        return f"{MISSING}\n" + self._translated(localized(
+            "({path} is on {hosts}: ssh {first})", "({path} 파일은 {hosts}에 있습니다: ssh {first})",
+            path=path, hosts=hosts, first=hosts[0],
+        ))
+
+    def changed_ns(self, path: str) -> int:
+        host, path = self.host, self.real(path)
+        written_ns = host.wall_ns() - host.kernel.now_ns + host.disk.changed_ns(path) if self._is_on_disk(path) else 0
+        return super().changed_ns(path) or written_ns
+
+    def access(self, path: str) -> FilePermissions:
+        folder, rest = self._place(path := self.real(path))
+        is_secret = rest not in folder.access and (self._is_on_disk(path) or path.endswith(".key"))
+        return FilePermissions(mode=0o600) if is_secret else super().access(path)
+
+    def target(self, path: str) -> str | None:
+        return self._text(path) if path.startswith("/proc/self/ns/") else super().target(path)
+
+    def _below(self, path: str) -> list[str]:
+        """The paths in a folder that are on the disk or computed, without the folder's."""
+        begin = f"{path.rstrip('/')}/"
+        names = (*self.host.disk.list(begin), *self._computed(), *self._admission, *(f"{each}/" for each in _FOLDERS))
+        return [name[len(begin):] for name in names if name.startswith(begin)]
+
+    def is_folder(self, path: str) -> bool:
+        return super().is_folder(path) or bool(self._below(self.real(path)))
+
+    def takes_files(self, path: str) -> bool:
+        return self.is_folder(path) or path == "/dev/fd"
+
+    def entries(self, path: str, *, hidden: bool = False) -> list[str]:
+        more = {name.partition("/")[0] for name in self._below(self.real(path))}
+        return sorted({*super().entries(path), *more} - {""})
+
+    @property
+    def mounted(self) -> dict[str, MountedFolder]:
+        return {"/": MountedFolder(writable=True)}
+
+    # -- writing
+
+    def _is_fixed(self, path: str) -> bool:
+        """Whether the simulation would not notice a change of this file, or could not bear one."""
+        if parent_of(path) == MANIFESTS:
+            return self._is_control_plane and path.rpartition("/")[2].removesuffix(".yaml") in self.host.processes
+        if path.startswith("/var/lib/kubelet/") and path != KUBELET_FILE and self._is_on_disk(path):
+            return True
+        is_given = path in self._computed() and path not in ("/etc/passwd", "/etc/group")
+        return is_given or path in _KUBEADMS or (path.startswith(_FIXED) and not self._is_private(path))
+
+    def _is_setting(self, path: str) -> bool:
+        return path.startswith((f"{CONFIGURATION}/", *self._admission)) or path == KUBELET_FILE
+
+    def _belongs_on_disk(self, path: str, text: str) -> bool:
+        if self._is_on_disk(path) or self._is_setting(path) or path.startswith("/var/lib/etcd/"):
+            return True
+        is_binary = bool("\0" in text and text.strip("\0")) or bytes_of(text) != text.encode()
+        has_no_folder = self._machine is None and not self._is_private(path)
+        return not isinstance(text, PartialText) and (is_binary or has_no_folder or len(text) > MAX_FILE)
+
+    def write(self, path: str, text: str, *, append: bool = False) -> str:
+        path = self.real(path)
+        if path == "/dev/null":
+            return ""
+        if not self._is_fixed(path) and not self._belongs_on_disk(path, text):
+            if append and path in _GIVEN and super()._text(path) is None:
+                text = _GIVEN[path] + text
+            return super().write(path, text, append=append)
+        if isinstance(text, PartialText) or (append and self.size(path) > 4 * MAX_FILE):
+            return NO_SPACE
+        if append and self._is_fixed(path):
+            return READ_ONLY
+        before = self.content(path) if append and self.exists(path) else b""
+        return self.why_not(path) if before is None else self.store(path, before + bytes_of(text), on_disk=True)
+
+    def _refuses(self, path: str, data: bytes) -> str:
+        """Why the disk does not take a file. One that is fixed can only be put back."""
+        disk, parent = self.host.disk, parent_of(path)
+        if self.is_folder(path) or not self.takes_files(parent):
+            return IS_FOLDER if self.is_folder(path) else MISSING
+        is_certificate = path.endswith(".crt") and data.startswith(b"-----BEGIN CERTIFICATE")
+        if self._is_fixed(path) and not is_certificate and (
+            not data or path.startswith(_FIXED) or self.content(path) not in (None, data)
+        ):
+            return READ_ONLY
+        is_setting = self._is_setting(path)
+        count, most = (len(disk.list(f"{parent}/")), MAX_SETTINGS) if is_setting else (len(disk.list()), MAX_ENTRIES)
+        if (count >= most and not disk.exists(path)) or (is_setting and len(data) > MAX_SETTING):
+            return NO_SPACE
+        return NO_SPACE if disk.used_bytes + len(data) > MAX_DISK else self.refusal(path)
+
+    def store(self, path: str, data: bytes, *, on_disk: bool = False) -> str:
+        """Like `write`, for bytes."""
+        if not on_disk and len(data) <= MAX_FILE:
+            return self.write(path, text_of(data))
+        if problem := self._refuses(path, data):
+            return problem
+        folder, rest = self._place(path)
+        if not self.exists(path):
+            self._adopt(folder, rest, parent_of(path), 0o644)
+        elif self._is_fixed(path) and self.content(path) == data:
+            return ""
+        try:
+            self.host.disk.install(path, data)
+        except DiskFull:
+            return NO_SPACE
+        folder.changed_ns.pop(rest, None)
+        if folder is self._own:
+            folder.pop(path, None)
+        return ""
+
+    def copy(self, path: str, target: str) -> str:
+        if not self._is_on_disk(self.real(path)):
+            return super().copy(path, target)
+        return self.store(self.real(target), self.content(path) or b"")
+
+    def _stays(self, path: str) -> str:
+        is_fixed = path.startswith(_FIXED) or (path in self._computed() and not self._is_on_disk(path))
+        return super()._stays(path) or (READ_ONLY if is_fixed and not self._is_private(path) else "")
+
+    def _forget(self, path: str) -> None:
+        if self._is_on_disk(path):
+            self.host.disk.delete(path)
+        super()._forget(path)
+
+    def _move(self, path: str, target: str) -> str:
+        """A file of the disk stays there, where it outlives the session."""
+        if not self._is_on_disk(path):
+            is_plain = not self._is_fixed(target) and not self._belongs_on_disk(target, self._text(path) or "")
+            return super()._move(path, target) if is_plain else self.copy(path, target) or self.remove(path)
+        if problem := self._refuses(target, self.content(path) or b""):
+            return problem
+        self._own.pop(target, None)
+        self.host.disk.rename(path, target)
+        self._forget(path)
+        return ""
