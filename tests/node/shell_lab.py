@@ -10,6 +10,7 @@ from orrery.userland.image import parse_reference, profile_of
 from orrery.userland.shell.context import Context, Io, VisibleProcess
 from orrery.userland.shell.inputs import LineInput
 from orrery.userland.shell.interpreter import Shell
+from orrery.userland.tools.table import TOOLBOX
 
 
 class ShellLab:
@@ -26,7 +27,7 @@ class ShellLab:
             raise AssertionError(f"{name} was not expected")
 
         self.context = Context(
-            self.kernel, "web", "10.244.1.2", self.files, profile, self.host.wall_ns, ask,
+            self.kernel, "web", "10.244.1.2", self.files, profile, self.host.wall_ns, ask, tools=TOOLBOX,
             processes=lambda: [VisibleProcess(1, 0, 0, " ".join(self.context.argv))], **context,
         )
 

@@ -7,111 +7,26 @@ from hypothesis import given
 from hypothesis import strategies as st
 from terminal_client import fresh
 
-from orrery.terminal import grammar
-from orrery.terminal.grammar import NeedsScript, Refused, Unfinished, parse, split_words, substitute
+from orrery.terminal.completion import split_words
 from orrery.userland.options import UsageError, read
+from orrery.userland.shell.conversation import is_complete, is_valid
 from orrery.userland.tools.text.patterns import compile_pattern
 
 
-def words(text: str) -> list[list[str]]:
-    """The words of each command in the only pipeline, without their quotes."""
-    (pipeline,) = parse(text)
-    return [["".join(piece.text for piece in word) for word in command.words] for command in pipeline.commands]
-
-
-@pytest.mark.parametrize(
-    ("text", "expected"),
-    [
-        ("kubectl get nodes -o wide", [["kubectl", "get", "nodes", "-o", "wide"]]),
-        ("kubectl get --raw='/healthz'", [["kubectl", "get", "--raw=/healthz"]]),
-        ('tail -f /var/log/audit.log | grep "Pod"', [["tail", "-f", "/var/log/audit.log"], ["grep", "Pod"]]),
-        ("echo a\\ b 'c d'e", [["echo", "a b", "c de"]]),
-        ("echo 'it''s' \"a\\\"b\"", [["echo", "its", 'a"b']]),
-        ("a|b|c", [["a"], ["b"], ["c"]]),
-        ("echo x # the rest is a comment", [["echo", "x"]]),
-        ("etcdctl \\\n --cacert=x \\\n endpoint health", [["etcdctl", "--cacert=x", "endpoint", "health"]]),
-        ("echo a#b", [["echo", "a#b"]]),
-    ],
-)
-def test_a_pipeline_is_split_into_commands_and_words(text: str, expected: list[list[str]]) -> None:
-    assert words(text) == expected
-
-
-def test_lists_are_pipelines_with_their_operators() -> None:
-    assert [(p.joint, len(p.commands)) for p in parse("a && b | c || d; e")] == [
-        (";", 1), ("&&", 2), ("||", 1), (";", 1)
-    ]
-
-
-def test_redirections_belong_to_their_command() -> None:
-    (pipeline,) = parse("sort < in.txt 2>&1 >> out.txt | wc 2> /dev/null")
-    first, second = pipeline.commands
-    assert [(r.operator, "".join(p.text for p in r.target)) for r in first.redirections] == [
-        ("<", "in.txt"), ("2>&1", ""), (">>", "out.txt")
-    ]
-    assert [r.operator for r in second.redirections] == ["2>"]
-
-
-def test_a_here_document_ends_at_its_delimiter() -> None:
-    with pytest.raises(Unfinished):
-        parse("cat > web.yaml <<EOF\nkind: Pod\n")
-    first, second = parse("cat > web.yaml <<EOF\nkind: Pod\n  a: $X\nEOF\necho done")
-    here = first.commands[0].redirections[1]
-    assert (here.text, here.expand) == ("kind: Pod\n  a: $X\n", True)
-    assert len(second.commands) == 1
-    assert not parse("cat <<'EOF'\n$X\nEOF")[0].commands[0].redirections[0].expand
-
-
-@pytest.mark.parametrize("text", ["echo 'a", 'echo "a', "a |", "a &&", "a \\"])
+@pytest.mark.parametrize("text", ["echo 'a", 'echo "a', "a |", "a &&", "a \\", "cat <<EOF\nkind: Pod", "echo $(a"])
 def test_an_incomplete_line_continues(text: str) -> None:
-    with pytest.raises(Unfinished):
-        parse(text)
+    assert not is_complete(f"{text}\n")
 
 
-@pytest.mark.parametrize(
-    ("text", "sentence"),
-    [
-        ("a | | b", "unexpected token `|'"),
-        ("| a", "unexpected token `|'"),
-        ("a &", "no background jobs"),
-        ("a > ", "unexpected token"),
-    ],
-)
-def test_wrong_syntax_is_refused_by_name(text: str, sentence: str) -> None:
-    with pytest.raises(Refused, match=sentence.replace("(", r"\(").replace("|", r"\|")):
-        parse(text)
+@pytest.mark.parametrize("text", ["a | | b", "| a", "a > ", "fi"])
+def test_wrong_syntax_is_refused_at_once(text: str) -> None:
+    assert is_complete(f"{text}\n") and not is_valid(f"{text}\n")
 
 
-@pytest.mark.parametrize(
-    "text",
-    [
-        "for x in 1 2; do echo; done", "echo $(date)", 'echo "$(date)"', "echo a`date`", "(a)", "a {1..3}", "! a",
-        "echo ${X:-y}", "cat <<EOF\n$(date)\nEOF", "f() { a; }", "a <<< b", "[[ a == b ]]",
-    ],
-)
-def test_more_than_pipelines_needs_a_script(text: str) -> None:
-    with pytest.raises(NeedsScript):
-        parse(text)
-
-
-@pytest.mark.parametrize(
-    "text", ["echo '$(date) ${X:-y} `x`'", 'echo "\\$(date) \\`x\\`"', "cat <<'EOF'\n$(x)\nEOF", "a ${X}"]
-)
-def test_quoted_text_needs_no_script(text: str) -> None:
-    assert len(parse(text)) == 1
-
-
-@given(st.text(max_size=60))
+@given(st.text("ab1 \n'\"\\$(){}[]<>|&;=#!:-`", max_size=30) | st.text(max_size=60))
 def test_any_input_is_parsed_or_refused(text: str) -> None:
     split_words(text)
-    try:
-        parse(text)
-    except (NeedsScript, Refused, Unfinished):
-        pass
-
-
-def test_variables_are_expanded_unless_escaped() -> None:
-    assert substitute("$A-${B}-$C-\0A", {"A": "1", "B": "2"}) == "1-2--$A"
+    assert is_complete(text) or not is_valid(text) or "<<" in text or "\\\n" in text
 
 
 def test_completion_finds_the_word_that_is_being_typed() -> None:
@@ -149,7 +64,6 @@ def test_basic_and_extended_patterns_differ_as_in_grep() -> None:
 
     assert finds("a\\|b", "b", extended=False) and not finds("a|b", "b", extended=False)
     assert finds("a|b", "b", extended=True) and finds("^[[:digit:]]*x", "12x", extended=False)
-    assert grammar.parse("grep 'a\\|b'")
 
 
 def test_a_backslash_joins_two_lines_except_in_single_quotes_and_quoted_documents() -> None:
@@ -161,4 +75,3 @@ def test_a_backslash_joins_two_lines_except_in_single_quotes_and_quoted_document
     }
     for line, expected in printed.items():
         assert terminal.run(line) == expected, line
-        assert terminal.run(f"x=$(true); {line}") == expected, line  # the interpreter of scripts reads this one

@@ -99,7 +99,8 @@ def test_variables_and_the_directory_outlive_the_line(terminal: TerminalClient) 
 
 def test_syntax_errors_and_unknown_commands_are_reported(terminal: TerminalClient) -> None:
     assert "syntax error" in terminal.run("for i in 1 2; done")
-    assert terminal.run("for i in 1; do frobnicate; done; echo $?") == "-sh: frobnicate: not found\n127\n"
+    printed = terminal.run("for i in 1; do frobnicate; done; echo $?")
+    assert printed.startswith("-bash: frobnicate: command not found") and printed.endswith("help)\n127\n")
 
 
 def test_a_killed_command_in_a_loop_is_reported() -> None:

@@ -90,10 +90,14 @@ def test_lines_typed_while_a_command_runs_are_executed_afterwards(terminal: Term
     assert terminal.printed.endswith("echo later\nlater\n") and terminal.kind == "ready"
 
 
-def test_ssh_opens_another_host_and_exit_returns_to_the_client(terminal: TerminalClient) -> None:
+def test_ssh_opens_another_host_and_exit_returns_to_where_it_was_typed(terminal: TerminalClient) -> None:
     terminal.run("ssh worker-1")
     assert terminal.prompt == "root@worker-1:~# "
     assert terminal.run("ssh cp-2 hostname; hostname") == "cp-2\nworker-1\n"
+    assert terminal.run("ssh cp-2\nsudo -i\nexit\nhostname\nexit") == "exit\ncp-2\nlogout\nConnection to cp-2 closed.\n"
+    assert terminal.prompt == "root@worker-1:~# "
+    terminal.run("exit")
+    assert terminal.prompt == "root@cp-1:~# "
     terminal.run("exit")
     assert terminal.prompt == "root@client:~# "
     assert "Could not resolve hostname moon" in terminal.run("ssh moon")

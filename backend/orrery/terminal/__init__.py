@@ -4,10 +4,8 @@ A typed line is an input of the run, like every other action. Commands are corou
 the simulated network and virtual time. Their output goes to the page.
 
 terminal    all sessions of a run, behind the kernel's inbox
-session     one session: its prompt, the line that runs, pipes and redirections
-launching   starts a command as a task of its process
-scripts     loops, conditions, `$(…)` and more programs, in the containers' interpreter
-grammar     from text to pipelines; `expand` from words to arguments
+session     one session: its prompt, the typed lines, and its shell, which is that of `orrery.userland`
+surroundings  what that shell finds on a host; it starts programs as tasks of their process
 command     the arguments, input and output of a command; `context` the session that the shell's own commands use
 commands    every command by its name
 tools       the commands of a host: journalctl, tcpdump, tail, grep, ls …

@@ -1,4 +1,5 @@
-"""Every command by its name. To add one, write a coroutine in `tools` and add it here.
+"""Every command by its name. To add one, write a coroutine in `tools` and add it here. Those without one are the
+shell's, or tools of userland: they are here for `help` and completion.
 
 `etcdctl` is imported when it is used, because it loads etcd's protobuf messages.
 """
@@ -8,14 +9,14 @@ from __future__ import annotations
 from dataclasses import replace
 
 from orrery.cluster import pki_files
-from orrery.kernel import localized
+from orrery.kernel import LocalizedText, localized
 from orrery.machinery.workloads.runtimes import unit_of
 from orrery.terminal import kubectl, static_pod_names
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import ShellState, Tool
 from orrery.terminal.host_files import HostFiles
 from orrery.terminal.journal import DESCRIPTIONS
-from orrery.terminal.scripts import SHELL_COMMANDS, TEXT_COMMANDS, shared
+from orrery.terminal.kubectl.config import PATH as KUBECONFIG
 from orrery.terminal.tools import (
     builtins,
     cloud,
@@ -141,12 +142,35 @@ async def _kubectl(shell: ShellState, invocation: Invocation) -> int:
         )
 
     arguments = static_pod_names.replaced(shell.services.config, invocation.arguments, print_note)
+    if (path := shell.variables.get("KUBECONFIG")) and shell.files.resolve(path) != KUBECONFIG:
+        arguments = (f"--kubeconfig={path}", *arguments)
     return await kubectl.kubectl(replace(invocation, arguments=arguments))
 
 
 async def _kubectl_words(shell: ShellState, invocation: Invocation, words: list[str]) -> list[str]:
     return await kubectl.complete(invocation, words)
 
+
+_SUMMARIES: dict[str, LocalizedText] = {
+    "awk": localized("prints columns: awk '{print $1}'", "열 출력: awk '{print $1}'"),
+    "cut": localized("cuts out columns: cut -d: -f1", "열 잘라 내기: cut -d: -f1"),
+    "sed": localized("replaces text: sed 's/a/b/'", "텍스트 바꾸기: sed 's/a/b/'"),
+    "tr": localized("replaces or deletes characters", "문자 바꾸기, 삭제"),
+    "jq": localized("filters JSON: jq .spec", "JSON 필터링: jq .spec"),
+    "base64": localized("encodes; base64 -d decodes", "인코딩, 디코딩: base64 -d"),
+    "diff": localized("compares two files", "두 파일 비교"),
+    "find": localized("finds files: find . -name '*.yaml'", "파일 찾기: find . -name '*.yaml'"),
+    "sha256sum": localized("prints a checksum", "체크섬 출력"),
+    "xargs": localized("passes lines as arguments to a command", "줄을 명령의 인수로 전달"),
+}
+_SHELL_SUMMARIES: dict[str, LocalizedText] = {
+    "seq": localized("prints numbers: seq 1 5", "숫자 출력: seq 1 5"),
+    "printf": localized("prints formatted text", "형식에 맞춰 출력"),
+    "test": localized("checks a file or compares texts", "파일 검사, 텍스트 비교"),
+    "timeout": localized("ends a command after a time: timeout 5 CMD", "시간이 지나면 명령 종료: timeout 5 명령"),
+    "watch": localized("repeats a command: watch -n 1 kubectl get pods", "명령 반복: watch -n 1 kubectl get pods"),
+    "bash": localized("runs a script: bash FILE, bash -c '…'", "스크립트 실행: bash 파일, bash -c '…'"),
+}
 
 COMMANDS: dict[str, Tool] = {
     "kubectl": Tool(
@@ -225,7 +249,7 @@ COMMANDS: dict[str, Tool] = {
         on_client=True,
     ),
     "ssh": Tool(
-        network.ssh,
+        None,
         localized(
             "logs in to another host: ssh worker-1 (exit to return)",
             "다른 호스트에 접속: ssh worker-1 (돌아오기: exit)",
@@ -348,19 +372,19 @@ COMMANDS: dict[str, Tool] = {
     "ss": Tool(machine.ss, localized("shows sockets: ss -ltn", "소켓 보기: ss -ltn"), "host"),
     "ip": Tool(interfaces.ip, localized("shows network addresses: ip addr", "네트워크 주소 보기: ip addr"), "host"),
     "ps": Tool(machine.ps, localized("shows the processes on this host", "이 호스트의 프로세스 보기"), "host"),
-    "df": Tool(shared("df"), localized("shows disk usage", "디스크 사용량 보기"), "host"),
+    "df": Tool(None, localized("shows disk usage", "디스크 사용량 보기"), "host"),
     "hostname": Tool(machine.hostname, localized("shows the name of this host", "이 호스트의 이름 보기"), "host"),
     "date": Tool(machine.date, localized("shows the time on this host", "이 호스트의 시각 보기"), "host"),
     "uptime": Tool(machine.uptime, localized("shows how long this host has been up", "부팅 후 지난 시간 보기"), "host"),
     "uname": Tool(machine.uname, localized("shows the operating system", "운영 체제 정보 보기"), "host"),
     "whoami": Tool(machine.whoami, localized("shows the current user", "현재 사용자 보기"), "host"),
     "ls": Tool(
-        shared("ls"),
+        None,
         localized("lists files: ls -l /var/lib/etcd", "파일 목록 보기: ls -l /var/lib/etcd"),
         "files",
     ),
-    "cd": Tool(shared("cd"), localized("changes the directory", "디렉터리 이동"), "files"),
-    "pwd": Tool(shared("pwd"), localized("shows the current directory", "현재 디렉터리 보기"), "files"),
+    "cd": Tool(None, localized("changes the directory", "디렉터리 이동"), "files"),
+    "pwd": Tool(None, localized("shows the current directory", "현재 디렉터리 보기"), "files"),
     "cat": Tool(
         text.cat,
         localized(
@@ -374,7 +398,7 @@ COMMANDS: dict[str, Tool] = {
         localized("shows the end of a file; tail -f keeps following it", "파일의 끝부분 보기, 계속 보기: tail -f"),
         "files",
     ),
-    "head": Tool(shared("head"), localized("shows the beginning of a file", "파일의 앞부분 보기"), "files"),
+    "head": Tool(None, localized("shows the beginning of a file", "파일의 앞부분 보기"), "files"),
     "grep": Tool(
         text.grep,
         localized("finds matching lines: -i -v -c -E -n -o", "일치하는 줄 찾기: -i -v -c -E -n -o"),
@@ -392,29 +416,29 @@ COMMANDS: dict[str, Tool] = {
     "wc": Tool(text.wc, localized("counts lines, words, bytes", "줄, 단어, 바이트 수 세기"), "files"),
     "sort": Tool(text.sort, localized("sorts lines", "줄 정렬"), "files"),
     "uniq": Tool(text.uniq, localized("merges repeated lines", "연속된 같은 줄을 하나로 합치기"), "files"),
-    **TEXT_COMMANDS,
+    **{name: Tool(None, summary, "files") for name, summary in _SUMMARIES.items()},
     "tee": Tool(text.tee, localized("also writes the output to a file", "출력을 파일에도 저장"), "files"),
-    "chmod": Tool(shared("chmod"), localized("changes the permissions of a file", "파일 권한 바꾸기"), "files"),
-    "mkdir": Tool(shared("mkdir"), localized("makes a directory", "디렉터리 만들기"), "files"),
-    "touch": Tool(shared("touch"), localized("creates an empty file", "빈 파일 만들기"), "files"),
-    "rm": Tool(shared("rm"), localized("deletes files: rm -r DIRECTORY", "파일 삭제: rm -r 디렉터리"), "files"),
-    "mv": Tool(shared("mv"), localized("moves files", "파일 이동"), "files"),
-    "cp": Tool(shared("cp"), localized("copies files", "파일 복사"), "files"),
+    "chmod": Tool(None, localized("changes the permissions of a file", "파일 권한 바꾸기"), "files"),
+    "mkdir": Tool(None, localized("makes a directory", "디렉터리 만들기"), "files"),
+    "touch": Tool(None, localized("creates an empty file", "빈 파일 만들기"), "files"),
+    "rm": Tool(None, localized("deletes files: rm -r DIRECTORY", "파일 삭제: rm -r 디렉터리"), "files"),
+    "mv": Tool(None, localized("moves files", "파일 이동"), "files"),
+    "cp": Tool(None, localized("copies files", "파일 복사"), "files"),
     "scp": Tool(
         copying.scp,
         localized("copies a file to another host: scp a.db cp-2:/tmp/", "다른 호스트로 파일 복사: scp a.db cp-2:/tmp/"),
         "files",
     ),
-    "echo": Tool(builtins.echo, localized("prints text", "텍스트 출력"), "shell"),
-    "export": Tool(builtins.export, localized("sets an environment variable", "환경 변수 설정"), "shell"),
-    "alias": Tool(builtins.alias, localized("renames a command: alias k=kubectl", "별칭: alias k=kubectl"), "shell"),
-    "env": Tool(builtins.env, localized("shows the environment variables", "환경 변수 보기"), "shell"),
-    "sleep": Tool(builtins.sleep_, localized("waits in virtual time", "가상 시간으로 대기"), "shell"),
-    **SHELL_COMMANDS,
+    "echo": Tool(None, localized("prints text", "텍스트 출력"), "shell"),
+    "export": Tool(None, localized("sets an environment variable", "환경 변수 설정"), "shell"),
+    "alias": Tool(None, localized("renames a command: alias k=kubectl", "별칭: alias k=kubectl"), "shell"),
+    "env": Tool(None, localized("shows the environment variables", "환경 변수 보기"), "shell"),
+    "sleep": Tool(None, localized("waits in virtual time", "가상 시간으로 대기"), "shell"),
+    **{name: Tool(None, summary, "shell") for name, summary in _SHELL_SUMMARIES.items()},
     "history": Tool(builtins.history, localized("shows the command history", "명령 기록 보기"), "shell"),
-    "clear": Tool(builtins.clear, localized("clears the screen", "화면 지우기"), "shell"),
-    "exit": Tool(builtins.exit_, localized("returns to the client", "클라이언트로 돌아가기"), "shell"),
-    "true": Tool(builtins.true, localized("always succeeds", "항상 성공"), "shell"),
-    "false": Tool(builtins.false, localized("always fails", "항상 실패"), "shell"),
+    "clear": Tool(None, localized("clears the screen", "화면 지우기"), "shell"),
+    "exit": Tool(None, localized("returns from ssh", "ssh에서 돌아오기"), "shell"),
+    "true": Tool(None, localized("always succeeds", "항상 성공"), "shell"),
+    "false": Tool(None, localized("always fails", "항상 실패"), "shell"),
     "help": Tool(builtins.help_, localized("shows this list", "이 목록 보기"), "shell"),
 }

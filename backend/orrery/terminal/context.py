@@ -7,12 +7,11 @@ from dataclasses import dataclass, field
 from typing import Literal
 
 from orrery.cluster import ClusterConfig
-from orrery.kernel import Host, Kernel, LocalizedText, Process, in_korean, localized
+from orrery.kernel import Host, Kernel, LocalizedText, Process, in_korean
 from orrery.node import PodNetwork
 from orrery.terminal.command import Invocation
 from orrery.terminal.files import SessionFiles
 from orrery.terminal.journal import HostJournals
-from orrery.userland.system.memory import MAX_HELD, OutOfMemory, size_of_words
 
 Language = Literal["ko", "en"]
 
@@ -36,39 +35,19 @@ class TerminalServices:
 
 @dataclass(slots=True)
 class ShellState:
-    """The state of a session that commands can read and change."""
+    """The state of a session that commands can read. `variables`: the exported ones."""
 
     services: TerminalServices
     files: SessionFiles
     variables: dict[str, str]
     history: list[str]
     language: Language = "en"
-    next_host: str | None = None  # where `ssh` and `exit` go after the line
-    clear: Callable[[], object] = lambda: None
+    columns: int = 120
     commands: dict[str, Tool] = field(default_factory=dict)
-    aliases: dict[str, str] = field(default_factory=dict)
-    arrays: dict[str, list[str]] = field(default_factory=dict)
 
     @property
     def host(self) -> Host:
         return self.files.host
-
-    def remember(self, names: dict[str, str], name: str, value: str) -> None:
-        """Sets one of the `variables` or `aliases`. Raises OutOfMemory."""
-        after = names | {name: value}
-        if size_of_words(after) + size_of_words(after.values()) > MAX_HELD // 2:  # scripts need room too
-            raise OutOfMemory
-        names[name] = value
-
-    def out_of_memory(self) -> str:
-        """The line for a command that has grown too much."""
-        return self.translated(localized(
-            "Killed: out of memory. In this terminal a command may hold {size} MiB and nest about 40 calls; look for a "
-            "loop or a recursion without an end.",
-            "Killed: 메모리가 부족합니다. 이 터미널의 명령은 {size} MiB까지 쓰고 호출을 40단계쯤까지 중첩할 수 "
-            "있습니다. 끝나지 않는 반복이나 재귀가 있는지 확인하세요.",
-            size=MAX_HELD >> 20,
-        )) + "\n"
 
     def translated(self, text: LocalizedText) -> str:
         """The text in the page's language."""
@@ -80,7 +59,7 @@ class Tool:
     """A command. `complete` completes a word, given the words between it and the command's name; `ask` does it with a
     request to the cluster. Without both, files are completed. `help` shows `summary` under `group`."""
 
-    run: Callable[[ShellState, Invocation], Awaitable[int]]
+    run: Callable[[ShellState, Invocation], Awaitable[int]] | None  # None: the shell has it
     summary: LocalizedText
     group: Literal["cluster", "host", "files", "shell"]
     complete: Callable[[ShellState, list[str], str], list[str]] | None = None

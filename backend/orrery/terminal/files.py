@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import fnmatch
 import posixpath
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass
@@ -110,13 +109,3 @@ class SessionFiles:
         """The files and directories in a directory, by name."""
         names = self.system.entries(self.resolve(directory))
         return [DirectoryEntry(name, self.is_directory(posixpath.join(directory, name))) for name in names]
-
-    def matching(self, pattern: str) -> list[str]:
-        """The paths that match a pattern with *, ? or […], relative if the pattern is."""
-        head, slash, last = pattern.rpartition("/")
-        if any(letter in head for letter in "*?["):
-            found = [f"{middle}/{last}" for middle in self.matching(head) if self.is_directory(middle)]
-            return [path for each in found for path in self.matching(each)] if "*" in last else found
-        directory = head if head else ("/" if slash else self.directory)
-        names = [entry.name for entry in self.entries(directory) if fnmatch.fnmatchcase(entry.name, last)]
-        return [f"{head}{slash}{name}" for name in names if not name.startswith(".") or last.startswith(".")]

@@ -73,7 +73,7 @@ class Terminal:
     def status(self, session: int) -> int | None:
         """The exit code of the last command; None if the session has ended."""
         found = self._sessions.get(session)
-        return int(found.shell.variables.get("?", "0")) if found is not None else None
+        return found.shell.status if found is not None else None
 
     def interrupt(self, session: int) -> None:
         self._kernel.inbox.take("terminal-interrupt", {"session": session})
@@ -91,9 +91,9 @@ class Terminal:
         found = self._sessions.get(session)
         if found is None:
             return
-        words = words_to_ask(found.shell, text)
+        words = words_to_ask(found.state, text)
         if words is None:
-            answer(complete(found.shell, text))
+            answer(complete(found.state, text))
             return
         self._questions += 1
         begin = len(text) - len(words[-1])
@@ -118,14 +118,14 @@ class Terminal:
         host = str(payload["host"]) or self._config.control_planes[0].name
         find_host(self._kernel, host)
         session = TerminalSession(number, self._services, COMMANDS, host, dict(HOME_FILES))
-        session.set_language("ko" if payload["language"] == "ko" else "en")
+        session.settings.language = "ko" if payload["language"] == "ko" else "en"
         self._sessions[number] = session
 
     def _line(self, payload: Mapping[str, Any]) -> None:
         session = self._sessions.get(payload["session"])
         if session is not None:
-            session.columns = payload["columns"]
-            session.set_language("ko" if payload["language"] == "ko" else "en")
+            session.settings.columns = payload["columns"]
+            session.settings.language = "ko" if payload["language"] == "ko" else "en"
             session.take_line(payload["text"])
 
     def _interrupt(self, payload: Mapping[str, Any]) -> None:

@@ -27,6 +27,7 @@ from orrery.userland.shell.interpreter import Shell
 from orrery.userland.shell.windows import WINDOWS_SHELLS
 from orrery.userland.system.memory import OutOfMemory
 from orrery.userland.tools.system.host_tools import crictl
+from orrery.userland.tools.table import TOOLBOX
 from orrery.userland.tools.tool import Tool, paths_of
 
 if TYPE_CHECKING:
@@ -106,7 +107,7 @@ def context(machine: Machine, running: Running, *, main: bool = False, assumes: 
     interior.files.processes = lambda: [each.pid for each in visible_processes(machine, first)]
     return Context(
         host.kernel, interior.hostname, running.ip, interior.files, interior.image, host.wall_ns, ask,
-        argv=first.behaviour.argv, clients=machine.commands, listen=listen if main else None,
+        tools=TOOLBOX, argv=first.behaviour.argv, clients=machine.commands, listen=listen if main else None,
         become=become if main else None, offer=offer if main else None, on_exec=on_exec,
         signal=signal, hold=hold, spend=lambda cpu_ns: running.meter.work(host.kernel.now_ns, cpu_ns),
         assumes=assumes or not interior.image.described, tasks=running.tasks, ip6=running.ip6,

@@ -7,7 +7,7 @@ from typing import Any
 
 from orrery.etcd.requests import Compare, DeleteRange, Op, Put, Range, Txn, prefix_end
 from orrery.etcd_api import encoding
-from orrery.terminal import grammar
+from orrery.terminal.completion import split_words
 from orrery.terminal.etcdctl.context import BAD_FEATURE, INVALID_INPUT, CommandError, EtcdctlContext, printable
 from orrery.terminal.etcdctl.keys import show_delete, show_put, show_range
 from orrery.terminal.etcdctl.messages import print_header, print_json, supports
@@ -91,7 +91,7 @@ def _lease(flags: list[str]) -> int:
 
 
 def _operation(line: str) -> Op:
-    words, last, _ = grammar.split_words(line)
+    words, last, _ = split_words(line)
     words = [*words, last] if last else words
     flags = [word for word in words if word.startswith("--")]
     verb, *keys = [word for word in words if not word.startswith("--")] or [""]

@@ -1,12 +1,10 @@
-"""The shell's own commands: help, echo, history, clear, exit, export, sleep, true, false."""
+"""The terminal's own commands: help and history."""
 
 from __future__ import annotations
 
-from orrery.kernel import SECOND, localized, sleep
-from orrery.terminal import expand
+from orrery.kernel import localized
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import ShellState
-from orrery.userland.options import UsageError
 
 _TITLES = {
     "cluster": localized("Cluster", "클러스터"),
@@ -33,90 +31,7 @@ async def help_(shell: ShellState, invocation: Invocation) -> int:
     return 0
 
 
-async def echo(shell: ShellState, invocation: Invocation) -> int:
-    words = list(invocation.arguments)
-    end = "\n"
-    while words and words[0] in ("-n", "-e", "-ne", "-en"):
-        flag = words.pop(0)
-        end = "" if "n" in flag else end
-        if "e" in flag:
-            words = [word.replace("\\n", "\n").replace("\\t", "\t") for word in words]
-    invocation.stdout(" ".join(words) + end)
-    return 0
-
-
 async def history(shell: ShellState, invocation: Invocation) -> int:
     for number, line in enumerate(shell.history, 1):
         invocation.stdout(f"{number:5}  {line}\n")
     return 0
-
-
-async def clear(shell: ShellState, invocation: Invocation) -> int:
-    shell.clear()
-    return 0
-
-
-async def exit_(shell: ShellState, invocation: Invocation) -> int:
-    """Returns to the client."""
-    client = shell.services.config.client.name
-    if shell.host.name == client:
-        invocation.stdout(
-            shell.translated(
-                localized(
-                    "you are already on the client. To go to another host: ssh cp-1",
-                    "이미 클라이언트에 있습니다. 다른 호스트로 가려면: ssh cp-1",
-                )
-            )
-            + "\n"
-        )
-    else:
-        invocation.stdout(f"logout\nConnection to {shell.host.name} closed.\n")
-        shell.next_host = client
-    return 0
-
-
-async def export(shell: ShellState, invocation: Invocation) -> int:
-    for word in invocation.arguments:
-        assigned = expand.assignment(word)
-        if assigned is not None:
-            shell.remember(shell.variables, *assigned)
-    if not invocation.arguments:
-        await env(shell, invocation)
-    return 0
-
-
-async def alias(shell: ShellState, invocation: Invocation) -> int:
-    """``alias k=kubectl``. Without arguments: prints them."""
-    for word in invocation.arguments:
-        name, _, text = word.partition("=")
-        shell.remember(shell.aliases, name, text)
-    if not invocation.arguments:
-        invocation.stdout("".join(f"alias {name}='{text}'\n" for name, text in shell.aliases.items()))
-    return 0
-
-
-async def env(shell: ShellState, invocation: Invocation) -> int:
-    for name, value in shell.variables.items():
-        if name.isidentifier():
-            invocation.stdout(f"{name}={value}\n")
-    return 0
-
-
-async def sleep_(shell: ShellState, invocation: Invocation) -> int:
-    text = invocation.arguments[0] if invocation.arguments else ""
-    units = {"s": 1, "m": 60, "h": 3600}
-    number = text.rstrip("smh")
-    try:
-        span_s = float(number) * units.get(text[len(number) :] or "s", 1)
-    except ValueError:
-        raise UsageError(f"invalid time interval ‘{text}’") from None
-    await sleep(round(min(span_s, 86400 * 365) * SECOND))
-    return 0
-
-
-async def true(shell: ShellState, invocation: Invocation) -> int:
-    return 0
-
-
-async def false(shell: ShellState, invocation: Invocation) -> int:
-    return 1

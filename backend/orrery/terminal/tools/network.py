@@ -1,23 +1,18 @@
-"""ping, curl, nslookup, dig, ssh, dropped: over the simulated network, with its faults and delays."""
+"""ping, curl, nslookup, dig, dropped: over the simulated network, with its faults and delays."""
 
 from __future__ import annotations
 
-from dataclasses import replace
 from datetime import UTC, datetime
 
 from orrery.kernel import SECOND, Address, ConnectionRefused, RpcError, Unreachable, localized, sleep
 from orrery.machinery.ip_families import canonical
 from orrery.machinery.portable import float_sum
 from orrery.node import curl as run_curl
-from orrery.node.containerd.host_root import root_of
 from orrery.node.policies import explain
 from orrery.node.proxy.rules import is_in
 from orrery.node.traffic import LOOKUPS
-from orrery.terminal import grammar
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import ShellState
-from orrery.terminal.files import ReadableFiles, SessionFiles
-from orrery.terminal.scripts import UNLISTED
 from orrery.userland.http_client import parse
 from orrery.userland.options import UsageError, read
 from orrery.userland.program import Execution
@@ -153,48 +148,3 @@ def _is_service(shell: ShellState, url: str) -> bool:
         return is_service and services.pods.gateway(ip, shell.host) is None
     except ValueError:
         return False
-
-
-async def ssh(shell: ShellState, invocation: Invocation) -> int:
-    """Switches the session to another host, or runs one command there."""
-    options = read(
-        invocation.arguments,
-        {"login": True, "port": True, "option": True, "tty": False, "verbose": False},
-        {"l": "login", "p": "port", "o": "option", "t": "tty", "v": "verbose"},
-        mixed=False,
-    )
-    if not options.rest:
-        raise UsageError("usage: ssh [user@]destination [command]")
-    name = options.rest[0].rpartition("@")[2]
-    kernel = shell.services.kernel
-    try:
-        host = kernel.network.resolve(name)
-    except Unreachable:
-        invocation.stderr(f"ssh: Could not resolve hostname {name}: Name or service not known\n")
-        return 255
-    try:
-        await invocation.process.connect(Address(host.name, _ECHO_PORT), timeout_ns=5 * SECOND)
-    except ConnectionRefused:
-        pass  # it is there
-    except RpcError:
-        invocation.stderr(f"ssh: connect to host {name} port 22: Connection timed out\n")
-        return 255
-    if (node := shell.services.pods.nodes.get(host.name)) is not None:
-        root_of(node.machine)  # from now on the node has its files, such as /var/log/pods
-    words = options.rest[1:]
-    if not words:
-        shell.next_host = host.name
-        return 0
-    if len(words) == 1 and any(sign in words[0] for sign in ";&|<>$*\n"):
-        words = ["bash", "-c", words[0]]
-    elif len(words) == 1 and " " in words[0]:
-        words, last, _ = grammar.split_words(words[0])
-        words = [*words, last] if last else words
-    tool = shell.commands.get(words[0]) or UNLISTED.get(words[0])
-    if tool is None:
-        invocation.stderr(f"-sh: {words[0]}: command not found\n")
-        return 127
-    there = replace(shell, files=SessionFiles(shell.services.config, host, shell.files.own, shell.services.pods))
-    process = invocation.process if tool.on_client else shell.services.shell_on(host.name)
-    remote = replace(invocation, arguments=tuple(words[1:]), process=process, files=ReadableFiles(there.files))
-    return await tool.run(there, remote)

@@ -236,6 +236,12 @@ async def _export(shell: Shell, arguments: list[str], io: Io) -> int:
     return 0
 
 
+async def _alias(shell: Shell, arguments: list[str], io: Io) -> int:
+    shell.aliases |= dict(each.partition("=")[::2] for each in arguments)
+    io.out("".join(f"alias {name}='{text}'\n" for name, text in shell.aliases.items() if not arguments))
+    return 0
+
+
 async def _local(shell: Shell, arguments: list[str], io: Io) -> int:
     for each in arguments:
         name, equals, value = each.partition("=")
@@ -355,7 +361,7 @@ BUILTINS: Mapping[str, Builtin] = {
     "pwd": _pwd, "export": _export, "readonly": _export, "local": _local, "declare": _local, "unset": _unset,
     "set": _set, "shift": _shift, "read": _read, "trap": _trap, "wait": _wait, "eval": _eval, ".": _source,
     "source": _source, "exec": _exec, "command": _command, "type": _type, "umask": _true, "ulimit": _ulimit,
-    "shopt": _true, "alias": _true, "complete": _true,
+    "shopt": _true, "alias": _alias, "complete": _true,
 }
 
 PROGRAMS = ("echo", "printf", "sleep", "test", "[", "true", "false", "pwd")

@@ -11,14 +11,29 @@ from orrery.userland.files.folders import Folder
 from orrery.userland.files.interface import FileSystem
 from orrery.userland.files.profiles import Profile
 from orrery.userland.image import ImageProfile
-from orrery.userland.shell.inputs import LineInput
+from orrery.userland.shell.inputs import Io as Io
+from orrery.userland.shell.inputs import Write as Write
 from orrery.userland.system.hardware import Hardware
 from orrery.userland.system.memory import ProgramMemory
 
 if TYPE_CHECKING:
-    from orrery.userland.tools.tool import Tool
+    from orrery.userland.shell.interpreter import Shell
 
-Write = Callable[[str], object]
+Tool = Callable[["Shell", list[str], Io], Awaitable[int]]
+
+
+class ShellTools(Protocol):
+    """What the names of commands mean; `lookup.Toolbox` says more."""
+
+    @property
+    def hint(self) -> str: ...
+
+    @property
+    def open_device(self) -> Callable[[Shell, str], Awaitable[str | None]]: ...
+
+    async def run(self, shell: Shell, words: list[str], io: Io, *, last: bool) -> int: ...
+
+    def has(self, shell: Shell, name: str, *, alone: bool = False) -> bool: ...
 
 
 class Ask(Protocol):
@@ -73,6 +88,7 @@ class Context:
     image: ImageProfile
     wall_ns: Callable[[], int]
     ask: Ask
+    tools: ShellTools = field(kw_only=True)
     argv: tuple[str, ...] = ()  # of process 1
     first_io: Callable[[], Io | None] = _nothing  # of process 1, which writes the container's log
     clients: Collection[str] = ()
@@ -107,11 +123,3 @@ class Context:
 
     def __post_init__(self) -> None:
         self.files.clock = self.wall_ns
-
-
-class Io(NamedTuple):
-    """A command's input and outputs."""
-
-    out: Write
-    err: Write
-    stdin: LineInput

@@ -11,6 +11,10 @@ class ShellExit(Exception):
         self.code = code % 256
 
 
+class Abort(ShellExit):
+    """An error that ends a script, but only the line of a shell at which a person types."""
+
+
 class Return(Exception):
     """Raised by the shell's ``return``."""
 

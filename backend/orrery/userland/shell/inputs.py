@@ -1,19 +1,18 @@
-"""What commands read: a fixed text, or what a client of ``kubectl exec -i`` sends while they run."""
+"""What commands read and write: a fixed text, a pipe, or what a client of ``kubectl exec -i`` sends while they run."""
 
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
 from orrery.kernel import Event, Kernel
 from orrery.userland.shell.flow import Closed
-from orrery.userland.system.memory import check_size
+from orrery.userland.system.memory import ITEM, check_size
 
 if TYPE_CHECKING:
     from orrery.userland.shell.terminal import ContainerTerminal
 
-
-MAX_UNREAD = 256 * 1024  # characters in a pipe
+Write = Callable[[str], object]
 
 
 class Interrupted(Exception):
@@ -23,51 +22,70 @@ class Interrupted(Exception):
 class LineInput:
     """An input that several commands read in turn."""
 
-    __slots__ = ("_text",)
-
     terminal: ContainerTerminal | None = None
     is_live = False  # more may come later
 
     def __init__(self, text: str = "") -> None:
-        self._text = text
+        self._text, self._at = text, 0
 
-    async def piece(self) -> str | None:
-        """What there is now; None at the end."""
-        text, self._text = self._text, ""
-        return text or None
+    async def _more(self) -> str | None:
+        """Waits for the next text; None at the end."""
+        return None
+
+    def _check_collected(self, size: int) -> None:
+        check_size(size)
+
+    async def piece(self, end: str = "", most: int = 0) -> str | None:
+        """What there is now, at most up to an ``end`` or so many characters; None at the end."""
+        if self._at >= len(self._text):
+            self._text, self._at = await self._more() or "", 0
+        begin, last = self._at, min(len(self._text), self._at + most) if most else len(self._text)
+        self._at = (self._text.find(end, begin, last) + 1 if end else 0) or last
+        return self._text[begin:self._at] or None
+
+    async def until(self, end: str, most: int = 0) -> str:
+        """The text up to and with the character ``end``, or so many characters."""
+        parts, size = list[str](), 0
+        while (piece := await self.piece(end, most and most - size)) is not None:
+            size += len(piece)
+            self._check_collected(size * bool(parts))
+            parts.append(piece)
+            if piece[-1] == end or size == most:
+                break
+        return "".join(parts)
 
     async def line(self) -> str | None:
         """The next line without its newline; None at the end."""
-        if not self._text:
-            return None
-        line, _, self._text = self._text.partition("\n")
-        return line
+        text = await self.until("\n")
+        return text.removesuffix("\n") if text else None
 
     async def rest(self) -> str:
         """Everything up to the end."""
-        text, self._text = self._text, ""
-        return text
+        return await self.until("")
 
 
 class Pipe(LineInput):
     """What another program writes while this one reads."""
-
-    __slots__ = ("_arrived", "_ended", "_unread")
 
     is_live = True
 
     def __init__(self, kernel: Kernel) -> None:
         super().__init__()
         self._arrived = Event(kernel)
+        self._waiting: list[str] = []
+        self._size = 0  # of what waits
         self._ended = False
         self._unread = False  # nobody reads it any more
 
     def feed(self, text: str) -> None:
-        """Raises Closed if nobody reads it any more, or the reader is far behind."""
-        if self._unread or len(self._text) > MAX_UNREAD:
+        """Raises Closed if nobody reads it any more, and OutOfMemory if the reader is too far behind."""
+        if self._unread:
             raise Closed
-        self._text += text
-        self._arrived.set()
+        self._check_collected(self._size)
+        if text:
+            self._waiting.append(text)
+            self._size += len(text) + ITEM // 4
+            self._arrived.set()
 
     def end(self) -> None:
         """Marks the end of the input."""
@@ -81,51 +99,24 @@ class Pipe(LineInput):
     def _stopped(self) -> bool:
         return self._ended
 
-    def _check_collected(self, size: int) -> None:
-        check_size(size)
-
-    async def piece(self) -> str | None:
-        while not self._text:
+    async def _more(self) -> str | None:
+        while not self._waiting:
             if self._stopped():
                 return None
             self._arrived.clear()
             await self._arrived.wait()
-        return await super().piece()
-
-    async def line(self) -> str | None:
-        text = ""
-        while (piece := await self.piece()) is not None:
-            line, newline, left = piece.partition("\n")
-            text += line
-            self._check_collected(len(text))
-            if newline:
-                self._text = left + self._text
-                return text
-        return text or None
-
-    async def rest(self) -> str:
-        parts, size = [], 0
-        while (piece := await self.piece()) is not None:
-            size += len(piece)
-            self._check_collected(size)
-            parts.append(piece)
-        return "".join(parts)
+        text, self._size = "".join(self._waiting), 0
+        self._waiting.clear()
+        return text
 
 
 class LiveInput(Pipe):
     """What a client sends. `terminal`: a person types it."""
 
-    __slots__ = ("_stops", "on_interrupt", "terminal")
-
     def __init__(self, kernel: Kernel) -> None:
         super().__init__(kernel)
-        self.terminal: ContainerTerminal | None = None
         self.on_interrupt: Callable[[], object] = lambda: None
         self._stops = 0  # how often a person has ended the input of one command, with Ctrl+D
-
-    def feed(self, text: str) -> None:
-        self._text += text
-        self._arrived.set()
 
     def _check_collected(self, size: int) -> None:
         """What a client sends does not grow by itself; a file that is too large is refused when it is written."""
@@ -140,3 +131,27 @@ class LiveInput(Pipe):
             return self._ended
         self._stops -= 1
         return True
+
+
+class TerminalOutput:
+    """The screen of the page's terminal."""
+
+    def __init__(self, write: Write, columns: int) -> None:
+        self._write = write
+        self.columns = columns
+
+    def __call__(self, text: str) -> None:
+        self._write(text)
+
+
+class Io(NamedTuple):
+    """A command's input and outputs."""
+
+    out: Write
+    err: Write
+    stdin: LineInput
+
+    @property
+    def columns(self) -> int:
+        """The width of the page's terminal if ``out`` goes there, and not into a pipe or a file; otherwise 0."""
+        return self.out.columns if isinstance(self.out, TerminalOutput) else 0

@@ -6,19 +6,18 @@ endless loop does not slow down the simulation.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Awaitable, Mapping
 
 from orrery.kernel import MILLISECOND, SECOND, Event, sleep
-from orrery.userland.shell import compound, grammar, lookup, pipes, redirects
+from orrery.userland.shell import compound, grammar, pipes, redirects
 from orrery.userland.shell.builtins import BUILTINS, PROGRAMS
 from orrery.userland.shell.context import Context, Io
-from orrery.userland.shell.conversation import SIGINT_CODE, converse
+from orrery.userland.shell.conversation import SIGINT_CODE
 from orrery.userland.shell.expansion import Expansion
-from orrery.userland.shell.flow import Break, Closed, NotFound, Return, ShellExit
-from orrery.userland.shell.inputs import Interrupted, LineInput, LiveInput
-from orrery.userland.shell.tokens import ShellSyntaxError
+from orrery.userland.shell.flow import Abort, Break, Closed, NotFound, Return, ShellExit
+from orrery.userland.shell.inputs import Interrupted, LineInput
+from orrery.userland.shell.tokens import Lexer, ShellSyntaxError
 from orrery.userland.system.memory import TOO_DEEP, KeptOutput, OutOfMemory, size_of_words
-from orrery.userland.tools.applets import is_dash
 
 _COMMAND_NS = 2 * MILLISECOND
 _LATE_NS = 100 * MILLISECOND  # time is spent in steps of this size
@@ -43,6 +42,7 @@ class Shell:
         self.exported = dict.fromkeys(environment)
         self.arguments: list[str] = []
         self.functions: dict[str, grammar.Redirected] = {}
+        self.aliases: dict[str, str] = {}
         self.traps: dict[str, str] = {}
         self.directory = context.directory
         self.status = 0
@@ -146,14 +146,20 @@ class Shell:
         if duration_ns is None:
             await Event(self.context.kernel).wait()
             return
-        self._busy = max(0.0, self._busy - duration_ns / SECOND * _BUSY)
+        self._busy = min(self._busy, max(0.0, self._busy - duration_ns / SECOND * _BUSY))
         late_ns, self._late_ns = self._late_ns, 0
         await sleep(duration_ns + late_ns)
+
+    def attend(self) -> None:
+        """A person has typed a command. The first ones that it runs take no time."""
+        self._busy = -50
 
     async def tick(self) -> None:
         """Counts an executed command, and what the shell holds. Raises OutOfMemory."""
         self._account()
         self._busy += 1
+        if self._busy <= 0:
+            return
         cost_ns = min(SECOND, _COMMAND_NS << min(10, int(self._busy) // _BUSY))
         self.context.spend(cost_ns)
         self._late_ns += cost_ns
@@ -206,7 +212,7 @@ class Shell:
             if (self.status == 0) == (operator == "&&"):
                 await self._pipeline(pipeline, io, last=last and number == len(chain.rest))
         if self.stops_on_error and self.status and not chain.rest and not chain.first.negated:
-            raise ShellExit(self.status)
+            raise Abort(self.status)
 
     def _spawn(self, chain: grammar.Chain, io: Io) -> None:
         """Runs a background job in a subshell."""
@@ -238,13 +244,16 @@ class Shell:
     def copy(self) -> Shell:
         """A subshell: its changes do not affect this shell."""
         other = Shell(self.context, {}, self.name)
-        other.variables, other.exported = dict(self.variables), dict(self.exported)
-        other.arrays, other.is_dash = {name: [*words] for name, words in self.arrays.items()}, self.is_dash
-        other.arguments, other.functions = list(self.arguments), dict(self.functions)
+        other.inherit(self)
         other.directory, other.status, other._depth = self.directory, self.status, self._depth + 1
         other._busy, other.stops_on_error = self._busy, self.stops_on_error
         other._frames, other.other_size, other.shared_size = self._frames, self.other_size, self.shared_size
         return other
+
+    def inherit(self, other: Shell) -> None:
+        self.variables, self.exported, self.name = dict(other.variables), dict(other.exported), other.name
+        self.arrays, self.is_dash = {name: [*words] for name, words in other.arrays.items()}, other.is_dash
+        self.arguments, self.functions, self.aliases = list(other.arguments), dict(other.functions), dict(other.aliases)
 
     def forked(self) -> Shell:
         """A subshell for another task. Only what it adds counts as its memory."""
@@ -323,6 +332,9 @@ class Shell:
             self.variables |= values
             self.status = expansion.status
             return
+        if words[0] in self.aliases:
+            alias = Lexer(self.aliases[words[0]]).tokens()
+            words[:1] = await expansion.fields(tuple(token.word or () for token in alias))
         before = dict(self.variables)
         self.variables |= values
         self.exported |= dict.fromkeys(values)
@@ -332,7 +344,8 @@ class Shell:
         try:
             self.status = await self.dispatch(words, io, last=last)
         except NotFound:
-            io.err(f"{self.name}: {words[0]}: {'command ' * (self.name == 'bash')}not found\n")
+            what = "command not found" if self.name.endswith("bash") else "not found"
+            io.err(f"{self.name}: {words[0]}: {what}{self.context.tools.hint}\n")
             self.status = 127
         finally:
             for name in values:
@@ -345,7 +358,7 @@ class Shell:
         """Runs a function, built-in command or program by its name. Raises NotFound."""
         self._enter(_CALL_FRAMES)
         try:
-            return await lookup.run(self, words, io, last=last)
+            return await self.context.tools.run(self, words, io, last=last)
         finally:
             self._frames -= _CALL_FRAMES
 
@@ -378,47 +391,11 @@ class Shell:
             self._depth -= 1
         return self.status
 
-    async def nested(self, words: list[str], io: Io) -> int:
-        """``sh -c SCRIPT``, ``sh FILE``, or a script on its input."""
-        other, rest = self.for_program(words), words[1:]
-        other.is_dash = is_dash(self.context.image, words[0].rpartition("/")[2])
-        other._depth = 0 if self._depth == 0 else other._depth
-        while rest and rest[0].startswith(("-", "+")) and rest[0] != "-":
-            flags = rest.pop(0)
-            other.stops_on_error |= "e" in flags and not flags.startswith("--")
-            if flags.endswith("o") and not flags.startswith("--"):
-                rest = rest[1:]
-            if "c" in flags and not flags.startswith("--"):
-                if not rest:
-                    io.err(f"{words[0]}: -c requires an argument\n")
-                    return 2
-                other._execs_last = True
-                return await self._within(other, rest[0], io, tuple(rest[1:]) or (words[0],))
-        if not rest:
-            if isinstance(io.stdin, LiveInput):
-                return await self._conversing(other, io.stdin, io, words[0])
-            return await self._within(other, await io.stdin.rest(), io, (words[0],))
-        text = self.context.files.read(self.path(rest[0]))
-        if text is None:
-            if self.context.assumes:
-                return await self.serve(words)
-            io.err(f"{words[0]}: can't open '{rest[0]}': No such file or directory\n")
-            return 2
-        return await self._within(other, text, io, tuple(rest))
-
-    async def _within(self, other: Shell, script: str, io: Io, arguments: tuple[str, ...]) -> int:
-        """Runs a nested shell, which receives this shell's signals meanwhile."""
+    async def supervise(self, other: Shell, work: Awaitable[int]) -> int:
+        """Waits for a nested shell, which receives this shell's signals meanwhile."""
         self._inner = other
         try:
-            return await other.run(script, io, arguments)
-        finally:
-            self._inner = None
-
-    async def _conversing(self, other: Shell, stdin: LiveInput, io: Io, name: str) -> int:
-        self._inner = other
-        other.name = name
-        try:
-            return await converse(other, stdin, io, name)
+            return await work
         finally:
             self._inner = None
 
@@ -431,7 +408,7 @@ class Shell:
 
     def has(self, name: str, *, alone: bool = False) -> bool:
         """Whether there is a command of this name; ``alone``: one that runs without a shell."""
-        return lookup.has(self, name, alone=alone)
+        return self.context.tools.has(self, name, alone=alone)
 
     def expansion(self, io: Io) -> Expansion:
         return Expansion(self, io)

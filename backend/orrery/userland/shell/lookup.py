@@ -3,19 +3,19 @@
 from __future__ import annotations
 
 import re
-from typing import TYPE_CHECKING
+from collections.abc import Awaitable, Callable, Mapping
+from dataclasses import dataclass
 
 from orrery.kernel import MILLISECOND
 from orrery.userland.files.file_servers import IO_ERROR, files_answer
 from orrery.userland.files.interface import DENIED
+from orrery.userland.image import ImageProfile
 from orrery.userland.shell.builtins import BUILTINS, PROGRAMS
-from orrery.userland.shell.context import Io
+from orrery.userland.shell.context import Io, Tool
+from orrery.userland.shell.conversation import converse
 from orrery.userland.shell.flow import AssumedToWork, NotFound
-from orrery.userland.tools.applets import NOT_SIMULATED, runs_in
-from orrery.userland.tools.common import TOOLS
-
-if TYPE_CHECKING:
-    from orrery.userland.shell.interpreter import Shell
+from orrery.userland.shell.inputs import LiveInput
+from orrery.userland.shell.interpreter import Shell
 
 SHELLS = ("sh", "bash", "ash", "dash")
 
@@ -23,77 +23,122 @@ _PROGRAM = re.compile(r"#!\s*(?:/usr/bin/env\s+)?(?:/\S*/)?([\w.-]+)")  # the fi
 _PATH = ("/usr/local/bin", "/usr/bin", "/bin")
 
 
-async def run(shell: Shell, words: list[str], io: Io, *, last: bool) -> int:
-    """Runs a command. Raises NotFound."""
-    context, name = shell.context, words[0].rpartition("/")[2]
-    if words[0] in shell.functions:
-        return await shell.call(shell.functions[words[0]], words, io)
-    if context.reach is not None and not await files_answer(shell, words):
-        io.err(f"{name}: {IO_ERROR}\n")
-        return 1
-    if name in context.commands:
-        return await context.commands[name](shell, words, io)
-    added = name in context.files.programs
-    name = context.files.programs.get(name, name)
-    if not name:
-        raise NotFound(words[0])
-    if words[0] in BUILTINS or name in PROGRAMS:
-        return await BUILTINS[name](shell, words[1:], io)
-    path = shell.path(words[0])
-    if "/" in words[0] and context.files.exists(path) and not context.files.is_folder(path):  # a script
-        text = context.files.read(path) if context.files.can_run(path) else None
-        if text is None:
-            io.err(f"{shell.name}: {words[0]}: {DENIED}\n")
-            return 126
-        program = _PROGRAM.match(text)
-        if program is not None and program[1] not in SHELLS:
-            return await shell.dispatch([program[1], path, *words[1:]], io, last=last)
-        return await shell.for_program(words).run(text, io, tuple(words))
-    if name in SHELLS and (added or runs_in(context.image, name)):
-        return await shell.nested(words, io)
-    if name in context.clients:
-        if not added and not context.image.has_client(name):
+@dataclass(frozen=True)
+class Toolbox:
+    """``table``: all tools; ``runs_in``: whether an image contains one. ``open_device`` gives what a redirection reads
+    from a device, None for other paths, or raises OSError. ``hint`` follows "not found". ``hand_over`` may take a shell
+    that would read its commands from its input."""
+
+    table: Mapping[str, Tool]
+    runs_in: Callable[[ImageProfile, str], bool]
+    open_device: Callable[[Shell, str], Awaitable[str | None]]
+    hint: str = ""
+    hand_over: Callable[[Shell, Io], bool] = lambda shell, io: False
+
+    async def run(self, shell: Shell, words: list[str], io: Io, *, last: bool) -> int:
+        """Runs a command. Raises NotFound."""
+        context, name = shell.context, words[0].rpartition("/")[2]
+        if words[0] in shell.functions:
+            return await shell.call(shell.functions[words[0]], words, io)
+        if context.reach is not None and not await files_answer(shell, words):
+            io.err(f"{name}: {IO_ERROR}\n")
+            return 1
+        if name in context.commands:
+            return await context.commands[name](shell, words, io)
+        added = name in context.files.programs
+        name = context.files.programs.get(name, name)
+        if not name:
             raise NotFound(words[0])
-        await shell.settle()
-        return await context.ask(name, tuple(words[1:]), io.out, io.err, shell.directory)
-    if name in TOOLS and (added or runs_in(context.image, name)):
-        try:
-            return await TOOLS[name](shell, words, io)
-        except AssumedToWork:
+        if words[0] in BUILTINS or name in PROGRAMS:
+            return await BUILTINS[name](shell, words[1:], io)
+        path = shell.path(words[0])
+        if "/" in words[0] and context.files.exists(path) and not context.files.is_folder(path):  # a script
+            text = context.files.read(path) if context.files.can_run(path) else None
+            if text is None:
+                io.err(f"{shell.name}: {words[0]}: {DENIED}\n")
+                return 126
+            program = _PROGRAM.match(text)
+            if program is not None and program[1] not in SHELLS:
+                return await shell.dispatch([program[1], path, *words[1:]], io, last=last)
+            return await shell.for_program(words).run(text, io, tuple(words))
+        if name in SHELLS and (added or self.runs_in(context.image, name)):
+            return await self._nested(shell, words, io)
+        if name in context.clients:
+            if not added and not context.image.has_client(name):
+                raise NotFound(words[0])
+            await shell.settle()
+            return await context.ask(name, tuple(words[1:]), io.out, io.err, shell.directory)
+        if name in self.table and (added or self.runs_in(context.image, name)):
+            try:
+                return await self.table[name](shell, words, io)
+            except AssumedToWork:
+                return 0
+        if added:
+            io.err(f"{words[0]}: the simulation does not have this command\n")
+            return 1
+        script = next((text for path in _PATH if (text := context.files.read(f"{path}/{words[0]}"))), None)
+        if script is not None:
+            return await shell.for_program(words).run(script, io, tuple(words))
+        if name in context.image.programs or (context.assumes and not _is_removed(shell, words[0])):
+            if last or name in context.image.programs:
+                return await shell.serve(words)
+            await shell.pause(20 * MILLISECOND)
             return 0
-    if added:
-        return await NOT_SIMULATED(shell, words, io)
-    script = next((text for path in _PATH if (text := context.files.read(f"{path}/{words[0]}"))), None)
-    if script is not None:
-        return await shell.for_program(words).run(script, io, tuple(words))
-    if name in context.image.programs or (context.assumes and not _is_removed(shell, words[0])):
-        if last or name in context.image.programs:
-            return await shell.serve(words)
-        await shell.pause(20 * MILLISECOND)
-        return 0
-    raise NotFound(words[0])
+        raise NotFound(words[0])
+
+    def has(self, shell: Shell, name: str, *, alone: bool = False) -> bool:
+        """Whether there is a command of this name; ``alone``: one that runs without a shell."""
+        context, bare = shell.context, name.rpartition("/")[2]
+        if bare in context.files.programs:
+            return bool(context.files.programs[bare])
+        if bare in context.commands:
+            return True
+        if context.image.base != "scratch" and (bare in PROGRAMS or (name in BUILTINS and not alone)):
+            return True
+        if name in shell.functions:
+            return True
+        if "/" in name and context.files.read(shell.path(name)) is not None:
+            return True
+        if any(context.files.read(f"{path}/{name}") for path in _PATH):
+            return True
+        if bare in context.clients:
+            return context.image.has_client(bare)
+        if bare in context.image.programs or (context.assumes and not _is_removed(shell, name)):
+            return True
+        return (bare in self.table or bare in SHELLS) and self.runs_in(context.image, bare)
+
+    async def _nested(self, shell: Shell, words: list[str], io: Io) -> int:
+        """``sh -c SCRIPT``, ``sh FILE``, or a script on its input."""
+        other, rest, name = shell.for_program(words), words[1:], words[0].rpartition("/")[2]
+        other.is_dash = name == "dash" or (name == "sh" and _has_dash(shell.context.image))
+        other._depth = 0 if shell._depth == 0 else other._depth
+        while rest and rest[0].startswith(("-", "+")) and rest[0] != "-":
+            flags = rest.pop(0)
+            other.stops_on_error |= "e" in flags and not flags.startswith("--")
+            if flags.endswith("o") and not flags.startswith("--"):
+                rest = rest[1:]
+            if "c" in flags and not flags.startswith("--"):
+                if not rest:
+                    io.err(f"{words[0]}: -c requires an argument\n")
+                    return 2
+                other._execs_last = True
+                return await shell.supervise(other, other.run(rest[0], io, tuple(rest[1:]) or (words[0],)))
+        if not rest and self.hand_over(other, io):
+            return 0
+        if not rest and isinstance(io.stdin, LiveInput):
+            other.name = words[0]
+            return await shell.supervise(other, converse(other, io.stdin, io, words[0]))
+        text = shell.context.files.read(shell.path(rest[0])) if rest else await io.stdin.rest()
+        if text is None:
+            if shell.context.assumes:
+                return await shell.serve(words)
+            io.err(f"{words[0]}: can't open '{rest[0]}': No such file or directory\n")
+            return 2
+        return await shell.supervise(other, other.run(text, io, tuple(rest) or (words[0],)))
 
 
-def has(shell: Shell, name: str, *, alone: bool = False) -> bool:
-    """Whether there is a command of this name; ``alone``: one that runs without a shell."""
-    context, bare = shell.context, name.rpartition("/")[2]
-    if bare in context.files.programs:
-        return bool(context.files.programs[bare])
-    if bare in context.commands:
-        return True
-    if context.image.base != "scratch" and (bare in PROGRAMS or (name in BUILTINS and not alone)):
-        return True
-    if name in shell.functions:
-        return True
-    if "/" in name and context.files.read(shell.path(name)) is not None:
-        return True
-    if any(context.files.read(f"{path}/{name}") for path in _PATH):
-        return True
-    if bare in context.clients:
-        return context.image.has_client(bare)
-    if bare in context.image.programs or (context.assumes and not _is_removed(shell, name)):
-        return True
-    return (bare in TOOLS or bare in SHELLS) and runs_in(context.image, bare)
+def _has_dash(image: ImageProfile) -> bool:
+    return image.described and image.base == "debian" and image.distribution != "fedora"
 
 
 def _is_removed(shell: Shell, name: str) -> bool:

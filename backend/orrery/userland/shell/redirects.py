@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from typing import TYPE_CHECKING
 
 from orrery.userland.files.file_servers import IO_ERROR
@@ -10,14 +9,9 @@ from orrery.userland.shell import grammar
 from orrery.userland.shell.context import Io, Write
 from orrery.userland.shell.inputs import LineInput
 from orrery.userland.system.memory import MAX_WRITES, TOO_MANY_WRITES, OutOfMemory
-from orrery.userland.tools.applets import runs_in
-from orrery.userland.tools.network.netcat import why_not_connected
-from orrery.userland.tools.tool import RANDOM_DEVICES, random_text
 
 if TYPE_CHECKING:
     from orrery.userland.shell.interpreter import Shell
-
-_SOCKET = re.compile(r"/dev/tcp/([^/]+)/(\d+)")
 
 
 def drop(text: str) -> None:
@@ -35,13 +29,15 @@ async def redirected(shell: Shell, redirect: grammar.Redirect, io: Io, failed: l
     if redirect.mode in (">&", "<&"):
         return _writing(io, redirect, {"1": io.out, "2": io.err, "-": drop}.get(target, io.out)), ""
     path = shell.path(target)
-    if socket := _SOCKET.fullmatch(path):
-        return await _connected(shell, socket, redirect, io)
+    try:
+        if (given := await shell.context.tools.open_device(shell, path)) is not None:
+            return (_reading(io, redirect, given) if redirect.mode[0] == "<" else _writing(io, redirect, drop)), ""
+    except OSError as error:
+        return io, f"{path}: {error}"
     if shell.context.reach is not None and not await shell.context.reach(path):
         return io, f"can't open {target}: {IO_ERROR}"
     if redirect.mode in ("<", "<>"):
-        text = "" if path == "/dev/null" else random_text(shell) if path in RANDOM_DEVICES else \
-            shell.context.files.read(path)
+        text = "" if path == "/dev/null" else shell.context.files.read(path)
         problem = f"can't open {target}: no such file" if text is None else ""
         return _reading(io, redirect, text or ""), problem
     device = _device(path, io, shell.context.first_io() or io)
@@ -72,15 +68,6 @@ def _reading(io: Io, redirect: grammar.Redirect, text: str) -> Io:
 
 def _writing(io: Io, redirect: grammar.Redirect, where: Write) -> Io:
     return io if redirect.channel > 2 else io._replace(err=where) if redirect.channel == 2 else io._replace(out=where)
-
-
-async def _connected(shell: Shell, socket: re.Match[str], redirect: grammar.Redirect, io: Io) -> tuple[Io, str]:
-    """bash's way to check a port. The connection is opened, but carries no data. Other shells do not know it."""
-    if shell.is_dash or not runs_in(shell.context.image, "bash"):
-        return io, f"can't open {socket[0]}: no such file"
-    if problem := await why_not_connected(shell, socket[1], socket[2]):
-        return io, f"{socket[0]}: {problem}"
-    return (_reading(io, redirect, "") if redirect.mode[0] == "<" else _writing(io, redirect, drop)), ""
 
 
 def _device(path: str, io: Io, first: Io) -> Write | None:

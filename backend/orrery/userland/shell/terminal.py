@@ -8,8 +8,7 @@ from __future__ import annotations
 import re
 
 from orrery.machinery.portable import is_printable
-from orrery.userland.shell.context import Write
-from orrery.userland.shell.inputs import LiveInput
+from orrery.userland.shell.inputs import LiveInput, Write
 
 MAX_HISTORY = 100
 MAX_LINE = 4096  # characters, as in Linux

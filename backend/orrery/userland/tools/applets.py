@@ -77,19 +77,9 @@ def runs_in(image: ImageProfile, name: str) -> bool:
     return name not in missing or name in image.tools or not image.described
 
 
-def is_dash(image: ImageProfile, shell: str) -> bool:
-    """Whether a shell of the image is dash: Debian's ``sh``."""
-    return shell == "dash" or (
-        shell == "sh" and image.described and image.base == "debian" and not image.name.endswith("/fedora")
-    )
-
-
 async def _not_simulated(shell: Shell, words: list[str], io: Io) -> int:
     io.err(f"{words[0]}: the simulation does not have this command\n")
     return 1
-
-
-NOT_SIMULATED: Tool = _not_simulated
 
 
 async def _edits(shell: Shell, words: list[str], io: Io) -> int:

@@ -248,11 +248,9 @@ async def _yes(shell: Shell, words: list[str], io: Io) -> int:
     if isinstance(io.out, KeptOutput):
         raise OutOfMemory
     line = f"{' '.join(words[1:]) or 'y'}\n"
-    for _ in range(1000):
-        await shell.handle(len(line))
-        io.out(line)
-    await shell.pause(None)
-    return 0
+    while True:
+        io.out(line * (1 + 4000 // len(line)))
+        await shell.pause(SECOND)
 
 
 async def _usleep(shell: Shell, words: list[str], io: Io) -> int:

@@ -42,7 +42,7 @@ async def _sudo(shell: Shell, words: list[str], io: Io) -> int:
     """Runs another command as the same user: on the machines, that is root."""
     rest = [*dropwhile(lambda word: word.startswith("-"), words[1:])]
     try:
-        return await shell.dispatch(rest, io, last=False) if rest else 0
+        return await shell.dispatch(rest, io, last=False) if rest else await shell.dispatch(["bash"], io, last=False)
     except NotFound:
         io.err(f"sudo: {rest[0]}: command not found\n")
         return 1

@@ -26,6 +26,7 @@ from orrery.userland.shell.inputs import LineInput
 from orrery.userland.shell.interpreter import Shell
 from orrery.userland.system.memory import SMALL
 from orrery.userland.tools.system.host_tools import NODE_IMAGE
+from orrery.userland.tools.table import TOOLBOX
 from orrery.userland.tools.tool import paths_of
 
 _NOT_SUPPORTED = "Not supported"
@@ -90,7 +91,7 @@ class FlexDrivers:
             raise FlexFailed(f"fork/exec {words[0]}: {problem}")
         files.programs["jq"] = "jq"
         context = Context(
-            host.kernel, host.name, host.ip, files, NODE_IMAGE, host.wall_ns, _no_client,
+            host.kernel, host.name, host.ip, files, NODE_IMAGE, host.wall_ns, _no_client, tools=TOOLBOX,
             hardware=self._machine.hardware, commands={"mount": self._mount, "umount": self._umount},
         )
 

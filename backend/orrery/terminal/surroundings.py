@@ -1,0 +1,206 @@
+"""What the shell of a session finds on a host: its files, the tools of userland, and the terminal's own commands.
+
+The shell itself belongs to no host. Each program that it starts is a task of a simulated process, and ends with it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Awaitable, Callable
+from copy import copy
+from dataclasses import dataclass, replace
+from functools import partial
+
+from orrery.kernel import SECOND, Address, Cancelled, ConnectionRefused, Host, Process, RpcError, Task, Unreachable
+from orrery.node.containerd.host_root import root_of
+from orrery.terminal.command import Invocation, Keyboard
+from orrery.terminal.context import InputError, ShellState
+from orrery.terminal.files import HOME, ReadableFiles, SessionFiles
+from orrery.userland.options import ParsedOptions, UsageError
+from orrery.userland.shell.builtins import BUILTINS
+from orrery.userland.shell.context import Context, Io, Write
+from orrery.userland.shell.flow import Abort, Closed
+from orrery.userland.shell.inputs import LineInput
+from orrery.userland.shell.interpreter import KILLED, Shell
+from orrery.userland.shell.lookup import Toolbox
+from orrery.userland.system.memory import OutOfMemory, ProgramMemory
+from orrery.userland.tools.system.host_tools import NODE_IMAGE
+from orrery.userland.tools.table import TOOLBOX
+from orrery.userland.tools.tool import tool
+
+_CLOSED_PORT = 7  # the other host refuses the connection after one round trip
+_INSTALLED = ("jq", "watch", "less", "rev", "nc", "pgrep", "pkill", "pidof", "killall", "xxd", "hexdump", "strings",
+              "lsof", "vi", "vim", "nano")
+_HINT = " (kubectl, etcdctl, journalctl, tcpdump, tail, grep, cat, ls … : help)"
+
+
+class TypedInput(LineInput):
+    """The lines that are typed for the running command."""
+
+    is_live = True
+
+    def __init__(self, keyboard: Keyboard) -> None:
+        super().__init__()
+        self._keyboard = keyboard
+
+    async def _more(self) -> str | None:
+        line = await self._keyboard.next_typed()
+        return None if line is None else f"{line}\n"
+
+
+@dataclass(frozen=True)
+class _HostTools(Toolbox):
+    """``on_host`` runs a program as a task of the host's shell process."""
+
+    on_host: Callable[[Shell, Io, str, Callable[[Process], Awaitable[int]]], Awaitable[int]] | None = None
+
+    async def run(self, shell: Shell, words: list[str], io: Io, *, last: bool) -> int:
+        run, name = partial(super().run, shell, words, io, last=last), words[0]
+        is_inside = name in shell.functions or (name in BUILTINS and name != "sleep")
+        if self.on_host is None or is_inside or name.rpartition("/")[2] in shell.context.commands:
+            return await run()
+        return await self.on_host(shell, io, name, lambda process: run())
+
+
+class HostSurroundings:
+    """``converse`` makes a shell the one that gets the typed lines."""
+
+    def __init__(self, state: ShellState, keyboard: Keyboard, converse: Callable[[Shell, Io], bool]) -> None:
+        self.memory = ProgramMemory()
+        self.jobs: list[Task] = []
+        self.running: list[Task] = []  # programs
+        self._hosts: dict[str, SessionFiles] = {}
+        self._state, self._services, self._keyboard, self._converse = state, state.services, keyboard, converse
+
+    def context(self, host: Host) -> Context:
+        tools = _HostTools(TOOLBOX.table, TOOLBOX.runs_in, TOOLBOX.open_device, _HINT, self._converse, self._on_host)
+        own = {name: self._own for name, command in self._state.commands.items() if command.run is not None}
+        context = Context(
+            host.kernel, host.name, host.ip, self._files(host, HOME).system,
+            replace(NODE_IMAGE, tools=(*NODE_IMAGE.tools, *_INSTALLED)), host.wall_ns, _no_client, tools=tools,
+            commands={**own, "ssh": tool("-l= -p= -o=", harmless="-t -T -q -v", mixed=False, status=255)(self._ssh)},
+            directory=HOME, tasks=self.jobs, memory=self.memory,
+        )
+        if (node := self._services.pods.nodes.get(host.name)) is not None:
+            context.profiles, context.hardware = node.machine.profiles, node.machine.hardware
+        return context
+
+    def _files(self, host: Host, directory: str) -> SessionFiles:
+        services = self._services
+        if host.name not in self._hosts:
+            self._hosts[host.name] = SessionFiles(services.config, host, self._state.files.own, services.pods)
+            self._hosts[host.name].translated = self._state.translated
+        files = copy(self._hosts[host.name])
+        files.directory = directory
+        return files
+
+    def state(self, shell: Shell) -> ShellState:
+        """The session as a command of this shell sees it."""
+        files = self._files(self._services.kernel.hosts[shell.context.hostname], shell.directory)
+        return replace(self._state, files=files, variables=shell.environment())
+
+    def host_of(self, shell: Shell, name: str) -> str:
+        """Where a command runs."""
+        command = self._state.commands.get(name)
+        return self._services.config.client.name if command and command.on_client else shell.context.hostname
+
+    async def _on_host(self, shell: Shell, io: Io, name: str, work: Callable[[Process], Awaitable[int]]) -> int:
+        """Runs a program as a task of its process. If the shell's host is gone, so is the rest of the line."""
+        kernel, host = self._services.kernel, self.host_of(shell, name)
+        await shell.settle()
+        try:
+            process = self._services.shell_on(host)
+        except OSError as error:
+            io.err(f"{shell.name}: {error}\n")
+            if host == shell.context.hostname:
+                raise Abort(1) from None
+            return 1
+
+        async def main() -> int:
+            return await work(process)
+
+        task = kernel.start_task(main(), name, process, lambda task, error: None)
+        self.running[:] = [*(each for each in self.running if not each.done), task]
+        try:
+            await task.finished.wait()
+        except (Exception, Cancelled):  # it may clean up, until the next Ctrl-C
+            task.cancel()
+            try:
+                await task.finished.wait()
+            finally:
+                task.kill()
+            raise
+        finally:
+            task.cancel()
+        if task.error is not None:
+            raise task.error
+        if task.result is None and not process.host.up:
+            io.err(f"Connection to {host} closed by remote host.\n")
+            raise Abort(KILLED)
+        if task.result is None:
+            io.err("Killed\n")
+        return KILLED if task.result is None else int(task.result)
+
+    async def _own(self, shell: Shell, words: list[str], io: Io) -> int:
+        name, failures = words[0].rpartition("/")[2], list[Exception]()
+        command, is_typed = self._state.commands[name], isinstance(io.stdin, TypedInput)
+
+        async def work(process: Process) -> int:
+            task, state = process.kernel.current, self.state(shell)
+            assert task is not None and command.run is not None
+
+            def write(output: Write, text: str) -> None:
+                try:
+                    output(text)
+                except (Closed, OutOfMemory) as error:  # the reader is gone, or has too much
+                    failures[:] = [error]
+                    process.call_later(0, task.cancel)
+
+            invocation = Invocation(
+                tuple(words[1:]), process, partial(write, io.out), partial(write, io.err),
+                None if is_typed and not command.reads_terminal else io.stdin, io.columns or state.columns,
+                bool(io.columns), ReadableFiles(state.files), self._keyboard,
+            )
+            try:
+                return await command.run(state, invocation)
+            except Cancelled:
+                return 0  # the caller knows why
+            except (UsageError, InputError, RpcError) as error:
+                io.err(f"{error}\n" if isinstance(error, InputError) else f"{name}: {error}\n")
+                return 2 if isinstance(error, UsageError) else 1
+
+        code = await self._on_host(shell, io, name, work)
+        if failures:
+            raise failures[0]
+        return code
+
+    async def _ssh(self, shell: Shell, options: ParsedOptions, io: Io) -> int:
+        """Starts a shell on another host. It has the variables and aliases of this one."""
+        if not options.rest:
+            raise UsageError("usage: ssh [user@]destination [command]")
+        name = options.rest[0].rpartition("@")[2]
+        try:
+            host = self._services.kernel.network.resolve(name)
+        except Unreachable:
+            raise UsageError(f"Could not resolve hostname {name}: Name or service not known") from None
+
+        async def connect(process: Process) -> int:
+            try:
+                await process.connect(Address(host.name, _CLOSED_PORT), timeout_ns=5 * SECOND)
+            except ConnectionRefused:
+                pass
+            except RpcError:
+                raise UsageError(f"connect to host {name} port 22: Connection timed out") from None
+            return 0
+
+        if code := await self._on_host(shell, io, "ssh", connect):
+            return code
+        if (node := self._services.pods.nodes.get(host.name)) is not None:
+            root_of(node.machine)  # from now on the node has its files, such as /var/log/pods
+        there = shell.within(self.context(host))
+        there.variables["HOSTNAME"] = host.name
+        command = ["-c", " ".join(options.rest[1:])] if options.rest[1:] else []
+        return await there.dispatch(["bash", *command], io, last=False)
+
+
+async def _no_client(*_: object, **__: object) -> int:
+    return 127
