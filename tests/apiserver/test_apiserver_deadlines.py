@@ -36,7 +36,7 @@ def lab(prepared: Lab, monkeypatch: pytest.MonkeyPatch) -> Lab:
     async def never_answers(*_: object, **__: object) -> None:
         await sleep(HOUR)
 
-    monkeypatch.setattr(remote, "fetch_in_cluster", never_answers)
+    monkeypatch.setattr(remote.RemoteCaller, "fetch_in_cluster", never_answers)
     return prepared
 
 

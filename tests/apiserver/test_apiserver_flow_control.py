@@ -202,7 +202,7 @@ def test_seats_are_divided_in_proportion_to_what_is_wanted_within_the_bounds() -
 
 def test_default_objects_come_back() -> None:
     lab = Lab()
-    assert damaged(lab.server()) == []
+    assert damaged(lab.server().cacher) == []
     schema, level = f"{FLOW}/flowschemas/catch-all", f"{FLOW}/prioritylevelconfigurations/system"
     lab.ok("DELETE", schema)
     merge = "application/merge-patch+json"

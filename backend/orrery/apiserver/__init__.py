@@ -1,33 +1,26 @@
 """kube-apiserver: all other components read and write the cluster's state through it.
 
-    chain.py           the path of every request, in order: begin here
-    requests.py        verb, resource and name          deadlines.py       how long a request may take
-    authentication/    who sends a request: certificates, tokens, impersonation; identity.py
-    authorization/     whether they may: Node authorizer, RBAC        policy/            default roles and bindings
+Begin with chain.py, the path of every request; routes.py chooses its handler, and server.py makes the parts. The other
+modules beside them are what the folders share: the request, users, flags, trace events and metrics.
+
+    authentication/    who sends a request: certificates, tokens, impersonation
+    flow_control/      priority and fairness: whether it begins, waits or fails
+    authorization/     whether they may: Node authorizer, RBAC, ABAC, webhook
+    policy/            the default roles and bindings
+    verbs/             get, list, watch, create, update, patch, delete, reviews; bodies and formats
+    subresources/      pods/binding, pods/eviction, pods/exec, deployments/scale ...
+    endpoints/         what names no stored object: health, version, discovery, OpenAPI, metrics
     admission/         plugins that change or refuse a write, one file each
-    reading.py         get, list                        watching.py        watch
-    writing.py         create, update, patch            deletion.py        delete, deletecollection
-    applying.py        server-side apply                options.py         dryRun, fieldManager, fieldValidation
-    revising.py        updates without losing concurrent writes
-    subresources/      pods/binding, pods/eviction, deployments/scale ...; reviews.py: ``kubectl auth can-i``
-    service_allocation.py   cluster addresses and node ports
-    paths.py           health, version, discovery, OpenAPI, metrics      openapi_protobuf.py   OpenAPI for kubectl
-    zpages.py          /flagz and /statusz
-    documents.py, selection.py, rendering.py    a request's body, its selectors, the format of its answer
-    storage.py         objects as keys in etcd          cacher.py          the watch cache
-    aggregation.py     kinds of other servers                 remote_watch.py    watches of these
-    encryption.py      encryption at rest
-    audit.py           counts, trace, audit log         events.py          trace events
-    bootstrap.py       the system's namespaces and the Service "kubernetes"
-    custom_kinds.py    CustomResourceDefinitions              conversion.py      versions that a webhook converts
-    remote.py          calls of webhooks and other servers
-    flow_control/      priority and fairness              reconciling.py     work that follows changes
-    background_tasks.py   bookmarks, compaction, expiry       server.py          the process
+    storage/           objects as keys in etcd, encryption at rest, the watch cache
+    extensions/        custom resources, aggregated APIs, calls of webhooks and kubelets
+    audit/             counts, traces and logs each answer
+    background/        the objects that the server creates itself, compaction, leader election
 
 A request arrives as a remote call at port 6443: kind "METHOD /path", body an ``ApiRequest``; the answer is an
 ``ApiResponse``. A watch arrives as a stream: first the ``ApiResponse``, then events as ``{"type", "object"}``.
 
 Rules
+- No part knows the server: each gets its collaborators when it is made or called. An ``Exchange`` is only the request.
 - All state is in etcd: any server may crash, and any server can answer any request.
 - Every write is a transaction that fails if the object has changed since it was read. No write is lost.
 - Objects are plain documents and are never changed once stored or sent: a write makes a new one.

@@ -10,14 +10,11 @@ Source: k8s.io/apiserver, ``endpoints/filters/request_deadline.go``, ``server/fi
 from __future__ import annotations
 
 from contextlib import AbstractContextManager, nullcontext
-from typing import TYPE_CHECKING
 
+from orrery.apiserver.exchange import Exchange
 from orrery.kernel import SECOND, Kernel, timeout
 from orrery.machinery.time import parse_go_duration
 from orrery.machinery.wire import StatusError
-
-if TYPE_CHECKING:
-    from orrery.apiserver.exchange import Exchange
 
 WRITE_NS = 34 * SECOND
 LONG_RUNNING = ("attach", "exec", "log", "portforward", "proxy")  # subresources that last as long as people want
@@ -51,11 +48,11 @@ class _Deadline(timeout):
             self._task.interrupt(DeadlinePassed(answer))
 
 
-def of_request(exchange: Exchange) -> AbstractContextManager[object]:
+def of_request(exchange: Exchange, most_ns: int) -> AbstractContextManager[object]:
     """The deadline around all stages. Raises StatusError 400."""
     if _is_long_running(exchange):
         return _UNLIMITED
-    return _Deadline(exchange.server.process.kernel, _allotted_ns(exchange), False)
+    return _Deadline(exchange.process.kernel, _allotted_ns(exchange, most_ns), False)
 
 
 def of_handler(exchange: Exchange) -> AbstractContextManager[object]:
@@ -63,21 +60,21 @@ def of_handler(exchange: Exchange) -> AbstractContextManager[object]:
     info = exchange.info
     if info.verb not in _WRITES or info.resource is None or info.resource.served_by or _is_long_running(exchange):
         return _UNLIMITED
-    return _Deadline(exchange.server.process.kernel, WRITE_NS, True)
+    return _Deadline(exchange.process.kernel, WRITE_NS, True)
 
 
-def queue_ns(exchange: Exchange) -> int:
+def queue_ns(exchange: Exchange, most_ns: int) -> int:
     """How much longer a request may wait for its seats."""
-    whole_ns = exchange.server.config.request_timeout_ns if _is_long_running(exchange) else _allotted_ns(exchange)
-    return max(0, exchange.started_ns + whole_ns // 4 - exchange.server.process.now_ns)
+    whole_ns = most_ns if _is_long_running(exchange) else _allotted_ns(exchange, most_ns)
+    return max(0, exchange.started_ns + whole_ns // 4 - exchange.process.now_ns)
 
 
 def _is_long_running(exchange: Exchange) -> bool:
     return exchange.info.verb == "watch" or exchange.info.subresource in LONG_RUNNING
 
 
-def _allotted_ns(exchange: Exchange) -> int:
-    most_ns, query = exchange.server.config.request_timeout_ns, exchange.request.query
+def _allotted_ns(exchange: Exchange, most_ns: int) -> int:
+    query = exchange.request.query
     if not query or not query.get("timeout"):
         return most_ns
     try:

@@ -2,20 +2,20 @@
 
 from __future__ import annotations
 
+from collections.abc import Awaitable, Callable
 from typing import TYPE_CHECKING
 
 from orrery.apiserver.events import RequestAuthorized, RequestReceived, Verdict
 from orrery.apiserver.identity import AUTHENTICATED, User, names_certificate
 from orrery.apiserver.requests import RequestInfo, header
-from orrery.kernel import Call
+from orrery.client.tls import TlsEndpoint
+from orrery.kernel import Call, Process
 from orrery.machinery.pki.x509 import CertificateSubject
 from orrery.machinery.resources import Resource
-from orrery.machinery.wire import ApiRequest
+from orrery.machinery.wire import ApiRequest, ApiResponse
 
 if TYPE_CHECKING:
-    from orrery.apiserver.flow_control.control import RequestFlow
-    from orrery.apiserver.flow_control.level import Ticket
-    from orrery.apiserver.server import ApiServer
+    from orrery.apiserver.flow_control.level import RequestFlow, Ticket
     from orrery.machinery.writing.strategy import Strategy
 
 ALLOW, DENY, CHANGED, PASS = "allow", "deny", "changed", "pass"
@@ -25,7 +25,7 @@ _128_BITS = (1 << 128) - 1
 
 
 class Exchange:
-    """A request, its identity and its verdicts.
+    """A request, its identity and its verdicts. ``process`` is the one that has received it: its clock and trace.
 
     ``stage`` is where it is, so that a refusal can name the place; ``traced``: whether the verdicts are traced.
     ``dry_run``: do everything except storing (a deletion may say so in its body). ``annotations`` go into the audit
@@ -34,19 +34,25 @@ class Exchange:
     """
 
     __slots__ = (
-        "_audit_id", "_strategy", "allowed", "annotations", "announced", "call", "constraint", "dry_run", "flow",
-        "identity", "info", "quiet", "reason", "request", "resource", "sender", "server", "stage", "started_ns",
-        "ticket", "traced", "verdicts", "warnings", "webhooks_ns",
+        "_audit_id", "_strategy", "_strategy_of", "_tls", "allowed", "annotations", "announced", "call", "constraint",
+        "dry_run", "flow", "identity", "info", "max_body_bytes", "process", "quiet", "reason", "request", "resource",
+        "sender", "stage", "started_ns", "ticket", "traced", "verdicts", "warnings", "webhooks_ns",
     )
 
-    def __init__(self, server: ApiServer, call: Call, request: ApiRequest, info: RequestInfo) -> None:
-        self.server = server
+    def __init__(
+        self, process: Process, tls: TlsEndpoint, call: Call, request: ApiRequest, info: RequestInfo,
+        strategy_of: Callable[[Resource], Strategy], max_body_bytes: int,
+    ) -> None:
+        self.process = process
+        self._tls = tls
+        self._strategy_of = strategy_of
+        self.max_body_bytes = max_body_bytes
         self.call = call
         self.request = request
         self.info = info
         self.resource: Resource = info.resource  # type: ignore[assignment]  # None for a path, whose handlers do not ask
         self.quiet = request.quiet or call.quiet
-        kernel = server.process.kernel
+        kernel = process.kernel
         self.traced = not self.quiet and kernel.trace.enabled
         self.started_ns = kernel.now_ns
         self.identity = NOBODY
@@ -80,7 +86,7 @@ class Exchange:
     def strategy(self) -> Strategy:
         """How objects of that kind are written."""
         if self._strategy is None:
-            self._strategy = self.server.strategy(self.resource)
+            self._strategy = self._strategy_of(self.resource)
         return self._strategy
 
     @property
@@ -92,7 +98,7 @@ class Exchange:
 
     def _new_id(self) -> str:
         """A number that looks like a random UUID: it depends on the run's seed and the call."""
-        digits = ((self.server.process.kernel.seed << 64 | self.call.number) * _SPREAD & _128_BITS).to_bytes(16).hex()
+        digits = ((self.process.kernel.seed << 64 | self.call.number) * _SPREAD & _128_BITS).to_bytes(16).hex()
         return f"{digits[:8]}-{digits[8:12]}-4{digits[13:16]}-8{digits[17:20]}-{digits[20:32]}"
 
     def redirect(self, info: RequestInfo) -> None:
@@ -122,7 +128,7 @@ class Exchange:
             call=self.call.number, verb=info.verb, resource=info.plural, subresource=info.subresource,
             namespace=info.namespace, name=info.name, path=self.request.path, user=self.request.user,
         )
-        self.server.process.emit(event, follow=False)
+        self.process.emit(event, follow=False)
 
     def announce(self) -> None:
         """Traces the verdicts once, before etcd is asked or when the request is refused."""
@@ -130,7 +136,7 @@ class Exchange:
             return
         self.announced = True
         info = self.info
-        self.server.process.emit(
+        self.process.emit(
             RequestAuthorized(
                 call=self.call.number,
                 verb=info.verb,
@@ -149,6 +155,9 @@ class Exchange:
     def _handshake(self) -> int:
         request = self.request
         if request.certificate or not names_certificate(request.user):
-            return self.server.tls.handshake_of(self.call.peer, request.certificate)
+            return self._tls.handshake_of(self.call.peer, request.certificate)
         groups = tuple(group for group in request.groups if group != AUTHENTICATED)
-        return self.server.tls.handshake_of(self.call.peer, CertificateSubject(request.user, groups))
+        return self._tls.handshake_of(self.call.peer, CertificateSubject(request.user, groups))
+
+
+Handler = Callable[[Exchange], Awaitable[ApiResponse]]

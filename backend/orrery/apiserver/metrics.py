@@ -4,19 +4,18 @@ from __future__ import annotations
 
 from collections import Counter as Numbers
 from collections.abc import Callable, Mapping
-from typing import TYPE_CHECKING
 
+from orrery.apiserver.exchange import Exchange
+from orrery.apiserver.requests import RequestInfo
+from orrery.apiserver.storage.cacher import Cacher
+from orrery.apiserver.verbs.watching import Watcher
 from orrery.client.metrics import add_build_info, add_process_metrics
+from orrery.kernel import Process
 from orrery.machinery.kinds.apiservices import AVAILABLE
 from orrery.machinery.objects import condition_is_true, name_of
 from orrery.machinery.resources import APISERVICES, RESOURCES
 from orrery.machinery.serving.health import HealthMetrics
 from orrery.machinery.serving.metrics import Labels, Metrics
-
-if TYPE_CHECKING:
-    from orrery.apiserver.exchange import Exchange
-    from orrery.apiserver.requests import RequestInfo
-    from orrery.apiserver.server import ApiServer
 
 _DURATIONS_S = (0.005, 0.025, 0.05, 0.1, 0.2, 0.4, 0.6, 0.8, 1, 1.25, 1.5, 2, 3, 4, 5, 6, 8, 10, 15, 20, 30, 45, 60)
 _OBJECTIVES_S = (0.05, 0.1, 0.2, 0.4, 0.6, 0.8, 1, 1.25, 1.5, 2, 3, 4, 5, 6, 8, 10, 15, 20, 30, 45, 60)
@@ -39,9 +38,10 @@ _Series = tuple[Labels, Callable[[int], None], Callable[[int], None]]
 class ServerMetrics:
     """The metrics of one server; ``text`` is its page ``/metrics``."""
 
-    def __init__(self, server: ApiServer) -> None:
-        self._server = server
-        self._kernel = server.process.kernel
+    def __init__(self, process: Process, cacher: Cacher, watchers: Mapping[int, Watcher], version: str) -> None:
+        self._cacher = cacher
+        self._watchers = watchers
+        self._kernel = process.kernel
         self._series: dict[tuple[object, ...], _Series] = {}  # by all that the labels depend on
         metrics, self.health = Metrics(), HealthMetrics()
         self.all = metrics
@@ -89,8 +89,8 @@ class ServerMetrics:
         stored = "Number of stored objects at the time of last check split by kind."
         metrics.gauge("apiserver_resource_objects", stored, "group", "resource", read=self._objects)
         metrics.gauge("apiserver_storage_objects", stored, "resource", read=self._objects_by_full_name)
-        add_build_info(metrics, server.config.version)
-        add_process_metrics(metrics, server.process)
+        add_build_info(metrics, version)
+        add_process_metrics(metrics, process)
 
     def count(self, exchange: Exchange, code: int) -> None:
         """Counts an answered request."""
@@ -128,14 +128,14 @@ class ServerMetrics:
         self._expiration.observe(left_ns)
 
     def _watches(self) -> Mapping[Labels, float]:
-        return Numbers((*_target(watcher.info), "apiserver") for watcher in self._server.watchers.values())
+        return Numbers((*_target(watcher.info), "apiserver") for watcher in self._watchers.values())
 
     def _services(self) -> Mapping[Labels, float]:
-        services = self._server.cacher.listed(APISERVICES)
+        services = self._cacher.listed(APISERVICES)
         return {(name_of(each),): int(not condition_is_true(each, AVAILABLE)) for each in services}
 
     def _objects(self) -> Mapping[Labels, float]:
-        return {(kind.group, kind.plural): len(self._server.cacher.stored(kind)) for kind in RESOURCES}
+        return {(kind.group, kind.plural): len(self._cacher.stored(kind)) for kind in RESOURCES}
 
     def _objects_by_full_name(self) -> Mapping[Labels, float]:
         return {(f"{plural}.{group}".rstrip("."),): count for (group, plural), count in self._objects().items()}

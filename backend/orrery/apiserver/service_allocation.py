@@ -7,8 +7,10 @@ key exists. So two API servers never allocate the same one, and neither has to r
 from __future__ import annotations
 
 import ipaddress
-from typing import TYPE_CHECKING, Any
+from typing import Any, NamedTuple
 
+from orrery.apiserver.storage.cacher import Cacher
+from orrery.kernel import Process
 from orrery.machinery.ip_families import cluster_ips, family_of
 from orrery.machinery.kinds.ipaddresses import address_of
 from orrery.machinery.objects import Document, dig, is_deleting, name_of
@@ -16,9 +18,6 @@ from orrery.machinery.resources import SERVICECIDRS, SERVICES, STORAGE_ROOT, Res
 from orrery.machinery.validation.causes import invalid
 from orrery.machinery.validation.services import is_only_name, needs_health_check
 from orrery.machinery.wire import StatusError
-
-if TYPE_CHECKING:
-    from orrery.apiserver.server import ApiServer
 
 ADDRESSES = f"{STORAGE_ROOT}/ipaddresses/"
 PORTS = f"{STORAGE_ROOT}/ranges/servicenodeports/"
@@ -30,7 +29,17 @@ _TAKEN = "provided port is already allocated"
 Network = ipaddress.IPv4Network | ipaddress.IPv6Network
 
 
-def allocate(server: ApiServer, resource: Resource, new: Document) -> Document:
+class ServiceAllocator(NamedTuple):
+    """The ranges from which one server chooses, and the cache in which it sees what is in use."""
+
+    process: Process
+    cacher: Cacher
+    networks: tuple[Network, ...]
+    first_port: int
+    last_port: int
+
+
+def allocate(allocator: ServiceAllocator, resource: Resource, new: Document) -> Document:
     """The object with its cluster address and node ports, if it is a Service; otherwise the same. Raises StatusError
     422."""
     if resource is not SERVICES:
@@ -42,25 +51,25 @@ def allocate(server: ApiServer, resource: Resource, new: Document) -> Document:
             spec.pop(field, None)
         return {**new, "spec": spec}
     if not is_only_name(spec):
-        spec["ipFamilies"] = _families(server, new, spec)
+        spec["ipFamilies"] = _families(allocator, new, spec)
     if spec.get("clusterIP") == "None":
         spec["clusterIPs"] = ["None"]
     else:
         given_ips = spec.get("clusterIPs") or ([spec["clusterIP"]] if spec.get("clusterIP") else [])
         for address in given_ips:
-            _check_address(server, new, given_ips, address)
+            _check_address(allocator, new, given_ips, address)
         missing = spec["ipFamilies"][len(given_ips) :]
-        spec["clusterIPs"] = [*given_ips, *(_free_address(server, family) for family in missing)]
+        spec["clusterIPs"] = [*given_ips, *(_free_address(allocator, family) for family in missing)]
         spec["clusterIP"] = spec["clusterIPs"][0]
     if kind in _WITH_PORTS:
         only_given = kind == "LoadBalancer" and spec.get("allocateLoadBalancerNodePorts") is False
-        spec["ports"] = _with_node_ports(server, new, spec.get("ports") or [], only_given=only_given)
+        spec["ports"] = _with_node_ports(allocator, new, spec.get("ports") or [], only_given=only_given)
     if number := spec.get("healthCheckNodePort"):
-        if why := _out_of_range(server, number):
+        if why := _out_of_range(allocator, number):
             raise _no_health_port(number, why)
     elif needs_health_check(spec):
         given = [port for port in spec.get("ports") or () if port.get("nodePort")]
-        spec["healthCheckNodePort"] = _with_node_ports(server, new, [*given, {}])[-1]["nodePort"]
+        spec["healthCheckNodePort"] = _with_node_ports(allocator, new, [*given, {}])[-1]["nodePort"]
     return {**new, "spec": spec}
 
 
@@ -99,22 +108,22 @@ def _no_health_port(number: int, why: str) -> StatusError:
     return StatusError.internal_error(f"failed to allocate requested HealthCheck NodePort {number}: {why}")
 
 
-def _out_of_range(server: ApiServer, number: int) -> str:
+def _out_of_range(allocator: ServiceAllocator, number: int) -> str:
     """Why the number cannot be a node port; empty if it can."""
-    first, last = server.config.node_port_first, server.config.node_port_last
+    first, last = allocator.first_port, allocator.last_port
     why = f"provided port is not in the valid range. The range of valid ports is {first}-{last}"
     return "" if first <= number <= last else why
 
 
-def _free_address(server: ApiServer, family: str) -> str:
+def _free_address(allocator: ServiceAllocator, family: str) -> str:
     """An address that is free according to this server's cache. The first 256 are left for Services that ask for
     one."""
-    used = {ip: True for service in server.cacher.listed(SERVICES) for ip in cluster_ips(service["spec"])}
-    for network in _networks(server, family):
+    used = {ip: True for service in allocator.cacher.listed(SERVICES) for ip in cluster_ips(service["spec"])}
+    for network in _networks(allocator, family):
         size = min(network.num_addresses, _MOST_ADDRESSES)
         reserved = min(max(16, size // 16), 256) if size > 32 else 0
         for _ in range(_TRIES):
-            offset = reserved + 1 + server.process.random.below(max(size - reserved - 2, 1))
+            offset = reserved + 1 + allocator.process.random.below(max(size - reserved - 2, 1))
             address = str(network[min(offset, size - 2)])
             if address not in used:
                 return address
@@ -125,18 +134,18 @@ def _free_address(server: ApiServer, family: str) -> str:
     raise StatusError.internal_error("failed to allocate a serviceIP: range is full")
 
 
-def _networks(server: ApiServer, family: str) -> list[Network]:
+def _networks(allocator: ServiceAllocator, family: str) -> list[Network]:
     """The server's own network of a family, and those of other ServiceCIDRs."""
     cidrs = [
-        cidr for one in server.cacher.listed(SERVICECIDRS) if not is_deleting(one) for cidr in one["spec"]["cidrs"]
+        cidr for one in allocator.cacher.listed(SERVICECIDRS) if not is_deleting(one) for cidr in one["spec"]["cidrs"]
     ]
-    every = dict.fromkeys((*server.service_networks, *map(ipaddress.ip_network, cidrs)))
+    every = dict.fromkeys((*allocator.networks, *map(ipaddress.ip_network, cidrs)))
     return [network for network in every if f"IPv{network.version}" == family]
 
 
-def _families(server: ApiServer, service: Document, spec: Document) -> list[str]:
+def _families(allocator: ServiceAllocator, service: Document, spec: Document) -> list[str]:
     """The families that the Service gets: both if its policy asks for that and the cluster has both."""
-    configured = [f"IPv{network.version}" for network in server.service_networks]
+    configured = [f"IPv{network.version}" for network in allocator.networks]
     policy, families = spec.get("ipFamilyPolicy", "SingleStack"), spec.get("ipFamilies") or configured[:1]
     listed = cluster_ips(spec)
     causes = [
@@ -156,8 +165,8 @@ def _families(server: ApiServer, service: Document, spec: Document) -> list[str]
     return families if policy == "SingleStack" else [*dict.fromkeys((*families, *configured))]
 
 
-def _check_address(server: ApiServer, service: Document, listed: list[str], address: str) -> None:
-    networks = _networks(server, family_of(address))
+def _check_address(allocator: ServiceAllocator, service: Document, listed: list[str], address: str) -> None:
+    networks = _networks(allocator, family_of(address))
     if not any(ipaddress.ip_address(address) in network for network in networks):
         why = (
             f"failed to allocate IP {address}: the provided IP ({address}) is not in the valid range. "
@@ -167,13 +176,13 @@ def _check_address(server: ApiServer, service: Document, listed: list[str], addr
 
 
 def _with_node_ports(
-    server: ApiServer, service: Document, ports: list[Document], *, only_given: bool = False
+    allocator: ServiceAllocator, service: Document, ports: list[Document], *, only_given: bool = False
 ) -> list[Document]:
     """The ports with their node ports; ``only_given``: without choosing new ones."""
-    first, last = server.config.node_port_first, server.config.node_port_last
+    first, last = allocator.first_port, allocator.last_port
     used = {
         port.get("nodePort"): True
-        for known in server.cacher.listed(SERVICES)
+        for known in allocator.cacher.listed(SERVICES)
         for port in dig(known, "spec", "ports") or ()
     }
     result: list[Document] = []
@@ -185,12 +194,12 @@ def _with_node_ports(
         if not number:  # TCP and UDP of one port share a node port
             same = [each for each in (*result, *ports) if each.get("port") == port.get("port") and each.get("nodePort")]
             number = same[0]["nodePort"] if same else None
-        if number and (why := _out_of_range(server, number)):
+        if number and (why := _out_of_range(allocator, number)):
             raise _invalid(service, f"spec.ports[{index}].nodePort", number, why)
         if number and any(p.get("nodePort") == number and p.get("protocol") == port.get("protocol") for p in result):
             raise _invalid(service, f"spec.ports[{index}].nodePort", number, _TAKEN)
         while not number:
-            number = server.process.random.between(first, last)
+            number = allocator.process.random.between(first, last)
             if number in used and len(used) < last - first:
                 number = None
         used[number] = True

@@ -43,10 +43,10 @@ from orrery.apiserver.admission import (
     taint_nodes,
     webhooks,
 )
-from orrery.apiserver.admission.plugin import CONNECT, CREATE, DELETE, UPDATE, AdmissionPlugin, Write
+from orrery.apiserver.admission.plugin import CONNECT, CREATE, DELETE, UPDATE, AdmissionPlugin, PluginTools, Write
 
-__all__ = ["CONNECT", "CREATE", "DELETE", "PLUGINS", "UPDATE", "AdmissionPlugin", "Write", "mutating", "needed",
-           "validating"]
+__all__ = ["CONNECT", "CREATE", "DELETE", "PLUGINS", "UPDATE", "AdmissionPlugin", "PluginTools", "Write", "mutating",
+           "needed", "validating"]
 
 PLUGINS: tuple[AdmissionPlugin, ...] = (
     namespace_autoprovision.PLUGIN,
@@ -89,20 +89,19 @@ PLUGINS: tuple[AdmissionPlugin, ...] = (
 
 def mutating(write: Write) -> tuple[AdmissionPlugin, ...]:
     """The plugins that may change this write."""
-    config = write.exchange.server.config.admission
+    config = write.tools.config
     return _chosen(write.operation, write.exchange.info.admitted, config.enabled, config.disabled)[0]
 
 
 def validating(write: Write) -> tuple[AdmissionPlugin, ...]:
     """The plugins that may refuse this write after validation."""
-    config = write.exchange.server.config.admission
+    config = write.tools.config
     return _chosen(write.operation, write.exchange.info.admitted, config.enabled, config.disabled)[1]
 
 
 def needed(write: Write, plugins: tuple[AdmissionPlugin, ...]) -> list[AdmissionPlugin]:
     """Those that have something to do."""
-    server = write.exchange.server
-    kinds, static = server.cacher.kinds, server.static_manifests.objects
+    kinds, static = write.cacher.kinds, write.tools.static.objects
     return [
         each for each in plugins
         if not each.needs or (kind := kinds[each.needs]).objects or kind.unreadable or each.needs in static

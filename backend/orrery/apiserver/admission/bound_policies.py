@@ -32,12 +32,11 @@ def in_force(write: Write, policies: Resource, bindings: Resource) -> Iterator[t
 
 def _bound(write: Write, policies: Resource, bindings: Resource) -> Iterator[tuple[Document, Document]]:
     """First the policies from files. Only they see writes of policies and webhook configurations."""
-    server = write.exchange.server
-    static = server.static_manifests.objects
+    static = write.tools.static.objects
     for binding in static.get(bindings.plural, {}).values():
         yield static[policies.plural][binding["spec"]["policyName"]], binding
-    for binding in server.cacher.listed(bindings) if write.exchange.resource.group != GROUP else ():
-        policy = server.cacher.find(policies, "", binding["spec"]["policyName"])
+    for binding in write.cacher.listed(bindings) if write.exchange.resource.group != GROUP else ():
+        policy = write.cacher.find(policies, "", binding["spec"]["policyName"])
         if policy is not None:
             yield policy, binding
 
@@ -61,8 +60,7 @@ def params_of(write: Write, spec: Fields, reference: Fields | None) -> list[Docu
     kind = spec.get("paramKind")
     if kind is None or reference is None:
         return [None]
-    server = write.exchange.server
-    resource = server.kinds.by_kind(kind["apiVersion"], kind["kind"])
+    resource = write.tools.registry.kinds.by_kind(kind["apiVersion"], kind["kind"])
     if resource is None:
         raise Misconfigured(f"failed to configure policy: failed to find resource referenced by paramKind: "
                              f"'{kind['apiVersion']}, Kind={kind['kind']}'")
@@ -72,11 +70,11 @@ def params_of(write: Write, spec: Fields, reference: Fields | None) -> list[Docu
                             "cluster-scoped `paramKind`")
     found: list[Document | None] = []
     if reference.get("name"):
-        one = server.cacher.find(resource, namespace, reference["name"])
+        one = write.cacher.find(resource, namespace, reference["name"])
         found = [one] if one is not None else []
     else:
         selector = selectors.from_object(reference.get("selector"))
-        found = [one for one in server.cacher.listed(resource, namespace) if selector.matches(meta(one).get("labels"))]
+        found = [one for one in write.cacher.listed(resource, namespace) if selector.matches(meta(one).get("labels"))]
     if not found and reference.get("parameterNotFoundAction") == "Deny":
         raise Misconfigured("failed to configure binding: no params found for policy binding with `Deny` "
                              "parameterNotFoundAction")

@@ -7,16 +7,14 @@ answer and starts the expression again.
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any, ClassVar
+from typing import Any, ClassVar
 
 from orrery.apiserver.authorization import Attributes, AuthorizationDecision
+from orrery.apiserver.authorization.authorizer import Authorizer
 from orrery.apiserver.authorization.selectors import of_review
 from orrery.apiserver.identity import ACCOUNT_PREFIX, User, account_groups
 from orrery.apiserver.requests import RequestInfo
 from orrery.machinery.cel import CelError, program
-
-if TYPE_CHECKING:
-    from orrery.apiserver.exchange import Exchange
 
 Answers = dict[Attributes, AuthorizationDecision]
 
@@ -26,11 +24,11 @@ _SELECTORS = ("fieldSelector", "labelSelector")
 class _Unanswered(Exception):
     """An expression needs a decision that has not been made yet."""
 
-    def __init__(self, exchange: Exchange, question: Attributes, answers: Answers) -> None:
-        self._exchange, self._question, self._answers = exchange, question, answers
+    def __init__(self, authorizer: Authorizer, question: Attributes, answers: Answers) -> None:
+        self._authorizer, self._question, self._answers = authorizer, question, answers
 
     async def ask(self) -> None:
-        self._answers[self._question] = await self._exchange.server.authorizer.decide(self._question)
+        self._answers[self._question] = await self._authorizer.decide(self._question)
 
 
 async def evaluate(expression: object, names: Mapping[str, Any]) -> Any:
@@ -48,8 +46,9 @@ class CelAuthorizer:
 
     cel_type = "kubernetes.authorization.Authorizer"
 
-    def __init__(self, exchange: Exchange, user: User, answers: Answers, **asked: str) -> None:
-        self._exchange = exchange
+    def __init__(self, authorizer: Authorizer, info: RequestInfo, user: User, answers: Answers, **asked: str) -> None:
+        self._authorizer = authorizer
+        self._info = info
         self._user = user
         self._answers = answers
         self._asked = asked
@@ -58,7 +57,7 @@ class CelAuthorizer:
         """``authorizer.requestResource``."""
         if name != "requestResource":
             raise CelError(f"no such key: {name}")
-        info = self._exchange.info
+        info = self._info
         return self.asking(group=info.group, resource=info.plural, subresource=info.subresource,
                            namespace=info.namespace, name=info.name)
 
@@ -69,7 +68,7 @@ class CelAuthorizer:
         for part in ("path", "resource"):
             if part in more and not more[part].strip():
                 raise CelError(f"{part} must not be empty")
-        return CelAuthorizer(self._exchange, self._user, self._answers, **{**self._asked, **more})
+        return CelAuthorizer(self._authorizer, self._info, self._user, self._answers, **{**self._asked, **more})
 
     def check(self, verb: str) -> Check:
         """What the authorizers say."""
@@ -83,13 +82,13 @@ class CelAuthorizer:
         selectors, _ = of_review({part: {"rawSelector": asked.get(part)} for part in _SELECTORS})
         question = Attributes(self._user, info, selectors)
         if question not in self._answers:
-            raise _Unanswered(self._exchange, question, self._answers)
+            raise _Unanswered(self._authorizer, question, self._answers)
         return Check(self._answers[question])
 
     def account(self, namespace: str, name: str) -> CelAuthorizer:
         """The same questions about a ServiceAccount."""
         user = User(f"{ACCOUNT_PREFIX}{namespace}:{name}", account_groups(namespace))
-        return CelAuthorizer(self._exchange, user, self._answers, **self._asked)
+        return CelAuthorizer(self._authorizer, self._info, user, self._answers, **self._asked)
 
     cel_methods: ClassVar = {
         "group": lambda self, text: self.asking(group=text),

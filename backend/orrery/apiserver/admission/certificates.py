@@ -26,7 +26,7 @@ async def _check_signer(write: Write, verb: str, why: str = "") -> None:
     signer = str(dig(write.obj, "spec", "signerName") or "")
     for name in (signer, f"{signer.partition('/')[0]}/*"):
         info = RequestInfo(verb, "", _SIGNERS, name=name)
-        decision = await write.exchange.server.authorizer.decide(Attributes(write.exchange.identity, info))
+        decision = await write.tools.authorizer.decide(Attributes(write.exchange.identity, info))
         if decision.allowed:
             return
     why = why or f'user not permitted to {verb} requests with signerName "{signer}"'
@@ -42,7 +42,7 @@ async def _attest(write: Write) -> None:
 async def _approve(write: Write) -> None:
     await _check_signer(write, "approve")
     conditions = conditions_of(write.obj)
-    now = write.exchange.server.process.timestamp()
+    now = write.exchange.process.timestamp()
     if any("lastTransitionTime" not in condition for condition in conditions):
         timed = [{"lastTransitionTime": now, "lastUpdateTime": now, **condition} for condition in conditions]
         write.new = {**write.obj, "status": {**(write.obj.get("status") or {}), "conditions": timed}}

@@ -26,7 +26,7 @@ async def _validate(write: Write) -> None:
     if dig(old, "status", "phase") != "Bound":
         raise StatusError.forbidden(PERSISTENTVOLUMECLAIMS, name_of(new), _NOT_BOUND)
     name = class_of(new)
-    storage_class = write.exchange.server.cacher.find(STORAGECLASSES, "", name) if name else None
+    storage_class = write.cacher.find(STORAGECLASSES, "", name) if name else None
     if storage_class is None or not storage_class.get("allowVolumeExpansion"):
         raise StatusError.forbidden(PERSISTENTVOLUMECLAIMS, name_of(new), _WHY)
 

@@ -20,8 +20,8 @@ def target_of(write: Write) -> MatchedWrite:
     """The write as rules and selectors see it."""
     exchange = write.exchange
     info, resource = exchange.info, exchange.resource
-    namespace = exchange.server.cacher.find(NAMESPACES, "", info.namespace) if resource.namespaced else None
-    others = exchange.server.kinds.equivalents(resource)
+    namespace = write.cacher.find(NAMESPACES, "", info.namespace) if resource.namespaced else None
+    others = write.tools.registry.kinds.equivalents(resource)
     others = [each for each in others if not info.subresource or each.subresource(info.subresource) is not None]
     return MatchedWrite(write.operation, resource, info.subresource, write.new, write.old, namespace, others)
 
@@ -64,7 +64,7 @@ def variables_of(write: Write) -> dict[str, Any]:
     return {
         "object": write.new, "oldObject": write.old, "request": request,
         "namespaceObject": target_of(write).namespace,
-        "authorizer": CelAuthorizer(write.exchange, write.exchange.identity, {}),
+        "authorizer": CelAuthorizer(write.tools.authorizer, write.exchange.info, write.exchange.identity, {}),
     }
 
 

@@ -15,7 +15,7 @@ from orrery.machinery.resources import INGRESSCLASSES
 async def _admit(write: Write) -> None:
     if dig(write.obj, "spec", "ingressClassName") is not None or CLASS_ANNOTATION in annotations_of(write.obj):
         return
-    classes = [each for each in write.exchange.server.cacher.listed(INGRESSCLASSES) if is_default(each)]
+    classes = [each for each in write.cacher.listed(INGRESSCLASSES) if is_default(each)]
     if classes:  # they are ordered by name, and max takes the first of equals
         newest = max(classes, key=lambda each: str(meta(each).get("creationTimestamp")))
         write.new = put(write.obj, "spec", "ingressClassName", value=name_of(newest))

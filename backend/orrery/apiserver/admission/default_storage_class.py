@@ -12,7 +12,7 @@ from orrery.machinery.storage.volumes import with_default_class
 
 
 async def _admit(write: Write) -> None:
-    classes = write.exchange.server.cacher.kinds[STORAGECLASSES.plural].objects
+    classes = write.cacher.kinds[STORAGECLASSES.plural].objects
     claim = with_default_class(write.obj, classes.values())
     if claim is not write.obj:
         write.new = claim

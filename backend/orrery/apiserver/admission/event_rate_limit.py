@@ -23,13 +23,12 @@ Buckets = OrderedDict[str, tuple[float, int]]  # events left, and since when
 async def _validate(write: Write) -> None:
     if write.exchange.dry_run:
         return
-    server = write.exchange.server
-    limits = server.config.admission.of(NAME).get("limits") or ()
-    kept: list[Buckets] = server.admission_state.setdefault(NAME, [OrderedDict() for _ in limits])
+    limits = write.tools.config.of(NAME).get("limits") or ()
+    kept: list[Buckets] = write.tools.state.setdefault(NAME, [OrderedDict() for _ in limits])
     refused = ""
     for limit, buckets in zip(limits, kept, strict=True):
         key = _key(write, limit["type"])
-        if not _accepts(limit, buckets, key, server.process.now_ns):
+        if not _accepts(limit, buckets, key, write.exchange.process.now_ns):
             refused = refused or f"limit reached on type {limit['type']} for key {key}"
     if refused:
         raise StatusError.of(429, "TooManyRequests", refused)

@@ -11,7 +11,7 @@ import orjson
 
 from orrery.apiserver.access_config import WebhookService
 from orrery.apiserver.admission.plugin import CREATE, UPDATE, AdmissionPlugin, Write
-from orrery.apiserver.extensions.remote import CallFailed, call_service, document_in
+from orrery.apiserver.extensions.remote import CallFailed, document_in
 from orrery.kernel import SECOND
 from orrery.machinery.objects import Document, annotations_of, name_of
 from orrery.machinery.resources import PODS
@@ -24,13 +24,12 @@ _KINDS = ("containers", "initContainers", "ephemeralContainers")
 
 
 async def _validate(write: Write) -> None:
-    server = write.exchange.server
-    settings = server.config.admission.of(NAME)
+    settings = write.tools.config.of(NAME)
     pod, spec = write.obj, _reviewed(write)
     if write.old is not None and _images(pod) == _images(write.old):
         return
-    kept: dict[bytes, tuple[int, Document]] = server.admission_state.setdefault(NAME, {})
-    key, now_ns = orjson.dumps(spec), server.process.now_ns
+    kept: dict[bytes, tuple[int, Document]] = write.tools.state.setdefault(NAME, {})
+    key, now_ns = orjson.dumps(spec), write.exchange.process.now_ns
     until_ns, status = kept.get(key, (0, {}))
     if now_ns >= until_ns:
         try:
@@ -65,7 +64,7 @@ def _reviewed(write: Write) -> Document:
 async def _ask(write: Write, service: WebhookService, spec: Document) -> Document:
     """The status of the answered review. Raises CallFailed."""
     review = {"apiVersion": "imagepolicy.k8s.io/v1alpha1", "kind": "ImageReview", "metadata": {}, "spec": spec}
-    answer = await call_service(write.exchange.server, service.reference, "POST", service.path, review, direct=True)
+    answer = await write.tools.caller.call_service(service.reference, "POST", service.path, review, direct=True)
     try:
         status = document_in(answer)["status"]
         if isinstance(status, dict):

@@ -12,7 +12,7 @@ from orrery.machinery.resources import LIMITRANGES
 
 
 def _ranges(write: Write) -> list[Document]:
-    return write.exchange.server.cacher.listed(LIMITRANGES, write.exchange.info.namespace)
+    return write.cacher.listed(LIMITRANGES, write.exchange.info.namespace)
 
 
 async def _admit(write: Write) -> None:

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 from orrery.apiserver.admission.namespace_lifecycle import find_namespace
 from orrery.apiserver.admission.plugin import CREATE, AdmissionPlugin, Write
-from orrery.apiserver.background import bootstrap
 from orrery.machinery.resources import NAMESPACES
 
 
@@ -17,7 +16,7 @@ async def _admit(write: Write) -> None:
     if exchange.dry_run or not namespace or not exchange.resource.namespaced:
         return
     if await find_namespace(write, namespace) is None:
-        await bootstrap.ensure(exchange.server, NAMESPACES, {"metadata": {"name": namespace}})
+        await write.tools.registry.ensure(NAMESPACES, {"metadata": {"name": namespace}})
 
 
 PLUGIN = AdmissionPlugin(

@@ -43,13 +43,12 @@ async def _admit(write: Write) -> None:
 
 async def find_namespace(write: Write, name: str) -> Document | None:
     """A namespace, also one that the watch cache does not have yet."""
-    server = write.exchange.server
-    namespace = server.cacher.find(NAMESPACES, "", name)
+    namespace = write.cacher.find(NAMESPACES, "", name)
     if namespace is None:
         await sleep(_CACHE_WAIT_NS)
-        namespace = server.cacher.find(NAMESPACES, "", name)
+        namespace = write.cacher.find(NAMESPACES, "", name)
     if namespace is None:
-        namespace = await server.storage.get(NAMESPACES, "", name)
+        namespace = await write.tools.registry.storage.get(NAMESPACES, "", name)
     return namespace
 
 

@@ -67,7 +67,7 @@ async def _token(write: Write, node: str) -> str:
         return "node requested token not bound to a pod"
     if not bound.get("uid"):
         return "node requested token with a pod binding without a uid"
-    pod = exchange.server.cacher.find(PODS, exchange.info.namespace, bound["name"])
+    pod = write.cacher.find(PODS, exchange.info.namespace, bound["name"])
     if pod is None:
         raise StatusError.not_found(PODS, bound["name"])
     if uid_of(pod) != bound["uid"]:
@@ -81,14 +81,14 @@ async def _token(write: Write, node: str) -> str:
     if audiences[0] in _audiences(write, pod):
         return ""
     info = exchange.info._replace(verb=_AUDIENCE, resource=None, unserved=("", audiences[0]), subresource="")
-    if (await exchange.server.authorizer.decide(Attributes(exchange.identity, info))).allowed:
+    if (await write.tools.authorizer.decide(Attributes(exchange.identity, info))).allowed:
         return ""
     return f'{exchange.identity.name} is not authorized to request tokens for audience "{audiences[0]}"'
 
 
 def _audiences(write: Write, pod: Document) -> list[str]:
     """For whom the Pod's volumes need tokens: those of its own, and of drivers."""
-    cacher, namespace, found = write.exchange.server.cacher, write.exchange.info.namespace, list[str]()
+    cacher, namespace, found = write.cacher, write.exchange.info.namespace, list[str]()
     for volume in dig(pod, "spec", "volumes", default=()):
         for source in dig(volume, "projected", "sources", default=()):
             if source.get("serviceAccountToken") is not None:

@@ -63,7 +63,7 @@ def _why_not(write: Write, node: str) -> str:
         return _wrong_owner(write, node) or _reference(write.obj, node)
     if write.exchange.info.subresource == "eviction":
         info = write.exchange.info
-        pod = write.exchange.server.cacher.find(PODS, info.namespace, info.name)
+        pod = write.cacher.find(PODS, info.namespace, info.name)
         own = pod is None or node_name_of(pod) == node
         return "" if own else f"node {node} can only evict pods with spec.nodeName set to itself"
     if write.old is not None and node_name_of(write.old) != node:
@@ -82,7 +82,7 @@ def _why_not(write: Write, node: str) -> str:
 
 def _foreign_certificate(write: Write, node: str) -> str:
     """Why the Node may not ask for this certificate: it must be for a Pod that runs there, under its ServiceAccount."""
-    spec, find = write.obj.get("spec") or {}, write.exchange.server.cacher.find
+    spec, find = write.obj.get("spec") or {}, write.cacher.find
     namespace, name = write.exchange.info.namespace, str(spec.get("podName", ""))
     if spec.get("nodeName") != node:
         named = f'PodCertificateRequest.Spec.NodeName="{spec.get("nodeName")}"'
@@ -116,7 +116,7 @@ def _wrong_owner(write: Write, node: str) -> str:
         return f'node "{node}" can only create pods with a controller owner reference set to itself'
     if owner.get("blockOwnerDeletion"):
         return f'node "{node}" must not set blockOwnerDeletion on an owner reference'
-    known = write.exchange.server.cacher.find(NODES, "", node)
+    known = write.cacher.find(NODES, "", node)
     if known is not None and uid_of(known) != owner.get("uid"):
         return f"node {node} UID mismatch: expected {owner.get('uid')} got {uid_of(known)}"
     return ""
@@ -142,7 +142,7 @@ def _refused_labels(write: Write) -> list[str]:
     new, old = labels_of(write.new or {}), labels_of(write.old or {})
     changed = sorted(key for key in {**new, **old} if new.get(key) != old.get(key))
     if write.operation == CREATE:  # kubeadm or an administrator gives Nodes such labels; here they register with them
-        configured = write.exchange.server.config.node_labels
+        configured = write.tools.node_labels
         changed = [key for key in changed if (name_of(write.obj), key) not in configured]
     return [key for key in changed if _is_reserved(key)]
 

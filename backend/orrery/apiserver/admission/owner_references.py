@@ -13,7 +13,7 @@ from orrery.machinery.objects import Document, meta
 
 
 async def _validate(write: Write) -> None:
-    exchange, info = write.exchange, write.exchange.info
+    info = write.exchange.info
     owners: list[Document] = meta(write.obj).get("ownerReferences") or []
     before: list[Document] = meta(write.old or {}).get("ownerReferences") or []
     if owners == before:
@@ -24,7 +24,7 @@ async def _validate(write: Write) -> None:
     for owner in owners:
         if not owner.get("blockOwnerDeletion") or owner.get("uid") in blocked:
             continue
-        kind = exchange.server.kinds.by_kind(owner.get("apiVersion", ""), owner.get("kind", ""))
+        kind = write.tools.registry.kinds.by_kind(owner.get("apiVersion", ""), owner.get("kind", ""))
         if kind is None:
             raise write.refusal(
                 f"cannot set blockOwnerDeletion in this case because cannot find RESTMapping for APIVersion "
@@ -38,7 +38,7 @@ async def _validate(write: Write) -> None:
 
 
 async def _may(write: Write, info: RequestInfo) -> bool:
-    decision = await write.exchange.server.authorizer.decide(Attributes(write.exchange.identity, info))
+    decision = await write.tools.authorizer.decide(Attributes(write.exchange.identity, info))
     return bool(decision.allowed)
 
 

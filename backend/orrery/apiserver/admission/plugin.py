@@ -3,15 +3,35 @@
 from __future__ import annotations
 
 from collections.abc import Awaitable, Callable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any
 
+from orrery.apiserver.admission_config import AdmissionConfig
+from orrery.apiserver.authorization.authorizer import Authorizer
 from orrery.apiserver.exchange import Exchange
+from orrery.apiserver.extensions.remote import RemoteCaller
+from orrery.apiserver.extensions.static_manifests import StaticManifests
+from orrery.apiserver.storage.cacher import Cacher
+from orrery.apiserver.storage.registry import ObjectRegistry
 from orrery.machinery.objects import Document, meta, name_of
 from orrery.machinery.resource import Resource
 from orrery.machinery.wire import StatusError
 
 CREATE, UPDATE, DELETE, CONNECT = "CREATE", "UPDATE", "DELETE", "CONNECT"
+
+
+@dataclass(frozen=True, slots=True)
+class PluginTools:
+    """What the plugins of one server may use. ``static`` has the policies and webhooks from files, ``node_labels`` the
+    labels that the cluster's configuration gives to Nodes, ``state`` what plugins remember, by their names."""
+
+    config: AdmissionConfig
+    registry: ObjectRegistry
+    authorizer: Authorizer
+    caller: RemoteCaller
+    static: StaticManifests
+    node_labels: tuple[tuple[str, str], ...]
+    state: dict[str, Any] = field(default_factory=dict)
 
 
 @dataclass(slots=True)
@@ -22,6 +42,7 @@ class Write:
     webhook or policy left it that wants to be asked again. ``version`` is that of the documents, if not the
     request's."""
 
+    tools: PluginTools
     exchange: Exchange
     operation: str
     new: Document | None
@@ -39,6 +60,11 @@ class Write:
         """Remembers what a mutating webhook or policy has made of the object."""
         if settings.get("reinvocationPolicy") == "IfNeeded":
             self.left = {**(self.left or {}), key: self.new}
+
+    @property
+    def cacher(self) -> Cacher:
+        """The watch cache, in which plugins look up other objects."""
+        return self.tools.registry.cacher
 
     @property
     def resource(self) -> Resource:

@@ -38,7 +38,7 @@ async def _validate(write: Write) -> None:
 
 
 def _configured(write: Write) -> Labels:
-    return write.exchange.server.config.admission.of(NAME).get(SETTINGS) or {}
+    return write.tools.config.of(NAME).get(SETTINGS) or {}
 
 
 async def _of_namespace(write: Write) -> Labels:

@@ -17,7 +17,7 @@ async def _validate(write: Write) -> None:
     pod, name = write.obj, node_name_of(write.obj)
     if not name or write.old is None or write.old["spec"] == pod["spec"]:
         return
-    node = write.exchange.server.cacher.find(NODES, "", name)
+    node = write.cacher.find(NODES, "", name)
     if node is None:
         raise StatusError.forbidden(PODS, name_of(pod), f'node "{name}" not found')
     system = labels_of(node).get("kubernetes.io/os", "linux")

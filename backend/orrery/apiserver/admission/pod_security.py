@@ -50,7 +50,7 @@ async def _validate(write: Write) -> None:
 
 def _settings(write: Write) -> Settings:
     """The ``PodSecurityConfiguration``."""
-    return write.exchange.server.config.admission.of(NAME)
+    return write.tools.config.of(NAME)
 
 
 def _defaults(write: Write) -> Settings:
@@ -80,7 +80,7 @@ def _images(pod: Document) -> list[tuple[str, str]]:
 
 def _check_pod(write: Write, pod: Mapping[str, Any], *, enforced: bool) -> None:
     exchange = write.exchange
-    namespace = exchange.server.cacher.find(NAMESPACES, "", exchange.info.namespace)
+    namespace = write.cacher.find(NAMESPACES, "", exchange.info.namespace)
     policies, _ = policies_of(labels_of(namespace or {}), _defaults(write))
     if enforced:
         exchange.annotations[_ENFORCED] = str(policies.enforce)
@@ -115,7 +115,7 @@ def _check_namespace(write: Write) -> None:
 def _existing(write: Write, policy: SecurityLevel) -> list[str]:
     namespace = name_of(write.obj)
     pods: dict[str, list[str]] = {}
-    for pod in write.exchange.server.cacher.listed(PODS, namespace):
+    for pod in write.cacher.listed(PODS, namespace):
         if reasons := ", ".join(each.reason for each in violations(pod, policy)):
             pods.setdefault(reasons, []).append(name_of(pod))
     if not pods:

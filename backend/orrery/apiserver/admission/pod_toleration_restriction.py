@@ -47,7 +47,7 @@ async def _validate(write: Write) -> None:
 
 
 def _configured(write: Write, field: str) -> list[Toleration]:
-    return list(write.exchange.server.config.admission.of(NAME).get(field) or ())
+    return list(write.tools.config.of(NAME).get(field) or ())
 
 
 async def _of_namespace(write: Write, annotation: str) -> list[Toleration] | None:

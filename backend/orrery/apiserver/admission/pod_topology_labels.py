@@ -18,7 +18,7 @@ async def _admit(write: Write) -> None:
     name = (obj.get("target") or {}).get("name") if write.exchange.info.subresource else node_name_of(obj)
     if not name:
         return
-    node = write.exchange.server.cacher.find(NODES, "", name)
+    node = write.cacher.find(NODES, "", name)
     labels = labels_of(node or {})
     if not LABELS.isdisjoint(labels):
         found = {key: value for key, value in labels.items() if key in LABELS}

@@ -47,14 +47,13 @@ async def _admit(write: Write) -> None:
 
 async def _class_of(write: Write, wanted: str) -> Document | None:
     """The class called ``wanted``, or the default class if the Pod names none; None if there is no default."""
-    server = write.exchange.server
     if not wanted:
-        return _default(server.cacher.listed(PRIORITYCLASSES))
+        return _default(write.cacher.listed(PRIORITYCLASSES))
     if wanted in SYSTEM_CLASSES:
         return SYSTEM_CLASSES[wanted]
-    found = server.cacher.find(PRIORITYCLASSES, "", wanted)
+    found = write.cacher.find(PRIORITYCLASSES, "", wanted)
     if found is None:
-        found = await server.storage.get(PRIORITYCLASSES, "", wanted)
+        found = await write.tools.registry.storage.get(PRIORITYCLASSES, "", wanted)
     if found is None:
         raise write.refusal(f"no PriorityClass with name {wanted} was found")
     return found
@@ -68,7 +67,7 @@ def _default(classes: list[Document]) -> Document | None:
 async def _validate(write: Write) -> None:
     if not write.obj.get("globalDefault"):
         return
-    default = _default(write.exchange.server.cacher.listed(PRIORITYCLASSES))
+    default = _default(write.cacher.listed(PRIORITYCLASSES))
     if default is not None and (write.operation == CREATE or name_of(default) != name_of(write.obj)):
         why = f"PriorityClass {name_of(default)} is already marked as default. Only one default can exist"
         raise write.refusal(why)

@@ -33,8 +33,8 @@ async def _validate(write: Write) -> None:
     exchange = write.exchange
     if not exchange.resource.namespaced or not exchange.info.namespace:
         return
-    limits = exchange.server.config.admission.of(NAME).get(LIMITED, ())
-    found = exchange.server.cacher.listed(RESOURCEQUOTAS, exchange.info.namespace)
+    limits = write.tools.config.of(NAME).get(LIMITED, ())
+    found = write.cacher.listed(RESOURCEQUOTAS, exchange.info.namespace)
     if not (found or limits) or not _counts(write):
         return
     charges = _charges(write, found, limits)
@@ -55,7 +55,7 @@ def _charges(
     write: Write, found: Sequence[Document], limits: Sequence[Mapping[str, Any]]
 ) -> list[tuple[Document, Usage]]:
     """What the write uses of each quota. Raises StatusError 403 if a quota or the configuration forbids it."""
-    resource, now_ns = write.exchange.resource, write.exchange.server.process.wall_ns()
+    resource, now_ns = write.exchange.resource, write.exchange.process.wall_ns()
     covered: set[str] = set()
     matching = []
     for quota in found:
@@ -121,7 +121,7 @@ async def _charge(write: Write, quota: Document, asked: Usage) -> None:
             return
         charged = _charged(write, current, asked)
         try:
-            await write.exchange.server.storage.replace(
+            await write.tools.registry.storage.replace(
                 RESOURCEQUOTAS, namespace_of(quota), name_of(quota), current, charged, quiet=write.exchange.quiet
             )
             return

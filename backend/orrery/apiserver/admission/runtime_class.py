@@ -35,8 +35,8 @@ async def _class_of(write: Write) -> Document | None:
     name = (write.obj.get("spec") or {}).get("runtimeClassName")
     if not name:
         return None
-    server = write.exchange.server
-    found = server.cacher.find(RUNTIMECLASSES, "", name) or await server.storage.get(RUNTIMECLASSES, "", name)
+    storage = write.tools.registry.storage
+    found = write.cacher.find(RUNTIMECLASSES, "", name) or await storage.get(RUNTIMECLASSES, "", name)
     if found is None:
         raise _refused(write, f'RuntimeClass "{name}" not found')
     return found

@@ -89,16 +89,15 @@ async def _account(write: Write) -> Document:
 
 
 async def _find(write: Write, namespace: str, account: str) -> Document | None:
-    server = write.exchange.server
-    found = server.cacher.find(SERVICEACCOUNTS, namespace, account)
+    found = write.cacher.find(SERVICEACCOUNTS, namespace, account)
     if found is not None:
         return found
     for lookups_left in range(_LOOKUPS if account == DEFAULT else 1, 0, -1):
-        found = await server.storage.get(SERVICEACCOUNTS, namespace, account)
+        found = await write.tools.registry.storage.get(SERVICEACCOUNTS, namespace, account)
         if found is not None:
             return found
         if lookups_left > 1:
-            await sleep(_LOOKUP_PAUSE_NS + server.process.random.below(_LOOKUP_PAUSE_NS))
+            await sleep(_LOOKUP_PAUSE_NS + write.exchange.process.random.below(_LOOKUP_PAUSE_NS))
     return None
 
 

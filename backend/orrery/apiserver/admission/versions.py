@@ -65,5 +65,5 @@ async def _converted(write: Write, obj: Document | None, version: Resource) -> D
     if version.custom is None:
         return version.served(write.resource.stored(obj))
     if version.custom.webhook is not None:
-        (obj,) = await conversion.convert(write.exchange.server, version.custom, [obj], version.api_version)
+        (obj,) = await conversion.convert(write.tools.caller, version.custom, [obj], version.api_version)
     return {**obj, "apiVersion": version.api_version}

@@ -17,8 +17,7 @@ import orjson
 from orrery.apiserver.admission import conditions
 from orrery.apiserver.admission.plugin import AdmissionPlugin, Write
 from orrery.apiserver.admission.versions import seen_as, take_changes
-from orrery.apiserver.exchange import Exchange
-from orrery.apiserver.extensions.remote import CallFailed, call_service, call_url, http_problem
+from orrery.apiserver.extensions.remote import CallFailed, RemoteCaller, http_problem
 from orrery.kernel import TaskGroup
 from orrery.machinery.cel import CelError
 from orrery.machinery.kinds.webhookconfigurations import REVIEW_VERSIONS
@@ -45,10 +44,10 @@ class Selected(NamedTuple):
 def _configured(write: Write, kind: Resource) -> Iterator[Selected]:
     """The webhooks whose rules and selectors match, in the order of their configurations' names. Those from files
     come first, and only they see writes of policies and webhook configurations."""
-    server, target = write.exchange.server, conditions.target_of(write)
-    listed = [*server.static_manifests.objects.get(kind.plural, {}).values()]
+    target = conditions.target_of(write)
+    listed = [*write.tools.static.objects.get(kind.plural, {}).values()]
     if write.exchange.resource.group != GROUP:
-        listed += server.cacher.listed(kind)
+        listed += write.cacher.listed(kind)
     webhooks = ((name_of(each), webhook) for each in listed for webhook in each.get("webhooks") or ())
     for place, (configuration, webhook) in enumerate(webhooks):
         version = matched(webhook, target._replace(new=write.new), "rules")  # the one before may have changed it
@@ -62,11 +61,11 @@ async def _admit(write: Write) -> None:
         name = str(webhook["name"])
         if not write.is_due((configuration, name)):
             continue
-        begin_ns, before, seen = exchange.server.process.now_ns, write.new, await seen_as(write, version)
+        begin_ns, before, seen = exchange.process.now_ns, write.new, await seen_as(write, version)
         try:
             response = await _ask(seen, webhook)
         finally:
-            exchange.webhooks_ns += exchange.server.process.now_ns - begin_ns
+            exchange.webhooks_ns += exchange.process.now_ns - begin_ns
         if response is None:
             continue
         if response.get("patch") and seen.new is not None:
@@ -86,7 +85,7 @@ async def _patch(write: Write, seen: Write, patch: str, name: str) -> None:
 
 async def _validate(write: Write) -> None:
     """Waits for all answers. The refusal that arrives first counts."""
-    process, refusals = write.exchange.server.process, list[StatusError]()
+    process, refusals = write.exchange.process, list[StatusError]()
 
     async def ask(selected: Selected) -> None:
         try:
@@ -118,14 +117,15 @@ async def _ask(write: Write, webhook: Webhook) -> Document | None:
         raise StatusError.forbidden(exchange.resource, exchange.info.name, str(error)) from None
     if exchange.dry_run and webhook.get("sideEffects") not in _NOT_DRY:
         raise StatusError.bad_request(f'admission webhook "{name}" does not support dry run')
-    uid = exchange.server.process.random.uuid()
+    uid = exchange.process.random.uuid()
     version = next(each for each in webhook["admissionReviewVersions"] if each in REVIEW_VERSIONS)
     review = {"kind": "AdmissionReview", "apiVersion": f"admission.k8s.io/{version}"}
     try:
-        response = await _response(exchange, webhook, {**review, "request": conditions.request_of(write, uid)})
+        asked = {**review, "request": conditions.request_of(write, uid)}
+        response = await _response(write.tools.caller, webhook, asked)
     except CallFailed as error:
         if ignored:
-            exchange.server.process.log(f"failed calling webhook, failing open {name}: {error}", "warning")
+            exchange.process.log(f"failed calling webhook, failing open {name}: {error}", "warning")
             return None
         raise StatusError.internal_error(f'failed calling webhook "{name}": {error}') from None
     exchange.warnings += [str(text) for text in response.get("warnings") or ()]
@@ -136,16 +136,16 @@ async def _ask(write: Write, webhook: Webhook) -> Document | None:
     return response
 
 
-async def _response(exchange: Exchange, webhook: Webhook, review: Document) -> Document:
+async def _response(caller: RemoteCaller, webhook: Webhook, review: Document) -> Document:
     """The ``response`` of the answered AdmissionReview. Raises CallFailed."""
-    server, client, timeout_s = exchange.server, webhook["clientConfig"], int(webhook.get("timeoutSeconds") or 10)
+    client, timeout_s = webhook["clientConfig"], int(webhook.get("timeoutSeconds") or 10)
     service, query, trusted = client.get("service"), f"?timeout={timeout_s}s", client.get("caBundle") or ""
     try:
         if service is None:
-            reply = await call_url(server, client["url"] + query, review, timeout_s=timeout_s, ca_bundle=trusted)
+            reply = await caller.call_url(client["url"] + query, review, timeout_s=timeout_s, ca_bundle=trusted)
         else:
             path = (service.get("path") or "/") + query
-            reply = await call_service(server, service, "POST", path, review, timeout_s=timeout_s, ca_bundle=trusted)
+            reply = await caller.call_service(service, "POST", path, review, timeout_s=timeout_s, ca_bundle=trusted)
     except CallFailed as error:
         raise CallFailed(f"failed to call webhook: {error}") from None
     return _answered(reply, review)

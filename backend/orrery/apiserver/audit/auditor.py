@@ -8,24 +8,23 @@ logged.
 from __future__ import annotations
 
 import posixpath
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from urllib.parse import urlencode
 
 import orjson
 
 from orrery.apiserver.audit.policy import COMPLETE, NONE, READS, RECEIVED, REQUEST, RESPONSE, STARTED, AuditRule
+from orrery.apiserver.config import ApiServerConfig
 from orrery.apiserver.events import RequestAudited
 from orrery.apiserver.exchange import Exchange
+from orrery.apiserver.metrics import ServerMetrics
 from orrery.apiserver.requests import header
 from orrery.apiserver.verbs.documents import content
-from orrery.kernel import HOUR, DiskFull
+from orrery.kernel import HOUR, DiskFull, Process
 from orrery.kernel.kept_json import kept_json
 from orrery.machinery.objects import drop
 from orrery.machinery.time import format_micro_time
 from orrery.machinery.wire import ApiResponse, StatusError
-
-if TYPE_CHECKING:
-    from orrery.apiserver.server import ApiServer
 
 MAX_BACKUPS = 3  # to save memory, whatever --audit-log-maxbackup says
 MAX_RULES = 4096
@@ -36,14 +35,14 @@ _OBJECTS = ("requestObject", "responseObject")
 class Auditor:
     """The last stage of the chain, for one server."""
 
-    def __init__(self, server: ApiServer) -> None:
-        self._process = server.process
-        self._path = server.config.audit_log_path
-        self._config = server.config
-        self._policy = server.config.audit_policy
-        self._kept = len(server.process.disk.records(self._path)) if self._path else 0
-        self._bytes = server.process.disk.size_bytes(self._path) if self._path else 0
-        self._metrics = server.metrics
+    def __init__(self, process: Process, config: ApiServerConfig, metrics: ServerMetrics) -> None:
+        self._process = process
+        self._path = config.audit_log_path
+        self._config = config
+        self._policy = config.audit_policy
+        self._kept = len(process.disk.records(self._path)) if self._path else 0
+        self._bytes = process.disk.size_bytes(self._path) if self._path else 0
+        self._metrics = metrics
         self._names_objects = self._policy.names_objects
         self._rules: dict[tuple[object, ...], AuditRule] = {}  # of the requests that were seen, by what rules look at
 
@@ -149,7 +148,7 @@ class Auditor:
 
 
 def _entry(exchange: Exchange, stage: str, level: str, response: ApiResponse | None) -> dict[str, Any]:
-    info, request, process = exchange.info, exchange.request, exchange.server.process
+    info, request, process = exchange.info, exchange.request, exchange.process
     now_ns = process.wall_ns()
     received_ns = now_ns - (process.kernel.now_ns - exchange.started_ns)
     query = urlencode(request.query) if request.query else ""

@@ -6,10 +6,8 @@ Source: Kubernetes, "Auditing" in its documentation; staging/src/k8s.io/apiserve
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 
-if TYPE_CHECKING:
-    from orrery.apiserver.exchange import Exchange
+from orrery.apiserver.exchange import Exchange
 
 NONE, METADATA, REQUEST, RESPONSE = LEVELS = ("None", "Metadata", "Request", "RequestResponse")
 RECEIVED, STARTED, COMPLETE = "RequestReceived", "ResponseStarted", "ResponseComplete"

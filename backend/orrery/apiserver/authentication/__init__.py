@@ -9,6 +9,6 @@
 """
 
 from orrery.apiserver.authentication.authenticator import Authenticator
-from orrery.apiserver.authentication.impersonation import impersonate
+from orrery.apiserver.authentication.impersonation import Impersonation
 
-__all__ = ["Authenticator", "impersonate"]
+__all__ = ["Authenticator", "Impersonation"]

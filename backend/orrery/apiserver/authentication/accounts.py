@@ -4,10 +4,11 @@ they are bound (``pkg/serviceaccount``)."""
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 from orrery.apiserver.identity import ACCOUNT_PREFIX, User, account_groups
-from orrery.kernel import SECOND
+from orrery.apiserver.storage.cacher import Cacher
+from orrery.kernel import SECOND, Process
 from orrery.machinery.objects import Document, is_deleting, meta, name_of, namespace_of, uid_of
 from orrery.machinery.pki import p256, tokens
 from orrery.machinery.policies import account_secrets
@@ -15,9 +16,6 @@ from orrery.machinery.policies.rbac import quoted
 from orrery.machinery.resources import NODES, PODS, SECRETS, SERVICEACCOUNTS, Resource
 from orrery.machinery.time import parse_time
 from orrery.machinery.wire import StatusError
-
-if TYPE_CHECKING:
-    from orrery.apiserver.server import ApiServer
 
 LEEWAY_S = 60  # after the expiry of a token, and after the deletion of its objects was due
 # A kubelet asks for this odd time for Pods whose programs may not know that tokens expire: they get a year.
@@ -41,10 +39,11 @@ class IssuedToken(NamedTuple):
 class AccountTokens:
     """Issues and checks the tokens of one cluster: all its API servers have the same key."""
 
-    def __init__(self, server: ApiServer) -> None:
-        self._server = server
-        self.issuer = server.config.service_account_issuer
-        self._key = account_secrets.signing_key(server.process.kernel.seed)
+    def __init__(self, process: Process, cacher: Cacher, issuer: str) -> None:
+        self._process = process
+        self._cacher = cacher
+        self.issuer = issuer
+        self._key = account_secrets.signing_key(process.kernel.seed)
 
     @property
     def public_key(self) -> p256.PublicKey:
@@ -55,7 +54,7 @@ class AccountTokens:
         self, account: Document, audiences: Sequence[str], lifetime_s: int, bound: dict[str, Document]
     ) -> IssuedToken:
         """A token for an account. ``bound``: the objects that it needs, by the names in BOUND."""
-        process = self._server.process
+        process = self._process
         now_s = process.wall_ns() // SECOND
         private: dict[str, Any] = {
             "namespace": namespace_of(account), "serviceaccount": {"name": name_of(account), "uid": uid_of(account)},
@@ -89,7 +88,7 @@ class AccountTokens:
         if claims["iss"] == account_secrets.ISSUER:
             valid = self.matching_audiences((self.issuer,), audiences)
             return self._user_of_secret(claims), valid
-        now_s = self._server.process.wall_ns() // SECOND
+        now_s = self._process.wall_ns() // SECOND
         if now_s > claims["exp"] + LEEWAY_S:
             raise Invalid("service account token has expired")
         if now_s < claims["nbf"] - LEEWAY_S:
@@ -123,7 +122,7 @@ class AccountTokens:
     def _user_of_secret(self, claims: tokens.Claims) -> User:
         """The user of a token that never expires, while its Secret exists."""
         namespace, account, secret = account_secrets.references(claims)
-        found = self._server.cacher.find(SECRETS, namespace, secret)
+        found = self._cacher.find(SECRETS, namespace, secret)
         if found is None or is_deleting(found):
             raise Invalid("Token has been invalidated")
         self._check_account(namespace, account)
@@ -132,7 +131,7 @@ class AccountTokens:
     def _check_account(self, namespace: str, reference: Document) -> None:
         """A token ends with its ServiceAccount. Raises Invalid."""
         name, uid = reference["name"], reference["uid"]
-        found = self._server.cacher.find(SERVICEACCOUNTS, namespace, name)
+        found = self._cacher.find(SERVICEACCOUNTS, namespace, name)
         if found is None:
             raise Invalid(StatusError.not_found(SERVICEACCOUNTS, name).message)
         if uid_of(found) != uid:
@@ -143,7 +142,7 @@ class AccountTokens:
     def _check_bound(self, resource: Resource, namespace: str, reference: Document) -> None:
         """A token ends with the object that it is bound to. Raises Invalid."""
         kind, uid = resource.singular, reference["uid"]
-        found = self._server.cacher.find(resource, namespace, reference["name"])
+        found = self._cacher.find(resource, namespace, reference["name"])
         if found is not None and uid_of(found) != uid:
             raise Invalid(f"{kind} UID ({uid_of(found)}) does not match service account {kind} ref claim ({uid})")
         if found is None or self._is_overdue(found):
@@ -152,4 +151,4 @@ class AccountTokens:
     def _is_overdue(self, obj: Document) -> bool:
         """Whether only a finalizer or a lost kubelet keeps a deleted object."""
         due = meta(obj).get("deletionTimestamp")
-        return bool(due) and parse_time(due) + LEEWAY_S * SECOND < self._server.process.wall_ns()
+        return bool(due) and parse_time(due) + LEEWAY_S * SECOND < self._process.wall_ns()

@@ -3,21 +3,22 @@
 from __future__ import annotations
 
 from functools import lru_cache
-from typing import TYPE_CHECKING
 
+from orrery.apiserver.access_config import AccessConfig
 from orrery.apiserver.authentication import bootstrap_tokens, certificates
 from orrery.apiserver.authentication.accounts import AccountTokens, Invalid
 from orrery.apiserver.authentication.oidc import OidcTokens
 from orrery.apiserver.authentication.token_webhook import TokenWebhook
+from orrery.apiserver.extensions.remote import RemoteCaller
 from orrery.apiserver.identity import ACCOUNT_PREFIX, ANONYMOUS, AUTHENTICATED, UNAUTHENTICATED, User, names_certificate
+from orrery.apiserver.metrics import ServerMetrics
 from orrery.apiserver.requests import header
-from orrery.kernel import localized
+from orrery.apiserver.storage.cacher import Cacher
+from orrery.client.tls import TlsEndpoint
+from orrery.kernel import Process, localized
 from orrery.machinery.pki import x509
 from orrery.machinery.pki.der import Malformed
 from orrery.machinery.wire import ApiRequest, StatusError
-
-if TYPE_CHECKING:
-    from orrery.apiserver.server import ApiServer
 
 MAX_KNOWN = 1024  # certificates that need not be checked again
 NOBODY = User(ANONYMOUS, (UNAUTHENTICATED,))
@@ -66,28 +67,31 @@ def _known_user(name: str, groups: tuple[str, ...]) -> User:
 class Authenticator:
     """The authentication of one API server."""
 
-    def __init__(self, server: ApiServer) -> None:
-        self._server = server
-        self.accounts = AccountTokens(server)
+    def __init__(
+        self, process: Process, config: AccessConfig, cacher: Cacher, accounts: AccountTokens, caller: RemoteCaller,
+        tls: TlsEndpoint, metrics: ServerMetrics,
+    ) -> None:
+        self._process, self._config, self._cacher = process, config, cacher
+        self._tls, self._metrics = tls, metrics
+        self.accounts = accounts
         self._certificates: dict[str, certificates.KnownUser] = {}
-        config = server.config.access
-        self._oidc = OidcTokens(server, config.oidc) if config.oidc is not None else None
-        self._webhook = TokenWebhook(server, config.authenticator) if config.authenticator is not None else None
+        self._oidc = OidcTokens(process, caller, config.oidc) if config.oidc is not None else None
+        self._webhook = TokenWebhook(process, caller, config.authenticator) if config.authenticator else None
 
     async def authenticate(self, request: ApiRequest) -> User:
         """The user who sends a request. Raises StatusError 401 if the credentials are wrong."""
         if request.certificate:
             known = self._certificates.get(request.certificate)
-            if known is None or not known.is_valid(self._server.process):
+            if known is None or not known.is_valid(self._process):
                 known = self._known_user(request)
             if known.until_ns:  # it is not the certificate of a proxy
-                self._server.metrics.count_certificate(known.left_ns(self._server.process))
+                self._metrics.count_certificate(known.left_ns(self._process))
             return known.user
         if request.user and request.user != ANONYMOUS:
             return _known_user(request.user, tuple(request.groups))
         token = _token(request)
         if not token:
-            if not self._server.config.access.anonymous:
+            if not self._config.anonymous:
                 raise StatusError.unauthorized()
             return NOBODY
         try:
@@ -103,12 +107,12 @@ class Authenticator:
             return _PROXY if is_proxy and header(request, "x-remote-user") else _CERTIFICATE
         if request.user and request.user != ANONYMOUS:
             return _ACCOUNT if request.user.startswith(ACCOUNT_PREFIX) else _CERTIFICATE
-        token, config = _token(request).strip(), self._server.config.access
+        token, config = _token(request).strip(), self._config
         if not token:
             return _ANONYMOUS
         if self.accounts.is_own(token):
             return _ACCOUNT
-        if bootstrap_tokens.user_of(self._server, token) is not None:
+        if bootstrap_tokens.user_of(self._process, self._cacher, token) is not None:
             return _BOOTSTRAP
         if config.oidc is not None and self._oidc is not None and self._oidc.is_from_issuer(token):
             return localized("OIDC token of {issuer}", "{issuer}의 OIDC 토큰", issuer=config.oidc.issuer_url)
@@ -119,12 +123,12 @@ class Authenticator:
     def _known_user(self, request: ApiRequest) -> certificates.KnownUser:
         """The user of a certificate that is new here. Raises StatusError."""
         try:
-            found = certificates.user_of(self._server.process, request)
+            found = certificates.user_of(self._process, request)
         except Invalid as error:
-            self._server.tls.trace(request.certificate, str(error))
+            self._tls.trace(request.certificate, str(error))
             raise self._refused(str(error)) from None
-        self._server.tls.trace(request.certificate)
-        if found.is_valid(self._server.process):
+        self._tls.trace(request.certificate)
+        if found.is_valid(self._process):
             if len(self._certificates) >= MAX_KNOWN:
                 self._certificates.clear()
             self._certificates[request.certificate] = found
@@ -132,7 +136,7 @@ class Authenticator:
 
     def _refused(self, why: str) -> StatusError:
         """The client learns nothing more; the server's log has the reason, and so has the error's note."""
-        self._server.process.log(f'"Unable to authenticate the request" err="{why}"', "error")
+        self._process.log(f'"Unable to authenticate the request" err="{why}"', "error")
         error = StatusError.unauthorized()
         error.add_note(why)
         return error
@@ -141,7 +145,7 @@ class Authenticator:
         """The user of a bearer token. Raises Invalid."""
         if self.accounts.is_own(token):
             return self.accounts.user_of(token)[0]
-        user = bootstrap_tokens.user_of(self._server, token)
+        user = bootstrap_tokens.user_of(self._process, self._cacher, token)
         if user is not None:
             return user
         if self._oidc is not None and self._oidc.is_from_issuer(token):

@@ -4,32 +4,29 @@ from __future__ import annotations
 
 import base64
 import re
-from typing import TYPE_CHECKING
 
 from orrery.apiserver.identity import AUTHENTICATED, User
-from orrery.kernel import SECOND
+from orrery.apiserver.storage.cacher import Cacher
+from orrery.kernel import SECOND, Process
 from orrery.machinery.kinds.secrets import BOOTSTRAP_TOKEN
 from orrery.machinery.objects import is_deleting
 from orrery.machinery.resources import SECRETS
 from orrery.machinery.time import parse_time
 
-if TYPE_CHECKING:
-    from orrery.apiserver.server import ApiServer
-
 _TOKEN = re.compile("([a-z0-9]{6})\\.([a-z0-9]{16})")
 _GROUP = re.compile("system:bootstrappers:[a-z0-9:-]{0,255}[a-z0-9]")
 
 
-def user_of(server: ApiServer, token: str) -> User | None:
+def user_of(process: Process, cacher: Cacher, token: str) -> User | None:
     """The user of a bootstrap token; None if there is no such token, or it has expired or is being deleted."""
     match = _TOKEN.fullmatch(token)
-    found = server.cacher.find(SECRETS, "kube-system", f"bootstrap-token-{match[1]}") if match else None
+    found = cacher.find(SECRETS, "kube-system", f"bootstrap-token-{match[1]}") if match else None
     if match is None or found is None or found.get("type") != BOOTSTRAP_TOKEN or is_deleting(found):
         return None
     data = {key: base64.b64decode(value).decode("utf-8", "replace") for key, value in (found.get("data") or {}).items()}
     if (data.get("token-id"), data.get("token-secret")) != match.groups():
         return None
-    if data.get("usage-bootstrap-authentication") != "true" or _has_expired(server, data.get("expiration", "")):
+    if data.get("usage-bootstrap-authentication") != "true" or _has_expired(process, data.get("expiration", "")):
         return None
     extra = data.get("auth-extra-groups", "")
     groups = sorted(set(extra.split(","))) if extra else []
@@ -38,10 +35,10 @@ def user_of(server: ApiServer, token: str) -> User | None:
     return User(f"system:bootstrap:{match[1]}", ("system:bootstrappers", *groups, AUTHENTICATED))
 
 
-def _has_expired(server: ApiServer, expiration: str) -> bool:
+def _has_expired(process: Process, expiration: str) -> bool:
     if not expiration:
         return False
     try:
-        return parse_time(expiration) // SECOND <= server.process.wall_ns() // SECOND
+        return parse_time(expiration) // SECOND <= process.wall_ns() // SECOND
     except ValueError:
         return True

@@ -12,10 +12,11 @@ Several values of one header are separated by line feeds.
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from typing import TYPE_CHECKING
 
 from orrery.apiserver.authentication.accounts import EXTRA
 from orrery.apiserver.authorization import Attributes, refusal
+from orrery.apiserver.authorization.authorizer import Authorizer
+from orrery.apiserver.exchange import Exchange
 from orrery.apiserver.identity import (
     ACCOUNT_PREFIX,
     ANONYMOUS,
@@ -32,9 +33,6 @@ from orrery.machinery.encoding.go_json import compact_json
 from orrery.machinery.resource import Resource
 from orrery.machinery.wire import StatusError
 
-if TYPE_CHECKING:
-    from orrery.apiserver.exchange import Exchange
-
 PREFIX = "impersonate-"
 _EXTRA = f"{PREFIX}extra-"
 _GROUP = "authentication.k8s.io"
@@ -47,39 +45,45 @@ def _kind(plural: str, group: str) -> Resource:
     return Resource(group, "v1", plural, plural, plural, namespaced=False, verbs=("impersonate",))
 
 
-async def impersonate(exchange: Exchange, user: User) -> User:
-    """The user as whom a request is handled. Raises StatusError 400, 403."""
-    headers = exchange.request.headers
-    for key, value in headers.items():
-        if key[:1] in "iI" and value and key.lower().startswith(PREFIX):
-            break
-    else:
-        return user
-    wanted = _wanted(exchange)
-    exchange.sender = user
-    errors: list[StatusError] = []
-    last = exchange.server.impersonation_modes
-    for mode in sorted((*_modes(user, wanted), ""), key=lambda mode: mode != last.get(user.name)):
-        action = [exchange.info._replace(verb=f"impersonate-on:{mode}:{exchange.info.verb}")] if mode else []
-        error = await _refusal(exchange, user, (*action, *_needed(wanted, mode)))
-        if error is None:
-            if len(last) >= _MAX_USERS:
-                last.clear()
-            last[user.name] = mode
-            exchange.constraint = f"impersonate:{mode}" if mode else ""
-            return _completed(wanted._replace(groups=(NODES_GROUP,)) if mode in _OF_NODES else wanted)
-        errors.append(error)
-    raise errors[0]
+class Impersonation:
+    """Checks the headers for one API server."""
 
+    def __init__(self, authorizer: Authorizer) -> None:
+        self._authorizer = authorizer
+        self._modes: dict[str, str] = {}  # the one that last worked, by user
 
-async def _refusal(exchange: Exchange, user: User, needed: Iterable[RequestInfo]) -> StatusError | None:
-    """The first of these permissions that the user lacks."""
-    for info in needed:
-        attributes = Attributes(user, info)
-        decision = await exchange.server.authorizer.decide(attributes)
-        if not decision.allowed:
-            return StatusError.forbidden(info.resource, info.name, refusal(attributes, decision.reason))
-    return None
+    async def user_of(self, exchange: Exchange, user: User) -> User:
+        """The user as whom a request is handled. Raises StatusError 400, 403."""
+        headers = exchange.request.headers
+        for key, value in headers.items():
+            if key[:1] in "iI" and value and key.lower().startswith(PREFIX):
+                break
+        else:
+            return user
+        wanted = _wanted(exchange)
+        exchange.sender = user
+        errors: list[StatusError] = []
+        last = self._modes
+        for mode in sorted((*_modes(user, wanted), ""), key=lambda mode: mode != last.get(user.name)):
+            action = [exchange.info._replace(verb=f"impersonate-on:{mode}:{exchange.info.verb}")] if mode else []
+            error = await self._refusal(user, (*action, *_needed(wanted, mode)))
+            if error is None:
+                if len(last) >= _MAX_USERS:
+                    last.clear()
+                last[user.name] = mode
+                exchange.constraint = f"impersonate:{mode}" if mode else ""
+                return _completed(wanted._replace(groups=(NODES_GROUP,)) if mode in _OF_NODES else wanted)
+            errors.append(error)
+        raise errors[0]
+
+    async def _refusal(self, user: User, needed: Iterable[RequestInfo]) -> StatusError | None:
+        """The first of these permissions that the user lacks."""
+        for info in needed:
+            attributes = Attributes(user, info)
+            decision = await self._authorizer.decide(attributes)
+            if not decision.allowed:
+                return StatusError.forbidden(info.resource, info.name, refusal(attributes, decision.reason))
+        return None
 
 
 def _modes(user: User, wanted: User) -> tuple[str, ...]:

@@ -5,22 +5,19 @@ from __future__ import annotations
 
 import base64
 from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from urllib.parse import urlsplit
 
 import orjson
 
 from orrery.apiserver.access_config import OidcConfig
 from orrery.apiserver.authentication.accounts import Invalid
-from orrery.apiserver.extensions.remote import CallFailed, call_service, document_in
+from orrery.apiserver.extensions.remote import CallFailed, RemoteCaller, document_in
 from orrery.apiserver.identity import AUTHENTICATED, User
-from orrery.kernel import SECOND
+from orrery.kernel import SECOND, Process
 from orrery.machinery.pki import tokens
 from orrery.machinery.pki.p256 import PublicKey
 from orrery.machinery.time import format_time
-
-if TYPE_CHECKING:
-    from orrery.apiserver.server import ApiServer
 
 DISCOVERY = "/.well-known/openid-configuration"
 
@@ -28,8 +25,9 @@ DISCOVERY = "/.well-known/openid-configuration"
 class OidcTokens:
     """Checks the tokens of one issuer."""
 
-    def __init__(self, server: ApiServer, config: OidcConfig) -> None:
-        self._server = server
+    def __init__(self, process: Process, caller: RemoteCaller, config: OidcConfig) -> None:
+        self._process = process
+        self._caller = caller
         self._config = config
         self._keys: tuple[PublicKey, ...] = ()
 
@@ -47,7 +45,7 @@ class OidcTokens:
         if config.client_id not in (audience if isinstance(audience, list) else [audience]):
             raise Invalid(f'oidc: verify token: oidc: expected audience "{config.client_id}" got {[audience]}')
         expires_ns = int(claims.get("exp") or 0) * SECOND
-        if expires_ns < self._server.process.wall_ns():
+        if expires_ns < self._process.wall_ns():
             raise Invalid(f"oidc: verify token: oidc: token is expired (Token Expiry: {format_time(expires_ns)})")
         name = claims.get(config.username_claim)
         if not isinstance(name, str) or not name:
@@ -94,7 +92,7 @@ class OidcTokens:
         name, _, rest = (parts.hostname or "").partition(".")
         service = {"name": name, "namespace": rest.partition(".")[0], "port": parts.port or 443}
         try:
-            answer = await call_service(self._server, service, "GET", parts.path or "/", direct=True)
+            answer = await self._caller.call_service(service, "GET", parts.path or "/", direct=True)
             found = document_in(answer)
         except CallFailed as error:
             raise Invalid(f"oidc: authenticator not initialized: {error}") from None

@@ -2,19 +2,14 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
 import orjson
 
 from orrery.apiserver.access_config import WebhookService
 from orrery.apiserver.authentication.accounts import Invalid
-from orrery.apiserver.extensions.remote import CallFailed, call_service, document_in
+from orrery.apiserver.extensions.remote import CallFailed, RemoteCaller, document_in
 from orrery.apiserver.identity import AUTHENTICATED, User
-from orrery.kernel import MINUTE
+from orrery.kernel import MINUTE, Process
 from orrery.machinery.resources import TOKENREVIEWS
-
-if TYPE_CHECKING:
-    from orrery.apiserver.server import ApiServer
 
 KEPT_NS = 2 * MINUTE
 MAX_KEPT = 1024
@@ -23,14 +18,15 @@ MAX_KEPT = 1024
 class TokenWebhook:
     """Sends one API server's TokenReviews to the webhook, and caches the answers."""
 
-    def __init__(self, server: ApiServer, service: WebhookService) -> None:
-        self._server = server
+    def __init__(self, process: Process, caller: RemoteCaller, service: WebhookService) -> None:
+        self._process = process
+        self._caller = caller
         self._service = service
         self._kept: dict[str, tuple[int, User | str]] = {}  # a user, or why there is none
 
     async def user_of(self, token: str) -> User:
         """The token's user, from the cache or the webhook. Raises Invalid."""
-        now_ns = self._server.process.now_ns
+        now_ns = self._process.now_ns
         until_ns, answer = self._kept.get(token, (0, ""))
         if now_ns >= until_ns:
             answer = await self._ask(token)
@@ -45,8 +41,8 @@ class TokenWebhook:
         """The user, or why the webhook knows none. Raises Invalid if it fails."""
         review = {"kind": TOKENREVIEWS.kind, "apiVersion": TOKENREVIEWS.api_version, "spec": {"token": token}}
         try:
-            answer = await call_service(
-                self._server, self._service.reference, "POST", self._service.path, review, direct=True
+            answer = await self._caller.call_service(
+                self._service.reference, "POST", self._service.path, review, direct=True
             )
             found = document_in(answer)
             status = found["status"]

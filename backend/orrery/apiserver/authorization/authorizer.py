@@ -4,7 +4,6 @@ has an opinion, the request is denied."""
 from __future__ import annotations
 
 from collections.abc import Awaitable, Callable
-from typing import TYPE_CHECKING
 
 from orrery.apiserver.access_config import AccessConfig
 from orrery.apiserver.authorization.abac import AbacAuthorizer
@@ -12,17 +11,20 @@ from orrery.apiserver.authorization.decision import Attributes, AuthorizationDec
 from orrery.apiserver.authorization.node import NodeAuthorizer
 from orrery.apiserver.authorization.rbac import RBAC, PolicySource, RbacAuthorizer
 from orrery.apiserver.authorization.webhook import WebhookAuthorizer
+from orrery.apiserver.extensions.remote import RemoteCaller
 from orrery.apiserver.identity import MASTERS, User
+from orrery.apiserver.storage.cacher import Cacher
+from orrery.apiserver.storage.store import Storage
+from orrery.kernel import SECOND, Process, TimeoutExpired
 from orrery.machinery.policies.rbac import EVERYTHING, PolicyRule
-
-if TYPE_CHECKING:
-    from orrery.apiserver.server import ApiServer
+from orrery.machinery.resources import PODS
 
 DecideAtOnce = Callable[[Attributes], AuthorizationDecision]
 Decide = Callable[[Attributes], AuthorizationDecision | Awaitable[AuthorizationDecision]]
 
 NODE, ABAC, WEBHOOK, ALWAYS_ALLOW, ALWAYS_DENY = "Node", "ABAC", "Webhook", "AlwaysAllow", "AlwaysDeny"
 
+POLICY_WAIT_NS = 3 * SECOND
 _OF_MASTERS = AuthorizationDecision(True, "", MASTERS)
 
 
@@ -38,15 +40,18 @@ def local_authorizers(source: PolicySource, config: AccessConfig) -> dict[str, D
 
 
 class Authorizer:
-    """The authorizers of one server."""
+    """The authorizers of one server. ``policy_ready`` is set when the default roles exist."""
 
-    def __init__(self, server: ApiServer) -> None:
-        source, config = server.cacher, server.config.access
-        self.rbac = RbacAuthorizer(source)
+    def __init__(
+        self, process: Process, config: AccessConfig, cacher: Cacher, storage: Storage, caller: RemoteCaller
+    ) -> None:
+        self._process, self._cacher, self._storage = process, cacher, storage
+        self.policy_ready = process.event()
+        self.rbac = RbacAuthorizer(cacher)
         self._abac = AbacAuthorizer(config.policies)
-        known: dict[str, Decide] = {**local_authorizers(source, config), RBAC: self.rbac.decide}
+        known: dict[str, Decide] = {**local_authorizers(cacher, config), RBAC: self.rbac.decide}
         if config.authorizer is not None:
-            known[WEBHOOK] = WebhookAuthorizer(server, config.authorizer).decide
+            known[WEBHOOK] = WebhookAuthorizer(process, caller, config.authorizer).decide
         self.modes = tuple((mode, known[mode]) for mode in config.modes)
 
     async def decide(self, request: Attributes) -> AuthorizationDecision:
@@ -65,6 +70,18 @@ class Authorizer:
                 reasons.append(decision.reason)
             error = error or decision.error
         return AuthorizationDecision(False, "\n".join(reasons), error=error)
+
+    async def refresh_policy(self, user: User) -> None:
+        """Waits for what a refusal may be missing: default roles that are still being created, and, for a kubelet, Pods
+        that have just been bound to its Node."""
+        if not self.policy_ready.is_set():
+            try:
+                with self._process.timeout(POLICY_WAIT_NS):
+                    await self.policy_ready.wait()
+            except TimeoutExpired:
+                return
+        if user.node:
+            await self._cacher.wait_fresh(await self._storage.revision(PODS, quiet=True))
 
     def rules(self, user: User, namespace: str) -> tuple[list[PolicyRule], list[str]]:
         """What a user may do in a namespace, and why some authorizers cannot tell."""

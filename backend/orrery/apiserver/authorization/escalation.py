@@ -8,19 +8,18 @@ rules to an aggregated one. Only what the garbage collector changes is not.
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import TYPE_CHECKING
 
 from orrery.apiserver.authorization import parameters
+from orrery.apiserver.authorization.authorizer import Authorizer
 from orrery.apiserver.authorization.decision import Attributes
+from orrery.apiserver.exchange import Exchange
 from orrery.apiserver.identity import MASTERS
 from orrery.apiserver.requests import RequestInfo
+from orrery.apiserver.storage.registry import ObjectRegistry
 from orrery.machinery.objects import Document, dig, drop, name_of
 from orrery.machinery.policies.rbac import EVERYTHING, PolicyRule, missing, quoted, written
 from orrery.machinery.resources import CLUSTERROLEBINDINGS, CLUSTERROLES, ROLEBINDINGS, ROLES
 from orrery.machinery.wire import StatusError
-
-if TYPE_CHECKING:
-    from orrery.apiserver.exchange import Exchange
 
 _OF_THE_COLLECTOR = ("ownerReferences", "finalizers", "managedFields")
 _POLICIES = (
@@ -29,17 +28,19 @@ _POLICIES = (
 )
 
 
-async def check(exchange: Exchange, new: Document, old: Document | None) -> None:
+async def check(
+    authorizer: Authorizer, registry: ObjectRegistry, exchange: Exchange, new: Document, old: Document | None
+) -> None:
     """Checks a new version of a role, an admission policy, or a binding of one. Raises StatusError 403, 404, 422."""
     resource = exchange.resource
     if MASTERS in exchange.identity.groups:
         return
     if resource in (ROLES, CLUSTERROLES):
-        await _check_role(exchange, new, old)
+        await _check_role(authorizer, exchange, new, old)
     elif resource in (ROLEBINDINGS, CLUSTERROLEBINDINGS):
-        await _check_binding(exchange, new, old)
+        await _check_binding(authorizer, exchange, new, old)
     elif resource.plural in _POLICIES and resource.custom is None:
-        await parameters.check(exchange, new, old)
+        await parameters.check(authorizer, registry, exchange, new, old)
 
 
 def _is_kept(new: Document, old: Document | None) -> bool:
@@ -51,42 +52,42 @@ def _is_kept(new: Document, old: Document | None) -> bool:
     return new == old
 
 
-async def _check_role(exchange: Exchange, new: Document, old: Document | None) -> None:
-    if _is_kept(new, old) or await _may(exchange, "escalate", exchange.info):
+async def _check_role(authorizer: Authorizer, exchange: Exchange, new: Document, old: Document | None) -> None:
+    if _is_kept(new, old) or await _may(authorizer, exchange, "escalate", exchange.info):
         return
-    _confirm(exchange, new, new.get("rules") or ())
+    _confirm(authorizer, exchange, new, new.get("rules") or ())
     aggregates = any(dig(role, "aggregationRule", "clusterRoleSelectors") for role in (new, old or {}))
-    if aggregates and missing(_owned(exchange), EVERYTHING):
+    if aggregates and missing(_owned(authorizer, exchange), EVERYTHING):
         why = "must have cluster-admin privileges to use the aggregationRule"
         raise StatusError.forbidden(exchange.resource, name_of(new), why)
 
 
-async def _check_binding(exchange: Exchange, new: Document, old: Document | None) -> None:
+async def _check_binding(authorizer: Authorizer, exchange: Exchange, new: Document, old: Document | None) -> None:
     reference = new.get("roleRef") or {}
     if _is_kept(new, old):
         return
     kind = ROLES if reference.get("kind") == "Role" else CLUSTERROLES
     namespace, name = exchange.info.namespace, str(reference.get("name", ""))
-    if await _may(exchange, "bind", RequestInfo("bind", "", kind, "", namespace, name)):
+    if await _may(authorizer, exchange, "bind", RequestInfo("bind", "", kind, "", namespace, name)):
         return
-    rules = exchange.server.authorizer.rbac.role_rules(reference, namespace)
+    rules = authorizer.rbac.role_rules(reference, namespace)
     if rules is None:
         raise StatusError.not_found(exchange.resource, name)  # Kubernetes names the wrong kind here
-    _confirm(exchange, new, rules)
+    _confirm(authorizer, exchange, new, rules)
 
 
-async def _may(exchange: Exchange, verb: str, info: RequestInfo) -> bool:
-    decision = await exchange.server.authorizer.decide(Attributes(exchange.identity, info._replace(verb=verb)))
+async def _may(authorizer: Authorizer, exchange: Exchange, verb: str, info: RequestInfo) -> bool:
+    decision = await authorizer.decide(Attributes(exchange.identity, info._replace(verb=verb)))
     return bool(decision.allowed)
 
 
-def _owned(exchange: Exchange) -> list[PolicyRule]:
-    grants = exchange.server.authorizer.rbac.grants(exchange.identity, exchange.info.namespace)
+def _owned(authorizer: Authorizer, exchange: Exchange) -> list[PolicyRule]:
+    grants = authorizer.rbac.grants(exchange.identity, exchange.info.namespace)
     return [grant.rule for grant in grants.rules]
 
 
-def _confirm(exchange: Exchange, new: Document, rules: Sequence[PolicyRule]) -> None:
-    grants = exchange.server.authorizer.rbac.grants(exchange.identity, exchange.info.namespace)
+def _confirm(authorizer: Authorizer, exchange: Exchange, new: Document, rules: Sequence[PolicyRule]) -> None:
+    grants = authorizer.rbac.grants(exchange.identity, exchange.info.namespace)
     lacking = missing([grant.rule for grant in grants.rules], rules)
     if not lacking:
         return

@@ -2,19 +2,14 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
 import orjson
 
 from orrery.apiserver.access_config import WebhookService
 from orrery.apiserver.authorization.decision import Attributes, AuthorizationDecision
-from orrery.apiserver.extensions.remote import CallFailed, call_service, document_in
-from orrery.kernel import MINUTE, SECOND
+from orrery.apiserver.extensions.remote import CallFailed, RemoteCaller, document_in
+from orrery.kernel import MINUTE, SECOND, Process
 from orrery.machinery.objects import Document
 from orrery.machinery.resources import SUBJECTACCESSREVIEWS
-
-if TYPE_CHECKING:
-    from orrery.apiserver.server import ApiServer
 
 ALLOWED_NS, REFUSED_NS = 5 * MINUTE, 30 * SECOND  # --authorization-webhook-cache-(un)authorized-ttl
 MAX_KEPT = 1024
@@ -24,21 +19,22 @@ _CONTRADICTION = "webhook subject access review returned both allowed and denied
 class WebhookAuthorizer:
     """Sends one API server's SubjectAccessReviews to the webhook, and caches the answers."""
 
-    def __init__(self, server: ApiServer, service: WebhookService) -> None:
-        self._server = server
+    def __init__(self, process: Process, caller: RemoteCaller, service: WebhookService) -> None:
+        self._process = process
+        self._caller = caller
         self._service = service
         self._kept: dict[Attributes, tuple[int, AuthorizationDecision]] = {}
 
     async def decide(self, attributes: Attributes) -> AuthorizationDecision:
         """What the other server says; no opinion, and an error, if it does not answer."""
-        now_ns = self._server.process.now_ns
+        now_ns = self._process.now_ns
         until_ns, decision = self._kept.get(attributes, (0, None))
         if decision is not None and now_ns < until_ns:
             return decision
         try:
             decision = await self._ask(attributes)
         except CallFailed as error:
-            self._server.process.log(f"Failed to make webhook authorizer request: {error}", "error")
+            self._process.log(f"Failed to make webhook authorizer request: {error}", "error")
             return AuthorizationDecision(None, error=str(error))
         if len(self._kept) >= MAX_KEPT:
             self._kept.clear()
@@ -50,8 +46,8 @@ class WebhookAuthorizer:
             "kind": SUBJECTACCESSREVIEWS.kind, "apiVersion": SUBJECTACCESSREVIEWS.api_version, "metadata": {},
             "spec": _spec(attributes),
         }
-        answer = await call_service(
-            self._server, self._service.reference, "POST", self._service.path, review, direct=True
+        answer = await self._caller.call_service(
+            self._service.reference, "POST", self._service.path, review, direct=True
         )
         try:
             found = document_in(answer)

@@ -6,10 +6,9 @@ best one is told so by ``preferredHolder``, and stops. Source: pkg/controlplane/
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
+from orrery.apiserver.storage.cacher import Cacher
 from orrery.client import ApiClient, Informer, LeaderElector, WorkQueue
-from orrery.kernel import MINUTE, SECOND, Address, RpcError, sleep
+from orrery.kernel import MINUTE, SECOND, Address, Process, RpcError, sleep
 from orrery.machinery.elections import CANDIDATE_NS, best, has_expired, is_gone, moment, strategy_of
 from orrery.machinery.kinds.leases import OLDEST
 from orrery.machinery.objects import Document, dig, name_of, namespace_of
@@ -17,23 +16,19 @@ from orrery.machinery.resources import LEASECANDIDATES, LEASES
 from orrery.machinery.time import format_micro_time
 from orrery.machinery.wire import StatusError
 
-if TYPE_CHECKING:
-    from orrery.apiserver.server import ApiServer
-
 GATE, NAME = "CoordinatedLeaderElection", "leader-election-controller"
 AGAIN_NS, ANSWER_NS, CLEANUP_NS, LEASE_S = 5 * SECOND, 5 * SECOND, 30 * MINUTE, 5
 
 Key = tuple[str, str]
 
 
-async def run(server: ApiServer) -> None:
+async def run(process: Process, cacher: Cacher, port: int) -> None:
     """Takes part in the choice of the API server that does this, for as long as the process lives."""
-    process = server.process
     api = ApiClient(
-        process, Address(process.host.name, server.config.port), user="system:apiserver", groups=("system:masters",)
+        process, Address(process.host.name, port), user="system:apiserver", groups=("system:masters",)
     )
     api.server_name = ""  # a server trusts itself
-    await server.cacher.ready.wait()
+    await cacher.ready.wait()
     while True:
         election = _Election(api)
         await LeaderElector(

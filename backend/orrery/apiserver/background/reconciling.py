@@ -3,22 +3,20 @@
 from __future__ import annotations
 
 from collections.abc import Awaitable, Callable, Sequence
-from typing import TYPE_CHECKING
 
+from orrery.apiserver.storage.cacher import Cacher, Change
 from orrery.etcd import EtcdError
-from orrery.kernel import SECOND, Event, sleep
+from orrery.kernel import SECOND, Event, Process, sleep
 from orrery.machinery.resources import Resource
-
-if TYPE_CHECKING:
-    from orrery.apiserver.server import ApiServer
-    from orrery.apiserver.storage.cacher import Change
 
 RETRY_NS = 1 * SECOND
 
 
-async def reconcile(server: ApiServer, kinds: Sequence[Resource], work: Callable[[ApiServer], Awaitable[None]]) -> None:
+async def reconcile(
+    process: Process, cacher: Cacher, kinds: Sequence[Resource], work: Callable[[], Awaitable[None]]
+) -> None:
     """Calls ``work`` when the watch cache is filled and after changes of these kinds, once for several quick ones."""
-    cacher, changed, lost = server.cacher, Event(server.process.kernel), Event(server.process.kernel)
+    changed, lost = Event(process.kernel), Event(process.kernel)
 
     def note(change: Change) -> None:
         changed.set()
@@ -35,9 +33,9 @@ async def reconcile(server: ApiServer, kinds: Sequence[Resource], work: Callable
         while not lost.is_set():
             changed.clear()
             try:
-                await work(server)
+                await work()
             except EtcdError as error:
-                server.process.log(f"{kinds[0].plural}: {error.message}", "error")
+                process.log(f"{kinds[0].plural}: {error.message}", "error")
                 await sleep(RETRY_NS)
                 continue
             await changed.wait()

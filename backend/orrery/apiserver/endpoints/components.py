@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from orrery.apiserver.background.tasks import EtcdHealth
 from orrery.apiserver.exchange import Exchange
 from orrery.apiserver.verbs import rendering
 from orrery.client.component_server import CONTROLLER_MANAGER_PORT, SCHEDULER_PORT
@@ -15,15 +16,15 @@ _PROGRAMS = (
 )
 
 
-async def serve(exchange: Exchange) -> ApiResponse:
+async def serve(etcd: EtcdHealth, exchange: Exchange) -> ApiResponse:
     """One component, or all. Raises StatusError 404."""
-    processes = exchange.server.process.host.processes
+    processes = exchange.process.host.processes
     found = []
     for name, program, port in _PROGRAMS:
         process = processes.get(program)
         dial = f'Get "https://127.0.0.1:{port}/healthz": dial tcp 127.0.0.1:{port}: connect: connection refused'
         found.append(_component(name, "" if process is not None and process.alive else dial))
-    found.append(_component("etcd-0", "" if await exchange.server.etcd_answers() else "context deadline exceeded"))
+    found.append(_component("etcd-0", "" if await etcd.check() else "context deadline exceeded"))
     if exchange.info.verb == "list":
         return rendering.list_response(exchange, found, {})
     for one in found:

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from datetime import UTC, datetime
 
+from orrery.apiserver.config import ApiServerConfig
 from orrery.apiserver.exchange import Exchange
 from orrery.apiserver.requests import header
 from orrery.kernel import SECOND
@@ -25,10 +26,10 @@ _WARNING = (
 )
 
 
-def serve(exchange: Exchange) -> ApiResponse:
-    """One of the two pages. Raises StatusError 406."""
+def serve(config: ApiServerConfig, started_ns: int, exchange: Exchange) -> ApiResponse:
+    """One of the two pages; ``started_ns`` is wall time. Raises StatusError 406."""
     name = exchange.info.path.strip("/")
-    fields, lines = _flags(exchange) if exchange.info.path == FLAGZ else _status(exchange)
+    fields, lines = _flags(config) if exchange.info.path == FLAGZ else _status(exchange, config.version, started_ns)
     for accepted in (header(exchange.request, "accept") or _TEXT).split(","):
         media, *rest = (part.strip() for part in accepted.split(";"))
         if media in (_TEXT, "text/*", "*/*"):
@@ -41,21 +42,19 @@ def serve(exchange: Exchange) -> ApiResponse:
     raise StatusError.not_acceptable((_JSON, _TEXT))
 
 
-def _flags(exchange: Exchange) -> tuple[Document, list[str]]:
-    config = exchange.server.config
+def _flags(config: ApiServerConfig) -> tuple[Document, list[str]]:
     given = dict(word.removeprefix("--").partition("=")[::2] for word in config.arguments)
     flags = dict(sorted({**given, "authorization-mode": f"[{','.join(config.access.modes)}]"}.items()))
     return {"flags": flags}, [f"{flag}={value}" for flag, value in flags.items()]
 
 
-def _status(exchange: Exchange) -> tuple[Document, list[str]]:
-    server = exchange.server
-    up_s = max(0, (server.process.wall_ns() - server.started_wall_ns) // SECOND)
-    binary = server.config.version.removeprefix("v")
+def _status(exchange: Exchange, version: str, started_ns: int) -> tuple[Document, list[str]]:
+    up_s = max(0, (exchange.process.wall_ns() - started_ns) // SECOND)
+    binary = version.removeprefix("v")
     emulated = ".".join(binary.split(".")[:2])
-    started = datetime.fromtimestamp(server.started_wall_ns // SECOND, UTC).ctime()
+    started = datetime.fromtimestamp(started_ns // SECOND, UTC).ctime()
     fields = {
-        "startTime": format_time(server.started_wall_ns), "uptimeSeconds": up_s, "binaryVersion": binary,
+        "startTime": format_time(started_ns), "uptimeSeconds": up_s, "binaryVersion": binary,
         "emulationVersion": emulated, "paths": list(_LISTED),
     }
     return fields, [

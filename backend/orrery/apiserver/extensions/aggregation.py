@@ -8,14 +8,17 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from operator import itemgetter
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from urllib.parse import urlencode
 
 import orjson
 
 from orrery.apiserver.background.reconciling import reconcile
 from orrery.apiserver.exchange import Exchange
-from orrery.apiserver.extensions.remote import PUBLIC_AUTHORITIES, CallFailed, CertificateRefused, call_service
+from orrery.apiserver.extensions.remote import PUBLIC_AUTHORITIES, CallFailed, CertificateRefused, RemoteCaller
+from orrery.apiserver.metrics import ServerMetrics
+from orrery.apiserver.storage.cacher import Cacher
+from orrery.apiserver.storage.registry import ObjectRegistry
 from orrery.apiserver.storage.store import Changed, KeyTaken
 from orrery.etcd import EtcdError
 from orrery.kernel import SECOND, sleep
@@ -29,9 +32,6 @@ from orrery.machinery.serving import api_services
 from orrery.machinery.serving.api_services import AUTOMANAGED
 from orrery.machinery.wire import ApiRequest, ApiResponse, StatusError
 
-if TYPE_CHECKING:
-    from orrery.apiserver.server import ApiServer
-
 CHECK_NS = 30 * SECOND
 RETRY_NS = 5 * SECOND  # while one of the other servers does not answer
 CHECK_TIMEOUT_S = 5
@@ -40,28 +40,30 @@ _GROUP_PRIORITY = itemgetter("groupPriorityMinimum")
 _TEXT = {"Content-Type": "text/plain; charset=utf-8"}
 
 
-async def forward(exchange: Exchange) -> ApiResponse:
+async def forward(cacher: Cacher, caller: RemoteCaller, exchange: Exchange) -> ApiResponse:
     """The decoded answer of the server that has the kind. Raises StatusError 405, 503."""
-    return decoded(await ask(exchange))
+    return decoded(await ask(cacher, caller, exchange))
 
 
-async def forward_unchecked(exchange: Exchange, group: str, version: str) -> ApiResponse:
+async def forward_unchecked(
+    cacher: Cacher, caller: RemoteCaller, exchange: Exchange, group: str, version: str
+) -> ApiResponse:
     """The answer for a group whose server has not answered this API server yet, but another one, as the APIService
     says. Raises StatusError 503."""
-    found = exchange.server.cacher.find(APISERVICES, "", f"{version}.{group}")
+    found = cacher.find(APISERVICES, "", f"{version}.{group}")
     if found is None or not condition_is_true(found, AVAILABLE):
         raise unavailable(exchange.request)
-    return decoded(await _call(exchange, found["spec"]["service"], _authorities(found["spec"])))
+    return decoded(await _call(caller, exchange, found["spec"]["service"], _authorities(found["spec"])))
 
 
-async def ask(exchange: Exchange) -> ApiResponse:
+async def ask(cacher: Cacher, caller: RemoteCaller, exchange: Exchange) -> ApiResponse:
     """The answer of the server that has the kind. Raises StatusError 405, 503."""
     service = exchange.resource.served_by
     assert service is not None
     if exchange.info.verb not in exchange.resource.verbs:
         raise StatusError.method_not_allowed(exchange.resource, exchange.info.verb)
-    found = exchange.server.cacher.find(APISERVICES, "", f"{exchange.resource.version}.{exchange.resource.group}")
-    return await _call(exchange, _reference(service), _authorities(found["spec"] if found is not None else {}))
+    found = cacher.find(APISERVICES, "", f"{exchange.resource.version}.{exchange.resource.group}")
+    return await _call(caller, exchange, _reference(service), _authorities(found["spec"] if found is not None else {}))
 
 
 def _authorities(spec: Mapping[str, Any]) -> str:
@@ -69,16 +71,16 @@ def _authorities(spec: Mapping[str, Any]) -> str:
     return "" if spec.get("insecureSkipTLSVerify") else str(spec.get("caBundle") or PUBLIC_AUTHORITIES)
 
 
-async def _call(exchange: Exchange, service: Mapping[str, Any], ca_bundle: str) -> ApiResponse:
+async def _call(caller: RemoteCaller, exchange: Exchange, service: Mapping[str, Any], ca_bundle: str) -> ApiResponse:
     request = exchange.request
     query = urlencode(dict(request.query or {}))
     path = f"{request.path}?{query}" if query else request.path
     try:
-        return await call_service(
-            exchange.server, service, request.method, path, request.body, ca_bundle=ca_bundle, as_proxy=True
+        return await caller.call_service(
+            service, request.method, path, request.body, ca_bundle=ca_bundle, as_proxy=True
         )
     except CallFailed as error:
-        exchange.server.process.log(f"error trying to reach service: {error}", "error")
+        exchange.process.log(f"error trying to reach service: {error}", "error")
         raise unavailable(request) from None
 
 
@@ -107,40 +109,43 @@ def _reference(service: tuple[str, str, int]) -> dict[str, Any]:
 class AggregatedApis:
     """The APIServices, as one server sees them."""
 
-    def __init__(self, server: ApiServer) -> None:
-        self._server = server
-        self._any = server.process.event()
+    def __init__(self, registry: ObjectRegistry, caller: RemoteCaller, metrics: ServerMetrics) -> None:
+        self._registry, self._caller, self._metrics = registry, caller, metrics
+        self._any = registry.process.event()
 
     async def run(self) -> None:
         """Follows the APIServices while the process lives."""
-        await reconcile(self._server, (APISERVICES, CUSTOMRESOURCEDEFINITIONS, ENDPOINTSLICES), self._update)
+        kinds = (APISERVICES, CUSTOMRESOURCEDEFINITIONS, ENDPOINTSLICES)
+        await reconcile(self._registry.process, self._registry.cacher, kinds, self._update)
 
     async def check(self) -> None:
         """Asks the other servers again from time to time."""
         while True:
             await self._any.wait()
-            await sleep(RETRY_NS if self._server.kinds.silent else CHECK_NS)
+            await sleep(RETRY_NS if self._registry.kinds.silent else CHECK_NS)
             try:
-                await self._update(self._server)
+                await self._update()
             except EtcdError as error:  # the next check tries again
-                self._server.process.log(f"{APISERVICES.plural}: {error.message}", "error")
+                self._registry.process.log(f"{APISERVICES.plural}: {error.message}", "error")
 
-    async def _update(self, server: ApiServer) -> None:
-        await _follow_custom_kinds(server)
+    async def _update(self) -> None:
+        registry = self._registry
+        await _follow_custom_kinds(registry)
         remote: list[Resource] = []
         silent: list[tuple[str, str]] = []
-        services = [one for one in server.cacher.listed(APISERVICES) if dig(one, "spec", "service")]
+        services = [one for one in registry.cacher.listed(APISERVICES) if dig(one, "spec", "service")]
         self._any.set() if services else self._any.clear()
         for service in services:
             spec = service["spec"]
-            kinds, reason, message = await _ask(server, spec)
+            kinds, reason, message = await _ask(registry.cacher, self._caller, spec)
             remote += kinds or ()
             if kinds is None:
                 silent.append((spec["group"], spec["version"]))
-            await _report(server, service, reason, message)
-        order = _order(server.cacher.listed(APISERVICES)) if services else ()
-        if (tuple(remote), tuple(silent), order) != (server.kinds.remote, server.kinds.silent, server.kinds.order):
-            server.kinds = server.kinds.replaced(remote=remote, silent=silent, order=order)
+            await _report(registry, self._metrics, service, reason, message)
+        order = _order(registry.cacher.listed(APISERVICES)) if services else ()
+        served = registry.kinds
+        if (tuple(remote), tuple(silent), order) != (served.remote, served.silent, served.order):
+            registry.kinds = served.replaced(remote=remote, silent=silent, order=order)
 
 
 def _order(services: Sequence[Document]) -> tuple[tuple[str, str], ...]:
@@ -154,49 +159,49 @@ def _order(services: Sequence[Document]) -> tuple[tuple[str, str], ...]:
     return ((APISERVICES.group, APISERVICES.version), *((one["group"], one["version"]) for one in specs))
 
 
-async def _follow_custom_kinds(server: ApiServer) -> None:
+async def _follow_custom_kinds(registry: ObjectRegistry) -> None:
     """An APIService for each group and version of custom resources."""
     wanted = {
         f"{version['name']}.{crd['spec']['group']}": (crd["spec"]["group"], version["name"])
-        for crd in server.cacher.listed(CUSTOMRESOURCEDEFINITIONS) if condition_is_true(crd, ESTABLISHED)
+        for crd in registry.cacher.listed(CUSTOMRESOURCEDEFINITIONS) if condition_is_true(crd, ESTABLISHED)
         for version in crd["spec"]["versions"] if version["served"]
     }
     for name, (group, version) in wanted.items():
-        if server.cacher.find(APISERVICES, "", name) is None:
+        if registry.cacher.find(APISERVICES, "", name) is None:
             made = api_services.local(group, version)
-            identity = {"uid": server.process.random.uuid(), "creationTimestamp": server.process.timestamp()}
-            made = server.strategy(APISERVICES).prepare_for_create({
+            identity = {"uid": registry.process.random.uuid(), "creationTimestamp": registry.process.timestamp()}
+            made = registry.strategy(APISERVICES).prepare_for_create({
                 "kind": APISERVICES.kind, "apiVersion": APISERVICES.api_version, **made,
                 "metadata": {**made["metadata"], **identity},
             })
             try:
-                await server.storage.create(APISERVICES, "", name, made, quiet=True)
+                await registry.storage.create(APISERVICES, "", name, made, quiet=True)
             except KeyTaken:
                 pass  # another server was faster
-    for service in server.cacher.listed(APISERVICES):
+    for service in registry.cacher.listed(APISERVICES):
         if (meta(service).get("labels") or {}).get(AUTOMANAGED) == "true" and name_of(service) not in wanted:
             try:
-                await server.storage.remove(APISERVICES, "", name_of(service), service)
+                await registry.storage.remove(APISERVICES, "", name_of(service), service)
             except Changed:
                 pass
 
 
-async def _ask(server: ApiServer, spec: Mapping[str, Any]) -> tuple[list[Resource] | None, str, str]:
+async def _ask(cacher: Cacher, caller: RemoteCaller, spec: Mapping[str, Any]) -> tuple[list[Resource] | None, str, str]:
     """The kinds of a remote group and version (None if they are not known), and the reason and message of its
     condition. As in Kubernetes, a server whose certificate is refused counts as available."""
     group, version, service = spec["group"], spec["version"], spec["service"]
-    reason, message = _obstacle(server, service)
+    reason, message = _obstacle(cacher, service)
     if reason:
         return None, reason, message
     path = f"/apis/{group}/{version}"
     try:
         ca_bundle = _authorities(spec)
-        answer = await call_service(
-            server, service, "GET", path, timeout_s=CHECK_TIMEOUT_S, ca_bundle=ca_bundle, as_proxy=True
+        answer = await caller.call_service(
+            service, "GET", path, timeout_s=CHECK_TIMEOUT_S, ca_bundle=ca_bundle, as_proxy=True
         )
         found = orjson.loads(str(answer.body)) if answer.code == 200 else {}
     except CertificateRefused as error:
-        server.process.log(f"failed to download {version}.{group}: error trying to reach service: {error}", "error")
+        caller.process.log(f"failed to download {version}.{group}: error trying to reach service: {error}", "error")
         return None, "Passed", "all checks passed"
     except CallFailed as error:
         return None, "FailedDiscoveryCheck", f"failing or missing response from {path}: {error}"
@@ -209,17 +214,17 @@ async def _ask(server: ApiServer, spec: Mapping[str, Any]) -> tuple[list[Resourc
     return _kinds(group, version, found.get("resources") or (), where), "Passed", "all checks passed"
 
 
-def _obstacle(server: ApiServer, service: Mapping[str, Any]) -> tuple[str, str]:
+def _obstacle(cacher: Cacher, service: Mapping[str, Any]) -> tuple[str, str]:
     """Why a Service cannot be asked: a reason and a message; "" if it can."""
     name, namespace, number = str(service["name"]), str(service["namespace"]), int(service.get("port") or 443)
     where = f'service/{name} in "{namespace}"'
-    found = server.cacher.find(SERVICES, namespace, name)
+    found = cacher.find(SERVICES, namespace, name)
     if found is None:
         return "ServiceNotFound", f"{where} is not present"
     port = next((port for port in dig(found, "spec", "ports", default=()) if port["port"] == number), None)
     if port is None:
         return "ServicePortError", f"{where} is not listening on port {number}"
-    listed = server.cacher.listed(ENDPOINTSLICES, namespace)
+    listed = cacher.listed(ENDPOINTSLICES, namespace)
     slices = [one for one in listed if labels_of(one).get(SERVICE_NAME) == name]
     if not slices:
         return "EndpointsNotFound", f"cannot find endpointslices for {where}"
@@ -251,17 +256,19 @@ def _kinds(
     ]
 
 
-async def _report(server: ApiServer, service: Document, reason: str, message: str) -> None:
+async def _report(
+    registry: ObjectRegistry, metrics: ServerMetrics, service: Document, reason: str, message: str
+) -> None:
     """Updates the condition if it changed."""
     status, old = "True" if reason == "Passed" else "False", find_condition(service, AVAILABLE) or {}
     if (old.get("status"), old.get("reason"), old.get("message")) == (status, reason, message):
         return
     if status == "False" and old.get("status") == "True":
-        server.metrics.unavailable.add(name_of(service), reason)
-    since = (old.get("status") == status and old.get("lastTransitionTime")) or server.process.timestamp()
+        metrics.unavailable.add(name_of(service), reason)
+    since = (old.get("status") == status and old.get("lastTransitionTime")) or registry.process.timestamp()
     condition = {"type": AVAILABLE, "status": status, "lastTransitionTime": since, "reason": reason, "message": message}
     new = {**service, "status": {"conditions": [condition]}}
     try:
-        await server.storage.replace(APISERVICES, "", name_of(service), service, new)
+        await registry.storage.replace(APISERVICES, "", name_of(service), service, new)
     except Changed:
         pass  # another server was faster, or the next event brings the newer version

@@ -8,12 +8,12 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import orjson
 
-from orrery.apiserver.extensions.remote import CallFailed, call_service, call_url, document_in, http_problem
-from orrery.apiserver.storage.cacher import DELETED, Change, KindCache
+from orrery.apiserver.extensions.remote import CallFailed, RemoteCaller, document_in, http_problem
+from orrery.apiserver.storage.cacher import DELETED, Cacher, Change, KindCache
 from orrery.apiserver.storage.store import with_version
 from orrery.kernel import SECOND, Event, Queue, TimeoutExpired, sleep
 from orrery.machinery.custom import conversion
@@ -22,40 +22,37 @@ from orrery.machinery.objects import Document
 from orrery.machinery.resource import Resource
 from orrery.machinery.wire import StatusError
 
-if TYPE_CHECKING:
-    from orrery.apiserver.server import ApiServer
-
 TIMEOUT_S = 30
 RETRY_NS, LONGEST_RETRY_NS = 1 * SECOND, 30 * SECOND
 READY_WAIT_NS = 3 * SECOND
 
 
 async def convert(
-    server: ApiServer, kind: CustomKind, objects: Sequence[Document], api_version: str
+    caller: RemoteCaller, kind: CustomKind, objects: Sequence[Document], api_version: str
 ) -> list[Document]:
     """The objects in another version. Only those of other versions are sent to the webhook. Raises StatusError 500."""
     others = [obj for obj in objects if obj.get("apiVersion") != api_version]
     if not others:
         return list(objects)
-    uid = server.process.random.uuid()
+    uid = caller.process.random.uuid()
     webhook: Mapping[str, Any] = kind.webhook or {}
     try:
         asked = conversion.review(webhook.get("conversionReviewVersions") or (), others, api_version, uid)
-        answered = iter(conversion.converted(asked, await _ask(server, webhook["clientConfig"], asked)))
+        answered = iter(conversion.converted(asked, await _ask(caller, webhook["clientConfig"], asked)))
     except conversion.Unconverted as error:
         of = f"{others[0].get('apiVersion')}, Kind={others[0].get('kind')}"
         raise StatusError.of(500, "", f"conversion webhook for {of} {error}") from None
     return [obj if obj.get("apiVersion") == api_version else next(answered) for obj in objects]
 
 
-async def _ask(server: ApiServer, config: Mapping[str, Any], asked: Document) -> Any:
+async def _ask(caller: RemoteCaller, config: Mapping[str, Any], asked: Document) -> Any:
     service, query, trusted = config.get("service"), f"?timeout={TIMEOUT_S}s", config.get("caBundle") or ""
     try:
         if service is None:
-            reply = await call_url(server, f"{config.get('url')}{query}", asked, timeout_s=TIMEOUT_S, ca_bundle=trusted)
+            reply = await caller.call_url(f"{config.get('url')}{query}", asked, timeout_s=TIMEOUT_S, ca_bundle=trusted)
         else:
             path = f"{service.get('path') or '/'}{query}"
-            reply = await call_service(server, service, "POST", path, asked, timeout_s=TIMEOUT_S, ca_bundle=trusted)
+            reply = await caller.call_service(service, "POST", path, asked, timeout_s=TIMEOUT_S, ca_bundle=trusted)
     except CallFailed as error:
         raise conversion.Unconverted(f"failed: {error}") from None
     problem = http_problem(reply)
@@ -70,30 +67,31 @@ async def _ask(server: ApiServer, config: Mapping[str, Any], asked: Document) ->
 class VersionCache:
     """The watch cache of one version: follows the objects as they are stored, and converts them."""
 
-    def __init__(self, server: ApiServer, resource: Resource) -> None:
+    def __init__(self, cacher: Cacher, caller: RemoteCaller, resource: Resource, window: int) -> None:
         self.resource = resource
-        self.kind = KindCache(server.config.watch_window)
-        self._server = server
+        self.kind = KindCache(window)
+        self._process, self._cacher, self._caller = caller.process, cacher, caller
+        self._window = window
         self._ready = False
         self._received = self._taken = 0  # the revisions of the newest change and of the newest converted one
-        self._progress = Event(server.process.kernel)
+        self._progress = Event(self._process.kernel)
 
     async def run(self) -> None:
         """Converts every change until it is cancelled. A conversion that fails ends all watches, and everything is
         converted again later."""
         pause_ns = RETRY_NS
         while True:
-            await self._server.cacher.ready.wait()
+            await self._cacher.ready.wait()
             try:
                 await self._follow()
             except StatusError as error:
-                self._server.process.log(f"{self.resource.group_resource}: {error.message}", "error")
+                self._process.log(f"{self.resource.group_resource}: {error.message}", "error")
             pause_ns = RETRY_NS if self._ready else min(2 * pause_ns, LONGEST_RETRY_NS)
             self._lose()
             await sleep(pause_ns)
 
     async def _follow(self) -> None:
-        cacher, changes = self._server.cacher, Queue[Change | None](self._server.process.kernel)
+        cacher, changes = self._cacher, Queue[Change | None](self._process.kernel)
 
         def note(change: Change) -> None:
             self._received = change.revision
@@ -114,7 +112,7 @@ class VersionCache:
             cacher.forget_stored(self.resource, number)
 
     async def _take(self, change: Change) -> None:
-        kernel = self._server.process.kernel
+        kernel = self._process.kernel
         cause, old = kernel.cause, self.kind.objects.get(change.key)
         if change.type == DELETED:
             obj = with_version(old or change.obj, change.revision)
@@ -128,22 +126,22 @@ class VersionCache:
     async def _converted(self, objects: Sequence[Document]) -> list[Document]:
         custom = self.resource.custom
         assert custom is not None
-        return [custom.read(obj) for obj in await convert(self._server, custom, objects, custom.api_version)]
+        return [custom.read(obj) for obj in await convert(self._caller, custom, objects, custom.api_version)]
 
     def _advance(self) -> None:
         self._progress.set()
-        self._progress = Event(self._server.process.kernel)
+        self._progress = Event(self._process.kernel)
 
     def _lose(self) -> None:
         """Forgets everything and ends all watches."""
         self._ready = False
-        self._server.cacher.end_watches(self.kind)
-        self.kind = KindCache(self._server.config.watch_window)
+        self._cacher.end_watches(self.kind)
+        self.kind = KindCache(self._window)
 
     async def wait_fresh(self) -> None:
         """Waits until everything that the server has seen is converted. Raises StatusError 429 if that takes too
         long."""
-        wanted, process = self._received, self._server.process
+        wanted, process = self._received, self._process
         try:
             with process.timeout(READY_WAIT_NS):
                 while not self._ready or self._taken < wanted:

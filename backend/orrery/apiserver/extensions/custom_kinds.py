@@ -7,11 +7,15 @@ is deleted stays until its objects are gone; new ones are refused in the meantim
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import TYPE_CHECKING, Any
+from functools import partial
+from typing import Any
 
 from orrery.apiserver.background.reconciling import reconcile
 from orrery.apiserver.extensions.conversion import VersionCache
+from orrery.apiserver.extensions.remote import RemoteCaller
+from orrery.apiserver.storage.registry import ObjectRegistry
 from orrery.apiserver.storage.store import Changed
+from orrery.apiserver.verbs.watching import Watcher
 from orrery.client import ApiClient
 from orrery.kernel import SECOND, Address, Task, sleep
 from orrery.machinery.custom.kinds import kinds_of
@@ -20,35 +24,37 @@ from orrery.machinery.objects import Document, condition_is_true, dig, find_cond
 from orrery.machinery.resources import CUSTOMRESOURCEDEFINITIONS, Resource
 from orrery.machinery.wire import StatusError
 
-if TYPE_CHECKING:
-    from orrery.apiserver.server import ApiServer
-
 CLEANUP_PAUSE_NS = 1 * SECOND
 _SINGLE = ("plural", "singular", "kind", "listKind")
 _LOOPBACK = ("system:apiserver", ("system:masters",))
 
 
 class CustomKinds:
-    """The custom kinds of one server."""
+    """The custom kinds of one server. It listens at ``port``, and its watch caches keep ``window`` events."""
 
-    def __init__(self, server: ApiServer) -> None:
-        self._server = server
+    def __init__(
+        self, registry: ObjectRegistry, caller: RemoteCaller, watchers: Mapping[int, Watcher], *, port: int, window: int
+    ) -> None:
+        self._registry, self._caller, self._watchers = registry, caller, watchers
+        self._port, self._window = port, window
         self._known: dict[str, tuple[Any, tuple[Resource, ...]]] = {}
         self._caches: dict[tuple[str, str], tuple[VersionCache, Task]] = {}
 
     async def run(self) -> None:
         """Follows the definitions while the process lives."""
-        await reconcile(self._server, (CUSTOMRESOURCEDEFINITIONS,), self._update)
+        await reconcile(self._registry.process, self._registry.cacher, (CUSTOMRESOURCEDEFINITIONS,), self._update)
 
     async def finalize(self) -> None:
         """Deletes the objects of deleted definitions, then these."""
-        await reconcile(self._server, (CUSTOMRESOURCEDEFINITIONS,), _finalize)
+        work = partial(_finalize, self._registry, self._port)
+        await reconcile(self._registry.process, self._registry.cacher, (CUSTOMRESOURCEDEFINITIONS,), work)
 
-    async def _update(self, server: ApiServer) -> None:
-        crds = sorted(server.cacher.listed(CUSTOMRESOURCEDEFINITIONS), key=_age)
+    async def _update(self) -> None:
+        registry = self._registry
+        crds = sorted(registry.cacher.listed(CUSTOMRESOURCEDEFINITIONS), key=_age)
         self._serve([crd for crd in crds if condition_is_true(crd, ESTABLISHED)])
         for crd in crds:
-            await _judge_names(server, crd, [other for other in crds if other is not crd])
+            await _judge_names(registry, crd, [other for other in crds if other is not crd])
 
     def _serve(self, crds: Sequence[Document]) -> None:
         found: dict[str, tuple[Any, tuple[Resource, ...]]] = {}
@@ -58,34 +64,34 @@ class CustomKinds:
             found[name_of(crd)] = known if known is not None and known[0] == content else (content, kinds_of(crd))
         kinds = [kind for name in sorted(found) for kind in found[name][1]]
         self._known = found
-        server = self._server
-        if tuple(kinds) != server.kinds.custom:
+        registry = self._registry
+        if tuple(kinds) != registry.kinds.custom:
             self._follow_versions([kind for kind in kinds if kind.custom and kind.custom.webhook is not None])
-            server.kinds = server.kinds.replaced(custom=kinds)
-            for watcher in server.watchers.values():  # their clients begin again, with the new schema
-                if watcher.resource.custom is not None and watcher.resource not in server.kinds.custom:
+            registry.kinds = registry.kinds.replaced(custom=kinds)
+            for watcher in self._watchers.values():  # their clients begin again, with the new schema
+                if watcher.resource.custom is not None and watcher.resource not in registry.kinds.custom:
                     watcher.ended.set()
 
 
     def _follow_versions(self, kinds: Sequence[Resource]) -> None:
         """A watch cache for each version that a webhook converts."""
-        server, wanted = self._server, {(kind.api_version, kind.plural): kind for kind in kinds}
+        registry, wanted = self._registry, {(kind.api_version, kind.plural): kind for kind in kinds}
         for key, (cache, task) in list(self._caches.items()):
             if wanted.get(key) != cache.resource:
                 task.cancel()
-                del self._caches[key], server.cacher.converted[key]
+                del self._caches[key], registry.cacher.converted[key]
         for key, kind in wanted.items():
             if key not in self._caches:
-                cache = server.cacher.converted[key] = VersionCache(server, kind)
+                cache = registry.cacher.converted[key] = VersionCache(registry.cacher, self._caller, kind, self._window)
                 name = f"{kind.plural} as {kind.api_version}"
-                self._caches[key] = (cache, server.process.spawn(cache.run(), name=name))
+                self._caches[key] = (cache, registry.process.spawn(cache.run(), name=name))
 
 
 def _age(crd: Document) -> tuple[str, str]:
     return str(meta(crd).get("creationTimestamp")), name_of(crd)
 
 
-async def _judge_names(server: ApiServer, crd: Document, others: Sequence[Document]) -> None:
+async def _judge_names(registry: ObjectRegistry, crd: Document, others: Sequence[Document]) -> None:
     """Accepts the names that no other definition of the group has. An accepted definition is established at once."""
     taken = [_accepted(other) for other in others if other["spec"]["group"] == crd["spec"]["group"]]
     wanted: Mapping[str, Any] = crd["spec"]["names"]
@@ -108,12 +114,12 @@ async def _judge_names(server: ApiServer, crd: Document, others: Sequence[Docume
     ]
     status = {
         **(crd.get("status") or {}), "acceptedNames": accepted,
-        "conditions": _conditions(crd, conditions, server.process.timestamp()),
+        "conditions": _conditions(crd, conditions, registry.process.timestamp()),
     }
     if status == crd.get("status"):
         return
     try:
-        await server.storage.replace(
+        await registry.storage.replace(
             CUSTOMRESOURCEDEFINITIONS, "", name_of(crd), crd, {**crd, "status": status}, quiet=False
         )
     except Changed:
@@ -149,19 +155,19 @@ def _conditions(crd: Document, wanted: Sequence[tuple[str, bool, str, str]], now
 # Deletion
 
 
-async def _finalize(server: ApiServer) -> None:
+async def _finalize(registry: ObjectRegistry, port: int) -> None:
     while True:
-        crds = server.cacher.listed(CUSTOMRESOURCEDEFINITIONS)
+        crds = registry.cacher.listed(CUSTOMRESOURCEDEFINITIONS)
         deleted = [crd for crd in crds if is_deleting(crd) and CLEANUP in _finalizers(crd)]
         if not deleted:
             return
         user, groups = _LOOPBACK
-        address = Address(server.process.host.name, server.config.port)
-        client = ApiClient(server.process, address, user=user, groups=groups)
+        address = Address(registry.process.host.name, port)
+        client = ApiClient(registry.process, address, user=user, groups=groups)
         client.server_name = ""  # a server trusts itself
         try:
             for crd in deleted:
-                await _clean(server, client, crd)
+                await _clean(registry, client, crd)
         finally:
             client.close()
         await sleep(CLEANUP_PAUSE_NS)
@@ -176,24 +182,24 @@ def _finalizers(crd: Document) -> list[str]:
     return list(meta(crd).get("finalizers") or ())
 
 
-async def _clean(server: ApiServer, client: ApiClient, crd: Document) -> None:
+async def _clean(registry: ObjectRegistry, client: ApiClient, crd: Document) -> None:
     """Deletes the definition's objects; when none is left, its finalizer and with it the definition."""
     kinds = sorted(kinds_of(crd), key=_is_converted)
-    objects = list(server.cacher.stored(kinds[0]).values()) if kinds else []
+    objects = list(registry.cacher.stored(kinds[0]).values()) if kinds else []
     for obj in objects:
         if not is_deleting(obj):
             try:
                 await client.delete(kinds[0], name_of(obj), str(meta(obj).get("namespace") or ""))
             except StatusError as error:
-                server.process.log(f"{name_of(crd)}: {error.message}", "warning")
+                registry.process.log(f"{name_of(crd)}: {error.message}", "warning")
     if objects:
         return
     left = [name for name in _finalizers(crd) if name != CLEANUP]
     new = {**crd, "metadata": {**crd["metadata"], "finalizers": left}}
     try:
         if left:
-            await server.storage.replace(CUSTOMRESOURCEDEFINITIONS, "", name_of(crd), crd, new)
+            await registry.storage.replace(CUSTOMRESOURCEDEFINITIONS, "", name_of(crd), crd, new)
         else:
-            await server.storage.remove(CUSTOMRESOURCEDEFINITIONS, "", name_of(crd), crd)
+            await registry.storage.remove(CUSTOMRESOURCEDEFINITIONS, "", name_of(crd), crd)
     except Changed:
         pass

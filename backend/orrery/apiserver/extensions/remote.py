@@ -11,13 +11,14 @@ import binascii
 from collections.abc import Awaitable, Callable, Mapping
 from contextlib import suppress
 from ipaddress import IPv4Address
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 from urllib.parse import urlsplit
 
 import orjson
 
-from orrery.apiserver.extensions.egress import Tunnel, is_tunnel_failure
-from orrery.client.tls import Untrusted
+from orrery.apiserver.extensions.egress import EgressConfig, Tunnel, is_tunnel_failure
+from orrery.apiserver.storage.cacher import Cacher
+from orrery.client.tls import TlsEndpoint, Untrusted
 from orrery.kernel import (
     SECOND,
     Address,
@@ -34,10 +35,6 @@ from orrery.machinery.objects import dig
 from orrery.machinery.pki.handshake import Handshake
 from orrery.machinery.resources import SERVICES
 from orrery.machinery.wire import ApiResponse
-
-if TYPE_CHECKING:
-    from orrery.apiserver.server import ApiServer
-
 
 PUBLIC_AUTHORITIES = "(public)"
 """In place of authorities: those of the operating system, which sign no certificate of a Service."""
@@ -76,45 +73,90 @@ class CertificateRefused(CallFailed):
     """The server answers, but the client does not trust it."""
 
 
-async def call_service(
-    server: ApiServer, service: Mapping[str, Any], method: str, path: str, body: object = None, *, timeout_s: int = 10,
-    ca_bundle: str = "", as_proxy: bool = False, direct: bool = False,
-) -> ApiResponse:
-    """Sends a request to a Service (``name``, ``namespace``, ``port``). ``direct``: not by the egress selector, like
-    the webhooks that flags name. Raises CallFailed."""
-    name, namespace = str(service.get("name")), str(service.get("namespace"))
-    port = int(service.get("port") or 443)
-    host = f"{name}.{namespace}.svc"
-    start = f'{method.capitalize()} "https://{host}:{port}{path}"'
-    found = server.cacher.find(SERVICES, namespace, name)
-    if found is None:
-        raise CallFailed(f'{start}: service "{name}" not found')
-    if not any(one.get("port") == port for one in dig(found, "spec", "ports", default=())):
-        raise CallFailed(f'{start}: no service port {port} found for service "{name}"')
-    ip = dig(found, "spec", "clusterIP", default="")
-    if ip in ("", "None"):
-        raise CallFailed(f"{start}: dial tcp: lookup {host}: no such host")
-    content = body if isinstance(body, bytes) else b"" if body is None else orjson.dumps(body)
-    text = content.decode(errors="replace")
-    own = server.config.proxy_certificate if as_proxy else ""
-    request = HttpRequest(ip, port, method, path, text, host, _pem(ca_bundle), own, server.tls.trace_call)
-    return await _send(server, request, start, timeout_s, direct=direct)
+class RemoteCaller:
+    """Makes the calls of one API server. It shows ``kubelet_certificate`` to kubelets, and ``proxy_certificate`` to
+    servers of aggregated APIs."""
 
+    def __init__(
+        self, process: Process, cacher: Cacher, tls: TlsEndpoint, fetch: Fetch, *, egress: EgressConfig | None,
+        kubelet_certificate: str, proxy_certificate: str,
+    ) -> None:
+        self.process = process
+        self._cacher = cacher
+        self._tls = tls
+        self._fetch = fetch
+        self._egress = egress
+        self._kubelet_certificate, self._proxy_certificate = kubelet_certificate, proxy_certificate
 
-async def call_url(server: ApiServer, url: str, body: object, *, timeout_s: int, ca_bundle: str) -> ApiResponse:
-    """Posts a document to an address in the simulation. Raises CallFailed."""
-    start = f'Post "{url}"'
-    try:
-        parts = urlsplit(url)
-        host, port = parts.hostname or "", parts.port or 443
-    except ValueError as error:
-        raise CallFailed(f"{start}: {error}") from None
-    ip = _address_of(server.process, host)
-    if not ip:
-        raise CallFailed(f"{start}: the simulated cluster cannot reach other networks")
-    path, text = f"{parts.path or '/'}?{parts.query}", orjson.dumps(body).decode()
-    request = HttpRequest(ip, port, "POST", path, text, host, _pem(ca_bundle), "", server.tls.trace_call)
-    return await _send(server, request, start, timeout_s, direct=True)
+    async def call_service(
+        self, service: Mapping[str, Any], method: str, path: str, body: object = None, *, timeout_s: int = 10,
+        ca_bundle: str = "", as_proxy: bool = False, direct: bool = False,
+    ) -> ApiResponse:
+        """Sends a request to a Service (``name``, ``namespace``, ``port``). ``direct``: not by the egress selector,
+        like the webhooks that flags name. Raises CallFailed."""
+        name, namespace = str(service.get("name")), str(service.get("namespace"))
+        port = int(service.get("port") or 443)
+        host = f"{name}.{namespace}.svc"
+        start = f'{method.capitalize()} "https://{host}:{port}{path}"'
+        found = self._cacher.find(SERVICES, namespace, name)
+        if found is None:
+            raise CallFailed(f'{start}: service "{name}" not found')
+        if not any(one.get("port") == port for one in dig(found, "spec", "ports", default=())):
+            raise CallFailed(f'{start}: no service port {port} found for service "{name}"')
+        ip = dig(found, "spec", "clusterIP", default="")
+        if ip in ("", "None"):
+            raise CallFailed(f"{start}: dial tcp: lookup {host}: no such host")
+        content = body if isinstance(body, bytes) else b"" if body is None else orjson.dumps(body)
+        text = content.decode(errors="replace")
+        own = self._proxy_certificate if as_proxy else ""
+        request = HttpRequest(ip, port, method, path, text, host, _pem(ca_bundle), own, self._tls.trace_call)
+        return await self._send(request, start, timeout_s, direct=direct)
+
+    async def call_url(self, url: str, body: object, *, timeout_s: int, ca_bundle: str) -> ApiResponse:
+        """Posts a document to an address in the simulation. Raises CallFailed."""
+        start = f'Post "{url}"'
+        try:
+            parts = urlsplit(url)
+            host, port = parts.hostname or "", parts.port or 443
+        except ValueError as error:
+            raise CallFailed(f"{start}: {error}") from None
+        ip = _address_of(self.process, host)
+        if not ip:
+            raise CallFailed(f"{start}: the simulated cluster cannot reach other networks")
+        path, text = f"{parts.path or '/'}?{parts.query}", orjson.dumps(body).decode()
+        request = HttpRequest(ip, port, "POST", path, text, host, _pem(ca_bundle), "", self._tls.trace_call)
+        return await self._send(request, start, timeout_s, direct=True)
+
+    async def _send(self, request: HttpRequest, start: str, timeout_s: int, *, direct: bool) -> ApiResponse:
+        """``start`` begins the message of a failure. Raises CallFailed."""
+        try:
+            with self.process.timeout(timeout_s * SECOND):
+                return await (self._fetch(self.process, request) if direct else self.fetch_in_cluster(request))
+        except TimeoutExpired:
+            raise CallFailed(f"{start}: context deadline exceeded") from None
+        except RpcError as error:
+            why = dial_error(Address(request.ip, request.port), error)
+            raise (CertificateRefused if isinstance(error, Untrusted) else CallFailed)(f"{start}: {why}") from None
+
+    async def fetch_in_cluster(self, request: HttpRequest) -> ApiResponse:
+        """Sends a request to a Pod or Service, as the egress selector says. Raises RpcError."""
+        if self._egress is None:
+            return await self._fetch(self.process, request)
+        tunnel = Tunnel(self.process, self._egress, Address(request.ip, request.port))
+        try:
+            answer: ApiResponse = await tunnel.call(f"{request.method} {request.path}", request)
+        except RpcFailure as error:
+            raise Untrusted(error.message) if error.code == Untrusted.__name__ else error from None
+        finally:
+            tunnel.close()
+        return answer
+
+    def dial_kubelet(self, address: Address) -> Channel:
+        """With --kubelet-client-certificate. As kubeadm sets it up, the server does not check the kubelet's."""
+        shown = Certificate("", "", pem=self._kubelet_certificate)
+        if self._egress is not None:
+            return Tunnel(self.process, self._egress, address, shown)
+        return self.process.dial(address, protocol="api", certificate=shown)
 
 
 def _address_of(process: Process, name: str) -> str:
@@ -126,44 +168,10 @@ def _address_of(process: Process, name: str) -> str:
     return ""
 
 
-async def _send(server: ApiServer, request: HttpRequest, start: str, timeout_s: int, *, direct: bool) -> ApiResponse:
-    """``start`` begins the message of a failure. Raises CallFailed."""
-    try:
-        with server.process.timeout(timeout_s * SECOND):
-            return await (server.fetch(server.process, request) if direct else fetch_in_cluster(server, request))
-    except TimeoutExpired:
-        raise CallFailed(f"{start}: context deadline exceeded") from None
-    except RpcError as error:
-        why = dial_error(Address(request.ip, request.port), error)
-        raise (CertificateRefused if isinstance(error, Untrusted) else CallFailed)(f"{start}: {why}") from None
-
-
 def dial_error(to: Address, error: RpcError) -> str:
     """Why a connection has failed, in the words of Go."""
     is_complete = is_tunnel_failure(error) or str(error).startswith(("dial", "tls:"))
     return str(error) if is_complete else f"dial tcp {with_port(to.host, to.port)}: connect: {error}"
-
-
-async def fetch_in_cluster(server: ApiServer, request: HttpRequest) -> ApiResponse:
-    """Sends a request to a Pod or Service, as the egress selector says. Raises RpcError."""
-    if server.config.egress is None:
-        return await server.fetch(server.process, request)
-    tunnel = Tunnel(server.process, server.config.egress, Address(request.ip, request.port))
-    try:
-        answer: ApiResponse = await tunnel.call(f"{request.method} {request.path}", request)
-    except RpcFailure as error:
-        raise Untrusted(error.message) if error.code == Untrusted.__name__ else error from None
-    finally:
-        tunnel.close()
-    return answer
-
-
-def dial_kubelet(server: ApiServer, address: Address) -> Channel:
-    """With --kubelet-client-certificate. As kubeadm sets it up, the server does not check the kubelet's."""
-    shown = Certificate("", "", pem=server.config.kubelet_certificate)
-    if server.config.egress is not None:
-        return Tunnel(server.process, server.config.egress, address, shown)
-    return server.process.dial(address, protocol="api", certificate=shown)
 
 
 def _pem(ca_bundle: str) -> str:

@@ -7,15 +7,13 @@ objects stay as they were. Source: ``apiserver/pkg/admission/plugin/policy/manif
 from __future__ import annotations
 
 import hashlib
-from typing import TYPE_CHECKING
+from collections.abc import Mapping
 
-from orrery.kernel import MILLISECOND, SECOND, Fatal
+from orrery.apiserver.admission_config import ManifestFolder
+from orrery.kernel import MILLISECOND, SECOND, Fatal, Process
 from orrery.machinery.objects import Document
 from orrery.machinery.policies.admission_manifests import KINDS, BadAdmissionManifest, content_hash, is_manifest, load
-from orrery.machinery.serving.metrics import Counter, Labels
-
-if TYPE_CHECKING:
-    from orrery.apiserver.server import ApiServer
+from orrery.machinery.serving.metrics import Counter, Labels, Metrics
 
 _SETTLE_NS = 100 * MILLISECOND  # a file is often written in several steps
 _METRIC = "apiserver_manifest_admission_config_controller_"
@@ -24,11 +22,11 @@ _METRIC = "apiserver_manifest_admission_config_controller_"
 class StaticManifests:
     """``objects``: by plural and name, without kinds that have none."""
 
-    def __init__(self, server: ApiServer) -> None:
+    def __init__(self, process: Process, folders: Mapping[str, ManifestFolder], metrics: Metrics) -> None:
         self.objects: dict[str, dict[str, Document]] = {}
-        self._server = server
-        self._process = server.process
-        self._folders = server.config.admission.manifest_folders
+        self._metrics = metrics
+        self._process = process
+        self._folders = folders
         self._hashes: dict[str, str] = {}  # of the files in force, by plugin
         self._due: dict[str, None] = {}
         self._reloads = Counter()
@@ -83,7 +81,7 @@ class StaticManifests:
         self._reloaded_s[status, plugin, self._id] = self._process.wall_ns() / SECOND
 
     def _add_metrics(self) -> None:
-        metrics, labels = self._server.metrics.all, ("status", "plugin", "apiserver_id_hash")
+        metrics, labels = self._metrics, ("status", "plugin", "apiserver_id_hash")
         split = "admission manifest configuration split by status, plugin, and apiserver identity."
         self._reloads = metrics.counter(
             f"{_METRIC}automatic_reloads_total", f"Total number of automatic reloads of {split}", *labels

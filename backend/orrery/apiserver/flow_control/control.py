@@ -2,39 +2,26 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, NamedTuple
-
 from orrery.apiserver import deadlines, reasons
 from orrery.apiserver.events import PriorityLevelChanged, RequestQueued, Verdict
+from orrery.apiserver.exchange import Exchange
 from orrery.apiserver.flow_control import lending, matching
-from orrery.apiserver.flow_control.level import PriorityLevel, Ticket, deal
+from orrery.apiserver.flow_control.level import PriorityLevel, RequestFlow, Ticket, deal
 from orrery.apiserver.flow_control.metrics import FlowMetrics
 from orrery.apiserver.flow_control.seats import seats_of
 from orrery.apiserver.identity import User
 from orrery.apiserver.requests import RequestInfo
-from orrery.kernel import SECOND, TimeoutExpired, sleep
+from orrery.apiserver.storage.cacher import Cacher
+from orrery.kernel import SECOND, Process, TimeoutExpired, sleep
 from orrery.machinery.objects import Document, dig, name_of, uid_of
 from orrery.machinery.resources import FLOWSCHEMAS, PRIORITYLEVELCONFIGURATIONS
 from orrery.machinery.serving.flow_control import CATCH_ALL, EXEMPT, FLOW_SCHEMAS, PRIORITY_LEVELS
+from orrery.machinery.serving.metrics import Metrics
 from orrery.machinery.wire import ApiResponse, StatusError
-
-if TYPE_CHECKING:
-    from orrery.apiserver.exchange import Exchange
-    from orrery.apiserver.server import ApiServer
 
 STAGE = "priority and fairness"
 PERIOD_NS = 10 * SECOND  # between two divisions of the seats
 _KEPT = 4096
-
-
-class RequestFlow(NamedTuple):
-    """Requests that are treated alike: one schema, and mostly one user or namespace."""
-
-    schema: str
-    level: PriorityLevel
-    hand: tuple[int, ...]
-    headers: dict[str, str]
-    labels: tuple[str, str]
 
 
 class TooManyRequests(StatusError):
@@ -53,17 +40,18 @@ class TooManyRequests(StatusError):
 
 
 class FlowControl:
-    """The flow control of one API server."""
+    """The flow control of one API server, which has that many ``seats`` and ends requests after ``timeout_ns``."""
 
-    def __init__(self, server: ApiServer) -> None:
-        self._server = server
-        self._process = server.process
+    def __init__(self, process: Process, cacher: Cacher, metrics: Metrics, seats: int, timeout_ns: int) -> None:
+        self._cacher = cacher
+        self._seats, self._timeout_ns = seats, timeout_ns
+        self._process = process
         self.levels: dict[str, PriorityLevel] = {}
         self._schemas: list[Document] = []
         self._flows: dict[tuple[object, ...], RequestFlow] = {}
-        self._needed = server.process.event()  # a level needs more seats than its minimum
+        self._needed = process.event()  # a level needs more seats than its minimum
         self._shown: dict[str, tuple[int, int, bool]] = {}
-        self.metrics = FlowMetrics(self, server.metrics.all)
+        self.metrics = FlowMetrics(self, metrics)
         self._digest(list(PRIORITY_LEVELS.values()), list(FLOW_SCHEMAS.values()))
 
     # -- configuration
@@ -71,7 +59,7 @@ class FlowControl:
     def configure(self) -> None:
         """Applies the FlowSchemas and PriorityLevelConfigurations in the watch cache. A new cluster has none at first:
         until then the defaults apply."""
-        cacher = self._server.cacher
+        cacher = self._cacher
         levels = cacher.listed(PRIORITYLEVELCONFIGURATIONS)
         if levels:
             self._digest(levels, cacher.listed(FLOWSCHEMAS))
@@ -91,7 +79,7 @@ class FlowControl:
             level.queue_length = queuing.get("queueLengthLimit", 0)
             share, lendable = given.get("nominalConcurrencyShares", 0), given.get("lendablePercent", 0)
             shares.append((level, share, lendable, given.get("borrowingLimitPercent")))
-        lending.set_nominal(shares, self._server.config.requests_in_flight)
+        lending.set_nominal(shares, self._seats)
         self._lend()
         self._schemas = matching.in_order(schemas, self.levels)
         self._flows.clear()
@@ -146,7 +134,7 @@ class FlowControl:
             return True
         exchange.flow = flow = self.flow_of(exchange.identity, info)
         level = flow.level
-        seats, lingers_ns = seats_of(self._server.cacher, exchange.request, info, level.seats_most)
+        seats, lingers_ns = seats_of(self._cacher, exchange.request, info, level.seats_most)
         exchange.ticket = ticket = level.enter(flow.hand, seats, lingers_ns)
         if level.in_use + level.wanted > level.least and not level.is_exempt:
             self._needed.set()
@@ -170,7 +158,7 @@ class FlowControl:
         self._show(level)
         self.metrics.queued(flow, 1)
         try:
-            with self._process.timeout(deadlines.queue_ns(exchange)):
+            with self._process.timeout(deadlines.queue_ns(exchange, self._timeout_ns)):
                 await ticket.begun.wait()
         except TimeoutExpired:
             raise self._reject(flow, "time-out") from None

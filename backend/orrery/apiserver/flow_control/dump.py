@@ -2,10 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
-if TYPE_CHECKING:
-    from orrery.apiserver.flow_control.control import FlowControl
+from orrery.apiserver.flow_control.control import FlowControl
 
 PATH = "/debug/api_priority_and_fairness/dump_priority_levels"
 _TITLES = (

@@ -10,6 +10,7 @@ from __future__ import annotations
 import hashlib
 from collections import deque
 from collections.abc import Sequence
+from typing import NamedTuple
 
 from orrery.apiserver.flow_control.lending import Demand
 from orrery.apiserver.flow_control.retrying import RetryAfter
@@ -254,3 +255,13 @@ class PriorityLevel:
     def _drop_if_empty(self, queue: _Queue) -> None:
         if not queue.executing and not queue.waiting:
             self._queues.pop(queue.index, None)
+
+
+class RequestFlow(NamedTuple):
+    """Requests that are treated alike: one schema, and mostly one user or namespace."""
+
+    schema: str
+    level: PriorityLevel
+    hand: tuple[int, ...]
+    headers: dict[str, str]
+    labels: tuple[str, str]

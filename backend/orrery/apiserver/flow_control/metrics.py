@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING
 from orrery.machinery.serving.metrics import Labels, Metrics, Read
 
 if TYPE_CHECKING:
-    from orrery.apiserver.flow_control.control import FlowControl, RequestFlow
-    from orrery.apiserver.flow_control.level import Ticket
+    from orrery.apiserver.flow_control.control import FlowControl
+    from orrery.apiserver.flow_control.level import RequestFlow, Ticket
 
 _WAITS_S = (0.0, 0.005, 0.02, 0.05, 0.1, 0.2, 0.5, 1.0, 2.0, 5.0, 10.0, 15.0, 30.0)
 _PREFIX = "apiserver_flowcontrol"

@@ -3,14 +3,11 @@
 from __future__ import annotations
 
 from math import ceil
-from typing import TYPE_CHECKING
 
 from orrery.apiserver.requests import RequestInfo
+from orrery.apiserver.storage.cacher import Cacher
 from orrery.kernel import MILLISECOND
-
-if TYPE_CHECKING:
-    from orrery.apiserver.storage.cacher import Cacher
-    from orrery.machinery.wire import ApiRequest
+from orrery.machinery.wire import ApiRequest
 
 MOST = 10
 OBJECTS_PER_SEAT = 100

@@ -7,53 +7,50 @@ set its annotation ``rbac.authorization.kubernetes.io/autoupdate`` to ``false``.
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import TYPE_CHECKING
 
 from orrery.apiserver.policy.bindings import default_objects
+from orrery.apiserver.storage.registry import ObjectRegistry
 from orrery.apiserver.storage.store import Changed
 from orrery.machinery.objects import Document, annotations_of, name_of, namespace_of
 from orrery.machinery.policies.rbac import AUTOUPDATE, GROUP, missing
 from orrery.machinery.resources import Resource, by_kind
 from orrery.machinery.writing.defaults import apply_defaults
 
-if TYPE_CHECKING:
-    from orrery.apiserver.server import ApiServer
-
 Wanted = tuple[Resource, Document]
 
 _AT_ONCE = 100  # etcd allows 128 operations in one transaction
 
 
-async def ensure(server: ApiServer) -> None:
+async def ensure(registry: ObjectRegistry, uploads: Sequence[Document]) -> None:
     """Returns when the server's watch cache has all default roles and bindings."""
-    wanted = [*default_objects(), *_uploaded(server)]
+    wanted = [*default_objects(), *_uploaded(uploads)]
     for start in range(0, len(wanted), _AT_ONCE):
         part = wanted[start : start + _AT_ONCE]
-        while lacking := [one for one in part if _known(server, *one) is None]:
-            objects = [(resource, _identified(server, resource, obj)) for resource, obj in lacking]
-            await server.cacher.wait_fresh(await server.storage.create_all(objects, quiet=True))
+        while lacking := [one for one in part if _known(registry, *one) is None]:
+            objects = [(resource, _identified(registry, resource, obj)) for resource, obj in lacking]
+            await registry.cacher.wait_fresh(await registry.storage.create_all(objects, quiet=True))
     for resource, obj in wanted:
-        await _reconcile(server, resource, obj)
+        await _reconcile(registry, resource, obj)
 
 
-def _uploaded(server: ApiServer) -> Sequence[Wanted]:
+def _uploaded(uploads: Sequence[Document]) -> Sequence[Wanted]:
     """What kubeadm adds to the policy."""
-    kinds = ((by_kind(obj["apiVersion"], obj["kind"]), obj) for obj in server.config.uploads)
+    kinds = ((by_kind(obj["apiVersion"], obj["kind"]), obj) for obj in uploads)
     return [(kind, obj) for kind, obj in kinds if kind is not None and kind.group == GROUP]
 
 
-def _known(server: ApiServer, resource: Resource, obj: Document) -> Document | None:
-    return server.cacher.find(resource, namespace_of(obj), name_of(obj))
+def _known(registry: ObjectRegistry, resource: Resource, obj: Document) -> Document | None:
+    return registry.cacher.find(resource, namespace_of(obj), name_of(obj))
 
 
-def _identified(server: ApiServer, resource: Resource, obj: Document) -> Document:
-    identity = {"uid": server.process.random.uuid(), "creationTimestamp": server.process.timestamp()}
+def _identified(registry: ObjectRegistry, resource: Resource, obj: Document) -> Document:
+    identity = {"uid": registry.process.random.uuid(), "creationTimestamp": registry.process.timestamp()}
     whole = {"kind": resource.kind, "apiVersion": resource.api_version, **obj}
     return apply_defaults(resource, {**whole, "metadata": {**obj["metadata"], **identity}})
 
 
-async def _reconcile(server: ApiServer, resource: Resource, obj: Document) -> None:
-    known = _known(server, resource, obj)
+async def _reconcile(registry: ObjectRegistry, resource: Resource, obj: Document) -> None:
+    known = _known(registry, resource, obj)
     if known is None or annotations_of(known).get(AUTOUPDATE) != "true":
         return
     field = "subjects" if "roleRef" in obj else "rules"
@@ -62,6 +59,6 @@ async def _reconcile(server: ApiServer, resource: Resource, obj: Document) -> No
     if lost:
         try:
             new = {**known, field: [*there, *lost]}
-            await server.storage.replace(resource, namespace_of(obj), name_of(obj), known, new, quiet=True)
+            await registry.storage.replace(resource, namespace_of(obj), name_of(obj), known, new, quiet=True)
         except Changed:
             pass  # another server was faster

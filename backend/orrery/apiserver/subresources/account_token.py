@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from orrery.apiserver.admission import CREATE
-from orrery.apiserver.authentication.accounts import BOUND
+from orrery.apiserver.authentication.accounts import BOUND, AccountTokens
 from orrery.apiserver.exchange import Exchange
+from orrery.apiserver.storage.cacher import Cacher
 from orrery.apiserver.verbs import documents, writing
+from orrery.apiserver.verbs.writing import WritePath
 from orrery.kernel import SECOND
 from orrery.machinery.objects import Document, dig, name_of, node_name_of, uid_of
 from orrery.machinery.resources import NODES, PODS, SERVICEACCOUNTS
@@ -17,13 +19,13 @@ VERSION, KIND = "authentication.k8s.io/v1", "TokenRequest"
 DEFAULT_S, SHORTEST_S, LONGEST_S = 3600, 600, 1 << 32
 
 
-async def create(exchange: Exchange) -> ApiResponse:
+async def create(writes: WritePath, accounts: AccountTokens, exchange: Exchange) -> ApiResponse:
     """StatusError 400, 403, 404, 409, 422."""
-    info, server = exchange.info, exchange.server
+    info = exchange.info
     asked = {"metadata": {}, **documents.decode(exchange, documents.content(exchange), VERSION, KIND)}
     spec = asked.get("spec") or {}
     lifetime_s = int(spec.get("expirationSeconds", DEFAULT_S))
-    account = await server.storage.get(SERVICEACCOUNTS, info.namespace, info.name, quiet=exchange.quiet)
+    account = await writes.registry.storage.get(SERVICEACCOUNTS, info.namespace, info.name, quiet=exchange.quiet)
     if account is None:
         raise StatusError.not_found(SERVICEACCOUNTS, info.name)
     if name_of(asked) not in ("", info.name):
@@ -31,13 +33,13 @@ async def create(exchange: Exchange) -> ApiResponse:
         raise StatusError.invalid_kind("authentication.k8s.io", KIND, info.name, [cause])
     _check_lifetime(lifetime_s)
     named = {**asked, "metadata": {"name": info.name, "namespace": info.namespace}}
-    asked = await writing.admit(exchange, CREATE, named)
+    asked = await writing.admit(writes.admission, exchange, CREATE, named)
     spec = asked.get("spec") or {}
-    bound = _bound(exchange, spec.get("boundObjectRef") or {})
-    audiences = list(spec.get("audiences") or (server.authenticator.accounts.issuer,))
-    issued = server.authenticator.accounts.issue(account, audiences, lifetime_s, bound)
+    bound = _bound(writes.registry.cacher, exchange, spec.get("boundObjectRef") or {})
+    audiences = list(spec.get("audiences") or (accounts.issuer,))
+    issued = accounts.issue(account, audiences, lifetime_s, bound)
     metadata = {
-        "name": info.name, "namespace": info.namespace, "creationTimestamp": server.process.timestamp(),
+        "name": info.name, "namespace": info.namespace, "creationTimestamp": exchange.process.timestamp(),
     }
     status = {"token": issued.token, "expirationTimestamp": format_time(issued.expires_s * SECOND)}
     return ApiResponse(201, {
@@ -57,7 +59,7 @@ def _check_lifetime(lifetime_s: int) -> None:
         raise StatusError.invalid_kind("authentication.k8s.io", KIND, "", [cause])
 
 
-def _bound(exchange: Exchange, reference: Document) -> dict[str, Document]:
+def _bound(cacher: Cacher, exchange: Exchange, reference: Document) -> dict[str, Document]:
     """The objects that the token needs: the one that is named, and the Node of a Pod."""
     if not reference:
         return {}
@@ -67,7 +69,6 @@ def _bound(exchange: Exchange, reference: Document) -> dict[str, Document]:
         named = f"{group}/{version}, Kind={reference.get('kind', '')}"
         raise StatusError.bad_request(f"cannot bind token to object of type {named}")
     resource, name = BOUND[kind], str(reference.get("name", ""))
-    cacher = exchange.server.cacher
     found = cacher.find(resource, exchange.info.namespace if resource.namespaced else "", name)
     if found is None:
         raise StatusError.not_found(resource, name)

@@ -5,15 +5,8 @@ from __future__ import annotations
 from orrery.apiserver.admission import CREATE
 from orrery.apiserver.exchange import Exchange
 from orrery.apiserver.verbs import documents, revising, writing
-from orrery.machinery.objects import (
-    Document,
-    conditions_of,
-    is_deleting,
-    meta,
-    node_name_of,
-    set_condition,
-    uid_of,
-)
+from orrery.apiserver.verbs.writing import WritePath
+from orrery.machinery.objects import Document, conditions_of, is_deleting, meta, node_name_of, set_condition, uid_of
 from orrery.machinery.resources import PODS
 from orrery.machinery.validation import names
 from orrery.machinery.validation.causes import named, one_of
@@ -21,14 +14,14 @@ from orrery.machinery.validation.metadata import annotation_causes
 from orrery.machinery.wire import ApiResponse, StatusError, status_failure, status_success
 
 
-async def bind_named(exchange: Exchange) -> ApiResponse:
+async def bind_named(writes: WritePath, exchange: Exchange) -> ApiResponse:
     """``POST namespaces/NAMESPACE/bindings``: the same for the Pod that the binding names."""
     name = str(meta(documents.content(exchange) or {}).get("name") or "")
     exchange.redirect(exchange.info._replace(resource=PODS, subresource="binding", name=name))
-    return await bind(exchange)
+    return await bind(writes, exchange)
 
 
-async def bind(exchange: Exchange) -> ApiResponse:
+async def bind(writes: WritePath, exchange: Exchange) -> ApiResponse:
     """Sets ``spec.nodeName``, which cannot change afterwards. Raises StatusError 404, 409, 422."""
     info = exchange.info
     binding = documents.decode(exchange, documents.content(exchange), "v1", "Binding")
@@ -41,7 +34,7 @@ async def bind(exchange: Exchange) -> ApiResponse:
     causes += names.labels("metadata.labels", meta(binding).get("labels"))
     if causes:
         raise StatusError.invalid_kind("", "Binding", info.name, causes)
-    sent = meta(await writing.admit(exchange, CREATE, binding))
+    sent = meta(await writing.admit(writes.admission, exchange, CREATE, binding))
 
     async def change(pod: Document) -> Document:
         uid = sent.get("uid")
@@ -58,12 +51,12 @@ async def bind(exchange: Exchange) -> ApiResponse:
             if added := sent.get(field):
                 metadata = {**metadata, field: {**(metadata.get(field) or {}), **added}}
         condition = {"type": "PodScheduled", "status": "True", "observedGeneration": metadata.get("generation", 1)}
-        conditions = set_condition(conditions_of(pod), condition, exchange.server.process.timestamp())
+        conditions = set_condition(conditions_of(pod), condition, exchange.process.timestamp())
         status = {**(pod.get("status") or {}), "conditions": conditions}
         status.pop("nominatedNodeName", None)  # it waits for none any more
         return {**pod, "metadata": metadata, "spec": {**pod["spec"], "nodeName": node}, "status": status}
 
-    await revising.revise(exchange, change)
+    await revising.revise(writes.registry, exchange, change)
     return ApiResponse(201, status_success())
 
 

@@ -11,8 +11,10 @@ from dataclasses import replace
 
 from orrery.apiserver.admission import CREATE
 from orrery.apiserver.exchange import Exchange
-from orrery.apiserver.storage.store import Changed
+from orrery.apiserver.storage.cacher import Cacher
+from orrery.apiserver.storage.store import Changed, Storage
 from orrery.apiserver.verbs import deletion, documents, revising, writing
+from orrery.apiserver.verbs.writing import WritePath
 from orrery.kernel import MILLISECOND, sleep
 from orrery.machinery.budgets import allowed_condition, covers
 from orrery.machinery.objects import (
@@ -43,28 +45,28 @@ CONDITION = {
 }
 
 
-async def evict(exchange: Exchange) -> ApiResponse:
+async def evict(writes: WritePath, exchange: Exchange) -> ApiResponse:
     """Evicts the Pod: 201. Raises StatusError 400, 404, 409, 429 if a budget forbids it, 500 if several budgets cover
     it."""
-    options = await _options(exchange)
-    info, server = exchange.info, exchange.server
-    pod = await server.storage.get(PODS, info.namespace, info.name)
+    options = await _options(writes, exchange)
+    info = exchange.info
+    pod = await writes.registry.storage.get(PODS, info.namespace, info.name)
     if pod is None:
         raise StatusError.not_found(PODS, info.name)
     if pod_is_terminal(pod) or is_deleting(pod):
-        await deletion.delete_named(exchange, info.namespace, info.name, options, admitted=True)
+        await deletion.delete_named(writes, exchange, info.namespace, info.name, options, admitted=True)
         return ApiResponse(201, status_success())
-    budget = None if pod_phase(pod) == "Pending" else _budget_of(exchange, pod)
+    budget = None if pod_phase(pod) == "Pending" else _budget_of(writes.registry.cacher, exchange, pod)
     if budget is not None:
         if not _costs_nothing(pod, budget):
-            await _take_disruption(exchange, name_of(budget))
+            await _take_disruption(writes.registry.storage, exchange, name_of(budget))
         elif not options.resource_version:  # delete it only while it is not ready
             options = replace(options, resource_version=str(meta(pod)["resourceVersion"]))
-    await _delete(exchange, options, budget)
+    await _delete(writes, exchange, options, budget)
     return ApiResponse(201, status_success())
 
 
-async def _options(exchange: Exchange) -> deletion.DeleteOptions:
+async def _options(writes: WritePath, exchange: Exchange) -> deletion.DeleteOptions:
     content = documents.content(exchange)
     version = content.get("apiVersion", "policy/v1") if isinstance(content, dict) else "policy/v1"
     if version != "policy/v1":
@@ -75,13 +77,13 @@ async def _options(exchange: Exchange) -> deletion.DeleteOptions:
         raise StatusError.bad_request(f"name in URL does not match name in Eviction object: {name}")
     options = deletion.DeleteOptions.of(eviction.get("deleteOptions") or {})
     exchange.dry_run = exchange.dry_run or options.dry_run
-    eviction = await writing.admit(exchange, CREATE, eviction)
+    eviction = await writing.admit(writes.admission, exchange, CREATE, eviction)
     return deletion.DeleteOptions.of(eviction.get("deleteOptions") or {})
 
 
-def _budget_of(exchange: Exchange, pod: Document) -> Document | None:
+def _budget_of(cacher: Cacher, exchange: Exchange, pod: Document) -> Document | None:
     """The budget that covers the Pod, None if there is none. Raises StatusError 500 if there are several."""
-    budgets = exchange.server.cacher.listed(PODDISRUPTIONBUDGETS, exchange.info.namespace)
+    budgets = cacher.listed(PODDISRUPTIONBUDGETS, exchange.info.namespace)
     found = [budget for budget in budgets if covers(budget, labels_of(pod))]
     if len(found) > 1:
         why = "This pod has more than one PodDisruptionBudget, which the eviction subresource does not support."
@@ -100,9 +102,9 @@ def _costs_nothing(pod: Document, budget: Document) -> bool:
     return 0 < wanted <= int(status.get("currentHealthy", 0))
 
 
-async def _take_disruption(exchange: Exchange, name: str) -> None:
+async def _take_disruption(storage: Storage, exchange: Exchange, name: str) -> None:
     """Subtracts one disruption from the budget. Raises StatusError 403, 429, 504."""
-    storage, namespace = exchange.server.storage, exchange.info.namespace
+    namespace = exchange.info.namespace
     for _ in range(RETRIES):
         budget = await storage.get(PODDISRUPTIONBUDGETS, namespace, name)
         if budget is None:
@@ -132,7 +134,7 @@ def _with_one_less(exchange: Exchange, budget: Document) -> Document:
         raise StatusError.forbidden(PODDISRUPTIONBUDGETS, name, why)
     if allowed == 0:
         raise StatusError.too_many_requests(REFUSED, causes=[StatusCause("DisruptionBudget", _why_none(budget), "")])
-    now = exchange.server.process.timestamp()
+    now = exchange.process.timestamp()
     left = {**status, "disruptionsAllowed": allowed - 1, "disruptedPods": {**disrupted, exchange.info.name: now}}
     if allowed == 1:
         left["conditions"] = set_condition(
@@ -160,22 +162,24 @@ def _still_processed(name: str) -> StatusError:
     return StatusError.too_many_requests(REFUSED, RETRY_AFTER_S, [cause])
 
 
-async def _delete(exchange: Exchange, options: deletion.DeleteOptions, budget: Document | None) -> None:
+async def _delete(
+    writes: WritePath, exchange: Exchange, options: deletion.DeleteOptions, budget: Document | None
+) -> None:
     """Sets the Pod's condition DisruptionTarget, and deletes it. Raises StatusError 404, 409, 429."""
     info = exchange.info
 
     async def note(old: Document) -> Document:
         if options.resource_version and options.resource_version != meta(old)["resourceVersion"]:
             raise StatusError.conflict(PODS, info.name)
-        now = exchange.server.process.timestamp()
+        now = exchange.process.timestamp()
         condition = {**CONDITION, "observedGeneration": meta(old).get("generation", 1)}
         return put(old, "status", "conditions", value=set_condition(conditions_of(old), condition, now))
 
     try:
-        noted = await revising.revise(exchange, note)
+        noted = await revising.revise(writes.registry, exchange, note)
         if options.resource_version:
             options = replace(options, resource_version=str(meta(noted)["resourceVersion"]))
-        await deletion.delete_named(exchange, info.namespace, info.name, options, admitted=True)
+        await deletion.delete_named(writes, exchange, info.namespace, info.name, options, admitted=True)
     except StatusError as error:
         if error.code == 409 and options.resource_version and budget is not None:
             raise _still_processed(name_of(budget)) from None

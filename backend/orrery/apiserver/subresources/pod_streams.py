@@ -12,10 +12,12 @@ from orrery.apiserver.admission import CONNECT
 from orrery.apiserver.authorization.additional_checks import may_create
 from orrery.apiserver.exchange import Exchange
 from orrery.apiserver.extensions.egress import is_tunnel_failure
-from orrery.apiserver.extensions.remote import dial_kubelet
+from orrery.apiserver.extensions.remote import RemoteCaller
 from orrery.apiserver.requests import is_true
+from orrery.apiserver.storage.store import Storage
 from orrery.apiserver.verbs import writing
 from orrery.apiserver.verbs.reading import announce
+from orrery.apiserver.verbs.writing import WritePath
 from orrery.kernel import Address, Channel, RpcError, RpcFailure, Stream, StreamEnded, relay
 from orrery.machinery.encoding.streams import ERROR
 from orrery.machinery.objects import Document, dig, name_of, namespace_of, node_name_of
@@ -34,10 +36,10 @@ _NUMBERS = ("sinceSeconds", "tailLines", "limitBytes")
 _LOG_STREAMS = ("All", "Stderr", "Stdout")
 
 
-async def log(exchange: Exchange) -> ApiResponse:
+async def log(writes: WritePath, caller: RemoteCaller, exchange: Exchange) -> ApiResponse:
     """``GET pods/NAME/log`` without follow. Raises StatusError 400, 404, 500."""
-    address, body = await _kubelet_request(exchange)
-    channel = dial_kubelet(exchange.server, address)
+    address, body = await _kubelet_request(writes.registry.storage, writes.features, exchange)
+    channel = caller.dial_kubelet(address)
     try:
         return ApiResponse(200, await channel.call(_title(address, "containerLogs", body), body), TEXT)
     except RpcError as error:
@@ -46,16 +48,16 @@ async def log(exchange: Exchange) -> ApiResponse:
         channel.close()
 
 
-async def refuse(exchange: Exchange) -> ApiResponse:
+async def refuse(writes: WritePath, exchange: Exchange) -> ApiResponse:
     """A command needs a stream. The Pod is checked first, because kubectl prints the answer to its second attempt."""
-    await _admit(exchange)
-    await _kubelet_request(exchange)
+    await _admit(writes, exchange)
+    await _kubelet_request(writes.registry.storage, writes.features, exchange)
     raise StatusError.bad_request("Upgrade request required")
 
 
-async def _admit(exchange: Exchange) -> None:
+async def _admit(writes: WritePath, exchange: Exchange) -> None:
     """Admission sees a command as operation CONNECT, with its options. Raises StatusError 403."""
-    await may_create(exchange)
+    await may_create(writes.authorizer, exchange)
     subresource, content = exchange.resource.subresource(exchange.info.subresource), exchange.request.body
     assert subresource is not None
     options: Document = {"kind": subresource.kind, "apiVersion": "v1"}
@@ -68,7 +70,7 @@ async def _admit(exchange: Exchange) -> None:
             options["container"] = exchange.query("container")
         if isinstance(content, dict) and content.get("command"):
             options["command"] = [str(word) for word in content["command"]]
-    await writing.admit(exchange, CONNECT, options)
+    await writing.admit(writes.admission, exchange, CONNECT, options)
 
 
 class PodStream:
@@ -84,7 +86,7 @@ class PodStream:
         kind, call = exchange.info.subresource, exchange.call
         try:
             if kind in COMMANDS:
-                await relay(exchange.server.process, call, self._stream, kind, quiet=is_true(exchange.query("tty")))
+                await relay(exchange.process, call, self._stream, kind, quiet=is_true(exchange.query("tty")))
                 return
             item = self._first
             while item is not None:
@@ -98,7 +100,7 @@ class PodStream:
             self._channel.close()
 
 
-async def begin(exchange: Exchange) -> PodStream:
+async def begin(writes: WritePath, caller: RemoteCaller, exchange: Exchange) -> PodStream:
     """Opens the stream. Refusals of the kubelet are raised before the client gets an answer. Raises StatusError."""
     info = exchange.info
     resource = exchange.resource
@@ -106,8 +108,8 @@ async def begin(exchange: Exchange) -> PodStream:
     if declared is None or info.verb not in declared.verbs:
         raise StatusError.method_not_allowed(resource, info.verb)
     if info.subresource in COMMANDS:
-        await _admit(exchange)
-    address, body = await _kubelet_request(exchange)
+        await _admit(writes, exchange)
+    address, body = await _kubelet_request(writes.registry.storage, writes.features, exchange)
     kind = info.subresource
     verb = {"log": "containerLogs", "portforward": "portForward"}.get(kind, kind)
     if kind in COMMANDS:
@@ -118,7 +120,7 @@ async def begin(exchange: Exchange) -> PodStream:
         if not command:
             raise StatusError.bad_request("you must specify at least one command for the container")
         body["command"] = [str(word) for word in command]
-    channel = dial_kubelet(exchange.server, address)
+    channel = caller.dial_kubelet(address)
     try:
         stream = await channel.stream(_title(address, verb, body), body)
         return PodStream(channel, stream, await stream.next())
@@ -129,19 +131,21 @@ async def begin(exchange: Exchange) -> PodStream:
         raise _failure(address, verb, body, error) from None
 
 
-async def _kubelet_request(exchange: Exchange) -> tuple[Address, dict[str, Any]]:
+async def _kubelet_request(
+    storage: Storage, features: frozenset[str], exchange: Exchange
+) -> tuple[Address, dict[str, Any]]:
     """The kubelet's address and the body of the request to it. Raises StatusError."""
-    info, server = exchange.info, exchange.server
+    info = exchange.info
     announce(exchange, cached=False)
-    only = _log_stream(exchange) if info.subresource == "log" else ""
-    pod = await server.storage.get(exchange.resource, info.namespace, info.name)
+    only = _log_stream(features, exchange) if info.subresource == "log" else ""
+    pod = await storage.get(exchange.resource, info.namespace, info.name)
     if pod is None:
         raise StatusError.not_found(exchange.resource, info.name)
     container = _container(exchange, pod)
     node_name = node_name_of(pod)
     if not node_name:
         raise StatusError.bad_request(f"pod {info.name} does not have a host assigned")
-    node = await server.storage.get(NODES, "", node_name)
+    node = await storage.get(NODES, "", node_name)
     if node is None:
         raise StatusError.not_found(NODES, node_name)
     addresses = dig(node, "status", "addresses", default=())
@@ -161,10 +165,10 @@ async def _kubelet_request(exchange: Exchange) -> tuple[Address, dict[str, Any]]
     return Address(ip, KUBELET_PORT), body
 
 
-def _log_stream(exchange: Exchange) -> str:
+def _log_stream(features: frozenset[str], exchange: Exchange) -> str:
     """The only stream whose lines the client wants, "stdout" or "stderr"; "" for both. Raises StatusError 422."""
     wanted = exchange.query("stream")
-    if wanted in ("", "All") or SPLIT_STREAMS_GATE not in exchange.server.config.features:
+    if wanted in ("", "All") or SPLIT_STREAMS_GATE not in features:
         return ""
     causes = [] if wanted in _LOG_STREAMS else [not_supported("stream", wanted, _LOG_STREAMS)]
     if exchange.query("tailLines"):

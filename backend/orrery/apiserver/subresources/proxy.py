@@ -8,9 +8,10 @@ from __future__ import annotations
 from typing import Any
 from urllib.parse import urlencode
 
-from orrery.apiserver.admission import CONNECT
+from orrery.apiserver.admission import CONNECT, PluginTools
 from orrery.apiserver.exchange import Exchange
-from orrery.apiserver.extensions.remote import HttpRequest, dial_error, dial_kubelet, fetch_in_cluster
+from orrery.apiserver.extensions.remote import HttpRequest, RemoteCaller, dial_error
+from orrery.apiserver.storage.store import Storage
 from orrery.apiserver.verbs import writing
 from orrery.apiserver.verbs.reading import announce
 from orrery.kernel import Address, RpcError
@@ -22,25 +23,25 @@ KUBELET_PORT = 10250
 HTTP_PORT = 80
 
 
-async def proxy(exchange: Exchange) -> ApiResponse:
+async def proxy(tools: PluginTools, storage: Storage, caller: RemoteCaller, exchange: Exchange) -> ApiResponse:
     """Passes the request on. Raises StatusError 400, 404, 503."""
     resource = exchange.resource
     subresource = resource.subresource("proxy")
     assert subresource is not None
     options = {"kind": subresource.kind, "apiVersion": "v1", "path": exchange.info.beyond}
-    await writing.admit(exchange, CONNECT, options)
+    await writing.admit(tools, exchange, CONNECT, options)
     announce(exchange, cached=False)
     scheme, name, port = _split(exchange.info.name)
     if scheme not in ("", "http", "https"):
         raise StatusError.bad_request(f'invalid {resource.singular} request "{exchange.info.name}"')
-    found = await _get(exchange, resource, name)
+    found = await _get(storage, exchange, resource, name)
     if resource is NODES:
-        return await _ask_kubelet(exchange, found)
-    ip, number = _of_pod(found, port) if resource is PODS else await _of_service(exchange, found, port)
+        return await _ask_kubelet(caller, exchange, found)
+    ip, number = _of_pod(found, port) if resource is PODS else await _of_service(storage, exchange, found, port)
     query = urlencode(dict(exchange.request.query or {}))
     path = f"{exchange.info.beyond}?{query}" if query else exchange.info.beyond
     try:
-        return await fetch_in_cluster(exchange.server, HttpRequest(ip, number, exchange.request.method, path))
+        return await caller.fetch_in_cluster(HttpRequest(ip, number, exchange.request.method, path))
     except RpcError as error:
         why = dial_error(Address(ip, number), error)
         raise StatusError.service_unavailable(f"error trying to reach service: {why}") from None
@@ -51,8 +52,8 @@ def _split(text: str) -> tuple[str, str, str]:
     return ("", parts[0], parts[1] if len(parts) == 2 else "") if len(parts) < 3 else (parts[0], parts[1], parts[2])
 
 
-async def _get(exchange: Exchange, resource: Resource, name: str) -> Document:
-    found = await exchange.server.storage.get(resource, exchange.info.namespace if resource.namespaced else "", name)
+async def _get(storage: Storage, exchange: Exchange, resource: Resource, name: str) -> Document:
+    found = await storage.get(resource, exchange.info.namespace if resource.namespaced else "", name)
     if found is None:
         raise StatusError.not_found(resource, name)
     return found
@@ -68,14 +69,14 @@ def _of_pod(pod: Document, port: str) -> tuple[str, int]:
     return ip, int(port) if port.isdecimal() else number
 
 
-async def _of_service(exchange: Exchange, service: Document, port: str) -> tuple[str, int]:
+async def _of_service(storage: Storage, exchange: Exchange, service: Document, port: str) -> tuple[str, int]:
     """One of the Service's ready endpoints, at random."""
     name = service["metadata"]["name"]
     ports = dig(service, "spec", "ports") or ()
     chosen = next((each for each in ports if port in (each.get("name"), str(each["port"])) or not port), None)
     if chosen is None or (not port and len(ports) != 1):
         raise StatusError.service_unavailable(f'no service port "{port}" found for service "{name}"')
-    endpoints = await exchange.server.storage.get(ENDPOINTS, exchange.info.namespace, name)
+    endpoints = await storage.get(ENDPOINTS, exchange.info.namespace, name)
     ready = [
         (str(address["ip"]), int(each["port"]))
         for subset in (endpoints or {}).get("subsets") or () for each in subset.get("ports") or ()
@@ -83,13 +84,13 @@ async def _of_service(exchange: Exchange, service: Document, port: str) -> tuple
     ]
     if not ready:
         raise StatusError.service_unavailable(f'no endpoints available for service "{name}"')
-    return ready[exchange.server.process.random.below(len(ready))]
+    return ready[exchange.process.random.below(len(ready))]
 
 
-async def _ask_kubelet(exchange: Exchange, node: Document) -> ApiResponse:
+async def _ask_kubelet(caller: RemoteCaller, exchange: Exchange, node: Document) -> ApiResponse:
     addresses = dig(node, "status", "addresses") or ()
     ip = next((one["address"] for one in addresses if one.get("type") == "InternalIP"), node["metadata"]["name"])
-    channel = dial_kubelet(exchange.server, Address(ip, KUBELET_PORT))
+    channel = caller.dial_kubelet(Address(ip, KUBELET_PORT))
     path = exchange.info.beyond
     try:
         answer: Any = await channel.call(f"GET {path}", {"path": path})

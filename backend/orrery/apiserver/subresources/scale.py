@@ -12,6 +12,7 @@ from orrery.apiserver.exchange import Exchange
 from orrery.apiserver.requests import header
 from orrery.apiserver.verbs import applying, documents, options, rendering, revising, writing
 from orrery.apiserver.verbs.reading import announce
+from orrery.apiserver.verbs.writing import WritePath
 from orrery.machinery import patch as patches
 from orrery.machinery import selectors
 from orrery.machinery.apply import managed_fields
@@ -54,7 +55,7 @@ def _custom_scale(obj: Document, at: Mapping[str, str]) -> Document:
     return {**scale_of({"metadata": obj["metadata"]}), "spec": {"replicas": replicas}, "status": status}
 
 
-async def scale(exchange: Exchange) -> ApiResponse:
+async def scale(writes: WritePath, exchange: Exchange) -> ApiResponse:
     """``deployments/NAME/scale``: get, update, patch."""
     custom = exchange.resource.custom
     field: tuple[str, ...] = ("spec", "replicas")
@@ -63,7 +64,7 @@ async def scale(exchange: Exchange) -> ApiResponse:
     if exchange.info.verb == "get":
         announce(exchange, cached=False)
         info = exchange.info
-        obj = await exchange.server.storage.get(exchange.resource, info.namespace, info.name)
+        obj = await writes.registry.storage.get(exchange.resource, info.namespace, info.name)
         if obj is None:
             raise StatusError.not_found(exchange.resource, info.name)
         return _answer(exchange, scale_of(obj, custom))
@@ -82,7 +83,7 @@ async def scale(exchange: Exchange) -> ApiResponse:
             wanted, managers = _applied(exchange, old, body, field)
         elif kind:
             wanted = patches.apply(kind, scale_of(old, custom), body, SCALE_VERSION, SCALE_KIND)
-        write = Write(exchange, UPDATE, documents.decode(exchange, wanted, SCALE_VERSION, SCALE_KIND),
+        write = Write(writes.admission, exchange, UPDATE, documents.decode(exchange, wanted, SCALE_VERSION, SCALE_KIND),
                       scale_of(old, custom))
         await writing.mutate(write)
         exchange.stage = "validation"
@@ -99,7 +100,7 @@ async def scale(exchange: Exchange) -> ApiResponse:
         is_owned = of_scale(meta(old).get("managedFields") or (), field)  # a Scale without managers gets none
         return writing.managed(exchange, new, old, new) if is_owned else new
 
-    return _answer(exchange, scale_of(await revising.revise(exchange, change), custom))
+    return _answer(exchange, scale_of(await revising.revise(writes.registry, exchange, change), custom))
 
 
 def _schema() -> Schema | None:
@@ -111,7 +112,7 @@ def _applied(
 ) -> tuple[Document, Sequence[Document]]:
     """The Scale after a server-side apply, and the new managers of the object. Raises StatusError 409."""
     entries = applying.managers_of(exchange, old)
-    now, owns = exchange.server.process.timestamp(), "replicas" in (body.get("spec") or {})
+    now, owns = exchange.process.timestamp(), "replicas" in (body.get("spec") or {})
     mine = managed_fields.entry(
         exchange.query("fieldManager"), managed_fields.APPLY, SCALE_VERSION, now, REPLICAS if owns else {}, SUBRESOURCE
     )

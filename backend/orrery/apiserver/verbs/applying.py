@@ -16,6 +16,7 @@ from orrery.apiserver.authorization.additional_checks import may_create
 from orrery.apiserver.exchange import Exchange
 from orrery.apiserver.requests import header, is_true
 from orrery.apiserver.verbs import documents, options, rendering, revising, writing
+from orrery.apiserver.verbs.writing import WritePath
 from orrery.machinery.apply import applied_fields, client_apply, field_merging, field_sets, managed_fields
 from orrery.machinery.apply.client_apply import LAST_APPLIED
 from orrery.machinery.apply.managed_fields import APPLY, BEFORE, UPDATE, Conflict
@@ -31,14 +32,14 @@ KUBECTL = "kubectl"
 _OF_STATUS = ("status", "approval")  # subresources
 
 
-async def patch(exchange: Exchange) -> ApiResponse:
+async def patch(writes: WritePath, exchange: Exchange) -> ApiResponse:
     """One of the three patches, or an apply."""
     kind = media_type(header(exchange.request, "content-type"))
     options.check_patch(exchange, applies=kind == MEDIA_TYPE)
-    return await (apply if kind == MEDIA_TYPE else writing.patch)(exchange)
+    return await (apply if kind == MEDIA_TYPE else writing.patch)(writes, exchange)
 
 
-async def apply(exchange: Exchange) -> ApiResponse:
+async def apply(writes: WritePath, exchange: Exchange) -> ApiResponse:
     """StatusError 400, 409 (conflicts), 422, 500 (unknown fields)."""
     resource, schema = exchange.resource, exchange.resource.schema
     body = documents.content(exchange)
@@ -52,25 +53,25 @@ async def apply(exchange: Exchange) -> ApiResponse:
             fields |= field_sets.owned({"metadata": metadata}, schema)
     else:
         fields = field_sets.owned(wanted, schema)
-    now = exchange.server.process.timestamp()
+    now = exchange.process.timestamp()
     mine = managed_fields.entry(
         exchange.query("fieldManager"), APPLY, resource.api_version, now, fields, exchange.info.subresource
     )
 
     async def change(old: Document) -> Document:
         revising.check_version(exchange, old, version)
-        return await _merged(exchange, old, wanted, mine, has_empty=wanted is not stored)
+        return await _merged(writes, exchange, old, wanted, mine, has_empty=wanted is not stored)
 
     try:
-        return rendering.one(exchange, await revising.revise(exchange, change))
+        return rendering.one(exchange, await revising.revise(writes.registry, exchange, change))
     except StatusError as error:
         if error.code != 404 or error.reason != "NotFound" or exchange.info.subresource or version:
             raise
     if uid_of(wanted):
         why = f"uid mismatch: the provided object specified uid {uid_of(wanted)}, and no existing object was found"
         raise StatusError.conflict(resource, exchange.info.name, why)
-    await may_create(exchange)
-    return await writing.create_object(exchange, stored, managers=[mine] if fields else [])
+    await may_create(writes.authorizer, exchange)
+    return await writing.create_object(writes, exchange, stored, managers=[mine] if fields else [])
 
 
 def _wanted(exchange: Exchange, body: Any) -> Document:
@@ -104,7 +105,9 @@ def check_typed(exchange: Exchange, body: Any, api_version: str, kind: str, sche
         raise StatusError.of(500, "", f"failed to create typed patch object ({what}): {why}")
 
 
-async def _merged(exchange: Exchange, old: Document, wanted: Document, mine: Document, *, has_empty: bool) -> Document:
+async def _merged(
+    writes: WritePath, exchange: Exchange, old: Document, wanted: Document, mine: Document, *, has_empty: bool
+) -> Document:
     entries = managers_of(exchange, old)
     merged, managers = merge(exchange, old, entries, wanted, mine, exchange.resource.schema)
     if has_empty:
@@ -112,7 +115,7 @@ async def _merged(exchange: Exchange, old: Document, wanted: Document, mine: Doc
     if mine["manager"] == KUBECTL and LAST_APPLIED in annotations_of(merged) and not exchange.info.subresource:
         applied = compact_json(_without_last_applied(documents.content(exchange))) + "\n"
         merged = put(merged, "metadata", "annotations", LAST_APPLIED, value=applied)
-    new = await writing.next_version(exchange, _with(merged, old), old)
+    new = await writing.next_version(writes, exchange, _with(merged, old), old)
     last = _last(entries, mine)
     if (
         _without_managed_fields(new) == _without_managed_fields(old)
@@ -133,7 +136,7 @@ def managers_of(exchange: Exchange, obj: Document) -> Sequence[Document]:
     entries: Sequence[Document] = meta(obj).get("managedFields") or ()
     if entries:
         return entries
-    time = str(meta(obj).get("creationTimestamp") or exchange.server.process.timestamp())
+    time = str(meta(obj).get("creationTimestamp") or exchange.process.timestamp())
     everything = field_sets.owned(obj, exchange.resource.schema)
     return [managed_fields.entry(BEFORE, UPDATE, exchange.resource.api_version, time, everything)]
 

@@ -11,14 +11,15 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from orrery.apiserver import admission, service_allocation
-from orrery.apiserver.admission import DELETE, Write
+from orrery.apiserver.admission import DELETE, PluginTools, Write
 from orrery.apiserver.exchange import ALLOW, Exchange
 from orrery.apiserver.requests import is_true
-from orrery.apiserver.storage.store import Changed
+from orrery.apiserver.storage.store import Changed, Storage
 from orrery.apiserver.verbs import documents, rendering, revising
 from orrery.apiserver.verbs.options import invalid_options
 from orrery.apiserver.verbs.reading import announce
 from orrery.apiserver.verbs.selection import selection
+from orrery.apiserver.verbs.writing import WritePath
 from orrery.kernel import SECOND
 from orrery.machinery.objects import Document, is_deleting, meta, name_of, namespace_of, uid_of
 from orrery.machinery.time import format_time, parse_time
@@ -62,26 +63,26 @@ class DeleteOptions:
         return cls(grace_s, finalizer, uid, version, bool(dry_run))
 
 
-async def delete(exchange: Exchange) -> ApiResponse:
+async def delete(writes: WritePath, exchange: Exchange) -> ApiResponse:
     """One object. Raises StatusError 403, 404, 409."""
     options = _options(exchange)
     rendering.form_of(exchange)
     return _answer(
-        exchange, *await delete_named(exchange, exchange.info.namespace, exchange.info.name, options)
+        exchange, *await delete_named(writes, exchange, exchange.info.namespace, exchange.info.name, options)
     )
 
 
-async def delete_collection(exchange: Exchange) -> ApiResponse:
+async def delete_collection(writes: WritePath, exchange: Exchange) -> ApiResponse:
     """Deletes all selected objects one by one; the answer lists them as they were found."""
     options = _options(exchange)
     chosen = selection(exchange)
-    resource, server = exchange.resource, exchange.server
+    resource = exchange.resource
     announce(exchange, cached=False)
-    page = await server.storage.page(resource, chosen.namespace)
+    page = await writes.registry.storage.page(resource, chosen.namespace)
     found = [obj for obj in page.items if chosen.matches(obj)]
     for obj in found:
         try:
-            await delete_named(exchange, namespace_of(obj), name_of(obj), options)
+            await delete_named(writes, exchange, namespace_of(obj), name_of(obj), options)
         except StatusError as error:
             if error.code != 404:
                 raise
@@ -89,15 +90,15 @@ async def delete_collection(exchange: Exchange) -> ApiResponse:
 
 
 async def delete_named(
-    exchange: Exchange, namespace: str, name: str, options: DeleteOptions, *, admitted: bool = False
+    writes: WritePath, exchange: Exchange, namespace: str, name: str, options: DeleteOptions, *, admitted: bool = False
 ) -> tuple[Document, bool]:
     """Deletes an object, or marks it for deletion. Gives the object and whether it is gone. ``admitted``: admission has
     seen the request already. Raises StatusError 403, 404, 409."""
-    resource, strategy, storage = exchange.resource, exchange.strategy, exchange.server.storage
+    resource, strategy, storage = exchange.resource, exchange.strategy, writes.registry.storage
 
     async def work(old: Document, fresh: bool) -> tuple[Document, bool]:
         if not admitted:
-            await _admit(exchange, old)
+            await _admit(writes.admission, exchange, old)
         strategy.refuse_deletion(old)
         _check_preconditions(exchange, old, options)
         marked = _marked(exchange, old, options)
@@ -105,23 +106,23 @@ async def delete_named(
             raise revising.OnlyCached
         if exchange.dry_run or marked is old:
             return old, marked is None
-        revising.announce(exchange, old)
+        revising.announce(storage, exchange, old)
         if marked is None:
             held = service_allocation.claims(resource, old)
             return await storage.remove(resource, namespace, name, old, released=held, quiet=exchange.quiet), True
         stored = await storage.replace(resource, namespace, name, old, marked, quiet=exchange.quiet)
         if strategy.is_finished(stored):
-            return await _finish(exchange, namespace, name, stored), True
+            return await _finish(storage, exchange, namespace, name, stored), True
         return stored, False
 
-    return await revising.attempt(exchange, namespace, name, work)
+    return await revising.attempt(writes.registry, exchange, namespace, name, work)
 
 
-async def _finish(exchange: Exchange, namespace: str, name: str, obj: Document) -> Document:
+async def _finish(storage: Storage, exchange: Exchange, namespace: str, name: str, obj: Document) -> Document:
     """Removes an object that was just marked and has nothing to wait for. Another server may have done so already."""
     released = service_allocation.claims(exchange.resource, obj)
     try:
-        return await exchange.server.storage.remove(
+        return await storage.remove(
             exchange.resource, namespace, name, obj, released=released, quiet=exchange.quiet
         )
     except Changed as changed:
@@ -129,11 +130,11 @@ async def _finish(exchange: Exchange, namespace: str, name: str, obj: Document) 
             return obj
         if not exchange.strategy.is_finished(changed.current):
             return changed.current
-        return await _finish(exchange, namespace, name, changed.current)
+        return await _finish(storage, exchange, namespace, name, changed.current)
 
 
-async def _admit(exchange: Exchange, old: Document) -> None:
-    write = Write(exchange, DELETE, None, old)
+async def _admit(tools: PluginTools, exchange: Exchange, old: Document) -> None:
+    write = Write(tools, exchange, DELETE, None, old)
     exchange.stage = "validating admission"
     for plugin in admission.needed(write, admission.mutating(write)):
         assert plugin.admit is not None
@@ -163,7 +164,7 @@ def _check_preconditions(exchange: Exchange, old: Document, options: DeleteOptio
 def _marked(exchange: Exchange, old: Document, options: DeleteOptions) -> Document | None:
     """The object marked for deletion; the same object if it already is; None if it can be removed at once. A second
     deletion can change the propagation policy, or for Pods shorten the grace period."""
-    now_ns = exchange.server.process.wall_ns()
+    now_ns = exchange.process.wall_ns()
     strategy = exchange.strategy
     grace_s = strategy.grace_s(old, options.grace_s)
     finalizers = _finalizers(old, options, orphans=strategy.orphans)

@@ -26,7 +26,7 @@ def content(exchange: Exchange) -> Any:
         body = body.encode()
     if not isinstance(body, bytes):
         return body
-    limit = exchange.server.config.max_body_bytes
+    limit = exchange.max_body_bytes
     if len(body) > limit:
         raise StatusError.too_large(f"limit is {limit}")
     return decode_body(header(exchange.request, "content-type"), body)

@@ -22,7 +22,9 @@ import orjson
 
 from orrery.apiserver import reasons
 from orrery.apiserver.exchange import PASS, Exchange
-from orrery.apiserver.storage.store import Page
+from orrery.apiserver.storage.cacher import Cacher
+from orrery.apiserver.storage.registry import ObjectRegistry
+from orrery.apiserver.storage.store import Page, Storage
 from orrery.apiserver.verbs import rendering
 from orrery.apiserver.verbs.options import invalid_options
 from orrery.apiserver.verbs.selection import ListSelection, selection
@@ -41,17 +43,17 @@ _TOO_OLD = (
 )
 
 
-async def get(exchange: Exchange) -> ApiResponse:
+async def get(registry: ObjectRegistry, exchange: Exchange) -> ApiResponse:
     """Answers a GET of one object."""
-    info, resource, server = exchange.info, exchange.resource, exchange.server
+    info, resource = exchange.info, exchange.resource
     version = exchange.query("resourceVersion")
     announce(exchange, cached=bool(version))
     if version:
         wanted = version_number(version)
-        await server.cacher.wait_fresh(wanted, resource)
-        obj = server.cacher.find(resource, info.namespace, info.name)
+        await registry.cacher.wait_fresh(wanted, resource)
+        obj = registry.cacher.find(resource, info.namespace, info.name)
     else:
-        obj = await server.storage.get(resource, info.namespace, info.name, quiet=exchange.quiet)
+        obj = await registry.storage.get(resource, info.namespace, info.name, quiet=exchange.quiet)
     if obj is None:
         raise StatusError.not_found(resource, info.name)
     return rendering.one(exchange, obj)
@@ -66,7 +68,7 @@ def announce(exchange: Exchange, *, cached: bool) -> None:
         exchange.announce()
 
 
-async def list_objects(exchange: Exchange) -> ApiResponse:
+async def list_objects(registry: ObjectRegistry, exchange: Exchange) -> ApiResponse:
     """Answers a LIST request."""
     chosen = selection(exchange)
     version, match = exchange.query("resourceVersion"), exchange.query("resourceVersionMatch")
@@ -80,27 +82,28 @@ async def list_objects(exchange: Exchange) -> ApiResponse:
     cached = bool(version) and not token and match != "Exact" and (version == "0" or not limit)
     announce(exchange, cached=cached)
     if cached:
-        return await _from_cache(exchange, chosen, revision)
+        return await _from_cache(registry.cacher, exchange, chosen, revision)
     exact = revision if match == "Exact" or (limit and not match) else 0
     if revision and not exact:
-        await exchange.server.cacher.wait_fresh(revision, exchange.resource)
-    return await _from_etcd(exchange, chosen, exact, limit, token)
+        await registry.cacher.wait_fresh(revision, exchange.resource)
+    return await _from_etcd(registry.storage, exchange, chosen, exact, limit, token)
 
 
-async def _from_cache(exchange: Exchange, chosen: ListSelection, revision: int) -> ApiResponse:
-    cacher = exchange.server.cacher
+async def _from_cache(cacher: Cacher, exchange: Exchange, chosen: ListSelection, revision: int) -> ApiResponse:
     await cacher.wait_fresh(revision, exchange.resource)
     items = chosen.cached(cacher, exchange.resource)
     return rendering.list_response(exchange, items, {"resourceVersion": str(cacher.revision)})
 
 
-async def _from_etcd(exchange: Exchange, chosen: ListSelection, revision: int, limit: int, token: str) -> ApiResponse:
+async def _from_etcd(
+    storage: Storage, exchange: Exchange, chosen: ListSelection, revision: int, limit: int, token: str
+) -> ApiResponse:
     start = b""
     if token:
         revision, start = _read_token(token, chosen.prefix)
     items: list[Document] = []
     while True:
-        page = await _page(exchange, chosen, revision, limit - len(items) if limit else 0, start)
+        page = await _page(storage, exchange, chosen, revision, limit - len(items) if limit else 0, start)
         revision = page.revision
         items += page.items if chosen.everything else filter(chosen.matches, page.items)
         if not page.next_key or (limit and len(items) >= limit):
@@ -114,8 +117,9 @@ async def _from_etcd(exchange: Exchange, chosen: ListSelection, revision: int, l
     return rendering.list_response(exchange, items, metadata)
 
 
-async def _page(exchange: Exchange, chosen: ListSelection, revision: int, limit: int, start: bytes) -> Page:
-    storage = exchange.server.storage
+async def _page(
+    storage: Storage, exchange: Exchange, chosen: ListSelection, revision: int, limit: int, start: bytes
+) -> Page:
     try:
         return await storage.page(
             exchange.resource, chosen.namespace, revision=max(revision, 0), limit=limit, start=start,

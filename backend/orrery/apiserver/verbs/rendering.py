@@ -105,7 +105,7 @@ def include_object(exchange: Exchange) -> IncludeObject:
 
 def now_s(exchange: Exchange) -> int:
     """The server's clock in unix seconds, from which the ages in Tables are counted."""
-    return exchange.server.process.wall_ns() // SECOND
+    return exchange.process.wall_ns() // SECOND
 
 
 def one(exchange: Exchange, obj: Document, code: int = 200) -> ApiResponse:

@@ -2,13 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Awaitable, Callable, Mapping
+from collections.abc import Mapping
+from functools import partial
 from typing import Any
 
 from orrery.apiserver.authentication.accounts import Invalid
+from orrery.apiserver.authentication.authenticator import Authenticator
 from orrery.apiserver.authorization import Attributes
+from orrery.apiserver.authorization.authorizer import Authorizer
 from orrery.apiserver.authorization.selectors import of_review, review_causes
-from orrery.apiserver.exchange import Exchange
+from orrery.apiserver.exchange import Exchange, Handler
 from orrery.apiserver.identity import User
 from orrery.apiserver.requests import RequestInfo, header
 from orrery.apiserver.verbs import documents
@@ -29,7 +32,6 @@ from orrery.machinery.wire import ApiResponse, StatusCause, StatusError
 OWN_TOKEN = "orrery-own-token"
 """A header of a TokenReview: the token is the sender's own, which the gateway has checked and kept out of the run."""
 
-Handler = Callable[[Exchange], Awaitable[ApiResponse]]
 
 
 def _review(exchange: Exchange) -> Document:
@@ -51,14 +53,15 @@ def _answer(exchange: Exchange, spec: Document, status: Document, **metadata: st
 # -- permissions
 
 
-async def review_own_access(exchange: Exchange) -> ApiResponse:
+async def review_own_access(authorizer: Authorizer, exchange: Exchange) -> ApiResponse:
     """SelfSubjectAccessReview: may I?"""
     review = _review(exchange)
     spec = review.get("spec") or {}
-    return await _decide(exchange, spec, exchange.identity, _target_causes(spec) + _metadata_causes(exchange, review))
+    causes = _target_causes(spec) + _metadata_causes(exchange, review)
+    return await _decide(authorizer, exchange, spec, exchange.identity, causes)
 
 
-async def review_access(exchange: Exchange) -> ApiResponse:
+async def review_access(authorizer: Authorizer, exchange: Exchange) -> ApiResponse:
     """SubjectAccessReview, and LocalSubjectAccessReview for one namespace: may somebody?"""
     review = _review(exchange)
     spec = review.get("spec") or {}
@@ -75,7 +78,7 @@ async def review_access(exchange: Exchange) -> ApiResponse:
         if "nonResourceAttributes" in spec:
             path = spec["nonResourceAttributes"]
             causes.append(invalid("spec.nonResourceAttributes", path, "disallowed on this kind of request"))
-    return await _decide(exchange, spec, user, causes)
+    return await _decide(authorizer, exchange, spec, user, causes)
 
 
 def _target_causes(spec: Mapping[str, Any]) -> list[StatusCause]:
@@ -94,14 +97,16 @@ def _metadata_causes(exchange: Exchange, review: Document) -> list[StatusCause]:
     return [invalid("metadata", given, "must be empty except for namespace" if local else "must be empty")]
 
 
-async def _decide(exchange: Exchange, spec: Document, user: User, causes: list[StatusCause]) -> ApiResponse:
+async def _decide(
+    authorizer: Authorizer, exchange: Exchange, spec: Document, user: User, causes: list[StatusCause]
+) -> ApiResponse:
     resource = exchange.resource
     if causes:
         raise StatusError.invalid_kind(resource.group, resource.kind, "", causes)
     wanted, path = spec.get("resourceAttributes"), spec.get("nonResourceAttributes") or {}
     info = _target(wanted) if wanted is not None else RequestInfo(str(path.get("verb", "")), str(path.get("path", "")))
     selectors, problems = of_review(wanted or {})
-    decision = await exchange.server.authorizer.decide(Attributes(user, info, selectors))
+    decision = await authorizer.decide(Attributes(user, info, selectors))
     status: Document = {"allowed": bool(decision.allowed)}
     if decision.by and not decision.allowed:
         status["denied"] = True
@@ -124,13 +129,13 @@ def _target(wanted: Mapping[str, Any]) -> RequestInfo:
     )
 
 
-async def review_rules(exchange: Exchange) -> ApiResponse:
+async def review_rules(authorizer: Authorizer, exchange: Exchange) -> ApiResponse:
     """SelfSubjectRulesReview: all rules that apply to the caller in a namespace."""
     spec = _spec_of(exchange)
     namespace = str(spec.get("namespace") or "")
     if not namespace:
         raise StatusError.bad_request("no namespace on request")
-    rules, problems = exchange.server.authorizer.rules(exchange.identity, namespace)
+    rules, problems = authorizer.rules(exchange.identity, namespace)
     status: Document = {
         "resourceRules": [rule for rule in rules if rule.get("resources")],
         "nonResourceRules": [rule for rule in rules if rule.get("nonResourceURLs")],
@@ -150,18 +155,17 @@ async def review_identity(exchange: Exchange) -> ApiResponse:
     resource = exchange.resource
     return ApiResponse(201, {
         "kind": resource.kind, "apiVersion": resource.api_version,
-        "metadata": {"creationTimestamp": exchange.server.process.timestamp()},
+        "metadata": {"creationTimestamp": exchange.process.timestamp()},
         "status": {"userInfo": exchange.identity.document()},
     })
 
 
-async def review_token(exchange: Exchange) -> ApiResponse:
+async def review_token(authenticator: Authenticator, exchange: Exchange) -> ApiResponse:
     """TokenReview: whose token is this, and is it valid?"""
     spec = _spec_of(exchange)
     token, audiences = str(spec.get("token") or ""), list(spec.get("audiences") or ())
     if not token:
         raise StatusError.bad_request("token is required for TokenReview in authentication")
-    authenticator = exchange.server.authenticator
     try:
         if header(exchange.request, OWN_TOKEN):
             user = exchange.identity
@@ -176,12 +180,13 @@ async def review_token(exchange: Exchange) -> ApiResponse:
     return _answer(exchange, spec, {"authenticated": True, "user": user.document(), "audiences": valid})
 
 
-# By plural.
-REVIEWS: dict[str, Handler] = {
-    SELFSUBJECTACCESSREVIEWS.plural: review_own_access,
-    SUBJECTACCESSREVIEWS.plural: review_access,
-    LOCALSUBJECTACCESSREVIEWS.plural: review_access,
-    SELFSUBJECTRULESREVIEWS.plural: review_rules,
-    SELFSUBJECTREVIEWS.plural: review_identity,
-    TOKENREVIEWS.plural: review_token,
-}
+def review_handlers(authenticator: Authenticator, authorizer: Authorizer) -> dict[str, Handler]:
+    """The handlers of one server, by plural."""
+    return {
+        SELFSUBJECTACCESSREVIEWS.plural: partial(review_own_access, authorizer),
+        SUBJECTACCESSREVIEWS.plural: partial(review_access, authorizer),
+        LOCALSUBJECTACCESSREVIEWS.plural: partial(review_access, authorizer),
+        SELFSUBJECTRULESREVIEWS.plural: partial(review_rules, authorizer),
+        SELFSUBJECTREVIEWS.plural: review_identity,
+        TOKENREVIEWS.plural: partial(review_token, authenticator),
+    }

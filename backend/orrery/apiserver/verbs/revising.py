@@ -12,7 +12,8 @@ from typing import TypeVar
 
 from orrery.apiserver import reasons, service_allocation
 from orrery.apiserver.exchange import PASS, Exchange
-from orrery.apiserver.storage.store import Changed, KeyTaken
+from orrery.apiserver.storage.registry import ObjectRegistry
+from orrery.apiserver.storage.store import Changed, KeyTaken, Storage
 from orrery.machinery.objects import Document, meta, resource_version_of
 from orrery.machinery.wire import StatusError
 
@@ -27,20 +28,21 @@ class OnlyCached(Exception):
 
 
 async def attempt(
-    exchange: Exchange, namespace: str, name: str, work: Callable[[Document, bool], Awaitable[T]]
+    registry: ObjectRegistry, exchange: Exchange, namespace: str, name: str,
+    work: Callable[[Document, bool], Awaitable[T]],
 ) -> T:
     """Calls ``work`` with the object and whether that version is etcd's.
 
     Calls it again with a newer version after Changed, and with etcd's version after a refusal or OnlyCached based on
     the cache. Raises StatusError 404 if there is no such object.
     """
-    resource, server = exchange.resource, exchange.server
-    known = server.cacher.find(resource, namespace, name)
+    resource = exchange.resource
+    known = registry.cacher.find(resource, namespace, name)
     fresh = False
     while True:
         exchange.stage = "storage"
         if known is None:
-            known = await server.storage.get(resource, namespace, name, quiet=exchange.quiet)
+            known = await registry.storage.get(resource, namespace, name, quiet=exchange.quiet)
             fresh = True
             if known is None:
                 raise StatusError.not_found(resource, name)
@@ -56,7 +58,7 @@ async def attempt(
             known, fresh = changed.current, True
 
 
-async def revise(exchange: Exchange, change: Change) -> Document:
+async def revise(registry: ObjectRegistry, exchange: Exchange, change: Change) -> Document:
     """Stores the result of ``change`` and gives the stored version. Raises StatusError 404, 409, or what ``change``
     raises.
 
@@ -66,50 +68,50 @@ async def revise(exchange: Exchange, change: Change) -> Document:
     async def work(old: Document, fresh: bool) -> Document:
         wanted = await change(old)
         if wanted != old or storage.is_stale(exchange.resource, exchange.info.namespace, exchange.info.name):
-            return await _store(exchange, old, wanted)
+            return await _store(registry, exchange, old, wanted)
         if fresh:
             return old
         raise OnlyCached
 
-    storage = exchange.server.storage
+    storage = registry.storage
 
-    return await attempt(exchange, exchange.info.namespace, exchange.info.name, work)
+    return await attempt(registry, exchange, exchange.info.namespace, exchange.info.name, work)
 
 
-async def _store(exchange: Exchange, old: Document, wanted: Document) -> Document:
+async def _store(registry: ObjectRegistry, exchange: Exchange, old: Document, wanted: Document) -> Document:
     for _ in range(ALLOCATION_TRIES):
-        new = service_allocation.allocate(exchange.server, exchange.resource, wanted)
+        new = service_allocation.allocate(registry.allocator, exchange.resource, wanted)
         if exchange.dry_run:
             return new
-        announce(exchange, old)
+        announce(registry.storage, exchange, old)
         try:
-            return await _write(exchange, old, new)
+            return await _write(registry, exchange, old, new)
         except KeyTaken as taken:
             service_allocation.refuse_taken(wanted, taken.key)
     raise StatusError.internal_error("failed to allocate: every choice was taken")
 
 
-async def _write(exchange: Exchange, old: Document, new: Document) -> Document:
-    info, resource, server = exchange.info, exchange.resource, exchange.server
+async def _write(registry: ObjectRegistry, exchange: Exchange, old: Document, new: Document) -> Document:
+    info, resource = exchange.info, exchange.resource
     held = service_allocation.claims(resource, old)
     if exchange.strategy.is_finished(new):
-        return await server.storage.remove(
+        return await registry.storage.remove(
             resource, info.namespace, info.name, _of_version(new, old), released=held, quiet=exchange.quiet
         )
     wanted = service_allocation.claims(resource, new)
-    return await server.storage.replace(
+    return await registry.storage.replace(
         resource, info.namespace, info.name, old, new, quiet=exchange.quiet,
-        lease=await server.ttl_lease(exchange.strategy),
+        lease=await registry.ttl_lease(exchange.strategy),
         claims={key: obj for key, obj in wanted.items() if key not in held},
         released=tuple(key for key in held if key not in wanted),
     )
 
 
-def announce(exchange: Exchange, old: Document) -> None:
+def announce(storage: Storage, exchange: Exchange, old: Document) -> None:
     """Traces the verdicts before a conditional write."""
     exchange.stage = "storage"
     if exchange.traced:
-        encrypted = exchange.server.storage.encryption.describe(exchange.resource)
+        encrypted = storage.encryption.describe(exchange.resource)
         exchange.record(PASS, reasons.replaced(meta(old)["resourceVersion"], encrypted))
         exchange.announce()
 

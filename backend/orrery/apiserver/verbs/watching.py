@@ -15,13 +15,14 @@ from typing import Any
 from orrery.apiserver.events import WatchChanged
 from orrery.apiserver.exchange import Exchange
 from orrery.apiserver.requests import RequestInfo, is_true
-from orrery.apiserver.storage.cacher import ADDED, DELETED, MODIFIED, Change
+from orrery.apiserver.storage.cacher import ADDED, DELETED, MODIFIED, Cacher, Change
+from orrery.apiserver.storage.registry import ObjectRegistry
 from orrery.apiserver.storage.store import with_version
 from orrery.apiserver.verbs import rendering
 from orrery.apiserver.verbs.options import invalid_options
 from orrery.apiserver.verbs.reading import announce, version_number
 from orrery.apiserver.verbs.selection import ListSelection, selection
-from orrery.kernel import NO_CAUSE, SECOND, Event, TimeoutExpired
+from orrery.kernel import NO_CAUSE, SECOND, Event, Process, TimeoutExpired, sleep
 from orrery.machinery.encoding.bodies import JSON, STREAM
 from orrery.machinery.fields import FieldTerm
 from orrery.machinery.objects import Document, key_of
@@ -36,18 +37,19 @@ INITIAL_EVENTS_END = "k8s.io/initial-events-end"
 class Watcher:
     """One open watch."""
 
-    __slots__ = ("_after", "_chosen", "_columns_sent", "_exchange", "_form", "_limit", "_meta_version", "bookmarks",
-                 "ended", "sent_revision")
+    __slots__ = ("_after", "_cacher", "_chosen", "_columns_sent", "_exchange", "_form", "_limit", "_meta_version",
+                 "bookmarks", "ended", "sent_revision")
 
-    def __init__(self, exchange: Exchange) -> None:
+    def __init__(self, exchange: Exchange, cacher: Cacher, backlog: int) -> None:
+        self._cacher = cacher
         self._exchange = exchange
         self._chosen: ListSelection = selection(exchange)
         _, self._form, self._meta_version = rendering.format_of(exchange)
         self._columns_sent = False
-        self._limit = exchange.server.config.watch_backlog
+        self._limit = backlog
         self._after = 0  # what is known already: another server may have told the client more than this one knows yet
         self.bookmarks = is_true(exchange.query("allowWatchBookmarks"))
-        self.ended = Event(exchange.server.process.kernel)
+        self.ended = Event(exchange.process.kernel)
         self.sent_revision = 0
 
     @property
@@ -93,7 +95,7 @@ class Watcher:
             return
         call = self._exchange.call
         if call.backlog > self._limit:
-            self._exchange.server.process.log(
+            self._exchange.process.log(
                 f"forcing watcher close due to unresponsiveness: {self._exchange.info.path} of {self._exchange.user}",
                 "warning",
             )
@@ -117,7 +119,7 @@ class Watcher:
     def start(self) -> None:
         """Sends the initial events: the collection, or the changes since a revision. Raises StatusError 410."""
         exchange = self._exchange
-        cacher = exchange.server.cacher
+        cacher = self._cacher
         version = exchange.query("resourceVersion")
         self._after = int(version or 0)
         if is_true(exchange.query("sendInitialEvents")):
@@ -132,7 +134,7 @@ class Watcher:
 
     def _send_collection(self) -> None:
         exchange = self._exchange
-        for obj in self._chosen.cached(exchange.server.cacher, exchange.resource):
+        for obj in self._chosen.cached(self._cacher, exchange.resource):
             self.push(ADDED, obj, quiet=exchange.quiet)
 
     def _dressed(self, obj: Document) -> Document:
@@ -158,9 +160,9 @@ class Watcher:
         return document
 
 
-async def begin(exchange: Exchange) -> ApiResponse:
+async def begin(registry: ObjectRegistry, exchange: Exchange) -> ApiResponse:
     """The checks before a watch is opened. Raises StatusError 400, 405, 422, 429, 504."""
-    info, server = exchange.info, exchange.server
+    info = exchange.info
     if info.resource is None:
         raise StatusError.unknown_path()
     if info.verb != "watch" or "watch" not in info.resource.verbs or info.subresource:
@@ -175,36 +177,62 @@ async def begin(exchange: Exchange) -> ApiResponse:
     if match and not initial:
         raise _bad_match("resourceVersionMatch is forbidden for watch unless sendInitialEvents is provided")
     announce(exchange, cached=True)
-    await server.cacher.wait_ready()
+    await registry.cacher.wait_ready()
     if not exchange.query("resourceVersion") and (is_true(initial) or not initial):
-        version = await server.storage.revision(info.resource)
+        version = await registry.storage.revision(info.resource)
     newest = is_true(initial) or not exchange.query("resourceVersion")
-    await server.cacher.wait_fresh(version if newest else 0, info.resource)
+    await registry.cacher.wait_fresh(version if newest else 0, info.resource)
     return ApiResponse(200, None, {"Content-Type": media_type if media_type == JSON else media_type + STREAM})
 
 
-async def serve(exchange: Exchange) -> None:
-    """Serves an open watch until the client leaves, its time is up, or it has to start again."""
-    server = exchange.server
-    watcher = Watcher(exchange)
-    try:
-        watcher.start()
-    except StatusError as error:
-        exchange.call.push("ERROR", {"type": "ERROR", "object": error.status}, protocol="watch")
-        return
-    number = server.cacher.listen(exchange.resource, watcher.take, watcher.ended.set, watcher.term)
-    server.watchers[number] = watcher
-    _trace_watch(exchange, open=True)
-    try:
-        with server.process.timeout(watch_timeout_ns(exchange)):
-            await watcher.ended.wait()
-    except TimeoutExpired:
-        server.process.kernel.cause = NO_CAUSE
-    finally:
-        server.watchers.pop(number, None)
-        server.cacher.forget(exchange.resource, number)
-        if server.process.alive:
-            _trace_watch(exchange, open=False)
+class Watches:
+    """The watches of one server. Each may fall ``backlog`` events behind, and lasts at least ``least_ns`` unless its
+    client says otherwise."""
+
+    def __init__(self, process: Process, cacher: Cacher, *, backlog: int, least_ns: int) -> None:
+        self._process, self._cacher = process, cacher
+        self._backlog, self._least_ns = backlog, least_ns
+        self.open: dict[int, Watcher] = {}
+
+    async def serve(self, exchange: Exchange) -> None:
+        """Serves an open watch until the client leaves, its time is up, or it has to start again."""
+        watcher = Watcher(exchange, self._cacher, self._backlog)
+        try:
+            watcher.start()
+        except StatusError as error:
+            exchange.call.push("ERROR", {"type": "ERROR", "object": error.status}, protocol="watch")
+            return
+        number = self._cacher.listen(exchange.resource, watcher.take, watcher.ended.set, watcher.term)
+        self.open[number] = watcher
+        _trace_watch(exchange, open=True)
+        try:
+            with self._process.timeout(self.timeout_ns(exchange)):
+                await watcher.ended.wait()
+        except TimeoutExpired:
+            self._process.kernel.cause = NO_CAUSE
+        finally:
+            self.open.pop(number, None)
+            self._cacher.forget(exchange.resource, number)
+            if self._process.alive:
+                _trace_watch(exchange, open=False)
+
+    def timeout_ns(self, exchange: Exchange) -> int:
+        """How long a watch may last: what the client requests, or half an hour to an hour."""
+        text = exchange.query("timeoutSeconds")
+        if text.isascii() and text.isdecimal() and int(text):
+            return int(text) * SECOND
+        least_ns = self._least_ns
+        return least_ns + exchange.process.random.below(least_ns)
+
+    async def send_bookmarks(self, interval_ns: int) -> None:
+        """From time to time, sends a bookmark to every watcher that asked for them."""
+        while True:
+            await sleep(interval_ns)
+            self._process.kernel.cause = NO_CAUSE
+            revision = self._cacher.revision
+            for watcher in list(self.open.values()):
+                if watcher.bookmarks and watcher.sent_revision < revision:
+                    watcher.bookmark(revision)
 
 
 def _trace_watch(exchange: Exchange, *, open: bool) -> None:
@@ -212,16 +240,7 @@ def _trace_watch(exchange: Exchange, *, open: bool) -> None:
     event = WatchChanged(
         call=exchange.call.number, resource=info.plural, namespace=info.namespace, user=exchange.user, open=open
     )
-    exchange.server.process.emit(event, follow=False)
-
-
-def watch_timeout_ns(exchange: Exchange) -> int:
-    """How long a watch may last: what the client requests, or half an hour to an hour."""
-    text = exchange.query("timeoutSeconds")
-    if text.isascii() and text.isdecimal() and int(text):
-        return int(text) * SECOND
-    least_ns = exchange.server.config.min_watch_timeout_ns
-    return least_ns + exchange.server.process.random.below(least_ns)
+    exchange.process.emit(event, follow=False)
 
 
 def _bad_match(why: str) -> StatusError:

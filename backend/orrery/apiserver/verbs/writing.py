@@ -10,13 +10,17 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from dataclasses import dataclass
 
 from orrery.apiserver import admission, reasons, service_allocation
-from orrery.apiserver.admission import CREATE, UPDATE, Write
+from orrery.apiserver.admission import CREATE, UPDATE, PluginTools, Write
 from orrery.apiserver.authorization import device_claims, escalation
 from orrery.apiserver.authorization.additional_checks import may_create
+from orrery.apiserver.authorization.authorizer import Authorizer
 from orrery.apiserver.exchange import CHANGED, PASS, Exchange
 from orrery.apiserver.requests import header
+from orrery.apiserver.storage.object_budget import ObjectBudget
+from orrery.apiserver.storage.registry import ObjectRegistry
 from orrery.apiserver.storage.store import KeyTaken
 from orrery.apiserver.verbs import documents, rendering, revising
 from orrery.machinery import patch as patches
@@ -43,33 +47,46 @@ _OMITTED_EMPTY = ("annotations", "finalizers", "labels", "ownerReferences")
 _KEPT = ("uid", "creationTimestamp", "deletionTimestamp", "deletionGracePeriodSeconds", "generation")
 _NEW = (*_KEPT[:4], "resourceVersion", "managedFields")  # what a new object cannot bring along
 
+@dataclass(frozen=True, slots=True)
+class WritePath:
+    """What every write passes, in this order. ``features`` are the gates that decide which fields exist."""
+
+    admission: PluginTools
+    authorizer: Authorizer
+    features: frozenset[str]
+    budget: ObjectBudget
+    registry: ObjectRegistry
+
+
 # -- create
 
 
-async def create(exchange: Exchange) -> ApiResponse:
+async def create(writes: WritePath, exchange: Exchange) -> ApiResponse:
     """A new object: 201. Raises StatusError 400, 403, 404 (its namespace), 409, 422."""
     rendering.form_of(exchange)
     exchange.stage = "decoding"
-    return await create_object(exchange, documents.decode_resource(
+    return await create_object(writes, exchange, documents.decode_resource(
         exchange, documents.content(exchange), exchange.resource
     ))
 
 
-async def create_object(exchange: Exchange, obj: Document, *, managers: list[Document] | None = None) -> ApiResponse:
+async def create_object(
+    writes: WritePath, exchange: Exchange, obj: Document, *, managers: list[Document] | None = None
+) -> ApiResponse:
     """Creates an object that is already decoded. ``managers``, if given, own its fields instead of the sender."""
-    resource, strategy = exchange.resource, exchange.strategy
+    resource, strategy, storage = exchange.resource, exchange.strategy, writes.registry.storage
     obj = apply_defaults(resource, _placed(exchange, obj))
     if managers is None and not exchange.identity.is_component:  # to save time: the cluster creates most objects itself
         managers = [_writer(exchange, field_sets.created(obj, resource.schema))]
-    write = Write(exchange, CREATE, obj)
+    write = Write(writes.admission, exchange, CREATE, obj)
     await mutate(write)
-    await escalation.check(exchange, write.obj, None)
+    await escalation.check(writes.authorizer, writes.registry, exchange, write.obj, None)
     exchange.stage = "validation"
-    obj = without_disabled(resource, write.obj, None, exchange.server.config.features)
-    obj = strategy.with_times(obj, None, exchange.server.process.timestamp)
-    refused = await device_claims.on_create(exchange, obj) if device_claims.concerns(exchange) else []
+    obj = without_disabled(resource, write.obj, None, writes.features)
+    obj = strategy.with_times(obj, None, exchange.process.timestamp)
+    refused = await device_claims.on_create(storage, exchange, obj) if device_claims.concerns(exchange) else []
     if resource.group == ADMISSION_GROUP:
-        refused += _reserved_name(exchange, name_of(obj))
+        refused += _reserved_name(writes, exchange, name_of(obj))
     _warn(exchange, strategy.warnings_as_sent, obj)
     prepared = strategy.prepare_for_create(strategy.with_creator(obj, exchange.identity.document()))
     prefix = "" if name_of(prepared) else str(meta(prepared).get("generateName") or "")
@@ -77,13 +94,13 @@ async def create_object(exchange: Exchange, obj: Document, *, managers: list[Doc
         obj = strategy.with_identity(_identified(exchange, prepared, prefix))
         if managers:
             obj = {**obj, "metadata": {**obj["metadata"], "managedFields": managers}}
-        _check(exchange, refused + validation.validate_create(resource, obj), name_of(obj))
+        _check(writes, exchange, refused + validation.validate_create(resource, obj), name_of(obj))
         _warn(exchange, strategy.warnings, obj)
         write.new = obj
         await validate(write)
         try:
-            with exchange.server.budget.place_for(exchange, obj):
-                stored = await _insert(exchange, obj)
+            with writes.budget.place_for(exchange, obj):
+                stored = await _insert(writes.registry, exchange, obj)
             return rendering.one(exchange, stored, 201)
         except StatusError as error:
             if error.reason != "AlreadyExists" or tries_left == 1:
@@ -91,11 +108,11 @@ async def create_object(exchange: Exchange, obj: Document, *, managers: list[Doc
     raise StatusError.server_timeout(resource, "create", 1)  # a loop that always ends above
 
 
-def _reserved_name(exchange: Exchange, name: str) -> list[StatusCause]:
+def _reserved_name(writes: WritePath, exchange: Exchange, name: str) -> list[StatusCause]:
     """The error for a name like those of policies and webhooks from files. With their gate off it is a warning."""
     if not name.endswith(admission_manifests.SUFFIX):
         return []
-    if exchange.server.config.admission.reserves_names:
+    if writes.admission.config.reserves_names:
         return [invalid("metadata.name", name, admission_manifests.RESERVED)]
     exchange.warnings.append(f"metadata.name: {admission_manifests.RESERVED}")
     return []
@@ -122,7 +139,7 @@ def _placed(exchange: Exchange, obj: Document) -> Document:
 
 def _identified(exchange: Exchange, obj: Document, prefix: str) -> Document:
     """The object with name, uid and creationTimestamp."""
-    process = exchange.server.process
+    process = exchange.process
     metadata = _without_empty({key: value for key, value in obj["metadata"].items() if key not in _NEW})
     if prefix:
         metadata["name"] = prefix[:GENERATED_PREFIX_LONGEST] + process.random.suffix()
@@ -138,23 +155,23 @@ def _warn(exchange: Exchange, find: Callable[..., list[str]], *versions: Documen
                 exchange.warnings.append(text)
 
 
-async def _insert(exchange: Exchange, obj: Document) -> Document:
-    resource, server = exchange.resource, exchange.server
+async def _insert(registry: ObjectRegistry, exchange: Exchange, obj: Document) -> Document:
+    resource = exchange.resource
     namespace, name = namespace_of(obj), name_of(obj)
     if exchange.dry_run:
-        if await server.storage.get(resource, namespace, name) is not None:
+        if await registry.storage.get(resource, namespace, name) is not None:
             raise StatusError.already_exists(resource, name)
-        return service_allocation.allocate(server, resource, obj)
+        return service_allocation.allocate(registry.allocator, resource, obj)
     for _ in range(revising.ALLOCATION_TRIES):
-        candidate = service_allocation.allocate(server, resource, obj)
+        candidate = service_allocation.allocate(registry.allocator, resource, obj)
         if exchange.traced:
             exchange.stage = "storage"
-            encrypted = server.storage.encryption.describe(resource)
+            encrypted = registry.storage.encryption.describe(resource)
             exchange.record(PASS, reasons.inserted(resource.key(namespace, name), encrypted))
             exchange.announce()
-        lease = await server.ttl_lease(exchange.strategy)
+        lease = await registry.ttl_lease(exchange.strategy)
         try:
-            stored = await server.storage.create(
+            stored = await registry.storage.create(
                 resource, namespace, name, candidate, lease=lease, quiet=exchange.quiet,
                 claims=service_allocation.claims(resource, candidate),
             )
@@ -170,7 +187,7 @@ async def _insert(exchange: Exchange, obj: Document) -> Document:
 # -- update and patch
 
 
-async def update(exchange: Exchange) -> ApiResponse:
+async def update(writes: WritePath, exchange: Exchange) -> ApiResponse:
     """Replaces a whole object, or its status. Raises StatusError 400, 403, 404, 409, 422."""
     resource, info, strategy = exchange.resource, exchange.info, exchange.strategy
     rendering.form_of(exchange)
@@ -188,18 +205,18 @@ async def update(exchange: Exchange) -> ApiResponse:
             cause = StatusCause("FieldValueInvalid", why, "metadata.resourceVersion")
             raise StatusError.invalid_kind(resource.group, resource.plural, name, [cause])
         revising.check_version(exchange, old, version)
-        return await next_version(exchange, obj, old)
+        return await next_version(writes, exchange, obj, old)
 
     try:
-        return rendering.one(exchange, await revising.revise(exchange, change))
+        return rendering.one(exchange, await revising.revise(writes.registry, exchange, change))
     except StatusError as error:
         if error.code != 404 or not strategy.create_on_update or version or info.subresource:
             raise
-    await may_create(exchange)
-    return await create(exchange)
+    await may_create(writes.authorizer, exchange)
+    return await create(writes, exchange)
 
 
-async def patch(exchange: Exchange) -> ApiResponse:
+async def patch(writes: WritePath, exchange: Exchange) -> ApiResponse:
     """Applies a patch of one of three types. Raises StatusError as for an update, and 415."""
     resource = exchange.resource
     rendering.form_of(exchange)
@@ -221,12 +238,12 @@ async def patch(exchange: Exchange) -> ApiResponse:
             raise StatusError.invalid_kind("", "", "", [invalid("patch", shown, error.why)]) from None
         documents.check_name(exchange, obj)
         revising.check_version(exchange, old, meta(obj).get("resourceVersion", ""))
-        return await next_version(exchange, obj, old)
+        return await next_version(writes, exchange, obj, old)
 
-    return rendering.one(exchange, await revising.revise(exchange, change))
+    return rendering.one(exchange, await revising.revise(writes.registry, exchange, change))
 
 
-async def next_version(exchange: Exchange, obj: Document, old: Document) -> Document:
+async def next_version(writes: WritePath, exchange: Exchange, obj: Document, old: Document) -> Document:
     """Prepares a new version for storing, given the one that it replaces: defaults, admission, validation."""
     resource = exchange.resource
     part = exchange.info.subresource
@@ -237,15 +254,17 @@ async def next_version(exchange: Exchange, obj: Document, old: Document) -> Docu
         new = apply_defaults(resource, new, old)
     elif not exchange.identity.is_component:  # to save time: the cluster's own statuses are complete
         new = apply_status_defaults(resource, new, old)
-    write, sent = Write(exchange, UPDATE, new, old), new
+    write, sent = Write(writes.admission, exchange, UPDATE, new, old), new
     await mutate(write)
-    await escalation.check(exchange, write.obj, old)
+    await escalation.check(writes.authorizer, writes.registry, exchange, write.obj, old)
     exchange.stage = "validation"
-    new = without_disabled(resource, write.obj, old, exchange.server.config.features)
-    new = exchange.strategy.with_times(new, old, exchange.server.process.timestamp)
+    new = without_disabled(resource, write.obj, old, writes.features)
+    new = exchange.strategy.with_times(new, old, exchange.process.timestamp)
     new = exchange.strategy.prepare_for(part, new, old)
-    refused = await device_claims.on_status(exchange, new, old) if part and device_claims.concerns(exchange) else []
-    _check(exchange, refused + exchange.strategy.check_part(part, new, old), exchange.info.name)
+    refused: list[StatusCause] = []
+    if part and device_claims.concerns(exchange):
+        refused = await device_claims.on_status(writes.authorizer, writes.registry.storage, exchange, new, old)
+    _check(writes, exchange, refused + exchange.strategy.check_part(part, new, old), exchange.info.name)
     if not part:
         _warn(exchange, exchange.strategy.warnings, new, old)
     elif part == "status":
@@ -272,7 +291,7 @@ def managed(exchange: Exchange, new: Document, old: Document, sent: Document) ->
 def _writer(exchange: Exchange, fields: field_sets.Fields) -> Document:
     """The sender of a request as a manager of fields."""
     manager = exchange.query("fieldManager") or header(exchange.request, "user-agent").partition("/")[0] or "unknown"
-    now = exchange.server.process.timestamp() if exchange.info.subresource != "scale" else ""
+    now = exchange.process.timestamp() if exchange.info.subresource != "scale" else ""
     return managed_fields.entry(
         manager, managed_fields.UPDATE, exchange.resource.api_version, now, fields, exchange.info.subresource
     )
@@ -327,17 +346,17 @@ async def mutate(write: Write) -> None:
         exchange.record(CHANGED if changed else PASS, ", ".join(changed or [plugin.name for plugin in plugins]))
 
 
-def _check(exchange: Exchange, causes: list[StatusCause], name: str) -> None:
-    if causes and (causes := with_gates(causes, exchange.server.config.features)):
+def _check(writes: WritePath, exchange: Exchange, causes: list[StatusCause], name: str) -> None:
+    if causes and (causes := with_gates(causes, writes.features)):
         raise StatusError.invalid(exchange.resource, name, causes)
     if exchange.traced:
         exchange.record(PASS, reasons.valid(exchange.resource))
 
 
-async def admit(exchange: Exchange, operation: str, document: Document) -> Document:
+async def admit(tools: PluginTools, exchange: Exchange, operation: str, document: Document) -> Document:
     """Runs mutating and validating admission for a request that stores nothing, such as an Eviction. Raises
     StatusError."""
-    write = Write(exchange, operation, document)
+    write = Write(tools, exchange, operation, document)
     await mutate(write)
     await validate(write)
     exchange.stage = ""

@@ -48,7 +48,7 @@ def pods_can_be_bound_again() -> Planted:
 
 
 def node_ports_given_twice() -> Planted:
-    def ports(server: Any, service: Document, wanted: list[Document], **_: Any) -> list[Document]:
+    def ports(allocator: Any, service: Document, wanted: list[Document], **_: Any) -> list[Document]:
         return [{**port, "nodePort": 30_080} for port in wanted]
 
     return swap(service_allocation, _with_node_ports=ports, claims=lambda resource, obj: {})
@@ -71,7 +71,7 @@ def pods_deleted_before_they_stop() -> Planted:
 
 
 def evictions_ignore_the_budget() -> Planted:
-    return swap(pod_eviction, _budget_of=lambda exchange, pod: None)
+    return swap(pod_eviction, _budget_of=lambda cacher, exchange, pod: None)
 
 
 def evictions_take_no_disruption() -> Planted:
