@@ -54,7 +54,7 @@ def test_every_group_that_the_server_serves_has_an_api_service() -> None:
 
 def test_requests_for_another_servers_kinds_are_passed_on() -> None:
     lab, remote = Lab(), Remote()
-    lab.server().fetch = remote.fetch
+    lab.server().caller.fetch = remote.fetch
     lab.ok("POST", SERVICES, {"metadata": {"name": "ice"}, "spec": {"ports": [{"port": 443}]}})
     spec = {"group": "ice.example.com", "version": "v1", "groupPriorityMinimum": 100, "versionPriority": 1,
             "service": {"name": "ice", "namespace": "default"}}

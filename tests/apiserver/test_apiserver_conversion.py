@@ -72,7 +72,7 @@ def lab() -> Lab:
 @pytest.fixture
 def webhook(lab: Lab) -> Webhook:
     webhook = Webhook()
-    lab.server().fetch = webhook.send
+    lab.server().caller.fetch = webhook.send
     lab.ok("POST", DEFINITIONS, definition())
     lab.settle(1)
     return webhook

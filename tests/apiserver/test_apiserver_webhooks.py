@@ -46,7 +46,7 @@ def lab() -> Lab:
 @pytest.fixture
 def hooks(lab: Lab) -> Hooks:
     hooks = Hooks()
-    lab.server().fetch = hooks.send
+    lab.server().caller.fetch = hooks.send
     return hooks
 
 

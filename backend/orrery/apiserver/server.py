@@ -57,12 +57,12 @@ class ApiServer:
         )
         self.storage = storage = Storage(
             self.etcd, Encryption(config.encryption, process.random.bits),
-            lambda kind, objects, version: conversion.convert(caller, kind, objects, version),
+            lambda kind, objects, version: conversion.convert(self.caller, kind, objects, version),
         )
         self.cacher = cacher = Cacher(process, storage, window=config.watch_window)
         self.registry = registry = _registry(process, config, storage, cacher)
         tls = TlsEndpoint(process, (lambda: config.certificate) if config.certificate else None, config.tls)
-        caller: RemoteCaller = RemoteCaller(
+        self.caller = caller = RemoteCaller(
             process, cacher, tls, fetch, egress=config.egress, kubelet_certificate=config.kubelet_certificate,
             proxy_certificate=config.proxy_certificate,
         )

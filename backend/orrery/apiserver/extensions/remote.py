@@ -84,7 +84,7 @@ class RemoteCaller:
         self.process = process
         self._cacher = cacher
         self._tls = tls
-        self._fetch = fetch
+        self.fetch = fetch
         self._egress = egress
         self._kubelet_certificate, self._proxy_certificate = kubelet_certificate, proxy_certificate
 
@@ -131,7 +131,7 @@ class RemoteCaller:
         """``start`` begins the message of a failure. Raises CallFailed."""
         try:
             with self.process.timeout(timeout_s * SECOND):
-                return await (self._fetch(self.process, request) if direct else self.fetch_in_cluster(request))
+                return await (self.fetch(self.process, request) if direct else self.fetch_in_cluster(request))
         except TimeoutExpired:
             raise CallFailed(f"{start}: context deadline exceeded") from None
         except RpcError as error:
@@ -141,7 +141,7 @@ class RemoteCaller:
     async def fetch_in_cluster(self, request: HttpRequest) -> ApiResponse:
         """Sends a request to a Pod or Service, as the egress selector says. Raises RpcError."""
         if self._egress is None:
-            return await self._fetch(self.process, request)
+            return await self.fetch(self.process, request)
         tunnel = Tunnel(self.process, self._egress, Address(request.ip, request.port))
         try:
             answer: ApiResponse = await tunnel.call(f"{request.method} {request.path}", request)
