@@ -9,12 +9,13 @@ from orrery.apiserver import ApiServer, ApiServerConfig
 from orrery.apiserver.admission_config import AdmissionConfig
 from orrery.client import ApiClient
 from orrery.etcd import EtcdMember
+from orrery.images.catalogue import Catalogue
 from orrery.kernel import SECOND, Address, Kernel, Process, TraceEvent
 from orrery.machinery.kinds.pods import pod_status
 from orrery.machinery.resources import EVENTS, NODES, PODS, SERVICEACCOUNTS
 from orrery.machinery.wire import StatusError
 from orrery.machinery.workloads.runtimes import RUNTIMES
-from orrery.node import Containerd, ImageRegistry, Kubelet, KubeletConfig, KubeProxy, Machine, RegistryConfig
+from orrery.node import Containerd, ImageRegistry, Kubelet, KubeletConfig, KubeProxy, Machine
 from orrery.node.proxy import Netfilter
 
 SERVER = Address("cp-1", 6443)
@@ -36,8 +37,9 @@ class KubeletLab(SimulationLab):
         )
         control.add_process("etcd", lambda process: EtcdMember(process, ["cp-1"]).run())
         control.add_process("kube-apiserver", lambda process: ApiServer(process, api).run())
-        far.add_process("registry", lambda process: ImageRegistry(process, RegistryConfig()).run())
-        self.machine = Machine(self.worker)
+        self.machine = Machine(self.worker, Catalogue())
+        self.machine.parts.add(SERVER)
+        far.add_process("registry", lambda process: ImageRegistry(process, self.machine.images).run())
         self.netfilter = Netfilter(self.worker)
         self.kubelet: Kubelet
         self.config = KubeletConfig(

@@ -3,10 +3,11 @@
 from collections.abc import Mapping
 from typing import Any
 
+from orrery.images.catalogue import Catalogue
 from orrery.kernel import SECOND, Kernel
 from orrery.userland.files.container import ContainerFiles
 from orrery.userland.files.folders import Folder
-from orrery.userland.image import parse_reference, profile_of
+from orrery.userland.image import parse_reference
 from orrery.userland.shell.context import Context, Io, VisibleProcess
 from orrery.userland.shell.inputs import LineInput
 from orrery.userland.shell.interpreter import Shell
@@ -19,7 +20,7 @@ class ShellLab:
     def __init__(self, image: str = "busybox", files: Mapping[str, str] | None = None, **context: Any) -> None:
         self.kernel = Kernel(1)
         self.host = self.kernel.add_host("worker-1", ip="10.0.0.21", role="worker")
-        profile = profile_of(parse_reference(image))
+        profile = Catalogue().find(parse_reference(image))
         self.files = ContainerFiles(files, {"/shared": Folder()}, profile.files)
         self.took_s = 0.0
 

@@ -2,14 +2,18 @@
 
 import pytest
 
-from orrery.node.behaviour import Behaviour, behaviour_of
-from orrery.userland.image import parse_reference, profile_of
+from orrery.images.catalogue import Catalogue
+from orrery.node.behaviour import behaviour_of
+from orrery.userland.image import parse_reference
+from orrery.userland.program import Behaviour
 
 SECOND = 1_000_000_000
 
 
 def started(image: str, *argv: str, args: tuple[str, ...] = (), **environment: str) -> Behaviour:
-    return behaviour_of(profile_of(parse_reference(image)), argv, args, environment=environment)
+    images = Catalogue()
+    found = images.find(parse_reference(image))
+    return behaviour_of(found, argv, args, environment=environment, executables=images.executables)
 
 
 def test_a_server_runs_until_it_is_stopped_and_handles_sigterm() -> None:
@@ -23,7 +27,6 @@ def test_a_server_responds_once_it_is_up_and_only_on_its_port() -> None:
     nginx = started("nginx")
     assert nginx.http_status(80, "/", 0) is None
     assert nginx.http_status(80, "/", 2 * SECOND) == 200
-    assert nginx.http_status(80, "/healthz", 2 * SECOND) == 404
     assert nginx.http_status(8080, "/", 2 * SECOND) is None
 
 

@@ -5,16 +5,18 @@ from typing import Any
 
 import pytest
 
+from orrery.images.catalogue import Catalogue
 from orrery.kernel import SECOND, Kernel, Process, RpcFailure, sleep
 from orrery.node.containerd import Containerd, Machine
 from orrery.node.cri import EXITED, RUNNING, SANDBOX_NOTREADY, ContainerStatus, SandboxStatus, address
 from orrery.node.registry import ImageRegistry, RegistryConfig
-from orrery.userland.image import MIB, ImageProfile
+from orrery.userland.container_image import ContainerImage
+from orrery.userland.image import MIB
 
 CATALOGUE = (
-    ImageProfile("registry.k8s.io/pause", 320 * 1024, entrypoint=("/pause",)),
-    ImageProfile("docker.io/library/nginx", 80 * MIB, cmd=("nginx",), ports=(80,)),
-    ImageProfile("docker.io/library/busybox", 2 * MIB, cmd=("sh",), server=False, shell=True),
+    ContainerImage("registry.k8s.io/pause", 320 * 1024, entrypoint=("/pause",)),
+    ContainerImage("docker.io/library/nginx", 80 * MIB, cmd=("nginx",), ports=(80,)),
+    ContainerImage("docker.io/library/busybox", 2 * MIB, cmd=("sh",), server=False, shell=True),
 )
 
 Story = Callable[["Lab"], Coroutine[Any, Any, None]]
@@ -27,9 +29,9 @@ class Lab:
         self.kernel = Kernel(7)
         self.worker = self.kernel.add_host("worker-1", ip="10.0.0.21", role="worker")
         far = self.kernel.add_host("registry", ip="203.0.113.10", role="outside")
-        config = RegistryConfig(catalogue=CATALOGUE, unknown=False, **registry)
-        self.machine = Machine(self.worker)
-        far.add_process("registry", lambda process: ImageRegistry(process, config).run())
+        config, images = RegistryConfig(**registry), Catalogue(CATALOGUE, unknown=False)
+        self.machine = Machine(self.worker, images)
+        far.add_process("registry", lambda process: ImageRegistry(process, images, config).run())
         self.worker.add_process("containerd", self._containerd(config))
         self.asker: Process = self.worker.add_process("asker", lambda process: process.event().wait())
         self.kernel.run_for(SECOND)

@@ -6,7 +6,6 @@ import kube
 import pytest
 from kubelet_lab import KubeletLab
 
-from orrery.images.drivers.devices.device_plugin import device_plugin
 from orrery.machinery.resources import NODES
 
 
@@ -17,7 +16,6 @@ def lab() -> KubeletLab:
 
 def with_plugin() -> KubeletLab:
     lab = KubeletLab()
-    lab.machine.programs["device-plugin"] = device_plugin(lab.machine)
     lab.pod("plugin", kube.container("main", image="orrery.dev/device-plugin:v1.0.0"))
     lab.until("plugin", "Running")
     lab.run(3)

@@ -3,8 +3,10 @@
 import pytest
 from kubelet_lab import KubeletLab
 
-from orrery.node.availability import why_missing
-from orrery.userland.image import CATALOGUE, digest_of, find, layers_of, parse_reference, profile_of
+from orrery.images.catalogue import BUILT_IN, Catalogue
+from orrery.userland.image import digest_of, layers_of, parse_reference
+
+why_missing = Catalogue().why_missing
 
 
 @pytest.mark.parametrize(
@@ -35,10 +37,10 @@ def test_an_invalid_reference_is_rejected(image: str) -> None:
 
 
 def test_an_unknown_image_always_has_the_same_properties() -> None:
-    one, other = (profile_of(parse_reference("example.com/shop/cart:v1")) for _ in range(2))
+    one, other = (Catalogue().find(parse_reference("example.com/shop/cart:v1")) for _ in range(2))
     assert one == other
     assert one.size_bytes > 20 << 20
-    assert one.size_bytes != profile_of(parse_reference("example.com/shop/till:v1")).size_bytes
+    assert one.size_bytes != Catalogue().find(parse_reference("example.com/shop/till:v1")).size_bytes
 
 
 @pytest.mark.parametrize("image", [
@@ -121,19 +123,19 @@ def test_the_registry_reports_errors_like_containerd() -> None:
 
 
 def test_a_strict_registry_has_only_catalogue_images() -> None:
-    assert not why_missing(parse_reference("redis"), unknown=False)
-    assert why_missing(parse_reference("example.com/shop"), unknown=False)
+    assert not Catalogue(unknown=False).why_missing(parse_reference("redis"))
+    assert Catalogue(unknown=False).why_missing(parse_reference("example.com/shop"))
 
 
 def test_images_with_a_well_known_name_have_its_properties() -> None:
-    assert profile_of(parse_reference("registry.k8s.io/busybox:1.27.2")).shell
-    assert profile_of(parse_reference("bitnami/redis")).ports == (6379,)
-    assert not profile_of(parse_reference("acme/node")).shell, "a custom program written in Node.js"
+    assert Catalogue().find(parse_reference("registry.k8s.io/busybox:1.27.2")).shell
+    assert Catalogue().find(parse_reference("bitnami/redis")).ports == (6379,)
+    assert not Catalogue().find(parse_reference("acme/node")).shell, "a custom program written in Node.js"
 
 
 def test_the_layer_sizes_add_up_to_the_image_size() -> None:
     reference = parse_reference("nginx:1.27")
-    profile = find(reference)
+    profile = Catalogue().described(reference)
     assert profile is not None
     layers = layers_of(reference, profile.size_bytes)
     assert abs(sum(size for _, size in layers) - profile.size_bytes) <= len(layers)
@@ -141,7 +143,7 @@ def test_the_layer_sizes_add_up_to_the_image_size() -> None:
 
 
 def test_catalogue_names_are_complete_and_unique() -> None:
-    names = [profile.name for profile in CATALOGUE]
+    names = [image.name for image in BUILT_IN if image.described]
     assert len(names) == len(set(names))
     assert [name for name in names if parse_reference(name).name != name] == []
 

@@ -2,16 +2,24 @@
 
 import re
 from collections import Counter
+from collections.abc import Callable
+from dataclasses import replace
 
 import pytest
 from test_node_traffic import SERVICE, TrafficLab
 
+from orrery.images.apps.load_generators import LOAD_GENERATORS
 from orrery.kernel import SECOND
-from orrery.node import curl, wget
+from orrery.node import PodNetwork, curl, wget
 from orrery.node.events import RequestEnded, ServiceRouted
-from orrery.node.traffic import LOAD_GENERATORS
+from orrery.userland.program import Command, Parts
 
-HEY, FORTIO, AB = LOAD_GENERATORS
+
+def made_for(generator: Command) -> Callable[[PodNetwork], Command]:
+    return lambda network: lambda execution: generator(replace(execution, parts=Parts(network)))
+
+
+HEY, FORTIO, AB = map(made_for, LOAD_GENERATORS)
 HTTPBIN = "http://10.244.2.3:80"
 
 

@@ -4,9 +4,10 @@ import pytest
 from shell_lab import ShellLab
 
 from orrery.images.apps.nginx import site_at, sites_of
+from orrery.images.catalogue import Catalogue
 from orrery.node.behaviour import behaviour_of
 from orrery.userland.files.container import ContainerFiles
-from orrery.userland.image import parse_reference, profile_of
+from orrery.userland.image import parse_reference
 from orrery.userland.tools.python import MAX_LENGTH
 
 
@@ -59,5 +60,5 @@ def test_nginx_follows_its_configuration() -> None:
 def test_an_official_image_starts_its_server_or_another_program(
     image: str, arguments: tuple[str, ...], runs: bool, argv: tuple[str, ...]
 ) -> None:
-    started = behaviour_of(profile_of(parse_reference(image)), (), arguments, (), {"POSTGRES_PASSWORD": "x"})
+    started = behaviour_of(Catalogue().find(parse_reference(image)), (), arguments, (), {"POSTGRES_PASSWORD": "x"})
     assert (started.runs, started.argv) == (runs, argv)

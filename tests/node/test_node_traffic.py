@@ -8,6 +8,7 @@ from typing import Any
 
 import pytest
 
+from orrery.images.catalogue import Catalogue
 from orrery.kernel import MILLISECOND, SECOND, Host, Kernel, MessageSent, Process, TraceEvent
 from orrery.node import Machine, PodNetwork, curl, wget
 from orrery.node.behaviour import behaviour_of
@@ -15,7 +16,7 @@ from orrery.node.containerd.contents import ContainerContents
 from orrery.node.events import ServiceRouted
 from orrery.node.proxy import RuleTable, build_rules
 from orrery.node.traffic.http_text import MAX_BODY, RequestReader
-from orrery.userland.image import parse_reference, profile_of
+from orrery.userland.image import parse_reference
 from orrery.userland.program import Execution, Launch
 
 SERVICE = "10.96.0.10"
@@ -32,7 +33,7 @@ class TrafficLab:
         self.kernel.trace.subscribe(self.seen.append)
         for number in (1, 2, 3):
             host = self.kernel.add_host(f"worker-{number}", ip=f"10.0.0.{20 + number}", role="worker")
-            self.network.add(Machine(host), f"10.244.{number}.0/24")
+            self.network.add(Machine(host, Catalogue()), f"10.244.{number}.0/24")
         self.outside = self.kernel.add_host("client", ip="10.0.0.200", role="client")
         self.start("client", 1, "docker.io/curlimages/curl:latest", "sleep", "infinity")
         self.start("web-a", 2, HELLO)
@@ -41,7 +42,7 @@ class TrafficLab:
 
     def start(self, pod: str, node: int, image: str, *command: str) -> None:
         launch = Launch((), "default", pod, "main", image=image)
-        profile = profile_of(parse_reference(image))
+        profile = Catalogue().find(parse_reference(image))
         behaviour, address = behaviour_of(profile, command, ()), f"10.244.{node}.{2 if pod != 'web-c' else 3}"
         machine = self.network.nodes[f"worker-{node}"].machine
         machine.start(f"id-{pod}", f"uid-{pod}", address, behaviour, launch, ContainerContents(profile))

@@ -3,14 +3,16 @@
 Sources: the CSI specification (Node Service RPC); "CSI driver registration" and pkg/volume/csi in Kubernetes.
 """
 
+from functools import partial
+
 from kubelet_lab import KubeletLab
 
 from orrery.images.drivers.csi.driver import csi_driver
-from orrery.images.drivers.csi.registrar import csi_registrar
 from orrery.kernel import Process
 from orrery.machinery.objects import dig
 from orrery.machinery.resources import CSIDRIVERS, CSINODES, EVENTS, PERSISTENTVOLUMECLAIMS, PERSISTENTVOLUMES
 from orrery.node.csi import node_socket
+from orrery.userland.container_image import Executable
 from orrery.userland.program import Launch
 
 DRIVER = "csi.orrery.dev"
@@ -37,8 +39,7 @@ class Lab(KubeletLab):
 
     def __init__(self, *, plugin: bool = True) -> None:
         super().__init__()
-        self.machine.programs["csi-driver"] = csi_driver(self.machine, _topology)
-        self.machine.programs["csi-node-driver-registrar"] = csi_registrar(self.machine)
+        self.machine.images.executables["csi-driver"] = Executable("csi-driver", partial(csi_driver, _topology))
         self.do(self.api.create(CSIDRIVERS, {"metadata": {"name": DRIVER}, "spec": {"attachRequired": False}}))
         claim = {"metadata": {"name": "data", "namespace": "default"}, "spec": {
             "accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}, "volumeName": "disk",

@@ -17,32 +17,28 @@ from orrery.apiserver import ApiServer, ApiServerConfig
 from orrery.client import ApiClient
 from orrery.client.component_server import CONTROLLER_MANAGER_PORT, SCHEDULER_PORT
 from orrery.cluster import pki_files
-from orrery.cluster.cloud import CLOUD_POLICY, UNINITIALIZED, add_cloud, cloud_programs
+from orrery.cluster.cloud import CLOUD_POLICY, UNINITIALIZED, add_cloud, manager_image
 from orrery.cluster.cluster import Cluster, Component
 from orrery.cluster.config import API_PORT, NODE_MASK, ClusterConfig, HostConfig, WorkerConfig
-from orrery.cluster.extender import EXTENDER, scheduler_extender
 from orrery.cluster.feature_flags import gates_in
 from orrery.cluster.joining import joining_objects
-from orrery.cluster.kubeconfig import KUBECONFIG_PATH, certificate_in, client_certificate, kubeconfig
+from orrery.cluster.kubeconfig import KUBECONFIG_PATH, client_certificate, kubeconfig
 from orrery.cluster.kubelet_file import KubeletFile
 from orrery.cluster.kubelets import configured, machine_of, settings_for
 from orrery.cluster.loadbalancer import LoadBalancer
 from orrery.cluster.proxying import proxy_objects
-from orrery.cluster.scheduling import CONFIG_PATH, scheduler_config, second_scheduler
+from orrery.cluster.scheduling import CONFIG_PATH, scheduler_config
 from orrery.cluster.static_pods import CONTROL_PLANE_LABELS, static_pods
-from orrery.cluster.storage import storage_programs
 from orrery.cluster.uploads import DEFAULT_STORAGE_CLASS, KUBEADM_POLICY, coredns, kubeadm_config
 from orrery.controllers import ControllerManager, ControllerManagerConfig
 from orrery.etcd import CLIENT_PORT, EtcdMember
 from orrery.etcd.server.tls import MemberTls
-from orrery.images.addons import addon_programs, amtool, konnectivity_programs, promtool
-from orrery.images.addons.ingress import ingress_programs
-from orrery.images.addons.problem_detector import problem_detector
+from orrery.images.addons.scheduler import SchedulerBuild
 from orrery.images.apps.databases.protocol import COMMAND
-from orrery.images.drivers.devices.device_plugin import device_plugin
-from orrery.images.drivers.devices.dra_driver import dra_driver
-from orrery.images.drivers.devices.dra_offer import EXAMPLE
+from orrery.images.apps.defined import DefinedImages
+from orrery.images.catalogue import BUILT_IN, Catalogue
 from orrery.kernel import Address, Host, Kernel, LinkProfile, Process
+from orrery.machinery.pki.kubeconfigs import certificate_in
 from orrery.machinery.pki.x509 import CertificateSubject
 from orrery.machinery.resources import optional_kinds
 from orrery.machinery.workloads.runtimes import CONTAINERD, RUNTIMES, RuntimeKind
@@ -67,7 +63,6 @@ from orrery.node.kubelet.manifests.static_pods import manifest
 from orrery.node.kubelet.registration.client_certificate import FILE as CERTIFICATE_FILE
 from orrery.node.kubelet.volumes.flex_drivers import FlexDrivers
 from orrery.node.proxy.config import KERNELSPACE
-from orrery.node.traffic import LOAD_GENERATORS
 from orrery.node.traffic.query import query
 from orrery.node.traffic.tcpdump import tcpdump
 from orrery.scheduler.component import Scheduler
@@ -88,7 +83,9 @@ _SYSTEM_ACCOUNTS = "system:serviceaccounts:kube-system"
 def build(kernel: Kernel, config: ClusterConfig) -> Cluster:
     """Create the cluster's hosts and processes. ``boot`` then runs the kernel until the cluster is ready."""
     _add_hosts(kernel, config)
-    cluster = Cluster(kernel, config)
+    images = (*BUILT_IN, manager_image(config))
+    catalogue = Catalogue(images, DefinedImages(config.images.catalogue), unknown=config.images.unknown)
+    cluster = Cluster(kernel, config, catalogue)
     registry = _add_registry(cluster)
     members = [member.name for member in config.etcd_hosts]
     for host in config.etcd_hosts:
@@ -185,11 +182,10 @@ def _add_registry(cluster: Cluster) -> RegistryConfig:
     config = cluster.config
     images = config.images
     registry = RegistryConfig(
-        host=config.registry.name, catalogue=images.catalogue, unknown=images.unknown,
+        host=config.registry.name, logins=images.logins,
         line_bytes_per_s=images.line_bytes_per_s, client_bytes_per_s=images.client_bytes_per_s,
-        logins=images.logins,
     )
-    _add(cluster, config.registry.name, "registry", lambda process: ImageRegistry(process, registry))
+    _add(cluster, config.registry.name, "registry", lambda process: ImageRegistry(process, cluster.images, registry))
     return registry
 
 
@@ -337,32 +333,19 @@ def _add_node(
     pod_cidr_ipv6 = config.ipv6_pod_cidrs().get(name, "") if pod_cidr else ""
     bare = replace(kubelet_config, pod_cidr_ipv6=pod_cidr_ipv6)
     kubelet_config = configured(bare, settings_for(config, name))
-    machine = Machine(cluster.kernel.hosts[name])
+    machine = Machine(cluster.kernel.hosts[name], cluster.images)
     file = KubeletFile(machine.host, bare, kubelet_config) if kubelet_config.os == "linux" else None
     cluster.pods.overlay = config.network_plugin == "flannel"
     machine.hardware = replace(kubelet_config.hardware, pod_mtu=cluster.pods.mtu)
     machine.system = kubelet_config.os
     machine.pod_cidr_ipv6 = pod_cidr_ipv6
     machine.network_storage = cluster.network_storage
-    machine.programs.update(storage_programs(machine, config.endpoint))
-    machine.programs.update(ingress_programs(config.endpoint, cluster.pods))
-    machine.programs.update(addon_programs(config.endpoint, cluster.pods))
-    machine.programs.update(konnectivity_programs(config.endpoint, cluster.pods, certificate_in))
-    machine.programs[SCHEDULER] = second_scheduler(
-        config.endpoint, config.kubernetes_version, config.scheduler_plugins
-    )
-    machine.programs[EXTENDER] = scheduler_extender
-    machine.programs.update(cloud_programs(config))
-    machine.programs["node-problem-detector"] = problem_detector(machine, config.endpoint)
-    machine.programs["device-plugin"] = device_plugin(machine)
-    machine.programs["dra-driver"] = dra_driver(machine, config.endpoint)
-    machine.programs["dra-example-kubeletplugin"] = dra_driver(machine, config.endpoint, EXAMPLE)
+    scheduler = SchedulerBuild(config.kubernetes_version, config.scheduler_plugins, gates_in)
+    machine.parts.add(config.endpoint, cluster.pods, scheduler)
     machine.commands.update({
         "curl": curl(cluster.pods), "wget": wget(cluster.pods), "ping": ping(cluster.pods),
         COMMAND: query(cluster.pods), "tcpdump": tcpdump(cluster.pods),
-        "promtool": promtool(cluster.pods), "amtool": amtool(cluster.pods),
         **{name: make(cluster.pods) for name, make in LOOKUPS.items()},
-        **{generator.name: generator(cluster.pods) for generator in LOAD_GENERATORS},
     })
     node = cluster.pods.add(machine, pod_cidr)
 

@@ -7,6 +7,7 @@ from typing import Protocol
 
 from orrery.cluster.config import ClusterConfig
 from orrery.cluster.readiness import Readiness
+from orrery.images.catalogue import Catalogue
 from orrery.kernel import MILLISECOND, SECOND, Address, Host, Kernel, Process
 from orrery.node import PodNetwork
 from orrery.raft import RaftTiming
@@ -36,11 +37,12 @@ class Cluster:
     last, in each process; callers must not change it.
     """
 
-    def __init__(self, kernel: Kernel, config: ClusterConfig) -> None:
+    def __init__(self, kernel: Kernel, config: ClusterConfig, images: Catalogue) -> None:
         self.kernel = kernel
         self.config = config
         self.api_address: Address = config.endpoint
         self.booted_ns: int | None = None
+        self.images = images
         self.pods = PodNetwork()
         self.network_storage: dict[str, Folder] = {}
         self.parts: dict[str, Component] = {}

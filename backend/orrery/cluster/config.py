@@ -21,13 +21,14 @@ from orrery.client import LOCAL
 from orrery.cluster.etcd_flags import EtcdFlags
 from orrery.controllers.config import ControllerManagerConfig
 from orrery.etcd.server.membership import client_url
+from orrery.images.apps.defined import ImageDefinition
 from orrery.kernel import HOUR, MICROSECOND, MILLISECOND, SECOND, Address
 from orrery.machinery.pki.tls import TlsPolicy
 from orrery.node.kubelet.containers.dns import ClusterDns
 from orrery.node.proxy.config import ProxyConfig
 from orrery.node.registry import LOGINS
 from orrery.scheduler.custom import PluginFile
-from orrery.userland.image import CATALOGUE, MIB, ImageProfile
+from orrery.userland.image import MIB
 
 KUBERNETES_VERSION = "v1.37.0"
 API_PORT = 6443
@@ -100,7 +101,7 @@ class ImagesConfig:
     """The images in the registry. ``unknown``: whether images without a description exist too; ``logins``:
     ``user:password`` by private registry."""
 
-    catalogue: tuple[ImageProfile, ...] = CATALOGUE
+    catalogue: tuple[ImageDefinition, ...] = ()
     unknown: bool = True
     client_bytes_per_s: int = 40 * MIB
     line_bytes_per_s: int = 250 * MIB

@@ -10,7 +10,6 @@ import yaml
 
 from orrery.cluster.config import ClusterConfig
 from orrery.kernel import SECOND, Address, Kernel
-from orrery.machinery.encoding.documents import read_document
 from orrery.machinery.pki import p256, x509
 from orrery.machinery.pki.authority import cluster_authority
 from orrery.machinery.pki.pem_files import private_key_pem
@@ -65,15 +64,6 @@ def cluster_entry(kernel: Kernel, server: Address) -> dict[str, str]:
         "certificate-authority-data": _encoded(cluster_authority(kernel.seed, kernel.epoch_s).pem),
         "server": f"https://{server.host}:{server.port}",
     }
-
-
-def certificate_in(content: bytes | None) -> str:
-    """The client certificate in a kubeconfig, as PEM; ``""`` if there is none."""
-    try:
-        document = read_document(content or b"")
-        return base64.b64decode(document["users"][0]["user"]["client-certificate-data"]).decode()
-    except (KeyError, IndexError, TypeError, ValueError):
-        return ""
 
 
 def _encoded(text: str) -> str:

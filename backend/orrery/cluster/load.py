@@ -55,11 +55,12 @@ from orrery.cluster.kubeadm import (
     apply_cluster_configuration,
 )
 from orrery.cluster.subnets import with_subnets
+from orrery.images.apps.defined import ImageDefinition
 from orrery.kernel import MILLISECOND, SECOND
 from orrery.machinery import quantity
 from orrery.machinery.encoding.text import NotText, read_text
 from orrery.machinery.workloads.runtimes import RUNTIMES
-from orrery.userland.image import ImageProfile, parse_reference
+from orrery.userland.image import parse_reference
 
 API_VERSION = "orrery.dev/v1"
 _VERSIONS: dict[str, tuple[str, ...]] = {
@@ -68,7 +69,6 @@ _VERSIONS: dict[str, tuple[str, ...]] = {
     encryption.KIND: (encryption.API_VERSION,), audit_policies.KIND: (audit_policies.API_VERSION,),
 }
 EXAMPLES = Path(__file__).parent / "examples"
-
 
 
 def load(path: Path) -> ClusterConfig:
@@ -317,26 +317,25 @@ def _images(images: Field) -> ImagesConfig:
         config = replace(config, logins=(*config.logins, *own_logins))
     catalogue = images.get("catalogue")
     if catalogue is not None:
-        own = tuple(_image(item) for item in catalogue.list())
-        config = replace(config, catalogue=(*own, *config.catalogue))
+        config = replace(config, catalogue=tuple(_image(item) for item in catalogue.list()))
     images.done()
     return config
 
 
-def _image(item: Field) -> ImageProfile:
+def _image(item: Field) -> ImageDefinition:
     name, size = item.need("name", "example.com/shop"), item.need("size", "120Mi")
     try:
         reference = parse_reference(name.text())
     except ValueError as error:
         raise name.error(f"{error}; write a repository such as example.com/shop") from None
-    values: dict[str, Any] = {"cmd": (reference.repository.rpartition("/")[2],)}
+    values: dict[str, Any] = {}
     command, ports, runs = item.get("command"), item.get("ports"), item.get("runs")
     if command is not None:
-        values["cmd"] = tuple(word.text() for word in command.list())
+        values["command"] = tuple(word.text() for word in command.list())
     if ports is not None:
         values["ports"] = tuple(port.integer(1, 65535) for port in ports.list())
     if runs is not None:
-        values["server"] = runs.choice("forever", "once") == "forever"
+        values["ends"] = runs.choice("forever", "once") == "once"
     for key, attribute in (("startup", "ready_ns"), ("shutdown", "stop_ns"), ("latency", "latency_ns")):
         span = item.get(key)
         if span is not None:
@@ -344,4 +343,4 @@ def _image(item: Field) -> ImageProfile:
     if (errors := item.get("errorPercent")) is not None:
         values["error_percent"] = errors.integer(0, 100)
     item.done()
-    return ImageProfile(reference.name, quantity.units(size.amount()), **values)
+    return ImageDefinition(reference.name, quantity.units(size.amount()), **values)

@@ -10,24 +10,16 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
-from urllib.parse import parse_qsl
 
-from orrery.client.component_server import SCHEDULER_PORT
 from orrery.cluster.config import ClusterConfig
 from orrery.cluster.document import ConfigError, Field, read_documents
-from orrery.cluster.feature_flags import gates_in
-from orrery.kernel import Address, Fatal, Process
+from orrery.kernel import Fatal, Process
 from orrery.machinery.encoding.documents import DocumentError, read_document
 from orrery.machinery.encoding.text import NotText, read_text
-from orrery.machinery.wire import ApiRequest
-from orrery.node.traffic.http_text import text_of
-from orrery.scheduler.component import Scheduler
 from orrery.scheduler.config import SchedulerConfig
 from orrery.scheduler.configuration import API_VERSION, KIND, ConfigurationError, enabling, parse_configuration
 from orrery.scheduler.custom import PluginError, PluginFile, keep, plugins_of
 from orrery.scheduler.release import release_of
-from orrery.userland.http import HttpPage, Request
-from orrery.userland.program import Launch, Program, account_client
 
 CONFIG_PATH = "/etc/kubernetes/scheduler-config.yaml"
 Files = Sequence[PluginFile]
@@ -42,7 +34,7 @@ _ELECTION = {
 
 __all__ = [
     "API_VERSION", "CONFIG_PATH", "KIND", "checked_document", "named_file", "of_cluster", "scheduler_config",
-    "second_scheduler", "with_config_file", "with_flags", "with_plugins",
+    "with_config_file", "with_flags", "with_plugins",
 ]
 
 
@@ -160,48 +152,3 @@ def scheduler_config(process: Process, version: str, files: Files = ()) -> Sched
         return replace(read, version=version, release=release)
     except (DocumentError, ConfigurationError) as error:
         raise Fatal(f"{CONFIG_PATH}: {' '.join(str(error).split())}") from None
-
-
-def second_scheduler(endpoint: Address, version: str, files: Files) -> Program:
-    """kube-scheduler as a program in a container, with the permissions of its Pod's ServiceAccount and the cluster's
-    ``version``."""
-
-    async def main(process: Process, launch: Launch) -> int:
-        config, written = SchedulerConfig(), launch.flag("config")
-        if written is not None:
-            config = _mounted(launch, written, files)
-        try:
-            gates = gates_in(launch.flag("feature-gates"))
-        except ConfigError as error:
-            raise Fatal(str(error).removeprefix("line 0, ")) from None
-        config = replace(config, version=version, release=release_of(version), feature_gates=gates)
-        elects = launch.flag("leader-elect")
-        if elects is not None:
-            config = replace(config, leader_elect=elects != "false")
-        api = account_client(process, endpoint, launch, "kube-scheduler")
-        names = ", ".join(framework.profile for framework in config.frameworks())
-        process.log(f'"Starting Kubernetes Scheduler" profiles="{names}" serviceAccount="{api.user}"')
-        part = Scheduler(process, api, config)
-
-        async def answer(request: Request) -> HttpPage:
-            path, _, query = request.path.partition("?")
-            headers, parameters = request.all_headers, parse_qsl(query, keep_blank_values=True)
-            found = await part.server.answer(ApiRequest(request.method, path, dict(parameters), headers))
-            return HttpPage(code=found.code, text=text_of(found))
-
-        launch.serve(int(launch.flag("secure-port") or SCHEDULER_PORT), answer)
-        await part.run()
-        return 1  # its lease was lost
-
-    return main
-
-
-def _mounted(launch: Launch, path: str, files: Files) -> SchedulerConfig:
-    text = launch.files.get(path)
-    if text is None:
-        raise Fatal(f'"command failed" err="open {path}: no such file or directory"')
-    try:
-        document = read_document(text)
-        return parse_configuration(document if isinstance(document, Mapping) else {}, plugins=plugins_of(files))
-    except (DocumentError, ConfigurationError) as error:
-        raise Fatal(f'"command failed" err="{path}: {" ".join(str(error).split())}"') from None

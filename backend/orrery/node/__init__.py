@@ -2,24 +2,13 @@
 
 containerd      the container runtime: sandboxes, images and containers behind CRI; the host's CNI plugins
 registry        the image registry, outside the cluster
-images          image references and profiles; ``availability``: which exist; ``published``: known names and versions
 behaviour       what a container's main program does: a pure function of its image and command; ``usage``: how much CPU
                 and memory it uses; ``startup``: why a server may not start
-shell           runs scripts and common tools in containers, probes, hooks and ``kubectl exec``
-programs        programs in containers that are simulated as real processes: schedulers, CSI drivers
-cri             messages between kubelet and runtime
-csi             messages between kubelet, CSI drivers and sidecars; ``csi_driver``, ``csi_registrar``: the programs
-device_plugin   the program that offers GPUs to a kubelet; ``dra_driver``: the same for claims; ``gpus``: the hardware;
-                ``dra_offer``: the driver's arguments
-problem_detector  node-problem-detector, which runs in a container
+cri, csi        messages between kubelet, runtime, CSI drivers and sidecars
 kubelet         the node's agent: registers the Node, runs its Pods, reports their status
-ingress         the ingress controller ingress-nginx, which runs in a container
 policies        NetworkPolicies, and the network plugin that enforces them
 proxy           kube-proxy: turns Services and EndpointSlices into rules, which the node's kernel applies
 traffic         requests between Pods, Services and machines: the Pod network, curl and wget
-image_files     files and scripts in images
-databases       MySQL and Redis in containers
-nginx           what nginx serves, according to its configuration
 events          trace events of a node
 
 Rules
@@ -28,6 +17,7 @@ Rules
 - Decisions are pure functions: which containers to start or stop (``kubelet.actions``), a Pod's status
   (``kubelet.status``), the chains of a Service (``proxy.rules``), whether a policy allows a connection
   (``policies.rules``).
+- Nothing here knows an image by its name: the cluster gives each machine its catalogue.
 - Names, messages and timings are Kubernetes' own.
 
 A node knows only the API server: not etcd, other nodes, the scheduler or controllers.

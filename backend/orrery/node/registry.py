@@ -1,21 +1,20 @@
 """An image registry, outside the cluster: serves manifests and layers with limited bandwidth.
 
 Calls, under the protocol "image":
-- ``GET /v2/<repository>/manifests/<tag>`` answers the manifest: digest, layers, and what the image is;
+- ``GET /v2/<repository>/manifests/<tag>`` answers the manifest: digest, layers and user;
 - ``GET /v2/<repository>/blobs/<digest>`` streams the layer. All downloads of a client share the client's bandwidth, and
   all clients share the registry's.
 """
 
 from __future__ import annotations
 
-import dataclasses
 from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
 from orrery.kernel import MILLISECOND, SECOND, Address, Call, Process, RpcFailure, sleep
-from orrery.node.availability import why_missing
-from orrery.userland.image import CATALOGUE, MIB, ImageProfile, Reference, digest_of, fingerprint, layers_of, profile_of
+from orrery.userland.container_image import ImageCatalogue
+from orrery.userland.image import MIB, Reference, digest_of, fingerprint, layers_of
 
 PORT = 443
 PROTOCOL = "image"
@@ -29,12 +28,9 @@ LOGINS = (("private.example.com", "student:orrery"),)
 
 @dataclass(frozen=True, slots=True)
 class RegistryConfig:
-    """``unknown``: whether images that are not in the catalogue exist. ``logins``: ``user:password`` by private
-    registry."""
+    """``logins``: ``user:password`` by private registry."""
 
     host: str = "registry"
-    catalogue: tuple[ImageProfile, ...] = CATALOGUE
-    unknown: bool = True
     logins: tuple[tuple[str, str], ...] = LOGINS
     line_bytes_per_s: int = 250 * MIB
     client_bytes_per_s: int = 40 * MIB
@@ -47,7 +43,8 @@ class RegistryConfig:
 class ImageRegistry:
     """The registry's process; ``run`` is its main coroutine."""
 
-    def __init__(self, process: Process, config: RegistryConfig | None = None) -> None:
+    def __init__(self, process: Process, images: ImageCatalogue, config: RegistryConfig | None = None) -> None:
+        self._images = images
         self._process = process
         self._config = config or RegistryConfig()
         self._downloads: dict[str, int] = {}  # by client
@@ -74,14 +71,14 @@ class ImageRegistry:
                 "pull access denied, repository does not exist or may require authorization: authorization failed: no "
                 "basic auth credentials"
             ))
-        why = why_missing(reference, config.catalogue, unknown=config.unknown)
+        why = self._images.why_missing(reference)
         if why:
             raise RpcFailure("NotFound" if why.endswith(": not found") else "Unknown", why)
-        profile = profile_of(reference, config.catalogue)
+        profile = self._images.find(reference)
         return {
             "digest": digest_of(reference),
             "layers": [{"digest": d, "size_bytes": size} for d, size in layers_of(reference, profile.size_bytes)],
-            "profile": dataclasses.asdict(profile),
+            "user": profile.user,
         }
 
     async def _send_layer(self, call: Call, size_bytes: int) -> None:

@@ -7,7 +7,8 @@ from typing import NamedTuple
 
 from orrery.client.process_usage import PROCESSES, process_memory_bytes
 from orrery.kernel import Host
-from orrery.userland.image import MIB, ImageProfile
+from orrery.userland.container_image import ContainerImage
+from orrery.userland.image import MIB
 
 
 class ProgramLoad(NamedTuple):
@@ -21,26 +22,15 @@ class ProgramLoad(NamedTuple):
 
 
 SHELL = ProgramLoad(0, MIB // 2)
-PAUSE = ProgramLoad(0, MIB // 4)
-
-# MiB usually and at least, CPU, microseconds for a request
-_SERVERS: dict[str, tuple[int, int, int, int]] = {
-    "nginx": (6, 3, 0, 150), "nginx-unprivileged": (6, 3, 0, 150), "httpd": (12, 5, 1, 250), "haproxy": (20, 8, 1, 100),
-    "traefik": (40, 20, 2, 200), "redis": (8, 3, 2, 50), "memcached": (4, 2, 1, 50), "postgres": (45, 20, 3, 2000),
-    "mysql": (390, 180, 8, 2000), "mariadb": (110, 60, 4, 2000), "mongo": (150, 80, 9, 2000),
-    "rabbitmq": (140, 70, 12, 500), "wordpress": (60, 25, 1, 40_000), "tomcat": (220, 90, 3, 1500),
-    "grafana": (85, 45, 4, 3000), "prometheus": (70, 35, 6, 3000), "alertmanager": (22, 14, 1, 500),
-    "hpa-example": (12, 5, 1, 60_000),
-}
+SANDBOX = ProgramLoad(0, MIB // 4)
 
 _SYSTEM = ProgramLoad(8, 230 * MIB)  # the operating system
 
 
-def load_of(profile: ImageProfile, memory_limit: int) -> ProgramLoad:
+def load_of(profile: ContainerImage, memory_limit: int) -> ProgramLoad:
     """What the image's own server uses. The user's own images are assumed to fit in their memory limit."""
-    name = profile.name.rpartition("/")[2]
-    if name in _SERVERS:
-        usual, least, cpu, request_us = _SERVERS[name]
+    if profile.imitation.usage is not None:
+        usual, least, cpu, request_us = profile.imitation.usage
         memory = max(least * MIB, min(usual * MIB, memory_limit * 8 // 10 or usual * MIB))
         return ProgramLoad(cpu, memory, least * MIB, request_us * 1000)
     draw = int.from_bytes(hashlib.sha256(profile.name.encode()).digest()[:2], "big")

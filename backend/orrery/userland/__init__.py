@@ -4,7 +4,7 @@ shell/     the interpreter, for the page's terminal, containers, probes and hook
 tools/     cat, grep, ls, curl and the others; `options` reads their options
 files/     the file system
 system/    hardware, kernel and memory
-program    what an image's own program gets; `image`: what an image is
+container_image  the interface of an image; `image`: its contents; `program`: what its own program gets
 
 A command either behaves like the real one, or says that this is not simulated and fails. No output is cut and no write
 is dropped silently. Nothing here knows an image by its name.

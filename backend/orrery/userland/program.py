@@ -1,17 +1,12 @@
-"""Programs in containers that are simulated as real processes of their host.
-
-The cluster's builder provides them: ``Machine.programs`` for main programs, ``Machine.commands`` for commands run in a
-container. This module defines what a container passes to its program.
-"""
+"""What a container's main program does, and what programs get that are simulated as processes of their host."""
 
 from __future__ import annotations
 
-from collections.abc import Awaitable, Callable, Mapping
+from collections.abc import Awaitable, Callable, Container, Mapping
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, TypeVar
 
 from orrery.client import ApiClient
-from orrery.client.component_server import SCHEDULER_PORT
 from orrery.kernel import Address, Process
 from orrery.userland.files.identity import ROOT, Identity
 
@@ -25,17 +20,61 @@ Handler = Callable[["Request"], Awaitable["HttpPage | None"]]
 QueryHandler = Callable[["DnsQuery", str], Awaitable["DnsAnswer"]]
 """Answers a query to a name server, from this address and port."""
 
-PROGRAMS: Mapping[str, tuple[int, ...]] = {
-    "cluster-proportional-autoscaler": (8080,), "dra-example-kubeletplugin": (51515,),
-    "kube-scheduler": (SCHEDULER_PORT,), "scheduler-extender": (8888,), "csi-provisioner": (8080,),
-    "csi-attacher": (8081,), "csi-resizer": (8082,), "csi-driver": (), "csi-node-driver-registrar": (),
-    "device-plugin": (), "dra-driver": (), "nginx-ingress-controller": (10254,), "kube-webhook-certgen": (),
-    "metrics-server": (10250,), "coredns": (), "prometheus": (9090,), "dashboard": (9090, 8443),
-    "csi-snapshotter": (8083,), "snapshot-controller": (8080,), "alertmanager": (9093,), "pager": (8080,),
-    "node-problem-detector": (20256,), "cloud-controller-manager": (10258,),
-    "pod-certificate-signer": (), "gateway-controller": (), "proxy-server": (), "proxy-agent": (),
-}
-"""By the name of the executable: the ports at which its health can be asked."""
+T = TypeVar("T")
+
+
+@dataclass(frozen=True, slots=True)
+class Behaviour:
+    """``argv``: the command line. ``runs``: a shell runs it; otherwise it is an imitated server, or ``program``: the
+    name and arguments of a simulated process. ``run_ns`` None: it runs until it is stopped. ``ports`` None: it answers
+    on every port. ``healthy_ns`` None: its health check never fails. ``handles_sigterm`` False: process 1 has no
+    handler for SIGTERM, so it is killed after the grace period."""
+
+    argv: tuple[str, ...] = ()
+    runs: bool = False
+    program: tuple[str, ...] = ()
+    run_ns: int | None = None
+    exit_code: int = 0
+    ready_ns: int = 0
+    ports: tuple[int, ...] | None = ()
+    paths: tuple[str, ...] = ()
+    healthy_ns: int | None = None
+    handles_sigterm: bool = True
+    stop_ns: int = 50_000_000
+    stop_code: int = 0
+    log: tuple[str, ...] = ()
+    errors: int = 0  # how many of the last lines of the log go to standard error
+    tls_ports: Container[int] = ()  # of ``program``
+    user: str = ""  # whom it runs as, if the container begins as root
+
+    def http_status(self, port: int, path: str, after_ns: int) -> int | None:
+        """The status of an HTTP GET; None: the connection is refused."""
+        if not self.accepts(port, after_ns):
+            return None
+        if self.healthy_ns is not None and after_ns > self.healthy_ns:
+            return 500
+        bare = path.partition("?")[0]
+        return 200 if not self.paths or bare in self.paths else 404
+
+    def accepts(self, port: int, after_ns: int) -> bool:
+        """Whether a connection to the port is accepted at this time after the start."""
+        return after_ns >= self.ready_ns and (self.ports is None or port in self.ports)
+
+
+class Parts:
+    """Parts of the cluster for programs, by their class: the machine, the Pod network, settings."""
+
+    def __init__(self, *parts: object) -> None:
+        self._parts = [*parts]
+
+    def add(self, *parts: object) -> None:
+        self._parts += parts
+
+    def __getitem__(self, kind: type[T]) -> T:
+        for part in self._parts:
+            if isinstance(part, kind):
+                return part
+        raise LookupError(f"the cluster has given its machines no {kind.__name__}")
 
 
 @dataclass(frozen=True, slots=True)
@@ -59,6 +98,13 @@ class Launch:
     read: Callable[[str], str | None] = lambda path: None
     ip: str = ""  # of the Pod
     environment: Mapping[str, str] = field(default_factory=dict)
+    parts: Parts = field(default_factory=Parts)
+
+    def client(self, process: Process, user_agent: str) -> ApiClient:
+        """A client of the API with the permissions of the Pod's ServiceAccount."""
+        account = f"system:serviceaccount:{self.namespace}:{self.account}"
+        groups = ("system:serviceaccounts", f"system:serviceaccounts:{self.namespace}")
+        return ApiClient(process, self.parts[Address], user=account, groups=groups, user_agent=user_agent)
 
     def flag(self, name: str) -> str | None:
         """The value of ``--name=value`` or ``--name value``, also with one dash; the last one counts."""
@@ -91,14 +137,8 @@ class Execution:
     read: Callable[[str], str | None] = lambda path: None
     write: Callable[[str, str], str] = lambda path, text: "Read-only file system"
     user: Identity = ROOT
+    parts: Parts = field(default_factory=Parts)
 
 
 Command = Callable[[Execution], Awaitable[int]]
 """Gives the exit code."""
-
-
-def account_client(process: Process, endpoint: Address, launch: Launch, user_agent: str) -> ApiClient:
-    """A client with the permissions of the Pod's ServiceAccount."""
-    account = f"system:serviceaccount:{launch.namespace}:{launch.account}"
-    groups = ("system:serviceaccounts", f"system:serviceaccounts:{launch.namespace}")
-    return ApiClient(process, endpoint, user=account, groups=groups, user_agent=user_agent)

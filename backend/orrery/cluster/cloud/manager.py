@@ -13,10 +13,12 @@ from orrery.cluster.cluster import Cluster
 from orrery.cluster.config import API_PORT, YEAR_NS, CloudConfig, ClusterConfig
 from orrery.cluster.kubeconfig import client_certificate
 from orrery.controllers import ControllerManager, ControllerManagerConfig
+from orrery.images.building import anywhere
 from orrery.kernel import Address, Fatal, Process
 from orrery.machinery.pki.x509 import CertificateSubject
 from orrery.machinery.policies.rbac import GROUP
-from orrery.userland.program import Launch, Program, account_client
+from orrery.userland.container_image import ContainerImage, Executable
+from orrery.userland.program import Launch
 
 NAME = "cloud-controller-manager"
 USER = f"system:{NAME}"
@@ -61,7 +63,7 @@ def add_cloud(cluster: Cluster, settings: CloudConfig) -> None:
         hosts[host.name].add_process(NAME, main)
 
 
-def cloud_programs(config: ClusterConfig) -> dict[str, Program]:
+def manager_image(config: ClusterConfig) -> ContainerImage:
     """cloud-controller-manager as a program in a container. It has the permissions of its Pod's ServiceAccount, and
     joins the election of those on the control planes."""
 
@@ -73,8 +75,8 @@ def cloud_programs(config: ClusterConfig) -> dict[str, Program]:
             raise Fatal(f'{failed}: unknown cloud provider "{provider}"')
         if config.cloud is None:
             raise Fatal(f'{failed}: could not init cloud provider "{provider}": this machine is not in a cloud')
-        api = account_client(process, config.endpoint, launch, NAME)
+        api = launch.client(process, NAME)
         await ControllerManager(process, api, ControllerManagerConfig(lease_name=NAME), _CONTROLLERS).run()
         return 1  # its lease was lost
 
-    return {NAME: main}
+    return anywhere(NAME, executable=Executable(NAME, main, (10258,)))

@@ -17,6 +17,7 @@ from orrery.client import ApiClient
 from orrery.images.addons import html
 from orrery.images.addons.events import DashboardPageServed, DashboardStarted
 from orrery.images.addons.html import HtmlLink
+from orrery.images.building import program_image
 from orrery.kernel import Process, RpcError
 from orrery.machinery.encoding.bodies import ObjectDumper
 from orrery.machinery.ip_families import without_port
@@ -35,6 +36,7 @@ from orrery.machinery.resources import (
     Resource,
 )
 from orrery.machinery.wire import ApiResponse
+from orrery.userland.container_image import Executable
 from orrery.userland.http import HttpPage, Request
 from orrery.userland.program import Launch
 
@@ -157,3 +159,13 @@ def _page(title: str, namespace: str, *parts: str) -> str:
 def _refusal(title: str, answer: ApiResponse) -> _Content:
     message = answer.body.get("message", "") if isinstance(answer.body, dict) else str(answer.body)
     return _Content(title, answer.code, message or "refused")
+
+
+async def _main(process: Process, launch: Launch) -> int:
+    await Dashboard(process, launch.client(process, "dashboard"), launch).run()
+    return 0
+
+
+IMAGES = (
+    program_image("docker.io/kubernetesui/dashboard", 72, Executable("dashboard", _main, (9090, 8443)), user="1001"),
+)

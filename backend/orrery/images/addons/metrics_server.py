@@ -14,12 +14,14 @@ from orrery.client import ApiClient, Informer
 from orrery.images.addons.exposition import parse
 from orrery.images.addons.usage_metrics import UsageMetrics
 from orrery.images.addons.usage_store import Scrape, Usage, UsageStore, scrape
+from orrery.images.building import program_image
 from orrery.kernel import NO_CAUSE, SECOND, Address, Channel, Fatal, Process, RpcError, sleep
 from orrery.machinery.objects import Document, dig, labels_of, name_of
 from orrery.machinery.resources import NODES, PODS
 from orrery.machinery.selectors import parse_label_selector
 from orrery.machinery.time import format_time, go_duration, parse_go_duration
 from orrery.machinery.wire import ApiResponse, StatusError
+from orrery.userland.container_image import EVERY_PORT, Executable
 from orrery.userland.http import HttpPage, Request
 from orrery.userland.program import Launch
 
@@ -201,3 +203,16 @@ _DISCOVERY: Document = {
         {"name": "pods", "singularName": "", "namespaced": True, "kind": "PodMetrics", "verbs": _VERBS},
     ],
 }
+
+
+async def _main(process: Process, launch: Launch) -> int:
+    await MetricsServer(process, launch.client(process, "metrics-server"), launch).run()
+    return 0
+
+
+IMAGES = (
+    program_image(
+        "registry.k8s.io/metrics-server/metrics-server", 22, Executable("metrics-server", _main, (10250,), EVERY_PORT),
+        user="1000",
+    ),
+)

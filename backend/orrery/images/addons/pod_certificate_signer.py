@@ -7,6 +7,7 @@ with the label ``version: live``, so that Pods can check each other.
 from __future__ import annotations
 
 from orrery.client import ApiClient, Informer
+from orrery.images.building import program_image
 from orrery.kernel import SECOND, Fatal, Process, RpcError, sleep
 from orrery.machinery.kinds.podcertificaterequests import ISSUED, request_in, state_of
 from orrery.machinery.objects import Document, key_of, namespace_of
@@ -16,6 +17,7 @@ from orrery.machinery.resources import CLUSTERTRUSTBUNDLES, PODCERTIFICATEREQUES
 from orrery.machinery.time import format_time
 from orrery.machinery.validation import names
 from orrery.machinery.wire import StatusError
+from orrery.userland.container_image import Executable
 from orrery.userland.program import Launch
 
 _RETRY_NS = 10 * SECOND
@@ -89,3 +91,11 @@ class PodCertificateSigner:
                 raise
         else:
             self._process.log(f'"Issued a certificate" request="{key_of(request)}" pod="{spec["podName"]}"')
+
+
+async def _main(process: Process, launch: Launch) -> int:
+    await PodCertificateSigner(process, launch.client(process, "pod-certificate-signer"), launch).run()
+    return 0
+
+
+IMAGES = (program_image("orrery.dev/pod-certificate-signer", 12, Executable("pod-certificate-signer", _main)),)

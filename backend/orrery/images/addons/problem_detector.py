@@ -13,12 +13,14 @@ import orjson
 
 from orrery.client import ApiClient
 from orrery.client.recorder import EventRecorder
-from orrery.kernel import SECOND, Address, Fatal, Process, Queue, RpcError, TimeoutExpired, sleep
+from orrery.images.building import program_image
+from orrery.kernel import SECOND, Fatal, Process, Queue, RpcError, TimeoutExpired, sleep
 from orrery.machinery.expressions.automaton import Pattern
 from orrery.machinery.resources import NODES
 from orrery.machinery.wire import StatusError
 from orrery.node.containerd.machine import Machine
-from orrery.userland.program import Launch, Program, account_client
+from orrery.userland.container_image import Executable
+from orrery.userland.program import Launch
 from orrery.userland.tools.text.patterns import MAX_LINE, compile_pattern
 
 NAME = "node-problem-detector"
@@ -43,20 +45,16 @@ class MonitorConfig(NamedTuple):
     rules: list[ProblemRule]
 
 
-def problem_detector(machine: Machine, endpoint: Address) -> Program:
-    """The program for the containers of one machine. ``endpoint``: the address of the API."""
-
-    async def main(process: Process, launch: Launch) -> int:
-        config = monitor_config(launch)
-        monitor = _KernelMonitor(process, account_client(process, endpoint, launch, NAME), config)
-        messages: Queue[str] = machine.memory.follow(process)
-        process.spawn(_follow(launch, config.log_path, messages), name="log")
-        process.spawn(monitor.report(), name="conditions")
-        process.log("Problem detector started")
-        while True:
-            monitor.look_at(await messages.get())
-
-    return main
+async def problem_detector(process: Process, launch: Launch) -> int:
+    machine = launch.parts[Machine]
+    config = monitor_config(launch)
+    monitor = _KernelMonitor(process, launch.client(process, NAME), config)
+    messages: Queue[str] = machine.memory.follow(process)
+    process.spawn(_follow(launch, config.log_path, messages), name="log")
+    process.spawn(monitor.report(), name="conditions")
+    process.log("Problem detector started")
+    while True:
+        monitor.look_at(await messages.get())
 
 
 def monitor_config(launch: Launch) -> MonitorConfig:
@@ -147,3 +145,29 @@ class _KernelMonitor:
                     await self._changed.wait()
             except TimeoutExpired:
                 pass
+
+
+_KERNEL_MONITOR = r"""{
+  "source": "kernel-monitor",
+  "logPath": "/log/kern.log",
+  "conditions": [
+    {"type": "KernelDeadlock", "reason": "KernelHasNoDeadlock", "message": "kernel has no deadlock"},
+    {"type": "ReadonlyFilesystem", "reason": "FilesystemIsNotReadOnly", "message": "Filesystem is not read-only"}
+  ],
+  "rules": [
+    {"type": "temporary", "reason": "OOMKilling", "pattern": "Killed process \\d+ .*"},
+    {"type": "temporary", "reason": "TaskHung", "pattern": "task .+ blocked for more than \\d+ seconds\\."},
+    {"type": "temporary", "reason": "KernelOops", "pattern": "BUG: unable to handle kernel .*"},
+    {"type": "permanent", "condition": "KernelDeadlock", "reason": "DockerHung", "pattern": "task docker:.+ blocked.*"},
+    {"type": "permanent", "condition": "ReadonlyFilesystem", "reason": "FilesystemIsReadOnly",
+     "pattern": "Remounting filesystem read-only"}
+  ]
+}
+"""
+
+IMAGES = (
+    program_image(
+        f"registry.k8s.io/{NAME}/{NAME}", 58, Executable(NAME, problem_detector, (20256,)), base="debian",
+        own_files={"/config/kernel-monitor.json": _KERNEL_MONITOR},
+    ),
+)

@@ -9,11 +9,13 @@ from __future__ import annotations
 import orjson
 
 from orrery.client import ApiClient
+from orrery.images.building import anywhere
 from orrery.kernel import NO_CAUSE, SECOND, Fatal, Process, RpcError, sleep
 from orrery.machinery import quantity
 from orrery.machinery.objects import Document, dig
 from orrery.machinery.resources import CONFIGMAPS, NODES, by_name
 from orrery.machinery.wire import StatusError
+from orrery.userland.container_image import Executable
 from orrery.userland.program import Launch
 
 POLL_S = 10
@@ -104,3 +106,14 @@ def _step(ladder: list[list[int]], amount: int) -> int:
     """The replicas of the last rung that an amount reaches."""
     reached = [int(count) for begin, count in sorted(ladder) if int(begin) <= amount]
     return reached[-1] if reached else 1
+
+
+_NAME = "cluster-proportional-autoscaler"
+
+
+async def _main(process: Process, launch: Launch) -> int:
+    await ProportionalAutoscaler(process, launch.client(process, _NAME), launch).run()
+    return 0
+
+
+IMAGES = (anywhere(_NAME, executable=Executable(_NAME, _main, (8080,))),)

@@ -13,11 +13,14 @@ from urllib.parse import parse_qsl, urlsplit
 
 import orjson
 
+from orrery.images.apps.admission import api_extension
+from orrery.kernel import SECOND
 from orrery.machinery.cel import CelError, program
 from orrery.machinery.pki import tokens
 from orrery.machinery.pki.p256 import key_from
+from orrery.userland.container_image import ServerContainer, names_its_pod
+from orrery.userland.http import HttpPage, Request
 
-WEBHOOK, ISSUER = "access-webhook", "oidc-issuer"
 LIFETIME_S = 3600
 
 
@@ -72,3 +75,16 @@ def issuer_page(arguments: Sequence[str], path: str, seed: int, now_s: int) -> s
     groups = [group for group in asked.pop("groups", "").split(",") if group]
     claims = {"iss": url, "aud": "kubernetes", "iat": now_s, "exp": now_s + LIFETIME_S, **asked, "groups": groups}
     return tokens.signed(claims, key)
+
+
+def _webhook(container: ServerContainer, port: int, request: Request) -> HttpPage:
+    text = reviewed(container.behaviour.argv, request.body)
+    return names_its_pod(container, port, request) if text is None else HttpPage(code=200, text=text)
+
+
+def _issuer(container: ServerContainer, port: int, request: Request) -> HttpPage:
+    seed, now_s = container.host.kernel.seed, container.host.wall_ns() // SECOND
+    return HttpPage(code=200, text=issuer_page(container.behaviour.argv, request.path, seed, now_s))
+
+
+IMAGES = (api_extension("access-webhook", _webhook), api_extension("oidc-issuer", _issuer))

@@ -16,9 +16,10 @@ from typing import Any
 
 import orjson
 
+from orrery.images.building import server_image
 from orrery.machinery.cel import CelError, program
-
-IMAGE = "admission-webhook"
+from orrery.userland.container_image import Answer, ContainerImage, Imitation, ServerContainer, names_its_pod
+from orrery.userland.http import HttpPage, Request
 
 
 def reviewed(arguments: Sequence[str], text: str) -> str | None:
@@ -73,3 +74,18 @@ def _decision(arguments: Sequence[str], request: dict[str, Any]) -> dict[str, An
         patch = [{"op": "add", "path": "/metadata/labels", "value": {**known, **labels}}]
         answer |= {"patchType": "JSONPatch", "patch": base64.b64encode(orjson.dumps(patch)).decode()}
     return answer
+
+
+def review_or_name(container: ServerContainer, port: int, request: Request) -> HttpPage:
+    """Answers a review, and other requests with the name of its Pod."""
+    text = reviewed(container.behaviour.argv, request.body) if request.body else None
+    return names_its_pod(container, port, request) if text is None else HttpPage(code=200, text=text)
+
+
+def api_extension(name: str, answer: Answer) -> ContainerImage:
+    """One of Orrery's servers that the API server calls over TLS."""
+    imitation = Imitation(answer=answer, speaks_tls=lambda container, port: container.image.described or None)
+    return server_image(f"docker.io/orrery/{name}", 9, name, (8443,), 100, base="scratch", imitation=imitation)
+
+
+IMAGES = (api_extension("admission-webhook", review_or_name),)

@@ -14,11 +14,12 @@ from urllib.parse import parse_qsl
 
 import orjson
 
+from orrery.images.apps.admission import api_extension
 from orrery.machinery.fields import field_terms
 from orrery.machinery.selectors import parse_label_selector
 from orrery.machinery.wire import StatusError
-
-IMAGE = "extension-apiserver"
+from orrery.userland.container_image import ServerContainer
+from orrery.userland.http import HttpPage, Request
 
 
 def answer(arguments: Sequence[str], path: str) -> tuple[int, str]:
@@ -83,3 +84,11 @@ def _events(items: list[dict[str, Any]], query: dict[str, str], empty: dict[str,
         marks = {"resourceVersion": revision, "annotations": {"k8s.io/initial-events-end": "true"}}
         events.append({"type": "BOOKMARK", "object": {**empty, "metadata": marks}})
     return "".join(f"{orjson.dumps(event).decode()}\n" for event in events)
+
+
+def _page(container: ServerContainer, port: int, request: Request) -> HttpPage:
+    code, text = answer(container.behaviour.argv, request.path)
+    return HttpPage(code=code, text=text)
+
+
+IMAGES = (api_extension("extension-apiserver", _page),)

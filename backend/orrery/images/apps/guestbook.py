@@ -3,15 +3,18 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from dataclasses import replace
 from http import HTTPStatus
 from urllib.parse import parse_qsl
 
 import orjson
 
 from orrery.images.apps.databases.protocol import COMMAND
-from orrery.images.apps.databases.redis import PORT
+from orrery.images.apps.databases.redis.server import PORT
+from orrery.images.building import SAMPLES, server_image
+from orrery.userland.container_image import Imitation, ServerContainer
+from orrery.userland.http import HttpPage, Request
 
-IMAGE = "gb-frontend"
 PAGE = """<html>
 <head><title>Guestbook</title></head>
 <body><h2>Guestbook</h2>
@@ -67,3 +70,20 @@ def answer(host: str, reply: str | None) -> tuple[int, str]:
 
 def _fatal(text: str) -> str:
     return f"<br />\n<b>Fatal error</b>:  Uncaught Predis\\{text}<br />\n"
+
+
+def _page(container: ServerContainer, port: int, request: Request) -> HttpPage:
+    asks = query(container.launch.environment, request.path)
+    return HttpPage(code=200, text="" if asks else PAGE, asks=asks)
+
+
+def _finish(request: Request, first: HttpPage, reply: str | None) -> HttpPage:
+    code, text = answer(first.asks[1], reply)
+    return replace(first, code=int(code), text=text)
+
+
+IMAGES = tuple(
+    server_image(
+        f"{where}/gb-frontend", 140, "apache2-foreground", (80,), 900, imitation=Imitation(answer=_page, finish=_finish)
+    ) for where in SAMPLES
+)

@@ -3,13 +3,16 @@
 from __future__ import annotations
 
 import re
+from dataclasses import replace
 from http import HTTPStatus
 from zlib import crc32
 
+from orrery.images.building import anywhere
 from orrery.kernel import SECOND
 from orrery.machinery.portable import float_sum
+from orrery.userland.container_image import Imitation, ServerContainer, names_its_pod
+from orrery.userland.http import HttpPage, Request
 
-IMAGES = ("httpbin", "go-httpbin", "podinfo")
 _LONGEST_S = 10
 _NUMBER = r"\d{1,6}(?:\.\d{1,9})?"
 _DELAY = re.compile(rf"/delay/({_NUMBER})", re.ASCII)
@@ -38,3 +41,11 @@ def status(path: str, chance: str) -> int:
         if left < 0:
             return code
     return choices[-1][0]
+
+
+def _page(container: ServerContainer, port: int, request: Request) -> HttpPage:
+    code = status(request.path, f"{container.host.kernel.now_ns} {request.source}")
+    return replace(names_its_pod(container, port, request), code=code, delay_ns=delay_ns(request.path))
+
+
+IMAGES = tuple(anywhere(name, imitation=Imitation(answer=_page)) for name in ("httpbin", "go-httpbin", "podinfo"))

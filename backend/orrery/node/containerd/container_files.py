@@ -66,7 +66,7 @@ def container_files(running: Running, hardware: Hardware) -> Mapping[str, Callab
         "pids.current": lambda: f"{1 + sum(not task.done for task in running.tasks[1:])}\n",
     }
     return {
-        "/proc/1/cmdline": lambda: _command(argv()), "/proc/1/comm": lambda: f"{name()}\n",
+        "/proc/1/cmdline": lambda: _command(running, argv()), "/proc/1/comm": lambda: f"{name()}\n",
         "/proc/1/environ": lambda: environment, "/proc/1/limits": lambda: limits, "/proc/self/limits": lambda: limits,
         "/proc/1/maps": lambda: _maps(argv()[0], memory()), "/proc/1/status": lambda: status(main_user(running)),
         "/proc/self/status": lambda: status(running.interior.files.user),
@@ -86,9 +86,9 @@ def _huge_pages(use: HugePageUse) -> dict[str, Callable[[], str]]:
     }
 
 
-def _command(argv: tuple[str, ...]) -> str:
+def _command(running: Running, argv: tuple[str, ...]) -> str:
     """Its words, or the title that it has given itself."""
-    title = title_of(argv)
+    title = title_of(running, argv)
     return f"{title}\0" if title != " ".join(argv) else "".join(f"{word}\0" for word in argv)
 
 

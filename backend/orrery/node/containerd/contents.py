@@ -13,12 +13,12 @@ from orrery.node.containerd.namespaces import MachineNamespaces
 from orrery.node.containerd.proc_files import NAMESPACE_LINKS, proc_files, shared
 from orrery.node.containerd.propagation import Bind, binds_of, show_mounts
 from orrery.node.cri import SandboxStatus
+from orrery.userland.container_image import ContainerImage
 from orrery.userland.files.container import ContainerFiles
 from orrery.userland.files.folders import Folder
 from orrery.userland.files.identity import CAPABILITIES, DEFAULT_CAPABILITIES, FilePermissions, Identity
 from orrery.userland.files.layout import FileRules
 from orrery.userland.files.users import accounts_in, groups_in, groups_of
-from orrery.userland.image import ImageProfile
 from orrery.userland.shell.context import SharedMemory
 from orrery.userland.system.hardware import Hardware, HugePageUse, parse_list
 from orrery.userland.system.kernel import GVISOR
@@ -45,7 +45,7 @@ class ContainerContents:
     processes it sees; ``processes``: whether it sees those of the whole "pod" or "node". ``is_sandboxed``: it has a
     kernel of its own. ``first_id``: the node's user that its root is."""
 
-    image: ImageProfile
+    image: ContainerImage
     hostname: str = ""
     environment: Mapping[str, str] = field(default_factory=dict)
     files: ContainerFiles = field(default_factory=ContainerFiles)
@@ -83,7 +83,7 @@ class ContainerContents:
 
 
 def contents_of(
-    config: Mapping[str, Any], profile: ImageProfile, sandbox: SandboxStatus, folders: dict[str, Folder],
+    config: Mapping[str, Any], profile: ContainerImage, sandbox: SandboxStatus, folders: dict[str, Folder],
     hardware: Hardware, namespaces: MachineNamespaces, confinement: Confinement, system: Folder,
 ) -> ContainerContents:
     """The contents that a CreateContainer request describes. ``folders``: the machine's volumes; ``system``: what its
@@ -146,7 +146,7 @@ def contents_of(
     )
 
 
-def identity_of(security: Mapping[str, Any], profile: ImageProfile) -> Identity:
+def identity_of(security: Mapping[str, Any], profile: ContainerImage) -> Identity:
     """The user of the container's programs: the image's, unless the Pod names another. The image's ``/etc/passwd`` and
     ``/etc/group`` add the groups of a user that they know; another user is in the group root."""
     given = profile.files

@@ -5,24 +5,18 @@ from __future__ import annotations
 from collections.abc import Awaitable, Callable
 from typing import Any
 
-import orjson
-
-from orrery.images.apps import databases
-from orrery.images.apps.databases.mongo_wire import MongoConnection
-from orrery.images.apps.databases.postgres_wire import PostgresConnection
-from orrery.images.apps.databases.redis_wire import RedisConnection
 from orrery.kernel import Call
 from orrery.machinery.encoding.byte_text import bytes_of, text_of
 from orrery.machinery.encoding.streams import CLOSE, ERROR, STARTED, STDIN
 from orrery.node.containerd.machine import Machine, Running
 from orrery.node.traffic.errands import run_errand
 from orrery.node.traffic.http_text import ReceivedRequest, RequestReader, response_text
-from orrery.node.traffic.pages import page, passed_on, speaks_http
+from orrery.node.traffic.pages import page, passed_on
+from orrery.userland.container_image import Wire
 from orrery.userland.http import NOT_HTTP, HttpPage, Request
-from orrery.userland.image import parse_reference
 
 LOCALHOST = "127.0.0.1"
-_ONLY = "port-forward into the simulation carries plain HTTP, Redis, PostgreSQL and MongoDB; use kubectl exec instead"
+_ONLY = "port-forward into the simulation carries plain HTTP and the protocols of some databases; use kubectl exec"
 _TLS_HANDSHAKE = "\x16"  # the first byte that a client sends
 
 Write = Callable[[str], object]
@@ -89,11 +83,11 @@ def to_containers(machine: Machine, pod_uid: str) -> Connect:
 
 def _connection(machine: Machine, server: Running, number: int, port: int, write: Write) -> Connection:
     """A connection in the protocol of the container's program. Raises NotSimulated."""
-    name = parse_reference(server.launch.image).repository.rpartition("/")[2]
-    if name in (*databases.REDIS, "postgres", "mongo"):
-        return _to_database(server, name, write)
-    if not speaks_http(name, port):
-        raise NotSimulated(f"{name} has a protocol of its own")
+    imitation = server.image.imitation
+    if imitation.wire is not None:
+        return _over_wire(server, imitation.wire, write)
+    if imitation.speaks_first or port in imitation.hangs_up:
+        raise NotSimulated(f"{server.image.short_name} has a protocol of its own")
 
     async def answer(request: ReceivedRequest) -> HttpPage | None:
         source = f"{LOCALHOST}:{40000 + number % 25000}"
@@ -116,20 +110,11 @@ async def answer_of(machine: Machine, server: Running, port: int, request: Reque
     return passed_on(server, request, first, await run_errand(machine, server, first.asks))
 
 
-def _to_database(server: Running, name: str, write: Write) -> Connection:
-    def ask(query: dict[str, Any]) -> dict[str, Any]:
-        reply = databases.answer(server, name, orjson.dumps(query).decode())
-        assert reply is not None
-        return dict(orjson.loads(reply.text))
-
-    def send(data: bytes) -> None:
-        write(text_of(data))
-
-    kind = RedisConnection if name in databases.REDIS else PostgresConnection
-    connection = MongoConnection(send) if name == "mongo" else kind(ask, send)
+def _over_wire(server: Running, wire: Wire, write: Write) -> Connection:
+    receive = wire(server, lambda data: write(text_of(data)))
 
     async def take(text: str) -> bool:
-        return connection.take(bytes_of(text))
+        return receive(bytes_of(text))
 
     return take
 

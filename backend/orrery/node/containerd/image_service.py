@@ -7,12 +7,12 @@ from typing import Any
 
 from orrery.kernel import Channel, Process, RpcFailure
 from orrery.machinery.workloads.runtimes import RuntimeKind, is_unknown_short_name
-from orrery.node.availability import runs_on
 from orrery.node.containerd.machine import Machine
 from orrery.node.containerd.pull import pull
-from orrery.node.containerd.store import Store, StoredImage
+from orrery.node.containerd.store import Store
+from orrery.node.cri import Image
 from orrery.node.runtime_errors import pull_failure
-from orrery.userland.image import PAUSE, parse_reference
+from orrery.userland.image import parse_reference
 
 Body = Mapping[str, Any]
 
@@ -30,20 +30,21 @@ class ImageService:
         self._registry = registry
         machine.image_bytes = store.image_bytes
 
-    def find(self, image: str) -> StoredImage:
+    def find(self, image: str) -> Image:
         """An image on this node. Raises RpcFailure."""
         stored = self._store.images.get(str(parse_reference(image)))
         if stored is None:
             raise RpcFailure("NotFound", f'failed to get image from containerd "{image}": not found')
         return stored
 
-    async def ensure_pause(self) -> StoredImage:
-        """Makes sure that the node has the pause image, which sandboxes run."""
-        return self._store.images.get(PAUSE) or await self._pull(PAUSE)
+    async def ensure_sandbox(self) -> Image:
+        """Makes sure that the node has the image that sandboxes run."""
+        image = self._machine.images.sandbox
+        return self._store.images.get(image) or await self._pull(image)
 
-    async def _pull(self, image: str, login: str = "") -> StoredImage:
+    async def _pull(self, image: str, login: str = "") -> Image:
         reference = parse_reference(image)
-        if not runs_on(reference, self._machine.system):
+        if not self._machine.images.runs_on(reference, self._machine.system):
             why = f'failed to pull and unpack image "{reference}": no match for platform in manifest: not found'
             raise RpcFailure("NotFound", why)
         try:
@@ -68,11 +69,10 @@ class ImageService:
 
     async def image_status(self, body: Body) -> object:
         self._check_name(str(body["image"]))
-        image = self._store.images.get(str(parse_reference(str(body["image"]))))
-        return None if image is None else image.summary
+        return self._store.images.get(str(parse_reference(str(body["image"]))))
 
     async def list_images(self, body: Body) -> object:
-        return [image.summary for image in self._store.images.values()]
+        return [*self._store.images.values()]
 
     async def remove_image(self, body: Body) -> None:
         self._store.drop_image(str(parse_reference(str(body["image"]))))

@@ -53,10 +53,10 @@ def context(machine: Machine, running: Running, *, main: bool = False, assumes: 
 
     def become(argv: tuple[str, ...]) -> None:
         after_ns = host.kernel.now_ns - running.started_ns
-        served = server(interior.image, argv, interior.ports)
+        served = server(interior.image, argv, interior.ports, interior.files)
         running.behaviour = replace(served, ready_ns=after_ns + served.ready_ns)
         running.meter.replace(host.kernel.now_ns, load_of(interior.image, interior.memory_bytes))
-        machine.serve(running)
+        begin_serving(machine, running)
         machine.memory.check()
 
     def on_exec(argv: tuple[str, ...]) -> None:
@@ -121,6 +121,12 @@ def context(machine: Machine, running: Running, *, main: bool = False, assumes: 
         reach=partial(reach, machine, running) if has_servers else None,
         node_tools=partial(_node_tools, machine, running), first_io=lambda: first.console.io, memory=running.memory,
     )
+
+
+def begin_serving(machine: Machine, running: Running) -> None:
+    """A container's imitated server has started: begins what it does without a request."""
+    if running.image.imitation.on_start is not None:
+        running.image.imitation.on_start(running, partial(execute, machine, running))
 
 
 def _node_tools(machine: Machine, running: Running) -> Mapping[str, Tool]:
@@ -269,7 +275,7 @@ async def execute(
         nonlocal cause
         execution = Execution(
             process, arguments, out, err, running.ip, running.launch.pod, running.launch.image,
-            read, write, running.interior.files.user,
+            read, write, running.interior.files.user, parts=machine.parts,
         )
         try:
             codes.append(await machine.commands[name](execution))

@@ -3,12 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import replace
 from typing import Any, NamedTuple
 
-from orrery.images.apps.nginx import is_nginx, sites_of
 from orrery.machinery.workloads.runtimes import RuntimeKind
-from orrery.node.behaviour import Behaviour, behaviour_of, failing
+from orrery.node.behaviour import behaviour_of, failing
 from orrery.node.commands import forbidden, missing
 from orrery.node.containerd.confinement import confinement_of
 from orrery.node.containerd.contents import ContainerContents, contents_of
@@ -16,8 +14,8 @@ from orrery.node.containerd.inside import context
 from orrery.node.containerd.machine import Machine, Running
 from orrery.node.cri import ContainerStatus, SandboxStatus
 from orrery.node.startup import port_problem, startup_problem
-from orrery.userland.image import ImageProfile
-from orrery.userland.program import Launch
+from orrery.userland.container_image import ContainerImage
+from orrery.userland.program import Behaviour, Launch
 from orrery.userland.shell.interpreter import Shell
 
 
@@ -32,7 +30,7 @@ class LaunchPlan(NamedTuple):
 
 def plan_launch(
     machine: Machine, kind: RuntimeKind, sandbox: SandboxStatus, container: ContainerStatus,
-    config: Mapping[str, Any], profile: ImageProfile,
+    config: Mapping[str, Any], profile: ContainerImage,
 ) -> LaunchPlan:
     """``config``: the CreateContainer request. Raises RpcFailure if a security profile does not exist."""
     confinement = confinement_of(machine, config.get("security") or {}, kind.apparmor)
@@ -43,11 +41,9 @@ def plan_launch(
     if machine.system == "windows":
         interior.environment = {**_of_windows(config, container.image, interior.hostname), **interior.environment}
     behaviour = behaviour_of(
-        interior.image, tuple(config["command"]), tuple(config["args"]), interior.ports, interior.environment
+        interior.image, tuple(config["command"]), tuple(config["args"]), interior.ports, interior.environment,
+        interior.files, machine.images.executables,
     )
-    if is_nginx(profile) and not behaviour.runs and behaviour.ports:
-        ports = tuple(port for site in sites_of(interior.files) for port in site.ports)
-        behaviour = replace(behaviour, ports=ports)
     last_words = "" if behaviour.runs or behaviour.program else startup_problem(profile, interior.files)
     if not last_words and not behaviour.runs and not behaviour.program:
         others = [(each.interior.image, each.behaviour) for each in machine.every() if each.ip == sandbox.ip]
@@ -57,7 +53,7 @@ def plan_launch(
     launch = Launch(
         behaviour.program[1:], sandbox.namespace, sandbox.name, container.name,
         str(config.get("account", "default")), container.image, dict(config.get("files") or ()),
-        environment=interior.environment,
+        environment=interior.environment, parts=machine.parts,
     )
     problem = ""
     if "execve" in confinement.blocked:

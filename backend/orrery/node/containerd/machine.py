@@ -10,15 +10,13 @@ from collections.abc import Awaitable, Callable, Iterator
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
-from orrery.images.apps.databases.redis_replica import follow_leader
 from orrery.kernel import SECOND, Fatal, Host, Process, sleep
 from orrery.machinery.time import format_time
-from orrery.node.behaviour import Behaviour
 from orrery.node.containerd.container_files import container_files
 from orrery.node.containerd.contents import ContainerContents
 from orrery.node.containerd.cpu_shares import CpuSharing
 from orrery.node.containerd.host_root import HOST, MANIFESTS
-from orrery.node.containerd.inside import SIGKILL_CODE, run_main
+from orrery.node.containerd.inside import SIGKILL_CODE, begin_serving, run_main
 from orrery.node.containerd.load_averages import LoadAverages
 from orrery.node.containerd.log import Log, go_log_time, is_klog
 from orrery.node.containerd.log_files import LogFiles
@@ -31,10 +29,12 @@ from orrery.node.containerd.running import Running
 from orrery.node.containerd.seccomp_log import AT_START, log_calls
 from orrery.node.csi import Sockets
 from orrery.node.usage import system_load
+from orrery.userland.container_image import ContainerImage, ImageCatalogue
 from orrery.userland.files.file_servers import FileServer
 from orrery.userland.files.folders import Folder
 from orrery.userland.files.profiles import Profile
-from orrery.userland.program import Command, Launch, Program
+from orrery.userland.image import parse_reference
+from orrery.userland.program import Behaviour, Command, Launch, Parts, Program
 from orrery.userland.system.hardware import Hardware
 
 if TYPE_CHECKING:
@@ -66,14 +66,15 @@ class ContainerExit:
 class Machine:
     """The running containers of one host, and their logs (/var/log/pods)."""
 
-    def __init__(self, host: Host) -> None:
+    def __init__(self, host: Host, images: ImageCatalogue) -> None:
         self.host = host
+        self.images = images
+        self.parts = Parts(self)  # for programs
         self.on_exit: Callable[[str], object] | None = None  # set by containerd while it runs
         self.hardware = Hardware()
         self.system = "linux"
         self.pod_cidr_ipv6 = ""  # with dual-stack
-        self.programs: dict[str, Program] = {}
-        self.commands: dict[str, Command] = {}
+        self.commands: dict[str, Command] = {**images.commands}
         self.sockets = Sockets(host)
         self.namespaces = MachineNamespaces()
         self.profiles: dict[str, Profile] = {}  # of AppArmor, that are loaded
@@ -174,6 +175,9 @@ class Machine:
 
     # -- containers
 
+    def image(self, reference: str) -> ContainerImage:
+        return self.images.find(parse_reference(reference))
+
     def running(self, container_id: str) -> Running | None:
         """The running container; None after its end."""
         self._forget_earlier_boots()
@@ -218,21 +222,16 @@ class Machine:
             line = line.replace("{time}", written).replace("{klog}", klog).replace("{pod}", launch.pod)
             line = line.replace("{go}", go_log_time(at_ns))
             log.write(f"{line}\n", at_ns, is_error=number >= len(behaviour.log) - behaviour.errors or is_klog(line))
-        program = self.programs.get(behaviour.program[0]) if behaviour.program else None
-        if program is not None:
-            self._run(running, program, launch)
+        if behaviour.program:
+            self._run(running, self.images.executables[behaviour.program[0]].main, launch)
         elif behaviour.runs:
             running.tasks.append(kernel.spawn(self._run_shell(running), name=f"{launch.pod} {launch.container}"))
         else:
-            self.serve(running)
+            begin_serving(self, running)
         if behaviour.run_ns is not None:
             self._end_at(running, kernel.now_ns + behaviour.run_ns, behaviour.exit_code)
         self.cpu.containers_changed(running)
         self.memory.check()
-
-    def serve(self, running: Running) -> None:
-        """A container's imitated server has started: begins what it does without a request."""
-        follow_leader(self, running)
 
     async def _run_shell(self, running: Running) -> None:
         """Runs the main program. It has no process on the host, so an error in it must not end anything else."""

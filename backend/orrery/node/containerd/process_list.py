@@ -15,16 +15,12 @@ if TYPE_CHECKING:
     from orrery.node.containerd.machine import Machine, Running
 
 _STEP = 7  # between the process numbers of containers that share them
-_PAUSE_USER, _NGINX_USER = 65535, 101
-_TITLES = {  # programs that change their title
-    "nginx -g daemon_off": "nginx: master process nginx -g daemon off;", "redis-server": "redis-server *:6379",
-}
 
 
-def title_of(argv: tuple[str, ...]) -> str:
-    """What a program's command line is called after its start."""
+def title_of(running: Running, argv: tuple[str, ...]) -> str:
+    """What a main program's command line is called after its start."""
     command = " ".join(argv)
-    return _TITLES.get(command, command)
+    return dict(running.image.imitation.titles).get(command, command)
 
 
 def main_user(running: Running) -> Identity:
@@ -58,7 +54,7 @@ def visible_processes(machine: Machine, running: Running) -> list[VisibleProcess
 
 
 def replace_worker(machine: Machine, running: Running) -> None:
-    """What nginx does on SIGHUP. The new worker has the highest number, and one that no container will get."""
+    """What a server with a worker does on SIGHUP. The new one has the highest number, which no container gets."""
     seen = visible_processes(machine, running)
     own = [each.pid for each in seen if each.container == running.id]
     if len(own) > 1:
@@ -66,17 +62,19 @@ def replace_worker(machine: Machine, running: Running) -> None:
 
 
 def _of(running: Running, number: int, *, on_node: bool = False) -> list[VisibleProcess]:
-    """A container's main program, and a worker of nginx."""
+    """A container's main program, and its worker."""
     if not running.launch.container:
-        return [VisibleProcess(number, _PAUSE_USER, 0, "/pause")]
+        return [VisibleProcess(number, int(running.image.user or 0), 0, " ".join(running.behaviour.argv))]
     now_ns = running.host.kernel.now_ns
     main = VisibleProcess(
         number, (running.interior.first_id if on_node else 0) + main_user(running).uid,
-        running.meter.cpu_ns(now_ns) // SECOND, title_of(running.behaviour.argv), running.meter.memory_bytes(now_ns),
+        running.meter.cpu_ns(now_ns) // SECOND, title_of(running, running.behaviour.argv), running.memory_bytes(),
         running.host.wall_ns() - now_ns + running.started_ns, running.id,
     )
-    if not main.command.startswith("nginx: master"):
+    imitation = running.image.imitation
+    if imitation.worker is None or main.command not in dict(imitation.titles).values():
         return [main]
-    uid = main.uid + (0 if running.interior.files.user.uid else _NGINX_USER)
+    title, user = imitation.worker
+    uid = main.uid + (0 if running.interior.files.user.uid else user)
     worker = number + (running.worker_after or _STEP - 1)
-    return [main, main._replace(pid=worker, uid=uid, cpu_s=0, command="nginx: worker process")]
+    return [main, main._replace(pid=worker, uid=uid, cpu_s=0, command=title)]

@@ -5,9 +5,10 @@ from __future__ import annotations
 from typing import Any
 
 from orrery.kernel import MILLISECOND, SECOND, Channel, Process, RpcError, RpcFailure, StreamEnded, sleep
-from orrery.node.containerd.store import Store, StoredImage
+from orrery.node.containerd.store import Store
+from orrery.node.cri import Image
 from orrery.node.events import ImagePulled
-from orrery.userland.image import MIB, ImageProfile, Reference
+from orrery.userland.image import MIB, Reference
 
 PARALLEL_LAYERS = 3
 _UNPACK_BYTES_PER_S = 200 * MIB
@@ -16,7 +17,7 @@ _MANIFEST_TIMEOUT_NS = 30 * SECOND
 
 async def pull(
     process: Process, registry: Channel, store: Store, reference: Reference, login: str = ""
-) -> StoredImage:
+) -> Image:
     """Fetches and unpacks an image. ``login``: the fingerprint of credentials. Raises RpcFailure in containerd's
     words."""
     begin_ns = process.now_ns
@@ -40,7 +41,7 @@ async def pull(
             f'Get "https://{reference.registry}/v2/{reference.repository}": {error}',
         ) from None
     size_bytes = sum(int(layer["size_bytes"]) for layer in manifest["layers"])
-    image = StoredImage(name, str(manifest["digest"]), size_bytes, ImageProfile.of(dict(manifest["profile"])))
+    image = Image(name, str(manifest["digest"]), size_bytes, str(manifest["user"]))
     await store.put_image(image)
     process.emit(
         ImagePulled(

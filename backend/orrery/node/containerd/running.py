@@ -2,23 +2,19 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from collections.abc import Callable
 
 from orrery.kernel import Event, Host, Process, Task, Timer
-from orrery.node.behaviour import Behaviour
 from orrery.node.containerd.console import Console
 from orrery.node.containerd.contents import ContainerContents
 from orrery.node.containerd.log import Log
 from orrery.node.containerd.meter import Meter
 from orrery.node.containerd.seccomp_log import FOR_REQUEST, log_calls
-from orrery.node.usage import PAUSE, SHELL, ProgramLoad, load_of, process_load
-from orrery.userland.program import Handler, Launch, QueryHandler
+from orrery.node.usage import SANDBOX, SHELL, ProgramLoad, load_of, process_load
+from orrery.userland.http import HttpPage, Request
+from orrery.userland.program import Behaviour, Handler, Launch, QueryHandler
 from orrery.userland.shell.interpreter import Shell
 from orrery.userland.system.memory import ProgramMemory
-
-if TYPE_CHECKING:
-    from orrery.images.apps.databases.redis import Replication
-    from orrery.userland.http import HttpPage, Request
 
 
 class Running:
@@ -27,7 +23,7 @@ class Running:
     __slots__ = (
         "behaviour", "commands", "console", "handlers", "host", "id", "interior", "ip", "launch", "log", "meter",
         "pod_uid", "process", "receivers", "scripts", "shell", "started_ns", "stopping", "tasks", "timer", "waiting",
-        "forked", "ip6", "memory", "replication", "worker_after",
+        "forked", "ip6", "memory", "state", "worker_after", "files", "hostname", "image", "sites",
     )
 
     def __init__(
@@ -44,6 +40,7 @@ class Running:
         self.ip6 = ""
         self.behaviour = behaviour
         self.interior = interior
+        self.image, self.files, self.hostname = interior.image, interior.files, interior.hostname
         self.started_ns = host.kernel.now_ns
         self.meter = Meter(self.started_ns, _load(behaviour, launch, interior), interior.cpu_milli)
         self.memory = ProgramMemory()
@@ -58,14 +55,18 @@ class Running:
         self.handlers: dict[int, Handler] = {}  # by port: what its program answers there
         self.receivers: dict[int, QueryHandler] = {}  # the same for UDP
         self.scripts: dict[int, str] = {}  # by port: the script whose output is the answer
-        self.replication: Replication | None = None  # of Redis
-        self.worker_after = 0  # after a reload of nginx: how much higher its worker's number is than its own
+        self.sites: dict[int, Callable[[Request], HttpPage]] = {}  # by port: the web servers of its shell
+        self.state: object = None  # of its imitated server
+        self.worker_after = 0  # after a reload: how much higher its worker's number is than its own
 
     @property
     def process_count(self) -> int:
         """Its main program, the background jobs, and what somebody runs in it."""
         jobs = sum(not task.done for task in self.tasks[1:])
         return 1 + jobs + self.forked + sum(each.alive for each in self.commands)
+
+    def memory_bytes(self) -> int:
+        return self.meter.memory_bytes(self.host.kernel.now_ns)
 
     def accepts(self, port: int) -> bool:
         """Whether a connection to the port is accepted now."""
@@ -97,7 +98,7 @@ class Running:
 
     def http_status(self, port: int, path: str) -> int | None:
         """Answers an HTTP GET with this status; None: the connection is refused."""
-        after_ns, root = self.host.kernel.now_ns - self.started_ns, self.interior.image.root
+        after_ns = self.host.kernel.now_ns - self.started_ns
         code = self.behaviour.http_status(port, path, after_ns)
         if code is not None:
             self.meter.work(self.host.kernel.now_ns, self.meter.load.request_ns)
@@ -106,28 +107,17 @@ class Running:
             percent = self.interior.image.error_percent
             if percent and self.host.kernel.stream(f"{self.host.name}/server-errors").below(100) < percent:
                 return 500
-        if not root or code not in (200, 404):
-            return code
-        if self.served(path) is not None:
-            return 200
-        if not self.interior.files.is_mounted(root):
-            return code
-        return 403 if path.endswith("/") else 404
+        return code
 
     def wait_ns(self) -> int:
         """How long it needs to answer all requests that have arrived."""
         return self.meter.wait_ns(self.host.kernel.now_ns) + self.interior.image.latency_ns
 
-    def served(self, path: str) -> str | None:
-        """The file that a web server returns for a path; None: there is none."""
-        name = path.partition("?")[0]
-        return self.interior.files.read(f"{self.interior.image.root}{name}{'index.html' if name.endswith('/') else ''}")
-
 
 def _load(behaviour: Behaviour, launch: Launch, interior: ContainerContents) -> ProgramLoad:
     """What the main program uses."""
     if not launch.container:
-        return PAUSE
+        return SANDBOX
     if behaviour.program:
         known = process_load(behaviour.program[0])
         return known if known.memory_bytes else load_of(interior.image, interior.memory_bytes)._replace(request_ns=0)

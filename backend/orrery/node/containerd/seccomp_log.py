@@ -25,7 +25,7 @@ def log_calls(running: Running, calls: Mapping[str, int]) -> None:
     """Logs those of the calls that the container's profile asks for."""
     host, user = running.host, running.interior.files.user
     numbers = [number for name, number in calls.items() if name in running.interior.logged_calls]
-    program, wall_ns = next(iter(running.behaviour.argv), "/pause"), host.wall_ns()
+    program, wall_ns = next(iter(running.behaviour.argv), ""), host.wall_ns()
     now, up_ns = datetime.fromtimestamp(wall_ns // SECOND, UTC), host.kernel.now_ns - host.booted_ns
     with suppress(DiskFull):
         if host.disk.exists(SYSLOG) and host.disk.size_bytes(SYSLOG) > _LARGEST:

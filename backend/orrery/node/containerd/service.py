@@ -39,7 +39,6 @@ from orrery.node.cri import (
 )
 from orrery.node.registry import RegistryConfig
 from orrery.node.runtime_errors import creation_failure, sandbox_failure, start_failure
-from orrery.userland.image import PAUSE
 from orrery.userland.program import Launch
 from orrery.userland.shell.context import Io
 from orrery.userland.shell.flow import NotFound
@@ -145,7 +144,7 @@ class Containerd:
             raise RpcFailure("Unknown", why)
         if problem := sysctl_problem(body.get("sysctls") or ()):
             raise RpcFailure("Unknown", sandbox_failure(self.kind, sandbox_id, problem, process.timestamp()))
-        pause = await self._images.ensure_pause()
+        holder = (await self._images.ensure_sandbox()).reference
         pod, uid = f"{body['namespace']}/{body['name']}", str(body["uid"])
         try:
             ip = process.host.ip if body.get("host_network") else await self._network.add(sandbox_id, pod, uid)
@@ -165,11 +164,10 @@ class Containerd:
             self._network.release(ip)
             raise
         launch = Launch(
-            (), sandbox.namespace, sandbox.name, "", image=PAUSE, host_ports=body.get("port_mappings") or {}
+            (), sandbox.namespace, sandbox.name, "", image=holder, host_ports=body.get("port_mappings") or {}
         )
-        self._machine.start(
-            sandbox_id, uid, ip, behaviour_of(pause.profile, (), ()), launch, ContainerContents(pause.profile)
-        )
+        image = self._machine.image(holder)
+        self._machine.start(sandbox_id, uid, ip, behaviour_of(image, (), ()), launch, ContainerContents(image))
         self._reports.show_sandbox(sandbox, "ready")
         self._reports.send_event("CONTAINER_STARTED_EVENT", sandbox_id, uid)
         return {"sandbox_id": sandbox_id}
@@ -224,7 +222,8 @@ class Containerd:
         security = self.kind.with_defaults(body.get("security") or {})
         body = {**body, "security": security}
         confinement_of(self._machine, security, self.kind.apparmor)
-        user = identity_of(security, image.profile)
+        profile = self._machine.image(image.reference)
+        user = identity_of(security, profile)
         container = ContainerStatus(
             process.random.hex(64), sandbox.id, sandbox.pod_uid, sandbox.pod, str(body["name"]), int(body["attempt"]),
             image.reference, image.image_id, CREATED, process.wall_ns(), runtime=self.kind.scheme,
@@ -232,7 +231,7 @@ class Containerd:
             stop_signal=str(body.get("stop_signal") or ""),
         )
         if self.kind.checks_at_creation:
-            problem = plan_launch(self._machine, self.kind, sandbox, container, body, image.profile).problem
+            problem = plan_launch(self._machine, self.kind, sandbox, container, body, profile).problem
             if problem:
                 raise RpcFailure("Unknown", creation_failure(problem, process.timestamp()))
         try:
@@ -255,7 +254,7 @@ class Containerd:
         await sleep(50 * MILLISECOND + process.random.below(40 * MILLISECOND))
         if sandbox is None or sandbox.state != SANDBOX_READY:
             raise RpcFailure("Unknown", f'sandbox container "{container.sandbox_id}" is not running')
-        profile = self._images.find(container.image).profile
+        profile = self._machine.image(self._images.find(container.image).reference)
         behaviour, launch, interior, problem = plan_launch(
             self._machine, self.kind, sandbox, container, config, profile
         )

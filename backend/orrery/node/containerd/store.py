@@ -3,7 +3,6 @@ host."""
 
 from __future__ import annotations
 
-import dataclasses
 from typing import Any
 
 import orjson
@@ -11,7 +10,7 @@ import orjson
 from orrery.kernel import DiskFull, Process, RpcFailure
 from orrery.kernel.kept_json import kept_json
 from orrery.node.cri import ContainerStatus, Image, SandboxStatus
-from orrery.userland.image import ImageProfile, layers_of, parse_reference
+from orrery.userland.image import layers_of, parse_reference
 
 ROOT = "/var/lib/containerd/"
 _IMAGES = ROOT + "images/"
@@ -21,32 +20,17 @@ _CONTENT = ROOT + "content/"
 _FULL = "no space left on device"
 
 
-@dataclasses.dataclass(frozen=True, slots=True)
-class StoredImage:
-    """An image on the disk, with its profile."""
-
-    reference: str
-    image_id: str
-    size_bytes: int
-    profile: ImageProfile
-
-    @property
-    def summary(self) -> Image:
-        return Image(self.reference, self.image_id, self.size_bytes, self.profile.user)
-
-
 class Store:
     """A write-through cache of the data on disk, read once when containerd starts."""
 
     def __init__(self, process: Process) -> None:
         self._process = process
         self._disk = process.disk
-        self.images: dict[str, StoredImage] = {}
+        self.images: dict[str, Image] = {}
         self.sandboxes: dict[str, SandboxStatus] = {}
         self.containers: dict[str, ContainerStatus] = {}
         for document in self._load(_IMAGES):
-            profile = ImageProfile.of(document.pop("profile"))
-            self.images[document["reference"]] = StoredImage(**document, profile=profile)
+            self.images[document["reference"]] = Image(**document)
         for document in self._load(_SANDBOXES):
             self.sandboxes[document["id"]] = SandboxStatus(**document)
         for document in self._load(_CONTAINERS):
@@ -60,7 +44,7 @@ class Store:
     async def put_layer(self, digest: str) -> None:
         await self._write(_CONTENT + digest, b"{}")
 
-    async def put_image(self, image: StoredImage) -> None:
+    async def put_image(self, image: Image) -> None:
         await self._write(_IMAGES + image.reference, kept_json(image))
         self.images[image.reference] = image
 

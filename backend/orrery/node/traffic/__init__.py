@@ -2,12 +2,11 @@
 
 network     Pod addresses and routes
 connection  one connection to a Pod, through the rules of the nodes on its way; ``packets``: what it sends
-pages       HTTP answers of well-known images; ``admission``: of admission webhooks; ``wordpress``, ``httpbin``,
-            ``guestbook``; ``errands``: what a server asks others for an answer
+pages       HTTP answers of containers; ``errands``: what a server asks others for an answer
 names       the resolver; ``datagram``: one query, ``dns``: queries and answers
 lookups     nslookup, host, getent; ``dig``: dig
 fetch       one HTTP request
-curl, wget, ping  the commands; ``load``: hey, fortio and ab; ``outcomes``: how their requests end
+curl, wget, ping  the commands; ``outcomes``: how their requests end
 capture     what tcpdump prints, with ``capture_filter`` and ``wire``; ``tcpdump``: the command in containers
 http_text   HTTP as text, for port forwarding; ``proxying``: requests through the API server
 
@@ -16,11 +15,10 @@ rules that kube-proxy wrote into the nodes' kernels.
 """
 
 from orrery.node.traffic.curl import curl
-from orrery.node.traffic.load import LOAD_GENERATORS
 from orrery.node.traffic.lookups import LOOKUPS
 from orrery.node.traffic.network import NodeNetwork, PodNetwork
 from orrery.node.traffic.ping import ping
 from orrery.node.traffic.proxying import fetch_from_pod
 from orrery.node.traffic.wget import wget
 
-__all__ = ["LOAD_GENERATORS", "LOOKUPS", "NodeNetwork", "PodNetwork", "curl", "fetch_from_pod", "ping", "wget"]
+__all__ = ["LOOKUPS", "NodeNetwork", "PodNetwork", "curl", "fetch_from_pod", "ping", "wget"]

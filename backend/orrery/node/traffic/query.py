@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-from orrery.images.apps.databases import QUERY
 from orrery.kernel import ConnectionRefused, RpcError, TimeoutExpired
 from orrery.node.traffic.connection import PodConnection
 from orrery.node.traffic.names import address_of
 from orrery.node.traffic.network import PodNetwork
-from orrery.userland.http import Request
+from orrery.userland.http import QUERY, Request
 from orrery.userland.program import Command, Execution
 from orrery.userland.resolver import Unresolved, is_loopback
 

@@ -9,6 +9,7 @@ from collections.abc import Callable, Sequence
 from functools import reduce
 from typing import Any, NamedTuple
 
+from orrery.images.apps.pause import PAUSE
 from orrery.kernel import RpcError, localized
 from orrery.machinery.workloads.runtimes import DOCKER, familiar
 from orrery.node import cri
@@ -17,7 +18,7 @@ from orrery.node.containerd.machine import Machine
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import ShellState
 from orrery.terminal.tools.containers import ago, call_runtime
-from orrery.userland.image import PAUSE, parse_reference
+from orrery.userland.image import parse_reference
 from orrery.userland.options import ParsedOptions, UsageError, read
 from orrery.userland.system.kernel import LINUX
 

@@ -11,10 +11,11 @@ from datetime import UTC, datetime
 from typing import NamedTuple
 
 from orrery.cluster import pki, pki_files
-from orrery.cluster.kubeconfig import KUBECONFIG_PATH, certificate_in, kubeconfig
+from orrery.cluster.kubeconfig import KUBECONFIG_PATH, kubeconfig
 from orrery.kernel import SECOND, Address, localized
 from orrery.machinery.pki import x509
 from orrery.machinery.pki.authority import VALID_S
+from orrery.machinery.pki.kubeconfigs import certificate_in
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import ShellState
 from orrery.terminal.tools import kubeadm_token

@@ -36,7 +36,7 @@ async def _apt(shell: Shell, words: list[str], io: Io) -> int:
     if shell.context.files.user.uid != 0 and action in ("update", "install"):
         io.err("E: Could not open lock file /var/lib/dpkg/lock-frontend - open (13: Permission denied)\n")
         return 100
-    server = _UBUNTU if shell.context.image.name.endswith("/ubuntu") else _DEBIAN
+    server = _UBUNTU if shell.context.image.distribution == "ubuntu" else _DEBIAN
     url = f"http://{server}/{server.split('.')[1]} stable InRelease"
     if action == "update":
         problem = await _reach(shell, server)

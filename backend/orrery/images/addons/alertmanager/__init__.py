@@ -13,8 +13,34 @@ amtool      the command that asks the server
 pager       a receiver that writes notifications to its log
 """
 
+from __future__ import annotations
+
 from orrery.images.addons.alertmanager.amtool import amtool
 from orrery.images.addons.alertmanager.pager import Pager
 from orrery.images.addons.alertmanager.server import Alertmanager
+from orrery.images.building import program_image
+from orrery.kernel import Process
+from orrery.node import PodNetwork
+from orrery.userland.container_image import Executable, Imitation, ServerUsage
+from orrery.userland.program import Launch
 
-__all__ = ["Alertmanager", "Pager", "amtool"]
+
+async def _main(process: Process, launch: Launch) -> int:
+    await Alertmanager(process, launch.parts[PodNetwork], launch).run()
+    return 0
+
+
+async def _pager(process: Process, launch: Launch) -> int:
+    await Pager(process, launch).run()
+    return 0
+
+
+IMAGES = (
+    *(program_image(
+        f"{where}/alertmanager", 32, Executable("alertmanager", _main, (9093,)), entrypoint=("/bin/alertmanager",),
+        cmd=("--config.file=/etc/alertmanager/alertmanager.yml", "--storage.path=/alertmanager"), tags=tags,
+        base="busybox", system="busybox", user="nobody", tools=("amtool",), commands={"amtool": amtool},
+        imitation=Imitation(usage=ServerUsage(22, 14, 1, 500)),
+    ) for where, tags in (("docker.io/prom", "v0.1-29+.0-4"), ("quay.io/prometheus", ""))),
+    program_image("orrery.dev/pager", 6, Executable("pager", _pager, (8080,))),
+)

@@ -19,7 +19,7 @@ from orrery.machinery.time import format_micro_time
 from orrery.node import PodNetwork
 from orrery.node.traffic.fetch import fetch
 from orrery.userland.http_client import HttpTarget, parse
-from orrery.userland.program import Command, Execution
+from orrery.userland.program import Execution
 
 USAGE = """\
 usage: amtool --alertmanager.url=URL <command>
@@ -46,17 +46,15 @@ class _Line(NamedTuple):
         return self.flags.get(name, [usual])[-1]
 
 
-def amtool(network: PodNetwork) -> Command:
-    async def run(execution: Execution) -> int:
-        line = _read(execution.arguments)
-        try:
-            execution.stdout(await _run(_Client(network, execution, line.flag("alertmanager.url")), line))
-        except (_Refused, SettingsError, ValueError, RpcError) as error:
-            execution.stderr(f"amtool: error: {error}\n")
-            return 1
-        return 0
-
-    return run
+async def amtool(execution: Execution) -> int:
+    network = execution.parts[PodNetwork]
+    line = _read(execution.arguments)
+    try:
+        execution.stdout(await _run(_Client(network, execution, line.flag("alertmanager.url")), line))
+    except (_Refused, SettingsError, ValueError, RpcError) as error:
+        execution.stderr(f"amtool: error: {error}\n")
+        return 1
+    return 0
 
 
 def _read(arguments: Sequence[str]) -> _Line:

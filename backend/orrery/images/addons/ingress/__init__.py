@@ -9,6 +9,43 @@ certgen     kube-webhook-certgen, the Jobs that create the certificate of the co
 gateway     the program for Gateways; gateway_routes has its rules (pure functions)
 """
 
-from orrery.images.addons.ingress.programs import ingress_programs
+from __future__ import annotations
 
-__all__ = ["ingress_programs"]
+from orrery.images.addons.ingress.certgen import certgen
+from orrery.images.addons.ingress.controller import IngressController
+from orrery.images.addons.ingress.gateway import PROGRAM, GatewayController
+from orrery.images.building import program_image
+from orrery.kernel import Process
+from orrery.node import PodNetwork
+from orrery.userland.container_image import Executable
+from orrery.userland.program import Launch
+
+_AGENT = "nginx-ingress-controller"
+
+
+async def _controller(process: Process, launch: Launch) -> int:
+    await IngressController(process, launch.client(process, _AGENT), launch, launch.parts[PodNetwork]).run()
+    return 0
+
+
+async def _certgen(process: Process, launch: Launch) -> int:
+    return await certgen(process, launch.client(process, _AGENT), launch)
+
+
+async def _gateways(process: Process, launch: Launch) -> int:
+    await GatewayController(process, launch.client(process, PROGRAM), launch, launch.parts[PodNetwork]).run()
+    return 0
+
+
+IMAGES = (
+    program_image(
+        "registry.k8s.io/ingress-nginx/controller", 105, Executable(_AGENT, _controller, (10254,), (443, 8443)),
+        entrypoint=(), cmd=(f"/{_AGENT}",), base="busybox", user="www-data",
+        account="www-data 101 101 /usr/local/nginx /sbin/nologin",
+    ),
+    program_image(
+        "registry.k8s.io/ingress-nginx/kube-webhook-certgen", 23, Executable("kube-webhook-certgen", _certgen),
+        user="65532",
+    ),
+    program_image(f"orrery.dev/{PROGRAM}", 12, Executable(PROGRAM, _gateways)),
+)

@@ -9,40 +9,40 @@ The API server's side is ``orrery.apiserver.extensions.egress``. Source: kuberne
 
 from __future__ import annotations
 
-from collections.abc import Callable
-
 from orrery.client import ApiClient
 from orrery.images.addons.konnectivity.agent import ProxyAgent
 from orrery.images.addons.konnectivity.server import ProxyServer
+from orrery.images.building import anywhere
 from orrery.kernel import Address, Fatal, Process
+from orrery.machinery.pki.kubeconfigs import certificate_in
 from orrery.node import PodNetwork
-from orrery.userland.program import Launch, Program, account_client
+from orrery.userland.container_image import Executable
+from orrery.userland.program import Launch
 
-__all__ = ["konnectivity_programs"]
+
+def _client(process: Process, launch: Launch) -> ApiClient:
+    path = launch.flag("kubeconfig")
+    if not path:
+        return launch.client(process, "proxy-server")
+    api = ApiClient(process, launch.parts[Address], user="system:anonymous", user_agent="proxy-server")
+    api.certificate = certificate_in((launch.read(path) or "").encode(errors="replace"))
+    if not api.certificate and launch.flag("agent-namespace"):
+        why = "invalid configuration: no configuration has been provided"
+        raise Fatal(f"error: failed to load kubernetes client config: {why}")
+    return api
 
 
-def konnectivity_programs(
-    endpoint: Address, network: PodNetwork, certificate_in: Callable[[bytes], str]
-) -> dict[str, Program]:
-    """For the containers of one host. ``endpoint`` is the address of the API; ``certificate_in`` reads a kubeconfig."""
+async def _server(process: Process, launch: Launch) -> int:
+    await ProxyServer(process, _client(process, launch), launch).run()
+    return 0
 
-    def client(process: Process, launch: Launch) -> ApiClient:
-        path = launch.flag("kubeconfig")
-        if not path:
-            return account_client(process, endpoint, launch, "proxy-server")
-        api = ApiClient(process, endpoint, user="system:anonymous", user_agent="proxy-server")
-        api.certificate = certificate_in((launch.read(path) or "").encode(errors="replace"))
-        if not api.certificate and launch.flag("agent-namespace"):
-            why = "invalid configuration: no configuration has been provided"
-            raise Fatal(f"error: failed to load kubernetes client config: {why}")
-        return api
 
-    async def server(process: Process, launch: Launch) -> int:
-        await ProxyServer(process, client(process, launch), launch).run()
-        return 0
+async def _agent(process: Process, launch: Launch) -> int:
+    await ProxyAgent(process, launch, launch.parts[PodNetwork]).run()
+    return 0
 
-    async def agent(process: Process, launch: Launch) -> int:
-        await ProxyAgent(process, launch, network).run()
-        return 0
 
-    return {"proxy-server": server, "proxy-agent": agent}
+IMAGES = (
+    anywhere("proxy-server", executable=Executable("proxy-server", _server)),
+    anywhere("proxy-agent", executable=Executable("proxy-agent", _agent)),
+)

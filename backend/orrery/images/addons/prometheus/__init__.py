@@ -13,8 +13,29 @@ pages       web pages that show the same
 promtool    the command that asks the server
 """
 
+from __future__ import annotations
+
 from orrery.images.addons.prometheus.promtool import promtool
 from orrery.images.addons.prometheus.scraping import Scraper
 from orrery.images.addons.prometheus.server import Prometheus
+from orrery.images.building import program_image
+from orrery.kernel import Process
+from orrery.node import PodNetwork
+from orrery.userland.container_image import Executable, Imitation, ServerUsage
+from orrery.userland.program import Launch
 
-__all__ = ["Prometheus", "Scraper", "promtool"]
+
+async def _main(process: Process, launch: Launch) -> int:
+    api = launch.client(process, "Prometheus")
+    await Prometheus(process, api, launch, Scraper(launch.parts[PodNetwork], process, api, launch)).run()
+    return 0
+
+
+IMAGES = tuple(
+    program_image(
+        f"{where}/prometheus", 115, Executable("prometheus", _main, (9090,)), entrypoint=("/bin/prometheus",),
+        cmd=("--config.file=/etc/prometheus/prometheus.yml", "--storage.tsdb.path=/prometheus"), tags=tags,
+        base="busybox", system="busybox", user="nobody", tools=("promtool",), commands={"promtool": promtool},
+        imitation=Imitation(usage=ServerUsage(70, 35, 6, 3000)),
+    ) for where, tags in (("docker.io/prom", "v1.0-8.0-3 v2.0-55.0-9 v3.0-16+.0-9"), ("quay.io/prometheus", ""))
+)

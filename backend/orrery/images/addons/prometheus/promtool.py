@@ -11,20 +11,18 @@ from orrery.kernel import RpcError
 from orrery.node import PodNetwork
 from orrery.node.traffic.fetch import fetch
 from orrery.userland.http_client import HttpTarget, parse
-from orrery.userland.program import Command, Execution
+from orrery.userland.program import Execution
 
 USAGE = "usage: promtool query instant <server> <expr>\n"
 
 
-def promtool(network: PodNetwork) -> Command:
-    async def run(execution: Execution) -> int:
-        match execution.arguments:
-            case ("query", "instant", server, query):
-                return await _query(network, execution, server.rstrip("/"), query)
-        execution.stderr(f"promtool: error: the simulation only has query instant\n{USAGE}")
-        return 1
-
-    return run
+async def promtool(execution: Execution) -> int:
+    network = execution.parts[PodNetwork]
+    match execution.arguments:
+        case ("query", "instant", server, query):
+            return await _query(network, execution, server.rstrip("/"), query)
+    execution.stderr(f"promtool: error: the simulation only has query instant\n{USAGE}")
+    return 1
 
 
 async def _query(network: PodNetwork, execution: Execution, server: str, query: str) -> int:

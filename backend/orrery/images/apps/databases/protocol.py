@@ -3,9 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, Protocol
 
-QUERY = "QUERY"
+import orjson
+
+from orrery.userland.container_image import Imitation, ServerContainer
+from orrery.userland.http import HttpPage
+
 COMMAND = "query database"  # the name of the machines' command that sends a query
 MAX_MESSAGE = 1 << 20  # bytes of one message of a real client
 
@@ -18,3 +22,40 @@ class DatabaseReply(NamedTuple):
 
     text: str
     tells: tuple[tuple[str, str, str], ...] = ()
+
+
+Database = Callable[[ServerContainer, str], DatabaseReply | None]
+"""Answers the body of a query; None: it is not for this kind of database."""
+
+
+class WireConnection(Protocol):
+    def take(self, data: bytes) -> bool: ...
+
+
+def database(
+    answer: Database, connect: Callable[[Ask, Callable[[bytes], object]], WireConnection] | None = None, **more: Any
+) -> Imitation:
+    """The server of a database. ``connect`` opens a connection in its own protocol."""
+
+    def query(container: ServerContainer, body: str) -> HttpPage | None:
+        reply = answer(container, body)
+        if reply is None:
+            return None
+        tells = tuple((COMMAND, host, port, "replicate", body) for host, port, body in reply.tells)
+        return HttpPage(code=200, text=reply.text, tells=tells)
+
+    def wire(container: ServerContainer, send: Callable[[bytes], object]) -> Callable[[bytes], bool]:
+        def ask(query: dict[str, Any]) -> dict[str, Any]:
+            reply = answer(container, orjson.dumps(query).decode())
+            assert reply is not None
+            return dict(orjson.loads(reply.text))
+
+        assert connect is not None
+        return connect(ask, send).take
+
+    return Imitation(query=query, wire=wire if connect else None, **more)
+
+
+def switches_to(user: str) -> tuple[str, str]:
+    """The capability with which an entry point leaves root, and what it says without it."""
+    return "SETUID", f"error: failed switching to '{user}': operation not permitted"

@@ -3,15 +3,15 @@ there. What is not durable is lost when the server restarts; messages that a con
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import orjson
 
-from orrery.images.apps.databases.protocol import DatabaseReply
+from orrery.images.apps.databases.protocol import DatabaseReply, database
 from orrery.images.apps.databases.saving import TOO_MUCH, exhaust_memory, is_too_much
-
-if TYPE_CHECKING:
-    from orrery.node.containerd.machine import Running
+from orrery.images.building import server_image
+from orrery.kernel import MILLISECOND
+from orrery.userland.container_image import ServerContainer, ServerUsage
 
 FOLDER = "/var/lib/rabbitmq"
 DATA, STARTED = f"{FOLDER}/queues", "/run/rabbitmq.pid"
@@ -22,9 +22,9 @@ class RabbitError(Exception):
     """The message of the server's error."""
 
 
-def answer(running: Running, body: str) -> DatabaseReply:
+def answer(running: ServerContainer, body: str) -> DatabaseReply:
     """``do``: declare, publish, take, settle or delete; ``error`` is the message of an error."""
-    asked, files = orjson.loads(body), running.interior.files
+    asked, files = orjson.loads(body), running.files
     before = files.read(DATA) or '{"count":0,"queues":{}}'
     stored: dict[str, Any] = orjson.loads(before)
     if files.read(STARTED) is None:
@@ -45,8 +45,8 @@ def answer(running: Running, body: str) -> DatabaseReply:
     return DatabaseReply(orjson.dumps({"value": value}).decode())
 
 
-def _log_in(running: Running, asked: dict[str, Any]) -> None:
-    around = running.interior.environment
+def _log_in(running: ServerContainer, asked: dict[str, Any]) -> None:
+    around = running.launch.environment
     known = around.get("RABBITMQ_DEFAULT_USER", "guest"), around.get("RABBITMQ_DEFAULT_PASS", "guest")
     if (asked["user"], asked["password"]) != known:
         raise RabbitError(
@@ -116,3 +116,12 @@ def _delete(stored: dict[str, Any], asked: dict[str, Any]) -> int:
 
 
 _ACTIONS = {"declare": _declare, "publish": _publish, "take": _take, "settle": _settle, "delete": _delete}
+
+
+IMAGES = (
+    server_image(
+        "rabbitmq", 104, "rabbitmq-server", (5672, 15672), 9000, stop_ns=2500 * MILLISECOND, leaves_root=True,
+        account="rabbitmq 999 999 /var/lib/rabbitmq /bin/bash", tags="3.4-13.0-38 4.0-4+.0-20",
+        imitation=database(answer, hangs_up=(5672,), usage=ServerUsage(140, 70, 12, 500)),
+    ),
+)

@@ -2,12 +2,8 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
+from orrery.userland.container_image import ServerContainer
 from orrery.userland.files.folders import MAX_FILE
-
-if TYPE_CHECKING:
-    from orrery.node.containerd.machine import Running
 
 TOO_MUCH = f"out of memory: a simulated database may hold {MAX_FILE >> 20} MiB"
 
@@ -17,6 +13,6 @@ def is_too_much(data: str) -> bool:
     return len(data) > MAX_FILE
 
 
-def exhaust_memory(running: Running) -> None:
+def exhaust_memory(running: ServerContainer) -> None:
     """For a server that has its data in memory, and too much of it: it is killed after this request."""
     running.host.kernel.call_soon(running.memory.on_exhausted, TOO_MUCH)

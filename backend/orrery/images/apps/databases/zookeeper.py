@@ -5,16 +5,15 @@ from __future__ import annotations
 
 import re
 from datetime import UTC, datetime
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import orjson
 
-from orrery.images.apps.databases.protocol import DatabaseReply
+from orrery.images.apps.databases.protocol import DatabaseReply, database
 from orrery.images.apps.databases.saving import TOO_MUCH, exhaust_memory, is_too_much
+from orrery.images.building import anywhere, server_image
 from orrery.kernel import MILLISECOND, SECOND
-
-if TYPE_CHECKING:
-    from orrery.node.containerd.machine import Running
+from orrery.userland.container_image import ServerContainer
 
 MAX_NODES = 10_000
 _SERVER = re.compile(r"^server\.(\d+)=([^:\s]+)", re.MULTILINE)
@@ -27,10 +26,10 @@ Node = dict[str, Any]
 of its ``children``; how often the text (``version``) and the children (``child_version``) have changed."""
 
 
-def answer(running: Running, body: str) -> DatabaseReply:
+def answer(running: ServerContainer, body: str) -> DatabaseReply:
     """The lines that ``zkCli.sh`` prints; ``code`` 1: the command has failed."""
     asked: dict[str, Any] = orjson.loads(body)
-    words, files = [str(word) for word in asked["words"]], running.interior.files
+    words, files = [str(word) for word in asked["words"]], running.files
     configuration = files.read("/opt/zookeeper/conf/zoo.cfg") or ""
     found = _FOLDER.search(configuration)
     folder = found[1] if found is not None else "/data"
@@ -40,7 +39,7 @@ def answer(running: Running, body: str) -> DatabaseReply:
     last, tree = orjson.loads(files.read(f"{folder}/tree") or f"[{_FIRST_CHANGE}, {{}}]")
     change = asked.get("change") or [last + 1, running.host.wall_ns() // SECOND]
     lines, code = _run(tree, [word for word in words if word != "-s"], change)
-    always_describes = running.interior.image.name.endswith("/kubernetes-zookeeper")  # as before version 3.5
+    always_describes = running.image.name.endswith("/kubernetes-zookeeper")  # as before version 3.5
     if code == 0 and words[0] in ("get", "set") and (always_describes or "-s" in words):
         lines += _description(tree, next(word for word in words if word.startswith("/")))
     tells: tuple[tuple[str, str, str], ...] = ()
@@ -58,7 +57,7 @@ def answer(running: Running, body: str) -> DatabaseReply:
     return DatabaseReply(orjson.dumps({"text": "".join(f"{line}\n" for line in lines), "code": code}).decode(), tells)
 
 
-def _log_check(running: Running, number: str) -> None:
+def _log_check(running: ServerContainer, number: str) -> None:
     seconds, rest_ns = divmod(running.host.wall_ns(), SECOND)
     begin = f"{datetime.fromtimestamp(seconds, UTC):%Y-%m-%d %H:%M:%S},{rest_ns // MILLISECOND:03} [myid:{number}]"
     for text in ("Accepted socket connection", "Processing ruok command", "Closed socket connection"):
@@ -110,3 +109,62 @@ def _description(tree: dict[str, Node], path: str) -> list[str]:
         f"dataVersion = {node['version']}", "aclVersion = 0", "ephemeralOwner = 0x0",
         f"dataLength = {len(node['text'].encode())}", f"numChildren = {len(_children(tree, path))}",
     ]
+
+
+_START_ZOOKEEPER = r"""
+servers=1; data=/var/lib/zookeeper/data; conf=/opt/zookeeper/conf; client=2181; server=2888; election=3888; tick=2000
+for option in "$@"; do
+  value=${option#*=}
+  case $option in
+    --servers=*) servers=$value ;;
+    --data_dir=*) data=$value ;;
+    --conf_dir=*) conf=$value ;;
+    --client_port=*) client=$value ;;
+    --server_port=*) server=$value ;;
+    --election_port=*) election=$value ;;
+    --tick_time=*) tick=$value ;;
+    --data_log_dir=*) log=$value ;;
+    --init_limit=*) init=$value ;;
+    --sync_limit=*) sync=$value ;;
+    --max_client_cnxns=*) clients=$value ;;
+    --min_session_timeout=*) shortest=$value ;;
+    --max_session_timeout=*) longest=$value ;;
+    --snap_retain_count=*) snapshots=$value ;;
+    --purge_interval=*) purge=$value ;;
+  esac
+done
+name=$(hostname -s); domain=$(hostname -d); number=${name##*-}
+if ! [ "$number" -ge 0 ]; then echo "Failed to parse name and ordinal of Pod"; exit 1; fi
+mkdir -p $data; mkdir -p $conf
+echo $((number + 1)) > $data/myid
+{
+  echo "clientPort=$client"; echo "dataDir=$data"; echo "dataLogDir=${log:-/var/lib/zookeeper/log}"
+  echo "tickTime=$tick"; echo "initLimit=${init:-10}"; echo "syncLimit=${sync:-5}"; echo "maxClientCnxns=${clients:-60}"
+  echo "minSessionTimeout=${shortest:-$((tick * 2))}"; echo "maxSessionTimeout=${longest:-$((tick * 20))}"
+  echo "autopurge.snapRetainCount=${snapshots:-3}"; echo "autopurge.purgeInterval=${purge:-0}"
+  for at in $(seq 1 $servers); do echo "server.$at=${name%-*}-$((at - 1)).$domain:$server:$election"; done
+} > $conf/zoo.cfg
+echo "$(date '+%Y-%m-%d %H:%M:%S') [myid:$((number + 1))] - INFO  [main:QuorumPeerMain] - Starting quorum peer"
+exec java QuorumPeerMain $conf/zoo.cfg
+"""
+_FILES = {
+    "/usr/bin/start-zookeeper": _START_ZOOKEEPER,
+    "/usr/bin/zookeeper-ready": '/opt/zookeeper/bin/zookeeper-ready "$@"\n',
+    "/opt/zookeeper/bin/zookeeper-ready": '[ "$(echo ruok | nc 127.0.0.1 ${1:-2181})" = imok ]\n',
+    "/usr/etc/zookeeper/log4j.properties": (
+        "zookeeper.root.logger=CONSOLE\nzookeeper.console.threshold=INFO\nlog4j.rootLogger=${zookeeper.root.logger}\n"
+        "log4j.appender.CONSOLE=org.apache.log4j.ConsoleAppender\n"
+        "log4j.appender.CONSOLE.Threshold=${zookeeper.console.threshold}\n"
+        "log4j.appender.CONSOLE.layout=org.apache.log4j.PatternLayout\n"
+        "log4j.appender.CONSOLE.layout.ConversionPattern=%d{ISO8601} [myid:%X{myid}] - %-5p [%t:%C{1}@%L] - %m%n\n"
+    ),
+}
+
+IMAGES = (
+    server_image(
+        "registry.k8s.io/kubernetes-zookeeper", 95, "java QuorumPeerMain", (2181, 2888, 3888), 900, user="1000",
+        tools=("ps", "nc", "pkill", "java", "zkCli.sh"), account="zookeeper 1000 1000 /home/zookeeper /bin/sh",
+        own_files=_FILES, imitation=database(answer),
+    ),
+    anywhere("zookeeper", imitation=database(answer)),
+)

@@ -18,7 +18,7 @@ from orrery.machinery.storage.csi_migration import disk_of
 from orrery.node.containerd.machine import NETWORK, Machine
 from orrery.node.csi import PROTOCOL, TOKENS, node_socket, shared_socket
 from orrery.userland.files.folders import Folder
-from orrery.userland.program import Launch, Program
+from orrery.userland.program import Launch
 
 Body = Mapping[str, Any]
 Segments = Mapping[str, str]
@@ -41,19 +41,15 @@ _TAKES_NS = {
 }
 
 
-def csi_driver(machine: Machine, topology: Topology) -> Program:
-    """The program for the containers of one machine."""
-
-    async def main(process: Process, launch: Launch) -> int:
-        parts = {"node": _serve_node, "controller": _serve_controller}
-        part = parts.get(launch.arguments[0] if launch.arguments else "")
-        if part is None:
-            raise Fatal(f"usage: csi-driver ({' | '.join(parts)}) [--driver-name={DRIVER}]")
-        await part(process, launch, machine, topology)
-        await process.event().wait()
-        return 0
-
-    return main
+async def csi_driver(topology: Topology, process: Process, launch: Launch) -> int:
+    machine = launch.parts[Machine]
+    parts = {"node": _serve_node, "controller": _serve_controller}
+    part = parts.get(launch.arguments[0] if launch.arguments else "")
+    if part is None:
+        raise Fatal(f"usage: csi-driver ({' | '.join(parts)}) [--driver-name={DRIVER}]")
+    await part(process, launch, machine, topology)
+    await process.event().wait()
+    return 0
 
 
 # -- on the node

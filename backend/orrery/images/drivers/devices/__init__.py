@@ -1,1 +1,19 @@
 """A device plugin and a driver for dynamic resource allocation, which offer simulated GPUs."""
+
+from __future__ import annotations
+
+from functools import partial
+
+from orrery.images.building import anywhere, program_image
+from orrery.images.drivers.devices.device_plugin import device_plugin
+from orrery.images.drivers.devices.dra_driver import dra_driver
+from orrery.images.drivers.devices.dra_offer import EXAMPLE, DeviceOffer
+from orrery.userland.container_image import Executable
+
+_EXAMPLE = Executable("dra-example-kubeletplugin", partial(dra_driver, EXAMPLE), (51515,))
+
+IMAGES = (
+    program_image("orrery.dev/device-plugin", 18, Executable("device-plugin", device_plugin)),
+    program_image("orrery.dev/dra-driver", 26, Executable("dra-driver", partial(dra_driver, DeviceOffer()))),
+    anywhere("dra-example-driver", executable=_EXAMPLE),
+)

@@ -17,7 +17,7 @@ from orrery.client import ApiClient, Informer
 from orrery.images.drivers.devices.dra_metadata import container_path, metadata_folder, metadata_text
 from orrery.images.drivers.devices.dra_offer import DeviceOffer, with_arguments
 from orrery.images.drivers.devices.gpus import name_cause, names_of, working
-from orrery.kernel import SECOND, Address, Call, Process, RpcError, RpcFailure, sleep
+from orrery.kernel import SECOND, Call, Process, RpcError, RpcFailure, sleep
 from orrery.machinery.objects import dig, key_of, owner_reference, put, uid_of
 from orrery.machinery.resources import NODES, RESOURCECLAIMS, RESOURCESLICES
 from orrery.machinery.wire import StatusError
@@ -26,20 +26,16 @@ from orrery.node.containerd.cdi import FOLDER, description, device_file
 from orrery.node.containerd.host_root import root_of
 from orrery.node.containerd.machine import Machine
 from orrery.node.csi import PROTOCOL, registration_socket
-from orrery.userland.program import Launch, Program, account_client
+from orrery.userland.program import Launch
 
 CHECK_NS = 5 * SECOND
 
 
-def dra_driver(machine: Machine, endpoint: Address, offer: DeviceOffer = DeviceOffer()) -> Program:  # noqa: B008
-    """The program for the containers of one machine. ``endpoint``: the address of the API."""
-
-    async def main(process: Process, launch: Launch) -> int:
-        api = account_client(process, endpoint, launch, "dra-driver")
-        await _Driver(process, api, machine, with_arguments(offer, launch)).run()
-        return 0
-
-    return main
+async def dra_driver(offer: DeviceOffer, process: Process, launch: Launch) -> int:
+    machine = launch.parts[Machine]
+    api = launch.client(process, "dra-driver")
+    await _Driver(process, api, machine, with_arguments(offer, launch)).run()
+    return 0
 
 
 class _Driver:

@@ -10,7 +10,7 @@ from orrery.machinery.quantity import format_bytes
 from orrery.node.containerd.machine import Machine
 from orrery.node.cri import Image
 from orrery.node.kubelet.basics import KubeletBasics
-from orrery.userland.image import PAUSE, parse_reference
+from orrery.userland.image import parse_reference
 
 PERIOD_NS = 5 * MINUTE
 AGE, SPACE = "age", "space"
@@ -126,4 +126,5 @@ class ImageCollector:
             for volume in (worker.pod.get("spec") or {}).get("volumes") or () if volume.get("image") is not None
         ]
         containers = [each.image for pod in self._kubelet.runtime.pods.values() for each in pod.containers]
-        return dict.fromkeys((PAUSE, *containers, *(str(parse_reference(each)) for each in volumes)))
+        sandbox = self._machine.images.sandbox
+        return dict.fromkeys((sandbox, *containers, *(str(parse_reference(each)) for each in volumes)))

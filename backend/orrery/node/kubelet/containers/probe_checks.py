@@ -35,7 +35,7 @@ from orrery.node.kubelet.containers.environment import expanded
 from orrery.node.kubelet.containers.remote_probes import ACCEPTED, CLOSED, FAILED, NOT_TLS, send_remotely
 from orrery.node.kubelet.runtime import Runtime, described
 from orrery.node.kubelet.view import Container, Pod
-from orrery.node.traffic.encryption import speaks_tls
+from orrery.node.traffic.pages import speaks_tls
 from orrery.userland.http import NOT_HTTP, HttpPage, Request, further_headers
 from orrery.userland.resolver import is_loopback
 
@@ -108,7 +108,7 @@ class ProbeChecks:
             server = next((one for one in self._servers(pod, "") if one.accepts(port) and _speaks_grpc(one)), None)
             if not is_open or server is None:
                 await self._process.event().wait()  # the client tries to connect until its time is over
-            elif service and server.interior.image.name.endswith("/etcd"):  # it only knows the server as a whole
+            elif (knows := server.image.imitation.grpc) is not None and not knows(service):
                 why = "rpc error: code = NotFound desc = unknown service"
                 return ProbeOutcome(False, f"error: health rpc probe failed: {why}")
             else:
@@ -300,7 +300,7 @@ def _path(http: Mapping[str, Any]) -> str:
 def _speaks_grpc(program: Running) -> bool:
     """Whether a server answers gRPC health checks. Those of unknown images do."""
     image = program.interior.image
-    return not image.described or image.name.endswith(("/etcd", "/agnhost"))
+    return not image.described or image.imitation.grpc is not None
 
 
 def _port(container: Container, port: object) -> int:

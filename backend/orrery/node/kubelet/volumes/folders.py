@@ -18,7 +18,6 @@ from orrery.node.kubelet.view import Container, Pod
 from orrery.node.kubelet.volumes.storage_servers import export_of
 from orrery.userland.files.folders import Folder, normal, size_of
 from orrery.userland.files.identity import FilePermissions
-from orrery.userland.image import parse_reference, profile_of
 
 PROVISIONED = "/tmp/hostpath_pv"
 GROUP_ANNOTATION = "pv.beta.kubernetes.io/gid"
@@ -297,7 +296,7 @@ def _folder_of(machine: Machine, volume: Mapping[str, Any], data: VolumeData) ->
     if data.key == HOST:
         return root_of(machine)
     if volume.get("image") is not None:
-        machine.folders[data.key] = Folder(profile_of(parse_reference(volume["image"]["reference"])).files)
+        machine.folders[data.key] = Folder(machine.image(volume["image"]["reference"]).files)
     elif data.key not in machine.folders:
         made = Folder(top=FilePermissions(mode=data.mode))
         made.export = data.key.removeprefix(NETWORK) if data.key in machine.file_servers else ""

@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING, Any
 from urllib.parse import unquote, urlsplit
 
-from orrery.images.apps.databases.postgres import DESCRIBE, NEEDS_PASSWORD
+from orrery.images.apps.databases.postgres.server import DESCRIBE, NEEDS_PASSWORD
 from orrery.userland.files.users import user_name
 from orrery.userland.shell.context import Io
 from orrery.userland.tools.clients.databases import LOCAL, UNRESOLVED, options_of, read_line, send

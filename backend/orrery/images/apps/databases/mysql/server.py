@@ -5,7 +5,7 @@ from __future__ import annotations
 
 import re
 from datetime import UTC, datetime
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import orjson
 
@@ -13,9 +13,7 @@ from orrery.images.apps.databases.protocol import DatabaseReply
 from orrery.images.apps.databases.saving import is_too_much
 from orrery.images.apps.databases.sql import Result, SqlEngine, SqlError, statements
 from orrery.kernel import SECOND
-
-if TYPE_CHECKING:
-    from orrery.node.containerd.machine import Running
+from orrery.userland.container_image import ServerContainer
 
 DATA = "/var/lib/mysql/ibdata1"
 PORT = "3306"
@@ -33,10 +31,10 @@ Stored = dict[str, Any]
 Tell = tuple[str, str, str]  # host, port and body of a message to another server
 
 
-def answer(running: Running, body: str) -> DatabaseReply:
+def answer(running: ServerContainer, body: str) -> DatabaseReply:
     """The answer to a client, or to another server."""
     asked = orjson.loads(body)
-    stored: Stored = orjson.loads(running.interior.files.read(DATA) or "null") or _at_first(running)
+    stored: Stored = orjson.loads(running.files.read(DATA) or "null") or _at_first(running)
     if "replica" in asked:
         stored.setdefault("replicas", {})[asked["replica"]] = asked["ip"]
         reply = _reply(tells=[_copy(stored, asked["ip"])])
@@ -52,7 +50,7 @@ def answer(running: Running, body: str) -> DatabaseReply:
     return reply
 
 
-def _run(running: Running, stored: Stored, text: str, database: str) -> DatabaseReply:
+def _run(running: ServerContainer, stored: Stored, text: str, database: str) -> DatabaseReply:
     """Runs a client's statements until one fails."""
     engine, results, error = SqlEngine(stored["tables"], _functions(running)), list[Result](), ""
     position = stored.get("position", 0)
@@ -85,7 +83,7 @@ def _copy(stored: Stored, ip: str) -> Tell:
     return ip, PORT, _message(position=stored.get("position", 0), tables=stored["tables"])
 
 
-def _take_copy(running: Running, stored: Stored, copy: Stored) -> list[Tell]:
+def _take_copy(running: ServerContainer, stored: Stored, copy: Stored) -> list[Tell]:
     """A replica replaces its source's databases by newer ones, and passes them on to its own replicas."""
     if "known_as" not in stored:
         return []
@@ -98,9 +96,9 @@ def _take_copy(running: Running, stored: Stored, copy: Stored) -> list[Tell]:
     return [_copy(stored, ip) for ip in stored.get("replicas", {}).values()]
 
 
-def _at_first(running: Running) -> Stored:
+def _at_first(running: ServerContainer) -> Stored:
     """The data of a new server: the database that its variables name."""
-    around = running.interior.environment
+    around = running.launch.environment
     name = around.get("MARIADB_DATABASE") or around.get("MYSQL_DATABASE")
     return {"tables": {name: {}} if name else {}}
 
@@ -118,17 +116,17 @@ def _reply(
     return DatabaseReply(text, tuple(tells or ()))
 
 
-def _keep(running: Running, stored: Stored) -> None:
-    files = running.interior.files
+def _keep(running: ServerContainer, stored: Stored) -> None:
+    files = running.files
     text = orjson.dumps(stored).decode()
     if files.read(DATA) != text:
         files.make_folder("/var/lib/mysql/mysql")
         files.write(DATA, text)
 
 
-def _refusal(running: Running, asked: dict[str, Any]) -> str:
+def _refusal(running: ServerContainer, asked: dict[str, Any]) -> str:
     """Why the server does not let a client in; "" if it does."""
-    around, user = running.interior.environment, str(asked.get("user") or "root")
+    around, user = running.launch.environment, str(asked.get("user") or "root")
     given = str(asked.get("password") or "")
     names = {"root": "ROOT_PASSWORD", around.get("MYSQL_USER") or around.get("MARIADB_USER") or "": "PASSWORD"}
     wanted = None
@@ -141,9 +139,9 @@ def _refusal(running: Running, asked: dict[str, Any]) -> str:
     return f"ERROR 1045 (28000): Access denied for user '{user}'@'{asked.get('client', '')}' (using password: {using})"
 
 
-def _option(running: Running, name: str) -> str | None:
+def _option(running: ServerContainer, name: str) -> str | None:
     """The value of an option in the configuration files; None if it is not there."""
-    files, folder = running.interior.files, "/etc/mysql/conf.d"
+    files, folder = running.files, "/etc/mysql/conf.d"
     for entry in files.entries(folder):
         found = re.search(rf"^\s*{name}\s*(?:=\s*(\S+))?\s*$", files.read(f"{folder}/{entry}") or "", re.MULTILINE)
         if found is not None:
@@ -151,14 +149,14 @@ def _option(running: Running, name: str) -> str | None:
     return None
 
 
-def _is_read_only(running: Running) -> bool:
+def _is_read_only(running: ServerContainer) -> bool:
     return (_option(running, "super-read-only") or _option(running, "read-only")) is not None
 
 
-def _functions(running: Running) -> dict[str, Any]:
+def _functions(running: ServerContainer) -> dict[str, Any]:
     version = running.launch.image.rpartition(":")[2]
     return {
         "now()": lambda: f"{datetime.fromtimestamp(running.host.wall_ns() // SECOND, UTC):%Y-%m-%d %H:%M:%S}",
-        "@@server_id": lambda: int(_option(running, "server-id") or 1), "@@hostname": lambda: running.interior.hostname,
+        "@@server_id": lambda: int(_option(running, "server-id") or 1), "@@hostname": lambda: running.hostname,
         "version()": lambda: version, "@@version": lambda: version, "database()": lambda: None,
     }

@@ -1,4 +1,4 @@
-"""The users and groups in images: ``/etc/passwd`` and ``/etc/group``."""
+"""The files that an image has from its distribution of Linux: ``/etc/passwd``, ``/etc/group``, ``/etc/os-release``."""
 
 from __future__ import annotations
 
@@ -78,42 +78,34 @@ _GROUPS = {
     ),
 }
 
-# By the image's name: its own users, whose group has the same name.
-_OWN = {
-    **dict.fromkeys(("nginx", "nginx-unprivileged", "nginx-slim", "nginxhttps", "hello-frontend"),
-                    "nginx 101 101 /nonexistent /bin/false"),
-    "postgres": "postgres 999 999 /var/lib/postgresql /bin/bash", "mysql": "mysql 999 999 /var/lib/mysql /bin/bash",
-    "mariadb": "mysql 999 999 /home/mysql /bin/sh", "mongo": "mongodb 999 999 /data/db /bin/sh",
-    **dict.fromkeys(("redis", "gb-redis-follower"), "redis 999 999 /home/redis /bin/sh"),
-    "rabbitmq": "rabbitmq 999 999 /var/lib/rabbitmq /bin/bash", "haproxy": "haproxy 99 99 /var/lib/haproxy /bin/false",
-    "memcached": "memcache 11211 11211 /home/memcache /bin/sh", "curl": "curl_user 100 101 /home/curl_user /bin/sh",
-    "node": "node 1000 1000 /home/node /bin/bash", "ubuntu": "ubuntu 1000 1000 /home/ubuntu /bin/bash",
-    "grafana": "grafana 472 0 /home/grafana /bin/false",
-    "controller": "www-data 101 101 /usr/local/nginx /sbin/nologin",
-    "kubernetes-zookeeper": "zookeeper 1000 1000 /home/zookeeper /bin/sh",
-    "agnhost": "user-defined-in-image 1000 1000 /home/user-defined-in-image /bin/ash",
+_DISTRIBUTIONS = {
+    "alpine": ("Alpine Linux", "alpine", "3.22.2", "Alpine Linux v3.22"),
+    "fedora": ("Fedora Linux", "fedora", "43", "Fedora Linux 43 (Container Image)"),
+    "ubuntu": ("Ubuntu", "ubuntu", "24.04", "Ubuntu 24.04.3 LTS"),
+    "debian": ("Debian GNU/Linux", "debian", "13", "Debian GNU/Linux 13 (trixie)"),
 }
-_LEAVE_ROOT = ("redis", "postgres", "mysql", "mariadb", "mongo", "rabbitmq")
-_OWN_GROUPS = {"agnhost": "group-defined-in-image:50000=user-defined-in-image"}
 
 
-def server_user(image: str) -> str:
-    """The user to which an image's entry point switches from root before it starts the server; "" if it does not."""
-    name = image.rpartition("/")[2]
-    return _OWN[name].split()[0] if name in _LEAVE_ROOT else ""
+def os_release(distribution: str) -> dict[str, str]:
+    """``/etc/os-release`` of an image; none if it contains no distribution."""
+    found = _DISTRIBUTIONS.get(distribution)
+    if found is None:
+        return {}
+    name, short, version, full = found
+    text = f'PRETTY_NAME="{full}"\nNAME="{name}"\nVERSION_ID="{version}"\nID={short}\n'
+    return {"/etc/os-release": text}
 
 
 @cache
-def accounts(image: str, distribution: str) -> Mapping[str, str]:
-    """Both files of an image; none if it contains no distribution."""
+def accounts(distribution: str, account: str = "", group: str = "") -> Mapping[str, str]:
+    """The users and groups of an image, with its own; none if it contains no distribution."""
     kind = "debian" if distribution in ("ubuntu", "fedora") else distribution
     if kind not in _USERS:
         return {}
-    name = image.rpartition("/")[2]
-    own = _OWN.get(name, "").split()
+    own = account.split()
     users = [line.split() for line in _USERS[kind].strip().splitlines() if not own or line.split()[0] != own[0]]
     users += [own] if own else []
-    groups = [each.partition(":")[::2] for each in f"{_GROUPS[kind]} {_OWN_GROUPS.get(name, '')}".split()]
+    groups = [each.partition(":")[::2] for each in f"{_GROUPS[kind]} {group}".split()]
     if own and own[2] != "0":
         groups = [*(each for each in groups if each[0] != own[0]), (own[0], own[2])]
     return {

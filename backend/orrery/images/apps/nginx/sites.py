@@ -1,17 +1,16 @@
-"""What a container with nginx serves, according to its configuration files: ports, TLS, fixed answers, and addresses to
-which it passes requests on. Pure functions; directives that are not listed here have no effect."""
+"""What a container with nginx serves, according to its configuration files: ports, TLS, folders, fixed answers, and
+addresses to which it passes requests on. Pure functions; other directives have no effect."""
 
 from __future__ import annotations
 
 import re
 from functools import lru_cache
+from posixpath import join
 from typing import NamedTuple
 
 from orrery.userland.files.container import ContainerFiles
-from orrery.userland.image import ImageProfile
 
 MAIN, FOLDER = "/etc/nginx/nginx.conf", "/etc/nginx/conf.d"
-_IMAGES = ("nginx", "nginx-slim", "nginxhttps", "hello-frontend")
 _TOKEN = re.compile(r"""\s+|#[^\n]*|([;{}])|"((?:\\.|[^"])*)"|'((?:\\.|[^'])*)'|([^\s;{}]+)""")
 _LISTEN = re.compile(r"(?:\S*:)?(\d{1,5})")
 _DEPTH = 10
@@ -28,6 +27,16 @@ class Location(NamedTuple):
     path: str
     answer: tuple[str, ...] = ()
     passes_to: str = ""
+    is_exact: bool = False
+    root: str = "/etc/nginx/html"
+    alias: str = ""
+    index: tuple[str, ...] = ("index.html",)
+    tries: tuple[str, ...] = ()  # the arguments of ``try_files``
+    lists: bool = False  # ``autoindex on``
+
+    def file(self, path: str) -> str:
+        """The path in the container for that of a request."""
+        return self.alias + path.removeprefix(self.path) if self.alias else self.root.rstrip("/") + path
 
 
 class Site(NamedTuple):
@@ -37,21 +46,9 @@ class Site(NamedTuple):
     locations: tuple[Location, ...]
 
     def location(self, path: str) -> Location:
-        """The one with the longest prefix."""
-        fitting = [each for each in self.locations if path.startswith(each.path)]
-        return max(fitting, key=lambda each: len(each.path), default=Location("/"))
-
-
-def error_page(status: str) -> str:
-    """The page for a status such as ``404 Not Found``."""
-    return (
-        f"<html>\n<head><title>{status}</title></head>\n<body>\n<center><h1>{status}</h1></center>\n"
-        "<hr><center>nginx</center>\n</body>\n</html>\n"
-    )
-
-
-def is_nginx(profile: ImageProfile) -> bool:
-    return profile.name.rpartition("/")[2] in _IMAGES
+        """The exact one, or the one with the longest prefix."""
+        fitting = [one for one in self.locations if (path == one.path if one.is_exact else path.startswith(one.path))]
+        return max(fitting, key=lambda each: (each.is_exact, len(each.path)))
 
 
 def sites_of(files: ContainerFiles) -> tuple[Site, ...]:
@@ -75,21 +72,32 @@ def _sites(text: str) -> tuple[Site, ...]:
         each.words[1]: next((one.words[1] for one in each.block if one.words[0] == "server" and len(one.words) > 1), "")
         for each in every if each.words[0] == "upstream" and len(each.words) > 1
     }
-    return tuple(_site(each.block, upstreams) for each in every if each.words == ("server",))
+    usual = _location(Location("/"), tuple(every), upstreams)
+    return tuple(_site(each.block, usual, upstreams) for each in every if each.words == ("server",))
 
 
-def _site(block: tuple[NginxDirective, ...], upstreams: dict[str, str]) -> Site:
+def _site(block: tuple[NginxDirective, ...], usual: Location, upstreams: dict[str, str]) -> Site:
     ports = {
         int(found[1]): "ssl" in each.words
         for each in block if each.words[0] == "listen" and len(each.words) > 1
         for found in [_LISTEN.fullmatch(each.words[1])] if found is not None
     }
-    locations = [Location("/", _value(block, "return"), _target(block, upstreams))]
+    locations = [top := _location(usual, block, upstreams)]
     locations += [
-        Location(each.words[-1], _value(each.block, "return"), _target(each.block, upstreams))
-        for each in block if each.words[0] == "location" and len(each.words) in (2, 3) and "~" not in each.words[1]
+        _location(top._replace(path=each.words[-1], is_exact=each.words[1] == "="), each.block, upstreams)
+        for each in block if each.words[0] == "location" and len(each.words) in (2, 3) and each.words[1][:1] != "~"
     ]
     return Site(ports or {80: False}, tuple(reversed(locations)))
+
+
+def _location(outer: Location, block: tuple[NginxDirective, ...], upstreams: dict[str, str]) -> Location:
+    """With the directives of a block. Some are inherited from the block around it."""
+    root, alias, lists = ("".join(_value(block, name)[:1]) for name in ("root", "alias", "autoindex"))
+    return outer._replace(
+        answer=_value(block, "return"), passes_to=_target(block, upstreams), tries=_value(block, "try_files"),
+        root=join("/etc/nginx", root or outer.root), alias=alias, index=_value(block, "index") or outer.index,
+        lists=lists == "on" if lists else outer.lists,
+    )
 
 
 def _value(block: tuple[NginxDirective, ...], name: str) -> tuple[str, ...]:

@@ -1,4 +1,4 @@
-"""Names and versions of public images, to tell a misspelt reference from one's own image.
+"""Names of public images, and how their versions are written, to tell a misspelt reference from one's own.
 
 Versions are written in words like ``1.7-31+.0-13``: major version 1, its minor versions 7 to 31, each with patches 0 to
 13. ``+`` means that newer ones appear regularly, so ``NEWER`` more of them are accepted. The first word that covers a
@@ -13,46 +13,8 @@ from typing import NamedTuple
 
 NEWER = 4
 
-VERSIONS = {
-    "docker.io/library/alpine": "2.6-7 3.1-24+.0-12",
-    "docker.io/library/busybox": "1.21-38+.0-5",
-    "docker.io/library/debian": "6-13+.0-13",
-    "docker.io/library/fedora": "20-44+",
-    "docker.io/library/golang": "1.2-26+.0-17",
-    "docker.io/library/haproxy": "1.4-9.0-32 2.0-9.0-36 3.0-4+.0-25",
-    "docker.io/library/httpd": "2.2.29-34 2.4.10-72",
-    "docker.io/library/mariadb": "5.5.40-70 10.0-11.0-60 11.0-8.0-20 12+.0-3+.0-10",
-    "docker.io/library/memcached": "1.4.17-39 1.5.0-22 1.6.0-50",
-    "docker.io/library/mongo": "2.2-6.0-12 3.0-7.0-23 4.0-4.0-30 5-7.0-3.0-40 8+.0-3+.0-30",
-    "docker.io/library/mysql": "5.5-7.6-62 8.0.0-50 8.1-4.0-12 9.0-7+.0-5",
-    "docker.io/library/nginx":
-        "1.7.1-12 1.8.0-1 1.9.0-15 1.10.0-3 1.11.0-13 1.12.0-2 1.13.0-12 1.14.0-2 1.15.0-12 1.16.0-1 1.17.0-10 1.18.0 "
-        "1.19.0-10 1.20.0-2 1.21.0-6 1.22.0-1 1.23.0-4 1.24.0 1.25.0-5 1.26.0-3 1.27.0-5 1.28-31+.0-12",
-    "docker.io/library/node": "0.8-12.0-48 4-26+.0-26.0-12",
-    "docker.io/library/perl": "5.18-44+.0-4",
-    "docker.io/library/postgres": "8.4.0-22 9.0-6.0-25 10-19+.0-25",
-    "docker.io/library/python": "2.7.7-18 3.2-15+.0-22",
-    "docker.io/library/rabbitmq": "3.4-13.0-38 4.0-4+.0-20",
-    "docker.io/library/redis": "2.6-8.0-24 3.0.0-7 3.2.0-13 4.0.0-14 5.0.0-15 6.0.0-20 6.2.0-24 7.0.0-15 7.2.0-16 "
-                               "7.4.0-12 8.0-8+.0-12",
-    "docker.io/library/tomcat": "6-8.0.16-53 8.5.0-100 9.0.0-130 10.0.0-27 10.1.0-70 11.0-1+.0-40",
-    "docker.io/library/traefik": "v?1.0-7.0-34 v?2.0-11.0-50 v?3.0-7+.0-12",
-    "docker.io/library/ubuntu": "12-27+.04 12-27+.10",
-    "docker.io/library/wordpress": "3.9.1-3 4.0-9.0-29 5.0-9.0-12 6.0-9.0-9 7.0-4+.0-9",
-    "docker.io/grafana/grafana": "2-4.0-6.0-7 5-8.0-5.0-29 9-13+.0-7.0-20",
-    "docker.io/nginxinc/nginx-unprivileged": "1.12-31+.0-13",
-    "docker.io/prom/alertmanager": "v0.1-29+.0-4",
-    "docker.io/prom/prometheus": "v1.0-8.0-3 v2.0-55.0-9 v3.0-16+.0-9",
-    "gcr.io/google-samples/hello-app": "1.0 2.0",
-    "gcr.io/google-samples/kubernetes-bootcamp": "v1 v2",
-    "gcr.io/k8s-minikube/kubernetes-bootcamp": "v1 v2",
-    "docker.io/jocatalin/kubernetes-bootcamp": "v1 v2",
-    "registry.k8s.io/coredns/coredns": "v1.6-14+.0-10",
-    "registry.k8s.io/e2e-test-images/agnhost": "2.10-63+.0-2",
-    "registry.k8s.io/pause": "0.8.0 1.0 2.0 3.0-10+.0-2",
-}
-
-NAMES = frozenset(VERSIONS) | frozenset("""
+# Besides those that have tags in the catalogue.
+NAMES = frozenset("""
 docker.io/library/adminer docker.io/library/almalinux docker.io/library/amazonlinux docker.io/library/archlinux
 docker.io/library/bash docker.io/library/buildpack-deps docker.io/library/cassandra
 docker.io/library/centos docker.io/library/chronograf docker.io/library/composer docker.io/library/consul
@@ -101,11 +63,11 @@ class _Line(NamedTuple):
     padded: bool  # the minor version has two digits: 24.04
 
 
-def has_version(name: str, tag: str) -> bool:
-    """Whether this version of a public image exists; ``tag`` is a version such as ``1.27`` or ``v3.1.2``."""
+def has_version(versions: str, tag: str) -> bool:
+    """Whether an image with these versions has a tag; ``tag`` is a version such as ``1.27`` or ``v3.1.2``."""
     prefix, parts = ("v", tag[1:].split(".")) if tag.startswith("v") else ("", tag.split("."))
     numbers = [int(part) for part in parts[:3]]
-    for line in _lines(VERSIONS[name]):
+    for line in _lines(versions):
         covers = all(number in each for number, each in zip(numbers[:2], line.ranges, strict=False))
         if covers and (not line.padded or len(parts) == 1 or len(parts[1]) == 2):
             fits = len(numbers) <= len(line.ranges) and all(map(_contains, line.ranges, numbers))

@@ -10,12 +10,14 @@ from collections import Counter
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 
+from orrery.images.building import server_image, shell_image
 from orrery.kernel import MILLISECOND, SECOND, RpcError, TimeoutExpired, sleep
 from orrery.node.traffic.fetch import fetch
 from orrery.node.traffic.network import PodNetwork
 from orrery.node.traffic.outcomes import outcome_of, reported
+from orrery.userland.container_image import Imitation
 from orrery.userland.http_client import HttpTarget, header_of, parse
-from orrery.userland.program import Command, Execution
+from orrery.userland.program import Execution
 
 MOST_PER_SECOND = 50  # every packet is simulated and shown
 MOST_WORKERS = 200
@@ -80,18 +82,15 @@ class LoadGenerator:
     verb: tuple[str, ...] = ()
     logs_failures: bool = False
 
-    def __call__(self, network: PodNetwork) -> Command:
-        async def run(execution: Execution) -> int:
-            try:
-                plan, wanted = self._read(execution.arguments)
-            except (ValueError, OverflowError):
-                execution.stderr(f"Usage: {self.usage}\n")
-                return 1
-            results = await _generate(network, execution, plan, wanted, self.logs_failures)
-            execution.stdout("\n".join(self.report(results, wanted.url.geturl())) + "\n")
-            return 0
-
-        return run
+    async def __call__(self, execution: Execution) -> int:
+        try:
+            plan, wanted = self._read(execution.arguments)
+        except (ValueError, OverflowError):
+            execution.stderr(f"Usage: {self.usage}\n")
+            return 1
+        results = await _generate(execution.parts[PodNetwork], execution, plan, wanted, self.logs_failures)
+        execution.stdout("\n".join(self.report(results, wanted.url.geturl())) + "\n")
+        return 0
 
     def _read(self, arguments: Sequence[str]) -> tuple[Plan, HttpTarget]:
         if tuple(arguments[: len(self.verb)]) != self.verb:
@@ -228,5 +227,17 @@ LOAD_GENERATORS = (
     LoadGenerator(
         "ab", "ab [-n NUMBER] [-c WORKERS] [-t SECONDS] [-s SECONDS] [-m METHOD] [-H HEADER] URL",
         ("k", "r", "q", "l", "d", "S"), _ab_plan, _ab_report,
+    ),
+)
+
+
+IMAGES = (
+    shell_image(
+        "docker.io/williamyeh/hey", 4, "", "", entrypoint=("/hey",), base="scratch",
+        commands={each.name: each for each in LOAD_GENERATORS},
+    ),
+    server_image(
+        "docker.io/fortio/fortio", 6, "server", (8080,), 100, entrypoint=("/usr/bin/fortio",), base="scratch",
+        imitation=Imitation(is_tool=lambda argv: argv[1:2] != ("server",)),
     ),
 )

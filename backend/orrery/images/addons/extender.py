@@ -11,9 +11,11 @@ from __future__ import annotations
 
 from typing import Any
 
+from orrery.images.building import anywhere
 from orrery.kernel import Call, Fatal, Process
 from orrery.machinery.wire import ApiResponse
 from orrery.scheduler.extender_client import PROTOCOL
+from orrery.userland.container_image import Executable
 from orrery.userland.program import Launch
 
 EXTENDER = "scheduler-extender"
@@ -74,3 +76,6 @@ def _filtered(nodes: dict[str, dict[str, str]], only: str, *, lies: bool) -> dic
 def _score(labels: dict[str, str], prefer: str) -> int:
     text = labels.get(prefer, "0")
     return min(int(text), HIGHEST) if text.isdecimal() else 0
+
+
+IMAGES = (anywhere(EXTENDER, executable=Executable(EXTENDER, scheduler_extender, (PORT,))),)

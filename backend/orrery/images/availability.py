@@ -12,10 +12,10 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Mapping
 
-from orrery.node.published import NAMES, NOT_OFFICIAL, VERSIONS, has_version
-from orrery.userland.image import CATALOGUE, ImageProfile, Reference, find
+from orrery.images.published import NAMES, NOT_OFFICIAL, has_version
+from orrery.userland.image import Reference
 
 _NAMED_AS_MISSING = re.compile(
     r"does-?not-?exist|no-?such|non-?exist(?:ent|ing)|not-?found|missing|invalid|broken|wrong|typo"
@@ -43,13 +43,13 @@ s390x ppc64le bare core dev master main nightly
 """.split())  # noqa: SIM905
 
 
-def why_missing(reference: Reference, catalogue: Sequence[ImageProfile] = CATALOGUE, *, unknown: bool = True) -> str:
-    """The registry's error message; "" if it has the image."""
+def why_missing(reference: Reference, tags: Mapping[str, str], *, known: bool, unknown: bool) -> str:
+    """The registry's error message; "" if it has the image. ``tags``: the versions of well-known images. ``known``:
+    the catalogue describes it; ``unknown``: others exist too."""
     if _is_near(reference.registry, _REGISTRIES):
         url = f"https://{reference.registry}/v2/{reference.repository}/manifests/{reference.tag}"
         return f'failed to do request: Head "{url}": dial tcp: lookup {reference.registry}: no such host'
-    known = find(reference, catalogue)
-    is_nobodys = known is None and (not unknown or _is_misspelt(reference))
+    is_nobodys = not known and (not unknown or _is_misspelt(reference, {*NAMES, *tags}))
     if is_nobodys or _NAMED_AS_MISSING.search(reference.repository.lower()):
         if reference.registry != "docker.io":
             return f"{reference}: not found"
@@ -57,28 +57,28 @@ def why_missing(reference: Reference, catalogue: Sequence[ImageProfile] = CATALO
             "pull access denied, repository does not exist or may require authorization: server message: "
             "insufficient_scope: authorization failed"
         )
-    there = bool(reference.digest) or _has_tag(reference)
+    there = bool(reference.digest) or _has_tag(reference, tags.get(reference.name, ""))
     return "" if there else f"{reference}: not found"
 
 
-def runs_on(reference: Reference, system: str) -> bool:
+def runs_on(reference: Reference, versioned: Collection[str], system: str) -> bool:
     """Whether an image exists for linux or windows. Well-known ones are for Linux unless their name or tag says
     otherwise; the user's own are for both."""
     if _WINDOWS.search(f"{reference.repository}:{reference.tag}".lower()):
         return system == "windows"
-    if system != "windows" or reference.name not in NAMES:
+    if system != "windows" or (reference.name not in NAMES and reference.name not in versioned):
         return True
     return reference.repository.rpartition("/")[2] in _FOR_BOTH and not _DISTRIBUTION.search(reference.tag)
 
 
-def _is_misspelt(reference: Reference) -> bool:
+def _is_misspelt(reference: Reference, names: Collection[str]) -> bool:
     """Whether the name is almost a well-known one: in its last part, or in the namespace before it."""
-    if reference.name in NAMES:
+    if reference.name in names:
         return False
     space, _, name = reference.name.rpartition("/")
     if space == _OFFICIAL and name in NOT_OFFICIAL:
         return True
-    known = [each.rpartition("/") for each in sorted(NAMES)]
+    known = [each.rpartition("/") for each in sorted(names)]
     spaces = (space, _OFFICIAL) if space in _REPUBLISHERS else (space,)
     if _is_near(name, [other for place, _, other in known if place in spaces]):
         return True
@@ -87,15 +87,15 @@ def _is_misspelt(reference: Reference) -> bool:
     return bool(slash) and _is_near(namespace, [other for place, _, other in places if place == registry])
 
 
-def _has_tag(reference: Reference) -> bool:
+def _has_tag(reference: Reference, versions: str) -> bool:
     tag = reference.tag.lower()
     if _NAMED_AS_MISSING.search(tag) or _is_near(tag, ("latest",)):
         return False
-    if reference.name not in VERSIONS:
+    if not versions:
         return True
     first, *others = tag.split("-")
     version = _VERSION.fullmatch(first)
-    begins = _is_word(first) if version is None else has_version(reference.name, version[1])
+    begins = _is_word(first) if version is None else has_version(versions, version[1])
     return begins and all(_is_word(part) or _VERSION.fullmatch(part) for part in others)
 
 

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import re
 from datetime import UTC, datetime
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import orjson
 
@@ -16,9 +16,7 @@ from orrery.images.apps.databases.protocol import DatabaseReply
 from orrery.images.apps.databases.saving import is_too_much
 from orrery.images.apps.databases.sql import Result, SqlEngine, SqlError, statements
 from orrery.kernel import SECOND
-
-if TYPE_CHECKING:
-    from orrery.node.containerd.machine import Running
+from orrery.userland.container_image import ServerContainer
 
 FOLDER = "/var/lib/postgresql/data"
 DESCRIBE = "\\describe"  # asks for what \l, \dt, \d and \du show
@@ -37,10 +35,10 @@ _OTHER = re.compile(
 _SIMULATED = re.compile(r"(?:create|drop)\s+(?:table|database)\b", re.IGNORECASE)
 
 
-def answer(running: Running, body: str) -> DatabaseReply:
+def answer(running: ServerContainer, body: str) -> DatabaseReply:
     """The answer to a client."""
     asked = orjson.loads(body)
-    path, files = _path(running), running.interior.files
+    path, files = _path(running), running.files
     stored: dict[str, Any] = orjson.loads(files.read(path) or "null") or _new(running)
     user = str(asked.get("user") or "postgres")
     database = str(asked.get("database") or user)
@@ -67,22 +65,22 @@ def answer(running: Running, body: str) -> DatabaseReply:
     return _reply(results, error)
 
 
-def _path(running: Running) -> str:
-    return f"{running.interior.environment.get('PGDATA') or FOLDER}/{_FILE}"
+def _path(running: ServerContainer) -> str:
+    return f"{running.launch.environment.get('PGDATA') or FOLDER}/{_FILE}"
 
 
-def _new(running: Running) -> dict[str, Any]:
+def _new(running: ServerContainer) -> dict[str, Any]:
     """What the image's entrypoint creates: a superuser, and a database for them."""
-    around = running.interior.environment
+    around = running.launch.environment
     user = around.get("POSTGRES_USER") or "postgres"
     names = dict.fromkeys(("postgres", around.get("POSTGRES_DB") or user))
     return {"tables": {name: {} for name in names}, "owners": dict.fromkeys(names, user),
             "roles": {user: around.get("POSTGRES_PASSWORD", "")}}
 
 
-def _refusal(running: Running, stored: dict[str, Any], asked: dict[str, Any], user: str, database: str) -> str:
+def _refusal(running: ServerContainer, stored: dict[str, Any], asked: dict[str, Any], user: str, database: str) -> str:
     """Why the server does not let a client in; "" if it does."""
-    trusts = running.interior.environment.get("POSTGRES_HOST_AUTH_METHOD") == "trust"
+    trusts = running.launch.environment.get("POSTGRES_HOST_AUTH_METHOD") == "trust"
     if asked.get("client") != "localhost" and not trusts:
         if not asked.get("password"):
             return NEEDS_PASSWORD
@@ -122,12 +120,12 @@ def _plain(text: str) -> str:
     return _QUOTED.sub(lambda found: found[0] if found[0][0] == "'" else found[1] or "", text)
 
 
-def _version(running: Running) -> str:
+def _version(running: ServerContainer) -> str:
     tag = running.launch.image.rpartition(":")[2].partition("-")[0]
     return tag if tag[:1].isdigit() else "18.1"
 
 
-def _functions(running: Running, user: str, database: str) -> dict[str, Any]:
+def _functions(running: ServerContainer, user: str, database: str) -> dict[str, Any]:
     def now() -> str:
         return f"{datetime.fromtimestamp(running.host.wall_ns() // SECOND, UTC):%Y-%m-%d %H:%M:%S}+00"
 

@@ -5,16 +5,14 @@ from __future__ import annotations
 import re
 from collections.abc import Callable
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import orjson
 
 from orrery.images.apps.databases.protocol import DatabaseReply
 from orrery.images.apps.databases.saving import TOO_MUCH, exhaust_memory, is_too_much
 from orrery.kernel import SECOND
-
-if TYPE_CHECKING:
-    from orrery.node.containerd.machine import Running
+from orrery.userland.container_image import ServerContainer
 
 DATA = "/data/dump.rdb"
 MAX_KEYS = 10_000
@@ -40,15 +38,15 @@ class Replication:
     is_linked: bool = False
 
 
-def replication_of(running: Running) -> Replication:
+def replication_of(running: ServerContainer) -> Replication:
     """The server's state, without replicas that have been silent for long."""
-    state = running.replication = running.replication or Replication((running.id, 0))
+    state = running.state = running.state if isinstance(running.state, Replication) else Replication((running.id, 0))
     since_ns = running.host.kernel.now_ns - _SILENT_NS
     state.replicas = {ip: at_ns for ip, at_ns in state.replicas.items() if at_ns >= since_ns}
     return state
 
 
-def leader_of(running: Running) -> tuple[str, str] | None:
+def leader_of(running: ServerContainer) -> tuple[str, str] | None:
     """The host and port of the server that it replicates, by its arguments or its configuration file."""
     given = re.search(r" --(?:replicaof|slaveof) (\S+ \S+)", " ".join(running.behaviour.argv))
     written = _settings(running)
@@ -57,7 +55,7 @@ def leader_of(running: Running) -> tuple[str, str] | None:
     return (found[1], found[2]) if found is not None else None
 
 
-def take_copy(running: Running, text: str) -> bool:
+def take_copy(running: ServerContainer, text: str) -> bool:
     """Replaces a replica's data, unless it has a later version. Returns whether the text is a leader's copy."""
     try:
         sent = orjson.loads(text)
@@ -72,15 +70,15 @@ def take_copy(running: Running, text: str) -> bool:
     return True
 
 
-def _save(running: Running, text: str) -> None:
-    running.interior.files.make_folder("/data")
-    running.interior.files.write(DATA, text)
+def _save(running: ServerContainer, text: str) -> None:
+    running.files.make_folder("/data")
+    running.files.write(DATA, text)
 
 
-def answer(running: Running, body: str) -> DatabaseReply:
+def answer(running: ServerContainer, body: str) -> DatabaseReply:
     """The answer to a command, to a replica's report, or to a leader's copy; ``error`` is the message of a failure."""
     asked, state = orjson.loads(body), replication_of(running)
-    before = running.interior.files.read(DATA) or "{}"
+    before = running.files.read(DATA) or "{}"
     if "replica" in asked:
         state.replicas[asked["replica"]] = running.host.kernel.now_ns
         return DatabaseReply(_copy(state, before))
@@ -106,7 +104,7 @@ def _copy(state: Replication, data: str) -> str:
     return orjson.dumps({"copy": data, "version": state.version}).decode()
 
 
-def _run(running: Running, stored: dict[str, Any], words: list[str]) -> Any:
+def _run(running: ServerContainer, stored: dict[str, Any], words: list[str]) -> Any:
     name, rest = words[0].lower() if words else "", words[1:]
     if name == "config":
         return _config(running, rest)
@@ -125,14 +123,14 @@ def _run(running: Running, stored: dict[str, Any], words: list[str]) -> Any:
     return work(stored, rest)
 
 
-def _settings(running: Running) -> dict[str, str]:
+def _settings(running: ServerContainer) -> dict[str, str]:
     """The values of the file that the server was started with."""
     path = next((word for word in running.behaviour.argv if word.endswith(".conf")), "")
-    lines = (line.split(None, 1) for line in (running.interior.files.read(path) or "").splitlines())
+    lines = (line.split(None, 1) for line in (running.files.read(path) or "").splitlines())
     return _USUAL | {line[0].lower(): line[1].strip() for line in lines if len(line) == 2}
 
 
-def _config(running: Running, rest: list[str]) -> list[str]:
+def _config(running: ServerContainer, rest: list[str]) -> list[str]:
     """``CONFIG GET NAME``"""
     values = _settings(running)
     size = re.fullmatch(r"(\d{1,12})([a-z]*)", values["maxmemory"].lower())
@@ -142,10 +140,10 @@ def _config(running: Running, rest: list[str]) -> list[str]:
     return [part for name in sorted(values) if wanted in ("*", name) for part in (name, values[name])]
 
 
-def _info(running: Running, keys: int, wanted: str) -> str:
+def _info(running: ServerContainer, keys: int, wanted: str) -> str:
     """``INFO [SECTION]``"""
     now_ns, tag = running.host.kernel.now_ns, running.launch.image.rpartition(":")[2].partition("-")[0]
-    memory = running.meter.memory_bytes(now_ns)
+    memory = running.memory_bytes()
     state, leader = replication_of(running), leader_of(running)
     role = {"role": "master"} if leader is None else {
         "role": "slave", "master_host": leader[0], "master_port": leader[1],

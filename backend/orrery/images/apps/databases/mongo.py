@@ -7,7 +7,10 @@ import struct
 from collections.abc import Callable
 from typing import Any
 
-from orrery.images.apps.databases.protocol import MAX_MESSAGE
+from orrery.images.apps.databases.protocol import MAX_MESSAGE, DatabaseReply, database, switches_to
+from orrery.images.building import server_image
+from orrery.kernel import MILLISECOND
+from orrery.userland.container_image import NeededFolder, ServerContainer, ServerUsage, StartConditions
 
 _HEADER = struct.Struct("<iiii")  # the length, the message's number, that of the one it answers, and its kind
 _REPLY, _QUERY, _MESSAGE = 1, 2004, 2013  # clients begin with the old kind, a query
@@ -65,3 +68,23 @@ def _document(values: dict[str, Any]) -> bytes:
             kind, data = (b"\x08", bytes([value])) if isinstance(value, bool) else (b"\x10", struct.pack("<i", value))
         fields += kind + name.encode() + b"\0" + data
     return struct.pack("<i", len(fields) + 5) + fields + b"\0"
+
+
+def _answer(container: ServerContainer, body: str) -> DatabaseReply | None:
+    """It only says that it is there."""
+    return DatabaseReply('{"ok": 1}') if '"mongo"' in body else None
+
+
+IMAGES = (
+    server_image(
+        "mongo", 290, "mongod", (27017,), 3000, stop_ns=700 * MILLISECOND, tools=("mongo", "mongosh", "gosu"),
+        log=('{"t":{"$date":"{time}"},"s":"I","c":"NETWORK","ctx":"listener","msg":"Waiting for connections"}',),
+        account="mongodb 999 999 /data/db /bin/sh", leaves_root=True,
+        tags="2.2-6.0-12 3.0-7.0-23 4.0-4.0-30 5-7.0-3.0-40 8+.0-3+.0-30",
+        imitation=database(_answer, lambda ask, send: MongoConnection(send), usage=ServerUsage(150, 80, 9, 2000)),
+        conditions=StartConditions(
+            (NeededFolder(("/tmp",), True, 'Failed to unlink socket file "/tmp/mongodb-27017.sock": {problem}'),),
+            switches_to("mongodb"),
+        ),
+    ),
+)

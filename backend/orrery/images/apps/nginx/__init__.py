@@ -1,0 +1,104 @@
+"""nginx and the images that are built on it. ``sites`` reads its configuration, ``serving`` answers requests."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import Any
+
+from orrery.images.apps.nginx.serving import answer
+from orrery.images.apps.nginx.sites import FOLDER, MAIN, site_at, sites_of
+from orrery.images.building import server_image
+from orrery.userland.container_image import (
+    ContainerImage,
+    Imitation,
+    NeededFolder,
+    ServerContainer,
+    ServerUsage,
+    StartConditions,
+)
+from orrery.userland.files.container import ContainerFiles
+from orrery.userland.program import Behaviour
+
+_ROOT = "/usr/share/nginx/html"
+_ONLY_CHECKS = {"-t", "-T", "-v", "-V"}  # with these, it prints something and ends
+_IN_USE = "nginx: [emerg] bind() to 0.0.0.0:{port} failed (98: Address already in use)"
+_WELCOME = (
+    "<!DOCTYPE html>\n<html>\n<head><title>Welcome to nginx!</title></head>\n"
+    "<body><h1>Welcome to nginx!</h1></body>\n</html>\n"
+)
+_FRONTEND = (
+    "upstream Backend {\n    server hello;\n}\nserver {\n    listen 80;\n    location / {\n"
+    "        proxy_pass http://Backend;\n    }\n}\n"
+)
+_LOG = tuple(f"/docker-entrypoint.sh: {line}" for line in (
+    "/docker-entrypoint.d/ is not empty, will attempt to perform configuration",
+    "Looking for shell scripts in /docker-entrypoint.d/",
+    "Launching /docker-entrypoint.d/10-listen-on-ipv6-by-default.sh",
+    "Launching /docker-entrypoint.d/20-envsubst-on-templates.sh",
+    "Launching /docker-entrypoint.d/30-tune-worker-processes.sh", "Configuration complete; ready for start up",
+))
+
+
+def _files(port: int) -> dict[str, str]:
+    return {
+        f"{_ROOT}/index.html": _WELCOME,
+        MAIN: (
+            "user nginx;\nworker_processes auto;\npid /run/nginx.pid;\nevents { worker_connections 1024; }\n"
+            "http {\n    include /etc/nginx/conf.d/*.conf;\n}\n"
+        ),
+        f"{FOLDER}/default.conf": (
+            f"server {{\n    listen {port};\n    server_name localhost;\n    location / {{\n"
+            f"        root {_ROOT};\n        index index.html index.htm;\n    }}\n}}\n"
+        ),
+    }
+
+
+def _configure(behaviour: Behaviour, files: ContainerFiles) -> Behaviour:
+    return replace(behaviour, ports=tuple(port for site in sites_of(files) for port in site.ports))
+
+
+def _speaks_tls(container: ServerContainer, port: int) -> bool:
+    site = site_at(container.files, port)
+    return site is not None and site.ports.get(port, False)
+
+
+_NGINX = Imitation(
+    answer=answer, configure=_configure, speaks_tls=_speaks_tls, is_tool=lambda argv: bool(_ONLY_CHECKS & {*argv[1:]}),
+    usage=ServerUsage(6, 3, 0, 150), titles=(("nginx -g daemon_off", "nginx: master process nginx -g daemon off;"),),
+    worker=("nginx: worker process", 101),
+)
+
+
+def _image(name: str, mib: int, port: int = 80, **more: Any) -> ContainerImage:
+    usual: dict[str, Any] = {"clients": ("curl",), "root": _ROOT, "own_files": _files(port)}
+    usual |= {"account": "nginx 101 101 /nonexistent /bin/false", "imitation": _NGINX}
+    return server_image(name, mib, "nginx -g daemon_off", (port,), 350, **usual | more)
+
+
+IMAGES = (
+    _image(
+        "nginx", 72, log=_LOG, tags=(
+            "1.7.1-12 1.8.0-1 1.9.0-15 1.10.0-3 1.11.0-13 1.12.0-2 1.13.0-12 1.14.0-2 1.15.0-12 1.16.0-1 "
+            "1.17.0-10 1.18.0 1.19.0-10 1.20.0-2 1.21.0-6 1.22.0-1 1.23.0-4 1.24.0 1.25.0-5 1.26.0-3 1.27.0-5 "
+            "1.28-31+.0-12"
+        ),
+        conditions=StartConditions(
+            (NeededFolder(("/var/cache/nginx", "/var/cache"), False,
+                          'nginx: [emerg] mkdir() "/var/cache/nginx/client_temp" failed ({number}: {problem})'),
+             NeededFolder(("/run", "/var/run"), False,
+                          'nginx: [emerg] open() "/run/nginx.pid" failed ({number}: {problem})')),
+            ("CHOWN", 'nginx: [emerg] chown("/var/cache/nginx/client_temp", 101) failed (1: Operation not permitted)'),
+            _IN_USE,
+        ),
+    ),
+    _image(
+        "docker.io/nginxinc/nginx-unprivileged", 72, 8080, user="101", clients=None, tags="1.12-31+.0-13",
+        conditions=StartConditions(
+            (NeededFolder(("/tmp",), True, 'nginx: [emerg] mkdir() "/tmp/proxy_temp" failed ({number}: {problem})'),),
+            port_in_use=_IN_USE,
+        ),
+    ),
+    _image("registry.k8s.io/nginx-slim", 40, conditions=StartConditions(port_in_use=_IN_USE)),
+    _image("docker.io/bprashanth/nginxhttps", 60),
+    _image("gcr.io/google-samples/hello-frontend", 50, root="", own_files={f"{FOLDER}/frontend.conf": _FRONTEND}),
+)

@@ -1,0 +1,104 @@
+"""The catalogue of images. Each import of a module below adds the ``IMAGES`` that it defines."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from types import ModuleType
+
+from orrery.images.addons import (  # noqa: F401
+    alertmanager,
+    coredns,
+    dashboard,
+    extender,
+    ingress,
+    konnectivity,
+    metrics_server,
+    pod_certificate_signer,
+    problem_detector,
+    prometheus,
+    proportional_autoscaler,
+    scheduler,
+)
+from orrery.images.apps import (  # noqa: F401
+    access_reviews,
+    admission,
+    agnhost,
+    apache,
+    echo_servers,
+    extension,
+    general,
+    guestbook,
+    httpbin,
+    load_generators,
+    nginx,
+    pause,
+    plain_servers,
+    wordpress,
+    work_queues,
+)
+from orrery.images.apps.databases import (  # noqa: F401
+    cassandra,
+    mongo,
+    mysql,
+    postgres,
+    rabbitmq,
+    redis,
+    zookeeper,
+)
+from orrery.images.apps.defined import DefinedImages
+from orrery.images.apps.stand_in import stand_in
+from orrery.images.availability import runs_on, why_missing
+from orrery.images.building import ANYWHERE
+from orrery.images.drivers import (  # noqa: F401
+    csi,
+    devices,
+)
+from orrery.userland.container_image import ContainerImage
+from orrery.userland.image import Reference
+
+BUILT_IN: tuple[ContainerImage, ...] = tuple(
+    image for module in [*globals().values()] if isinstance(module, ModuleType) for image in module.IMAGES
+)
+
+
+class Catalogue:
+    """The images of one cluster. ``unknown``: whether the registry also has those that nobody has described."""
+
+    def __init__(
+        self, images: Sequence[ContainerImage] = BUILT_IN, defined: DefinedImages | None = None, *,
+        unknown: bool = True, sandbox: str = pause.PAUSE,
+    ) -> None:
+        self.defined = defined or DefinedImages()
+        self.unknown = unknown
+        self.sandbox = sandbox
+        self.executables = {each.executable.name: each.executable for each in images if each.executable is not None}
+        self.tools = {name: tool for each in images for name, tool in each.own_tools.items()}
+        self.commands = {name: command for each in images for name, command in each.commands.items()}
+        self.packages = {name: tools for each in images for name, tools in each.packages.items()}
+        self._images = {each.name: each for each in images if not each.name.startswith(ANYWHERE)}
+        self._similar = {each.short_name: each for each in reversed(images)}
+        self._tags = {each.name: each.tags for each in images if each.tags}
+
+    def described(self, reference: Reference) -> ContainerImage | None:
+        """The image, unless it needs a stand-in."""
+        return self.defined.find(reference) or self._images.get(reference.name)
+
+    def find(self, reference: Reference) -> ContainerImage:
+        """The image, or a stand-in for it."""
+        image = self.described(reference)
+        if image is None:
+            name = reference.repository.rpartition("/")[2]
+            official = reference._replace(registry="docker.io", repository=f"library/{name}")
+            image = stand_in(reference, self.described(official), self._similar.get(name))
+        if image.described and "alpine" in reference.tag:
+            return replace(image, base="busybox")
+        return image
+
+    def why_missing(self, reference: Reference) -> str:
+        """The registry's error message; "" if it has the image."""
+        return why_missing(reference, self._tags, known=self.described(reference) is not None, unknown=self.unknown)
+
+    def runs_on(self, reference: Reference, system: str) -> bool:
+        """Whether the image exists for linux or windows."""
+        return runs_on(reference, self._tags, system)
