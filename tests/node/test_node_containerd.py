@@ -1,10 +1,12 @@
 """The container runtime alone, called over CRI by a process on the same machine."""
 
 from collections.abc import Callable, Coroutine
+from dataclasses import replace
 from typing import Any
 
 import pytest
 
+from orrery.images.apps import nginx
 from orrery.images.catalogue import Catalogue
 from orrery.kernel import SECOND, Kernel, Process, RpcFailure, sleep
 from orrery.node.containerd import Containerd, Machine
@@ -15,7 +17,7 @@ from orrery.userland.image import MIB
 
 CATALOGUE = (
     ContainerImage("registry.k8s.io/pause", 320 * 1024, entrypoint=("/pause",)),
-    ContainerImage("docker.io/library/nginx", 80 * MIB, cmd=("nginx",), ports=(80,)),
+    replace(nginx.IMAGES[0], size_bytes=80 * MIB, cmd=("nginx",), log=()),
     ContainerImage("docker.io/library/busybox", 2 * MIB, cmd=("sh",), server=False, shell=True),
 )
 
