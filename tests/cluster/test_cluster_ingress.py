@@ -6,6 +6,7 @@ import kube
 import pytest
 import yaml
 from cluster_lab import ClusterLab, deployment
+from network_lab import run_tool
 
 from orrery.client.events import Reconciled
 from orrery.cluster import default_config
@@ -16,8 +17,6 @@ from orrery.kernel import TraceEvent
 from orrery.machinery.objects import dig, name_of
 from orrery.machinery.resources import EVENTS, INGRESSES, JOBS, PODS, SECRETS, VALIDATINGWEBHOOKCONFIGURATIONS, by_kind
 from orrery.machinery.wire import StatusError
-from orrery.node import curl as run_curl
-from orrery.userland.program import Execution
 
 
 def ingress(name: str, *rules: tuple[str, str, str], **spec: Any) -> dict[str, Any]:
@@ -84,8 +83,7 @@ def curl(lab: ClusterLab, *arguments: str, host: str = "") -> tuple[int, str]:
     printed, codes = list[str](), list[int]()
 
     async def work() -> None:
-        execution = Execution(client, ("-sS", *arguments), printed.append, printed.append, client.host.ip)
-        codes.append(await run_curl(lab.cluster.pods)(execution))
+        codes.append(await run_tool(lab.cluster.pods, client, ("curl", "-sS", *arguments), printed.append))
 
     client.spawn(work(), name="curl")
     lab.until(lambda: bool(codes), step_s=0.1)

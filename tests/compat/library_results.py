@@ -11,9 +11,9 @@ from orrery.machinery import portable
 from orrery.machinery.cel.kubernetes import Cidr
 from orrery.machinery.cel.lists import _sum
 from orrery.machinery.ip_families import canonical
-from orrery.node.traffic.dig import reverse_name
 from orrery.userland.http import HttpPage
 from orrery.userland.shell.builtins import date
+from orrery.userland.tools.network.dig import reverse_name
 
 MOMENT = datetime(2026, 3, 4, 5, 6, 7, tzinfo=UTC)
 

@@ -10,7 +10,7 @@ from test_node_traffic import SERVICE, TrafficLab
 
 from orrery.images.apps.load_generators import LOAD_GENERATORS
 from orrery.kernel import SECOND
-from orrery.node import PodNetwork, curl, wget
+from orrery.node import PodNetwork
 from orrery.node.events import RequestEnded, ServiceRouted
 from orrery.userland.program import Command, Parts
 
@@ -77,7 +77,7 @@ def test_bad_options_print_the_usage(lab: TrafficLab, options: str) -> None:
 
 
 def test_curl_and_wget_report_how_a_request_ended(lab: TrafficLab) -> None:
-    for tool, options in ((curl, ["-s"]), (wget, ["-qO-"])):
+    for tool, options in (("curl", ["-s"]), ("wget", ["-qO-"])):
         for url in (SERVICE, f"{HTTPBIN}/status/404", "10.244.2.2:81", "web"):
             lab.ask(*options, url, tool=tool)
     assert outcomes(lab) == {"ok": 2, "4xx": 2, "refused": 2, "unresolved": 2}

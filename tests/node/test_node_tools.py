@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterator
+from functools import partial
 
 import pytest
 from kubelet_lab import KubeletLab
@@ -10,8 +11,8 @@ from shell_lab import ShellLab
 from orrery.kernel import SECOND
 from orrery.machinery.resources import PODS
 from orrery.machinery.wire import ApiRequest
-from orrery.node import ping
 from orrery.node.traffic import PodNetwork
+from orrery.node.traffic.access import NetworkAccess
 from orrery.userland.system.hardware import Hardware
 
 
@@ -45,18 +46,13 @@ from orrery.userland.system.hardware import Hardware
      "vi: the simulation has no full-screen editor; change files with sed -i or cat > FILE\n1\n"),
     ("traceroute 10.0.0.1", "traceroute: the simulation does not have this command\n"),
     ("id -u; id -un; nproc", "0\nroot\n2\n"),
-    ("netstat -tln | tail -n 1", "tcp        0      0 0.0.0.0:80              0.0.0.0:*               LISTEN      \n"),
-    ("ip route | head -n 1; ip addr | grep 'inet .*eth0'",
-     "default via 10.244.1.1 dev eth0 \n    inet 10.244.1.2/24 brd 10.244.1.255 scope global eth0\n"),
-    ("ip link | grep ether; ifconfig eth0 | grep -o 'inet addr:[0-9.]*' | head -n 1",
-     "    link/ether 0a:58:0a:f4:01:02 brd ff:ff:ff:ff:ff:ff\ninet addr:10.244.1.2\n"),
     ("free -m | awk '/Mem/ {print $2, $4}'; df -h / | tail -n 1 | awk '{print $2, $6}'", "1024 1024\n10.0G /\n"),
     ("mount | grep shared", "/dev/vda1 on /shared type ext4 (rw,relatime)\n"),
     ("top -b -n 1 | wc -l", "4\n"),
 ])
 def test_a_tool_prints_what_the_one_of_busybox_does(script: str, written: str) -> None:
     hardware = Hardware(cpus=2, memory_bytes=1 << 30, disk_bytes=10 << 30)
-    lab = ShellLab(files={"/etc/hostname": "web\n"}, hardware=hardware, open_ports=lambda: [(80, "nginx")])
+    lab = ShellLab(files={"/etc/hostname": "web\n"}, hardware=hardware)
     assert lab.run(script)[1] == written
 
 
@@ -91,7 +87,7 @@ def lab() -> Iterator[KubeletLab]:
     lab = KubeletLab()
     network = PodNetwork()
     network.add(lab.machine, "10.244.1.0/24")
-    lab.machine.commands["ping"] = ping(network)
+    lab.machine.network_stack = partial(NetworkAccess, network, lab.machine.host)
     yield lab
 
 
@@ -99,12 +95,13 @@ def test_ping_reaches_pods_and_reports_lost_packets(lab: KubeletLab) -> None:
     lab.pod("web", {"name": "main", "image": "nginx"})
     lab.until("web", "Running")
     ip = lab.see("web")["status"]["podIP"]
-    script = f"ping -c 2 {ip}; ping -c 1 -W 2 10.244.1.99; ping -c 1 nobody"
+    script = f"httpd -p 80; netstat -tln; ping -c 2 {ip}; ping -c 1 -W 2 10.244.1.99; ping -c 1 nobody"
     lab.pod("client", {"name": "main", "image": "busybox", "command": ["sh", "-c", script]}, restartPolicy="Never")
     lab.run(30)
     path, admins = PODS.path("default", "client", "log"), ("system:masters",)
     request = ApiRequest("GET", path, {}, {}, None, "kubernetes-admin", admins)
     written = str(lab.do(lab.api.request(request)).body)
+    assert "tcp        0      0 0.0.0.0:80              0.0.0.0:*               LISTEN      \n" in written
     assert f"PING {ip} ({ip}): 56 data bytes\n64 bytes from {ip}: seq=0 ttl=64 time=" in written
     assert "2 packets transmitted, 2 packets received, 0% packet loss\nround-trip min/avg/max = " in written
     assert "1 packets transmitted, 0 packets received, 100% packet loss\n" in written

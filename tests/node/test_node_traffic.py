@@ -7,10 +7,11 @@ from collections.abc import Iterator
 from typing import Any
 
 import pytest
+from network_lab import run_tool
 
 from orrery.images.catalogue import Catalogue
 from orrery.kernel import MILLISECOND, SECOND, Host, Kernel, MessageSent, Process, TraceEvent
-from orrery.node import Machine, PodNetwork, curl, wget
+from orrery.node import Machine, PodNetwork
 from orrery.node.behaviour import behaviour_of
 from orrery.node.containerd.contents import ContainerContents
 from orrery.node.events import ServiceRouted
@@ -55,17 +56,21 @@ class TrafficLab:
             node = f"worker-{number}"
             self.network.nodes[node].netfilter.restore(table(node, *addresses, **spec))
 
-    def ask(self, *arguments: str, pod: bool = True, host: str = "worker-1", tool: Any = curl) -> tuple[int, str]:
-        """Runs curl; returns its exit code and output."""
+    def ask(
+        self, *arguments: str, pod: bool = True, host: str = "worker-1", tool: Any = "curl", **more: str
+    ) -> tuple[int, str]:
+        """Runs a network tool, or a command that is made for the network; returns its exit code and output."""
         machine: Host = self.kernel.hosts[host]
         printed: list[str] = []
         codes: list[int] = []
 
         async def main(process: Process) -> None:
             ip, name = ("10.244.1.2", "client") if pod else (machine.ip, "")
-            read = {"/etc/resolv.conf": "nameserver 10.96.0.99\n"}.get
-            execution = Execution(process, arguments, printed.append, printed.append, ip, name, read=read)
-            codes.append(await tool(self.network)(execution))
+            if isinstance(tool, str):
+                running = run_tool(self.network, process, (tool, *arguments), printed.append, pod_ip=ip * pod, **more)
+            else:
+                running = tool(self.network)(Execution(process, arguments, printed.append, printed.append, ip, name))
+            codes.append(await running)
 
         machine.add_process("client:curl", main, supervised=False)
         while not codes:
@@ -216,7 +221,7 @@ def test_a_name_does_not_resolve_when_the_name_server_does_not_answer(lab: Traff
     begin_ns = lab.kernel.now_ns
     assert lab.ask("http://web") == (6, "curl: (6) Could not resolve host: web\n")
     assert lab.kernel.now_ns - begin_ns >= 2 * 5 * SECOND
-    assert lab.ask("-qO-", "web", tool=wget) == (1, "wget: bad address 'web'\n")
+    assert lab.ask("-qO-", "web", tool="wget") == (1, "wget: bad address 'web'\n")
 
 
 def test_curl_honours_its_output_options(lab: TrafficLab) -> None:
@@ -224,7 +229,7 @@ def test_curl_honours_its_output_options(lab: TrafficLab) -> None:
         0, "200 10.244.2.2\n")
     text = lab.ask("-v", "10.244.2.2:8080")[1]
     assert text.startswith("*   Trying 10.244.2.2:8080...\n* Connected to 10.244.2.2 (10.244.2.2) port 8080\n> GET / ")
-    assert lab.ask("-I", "10.244.2.2:8080")[1].startswith("HTTP/1.1 200 OK\nServer: hello-app\n")
+    assert lab.ask("-I", "10.244.2.2:8080")[1].startswith("HTTP/1.1 200 OK\r\nServer: hello-app\r\n")
     assert lab.ask("-s", "http://10.244.2.2:8080/?[1-3]")[1].count("Hostname: web-a") == 3
     assert lab.ask("--nonsense")[0] == lab.ask()[0] == 2
     assert lab.ask("https://10.244.2.2:8080")[0] == 35
@@ -234,6 +239,51 @@ def test_curl_reports_an_empty_reply_from_a_server_without_http(lab: TrafficLab)
     lab.start("web-c", 2, "docker.io/library/redis:7")
     lab.kernel.run_for(SECOND)
     assert lab.ask("10.244.2.3:6379") == (52, "curl: (52) Empty reply from server\n")
+
+
+def test_ping_loses_packets_and_does_not_wait_for_slow_ones(lab: TrafficLab) -> None:
+    lab.kernel.network.drop("worker-1", "worker-2", 0.3)
+    begin_ns = lab.kernel.now_ns
+    code, text = lab.ask("-c", "20", "-i", "0.5", "10.244.2.2", tool="ping")
+    assert code == 0 and 3 <= text.count("64 bytes from 10.244.2.2: seq=") <= 17
+    assert lab.kernel.now_ns - begin_ns < 11 * SECOND
+    code, text = lab.ask("-qc2", "worker-3", tool="ping", pod=False, image="nicolaka/netshoot")
+    assert code == 0 and "2 received, 0% packet loss, time 1000ms\nrtt " in text and "icmp_seq" not in text
+
+
+@pytest.mark.parametrize(("line", "stdin", "code", "begin"), [
+    ("nc -zv 10.244.2.2 8080", "", 0, "10.244.2.2 (10.244.2.2:8080) open\n"),
+    ("nc -zvv 10.244.2.2 81", "", 1, "nc: 10.244.2.2 (10.244.2.2:81): Connection refused\n"),
+    ("nc -zv -w 1 10.9.9.9 80", "", 1, "nc: 10.9.9.9 (10.9.9.9:80): Connection timed out\n"),
+    ("nc 10.244.2.2 8080", "GET / HTTP/1.0\r\n\r\n", 0, "HTTP/1.1 200 OK\r\n"),
+    ("nc 10.244.2.2 8080", "hello\n", 1, "nc: the port is open, but of data only"),
+    ("nc -u 10.244.2.2 53", "", 1, "nc: option -u is unknown or not simulated"),
+    ("nc -l -p 80", "", 1, "nc: listening is simulated only"),
+    ("curl -v localhost:81", "", 7, "*   Trying 127.0.0.1:81...\n"),
+    ("ip route", "", 0, "default via 10.244.1.1 dev eth0 \n10.244.1.0/24 dev eth0 scope link  src 10.244.1.2 \n"),
+    ("ip -4 -o addr show eth0", "", 0, "2: eth0    inet 10.244.1.2/24 brd 10.244.1.255 scope global eth0\\    "),
+    ("ip link set eth0 down", "", 255, "ip: only these are simulated"),
+    ("ip route add 1.1.1.1 via 10.244.1.1", "", 255, "ip: changing the routes of a Pod is not simulated"),
+    ("ifconfig eth0", "", 0, "eth0      Link encap:Ethernet  HWaddr 0A:58:0A:F4:01:02  \n          inet addr:10."),
+    ("route -n", "", 0, "Kernel IP routing table\nDestination"),
+    ("nslookup -debug web", "", 1, "nslookup: option -d is unknown or not simulated"),
+    ("getent passwd root nosuch", "", 2, "root:x:0:0:"),
+])
+def test_a_tool_in_a_pod_works_or_says_that_it_does_not(
+    lab: TrafficLab, line: str, stdin: str, code: int, begin: str
+) -> None:
+    tool, *arguments = line.split()
+    found, text = lab.ask(*arguments, tool=tool, stdin=stdin)
+    assert (found, text[: len(begin)]) == (code, begin)
+
+
+def test_dig_prints_the_parts_that_are_asked_for(lab: TrafficLab) -> None:
+    def dig(*words: str) -> str:
+        return lab.ask("@10.0.0.1", "worker-2", *words, tool="dig", image="nicolaka/netshoot")[1]
+
+    assert dig("+short") == "10.0.0.22\n" and dig("+noall", "+answer") == "worker-2.\t\t30\tIN\tA\t10.0.0.22\n"
+    assert "ANSWER SECTION" in dig("+nostats") and "Query time" not in dig("+nostats") and "Query time" in dig()
+    assert "+trace is unknown or not simulated" in dig("+trace") and "several queries" in dig("worker-3")
 
 
 def test_the_same_seed_chooses_the_same_pods() -> None:

@@ -15,8 +15,8 @@ def test_only_the_overlay_hides_the_addresses_of_pods_from_the_network(plugin: s
     terminal.run("kubectl run web --image=httpd:2.4-alpine; kubectl wait --for=condition=Ready pod/web; sleep 1")
     route = "10.244.1.0/24 via " + ("10.244.1.0 dev flannel.1 onlink" if is_overlay else "10.0.0.21 dev eth0")
     routes = terminal.run("ip route").splitlines()
-    assert route in routes and routes[0].startswith("default via 10.0.0.1 dev eth0")
-    assert "inet 10.244.0.1/24 scope global cni0" in terminal.run("ip addr")
+    assert f"{route} " in routes and routes[0].startswith("default via 10.0.0.1 dev eth0")
+    assert "inet 10.244.0.1/24 brd 10.244.0.255 scope global cni0" in terminal.run("ip addr")
     assert f"mtu {1450 if is_overlay else 1500}" in terminal.run("kubectl exec web -- ip link")
 
     listeners = [TerminalClient(terminal.simulation, host="worker-1") for _ in range(3)]

@@ -155,7 +155,7 @@ def test_text_tools_behave_as_on_linux(terminal: TerminalClient) -> None:
 
 
 def test_commands_show_the_hosts_addresses_time_and_ports(terminal: TerminalClient) -> None:
-    assert "inet 10.0.0.11/24 scope global eth0" in terminal.run("ip addr")
+    assert "inet 10.0.0.11/24 brd 10.0.0.255 scope global eth0" in terminal.run("ip addr")
     assert re.match(r"Thu Jan  1 00:\d\d:\d\d UTC 2026\n", terminal.run("date"))
     assert re.search(r"up \d+ min", terminal.run("uptime"))
     assert re.search(r"LISTEN +0 +4096 +\*:6443 +\*:\*", terminal.run("ss -ltn"))

@@ -44,7 +44,6 @@ from orrery.machinery.resources import optional_kinds
 from orrery.machinery.workloads.runtimes import CONTAINERD, RUNTIMES, RuntimeKind
 from orrery.node import (
     KINDNET_POLICY,
-    LOOKUPS,
     Containerd,
     ImageRegistry,
     Kindnetd,
@@ -54,17 +53,14 @@ from orrery.node import (
     Machine,
     RegistryConfig,
     StaticPod,
-    curl,
     fetch_from_pod,
-    ping,
-    wget,
 )
 from orrery.node.kubelet.manifests.static_pods import manifest
 from orrery.node.kubelet.registration.client_certificate import FILE as CERTIFICATE_FILE
 from orrery.node.kubelet.volumes.flex_drivers import FlexDrivers
 from orrery.node.proxy.config import KERNELSPACE
+from orrery.node.traffic.access import NetworkAccess
 from orrery.node.traffic.query import query
-from orrery.node.traffic.tcpdump import tcpdump
 from orrery.scheduler.component import Scheduler
 
 ETCD_ENVIRONMENT = "/etc/default/etcd"  # etcd's settings on its host, read when it starts
@@ -336,17 +332,14 @@ def _add_node(
     machine = Machine(cluster.kernel.hosts[name], cluster.images)
     file = KubeletFile(machine.host, bare, kubelet_config) if kubelet_config.os == "linux" else None
     cluster.pods.overlay = config.network_plugin == "flannel"
-    machine.hardware = replace(kubelet_config.hardware, pod_mtu=cluster.pods.mtu)
+    machine.hardware = kubelet_config.hardware
     machine.system = kubelet_config.os
     machine.pod_cidr_ipv6 = pod_cidr_ipv6
     machine.network_storage = cluster.network_storage
     scheduler = SchedulerBuild(config.kubernetes_version, config.scheduler_plugins, gates_in)
     machine.parts.add(config.endpoint, cluster.pods, scheduler)
-    machine.commands.update({
-        "curl": curl(cluster.pods), "wget": wget(cluster.pods), "ping": ping(cluster.pods),
-        COMMAND: query(cluster.pods), "tcpdump": tcpdump(cluster.pods),
-        **{name: make(cluster.pods) for name, make in LOOKUPS.items()},
-    })
+    machine.commands[COMMAND] = query(cluster.pods)
+    machine.network_stack = partial(NetworkAccess, cluster.pods, machine.host)
     node = cluster.pods.add(machine, pod_cidr)
 
     subject = CertificateSubject(f"system:node:{name}", ("system:nodes",))

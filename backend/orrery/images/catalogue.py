@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
+from re import search
 from types import ModuleType
 
 from orrery.images.addons import (  # noqa: F401
@@ -91,6 +92,8 @@ class Catalogue:
             name = reference.repository.rpartition("/")[2]
             official = reference._replace(registry="docker.io", repository=f"library/{name}")
             image = stand_in(reference, self.described(official), self._similar.get(name))
+        if image.new_references and search(image.new_references, str(reference)):
+            image = replace(image, old_tools=())
         if image.described and "alpine" in reference.tag:
             return replace(image, base="busybox")
         return image

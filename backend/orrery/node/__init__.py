@@ -8,7 +8,7 @@ cri, csi        messages between kubelet, runtime, CSI drivers and sidecars
 kubelet         the node's agent: registers the Node, runs its Pods, reports their status
 policies        NetworkPolicies, and the network plugin that enforces them
 proxy           kube-proxy: turns Services and EndpointSlices into rules, which the node's kernel applies
-traffic         requests between Pods, Services and machines: the Pod network, curl and wget
+traffic         requests between Pods, Services and machines: the Pod network, and how tools reach it
 events          trace events of a node
 
 Rules
@@ -28,9 +28,9 @@ from orrery.node.kubelet import Kubelet, KubeletConfig, StaticPod
 from orrery.node.policies import KINDNET_POLICY, Kindnetd
 from orrery.node.proxy import KubeProxy, ProxyConfig
 from orrery.node.registry import ImageRegistry, RegistryConfig
-from orrery.node.traffic import LOOKUPS, PodNetwork, curl, fetch_from_pod, ping, wget
+from orrery.node.traffic import PodNetwork, fetch_from_pod
 
 __all__ = [
-    "KINDNET_POLICY", "LOOKUPS", "Containerd", "ImageRegistry", "Kindnetd", "KubeProxy", "Kubelet", "KubeletConfig",
-    "Machine", "PodNetwork", "ProxyConfig", "RegistryConfig", "StaticPod", "curl", "fetch_from_pod", "ping", "wget",
+    "KINDNET_POLICY", "Containerd", "ImageRegistry", "Kindnetd", "KubeProxy", "Kubelet", "KubeletConfig",
+    "Machine", "PodNetwork", "ProxyConfig", "RegistryConfig", "StaticPod", "fetch_from_pod",
 ]

@@ -23,14 +23,12 @@ from orrery.terminal.tools import (
     containers,
     copying,
     docker,
-    interfaces,
     kubeadm,
     logs,
     machine,
     network,
     openssl,
     rules,
-    tcpdump,
     text,
 )
 
@@ -223,7 +221,7 @@ COMMANDS: dict[str, Tool] = {
         _certificates,
     ),
     "curl": Tool(
-        network.curl,
+        None,
         localized(
             "sends an HTTP request to a Pod, a Service or an API server: curl worker-1:30080, curl -k "
             "https://k8s-api:6443/healthz",
@@ -270,7 +268,7 @@ COMMANDS: dict[str, Tool] = {
         _services,
     ),
     "tcpdump": Tool(
-        tcpdump.tcpdump,
+        None,
         localized(
             "shows network messages: tcpdump -i any port 6443 -n", "네트워크 메시지 보기: tcpdump -i any port 6443 -n",
         ),
@@ -356,21 +354,21 @@ COMMANDS: dict[str, Tool] = {
         docker.complete,
     ),
     "ping": Tool(
-        network.ping,
+        None,
         localized("measures the round-trip time to another host", "다른 호스트까지의 왕복 시간 측정"),
         "host",
         _hosts,
     ),
     "nslookup": Tool(
-        network.nslookup,
+        None,
         localized("asks a name server: nslookup NAME 10.96.0.10", "DNS 조회: nslookup NAME 10.96.0.10"),
         "host",
     ),
     "dig": Tool(
-        network.dig, localized("asks a name server: dig @10.96.0.10 NAME", "DNS 조회: dig @10.96.0.10 NAME"), "host"
+        None, localized("asks a name server: dig @10.96.0.10 NAME", "DNS 조회: dig @10.96.0.10 NAME"), "host"
     ),
-    "ss": Tool(machine.ss, localized("shows sockets: ss -ltn", "소켓 보기: ss -ltn"), "host"),
-    "ip": Tool(interfaces.ip, localized("shows network addresses: ip addr", "네트워크 주소 보기: ip addr"), "host"),
+    "ss": Tool(None, localized("shows sockets: ss -ltn", "소켓 보기: ss -ltn"), "host"),
+    "ip": Tool(None, localized("shows network addresses: ip addr", "네트워크 주소 보기: ip addr"), "host"),
     "ps": Tool(machine.ps, localized("shows the processes on this host", "이 호스트의 프로세스 보기"), "host"),
     "df": Tool(None, localized("shows disk usage", "디스크 사용량 보기"), "host"),
     "hostname": Tool(machine.hostname, localized("shows the name of this host", "이 호스트의 이름 보기"), "host"),

@@ -15,6 +15,7 @@ from orrery.node.containerd.host_root import root_of
 from orrery.terminal.command import Invocation, Keyboard
 from orrery.terminal.context import InputError, ShellState
 from orrery.terminal.files import HOME, ReadableFiles, SessionFiles
+from orrery.terminal.tools.network import host_network
 from orrery.userland.options import ParsedOptions, UsageError
 from orrery.userland.shell.builtins import BUILTINS
 from orrery.userland.shell.context import Context, Io, Write
@@ -29,7 +30,7 @@ from orrery.userland.tools.tool import tool
 
 _CLOSED_PORT = 7  # the other host refuses the connection after one round trip
 _INSTALLED = ("jq", "watch", "less", "rev", "nc", "pgrep", "pkill", "pidof", "killall", "xxd", "hexdump", "strings",
-              "lsof", "vi", "vim", "nano")
+              "lsof", "vi", "vim", "nano", "ping", "dig", "host", "tcpdump", "route", "telnet")
 _HINT = " (kubectl, etcdctl, journalctl, tcpdump, tail, grep, cat, ls … : help)"
 
 
@@ -78,7 +79,7 @@ class HostSurroundings:
             host.kernel, host.name, host.ip, self._files(host, HOME).system,
             replace(NODE_IMAGE, tools=(*NODE_IMAGE.tools, *_INSTALLED)), host.wall_ns, _no_client, tools=tools,
             commands={**own, "ssh": tool("-l= -p= -o=", harmless="-t -T -q -v", mixed=False, status=255)(self._ssh)},
-            directory=HOME, tasks=self.jobs, memory=self.memory,
+            directory=HOME, tasks=self.jobs, memory=self.memory, network=host_network(self._state, host),
         )
         if (node := self._services.pods.nodes.get(host.name)) is not None:
             context.profiles, context.hardware = node.machine.profiles, node.machine.hardware

@@ -120,6 +120,7 @@ class ContainerImage(ImageProfile):
     as processes of the machine; every image that names one in ``tools`` has it. ``packages``: the tools in each."""
 
     tags: str = ""
+    new_references: str = ""  # a pattern for those that do not have ``old_tools``
     imitation: Imitation = Imitation()
     conditions: StartConditions = StartConditions()
     executable: Executable | None = None

@@ -7,8 +7,11 @@ from dataclasses import dataclass, field
 from urllib.parse import SplitResult, urlsplit
 
 from orrery.kernel import RpcError
+from orrery.machinery.encoding.byte_text import bytes_of
 from orrery.machinery.pki.tls import ClientHello
 from orrery.machinery.portable import http_phrase
+
+FORM = "application/x-www-form-urlencoded"
 
 
 class NoReply(RpcError):
@@ -60,6 +63,25 @@ class HttpTarget:
     def path(self) -> str:
         return self.url.path or "/"
 
+    @property
+    def path_and_query(self) -> str:
+        return f"{self.path}?{self.url.query}" if self.url.query else self.path
+
+    @property
+    def host_header(self) -> str:
+        return self.headers.get("host") or self.url.netloc.rpartition("@")[2]
+
+    @property
+    def shown(self) -> str:
+        return f"{self.url.scheme}://{self.url.netloc}{self.path_and_query}"
+
+    @property
+    def head(self) -> list[str]:
+        """The lines before its body."""
+        headers = {"host": self.host_header, "user-agent": self.agent, **self.headers}
+        lines = (f"{name.title()}: {value}" for name, value in headers.items())
+        return [f"{self.method} {self.path_and_query} HTTP/1.1", *lines]
+
 
 @dataclass(frozen=True, slots=True)
 class HttpAnswer:
@@ -76,6 +98,19 @@ class HttpAnswer:
     @property
     def reason(self) -> str:
         return http_phrase(self.code)
+
+    @property
+    def is_redirect(self) -> bool:
+        return bool(self.location) and 300 <= self.code < 400
+
+    @property
+    def head(self) -> list[str]:
+        """The lines before its body."""
+        length = str(len(bytes_of(self.text)))
+        headers = {"server": self.server, **self.headers, "content-length": length, "location": self.location}
+        reason, written = ("", str.lower) if self.version == "2" else (self.reason, str.title)
+        lines = (f"{written(name)}: {value}" for name, value in headers.items() if value)
+        return [f"HTTP/{self.version} {self.code} {reason}", *lines]
 
 
 def parse(url: str) -> SplitResult:

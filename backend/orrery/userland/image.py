@@ -40,6 +40,7 @@ class ImageProfile:
     clients: tuple[str, ...] | None = None
     base: str = "debian"
     tools: tuple[str, ...] = ()
+    old_tools: tuple[str, ...] = ()  # "nslookup" of busybox up to 1.28, "dig" of BIND 9.9
     needs: tuple[str, ...] = ()
     complaint: str = ""
     root: str = ""  # the folder that it serves files from
@@ -56,14 +57,16 @@ class ImageProfile:
 
     def has_client(self, client: str) -> bool:
         """Whether it contains this client."""
+        if client in self.tools:
+            return True
         if client == "ping" and self.described:
             return self.base == "busybox"
         if client == "tcpdump":
-            return client in self.tools
+            return False
         if client == "getent":
             return self.distribution not in ("", "busybox")
         if client not in ("curl", "wget", "nslookup") and self.described:
-            return client in self.tools or client in self.programs
+            return client in self.programs
         return client in self.clients if self.clients is not None else self.base != "scratch"
 
     @property

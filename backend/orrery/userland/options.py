@@ -18,6 +18,7 @@ class ParsedOptions:
     values: dict[str, list[str]] = field(default_factory=dict)
     rest: list[str] = field(default_factory=list)
     command: str = ""
+    words: Sequence[str] = ()  # the whole command
     order: list[tuple[str, str]] = field(default_factory=list)  # names and values, as they were given
 
     def add(self, name: str, value: str) -> None:
@@ -131,7 +132,7 @@ class OptionSyntax:
 
     def read(self, words: Sequence[str]) -> ParsedOptions:
         """`words`: the command's name and its arguments. Raises UsageError."""
-        given = ParsedOptions(command=words[0].rpartition("/")[2])
+        given = ParsedOptions(words=words, command=words[0].rpartition("/")[2])
         waiting = deque(words[1:])
         while waiting:
             word = waiting.popleft()

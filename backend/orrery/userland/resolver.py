@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Awaitable, Callable, Container, Iterator, Sequence
+from collections.abc import Awaitable, Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from ipaddress import ip_address
 
@@ -126,20 +126,18 @@ class Resolver:
             has_failed |= answer.code == SERVFAIL
         raise Unresolved(name, answered=not has_failed)
 
+    def hosts_file(self) -> list[list[str]]:
+        """The entries of /etc/hosts: an address and its names."""
+        lines = (line.partition("#")[0].split() for line in (self._read("/etc/hosts") or "").splitlines())
+        return [words for words in lines if words[1:] and is_address(words[0])]
+
     def in_hosts_file(self, name: str, family: str = "") -> str:
         """The address of a name in /etc/hosts; "" if it is not there."""
-        lines = (line.partition("#")[0].split() for line in (self._read("/etc/hosts") or "").splitlines())
-        ips = [ip for ip, *names in filter(None, lines) if name in names and is_address(ip)]
-        return preferred_address(ips, family)
+        return preferred_address([ip for ip, *names in self.hosts_file() if name in names], family)
 
 
 def is_loopback(name: str) -> bool:
     return name in ("localhost", "::1") or name.startswith("127.")
-
-
-def family_asked(words: Container[str]) -> str:
-    """The IP family that the option -4 or -6 of a command asks for; "": any."""
-    return IPV6 if "-6" in words else IPV4 if "-4" in words else ""
 
 
 def preferred_address(ips: Sequence[str], family: str) -> str:

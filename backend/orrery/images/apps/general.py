@@ -6,11 +6,21 @@ from orrery.images.building import anywhere, shell_image
 from orrery.userland.container_image import ContainerImage
 
 _APPLETS = "wget nslookup"
-_OF_NETSHOOT = "bash ss jq vim tcpdump tshark mtr nmap iperf3 socat dig host fortio ab"
+_OF_NETSHOOT = "bash ss jq vim tcpdump tshark mtr nmap iperf3 socat dig host ip ping nc fortio ab"
 
 IMAGES = (
-    shell_image("busybox", 2, "sh", _APPLETS, base="busybox", system="busybox", tags="1.21-38+.0-5"),
-    shell_image("docker.io/radial/busyboxplus", 5, "sh", f"curl {_APPLETS}", base="busybox", system="busybox"),
+    shell_image(  # the copies in Google's registries are old, whatever their tag
+        "busybox", 2, "sh", _APPLETS, base="busybox", system="busybox", tags="1.21-38+.0-5", old_tools=("nslookup",),
+        new_references=r"^(?!(registry\.k8s|k8s\.gcr)\.io/busybox|gcr\.io/google.containers/|.*:1\.(1?\d|2[0-8])\b)",
+    ),
+    shell_image(
+        "docker.io/radial/busyboxplus", 5, "sh", f"curl {_APPLETS}", base="busybox", system="busybox",
+        old_tools=("nslookup",),
+    ),
+    shell_image(
+        "registry.k8s.io/e2e-test-images/jessie-dnsutils", 108, "bash", "nslookup", tools=("dig", "host"),
+        old_tools=("dig",),
+    ),
     shell_image("alpine", 4, "sh", _APPLETS, base="busybox", tags="2.6-7 3.1-24+.0-12"),
     shell_image("debian", 49, "bash", "", tags="6-13+.0-13"),
     shell_image("registry.k8s.io/build-image/debian-base", 27, "sh", ""),

@@ -6,7 +6,7 @@ their requests are visible on the network.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Coroutine, Mapping
+from collections.abc import Callable, Coroutine, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
 from typing import TYPE_CHECKING, Any
@@ -19,7 +19,8 @@ from orrery.node.containerd.propagation import change_mount
 from orrery.node.proxy.rule_tools import RULE_TOOLS, RuleCall
 from orrery.node.usage import load_of
 from orrery.userland.files.file_servers import FileServer
-from orrery.userland.program import Execution
+from orrery.userland.options import UsageError
+from orrery.userland.program import Command, Execution
 from orrery.userland.shell.context import Context, Io, Write
 from orrery.userland.shell.flow import Closed, NotFound
 from orrery.userland.shell.inputs import Interrupted, LineInput, LiveInput
@@ -42,6 +43,9 @@ def context(machine: Machine, running: Running, *, main: bool = False, assumes: 
 
     async def ask(name: str, arguments: tuple[str, ...], out: Write, err: Write, directory: str = "/") -> int:
         return await execute(machine, running, name, arguments, out, err, directory)
+
+    async def start(words: Sequence[str], err: Write, command: Command) -> int:
+        return await execute(machine, running, words[0].rpartition("/")[2], (), len, err, command=command)
 
     def listen(ports: tuple[int, ...]) -> None:
         after_ns = host.kernel.now_ns - running.started_ns
@@ -115,6 +119,7 @@ def context(machine: Machine, running: Running, *, main: bool = False, assumes: 
         power_off=lambda reboot: machine.power_off(reboot=reboot),
         cpuset=lambda: interior.cpuset.cpus, disk_in_use=machine.disk_used_bytes,
         memory_in_use=machine.memory_bytes, directory=interior.directory, is_sandboxed=interior.is_sandboxed,
+        network=machine.network_stack(running.ip, start, open_ports),
         can_fork=lambda: free_pids() > 0, fork=fork,
         shared_memory=interior.shared_memory, profiles=machine.profiles,
         mount=partial(change_mount, machine, running), commands=WINDOWS_SHELLS if machine.system == "windows" else {},
@@ -253,12 +258,12 @@ async def run_script(machine: Machine, running: Running, script: str, out: Write
 
 async def execute(
     machine: Machine, running: Running, name: str, arguments: tuple[str, ...], out: Write, err: Write,
-    directory: str = "/",
+    directory: str = "/", command: Command | None = None,
 ) -> int:
-    """Runs one of the machine's commands in the container as a separate process, which ends with its caller.
-    Raises Closed, OutOfMemory."""
+    """Runs ``command``, or else the machine's of that name, in the container as a separate process, which ends with its
+    caller. Raises Closed, OutOfMemory, UsageError."""
     codes: list[int] = []
-    closed: list[Closed | OutOfMemory] = []
+    closed: list[Exception] = []
     kernel = machine.host.kernel
     cause = kernel.cause
 
@@ -278,8 +283,8 @@ async def execute(
             read, write, running.interior.files.user, parts=machine.parts,
         )
         try:
-            codes.append(await machine.commands[name](execution))
-        except (Closed, OutOfMemory) as error:  # nobody reads its output any more, or it is too much
+            codes.append(await (command or machine.commands[name])(execution))
+        except (Closed, OutOfMemory, UsageError) as error:  # they are for its caller
             closed.append(error)
         cause = kernel.cause
 

@@ -34,6 +34,7 @@ from orrery.userland.files.file_servers import FileServer
 from orrery.userland.files.folders import Folder
 from orrery.userland.files.profiles import Profile
 from orrery.userland.image import parse_reference
+from orrery.userland.network import MakeStack
 from orrery.userland.program import Behaviour, Command, Launch, Parts, Program
 from orrery.userland.system.hardware import Hardware
 
@@ -83,6 +84,7 @@ class Machine:
         self.network_storage: dict[str, Folder] = {}  # of volumes that other machines can mount too; set by the builder
         self.file_servers: dict[str, FileServer] = {}  # of NFS, by the key of their folders
         self.pod_network: PodNetwork | None = None  # once it has joined one
+        self.network_stack: MakeStack = lambda ip, start, ports: None  # for the tools in its containers
         self._running: dict[str, Running] = {}
         self._exits: dict[str, ContainerExit] = {}
         self.logs = LogFiles()

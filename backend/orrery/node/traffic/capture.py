@@ -10,64 +10,62 @@ from collections.abc import Callable
 from dataclasses import replace
 from datetime import UTC, datetime
 from ipaddress import ip_address
-from typing import NamedTuple
 
-from orrery.kernel import SECOND, Event, Host, MessageDropped, MessageReceived, MessageSent, RpcError, TraceEvent
+from orrery.kernel import SECOND, Event, Host, MessageDropped, MessageReceived, MessageSent, RpcError, TraceEvent, sleep
 from orrery.kernel.trace import json_of
 from orrery.machinery.ip_families import without_port
 from orrery.machinery.portable import address_text
-from orrery.node.traffic.capture_filter import FilterError, Packet, parse_filter
 from orrery.node.traffic.network import PodNetwork
 from orrery.node.traffic.wire import ephemeral, ports
 from orrery.userland.http import Segment
+from orrery.userland.network import CaptureRequest
+from orrery.userland.tools.network.capture_filter import FilterError, Packet, parse_filter
 
 BRIDGE, TUNNEL = "cni0", "flannel.1"
 _TCP = {"syn": "S", "syn-ack": "S.", "fin": "F.", "reset": "R"}
+_BATCH_NS = SECOND // 4
 _MAX_KEPT = 5_000
 _VXLAN_PORT = 8472
 _VXLAN = "OTV, flags [I] (0x08), overlay 0, instance 1"  # tcpdump knows this port by an older protocol
 
 
-class CaptureRequest(NamedTuple):
-    """``words``: the filter. ``most``: how many packets; 0 for no limit. ``pod_ip``: only this Pod's packets."""
-
-    interface: str
-    numeric: bool
-    words: list[str]
-    most: int
-    pod_ip: str = ""
-
-
 class PacketCapture:
-    """``write`` gets the lines. Raises FilterError."""
+    """``pod_ip``: only this Pod's packets; "" for all of the host. Raises FilterError."""
 
-    def __init__(self, host: Host, pods: PodNetwork, asked: CaptureRequest, write: Callable[[str], object]) -> None:
+    def __init__(self, host: Host, pods: PodNetwork, asked: CaptureRequest, pod_ip: str) -> None:
         self._kernel = host.kernel
         self._host = host.name
-        self._pods = pods
-        self._write = write
-        self._interface, self._numeric, words, self._most, self._pod_ip = asked
+        self._pods, self._pod_ip = pods, pod_ip
+        self._interface, self._numeric, words, self._most, self._has_times = asked
         self._keeps = parse_filter(words, self._resolve)
         self._coming: dict[int, Packet] = {}  # messages in flight to this host
         self._sent: dict[tuple[str, str, int, str, int], int] = {}  # bytes so far, by direction
-        self.count = 0
-        self.enough = Event(host.kernel)
+        self._count, self._lines, self._has_lines = 0, list[str](), Event(host.kernel)
 
     @property
-    def greeting(self) -> str:
-        """What tcpdump says before the first packet."""
+    def _has_enough(self) -> bool:
+        return 0 < self._most <= self._count
+
+    async def run(self, out: Callable[[str], object], err: Callable[[str], object], *, in_batches: bool) -> None:
+        """``in_batches``: the output is traffic, too, so that each single line would cause more."""
         is_any = self._interface == "any"
         kind = "LINUX_SLL2 (Linux cooked v2)" if is_any else "EN10MB (Ethernet)"
-        return "tcpdump: data link type LINUX_SLL2\n" * is_any + (
+        err("tcpdump: data link type LINUX_SLL2\n" * is_any + (
             "tcpdump: verbose output suppressed, use -v[v]... for full protocol decode\n"
             f"listening on {self._interface}, link-type {kind}, snapshot length 262144 bytes\n"
-        )
-
-    @property
-    def summary(self) -> str:
-        """What it says at its end."""
-        packets = f"{self.count} {'packet' if self.count == 1 else 'packets'}"
-        return f"{packets} captured\n{packets} received by filter\n0 packets dropped by kernel\n"
+        ))
+        stop = self._kernel.trace.subscribe(self._on_event)
+        try:
+            while not self._has_enough or self._lines:
+                await (sleep(_BATCH_NS) if in_batches else self._has_lines.wait())
+                self._has_lines.clear()
+                text, self._lines = "".join(self._lines), []
+                if text:
+                    out(text)
+        finally:
+            stop()
+            packets = f"{self._count} {'packet' if self._count == 1 else 'packets'}"
+            err(f"{packets} captured\n{packets} received by filter\n0 packets dropped by kernel\n")
 
     def _resolve(self, name: str) -> str:
         """The name of a machine, or another address."""
@@ -79,7 +77,7 @@ class PacketCapture:
             except ValueError:
                 raise FilterError(f"unknown host '{name}'") from None
 
-    def on_event(self, event: TraceEvent) -> None:
+    def _on_event(self, event: TraceEvent) -> None:
         kind = type(event)
         if kind is MessageSent:
             self._on_sent(event)  # type: ignore[arg-type]
@@ -140,17 +138,16 @@ class PacketCapture:
             self._show(each, direction, interface)
 
     def _show(self, packet: Packet, direction: str, interface: str) -> None:
-        if self.enough.is_set() or self._interface not in ("any", interface) or not self._keeps(packet):
+        if self._has_enough or self._interface not in ("any", interface) or not self._keeps(packet):
             return
-        self.count += 1
+        self._count += 1
         wall_ns = self._kernel.hosts[self._host].wall_ns()
         when = datetime.fromtimestamp(wall_ns // SECOND, UTC)
         where = f"{interface:<5} {direction:<3} " if self._interface == "any" else ""
         ends = self._ends(packet)
-        stamp = f"{when:%H:%M:%S}.{wall_ns % SECOND // 1000:06d}"
-        self._write(f"{stamp} {where}IP {ends}: {self._described(packet, interface)}\n")
-        if self._most and self.count >= self._most:
-            self.enough.set()
+        stamp = f"{when:%H:%M:%S}.{wall_ns % SECOND // 1000:06d} " * self._has_times
+        self._lines.append(f"{stamp}{where}IP {ends}: {self._described(packet, interface)}\n")
+        self._has_lines.set()
 
     def _described(self, packet: Packet, interface: str) -> str:
         if packet.inner is not None:

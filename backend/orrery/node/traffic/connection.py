@@ -35,6 +35,7 @@ from orrery.node.traffic.network import Balancer, PodNetwork
 from orrery.node.traffic.packets import ACK, FIN, NO_HOST, RST, SYN, SYN_ACK, PacketContents, Stop, answer_packet
 from orrery.node.traffic.pages import encrypted, page, passed_on
 from orrery.userland.http import HttpPage, Request
+from orrery.userland.network import NO_NETWORK
 
 EPHEMERAL_FIRST, EPHEMERAL_COUNT = 32768, 28232
 SYN_RETRY_NS = 1 * SECOND
@@ -43,7 +44,6 @@ DATA_TRIES = 13
 MIN_RETRY_NS = SECOND // 5
 MIN_WAIT_NS = MILLISECOND  # below that, a container answers at once
 PROXY = "kube-proxy"
-NO_NETWORK = "network is unreachable"
 NO_NEIGHBOUR_NS = 3 * SECOND  # three ARP requests without an answer
 _TOO_LARGE = HttpPage(code=431, text="431 Request Header Fields Too Large\n")
 
@@ -95,14 +95,15 @@ class PodConnection:
         self._gateway = self._network.gateway(self.ip, here) if target is None else None
         return target or self._gateway
 
-    async def open(self, target: Host | None) -> None:
+    async def open(self, target: Host | None, only_try_ns: int = 0) -> None:
         """Connects. Raises ConnectionRefused, or Unreachable: at once if a machine reports it, otherwise after a
-        timeout."""
+        timeout. ``only_try_ns``: the first packet is not sent again, and this is the timeout."""
         self._cause = self._kernel.cause
         if target is not None:
             self._way.append(self._stop(target))
         begin_ns = self._kernel.now_ns
-        answer = await self._send_until_answered(SYN, "syn-ack", SYN_RETRY_NS, SYN_TRIES)
+        tries = 1 if only_try_ns else SYN_TRIES
+        answer = await self._send_until_answered(SYN, "syn-ack", only_try_ns or SYN_RETRY_NS, tries)
         self._round_trip_ns = self._kernel.now_ns - begin_ns
         self._kernel.cause = self._cause
         if answer is None or answer.kind == NO_HOST.kind:

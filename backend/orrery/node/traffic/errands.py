@@ -2,17 +2,23 @@
 
 from __future__ import annotations
 
-from orrery.node.containerd.inside import execute, run_script
+from orrery.node.containerd.inside import context, execute, run_script
 from orrery.node.containerd.machine import Machine, Running
 from orrery.userland.http import SCRIPT
+from orrery.userland.shell.inputs import Io, LineInput
+from orrery.userland.shell.interpreter import Shell
 from orrery.userland.system.memory import MAX_HELD, FirstOutput
+from orrery.userland.tools.network.table import NETWORK_TOOLS
 
 
 async def run_errand(machine: Machine, server: Running, command: tuple[str, ...]) -> str | None:
-    """The output of a command of the server's machine, run in its container; None if it fails."""
+    """The output of a network tool or a command of the server's machine, run in its container; None if it fails."""
     printed = FirstOutput(MAX_HELD)
     if command[0] == SCRIPT:
         code = await run_script(machine, server, command[1], printed)
+    elif command[0] in NETWORK_TOOLS:
+        shell = Shell(context(machine, server), {})
+        code = await NETWORK_TOOLS[command[0]](shell, [*command], Io(printed, len, LineInput()))
     else:
         code = await execute(machine, server, command[0], command[1:], printed, len)
     return None if code else printed.text

@@ -14,7 +14,7 @@ from orrery.machinery.wire import ApiRequest, ApiResponse
 from orrery.node.local_pages import HEALTHZ_PORT
 from orrery.node.traffic.connection import PodConnection
 from orrery.node.traffic.http_text import text_of
-from orrery.node.traffic.names import address_of
+from orrery.node.traffic.names import look_up, routable
 from orrery.node.traffic.network import PodNetwork
 from orrery.node.traffic.websites import ANSWER_NS, is_site, page_at
 from orrery.userland.http import NOT_HTTP, Request, further_headers
@@ -42,11 +42,11 @@ async def fetch(
 ) -> HttpAnswer:
     """``trying`` is called with the resolved address, ``connected`` when connected to it. Raises Unresolved,
     ConnectionRefused, Unreachable, ConnectionReset, NoReply, NotHttp, NotTls, Untrusted."""
-    ip = wanted.address or await address_of(network, execution, wanted.host, wanted.family)
+    ip = wanted.address or await look_up(network, execution, wanted.host, wanted.family)
     trying(ip)
     process = execution.process
-    connection = PodConnection(network, process, execution.ip, ip, wanted.port)
-    target = connection.aim(loopback=is_loopback(wanted.host))
+    connection = PodConnection(network, process, execution.ip, routable(network, execution, ip), wanted.port)
+    target = connection.aim(loopback=is_loopback(ip))
     if target and connection.ip in target.ips and listens(target, connection.port) and connection.leaves():
         answer = await ask_process(process, wanted, target, connection.port, lambda: connected(ip))
         connection.answered_directly()
@@ -59,11 +59,10 @@ async def fetch(
     await connection.open(target)
     connected(ip)
     try:
-        path = f"{wanted.path}?{wanted.url.query}" if wanted.url.query else wanted.path
-        secure, host = wanted.url.scheme == "https", wanted.headers.get("host") or wanted.url.netloc
+        secure, path = wanted.url.scheme == "https", wanted.path_and_query
         page = await connection.request(
             Request(
-                method=wanted.method, path=path, host=host, body=wanted.body, secure=secure,
+                method=wanted.method, path=path, host=wanted.host_header, body=wanted.body, secure=secure,
                 agent=wanted.headers.get("user-agent", wanted.agent), headers=further_headers(wanted.headers),
             )
         )

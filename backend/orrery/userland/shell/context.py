@@ -11,6 +11,7 @@ from orrery.userland.files.folders import Folder
 from orrery.userland.files.interface import FileSystem
 from orrery.userland.files.profiles import Profile
 from orrery.userland.image import ImageProfile
+from orrery.userland.network import NetworkStack
 from orrery.userland.shell.inputs import Io as Io
 from orrery.userland.shell.inputs import Write as Write
 from orrery.userland.system.hardware import Hardware
@@ -37,7 +38,7 @@ class ShellTools(Protocol):
 
 
 class Ask(Protocol):
-    """Runs a network client, in a directory of the container."""
+    """Runs a command that an image adds, in a directory of the container."""
 
     def __call__(
         self, name: str, arguments: tuple[str, ...], out: Write, err: Write, directory: str = "/"
@@ -71,7 +72,7 @@ class VisibleProcess(NamedTuple):
 
 @dataclass(slots=True)
 class Context:
-    """The container. ``ask`` runs a network client (curl, wget, nslookup).
+    """The container. ``ask`` runs one of ``clients``, the commands that images add.
 
     Only for the main program: ``listen`` opens ports, ``become`` turns it into the image's server, ``offer``
     answers connections to a port with the output of a script. ``signal`` sends one a signal, by its number (0: the
@@ -92,6 +93,7 @@ class Context:
     argv: tuple[str, ...] = ()  # of process 1
     first_io: Callable[[], Io | None] = _nothing  # of process 1, which writes the container's log
     clients: Collection[str] = ()
+    network: NetworkStack | None = None
     listen: Callable[[tuple[int, ...]], object] | None = None
     become: Callable[[tuple[str, ...]], object] | None = None
     offer: Callable[[int, str], object] | None = None

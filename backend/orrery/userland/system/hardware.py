@@ -19,7 +19,6 @@ class Hardware:
     memory_bytes: int = 8 << 30
     disk_bytes: int = 40 << 30
     pids: int = 32768
-    pod_mtu: int = 1500
     numa_nodes: int = 1
     threads: int = 1  # of each core
     huge_pages: tuple[tuple[str, int], ...] = ()

@@ -61,6 +61,8 @@ _MANAGERS = {
 
 def runs_in(image: ImageProfile, name: str) -> bool:
     """Whether the image contains the program."""
+    if name in ("curl", "wget", "nslookup", "dig", "host", "getent", "ping", "tcpdump"):
+        return image.has_client(name)
     if image.base == "scratch":
         return name in image.programs or name in image.tools
     if name in _MANAGERS:

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from orrery.kernel import MILLISECOND, SECOND
 from orrery.userland.shell.context import Io
+from orrery.userland.tools.network.netcat import UNKNOWN_NAME, why_not_connected
 from orrery.userland.tools.tool import Tool
 
 if TYPE_CHECKING:
@@ -15,7 +16,6 @@ if TYPE_CHECKING:
 _LISTS = "/var/lib/apt/lists/InRelease"
 _DEBIAN, _UBUNTU, _ALPINE = "deb.debian.org", "archive.ubuntu.com", "dl-cdn.alpinelinux.org"
 _FEDORA = "mirrors.fedoraproject.org"
-_FOUND_NO_ADDRESS = 6  # curl's exit code
 
 PROGRAMS_OF = {
     "procps": ("ps", "top", "free", "pgrep", "pkill", "watch", "uptime", "sysctl"),
@@ -111,11 +111,10 @@ def _asked(words: list[str]) -> tuple[str, list[str]]:
 
 async def _reach(shell: Shell, server: str) -> str:
     """Downloads from a server; returns what is wrong."""
-    await shell.settle()
-    code = await shell.context.ask("curl", ("-s", "--connect-timeout", "30", f"http://{server}"), len, len)
-    await shell.pause(2 * SECOND if code == 0 else 5 * MILLISECOND)
-    return "" if code == 0 else (
-        f"Temporary failure resolving '{server}'" if code == _FOUND_NO_ADDRESS else
+    problem = await why_not_connected(shell, server, "80", "http", 30 * SECOND)
+    await shell.pause(5 * MILLISECOND if problem else 2 * SECOND)
+    return problem and (
+        f"Temporary failure resolving '{server}'" if problem == UNKNOWN_NAME else
         f"Could not connect to {server}:80, connection timed out"
     )
 

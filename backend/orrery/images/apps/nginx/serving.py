@@ -58,7 +58,7 @@ def _page(files: ContainerFiles, site: Site, request: Request, redirects: int) -
     if place.passes_to:
         url = place.passes_to if place.passes_to.count("/") > 2 else f"{place.passes_to}{request.path}"
         further = (word for name, value in request.headers for word in ("-H", f"{name}: {value}"))
-        asks = ("curl", "-s", "-k", "-H", f"Host: {request.host}", *further, url)
+        asks = ("curl", "-s", "-g", "-k", "-H", f"Host: {request.host}", *further, url)
         return HttpPage(code=200, text="", server="nginx", asks=asks)
     if place.answer and place.answer[0] in _CODES:
         code, text = int(place.answer[0]), "".join(place.answer[1:2])

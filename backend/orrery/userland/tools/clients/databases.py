@@ -296,16 +296,6 @@ async def _mongo(shell: Shell, words: list[str], io: Io) -> int:
 ZOOKEEPER_PORT = "2181"
 
 
-async def asks_if_ok(shell: Shell, host: str, io: Io) -> bool:
-    """``echo ruok | nc HOST 2181``; returns whether that was asked and a server has answered."""
-    if (await io.stdin.line() or "").strip() != "ruok":
-        return False
-    _, answer = await send(shell, host, ZOOKEEPER_PORT, "ruok", {"words": ["ruok"]})
-    if answer is not None:
-        io.out(answer["text"])
-    return answer is not None
-
-
 async def _zookeeper(shell: Shell, words: list[str], io: Io) -> int:
     """``zkCli.sh [-server HOST:PORT] COMMAND``."""
     rest, host = words[1:], f"localhost:{ZOOKEEPER_PORT}"

@@ -1,112 +1,197 @@
-"""ip, ifconfig, route, netstat and ss."""
+"""ip (of iproute2 or busybox), ifconfig, route, netstat and ss: the network of a Pod or a machine."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from ipaddress import IPv6Network
+from ipaddress import IPv4Address, IPv4Interface, IPv4Network
 from typing import TYPE_CHECKING
 
+from orrery.machinery.ip_families import IPV6, family_of
+from orrery.userland.network import Interface, NetworkStack, TcpSocket
+from orrery.userland.options import ParsedOptions, UsageError
 from orrery.userland.shell.context import Io
-from orrery.userland.tools.tool import Tool, paths_of, prints
+from orrery.userland.tools.network.client import family_asked, is_applet, network_of
+from orrery.userland.tools.tool import tool
 
 if TYPE_CHECKING:
     from orrery.userland.shell.interpreter import Shell
 
+_SIMULATED = "only these are simulated: addr|link [show [dev] NAME], route [show [default]], route add|del"
+_SERVICES = {"53": "domain", "80": "http", "443": "https", "3306": "mysql", "5432": "postgresql", "6379": "redis",
+             "8080": "http-alt"}
 
-def _hardware_address(ip: str) -> str:
-    """As the bridge CNI plugin makes it: from the IP address."""
-    return ":".join(("0a", "58", *(f"{int(part):02x}" for part in ip.split("."))))
+
+def _hardware_address(one: Interface) -> str:
+    """As the bridge CNI plugin makes it: from the IPv4 address."""
+    parts = next((each.partition("/")[0].split(".") for each in one.addresses if "." in each), ["0"] * 4)
+    return "00:00:00:00:00:00" if one.name == "lo" else ":".join(("0a", "58", *(f"{int(part):02x}" for part in parts)))
 
 
-async def _ip(shell: Shell, words: list[str], io: Io) -> int:
-    """``ip addr``, ``ip link`` and ``ip route``."""
-    context = shell.context
-    what, network = next(iter(paths_of(words)), ""), context.ip.rpartition(".")[0]
-    ip6 = context.ip6 if "-4" not in words else ""
-    if what and "route".startswith(what) and "-6" in words:
-        if ip6:
-            block = IPv6Network(f"{ip6}/64", strict=False)
-            io.out(f"{block} dev eth0  metric 256 \ndefault via {block[1]} dev eth0  metric 1024 \n")
+@tool("-4 -6 -br|-brief -o|-oneline", status=255)
+async def ip(shell: Shell, given: ParsedOptions, io: Io) -> int:
+    network, is_small, (what, *more) = network_of(shell), is_applet(shell, "ip"), given.rest or ["?"]
+    if what and "route".startswith(what) and more[:1] in (["add"], ["del"], ["delete"]):
+        problem = _change_route(network, more)
+        io.err(problem and f"{problem}\n")
+        return 0 if not problem else 1 if "expected" in problem or "Usage" in problem else 2
+    more = more[1:] if more and ("show".startswith(more[0]) or more[0] in ("list", "ls")) else more
+    if what and "route".startswith(what) and more in ([], ["default"]):
+        for each in network.routes(ipv6=family_asked(given) == IPV6):
+            details = each.details.replace("proto kernel ", "").replace("src", " src") if is_small else each.details
+            parts = (each.destination, each.gateway and f"via {each.gateway}", f"dev {each.device}", details)
+            io.out(f"{' '.join(filter(None, parts))} \n" * (more in ([], [each.destination])))
         return 0
-    if what and "route".startswith(what):
-        io.out(f"default via {network}.1 dev eth0 \n{network}.0/24 dev eth0 scope link  src {context.ip} \n")
-        return 0
-    if not what or not ("address".startswith(what) or "link".startswith(what)):
-        io.err("Usage: ip [OPTIONS] address|link|route\n")
-        return 1
-    shows, shows6 = "address".startswith(what) and "-6" not in words, "address".startswith(what) and bool(ip6)
-    valid = "       valid_lft forever preferred_lft forever\n"
-    io.out(
-        "1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536 qdisc noqueue qlen 1000\n"
-        "    link/loopback 00:00:00:00:00:00 brd 00:00:00:00:00:00\n"
-        + f"    inet 127.0.0.1/8 scope host lo\n{valid}" * shows
-        + f"    inet6 ::1/128 scope host \n{valid}" * shows6
-        + f"2: eth0@if3: <BROADCAST,MULTICAST,UP,LOWER_UP,M-DOWN> mtu {context.hardware.pod_mtu} qdisc noqueue \n"
-        f"    link/ether {_hardware_address(context.ip)} brd ff:ff:ff:ff:ff:ff\n"
-        + f"    inet {context.ip}/24 brd {network}.255 scope global eth0\n{valid}" * shows
-        + f"    inet6 {ip6}/64 scope global \n{valid}" * shows6
-    )
+    names, with_addresses = more[1:] if more[:1] == ["dev"] else more, "address".startswith(what)
+    if not what or not (with_addresses or "link".startswith(what)) or len(names) > 1:
+        raise UsageError(_SIMULATED)
+    found = [(number, one) for number, one in enumerate(network.interfaces(), 1) if names in ([], [one.name])]
+    for number, one in found:
+        io.out(_described(number, one, given, with_addresses=with_addresses, is_small=is_small))
+    if not found:
+        io.err(f"ip: can't find device '{names[0]}'\n" if is_small else f'Device "{names[0]}" does not exist.\n')
+    return int(not found)
+
+
+def _described(number: int, one: Interface, given: ParsedOptions, *, with_addresses: bool, is_small: bool) -> str:
+    family, name, is_loopback = family_asked(given), f"{one.name}@{one.peer}".rstrip("@"), one.name == "lo"
+    addresses = [each for each in one.addresses if with_addresses and family in ("", family_of(each))]
+    if with_addresses and family and not addresses:
+        return ""
+    if "brief" in given:
+        shown = addresses if with_addresses else [_hardware_address(one), f"<{one.flags}>"]
+        return f"{name:<16} {one.state:<14} {''.join(f'{each} ' for each in shown)}\n"
+    state = "" if is_small else f"state {one.state} {'mode DEFAULT ' * (not with_addresses)}group default "
+    head = [f"{number}: {name}: <{one.flags}> mtu {one.mtu} qdisc {one.queue} {state}qlen 1000"]
+    if not (with_addresses and family):
+        kind, everybody = ("loopback", "00") if is_loopback else ("ether", "ff")
+        head.append(f"    link/{kind} {_hardware_address(one)} brd {':'.join([everybody] * 6)}")
+    blocks, scope = [], "host" if is_loopback else "global"
+    for each in addresses:
+        has_broadcast = "." in each and not is_loopback and not each.endswith("/32")
+        broadcast = f"brd {IPv4Interface(each).network.broadcast_address} " if has_broadcast else ""
+        line = f"inet6 {each} scope {scope} " if ":" in each else f"inet {each} {broadcast}scope {scope} {one.name}"
+        blocks.append([f"    {line}", "       valid_lft forever preferred_lft forever"])
+    if "oneline" not in given:
+        return "".join(f"{line}\n" for block in (head, *blocks) for line in block)
+    begin = f"{number}: {one.name}" * with_addresses
+    return "".join(begin + "\\".join(block) + "\n" for block in (blocks if with_addresses else [head]))
+
+
+def _change_route(network: NetworkStack, words: list[str]) -> str:
+    """``add PREFIX via GATEWAY`` or ``del PREFIX``; the machine's own default route stays. Returns what is wrong, in
+    the words of ip. Raises UsageError."""
+    added, words = network.added_routes(), words[:-2] if words[-2:] == ["dev", "eth0"] else words
+    if added is None:
+        raise UsageError("changing the routes of a Pod is not simulated")
+    gateway = words[3] if len(words) == 4 and words[2] == "via" else ""
+    if not gateway and (words[0] == "add" or len(words) != 2):
+        return "Usage: ip route { add PREFIX via ADDRESS | del PREFIX }; other forms are not simulated"
+    try:
+        block = IPv4Network("0.0.0.0/0" if words[1] == "default" else words[1], strict=False)
+    except ValueError:
+        return f'Error: any valid prefix is expected rather than "{words[1]}".'
+    if words[1] != "default" and words[1].partition("/")[0] != str(block.network_address):
+        return "Error: Invalid prefix for given prefix length."
+    if words[0] != "add":
+        if added.pop(block, ""):
+            return ""
+        return f"RTNETLINK answers: {'No such process' if block.prefixlen else 'Operation not permitted'}"
+    try:
+        is_neighbour = IPv4Address(gateway) in IPv4Interface(network.interfaces()[1].addresses[0]).network
+    except ValueError:
+        return f'Error: inet address is expected rather than "{gateway}".'
+    if not is_neighbour:
+        return "Error: Nexthop has invalid gateway."
+    if block in added:
+        return "RTNETLINK answers: File exists"
+    added[block] = gateway
+    return ""
+
+
+@tool(harmless="-a")
+async def ifconfig(shell: Shell, given: ParsedOptions, io: Io) -> int:
+    """As busybox prints it, without the counters."""
+    if len(given.rest) > 1:
+        raise UsageError("changing an interface is not simulated")
+    found = sorted(one for one in network_of(shell).interfaces() if given.rest in ([], [one.name]))
+    if not found:
+        raise UsageError(f"{given.rest[0]}: error fetching interface information: Device not found")
+    for one in found:
+        is_loopback = one.name == "lo"
+        lines = ["Local Loopback" if is_loopback else f"Ethernet  HWaddr {_hardware_address(one).upper()}"]
+        for own in [IPv4Interface(each) for each in one.addresses if "." in each][:1]:
+            broadcast = "" if is_loopback else f"Bcast:{own.network.broadcast_address}  "
+            lines.append(f"inet addr:{own.ip}  {broadcast}Mask:{own.netmask}")
+        lines += [f"inet6 addr: {each} Scope:{'Host' if is_loopback else 'Global'}" for each in one.addresses
+                  if ":" in each]
+        flags = "UP LOOPBACK RUNNING" if is_loopback else "UP BROADCAST RUNNING MULTICAST"
+        lines.append(f"{'BROADCAST NOARP' if one.state == 'DOWN' else flags}  MTU:{one.mtu}  Metric:1")
+        io.out("\n          ".join((f"{one.name:<9} Link encap:{lines[0]}  ", *lines[1:])) + "\n\n")
     return 0
 
 
-def _ifconfig(shell: Shell, words: list[str]) -> str:
-    ip, ip6 = shell.context.ip, shell.context.ip6
-    second = f"          inet6 addr: {ip6}/64 Scope:Global\n" if ip6 else ""
-    return (
-        f"eth0      Link encap:Ethernet  HWaddr {_hardware_address(ip).upper()}  \n"
-        f"          inet addr:{ip}  Bcast:{ip.rpartition('.')[0]}.255  Mask:255.255.255.0\n{second}"
-        f"          UP BROADCAST RUNNING MULTICAST  MTU:{shell.context.hardware.pod_mtu}  Metric:1\n\n"
-        "lo        Link encap:Local Loopback  \n"
-        "          inet addr:127.0.0.1  Mask:255.0.0.0\n"
-        "          UP LOOPBACK RUNNING  MTU:65536  Metric:1\n\n"
-    )
-
-
-def _route(shell: Shell, words: list[str]) -> str:
-    network = shell.context.ip.rpartition(".")[0]
-    everywhere, directly = ("0.0.0.0", "0.0.0.0") if "-n" in words else ("default", "*")
-    lines = [
-        "Kernel IP routing table",
-        "Destination     Gateway         Genmask         Flags Metric Ref    Use Iface",
-        f"{everywhere:<15} {network + '.1':<15} 0.0.0.0         UG    0      0        0 eth0",
-        f"{network + '.0':<15} {directly:<15} 255.255.255.0   U     0      0        0 eth0",
-    ]
+def _routing_table(network: NetworkStack, given: ParsedOptions, columns: str, figures: str) -> str:
+    if given.rest:
+        raise UsageError("only listing is simulated; on a machine, use ip route add or del")
+    lines = ["Kernel IP routing table", f"Destination     Gateway         Genmask         Flags {columns} Iface"]
+    for each in network.routes():
+        block = IPv4Network(each.destination.replace("default", "0.0.0.0/0"))
+        where = str(block.network_address) if block.prefixlen or "n" in given else "default"
+        gateway = each.gateway or ("0.0.0.0" if "n" in given else "*")
+        flags = "U" + "G" * bool(each.gateway) + "H" * (block.prefixlen == 32)
+        lines.append(f"{where:<15} {gateway:<15} {block.netmask!s:<15} {flags:<5} {figures} {each.device}")
     return "\n".join(lines) + "\n"
 
 
-def _netstat(shell: Shell, words: list[str]) -> str:
-    """The Pod's open ports; connections last only as long as their request, so none are listed."""
-    flags = "".join(word[1:] for word in words[1:] if word.startswith("-"))
-    if "r" in flags:
-        return _route(shell, words)
-    only = "(only servers)" if "l" in flags else "(servers and established)" if "a" in flags else "(w/o servers)"
-    owner = "PID/Program name    " if "p" in flags else ""
-    lines = [
-        f"Active Internet connections {only}",
-        f"Proto Recv-Q Send-Q Local Address           Foreign Address         State       {owner}",
+@tool("-n")
+async def route(shell: Shell, given: ParsedOptions, io: Io) -> int:
+    io.out(_routing_table(network_of(shell), given, "Metric Ref    Use", "0      0        0"))
+    return 0
+
+
+def _sockets(shell: Shell, given: ParsedOptions) -> list[TcpSocket]:
+    """Those that the options select. No program that a tool can see keeps a UDP socket. Raises UsageError."""
+    if given.rest:
+        raise UsageError("filters are not simulated; use grep")
+
+    def shown(end: str) -> str:
+        address, colon, port = end.rpartition(":")
+        return end if "n" in given else address + colon + _SERVICES.get(port, port)
+
+    return [
+        one._replace(local=shown(one.local), peer=shown(one.peer)) for one in network_of(shell).sockets()
+        if ("a" in given or ("l" in given) != bool(one.peer)) and ("t" in given or "u" not in given)
     ]
-    ports: list[tuple[int, str]] = shell.context.open_ports() if "l" in flags or "a" in flags else []
-    if ports:
-        lines += [
-            f"tcp        0      0 {f'0.0.0.0:{port}':<23} 0.0.0.0:*               LISTEN      "
-            + (f"1/{program}" if "p" in flags else "")
-            for port, program in ports
-        ]
-    return "\n".join(lines) + "\n"
 
 
-def _ss(shell: Shell, words: list[str]) -> str:
-    """The Pod's open ports, as ``netstat`` has them."""
-    flags = "".join(word[1:] for word in words[1:] if word.startswith("-"))
-    ports = shell.context.open_ports() if "l" in flags or "a" in flags else []
-    owners = (f'users:(("{program}",pid=1,fd=6))' if "p" in flags else "" for _, program in ports)
-    rows = [("State", "Recv-Q", "Send-Q", "Local Address:Port", "Peer Address:Port", "Process"),
-            *(("LISTEN", "0", "511", f"0.0.0.0:{port}", "0.0.0.0:*", owner)
-              for (port, _), owner in zip(ports, owners, strict=True))]
-    return "".join(f"{state:<7}{received:<7}{sent:<7}{here:>20} {there:>18} {who}".rstrip() + "\n"
-                   for state, received, sent, here, there, who in rows)
+_SOCKET_OPTIONS = "--listening|-l --all|-a --tcp|-t --udp|-u --numeric|-n --processes|-p"
 
 
-INTERFACE_TOOLS: Mapping[str, Tool] = {
-    "ip": _ip, "ifconfig": prints(_ifconfig), "route": prints(_route), "netstat": prints(_netstat), "ss": prints(_ss),
-}
+@tool(f"{_SOCKET_OPTIONS} -r")
+async def netstat(shell: Shell, given: ParsedOptions, io: Io) -> int:
+    if "r" in given:
+        io.out(_routing_table(network_of(shell), given, "  MSS Window  irtt", "    0 0          0"))
+        return 0
+    only = "servers and established" if "a" in given else "only servers" if "l" in given else "w/o servers"
+    lines = [
+        f"Active Internet connections ({only})",
+        "Proto Recv-Q Send-Q Local Address           Foreign Address         State       "
+        + "PID/Program name    " * ("p" in given),
+        *(f"tcp        0      0 {one.local.replace('*', '0.0.0.0'):<23} {one.peer or '0.0.0.0:*':<23} "
+          f"{'ESTABLISHED' if one.peer else 'LISTEN':<12}{f'{one.pid}/{one.program}' * ('p' in given)}"
+          for one in _sockets(shell, given)),
+    ]
+    io.out("\n".join(lines) + "\n")
+    return 0
+
+
+@tool(f"{_SOCKET_OPTIONS} --no-header|-H")
+async def ss(shell: Shell, given: ParsedOptions, io: Io) -> int:
+    rows = [("Netid", "State", "Recv-Q", "Send-Q", "Local Address:Port", "Peer Address:Port", "Process")]
+    for one in _sockets(shell, given):
+        state, queue = ("ESTAB", "0") if one.peer else ("LISTEN", "4096")
+        peer = one.peer or f"{one.local.rpartition(':')[0]}:*"
+        rows.append(("tcp", state, "0", queue, one.local, peer, f'users:(("{one.program}",pid={one.pid},fd=3))'))
+    for protocol, state, received, sent, local, peer, owner in rows["H" in given:]:
+        line = f"{state:<6} {received:<6} {sent:<6} {local:>21} {peer:>21} {owner * ('p' in given)}"
+        io.out(f"{protocol:<6}" * (("t" in given) == ("u" in given)) + f"{line.rstrip()}\n")
+    return 0

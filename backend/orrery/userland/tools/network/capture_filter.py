@@ -6,9 +6,10 @@ from collections.abc import Callable
 from dataclasses import dataclass
 
 from orrery.kernel import MessageSent
+from orrery.userland.options import UsageError
 
 
-class FilterError(ValueError):
+class FilterError(UsageError):
     """A filter that cannot be used, in the words of tcpdump."""
 
 
