@@ -24,7 +24,9 @@ SERVER = Address("cp-1", 6443)
 class KubeletLab(SimulationLab):
     """`pod(...)` creates a Pod on worker-1; `run(seconds)` advances time; `see(name)` returns the Pod from the API."""
 
-    def __init__(self, seed: int = 3, runtime: str = "containerd", **config: Any) -> None:
+    def __init__(
+        self, seed: int = 3, runtime: str = "containerd", images: Catalogue | None = None, **config: Any
+    ) -> None:
         kind = RUNTIMES[runtime]
         self.kernel = Kernel(seed)
         self.seen: list[TraceEvent] = []
@@ -37,7 +39,7 @@ class KubeletLab(SimulationLab):
         )
         control.add_process("etcd", lambda process: EtcdMember(process, ["cp-1"]).run())
         control.add_process("kube-apiserver", lambda process: ApiServer(process, api).run())
-        self.machine = Machine(self.worker, Catalogue())
+        self.machine = Machine(self.worker, images or Catalogue())
         self.machine.parts.add(SERVER)
         far.add_process("registry", lambda process: ImageRegistry(process, self.machine.images).run())
         self.netfilter = Netfilter(self.worker)

@@ -20,7 +20,8 @@ class ShellLab:
     def __init__(self, image: str = "busybox", files: Mapping[str, str] | None = None, **context: Any) -> None:
         self.kernel = Kernel(1)
         self.host = self.kernel.add_host("worker-1", ip="10.0.0.21", role="worker")
-        profile = Catalogue().find(parse_reference(image))
+        images = Catalogue()
+        profile = images.find(parse_reference(image))
         self.files = ContainerFiles(files, {"/shared": Folder()}, profile.files)
         self.took_s = 0.0
 
@@ -29,7 +30,8 @@ class ShellLab:
 
         self.context = Context(
             self.kernel, "web", "10.244.1.2", self.files, profile, self.host.wall_ns, ask, tools=TOOLBOX,
-            processes=lambda: [VisibleProcess(1, 0, 0, " ".join(self.context.argv))], **context,
+            processes=lambda: [VisibleProcess(1, 0, 0, " ".join(self.context.argv))],
+            image_tools=images.tools, packages=images.packages, **context,
         )
 
     def shell(self, **environment: str) -> Shell:

@@ -8,7 +8,7 @@ from typing import NamedTuple
 from urllib.parse import unquote
 
 from orrery.machinery.portable import http_phrase
-from orrery.userland.files.container import ContainerFiles
+from orrery.userland.files.interface import FileSystem
 from orrery.userland.http import HttpPage, Request
 
 
@@ -26,7 +26,7 @@ class WebServer(NamedTuple):
         return HttpPage(code=code, text=self.error(code, location), server=self.name, location=location)
 
     def page(
-        self, files: ContainerFiles, path: str, request: Request, index: Sequence[str] = ("index.html",)
+        self, files: FileSystem, path: str, request: Request, index: Sequence[str] = ("index.html",)
     ) -> HttpPage:
         """The answer to a request that means this path of the container."""
         asked, mark, query = request.path.partition("?")

@@ -1,7 +1,8 @@
 """The container runtime.
 
-``service`` answers CRI calls; ``machine`` has the running containers, which survive a restart of containerd; ``inside``
-runs programs in a container; ``streaming``, ``forwarding`` and ``console`` connect clients of ``kubectl exec``,
+``service`` answers CRI calls; ``machine`` starts containers, which survive a restart of containerd, and
+``machine_state`` has them; ``inside`` runs programs in a container;
+``streaming``, ``forwarding`` and ``console`` connect clients of ``kubectl exec``,
 ``port-forward`` and ``attach``; ``store`` is the data on disk; ``reports`` tells others about changes;
 ``image_service`` and ``pull`` fetch images; ``network`` runs the CNI plugins; ``cdi`` adds the devices that a container
 claims; ``launching`` works out what a container will run.

@@ -4,12 +4,10 @@ that may use the same CPUs (``cpuset.cpus``) compete."""
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import TYPE_CHECKING
 
+from orrery.node.containerd.machine_state import MachineState
+from orrery.node.containerd.running import Running
 from orrery.node.usage import system_load
-
-if TYPE_CHECKING:
-    from orrery.node.containerd.machine import Machine, Running
 
 _LEAST_MILLI = 25  # a smaller request, or none, has the same weight
 
@@ -28,7 +26,7 @@ def shares(available: int, wishes: Sequence[tuple[int, int]]) -> list[int] | Non
 class CpuSharing:
     """``divide`` is called when a container wants more or less CPU."""
 
-    def __init__(self, machine: Machine) -> None:
+    def __init__(self, machine: MachineState) -> None:
         self._machine = machine
         self._is_busy = False
 

@@ -5,17 +5,14 @@ from __future__ import annotations
 import hashlib
 from contextlib import suppress
 from functools import partial
-from typing import TYPE_CHECKING
 
 from orrery.kernel import DiskFull, Host
 from orrery.machinery.encoding.byte_text import bytes_of, text_of
 from orrery.machinery.workloads.runtimes import RUNTIMES, kind_on
 from orrery.node.containerd.machine_files import own_kernel_files
+from orrery.node.containerd.machine_state import MachineState
 from orrery.userland.files.folders import Folder, LiveFolder, normal
 from orrery.userland.files.identity import FilePermissions
-
-if TYPE_CHECKING:
-    from orrery.node.containerd.machine import Machine
 
 HOST = "host"  # its key among a machine's folders
 MANIFESTS = "/etc/kubernetes/manifests"  # of static Pods
@@ -109,7 +106,7 @@ def host_root(host: Host) -> Folder:
     return folder
 
 
-def root_of(machine: Machine) -> Folder:
+def root_of(machine: MachineState) -> Folder:
     """The folder of a machine, which is made when it is first needed."""
     if HOST not in machine.folders:
         plain = host_root(machine.host)

@@ -15,12 +15,14 @@ from orrery.kernel import Event, Process, RpcError, Task
 from orrery.node.behaviour import server
 from orrery.node.containerd.crictl import pull_command
 from orrery.node.containerd.process_list import visible_processes
-from orrery.node.containerd.propagation import change_mount
+from orrery.node.containerd.propagation import update_mount_table
 from orrery.node.proxy.rule_tools import RULE_TOOLS, RuleCall
 from orrery.node.usage import load_of
 from orrery.userland.files.file_servers import FileServer
 from orrery.userland.options import UsageError
 from orrery.userland.program import Command, Execution
+from orrery.userland.files.folders import Folder
+from orrery.userland.program import Execution
 from orrery.userland.shell.context import Context, Io, Write
 from orrery.userland.shell.flow import Closed, NotFound
 from orrery.userland.shell.inputs import Interrupted, LineInput, LiveInput
@@ -77,7 +79,8 @@ def context(machine: Machine, running: Running, *, main: bool = False, assumes: 
         there = [
             (port, (each.behaviour.argv or ("",))[0].rpartition("/")[2])
             for each in machine.answering(running.pod_uid)
-            for port in dict.fromkeys((*(each.behaviour.ports or ()), *each.handlers)) if each.accepts(port)
+            for port in dict.fromkeys((*(each.behaviour.ports or ()), *each.handlers, *each.sites))
+            if each.accepts(port)
         ]
         return sorted(there)
 
@@ -121,11 +124,30 @@ def context(machine: Machine, running: Running, *, main: bool = False, assumes: 
         memory_in_use=machine.memory_bytes, directory=interior.directory, is_sandboxed=interior.is_sandboxed,
         network=machine.network_stack(running.ip, start, open_ports),
         can_fork=lambda: free_pids() > 0, fork=fork,
+        sites=running.sites, image_tools=machine.images.tools, packages=machine.images.packages,
         shared_memory=interior.shared_memory, profiles=machine.profiles,
-        mount=partial(change_mount, machine, running), commands=WINDOWS_SHELLS if machine.system == "windows" else {},
+        mount=partial(_change_mount, machine, running), commands=WINDOWS_SHELLS if machine.system == "windows" else {},
         reach=partial(reach, machine, running) if has_servers else None,
         node_tools=partial(_node_tools, machine, running), first_io=lambda: first.console.io, memory=running.memory,
     )
+
+
+def _change_mount(machine: Machine, running: Running, path: str, folder: Folder | None) -> None:
+    """A container mounts a folder at a path, or with None unmounts what is there."""
+    seen = [(running.interior.files, path)]
+    above = [bind for bind in running.interior.binds if path.startswith(f"{bind.path}/")]
+    own = max(above, key=lambda bind: len(bind.path), default=None)
+    if own is not None and own.propagation == "Bidirectional":
+        place = own.key, own.part + path.removeprefix(own.path)
+        if folder is None:
+            machine.namespaces.mounts.pop(place, None)
+        else:
+            machine.namespaces.mounts[place] = folder
+        seen += [(each.interior.files, bind.place_of(*place)) for each in machine.every()
+                 for bind in each.interior.binds if bind.propagation != "None" and bind.place_of(*place)]
+    for files, where in seen:
+        files.mount(where, folder)
+        update_mount_table(files)
 
 
 def begin_serving(machine: Machine, running: Running) -> None:

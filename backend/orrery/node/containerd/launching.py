@@ -33,7 +33,7 @@ def plan_launch(
     config: Mapping[str, Any], profile: ContainerImage,
 ) -> LaunchPlan:
     """``config``: the CreateContainer request. Raises RpcFailure if a security profile does not exist."""
-    confinement = confinement_of(machine, config.get("security") or {}, kind.apparmor)
+    confinement = confinement_of(machine.profiles, machine.host_file, config.get("security") or {}, kind.apparmor)
     interior = contents_of(
         config, profile, sandbox, machine.folders, machine.hardware, machine.namespaces, confinement,
         machine.kernel_files,

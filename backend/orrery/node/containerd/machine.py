@@ -6,94 +6,57 @@ program ends, it is stopped, or the machine loses power. Times are virtual.
 
 from __future__ import annotations
 
-from collections.abc import Awaitable, Callable, Iterator
-from dataclasses import dataclass, replace
+from collections.abc import Awaitable, Callable
+from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from orrery.kernel import SECOND, Fatal, Host, Process, sleep
 from orrery.machinery.time import format_time
+from orrery.node.containerd.confinement import AT_START
 from orrery.node.containerd.container_files import container_files
 from orrery.node.containerd.contents import ContainerContents
 from orrery.node.containerd.cpu_shares import CpuSharing
 from orrery.node.containerd.host_root import HOST, MANIFESTS
 from orrery.node.containerd.inside import SIGKILL_CODE, begin_serving, run_main
-from orrery.node.containerd.load_averages import LoadAverages
-from orrery.node.containerd.log import Log, go_log_time, is_klog
-from orrery.node.containerd.log_files import LogFiles
+from orrery.node.containerd.log import go_log_time, is_klog
 from orrery.node.containerd.machine_files import machine_files
-from orrery.node.containerd.namespaces import MachineNamespaces
-from orrery.node.containerd.network import paired_ipv6
+from orrery.node.containerd.machine_state import ContainerExit, MachineState
 from orrery.node.containerd.out_of_memory import OutOfMemoryKiller
 from orrery.node.containerd.process_list import replace_worker
 from orrery.node.containerd.running import Running
-from orrery.node.containerd.seccomp_log import AT_START, log_calls
+from orrery.node.containerd.seccomp_log import log_calls
 from orrery.node.csi import Sockets
-from orrery.node.usage import system_load
 from orrery.userland.container_image import ContainerImage, ImageCatalogue
-from orrery.userland.files.file_servers import FileServer
-from orrery.userland.files.folders import Folder
-from orrery.userland.files.profiles import Profile
 from orrery.userland.image import parse_reference
 from orrery.userland.network import MakeStack
 from orrery.userland.program import Behaviour, Command, Launch, Parts, Program
-from orrery.userland.system.hardware import Hardware
 
 if TYPE_CHECKING:
     from orrery.node.traffic.network import PodNetwork
 
-__all__ = ["NETWORK", "ContainerExit", "Machine", "Running"]
+__all__ = ["NETWORK", "Machine", "Running"]
 
 NETWORK = "network/"  # begins the keys of folders that every node can reach
 BUG_CODE = 139
 _SIGNAL_CODES = {"HUP": 129, "INT": 130, "QUIT": 131, "TERM": 143}
-_SYSTEM_BYTES = 3 << 30  # of the disk
-_SMALL_BYTES = 1 << 20  # for so little, the space left is not added up
 _MAX_MESSAGE = 4096  # characters of a termination message
-_BYTES_OF_FILE = 40 << 10  # on average
-_SYSTEM_PROCESSES = 110
 _BOOT_NS = 15 * SECOND
 
 
-@dataclass(frozen=True, slots=True)
-class ContainerExit:
-    """How a container ended; ``time_ns`` by the machine's clock, ``message`` its termination message."""
-
-    code: int
-    reason: str
-    time_ns: int
-    message: str = ""
-
-
-class Machine:
-    """The running containers of one host, and their logs (/var/log/pods)."""
+class Machine(MachineState):
+    """Starts and ends the containers of one host."""
 
     def __init__(self, host: Host, images: ImageCatalogue) -> None:
-        self.host = host
+        super().__init__(host)
         self.images = images
         self.parts = Parts(self)  # for programs
         self.on_exit: Callable[[str], object] | None = None  # set by containerd while it runs
-        self.hardware = Hardware()
-        self.system = "linux"
-        self.pod_cidr_ipv6 = ""  # with dual-stack
         self.commands: dict[str, Command] = {**images.commands}
         self.sockets = Sockets(host)
-        self.namespaces = MachineNamespaces()
-        self.profiles: dict[str, Profile] = {}  # of AppArmor, that are loaded
-        self.mounts: dict[str, str] = {}  # by path: the volume that is mounted there
-        self.folders: dict[str, Folder] = {}  # the contents of writable volumes
-        self.network_storage: dict[str, Folder] = {}  # of volumes that other machines can mount too; set by the builder
-        self.file_servers: dict[str, FileServer] = {}  # of NFS, by the key of their folders
         self.pod_network: PodNetwork | None = None  # once it has joined one
         self.network_stack: MakeStack = lambda ip, start, ports: None  # for the tools in its containers
-        self._running: dict[str, Running] = {}
-        self._exits: dict[str, ContainerExit] = {}
-        self.logs = LogFiles()
-        self._boots = host.boots
-        self._past_cpu_ns = 0  # of containers that have ended
-        self._past_load = LoadAverages(host.kernel.now_ns)  # theirs, too
-        self.kernel_files = machine_files(self)  # in /proc
-        self.image_bytes = 0  # set by containerd
-        self.memory = OutOfMemoryKiller(self)
+        self.kernel_files = machine_files(self)
+        self.memory = OutOfMemoryKiller(self, self.end)
         self.cpu = CpuSharing(self)
         self.on_shutdown: Callable[[], Awaitable[None]] | None = None  # set by a kubelet that ends its Pods before
         self.on_manifests: Callable[[], object] = lambda: None  # set by the kubelet: a static Pod's file has changed
@@ -111,84 +74,8 @@ class Machine:
             await sleep(_BOOT_NS)
             self.host.start()
 
-    # -- what it uses
-
-    def every(self) -> list[Running]:
-        """All running containers, with the sandboxes."""
-        self._forget_earlier_boots()
-        return [*self._running.values()]
-
-    def memory_bytes(self) -> int:
-        """The memory that is in use, or set aside as huge pages."""
-        now_ns, own = self.host.kernel.now_ns, system_load(self.host).memory_bytes + self.hardware.huge_bytes
-        return own + sum(each.meter.memory_bytes(now_ns) for each in self.every())
-
-    def cpu_ns(self) -> int:
-        """The CPU time used since the machine started."""
-        now_ns = self.host.kernel.now_ns
-        system_ns = (now_ns - self.host.booted_ns) * system_load(self.host).cpu_milli // 1000
-        return system_ns + self._past_cpu_ns + sum(each.meter.cpu_ns(now_ns) for each in self.every())
-
-    def load_averages(self) -> tuple[float, float, float]:
-        """How many programs used a core at a time, over the last 1, 5 and 15 minutes."""
-        now_ns = self.host.kernel.now_ns
-        system = LoadAverages(self.host.booted_ns).at(now_ns, system_load(self.host).cpu_milli / 1000)
-        parts = [system, self._past_load.at(now_ns), *(each.meter.load_averages(now_ns) for each in self.every())]
-        one, five, fifteen = map(sum, zip(*parts, strict=True))
-        return one, five, fifteen
-
-    def process_count(self) -> int:
-        """The processes that run."""
-        return _SYSTEM_PROCESSES + sum(each.process_count for each in self.every())
-
-    def sizes_of_volumes(self, pod_uid: str) -> dict[str, int]:
-        """The bytes in each of a Pod's own volumes."""
-        begin = f"{pod_uid}/"
-        return {
-            key.removeprefix(begin): folder.size_bytes for key, folder in self.folders.items() if key.startswith(begin)
-        }
-
-    def disk_used_bytes(self) -> int:
-        """The used part of the disk."""
-        if self.host.disk.full:
-            return self.hardware.disk_bytes
-        written = sum(each.interior.files.own_bytes + each.log.size_bytes for each in self.every())
-        volumes = sum(folder.size_bytes for folder in self._on_disk())
-        return _SYSTEM_BYTES + self.image_bytes + self.host.disk.used_bytes + written + volumes
-
-    def _on_disk(self) -> Iterator[Folder]:
-        """The folders that take space on the machine's disk."""
-        return (folder for folder in self.folders.values() if not folder.in_memory and not folder.capacity_bytes)
-
-    def inodes_used(self) -> int:
-        """The files and folders on the disk. An image has one for each 40 KiB."""
-        written = sum(each.interior.files.own_inodes for each in self.every())
-        volumes = sum(map(len, self._on_disk()))
-        return (_SYSTEM_BYTES + self.image_bytes) // _BYTES_OF_FILE + written + volumes
-
-    def inodes_of_volumes(self, pod_uid: str) -> int:
-        """The files and folders in a Pod's own volumes."""
-        return sum(len(folder) for key, folder in self.folders.items() if key.startswith(f"{pod_uid}/"))
-
-    def is_full(self, more_bytes: int) -> bool:
-        """Whether the disk has no room for that much."""
-        large = more_bytes > _SMALL_BYTES
-        return self.host.disk.full or (large and self.disk_used_bytes() + more_bytes > self.hardware.disk_bytes)
-
-    # -- containers
-
     def image(self, reference: str) -> ContainerImage:
         return self.images.find(parse_reference(reference))
-
-    def running(self, container_id: str) -> Running | None:
-        """The running container; None after its end."""
-        self._forget_earlier_boots()
-        return self._running.get(container_id)
-
-    def containers_of(self, pod_uid: str) -> list[Running]:
-        """A Pod's running containers, without its sandbox."""
-        up = self.host.up and self._boots == self.host.boots
-        return [each for each in self._running.values() if up and each.pod_uid == pod_uid and each.launch.container]
 
     def exit_of(self, container_id: str) -> ContainerExit | None:
         """How the container ended; None while it runs, or if the machine has rebooted since."""
@@ -328,47 +215,6 @@ class Machine:
         """The text of a file of the machine itself; None if it does not exist."""
         return self.folders[HOST].get(path) if HOST in self.folders else None
 
-    def log_of(self, container_id: str) -> Log | None:
-        """The container's log; None if the container is unknown."""
-        return self.logs.get(container_id)
-
-    def has_mounted(self, path: str) -> bool:
-        """Whether a volume is mounted at a path."""
-        self._forget_earlier_boots()
-        return path in self.mounts
-
-    def answering(self, pod_uid: str) -> list[Running]:
-        """A Pod's running containers, in the order of their start."""
-        self._forget_earlier_boots()
-        return [running for running in self._running.values() if running.pod_uid == pod_uid]
-
-    def observed_in(self, pod_uid: str) -> list[Running]:
-        """A Pod's running containers without its sandbox, for observers: this changes nothing."""
-        found = self._running.values() if self._boots == self.host.boots else ()
-        return [running for running in found if running.pod_uid == pod_uid and running.launch.container]
-
-    def at(self, ip: str) -> list[Running]:
-        """The containers at an IP address, the sandbox first. At the host's address: all on the host network."""
-        self._forget_earlier_boots()
-        if ":" in ip:
-            return [running for running in self._running.values() if running.ip6 == ip]
-        return [running for running in self._running.values() if running.ip == ip]
-
-    def ipv6_of(self, ip: str) -> str:
-        """The IPv6 address of the machine or Pod that has this IPv4 address; "" if it has none."""
-        if ip == self.host.ip:
-            return self.host.ip6
-        return self.pod_cidr_ipv6 and ip and paired_ipv6(ip, self.pod_cidr_ipv6)
-
-    def forwarded(self, ip: str, port: int, protocol: str = "TCP") -> tuple[str, int] | None:
-        """The Pod's address and port that a port at an address of the host leads to (the CNI plugin ``portmap``)."""
-        self._forget_earlier_boots()
-        keys = (f":{port}/{protocol}", f"{ip}:{port}/{protocol}")
-        return next(
-            ((there, each.launch.host_ports[key]) for each in self._running.values() for key in keys
-             if key in each.launch.host_ports and (there := each.ip6 if ":" in ip else each.ip)), None,
-        )
-
     def execute(self, running: Running, name: str, main: Callable[[Process], Awaitable[object]]) -> Process:
         """Runs a command in a container, as a process "pod:name" of the host that ends with the container."""
         title, number = f"{running.launch.pod}:{name}", 1
@@ -407,26 +253,3 @@ class Machine:
         self._exits[running.id] = ContainerExit(code, reason, self.host.wall_ns(), message)
         if self.on_exit is not None:
             self.on_exit(running.id)
-
-    def _kill(self, running: Running) -> None:
-        """Ends everything else that runs in a container."""
-        for command in running.commands:
-            command.end("killed")
-        for task in running.tasks:
-            task.kill()
-        for waiting in running.waiting:
-            waiting.set()
-
-    def _forget_earlier_boots(self) -> None:
-        if self._boots != self.host.boots:
-            self._boots = self.host.boots
-            for running in self._running.values():
-                self._kill(running)
-            self._running.clear()
-            self._past_cpu_ns, self._past_load = 0, LoadAverages(self.host.kernel.now_ns)
-            self._exits.clear()
-            self.mounts.clear()
-            for folder in self.folders.values():
-                if folder.in_memory:
-                    folder.clear()
-            self.namespaces = MachineNamespaces()

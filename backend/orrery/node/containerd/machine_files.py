@@ -4,17 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from functools import partial
-from typing import TYPE_CHECKING
 
 from orrery.kernel import MILLISECOND, SECOND
+from orrery.node.containerd.machine_state import MachineState
 from orrery.node.containerd.namespaces import IdRange
 from orrery.userland.files.folders import LiveFolder
 from orrery.userland.files.identity import FilePermissions
 from orrery.userland.system.hardware import PAGE_SIZES, Hardware, list_text
 from orrery.userland.system.kernel import CGROUPS, LINUX
-
-if TYPE_CHECKING:
-    from orrery.node.containerd.machine import Machine
 
 CONTROLLERS = "cpuset cpu io memory hugetlb pids rdma misc\n"  # of control groups
 _USUAL_PAGES = "hugepages-2Mi"  # which /proc/meminfo counts
@@ -26,7 +23,7 @@ _FLAGS = (
 )
 
 
-def machine_files(machine: Machine) -> LiveFolder:
+def machine_files(machine: MachineState) -> LiveFolder:
     """By path below /proc: the text at the time when somebody reads it."""
     return LiveFolder({
         "/cpuinfo": lambda: "".join(_cpu(number, machine.hardware) for number in range(machine.hardware.cpus)),
@@ -35,7 +32,7 @@ def machine_files(machine: Machine) -> LiveFolder:
     }, FilePermissions(mode=0o555))
 
 
-def own_kernel_files(machine: Machine) -> dict[str, Callable[[], str]]:
+def own_kernel_files(machine: MachineState) -> dict[str, Callable[[], str]]:
     """What the machine's own programs see in /proc and /sys, by path."""
     return {
         **{f"/proc{path}": read for path, read in machine.kernel_files.live.items()},
@@ -73,7 +70,7 @@ def _layout(hardware: Hardware) -> dict[str, Callable[[], str]]:
     }
 
 
-def _memory_of_pods(machine: Machine) -> int:
+def _memory_of_pods(machine: MachineState) -> int:
     return sum(each.meter.memory_bytes(machine.host.kernel.now_ns) for each in machine.every())
 
 
@@ -96,12 +93,12 @@ def _cpu(number: int, hardware: Hardware) -> str:
     return "".join(f"{name}{tabs[name]}: {value}\n" for name, value in values.items()) + "\n"
 
 
-def _load(machine: Machine) -> str:
+def _load(machine: MachineState) -> str:
     (one, five, fifteen), count = machine.load_averages(), machine.process_count()
     return f"{one:.2f} {five:.2f} {fifteen:.2f} {max(1, round(one))}/{count} {count}\n"
 
 
-def _memory(machine: Machine) -> str:
+def _memory(machine: MachineState) -> str:
     total, used = machine.hardware.memory_bytes, machine.memory_bytes()
     free = max(0, total - used)
     sizes = {
@@ -121,20 +118,20 @@ def _memory(machine: Machine) -> str:
     )
 
 
-def _uptime(machine: Machine) -> str:
+def _uptime(machine: MachineState) -> str:
     up_ns = _up_ns(machine)
     return f"{up_ns / SECOND:.2f} {_idle_ns(machine) / SECOND:.2f}\n"
 
 
-def _up_ns(machine: Machine) -> int:
+def _up_ns(machine: MachineState) -> int:
     return machine.host.kernel.now_ns - machine.host.booted_ns
 
 
-def _idle_ns(machine: Machine) -> int:
+def _idle_ns(machine: MachineState) -> int:
     return max(0, _up_ns(machine) * machine.hardware.cpus - machine.cpu_ns())
 
 
-def _stat(machine: Machine) -> str:
+def _stat(machine: MachineState) -> str:
     """The CPU time is spread evenly over the cores; the time in the kernel counts as the programs' own."""
     cpus, used, idle = machine.hardware.cpus, machine.cpu_ns() // _TICK_NS, _idle_ns(machine) // _TICK_NS
     rows = [("cpu ", 1), *((f"cpu{number}", cpus) for number in range(cpus))]

@@ -4,13 +4,11 @@ machine has no memory left."""
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import TYPE_CHECKING
 
 from orrery.kernel import SECOND, Process, Queue, Timer
+from orrery.node.containerd.machine_state import MachineState
+from orrery.node.containerd.running import Running
 from orrery.userland.system.memory import ALL_MEMORY
-
-if TYPE_CHECKING:
-    from orrery.node.containerd.machine import Machine, Running
 
 OOM_KILLED, OOM_CODE = "OOMKilled", 137
 _FIRST_PID = 4000
@@ -20,7 +18,8 @@ class OutOfMemoryKiller:
     """``on_kill`` is called with the name and number of a process that was ended because the machine had no memory
     left."""
 
-    def __init__(self, machine: Machine) -> None:
+    def __init__(self, machine: MachineState, end: Callable[[Running, int, str], None]) -> None:
+        self._end = end
         self.on_kill: Callable[[str, int], object] | None = None
         self._machine = machine
         self._timer: Timer | None = None
@@ -66,7 +65,7 @@ class OutOfMemoryKiller:
         machine = self._machine
         used = victim.meter.memory_bytes(machine.host.kernel.now_ns)
         program = (victim.behaviour.argv or (victim.launch.container,))[0].rpartition("/")[2]
-        machine.end(victim, OOM_CODE, OOM_KILLED)
+        self._end(victim, OOM_CODE, OOM_KILLED)
         self._kills += 1
         pid, resident = _FIRST_PID + self._kills, min(used, limit_bytes or machine.hardware.memory_bytes)
         message = (

@@ -2,17 +2,14 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
 from orrery.client.process_usage import process_cpu_ns
 from orrery.kernel import SECOND
 from orrery.machinery.workloads.runtimes import kind_on
+from orrery.node.containerd.machine_state import MachineState
+from orrery.node.containerd.running import Running
 from orrery.userland.files.identity import Identity
 from orrery.userland.files.users import account, identity
 from orrery.userland.shell.context import VisibleProcess
-
-if TYPE_CHECKING:
-    from orrery.node.containerd.machine import Machine, Running
 
 _STEP = 7  # between the process numbers of containers that share them
 
@@ -30,7 +27,7 @@ def main_user(running: Running) -> Identity:
     return files.user if who is None else identity(files, who)
 
 
-def visible_processes(machine: Machine, running: Running) -> list[VisibleProcess]:
+def visible_processes(machine: MachineState, running: Running) -> list[VisibleProcess]:
     """What ``ps`` lists in a container."""
     shares = running.interior.processes
     if shares == "container":
@@ -53,7 +50,7 @@ def visible_processes(machine: Machine, running: Running) -> list[VisibleProcess
     return sorted([*found, *(process for processes in shown for process in processes)], key=lambda each: each.pid)
 
 
-def replace_worker(machine: Machine, running: Running) -> None:
+def replace_worker(machine: MachineState, running: Running) -> None:
     """What a server with a worker does on SIGHUP. The new one has the highest number, which no container gets."""
     seen = visible_processes(machine, running)
     own = [each.pid for each in seen if each.container == running.id]

@@ -7,14 +7,11 @@ is created; later ones only in volumes that are HostToContainer or Bidirectional
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 from orrery.userland.files.container import ContainerFiles
 from orrery.userland.files.folders import Folder
 from orrery.userland.tools.system.machine import mounts
-
-if TYPE_CHECKING:
-    from orrery.node.containerd.machine import Machine, Running
 
 
 class Bind(NamedTuple):
@@ -45,27 +42,9 @@ def show_mounts(files: ContainerFiles, binds: Iterable[Bind], shared: Mapping[tu
         for (key, inner), folder in shared.items():
             if path := bind.place_of(key, inner):
                 files.mount(path, folder, is_locked=bind.is_recursive)
-    _update_table(files)
+    update_mount_table(files)
 
 
-def change_mount(machine: Machine, running: Running, path: str, folder: Folder | None) -> None:
-    """A container mounts a folder at a path, or with None unmounts what is there."""
-    seen = [(running.interior.files, path)]
-    above = [bind for bind in running.interior.binds if path.startswith(f"{bind.path}/")]
-    own = max(above, key=lambda bind: len(bind.path), default=None)
-    if own is not None and own.propagation == "Bidirectional":
-        place = own.key, own.part + path.removeprefix(own.path)
-        if folder is None:
-            machine.namespaces.mounts.pop(place, None)
-        else:
-            machine.namespaces.mounts[place] = folder
-        seen += [(each.interior.files, bind.place_of(*place)) for each in machine.every()
-                 for bind in each.interior.binds if bind.propagation != "None" and bind.place_of(*place)]
-    for files, where in seen:
-        files.mount(where, folder)
-        _update_table(files)
-
-
-def _update_table(files: ContainerFiles) -> None:
+def update_mount_table(files: ContainerFiles) -> None:
     table = "".join(f"{' '.join(each)} 0 0\n" for each in mounts(files))
     files.replace((), dict.fromkeys(("/proc/1/mounts", "/proc/self/mounts", "/proc/mounts"), table))

@@ -5,11 +5,12 @@ from __future__ import annotations
 from collections.abc import Callable
 
 from orrery.kernel import Event, Host, Process, Task, Timer
+from orrery.node.containerd.confinement import FOR_REQUEST
 from orrery.node.containerd.console import Console
 from orrery.node.containerd.contents import ContainerContents
 from orrery.node.containerd.log import Log
 from orrery.node.containerd.meter import Meter
-from orrery.node.containerd.seccomp_log import FOR_REQUEST, log_calls
+from orrery.node.containerd.seccomp_log import log_calls
 from orrery.node.usage import SANDBOX, SHELL, ProgramLoad, load_of, process_load
 from orrery.userland.http import HttpPage, Request
 from orrery.userland.program import Behaviour, Handler, Launch, QueryHandler
@@ -70,7 +71,8 @@ class Running:
 
     def accepts(self, port: int) -> bool:
         """Whether a connection to the port is accepted now."""
-        return port in self.handlers or self.behaviour.accepts(port, self.host.kernel.now_ns - self.started_ns)
+        after_ns = self.host.kernel.now_ns - self.started_ns
+        return port in self.handlers or port in self.sites or self.behaviour.accepts(port, after_ns)
 
     async def answer(self, port: int, request: Request) -> list[HttpPage | None]:
         """The answer of its program to an HTTP request; empty if the container ends before that."""
@@ -99,7 +101,7 @@ class Running:
     def http_status(self, port: int, path: str) -> int | None:
         """Answers an HTTP GET with this status; None: the connection is refused."""
         after_ns = self.host.kernel.now_ns - self.started_ns
-        code = self.behaviour.http_status(port, path, after_ns)
+        code = 200 if port in self.sites else self.behaviour.http_status(port, path, after_ns)
         if code is not None:
             self.meter.work(self.host.kernel.now_ns, self.meter.load.request_ns)
             if self.interior.logged_calls:

@@ -3,6 +3,7 @@ with which a server answers a request."""
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from contextlib import suppress
 from datetime import UTC, datetime
 from typing import TYPE_CHECKING
@@ -10,15 +11,10 @@ from typing import TYPE_CHECKING
 from orrery.kernel import MILLISECOND, SECOND, DiskFull
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
-
     from orrery.node.containerd.running import Running
 
 SYSLOG = "/var/log/syslog"
 _LARGEST = 64 * 1024  # a larger log begins anew
-# By name: their numbers on x86-64.
-AT_START = {"execve": 59, "mmap": 9, "rt_sigaction": 13, "openat": 257, "read": 0, "close": 3}
-FOR_REQUEST = {"accept4": 288, "getsockname": 51, "setsockopt": 54, "futex": 202, "read": 0, "write": 1}
 
 
 def log_calls(running: Running, calls: Mapping[str, int]) -> None:

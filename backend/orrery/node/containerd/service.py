@@ -221,7 +221,7 @@ class Containerd:
         await sleep(20 * MILLISECOND + process.random.below(15 * MILLISECOND))
         security = self.kind.with_defaults(body.get("security") or {})
         body = {**body, "security": security}
-        confinement_of(self._machine, security, self.kind.apparmor)
+        confinement_of(self._machine.profiles, self._machine.host_file, security, self.kind.apparmor)
         profile = self._machine.image(image.reference)
         user = identity_of(security, profile)
         container = ContainerStatus(

@@ -10,6 +10,7 @@ from orrery.kernel import Kernel, Task
 from orrery.userland.files.folders import Folder
 from orrery.userland.files.interface import FileSystem
 from orrery.userland.files.profiles import Profile
+from orrery.userland.http import HttpPage, Request
 from orrery.userland.image import ImageProfile
 from orrery.userland.network import NetworkStack
 from orrery.userland.shell.inputs import Io as Io
@@ -97,6 +98,7 @@ class Context:
     listen: Callable[[tuple[int, ...]], object] | None = None
     become: Callable[[tuple[str, ...]], object] | None = None
     offer: Callable[[int, str], object] | None = None
+    sites: dict[int, Callable[[Request], HttpPage]] = field(default_factory=dict)  # web servers, by port
     on_exec: Callable[[tuple[str, ...]], object] = _nothing  # the main program has become this command
     signal: Callable[[str, int], object] = _nothing
     hold: Callable[[int, int, int], object] = _nothing
@@ -119,6 +121,8 @@ class Context:
     mount: Callable[[str, Folder | None], object] = _nothing  # None unmounts
     reach: Callable[[str], Awaitable[bool]] | None = None
     commands: Mapping[str, Tool] = field(default_factory=dict)
+    image_tools: Mapping[str, Tool] = field(default_factory=dict)  # those that any of the cluster's images brings
+    packages: Mapping[str, tuple[str, ...]] = field(default_factory=dict)  # which of these each package installs
     node_tools: Callable[[], Mapping[str, Tool]] = dict  # more commands after a chroot into the node's files
     profiles: dict[str, Profile] = field(default_factory=dict)  # of AppArmor, which the machine's kernel has
     memory: ProgramMemory = field(default_factory=ProgramMemory)

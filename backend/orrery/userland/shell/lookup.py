@@ -11,7 +11,7 @@ from orrery.userland.files.file_servers import IO_ERROR, files_answer
 from orrery.userland.files.interface import DENIED
 from orrery.userland.image import ImageProfile
 from orrery.userland.shell.builtins import BUILTINS, PROGRAMS
-from orrery.userland.shell.context import Io, Tool
+from orrery.userland.shell.context import Context, Io, Tool
 from orrery.userland.shell.conversation import converse
 from orrery.userland.shell.flow import AssumedToWork, NotFound
 from orrery.userland.shell.inputs import LiveInput
@@ -68,9 +68,10 @@ class Toolbox:
                 raise NotFound(words[0])
             await shell.settle()
             return await context.ask(name, tuple(words[1:]), io.out, io.err, shell.directory)
-        if name in self.table and (added or self.runs_in(context.image, name)):
+        found = self.table.get(name) or context.image_tools.get(name)
+        if found is not None and (added or self._contains(context, name)):
             try:
-                return await self.table[name](shell, words, io)
+                return await found(shell, words, io)
             except AssumedToWork:
                 return 0
         if added:
@@ -105,7 +106,14 @@ class Toolbox:
             return context.image.has_client(bare)
         if bare in context.image.programs or (context.assumes and not _is_removed(shell, name)):
             return True
-        return (bare in self.table or bare in SHELLS) and self.runs_in(context.image, bare)
+        return self._contains(context, bare)
+
+    def _contains(self, context: Context, name: str) -> bool:
+        """Whether the image has a tool. An unknown one has all clients, which fail if their server does not answer."""
+        image = context.image
+        if name in self.table or name in SHELLS:
+            return self.runs_in(image, name)
+        return name in context.image_tools and (name in (*image.tools, *image.programs) or not image.described)
 
     async def _nested(self, shell: Shell, words: list[str], io: Io) -> int:
         """``sh -c SCRIPT``, ``sh FILE``, or a script on its input."""

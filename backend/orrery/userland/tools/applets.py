@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from orrery.userland.image import ImageProfile
 from orrery.userland.shell.context import Io
-from orrery.userland.tools.servers import CLIENTS, SERVERS
+from orrery.userland.tools.servers import SERVERS
 from orrery.userland.tools.tool import Tool
 
 if TYPE_CHECKING:
@@ -69,8 +69,6 @@ def runs_in(image: ImageProfile, name: str) -> bool:
         return image.distribution in _MANAGERS[name]
     if name in _ANALYSERS:
         return name in image.tools
-    if name in CLIENTS and not image.described:
-        return True  # as an unknown program it would succeed, even if its server cannot be reached
     if name in _EXTRA:
         return not image.described or name in image.tools
     if name in SERVERS:

@@ -23,10 +23,7 @@ PROGRAMS_OF = {
     **dict.fromkeys(("iputils-ping", "iputils"), ("ping",)), "net-tools": ("netstat", "ifconfig", "route"),
     "iproute2": ("ip", "ss"), "psmisc": ("killall", "pstree"), "util-linux": (),
     **dict.fromkeys(("netcat", "netcat-openbsd", "netcat-traditional", "ncat"), ("nc", "ncat")),
-    "redis-tools": ("redis-cli",), "binutils": ("strings",), "bsdextrautils": ("hexdump",),
-    **dict.fromkeys(("postgresql-client", "postgresql"), ("psql", "pg_isready", "pg_dump", "createdb", "dropdb")),
-    "amqp-tools": ("amqp-declare-queue", "amqp-delete-queue", "amqp-publish", "amqp-get", "amqp-consume"),
-    **dict.fromkeys(("default-mysql-client", "mysql-client", "mariadb-client"), ("mysql", "mysqladmin")),
+    "binutils": ("strings",), "bsdextrautils": ("hexdump",),
 }
 """The programs of packages that have another name."""
 
@@ -120,7 +117,8 @@ async def _reach(shell: Shell, server: str) -> str:
 
 
 def _install(shell: Shell, package: str) -> None:
-    shell.context.files.programs.update((name, name) for name in PROGRAMS_OF.get(package, (package,)))
+    names = {**PROGRAMS_OF, **shell.context.packages}.get(package, (package,))
+    shell.context.files.programs.update((name, name) for name in names)
 
 
 def move_program(shell: Shell, path: str, target: str) -> bool:

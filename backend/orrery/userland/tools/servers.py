@@ -1,22 +1,22 @@
-"""Server programs, and interpreters of programming languages."""
+"""busybox's web server, and interpreters of programming languages."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Awaitable, Callable, Mapping
+from collections.abc import Mapping
+from html import escape
 from typing import TYPE_CHECKING
+from urllib.parse import quote
 
 from orrery.kernel import MILLISECOND
+from orrery.userland.options import ParsedOptions, UsageError
 from orrery.userland.shell.context import Io
-from orrery.userland.tools.clients.databases import DATABASE_CLIENTS
-from orrery.userland.tools.clients.postgres import POSTGRES_CLIENTS
-from orrery.userland.tools.clients.queues import QUEUE_CLIENTS
 from orrery.userland.tools.python import NotSimple, run_python
+from orrery.userland.tools.tool import Tool, tool
+from orrery.userland.web_files import WebServer, path_of, status_text
 
 if TYPE_CHECKING:
     from orrery.userland.shell.interpreter import Shell
-
-Server = Callable[["Shell", list[str], Io], Awaitable[int]]
 
 _PRINTED = re.compile(r"""\s*(?:print|console\.log|say)\s*\(?\s*(?:(["'])(.*?)\1|(\d+))\s*\)?;?\s*""")
 
@@ -25,42 +25,59 @@ _PI = re.compile(r"\s*print\s+bpi\s*\(?\s*(\d{1,6})\s*\)?;?\s*")
 MAX_DIGITS = 10_000
 
 
-async def _listen(shell: Shell, ports: tuple[int, ...]) -> int:
-    """Answers at ports until it is stopped."""
-    if shell.context.listen is not None:
-        await shell.settle()
-        shell.context.listen(ports)
-    await shell.pause(None)
+def _busybox_error(code: int, location: str) -> str:
+    status, why = status_text(code), "The requested URL was not found" * (code == 404)
+    return f"<HTML><HEAD><TITLE>{status}</TITLE></HEAD>\n<BODY><H1>{status}</H1>\n{why}\n</BODY></HTML>\n"
+
+
+def _python_page(title: str, body: str) -> str:
+    head = f'<head>\n<meta charset="utf-8">\n<title>{title}</title>\n</head>'
+    return f'<!DOCTYPE HTML>\n<html lang="en">\n{head}\n<body>\n<h1>{title}</h1>\n{body}</body>\n</html>\n'
+
+
+def _python_error(code: int, location: str) -> str:
+    why = "<p>Error code: 404</p>\n<p>Message: File not found.</p>\n"
+    return "" if location else _python_page("Error response", why)
+
+
+def _python_listing(path: str, names: list[str]) -> str:
+    items = "".join(f'<li><a href="{quote(name)}">{escape(name)}</a></li>\n' for name in sorted(names, key=str.lower))
+    return _python_page(f"Directory listing for {escape(path)}", f"<hr>\n<ul>\n{items}</ul>\n<hr>\n")
+
+
+_BUSYBOX = WebServer("", _busybox_error, no_index=404, moved=302, unreadable=404, names_host=False)
+_PYTHON = WebServer("SimpleHTTP", _python_error, _python_listing, unreadable=404, names_host=False)
+
+
+async def _serve(shell: Shell, server: WebServer, port: str, folder: str, *, waits: bool = True) -> int:
+    """Answers at a port with the files of a folder; if it ``waits``, only until it is stopped."""
+    context, root = shell.context, shell.path(folder).rstrip("/")
+    if not port.isdecimal() or not 0 < int(port) < 65536:
+        raise UsageError(f"bad port '{port}'")
+    await shell.settle()
+    if int(port) in context.sites or int(port) in dict(context.open_ports()):
+        raise UsageError("bind: Address already in use")
+    context.sites[int(port)] = lambda request: server.page(context.files, root + path_of(request), request)
+    if waits:
+        try:
+            await shell.pause(None)
+        finally:
+            del context.sites[int(port)]
     return 0
 
 
-async def _httpd(shell: Shell, words: list[str], io: Io) -> int:
+@tool("-f -p= -h=", harmless="-v")
+async def _httpd(shell: Shell, given: ParsedOptions, io: Io) -> int:
     """busybox's web server."""
-    port = next((word.rpartition(":")[2] for at, word in enumerate(words) if words[at - 1] == "-p"), "80")
-    if "-f" in words and port.isdecimal():
-        return await _listen(shell, (int(port),))
-    if shell.context.listen is not None and port.isdecimal():
-        shell.context.listen((int(port),))
-    return 0
+    home = given.last("h", ".")
+    if not shell.context.files.is_folder(shell.path(home)):
+        raise UsageError(f"can't change directory to '{home}': No such file or directory")
+    return await _serve(shell, _BUSYBOX, given.last("p", "80").rpartition(":")[2], home, waits="f" in given)
 
 
-async def _nginx(shell: Shell, words: list[str], io: Io) -> int:
-    if "-v" in words or "-V" in words:
-        io.err("nginx version: nginx/1.29\n")
-    elif "-t" in words or "-T" in words:
-        io.err("nginx: the configuration file /etc/nginx/nginx.conf syntax is ok\n"
-               "nginx: configuration file /etc/nginx/nginx.conf test is successful\n")
-        if "-T" in words:
-            text = shell.context.files.read("/etc/nginx/nginx.conf")
-            io.out(f"# configuration file /etc/nginx/nginx.conf:\n{text}\n")
-    elif "-s" in words:
-        if words[-1] in ("quit", "stop"):
-            shell.context.signal("TERM", 0)
-        elif words[-1] == "reload":
-            shell.context.signal("HUP", 0)
-    else:
-        return await shell.serve(words)
-    return 0
+@tool("-d|--directory=", harmless="-b|--bind=", status=2)
+async def _http_server(shell: Shell, given: ParsedOptions, io: Io) -> int:
+    return await _serve(shell, _PYTHON, next(iter(given.rest), "8000"), given.last("directory", "."))
 
 
 async def _interpreter(shell: Shell, words: list[str], io: Io) -> int:
@@ -69,8 +86,8 @@ async def _interpreter(shell: Shell, words: list[str], io: Io) -> int:
     name, rest = words[0].rpartition("/")[2], words[1:]
     if shell.context.image.server and name in shell.context.image.programs:
         return await shell.serve(words)
-    if rest[:2] == ["-m", "http.server"]:
-        return await _listen(shell, (int(rest[2]) if rest[2:] and rest[2].isdecimal() else 8000,))
+    if "http.server" in rest and rest[rest.index("http.server") - 1] == "-m":
+        return await _http_server(shell, rest[rest.index("http.server"):], io)
     at = next((at for at, word in enumerate(rest[:-1]) if re.fullmatch(r"-\w*[ce]", word)), None)
     await shell.pause(50 * MILLISECOND)
     if at is not None:
@@ -125,8 +142,6 @@ def pi(digits: int) -> str:
     return f"{text[0]}.{text[1:]}"
 
 
-CLIENTS: Mapping[str, Server] = {**DATABASE_CLIENTS, **POSTGRES_CLIENTS, **QUEUE_CLIENTS}
-SERVERS: Mapping[str, Server] = {
-    "httpd": _httpd, "nginx": _nginx, **CLIENTS,
-    **dict.fromkeys(("python", "python3", "node", "perl", "ruby", "php", "java"), _interpreter),
+SERVERS: Mapping[str, Tool] = {
+    "httpd": _httpd, **dict.fromkeys(("python", "python3", "node", "perl", "ruby", "php", "java"), _interpreter),
 }

@@ -3,6 +3,7 @@ no data."""
 
 from __future__ import annotations
 
+import re
 import struct
 from collections.abc import Callable
 from typing import Any
@@ -11,6 +12,11 @@ from orrery.images.apps.databases.protocol import MAX_MESSAGE, DatabaseReply, da
 from orrery.images.building import server_image
 from orrery.kernel import MILLISECOND
 from orrery.userland.container_image import NeededFolder, ServerContainer, ServerUsage, StartConditions
+from orrery.userland.options import ParsedOptions
+from orrery.userland.shell.context import Io
+from orrery.userland.shell.interpreter import Shell
+from orrery.userland.tools.clients.databases import UNRESOLVED, send
+from orrery.userland.tools.tool import tool
 
 _HEADER = struct.Struct("<iiii")  # the length, the message's number, that of the one it answers, and its kind
 _REPLY, _QUERY, _MESSAGE = 1, 2004, 2013  # clients begin with the old kind, a query
@@ -75,11 +81,30 @@ def _answer(container: ServerContainer, body: str) -> DatabaseReply | None:
     return DatabaseReply('{"ok": 1}') if '"mongo"' in body else None
 
 
+@tool("--host= --port= --eval=", harmless="--quiet --norc -u|--username= -p|--password= --authenticationDatabase=")
+async def _mongo(shell: Shell, given: ParsedOptions, io: Io) -> int:
+    """``mongosh [URL] [--host HOST] [--port PORT] --eval SCRIPT``. Of all scripts only ``ping`` is simulated."""
+    line, where = given.last("eval"), given.last("host", next((each for each in given.rest if "://" in each), ""))
+    place = re.match(r"(?:mongodb://(?:\S*@)?)?([\w.-]+)(?::(\d{1,5}))?", where)
+    host, port = place[1] if place else "127.0.0.1", given.last("port", (place and place[2]) or "27017")
+    code, answer = await send(shell, host, port, "ping", {"mongo": "ping"})
+    if answer is None:
+        why = f"getaddrinfo ENOTFOUND {host}" if code == UNRESOLVED else f"connect ECONNREFUSED {host}:{port}"
+        io.err(f"MongoNetworkError: {why}\n")
+        return 1
+    if "ping" in line:
+        io.out("1\n" if ".ok" in line else "{ ok: 1 }\n")
+    else:
+        io.err(f"{given.command}: the server answers, but only the command ping is simulated\n")
+    return 0
+
+
 IMAGES = (
     server_image(
         "mongo", 290, "mongod", (27017,), 3000, stop_ns=700 * MILLISECOND, tools=("mongo", "mongosh", "gosu"),
         log=('{"t":{"$date":"{time}"},"s":"I","c":"NETWORK","ctx":"listener","msg":"Waiting for connections"}',),
         account="mongodb 999 999 /data/db /bin/sh", leaves_root=True,
+        own_tools={"mongo": _mongo, "mongosh": _mongo},
         tags="2.2-6.0-12 3.0-7.0-23 4.0-4.0-30 5-7.0-3.0-40 8+.0-3+.0-30",
         imitation=database(_answer, lambda ask, send: MongoConnection(send), usage=ServerUsage(150, 80, 9, 2000)),
         conditions=StartConditions(

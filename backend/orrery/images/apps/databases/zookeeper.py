@@ -14,6 +14,11 @@ from orrery.images.apps.databases.saving import TOO_MUCH, exhaust_memory, is_too
 from orrery.images.building import anywhere, server_image
 from orrery.kernel import MILLISECOND, SECOND
 from orrery.userland.container_image import ServerContainer
+from orrery.userland.options import ParsedOptions
+from orrery.userland.shell.context import Io
+from orrery.userland.shell.interpreter import Shell
+from orrery.userland.tools.clients.databases import send
+from orrery.userland.tools.tool import tool
 
 MAX_NODES = 10_000
 _SERVER = re.compile(r"^server\.(\d+)=([^:\s]+)", re.MULTILINE)
@@ -111,6 +116,20 @@ def _description(tree: dict[str, Node], path: str) -> list[str]:
     ]
 
 
+@tool("-server=", mixed=False)
+async def _zookeeper(shell: Shell, given: ParsedOptions, io: Io) -> int:
+    """``zkCli.sh [-server HOST:PORT] COMMAND``."""
+    rest, host = given.rest, given.last("server", "localhost:2181")
+    name, _, port = host.partition(":")
+    io.out(f"Connecting to {host}\n")
+    code, answer = await send(shell, name, port or "2181", " ".join(rest), {"words": rest})
+    if answer is None:
+        io.err(f"KeeperErrorCode = ConnectionLoss for {rest[1] if len(rest) > 1 else '/'}\n")
+        return 1
+    io.out(f"\nWATCHER::\n\nWatchedEvent state:SyncConnected type:None path:null\n{answer['text']}")
+    return int(answer["code"])
+
+
 _START_ZOOKEEPER = r"""
 servers=1; data=/var/lib/zookeeper/data; conf=/opt/zookeeper/conf; client=2181; server=2888; election=3888; tick=2000
 for option in "$@"; do
@@ -164,7 +183,7 @@ IMAGES = (
     server_image(
         "registry.k8s.io/kubernetes-zookeeper", 95, "java QuorumPeerMain", (2181, 2888, 3888), 900, user="1000",
         tools=("ps", "nc", "pkill", "java", "zkCli.sh"), account="zookeeper 1000 1000 /home/zookeeper /bin/sh",
-        own_files=_FILES, imitation=database(answer),
+        own_files=_FILES, own_tools={"zkCli.sh": _zookeeper}, imitation=database(answer),
     ),
     anywhere("zookeeper", imitation=database(answer)),
 )

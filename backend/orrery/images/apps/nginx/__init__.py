@@ -6,7 +6,7 @@ from dataclasses import replace
 from typing import Any
 
 from orrery.images.apps.nginx.serving import answer
-from orrery.images.apps.nginx.sites import FOLDER, MAIN, site_at, sites_of
+from orrery.images.apps.nginx.sites import FOLDER, MAIN, main_file, site_at, sites_of
 from orrery.images.building import server_image
 from orrery.userland.container_image import (
     ContainerImage,
@@ -17,7 +17,11 @@ from orrery.userland.container_image import (
     StartConditions,
 )
 from orrery.userland.files.container import ContainerFiles
+from orrery.userland.options import ParsedOptions, UsageError
 from orrery.userland.program import Behaviour
+from orrery.userland.shell.context import Io
+from orrery.userland.shell.interpreter import Shell
+from orrery.userland.tools.tool import tool
 
 _ROOT = "/usr/share/nginx/html"
 _ONLY_CHECKS = {"-t", "-T", "-v", "-V"}  # with these, it prints something and ends
@@ -54,12 +58,32 @@ def _files(port: int) -> dict[str, str]:
 
 
 def _configure(behaviour: Behaviour, files: ContainerFiles) -> Behaviour:
-    return replace(behaviour, ports=tuple(port for site in sites_of(files) for port in site.ports))
+    return replace(behaviour, ports=tuple(port for site in sites_of(files, behaviour.argv) for port in site.ports))
 
 
 def _speaks_tls(container: ServerContainer, port: int) -> bool:
-    site = site_at(container.files, port)
+    site = site_at(container, port)
     return site is not None and site.ports.get(port, False)
+
+
+@tool("-v -V -t -T -s= -c= -g=", harmless="-e=")
+async def _command(shell: Shell, given: ParsedOptions, io: Io) -> int:
+    words = [given.command, *(word for name, value in given.order for word in (f"-{name}", value) if word)]
+    path = main_file(words)
+    if "v" in given or "V" in given:
+        io.err("nginx version: nginx/1.29\n")
+    elif "t" in given or "T" in given:
+        io.err(f"nginx: the configuration file {path} syntax is ok\n")
+        io.err(f"nginx: configuration file {path} test is successful\n")
+        if "T" in given:
+            io.out(f"# configuration file {path}:\n{shell.context.files.read(path)}\n")
+    elif "s" not in given:
+        return await shell.serve([*words, *given.rest])
+    elif given.last("s") not in ("quit", "stop", "reload", "reopen"):
+        raise UsageError(f'invalid option: "-s {given.last("s")}"')
+    elif given.last("s") != "reopen":
+        shell.context.signal("HUP" if given.last("s") == "reload" else "TERM", 0)
+    return 0
 
 
 _NGINX = Imitation(
@@ -77,7 +101,7 @@ def _image(name: str, mib: int, port: int = 80, **more: Any) -> ContainerImage:
 
 IMAGES = (
     _image(
-        "nginx", 72, log=_LOG, tags=(
+        "nginx", 72, log=_LOG, own_tools={"nginx": _command}, tags=(
             "1.7.1-12 1.8.0-1 1.9.0-15 1.10.0-3 1.11.0-13 1.12.0-2 1.13.0-12 1.14.0-2 1.15.0-12 1.16.0-1 "
             "1.17.0-10 1.18.0 1.19.0-10 1.20.0-2 1.21.0-6 1.22.0-1 1.23.0-4 1.24.0 1.25.0-5 1.26.0-3 1.27.0-5 "
             "1.28-31+.0-12"

@@ -4,10 +4,13 @@ addresses to which it passes requests on. Pure functions; other directives have 
 from __future__ import annotations
 
 import re
+from collections.abc import Sequence
 from functools import lru_cache
+from itertools import pairwise
 from posixpath import join
 from typing import NamedTuple
 
+from orrery.userland.container_image import ServerContainer
 from orrery.userland.files.container import ContainerFiles
 
 MAIN, FOLDER = "/etc/nginx/nginx.conf", "/etc/nginx/conf.d"
@@ -51,17 +54,22 @@ class Site(NamedTuple):
         return max(fitting, key=lambda each: (each.is_exact, len(each.path)))
 
 
-def sites_of(files: ContainerFiles) -> tuple[Site, ...]:
+def main_file(argv: Sequence[str]) -> str:
+    """The configuration file of a command line."""
+    return next((join("/etc/nginx", path) for flag, path in pairwise(argv) if flag == "-c"), MAIN)
+
+
+def sites_of(files: ContainerFiles, argv: Sequence[str]) -> tuple[Site, ...]:
     """The sites of a container."""
-    main = files.read(MAIN) or ""
-    others = files.entries(FOLDER) if "include" in main or not main else ()
+    main = files.read(main_file(argv)) or ""
+    others = files.entries(FOLDER) if "conf.d" in main or not main else ()
     texts = [files.read(f"{FOLDER}/{name}") or "" for name in others if name.endswith(".conf")]
     return _sites("\n".join((main, *texts)))
 
 
-def site_at(files: ContainerFiles, port: int) -> Site | None:
+def site_at(container: ServerContainer, port: int) -> Site | None:
     """The site at a port."""
-    return next((site for site in sites_of(files) if port in site.ports), None)
+    return next((site for site in sites_of(container.files, container.behaviour.argv) if port in site.ports), None)
 
 
 @lru_cache(maxsize=64)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from orrery.images.apps.databases.mysql.clients import TOOLS
 from orrery.images.apps.databases.mysql.server import answer
 from orrery.images.apps.databases.protocol import database, switches_to
 from orrery.images.building import server_image, shell_image
@@ -34,7 +35,8 @@ IMAGES = (
     _image(
         "mysql", 237, "mysqld", 9000, "MYSQL", stop_ns=1800 * MILLISECOND, tools=("mysqladmin", "mysql", "gosu"),
         account="mysql 999 999 /var/lib/mysql /bin/bash", tags="5.5-7.6-62 8.0.0-50 8.1-4.0-12 9.0-7+.0-5",
-        imitation=database(answer, speaks_first=True, usage=ServerUsage(390, 180, 8, 2000)),
+        imitation=database(answer, speaks_first=True, usage=ServerUsage(390, 180, 8, 2000)), own_tools=TOOLS,
+        packages=dict.fromkeys(("default-mysql-client", "mysql-client", "mariadb-client"), ("mysql", "mysqladmin")),
         conditions=StartConditions(
             (NeededFolder(("/var/run/mysqld", "/var/run", "/run"), True,
                          "[ERROR] [Server] Could not create unix socket lock file /var/run/mysqld/mysqld.sock.lock."),),

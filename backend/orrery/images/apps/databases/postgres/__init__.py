@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from orrery.images.apps.databases.postgres.clients import TOOLS
 from orrery.images.apps.databases.postgres.server import answer
 from orrery.images.apps.databases.postgres.wire import PostgresConnection
 from orrery.images.apps.databases.protocol import database, switches_to
@@ -20,9 +21,10 @@ IMAGES = (
         "postgres", 156, "postgres", (5432,), 3500, stop_ns=900 * MILLISECOND, logs_to_stderr=True,
         log=("{time} [1] LOG:  starting PostgreSQL", "{time} [1] LOG:  listening on IPv4 address, port 5432",
              "{time} [1] LOG:  database system is ready to accept connections"),
-        tools=("pg_isready", "psql", "pg_dump", "createdb", "dropdb", "gosu"), complaint=_NO_PASSWORD,
+        tools=(*TOOLS, "gosu"), complaint=_NO_PASSWORD,
         needs=("POSTGRES_PASSWORD", "POSTGRES_HOST_AUTH_METHOD"), tags="8.4.0-22 9.0-6.0-25 10-19+.0-25",
-        account="postgres 999 999 /var/lib/postgresql /bin/bash", leaves_root=True,
+        account="postgres 999 999 /var/lib/postgresql /bin/bash", leaves_root=True, own_tools=TOOLS,
+        packages=dict.fromkeys(("postgresql-client", "postgresql"), (*TOOLS,)),
         imitation=database(answer, PostgresConnection, hangs_up=(5432,), usage=ServerUsage(45, 20, 3, 2000)),
         conditions=StartConditions(
             (NeededFolder(("/var/run/postgresql", "/var/run", "/run"), True,

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from orrery.images.apps.databases.protocol import database, switches_to
+from orrery.images.apps.databases.redis.client import redis_cli
 from orrery.images.apps.databases.redis.replica import follow_leader
 from orrery.images.apps.databases.redis.server import PORT, answer
 from orrery.images.apps.databases.redis.wire import RedisConnection
@@ -22,6 +23,7 @@ _REDIS = database(
 IMAGES = (
     server_image(
         "redis", 45, "redis-server", (PORT,), 300, tools=("redis-cli", "gosu"), log=_LOG, account=_ACCOUNT,
+        own_tools={"redis-cli": redis_cli}, packages={"redis-tools": ("redis-cli",)},
         leaves_root=True, imitation=_REDIS, tags=(
             "2.6-8.0-24 3.0.0-7 3.2.0-13 4.0.0-14 5.0.0-15 6.0.0-20 6.2.0-24 7.0.0-15 7.2.0-16 7.4.0-12 "
             "8.0-8+.0-12"

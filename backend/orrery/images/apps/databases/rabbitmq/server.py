@@ -7,11 +7,9 @@ from typing import Any
 
 import orjson
 
-from orrery.images.apps.databases.protocol import DatabaseReply, database
+from orrery.images.apps.databases.protocol import DatabaseReply
 from orrery.images.apps.databases.saving import TOO_MUCH, exhaust_memory, is_too_much
-from orrery.images.building import server_image
-from orrery.kernel import MILLISECOND
-from orrery.userland.container_image import ServerContainer, ServerUsage
+from orrery.userland.container_image import ServerContainer
 
 FOLDER = "/var/lib/rabbitmq"
 DATA, STARTED = f"{FOLDER}/queues", "/run/rabbitmq.pid"
@@ -116,12 +114,3 @@ def _delete(stored: dict[str, Any], asked: dict[str, Any]) -> int:
 
 
 _ACTIONS = {"declare": _declare, "publish": _publish, "take": _take, "settle": _settle, "delete": _delete}
-
-
-IMAGES = (
-    server_image(
-        "rabbitmq", 104, "rabbitmq-server", (5672, 15672), 9000, stop_ns=2500 * MILLISECOND, leaves_root=True,
-        account="rabbitmq 999 999 /var/lib/rabbitmq /bin/bash", tags="3.4-13.0-38 4.0-4+.0-20",
-        imitation=database(answer, hangs_up=(5672,), usage=ServerUsage(140, 70, 12, 500)),
-    ),
-)

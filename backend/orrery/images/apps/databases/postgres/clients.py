@@ -3,21 +3,19 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from urllib.parse import unquote, urlsplit
 
 from orrery.images.apps.databases.postgres.server import DESCRIBE, NEEDS_PASSWORD
 from orrery.userland.files.users import user_name
+from orrery.userland.options import ParsedOptions
 from orrery.userland.shell.context import Io
-from orrery.userland.tools.clients.databases import LOCAL, UNRESOLVED, options_of, read_line, send
-from orrery.userland.tools.tool import Tool
-
-if TYPE_CHECKING:
-    from orrery.userland.shell.interpreter import Shell
+from orrery.userland.shell.interpreter import Shell
+from orrery.userland.tools.clients.databases import LOCAL, UNRESOLVED, read_line, send
+from orrery.userland.tools.tool import Tool, tool
 
 _SOCKET = "/var/run/postgresql"
-_VALUED = {"host": "h", "port": "p", "username": "U", "dbname": "d", "command": "c", "file": "f", "set": "v"}
-_FLAGS = {"--tuples-only": "-t", "--no-align": "-A", "--quiet": "-q", "--list": "-l"}
+_LOGIN, _HARMLESS = "--host|-h= --port|-p= --username|-U=", "-w|--no-password"
 _HELP = """General
   \\q                     quit psql
 Informational
@@ -189,16 +187,22 @@ def table(columns: Sequence[str], rows: Sequence[Sequence[Any]], *, bare: bool =
 _VERSION = "18.1 (Debian 18.1-1.pgdg13+2)"
 
 
-async def _psql(shell: Shell, words: list[str], io: Io) -> int:
-    if words[1:] in (["--version"], ["-V"]):
+@tool(
+    f"{_LOGIN} --dbname|-d= --command|-c= --file|-f= --tuples-only|-t --no-align|-A --quiet|-q --list|-l --version|-V",
+    harmless=f"{_HARMLESS} -X|--no-psqlrc -v|--set=",
+)
+async def _psql(shell: Shell, given: ParsedOptions, io: Io) -> int:
+    if "V" in given:
         io.out(f"psql (PostgreSQL) {_VERSION}\n")
         return 0
-    options, rest = options_of([_FLAGS.get(word, word) for word in words[1:]], _VALUED)
-    connection = _Connection(words[0], shell, io, options, next(iter(rest), "postgres" if "l" in options else ""))
+    options, rest = dict(given.order), given.rest
+    if rest[1:]:
+        options.setdefault("U", rest[1])
+    connection = _Connection(given.command, shell, io, options, next(iter(rest), "postgres" if "l" in options else ""))
     if "l" in options:
         return await connection.meta("\\l")
     if "c" in options:
-        return await _one(connection, options["c"])
+        return [await _one(connection, text) for text in given.all("c")][-1]
     if "f" in options:
         text = shell.context.files.read(shell.path(options["f"]))
         if text is None:
@@ -228,9 +232,10 @@ async def _one(connection: _Connection, text: str) -> int:
     return await (connection.meta(text.strip()) if text.strip()[:1] == "\\" else connection.run(text))
 
 
-async def _is_ready(shell: Shell, words: list[str], io: Io) -> int:
+@tool(f"{_LOGIN} --quiet|-q", harmless="-d|--dbname= -t|--timeout=", status=3)
+async def _is_ready(shell: Shell, given: ParsedOptions, io: Io) -> int:
     """Whether the server accepts connections, also if it would refuse the user."""
-    options, _ = options_of(words[1:], _VALUED)
+    options = dict(given.order)
     host, port = options.get("h") or shell.variables.get("PGHOST") or "", options.get("p") or "5432"
     code, _ = await send(shell, host or "localhost", port, "ready?", {"text": DESCRIBE, "client": "localhost"})
     state = "no response" if code else "accepting connections"
@@ -242,18 +247,20 @@ async def _is_ready(shell: Shell, words: list[str], io: Io) -> int:
 def _statement(text: str) -> Tool:
     """A program that runs one statement about the database that it is given."""
 
-    async def run(shell: Shell, words: list[str], io: Io) -> int:
-        options, rest = options_of(words[1:], _VALUED)
-        connection = _Connection(words[0], shell, io, {**options, "d": "postgres", "q": ""})
+    @tool(_LOGIN, harmless=_HARMLESS)
+    async def run(shell: Shell, given: ParsedOptions, io: Io) -> int:
+        options, rest = dict(given.order), given.rest
+        connection = _Connection(given.command, shell, io, {**options, "d": "postgres", "q": ""})
         return int(await connection.run(f"{text} {next(iter(rest), connection.user)}") != 0)
 
     return run
 
 
-async def _dump(shell: Shell, words: list[str], io: Io) -> int:
+@tool(f"{_LOGIN} --dbname|-d= --file|-f=", harmless=f"{_HARMLESS} --inserts -O|--no-owner")
+async def _dump(shell: Shell, given: ParsedOptions, io: Io) -> int:
     """The tables of a database as SQL, which ``psql`` reads again."""
-    options, rest = options_of(words[1:], _VALUED)
-    connection = _Connection(words[0], shell, io, {**options, "f": ""}, next(iter(rest), ""))
+    options, rest = dict(given.order), given.rest
+    connection = _Connection(given.command, shell, io, {**options, "f": ""}, next(iter(rest), ""))
     about = await connection.ask(DESCRIBE)
     if about is None:
         return 1
@@ -280,7 +287,7 @@ def _literal(value: Any) -> str:
     return str(value) if isinstance(value, int) else "'" + str(value).replace("'", "''") + "'"
 
 
-POSTGRES_CLIENTS: Mapping[str, Tool] = {
+TOOLS: Mapping[str, Tool] = {
     "psql": _psql, "pg_isready": _is_ready, "pg_dump": _dump, "createdb": _statement("create database"),
     "dropdb": _statement("drop database"),
 }

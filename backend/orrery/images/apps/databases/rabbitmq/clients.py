@@ -3,27 +3,23 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from getopt import GetoptError, getopt
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from urllib.parse import urlsplit
 
 from orrery.kernel import SECOND
+from orrery.userland.options import ParsedOptions
 from orrery.userland.shell.context import Io
 from orrery.userland.shell.inputs import LineInput
+from orrery.userland.shell.interpreter import Shell
 from orrery.userland.tools.clients.databases import UNRESOLVED, send
-from orrery.userland.tools.tool import Tool
-
-if TYPE_CHECKING:
-    from orrery.userland.shell.interpreter import Shell
+from orrery.userland.tools.tool import Tool, tool
 
 EMPTY_NS = 1 * SECOND  # how long a consumer waits before it looks into an empty queue again
 
-_LONG = {
-    "url": "u", "server": "s", "port": "P", "username": "U", "password": "W", "vhost": "v", "queue": "q",
-    "routing-key": "r", "exchange": "e", "body": "b", "count": "c", "prefetch": "f", "content-type": "C",
-    "durable": "d", "persistent": "p", "no-ack": "A", "exclusive": "x",
-}
-_FLAGS = ("durable", "persistent", "no-ack", "exclusive")
+_OPTIONS = (
+    "--url|-u= --server|-s= --port= --username= --password= --queue|-q= --routing-key|-r= --exchange|-e= --body|-b= "
+    "--count|-c= --durable|-d --persistent|-p --no-ack|-A"
+)
 
 
 class _Failure(Exception):
@@ -33,24 +29,20 @@ class _Failure(Exception):
 class _Connection:
     """The options of a command, and the server that they name."""
 
-    def __init__(self, shell: Shell, words: list[str]) -> None:
-        names = [name if name in _FLAGS else f"{name}=" for name in _LONG]
-        try:
-            found, self.rest = _parsed(words[1:], names)
-        except GetoptError as error:
-            raise _Failure(f"{words[0].rpartition('/')[2]}: {error}") from None
-        self.options = found
+    def __init__(self, shell: Shell, given: ParsedOptions) -> None:
+        self.options = found = dict(given.order)
+        self.rest = given.rest
         self._shell = shell
         try:
             url = urlsplit(found.get("u") or f"amqp://{found.get('s') or 'localhost'}")
-            self._host, port = url.hostname or "localhost", found.get("P") or str(url.port or 5672)
+            self._host, port = url.hostname or "localhost", found.get("port") or str(url.port or 5672)
         except ValueError:
             raise _Failure("parsing URL: invalid AMQP URL") from None
         if url.scheme not in ("amqp", "amqps"):
             raise _Failure("parsing URL: invalid AMQP URL")
         self._port = port
-        self._login = {"user": found.get("U") or url.username or "guest",
-                       "password": found.get("W") or url.password or "guest"}
+        self._login = {"user": found.get("username") or url.username or "guest",
+                       "password": found.get("password") or url.password or "guest"}
 
     async def ask(self, action: str, **more: object) -> Any:
         """The server's answer. Raises _Failure."""
@@ -62,12 +54,6 @@ class _Connection:
         if "error" in answer:
             raise _Failure(answer["error"])
         return answer["value"]
-
-
-def _parsed(words: list[str], names: list[str]) -> tuple[dict[str, str], list[str]]:
-    """Options by letter, and the command after them."""
-    found, rest = getopt(words, "u:s:q:r:e:b:c:C:dpAxl", names)
-    return {_LONG.get(name[2:], name[1:]): value or "yes" for name, value in found}, rest
 
 
 async def _declare(shell: Shell, connection: _Connection, io: Io) -> int:
@@ -131,9 +117,10 @@ async def _give_back(connection: _Connection, number: str) -> None:
 
 
 def _client(work: Any) -> Tool:
-    async def run(shell: Shell, words: list[str], io: Io) -> int:
+    @tool(_OPTIONS, harmless="--vhost= --prefetch= -C|--content-type= -x|--exclusive", mixed=False)
+    async def run(shell: Shell, given: ParsedOptions, io: Io) -> int:
         try:
-            return int(await work(shell, _Connection(shell, words), io))
+            return int(await work(shell, _Connection(shell, given), io))
         except _Failure as error:
             io.err(f"{error}\n")
             return 1
@@ -141,7 +128,7 @@ def _client(work: Any) -> Tool:
     return run
 
 
-QUEUE_CLIENTS: Mapping[str, Tool] = {
+TOOLS: Mapping[str, Tool] = {
     "amqp-declare-queue": _client(_declare), "amqp-delete-queue": _client(_delete), "amqp-publish": _client(_publish),
     "amqp-get": _client(_get), "amqp-consume": _client(_consume),
 }
