@@ -76,7 +76,7 @@ def _document(values: dict[str, Any]) -> bytes:
     return struct.pack("<i", len(fields) + 5) + fields + b"\0"
 
 
-def _answer(container: ServerContainer, body: str) -> DatabaseReply | None:
+def _query(container: ServerContainer, body: str) -> DatabaseReply | None:
     """It only says that it is there."""
     return DatabaseReply('{"ok": 1}') if '"mongo"' in body else None
 
@@ -106,7 +106,7 @@ IMAGES = (
         account="mongodb 999 999 /data/db /bin/sh", leaves_root=True,
         own_tools={"mongo": _mongo, "mongosh": _mongo},
         tags="2.2-6.0-12 3.0-7.0-23 4.0-4.0-30 5-7.0-3.0-40 8+.0-3+.0-30",
-        imitation=database(_answer, lambda ask, send: MongoConnection(send), usage=ServerUsage(150, 80, 9, 2000)),
+        imitation=database(_query, lambda ask, send: MongoConnection(send), usage=ServerUsage(150, 80, 9, 2000)),
         conditions=StartConditions(
             (NeededFolder(("/tmp",), True, 'Failed to unlink socket file "/tmp/mongodb-27017.sock": {problem}'),),
             switches_to("mongodb"),

@@ -59,7 +59,7 @@ def main_file(argv: Sequence[str]) -> str:
     return next((join("/etc/nginx", path) for flag, path in pairwise(argv) if flag == "-c"), MAIN)
 
 
-def sites_of(files: ContainerFiles, argv: Sequence[str]) -> tuple[Site, ...]:
+def sites_of(files: ContainerFiles, argv: Sequence[str] = ()) -> tuple[Site, ...]:
     """The sites of a container."""
     main = files.read(main_file(argv)) or ""
     others = files.entries(FOLDER) if "conf.d" in main or not main else ()
