@@ -19,10 +19,9 @@ from orrery.node.containerd.propagation import update_mount_table
 from orrery.node.proxy.rule_tools import RULE_TOOLS, RuleCall
 from orrery.node.usage import load_of
 from orrery.userland.files.file_servers import FileServer
+from orrery.userland.files.folders import Folder
 from orrery.userland.options import UsageError
 from orrery.userland.program import Command, Execution
-from orrery.userland.files.folders import Folder
-from orrery.userland.program import Execution
 from orrery.userland.shell.context import Context, Io, Write
 from orrery.userland.shell.flow import Closed, NotFound
 from orrery.userland.shell.inputs import Interrupted, LineInput, LiveInput

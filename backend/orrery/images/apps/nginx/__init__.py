@@ -62,7 +62,7 @@ def _configure(behaviour: Behaviour, files: ContainerFiles) -> Behaviour:
 
 
 def _speaks_tls(container: ServerContainer, port: int) -> bool:
-    site = site_at(container, port)
+    site = site_at(container.files, port, container.behaviour.argv)
     return site is not None and site.ports.get(port, False)
 
 

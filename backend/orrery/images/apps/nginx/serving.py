@@ -42,7 +42,8 @@ _NGINX = WebServer("nginx", _error)
 
 def answer(container: ServerContainer, port: int, request: Request) -> HttpPage:
     """Also writes the access log."""
-    site = site_at(container, port) or Site({}, (Location("/", root=container.image.root),))
+    site = site_at(container.files, port, container.behaviour.argv)
+    site = site or Site({}, (Location("/", root=container.image.root),))
     page = _page(container.files, site, request, _MAX_REDIRECTS)
     now = datetime.fromtimestamp(container.host.wall_ns() // SECOND, UTC)
     container.log.write(

@@ -10,7 +10,6 @@ from itertools import pairwise
 from posixpath import join
 from typing import NamedTuple
 
-from orrery.userland.container_image import ServerContainer
 from orrery.userland.files.container import ContainerFiles
 
 MAIN, FOLDER = "/etc/nginx/nginx.conf", "/etc/nginx/conf.d"
@@ -67,9 +66,9 @@ def sites_of(files: ContainerFiles, argv: Sequence[str] = ()) -> tuple[Site, ...
     return _sites("\n".join((main, *texts)))
 
 
-def site_at(container: ServerContainer, port: int) -> Site | None:
+def site_at(files: ContainerFiles, port: int, argv: Sequence[str] = ()) -> Site | None:
     """The site at a port."""
-    return next((site for site in sites_of(container.files, container.behaviour.argv) if port in site.ports), None)
+    return next((site for site in sites_of(files, argv) if port in site.ports), None)
 
 
 @lru_cache(maxsize=64)
