@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import re
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from orrery.machinery.expressions.automaton import Automaton, Pattern
+from orrery.machinery.expressions.automaton import Automaton, Pattern, PatternTooComplex
 
 ATOMS = st.sampled_from(["a", "b", ".", "[ab]", "[^a]", r"\w", r"\b", "^", "$", r"\d", "[a-b1]"])
 PATTERNS = st.recursive(ATOMS, lambda inner: st.one_of(
@@ -19,11 +20,19 @@ PATTERNS = st.recursive(ATOMS, lambda inner: st.one_of(
 
 @given(PATTERNS, st.text("ab1 A", max_size=8), st.sampled_from([0, re.IGNORECASE]))
 def test_matches_are_the_same_as_pythons(pattern: str, text: str, flags: int) -> None:
-    assert Automaton(pattern, flags).search(text) is (re.search(pattern, text, flags) is not None)
+    ours, pythons = next(Automaton(pattern, flags).finditer(text), None), re.search(pattern, text, flags)
+    assert (ours and ours.span()[0]) == (pythons and pythons.start())
+    assert ours is None or pythons is None or ours.span()[1] >= pythons.end()
 
 
-def test_the_longest_match_is_found_and_replaced() -> None:
+def test_the_longest_match_is_found_with_its_groups() -> None:
     found = [each.span() for each in Automaton("(a|ab)+").finditer("xabab a")]
     assert found == [(1, 5), (6, 7)]
     long = "ab" * 3000
-    assert Pattern("(a|ab)+").sub(r"<\g<0>>", f"{long}c") == f"<{long}>c"
+    match = Pattern("x((a|ab)+)(.*)c").search(f"x{long}cdc")
+    assert match is not None and match.groups() == (long[:-1], "a", "bcd")
+
+
+def test_too_much_work_is_refused_and_gives_no_wrong_answer() -> None:
+    with pytest.raises(PatternTooComplex):
+        [*Pattern("a|a*b").finditer("a" * 2000)]

@@ -53,7 +53,7 @@ def test_patterns_do_not_backtrack_forever(pattern: str) -> None:
 
 
 def test_a_pattern_that_refers_to_itself_is_refused() -> None:
-    with pytest.raises(ValueError, match="no references"):
+    with pytest.raises(ValueError, match="not simulated"):
         compile_pattern("(.*)\\1", extended=True, fixed=False, ignore_case=False, whole_word=False)
 
 

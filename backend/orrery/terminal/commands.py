@@ -29,7 +29,6 @@ from orrery.terminal.tools import (
     network,
     openssl,
     rules,
-    text,
 )
 
 
@@ -384,7 +383,7 @@ COMMANDS: dict[str, Tool] = {
     "cd": Tool(None, localized("changes the directory", "디렉터리 이동"), "files"),
     "pwd": Tool(None, localized("shows the current directory", "현재 디렉터리 보기"), "files"),
     "cat": Tool(
-        text.cat,
+        None,
         localized(
             "shows a file, or writes one: cat > web.yaml <<EOF", "파일 내용 보기, 파일 쓰기: cat > web.yaml <<EOF",
         ),
@@ -392,13 +391,13 @@ COMMANDS: dict[str, Tool] = {
         reads_terminal=True,
     ),
     "tail": Tool(
-        text.tail,
+        None,
         localized("shows the end of a file; tail -f keeps following it", "파일의 끝부분 보기, 계속 보기: tail -f"),
         "files",
     ),
     "head": Tool(None, localized("shows the beginning of a file", "파일의 앞부분 보기"), "files"),
     "grep": Tool(
-        text.grep,
+        None,
         localized("finds matching lines: -i -v -c -E -n -o", "일치하는 줄 찾기: -i -v -c -E -n -o"),
         "files",
     ),
@@ -410,12 +409,12 @@ COMMANDS: dict[str, Tool] = {
         ),
         "files",
     ),
-    "less": Tool(text.cat, localized("the same as cat", "cat과 같음"), "files"),
-    "wc": Tool(text.wc, localized("counts lines, words, bytes", "줄, 단어, 바이트 수 세기"), "files"),
-    "sort": Tool(text.sort, localized("sorts lines", "줄 정렬"), "files"),
-    "uniq": Tool(text.uniq, localized("merges repeated lines", "연속된 같은 줄을 하나로 합치기"), "files"),
+    "less": Tool(None, localized("the same as cat", "cat과 같음"), "files"),
+    "wc": Tool(None, localized("counts lines, words, bytes", "줄, 단어, 바이트 수 세기"), "files"),
+    "sort": Tool(None, localized("sorts lines", "줄 정렬"), "files"),
+    "uniq": Tool(None, localized("merges repeated lines", "연속된 같은 줄을 하나로 합치기"), "files"),
     **{name: Tool(None, summary, "files") for name, summary in _SUMMARIES.items()},
-    "tee": Tool(text.tee, localized("also writes the output to a file", "출력을 파일에도 저장"), "files"),
+    "tee": Tool(None, localized("also writes the output to a file", "출력을 파일에도 저장"), "files"),
     "chmod": Tool(None, localized("changes the permissions of a file", "파일 권한 바꾸기"), "files"),
     "mkdir": Tool(None, localized("makes a directory", "디렉터리 만들기"), "files"),
     "touch": Tool(None, localized("creates an empty file", "빈 파일 만들기"), "files"),

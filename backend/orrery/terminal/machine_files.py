@@ -11,7 +11,7 @@ from collections.abc import Callable, Mapping
 
 from orrery.cluster import ClusterConfig, pki_files
 from orrery.cluster.kubelet_file import KUBELET_FILE
-from orrery.kernel import DiskFull, Host, LocalizedText, localized
+from orrery.kernel import MILLISECOND, DiskFull, Host, LocalizedText, localized
 from orrery.machinery.encoding.byte_text import bytes_of, text_of
 from orrery.node.containerd.host_root import CONFIGURATION, MANIFESTS, root_of
 from orrery.node.containerd.machine import Machine
@@ -49,6 +49,8 @@ def home_folder(files: Mapping[str, str | None]) -> Folder:
 
 class MachineFiles(ContainerFiles):
     """``machine``: None if the host is no Node. ``home``: None if nobody is logged in."""
+
+    follow_ns = 100 * MILLISECOND
 
     def __init__(
         self, config: ClusterConfig, host: Host, machine: Machine | None, home: Folder | None,
@@ -105,6 +107,26 @@ class MachineFiles(ContainerFiles):
         if self._is_on_disk(path := self.real(path)):
             return self.host.disk.read(path)
         return None if (text := self.read(path)) is None else bytes_of(text)
+
+    def follower(self, path: str) -> Callable[[], str]:
+        """A log on the disk is read record by record. Its old records may be dropped meanwhile."""
+        disk, path = self.host.disk, self.real(path)
+        if not self._is_on_disk(path):
+            return super().follower(path)
+        count = disk.count(path)
+        last = disk.records(path, max(0, count - 1))
+
+        def news() -> str:
+            nonlocal count, last
+            added = disk.records(path, max(0, count - 1))
+            if last and added[:1] != last:
+                added = disk.records(path)
+            first = next((at + 1 for at in reversed(range(len(added))) if last and added[at] is last[0]), None)
+            text = b"".join(added[first:]) if first else b"".join(added).removeprefix(b"".join(last))
+            count, last = disk.count(path), added[-1:]
+            return text_of(text)
+
+        return news
 
     def why_not(self, path: str) -> str:
         """For a missing file, it adds on which other hosts there is one."""

@@ -30,7 +30,7 @@ from orrery.userland.tools.tool import tool
 
 _CLOSED_PORT = 7  # the other host refuses the connection after one round trip
 _INSTALLED = ("jq", "watch", "less", "rev", "nc", "pgrep", "pkill", "pidof", "killall", "xxd", "hexdump", "strings",
-              "lsof", "vi", "vim", "nano", "ping", "dig", "host", "tcpdump", "route", "telnet")
+              "lsof", "vi", "vim", "nano", "ping", "dig", "host", "tcpdump", "route", "telnet", "column", "envsubst")
 _HINT = " (kubectl, etcdctl, journalctl, tcpdump, tail, grep, cat, ls … : help)"
 
 

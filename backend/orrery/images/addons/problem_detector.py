@@ -80,7 +80,7 @@ def _words(condition: dict[str, Any]) -> tuple[str, str]:
 
 def _rule(rule: dict[str, Any]) -> ProblemRule:
     text = f"(?:{rule['pattern']})$"
-    pattern = compile_pattern(text, extended=True, fixed=False, ignore_case=False, whole_word=False)
+    pattern = compile_pattern(text, dialect="perl")
     condition = str(rule["condition"]) if rule.get("type") == "permanent" else ""
     return ProblemRule(pattern, str(rule["reason"]), condition)
 
@@ -109,7 +109,11 @@ class _KernelMonitor:
     def look_at(self, message: str) -> None:
         """Applies the rules to a message of the kernel. A pattern must reach its end."""
         for rule in self._rules:
-            if rule.pattern.search(message) is None:
+            try:
+                if not rule.pattern.matches(message):
+                    continue
+            except ValueError as error:
+                self._process.log(f'"Rule skipped" reason="{rule.reason}" err="{error}"')
                 continue
             known = self._conditions.get(rule.condition)
             if rule.condition and (known is None or (known["status"], known["reason"]) == ("True", rule.reason)):

@@ -1,262 +1,183 @@
 """Regular expressions from users, matched in time proportional to the text.
 
-Python's own engine backtracks, which can take practically forever for some patterns (``(a|aa)+$``). This one follows
-all alternatives at once, character by character, and caches its states. It is slower on simple patterns, so it is used
-only for patterns of unknown cost.
-
-If a text matches in several ways, the longest match counts, as in grep. There are no groups.
+Python's own engine backtracks, which can take practically forever for some patterns (``(a|aa)+$``). This one never
+tries a part of the pattern twice at one place of the text. It is slower on simple patterns, so it is used only where
+Python's could be slow, or could miss the longest match, which is the one that counts in POSIX.
 """
 
 from __future__ import annotations
 
 import re
+from bisect import bisect
 from collections.abc import Iterable, Iterator
 from importlib import import_module
-from typing import Any, NamedTuple
+from itertools import groupby
+from typing import Any
 
 kinds: Any = import_module("re._constants")
 _parser: Any = import_module("re._parser")
+_compiler: Any = import_module("re._compiler")
 
-MAX_STATES = 1_000
-MAX_REMEMBERED = 20_000
+MAX_STATES = 5_000
+MAX_STEPS = 600_000  # in one text
 MAX_QUICK = 20_000_000  # steps of Python's engine in the worst case
-NESTED = 1_000
-
-_SPACES = " \t\n\r\f\v"
+_LONG = 1 << 26  # longer than any text
+_SINGLE = (kinds.LITERAL, kinds.NOT_LITERAL, kinds.ANY, kinds.IN, kinds.AT)
+_AROUND = (kinds.ASSERT, kinds.ASSERT_NOT)
+_REPEATS = (kinds.MAX_REPEAT, kinds.MIN_REPEAT)
 
 
 class PatternTooComplex(ValueError):
-    """The pattern is too large, or needs a feature that cannot be matched in linear time."""
+    """The pattern or the text is too large, or a feature cannot be matched in linear time."""
 
 
-class Span(NamedTuple):
-    """A match: ``found[0]`` is its text, as of Python's own."""
+class Span:
+    """A match, with the methods of ``re.Match`` that are used. ``marks``: where each group begins and ends."""
 
-    text: str
-    begin: int
-    end: int
+    def __init__(self, text: str, marks: tuple[int, ...]) -> None:
+        self._text, self._marks = text, marks
 
-    def __getitem__(self, place: Any) -> str:  # type: ignore[override]
-        return self.text
+    def span(self, group: int = 0) -> tuple[int, int]:
+        return self._marks[2 * group], self._marks[2 * group + 1]
 
-    def span(self) -> tuple[int, int]:
-        return self.begin, self.end
+    def __getitem__(self, group: int) -> str:
+        return self._text[slice(*self.span(group))]
 
-
-class _Position(NamedTuple):
-    """The characters before and after a position."""
-
-    first: bool
-    last: bool
-    boundary: bool
+    def groups(self) -> tuple[str, ...]:
+        return tuple(self[group] for group in range(1, len(self._marks) // 2))
 
 
 class Automaton:
-    """One compiled pattern; ``flags`` are those of ``re``."""
+    """One compiled pattern; ``flags`` are those of ``re``. Without ``longest``, the first alternative wins."""
 
-    def __init__(self, pattern: str, flags: int = 0) -> None:
+    def __init__(self, pattern: str, flags: int = 0, *, longest: bool = True) -> None:
         tree = _parser.parse(pattern, flags)
-        self._ignore_case = bool(tree.state.flags & 2)
-        self._nodes: list[tuple[Any, Any, tuple[int, ...]]] = []  # what is wanted, its value, where to go on
-        self._final = self._add("end", None)
-        self._start = frozenset({self._build(list(tree), self._final)})
-        self._closed: dict[tuple[frozenset[int], _Position], tuple[frozenset[int], bool]] = {}
-        self._steps: dict[tuple[frozenset[int], str], frozenset[int]] = {}
+        self._state, self._longest = tree.state, longest
+        self._nodes: list[tuple[str, Any, tuple[int, ...]]] = []  # what is done, with which value, where to go on
+        self._start = self._build(tree, self._add("end", None))
 
-    def search(self, text: str) -> bool:
-        """Whether it matches anywhere."""
-        ahead = self._start
-        for at in range(len(text) + 1):
-            ready, done = self._close(ahead, _place(text, at))
-            if done:
-                return True
-            if at < len(text):
-                ahead = self._step(ready, text[at]) | self._start
-        return False
+    def finditer(self, text: str, at: int = 0) -> Iterator[Span]:
+        """The matches in order. Raises PatternTooComplex."""
+        seen, left, (kind, first, _) = set[int](), MAX_STEPS, self._nodes[self._start]
+        while at <= len(text):
+            if kind == "test":
+                if (possible := first.search(text, at)) is None:
+                    return
+                at = possible.start()
+            marks = self._match(text, at, seen, left)
+            if marks:
+                yield Span(text, marks)
+                seen, left = set(), left - len(seen)
+            at = max(at + 1, marks[1] if marks else 0)
 
-    def finditer(self, text: str, effort: int = 200_000) -> Iterator[Span]:
-        """The matches in order, the longest at each position; stops after a fixed number of steps."""
-        at = 0
-        while at <= len(text) and effort > 0:
-            ahead, end, here = self._start, -1, at
-            while ahead:
-                effort -= 1
-                ready, done = self._close(ahead, _place(text, here))
-                end = here if done else end
-                if here == len(text):
+    def _match(self, text: str, begin: int, seen: set[int], most: int) -> tuple[int, ...]:
+        """The marks of the match that begins there, if there is one. ``seen``: the steps that have been tried."""
+        nodes, best = self._nodes, tuple[int, ...]()
+        ways = [(self._start, begin, (-1,) * (2 * self._state.groups - 2))]
+        while ways and (self._longest or not best):
+            node, at, marks = ways.pop()
+            while (step := at * MAX_STATES + node) not in seen:
+                seen.add(step)
+                if len(seen) > most:
+                    raise PatternTooComplex("this pattern in so long a line is not simulated")
+                kind, value, after = nodes[node]
+                if kind == "test":
+                    if (found := value.match(text, at)) is None:
+                        break
+                    at = found.end()
+                elif kind == "fork":
+                    ways += [(other, at, marks) for other in after[:0:-1]]
+                elif kind == "mark":
+                    marks = (*marks[:value], at, *marks[value + 1:])
+                else:
+                    best = best if best and best[1] >= at else (begin, at, *marks)
                     break
-                ahead = self._step(ready, text[here])
-                here += 1
-            if end >= 0:
-                yield Span(text[at:end], at, end)
-            at = max(at + 1, end)
-
-    # -- running
-
-    def _close(self, states: frozenset[int], place: _Position) -> tuple[frozenset[int], bool]:
-        """The states that wait for a character there, and whether the pattern is over."""
-        found = self._closed.get((states, place))
-        if found is None:
-            seen = set(states)
-            pending, ready, done = list(states), set(), False
-            while pending:
-                state = pending.pop()
-                kind, value, after = self._nodes[state]
-                if kind == "end":
-                    done = True
-                elif kind == "char":
-                    ready.add(state)
-                elif kind == "fork" or _holds(value, place):
-                    pending += [each for each in after if each not in seen]
-                    seen.update(after)
-            found = frozenset(ready), done
-            self._remember(self._closed, (states, place), found)
-        return found
-
-    def _step(self, states: frozenset[int], char: str) -> frozenset[int]:
-        found = self._steps.get((states, char))
-        if found is None:
-            chars = (char.lower(), char.upper()) if self._ignore_case else (char,)
-            found = frozenset(self._nodes[state][2][0] for state in states if _takes_one(self._nodes[state][1], chars))
-            self._remember(self._steps, (states, char), found)
-        return found
-
-    @staticmethod
-    def _remember(known: dict[Any, Any], key: Any, value: Any) -> None:
-        if len(known) >= MAX_REMEMBERED:
-            known.clear()
-        known[key] = value
+                node = after[0]
+        return best
 
     # -- building, from the end to the beginning
 
     def _add(self, kind: str, value: Any, *after: int) -> int:
         if len(self._nodes) >= MAX_STATES:
-            raise PatternTooComplex("the pattern is too large")
+            raise PatternTooComplex("so large a pattern is not simulated")
         self._nodes.append((kind, value, after))
         return len(self._nodes) - 1
 
     def _build(self, parts: Iterable[Any], after: int) -> int:
-        for kind, value in reversed(list(parts)):
-            if kind in (kinds.LITERAL, kinds.NOT_LITERAL, kinds.ANY, kinds.IN):
-                after = self._add("char", (kind, value), after)
-            elif kind is kinds.AT:
-                after = self._add("at", value, after)
-            elif kind is kinds.SUBPATTERN:
-                after = self._build(value[3], after)
-            elif kind is kinds.BRANCH:
-                after = self._add("fork", None, *(self._build(branch, after) for branch in value[1]))
-            elif kind in (kinds.MAX_REPEAT, kinds.MIN_REPEAT):
-                least, most, inner = value
-                after = self._repeat(least, most, inner, after)
-            else:
-                raise PatternTooComplex("no references and no looking ahead or back, please")
+        for is_plain, run in reversed([(is_plain, [*run]) for is_plain, run in groupby(parts, _is_plain)]):
+            if is_plain:
+                after = self._add("test", _compiler.compile(_parser.SubPattern(self._state, run)), after)
+            for kind, value in () if is_plain else reversed(run):
+                if kind is kinds.SUBPATTERN and value[0] and not value[1] | value[2]:
+                    inner = self._build(value[3], self._add("mark", 2 * value[0] - 1, after))
+                    after = self._add("mark", 2 * value[0] - 2, inner)
+                elif kind is kinds.BRANCH:
+                    after = self._add("fork", None, *(self._build(branch, after) for branch in value[1]))
+                elif kind in _REPEATS:
+                    after = self._repeat(value, after, 1 if kind is kinds.MAX_REPEAT else -1)
+                else:
+                    raise PatternTooComplex("references, and looking far ahead, are not simulated in such a pattern")
         return after
 
-    def _repeat(self, least: int, most: int, parts: Any, after: int) -> int:
+    def _repeat(self, repeat: tuple[int, int, Any], end: int, order: int) -> int:
+        (least, most, parts), after = repeat, end
         if most is kinds.MAXREPEAT:
-            loop = self._add("fork", None)
-            self._nodes[loop] = ("fork", None, (self._build(parts, loop), after))
-            after = loop
-        else:
-            end = after
-            for _ in range(min(most - least, MAX_STATES)):
-                after = self._add("fork", None, self._build(parts, after), end)
-        for _ in range(min(least, MAX_STATES)):
-            after = self._build(parts, after)
+            after = self._add("fork", None)
+            self._nodes[after] = ("fork", None, (self._build(parts, after), end)[::order])
+        for _ in range(0 if most is kinds.MAXREPEAT else most - least):
+            after = self._add("fork", None, *(self._build(parts, after), end)[::order])
+        for _ in range(least):
+            after = self._add("fork", None, self._build(parts, after))
         return after
 
 
 class Pattern:
-    """A user's pattern with the methods of ``re.Pattern`` that are used. Python's engine matches it if that is certain
-    to be fast: no nested repetitions, and a text short enough for consecutive ones."""
+    """A user's pattern. Python's engine matches it where that is certain to be fast and right. Making it and matching
+    raise PatternTooComplex."""
 
-    def __init__(self, pattern: str, flags: int = 0) -> None:
-        self._quick = re.compile(pattern, flags)
-        self._loops = _loops(_parser.parse(pattern, flags))
-        self._sure = Automaton(pattern, flags) if self._loops else None
+    def __init__(self, pattern: str, flags: int = 0, *, longest: bool = True) -> None:
+        self._quick, tree = re.compile(pattern, flags), _parser.parse(pattern, flags)
+        self.groups, self.groupindex = self._quick.groups, self._quick.groupindex
+        self._sure = Automaton(pattern, flags, longest=longest) if _ways(tree, _LONG) > 1 else None
+        self._quick_below = bisect(range(_LONG), MAX_QUICK, key=lambda length: length * _ways(tree, length))
+        self._may_miss = longest and "BRANCH" in repr(tree)
+
+    def matches(self, text: str) -> bool:
+        return (self._quick.search(text) if len(text) < self._quick_below else self.search(text)) is not None
 
     def search(self, text: str) -> re.Match[str] | Span | None:
-        if self._sure is None or self._is_soon_done(text):
-            return self._quick.search(text)
-        return next(self._sure.finditer(text), Span("", 0, 0)) if self._sure.search(text) else None
+        return next(self.finditer(text), None)
 
     def finditer(self, text: str) -> Iterator[re.Match[str] | Span]:
-        if self._sure is None or self._is_soon_done(text):
-            return self._quick.finditer(text)
-        return self._sure.finditer(text)
-
-    def sub(self, new: str, text: str, count: int = 0) -> str:
-        if self._sure is None or self._is_soon_done(text):
-            return self._quick.sub(new, text, count=count)
-        parts, at = [], 0
-        for number, found in enumerate(self._sure.finditer(text), start=1):
-            parts += [text[at : found.begin], new.replace(r"\g<0>", found.text)]
-            at = found.end
-            if number == count:
-                break
-        return "".join(parts) + text[at:]
-
-    def _is_soon_done(self, text: str) -> bool:
-        return bool(len(text) ** (self._loops + 1) <= MAX_QUICK)
+        """The matches in order, but no empty one directly after another."""
+        every: Iterable[re.Match[str] | Span] = self._quick.finditer(text)
+        if self._sure is not None and len(text) >= self._quick_below:
+            every = self._sure.finditer(text)
+        elif self._sure is not None and self._may_miss and (first := self._quick.search(text)):
+            every = self._sure.finditer(text, first.start())
+        end = -1
+        for found in every:
+            if found.span()[1] != end:
+                yield found
+            end = found.span()[1]
 
 
-def _loops(parts: Iterable[Any]) -> int:
-    """The number of consecutive repetitions; NESTED if one contains another."""
-    count = 0
+def _is_plain(part: tuple[Any, Any]) -> bool:
+    return part[0] in _SINGLE or (part[0] in _AROUND and _ways([part], _LONG) <= 64)
+
+
+def _ways(parts: Iterable[Any], length: int) -> int:
+    """In how many ways Python's engine may try them at one place of a text of this length."""
+    count = 1
     for kind, value in parts:
-        if kind in (kinds.MAX_REPEAT, kinds.MIN_REPEAT):
-            if _loops(value[2]) or "BRANCH" in repr(value[2]):
-                return NESTED
-            count += 1
-        elif kind is kinds.SUBPATTERN:
-            count += _loops(value[3])
+        if kind in _REPEATS:
+            least, most, inner = value
+            choices = most - least + least // 64 if len(inner) == 1 and inner[0][0] in _SINGLE else most
+            count *= (min(choices, length) + 1) * _ways(inner, length) ** min(most, 32)
         elif kind is kinds.BRANCH:
-            count += sum(map(_loops, value[1]))
-    return count
-
-
-def _place(text: str, at: int) -> _Position:
-    before = at > 0 and _is_word(text[at - 1])
-    behind = at < len(text) and _is_word(text[at])
-    return _Position(at == 0, at == len(text), before != behind)
-
-
-def _holds(condition: Any, place: _Position) -> bool:
-    if condition in (kinds.AT_BEGINNING, kinds.AT_BEGINNING_STRING):
-        return place.first
-    if condition in (kinds.AT_END, kinds.AT_END_STRING):
-        return place.last
-    return place.boundary is bool(condition is kinds.AT_BOUNDARY)
-
-
-def _is_word(char: str) -> bool:
-    return char.isalnum() or char == "_"
-
-
-def _takes_one(wanted: tuple[Any, Any], chars: tuple[str, ...]) -> bool:
-    """Whether the character is in one of the ranges, or, for an excluding class, in none."""
-    kind, value = wanted
-    excludes = kind is kinds.NOT_LITERAL or (kind is kinds.IN and value[0][0] is kinds.NEGATE)
-    return (all if excludes else any)(_takes(wanted, char) for char in chars)
-
-
-def _takes(wanted: tuple[Any, Any], char: str) -> bool:
-    kind, value = wanted
-    if kind is kinds.LITERAL:
-        return bool(ord(char) == value)
-    if kind is kinds.NOT_LITERAL:
-        return bool(ord(char) != value)
-    if kind is kinds.ANY:
-        return char != "\n"
-    if kind is kinds.RANGE:
-        return bool(value[0] <= ord(char) <= value[1])
-    if kind is kinds.CATEGORY:
-        return _is_of(value, char)
-    negated = value[0][0] is kinds.NEGATE
-    return any(_takes(each, char) for each in value[negated:]) is not bool(negated)
-
-
-def _is_of(category: Any, char: str) -> bool:
-    name = str(category)
-    found = char.isdigit() if "DIGIT" in name else char in _SPACES if "SPACE" in name else _is_word(char)
-    return found is not ("_NOT_" in name)
+            count *= sum(_ways(branch, length) for branch in value[1])
+        elif kind is kinds.SUBPATTERN or kind in _AROUND:
+            count *= _ways(value[-1], length)
+        elif kind not in (*_SINGLE, kinds.GROUPREF):
+            count *= _LONG
+    return min(count, _LONG)

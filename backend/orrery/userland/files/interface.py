@@ -11,7 +11,9 @@ from collections.abc import Callable, Iterator
 from copy import copy
 from typing import NamedTuple, Self
 
-from orrery.userland.files.folders import MAX_CHARACTERS, MAX_FILE, MountedFolder, PartialText, normal
+from orrery.kernel import SECOND
+from orrery.machinery.encoding.byte_text import bytes_of, text_of
+from orrery.userland.files.folders import MAX_CHARACTERS, MAX_FILE, MountedFolder, PartialText, normal, size_of
 from orrery.userland.files.identity import EXECUTE, FilePermissions, Identity
 from orrery.userland.system.memory import MAX_HELD
 
@@ -48,6 +50,7 @@ class FileSystem(ABC):
     programs: dict[str, str]  # those that differ from the image's: what each is; "" if it is gone
     clock: Callable[[], int]  # gives changed files their time
     added: set[str]  # where programs have mounted something
+    follow_ns = SECOND  # between two looks at a followed file
 
     def read(self, path: str) -> str | None:
         """The whole text of a file; None if `why_not` has a reason."""
@@ -55,6 +58,19 @@ class FileSystem(ABC):
         if isinstance(text, PartialText):
             return "\0" * text.size if not text and text.size <= MAX_HELD else None
         return text
+
+    def follower(self, path: str) -> Callable[[], str]:
+        """Gives the text that has been appended to a file since its last call, or all of it if it was replaced."""
+        seen = self.kept(path) or ""
+
+        def news() -> str:
+            nonlocal seen
+            before, seen = seen, self.kept(path) or ""
+            if isinstance(seen, PartialText) and seen.size >= size_of(before):
+                return text_of(bytes_of(seen)[size_of(before) - seen.size:]) if seen.size > size_of(before) else ""
+            return seen.removeprefix(before)
+
+        return news
 
     def why_not(self, path: str) -> str:
         """Why a file cannot be read."""

@@ -14,7 +14,7 @@ from orrery.userland.shell.builtins import BUILTINS, PROGRAMS
 from orrery.userland.shell.context import Context, Io, Tool
 from orrery.userland.shell.conversation import converse
 from orrery.userland.shell.flow import AssumedToWork, NotFound
-from orrery.userland.shell.inputs import LiveInput
+from orrery.userland.shell.inputs import LineInput, LiveInput
 from orrery.userland.shell.interpreter import Shell
 
 SHELLS = ("sh", "bash", "ash", "dash")
@@ -31,7 +31,7 @@ class Toolbox:
 
     table: Mapping[str, Tool]
     runs_in: Callable[[ImageProfile, str], bool]
-    open_device: Callable[[Shell, str], Awaitable[str | None]]
+    open_device: Callable[[Shell, str], Awaitable[LineInput | None]]
     hint: str = ""
     hand_over: Callable[[Shell, Io], bool] = lambda shell, io: False
 

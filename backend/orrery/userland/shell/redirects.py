@@ -37,9 +37,9 @@ async def redirected(shell: Shell, redirect: grammar.Redirect, io: Io, failed: l
     if shell.context.reach is not None and not await shell.context.reach(path):
         return io, f"can't open {target}: {IO_ERROR}"
     if redirect.mode in ("<", "<>"):
-        text = "" if path == "/dev/null" else shell.context.files.read(path)
+        text = shell.context.files.read(path)
         problem = f"can't open {target}: no such file" if text is None else ""
-        return _reading(io, redirect, text or ""), problem
+        return _reading(io, redirect, LineInput(text or "")), problem
     device = _device(path, io, shell.context.first_io() or io)
     if device is None:
         problem = shell.context.files.write(path, "", append=redirect.mode == ">>")
@@ -61,9 +61,9 @@ async def redirected(shell: Shell, redirect: grammar.Redirect, io: Io, failed: l
     return _writing(io, redirect, device or write), ""
 
 
-def _reading(io: Io, redirect: grammar.Redirect, text: str) -> Io:
+def _reading(io: Io, redirect: grammar.Redirect, source: LineInput) -> Io:
     """Channels above 2 are opened, but not kept."""
-    return io if redirect.channel > 2 else io._replace(stdin=LineInput(text))
+    return io if redirect.channel > 2 else io._replace(stdin=source)
 
 
 def _writing(io: Io, redirect: grammar.Redirect, where: Write) -> Io:

@@ -50,6 +50,7 @@ _ONLY_DEBIAN = frozenset((
 # In no image, unless its contents are unknown.
 _EXTRA = (
     "vim", "nano", "systemctl", "journalctl", "crictl", "apparmor_parser", "aa-status", "gosu", "su-exec", "ss", "jq",
+    "column", "envsubst",
 )
 
 

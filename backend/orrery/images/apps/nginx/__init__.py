@@ -95,7 +95,7 @@ _NGINX = Imitation(
 
 def _image(name: str, mib: int, port: int = 80, **more: Any) -> ContainerImage:
     usual: dict[str, Any] = {"clients": ("curl",), "root": _ROOT, "own_files": _files(port)}
-    usual |= {"account": "nginx 101 101 /nonexistent /bin/false", "imitation": _NGINX}
+    usual |= {"account": "nginx 101 101 /nonexistent /bin/false", "imitation": _NGINX, "tools": ("envsubst",)}
     return server_image(name, mib, "nginx -g daemon_off", (port,), 350, **usual | more)
 
 

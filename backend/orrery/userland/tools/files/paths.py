@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import base64
 import difflib
 import re
 from collections.abc import Mapping
@@ -241,28 +240,6 @@ async def _allocate(shell: Shell, words: list[str], io: Io) -> int:
 _DD = {"bs": "512", "count": "1"}
 
 
-async def _base64(shell: Shell, words: list[str], io: Io) -> int:
-    path = next(iter(paths_of(words, "w")), "-")
-    text = await text_at(shell, path, io)
-    if text is None:
-        io.err(f"base64: {path}: {MISSING}\n")
-        return 1
-    if any(word in ("-d", "-D", "--decode") for word in words):
-        text = "".join(text.split())
-        good = re.split(r"[^A-Za-z0-9+/=]", text, maxsplit=1)[0]  # what comes before a mistake is printed
-        parts = (part[:-1] if len(part) % 4 == 1 else part for part in good.split("="))
-        io.out(text_of(b"".join(base64.b64decode(f"{part}==") for part in parts)))
-        if good != text or len(text) % 4:
-            io.err("base64: invalid input\n")
-            return 1
-        return 0
-    found = re.search(r" (?:-w ?|--wrap=)(\d{1,6})\b", " ".join(words))
-    width, encoded = int(found[1]) if found else 76, base64.b64encode(bytes_of(text)).decode()
-    lines = [encoded[at:at + width] for at in range(0, len(encoded), width)] if width else [encoded]
-    io.out("\n".join(lines) + "\n" * bool(width))
-    return 0
-
-
 async def _gzip(shell: Shell, words: list[str], io: Io) -> int:
     """gzip, gunzip and zcat; ``-c`` writes to the output."""
     files, name = shell.context.files, words[0].rpartition("/")[2]
@@ -290,6 +267,6 @@ async def _gzip(shell: Shell, words: list[str], io: Io) -> int:
 
 PATH_TOOLS: Mapping[str, Tool] = {
     "which": _which, "mktemp": _mktemp, "realpath": _realpath, "readlink": _readlink, "ln": _ln, "stat": _stat,
-    "diff": _diff, "cmp": _diff, "du": _du, "dd": _dd, "base64": _base64, "gzip": _gzip, "gunzip": _gzip, "zcat": _gzip,
+    "diff": _diff, "cmp": _diff, "du": _du, "dd": _dd, "gzip": _gzip, "gunzip": _gzip, "zcat": _gzip,
     "fallocate": _allocate, "truncate": _allocate,
 }

@@ -1,1 +1,2 @@
-"""Tools that read and change text."""
+"""Programs that read and write text, in modules by topic. ``streams`` is their input and output, ``patterns`` their
+regular expressions; ``awk`` and ``jq`` are languages."""

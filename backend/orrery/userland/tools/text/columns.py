@@ -1,225 +1,185 @@
-"""Programs that combine, split or show files: paste, comm, join, shuf, split, od, hexdump, xxd, strings, tree."""
+"""Programs that count, cut and combine the parts of lines: wc, cut, tr, paste, column, split, envsubst."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterable, Iterator, Mapping
-from itertools import zip_longest
-from typing import TYPE_CHECKING
+from collections.abc import Mapping
+from itertools import cycle, product, zip_longest
+from string import ascii_lowercase, digits
 
 from orrery.machinery.encoding.byte_text import bytes_of, text_of
-from orrery.userland.files.container import ContainerFiles
-from orrery.userland.shell.context import Io
-from orrery.userland.system.memory import KeptOutput, check_size
-from orrery.userland.tools.clients.databases import options_of
-from orrery.userland.tools.tool import Tool, text_at
+from orrery.userland.options import UsageError
+from orrery.userland.system.memory import check_size
+from orrery.userland.tools.text.patterns import CLASSES, CONTROLS
+from orrery.userland.tools.text.streams import TextJob, TextSource, bare, text_tool
+from orrery.userland.tools.tool import Tool
 
-if TYPE_CHECKING:
-    from orrery.userland.shell.interpreter import Shell
-
-MAX_ENTRIES = 1000  # that tree prints
-_PRINTABLE = re.compile(r"[\t\x20-\x7e]{4,}")
-_ESCAPES = {0: "\\0", 7: "\\a", 8: "\\b", 9: "\\t", 10: "\\n", 11: "\\v", 12: "\\f", 13: "\\r"}
-_DELIMITERS = {"\\t": "\t", "\\n": "\n", "\\0": ""}
-_Options = Mapping[str, str]
+_COUNTS = ("lines", "words", "chars", "bytes", "max-line-length")
+_ALL = bytes(range(256))
+_VARIABLE = re.compile(r"\$(?:([A-Za-z_]\w*)|\{([A-Za-z_]\w*)\})", re.ASCII)
 
 
-def _of_texts(work: Callable[[Shell, _Options, list[str]], str], valued: Mapping[str, str]) -> Tool:
-    """A program that prints what it makes of the texts of its files, or of its input."""
-
-    async def run(shell: Shell, words: list[str], io: Io) -> int:
-        options, paths = options_of(words[1:], valued)
-        texts: list[str] = []
-        for path in paths or ["-"]:
-            text = await text_at(shell, path, io)
-            if text is None:
-                io.err(f"{words[0]}: {path}: {shell.context.files.why_not(shell.path(path))}\n")
-                return 1
-            texts.append(text)
-            check_size(sum(map(len, texts)))
-        io.out(work(shell, options, texts))
-        return 0
-
-    return run
+async def _counted(source: TextSource, *, by_lines: bool) -> dict[str, int]:
+    counts, in_word = dict.fromkeys(_COUNTS, 0), False
+    while text := await (source.line() if by_lines else source.piece()):
+        data = bytes_of(text)
+        more = text.count("\n"), len(data.split()) - (in_word and not data[:1].isspace()), len(text), len(data)
+        counts |= {name: counts[name] + count for name, count in zip(_COUNTS, more, strict=False)}
+        counts["max-line-length"] = max(counts["max-line-length"], by_lines and len(bare(text).expandtabs()))
+        in_word = not data[-1:].isspace()
+    return counts
 
 
-def _paste(shell: Shell, options: _Options, texts: list[str]) -> str:
-    mark = _DELIMITERS.get(options.get("d", "\t"), options.get("d", "\t"))
-    columns = [text.splitlines() for text in texts]
-    check_size(len(mark) * len(columns) * max(map(len, columns)))
-    rows: Iterable[Iterable[str]] = columns if "s" in options else zip_longest(*columns, fillvalue="")
-    return "".join(mark.join(row) + "\n" for row in rows)
+@text_tool("-l|--lines -w|--words -c|--bytes -m|--chars -L|--max-line-length")
+async def _wc(job: TextJob) -> None:
+    wanted, paths = [name for name in _COUNTS if name in job.given] or ["lines", "words", "bytes"], job.given.rest
+    rows, width = list[tuple[dict[str, int], str]](), 1
+    for path in paths or ["-"]:
+        if wanted == ["bytes"] and (size := job.files.size(job.shell.path(path))):
+            rows.append((dict.fromkeys(_COUNTS, size), path))
+        elif source := job.open(path):
+            rows.append((await _counted(source, by_lines="max-line-length" in wanted), path if paths else ""))
+            width = 7 if source.is_live else width
+    total = {name: (max if "max" in name else sum)([0, *(row[name] for row, _ in rows)]) for name in _COUNTS}
+    width = 1 if len(wanted) == 1 and len(paths) < 2 else 9 if job.is_busybox else max(width, len(str(total["bytes"])))
+    for row, path in rows + [(total, "total")] * (len(paths) > 1):
+        job.print(" ".join([*(f"{row[name]:{width}}" for name in wanted), *[path] * bool(path)]) + "\n")
 
 
-def _comm(shell: Shell, options: _Options, texts: list[str]) -> str:
-    """Lines only in the first sorted file, only in the second, and in both, in three columns."""
-    first, second, shown = texts[0].splitlines(), (texts[1:] or [""])[0].splitlines(), list[str]()
-    while first or second:
-        both = first[:1] == second[:1]
-        column = 3 if both else 1 if not second or (first and first[0] < second[0]) else 2
-        line = second.pop(0) if column == 2 else first.pop(0)
-        if both:
-            second.pop(0)
-        if str(column) not in options:
-            shown.append("\t" * sum(str(each) not in options for each in range(1, column)) + line + "\n")
-    return "".join(shown)
+def _ranges(text: str, *, complement: bool) -> list[slice]:
+    """What a list such as 1,3-5 selects: in order, and nothing twice."""
+    ends = [0]
+    parts = [re.fullmatch(r"(?=.*\d)([1-9][0-9]{0,8})?(-?)([1-9][0-9]{0,8})?", part) for part in text.split(",")]
+    spans = [(int(each[1] or 1) - 1, int(each[3] or 1 << 40) if each[2] else int(each[0])) for each in parts if each]
+    if len(spans) < len(parts) or any(begin >= end for begin, end in spans):
+        raise UsageError(f"invalid list of bytes, characters, or fields: '{text}'")
+    for begin, end in sorted(spans):
+        ends += [begin, end] if begin >= ends[-1] else [max(end, ends.pop())]
+    ends = [*ends, 1 << 40] if complement else ends[1:]
+    return [slice(begin, end) for begin, end in zip(ends[::2], ends[1::2], strict=True)]
 
 
-def _join(shell: Shell, options: _Options, texts: list[str]) -> str:
-    """Joins lines whose first words are equal."""
-    others = [line.split() for line in (texts[1:] or [""])[0].splitlines()]
-    pairs = ((line.split(), other) for line in texts[0].splitlines() for other in others)
-    joined = KeptOutput()
-    for line, other in pairs:
-        if line[:1] == other[:1]:
-            joined(" ".join([*line, *other[1:]]) + "\n")
-    return joined.text
+@text_tool(
+    "-f|--fields= -d|--delimiter= -b|--bytes|-c|--characters= -s|--only-delimited --complement --output-delimiter="
+)
+async def _cut(job: TextJob) -> None:
+    given, mark = job.given, job.given.last("delimiter", "\t") or "\0"
+    if len(given.all("fields") + given.all("characters")) != 1 or ("characters" in given and "delimiter" in given):
+        raise UsageError("you must specify one list of bytes, characters, or fields")
+    if len(mark) > 1 and not job.is_busybox:
+        raise UsageError("the delimiter must be a single character")
+    parts = _ranges(given.last("fields") or given.last("characters"), complement="complement" in given)
+    between = given.last("output-delimiter", mark[0] * ("fields" in given))
+    for source in job.sources():
+        async for line in source:
+            fields = bare(line).split(mark[0])
+            check_size(len(between) * (len(fields) + len(parts)))
+            if "characters" in given:
+                data = bytes_of(bare(line))
+                job.print(between.join(text_of(data[part]) for part in parts if data[part]) + "\n")
+            elif len(fields) > 1:
+                job.print(between.join(each for part in parts for each in fields[part]) + "\n")
+            elif "only-delimited" not in given:
+                job.print(f"{fields[0]}\n")
 
 
-def _strings(shell: Shell, options: _Options, texts: list[str]) -> str:
-    return "".join(f"{found}\n" for text in texts for found in _PRINTABLE.findall(text))
+def _letters(text: str) -> bytes:
+    """The bytes that an argument of ``tr`` stands for."""
+
+    def byte(part: bytes) -> int:
+        name = part[1:].decode("latin-1")
+        return int(name, 8) % 256 if re.match("[0-7]", name) else ord({**CONTROLS, "b": "\b"}.get(name, chr(part[-1])))
+
+    def spread(found: re.Match[bytes]) -> bytes:
+        if found[1] and found[1].decode() in CLASSES:
+            return b"".join(re.findall(f"[{CLASSES[found[1].decode()]}]".encode(), _ALL))
+        if not found[2] or byte(found[2]) > byte(found[3] or found[2]):
+            raise UsageError(f"'{text_of(found[0])}' is invalid or not simulated")
+        return _ALL[byte(found[2]):byte(found[3] or found[2]) + 1]
+
+    one = rb"\\[0-7]{1,3}|\\.|."
+    check_size(256 * len(text))
+    return re.sub(rb"(?s)\[:(\w+):\]|\[=.=\]|\[\\?.\*\d*\]|(%b)(?:-(%b))?" % (one, one), spread, bytes_of(text))
 
 
-async def _shuf(shell: Shell, words: list[str], io: Io) -> int:
-    """``shuf [-n COUNT] [-i FROM-TO | -e WORD… | FILE]``"""
-    options, rest = options_of(words[1:], {"head-count": "n", "input-range": "i"})
-    ends = re.fullmatch(r"(\d{1,9})-(\d{1,9})", options.get("i", ""))
-    if ends is not None:
-        lines = [str(number) for number in range(int(ends[1]), min(int(ends[2]), int(ends[1]) + 10_000) + 1)]
-    elif "e" in options or "echo" in options:
-        lines = rest
-    else:
-        text = await text_at(shell, next(iter(rest), "-"), io)
-        if text is None:
-            io.err(f"{words[0]}: {rest[0]}: No such file or directory\n")
-            return 1
-        lines = text.splitlines()
-    random, drawn = shell.context.kernel.stream(f"shell/{shell.context.hostname}"), list[str]()
-    count = int(options["n"]) if options.get("n", "").isdecimal() else len(lines)
-    while lines and len(drawn) < count:
-        drawn.append(lines.pop(random.below(len(lines))))
-    io.out("".join(f"{line}\n" for line in drawn))
-    return 0
+@text_tool("-d|--delete -s|--squeeze-repeats -c|-C|--complement", mixed=False)
+async def _tr(job: TextJob) -> None:
+    deletes, squeezes = "delete" in job.given, "squeeze-repeats" in job.given
+    sets = [*map(_letters, job.operands(1 + (deletes == squeezes), 1 if deletes and not squeezes else 2))]
+    sets[0] = _ALL.translate(None, sets[0]) if "complement" in job.given else sets[0]
+    old, new = sets[0], sets[0] if deletes else sets[-1]
+    if old and not new:
+        raise UsageError("when not truncating set1, string2 must be non-empty")
+    table, last = bytes.maketrans(old, new.ljust(len(old), new[-1:] or b" ")[:len(old)]), b""
+    repeated = re.compile(rb"([%b])\1+" % re.escape(sets[-1])) if squeezes and sets[-1] else None
+    for source in job.sources(()):
+        while piece := await source.piece():
+            data = bytes_of(piece).translate(table, old if deletes else b"")
+            data = repeated.sub(rb"\1", last + data)[len(last):] if repeated else data
+            last = data[-1:] or last
+            job.print(text_of(data))
 
 
-async def _split(shell: Shell, words: list[str], io: Io) -> int:
-    """``split [-l LINES | -b BYTES] [FILE [PREFIX]]``: writes the parts to ``xaa``, ``xab`` …"""
-    options, rest = options_of(words[1:], {"lines": "l", "bytes": "b"})
-    text, prefix = await text_at(shell, next(iter(rest), "-"), io), rest[1] if len(rest) > 1 else "x"
-    if text is None:
-        io.err(f"{words[0]}: cannot open '{rest[0]}' for reading: No such file or directory\n")
-        return 1
-    size = re.fullmatch(r"([1-9]\d{0,8})([kKmM]?)", options.get("b") or options.get("l") or "1000")
-    if size is None:
-        io.err(f"{words[0]}: invalid number\n")
-        return 1
-    step = int(size[1]) << {"": 0, "k": 10, "m": 20}[size[2].lower()]
-    lines, data = text.splitlines(keepends=True), bytes_of(text)
-    parts = [text_of(data[at:at + step]) for at in range(0, len(data), step)] if "b" in options else \
-        ["".join(lines[at:at + step]) for at in range(0, len(lines), step)]
-    if len(parts) > 26 * 26:
-        io.err(f"{words[0]}: output file suffixes exhausted\n")
-        return 1
-    for number, part in enumerate(parts):
-        path = f"{prefix}{chr(97 + number // 26)}{chr(97 + number % 26)}"
-        if problem := shell.context.files.write(shell.path(path), part):
-            io.err(f"{words[0]}: {path}: {problem}\n")
-            return 1
-    return 0
+@text_tool("-s|--serial -d|--delimiters=")
+async def _paste(job: TextJob) -> None:
+    listed, sources = re.findall(r"(?s)\\.|.", job.given.last("delimiters", "\t")), [*job.sources()]
+    marks = [{**CONTROLS, "0": ""}.get(each[1:], each[-1]) for each in listed] or [""]
+
+    def show(row: list[str]) -> None:
+        job.print("".join(text + mark for text, mark in zip(row[:-1], cycle(marks))) + "".join(row[-1:]) + "\n")
+
+    for source in sources if "serial" in job.given else ():
+        show(await source.lines())
+    while not job.status and any(row := [await source.line() for source in sources]):
+        show([*map(bare, row)])
 
 
-# -- bytes
+@text_tool("-t|--table -s|--separator= -o|--output-separator=")
+async def _column(job: TextJob) -> None:
+    if "table" not in job.given:
+        raise UsageError("only tables are simulated: add -t")
+    marks, rows = re.escape(job.given.last("separator")), list[list[str]]()
+    for source in job.sources():
+        lines = filter(str.strip, await source.lines())
+        rows += [re.split(f"[{marks}]", line) if marks else line.split() for line in lines]
+    check_size(len(rows) * max(map(len, rows), default=0))
+    widths = [max(map(len, column)) for column in zip_longest(*rows, fillvalue="")]
+    between = job.given.last("output-separator", "  ")
+    check_size(len(between) * len(widths))
+    for row in rows:
+        job.print(between.join(text.ljust(width or 0) for text, width in zip_longest(
+            row + [""] * (len(widths) - len(row)), widths[:-1])) + "\n")
 
 
-def _rows(texts: list[str]) -> Iterator[tuple[int, bytes]]:
-    data = bytes_of("".join(texts))
-    return ((at, data[at:at + 16]) for at in range(0, len(data), 16))
+@text_tool("-l|--lines= -b|--bytes= -d|--numeric-suffixes")
+async def _split(job: TextJob) -> None:
+    path, prefix = (*job.operands(0, 2), *("-", "x")[len(job.given.rest):])
+    step = job.count("bytes" if "bytes" in job.given else "lines", 1000, 1)
+    suffixes = product(digits if "numeric-suffixes" in job.given else ascii_lowercase, repeat=2)
+    for source in job.sources([path]):
+        data = await source.data()
+        lines = None if "bytes" in job.given else re.findall(rb".*\n|.+", data)
+        for at in range(0, len(data if lines is None else lines), step):
+            if (suffix := next(suffixes, None)) is None:
+                raise UsageError("output file suffixes exhausted")
+            part = data[at:at + step] if lines is None else b"".join(lines[at:at + step])
+            job.writer(prefix + "".join(suffix))(text_of(part))
 
 
-def _shown(byte: int) -> str:
-    return _ESCAPES.get(byte) or (chr(byte) if 32 <= byte < 127 else f"{byte:03o}")
-
-
-def _readable(row: bytes) -> str:
-    return "".join(chr(each) if 32 <= each < 127 else "." for each in row)
-
-
-def _od(shell: Shell, options: _Options, texts: list[str]) -> str:
-    """``-c``: characters; ``-x``: words; otherwise words in octal; ``-An``: without addresses."""
-    end, shown, bare = 0, list[str](), options.get("A") == "n"
-    for at, row in _rows(texts):
-        if "c" in options:
-            line = "".join(f"{_shown(each):>4}" for each in row)
-        elif options.get("t", "").startswith("x1"):
-            line = "".join(f" {each:02x}" for each in row)
-        else:
-            words = [int.from_bytes(row[place:place + 2], "little") for place in range(0, len(row), 2)]
-            line = "".join(f" {word:04x}" if "x" in options else f" {word:06o}" for word in words)
-        shown.append(line if bare else f"{at:07o}{line}")
-        end = at + len(row)
-    return "".join(f"{line}\n" for line in [*shown, *([] if bare else [f"{end:07o}"])])
-
-
-def _hexdump(shell: Shell, options: _Options, texts: list[str]) -> str:
-    """``-C`` adds the characters."""
-    end, shown = 0, list[str]()
-    for at, row in _rows(texts):
-        if "C" in options:
-            halves = "  ".join(" ".join(f"{each:02x}" for each in half) for half in (row[:8], row[8:]))
-            shown.append(f"{at:08x}  {halves:<48}  |{_readable(row)}|\n")
-        else:
-            words = (int.from_bytes(row[place:place + 2], "little") for place in range(0, len(row), 2))
-            shown.append(f"{at:07x}" + "".join(f" {word:04x}" for word in words) + "\n")
-        end = at + len(row)
-    return "".join(shown) + (f"{end:08x}\n" if "C" in options else f"{end:07x}\n") * bool(shown)
-
-
-def _xxd(shell: Shell, options: _Options, texts: list[str]) -> str:
-    """``-p``: only the digits."""
-    if "p" in options:
-        return "".join(f"{row.hex()}\n" for _, row in _rows(texts))
-    return "".join(f"{at:08x}: {row.hex(' ', -2):<39}  {_readable(row)}\n" for at, row in _rows(texts))
-
-
-# -- folders
-
-
-async def _tree(shell: Shell, words: list[str], io: Io) -> int:
-    """``tree [-L DEPTH] [-d] [FOLDER]``"""
-    options, rest = options_of(words[1:], {"level": "L"})
-    files, top = shell.context.files, next(iter(rest), ".")
-    deepest = int(options["L"]) if options.get("L", "").isdecimal() else 99
-    if not files.is_folder(shell.path(top)):
-        io.out(f"{top} [error opening dir]\n\n0 directories, 0 files\n")
-        return 2
-    counts = [0, 0]
-    io.out(f"{top}\n")
-    for line in _branches(files, shell.path(top), "", deepest, counts, only_folders="d" in options):
-        io.out(f"{line}\n")
-    names = ("directory" if counts[0] == 1 else "directories"), ("file" if counts[1] == 1 else "files")
-    io.out(f"\n{counts[0]} {names[0]}" + (f", {counts[1]} {names[1]}" if "d" not in options else "") + "\n")
-    return 0
-
-
-def _branches(
-    files: ContainerFiles, path: str, before: str, left: int, counts: list[int], *, only_folders: bool
-) -> Iterator[str]:
-    every = [(name, f"{path.rstrip('/')}/{name}") for name in files.entries(path) if name[0] != "."]
-    shown = [(name, where) for name, where in every if files.is_folder(where) or not only_folders]
-    for at, (name, where) in enumerate(shown, start=1):
-        if sum(counts) >= MAX_ENTRIES:
-            return
-        target, is_folder = files.target(where), files.is_folder(where)
-        counts[not is_folder] += 1
-        yield f"{before}{'└── ' if at == len(shown) else '├── '}{name}{f' -> {target}' if target else ''}"
-        if is_folder and target is None and left > 1:
-            inner = before + ("    " if at == len(shown) else "│   ")
-            yield from _branches(files, where, inner, left - 1, counts, only_folders=only_folders)
+@text_tool()
+async def _envsubst(job: TextJob) -> None:
+    values = job.shell.environment()
+    only = [a or b for word in job.operands(0, 1) for a, b in _VARIABLE.findall(word)]
+    for source in job.sources(()):
+        async for line in source:
+            at = 0
+            for found in _VARIABLE.finditer(line):
+                if (found[1] or found[2]) in only or not job.given.rest:
+                    job.print(line[at:found.start()] + values.get(found[1] or found[2], ""))
+                    at = found.end()
+            job.print(line[at:])
 
 
 COLUMN_TOOLS: Mapping[str, Tool] = {
-    "paste": _of_texts(_paste, {"delimiters": "d"}), "comm": _of_texts(_comm, {}), "join": _of_texts(_join, {}),
-    "strings": _of_texts(_strings, {"bytes": "n"}), "od": _of_texts(_od, {"address-radix": "A", "format": "t"}),
-    "hexdump": _of_texts(_hexdump, {"length": "n"}), "xxd": _of_texts(_xxd, {}), "shuf": _shuf, "split": _split,
-    "tree": _tree,
+    "wc": _wc, "cut": _cut, "tr": _tr, "paste": _paste, "column": _column, "split": _split, "envsubst": _envsubst,
 }

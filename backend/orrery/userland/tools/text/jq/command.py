@@ -3,102 +3,113 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
+from orrery.machinery.encoding.byte_text import text_of
 from orrery.machinery.portable import json_error
-from orrery.userland.shell.context import Io
+from orrery.userland.options import UsageError
+from orrery.userland.system.memory import check_size
 from orrery.userland.tools.text.jq.evaluation import JqEvaluation
-from orrery.userland.tools.text.jq.grammar import JqSyntaxError, parse
-from orrery.userland.tools.text.jq.values import JqError, JqTooMuch, is_true
-from orrery.userland.tools.tool import text_at
+from orrery.userland.tools.text.jq.grammar import Tree, parse
+from orrery.userland.tools.text.jq.values import MOST_STEPS, JqError, JqTooMuch, is_true
+from orrery.userland.tools.text.scanner import ScriptError
+from orrery.userland.tools.text.streams import TextJob, TextSource, bare, text_tool
 
-if TYPE_CHECKING:
-    from orrery.userland.shell.interpreter import Shell
-
-_LONG = {
-    "--raw-output": "r", "--join-output": "j", "--compact-output": "c", "--null-input": "n", "--exit-status": "e",
-    "--slurp": "s", "--sort-keys": "S", "--raw-input": "R", "--monochrome-output": "M", "--color-output": "C",
-}
 _DECODER = json.JSONDecoder(parse_int=float)
 
 
-async def jq(shell: Shell, words: list[str], io: Io) -> int:
-    try:
-        flags, scope, (program, *paths) = _options(words[1:])
-    except (ValueError, RecursionError) as error:
-        problem = json_error(error) if isinstance(error, json.JSONDecodeError) else error
-        io.err(f"jq: {problem}\nUse jq --help for help with command-line options.\n")
-        return 2
-    texts: list[str] = []
-    for path in [] if "n" in flags else paths or ["-"]:
-        text = await text_at(shell, path, io)
-        if text is None:
-            io.err(f"jq: error: Could not open {path}: No such file or directory\n")
-            return 2
-        texts.append(text)
-    try:
-        return _run(program, _inputs("".join(texts), flags), flags, {"$ENV": shell.environment(), **scope}, io)
-    except JqSyntaxError as error:
-        io.err(f"jq: error: {error}\njq: 1 compile error\n")
-        return 3
-    except json.JSONDecodeError as error:
-        found = json_error(error)
-        io.err(f"jq: parse error: {found.msg} at line {found.lineno}, column {found.colno}\n")
-    except (JqTooMuch, RecursionError):
-        io.err("jq: error: this is too much work for the simulation\n")
-    return 5
+def _paired(words: list[str]) -> list[str]:
+    """Makes one value of the name and the value of a variable."""
+    left = iter(words)
+    return [
+        f"{word}={name}={value}" if word in ("--arg", "--argjson") and None not in (
+            name := next(left, None), value := next(left, None)) else word
+        for word in left
+    ]
 
 
-def _options(arguments: list[str]) -> tuple[str, dict[str, Any], list[str]]:
-    """The letters of the flags, the variables, and the program with its files. Raises ValueError."""
-    flags, scope, rest = "", dict[str, Any](), list[str]()
-    words = iter(arguments)
-    for word in words:
-        if word in ("--arg", "--argjson"):
-            name, value = next(words, ""), next(words, None)
-            if value is None:
-                raise ValueError(f"{word} takes two parameters (e.g. {word} varname value)")
-            scope[f"${name}"] = value if word == "--arg" else _DECODER.decode(value)
-        elif word.startswith("-") and word.lstrip("-")[:1].isalpha():
-            letters = _LONG.get(word, word[1:])
-            if any(letter not in _LONG.values() for letter in letters):
-                raise ValueError(f"Unknown option {word}")
-            flags += letters
-        else:
-            rest.append(word)
-    return flags, scope, rest or ["."]
-
-
-def _inputs(text: str, flags: str) -> Iterator[Any]:
-    if "n" in flags:
-        yield None
-    elif "s" in flags:
-        yield text if "R" in flags else [*_inputs(text, "")]
-    elif "R" in flags:
-        yield from text.splitlines()
-    else:
-        at = 0
-        while at < len(text):
-            if text[at].isspace():
-                at += 1
-            else:
-                value, at = _DECODER.raw_decode(text, at)
-                yield value
-
-
-def _run(program: str, inputs: Iterator[Any], flags: str, scope: dict[str, Any], io: Io) -> int:
-    tree, work = parse(program), JqEvaluation()
-    code = 4 if "e" in flags else 0
-    for value in inputs:
+@text_tool(
+    "-r|--raw-output -j|--join-output -c|--compact-output -n|--null-input -e|--exit-status -s|--slurp -S|--sort-keys"
+    " -R|--raw-input --tab --indent= --arg= --argjson=",
+    harmless="-M|--monochrome-output --unbuffered", status=2, respell=_paired,
+)
+async def jq(job: TextJob) -> None:
+    given, scope = job.given, dict[str, Any]({"$ENV": job.shell.environment()})
+    for option, pair in given.order:
+        name, _, value = pair.partition("=")
         try:
-            for result in work.results(tree, value, scope):
-                work.spend(result)
-                raw = isinstance(result, str) and ("r" in flags or "j" in flags)
-                text = result if raw else work.text(result, "" if "c" in flags else "  ", sort="S" in flags)
-                io.out(text.encode(errors="replace").decode() + ("" if "j" in flags else "\n"))
-                code = 1 if "e" in flags and not is_true(result) else 0
-        except JqError as error:
-            io.err(f"jq: error (at <stdin>): {error}\n")
-            code = 5
+            scope |= {f"${name}": value if option == "arg" else _DECODER.decode(value)} if "arg" in option else {}
+        except (ValueError, RecursionError):
+            raise UsageError("invalid JSON text passed to --argjson") from None
+    code, kept, slurps = 4 * ("exit-status" in given), list[Any](), "slurp" in given
+    try:
+        tree = parse("".join(given.rest[:1]))
+        for source in () if "null-input" in given else job.sources(given.rest[1:]):
+            while values := await _next_values(job, source):
+                kept += values * slurps
+                check_size(64 * len(kept))
+                for each in () if slurps else values:
+                    code = await _run(job, tree, each, scope, code)
+        if slurps or "null-input" in given:
+            whole = None if "null-input" in given else "".join(kept) if "raw-input" in given else kept
+            code = await _run(job, tree, whole, scope, code)
+    except ScriptError as error:
+        job.warn(f"jq: error: {error}\njq: 1 compile error\n")
+        code = 3
+    except json.JSONDecodeError as error:
+        found, code = json_error(error), 5
+        job.warn(f"jq: parse error: {found.msg} at line {found.lineno}, column {found.colno}\n")
+    except (JqTooMuch, RecursionError):
+        job.warn("jq: error: this is too much work for the simulation\n")
+        code = 5
+    job.status = job.status or code
+
+
+async def _next_values(job: TextJob, source: TextSource) -> list[Any]:
+    """Those of the next lines after which no value is open; none at the end."""
+    if "slurp" in job.given:
+        text = text_of(await source.data())
+        return [text] * bool(text) if "raw-input" in job.given else _decoded(text)
+    lines, size = list[str](), 0
+    async for line in source:
+        if "raw-input" in job.given:
+            return [bare(line)]
+        lines.append(line)
+        check_size(size := size + len(line))
+        if not line[0].isspace() and line.rstrip()[-1] not in ",:[{":
+            try:
+                return _decoded(text := "".join(lines))
+            except json.JSONDecodeError as error:
+                if error.pos < len(text.rstrip()):
+                    raise
+                await job.work(size // 256)
+    return _decoded("".join(lines))
+
+
+def _decoded(text: str) -> list[Any]:
+    values, at = [], 0
+    while at < len(text):
+        if text[at].isspace():
+            at += 1
+        else:
+            value, at = _DECODER.raw_decode(text, at)
+            values.append(value)
+    return values
+
+
+async def _run(job: TextJob, tree: Tree, value: Any, scope: dict[str, Any], code: int) -> int:
+    """Prints the results for one input; returns the exit code after it."""
+    given, work, joins = job.given, JqEvaluation(), "join-output" in job.given
+    indent = "" if "compact-output" in given else "\t" if "tab" in given else " " * min(7, job.count("indent", 2))
+    try:
+        for result in work.results(tree, value, scope):
+            work.spend(result)
+            is_raw = isinstance(result, str) and ("raw-output" in given or joins)
+            text = result if is_raw else work.text(result, indent, sort="sort-keys" in given)
+            job.print(text.encode(errors="replace").decode() + "\n" * (not joins))
+            code = int("exit-status" in given and not is_true(result))
+    except JqError as error:
+        job.warn(f"jq: error (at <stdin>): {error}\n")
+        code = 5
+    await job.work((MOST_STEPS - work.left) // 16)
     return code

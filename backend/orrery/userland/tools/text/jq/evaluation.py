@@ -7,10 +7,12 @@ from functools import cache
 from itertools import groupby, islice, product
 from typing import Any
 
-from orrery.machinery.expressions import regex
+from orrery.machinery.expressions.automaton import PatternTooComplex
+from orrery.userland.options import UsageError
 from orrery.userland.tools.text.jq.functions import DEFINED, FUNCTIONS
-from orrery.userland.tools.text.jq.grammar import JqSyntaxError, Tree, parse
+from orrery.userland.tools.text.jq.grammar import Tree, parse
 from orrery.userland.tools.text.jq.values import JqBudget, JqError, child, is_true, with_child, without
+from orrery.userland.tools.text.scanner import ScriptError
 
 Path = tuple[Any, ...] | None  # None: the value was computed
 Found = Iterator[tuple[Any, Path]]
@@ -20,7 +22,7 @@ _defined = cache(parse)
 
 
 class JqEvaluation(JqBudget):
-    """Raises JqError, JqSyntaxError for an unknown name, and JqTooMuch."""
+    """Raises JqError, ScriptError for an unknown name, and JqTooMuch."""
 
     def results(self, tree: Tree, value: Any, scope: Scope) -> Iterator[Any]:
         return (each for each, _ in self._run(tree, value, None, scope))
@@ -29,6 +31,8 @@ class JqEvaluation(JqBudget):
         self.spend()
         try:
             yield from getattr(self, f"_{tree[0]}")(value, path, scope, *tree[1:])
+        except (UsageError, PatternTooComplex):
+            raise
         except (TypeError, ValueError, AttributeError, LookupError, OverflowError):
             what = tree[1] if isinstance(tree[1], str) else tree[0]
             raise JqError(f"{what} cannot be applied to {self.named(value)}") from None
@@ -47,7 +51,7 @@ class JqEvaluation(JqBudget):
 
     def _variable(self, value: Any, path: Path, scope: Scope, name: str) -> Found:
         if name not in scope:
-            raise JqSyntaxError(f"{name} is not defined")
+            raise ScriptError(f"{name} is not defined")
         yield scope[name], None
 
     def _pipe(self, value: Any, path: Path, scope: Scope, left: Tree, right: Tree) -> Found:
@@ -136,7 +140,7 @@ class JqEvaluation(JqBudget):
             tree, outer = scope[signature]
             yield from self._run(tree, value, path, outer)
         elif signature in DEFINED:
-            inner = {"A/0": (arguments[0], scope)} if arguments else {}
+            inner = {f"{letter}/0": (each, scope) for letter, each in zip("ABC", arguments, strict=False)}
             yield from self._run(_defined(DEFINED[signature]), value, path, inner)
         elif signature in FUNCTIONS:
             for given in product(*(self.results(each, value, scope) for each in arguments)):
@@ -153,8 +157,8 @@ class JqEvaluation(JqBudget):
             yield without(value, self._paths(arguments[0], value, scope))
         elif signature == "env/0":
             yield scope["$ENV"]
-        elif signature == "test/1":
-            yield from (regex.found(each, value) for each in self.results(arguments[0], value, scope))
+        elif signature == "path/1":
+            yield from map(list, self._paths(arguments[0], value, scope))
         elif signature == "range/2":
             for first, end in product(*(self.results(each, value, scope) for each in arguments)):
                 at = first
@@ -167,4 +171,4 @@ class JqEvaluation(JqBudget):
             keyed.sort(key=lambda pair: pair[0])
             yield [[each for _, each in group] for _, group in groupby(keyed, key=lambda pair: pair[0])]
         elif signature != "empty/0":
-            raise JqSyntaxError(f"{signature} is not defined, or the simulation does not have it")
+            raise ScriptError(f"{signature} is not defined, or not simulated")

@@ -6,11 +6,15 @@ import base64
 import json
 import math
 from collections.abc import Callable
+from datetime import datetime
 from functools import partial, reduce
+from itertools import islice
 from typing import Any
 from urllib.parse import quote
 
-from orrery.userland.tools.text.jq.values import LONGEST, JqBudget, JqError, JqTooMuch, is_true, kind_of
+from orrery.userland.tools.text.jq.values import LONGEST, JqBudget, JqError, JqTooMuch, child, is_true, kind_of
+from orrery.userland.tools.text.patterns import compile_pattern
+from orrery.userland.tools.text.scanner import ScriptError
 
 
 def _values(work: JqBudget, value: Any) -> list[Any]:
@@ -48,7 +52,8 @@ def _flatten(work: JqBudget, value: Any) -> list[Any]:
 
 def _from_entries(work: JqBudget, value: Any) -> dict[str, Any]:
     return {
-        work.plain(each.get("key", each.get("name"))): each.get("value") for each in _values(work, value)
+        work.plain(next((each[key] for key in ("key", "name", "Name", "Key") if is_true(each.get(key))), None)):
+        each.get("value", each.get("Value")) for each in _values(work, value)
     }
 
 
@@ -58,6 +63,18 @@ def _row(work: JqBudget, value: Any, between: str, cell: Callable[[str], str]) -
 
 def _tab_cell(text: str) -> str:
     return text.translate({ord("\\"): "\\\\", ord("\t"): "\\t", ord("\n"): "\\n", ord("\r"): "\\r"})
+
+
+def _pieces(work: JqBudget, text: str, wanted: str, flags: str | None) -> list[Any]:
+    """The texts around the matches, and between them the named groups of each match."""
+    if {*(flags or "")} - {"g", "i"}:
+        raise ScriptError(f"the flags {flags} of a regular expression are not simulated")
+    pattern, pieces, at = compile_pattern(wanted, ignore_case="i" in (flags or ""), dialect="perl"), list[Any](), 0
+    for found in islice(pattern.finditer(text), None if "g" in (flags or "") else 1):
+        work.spend()
+        pieces += [text[at:found.span()[0]], {name: found[group] for name, group in pattern.groupindex.items()}]
+        at = found.span()[1]
+    return [*pieces, text[at:]]
 
 
 def _error(work: JqBudget, value: Any, message: Any) -> None:
@@ -95,6 +112,9 @@ FUNCTIONS: dict[str, Callable[..., Any]] = {
     "rtrimstr/1": lambda work, value, part: value.removesuffix(part) if isinstance(value, str) else value,
     "split/1": lambda work, value, between: value.split(between) if between and value else [*value],
     "join/1": _join,
+    "_pieces/2": _pieces,
+    "getpath/1": lambda work, value, path: reduce(child, path, value),
+    "fromdate/0": lambda work, value: datetime.strptime(value, "%Y-%m-%dT%H:%M:%S%z").timestamp(),
     "@text/0": JqBudget.plain,
     "@json/0": JqBudget.text,
     "@uri/0": lambda work, value: quote(work.plain(value), safe=""),
@@ -104,7 +124,7 @@ FUNCTIONS: dict[str, Callable[..., Any]] = {
     "@csv/0": lambda work, value: _row(work, value, ",", lambda text: '"' + text.replace('"', '""') + '"'),
 }
 
-# Those that are written in jq. A stands for the argument.
+# Those that are written in jq. A, B and C stand for the arguments.
 DEFINED = {
     "select/1": "if A then . else empty end",
     "map/1": "[.[] | A]",
@@ -122,6 +142,17 @@ DEFINED = {
     "min_by/1": "sort_by(A)[0]",
     "max_by/1": "sort_by(A)[-1]",
     **{f"{name}/0": f"{name}_by(.)" for name in ("sort", "unique", "min", "max")},
+    "test/2": "_pieces(A; B) | length > 1",
+    "test/1": "test(A; null)",
+    "capture/1": "_pieces(A; null) | .[] | objects",
+    "sub/3": '_pieces(A; C) | map(if type == "object" then B else . end) | add',
+    "sub/2": "sub(A; B; null)",
+    "gsub/2": 'sub(A; B; "g")',
+    "any/2": "[A | B] | any",
+    "all/2": "[A | B] | all",
+    "paths/0": "path(..) | select(length > 0)",
+    "fromdateiso8601/0": "fromdate",
+    "scalars/0": 'select(type != "array" and type != "object")',
     "values/0": "select(. != null)",
     **{f"{kind}s/0": f'select(type == "{kind}")' for kind in ("number", "string", "array", "object")},
 }

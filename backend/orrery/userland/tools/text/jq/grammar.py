@@ -6,10 +6,11 @@ import json
 import re
 from typing import Any
 
+from orrery.userland.tools.text.scanner import ScriptError, ScriptScanner
+
 Tree = tuple[Any, ...]
 SAME: Tree = ("same",)
 
-_SPACE = re.compile(r"(?:\s|#.*)*")
 _NAME = r"[A-Za-z_][A-Za-z0-9_]*"
 _NUMBER = r"[0-9]+(?:\.[0-9]*)?(?:[eE][-+]?[0-9]+)?"
 # From the weakest to the strongest.
@@ -19,37 +20,15 @@ _OPERATORS = (
 _CONSTANTS = {"true": True, "false": False, "null": None}
 
 
-class JqSyntaxError(Exception):
-    """The program is wrong, or uses something that is not simulated."""
-
-
 def parse(text: str) -> Tree:
-    """Raises JqSyntaxError."""
-    reader = _Reader(text)
+    """Raises ScriptError."""
+    reader = _Reader(text, r"(?:\s|#.*)*")
     tree = SAME if reader.take(r"\Z") is not None else reader.pipe()
     reader.expect(r"\Z")
     return tree
 
 
-class _Reader:
-    def __init__(self, text: str) -> None:
-        self._text = text
-        self._at = 0
-
-    def take(self, pattern: str) -> str | None:
-        space = _SPACE.match(self._text, self._at)
-        found = re.compile(pattern).match(self._text, space.end() if space else self._at)
-        if found is None:
-            return None
-        self._at = found.end()
-        return found[0]
-
-    def expect(self, pattern: str) -> str:
-        found = self.take(pattern)
-        if found is None:
-            raise JqSyntaxError(f"syntax error, unexpected {self._text[self._at :].strip()[:20] or '$end'}")
-        return found
-
+class _Reader(ScriptScanner):
     def pipe(self, level: int = 0) -> Tree:
         """``level`` 1 stops at a comma."""
         left = self._binary(level)
@@ -107,7 +86,7 @@ class _Reader:
             return ("variable", name)
         if sign := self.take(r'[-"(\[{]'):
             return self._after_sign(sign)
-        return self._after_name(self.expect(rf"@?{_NAME}"))
+        return self._after_name(self.expect(rf"(?!(?:def|foreach|label)\b)@?{_NAME}"))
 
     def _after_sign(self, sign: str) -> Tree:
         if sign == "-":
@@ -153,14 +132,14 @@ class _Reader:
         """After the opening quote."""
         whole: Tree | None = None
         while True:
-            found = re.compile(r'((?:[^"\\]|\\[^(])*)("|\\\()').match(self._text, self._at)
+            found = re.compile(r'((?:[^"\\]|\\[^(])*)("|\\\()').match(self.text, self.at)
             if found is None:
-                raise JqSyntaxError("syntax error, unexpected $end")
-            self._at = found.end()
+                raise ScriptError("syntax error, unexpected $end")
+            self.at = found.end()
             try:
                 piece: Tree = ("value", json.loads(f'"{found[1]}"', strict=False))
             except ValueError:
-                raise JqSyntaxError("Invalid escape") from None
+                raise ScriptError("Invalid escape") from None
             whole = piece if whole is None else ("binary", "+", whole, piece)
             if found[2] == '"':
                 return whole

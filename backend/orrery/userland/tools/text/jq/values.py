@@ -6,6 +6,8 @@ import json
 import math
 from typing import Any
 
+from orrery.userland.tools.text.scanner import ScriptError
+
 MOST_STEPS = 300_000
 LONGEST = 1_000_000
 _KINDS = ("null", "boolean", "number", "string", "array", "object")
@@ -24,11 +26,11 @@ class JqBudget:
     """Counts the work of one command, which takes no virtual time."""
 
     def __init__(self) -> None:
-        self._left = MOST_STEPS
+        self.left = MOST_STEPS
 
     def spend(self, value: Any = None) -> None:
-        self._left -= 1 + (len(value) // 64 if isinstance(value, str | list | dict) else 0)
-        if self._left < 0:
+        self.left -= 1 + (len(value) // 64 if isinstance(value, str | list | dict) else 0)
+        if self.left < 0:
             raise JqTooMuch
 
     def order(self, value: Any) -> tuple[int, Any]:
@@ -87,6 +89,10 @@ class JqBudget:
         if (operator, kind) == ("*", "object"):
             both = [key for key in b if isinstance(a.get(key), dict) and isinstance(b[key], dict)]
             return a | b | {key: self.combine("*", a[key], b[key]) for key in both}
+        if (operator, kind) == ("/", "string"):
+            return a.split(b) if a and b else [*a]
+        if operator == "*" and {kind_of(a), kind_of(b)} == {"string", "number"}:
+            raise ScriptError("repeating a string is not simulated")
         verb = {"+": "added", "-": "subtracted", "*": "multiplied"}.get(operator, "divided")
         raise JqError(f"{self.named(a)} and {self.named(b)} cannot be {verb}")
 

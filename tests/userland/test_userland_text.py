@@ -1,0 +1,55 @@
+"""What the comparison with the real programs cannot show: text tools in time, and what they refuse."""
+
+import pytest
+from shell_lab import ShellLab
+
+from orrery.kernel import SECOND
+from orrery.userland.shell.context import Io
+from orrery.userland.shell.inputs import LineInput
+
+TICKS = "while true; do echo '\"tick\"'; sleep 10; done"
+
+
+@pytest.mark.parametrize("command", [
+    "cat", "grep i", "sed s/x/y/", "awk '{print $1}'", "cut -c1-", "tr x y", "tee /tmp/copy", "tail -n +1", "jq .",
+])
+def test_a_filter_passes_lines_on_as_they_come_and_ends_its_writer(command: str) -> None:
+    lab = ShellLab("myapp")
+    assert lab.run(f"{TICKS} | {command} | head -2") == (0, '"tick"\n' * 2) and lab.took_s < 35
+
+
+def test_tail_follows_several_files_and_one_that_has_outgrown_what_is_kept() -> None:
+    lab = ShellLab("debian")
+    script = (
+        "cd /tmp; seq 250000 >> big; echo a > small; (sleep 2; echo more >> big; sleep 2; echo b >> small) & "
+        "timeout 9 tail -n1 -f big small"
+    )
+    titled = "==> big <==\n250000\n\n==> small <==\na\n\n==> big <==\nmore\n\n==> small <==\nb\n"
+    assert lab.run(script) == (124, titled)
+    code, printed = lab.run("head -1 /tmp/big")
+    assert code == 1 and "keeps only the size and the last" in printed
+
+
+@pytest.mark.parametrize("line", [
+    "awk 'function f(x) {return x} {print f(1)}'", "awk '{system(\"id\")}'", "awk '{print | \"sort\"}'",
+    "awk '{while ((getline x < \"f\") > 0) print x}'", "awk -v RS= 1", "awk '{print strftime()}'", "sed 'w copy'",
+    "sed 's/a/b/e'", "sed -z p", r"grep -E '(a*)\1'", "grep '[[=a=]]'", "sort -k1M", "tr a '[b*]'", "column", "od -tf4",
+    "jq -R 'def f: 1; f'", "jq -R 'try todate'", "jq -R '. * 2'", "jq -C .", "seq 1e3",
+])
+def test_what_is_not_simulated_fails_and_says_so(line: str) -> None:
+    code, printed = ShellLab("myapp").run(f"echo a | {line}")
+    assert code != 0 and "simulated" in printed and not printed.startswith("a\n")
+
+
+@pytest.mark.parametrize("line", ["yes", "cat /dev/zero", "awk 'BEGIN {while (1) {}}'", "echo | sed ':a;ba'"])
+def test_endless_work_takes_virtual_time_and_the_cpu(line: str) -> None:
+    spent: list[int] = []
+    lab = ShellLab(spend=spent.append)
+    assert lab.run(f"timeout 0.05 sh -c \"{line}\" > /dev/null") == (124, "") and sum(spent) > SECOND // 25
+
+
+def test_grep_has_colours_only_on_a_terminal() -> None:
+    lab, shown = ShellLab("debian"), list[str]()
+    io = Io(shown.append, shown.append, LineInput(), columns=80)
+    lab.kernel.run(lab.shell().run("echo a pod | grep pod; echo a pod | grep pod | cat", io))
+    assert "".join(shown) == "a \x1b[01;31mpod\x1b[0m\na pod\n"
