@@ -29,8 +29,8 @@ def test_the_longest_match_is_found_with_its_groups() -> None:
     found = [each.span() for each in Automaton("(a|ab)+").finditer("xabab a")]
     assert found == [(1, 5), (6, 7)]
     long = "ab" * 3000
-    match = Pattern("x((a|ab)+)(.*)c").search(f"x{long}cdc")
-    assert match is not None and match.groups() == (long[:-1], "a", "bcd")
+    match = Pattern("x((a|ab)+)c(.*)").search(f"x{long}cdc")
+    assert match is not None and match.groups() == (long, "ab", "dc")
 
 
 def test_too_much_work_is_refused_and_gives_no_wrong_answer() -> None:

@@ -44,7 +44,7 @@ def test_options() -> None:
     [
         (".items.n", 5, 'Cannot index array with "n"'),
         (".[", 3, "syntax error"),
-        ("paths", 3, "paths/0 is not defined"),
+        ("tostream", 3, "tostream/0 is not defined"),
         ('1 | startswith("a")', 5, "startswith cannot be applied to number (1)"),
         ('reduce range(99) as $i ("x"; . + .)', 5, "too much work"),
         ("(" * 999, 5, "too much work"),

@@ -147,7 +147,7 @@ def test_text_tools_behave_as_on_linux(terminal: TerminalClient) -> None:
     assert terminal.run("grep -in apple t.txt | cat") == "2:apple\n3:Apple\n4:apple\n"
     assert terminal.run("grep -vc apple t.txt; grep -o 'p*' t.txt | wc -l") == "2\n4\n"
     assert terminal.run("tail -n 2 t.txt; head -n 1 t.txt") == "Apple\napple\npear\n"
-    assert terminal.run("wc t.txt") == "      4       4      23 t.txt\n"
+    assert terminal.run("wc t.txt") == " 4  4 23 t.txt\n"
     assert terminal.run("tail -n +3 t.txt | tee u.txt | cat -n") == "     1\tApple\n     2\tapple\n"
     assert terminal.run("cat u.txt") == "Apple\napple\n"
     assert "tail: cannot open 'none' for reading: No such file or directory" in terminal.run("tail none")

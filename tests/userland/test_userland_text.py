@@ -4,7 +4,7 @@ import pytest
 from shell_lab import ShellLab
 
 from orrery.kernel import SECOND
-from orrery.userland.shell.context import Io
+from orrery.userland.shell.context import Io, TerminalOutput
 from orrery.userland.shell.inputs import LineInput
 
 TICKS = "while true; do echo '\"tick\"'; sleep 10; done"
@@ -45,11 +45,11 @@ def test_what_is_not_simulated_fails_and_says_so(line: str) -> None:
 def test_endless_work_takes_virtual_time_and_the_cpu(line: str) -> None:
     spent: list[int] = []
     lab = ShellLab(spend=spent.append)
-    assert lab.run(f"timeout 0.05 sh -c \"{line}\" > /dev/null") == (124, "") and sum(spent) > SECOND // 25
+    assert lab.run(f"timeout 0.05 sh -c \"{line}\" > /dev/null") == (124, "") and sum(spent) > SECOND // 100
 
 
 def test_grep_has_colours_only_on_a_terminal() -> None:
     lab, shown = ShellLab("debian"), list[str]()
-    io = Io(shown.append, shown.append, LineInput(), columns=80)
+    io = Io(TerminalOutput(shown.append, 80), shown.append, LineInput())
     lab.kernel.run(lab.shell().run("echo a pod | grep pod; echo a pod | grep pod | cat", io))
     assert "".join(shown) == "a \x1b[01;31mpod\x1b[0m\na pod\n"

@@ -40,7 +40,7 @@ def compile_pattern(
     try:
         return Pattern(text, re.IGNORECASE * ignore_case | re.DOTALL * (dialect != "perl"), longest=dialect != "perl")
     except (re.error, RecursionError, OverflowError) as error:
-        raise UsageError(f"the regular expression is invalid or not simulated: {error}") from None
+        raise UsageError(f"Invalid regular expression, or not simulated: {error}") from None
 
 
 def _translated(pattern: str, extended: bool, dialect: Dialect) -> str:
@@ -87,4 +87,4 @@ def _brackets(token: str, dialect: Dialect) -> str:
     if re.fullmatch(r"\[:\w+:\]", token):
         raise UsageError("character class syntax is [[:space:]], not [:space:]")
     escape = {"grep": "", "sed": r"\\[ntr\\]|\\x[0-9a-fA-F]{2}|"}.get(dialect, r"\\.|")
-    return "[" + re.sub(rf"\[:(\w+):\]|\[[.=](?=.+[.=]\].)|{escape}[\\\[&~|]", member, token[1:])
+    return "[" + re.sub(rf"\[:(\w+):\]|\[[.=](?=.+[.=]\])|{escape}[\\\[&~|]", member, token[1:])
