@@ -17,7 +17,7 @@ from collections.abc import Collection, Iterable, Mapping
 from orrery.images.published import NAMES, NOT_OFFICIAL, has_version
 from orrery.userland.image import Reference
 
-_NAMED_AS_MISSING = re.compile(
+NAMED_AS_MISSING = re.compile(
     r"does-?not-?exist|no-?such|non-?exist(?:ent|ing)|not-?found|missing|invalid|broken|wrong|typo"
 )
 _REGISTRIES = (
@@ -50,7 +50,7 @@ def why_missing(reference: Reference, tags: Mapping[str, str], *, known: bool, u
         url = f"https://{reference.registry}/v2/{reference.repository}/manifests/{reference.tag}"
         return f'failed to do request: Head "{url}": dial tcp: lookup {reference.registry}: no such host'
     is_nobodys = not known and (not unknown or _is_misspelt(reference, {*NAMES, *tags}))
-    if is_nobodys or _NAMED_AS_MISSING.search(reference.repository.lower()):
+    if is_nobodys or NAMED_AS_MISSING.search(reference.repository.lower()):
         if reference.registry != "docker.io":
             return f"{reference}: not found"
         return (
@@ -89,7 +89,7 @@ def _is_misspelt(reference: Reference, names: Collection[str]) -> bool:
 
 def _has_tag(reference: Reference, versions: str) -> bool:
     tag = reference.tag.lower()
-    if _NAMED_AS_MISSING.search(tag) or _is_near(tag, ("latest",)):
+    if NAMED_AS_MISSING.search(tag) or _is_near(tag, ("latest",)):
         return False
     if not versions:
         return True

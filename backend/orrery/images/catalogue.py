@@ -48,14 +48,14 @@ from orrery.images.apps.databases import (  # noqa: F401
     zookeeper,
 )
 from orrery.images.apps.defined import DefinedImages
-from orrery.images.apps.stand_in import stand_in
+from orrery.images.apps.stand_in import stand_in, standing_in
 from orrery.images.availability import runs_on, why_missing
 from orrery.images.building import ANYWHERE
 from orrery.images.drivers import (  # noqa: F401
     csi,
     devices,
 )
-from orrery.userland.container_image import ContainerImage
+from orrery.userland.container_image import ContainerImage, ContainerUse
 from orrery.userland.image import Reference
 
 BUILT_IN: tuple[ContainerImage, ...] = tuple(
@@ -85,15 +85,17 @@ class Catalogue:
         """The image, unless it needs a stand-in."""
         return self.defined.find(reference) or self._images.get(reference.name)
 
-    def find(self, reference: Reference) -> ContainerImage:
+    def find(self, reference: Reference, use: ContainerUse | None = None) -> ContainerImage:
         """The image, or a stand-in for it."""
         image = self.described(reference)
         if image is None:
             name = reference.repository.rpartition("/")[2]
             official = reference._replace(registry="docker.io", repository=f"library/{name}")
-            image = stand_in(reference, self.described(official), self._similar.get(name))
+            image = stand_in(reference, self.described(official), self._similar.get(name), use)
         if image.new_references and search(image.new_references, str(reference)):
             image = replace(image, old_tools=())
+        if use is not None and image.described and image.shell:
+            image = standing_in(image, use)
         if image.described and "alpine" in reference.tag:
             return replace(image, base="busybox")
         return image

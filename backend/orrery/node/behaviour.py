@@ -6,18 +6,16 @@ tools really run, and so do the programs of the catalogue.
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping
 from dataclasses import replace
 
 from orrery.userland.container_image import ContainerImage, Executable
 from orrery.userland.files.container import ContainerFiles
-from orrery.userland.program import Behaviour
+from orrery.userland.program import PORT_OPTION, Behaviour
 from orrery.userland.shell.lookup import SHELLS
 
 _HEALTH = ("/healthz", "/livez", "/readyz")
 _DIES_NS = 400_000_000
-_PORT = re.compile(r"-{1,2}(?:http-|listen-)?port[= ](\d+)|-listen[= ]:(\d+)")
 
 
 def behaviour_of(
@@ -28,19 +26,20 @@ def behaviour_of(
     """The behaviour of a container with this image and its Pod's command and args (empty: the image's own)."""
     entrypoint = command or profile.entrypoint
     argv = (*entrypoint, *(args or (() if command else profile.cmd)))
-    official = "/library/" in profile.name and profile.server and not entrypoint
+    official = "/library/" in profile.name and profile.described and profile.server and not entrypoint
     if official and args and (args[0][:1] == "-" or args[0].endswith(".conf")):
         argv = (*profile.cmd[:1], *args)  # docker-entrypoint.sh adds the server's name
     name = argv[0].rpartition("/")[2] if argv else ""
-    if executables and name in executables:
-        found = executables[name]
+    found = (executables or {}).get(name)
+    if found is not None and (command or not _is_another(profile, found, declared_ports)):
         return Behaviour(
             argv, program=(name, *argv[1:]), ports=found.ports, paths=_HEALTH, stop_ns=profile.stop_ns,
             tls_ports=found.tls_ports,
         )
     own = name in profile.programs
+    needs_shell = official or (profile.shell and not profile.described)
     is_tool = own and profile.imitation.is_tool is not None and profile.imitation.is_tool(argv)
-    if name in SHELLS or is_tool or not argv or (official and not own) or (command and not (profile.server and own)):
+    if name in SHELLS or is_tool or not argv or (needs_shell and not own) or (command and not (profile.server and own)):
         return Behaviour(argv, runs=True, handles_sigterm=False)
     if profile.server:
         if profile.needs and not any((environment or {}).get(each) for each in profile.needs):
@@ -51,7 +50,12 @@ def behaviour_of(
         return replace(server(profile, argv, declared_ports, files), user=user)
     if profile.shell:
         return Behaviour(argv, runs=True, handles_sigterm=False)
-    return Behaviour(argv, run_ns=_DIES_NS, log=profile.log)
+    return Behaviour(argv, run_ns=max(_DIES_NS, profile.ready_ns), log=profile.log)
+
+
+def _is_another(profile: ContainerImage, found: Executable, declared_ports: tuple[int, ...]) -> bool:
+    """Whether an unknown image only has the name of a program: it declares other ports."""
+    return not profile.described and bool(found.ports and declared_ports) and not {*found.ports} & {*declared_ports}
 
 
 def failing(behaviour: Behaviour, last_words: str) -> Behaviour:
@@ -65,8 +69,8 @@ def server(
     profile: ContainerImage, argv: tuple[str, ...], declared_ports: tuple[int, ...], files: ContainerFiles
 ) -> Behaviour:
     """The image's own server."""
-    asked = [int(number) for match in _PORT.finditer(" ".join(argv)) for number in match.groups() if number]
-    ports, log = tuple(asked) or profile.ports, profile.log
+    asked = [int(number) for match in PORT_OPTION.finditer(" ".join(argv)) for number in match.groups() if number]
+    ports, log = profile.ports if profile.is_stand_in else tuple(asked) or profile.ports, profile.log
     usual = Behaviour(
         argv=argv,
         ready_ns=profile.ready_ns,
@@ -76,5 +80,6 @@ def server(
         stop_code=profile.stop_code,
         log=log,
         errors=len(log) if profile.logs_to_stderr else 0,
+        is_stand_in=profile.is_stand_in,
     )
     return usual if profile.imitation.configure is None else profile.imitation.configure(usual, files)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TypedDict
+from typing import NotRequired, TypedDict
 
 from orrery.kernel import TraceEvent, event
 
@@ -33,7 +33,7 @@ class SandboxChanged(TraceEvent):
 class ContainerSetup(TypedDict):
     """How the runtime has started a container. ``added`` and ``dropped``: capabilities, compared with the usual ones.
     ``mounts``: by path, whether the volume is writable. ``cpus``: those that it has for itself, or with
-    ``cpus_of_pod`` shares only within its Pod."""
+    ``cpus_of_pod`` shares only within its Pod. ``note``: what of its image is not simulated."""
 
     uid: int
     gid: int
@@ -46,6 +46,7 @@ class ContainerSetup(TypedDict):
     mounts: dict[str, bool]
     cpus: str
     cpus_of_pod: bool
+    note: NotRequired[str]
 
 
 @event("ContainerChanged")

@@ -288,6 +288,7 @@ class SetupView(Model):
     mounts: dict[str, bool]     # by path: whether it is writable
     cpus: str = ""              # exclusive ones, as a list such as 1-2,9
     cpus_of_pod: bool = False   # it shares them with other containers of its Pod
+    note: DisplayText = ""      # what of its image is not simulated
 
 
 class RuntimeContainer(Model):

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Container, Mapping
 from dataclasses import dataclass, field
+from types import MappingProxyType
 from typing import NamedTuple, Protocol
 
 from orrery.kernel import Host, Task
@@ -129,6 +130,19 @@ class ContainerImage(ImageProfile):
     packages: Mapping[str, tuple[str, ...]] = field(default_factory=dict, hash=False)
 
 
+class ContainerUse(NamedTuple):
+    """What a Pod says about a container. ``ends``: it is an init container, or belongs to a Job."""
+
+    command: tuple[str, ...] = ()
+    args: tuple[str, ...] = ()
+    ports: tuple[int, ...] = ()
+    environment: Mapping[str, str] = MappingProxyType({})
+    mounts: tuple[str, ...] = ()
+    uid: int | None = None
+    non_root: bool = False
+    ends: bool = False
+
+
 class ImageCatalogue(Protocol):
     """The images of a cluster, and the programs of all of them by name."""
 
@@ -138,8 +152,8 @@ class ImageCatalogue(Protocol):
     commands: dict[str, Command]
     packages: dict[str, tuple[str, ...]]
 
-    def find(self, reference: Reference) -> ContainerImage:
-        """The image, or a stand-in for it."""
+    def find(self, reference: Reference, use: ContainerUse | None = None) -> ContainerImage:
+        """The image, or a stand-in for it that suits this use."""
 
     def why_missing(self, reference: Reference) -> str:
         """The registry's error message; "" if it has the image."""

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Awaitable, Callable, Container, Mapping
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, TypeVar
@@ -19,6 +20,9 @@ Handler = Callable[["Request"], Awaitable["HttpPage | None"]]
 
 QueryHandler = Callable[["DnsQuery", str], Awaitable["DnsAnswer"]]
 """Answers a query to a name server, from this address and port."""
+
+PORT_OPTION = re.compile(r"-(?:http-|listen-)?port[= ](\d{1,5})\b|-listen[= ]:(\d{1,5})\b")
+"""Names a server's main port in its command line."""
 
 T = TypeVar("T")
 
@@ -45,6 +49,7 @@ class Behaviour:
     log: tuple[str, ...] = ()
     errors: int = 0  # how many of the last lines of the log go to standard error
     tls_ports: Container[int] = ()  # of ``program``
+    is_stand_in: bool = False  # it leaves a port to a real server
     user: str = ""  # whom it runs as, if the container begins as root
 
     def http_status(self, port: int, path: str, after_ns: int) -> int | None:

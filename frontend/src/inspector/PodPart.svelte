@@ -11,6 +11,7 @@
   import Facts from '../parts/Facts.svelte';
   import ObjectText from './ObjectText.svelte';
   import PodHardware from './PodHardware.svelte';
+  import PodStandIns from './PodStandIns.svelte';
   import WhyPart from './WhyPart.svelte';
   import { eventText, wakersOf, waitingOf } from '../parts/decision/why';
 
@@ -32,6 +33,7 @@
   <WhyPart address="pod:{uid}" state={[pod.status, pod.node, pod.containers]} />
   <PodMismatch {pod} />
   {#if pod.message}<p class="notice">{pod.message}</p>{/if}
+  <PodStandIns {pod} />
   {#if pending && (waits || decision)}<h4 class="why">{t('why.title')}</h4>{/if}
   {#if pending && waits}
     <section class="waits keep-words" data-testid="pod-waits">

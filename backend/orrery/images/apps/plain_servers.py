@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from orrery.images.building import anywhere, server_image
-from orrery.kernel import MILLISECOND
+from orrery.kernel import MILLISECOND, localized
 from orrery.userland.container_image import Imitation, ServerUsage
 
 _RUN_FLUENTD = """#!/bin/sh
@@ -11,7 +13,7 @@ mkdir -p /var/log/journal /var/log/fluentd-buffers
 exec fluentd "$@"
 """
 
-IMAGES = (
+_SERVERS = (
     server_image(
         "memcached", 32, "memcached", (11211,), 150, user="memcache", tags="1.4.17-39 1.5.0-22 1.6.0-50",
         account="memcache 11211 11211 /home/memcache /bin/sh",
@@ -36,5 +38,12 @@ IMAGES = (
         imitation=Imitation(usage=ServerUsage(85, 45, 4, 3000)),
     ),
     server_image("registry.k8s.io/fluentd-gcp", 87, "fluentd", (), 2000, own_files={"/run.sh": _RUN_FLUENTD}),
+)
+IMAGES = (
+    *(replace(each, note=localized(
+        "{name} is not simulated: a stand-in opens its usual ports, and does nothing else.",
+        "{name}(은/는) 시뮬레이션하지 않습니다. 대체 프로그램이 기본 포트를 열기만 하고, 다른 일은 하지 않습니다.",
+        name=each.short_name,
+    )) for each in _SERVERS),
     anywhere("etcd", imitation=Imitation(grpc=lambda service: not service)),  # it only knows the server as a whole
 )

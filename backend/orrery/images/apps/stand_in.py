@@ -1,37 +1,135 @@
-"""The stand-in for an image that the catalogue does not describe: a server that answers with the name of its Pod."""
+"""The stand-in for an image that the catalogue does not describe, and for programs in languages that do not run.
+
+It is a server that answers with the name of its Pod, or ends where it must. The Pod says what else it needs to be.
+"""
 
 from __future__ import annotations
 
 import hashlib
+import re
 from dataclasses import replace
+from http import HTTPStatus
+from itertools import islice
 
 from orrery.images.apps.admission import review_or_name
-from orrery.kernel import MILLISECOND
-from orrery.userland.container_image import ContainerImage, Imitation, StartConditions, names_its_pod
+from orrery.images.availability import NAMED_AS_MISSING
+from orrery.kernel import MILLISECOND, localized
+from orrery.userland.container_image import (
+    ContainerImage,
+    ContainerUse,
+    Imitation,
+    ServerContainer,
+    StartConditions,
+    names_its_pod,
+)
+from orrery.userland.http import HttpPage, Request
 from orrery.userland.image import MIB, Reference
+from orrery.userland.program import PORT_OPTION
+
+_NON_ROOT = "65532"  # as in distroless images
+_COMMAND = re.compile(r"(ba|a|da)?sh|tail|sleep|echo|cat|ls|curl|wget|ping|nc|dig|nslookup|\S*/s?bin/\S+|\S+\.sh")
+_ANY_PORT = re.compile(r"(?i)(?:port[= ]|[= ](?:0\.0\.0\.0|\[::\])?:)(\d{1,5})\b")
+_ABSENT = re.compile(rf"/(?:{NAMED_AS_MISSING.pattern}|absent|not[-/]?exists?)(?:[/?]|$)")
+_MOST_NAMED = 100  # ports
+_SHELLS = ("sh",), ("bash",)
 
 
-def stand_in(reference: Reference, namesake: ContainerImage | None, similar: ContainerImage | None) -> ContainerImage:
-    """``namesake``: the official image whose name ends in the same way (``registry.k8s.io/busybox``); ``similar``: any
-    image of the catalogue whose name does, which lends its server and its files. Otherwise it has 20 to 220 MiB."""
-    if namesake is not None and _is_copy(reference, namesake):
-        user = "1001" if reference.repository.startswith("bitnami/") else namesake.user
-        return replace(namesake, name=reference.name, user=user, conditions=StartConditions())
-    draw = int.from_bytes(hashlib.sha256(reference.name.encode()).digest()[:4], "big")
+def stand_in(
+    reference: Reference, namesake: ContainerImage | None, similar: ContainerImage | None, use: ContainerUse | None
+) -> ContainerImage:
+    """``namesake``: the official image whose name ends in the same way; ``similar``: any image of the catalogue whose
+    name does, which lends its server and its files. Without ``use``, for registry and kubelet, its user is a number
+    that satisfies ``runAsNonRoot``."""
+    is_mirrored = reference.repository.rpartition("/")[0].rpartition("/")[2] in ("", "library")
+    if namesake is not None and (is_mirrored or (namesake.shell and len(namesake.cmd) > 1)):  # or a tutorial's script
+        return replace(namesake, name=reference.name, conditions=StartConditions())
+    use = use or ContainerUse(non_root=True)
+    user = str(use.uid) if use.uid is not None else _NON_ROOT if use.non_root else ""
+    name = reference.repository.rpartition("/")[2]
+    draw = int.from_bytes(hashlib.sha256(reference.name.encode()).digest()[:4])
+    size, ready_ms = 20 * MIB + draw % (200 * MIB), 300 + draw % 1500
     image = ContainerImage(
-        reference.name, 20 * MIB + draw % (200 * MIB), cmd=(reference.repository.rpartition("/")[2],),
-        ready_ns=(300 + draw % 1500) * MILLISECOND, user="1000", described=False,
-        imitation=Imitation(answer=review_or_name),
+        reference.name, size, cmd=(name,), ready_ns=ready_ms * MILLISECOND, imitation=Imitation(answer=_answer)
     )
-    if similar is None:
+    unknown = localized(
+        "The programs of the image {image} are not simulated; only shell commands run.",
+        "{image} 이미지의 프로그램은 시뮬레이션하지 않으며, 셸 명령만 실행됩니다.",
+        image=reference.name.removeprefix("docker.io/").removeprefix("library/"),
+    )
+    if namesake is not None and _is_rebuilt(namesake, use):
+        note = localized("{unknown} In place of its server runs the imitation of {name}.",
+                         "{unknown} 서버는 {name}의 모방 구현으로 대신합니다.", unknown=unknown, name=name)
+        image = replace(namesake, name=reference.name, conditions=StartConditions(), needs=(), note=note)
+    else:
+        if namesake is not None:
+            image = replace(image, cmd=namesake.cmd, shell=True) if namesake.cmd in _SHELLS else image
+        elif similar is not None:
+            lent = similar.imitation
+            lent = replace(lent, answer=_answer) if lent.answer is names_its_pod else lent
+            image = replace(
+                image, imitation=lent, own_files=similar.own_files, account=similar.account, root=similar.root
+            )
+        image = standing_in(replace(image, server=not use.ends), use, unknown)
+    return replace(_with_entry_point(image, use), user=user, described=False)
+
+
+def standing_in(image: ContainerImage, use: ContainerUse, reason: str = "") -> ContainerImage:
+    """The image with a stand-in for the programs that are not simulated."""
+    reason = reason or localized("This program is not simulated.", "이 프로그램은 시뮬레이션하지 않습니다.")
+    ports = _ports(use)
+    if use.ends:
+        instead = localized("In an init container or a Job, a stand-in does nothing and ends successfully.",
+                            "초기화 컨테이너와 Job에서는 대체 프로그램이 아무 일도 하지 않고 성공으로 종료합니다.")
+    elif ports:
+        instead = localized("In place of its server, a stand-in answers HTTP at port {ports}, and does nothing else.",
+                            "서버 대신 대체 프로그램이 {ports} 포트에서 HTTP 요청에 응답하며, 다른 일은 하지 않습니다.",
+                            ports=[*map(str, ports)])
+    else:
+        instead = localized(
+            "In place of its server, a stand-in answers HTTP at every free port, since none is declared, and does "
+            "nothing else.",
+            "선언된 포트가 없어서 서버 대신 대체 프로그램이 비어 있는 모든 포트에서 HTTP 요청에 응답하며, "
+            "다른 일은 하지 않습니다.",
+        )
+    note = localized("{reason} {instead}", reason=reason, instead=instead)
+    return replace(image, ports=ports, note=note, is_stand_in=True, ends=use.ends)
+
+
+def _answer(container: ServerContainer, port: int, request: Request) -> HttpPage:
+    """A path that says it does not exist is how exercises make a probe fail."""
+    if _ABSENT.search(request.path):
+        return HttpPage(code=HTTPStatus.NOT_FOUND.value, text="404 page not found\n")
+    return review_or_name(container, port, request)
+
+
+def _is_rebuilt(namesake: ContainerImage, use: ContainerUse) -> bool:
+    """Whether the Pod uses the image like the official server: at its port, or with files in its folders."""
+    has_files = any(path.startswith(mount) for mount in use.mounts for path in namesake.own_files)
+    has_port = not use.ports or any(port in use.ports for port in _named(PORT_OPTION, use) or namesake.ports)
+    return namesake.server and not use.ends and (has_files or has_port)
+
+
+def _with_entry_point(image: ContainerImage, use: ContainerUse) -> ContainerImage:
+    """Arguments without a command are for the image's program, unless they begin with a command."""
+    if use.command or not use.args or image.entrypoint or image.shell or use.args[0] in image.programs:
         return image
-    imitation = similar.imitation
-    if imitation.answer is names_its_pod:
-        imitation = replace(imitation, answer=review_or_name)
-    return replace(image, imitation=imitation, own_files=similar.own_files, account=similar.account, root=similar.root)
+    return replace(image, shell=True) if _COMMAND.fullmatch(use.args[0]) else replace(image, entrypoint=image.cmd[:1])
 
 
-def _is_copy(reference: Reference, namesake: ContainerImage) -> bool:
-    """Not for languages: elsewhere, an image called "python" is probably a program in Python."""
-    mirrored = reference.repository.startswith(("library/", "docker/library/")) or "/" not in reference.repository
-    return mirrored or namesake.cmd[:1] not in (("python3",), ("node",), ("perl",))
+def _ports(use: ContainerUse) -> tuple[int, ...]:
+    """The declared ports, and those of the arguments and of variables such as ADMIN_PORT, unless an ADMIN_HOST says
+    that it is another server's. Without declared ports, only an option such as --port names one."""
+    if not use.ports:
+        return _named(PORT_OPTION, use)
+    variables = use.environment
+    given = [
+        int(value) for name, value in variables.items()
+        if name.rpartition("_")[2] == "PORT" and re.fullmatch(r"[0-9]{1,5}", value)
+        and (name == "PORT" or not any(name.removesuffix("PORT") + end in variables for end in ("HOST", "ADDR")))
+    ]
+    return tuple(port for port in dict.fromkeys((*use.ports, *_named(_ANY_PORT, use), *given)) if 0 < port < 65536)
+
+
+def _named(pattern: re.Pattern[str], use: ContainerUse) -> tuple[int, ...]:
+    matches = islice(pattern.finditer(" ".join((*use.command, *use.args))), _MOST_NAMED)
+    return tuple(dict.fromkeys(int(number) for match in matches for number in match.groups() if number))

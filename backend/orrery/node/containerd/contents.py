@@ -13,7 +13,7 @@ from orrery.node.containerd.namespaces import MachineNamespaces
 from orrery.node.containerd.proc_files import NAMESPACE_LINKS, proc_files, shared
 from orrery.node.containerd.propagation import Bind, binds_of, show_mounts
 from orrery.node.cri import SandboxStatus
-from orrery.userland.container_image import ContainerImage
+from orrery.userland.container_image import ContainerImage, ContainerUse
 from orrery.userland.files.container import ContainerFiles
 from orrery.userland.files.folders import Folder
 from orrery.userland.files.identity import CAPABILITIES, DEFAULT_CAPABILITIES, FilePermissions, Identity
@@ -143,6 +143,17 @@ def contents_of(
         log_limits=config.get("log_limits") or (FILE_BYTES, MAX_FILES, CHECK_NS),
         cpu_request_milli=int(config.get("cpu_request_milli") or 0),
         pod_cpu_milli=int(config.get("pod_cpu_milli") or 0), cpuset=CpuSet(cpus, nodes, config.get("cpu_owner") or ""),
+    )
+
+
+def use_of(config: Mapping[str, Any]) -> ContainerUse:
+    """What a CreateContainer request says about the image's use."""
+    security = config.get("security") or {}
+    mounts = (*(path for path, *_ in (*(config.get("mounts") or ()), *(config.get("files") or ()))),
+              *(config.get("volumes") or ()))
+    return ContainerUse(
+        tuple(config["command"]), tuple(config["args"]), tuple(config["ports"]), dict(config.get("env") or ()), mounts,
+        security.get("uid"), bool(security.get("non_root")), bool(config.get("ends")),
     )
 
 

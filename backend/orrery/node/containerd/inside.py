@@ -58,6 +58,7 @@ def context(machine: Machine, running: Running, *, main: bool = False, assumes: 
 
     def become(argv: tuple[str, ...]) -> None:
         after_ns = host.kernel.now_ns - running.started_ns
+        running.explain()
         served = server(interior.image, argv, interior.ports, interior.files)
         running.behaviour = replace(served, ready_ns=after_ns + served.ready_ns)
         running.meter.replace(host.kernel.now_ns, load_of(interior.image, interior.memory_bytes))
@@ -114,8 +115,9 @@ def context(machine: Machine, running: Running, *, main: bool = False, assumes: 
     return Context(
         host.kernel, interior.hostname, running.ip, interior.files, interior.image, host.wall_ns, ask,
         tools=TOOLBOX, argv=first.behaviour.argv, clients=machine.commands, listen=listen if main else None,
-        become=become if main else None, offer=offer if main else None, on_exec=on_exec,
+        become=become if main and not interior.image.ends else None, offer=offer if main else None, on_exec=on_exec,
         signal=signal, hold=hold, spend=lambda cpu_ns: running.meter.work(host.kernel.now_ns, cpu_ns),
+        on_assumed=(lambda name: running.explain()) if main else lambda name: None,
         assumes=assumes or not interior.image.described, tasks=running.tasks, ip6=running.ip6,
         hardware=machine.hardware, open_ports=open_ports, processes=lambda: visible_processes(machine, first),
         power_off=lambda reboot: machine.power_off(reboot=reboot),
@@ -240,6 +242,8 @@ async def run_in(
     program belongs to the image and succeeds. ``on_start`` is called when the image is known to have it."""
     terminal = {"TERM": "xterm"} if io.stdin.terminal is not None else {}
     shell = Shell(context(machine, running, assumes=assumes), {**running.interior.variables(), **terminal})
+    if not assumes:
+        shell.context.on_assumed = lambda name: io.err(f"[orrery] {name} is not simulated; it is assumed to succeed\n")
     if not shell.has(command[0], alone=True):
         raise NotFound(command[0])
     on_start()

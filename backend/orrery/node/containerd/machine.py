@@ -6,15 +6,15 @@ program ends, it is stopped, or the machine loses power. Times are virtual.
 
 from __future__ import annotations
 
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import replace
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from orrery.kernel import SECOND, Fatal, Host, Process, sleep
 from orrery.machinery.time import format_time
 from orrery.node.containerd.confinement import AT_START
 from orrery.node.containerd.container_files import container_files
-from orrery.node.containerd.contents import ContainerContents
+from orrery.node.containerd.contents import ContainerContents, use_of
 from orrery.node.containerd.cpu_shares import CpuSharing
 from orrery.node.containerd.host_root import HOST, MANIFESTS
 from orrery.node.containerd.inside import SIGKILL_CODE, begin_serving, run_main
@@ -74,8 +74,9 @@ class Machine(MachineState):
             await sleep(_BOOT_NS)
             self.host.start()
 
-    def image(self, reference: str) -> ContainerImage:
-        return self.images.find(parse_reference(reference))
+    def image(self, reference: str, config: Mapping[str, Any] | None = None) -> ContainerImage:
+        """``config``: the CreateContainer request."""
+        return self.images.find(parse_reference(reference), None if config is None else use_of(config))
 
     def exit_of(self, container_id: str) -> ContainerExit | None:
         """How the container ended; None while it runs, or if the machine has rebooted since."""
@@ -95,7 +96,7 @@ class Machine(MachineState):
         self._forget_earlier_boots()
         kernel = self.host.kernel
         running = Running(self.host, container_id, pod_uid, ip, behaviour, launch, interior)
-        running.ip6 = self.ipv6_of(ip)
+        running.ip6, running.neighbours = self.ipv6_of(ip), lambda: self.at(ip)
         if launch.container:
             interior.files.show_live(container_files(running, self.hardware))
         if interior.logged_calls:
@@ -104,6 +105,8 @@ class Machine(MachineState):
         self.memory.watch(running)
         log = running.log
         self.logs.add(running)
+        if not behaviour.runs and not behaviour.program:
+            running.explain()
         for number, line in enumerate(behaviour.log):
             at_ns = self.host.wall_ns() + behaviour.ready_ns * number // len(behaviour.log)
             written = format_time(at_ns)

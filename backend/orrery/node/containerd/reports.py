@@ -36,13 +36,16 @@ class StateReports:
             return
         user, cpuset, locked = contents.files.user, contents.cpuset, config.get("locked") or ()
         paths = (*(path for path, _, _ in config.get("mounts") or ()), *(config.get("volumes") or ()))
-        self.show_container(container, setup=ContainerSetup(
+        setup = ContainerSetup(
             uid=user.uid, gid=user.gid, groups=[*user.groups], added=sorted(user.capabilities - DEFAULT_CAPABILITIES),
             dropped=sorted(DEFAULT_CAPABILITIES - user.capabilities), seccomp=user.seccomp,
             privileged=bool((config.get("security") or {}).get("privileged")), read_only=contents.files.is_locked,
             mounts={path: path not in locked for path in paths},
             cpus=list_text(cpuset.cpus) if cpuset.owner else "", cpus_of_pod=cpuset.owner == "pod",
-        ))
+        )
+        if contents.image.note and not (contents.image.described and contents.image.shell):
+            setup["note"] = contents.image.note
+        self.show_container(container, setup=setup)
 
     def show_container(self, container: ContainerStatus, state: str = "", setup: ContainerSetup | None = None) -> None:
         self._process.emit(

@@ -25,6 +25,7 @@ class Running:
         "behaviour", "commands", "console", "handlers", "host", "id", "interior", "ip", "launch", "log", "meter",
         "pod_uid", "process", "receivers", "scripts", "shell", "started_ns", "stopping", "tasks", "timer", "waiting",
         "forked", "ip6", "memory", "state", "worker_after", "files", "hostname", "image", "sites",
+        "neighbours", "_note",
     )
 
     def __init__(
@@ -57,6 +58,8 @@ class Running:
         self.receivers: dict[int, QueryHandler] = {}  # the same for UDP
         self.scripts: dict[int, str] = {}  # by port: the script whose output is the answer
         self.sites: dict[int, Callable[[Request], HttpPage]] = {}  # by port: the web servers of its shell
+        self.neighbours: Callable[[], list[Running]] = list  # the containers at its address
+        self._note = interior.image.note
         self.state: object = None  # of its imitated server
         self.worker_after = 0  # after a reload: how much higher its worker's number is than its own
 
@@ -71,8 +74,21 @@ class Running:
 
     def accepts(self, port: int) -> bool:
         """Whether a connection to the port is accepted now."""
-        after_ns = self.host.kernel.now_ns - self.started_ns
-        return port in self.handlers or port in self.sites or self.behaviour.accepts(port, after_ns)
+        if port in self.handlers or port in self.sites:
+            return True
+        is_open = self.behaviour.accepts(port, self.host.kernel.now_ns - self.started_ns)
+        return is_open and not (self.behaviour.is_stand_in and self._leaves(port))
+
+    def _leaves(self, port: int) -> bool:
+        """Whether a real server has the port, or a stand-in that names it while this one names none."""
+        rivals = (each for each in self.neighbours() if self.behaviour.ports is None or not each.behaviour.is_stand_in)
+        return any(port in (*each.handlers, *each.sites, *(each.behaviour.ports or ())) for each in rivals)
+
+    def explain(self) -> None:
+        """Says in the log, once, what is not simulated."""
+        if self._note:
+            self.log.write_error(f"[orrery] {self._note}\n")
+        self._note = ""
 
     async def answer(self, port: int, request: Request) -> list[HttpPage | None]:
         """The answer of its program to an HTTP request; empty if the container ends before that."""

@@ -222,7 +222,7 @@ class Containerd:
         security = self.kind.with_defaults(body.get("security") or {})
         body = {**body, "security": security}
         confinement_of(self._machine.profiles, self._machine.host_file, security, self.kind.apparmor)
-        profile = self._machine.image(image.reference)
+        profile = self._machine.image(image.reference, body)
         user = identity_of(security, profile)
         container = ContainerStatus(
             process.random.hex(64), sandbox.id, sandbox.pod_uid, sandbox.pod, str(body["name"]), int(body["attempt"]),
@@ -254,7 +254,7 @@ class Containerd:
         await sleep(50 * MILLISECOND + process.random.below(40 * MILLISECOND))
         if sandbox is None or sandbox.state != SANDBOX_READY:
             raise RpcFailure("Unknown", f'sandbox container "{container.sandbox_id}" is not running')
-        profile = self._machine.image(self._images.find(container.image).reference)
+        profile = self._machine.image(self._images.find(container.image).reference, config)
         behaviour, launch, interior, problem = plan_launch(
             self._machine, self.kind, sandbox, container, config, profile
         )

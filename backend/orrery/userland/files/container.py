@@ -59,6 +59,7 @@ class ContainerFiles(Space, FileSystem):
         self._given = LiveFolder({}, _FOLDER, given)
         self._mounts = sorted((mounts or {}).items(), key=lambda item: -len(item[0]))
         self._own = Folder(own, _FOLDER)
+        self._gone: set[str] = set()  # of its own: removed, so that they are not assumed again
         if rules.open_file:
             self._own[rules.open_file], self._own.access[rules.open_file] = "", FilePermissions(mode=0o666)
         self._own.links |= {"/proc/1/root": "/", "/proc/self/root": "/"}
@@ -363,8 +364,21 @@ class ContainerFiles(Space, FileSystem):
         self._forget(path)
         return ""
 
+    def assume(self, path: str, text: str | None) -> bool:
+        """Adds a file or, without text, a folder to the image, unless a volume hides it; returns whether it did."""
+        path = self.real(path)
+        hidden = any(path.startswith(f"{where}/") for where in (*self._locked, *self._rules.volumes, *self._gone))
+        if hidden or path in self._gone or self.exists(path) or self.folder_at(path) is not self._own:
+            return False
+        if len(path) > MAX_PATH or path.count("/") > MAX_DEPTH or not self._own.has_room(path, text):
+            return False
+        self._own[path], self._own.access[path] = text, _FOLDER
+        return True
+
     def _forget(self, path: str) -> None:
         folder, rest = self._place(path)
+        if folder is self._own and len(self._gone) < MAX_ENTRIES:
+            self._gone.add(path)
         if rest in folder:
             del folder[rest]
         for facts in (folder.access, folder.changed_ns, folder.links):

@@ -104,6 +104,7 @@ class Context:
     hold: Callable[[int, int, int], object] = _nothing
     spend: Callable[[int], object] = _nothing
     assumes: bool = False
+    on_assumed: Callable[[str], object] = _nothing  # a program that is not simulated has done nothing, and succeeded
     tasks: list[Task] = field(default_factory=list)  # background jobs
     ip6: str = ""
     hardware: Hardware = Hardware()

@@ -374,6 +374,7 @@ class Shell:
             await self.settle()
             self.context.become(tuple(words))
             await self.pause(None)
+        self.context.on_assumed(words[0])
         await self.pause(20 * MILLISECOND)
         return 0
 

@@ -7,6 +7,8 @@ from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import dataclass
 
 from orrery.kernel import MILLISECOND
+from orrery.userland.files.assumed import PLACEHOLDER, assume_files
+from orrery.userland.files.container import ContainerFiles
 from orrery.userland.files.file_servers import IO_ERROR, files_answer
 from orrery.userland.files.interface import DENIED
 from orrery.userland.image import ImageProfile
@@ -45,6 +47,8 @@ class Toolbox:
             return 1
         if name in context.commands:
             return await context.commands[name](shell, words, io)
+        if not context.image.described and isinstance(context.files, ContainerFiles):
+            words = assume_files(context.files, shell.directory, words)
         added = name in context.files.programs
         name = context.files.programs.get(name, name)
         if not name:
@@ -57,6 +61,8 @@ class Toolbox:
             if text is None:
                 io.err(f"{shell.name}: {words[0]}: {DENIED}\n")
                 return 126
+            if text == PLACEHOLDER:
+                return await _assumed(shell, words, last=last)
             program = _PROGRAM.match(text)
             if program is not None and program[1] not in SHELLS:
                 return await shell.dispatch([program[1], path, *words[1:]], io, last=last)
@@ -73,18 +79,16 @@ class Toolbox:
             try:
                 return await found(shell, words, io)
             except AssumedToWork:
+                context.on_assumed(name)
                 return 0
         if added:
             io.err(f"{words[0]}: the simulation does not have this command\n")
             return 1
         script = next((text for path in _PATH if (text := context.files.read(f"{path}/{words[0]}"))), None)
-        if script is not None:
+        if script is not None and script != PLACEHOLDER:
             return await shell.for_program(words).run(script, io, tuple(words))
         if name in context.image.programs or (context.assumes and not _is_removed(shell, words[0])):
-            if last or name in context.image.programs:
-                return await shell.serve(words)
-            await shell.pause(20 * MILLISECOND)
-            return 0
+            return await _assumed(shell, words, last=last or name in context.image.programs)
         raise NotFound(words[0])
 
     def has(self, shell: Shell, name: str, *, alone: bool = False) -> bool:
@@ -137,12 +141,21 @@ class Toolbox:
             other.name = words[0]
             return await shell.supervise(other, converse(other, io.stdin, io, words[0]))
         text = shell.context.files.read(shell.path(rest[0])) if rest else await io.stdin.rest()
-        if text is None:
+        if text is None or text == PLACEHOLDER:
             if shell.context.assumes:
                 return await shell.serve(words)
             io.err(f"{words[0]}: can't open '{rest[0]}': No such file or directory\n")
             return 2
         return await shell.supervise(other, other.run(text, io, tuple(rest) or (words[0],)))
+
+
+async def _assumed(shell: Shell, words: list[str], *, last: bool) -> int:
+    """A program that is not simulated. The last one of a script may be the container's server."""
+    if last:
+        return await shell.serve(words)
+    shell.context.on_assumed(words[0])
+    await shell.pause(20 * MILLISECOND)
+    return 0
 
 
 def _has_dash(image: ImageProfile) -> bool:

@@ -22,7 +22,7 @@ def security_of(
     profile, apparmor = merged.get("seccompProfile") or {}, merged.get("appArmorProfile") or {}
     spec, group = pod.get("spec") or {}, fs_group(pod)
     return {
-        "uid": merged.get("runAsUser"), "gid": merged.get("runAsGroup"),
+        "uid": merged.get("runAsUser"), "gid": merged.get("runAsGroup"), "non_root": bool(merged.get("runAsNonRoot")),
         "groups": tuple(dict.fromkeys((*(() if group is None else (group,)), *groups, *of_volumes))),
         "add": tuple(capabilities.get("add") or ()), "drop": tuple(capabilities.get("drop") or ()),
         "privileged": bool(own.get("privileged")),

@@ -7,7 +7,7 @@ from collections.abc import Awaitable, Callable, Mapping
 from typing import Any, NamedTuple
 
 from orrery.kernel import Process, RpcError, RpcFailure
-from orrery.machinery.objects import dig, name_of, namespace_of, uid_of
+from orrery.machinery.objects import controller_of, dig, name_of, namespace_of, uid_of
 from orrery.machinery.storage.volumes import used_volumes
 from orrery.machinery.time import go_duration
 from orrery.machinery.workloads.resource_claims import ClaimProblem
@@ -27,7 +27,7 @@ from orrery.node.kubelet.resources.managers.cpusets import CpuSets
 from orrery.node.kubelet.resources.oom_score import oom_score
 from orrery.node.kubelet.resources.resource_claims import RETRY_NS, ResourceClaims
 from orrery.node.kubelet.runtime import Runtime, described
-from orrery.node.kubelet.view import Container, Pod, container_status, init_containers
+from orrery.node.kubelet.view import Container, Pod, container_status, init_containers, is_sidecar
 from orrery.node.kubelet.volumes.folders import folders, locked, propagation, volume_groups
 from orrery.node.kubelet.volumes.manager import VolumeManager
 from orrery.node.kubelet.volumes.mounts import Mounts, NotMounted, file_volumes, rights, version_of
@@ -287,7 +287,8 @@ class Starter:
                 command=tuple(expanded(str(word), variables) for word in container.get("command") or ()),
                 args=tuple(expanded(str(word), variables) for word in container.get("args") or ()),
                 ports=tuple(int(port["containerPort"]) for port in container.get("ports") or ()),
-                env=tuple(variables.items()), files=files, mounts=folders(pod, container, variables, claims),
+                ends=_ends(pod, container), env=tuple(variables.items()),
+                files=files, mounts=folders(pod, container, variables, claims),
                 propagation=propagation(container), locked=locked(pod, container, claims),
                 volumes=file_volumes(pod, container), version=version_of(self._process),
                 rights=rights(pod, container, [path for path, _ in files]),
@@ -328,6 +329,12 @@ class Starter:
                 f"container has runAsNonRoot and image has non-numeric user ({image.user}), cannot verify user is "
                 f"non-root {which}"
             )
+
+
+def _ends(pod: Pod, container: Container) -> bool:
+    """Whether somebody waits for the container's end."""
+    in_job = (controller_of(pod) or {}).get("kind") == "Job"
+    return not is_sidecar(container) if container in init_containers(pod) else in_job
 
 
 def _attempt(pod: Pod, name: str, last: ContainerStatus | None) -> int:

@@ -7,6 +7,7 @@ from orrery.kernel import HostCrashed
 from orrery.machinery.workloads.runtimes import PROCESSES
 from orrery.node.events import ContainerChanged, ImagePulled, NetworkPluginCalled, SandboxChanged
 from orrery.records import ImagePart, LayerView, RuntimeContainer, SandboxPart, SetupView
+from orrery.records.texts import localize
 from orrery.run.projections.handlers import Handlers
 from orrery.run.projections.interiors.interior import InteriorProjection
 from orrery.run.record_store import RecordStore
@@ -76,7 +77,9 @@ class Runtimes(InteriorProjection):
             containers.pop(event.container_id, None)
         else:
             before = containers.get(event.container_id)
-            setup = SetupView.model_validate(event.setup) if event.setup else before.setup if before else None
+            setup = before.setup if before else None
+            if event.setup:
+                setup = SetupView.model_validate({**event.setup, "note": localize(event.setup.get("note", ""))})
             containers[event.container_id] = RuntimeContainer(
                 name=event.container, id=event.container_id[:DIGITS], attempt=event.attempt, image=event.image,
                 state=event.state, since_ns=event.time_ns, exit_code=event.exit_code, reason=event.reason, setup=setup,

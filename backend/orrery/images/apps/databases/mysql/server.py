@@ -131,8 +131,9 @@ def _refusal(running: ServerContainer, asked: dict[str, Any]) -> str:
     names = {"root": "ROOT_PASSWORD", around.get("MYSQL_USER") or around.get("MARIADB_USER") or "": "PASSWORD"}
     wanted = None
     if user in names:
-        wanted = next((around[f"{kind}_{names[user]}"] for kind in ("MARIADB", "MYSQL")
-                       if f"{kind}_{names[user]}" in around), "")
+        variables = [f"{kind}_{names[user]}" for kind in ("MARIADB", "MYSQL")]
+        in_files = (running.files.read(around[f"{each}_FILE"]) for each in variables if f"{each}_FILE" in around)
+        wanted = next((around[each] for each in variables if each in around), (next(in_files, "") or "").strip())
     if wanted == given:
         return ""
     using = "YES" if given else "NO"

@@ -1,0 +1,17 @@
+<!-- The containers of a Pod whose programs are not simulated, and what runs in their place. -->
+<script lang="ts">
+  import { RUNTIMES } from '../parts/runtimes';
+  import { Items } from '../stage/inside/items';
+  import { store } from '../state/store.svelte';
+  import { localize } from '../text/index.svelte';
+  import type { PodRecord } from '../wire';
+
+  const { pod }: { pod: PodRecord } = $props();
+  const items = $derived(new Items(store.table('interior').values(), ...RUNTIMES.map((name) => `${pod.node}/${name}`)));
+  const containers = $derived(items.parts('sandbox').flatMap((sandbox) => (sandbox.uid === pod.uid ? sandbox.containers : [])));
+  const notes = $derived(new Map(containers.flatMap(({ name, setup }) => (setup?.note ? [[name, setup.note] as const] : []))));
+</script>
+
+{#each notes as [name, note] (name)}
+  <p class="notice keep-words" data-testid="pod-stand-in"><b class="mono">{name}</b>: {localize(note)}</p>
+{/each}
