@@ -69,7 +69,7 @@ def server(
     profile: ContainerImage, argv: tuple[str, ...], declared_ports: tuple[int, ...], files: ContainerFiles
 ) -> Behaviour:
     """The image's own server."""
-    asked = [int(number) for match in PORT_OPTION.finditer(" ".join(argv)) for number in match.groups() if number]
+    asked = [int(number) for number in PORT_OPTION.findall(" ".join(argv))]
     ports, log = profile.ports if profile.is_stand_in else tuple(asked) or profile.ports, profile.log
     usual = Behaviour(
         argv=argv,

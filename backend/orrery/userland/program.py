@@ -21,7 +21,7 @@ Handler = Callable[["Request"], Awaitable["HttpPage | None"]]
 QueryHandler = Callable[["DnsQuery", str], Awaitable["DnsAnswer"]]
 """Answers a query to a name server, from this address and port."""
 
-PORT_OPTION = re.compile(r"-(?:http-|listen-)?port[= ](\d{1,5})\b|-listen[= ]:(\d{1,5})\b")
+PORT_OPTION = re.compile(r"(?<![\w-])--?(?:(?:http-|listen-)?port[= ]|listen[= ]:)(\d{1,5})\b")
 """Names a server's main port in its command line."""
 
 T = TypeVar("T")

@@ -9,7 +9,6 @@ import hashlib
 import re
 from dataclasses import replace
 from http import HTTPStatus
-from itertools import islice
 
 from orrery.images.apps.admission import review_or_name
 from orrery.images.availability import NAMED_AS_MISSING
@@ -22,6 +21,7 @@ from orrery.userland.container_image import (
     StartConditions,
     names_its_pod,
 )
+from orrery.userland.files.assumed import PLACEHOLDER
 from orrery.userland.http import HttpPage, Request
 from orrery.userland.image import MIB, Reference
 from orrery.userland.program import PORT_OPTION
@@ -30,7 +30,6 @@ _NON_ROOT = "65532"  # as in distroless images
 _COMMAND = re.compile(r"(ba|a|da)?sh|tail|sleep|echo|cat|ls|curl|wget|ping|nc|dig|nslookup|\S*/s?bin/\S+|\S+\.sh")
 _ANY_PORT = re.compile(r"(?i)(?:port[= ]|[= ](?:0\.0\.0\.0|\[::\])?:)(\d{1,5})\b")
 _ABSENT = re.compile(rf"/(?:{NAMED_AS_MISSING.pattern}|absent|not[-/]?exists?)(?:[/?]|$)")
-_MOST_NAMED = 100  # ports
 _SHELLS = ("sh",), ("bash",)
 
 
@@ -49,7 +48,8 @@ def stand_in(
     draw = int.from_bytes(hashlib.sha256(reference.name.encode()).digest()[:4])
     size, ready_ms = 20 * MIB + draw % (200 * MIB), 300 + draw % 1500
     image = ContainerImage(
-        reference.name, size, cmd=(name,), ready_ns=ready_ms * MILLISECOND, imitation=Imitation(answer=_answer)
+        reference.name, size, cmd=(name,), ready_ns=ready_ms * MILLISECOND, imitation=Imitation(answer=_answer),
+        own_files={f"/app/{name}": PLACEHOLDER},
     )
     unknown = localized(
         "The programs of the image {image} are not simulated; only shell commands run.",
@@ -131,5 +131,4 @@ def _ports(use: ContainerUse) -> tuple[int, ...]:
 
 
 def _named(pattern: re.Pattern[str], use: ContainerUse) -> tuple[int, ...]:
-    matches = islice(pattern.finditer(" ".join((*use.command, *use.args))), _MOST_NAMED)
-    return tuple(dict.fromkeys(int(number) for match in matches for number in match.groups() if number))
+    return tuple(dict.fromkeys(map(int, pattern.findall(" ".join((*use.command, *use.args))))))

@@ -11,7 +11,7 @@ PLACEHOLDER = "# The contents of this file of an unknown image are not simulated
 
 _WRITTEN_LATER = re.compile(r"/(tmp|run|var/tmp|var/run|proc|sys|dev|mnt)(/|$)")
 _OF_PROGRAMS = re.compile(r"/(opt|usr|bin|sbin|lib|app|srv|scripts)(/|$)|.*\.sh$")
-_TAKES, _ASKS = ("cp", ".", "source"), ("ls", "cat", "chmod", "test", "[", "[[")
+_TAKES, _ASKS = ("cp", ".", "source"), ("ls", "cat", "cd", "chmod", "test", "[", "[[")
 
 
 def assume_files(files: ContainerFiles, directory: str, words: list[str]) -> list[str]:
@@ -33,7 +33,7 @@ def assume_files(files: ContainerFiles, directory: str, words: list[str]) -> lis
         if _WRITTEN_LATER.match(path) or not (name in _TAKES or _OF_PROGRAMS.match(path)):
             continue
         looks_like_file = "." in path.rpartition("/")[2][1:] or "bin/" in path
-        is_folder = word.endswith(("/", "/.")) or words[at - 1] == "-d" or (
+        is_folder = word.endswith(("/", "/.")) or words[at - 1] in ("-d", "cd") or (
             (is_deep or name == "ls") and not looks_like_file
         )
         if files.assume(path, None if is_folder else PLACEHOLDER):
