@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 e024645caaf0ad92d0a4f7e8e03da7c6a7a393d437b812f9930309a39f1d6ef9
+// schema sha256 f0239e0c599b251cb88904231aaa4556a88f4a6b9debaa10ce784f935e843b4b
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -1715,6 +1715,7 @@ export interface SetupView {
   mounts: {
     [k: string]: boolean;
   };
+  note: Words | string;
   privileged: boolean;
   read_only: boolean;
   seccomp: boolean;
