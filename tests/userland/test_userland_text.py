@@ -4,8 +4,7 @@ import pytest
 from shell_lab import ShellLab
 
 from orrery.kernel import SECOND
-from orrery.userland.shell.context import Io, TerminalOutput
-from orrery.userland.shell.inputs import LineInput
+from orrery.userland.shell.inputs import Io, LineInput, TerminalOutput
 
 TICKS = "while true; do echo '\"tick\"'; sleep 10; done"
 

@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING
 
 from orrery.kernel import MILLISECOND
 from orrery.userland.options import ParsedOptions, UsageError
-from orrery.userland.shell.context import Io
 from orrery.userland.shell.flow import NotFound
+from orrery.userland.shell.inputs import Io
 from orrery.userland.tools.tool import Tool, tool
 
 if TYPE_CHECKING:

@@ -11,8 +11,7 @@ from orrery.machinery.encoding.byte_text import bytes_of, text_of
 from orrery.machinery.expressions.automaton import PatternTooComplex
 from orrery.userland.files.folders import PartialText
 from orrery.userland.options import ParsedOptions, UsageError
-from orrery.userland.shell.context import Io, Write
-from orrery.userland.shell.inputs import LineInput
+from orrery.userland.shell.inputs import Io, LineInput, Write
 from orrery.userland.system.memory import ITEM, check_size
 from orrery.userland.tools.tool import RANDOM_DEVICES, Tool, random_text, tool
 

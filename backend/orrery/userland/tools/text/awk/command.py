@@ -6,7 +6,7 @@ import re
 from collections import deque
 
 from orrery.userland.options import UsageError
-from orrery.userland.shell.context import Write
+from orrery.userland.shell.inputs import Write
 from orrery.userland.tools.text.awk.evaluation import AwkValues, InputText, number_of
 from orrery.userland.tools.text.awk.grammar import RECORD, AwkReader, AwkRule, Node, awk_text
 from orrery.userland.tools.text.streams import TextJob, TextSource, text_tool
