@@ -30,8 +30,10 @@ class StateReports:
         self._store.note_sandbox(sandbox)
         self.show_sandbox(sandbox, "stopped")
 
-    def show_start(self, container: ContainerStatus, config: Mapping[str, Any], contents: ContainerContents) -> None:
-        """``config``: the CreateContainer request."""
+    def show_start(
+        self, container: ContainerStatus, config: Mapping[str, Any], contents: ContainerContents, *, is_simulated: bool
+    ) -> None:
+        """``config``: the CreateContainer request. ``is_simulated``: its main program runs as a process."""
         if not self._process.tracing:
             return
         user, cpuset, locked = contents.files.user, contents.cpuset, config.get("locked") or ()
@@ -43,8 +45,9 @@ class StateReports:
             mounts={path: path not in locked for path in paths},
             cpus=list_text(cpuset.cpus) if cpuset.owner else "", cpus_of_pod=cpuset.owner == "pod",
         )
-        if contents.image.note and not (contents.image.described and contents.image.shell):
-            setup["note"] = contents.image.note
+        image = contents.image
+        if image.note and not is_simulated and not (image.described and image.shell):
+            setup["note"] = image.note
         self.show_container(container, setup=setup)
 
     def show_container(self, container: ContainerStatus, state: str = "", setup: ContainerSetup | None = None) -> None:

@@ -263,7 +263,8 @@ class Containerd:
         self._machine.start(container.id, container.pod_uid, sandbox.ip, behaviour, launch, interior)
         await self._store.put_container(replace(container, state=RUNNING, started_ns=process.wall_ns()))
         if self._machine.running(container.id) is not None:
-            self._reports.show_start(self._store.containers[container.id], config, interior)
+            started = self._store.containers[container.id]
+            self._reports.show_start(started, config, interior, is_simulated=bool(behaviour.program))
             self._reports.send_event("CONTAINER_STARTED_EVENT", container.id, container.pod_uid)
         else:
             self._note_exit(container.id)
