@@ -17,6 +17,7 @@ from orrery.node.traffic.network import PodNetwork
 from orrery.node.traffic.outcomes import outcome_of, reported
 from orrery.userland.container_image import Imitation
 from orrery.userland.http_client import HttpTarget, header_of, parse
+from orrery.userland.options import OptionSyntax, UsageError
 from orrery.userland.program import Execution
 
 MOST_PER_SECOND = 50  # every packet is simulated and shown
@@ -27,6 +28,8 @@ _ERRORS = {
     "timeout": "context deadline exceeded (Client.Timeout exceeded while awaiting headers)",
     "refused": "connect: connection refused", "unresolved": "no such host", "broken": "connection reset by peer",
 }
+
+_HARMLESS_FOR_FORTIO = "-k -quiet -loglevel= -uniform -nocatchup -keepalive -allow-initial-errors -stdclient"
 
 Options = dict[str, str]
 
@@ -71,12 +74,11 @@ class Results:
 
 @dataclass(frozen=True, slots=True)
 class LoadGenerator:
-    """One tool. ``switches``: its options without a value; ``verb``: the word before its options;
-    ``logs_failures``: it prints each failure at once, not only in its report."""
+    """One tool. ``verb``: the word before its options; ``logs_failures``: it prints each failure at once."""
 
     name: str
     usage: str
-    switches: tuple[str, ...]
+    syntax: OptionSyntax
     plan: Callable[[Options], Plan]
     report: Callable[[Results, str], list[str]]
     verb: tuple[str, ...] = ()
@@ -85,8 +87,8 @@ class LoadGenerator:
     async def __call__(self, execution: Execution) -> int:
         try:
             plan, wanted = self._read(execution.arguments)
-        except (ValueError, OverflowError):
-            execution.stderr(f"Usage: {self.usage}\n")
+        except (ValueError, OverflowError) as error:
+            execution.stderr(f"Usage: {self.usage}\n" + f"{self.name}: {error}\n" * isinstance(error, UsageError))
             return 1
         results = await _generate(execution.parts[PodNetwork], execution, plan, wanted, self.logs_failures)
         execution.stdout("\n".join(self.report(results, wanted.url.geturl())) + "\n")
@@ -95,21 +97,11 @@ class LoadGenerator:
     def _read(self, arguments: Sequence[str]) -> tuple[Plan, HttpTarget]:
         if tuple(arguments[: len(self.verb)]) != self.verb:
             raise ValueError(self.verb)
-        *given, url = arguments[len(self.verb) :]
-        options: Options = {}
-        headers: dict[str, str] = {}
-        words = iter(given)
-        for word in words:
-            name, equals, value = word.lstrip("-").partition("=")
-            if not word.startswith("-"):
-                raise ValueError(word)
-            options[name] = value if equals or name in self.switches else next(words, "")
-            if name == "H":
-                headers.update([header_of(options[name])])
-        if "host" in options:
-            headers["host"] = options["host"]
-        plan = self.plan(options)
-        if url.startswith("-") or plan.workers < 1 or not (plan.rate >= 0 and plan.count >= 0 and plan.timeout_ns >= 0):
+        given = self.syntax.read([self.name, *(re.sub("^--", "-", word) for word in arguments[len(self.verb) :])])
+        options = {name: value.removeprefix("=") for name, value in given.order}
+        headers = dict(map(header_of, given.all("H"))) | ({"host": options["host"]} if "host" in options else {})
+        plan, (url,) = self.plan(options), given.rest
+        if plan.workers < 1 or not (plan.rate >= 0 and plan.count >= 0 and plan.timeout_ns >= 0):
             raise ValueError(url)
         method = options.get("m") or options.get("X") or "GET"
         return plan, HttpTarget(parse(url), method, self.name, trusting=True, headers=headers)
@@ -217,16 +209,17 @@ def _ab_report(results: Results, url: str) -> list[str]:
 LOAD_GENERATORS = (
     LoadGenerator(
         "hey", "hey [-n NUMBER] [-c WORKERS] [-q RATE] [-z DURATION] [-t SECONDS] [-m METHOD] [-H HEADER] URL",
-        ("h2", "disable-compression", "disable-keepalive", "disable-redirects"), _hey_plan, _hey_report,
+        OptionSyntax("-n= -c= -q= -z= -t= -m= -H= -host=", harmless="-disable-compression -disable-keepalive -cpus="),
+        _hey_plan, _hey_report,
     ),
     LoadGenerator(
         "fortio", "fortio load [-n NUMBER] [-c WORKERS] [-qps RATE] [-t DURATION] [-timeout DURATION] [-H HEADER] URL",
-        ("a", "k", "L", "quiet", "uniform", "jitter", "nocatchup", "keepalive", "allow-initial-errors", "stdclient"),
+        OptionSyntax("-n= -c= -qps= -t= -timeout= -X= -H=", harmless=_HARMLESS_FOR_FORTIO),
         _fortio_plan, _fortio_report, verb=("load",), logs_failures=True,
     ),
     LoadGenerator(
         "ab", "ab [-n NUMBER] [-c WORKERS] [-t SECONDS] [-s SECONDS] [-m METHOD] [-H HEADER] URL",
-        ("k", "r", "q", "l", "d", "S"), _ab_plan, _ab_report,
+        OptionSyntax("-n= -c= -t= -s= -m= -H=", harmless="-k -r -q -l -S"), _ab_plan, _ab_report,
     ),
 )
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
-from typing import Any, NamedTuple
+from typing import Any
 from urllib.parse import quote
 
 import orjson
@@ -19,6 +19,7 @@ from orrery.machinery.time import format_micro_time
 from orrery.node import PodNetwork
 from orrery.node.traffic.fetch import fetch
 from orrery.userland.http_client import HttpTarget, parse
+from orrery.userland.options import OptionSyntax, ParsedOptions
 from orrery.userland.program import Execution
 
 USAGE = """\
@@ -29,46 +30,25 @@ usage: amtool --alertmanager.url=URL <command>
   silence [query] [MATCHER...] [-q]             silence expire ID...
   check-config FILE                             config routes test LABEL=VALUE... --config.file=FILE
 """
-_SHORT = {"-c": "comment", "-d": "duration", "-a": "author", "-q": "quiet"}
+_SYNTAX = OptionSyntax(
+    "--alertmanager.url= --config.file= --annotation= --start= --end= -c|--comment= -d|--duration= -a|--author= "
+    "-q|--quiet --expired"
+)
 
 
 class _Refused(Exception):
     """The command cannot be done; the message says why."""
 
 
-class _Line(NamedTuple):
-    """The words of a command, and its flags."""
-
-    words: tuple[str, ...]
-    flags: dict[str, list[str]]
-
-    def flag(self, name: str, usual: str = "") -> str:
-        return self.flags.get(name, [usual])[-1]
-
-
 async def amtool(execution: Execution) -> int:
     network = execution.parts[PodNetwork]
-    line = _read(execution.arguments)
     try:
-        execution.stdout(await _run(_Client(network, execution, line.flag("alertmanager.url")), line))
+        line = _SYNTAX.read(["amtool", *execution.arguments])
+        execution.stdout(await _run(_Client(network, execution, line.last("alertmanager.url")), line))
     except (_Refused, SettingsError, ValueError, RpcError) as error:
         execution.stderr(f"amtool: error: {error}\n")
         return 1
     return 0
-
-
-def _read(arguments: Sequence[str]) -> _Line:
-    words, flags, rest = list[str](), dict[str, list[str]](), [*arguments]
-    while rest:
-        word = rest.pop(0)
-        name, equals, value = word.removeprefix("--").partition("=")
-        if word in _SHORT or word.startswith("--"):
-            name = _SHORT.get(word, name)
-            is_switch = name in ("quiet", "expired")
-            flags.setdefault(name, []).append(value if equals or is_switch or not rest else rest.pop(0))
-        else:
-            words.append(word)
-    return _Line(tuple(words), flags)
 
 
 class _Client:
@@ -90,8 +70,8 @@ class _Client:
         return orjson.loads(answer.text) if answer.text.strip() else None
 
 
-async def _run(client: _Client, line: _Line) -> str:
-    match line.words:
+async def _run(client: _Client, line: ParsedOptions) -> str:
+    match line.rest:
         case ("alert", "add", *words):
             return await _add_alert(client, line, words)
         case ("alert", "query", *words) | ("alert", *words):
@@ -107,8 +87,8 @@ async def _run(client: _Client, line: _Line) -> str:
             return ""
         case ("silence", "query", *words) | ("silence", *words):
             found = [one for one in await client.ask("GET", f"silences?{_filter(words)}")
-                     if (one["status"]["state"] == "expired") == ("expired" in line.flags)]
-            if "quiet" in line.flags:
+                     if (one["status"]["state"] == "expired") == ("expired" in line)]
+            if "quiet" in line:
                 return "".join(f"{one['id']}\n" for one in found)
             return _table(("ID", "Matchers", "Ends At", "Created By", "Comment"), [
                 (one["id"], conditions(one), _time(one["endsAt"]), one["createdBy"], one["comment"]) for one in found
@@ -116,7 +96,7 @@ async def _run(client: _Client, line: _Line) -> str:
         case ("check-config", path):
             return _check(path, _file(client, path))
         case ("config", "routes", "test", *words):
-            text = _file(client, line.flag("config.file")) if line.flag("config.file") else (
+            text = _file(client, line.last("config.file")) if line.last("config.file") else (
                 (await client.ask("GET", "status"))["config"]["original"])
             return ",".join(route.receiver for route in configuration(text).route.match(_labels(words))) + "\n"
         case ("config",) | ("config", "show"):
@@ -124,28 +104,28 @@ async def _run(client: _Client, line: _Line) -> str:
     raise _Refused(f"expected command\n{USAGE}")
 
 
-async def _add_alert(client: _Client, line: _Line, words: list[str]) -> str:
+async def _add_alert(client: _Client, line: ParsedOptions, words: list[str]) -> str:
     if words and "=" not in words[0]:
         words[0] = f"alertname={words[0]}"
-    times = {f"{end}sAt": line.flag(end) for end in ("start", "end") if line.flag(end)}
+    times = {f"{end}sAt": line.last(end) for end in ("start", "end") if line.last(end)}
     await client.ask("POST", "alerts", [{"labels": _labels(words), **times,
-                                         "annotations": _labels(line.flags.get("annotation", []))}])
+                                         "annotations": _labels(line.all("annotation"))}])
     return ""
 
 
-async def _add_silence(client: _Client, line: _Line, words: list[str]) -> str:
+async def _add_silence(client: _Client, line: ParsedOptions, words: list[str]) -> str:
     if not words:
         raise _Refused("no matchers specified")
-    if not line.flag("comment"):
+    if not line.last("comment"):
         raise _Refused("comment required by config")
     now_ns = client.execution.process.wall_ns()
     found = [each for word in _named(words) for each in matchers(word)]
-    until_ns = now_ns + duration_ms(line.flag("duration", "1h")) * MILLISECOND
+    until_ns = now_ns + duration_ms(line.last("duration", "1h")) * MILLISECOND
     answer = await client.ask("POST", "silences", {
         "matchers": [{"name": one.label, "value": one.value, "isRegex": "~" in one.sign,
                       "isEqual": one.sign in ("=", "=~")} for one in found],
         "startsAt": format_micro_time(now_ns), "endsAt": format_micro_time(until_ns),
-        "createdBy": line.flag("author", "root"), "comment": line.flag("comment"),
+        "createdBy": line.last("author", "root"), "comment": line.last("comment"),
     })
     return f"{answer['silenceID']}\n"
 

@@ -75,7 +75,7 @@ def _page(files: ContainerFiles, site: Site, request: Request, redirects: int) -
             return _page(files, site, again, redirects - 1) if redirects else _NGINX.refusal(500)
         path = path if found.rstrip("/") == path.rstrip("/") else found
     server = _NGINX._replace(no_index=_listing) if place.lists else _NGINX
-    return server.page(files, place.file(path), request, place.index)
+    return server.page(files, place.file(path), request, place.indexes)
 
 
 def _is_there(files: ContainerFiles, path: str) -> bool:

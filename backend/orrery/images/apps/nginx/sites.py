@@ -32,7 +32,7 @@ class Location(NamedTuple):
     is_exact: bool = False
     root: str = "/etc/nginx/html"
     alias: str = ""
-    index: tuple[str, ...] = ("index.html",)
+    indexes: tuple[str, ...] = ("index.html",)
     tries: tuple[str, ...] = ()  # the arguments of ``try_files``
     lists: bool = False  # ``autoindex on``
 
@@ -102,7 +102,7 @@ def _location(outer: Location, block: tuple[NginxDirective, ...], upstreams: dic
     root, alias, lists = ("".join(_value(block, name)[:1]) for name in ("root", "alias", "autoindex"))
     return outer._replace(
         answer=_value(block, "return"), passes_to=_target(block, upstreams), tries=_value(block, "try_files"),
-        root=join("/etc/nginx", root or outer.root), alias=alias, index=_value(block, "index") or outer.index,
+        root=join("/etc/nginx", root or outer.root), alias=alias, indexes=_value(block, "index") or outer.indexes,
         lists=lists == "on" if lists else outer.lists,
     )
 
