@@ -12,7 +12,8 @@ case $1 in
     echo "Status=Up/Down"; echo "|/ State=Normal/Leaving/Joining/Moving"
     row='%-3s %-13s %-10s %-7s %-17s %-37s %s\n'
     printf "$row" -- Address Load Tokens 'Owns (effective)' 'Host ID' Rack
-    ring=$(getent hosts ${CASSANDRA_SEEDS#*.} | awk '{print $1}'); ring=${ring:-$(hostname -i)}
+    ring=$([ -z "$CASSANDRA_SEEDS" ] || getent hosts ${CASSANDRA_SEEDS#*.} | awk '{print $1}')
+    ring=${ring:-$(hostname -i)}
     share=$((1000 / $(echo $ring | wc -w)))
     for ip in $ring; do
       id=$(echo $ip | md5sum); id=${id:0:8}-${id:8:4}-${id:12:4}-${id:16:4}-${id:20:12}
