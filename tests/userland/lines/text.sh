@@ -12,6 +12,7 @@ head -n -5 fruit.txt
 head -c 7 fruit.txt
 head -c -3 numbers.txt
 head -n x fruit.txt
+bash: { head -n 1; sort -k2 -n; } < top.txt
 tail -n +2 pods.txt
 tail -1 access.log
 tail -n 1 fruit.txt numbers.txt
@@ -119,6 +120,7 @@ bash: sed -n '1~3p' fruit.txt; sed '0,/pear/s//plum/' fruit.txt
 bash: echo 'hello world' | sed 's/\w\+/\u&/g;s/W.*/\U&/'
 printf 'no newline' | sed 's/no/a/'
 host=db; sed "s/localhost/$host/" conf/app.conf
+bash: echo 'a|b' | sed 's|a\|b|X|'; echo 'a|b' | sed -E 's|a\|b|X|'
 sed 's/a/b' fruit.txt
 sed p nothing
 # awk
@@ -161,8 +163,10 @@ awk '$9 >= 500 {bad = 1} END {exit bad}' access.log
 awk '{print $1 > ($9 ".ip")}' access.log; cat 200.ip
 awk 'length > 5' fruit.txt; awk NF conf/app.conf; awk 'END {print NR, $0}' fruit.txt
 NAME=web awk 'BEGIN {print ENVIRON["NAME"]; print "warning" > "/dev/stderr"}'
-echo $PATH:a:b | awk -v RS=: 'END {print ($1 == "b")}'
+echo a:b | awk -v RS=: 'END {print ($1 == "b")}'
 bash: awk '{print $1' pods.txt
+awk 'BEGIN {a["x", 1] = 2; if (("x", 1) in a) print "there"; delete a; print length(a)}'
+bash: echo '1 01 a' | awk '{print ($1 == $2), ($1 == "1"), ($3 < 1), ($4 == ""), (x == 0), (x == "")}'
 # sort, uniq, comm, join
 sort fruit.txt; sort -r numbers.txt
 sort -n numbers.txt; sort -rn numbers.txt | head -1

@@ -84,7 +84,7 @@ def _brackets(token: str, dialect: Dialect) -> str:
             return CLASSES[found[1]] if found[1] else f"\\{found[0]}"
         return found[0]
 
-    if re.fullmatch(r"\[:\w+:\]", token):
-        raise UsageError("character class syntax is [[:space:]], not [:space:]")
+    if re.fullmatch(r"\[(:\w+:\])?", token):
+        raise UsageError("character class syntax is [[:space:]], not [:space:]" if token[1:] else "Unmatched [")
     escape = {"grep": "", "sed": r"\\[ntr\\]|\\x[0-9a-fA-F]{2}|"}.get(dialect, r"\\.|")
-    return "[" + re.sub(rf"\[:(\w+):\]|\[[.=](?=.+[.=]\])|{escape}[\\\[&~|]", member, token[1:])
+    return "[" + re.sub(rf"\[:(\w+):\]|\[[.=](?=.+[.=]\])|{escape}[\\\[&~|]|(?<=-)-", member, token[1:])

@@ -67,8 +67,7 @@ class _Script(ScriptScanner):
         """The text up to a delimiter, which does not count in what matches ``whole``."""
         end = re.escape(mark)
         text = self.expect(rf"(?:{whole}|\\.|[^\\\n{end}])*+{end}", skip=False)[:-1]
-        plain = f"[{mark}]" if whole == BRACKETS and mark in "|+?" and self._extended else mark
-        return re.sub(r"\\.", lambda found: plain if found[0][1] == mark != "&" else found[0], text)
+        return re.sub(r"\\.", lambda found: mark if found[0][1] == mark != "&" else found[0], text)
 
     def _pattern(self, text: str, ignore_case: bool) -> Pattern:
         self._latest = text or self._latest

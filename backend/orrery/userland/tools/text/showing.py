@@ -117,6 +117,7 @@ async def _head(job: TextJob) -> None:
     unit = "bytes" if "bytes" in job.given else "lines"
     count, part = job.count(unit, 10), _last if job.given.last(unit).startswith("-") else _first
     for source in _titled(job):
+        source.stop = "\n" * (source.name == "-" and not source.is_live and count < 1000)
         await part(source, count, job.print, by_lines=unit == "lines")
 
 

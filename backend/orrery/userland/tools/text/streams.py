@@ -71,6 +71,7 @@ class TextSource:
         self.name, self.is_live = name, source.is_live
         self._job, self._text, self._at = job, "", 0
         self._source: LineInput | None = source
+        self.stop = ""  # it reads no further than this character at once, which leaves the rest to the next command
 
     async def has_more(self) -> bool:
         return self._at < len(self._text) or await self._fill()
@@ -79,7 +80,7 @@ class TextSource:
         if self._source is None:
             return False
         await self._job.flush()
-        piece, begun = await self._source.piece(), self._text[self._at:]
+        piece, begun = await self._source.piece(self.stop), self._text[self._at:]
         if piece is None:
             self._source = None
             return False
