@@ -155,7 +155,7 @@ class _InBrackets:
     def finds(self, text: str, pattern: str) -> bool:
         compiled = compile_pattern(pattern, extended=True, fixed=False, ignore_case=False, whole_word=False)
         found = compiled.search(text[:MAX_LINE])
-        groups = found.groups() if isinstance(found, re.Match) else ()
+        groups = found.groups() if found else ()
         self._shell.arrays["BASH_REMATCH"] = [] if found is None else [found[0], *(each or "" for each in groups)]
         return found is not None
 

@@ -14,6 +14,7 @@ from orrery.userland.http import HttpPage, Request
 from orrery.userland.image import ImageProfile
 from orrery.userland.network import NetworkStack
 from orrery.userland.shell.inputs import Io as Io
+from orrery.userland.shell.inputs import LineInput
 from orrery.userland.shell.inputs import Write as Write
 from orrery.userland.system.hardware import Hardware
 from orrery.userland.system.memory import ProgramMemory
@@ -31,7 +32,7 @@ class ShellTools(Protocol):
     def hint(self) -> str: ...
 
     @property
-    def open_device(self) -> Callable[[Shell, str], Awaitable[str | None]]: ...
+    def open_device(self) -> Callable[[Shell, str], Awaitable[LineInput | None]]: ...
 
     async def run(self, shell: Shell, words: list[str], io: Io, *, last: bool) -> int: ...
 
