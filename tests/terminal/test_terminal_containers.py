@@ -228,4 +228,5 @@ def test_a_database_in_your_own_image_passes_the_probe_of_its_client(terminal: T
     )
     start(terminal, "store", f"{{containers: [{containers}]}}", seconds=30)
     assert "3/3" in terminal.run("kubectl get pod store"), terminal.run("kubectl events --for pod/store")
-    assert terminal.run("kubectl exec store -c c6379 -- sh -c 'pg_isready -h $(hostname -i) && echo up'") == "up\n"
+    printed = terminal.run("kubectl exec store -c c6379 -- sh -c 'pg_isready -h $(hostname -i) && echo up'")
+    assert printed == "[orrery] pg_isready is not simulated; it is assumed to succeed\nup\n"
