@@ -64,7 +64,7 @@ def test_an_upstream_that_does_not_answer_fails_only_its_names(terminal: Termina
     assert ask(terminal, "host 10.96.0.1") == f"1.0.96.10.in-addr.arpa domain name pointer {NAME}.\n"
     assert "has address" in ask(terminal, "host example.com.")
     assert "status: SERVFAIL" in ask(terminal, "dig db.consul.local")
-    assert ask(terminal, "host github.com.").startswith("Host github.com. not found: 2(SERVFAIL)\n")
+    assert ask(terminal, "host github.com.").startswith("Host github.com not found: 2(SERVFAIL)\n")
     assert re.search(r"errors: 2 db.consul.local. A: read udp [\d.:]+->10.150.0.1:53: i/o timeout", log(terminal))
     assert "errors: 2 github.com. A: plugin/forward: no next plugin found" in log(terminal)
     page = ask(terminal, "wget -qO- 10.96.0.10:9153/metrics", "box")

@@ -3,6 +3,7 @@
 from collections import Counter
 from collections.abc import Iterator
 from typing import Any
+from unittest.mock import Mock
 from uuid import UUID
 
 import pytest
@@ -15,7 +16,7 @@ from orrery.node.proxy.costs import COMPARED, counted_steps, lookup_steps
 from orrery.node.proxy.hashing import maglev_table, sip_hash
 from orrery.node.proxy.ipsets import members
 from orrery.node.proxy.metrics import _without_local
-from orrery.terminal.tools.interfaces import interfaces
+from orrery.node.traffic.access import NetworkAccess
 
 IPS = ["10.244.1.2", "10.244.2.2", "10.244.3.2"]
 
@@ -283,8 +284,9 @@ def test_node_ports_answer_at_localhost_only_with_iptables(lab: TrafficLab, mode
     node.netfilter.restore(node.netfilter.table, ProxyConfig(mode=mode))
     assert lab.ask("localhost:30080", pod=False)[0] == code
     assert lab.who("10.0.0.21:30080", pod=False) == "web-a"
-    bound = [each.address for each in interfaces(node.host, lab.network) if each.name == "kube-ipvs0"]
-    assert bound == (["10.96.0.10/32"] if mode == "ipvs" else [])
+    interfaces = NetworkAccess(lab.network, node.host, node.host.ip, Mock()).interfaces()
+    bound = [each.addresses for each in interfaces if each.name == "kube-ipvs0"]
+    assert bound == ([("10.96.0.10/32",)] if mode == "ipvs" else [])
 
 
 def test_the_loop_back_set_lists_all_endpoints_on_the_node_even_if_they_are_not_ready() -> None:

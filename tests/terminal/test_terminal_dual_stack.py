@@ -70,7 +70,7 @@ def test_nodes_pods_and_services_have_addresses_and_names_of_both_families() -> 
     assert "fd00-10-244-1--3.head.default.svc" in terminal.run(f"kubectl exec c -- dig +short -x {WEB}")
     assert f"[{WEB}]:80" in terminal.run("kubectl describe service six")
     assert ["exit code" in terminal.run(f"kubectl exec c -- nc -z {WEB} {port}") for port in (80, 81)] == [False, True]
-    assert "1 packets received" in terminal.run(f"kubectl exec c -- ping -c 1 {WEB}")
+    assert "1 received" in terminal.run(f"kubectl exec c -- ping -c 1 {WEB}")
     assert seen_as(terminal, "'[fc00::10:0:0:21]:8088'") == CLIENT, "a hostPort"
 
     apply(terminal, POLICY)

@@ -201,6 +201,8 @@ def test_curl_reaches_a_service_and_tcpdump_shows_the_translated_addresses() -> 
     listener.stream("tcpdump -n -i any port 8080 or port 80")
     terminal.run("ssh client")
     assert "Hostname: web-" in terminal.run(f"curl worker-1:{port}")
+    assert "awaiting response... 200 OK\nLength: " in terminal.run(f"wget -O- worker-1:{port}")
+    assert "succeeded!" in terminal.run("nc -zv cp-1 6443") and "refused" in terminal.run("nc -zv worker-1 6443")
     packets = listener.interrupt()
     assert re.search(r"IP 10\.0\.0\.21\.\d+ > 10\.244\.\d+\.2\.8080: Flags \[S\]", packets), packets
 

@@ -65,6 +65,7 @@ def simulated(line: str, image: str = "python") -> tuple[int, str, str]:
     ("curl -o /no/a web", 23, "", "Warning: Failed to open the file /no/a"),
     ("curl 'web/[1-40][1-40]'", 2, "", "curl: the simulation takes at most 1000 URLs"),
     ("curl -w '%{certs}' web", 2, "", "curl: %{certs} is unknown or not simulated"),
+    ("curl '[fd00::1]'", 0, "hi\n", ""),
     ("curl -m nan web", 2, "", "curl: invalid number of seconds"),
     ("curl -T a web", 2, "", "curl: option -T is unknown or not simulated"),
     ("wget -qS -O- web", 0, "hi\n", "  HTTP/1.1 200 OK\n  Server: lab\n"),
@@ -108,8 +109,9 @@ def site() -> Iterator[str]:
 _CURL = (
     "@", "-i @/404", "-I @", "-f @/404", "-fi @/404", "-sf @/404", "--fail-with-body @/404", "-iL @/moved",
     "-L @/loop", "-L -d a @/moved", "-d a=1 -d b @/echo", "-X PUT --json {} @/echo", "-u ann:secret @/echo",
-    "-G --data-urlencode 'q=a b' @/echo", "-o f @; cat f", "-io f @; cat f", "-O @/page; cat page", "-D - -o /dev/null @",
-    "-o /no/f @", "@/close", "'@/echo[1-2]{a,b}'", "-g '@/echo[1-2]'", "--retry 1 @/503", "-f --retry 1 @/404",
+    "-G --data-urlencode 'q=a b' @/echo", "-o f @; cat f", "-io f @; cat f", "-O @/page; cat page",
+    "-D - -o /dev/null @", "-o /no/f @", "@/close", "'@/echo[1-2]{a,b}'", "-g '@/echo[1-2]'",
+    "--retry 1 @/503", "-f --retry 1 @/404",
     "-Lo /dev/null -w '%{http_code} %{num_redirects} %{size_download} %{url_effective}' @/moved",
     "-w '%{redirect_url} %{exitcode}' @/moved", "-f -w '%{http_code}' @/404", "--data-binary @- @/echo",
 )

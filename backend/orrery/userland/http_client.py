@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from urllib.parse import SplitResult, urlsplit
+from urllib.parse import SplitResult, urljoin, urlsplit
 
 from orrery.kernel import RpcError
 from orrery.machinery.encoding.byte_text import bytes_of
@@ -102,6 +102,13 @@ class HttpAnswer:
     @property
     def is_redirect(self) -> bool:
         return bool(self.location) and 300 <= self.code < 400
+
+    def moved_from(self, url: str) -> str:
+        """The whole URL of a redirect; "" if it is malformed."""
+        try:
+            return urljoin(url, self.location)
+        except ValueError:
+            return ""
 
     @property
     def head(self) -> list[str]:

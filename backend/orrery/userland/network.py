@@ -6,17 +6,27 @@ from collections.abc import Awaitable, Callable, Sequence
 from ipaddress import IPv4Network
 from typing import NamedTuple, Protocol
 
-from orrery.kernel import Process
+from orrery.kernel import ConnectionRefused, Process
 from orrery.userland.dns import DnsAnswer, DnsQuery
 from orrery.userland.http import HttpPage, Request
 from orrery.userland.http_client import HttpAnswer, HttpTarget
 from orrery.userland.program import Command
 
 NO_NETWORK = "network is unreachable"  # the text of Unreachable if the client has no address of that family
+REFUSED, TIMED_OUT = "Connection refused", "Connection timed out"
 
 _Notify = Callable[[str], object]
 StartCommand = Callable[[Sequence[str], _Notify, Command], Awaitable[int]]
 """Runs a command in a process of the machine, given its words and its output for errors."""
+
+
+def connect_error(error: BaseException) -> str:
+    """Why a connection was not opened, in the words of the C library."""
+    if isinstance(error, ConnectionRefused):
+        return REFUSED
+    if str(error) == NO_NETWORK:
+        return "Network is unreachable"
+    return "No route to host" if "no route" in str(error) else TIMED_OUT
 
 
 class Interface(NamedTuple):

@@ -9,7 +9,6 @@ from typing import TYPE_CHECKING, TypeVar
 
 from orrery.client import ApiClient
 from orrery.kernel import Address, Process
-from orrery.userland.files.identity import ROOT, Identity
 
 if TYPE_CHECKING:
     from orrery.userland.dns import DnsAnswer, DnsQuery
@@ -129,8 +128,7 @@ Program = Callable[[Process, Launch], Awaitable[int]]
 @dataclass(frozen=True, slots=True)
 class Execution:
     """A command that a user runs on a machine or in one of its containers. ``ip`` is its address; ``pod`` "": it runs
-    on the machine itself. ``image`` is the container's, ``read`` gives the text of one of its files. ``write`` writes
-    one, and returns the error message or ""."""
+    on the machine itself. ``image`` is the container's, ``read`` gives the text of one of its files."""
 
     process: Process
     arguments: tuple[str, ...]  # without the command's own name
@@ -140,8 +138,6 @@ class Execution:
     pod: str = ""
     image: str = ""
     read: Callable[[str], str | None] = lambda path: None
-    write: Callable[[str, str], str] = lambda path, text: "Read-only file system"
-    user: Identity = ROOT
     parts: Parts = field(default_factory=Parts)
 
 

@@ -292,20 +292,13 @@ async def execute(
     kernel = machine.host.kernel
     cause = kernel.cause
 
-    def absolute(path: str) -> str:
-        return path if path.startswith("/") else f"{directory}/{path}"
-
     def read(path: str) -> str | None:
-        return running.interior.files.read(absolute(path))
-
-    def write(path: str, text: str) -> str:
-        return running.interior.files.write(absolute(path), text)
+        return running.interior.files.read(path if path.startswith("/") else f"{directory}/{path}")
 
     async def main(process: Process) -> None:
         nonlocal cause
         execution = Execution(
-            process, arguments, out, err, running.ip, running.launch.pod, running.launch.image,
-            read, write, running.interior.files.user, parts=machine.parts,
+            process, arguments, out, err, running.ip, running.launch.pod, running.launch.image, read, machine.parts
         )
         try:
             codes.append(await (command or machine.commands[name])(execution))

@@ -6,24 +6,21 @@ from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import dataclass
 from ipaddress import IPv4Interface, IPv4Network, IPv6Network
 
-from orrery.kernel import Address, ConnectionRefused, Host, Process, Unreachable, sleep
+from orrery.kernel import ConnectionRefused, Host, Process, Unreachable
 from orrery.machinery.ip_families import as_block
 from orrery.node.proxy.config import IPVS
 from orrery.node.traffic.capture import BRIDGE, TUNNEL, PacketCapture
-from orrery.node.traffic.connection import PodConnection
 from orrery.node.traffic.datagram import ask_name_server
-from orrery.node.traffic.fetch import fetch, listens
+from orrery.node.traffic.fetch import connect, fetch
 from orrery.node.traffic.names import look_up, routable
 from orrery.node.traffic.network import ETHERNET_MTU, PodNetwork
 from orrery.node.traffic.outcomes import reported
-from orrery.node.traffic.websites import ANSWER_NS, is_site
 from orrery.node.traffic.wire import port_of
 from orrery.userland.dns import DnsAnswer, DnsQuery
 from orrery.userland.http import HttpPage, Request
 from orrery.userland.http_client import HttpAnswer, HttpTarget
 from orrery.userland.network import CaptureRequest, ClientSockets, Interface, IpRoute, StartCommand, TcpSocket
 from orrery.userland.program import Execution
-from orrery.userland.resolver import is_loopback
 
 _ECHO_PORT = 7  # nothing listens there
 _Notify = Callable[[str], object]
@@ -51,22 +48,8 @@ class _Sockets:
             attempt.code = answer.code
         return answer
 
-    async def connect(self, ip: str, port: int, request: Request | None = None, once_ns: int = 0) -> HttpPage | None:
-        own_ip, address = self.execution.ip, routable(self.network, self.execution, ip)
-        connection = PodConnection(self.network, self.process, own_ip, address, port)
-        target = connection.aim(loopback=is_loopback(ip))
-        if target and connection.ip in target.ips and listens(target, connection.port) and connection.leaves():
-            (await self.process.connect(Address(target.name, connection.port))).close()
-        elif is_site(ip) and connection.leaves():
-            await sleep(ANSWER_NS)
-        else:
-            await connection.open(target, once_ns)
-            try:
-                return await connection.request(request) if request is not None else None
-            finally:
-                connection.close()
-        connection.answered_directly()
-        return None
+    async def connect(self, ip: str, port: int, request: Request | None = None) -> HttpPage | None:
+        return await connect(self.network, self.execution, ip, port, request)
 
     async def echo(self, ip: str, limit_ns: int) -> bool:
         """The simulation has no ICMP: a refused connection is the answer. Addresses of Services give none."""
@@ -74,7 +57,7 @@ class _Sockets:
         if node is not None and node.netfilter_for(ip).closed(ip):
             return False
         try:
-            await self.connect(ip, _ECHO_PORT, once_ns=limit_ns)
+            await connect(self.network, self.execution, ip, _ECHO_PORT, once_ns=limit_ns)
         except (ConnectionRefused, Unreachable) as error:
             return isinstance(error, ConnectionRefused)
         return True

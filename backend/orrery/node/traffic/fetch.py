@@ -17,7 +17,7 @@ from orrery.node.traffic.http_text import text_of
 from orrery.node.traffic.names import look_up, routable
 from orrery.node.traffic.network import PodNetwork
 from orrery.node.traffic.websites import ANSWER_NS, is_site, page_at
-from orrery.userland.http import NOT_HTTP, Request, further_headers
+from orrery.userland.http import NOT_HTTP, HttpPage, Request, further_headers
 from orrery.userland.http_client import (
     HttpAnswer,
     HttpTarget,
@@ -76,9 +76,27 @@ async def fetch(
         raise NoReply(wanted.host)
     if page.code == NOT_HTTP:
         raise NotHttp(wanted.host)
-    return HttpAnswer(
-        page.code, page.text, server=page.server, location=page.location, certificate=page.certificate
-    )
+    return HttpAnswer(page.code, page.text, server=page.server, location=page.location, certificate=page.certificate)
+
+
+async def connect(
+    network: PodNetwork, execution: Execution, ip: str, port: int, request: Request | None = None, once_ns: int = 0
+) -> HttpPage | None:
+    """Opens a connection and closes it; a server in a container may answer a request. Raises RpcError."""
+    connection = PodConnection(network, execution.process, execution.ip, routable(network, execution, ip), port)
+    target = connection.aim(loopback=is_loopback(ip))
+    if target and connection.ip in target.ips and listens(target, connection.port) and connection.leaves():
+        (await execution.process.connect(Address(target.name, connection.port))).close()
+    elif is_site(ip) and connection.leaves():
+        await sleep(ANSWER_NS)
+    else:
+        await connection.open(target, once_ns)
+        try:
+            return await connection.request(request) if request is not None else None
+        finally:
+            connection.close()
+    connection.answered_directly()
+    return None
 
 
 def listens(host: Host, port: int) -> bool:

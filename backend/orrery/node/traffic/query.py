@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from orrery.kernel import ConnectionRefused, RpcError, TimeoutExpired
-from orrery.node.traffic.connection import PodConnection
-from orrery.node.traffic.names import address_of
+from orrery.node.traffic.fetch import connect
+from orrery.node.traffic.names import look_up
 from orrery.node.traffic.network import PodNetwork
 from orrery.userland.http import QUERY, Request
 from orrery.userland.program import Command, Execution
-from orrery.userland.resolver import Unresolved, is_loopback
+from orrery.userland.resolver import Unresolved
 
 LATEST_NS = 30_000_000_000
 _UNRESOLVED, _REFUSED, _TOO_LATE, _NO_ANSWER = 6, 7, 28, 52
@@ -19,16 +19,10 @@ def query(network: PodNetwork) -> Command:
 
     async def run(execution: Execution) -> int:
         host, port, summary, body = execution.arguments
-        page = None
         try:
             with execution.process.timeout(LATEST_NS):
-                ip = await address_of(network, execution, host)
-                connection = PodConnection(network, execution.process, execution.ip, ip, int(port))
-                await connection.open(connection.aim(loopback=is_loopback(host)))
-                try:
-                    page = await connection.request(Request(method=QUERY, path=summary, host=host, body=body))
-                finally:
-                    connection.close()
+                request = Request(method=QUERY, path=summary, host=host, body=body)
+                page = await connect(network, execution, await look_up(network, execution, host), int(port), request)
         except Unresolved:
             return _UNRESOLVED
         except ConnectionRefused:

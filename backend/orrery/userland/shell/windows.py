@@ -105,7 +105,7 @@ def _command(words: list[str], environment: Mapping[str, str]) -> str:
     if command is None:
         raise _Unknown(words[0])
     if command == "ping":
-        rest = rest if "-t" in rest else ["-c", "4", *("-c" if word == "-n" else word for word in rest)]
+        rest = ["-c", "4"] * ("-t" not in rest) + ["-c" if word == "-n" else word for word in rest if word != "-t"]
     elif command in (*_WITH_PATHS, "sleep"):
         rest = [posix_path(word) for word in rest if word.lower() not in _OPTIONS]
     return ("env" if [command, *rest] == ["ls", "env:"] else shlex.join([command, *rest])) + target

@@ -5,13 +5,11 @@ from __future__ import annotations
 
 from urllib.parse import SplitResult
 
-from orrery.kernel import Address, ConnectionRefused, Process, RpcError, Unreachable, sleep
+from orrery.kernel import ConnectionRefused, Process, RpcError, Unreachable
 from orrery.machinery.ip_families import with_port
-from orrery.node.traffic.connection import PodConnection
-from orrery.node.traffic.fetch import fetch, listens
+from orrery.node.traffic.fetch import connect, fetch
 from orrery.node.traffic.names import address_of
 from orrery.node.traffic.network import PodNetwork
-from orrery.node.traffic.websites import ANSWER_NS, is_site
 from orrery.userland.dns import DNS_PORT, MACHINE_SERVER
 from orrery.userland.http import NOT_HTTP, HttpPage, Request
 from orrery.userland.http_client import HttpTarget, NoReply, NotHttp, NotTls
@@ -35,7 +33,7 @@ async def send_remotely(
         return HttpPage(code=FAILED, text=f"dial tcp: lookup {host} on {MACHINE_SERVER}:{DNS_PORT}: no such host")
     try:
         if request is None:
-            await _connect(network, process, ip, port)
+            await connect(network, execution, ip, port)
             return ACCEPTED
         path, _, query = request.path.partition("?")
         url = SplitResult("https" if request.secure else "http", with_port(host, port), path, query, "")
@@ -52,15 +50,3 @@ async def send_remotely(
     except RpcError as error:
         return HttpPage(code=FAILED, text=NOT_TLS if isinstance(error, NotTls) else str(error))
     return HttpPage(code=answer.code, text=answer.text, location=answer.location)
-
-
-async def _connect(network: PodNetwork, process: Process, ip: str, port: int) -> None:
-    connection = PodConnection(network, process, process.host.ip, ip, port)
-    target = connection.aim()
-    if is_site(ip):
-        await sleep(ANSWER_NS)
-    elif target is not None and connection.ip in target.ips and listens(target, connection.port):
-        (await process.connect(Address(target.name, connection.port))).close()
-    else:
-        await connection.open(target)
-    connection.close()

@@ -7,9 +7,9 @@ from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from orrery.kernel import SECOND, ConnectionRefused
+from orrery.kernel import SECOND
 from orrery.machinery.ip_families import IPV4, IPV6
-from orrery.userland.network import NO_NETWORK, ClientSockets, NetworkStack
+from orrery.userland.network import ClientSockets, NetworkStack
 from orrery.userland.options import ParsedOptions, UsageError
 from orrery.userland.shell.context import Io
 from orrery.userland.tools.tool import Tool, tool
@@ -17,7 +17,6 @@ from orrery.userland.tools.tool import Tool, tool
 if TYPE_CHECKING:
     from orrery.userland.shell.interpreter import Shell
 
-REFUSED, TIMED_OUT = "Connection refused", "Connection timed out"
 
 
 def network_of(shell: Shell) -> NetworkStack:
@@ -44,15 +43,6 @@ def span_ns(given: ParsedOptions, name: str, otherwise_s: int = 0) -> int:
     if not re.fullmatch(r"[0-9]{1,9}(\.[0-9]*)?|\.[0-9]+", value):
         raise UsageError(f"invalid number of seconds: '{value}'")
     return int(float(value) * SECOND) or otherwise_s * SECOND
-
-
-def connect_error(error: BaseException) -> str:
-    """Why a connection was not opened, in the words of the C library."""
-    if isinstance(error, ConnectionRefused):
-        return REFUSED
-    if str(error) == NO_NETWORK:
-        return "Network is unreachable"
-    return "No route to host" if "no route" in str(error) else TIMED_OUT
 
 
 @dataclass(frozen=True, slots=True)

@@ -9,33 +9,24 @@ from collections.abc import Sequence
 from contextlib import ExitStack
 from dataclasses import replace
 from itertools import product, zip_longest
-from urllib.parse import quote_plus, urljoin
+from urllib.parse import quote_plus
 
 from orrery.client.tls import TlsError
 from orrery.kernel import SECOND, ConnectionRefused, ConnectionReset, RpcError, TimeoutExpired, Unreachable, sleep
 from orrery.machinery.encoding.byte_text import bytes_of
 from orrery.machinery.ip_families import canonical, with_port
-from orrery.userland.http_client import (
-    FORM,
-    HttpAnswer,
-    HttpTarget,
-    NoReply,
-    NotHttp,
-    NotTls,
-    SelfSigned,
-    UnknownAuthority,
-    header_of,
-    parse,
-)
+from orrery.userland import http_client as http
+from orrery.userland.http_client import FORM, HttpAnswer, HttpTarget, header_of, parse
+from orrery.userland.network import TIMED_OUT, connect_error
 from orrery.userland.options import UsageError
 from orrery.userland.resolver import Unresolved, is_address
 from orrery.userland.tools.network import tls_options
-from orrery.userland.tools.network.client import TIMED_OUT, ClientCall, client, connect_error, family_asked, span_ns
+from orrery.userland.tools.network.client import ClientCall, client, family_asked, span_ns
 
 AGENT = "curl/8.5.0"
 MAX_URLS = 1000  # of one pattern
 _MAX_REDIRECTS = 50
-_GLOB = re.compile(r"(\{[^{}]*\}|\[[^\[\]:]+\])")
+_GLOB = re.compile(r"(\{[^{}]*\}|\[[^\[\]:]+\]|\[\w+-\w+:[0-9]+\])")
 _RANGE = re.compile(r"\[([0-9]{1,9})-([0-9]{1,9})\]")
 _VARIABLE = re.compile(r"%\{(\w+)\}")
 _BODIES = ("data", "data-raw", "data-binary", "data-urlencode", "json")
@@ -44,11 +35,11 @@ _NOT_CONNECTED = "Failed to connect to {host} port {port} after {ms} ms: Couldn'
 _FAILURES: dict[type[RpcError], tuple[int, str]] = {
     Unresolved: (6, "Could not resolve host: {host}"),
     ConnectionRefused: (7, _NOT_CONNECTED),
-    NotHttp: (1, "Received HTTP/0.9 when not allowed"),
-    NotTls: (35, "OpenSSL/3.0.13: error:0A00010B:SSL routines::wrong version number"),
-    SelfSigned: (60, "SSL certificate problem: self-signed certificate in certificate chain"),
-    UnknownAuthority: (60, "SSL certificate problem: unable to get local issuer certificate"),
-    NoReply: (52, "Empty reply from server"),
+    http.NotHttp: (1, "Received HTTP/0.9 when not allowed"),
+    http.NotTls: (35, "OpenSSL/3.0.13: error:0A00010B:SSL routines::wrong version number"),
+    http.SelfSigned: (60, "SSL certificate problem: self-signed certificate in certificate chain"),
+    http.UnknownAuthority: (60, "SSL certificate problem: unable to get local issuer certificate"),
+    http.NoReply: (52, "Empty reply from server"),
     ConnectionReset: (56, "Recv failure: Connection reset by peer"),
 }
 
@@ -99,8 +90,8 @@ def _expanded(pattern: str) -> list[str]:
     """The URLs of a pattern with ``[1-8]`` or ``{a,b}``; none if a range is wrong. Raises UsageError."""
     choices = list[Sequence[object]]()
     for place, part in enumerate(_GLOB.split(pattern)):
-        if re.fullmatch(r"\[([a-zA-Z]-[a-zA-Z]|0[0-9]+-[0-9]+)\]", part):
-            raise UsageError(f"the range {part} is not simulated; use numbers without leading zeros")
+        if place % 2 and re.fullmatch(r"\[([a-zA-Z]-[a-zA-Z]|0[0-9]+-[0-9]+|.*:.*)\]", part):
+            raise UsageError(f"the range {part} is not simulated; use one like [1-8]")
         if place % 2 and part[0] == "[":
             choices.append(range(int(ends[1]), int(ends[2]) + 1) if (ends := _RANGE.fullmatch(part)) else ())
         else:
@@ -160,7 +151,7 @@ class _Transfer:
             while (await self._fetch(wanted)).is_redirect and "location" in given:
                 if len(self._heads) > _MAX_REDIRECTS:
                     return self.fail(47, f"Maximum ({_MAX_REDIRECTS}) redirects followed")
-                self._url, body = urljoin(self._url, self.answer.location), body if self.answer.code > 303 else None
+                self._url, body = self.answer.moved_from(self._url), body if self.answer.code > 303 else None
                 wanted = self._target(body, first)
         except (RpcError, TimeoutExpired) as error:
             code, words = self._failure(error)
@@ -266,7 +257,7 @@ class _Transfer:
             "http_code": f"{answer.code:03}", "response_code": f"{answer.code:03}", "exitcode": code,
             "remote_ip": self._ip, "size_download": len(bytes_of(answer.text)), "url_effective": self._url,
             "num_redirects": max(0, len(self._heads) - 1),
-            "redirect_url": urljoin(self._url, answer.location) if answer.is_redirect else "",
+            "redirect_url": answer.moved_from(self._url) if answer.is_redirect else "",
             **{f"time_{name}": f"{spent_ns / SECOND:.6f}" for name, spent_ns in times.items()},
         }
 

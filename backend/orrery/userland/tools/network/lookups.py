@@ -185,7 +185,7 @@ async def getent(shell: Shell, given: ParsedOptions, io: Io) -> int:
 async def _hosts(call: ClientCall) -> int:
     (database, *keys), resolver, code = call.given.rest, Resolver(call.sockets.ask_name_server, call.read), 0
     for key in keys or [""]:
-        found = [(ip, " ".join(names)) for ip, *names in resolver.hosts_file() if key in ("", ip)]
+        found = [(ip, " ".join(names)) for ip, *names in resolver.hosts_file() if key == ip or not keys]
         if key and not found and is_address(key):
             found = [(key, name)] if (name := await _name_of(resolver, key) if database == "hosts" else key) else []
         elif ip := resolver.in_hosts_file(key, _FAMILIES[database]):
@@ -196,7 +196,7 @@ async def _hosts(call: ClientCall) -> int:
                 only_six = answer.of("AAAA") if database == "hosts" else []  # it asks for IPv4 only without them
                 found = [(ip, _bare(full)) for ip in only_six or (*answer.of("A"), *answer.of("AAAA"))]
         for ip, name in found:
-            call.io.out(f"{ip:<15} {name}\n" if database == "hosts" or not key else
+            call.io.out(f"{ip:<15} {name}\n" if database == "hosts" or not keys else
                         f"{ip:<15} STREAM {name}\n{ip:<15} DGRAM  \n{ip:<15} RAW    \n")
-        code = code if found or not key else 2
+        code = code if found or not keys else 2
     return code

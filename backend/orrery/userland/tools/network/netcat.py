@@ -12,15 +12,13 @@ from orrery.kernel import RpcError, TimeoutExpired
 from orrery.machinery.ip_families import with_port
 from orrery.userland.http import QUERY, Request
 from orrery.userland.http_client import HttpTarget, header_of, parse
-from orrery.userland.network import ClientSockets
+from orrery.userland.network import REFUSED, ClientSockets, connect_error
 from orrery.userland.options import ParsedOptions, UsageError
 from orrery.userland.resolver import Unresolved
 from orrery.userland.shell.context import Io
 from orrery.userland.tools.network.client import (
-    REFUSED,
     ClientCall,
     client,
-    connect_error,
     family_asked,
     is_applet,
     network_of,

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
+import math
 import re
 
-from orrery.kernel import MILLISECOND, SECOND
-from orrery.machinery.portable import float_sum
+from orrery.kernel import MILLISECOND, SECOND, Task
 from orrery.userland.options import UsageError
 from orrery.userland.resolver import Unresolved, is_address
 from orrery.userland.tools.network.client import ClientCall, client, family_asked, is_applet, network_of, span_ns
@@ -52,29 +52,33 @@ class _Echoes:
     def __init__(self, call: ClientCall, name: str, ip: str, *, is_small: bool) -> None:
         self._call, self._name, self._ip, self._is_small = call, name, ip, is_small
         self._woken = call.sockets.process.event()
-        self._lines, self._times = list[str](), list[float]()
+        self._lines, self._received = list[str](), 0
+        self._least, self._most, self._sum, self._squares = 1e300, 0.0, 0.0, 0.0  # of the milliseconds
         self._count, self._wait_ns = call.given.number("c", 1 << 62), span_ns(call.given, "W", 10)
 
     async def run(self) -> int:
         call, sent, interval_ns = self._call, 0, span_ns(self._call.given, "i", 1)
-        begin_ns, end_ns = call.now_ns, call.now_ns + span_ns(call.given, "w", 1 << 32)
-        async with call.sockets.process.task_group() as echoes:
-            try:
-                while sent < self._count and call.now_ns < end_ns:
-                    echoes.spawn(self._echo(sent), name="echo")
-                    sent += 1
-                    linger_ns = max(SECOND, 2 * int(max(self._times) * MILLISECOND)) if self._times else self._wait_ns
-                    await self._listen(min(end_ns, call.now_ns + (interval_ns if sent < self._count else linger_ns)))
-            finally:
-                echoes.cancel()
-                call.io.out(self._statistics(sent, (sent - 1) * interval_ns if sent else call.now_ns - begin_ns))
-        return int(len(self._times) < (self._count if "w" in call.given and "c" in call.given else 1))
+        end_ns, echoes = call.now_ns + span_ns(call.given, "w", 1 << 32), list[Task]()
+        try:
+            while sent < self._count and call.now_ns < end_ns:
+                echoes = [each for each in echoes if not each.done]
+                echoes.append(call.sockets.process.spawn(self._echo(sent), name="echo"))
+                sent += 1
+                linger_ns = max(SECOND, 2 * int(self._most * MILLISECOND)) if self._received else self._wait_ns
+                await self._listen(min(end_ns, call.now_ns + (interval_ns if sent < self._count else linger_ns)))
+        finally:
+            for each in echoes:
+                each.kill()
+            call.io.out(self._statistics(sent, (sent - 1) * interval_ns))
+        return int(self._received < (self._count if "w" in call.given and "c" in call.given else 1))
 
     async def _echo(self, number: int) -> None:
         begin_ns, ip = self._call.now_ns, self._ip
         if not await self._call.sockets.echo(ip, max(self._wait_ns, 10 * SECOND)):
             return
-        self._times.append(ms := (self._call.now_ns - begin_ns) / MILLISECOND)
+        ms = (self._call.now_ns - begin_ns) / MILLISECOND
+        self._received, self._sum, self._squares = self._received + 1, self._sum + ms, self._squares + ms * ms
+        self._least, self._most = min(self._least, ms), max(self._most, ms)
         if self._is_small:
             self._lines.append(f"64 bytes from {ip}: seq={number} ttl=64 time={ms:.3f} ms\n")
         else:
@@ -86,7 +90,7 @@ class _Echoes:
     async def _listen(self, until_ns: int) -> None:
         """Prints answers until a time, or until all are there."""
         timer = self._call.sockets.process.call_at(until_ns, self._woken.set)
-        while self._call.now_ns < until_ns and len(self._times) < self._count:
+        while self._call.now_ns < until_ns and self._received < self._count:
             self._woken.clear()
             await self._woken.wait()
             lines, self._lines = self._lines, []
@@ -95,16 +99,16 @@ class _Echoes:
         timer.cancel()
 
     def _statistics(self, sent: int, took_ns: int) -> str:
-        times, lost = self._times, 100 * (sent - len(self._times)) / (sent or 1)
-        text = f"\n--- {self._name} ping statistics ---\n{sent} packets transmitted, {len(times)} " + (
+        received, lost = self._received, 100 * (sent - self._received) / (sent or 1)
+        text = f"\n--- {self._name} ping statistics ---\n{sent} packets transmitted, {received} " + (
             f"packets received, {int(lost)}% packet loss\n" if self._is_small else
             f"received, {lost:g}% packet loss, time {took_ns // MILLISECOND}ms\n"
         )
-        if not times:
+        if not received:
             return text
-        mean = float_sum(times) / len(times)
-        spread = (float_sum((each - mean) ** 2 for each in times) / len(times)) ** 0.5
-        figures = f"{min(times):.3f}/{mean:.3f}/{max(times):.3f}"
+        mean = self._sum / received
+        spread = math.sqrt(max(0.0, self._squares / received - mean * mean))
+        figures = f"{self._least:.3f}/{mean:.3f}/{self._most:.3f}"
         if self._is_small:
             return f"{text}round-trip min/avg/max = {figures} ms\n"
         return f"{text}rtt min/avg/max/mdev = {figures}/{spread:.3f} ms\n"

@@ -5,23 +5,15 @@ from __future__ import annotations
 from contextlib import ExitStack
 from datetime import UTC, datetime
 from itertools import count
-from urllib.parse import urljoin
 
 from orrery.kernel import SECOND, ConnectionRefused, RpcError, TimeoutExpired, Unreachable, sleep
 from orrery.machinery.encoding.byte_text import bytes_of
 from orrery.machinery.ip_families import with_port
 from orrery.userland.http_client import FORM, HttpAnswer, HttpTarget, NotTls, UnknownAuthority, header_of, parse
+from orrery.userland.network import TIMED_OUT, connect_error
 from orrery.userland.options import UsageError
 from orrery.userland.resolver import Unresolved
-from orrery.userland.tools.network.client import (
-    TIMED_OUT,
-    ClientCall,
-    client,
-    connect_error,
-    family_asked,
-    is_applet,
-    span_ns,
-)
+from orrery.userland.tools.network.client import ClientCall, client, family_asked, is_applet, span_ns
 
 _MAX_REDIRECTS = 20
 
@@ -72,7 +64,7 @@ class _Busybox:
                 await sleep(min(self._try, 10) * SECOND)
             if (code := self._answered(wanted, answer)) or not answer.is_redirect:
                 return code or (0 if "spider" in self._given else self._keep(wanted, path, answer.text))
-            url, body = urljoin(wanted.url.geturl(), answer.location), body if answer.code > 303 else None
+            url, body = answer.moved_from(wanted.shown), body if answer.code > 303 else None
             self._is_moved = "://" not in answer.location  # on the same host
         raise UsageError("too many redirections")
 
