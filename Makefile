@@ -19,7 +19,7 @@ export PYTHONDONTWRITEBYTECODE :=
 
 .DEFAULT_GOAL := help
 .PHONY: help run test setup check check-python check-frontend test-python test-long test-frontend test-browser pythons \
-        clients fix types bench bench-release bench-browser bench-scheduler chaos mutants mutants-random equivalence atlas frames pictures lock lowest browser clean
+        clients fix types bench bench-release bench-browser bench-scheduler chaos mutants mutants-random equivalence atlas frames docs pictures lock lowest browser clean
 
 help: ## list these commands
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-15s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -103,6 +103,9 @@ atlas: $(VENV)/dev.stamp ## play every entry of the atlas and count them (ARGS=-
 
 frames: $(VENV)/dev.stamp browser ## save and measure the frame of every step of every scene (ARGS="etcd ipvs --blind")
 	$(PY) tests/browser/scene_frames.py $(ARGS)
+
+docs: $(VENV)/dev.stamp ## write the generated pages of the manual: the scenes, the keys of the configuration
+	$(PY) tests/repository/generated_pages.py
 
 pictures: $(VENV)/dev.stamp browser ## make the pictures of the README and the tour
 	$(PY) tests/browser/manual_pictures.py

@@ -1,4 +1,4 @@
-# Konnectivity for a cluster whose API servers have the flag egress-selector-config-file: see docs/configuration.md.
+# Konnectivity for a cluster whose API servers have the flag egress-selector-config-file: see docs/reference/kubeadm.md.
 # A server runs beside each API server. The agents find them all through a Service; --server-count is their number.
 apiVersion: v1
 kind: ServiceAccount

@@ -1,4 +1,4 @@
-"""A class behind a real nginx with TLS and a path, set up by the recipe of docs/security.md."""
+"""A class behind a real nginx with TLS and a path, set up by the recipe of docs/guides/proxy.md."""
 
 import os
 import shlex
@@ -21,7 +21,7 @@ from orrery.web.pki import credentials
 
 NGINX = shutil.which("nginx", path=f"{os.environ['PATH']}:/usr/sbin")
 NAME = "class.localhost"  # Chromium takes it for this machine, and the server does not
-RECIPE = dict(BLOCK.findall((ROOT / "docs" / "security.md").read_text()))
+RECIPE = dict(BLOCK.findall((ROOT / "docs" / "guides" / "proxy.md").read_text()))
 pytestmark = [pytest.mark.long, pytest.mark.skipif(NGINX is None, reason="needs nginx: apt-get install nginx")]
 
 

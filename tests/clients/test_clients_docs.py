@@ -1,8 +1,9 @@
 """Every code block in the README and the manual works.
 
 `sh` blocks run in a shell next to a live server, whose ports replace the default ones. `text` blocks are typed into the
-page's terminal. Files that the examples use come from the manual's own YAML blocks and from `examples/`. Commands that
-cannot run here are only read: see `command_lines`.
+page's terminal. A guide's blocks are one example, and run one after the other. `# prints: TEXT` is checked. Files that
+the examples use come from `examples/`, and from YAML blocks that begin with their name in a comment. Commands that
+cannot run here are only read: see `command_lines`. `test_clients_docs_code` runs the guides that change Orrery.
 """
 
 import os
@@ -18,18 +19,23 @@ import click
 import pytest
 from command_lines import WrongLine, check
 from live_server import LiveServer
-from manual import BLOCK, BY_REAL_CLIENTS, REFERENCE, ROOT
+from manual import BLOCK, BY_REAL_CLIENTS, GUIDES, MANUAL, PRINTS, ROOT, blocks_of
+from manual_session import type_example
 from real_tools import tools
-from terminal_client import fresh
 
 from orrery.bench.ports import free_port
-from orrery.cluster.load import parse
+from orrery.cluster import default_config, parse
 from orrery.images.addons.manifests import published
 from orrery.images.addons.prometheus.config import configuration
 from orrery.machinery.yaml import parse_yaml
 from orrery.run.script import read_script
 
 LISTS = "compatibility.md"  # its `text` blocks list names
+CHANGE_ORRERY = ("add-a-controller.md", "add-an-image.md", "add-a-tool.md")
+LONG = (
+    "define-an-image.md", "dropped-requests.md", "extend-the-api.md", "helm.md", "ingress.md", "load-and-failures.md",
+    "storage.md",
+)
 
 # These cannot run here: make (its targets are checked), what needs a Ray cluster, docker, and pip. `orrery serve` does
 # not end, and has its own test.
@@ -37,6 +43,7 @@ PREAMBLE = """
 set -euo pipefail
 make() { command make -n -C "$ROOT" "$@" > /dev/null; }
 reads() { "$PYTHON" "$ROOT/tests/support/command_lines.py" "$@"; }
+prints() { grep -F -- "$1" <<< "$2" || { echo "$2"; false; }; }
 docker() { reads docker "$@"; }
 pip() { reads pip "$@"; }
 ray() { reads ray "$@"; }
@@ -76,16 +83,21 @@ FILES = {
 
 
 def blocks(language: str) -> list[object]:
-    """The manual's code blocks in that language, as parameters of a test."""
-    found = [
-        (page.name, text) for page in REFERENCE for name, text in BLOCK.findall(page.read_text())
-        if name == language and (name, page.name) != ("text", LISTS)
-    ]
-    return [pytest.param(text, id=f"{name}-{number}") for number, (name, text) in enumerate(found, start=1)]
+    """The manual's examples in that language, each with its page, as parameters of a test."""
+    found = []
+    for page in MANUAL:
+        texts = blocks_of(page, language)
+        if language != "sh" and page.name in (LISTS, *CHANGE_ORRERY):
+            continue
+        is_example = page in GUIDES and language in ("sh", "text")
+        marks = [pytest.mark.long] if is_example and page.name in LONG else []
+        for number, text in enumerate(["".join(texts)] if is_example and texts else texts, start=1):
+            found.append(pytest.param(page, text, id=f"{page.parent.name}-{page.stem}-{number}", marks=marks))
+    return found
 
 
 def test_every_code_block_has_a_language_that_is_tested() -> None:
-    for page in REFERENCE:
+    for page in MANUAL:
         text = page.read_text()
         languages = [name for name, _ in BLOCK.findall(text)]
         assert {*languages} <= {"sh", "text", "yaml", "python", "nginx"}, page.name  # nginx: test_browser_proxy.py
@@ -112,8 +124,9 @@ def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
     (made / "folder").mkdir()
     for name, text in FILES.items():
         (made / name).write_text(text)
-    (made / "classroom.yaml").write_text(BLOCK.findall((ROOT / "docs" / "configuration.md").read_text())[1][1])
-    (made / "steps.yaml").write_text(BLOCK.findall((ROOT / "docs" / "faults.md").read_text())[0][1])
+    for text in (text for page in MANUAL for text in blocks_of(page, "yaml")):
+        if named := re.match(r"# ([\w-]+\.yaml)\n", text):
+            (made / named[1]).write_text(text)
     shutil.copytree(ROOT / "examples", made / "examples")
     shutil.copy(ROOT / "examples" / "scheduler_plugin.py", made / "my_plugin.py")
     shutil.copy(ROOT / "tests" / "compat" / "default.json", made / "run.json")
@@ -139,16 +152,18 @@ def ended_run(server: LiveServer) -> str:
     return str(ended)
 
 
-IN_SENTENCES = [pytest.param(line.replace("{}", command), id=command) for command, line in BY_REAL_CLIENTS.items()]
+IN_SENTENCES = [
+    pytest.param(None, line.replace("{}", command), id=command) for command, line in BY_REAL_CLIENTS.items()
+]
 
 
-@pytest.mark.parametrize("text", [*blocks("sh"), *IN_SENTENCES])
-def test_a_shell_command_works(text: str, server: LiveServer, members: list[int], folder: Path) -> None:
+@pytest.mark.parametrize(("page", "text"), [*blocks("sh"), *IN_SENTENCES])
+def test_a_shell_command_works(page: Path, text: str, server: LiveServer, members: list[int], folder: Path) -> None:
     if re.search(r"\bray ", text):
         pytest.importorskip("ray")
     for usual, port in zip((12379, 22379, 2379), (members[1], members[2], members[0]), strict=True):
         text = re.sub(rf"127\.0\.0\.1:{usual}\b", f"127.0.0.1:{port}", text)
-    text = re.sub(r"^(.*?) +# Forbidden$", r"{ \1 2>&1 || true; } | grep Forbidden", text, flags=re.MULTILINE)
+    text = PRINTS.sub(lambda line: f'prints {shlex.quote(line[2])} "$({line[1]} 2>&1)"', text)
     if "orrery runs" in text:
         for example in ("5f2a", "07c1"):
             text = text.replace(example, ended_run(server))
@@ -164,14 +179,14 @@ def test_a_shell_command_works(text: str, server: LiveServer, members: list[int]
     endless = r"^(kubectl (?:port-forward .*|.* --watch$|logs .* --follow))(?: +#.*)?$"
     text = re.sub(endless, r"{ timeout 5 \1 || test $? = 124; }", text, flags=re.MULTILINE)
     done = subprocess.run(
-        ["bash", "-c", PREAMBLE + text], cwd=folder, env=environment, capture_output=True, text=True, timeout=120,
+        ["bash", "-c", PREAMBLE + text], cwd=folder, env=environment, capture_output=True, text=True, timeout=170,
         check=False,
     )
     assert done.returncode == 0, done.stdout[-2000:] + done.stderr[-2000:]
 
 
 SERVERS = [
-    line for page in REFERENCE for line in re.findall(r"^orrery serve (--.*)$", page.read_text(), re.MULTILINE)
+    line for page in MANUAL for line in re.findall(r"^orrery serve (--.*)$", page.read_text(), re.MULTILINE)
     if "--ray" not in line and "--public-url" not in line  # tests/remote and test_browser_proxy.py start these
 ]
 
@@ -186,32 +201,27 @@ def test_a_server_starts(arguments: str, folder: Path, tmp_path: Path, monkeypat
         live.close()
 
 
-@pytest.mark.parametrize("text", blocks("text"))
-def test_a_terminal_command_works(text: str) -> None:
-    terminal = fresh()
-    for line in text.splitlines():
-        terminal.printed = ""
-        terminal.type(line)
-        terminal.wait(5)
-        if terminal.kind == "busy":
-            terminal.interrupt()
-        assert terminal.kind == "ready", line
-        assert "Error" not in terminal.printed and "not found" not in terminal.printed, terminal.printed
+@pytest.mark.parametrize(("page", "text"), blocks("text"))
+def test_a_terminal_command_works(page: Path, text: str) -> None:
+    clusters = [parse(each) for each in blocks_of(page, "yaml") if "kind: Cluster\n" in each]
+    type_example(text, clusters[0] if clusters else default_config())
 
 
-@pytest.mark.parametrize("text", blocks("yaml"))
-def test_a_yaml_example_is_valid(text: str, folder: Path) -> None:
+@pytest.mark.parametrize(("page", "text"), blocks("yaml"))
+def test_a_yaml_example_is_valid(page: Path, text: str, folder: Path) -> None:
     if "scrape_configs" in text:
         assert configuration(text, {}, "/").jobs
     elif isinstance(parse_yaml(text)[0], list):
         (folder / "script.yaml").write_text(text)
         assert read_script(folder / "script.yaml")
+    elif parse_yaml(text)[0].get("apiVersion") == "v1":  # objects: a command of the page must use their file
+        assert text.split()[1] in "".join(blocks_of(page, "sh"))
     else:
         assert parse(text, base=folder).workers
 
 
-@pytest.mark.parametrize("text", blocks("python"))
-def test_a_python_example_runs(text: str, folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+@pytest.mark.parametrize(("page", "text"), blocks("python"))
+def test_a_python_example_runs(page: Path, text: str, folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(folder)
     objects = [*parse_yaml(FILES["cluster.yaml"]), *parse_yaml(FILES["new-pod.yaml"])]
     names = {"objects": objects, "pod": "default/new"}

@@ -14,7 +14,7 @@ from pathlib import Path
 import click
 import pytest
 from command_lines import check
-from manual import BY_REAL_CLIENTS, ROOT, quoted_commands
+from manual import BY_REAL_CLIENTS, DOCS, ROOT, quoted_commands
 from terminal_client import TerminalClient
 
 from orrery.cli.application import application
@@ -203,11 +203,12 @@ def test_commands_outside_the_simulation_have_valid_options() -> None:
 
 
 def test_the_tables_of_commands_name_existing_ones() -> None:
-    table = re.findall(r"^\| [a-z ]+ \| (`.*`) \|$", (ROOT / "docs" / "terminal.md").read_text(), re.MULTILINE)
+    tools = (DOCS / "reference" / "shell.md").read_text()
+    table = re.findall(r"^\| [a-z ]+ \| (`.*`) \|$", tools, re.MULTILINE)
     assert len(table) == 4
     named = {program(command) for row in table for command in re.findall(r"`(.+?)`", row)}
     assert named - {"for", "while", "if", "$(…)"} <= {*COMMANDS}
-    rest = (ROOT / "docs" / "configuration.md").read_text().partition("\n## Command line\n")[2]
+    rest = (DOCS / "reference" / "command-line.md").read_text()
     assert re.findall(r"^\| `(.+?)` \|", rest, re.MULTILINE) == application.list_commands(click.Context(application))
 
 

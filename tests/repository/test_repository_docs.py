@@ -1,4 +1,4 @@
-"""Links and file names in the manual exist, and every key of a configuration file is documented."""
+"""Links and file names in the manual exist, its pages are short and in the index, and generated ones are current."""
 
 import ast
 import json
@@ -6,20 +6,69 @@ import re
 from pathlib import Path
 
 import pytest
-from manual import BLOCK, PAGES, ROOT
+from generated_pages import GENERATED
+from manual import BLOCK, DOCS, GUIDES, MANUAL, PAGES, ROOT, prose
+
+from orrery.cluster import ConfigError, kubelets, parse
+from orrery.cluster.keys import CLUSTER_KEYS
 
 BACKEND = ROOT / "backend" / "orrery"
-SUFFIXES = (".py", ".ts", ".svelte", ".md", ".txt")
+SUFFIXES = (".py", ".ts", ".svelte", ".md", ".txt", ".yaml")
+LINK = re.compile(r"\[([^]]*)\]\(([^)]+)\)")
+MAX_ROW, MAX_WORDS, MAX_WORDS_OF_A_GUIDE = 200, 1500, 650
 
 
-@pytest.mark.parametrize("page", PAGES, ids=lambda page: page.name)
+def anchors(page: Path) -> set[str]:
+    headings = re.findall(r"(?m)^#+ (.+)$", prose(page))
+    return {re.sub(r"[^\w -]", "", heading.lower()).replace(" ", "-") for heading in headings}
+
+
+def targets(page: Path) -> list[tuple[Path, str]]:
+    """The files that a page links to, each with its anchor."""
+    links = [link.partition("#") for _, link in LINK.findall(prose(page)) if "://" not in link]
+    return [((page.parent / file).resolve() if file else page, anchor) for file, _, anchor in links]
+
+
+@pytest.mark.parametrize("page", PAGES, ids=lambda page: str(page.relative_to(ROOT)))
 def test_links_and_files_exist(page: Path) -> None:
-    text = page.read_text()
-    links = [link.partition("#")[0] for link in re.findall(r"\]\(([^)]+)\)", text) if "://" not in link]
-    assert [link for link in links if link and not (page.parent / link).exists()] == []
-    files = [name for name in re.findall(r"`([\w/.]+)`", text) if "/" in name[:-1] and name.endswith((*SUFFIXES, "/"))]
+    assert [file for file, _ in targets(page) if not file.exists()] == []
+    assert [(file.name, anchor) for file, anchor in targets(page) if anchor and anchor not in anchors(file)] == []
+    names = re.findall(r"`(\w[\w/.-]+)`", prose(page))
+    files = [name for name in names if "/" in name[:-1] and name.endswith((*SUFFIXES, "/"))]
     folders = (ROOT, BACKEND, page.parent, page.parent / "src")
     assert [name for name in files if not any((folder / name).exists() for folder in folders)] == []
+
+
+def test_the_architecture_names_every_package_and_only_existing_folders() -> None:
+    rows = re.findall(r"(?m)^\| (`\w+`(?:, `\w+`)*) \| (.*) \|$", (ROOT / "ARCHITECTURE.md").read_text())
+    folders = {tuple(re.findall(r"\w+", names)): re.findall(r"`(\w+)/`", text) for names, text in rows}
+    assert {name for names in folders for name in names} == {file.parent.name for file in BACKEND.glob("*/__init__.py")}
+    assert [one for names, some in folders.items() for one in some if not (BACKEND / names[0] / one).is_dir()] == []
+
+
+def test_pages_that_the_code_names_exist() -> None:
+    files = [*BACKEND.rglob("*.py"), *(ROOT / "tests").rglob("*.py"), *(ROOT / "examples").glob("*.yaml")]
+    named = {name for file in files for name in re.findall(r"\bdocs/[\w/-]+\.md", file.read_text())}
+    assert named and [name for name in sorted(named) if not (ROOT / name).exists()] == []
+
+
+def test_the_index_leads_to_every_page() -> None:
+    index = DOCS / "README.md"
+    assert {*MANUAL} - {file for file, _ in targets(index)} == {index}
+    assert (index, "") in targets(ROOT / "README.md")
+
+
+@pytest.mark.parametrize("page", [*MANUAL, ROOT / "ARCHITECTURE.md"], ids=lambda page: str(page.relative_to(ROOT)))
+def test_pages_and_their_rows_are_short(page: Path) -> None:
+    text = LINK.sub(r"\1", prose(page))
+    assert [row for row in text.splitlines() if row.startswith("|") and len(row) > MAX_ROW] == []
+    words = sum(word != "|" for word in text.split())
+    assert page in GENERATED or words <= (MAX_WORDS_OF_A_GUIDE if page in GUIDES else MAX_WORDS)
+
+
+@pytest.mark.parametrize("page", GENERATED, ids=lambda page: page.name)
+def test_a_generated_page_is_current(page: Path) -> None:
+    assert page.read_text() == GENERATED[page](), "run `make docs`"
 
 
 def test_the_commands_for_the_page_exist() -> None:
@@ -30,14 +79,22 @@ def test_the_commands_for_the_page_exist() -> None:
     assert language == "sh" and named and all(each and each[1] in scripts for each in named)
 
 
-def test_every_configuration_key_is_documented() -> None:
-    described = (ROOT / "docs" / "configuration.md").read_text()
-    keys = set()
-    for node in ast.walk(ast.parse((BACKEND / "cluster" / "load.py").read_text())):
-        if isinstance(node, ast.Call) and isinstance(node.func, ast.Attribute) and node.func.attr in ("get", "need"):
-            keys |= {each.value for each in node.args[:1] if isinstance(each, ast.Constant)}
-    assert len(keys) > 20
-    assert sorted(key for key in keys if not re.search(rf"\b{key}\b", described)) == []
+@pytest.mark.parametrize(("key", "text"), [
+    ("standbyEtcd", "standbyEtcd: 1"), ("network.jitter", "network: {jitter: 1ms}"),
+    ("workers[].zone", "workers: [{zone: a}]"),
+])
+def test_a_key_works_only_with_its_description(key: str, text: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    document = f"apiVersion: orrery.dev/v1\nkind: Cluster\n{text}"
+    parse(document)
+    monkeypatch.delitem(CLUSTER_KEYS, key)
+    with pytest.raises(ConfigError, match="unknown field"):
+        parse(document)
+
+
+def test_every_setting_of_the_kubelet_is_documented() -> None:
+    described = (DOCS / "reference" / "kubelet.md").read_text()
+    names = {path.partition(".")[0] for path in kubelets._SIMPLE}
+    assert sorted(name for name in names if not re.search(rf"\b{name}\b", described)) == []
 
 
 def docstrings_of_packages() -> list[tuple[Path, str]]:

@@ -39,8 +39,8 @@ def missing_parts(kind: RemedyKind) -> list[str]:
         found.append("apply()")
     if not kind.text.korean:
         found.append("a Korean text")
-    if f"`{kind.name}`" not in (ROOT / "docs/scheduler.md").read_text():
-        found.append("a place in the table of docs/scheduler.md")
+    if f"`{kind.name}`" not in (ROOT / "docs/reference/explain.md").read_text():
+        found.append("a place in the table of docs/reference/explain.md")
     if kind.text.form[0].isupper() or kind.text.form.endswith("."):
         found.append("a text that can stand within a sentence")
     places = {name for _, name, _, _ in string.Formatter().parse(kind.text.form) if name}

@@ -4,11 +4,11 @@ import re
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-REFERENCE = [ROOT / "README.md", *sorted((ROOT / "docs").glob("*.md"))]
-PAGES = [
-    *REFERENCE, ROOT / "ARCHITECTURE.md", ROOT / "frontend" / "README.md",
-    *sorted((ROOT / "docs" / "decisions").glob("*.md")),
-]
+DOCS = ROOT / "docs"
+GUIDES = sorted((DOCS / "guides").glob("*.md"))
+MANUAL = [ROOT / "README.md", *sorted(DOCS.glob("*.md")), *GUIDES, *sorted((DOCS / "reference").glob("*.md"))]
+PAGES = [*MANUAL, ROOT / "ARCHITECTURE.md", ROOT / "frontend" / "README.md", *sorted(DOCS.glob("decisions/*.md"))]
+PRINTS = re.compile(r"^(.*?) +# prints: (.+)$", re.MULTILINE)  # a command, and a part of its output
 BLOCK = re.compile(r"^```(\w+)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 _ANY_BLOCK = re.compile(r"^```.*?^```$", re.MULTILINE | re.DOTALL)
 _QUOTED = re.compile(r"(`+)(.+?)\1(?!`)", re.DOTALL)
@@ -21,8 +21,16 @@ BY_REAL_CLIENTS = {
 }
 
 
+def blocks_of(page: Path, language: str) -> list[str]:
+    return [text for name, text in BLOCK.findall(page.read_text()) if name == language]
+
+
+def prose(page: Path) -> str:
+    """The page without its code blocks."""
+    return _ANY_BLOCK.sub("", page.read_text())
+
+
 def quoted_commands() -> list[str]:
     """Everything quoted in a sentence or a table that looks like a program's name with arguments, once."""
-    sentences = [_ANY_BLOCK.sub("", page.read_text()) for page in PAGES]
-    quoted = [" ".join(text.split()) for page in sentences for _, text in _QUOTED.findall(page)]
+    quoted = [" ".join(text.split()) for page in PAGES for _, text in _QUOTED.findall(prose(page))]
     return [text for text in dict.fromkeys(quoted) if _COMMAND.match(text)]

@@ -63,7 +63,7 @@ def server_option(function: F) -> F:
 
 
 def ray_option(text: str) -> Callable[[F], F]:
-    option: Any = click.option("--ray", metavar="HOST:PORT", help=f"{text} It needs Ray: see docs/ray.md.")
+    option: Any = click.option("--ray", metavar="HOST:PORT", help=f"{text} It needs Ray: see docs/guides/ray.md.")
     return option  # type: ignore[no-any-return]
 
 

@@ -1,7 +1,7 @@
 """Builds a running cluster from a configuration.
 
     config     the configuration of a cluster, and ``default_config``
-    load       reads it from a file: a kubeadm ``ClusterConfiguration``, Orrery's ``Cluster``, or both
+    load       reads it from a file: a kubeadm ``ClusterConfiguration``, Orrery's ``Cluster`` (see ``keys``), or both
     build      creates hosts and processes, connected as kubeadm does
     cluster    the running cluster, and how it boots
     cloud/     a simulated cloud, with its cloud-controller-manager

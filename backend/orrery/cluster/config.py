@@ -38,10 +38,11 @@ NODE_MASK, NODE_MASK_IPV6 = 24, 64  # --node-cidr-mask-size-ipv4 and -ipv6
 MACHINES_IPV6 = "fc00::/64"
 
 MAX_CONTROL_PLANES = 7
-MAX_STANDBY = 3
+MAX_ETCD, MAX_STANDBY = 9, 3
 MAX_WORKERS = 200
 PODS_PER_WORKER, SPARE_PODS = 110, 500  # of the default budget; the spare ones are pending or have ended
 OBJECTS_PER_POD, SPARE_OBJECTS = 2, 3000
+MIN_PODS, MIN_OBJECTS = 50, 1000  # of a budget: room for the cluster's own objects
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,25 +1,7 @@
 """Reading a cluster from a file: kubeadm's ``ClusterConfiguration``, Orrery's own ``Cluster``, or both in one file.
 
-``Cluster`` says what kubeadm's document does not: which machines there are, how far apart, and what the registry has::
-
-    apiVersion: orrery.dev/v1
-    kind: Cluster
-    metadata: {name: classroom}
-    controlPlanes: 3                  # or a list of {name, ip}
-    controlPlaneNodes: false          # left out: each is a Node too, with its components as static Pods in kube-system
-    workers:                          # or a number
-      - {name: worker-1, cpu: "2", memory: 4Gi, zone: zone-a, labels: {disk: ssd}}
-    etcd: {external: 3, reads: lease} # external left out: stacked on the control planes. reads: the leader answers by
-                                      # a lease, where etcd asks a majority (quorum, which is the default)
-    standbyEtcd: 1                    # members of a second etcd, to mirror the first to
-    budget: {pods: 2000}              # and objects; left out: as many as fit the workers
-    cloud: {region: region-1}         # left out: the machines belong to no cloud
-    network: {latency: 400us, jitter: 200us, registryLatency: 12ms, plugin: kindnet}    # or flannel
-    images: {unknown: refuse, bandwidth: 40Mi, catalogue: [{name: example.com/shop, size: 120Mi, ports: [8080]}]}
-    encryptionConfiguration: {...}    # Kubernetes' own, or a document of that kind in the same file
-    scheduler: {...}                  # a KubeSchedulerConfiguration, or the name of a file that holds one; or, with
-                                      # plugins of your own: {configuration: FILE, plugins: [{file: my_plugin.py}]}
-    kubeadm: {...}                    # a ClusterConfiguration
+``Cluster`` says what kubeadm's document does not: which machines there are, how far apart, and what the registry has.
+``keys`` describes each of its keys.
 """
 
 from __future__ import annotations
@@ -31,8 +13,11 @@ from typing import Any
 from orrery.cluster import audit_policies, encryption, kubelets, proxying, resource_managers, scheduling
 from orrery.cluster.config import (
     MAX_CONTROL_PLANES,
+    MAX_ETCD,
     MAX_STANDBY,
     MAX_WORKERS,
+    MIN_OBJECTS,
+    MIN_PODS,
     NETWORK_PLUGINS,
     BudgetConfig,
     CloudConfig,
@@ -48,6 +33,7 @@ from orrery.cluster.config import (
     worker_ip,
 )
 from orrery.cluster.document import ConfigError, Field, read_documents
+from orrery.cluster.keys import check_keys
 from orrery.cluster.kubeadm import (
     API_VERSIONS,
     BESIDE,
@@ -155,6 +141,7 @@ def _kind_of(document: Field) -> str:
 
 
 def _cluster(document: Field, config: ClusterConfig, base: Path | None, *, alone: bool) -> ClusterConfig:
+    check_keys(document)
     document.ignore("apiVersion", "kind")
     metadata = document.get("metadata")
     if metadata is not None:
@@ -263,7 +250,7 @@ def _etcd(etcd: Field, config: ClusterConfig) -> ClusterConfig:
     if reads is not None:
         lease_reads = reads.choice("quorum", "lease") == "lease"
         config = config.replace(etcd_flags=replace(config.etcd_flags, lease_reads=lease_reads))
-    count = external.integer(1, 9) if external is not None else 0
+    count = external.integer(1, MAX_ETCD) if external is not None else 0
     return config.replace(etcd=etcd_hosts([f"etcd{number}" for number in range(1, count + 1)]))
 
 
@@ -287,12 +274,11 @@ def _network(network: Field, config: ClusterConfig) -> ClusterConfig:
 
 
 def _budget(budget: Field) -> BudgetConfig:
-    """The least amounts leave room for the cluster's own objects."""
     pods, objects = budget.get("pods"), budget.get("objects")
     budget.done()
     return BudgetConfig(
-        pods.integer(50, 1_000_000) if pods is not None else 0,
-        objects.integer(1000, 10_000_000) if objects is not None else 0,
+        pods.integer(MIN_PODS, 1_000_000) if pods is not None else 0,
+        objects.integer(MIN_OBJECTS, 10_000_000) if objects is not None else 0,
     )
 
 

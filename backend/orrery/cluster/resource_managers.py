@@ -22,7 +22,7 @@ from orrery.node.kubelet.resources.managers.settings import (
 )
 from orrery.userland.system.hardware import PAGE_SIZES, parse_list
 
-_MAX_NUMA_NODES = 4
+MAX_NUMA_NODES = 4
 _MAX_CPUS = 512  # that a static policy manages
 
 SETTINGS: Mapping[str, tuple[str, Callable[[Field], Any]]] = {
@@ -70,7 +70,7 @@ def layout(worker: Field) -> dict[str, Any]:
     found: dict[str, Any] = {}
     nodes, threads, pages = (worker.get(key) for key in ("numaNodes", "threadsPerCore", "hugePages"))
     if nodes is not None:
-        found["numa_nodes"] = nodes.integer(1, _MAX_NUMA_NODES)
+        found["numa_nodes"] = nodes.integer(1, MAX_NUMA_NODES)
     if threads is not None:
         found["threads"] = threads.integer(1, 2)
     if pages is not None:

@@ -1,4 +1,4 @@
-"""Lessons: YAML files with parts and steps, which become scenes. docs/teaching.md describes the file.
+"""Lessons: YAML files with parts and steps, which become scenes. docs/reference/lessons.md describes the file.
 
 A lesson plays on several clusters. The steps that share one are a *section*, and each section is played as a scene.
 

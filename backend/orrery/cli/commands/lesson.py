@@ -18,7 +18,7 @@ TOO_LONG = 1.15  # of the planned duration
 
 @click.group()
 def command() -> None:
-    """Write and check lessons. docs/teaching.md describes the file."""
+    """Write and check lessons. docs/reference/lessons.md describes the file."""
 
 
 @command.command()

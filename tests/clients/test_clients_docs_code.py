@@ -1,0 +1,36 @@
+"""The guides that change Orrery work: their code is registered as they say, and their commands are typed."""
+
+import re
+from typing import Any
+
+import pytest
+from manual import DOCS, blocks_of
+from manual_session import type_example
+
+from orrery.apiserver.policy import CONTROLLER_ROLES, rules
+from orrery.cluster import default_config
+from orrery.controllers import ControllerManager
+from orrery.controllers.registry import CONTROLLERS
+
+pytestmark = pytest.mark.long
+
+
+def code_of(guide: str) -> dict[str, Any]:
+    names: dict[str, Any] = {"__name__": "guide"}
+    exec("".join(blocks_of(DOCS / "guides" / guide, "python")), names)
+    return names
+
+
+def try_it(guide: str) -> None:
+    text = "".join(blocks_of(DOCS / "guides" / guide, "text"))
+    assert "# prints: " in text
+    type_example(text, default_config())
+
+
+def test_a_controller_is_added(monkeypatch: pytest.MonkeyPatch) -> None:
+    guide = "add-a-controller.md"
+    ((account, role),) = re.findall(r'`"([\w-]+)": (.+?)`', (DOCS / "guides" / guide).read_text())
+    monkeypatch.setitem(CONTROLLER_ROLES, account, eval(role, {"rule": rules.rule}))
+    registered = (*CONTROLLERS, code_of(guide)["WelcomeController"])
+    monkeypatch.setattr(ControllerManager.__init__, "__defaults__", (None, registered))
+    try_it(guide)

@@ -1,0 +1,58 @@
+"""Writes the pages of the manual that come from the code: `make docs`."""
+
+import json
+from collections.abc import Callable
+from pathlib import Path
+
+from orrery.cluster.keys import CLUSTER_KEYS
+from orrery.scenes import CHAPTERS, SCENES
+
+REFERENCE = Path(__file__).resolve().parents[2] / "docs" / "reference"
+SECTIONS = {
+    "": "The cluster", "controlPlanes": "Control planes", "workers": "Workers", "etcd": "etcd", "network": "Network",
+    "images": "Images",
+}
+
+
+def _page(title: str, source: str, introduction: str, sections: dict[str, list[tuple[str, ...]]], *head: str) -> str:
+    parts = [f"# {title}", f"<!-- `make docs` writes this page from backend/orrery/{source}. -->", introduction]
+    for heading, rows in sections.items():
+        lines = [f"| {' | '.join(row)} |" for row in (head, ("---",) * len(head), *rows)]
+        parts += [f"## {heading}", "\n".join(lines)]
+    return "\n\n".join(parts) + "\n"
+
+
+def scenes() -> str:
+    sections = {chapter.title: [(f"`{one.id}`", one.title, one.text) for one in chapter.scenes] for chapter in CHAPTERS}
+    introduction = (
+        f"The page's *Scenes* has these {len(SCENES)} demonstrations. The address `#/present/ID` "
+        "[presents](../tour.md#scenes-and-presenting) one,\nand `scene: ID` makes it a step of a [lesson](lessons.md)."
+    )
+    return _page("Scenes", "scenes/", introduction, sections, "id", "title", "shows")
+
+
+def _default(value: object) -> str:
+    if value is None:
+        return ""
+    return f"`{value.replace('µ', 'u') if isinstance(value, str) else json.dumps(value)}`"
+
+
+def configuration() -> str:
+    sections: dict[str, list[tuple[str, ...]]] = {heading: [] for heading in SECTIONS.values()}
+    for path, (meaning, default) in CLUSTER_KEYS.items():
+        heading = SECTIONS.get(path.partition(".")[0].removesuffix("[]"), SECTIONS[""])
+        sections[heading].append((f"`{path}`", meaning, _default(default)))
+    introduction = (
+        "The keys of a document with `apiVersion: orrery.dev/v1` and `kind: Cluster`. `[]` stands for an item of a "
+        "list.\n[Configure a cluster](../guides/configure.md) has an example, and lists the other kinds of documents."
+    )
+    return _page("Cluster configuration", "cluster/keys.py", introduction, sections, "key", "meaning", "default")
+
+
+GENERATED: dict[Path, Callable[[], str]] = {
+    REFERENCE / "scenes.md": scenes, REFERENCE / "configuration.md": configuration,
+}
+
+if __name__ == "__main__":
+    for file, write in GENERATED.items():
+        file.write_text(write())
