@@ -7,7 +7,7 @@ import pytest
 from manual import DOCS, blocks_of
 from manual_session import type_example
 
-from orrery.apiserver.policy import CONTROLLER_ROLES, rules
+from orrery.apiserver.policy import CONTROLLER_ROLES, default_objects, rules
 from orrery.cluster import default_config
 from orrery.controllers import ControllerManager
 from orrery.controllers.registry import CONTROLLERS
@@ -27,10 +27,12 @@ def try_it(guide: str) -> None:
     type_example(text, default_config())
 
 
-def test_a_controller_is_added(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_controller_is_added(monkeypatch: pytest.MonkeyPatch, request: pytest.FixtureRequest) -> None:
     guide = "add-a-controller.md"
     ((account, role),) = re.findall(r'`"([\w-]+)": (.+?)`', (DOCS / "guides" / guide).read_text())
     monkeypatch.setitem(CONTROLLER_ROLES, account, eval(role, {"rule": rules.rule}))
+    default_objects.cache_clear()
+    request.addfinalizer(default_objects.cache_clear)
     registered = (*CONTROLLERS, code_of(guide)["WelcomeController"])
     monkeypatch.setattr(ControllerManager.__init__, "__defaults__", (None, registered))
     try_it(guide)
