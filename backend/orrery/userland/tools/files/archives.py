@@ -1,151 +1,185 @@
-"""``tar``, which ``kubectl cp`` runs in a container."""
+"""tar, which ``kubectl cp`` runs in a container, gzip and base64."""
 
 from __future__ import annotations
 
-import gzip
-import io as streams
+import base64 as codec
+import gzip as packer
+import re
 import tarfile
-from collections.abc import Iterator
-from typing import TYPE_CHECKING
+import zlib
+from fnmatch import fnmatchcase
+from io import BytesIO
 
+from orrery.kernel import SECOND
 from orrery.machinery.encoding.byte_text import bytes_of, text_of
 from orrery.machinery.portable import gzipped
-from orrery.userland.files.container import ContainerFiles
-from orrery.userland.files.folders import normal
+from orrery.userland.files.folders import parent_of
+from orrery.userland.files.identity import FilePermissions, shown_mode
+from orrery.userland.files.interface import EXISTS, MISSING
 from orrery.userland.files.users import group_name, user_name
-from orrery.userland.shell.context import Io
+from orrery.userland.options import UsageError
+from orrery.userland.system.clock import shown_time
 from orrery.userland.system.memory import OutOfMemory
-
-if TYPE_CHECKING:
-    from orrery.userland.shell.interpreter import Shell
+from orrery.userland.tools.call import ToolCall, operand_tool
 
 MAX_UNPACKED = 16 << 20
 _TOO_LARGE = f"out of memory: a simulated archive may hold {MAX_UNPACKED >> 20} MiB"
-
-_VALUED = ("f", "C")  # flags with a value
-
-
-class _Options:
-    """The command line: `tar cf - PATH`, `tar -xmf - -C FOLDER`."""
-
-    def __init__(self, words: list[str]) -> None:
-        self.flags = ""
-        self.values = {"f": "-", "C": "."}
-        self.paths: list[str] = []
-        words = [f"-{words[0]}" if words and words[0][:1] != "-" else "".join(words[:1]), *words[1:]]
-        while words:
-            word = words.pop(0)
-            if word.startswith("--"):
-                continue
-            if word[:1] != "-" or word == "-":
-                self.paths.append(word)
-                continue
-            self.flags += word[1:]
-            for letter in word[1:]:
-                if letter in _VALUED and words:
-                    self.values[letter] = words.pop(0)
+_DAMAGED = (tarfile.TarError, OSError, EOFError, zlib.error)
 
 
-async def tar(shell: Shell, words: list[str], io: Io) -> int:
-    """Creates, lists or extracts an archive."""
-    options = _Options(words[1:])
-    folder, name = shell.path(options.values["C"]), options.values["f"]
-    if not shell.context.files.is_folder(folder):
-        io.err(f"tar: can't change directory to '{options.values['C']}': No such file or directory\n")
-        return 1
-    if "c" in options.flags:
-        return _create(shell, options, folder, name, io)
-    given = await io.stdin.rest() if name == "-" else shell.context.files.read(shell.path(name))
-    if given is None:
-        io.err(f"tar: can't open '{name}': No such file or directory\n")
-        return 1
-    data = bytes_of(given)
-    try:
-        data = unpacked(data) if data[:2] == b"\x1f\x8b" else data
-        with tarfile.open(fileobj=streams.BytesIO(data), mode="r:") as archive:
-            return _read(shell.context.files, archive, folder, io, lists="t" in options.flags)
-    except (tarfile.TarError, OSError, EOFError):
-        io.err("tar: invalid tar header checksum\n" if data else "tar: short read\n")
-        return 1
+def _with_dashes(words: list[str]) -> list[str]:
+    """``tar cf - PATH`` as ``tar -c -f - PATH``."""
+    if len(words) < 2 or words[1].startswith("-"):
+        return words
+    rest = words[2:]
+    options = [each for letter in words[1] for each in (f"-{letter}", *([rest.pop(0)] if letter in "fC" and rest else ()))]
+    return [words[0], *options, *rest]
 
 
-def unpacked(data: bytes) -> bytes:
-    """What gzip has packed. Raises OSError, EOFError, OutOfMemory."""
-    with gzip.GzipFile(fileobj=streams.BytesIO(data)) as file:
+@operand_tool(
+    "-c|--create -x|--extract -t|--list -f|--file= -C|--directory= -z|--gzip -v|--verbose -m|--touch -O|--to-stdout "
+    "-h|--dereference -p|--preserve-permissions --no-same-permissions -o|--no-same-owner --strip-components= --exclude=",
+    failure=2, before=_with_dashes,
+)
+async def tar(call: ToolCall) -> None:
+    folder, name = call.given.last("directory", "."), call.given.last("file", "-")
+    if sum(each in call for each in ("create", "extract", "list")) != 1 or len(call.given.all("directory")) > 1:
+        raise UsageError("give one of -c, -x and -t, and at most one -C")
+    if not call.check("" if call.files.is_folder(call.path(folder)) else MISSING, f"cannot change directory to '{folder}'"):
+        return
+    if "create" in call:
+        await _create(call, call.path(folder), name)
+    elif (text := await call.read(name)) is not None:
+        data, wanted = bytes_of(text), {each.rstrip("/"): False for each in call.rest}
+        try:
+            with tarfile.open(fileobj=BytesIO(_unpacked(data) if data[:2] == b"\x1f\x8b" else data), mode="r:") as archive:
+                for member in archive:
+                    named = [each for each in wanted if f"{member.name}/".startswith(f"{each}/")]
+                    wanted |= dict.fromkeys(named, True)
+                    if (named or not wanted) and not _is_excluded(call, member.name):
+                        _take(call, archive, member, call.path(folder))
+        except _DAMAGED:
+            call.fail("This does not look like a tar archive", "invalid tar header checksum" if data else "short read")
+        for each in (each for each, is_found in wanted.items() if not is_found):
+            call.fail(f"{each}: Not found in archive")
+
+
+def _unpacked(data: bytes) -> bytes:
+    """What gzip has packed. Raises OutOfMemory, or one of _DAMAGED."""
+    with packer.GzipFile(fileobj=BytesIO(data)) as file:
         found = file.read(MAX_UNPACKED + 1)
     if len(found) > MAX_UNPACKED:
         raise OutOfMemory(_TOO_LARGE)
     return found
 
 
-def _create(shell: Shell, options: _Options, folder: str, name: str, io: Io) -> int:
-    files, status, packed = shell.context.files, 0, streams.BytesIO()
-    seconds = shell.context.wall_ns() // 10**9
+def _is_excluded(call: ToolCall, name: str) -> bool:
+    return any(fnmatchcase(f"/{name}/", f"*/{pattern.rstrip('/')}/*") for pattern in call.given.all("exclude"))
+
+
+async def _create(call: ToolCall, folder: str, target: str) -> None:
+    files, packed = call.files, BytesIO()
+    if not call.rest:
+        raise UsageError("refusing to create an empty archive")
+    if any(name.startswith("/") for name in call.rest):
+        call.io.err("tar: removing leading '/' from member names\n")
     with tarfile.open(fileobj=packed, mode="w", format=tarfile.GNU_FORMAT) as archive:
-        for path in options.paths:
-            where = normal(path if path.startswith("/") else f"{folder}/{path}")
-            if path.startswith("/"):
-                io.err("tar: removing leading '/' from member names\n")
-            if not files.exists(where):
-                io.err(f"tar: {path}: No such file or directory\n")
-                status = 1
-            for inner in _below(files, where) if files.exists(where) else ():
-                _add(archive, files, inner, f"{path.strip('/')}{inner[len(where):]}" or ".", seconds)
+        for name in call.rest:
+            top = name if name.startswith("/") else f"{folder}/{name}"
+            for path in files.walk(top):
+                member = tarfile.TarInfo(f"{name.strip('/')}{path[len(top.rstrip('/')):]}".strip("/") or ".")
+                status = files.stat(path, follow="dereference" in call)
+                if _is_excluded(call, member.name) or files.real(path) == files.real(call.path(target)):
+                    continue
+                text = "" if status and status.kind in "dl" else files.read(path)
+                if status is None or text is None:
+                    call.check(files.why_not(path), member.name)
+                    continue
+                data, member.linkname = bytes_of(text), (files.target(path) or "") * (status.kind == "l")
+                member.type = {"d": tarfile.DIRTYPE, "l": tarfile.SYMTYPE}.get(status.kind, tarfile.REGTYPE)
+                member.size, member.mtime = len(data), call.changed_ns(path) // SECOND
+                member.uid, member.gid, member.mode = status.access
+                member.uname, member.gname = user_name(files, member.uid), group_name(files, member.gid)
+                archive.addfile(member, BytesIO(data))
+                if "verbose" in call:
+                    (call.io.err if target == "-" else call.out)(f"{member.name}{'/' * member.isdir()}\n")
                 if packed.tell() > MAX_UNPACKED:
                     raise OutOfMemory(_TOO_LARGE)
-    data = packed.getvalue()
-    text = text_of(gzipped(data) if "z" in options.flags else data)
-    if name == "-":
-        io.out(text)
-        return status
-    problem = files.write(shell.path(name), text)
-    if problem:
-        io.err(f"tar: can't open '{name}': {problem}\n")
-    return 1 if problem else status
+    await call.shell.handle(packed.tell())
+    call.write(target, text_of(gzipped(packed.getvalue()) if "gzip" in call else packed.getvalue()))
 
 
-def _below(files: ContainerFiles, path: str) -> Iterator[str]:
-    """A path, and everything in it."""
-    yield path
-    if files.is_folder(path):
-        for name in files.entries(path):
-            yield from _below(files, f"{path.rstrip('/')}/{name}")
-
-
-def _add(archive: tarfile.TarFile, files: ContainerFiles, path: str, name: str, seconds: int) -> None:
-    member = tarfile.TarInfo(name)
-    member.mtime, (member.uid, member.gid, member.mode) = seconds, files.access(path)
-    member.uname, member.gname = user_name(files, member.uid), group_name(files, member.gid)
-    if files.is_folder(path):
-        member.type = tarfile.DIRTYPE
-        archive.addfile(member)
+def _take(call: ToolCall, archive: tarfile.TarFile, member: tarfile.TarInfo, folder: str) -> None:
+    """Lists or extracts one member."""
+    files, name, time_ns = call.files, member.name + "/" * member.isdir(), min(max(0, int(member.mtime)), 1 << 33) * SECOND
+    if "list" in call and "verbose" in call:
+        owner = f"{member.uname or member.uid}/{member.gname or member.gid}"
+        size = f"{member.size:9}" if call.is_busybox else str(member.size).rjust(18 - len(owner))
+        name = (f"{shown_mode(member.mode, 'd' if member.isdir() else 'l' if member.issym() else '-')} {owner} {size} "
+                f"{shown_time(time_ns, '%Y-%m-%d %H:%M' + ':%S' * call.is_busybox)} {name}"
+                + f" -> {member.linkname}" * member.issym())
+    call.out(f"{name}\n" * ("list" in call or "verbose" in call))
+    parts = member.name.strip("/").split("/")[call.given.number("strip-components", 0):]
+    if "list" in call or not parts:
         return
-    data = bytes_of(files.read(path) or "")
-    member.size = len(data)
-    archive.addfile(member, streams.BytesIO(data))
+    if member.size > MAX_UNPACKED:
+        raise OutOfMemory(_TOO_LARGE)
+    path, content = "/".join((folder, *parts)), archive.extractfile(member) if member.isfile() else None
+    if "to-stdout" in call:
+        call.out(text_of(content.read()) if content else "")
+        return
+    if ".." in parts or not (content or member.isdir() or member.issym()):
+        call.fail(f"{member.name}: extracting hard links, devices and names with '..' is not simulated")
+        return
+    is_there = files.is_folder(path)
+    problem = "" if is_there or files.is_folder(parent_of(path)) else files.make_folder(parent_of(path))
+    if member.issym():
+        problem = problem or (files.remove(path) if files.stat(path, follow=False) else "")
+        call.check(problem or files.link(path, member.linkname), member.name)
+        return
+    problem = problem or (files.write(path, text_of(content.read())) if content else files.make_folder(path))
+    if not problem and not is_there:
+        is_root, old = files.user.uid == 0, files.access(path)
+        keeps_mode = "preserve-permissions" in call or (is_root and "no-same-permissions" not in call)
+        owner_ids = (member.uid, member.gid) if files.user.can("CHOWN") and "no-same-owner" not in call else old[:2]
+        new = FilePermissions(*owner_ids, member.mode & (0o7777 if keeps_mode else 0o755))
+        problem = ("" if "touch" in call else files.touch(path, time_ns)) or (new != old and files.set_access(path, new)) or ""
+    call.check(problem, f"cannot open '{member.name}'")
 
 
-def _read(files: ContainerFiles, archive: tarfile.TarFile, folder: str, io: Io, *, lists: bool) -> int:
-    """Lists the files of an archive, or writes them. Links and devices are left out."""
-    for member in archive:
-        if lists:
-            io.out(f"{member.name}\n")
+@operand_tool("-d|--decompress -c|--stdout -k|--keep -f|--force -t|--test",
+              harmless="-n|--no-name -q|--quiet -1|-2|-3|-4|-5|-6|-7|-8|-9|--fast|--best")
+async def gzip(call: ToolCall) -> None:
+    """Also gunzip and zcat."""
+    unpacks = call.name != "gzip" or "decompress" in call or "test" in call
+    for name in call.rest or ["-"]:
+        if (text := await call.read(name)) is None:
             continue
-        path = normal(f"{folder}/{member.name}")
-        _make_folders(files, path if member.isdir() else path.rpartition("/")[0])
-        content = archive.extractfile(member) if member.isfile() else None
-        problem = files.write(path, text_of(content.read())) if content is not None else ""
-        if problem:
-            io.err(f"tar: can't open '{member.name}': {problem}\n")
-            return 1
-        if content is not None:
-            files.set_access(path, files.access(path)._replace(mode=member.mode))
-    return 0
+        try:
+            result = text_of(_unpacked(bytes_of(text)) if unpacks else gzipped(bytes_of(text)))
+        except _DAMAGED:
+            call.fail(f"{name}: not in gzip format", "invalid magic")
+            continue
+        target = re.sub(r"\.tgz$", ".tar", name.removesuffix(".gz")) if unpacks else f"{name}.gz"
+        if "test" in call or name == "-" or call.name == "zcat" or "stdout" in call:
+            call.out("" if "test" in call else result)
+        elif target == name or (call.files.exists(call.path(target)) and "force" not in call):
+            call.check("unknown suffix - ignored" if target == name else EXISTS, target)
+        elif call.write(target, result) and "keep" not in call:
+            call.check(call.files.remove(call.path(name)), name)
 
 
-def _make_folders(files: ContainerFiles, path: str) -> None:
-    above = ""
-    for name in path.strip("/").split("/"):
-        above += f"/{name}"
-        if name and not files.is_folder(above):
-            files.make_folder(above)
+@operand_tool("-d|-D|--decode -w|--wrap= -i|--ignore-garbage", most=1)
+async def base64(call: ToolCall) -> None:
+    if (text := await call.read("".join(call.rest) or "-")) is None:
+        return
+    if "decode" not in call:
+        width, encoded = max(0, call.given.number("wrap", 76)), codec.b64encode(bytes_of(text)).decode()
+        call.out("".join(f"{encoded[at:at + width]}\n" for at in range(0, len(encoded), width)) if width else encoded)
+        return
+    text = re.sub(r"[^A-Za-z0-9+/=]" if "ignore-garbage" in call else r"\s", "", text)
+    good = re.split(r"[^A-Za-z0-9+/=]", text, maxsplit=1)[0]  # what comes before a mistake is printed
+    parts = (part[:-1] if len(part) % 4 == 1 else part for part in good.split("="))
+    call.out(text_of(b"".join(codec.b64decode(f"{part}==") for part in parts)))
+    if good != text or len(text) % 4:
+        call.fail("invalid input")

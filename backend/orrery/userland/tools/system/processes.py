@@ -1,78 +1,44 @@
-"""ps, kill and similar programs."""
+"""Tools about the processes that a program can see: ps, top, lsof, kill, pgrep and the like."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import TYPE_CHECKING
+import re
 
+from orrery.kernel import SECOND
 from orrery.userland.files.users import user_name
-from orrery.userland.shell.builtins import date
-from orrery.userland.shell.context import Context, Io, VisibleProcess
-from orrery.userland.tools.tool import Tool, prints
+from orrery.userland.options import UsageError
+from orrery.userland.shell.context import Context, VisibleProcess
+from orrery.userland.system.clock import shown_time
+from orrery.userland.tools.call import ToolCall, aligned, operand_tool
+from orrery.userland.tools.text.patterns import compile_pattern
 
-if TYPE_CHECKING:
-    from orrery.userland.shell.interpreter import Shell
-
-_KIB, _PAGE = 1024, 4096
-_SIGNALS = {"15": "TERM", "2": "INT", "3": "QUIT", "9": "KILL", "1": "HUP"}
-
-
-def _ps(shell: Shell, words: list[str]) -> str:
-    """All processes that the container can see, and itself, as busybox or (with more columns) procps prints them."""
-    context, seen = shell.context, shell.context.processes()
-    last = max((each.pid for each in seen), default=0)
-    every = [*seen, VisibleProcess(last + 6, context.files.user.uid, 0, " ".join(words), started_ns=context.wall_ns())]
-    if context.image.base == "busybox" or not context.image.described:
-        return "PID   USER     TIME  COMMAND\n" + "".join(
-            f"{each.pid:5} {owner(context, each)} {clock(each.cpu_s)} {each.command}\n" for each in every
-        )
-    flags = "".join(words[1:])
-    if "u" in flags and "-u" not in flags:
-        return "USER         PID %CPU %MEM    VSZ   RSS TTY      STAT START   TIME COMMAND\n" + "".join(
-            _with_memory(context, each) for each in every
-        )
-    if "f" in flags and "l" in flags and "--" not in flags:
-        return "F S UID          PID    PPID  C PRI  NI ADDR SZ WCHAN  STIME TTY          TIME CMD\n" + "".join(
-            f"4 S {owner(context, each)} {each.pid:7} {0:7}  0  80   0 - {each.memory_bytes // _PAGE:5} -      "
-            f"{date(each.started_ns, ['+%H:%M'])} ?        {_long_clock(each.cpu_s)} {each.command}\n" for each in every
-        )
-    if "f" in flags:
-        return "UID          PID    PPID  C STIME TTY          TIME CMD\n" + "".join(
-            f"{owner(context, each)} {each.pid:7} {0:7}  0 {date(each.started_ns, ['+%H:%M'])} ?        "
-            f"{_long_clock(each.cpu_s)} {each.command}\n" for each in every
-        )
-    if "x" in flags:
-        return "    PID TTY      STAT   TIME COMMAND\n" + "".join(
-            f"{each.pid:7} ?        Ss   {clock(each.cpu_s):>6} {each.command}\n" for each in every
-        )
-    return "    PID TTY          TIME CMD\n" + "".join(
-        f"{each.pid:7} ?        {_long_clock(each.cpu_s)} {_name(each)}\n" for each in every
-    )
+_SIGNALS = {
+    "0": "0", "1": "HUP", "2": "INT", "3": "QUIT", "6": "ABRT", "9": "KILL", "10": "USR1", "11": "SEGV", "12": "USR2",
+    "13": "PIPE", "14": "ALRM", "15": "TERM", "18": "CONT", "19": "STOP", "28": "WINCH",
+}
+_COLUMNS = {  # of ps: title, side, smallest width
+    "pid": "PID > 7", "ppid": "PPID > 7", "user": "USER < 8", "uid": "UID > 5", "%cpu": "%CPU > 4", "%mem": "%MEM > 4",
+    "vsz": "VSZ > 6", "rss": "RSS > 5", "tty": "TTY < 8", "stat": "STAT < 4", "start_time": "START < 5",
+    "stime": "STIME < 5", "bsdtime": "TIME > 6", "time": "TIME > 8", "etimes": "ELAPSED > 7", "c": "C > 2", "f": "F > 1",
+    "s": "S < 1", "pri": "PRI > 3", "ni": "NI > 3", "addr": "ADDR < 1", "sz": "SZ > 2", "wchan": "WCHAN < 6",
+    "comm": "COMMAND < 15", "args": "COMMAND < 27", "cmd": "CMD < 27",
+}
+_SYNONYMS = {"pcpu": "%cpu", "pmem": "%mem", "command": "args"}
 
 
-def _with_memory(context: Context, each: VisibleProcess) -> str:
-    total, now_ns = context.hardware.memory_bytes, context.wall_ns()
-    age_s = max(1, (now_ns - each.started_ns) // 1_000_000_000)
-    cpu, memory = min(100, 100 * each.cpu_s / age_s), 100 * each.memory_bytes / max(1, total)
-    size = each.memory_bytes // _KIB or 3840
-    return (
-        f"{owner(context, each)} {each.pid:7} {cpu:4.1f} {memory:4.1f} {size * 3:6} {size:5} ?        Ss   "
-        f"{date(each.started_ns, ['+%H:%M'])} {clock(each.cpu_s):>6} {each.command}\n"
-    )
-
-
-def owner(context: Context, process: VisibleProcess) -> str:
-    """The user's name, as a column."""
-    return f"{user_name(context.files, process.uid):<8}"
-
-
-def clock(seconds: int) -> str:
-    """Minutes and seconds."""
-    return f"{seconds // 60}:{seconds % 60:02}"
-
-
-def _long_clock(seconds: int) -> str:
-    return f"{seconds // 3600:02}:{seconds // 60 % 60:02}:{seconds % 60:02}"
+def _facts(context: Context, each: VisibleProcess) -> dict[str, str | float]:
+    age_s, size = max(1, (context.wall_ns() - each.started_ns) // SECOND), each.memory_bytes >> 10 or 3840
+    minutes, seconds = divmod(each.cpu_s, 60)
+    return {
+        "pid": each.pid, "ppid": 0, "user": user_name(context.files, each.uid), "uid": each.uid, "etimes": age_s,
+        "%cpu": round(min(100.0, 100 * each.cpu_s / age_s), 1), "vsz": size * 3, "rss": size, "sz": size >> 2,
+        "%mem": round(100 * each.memory_bytes / max(1, context.hardware.memory_bytes), 1),
+        "stat": "T" if each.is_stopped else "Ss", "s": "T" if each.is_stopped else "S",
+        **dict.fromkeys(("start_time", "stime"), shown_time(each.started_ns, "%H:%M")),
+        "bsdtime": f"{minutes}:{seconds:02}", "time": f"{minutes // 60:02}:{minutes % 60:02}:{seconds:02}",
+        "tty": "?", "c": 0, "f": 4, "pri": 80, "ni": 0, "addr": "-", "wchan": "-",
+        "comm": _name(each), "args": each.command, "cmd": each.command,
+    }
 
 
 def _name(process: VisibleProcess) -> str:
@@ -80,34 +46,129 @@ def _name(process: VisibleProcess) -> str:
     return process.command.partition(" ")[0].rpartition("/")[2].rstrip(":")
 
 
-async def _kill(shell: Shell, words: list[str], io: Io) -> int:
-    """kill, killall, pkill: signal processes by number or name."""
-    context, status = shell.context, 0
-    signal = next((word[1:].removeprefix("SIG") for word in words[1:] if word.startswith("-")), "TERM")
-    for wanted in [word for word in words[1:] if not word.startswith("-")]:
-        found = [each for each in context.processes() if wanted in (str(each.pid), _name(each))]
+def _without_dash(words: list[str]) -> list[str]:
+    """``ps aux`` as ``ps -aux``."""
+    return [words[0], f"-{words[1]}", *words[2:]] if words[1:] and words[1].isalpha() else words
+
+
+@operand_tool("-u -x -f -l -o|--format= -p|--pid= -C= --no-heading|--no-headers --sort=", harmless="-a -e -A -w", most=0,
+              before=_without_dash)
+async def ps(call: ToolCall) -> None:
+    """Lists all that can be seen, and itself: no process has a terminal or a parent."""
+    context, seen = call.context, call.context.processes()
+    line = " ".join(("ps", *(f"-{name} {value}".strip() for name, value in call.given.order if name == "format")))
+    own = VisibleProcess(max((each.pid for each in seen), default=0) + 6, call.files.user.uid, 0, line, 0, context.wall_ns())
+    is_short = call.is_busybox or not context.image.described
+    form = ",".join(call.given.all("format")) or (
+        "pid,user,bsdtime,args" if is_short else
+        "user,pid,%cpu,%mem,vsz,rss,tty,stat,start_time,bsdtime,args" if "u" in call else
+        "f,s,user=UID,pid,ppid,c,pri,ni,addr,sz,wchan,stime,tty,time,cmd" if "l" in call else
+        "user=UID,pid,ppid,c,stime,tty,time,cmd" if "f" in call else
+        "pid,tty,stat,bsdtime,args" if "x" in call else "pid,tty,time,comm=CMD"
+    )
+    asked = [each.partition("=") for each in form.replace(" ", ",").split(",")]
+    order = call.given.last("sort", "pid")
+    *keys, by = (_SYNONYMS.get(name, name) for name in (*(each[0] for each in asked), order.lstrip("+-")))
+    if unknown := [key for key in (*keys, by) if key not in _COLUMNS]:
+        raise UsageError(f"the column {unknown[0]} is unknown or not simulated; simulated are: {' '.join(_COLUMNS)}")
+    wanted = ",".join((*call.given.all("pid"), *call.given.all("C"))).split(",")
+    found = [_facts(context, each) for each in (*seen, own) if wanted == [""] or {str(each.pid), _name(each)} & {*wanted}]
+    titles, sides, widths = zip(*(_COLUMNS[key].split() for key in keys), strict=True)
+    head = [title if equals else usual for (_, equals, title), usual in zip(asked, titles, strict=True)]
+    rows = [[str(each[key]) for key in keys] for each in sorted(found, key=lambda each: each[by], reverse="-" in order)]
+    rows, call.status = [head] * (any(head) and "no-headers" not in call) + rows, int(not found)
+    if is_short and "format" not in call:
+        call.out("".join("PID   USER     TIME  COMMAND\n" if row is head else "{:>5} {:<8} {:>5} {}\n".format(*row)
+                         for row in rows))
+    else:
+        text = aligned([[*row, ""] for row in rows], "".join(sides), [*map(int, widths)])
+        call.out("".join(f"{each.rstrip()}\n" for each in text.splitlines()))
+
+
+@operand_tool("-n= -d=", harmless="-b", most=0)
+async def top(call: ToolCall) -> None:
+    context, left = call.context, call.given.number("n", -1)
+    while left:
+        total, used, seen = context.hardware.memory_bytes >> 10, context.memory_in_use() >> 10, context.processes()
+        load = (call.files.read("/proc/loadavg") or "0.00 0.00 0.00").split()[:3]
+        call.out(
+            f"Mem: {used}K used, {total - used}K free, 0K shrd, 0K buff, 0K cached\n"
+            f"Load average: {' '.join(load)} 1/{len(seen)} 1\n  PID  PPID USER     STAT TIME COMMAND\n"
+            + "".join("{pid:5} {ppid:5} {user:<8} {s}    {bsdtime} {args}\n".format_map(_facts(context, each))
+                      for each in seen)
+        )
+        if left := left - 1:
+            await call.shell.pause(max(1, call.given.number("d", 5)) * SECOND)
+
+
+@operand_tool("-i", harmless="-n -P", most=1)
+async def lsof(call: ToolCall) -> None:
+    """Of each process its program, and of the first the open ports."""
+    context, wanted = call.context, "".join(call.rest)
+    if wanted and not ("i" in call and re.fullmatch(r":\d+", wanted)):
+        raise UsageError("only lsof, lsof -i and lsof -i :PORT are simulated")
+    call.out("COMMAND   PID     USER   FD   TYPE DEVICE SIZE/OFF NODE NAME\n")
+    for number, each in enumerate(context.processes()):
+        begin = f"{_name(each)[:9]:<9} {each.pid:>3} {user_name(call.files, each.uid):>8}"
+        if "i" not in call:
+            call.out(f"{begin}  cwd    DIR   0,50     4096    2 {context.directory}\n"
+                     f"{begin}  txt    REG   0,50        -    - /usr/bin/{_name(each)}\n")
+        call.out("".join(
+            f"{begin}  {at:>2}u  IPv4      -      0t0  TCP *:{port} (LISTEN)\n"
+            for at, (port, _) in enumerate(context.open_ports(), start=6) if not number and wanted in ("", f":{port}")
+        ))
+
+
+def _with_signal(words: list[str]) -> list[str]:
+    """``kill -9`` as ``kill --signal=9``."""
+    is_signal = words[1:] and re.fullmatch(r"-(\d+|[A-Z]{3,}\d?)", words[1])
+    return [words[0], f"--signal={words[1][1:]}", *words[2:]] if is_signal else words
+
+
+def _send(call: ToolCall, processes: list[VisibleProcess]) -> None:
+    given = call.given.last("signal", "TERM").upper().removeprefix("SIG")
+    if (signal := _SIGNALS.get(given, given)) not in _SIGNALS.values() or signal in ("STOP", "CONT"):
+        raise UsageError(f"the signal {given} is unknown or not simulated")
+    for process in processes:
+        if call.files.user.uid != process.uid and not call.files.user.can("KILL"):
+            call.fail(f"cannot kill pid {process.pid}: Operation not permitted")
+        elif signal != "0":
+            call.context.signal(signal, process.pid)
+
+
+@operand_tool("-s|--signal=", least=1, before=_with_signal)
+async def kill(call: ToolCall) -> None:
+    """Also killall."""
+    for wanted in call.rest:
+        found = [each for each in call.context.processes()
+                 if wanted == (str(each.pid) if call.name == "kill" else _name(each))]
         if not found:
-            io.err(f"{words[0]}: " + (f"can't kill pid {wanted}: No such process\n" if wanted.isdecimal()
-                                      else f"{wanted}: no process found\n"))
-            status = 1
-        for process in found:
-            if context.files.user.uid != process.uid and not context.files.user.can("KILL"):
-                io.err(f"{words[0]}: can't kill pid {process.pid}: Operation not permitted\n")
-                status = 1
-            elif signal != "0":
-                context.signal(_SIGNALS.get(signal, signal), process.pid)
-    return status
+            call.fail(f"cannot kill pid {wanted}: No such process" if call.name == "kill" else f"{wanted}: no process found")
+        _send(call, found)
 
 
-async def _pidof(shell: Shell, words: list[str], io: Io) -> int:
-    """pidof and pgrep."""
-    found = [str(each.pid) for each in shell.context.processes() if _name(each) in words[1:]]
-    found = found[:1] if "-o" in words else found[-1:] if "-n" in words else found  # the oldest, the newest
-    separator = " " if words[0].endswith("pidof") else "\n"
-    io.out(f"{separator.join(found)}\n" if found else "")
-    return int(not found)
+@operand_tool("-f|--full -x|--exact -o|--oldest -n|--newest -l|--list-name -a|--list-full -c|--count --signal=",
+              least=1, most=1, failure=2, before=_with_signal)
+async def pgrep(call: ToolCall) -> None:
+    """Also pkill."""
+    wanted = f"^({call.rest[0]})$" if "exact" in call else call.rest[0]
+    try:
+        pattern = compile_pattern(wanted, extended=True, fixed=False, ignore_case=False, whole_word=False)
+    except ValueError as error:
+        raise UsageError(str(error)) from None
+    found = [each for each in call.context.processes() if pattern.search(each.command if "full" in call else _name(each))]
+    found = found[:1] if "oldest" in call else found[-1:] if "newest" in call else found
+    call.status = int(not found)
+    call.out(f"{len(found)}\n" * ("count" in call))
+    if call.name == "pkill":
+        _send(call, found)
+    for each in found if call.name == "pgrep" and "count" not in call else ():
+        more = f" {each.command}" if "list-full" in call else f" {_name(each)}" if "list-name" in call else ""
+        call.out(f"{each.pid}{more}\n")
 
 
-PROCESS_TOOLS: Mapping[str, Tool] = {
-    "kill": _kill, "killall": _kill, "pgrep": _pidof, "pidof": _pidof, "pkill": _kill, "ps": prints(_ps),
-}
+@operand_tool("-s")
+async def pidof(call: ToolCall) -> None:
+    found = [str(each.pid) for each in reversed(call.context.processes()) if _name(each) in call.rest]
+    call.out(f"{' '.join(found[:1] if 's' in call else found)}\n" if found else "")
+    call.status = int(not found)
