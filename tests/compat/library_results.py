@@ -12,7 +12,7 @@ from orrery.machinery.cel.kubernetes import Cidr
 from orrery.machinery.cel.lists import _sum
 from orrery.machinery.ip_families import canonical
 from orrery.userland.http import HttpPage
-from orrery.userland.shell.builtins import date
+from orrery.userland.system.clock import shown_time
 from orrery.userland.tools.network.dig import reverse_name
 
 MOMENT = datetime(2026, 3, 4, 5, 6, 7, tzinfo=UTC)
@@ -39,7 +39,7 @@ def results() -> dict[str, object]:
         "comma in a list": str(portable.json_error(_raised(json.loads, "[1,\n ]"))),
         "comma in an object": str(portable.json_error(_raised(json.loads, '{"a":1,}'))),
         "empty list": portable.python_message(str(_raised(min, []))),
-        "date": date(int(MOMENT.timestamp()) * 10**9, ["+%-s %-d %k %P %^b"]),
+        "date": shown_time(int(MOMENT.timestamp()) * 10**9, "%-s %-d %k %P %^b"),
     }
 
 

@@ -11,12 +11,12 @@ from collections.abc import Callable, Mapping
 
 from orrery.cluster import ClusterConfig, pki_files
 from orrery.cluster.kubelet_file import KUBELET_FILE
-from orrery.kernel import MILLISECOND, DiskFull, Host, LocalizedText, localized
+from orrery.kernel import MILLISECOND, SECOND, DiskFull, Host, LocalizedText, localized
 from orrery.machinery.encoding.byte_text import bytes_of, text_of
 from orrery.node.containerd.host_root import CONFIGURATION, MANIFESTS, root_of
 from orrery.node.containerd.machine import Machine
 from orrery.userland.dns import MACHINE_RESOLV_CONF
-from orrery.userland.files.container import ContainerFiles
+from orrery.userland.files.container import NULL, ContainerFiles
 from orrery.userland.files.folders import MAX_ENTRIES, MAX_FILE, Folder, MountedFolder, PartialText, parent_of, zeros
 from orrery.userland.files.identity import CAPABILITIES, FilePermissions, Identity
 from orrery.userland.files.interface import IS_FOLDER, MISSING, NO_SPACE, READ_ONLY
@@ -35,7 +35,7 @@ _KUBEADMS = tuple(
 )
 _FOLDERS = (MANIFESTS, "/etc/default", "/var/backups")
 _GIVEN = {
-    "/etc/resolv.conf": MACHINE_RESOLV_CONF, "/dev/null": "",
+    "/etc/resolv.conf": MACHINE_RESOLV_CONF,
     "/etc/passwd": "root:x:0:0:root:/root:/bin/bash\nnobody:x:65534:65534:nobody:/nonexistent:/usr/sbin/nologin\n",
     "/etc/group": "root:x:0:\nnogroup:x:65534:\n",
 }
@@ -92,7 +92,8 @@ class MachineFiles(ContainerFiles):
             return zeros(self._machine.image_bytes)
         if (text := super()._text(path)) is not None:
             return text
-        given = {**_GIVEN, "/etc/hostname": f"{host.name}\n"}
+        up_s = (host.kernel.now_ns - host.booted_ns) / SECOND
+        given = {**_GIVEN, "/etc/hostname": f"{host.name}\n", "/proc/uptime": f"{up_s:.2f} {up_s:.2f}\n"}
         return given[path] if path in given else pki_files.text(self._config, host, path)
 
     def _is_on_disk(self, path: str) -> bool:
@@ -195,9 +196,7 @@ class MachineFiles(ContainerFiles):
 
     def write(self, path: str, text: str, *, append: bool = False) -> str:
         path = self.real(path)
-        if path == "/dev/null":
-            return ""
-        if not self._is_fixed(path) and not self._belongs_on_disk(path, text):
+        if path == NULL or not (self._is_fixed(path) or self._belongs_on_disk(path, text)):
             if append and path in _GIVEN and super()._text(path) is None:
                 text = _GIVEN[path] + text
             return super().write(path, text, append=append)

@@ -15,6 +15,7 @@ from orrery.node.containerd.host_root import root_of
 from orrery.terminal.command import Invocation, Keyboard
 from orrery.terminal.context import InputError, ShellState
 from orrery.terminal.files import HOME, ReadableFiles, SessionFiles
+from orrery.terminal.host_processes import describe_host
 from orrery.terminal.tools.network import host_network
 from orrery.userland.options import ParsedOptions, UsageError
 from orrery.userland.shell.builtins import BUILTINS
@@ -65,7 +66,7 @@ class _HostTools(Toolbox):
 class HostSurroundings:
     """``converse`` makes a shell the one that gets the typed lines."""
 
-    def __init__(self, state: ShellState, keyboard: Keyboard, converse: Callable[[Shell, Io], bool]) -> None:
+    def __init__(self, state: ShellState, keyboard: Keyboard | None, converse: Callable[[Shell, Io], bool]) -> None:
         self.memory = ProgramMemory()
         self.jobs: list[Task] = []
         self.running: list[Task] = []  # programs
@@ -81,8 +82,7 @@ class HostSurroundings:
             commands={**own, "ssh": tool("-l= -p= -o=", harmless="-t -T -q -v", mixed=False, status=255)(self._ssh)},
             directory=HOME, tasks=self.jobs, memory=self.memory, network=host_network(self._state, host),
         )
-        if (node := self._services.pods.nodes.get(host.name)) is not None:
-            context.profiles, context.hardware = node.machine.profiles, node.machine.hardware
+        describe_host(context, self._services, host)
         return context
 
     def _files(self, host: Host, directory: str) -> SessionFiles:

@@ -10,17 +10,22 @@ from collections.abc import Callable, Mapping
 from typing import Any
 
 from orrery.cluster import Cluster
-from orrery.kernel import Process, localized
+from orrery.kernel import Host, Process, localized
 from orrery.kernel.faults import find_host
 from orrery.terminal import programs
 from orrery.terminal.commands import COMMANDS
 from orrery.terminal.completion import MAX_ITEMS, Completion, complete, words_to_ask
-from orrery.terminal.context import SHELL, TerminalServices
+from orrery.terminal.context import SHELL, ShellState, TerminalServices
 from orrery.terminal.examples import HOME_FILES
 from orrery.terminal.files import SessionFiles
 from orrery.terminal.journal import HostJournals
 from orrery.terminal.session import SessionObserver, TerminalSession
+from orrery.terminal.surroundings import HostSurroundings
 from orrery.terminal.tools import copying
+from orrery.userland.files.interface import FileSystem
+from orrery.userland.shell.context import Tool
+from orrery.userland.shell.inputs import Io
+from orrery.userland.shell.interpreter import Shell
 
 MAX_SESSIONS = 32
 MAX_LINE = 16 << 10
@@ -36,6 +41,7 @@ class Terminal:
         self._config = config
         programs.install(kernel, config)
         self._services = TerminalServices(kernel, config, cluster.pods, HostJournals(kernel), self._shell_on)
+        cluster.pods.login = self._login
         self._sessions: dict[int, TerminalSession] = {}
         self._count = 0
         self._questions = 0
@@ -148,6 +154,18 @@ class Terminal:
         session = self._sessions.get(payload["session"])
         if session is not None:
             session.ask(payload["words"], lambda items: self._answers.pop(question, list)(items))
+
+    def _login(self, host: Host) -> tuple[FileSystem, Mapping[str, Tool]]:
+        """The files and commands of a node, for a chroot from a Pod."""
+        state = ShellState(self._services, SessionFiles(self._config, host, None, self._services.pods), {}, [],
+                           commands=COMMANDS)
+        context = HostSurroundings(state, None, lambda shell, io: False).context(host)
+
+        async def run(shell: Shell, words: list[str], io: Io) -> int:
+            await shell.settle()
+            return await context.commands[words[0].rpartition("/")[2]](shell.within(context), words, io)
+
+        return context.files, dict.fromkeys(("systemctl", "journalctl", "crictl"), run)
 
     def _shell_on(self, host_name: str) -> Process:
         """The process that runs commands on a host. Raises OSError if the host or the process is down."""

@@ -11,15 +11,15 @@ from dataclasses import replace
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
-from orrery.kernel import Event, Process, RpcError, Task
+from orrery.kernel import Event, Process, Task
 from orrery.node.behaviour import server
-from orrery.node.containerd.crictl import pull_command
 from orrery.node.containerd.process_list import visible_processes
 from orrery.node.containerd.propagation import update_mount_table
 from orrery.node.proxy.rule_tools import RULE_TOOLS, RuleCall
 from orrery.node.usage import load_of
 from orrery.userland.files.file_servers import FileServer
 from orrery.userland.files.folders import Folder
+from orrery.userland.files.interface import FileSystem
 from orrery.userland.options import UsageError
 from orrery.userland.program import Command, Execution
 from orrery.userland.shell.context import Context, Io, Write
@@ -28,9 +28,8 @@ from orrery.userland.shell.inputs import Interrupted, LineInput, LiveInput
 from orrery.userland.shell.interpreter import Shell
 from orrery.userland.shell.windows import WINDOWS_SHELLS
 from orrery.userland.system.memory import OutOfMemory
-from orrery.userland.tools.system.host_tools import crictl
 from orrery.userland.tools.table import TOOLBOX
-from orrery.userland.tools.tool import Tool, paths_of
+from orrery.userland.tools.tool import Tool
 
 if TYPE_CHECKING:
     from orrery.node.containerd.machine import Machine, Running
@@ -157,8 +156,8 @@ def begin_serving(machine: Machine, running: Running) -> None:
         running.image.imitation.on_start(running, partial(execute, machine, running))
 
 
-def _node_tools(machine: Machine, running: Running) -> Mapping[str, Tool]:
-    """The node's programs that need its kernel or its runtime."""
+def _node_tools(machine: Machine, running: Running) -> tuple[FileSystem | None, Mapping[str, Tool]]:
+    """The node's own files, and its programs that need its kernel or its services."""
     host, network = machine.host, machine.pod_network
 
     async def rules(shell: Shell, words: list[str], io: Io) -> int:
@@ -167,22 +166,8 @@ def _node_tools(machine: Machine, running: Running) -> Mapping[str, Tool]:
         call = RuleCall(words[1:], io.out, io.err, host, network.nodes[host.name].netfilters)
         return RULE_TOOLS[words[0].rpartition("/")[2]](call)
 
-    async def runtime(shell: Shell, words: list[str], io: Io) -> int:
-        given, codes, printed = paths_of(words), list[int](), list[str]()
-        if given[:1] != ["pull"]:
-            return await crictl(shell, words, io)
-
-        async def main(process: Process) -> None:
-            try:
-                codes.append(await pull_command(process, given[1:], printed.append, printed.append))
-            except RpcError as error:
-                printed.append(f"FATA[0000] pulling image: rpc error: code = Unavailable desc = {error}\n")
-
-        await _run_to_end(machine, running, "crictl", main)
-        (io.out if codes == [0] else io.err)("".join(printed))
-        return int(codes != [0])
-
-    return {**{name: rules for name in RULE_TOOLS if name != "hnsdiag"}, "crictl": runtime}
+    files, commands = network.login(host) if network is not None else (None, {})
+    return files, {**{name: rules for name in RULE_TOOLS if name != "hnsdiag"}, **commands}
 
 
 def lost_server(machine: Machine, running: Running, path: str) -> FileServer | None:

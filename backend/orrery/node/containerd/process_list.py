@@ -50,6 +50,11 @@ def visible_processes(machine: MachineState, running: Running) -> list[VisiblePr
     return sorted([*found, *(process for processes in shown for process in processes)], key=lambda each: each.pid)
 
 
+def container_processes(containers: list[Running], first: int) -> list[VisibleProcess]:
+    """Their programs as the node sees them, with numbers from ``first`` on."""
+    return [each for at, one in enumerate(containers) for each in _of(one, first + _STEP * at, on_node=True)]
+
+
 def replace_worker(machine: MachineState, running: Running) -> None:
     """What a server with a worker does on SIGHUP. The new one has the highest number, which no container gets."""
     seen = visible_processes(machine, running)

@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 
 from orrery.userland.files.container import ContainerFiles
 from orrery.userland.files.folders import Folder
-from orrery.userland.tools.system.machine import mounts
+from orrery.userland.tools.files.mounting import mounts
 
 
 class Bind(NamedTuple):

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import deque
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from ipaddress import IPv4Network, IPv6Network, ip_address
 from typing import Protocol
 
@@ -15,6 +15,8 @@ from orrery.node.events import PolicyDecided
 from orrery.node.policies import Direction, Kindnetd, NewConnection, PolicyDecision, explain
 from orrery.node.proxy.netfilter import Netfilter
 from orrery.node.proxy.rules import is_in
+from orrery.userland.files.interface import FileSystem
+from orrery.userland.shell.context import Tool
 
 DROPS_KEPT = 50
 ETHERNET_MTU = 1500
@@ -71,6 +73,8 @@ class PodNetwork:
         self.public: dict[str, str] = {}
         self.routes: Mapping[str, str] | None = None
         self.overlay = False
+        # A node's own files and commands, for a chroot into it; set by the terminal.
+        self.login: Callable[[Host], tuple[FileSystem | None, Mapping[str, Tool]]] = lambda host: (None, {})
         self.dropped: deque[tuple[int, str, PolicyDecision]] = deque(maxlen=DROPS_KEPT)  # time, node
         self._added: dict[tuple[str, int], dict[IPv4Network, str]] = {}  # by host and boot
 

@@ -7,12 +7,12 @@ from typing import Any
 
 import orjson
 
-from orrery.kernel import SECOND, Channel, RpcError, localized
+from orrery.kernel import SECOND, Channel, RpcError, RpcFailure, localized
 from orrery.machinery.workloads.runtimes import kind_on, runtime_of, socket_of
 from orrery.node import cri
-from orrery.node.containerd.crictl import pull_command
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import ShellState
+from orrery.userland.image import parse_reference
 from orrery.userland.options import UsageError, read
 
 _FLAGS = {
@@ -155,7 +155,21 @@ async def _images(invocation: Invocation, options: Any, channel: Channel) -> int
 
 async def _pull(invocation: Invocation, options: Any, channel: Channel) -> int:
     await call_runtime(channel, "Status")  # fails if the runtime is down
-    return await pull_command(invocation.process, options.rest[1:], invocation.stdout, invocation.stderr)
+    images, out, err = options.rest[1:], invocation.stdout, invocation.stderr
+    if len(images) != 1 or not images[0]:
+        err("FATA[0000] image name cannot be empty\n")
+        return 1
+    try:
+        parse_reference(images[0])
+        reply = await channel.call("PullImage", {"image": images[0]}, timeout_ns=None)
+    except ValueError as error:
+        err(f'FATA[0000] pulling image: failed to parse image reference "{images[0]}": {error}\n')
+        return 1
+    except RpcFailure as failure:
+        err(f"FATA[0000] pulling image: rpc error: code = {failure.code} desc = {failure.message}\n")
+        return 1
+    out(f"Image is up to date for {reply['image_ref']}\n")
+    return 0
 
 
 async def _info(invocation: Invocation, options: Any, channel: Channel) -> int:

@@ -38,6 +38,7 @@ from orrery.userland.files.space import Space
 
 MAX_LINKS = 16  # followed one after the other
 MAX_PATH = 4096
+NULL = "/dev/null"
 MAX_DEPTH = 64  # of folders in folders
 
 _NAMING = ("/etc/hosts", "/etc/hostname", "/etc/resolv.conf")  # given, but they can be written
@@ -110,8 +111,8 @@ class ContainerFiles(Space, FileSystem):
         return self.access(path).allows(self.user, what) and not self._rules.profile.forbids(path, what)
 
     def _text(self, path: str) -> str | None:
-        if path in self._given:
-            return self._given[path]
+        if path in self._given or path == NULL:
+            return self._given.get(path) or ""
         folder, rest = self._place(path)
         return folder.get(rest)
 
@@ -287,7 +288,8 @@ class ContainerFiles(Space, FileSystem):
         return self._size(path) is not None or self.is_folder(path)
 
     def write(self, path: str, text: str, *, append: bool = False) -> str:
-        path = self.real(path)
+        if (path := self.real(path)) == NULL:
+            return ""
         folder, rest = self._place(path)
         parent, known = parent_of(path), folder.get(rest)
         if path in _NAMING and path in self._given and not self._locked & {path, "/etc", "/"}:

@@ -58,7 +58,8 @@ def appended_text(before: str, text: str) -> str:
     """A file's text after another has been added."""
     if not isinstance(before, PartialText) and not isinstance(text, PartialText) and len(before + text) <= MAX_FILE:
         return before + text
-    end = text if isinstance(text, PartialText) else before + text
+    # Without any text, it would pass for a file of zeros.
+    end = text or "\0" * bool(before.strip("\0")) if isinstance(text, PartialText) else before + text
     return partial_text(end[-MAX_CHARACTERS:], size_of(before) + size_of(text))
 
 

@@ -2,7 +2,10 @@
 
 from __future__ import annotations
 
+import re
 from typing import NamedTuple
+
+from orrery.userland.options import UsageError
 
 READ, WRITE, EXECUTE = 4, 2, 1
 
@@ -80,3 +83,20 @@ def shown_mode(mode: int, kind: str) -> str:
         if mode & bit:
             letters[at] = letter if letters[at] == "x" else letter.upper()
     return kind + "".join(letters)
+
+
+def changed_mode(mode: int, text: str, *, is_folder: bool) -> int:
+    """The permissions after ``chmod`` with this argument: 644, +x, u=rw,go-w, g=u. Raises UsageError."""
+    if re.fullmatch(r"0?[0-7]{1,4}", text):
+        return int(text, 8)
+    for part in text.split(","):
+        if (found := re.fullmatch(r"([ugoa]*)((?:[-+=](?:[ugo]|[rwxXst]*))+)", part)) is None:
+            raise UsageError(f"invalid mode: '{text}'")
+        who = sum({{"u": 0o4700, "g": 0o2070, "o": 0o1007}[each] for each in (found[1] or "a").replace("a", "ugo")})
+        for sign, letters in re.findall(r"([-+=])(\w*)", found[2]):
+            bits = {"r": 0o444, "w": 0o222, "x": 0o111, "s": 0o6000, "t": 0o1000,
+                    "X": 0o111 * bool(is_folder or mode & 0o111),
+                    **{each: (mode >> 3 * at & 7) * 0o111 for at, each in enumerate("ogu")}}
+            what = sum({bits[letter] for letter in letters}) & who & (0o7777 if found[1] else 0o7755)
+            mode = mode | what if sign == "+" else mode & ~what if sign == "-" else mode & ~who | what
+    return mode

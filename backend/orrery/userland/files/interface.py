@@ -105,7 +105,7 @@ class FileSystem(ABC):
     def walk(self, path: str, *, top_first: bool = True) -> Iterator[str]:
         """A path and everything in it, without following links."""
         yield from [path] * top_first
-        for name in self.entries(path) if self.is_tree(path) else ():
+        for name in self.entries(path, hidden=True) if self.is_tree(path) else ():
             yield from self.walk(f"{path.rstrip('/')}/{name}", top_first=top_first)
         yield from [path] * (not top_first)
 

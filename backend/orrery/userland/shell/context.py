@@ -70,6 +70,7 @@ class VisibleProcess(NamedTuple):
     memory_bytes: int = 0
     started_ns: int = 0  # on the machine's clock
     container: str = ""
+    is_stopped: bool = False
 
 
 @dataclass(slots=True)
@@ -125,7 +126,7 @@ class Context:
     commands: Mapping[str, Tool] = field(default_factory=dict)
     image_tools: Mapping[str, Tool] = field(default_factory=dict)  # those that any of the cluster's images brings
     packages: Mapping[str, tuple[str, ...]] = field(default_factory=dict)  # which of these each package installs
-    node_tools: Callable[[], Mapping[str, Tool]] = dict  # more commands after a chroot into the node's files
+    node_tools: Callable[[], tuple[FileSystem | None, Mapping[str, Tool]]] = lambda: (None, {})  # for a chroot
     profiles: dict[str, Profile] = field(default_factory=dict)  # of AppArmor, which the machine's kernel has
     memory: ProgramMemory = field(default_factory=ProgramMemory)
 

@@ -6,7 +6,7 @@ import math
 from collections.abc import Awaitable, Callable, Sequence
 
 from orrery.userland.options import ParsedOptions, UsageError
-from orrery.userland.shell.context import Io
+from orrery.userland.shell.inputs import Io
 from orrery.userland.shell.interpreter import Shell
 from orrery.userland.tools.tool import Tool, tool
 
@@ -93,6 +93,6 @@ def aligned(rows: Sequence[Sequence[str]], sides: str, least: Sequence[int] = ()
     """Rows in columns. ``sides`` has < or > for each but the last; ``least``: their smallest widths."""
     widths = [max([*least[at:at + 1], *(len(row[at]) for row in rows)], default=0) for at in range(len(sides))]
     return "".join(
-        "".join(f"{cell:{side}{width}} " for cell, side, width in zip(row, sides, widths, strict=False)) + f"{row[-1]}\n"
-        for row in rows
+        "".join(f"{cell:{side}{width}} " for cell, side, width in zip(row, sides, widths, strict=False))
+        + f"{row[-1]}\n" for row in rows
     )

@@ -2,20 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import TYPE_CHECKING
-
 from orrery.kernel import MILLISECOND, SECOND
-from orrery.userland.shell.context import Io
+from orrery.userland.files.interface import DENIED, READ_ONLY
+from orrery.userland.options import UsageError
+from orrery.userland.shell.interpreter import Shell
+from orrery.userland.tools.call import ToolCall, operand_tool
 from orrery.userland.tools.network.netcat import UNKNOWN_NAME, why_not_connected
-from orrery.userland.tools.tool import Tool
-
-if TYPE_CHECKING:
-    from orrery.userland.shell.interpreter import Shell
 
 _LISTS = "/var/lib/apt/lists/InRelease"
 _DEBIAN, _UBUNTU, _ALPINE = "deb.debian.org", "archive.ubuntu.com", "dl-cdn.alpinelinux.org"
 _FEDORA = "mirrors.fedoraproject.org"
+_ACTIONS = {  # all that is installed is up to date, and nothing is cached
+    "install": "install", "add": "install", "update": "update", "makecache": "update", "remove": "remove",
+    "purge": "remove", "del": "remove", "upgrade": "", "dist-upgrade": "", "clean": "", "autoremove": "",
+}
 
 PROGRAMS_OF = {
     "procps": ("ps", "top", "free", "pgrep", "pkill", "watch", "uptime", "sysctl"),
@@ -28,82 +28,75 @@ PROGRAMS_OF = {
 """The programs of packages that have another name."""
 
 
-async def _apt(shell: Shell, words: list[str], io: Io) -> int:
-    action, names = _asked(words)
-    if shell.context.files.user.uid != 0 and action in ("update", "install"):
-        io.err("E: Could not open lock file /var/lib/dpkg/lock-frontend - open (13: Permission denied)\n")
-        return 100
-    server = _UBUNTU if shell.context.image.distribution == "ubuntu" else _DEBIAN
-    url = f"http://{server}/{server.split('.')[1]} stable InRelease"
-    if action == "update":
-        problem = await _reach(shell, server)
-        if problem:
-            io.out(f"Err:1 {url}\n  {problem}\nReading package lists...\n")
-            io.err(f"W: Failed to fetch {url.replace(' ', '/dists/', 1).replace(' ', '/')}  {problem}\n")
-            return 0
-        shell.context.files.write(_LISTS, f"{url}\n")
+@operand_tool(harmless="-y|--yes|--assume-yes -q|--quiet[=] --no-install-recommends --no-install-suggests "
+                       "--fix-missing --purge --auto-remove", least=1, failure=100)
+async def apt(call: ToolCall) -> None:
+    server = _UBUNTU if call.context.image.distribution == "ubuntu" else _DEBIAN
+    url, io = f"http://{server}/{server.split('.')[1]} stable InRelease", call.io
+    action, names = _asked(call, "E: Could not open lock file /var/lib/dpkg/lock-frontend - open (13: {})", 100)
+    if action == "update" and (problem := await _reach(call.shell, server)):
+        io.out(f"Err:1 {url}\n  {problem}\nReading package lists...\n")
+        io.err(f"W: Failed to fetch {url.replace(' ', '/dists/', 1).replace(' ', '/')}  {problem}\n")
+    elif action == "update" and call.write(_LISTS, f"{url}\n"):
         io.out(f"Get:1 {url} [140 kB]\nFetched 9856 kB in 2s (4928 kB/s)\nReading package lists...\n")
-        return 0
-    if action != "install":
-        return 0
-    io.out("Reading package lists...\nBuilding dependency tree...\nReading state information...\n")
-    if shell.context.files.read(_LISTS) is None:  # images contain no lists: they are out of date too soon
-        io.err("".join(f"E: Unable to locate package {name}\n" for name in names))
-        return 100
-    problem = await _reach(shell, server)
-    if problem:
-        io.err(f"E: Failed to fetch {url}  {problem}\nE: Unable to fetch some archives, maybe run apt-get update?\n")
-        return 100
-    io.out(f"The following NEW packages will be installed:\n  {' '.join(names)}\n")
-    for name in names:
-        _install(shell, name)
-        io.out(f"Setting up {name} ...\n")
-    return 0
+    elif action == "install":
+        io.out("Reading package lists...\nBuilding dependency tree...\nReading state information...\n")
+        call.status = 100
+        if not call.files.exists(_LISTS):  # images contain no lists: they are out of date too soon
+            io.err("".join(f"E: Unable to locate package {name}\n" for name in names))
+        elif problem := await _reach(call.shell, server):
+            io.err(f"E: Failed to fetch {url}  {problem}\n"
+                   "E: Unable to fetch some archives, maybe run apt-get update?\n")
+        else:
+            io.out(f"The following NEW packages will be installed:\n  {' '.join(names)}\n")
+            _install(call, names, "Setting up {name} ...\n")
 
 
-async def _apk(shell: Shell, words: list[str], io: Io) -> int:
-    action, names = _asked(words)
-    if shell.context.files.user.uid != 0 and action in ("update", "add"):
-        io.err("ERROR: Unable to lock database: Permission denied\n")
-        return 99
+@operand_tool(harmless="--no-cache -U|--update|--update-cache -u|--upgrade -q|--quiet --no-progress -t|--virtual=",
+              least=1)
+async def apk(call: ToolCall) -> None:
+    action, names = _asked(call, "ERROR: Unable to lock database: {}", 99)
     index = f"https://{_ALPINE}/alpine/latest-stable/main/x86_64/APKINDEX.tar.gz"
-    if action not in ("update", "add"):
-        return 0
-    io.out(f"fetch {index}\n")
-    if await _reach(shell, _ALPINE):
-        io.err(f"WARNING: fetching {index.rpartition('/')[0]}: temporary error (try again later)\n")
-        io.err("".join(f"ERROR: unable to select packages:\n  {name} (no such package):\n" for name in names))
-        return len(names)
-    for number, name in enumerate(names, start=1):
-        _install(shell, name)
-        io.out(f"({number}/{len(names)}) Installing {name}\n")
-    io.out("OK: 12 MiB in 20 packages\n")
-    return 0
+    if not action:
+        return
+    call.out(f"fetch {index}\n")
+    if await _reach(call.shell, _ALPINE):
+        call.io.err(f"WARNING: fetching {index.rpartition('/')[0]}: temporary error (try again later)\n")
+        call.io.err("".join(f"ERROR: unable to select packages:\n  {name} (no such package):\n" for name in names))
+        call.status = len(names)
+    else:
+        _install(call, names, "({number}/{count}) Installing {name}\n")
+        call.out("OK: 12 MiB in 20 packages\n")
 
 
-async def _dnf(shell: Shell, words: list[str], io: Io) -> int:
-    action, names = _asked(words)
-    if action not in ("install", "makecache", "update", "upgrade"):
-        return 0
-    if shell.context.files.user.uid != 0:
-        io.err("The requested operation requires superuser privileges. Please log in as a user with elevated rights.\n")
-        return 1
-    io.out("Updating and loading repositories:\n")
-    if problem := await _reach(shell, _FEDORA):
-        io.err(f">>> Curl error: {problem} for https://{_FEDORA}/metalink?repo=fedora-43&arch=x86_64\n")
-        return 1
-    io.out("Repositories loaded.\n")
-    for number, name in enumerate(names, start=1):
-        _install(shell, name)
-        io.out(f"[{number}/{len(names)}] Installing {name}\n")
-    io.out("Complete!\n" if names else "Nothing to do.\n")
-    return 0
+@operand_tool(harmless="-y|--assumeyes -q|--quiet --nodocs", least=1)
+async def dnf(call: ToolCall) -> None:
+    action, names = _asked(call, "The requested operation requires superuser privileges and a writable disk: {}", 1)
+    if not action:
+        return
+    call.out("Updating and loading repositories:\n")
+    if problem := await _reach(call.shell, _FEDORA):
+        call.io.err(f">>> Curl error: {problem} for https://{_FEDORA}/metalink?repo=fedora-43&arch=x86_64\n")
+        call.status = 1
+    else:
+        call.out("Repositories loaded.\n")
+        _install(call, names, "[{number}/{count}] Installing {name}\n")
+        call.out("Complete!\n" if names else "Nothing to do.\n")
 
 
-def _asked(words: list[str]) -> tuple[str, list[str]]:
-    """The action, and the packages without their versions."""
-    rest = [word for word in words[1:] if not word.startswith("-")]
-    return (rest[0] if rest else ""), [word.partition("=")[0] for word in rest[1:]]
+def _asked(call: ToolCall, locked: str, status: int) -> tuple[str, list[str]]:
+    """What is left to do (install, update or ""), and the packages without their versions. ``locked`` is the message
+    for a user who cannot change the system."""
+    action, *names = (word.partition("=")[0] for word in call.rest)
+    if action not in _ACTIONS:
+        raise UsageError(f"{action} is unknown or not simulated; simulated are: {' '.join(_ACTIONS)}")
+    if call.files.user.uid != 0 or not call.files.mounted["/"].writable:
+        call.io.err(locked.format(DENIED if call.files.user.uid else READ_ONLY) + "\n")
+        call.status = status
+        return "", []
+    if _ACTIONS[action] == "remove":
+        call.files.programs.update((name, "") for package in names for name in _programs(call, package))
+    return _ACTIONS[action].replace("remove", ""), names
 
 
 async def _reach(shell: Shell, server: str) -> str:
@@ -116,9 +109,15 @@ async def _reach(shell: Shell, server: str) -> str:
     )
 
 
-def _install(shell: Shell, package: str) -> None:
-    names = {**PROGRAMS_OF, **shell.context.packages}.get(package, (package,))
-    shell.context.files.programs.update((name, name) for name in names)
+def _programs(call: ToolCall, package: str) -> tuple[str, ...]:
+    return {**PROGRAMS_OF, **call.context.packages}.get(package, (package,))
+
+
+def _install(call: ToolCall, packages: list[str], line: str) -> None:
+    for number, package in enumerate(packages, start=1):
+        call.files.programs.update((name, name) for name in _programs(call, package))
+        call.out(line.format(name=package, number=number, count=len(packages)))
+    call.status = 0
 
 
 def move_program(shell: Shell, path: str, target: str) -> bool:
@@ -131,6 +130,3 @@ def move_program(shell: Shell, path: str, target: str) -> bool:
     programs[name] = ""
     programs[target.rpartition("/")[2]] = known
     return True
-
-
-PACKAGE_TOOLS: Mapping[str, Tool] = {"apt-get": _apt, "apt": _apt, "apk": _apk, "dnf": _dnf, "yum": _dnf}

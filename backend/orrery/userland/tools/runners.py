@@ -8,9 +8,10 @@ from itertools import dropwhile
 from typing import TYPE_CHECKING
 
 from orrery.kernel import SECOND, TimeoutExpired, timeout
-from orrery.userland.shell.builtins import date, sleep_ns
+from orrery.userland.shell.builtins import sleep_ns
 from orrery.userland.shell.context import Io
 from orrery.userland.shell.flow import NotFound
+from orrery.userland.system.clock import shown_time
 from orrery.userland.system.hardware import list_text
 from orrery.userland.system.memory import check_size
 from orrery.userland.tools.tool import Tool
@@ -117,7 +118,7 @@ async def _watch(shell: Shell, words: list[str], io: Io) -> int:
             every_s = int(rest[0]) if re.fullmatch(r"\d{1,6}", rest[0]) else 2
             rest = rest[1:]
     while rest:
-        io.out(f"Every {every_s}.0s: {' '.join(rest)}\t{date(shell.context.wall_ns(), [])}\n\n")
+        io.out(f"Every {every_s}.0s: {' '.join(rest)}\t{shown_time(shell.context.wall_ns())}\n\n")
         await shell.dispatch(["sh", "-c", " ".join(rest)], io, last=False)
         await shell.pause(max(1, every_s) * SECOND)
     io.err("Usage: watch [-n SEC] PROG ARGS\n")

@@ -14,8 +14,8 @@ _CORE = 1000  # thousandths
 
 
 @operand_tool(
-    "-c|-cpus|--cpus|--cpu= -l|--cpu-load= -m|--vm= --vm-bytes= --vm-hang= --vm-keep --bigheap= --bigheap-growth= --fork= "
-    "-t|--timeout= -mem-total|--mem-total=", most=0,
+    "-c|-cpus|--cpus|--cpu= -l|--cpu-load= -m|--vm= --vm-bytes= --vm-hang= --vm-keep --bigheap= --bigheap-growth= "
+    "--fork= -t|--timeout= -mem-total|--mem-total=", most=0,
     harmless="-v|--verbose --metrics-brief -logtostderr -mem-alloc-size|--mem-alloc-size= "
              "-mem-alloc-sleep|--mem-alloc-sleep=",
 )

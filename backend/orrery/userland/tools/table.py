@@ -9,30 +9,18 @@ from orrery.userland.shell.interpreter import Shell
 from orrery.userland.shell.lookup import Toolbox
 from orrery.userland.tools.applets import APPLETS, runs_in
 from orrery.userland.tools.environment import ENVIRONMENT_TOOLS
-from orrery.userland.tools.files.mounting import MOUNT_TOOLS
-from orrery.userland.tools.files.paths import PATH_TOOLS
 from orrery.userland.tools.files.table import FILE_TOOLS
-from orrery.userland.tools.files.tree import tree
 from orrery.userland.tools.network.netcat import why_not_connected
 from orrery.userland.tools.network.table import NETWORK_TOOLS
-from orrery.userland.tools.packages import PACKAGE_TOOLS
 from orrery.userland.tools.runners import RUNNERS
 from orrery.userland.tools.servers import SERVERS
-from orrery.userland.tools.stress import HOGS
-from orrery.userland.tools.system.accounts import ACCOUNT_TOOLS
-from orrery.userland.tools.system.host_tools import HOST_TOOLS
-from orrery.userland.tools.system.kernel_tools import KERNEL_TOOLS
-from orrery.userland.tools.system.machine import SYSTEM_TOOLS
-from orrery.userland.tools.system.processes import PROCESS_TOOLS
-from orrery.userland.tools.system.switching import SWITCHING_TOOLS
+from orrery.userland.tools.system.table import SYSTEM_TOOLS
 from orrery.userland.tools.text.streams import device_input
 from orrery.userland.tools.text.table import TEXT_TOOLS
 from orrery.userland.tools.tool import Tool
 
 TOOLS: Mapping[str, Tool] = {
-    **APPLETS, **SERVERS, **PROCESS_TOOLS, **PATH_TOOLS, **SYSTEM_TOOLS, **HOGS, **MOUNT_TOOLS, **NETWORK_TOOLS,
-    **ACCOUNT_TOOLS, **HOST_TOOLS, **PACKAGE_TOOLS, **KERNEL_TOOLS, **RUNNERS, **SWITCHING_TOOLS, **FILE_TOOLS,
-    **TEXT_TOOLS, **ENVIRONMENT_TOOLS, "tree": tree,
+    **APPLETS, **SERVERS, **SYSTEM_TOOLS, **NETWORK_TOOLS, **RUNNERS, **FILE_TOOLS, **TEXT_TOOLS, **ENVIRONMENT_TOOLS,
 }
 
 

@@ -1,8 +1,7 @@
-"""tar, which ``kubectl cp`` runs in a container, gzip and base64."""
+"""tar, which ``kubectl cp`` runs in a container, and gzip."""
 
 from __future__ import annotations
 
-import base64 as codec
 import gzip as packer
 import re
 import tarfile
@@ -31,28 +30,30 @@ def _with_dashes(words: list[str]) -> list[str]:
     """``tar cf - PATH`` as ``tar -c -f - PATH``."""
     if len(words) < 2 or words[1].startswith("-"):
         return words
-    rest = words[2:]
-    options = [each for letter in words[1] for each in (f"-{letter}", *([rest.pop(0)] if letter in "fC" and rest else ()))]
+    options, rest = list[str](), words[2:]
+    for letter in words[1]:
+        options += [f"-{letter}", rest.pop(0)] if letter in "fC" and rest else [f"-{letter}"]
     return [words[0], *options, *rest]
 
 
 @operand_tool(
     "-c|--create -x|--extract -t|--list -f|--file= -C|--directory= -z|--gzip -v|--verbose -m|--touch -O|--to-stdout "
-    "-h|--dereference -p|--preserve-permissions --no-same-permissions -o|--no-same-owner --strip-components= --exclude=",
-    failure=2, before=_with_dashes,
+    "-h|--dereference -p|--preserve-permissions --no-same-permissions -o|--no-same-owner --strip-components= "
+    "--exclude=", failure=2, before=_with_dashes,
 )
 async def tar(call: ToolCall) -> None:
     folder, name = call.given.last("directory", "."), call.given.last("file", "-")
     if sum(each in call for each in ("create", "extract", "list")) != 1 or len(call.given.all("directory")) > 1:
         raise UsageError("give one of -c, -x and -t, and at most one -C")
-    if not call.check("" if call.files.is_folder(call.path(folder)) else MISSING, f"cannot change directory to '{folder}'"):
+    if not call.check("" if call.files.is_folder(call.path(folder)) else MISSING, f"cannot chdir to '{folder}'"):
         return
     if "create" in call:
         await _create(call, call.path(folder), name)
     elif (text := await call.read(name)) is not None:
         data, wanted = bytes_of(text), {each.rstrip("/"): False for each in call.rest}
         try:
-            with tarfile.open(fileobj=BytesIO(_unpacked(data) if data[:2] == b"\x1f\x8b" else data), mode="r:") as archive:
+            data = _unpacked(data) if data[:2] == b"\x1f\x8b" else data
+            with tarfile.open(fileobj=BytesIO(data), mode="r:") as archive:
                 for member in archive:
                     named = [each for each in wanted if f"{member.name}/".startswith(f"{each}/")]
                     wanted |= dict.fromkeys(named, True)
@@ -111,7 +112,8 @@ async def _create(call: ToolCall, folder: str, target: str) -> None:
 
 def _take(call: ToolCall, archive: tarfile.TarFile, member: tarfile.TarInfo, folder: str) -> None:
     """Lists or extracts one member."""
-    files, name, time_ns = call.files, member.name + "/" * member.isdir(), min(max(0, int(member.mtime)), 1 << 33) * SECOND
+    files, name = call.files, member.name + "/" * member.isdir()
+    time_ns = min(max(0, int(member.mtime)), 1 << 33) * SECOND
     if "list" in call and "verbose" in call:
         owner = f"{member.uname or member.uid}/{member.gname or member.gid}"
         size = f"{member.size:9}" if call.is_busybox else str(member.size).rjust(18 - len(owner))
@@ -143,7 +145,9 @@ def _take(call: ToolCall, archive: tarfile.TarFile, member: tarfile.TarInfo, fol
         keeps_mode = "preserve-permissions" in call or (is_root and "no-same-permissions" not in call)
         owner_ids = (member.uid, member.gid) if files.user.can("CHOWN") and "no-same-owner" not in call else old[:2]
         new = FilePermissions(*owner_ids, member.mode & (0o7777 if keeps_mode else 0o755))
-        problem = ("" if "touch" in call else files.touch(path, time_ns)) or (new != old and files.set_access(path, new)) or ""
+        problem = ("" if "touch" in call else files.touch(path, time_ns)) or (
+            files.set_access(path, new) if new != old else ""
+        )
     call.check(problem, f"cannot open '{member.name}'")
 
 
@@ -165,21 +169,6 @@ async def gzip(call: ToolCall) -> None:
             call.out("" if "test" in call else result)
         elif target == name or (call.files.exists(call.path(target)) and "force" not in call):
             call.check("unknown suffix - ignored" if target == name else EXISTS, target)
+            call.status = 1 if call.is_busybox else 2
         elif call.write(target, result) and "keep" not in call:
             call.check(call.files.remove(call.path(name)), name)
-
-
-@operand_tool("-d|-D|--decode -w|--wrap= -i|--ignore-garbage", most=1)
-async def base64(call: ToolCall) -> None:
-    if (text := await call.read("".join(call.rest) or "-")) is None:
-        return
-    if "decode" not in call:
-        width, encoded = max(0, call.given.number("wrap", 76)), codec.b64encode(bytes_of(text)).decode()
-        call.out("".join(f"{encoded[at:at + width]}\n" for at in range(0, len(encoded), width)) if width else encoded)
-        return
-    text = re.sub(r"[^A-Za-z0-9+/=]" if "ignore-garbage" in call else r"\s", "", text)
-    good = re.split(r"[^A-Za-z0-9+/=]", text, maxsplit=1)[0]  # what comes before a mistake is printed
-    parts = (part[:-1] if len(part) % 4 == 1 else part for part in good.split("="))
-    call.out(text_of(b"".join(codec.b64decode(f"{part}==") for part in parts)))
-    if good != text or len(text) % 4:
-        call.fail("invalid input")

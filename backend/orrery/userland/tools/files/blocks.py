@@ -17,8 +17,8 @@ MAX_RANDOM = 64 << 10  # bytes that dd really takes from /dev/urandom; of more, 
 
 _BYTES_A_SECOND = 200 << 20
 _WORDS = {
-    "status": ("none", "noxfer", "progress"), "conv": ("notrunc", "fsync", "fdatasync"), "iflag": ("fullblock", "direct"),
-    "oflag": ("append", "direct", "dsync", "sync"),
+    "status": ("none", "noxfer", "progress"), "conv": ("notrunc", "fsync", "fdatasync"),
+    "iflag": ("fullblock", "direct"), "oflag": ("append", "direct", "dsync", "sync"),
 }
 
 
@@ -42,7 +42,7 @@ async def dd(call: ToolCall) -> None:
         is_known = {*value.split(",")} <= {*_WORDS[name]} if name in _WORDS else False
         if not is_known and name not in ("if", "of", "bs", "count", "skip", "seek"):
             raise UsageError(f"operand '{name}={value}' is unknown or not simulated")
-    block, skip, seek = (_bytes(given.get(name, usual)) for name, usual in (("bs", "512"), ("skip", "0"), ("seek", "0")))
+    block, skip, seek = map(_bytes, (given.get("bs", "512"), given.get("skip", "0"), given.get("seek", "0")))
     source, target, begin_ns = given.get("if", "-"), given.get("of", "-"), context.kernel.now_ns
     wanted, room = block * _bytes(given["count"]) if "count" in given else None, capacity_of(call, call.path(target))
     if not block:
@@ -128,6 +128,7 @@ async def truncate(call: ToolCall) -> None:
     for name in call.rest:
         path, size = call.path(name), _bytes(text.lstrip("+-"))
         now = call.files.size(path)
-        size = max(now, size) if call.name == "fallocate" else {"+": now + size, "-": max(0, now - size)}.get(text[0], size)
+        least = now if call.name == "fallocate" else 0
+        size = max(least, {"+": now + size, "-": now - size}.get(text[0], size))
         if call.files.exists(path) or "no-create" not in call:
             call.check(_resize(call, path, size), name)

@@ -37,8 +37,8 @@ def _pairs(call: ToolCall) -> Iterator[tuple[str, str]]:
 def _is_skipped(call: ToolCall, source: str, target: str) -> bool:
     """Whether the target stays as it is."""
     old, new = call.path(source), call.path(target)
-    if call.files.entry(old) == call.files.entry(new) or (call.name == "cp" and call.files.real(new) == call.files.real(old)
-                                                          and call.files.is_tree(new) == call.files.is_tree(old)):
+    is_linked = call.files.real(old) == call.files.real(new) and None in map(call.files.target, (old, new))
+    if call.files.entry(old) == call.files.entry(new) or (call.name == "cp" and is_linked):
         call.fail(f"'{source}' and '{target}' are the same file")
         return True
     is_kept = "no-clobber" in call or ("update" in call and call.changed_ns(new) >= call.changed_ns(old))
@@ -56,7 +56,8 @@ async def cp(call: ToolCall) -> None:
 
 async def _copy(call: ToolCall, source: str, target: str, above: tuple[str, ...]) -> None:
     """``above``: the folders that are being copied, and their copies."""
-    files, old, new, is_deep = call.files, call.path(source), call.path(target), "recursive" in call or "archive" in call
+    files, old, new = call.files, call.path(source), call.path(target)
+    is_deep = "recursive" in call or "archive" in call
     follows = "dereference" in call or source.endswith(("/", "/.")) or not (is_deep or "no-dereference" in call)
     status, is_new = files.stat(old, follow=follows), not files.exists(new)
     if status is None:
@@ -72,7 +73,8 @@ async def _copy(call: ToolCall, source: str, target: str, above: tuple[str, ...]
     if status.kind == "d":
         problem = files.make_folder(new) if files.takes_files(parent_of(files.real(new))) else MISSING
     elif status.kind == "l":
-        problem = (files.remove(new) if files.stat(new, follow=False) else "") or files.link(new, files.target(old) or "")
+        problem = files.remove(new) if files.stat(new, follow=False) else ""
+        problem = problem or files.link(new, files.target(old) or "")
     elif not files.can(old, READ):
         call.check(DENIED, f"cannot open '{source}' for reading", f"can't open '{source}'")
         return
@@ -86,8 +88,9 @@ async def _copy(call: ToolCall, source: str, target: str, above: tuple[str, ...]
         return
     if "verbose" in call and (is_new or status.kind != "d"):
         call.out(f"'{source}' -> '{target}'\n")
+    above += (files.real(old), files.real(new))
     for name in files.entries(old, hidden=True) if status.kind == "d" else ():
-        await _copy(call, f"{source.rstrip('/')}/{name}", f"{target}/{name}", (*above, files.real(old), files.real(new)))
+        await _copy(call, f"{source.rstrip('/')}/{name}", f"{target}/{name}", above)
     if status.kind != "l":
         _inherit(call, status, target, is_new=is_new)
 
@@ -175,14 +178,14 @@ async def mkdir(call: ToolCall) -> None:
             path = call.path(each)
             if "parents" in call and files.is_folder(path):
                 continue
-            problem = EXISTS if files.exists(path) else "" if files.takes_files(parent_of(files.real(path))) else MISSING
-            problem = problem or files.make_folder(path)
+            has_place = files.takes_files(parent_of(files.real(path)))
+            problem = EXISTS if files.exists(path) else files.make_folder(path) if has_place else MISSING
             if not problem and "mode" in call and each == name:
                 problem = files.set_access(path, files.access(path)._replace(mode=mode))
             if not call.check(problem, f"cannot create directory '{each}'"):
                 break
             if "verbose" in call:
-                call.out(f"created directory: '{each}'\n" if call.is_busybox else f"mkdir: created directory '{each}'\n")
+                call.out(f"{'created directory:' if call.is_busybox else 'mkdir: created directory'} '{each}'\n")
 
 
 @operand_tool("-c|--no-create -d|--date= -r|--reference=", harmless="-m", least=1)

@@ -71,8 +71,8 @@ def _show(call: ToolCall, listed: list[Listed]) -> None:
     colour, is_long = call.given.last("color", "auto") or "always", "l" in call or "n" in call
     rows, cells = list[list[str]](), list[tuple[str, int]]()
     for name, path, (kind, size, (uid, gid, mode), _) in _sorted(call, listed):
-        mark = "/" if kind == "d" else "" if "F" not in call else "@" * (not is_long) if kind == "l" else "*" * (mode & 1)
-        mark *= "F" in call or "p" in call
+        mark = {"d": "/", "l": "@" * (not is_long)}.get(kind, "*" * bool(mode & 0o111))
+        mark *= "F" in call or ("p" in call and kind == "d")
         is_coloured = kind in _COLOURS and (colour == "always" or (colour == "auto" and call.io.columns > 0))
         shown = (f"\x1b[{_COLOURS[kind]}m{name}\x1b[0m" if is_coloured else name) + mark
         cells.append((shown, len(name + mark)))
@@ -185,7 +185,8 @@ async def readlink(call: ToolCall) -> None:
     for name in call.rest:
         found = files.real(call.path(name)) if resolves else files.target(call.path(name))
         if found and resolves and "canonicalize-missing" not in call:
-            found = found if files.exists(found if "canonicalize-existing" in call else parent_of(found)) else None
+            needs_all = "canonicalize-existing" in call or call.is_busybox
+            found = found if files.exists(found if needs_all else parent_of(found)) else None
         if found is not None:
             call.out(found + "\n" * ("no-newline" not in call))
         elif call.name == "realpath":

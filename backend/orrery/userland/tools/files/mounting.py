@@ -71,7 +71,7 @@ async def df(call: ToolCall) -> None:
     sides, least = "<<>>>>", [20, 10, 9, 9, 9, 4] if call.is_busybox else [14, 4, 5, 5, 5, 4]
     if "print-type" not in call:
         rows, sides, least = [[row[0], *row[2:]] for row in rows], sides[1:], [least[0], *least[2:]]
-    call.out(aligned(rows, sides, least) if len(rows) > 1 else "")
+    call.out(aligned(rows, sides, least) if len(rows) > 1 or call.is_busybox else "")
 
 
 @operand_tool("-q|--quiet", least=1, most=1)
@@ -108,5 +108,6 @@ async def mount(call: ToolCall) -> None:
 async def umount(call: ToolCall) -> None:
     for name in call.rest:
         path, may = call.files.real(call.path(name)), call.files.user.can("SYS_ADMIN")
-        if call.check(NOT_PERMITTED if not may else "" if path in call.files.added else INVALID, f"cannot unmount {name}"):
+        problem = NOT_PERMITTED if not may else "" if path in call.files.added else INVALID
+        if call.check(problem, f"cannot unmount {name}"):
             call.context.mount(path, None)

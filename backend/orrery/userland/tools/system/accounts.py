@@ -41,14 +41,15 @@ def _change(call: ToolCall, what: str, changed: Callable[[FileStatus], FilePermi
     for name in call.rest[1:]:
         top = call.path(name)
         for path in files.walk(top) if "recursive" in call else [top]:
-            status, shown = files.stat(path, follow=path == top and "no-dereference" not in call), name + path[len(top):]
+            status = files.stat(path, follow=path == top and "no-dereference" not in call)
             if status is not None and status.kind == "l":
                 continue
             problem = MISSING if status is None else files.set_access(path, changed(status))
             if problem and "silent" in call:
                 call.status = 1
             else:
-                call.check(problem, f"cannot access '{shown}'" if status is None else f"changing {what} of '{shown}'", shown)
+                shown, action = name + path[len(top):], "cannot access" if status is None else f"changing {what} of"
+                call.check(problem, f"{action} '{shown}'", shown)
 
 
 @operand_tool("-R|--recursive -f|--silent", least=2, before=lambda words: [

@@ -50,7 +50,8 @@ async def hostname(call: ToolCall) -> None:
               "--operating-system|-o", most=0)
 async def uname(call: ToolCall) -> None:
     """Also arch."""
-    kernel, asked = kernel_of(sandboxed=call.context.is_sandboxed), call.given.values or ("m" if call.name == "arch" else "s")
+    kernel = kernel_of(sandboxed=call.context.is_sandboxed)
+    asked = call.given.values or ("m" if call.name == "arch" else "s")
     every = {"s": "Linux", "n": call.context.hostname, "r": kernel.release, "v": kernel.build, "m": "x86_64",
              "o": "GNU/Linux"}
     call.out(" ".join(value for flag, value in every.items() if flag in asked or "a" in asked) + "\n")

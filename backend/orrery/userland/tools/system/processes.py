@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 
 from orrery.kernel import SECOND
+from orrery.machinery.expressions.automaton import PatternTooComplex
 from orrery.userland.files.users import user_name
 from orrery.userland.options import UsageError
 from orrery.userland.shell.context import Context, VisibleProcess
@@ -19,8 +20,8 @@ _SIGNALS = {
 _COLUMNS = {  # of ps: title, side, smallest width
     "pid": "PID > 7", "ppid": "PPID > 7", "user": "USER < 8", "uid": "UID > 5", "%cpu": "%CPU > 4", "%mem": "%MEM > 4",
     "vsz": "VSZ > 6", "rss": "RSS > 5", "tty": "TTY < 8", "stat": "STAT < 4", "start_time": "START < 5",
-    "stime": "STIME < 5", "bsdtime": "TIME > 6", "time": "TIME > 8", "etimes": "ELAPSED > 7", "c": "C > 2", "f": "F > 1",
-    "s": "S < 1", "pri": "PRI > 3", "ni": "NI > 3", "addr": "ADDR < 1", "sz": "SZ > 2", "wchan": "WCHAN < 6",
+    "stime": "STIME < 5", "bsdtime": "TIME > 6", "time": "TIME > 8", "etimes": "ELAPSED > 7", "c": "C > 2",
+    "f": "F > 1", "s": "S < 1", "pri": "PRI > 3", "ni": "NI > 3", "addr": "ADDR < 1", "sz": "SZ > 2", "wchan": "WCHAN < 6",
     "comm": "COMMAND < 15", "args": "COMMAND < 27", "cmd": "CMD < 27",
 }
 _SYNONYMS = {"pcpu": "%cpu", "pmem": "%mem", "command": "args"}
@@ -51,13 +52,14 @@ def _without_dash(words: list[str]) -> list[str]:
     return [words[0], f"-{words[1]}", *words[2:]] if words[1:] and words[1].isalpha() else words
 
 
-@operand_tool("-u -x -f -l -o|--format= -p|--pid= -C= --no-heading|--no-headers --sort=", harmless="-a -e -A -w", most=0,
-              before=_without_dash)
+@operand_tool("-u -x -f -l -o|--format= -p|--pid= -C= --no-heading|--no-headers --sort=", harmless="-a -e -A -w",
+              most=0, before=_without_dash)
 async def ps(call: ToolCall) -> None:
     """Lists all that can be seen, and itself: no process has a terminal or a parent."""
     context, seen = call.context, call.context.processes()
-    line = " ".join(("ps", *(f"-{name} {value}".strip() for name, value in call.given.order if name == "format")))
-    own = VisibleProcess(max((each.pid for each in seen), default=0) + 6, call.files.user.uid, 0, line, 0, context.wall_ns())
+    flags = "".join(name for name, _ in call.given.order if len(name) == 1)
+    pid, line = max((each.pid for each in seen), default=0) + 6, f"ps {'-' * ('x' not in flags)}{flags}".rstrip(" -")
+    own = VisibleProcess(pid, call.files.user.uid, 0, line, started_ns=context.wall_ns())
     is_short = call.is_busybox or not context.image.described
     form = ",".join(call.given.all("format")) or (
         "pid,user,bsdtime,args" if is_short else
@@ -72,7 +74,8 @@ async def ps(call: ToolCall) -> None:
     if unknown := [key for key in (*keys, by) if key not in _COLUMNS]:
         raise UsageError(f"the column {unknown[0]} is unknown or not simulated; simulated are: {' '.join(_COLUMNS)}")
     wanted = ",".join((*call.given.all("pid"), *call.given.all("C"))).split(",")
-    found = [_facts(context, each) for each in (*seen, own) if wanted == [""] or {str(each.pid), _name(each)} & {*wanted}]
+    found = [_facts(context, each) for each in (*seen, own)
+             if wanted == [""] or {str(each.pid), _name(each)} & {*wanted}]
     titles, sides, widths = zip(*(_COLUMNS[key].split() for key in keys), strict=True)
     head = [title if equals else usual for (_, equals, title), usual in zip(asked, titles, strict=True)]
     rows = [[str(each[key]) for key in keys] for each in sorted(found, key=lambda each: each[by], reverse="-" in order)]
@@ -143,7 +146,8 @@ async def kill(call: ToolCall) -> None:
         found = [each for each in call.context.processes()
                  if wanted == (str(each.pid) if call.name == "kill" else _name(each))]
         if not found:
-            call.fail(f"cannot kill pid {wanted}: No such process" if call.name == "kill" else f"{wanted}: no process found")
+            call.fail(f"cannot kill pid {wanted}: No such process" if call.name == "kill" else
+                      f"{wanted}: no process found")
         _send(call, found)
 
 
@@ -151,12 +155,11 @@ async def kill(call: ToolCall) -> None:
               least=1, most=1, failure=2, before=_with_signal)
 async def pgrep(call: ToolCall) -> None:
     """Also pkill."""
-    wanted = f"^({call.rest[0]})$" if "exact" in call else call.rest[0]
+    pattern, seen = compile_pattern(call.rest[0], extended=True, whole_line="exact" in call), call.context.processes()
     try:
-        pattern = compile_pattern(wanted, extended=True, fixed=False, ignore_case=False, whole_word=False)
-    except ValueError as error:
+        found = [each for each in seen if pattern.search(each.command if "full" in call else _name(each))]
+    except PatternTooComplex as error:
         raise UsageError(str(error)) from None
-    found = [each for each in call.context.processes() if pattern.search(each.command if "full" in call else _name(each))]
     found = found[:1] if "oldest" in call else found[-1:] if "newest" in call else found
     call.status = int(not found)
     call.out(f"{len(found)}\n" * ("count" in call))

@@ -95,8 +95,9 @@ def _add_line(call: ToolCall, path: str, *fields: object) -> bool:
     return call.check(call.files.write(path, ":".join(map(str, fields)) + "\n", append=True), f"cannot lock {path}")
 
 
-@operand_tool("-u|--uid= -G|--gid|--ingroup= -h|--home= -s|--shell= -g|--gecos|--comment= -S|--system -H|--no-create-home",
-              harmless="-D|--disabled-password|--disabled-login -q|--quiet --group", least=1, most=2)
+@operand_tool("-u|--uid= -G|--gid|--ingroup= -h|--home= -s|--shell= -g|--gecos|--comment= -S|--system "
+              "-H|--no-create-home", harmless="-D|--disabled-password|--disabled-login -q|--quiet --group",
+              least=1, most=2)
 async def adduser(call: ToolCall) -> None:
     """``adduser USER GROUP`` adds a user to a group."""
     if len(call.rest) == 2 and account(call.files, call.rest[0]) is not None:
@@ -161,7 +162,8 @@ async def groupadd(call: ToolCall) -> None:
     elif any(each.name == call.rest[0] for each in known):
         _refuse(call, f"group '{call.rest[0]}' already exists", 9)
     else:
-        _add_line(call, GROUP, call.rest[0], "x", call.given.number("gid", _free(call, [each.gid for each in known])), "")
+        gid = call.given.number("gid", _free(call, [each.gid for each in known]))
+        _add_line(call, GROUP, call.rest[0], "x", gid, "")
 
 
 @operand_tool(least=1, most=1)

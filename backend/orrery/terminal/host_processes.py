@@ -1,0 +1,46 @@
+"""What the tools of the terminal learn about their host: its processes, memory and disk."""
+
+from __future__ import annotations
+
+from orrery.client.process_usage import process_cpu_ns
+from orrery.kernel import SECOND, Host
+from orrery.node.containerd.process_list import container_processes
+from orrery.node.usage import system_load
+from orrery.terminal.context import TerminalServices
+from orrery.terminal.journal import DESCRIPTIONS
+from orrery.userland.options import UsageError
+from orrery.userland.shell.context import Context, VisibleProcess
+from orrery.userland.system.hardware import Hardware
+
+_FIRST_OF_CONTAINERS = 1_000_000  # above the numbers of the host's own processes
+
+
+def describe_host(context: Context, services: TerminalServices, host: Host) -> None:
+    """Gives a context the values of a host."""
+    machine = node.machine if (node := services.pods.nodes.get(host.name)) is not None else None
+
+    def processes() -> list[VisibleProcess]:
+        begin_ns = host.wall_ns() - host.kernel.now_ns
+        return sorted([
+            VisibleProcess(services.journal.pid(host.name, name), 0, process_cpu_ns(host, name) // SECOND, name,
+                           started_ns=begin_ns + each.started_ns, is_stopped=each.state == "hung")
+            for name, each in host.processes.items() if each.alive
+        ]) + container_processes(machine.every() if machine else [], _FIRST_OF_CONTAINERS)
+
+    def signal(name: str, pid: int) -> None:
+        found = next((each for each in processes() if each.pid == pid), None)
+        if found and found.container and machine:
+            machine.signal(found.container, name, is_first=name != "KILL")
+        elif found and found.command in DESCRIPTIONS and name in ("TERM", "INT", "KILL"):
+            host.kernel.faults.apply("restart-process", component=host.processes[found.command].id)
+        elif found:
+            raise UsageError(f"SIG{name} for {found.command} is not simulated")
+
+    context.processes, context.signal, context.ip6 = processes, signal, " ".join(host.ips[1:])
+    if machine is not None:
+        context.profiles, context.hardware = machine.profiles, machine.hardware
+        context.memory_in_use, context.disk_in_use = machine.memory_bytes, machine.disk_used_bytes
+    else:
+        context.hardware = Hardware(disk_bytes=host.disk.profile.capacity_bytes)
+        context.memory_in_use = lambda: system_load(host).memory_bytes
+        context.disk_in_use = lambda: host.disk.used_bytes
