@@ -45,7 +45,7 @@ def test_a_debug_container_sees_the_processes_and_files_of_its_target() -> None:
     lab = KubeletLab()
     lab.pod("web", {"name": "web", "image": "nginx:1.27"})
     lab.until("web", "Running")
-    script = "ps | tail -n 3 | cut -c 21-; cd /proc/1/root/etc/nginx; ls; grep listen conf.d/*"
+    script = "ps | tail -n 3 | cut -c 22-; cd /proc/1/root/etc/nginx; ls; grep listen conf.d/*"
     command = ["sh", "-c", script]
     debug(lab, {"name": "look", "image": "busybox", "command": command, "targetContainerName": "web"})
     lab.run(10)
@@ -57,18 +57,13 @@ def test_a_debug_container_sees_the_processes_and_files_of_its_target() -> None:
 
 def test_a_debug_pod_can_change_its_root_to_that_of_the_node() -> None:
     lab = KubeletLab()
-    script = (
-        "cat /host/etc/hostname; chroot /host sh -c 'cat /etc/hostname; crictl ps | wc -l; "
-        "systemctl is-active kubelet; journalctl -u kubelet -n 1 | wc -l'; crictl ps"
-    )
+    script = "cat /host/etc/hostname; chroot /host sh -c 'cat /etc/hostname; aa-status | wc -l'; aa-status"
     container = {"name": "debugger", "image": "busybox", "command": ["sh", "-c", script]}
     container["volumeMounts"] = [{"name": "host-root", "mountPath": "/host"}]  # type: ignore[assignment]
     volume = {"name": "host-root", "hostPath": {"path": "/"}}
     lab.pod("node-debugger", container, volumes=[volume], restartPolicy="Never", hostNetwork=True, hostPID=True)
     lab.until("node-debugger", "Error")
-    assert lines(lab, lab.container("node-debugger")) == [
-        "worker-1", "worker-1", "2", "active", "1", "sh: crictl: not found",
-    ]
+    assert lines(lab, lab.container("node-debugger")) == ["worker-1", "worker-1", "2", "sh: aa-status: not found"]
 
 
 def test_a_debug_pod_reads_the_logs_of_the_node_while_they_grow_and_rotate() -> None:

@@ -42,7 +42,7 @@ def test_files_can_be_written_read_and_listed(terminal: TerminalClient) -> None:
     assert terminal.run("echo one > a.txt; echo two >> a.txt; cat a.txt; rm a.txt; cat a.txt") == (
         "one\ntwo\ncat: a.txt: No such file or directory\n"
     )
-    assert "Read-only file system" in terminal.run("echo x > /var/lib/etcd/x")
+    assert "Read-only file system" in terminal.run("echo x > /etc/kubernetes/scheduler.conf")
     assert terminal.run("echo *.yaml") == "pod.yaml service.yaml too-big.yaml web.yaml\n"
     assert terminal.run("X='a  b'; echo $X; echo \"$X\" '$X'") == "a b\na  b $X\n"
 

@@ -21,8 +21,8 @@ _COLUMNS = {  # of ps: title, side, smallest width
     "pid": "PID > 7", "ppid": "PPID > 7", "user": "USER < 8", "uid": "UID > 5", "%cpu": "%CPU > 4", "%mem": "%MEM > 4",
     "vsz": "VSZ > 6", "rss": "RSS > 5", "tty": "TTY < 8", "stat": "STAT < 4", "start_time": "START < 5",
     "stime": "STIME < 5", "bsdtime": "TIME > 6", "time": "TIME > 8", "etimes": "ELAPSED > 7", "c": "C > 2",
-    "f": "F > 1", "s": "S < 1", "pri": "PRI > 3", "ni": "NI > 3", "addr": "ADDR < 1", "sz": "SZ > 2", "wchan": "WCHAN < 6",
-    "comm": "COMMAND < 15", "args": "COMMAND < 27", "cmd": "CMD < 27",
+    "f": "F > 1", "s": "S < 1", "pri": "PRI > 3", "ni": "NI > 3", "addr": "ADDR < 1", "sz": "SZ > 2",
+    "wchan": "WCHAN < 6", "comm": "COMMAND < 15", "args": "COMMAND < 27", "cmd": "CMD < 27",
 }
 _SYNONYMS = {"pcpu": "%cpu", "pmem": "%mem", "command": "args"}
 
