@@ -132,3 +132,16 @@ class Context:
 
     def __post_init__(self) -> None:
         self.files.clock = self.wall_ns
+
+
+async def read_line(io: Io, prompt: str) -> str | None:
+    """A line that a person types, or one of a file; None at the end."""
+    terminal = io.stdin.terminal
+    if terminal is None:
+        return await io.stdin.line()
+    io.err(prompt)
+    terminal.edits = True
+    try:
+        return await io.stdin.line()
+    finally:
+        terminal.edits = False

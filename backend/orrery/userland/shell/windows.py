@@ -8,10 +8,9 @@ from collections.abc import Iterator, Mapping
 from typing import TYPE_CHECKING
 
 from orrery.userland.files.folders import posix_path
-from orrery.userland.shell.context import Io
+from orrery.userland.shell.context import Io, read_line
 from orrery.userland.shell.conversation import is_valid
 from orrery.userland.shell.flow import ShellExit
-from orrery.userland.tools.clients.databases import read_line
 from orrery.userland.tools.tool import Tool
 
 if TYPE_CHECKING:

@@ -26,8 +26,9 @@ MAX_DIGITS = 10_000
 
 
 def _busybox_error(code: int, location: str) -> str:
-    status, why = status_text(code), "The requested URL was not found" * (code == 404)
-    return f"<HTML><HEAD><TITLE>{status}</TITLE></HEAD>\n<BODY><H1>{status}</H1>\n{why}\n</BODY></HTML>\n"
+    status, why = status_text(code), "The requested URL was not found"
+    page = f"<HTML><HEAD><TITLE>{status}</TITLE></HEAD>\n<BODY><H1>{status}</H1>\n{why}\n</BODY></HTML>\n"
+    return "" if location else page
 
 
 def _python_page(title: str, body: str) -> str:

@@ -8,14 +8,13 @@ import struct
 from collections.abc import Callable
 from typing import Any
 
-from orrery.images.apps.databases.protocol import MAX_MESSAGE, DatabaseReply, database, switches_to
+from orrery.images.apps.databases.protocol import MAX_MESSAGE, UNRESOLVED, DatabaseReply, database, send, switches_to
 from orrery.images.building import server_image
 from orrery.kernel import MILLISECOND
 from orrery.userland.container_image import NeededFolder, ServerContainer, ServerUsage, StartConditions
 from orrery.userland.options import ParsedOptions
 from orrery.userland.shell.context import Io
 from orrery.userland.shell.interpreter import Shell
-from orrery.userland.tools.clients.databases import UNRESOLVED, send
 from orrery.userland.tools.tool import tool
 
 _HEADER = struct.Struct("<iiii")  # the length, the message's number, that of the one it answers, and its kind

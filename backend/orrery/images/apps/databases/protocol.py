@@ -2,15 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from typing import Any, NamedTuple, Protocol
 
 import orjson
 
 from orrery.userland.container_image import Imitation, ServerContainer
 from orrery.userland.http import HttpPage
+from orrery.userland.shell.flow import AssumedToWork
+from orrery.userland.shell.interpreter import Shell
 
 COMMAND = "query database"  # the name of the machines' command that sends a query
+LOCAL = ("localhost", "127.0.0.1", "")
+UNRESOLVED, _OTHER_PROTOCOL = 6, 52
 MAX_MESSAGE = 1 << 20  # bytes of one message of a real client
 
 Ask = Callable[[dict[str, Any]], dict[str, Any]]
@@ -59,3 +63,14 @@ def database(
 def switches_to(user: str) -> tuple[str, str]:
     """The capability with which an entry point leaves root, and what it says without it."""
     return "SETUID", f"error: failed switching to '{user}': operation not permitted"
+
+
+async def send(shell: Shell, host: str, port: str, summary: str, body: Mapping[str, Any]) -> tuple[int, Any]:
+    """The exit code of the request, and the answer. Raises AssumedToWork."""
+    answers: list[str] = []
+    await shell.settle()
+    shown = " ".join(summary.split())[:80]
+    code = await shell.context.ask(COMMAND, (host, port, shown, orjson.dumps(body).decode()), answers.append, len)
+    if not shell.context.image.described and (code == _OTHER_PROTOCOL or (code and host in LOCAL)):
+        raise AssumedToWork
+    return code, orjson.loads("".join(answers)) if code == 0 else None

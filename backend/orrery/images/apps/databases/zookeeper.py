@@ -9,7 +9,7 @@ from typing import Any
 
 import orjson
 
-from orrery.images.apps.databases.protocol import DatabaseReply, database
+from orrery.images.apps.databases.protocol import DatabaseReply, database, send
 from orrery.images.apps.databases.saving import TOO_MUCH, exhaust_memory, is_too_much
 from orrery.images.building import anywhere, server_image
 from orrery.kernel import MILLISECOND, SECOND
@@ -17,7 +17,6 @@ from orrery.userland.container_image import ServerContainer
 from orrery.userland.options import ParsedOptions
 from orrery.userland.shell.context import Io
 from orrery.userland.shell.interpreter import Shell
-from orrery.userland.tools.clients.databases import send
 from orrery.userland.tools.tool import tool
 
 MAX_NODES = 10_000

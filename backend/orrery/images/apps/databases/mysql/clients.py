@@ -8,11 +8,10 @@ from typing import Any
 
 import orjson
 
-from orrery.images.apps.databases.protocol import COMMAND
+from orrery.images.apps.databases.protocol import COMMAND, LOCAL, UNRESOLVED, send
 from orrery.userland.options import ParsedOptions, UsageError
-from orrery.userland.shell.context import Io
+from orrery.userland.shell.context import Io, read_line
 from orrery.userland.shell.interpreter import Shell
-from orrery.userland.tools.clients.databases import LOCAL, UNRESOLVED, read_line, send
 from orrery.userland.tools.tool import Tool, tool
 
 _DATA, _BINLOG = "ibdata1", "xtrabackup_binlog_info"

@@ -7,11 +7,11 @@ from typing import Any
 from urllib.parse import unquote, urlsplit
 
 from orrery.images.apps.databases.postgres.server import DESCRIBE, NEEDS_PASSWORD
+from orrery.images.apps.databases.protocol import LOCAL, UNRESOLVED, send
 from orrery.userland.files.users import user_name
 from orrery.userland.options import ParsedOptions
-from orrery.userland.shell.context import Io
+from orrery.userland.shell.context import Io, read_line
 from orrery.userland.shell.interpreter import Shell
-from orrery.userland.tools.clients.databases import LOCAL, UNRESOLVED, read_line, send
 from orrery.userland.tools.tool import Tool, tool
 
 _SOCKET = "/var/run/postgresql"

@@ -6,12 +6,12 @@ from collections.abc import Mapping
 from typing import Any
 from urllib.parse import urlsplit
 
+from orrery.images.apps.databases.protocol import UNRESOLVED, send
 from orrery.kernel import SECOND
 from orrery.userland.options import ParsedOptions
 from orrery.userland.shell.context import Io
 from orrery.userland.shell.inputs import LineInput
 from orrery.userland.shell.interpreter import Shell
-from orrery.userland.tools.clients.databases import UNRESOLVED, send
 from orrery.userland.tools.tool import Tool, tool
 
 EMPTY_NS = 1 * SECOND  # how long a consumer waits before it looks into an empty queue again

@@ -6,11 +6,11 @@ import re
 from collections.abc import Callable
 from typing import Any
 
+from orrery.images.apps.databases.protocol import UNRESOLVED, send
 from orrery.kernel import MILLISECOND
 from orrery.userland.options import ParsedOptions, UsageError
-from orrery.userland.shell.context import Io
+from orrery.userland.shell.context import Io, read_line
 from orrery.userland.shell.interpreter import Shell
-from orrery.userland.tools.clients.databases import UNRESOLVED, read_line, send
 from orrery.userland.tools.tool import tool
 
 _URL = re.compile(r"redis://(?:.*@)?([\w.-]+)(?::(\d{1,5}))?(?:/0?)?")
