@@ -31,6 +31,8 @@ async def _open_device(shell: Shell, path: str) -> LineInput | None:
         if problem := await why_not_connected(shell, host, port):
             raise OSError(problem)
         return LineInput()
+    if path.startswith(("/dev/tcp/", "/dev/udp/")):
+        raise OSError("no such file; only /dev/tcp/HOST/PORT of bash is simulated")
     return device_input(shell, path)
 
 
