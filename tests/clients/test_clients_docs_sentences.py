@@ -63,7 +63,7 @@ kubectl create serviceaccount robot
 kubectl create rolebinding robot --clusterrole=view --serviceaccount=default:robot
 kubectl apply -f https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml
 kubectl apply -f examples/ingress-nginx.yaml
-kubectl create ingress shop --class=nginx --rule="shop.example.com/*=web:80"
+kubectl create ingress shop --class=nginx --rule="store.example.com/*=web:80"
 kubectl run db --image=mysql:8.4 --env=MYSQL_ROOT_PASSWORD=secret
 kubectl run sql --image=postgres:17 --env=POSTGRES_PASSWORD=secret
 kubectl expose pod db --port=3306
