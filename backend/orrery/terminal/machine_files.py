@@ -231,7 +231,7 @@ class MachineFiles(ContainerFiles):
             return problem
         folder, rest = self._place(path)
         if not self.exists(path):
-            self._adopt(folder, rest, parent_of(path), 0o644)
+            self._adopt(folder, rest, parent_of(path), 0o666 & ~self.user.umask)
         elif self._is_fixed(path) and self.content(path) == data:
             return ""
         try:

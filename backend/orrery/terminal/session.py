@@ -15,11 +15,12 @@ from orrery.terminal.command import Invocation
 from orrery.terminal.context import ShellState, TerminalServices, Tool
 from orrery.terminal.files import HOME, ReadableFiles, SessionFiles
 from orrery.terminal.surroundings import HostSurroundings, TypedInput
-from orrery.userland.shell.conversation import SIGINT_CODE, is_complete
-from orrery.userland.shell.flow import Abort, Break, Closed, Return, ShellExit
+from orrery.userland.shell.conversation import is_complete
+from orrery.userland.shell.execution import block
+from orrery.userland.shell.flow import KILLED, SIGINT_CODE, Abort, Break, Closed, Return, ShellExit
 from orrery.userland.shell.grammar import MAX_SCRIPT, Block, parse
 from orrery.userland.shell.inputs import Interrupted, Io, TerminalOutput
-from orrery.userland.shell.interpreter import KILLED, Shell
+from orrery.userland.shell.interpreter import Shell
 from orrery.userland.shell.tokens import ShellSyntaxError
 from orrery.userland.system.memory import MAX_HELD, OutOfMemory, check_size
 
@@ -71,6 +72,7 @@ class TerminalSession:
         if urls := services.config.external_etcd_urls:  # set the endpoints, as operators of an external etcd do
             environment["ETCDCTL_ENDPOINTS"] = ",".join(urls)
         self._shells = [Shell(self._hosts.context(files.host), environment, "-bash")]  # the last gets the typed lines
+        self.shell.options = frozenset({"expand_aliases"})
         self._screen = TerminalOutput(self._print, self.settings.columns)
         self._io = Io(self._screen, self._screen, TypedInput(self))
         self._pending = ""  # lines of an unfinished command
@@ -155,7 +157,7 @@ class TerminalSession:
             shell, before = self.shell, self.shell.copy()
             shell.attend()
             try:
-                await shell.block(Block((chain,)), self._io)
+                await block(shell, Block((chain,)), self._io)
                 check_size(2 * shell.size)  # the next command needs room too
             except (Return, Break, Closed):
                 pass

@@ -20,9 +20,9 @@ from orrery.terminal.tools.network import host_network
 from orrery.userland.options import ParsedOptions, UsageError
 from orrery.userland.shell.builtins import BUILTINS
 from orrery.userland.shell.context import Context, Io, Write
-from orrery.userland.shell.flow import Abort, Closed
+from orrery.userland.shell.flow import KILLED, Abort, Closed
 from orrery.userland.shell.inputs import LineInput
-from orrery.userland.shell.interpreter import KILLED, Shell
+from orrery.userland.shell.interpreter import Shell
 from orrery.userland.shell.lookup import Toolbox
 from orrery.userland.system.memory import OutOfMemory, ProgramMemory
 from orrery.userland.tools.system.host_tools import NODE_IMAGE
@@ -198,7 +198,6 @@ class HostSurroundings:
         if (node := self._services.pods.nodes.get(host.name)) is not None:
             root_of(node.machine)  # from now on the node has its files, such as /var/log/pods
         there = shell.within(self.context(host))
-        there.variables["HOSTNAME"] = host.name
         command = ["-c", " ".join(options.rest[1:])] if options.rest[1:] else []
         return await there.dispatch(["bash", *command], io, last=False)
 

@@ -320,7 +320,7 @@ class ContainerFiles(Space, FileSystem):
         if text or not append:
             folder.changed_ns[rest] = self.clock()
         if known is None:
-            self._adopt(folder, rest, parent, 0o644)
+            self._adopt(folder, rest, parent, 0o666 & ~self.user.umask)
         return ""
 
     def replace(self, old: Iterable[str], new: Mapping[str, str]) -> None:
@@ -344,7 +344,7 @@ class ContainerFiles(Space, FileSystem):
         if rest not in folder and not folder.has_room(rest, None):
             return self._overflow(folder)
         if rest not in folder and not self.is_folder(path):
-            self._adopt(folder, rest, parent_of(path), 0o755)
+            self._adopt(folder, rest, parent_of(path), 0o777 & ~self.user.umask)
         folder.setdefault(rest, None)
         return ""
 

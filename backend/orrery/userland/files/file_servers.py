@@ -12,7 +12,6 @@ from orrery.kernel import Process
 if TYPE_CHECKING:
     from orrery.userland.shell.interpreter import Shell
 
-IO_ERROR = "Input/output error"
 _WITHOUT_FILES = ("echo", "printf", "sleep", "export", "trap", "sh", "bash")
 _USE_DIRECTORY = ("ls", "du", "find", "touch", "mkdir", "tee", "cp", "mv", "dd")  # even without a file that exists
 

@@ -34,6 +34,7 @@ class Identity(NamedTuple):
     capabilities: frozenset[str] = DEFAULT_CAPABILITIES
     seccomp: bool = False
     escalates: bool = True
+    umask: int = 0o022
 
     def can(self, capability: str) -> bool:
         return self.uid == 0 and capability in self.capabilities

@@ -20,7 +20,7 @@ from orrery.userland.system.memory import MAX_HELD
 MISSING, DENIED, READ_ONLY = "No such file or directory", "Permission denied", "Read-only file system"
 NO_SPACE, NOT_PERMITTED, INVALID = "No space left on device", "Operation not permitted", "Invalid argument"
 EXISTS, IS_FOLDER, NO_FOLDER, NOT_EMPTY = "File exists", "Is a directory", "Not a directory", "Directory not empty"
-BUSY = "Device or resource busy"
+BUSY, IO_ERROR = "Device or resource busy", "Input/output error"
 NOT_KEPT = (
     f"the simulation keeps only the size and the last {MAX_CHARACTERS >> 10} KiB of a file above {MAX_FILE >> 20} MiB; "
     "use tail, wc -c or ls -l"

@@ -1,86 +1,121 @@
-"""``$((...))``: arithmetic with 64-bit integers."""
+"""``$((...))``: arithmetic with 64-bit integers and the operators of C."""
 
 from __future__ import annotations
 
-import ast
 import operator
 import re
-from collections.abc import Callable, MutableMapping
+from collections.abc import Callable, Mapping
+from typing import Protocol
 
-LONGEST = 500
-_ASSIGNMENT = re.compile(r"\s*([A-Za-z_]\w*)\s*(\+\+|--|[-+*/%]?=(?!=))(.*)", re.DOTALL)
-_VARIABLE = re.compile(r"\$\{?([A-Za-z_]\w*|\d)\}?")
+from orrery.userland.shell.flow import ShellError
 
-_BINARY: dict[type[ast.operator], Callable[[int, int], int]] = {
-    ast.Add: operator.add, ast.Sub: operator.sub, ast.Mult: operator.mul, ast.BitAnd: operator.and_,
-    ast.BitOr: operator.or_, ast.BitXor: operator.xor,
+_MAX_TOKENS, _MAX_DEPTH = 2000, 40
+_TOKEN = re.compile(
+    r"\d[\w#]*|[A-Za-z_]\w*(?:\[(?:[^][]|\[[^][]*\])*\])?|(?:\+\+|--)(?!\s*[\d(])|\*\*|&&|\|\|"
+    r"|(?:<<|>>|[-+*/%&|^<>=!])=?|\S"
+)
+_NUMBER = re.compile(r"(?:(\d\d?)#|(0[xX])|(?=(0))|)([0-9a-zA-Z]{1,70})")
+_ORDER = (",", "?", "||", "&&", "|", "^", "&", "== !=", "< > <= >=", "<< >>", "+ -", "* / %", "**")
+_LEVELS = {sign: level for level, signs in enumerate(_ORDER) for sign in signs.split()}
+_ASSIGNING = ("=", "+=", "-=", "*=", "/=", "%=", "&=", "|=", "^=", "<<=", ">>=")
+
+
+def _quotient(left: int, right: int) -> int:
+    if right == 0:
+        raise ShellError("division by 0")
+    return abs(left) // abs(right) * (1 if left * right >= 0 else -1)
+
+
+def _power(left: int, right: int) -> int:
+    if right < 0:
+        raise ShellError("exponent less than 0")
+    return pow(left, right, 1 << 64)
+
+
+_BINARY: Mapping[str, Callable[[int, int], int]] = {
+    "+": operator.add, "-": operator.sub, "*": operator.mul, "&": operator.and_, "|": operator.or_, "^": operator.xor,
+    "<": operator.lt, ">": operator.gt, "<=": operator.le, ">=": operator.ge, "==": operator.eq, "!=": operator.ne,
+    "/": _quotient, "%": lambda a, b: a - _quotient(a, b) * b, "**": _power, ",": lambda a, b: b, "": lambda a, b: b,
+    "<<": lambda a, b: a << b % 64, ">>": lambda a, b: a >> b % 64,
+    "&&": lambda a, b: bool(a and b), "||": lambda a, b: bool(a or b),
 }
-_COMPARE: dict[type[ast.cmpop], Callable[[int, int], bool]] = {
-    ast.Lt: operator.lt, ast.Gt: operator.gt, ast.LtE: operator.le, ast.GtE: operator.ge, ast.Eq: operator.eq,
-    ast.NotEq: operator.ne,
-}
 
 
-def result_of(text: str, variables: MutableMapping[str, str]) -> int:
-    """The result of an expression, after performing its assignments. Raises ValueError if it is invalid."""
-    found = _ASSIGNMENT.fullmatch(text)
-    if found is not None:
-        name, sign, rest = found[1], found[2], found[3]
-        before = _number(variables.get(name, "0"))
-        if sign in ("++", "--") and rest.strip():
-            raise ValueError("arithmetic syntax error")
-        after = before + (1 if sign == "++" else -1) if sign in ("++", "--") else result_of(
-            rest if sign == "=" else f"{name} {sign[0]} ({rest})", variables
-        )
-        variables[name] = str(after)
-        return before if sign in ("++", "--") else after
-    plain = _VARIABLE.sub(r"\1", text).replace("&&", " and ").replace("||", " or ").strip() or "0"
-    plain = re.sub(r"!(?!=)", " not ", plain)
-    plain = re.sub(r"\b0+(?=\d)", "", plain)
-    if len(plain) > LONGEST:
-        raise ValueError("arithmetic syntax error")
-    try:
-        return _value(ast.parse(plain, mode="eval").body, variables)
-    except (SyntaxError, RecursionError, MemoryError):
-        raise ValueError("arithmetic syntax error") from None
+class Variables(Protocol):
+    def get(self, reference: str, /) -> str | None: ...
+
+    def __setitem__(self, reference: str, value: str, /) -> None: ...
 
 
-def _number(text: str) -> int:
-    try:
-        return int(text or "0")
-    except ValueError:
-        return 0
-
-
-def _value(node: ast.expr, variables: MutableMapping[str, str]) -> int:
-    if isinstance(node, ast.Constant) and isinstance(node.value, int):
-        return _wrapped(node.value)
-    if isinstance(node, ast.Name):
-        return _number(variables.get(node.id, "0"))
-    if isinstance(node, ast.BinOp):
-        left, right = _value(node.left, variables), _value(node.right, variables)
-        if isinstance(node.op, ast.Div | ast.Mod):
-            if right == 0:
-                raise ValueError("divide by zero")
-            quotient = abs(left) // abs(right) * (1 if left * right >= 0 else -1)
-            return quotient if isinstance(node.op, ast.Div) else left - quotient * right
-        if isinstance(node.op, ast.Pow):
-            if right < 0:
-                raise ValueError("exponent less than 0")
-            return _wrapped(pow(left, right, 1 << 64))
-        if type(node.op) in _BINARY:
-            return _wrapped(_BINARY[type(node.op)](left, right))
-    if isinstance(node, ast.UnaryOp):
-        value = _value(node.operand, variables)
-        return int(not value) if isinstance(node.op, ast.Not) else -value if isinstance(node.op, ast.USub) else value
-    if isinstance(node, ast.BoolOp):
-        values = (bool(_value(each, variables)) for each in node.values)
-        return int(all(values) if isinstance(node.op, ast.And) else any(values))
-    if isinstance(node, ast.Compare) and len(node.ops) == 1 and type(node.ops[0]) in _COMPARE:
-        left, right = _value(node.left, variables), _value(node.comparators[0], variables)
-        return int(_COMPARE[type(node.ops[0])](left, right))
-    raise ValueError("arithmetic syntax error")
+def result_of(text: str, variables: Variables) -> int:
+    """The result of an expression, after performing its assignments. Raises ShellError."""
+    return _Calculation(variables).whole(text, 0)
 
 
 def _wrapped(value: int) -> int:
     return (value + (1 << 63)) % (1 << 64) - (1 << 63)
+
+
+class _Calculation:
+    """A side of ``&&``, ``||`` or ``?`` that does not count is read, but not ``live``."""
+
+    def __init__(self, variables: Variables) -> None:
+        self._variables, self._left = variables, _MAX_TOKENS
+        self._tokens, self._text = [""], ""  # the next token is the last
+
+    def whole(self, text: str, depth: int) -> int:
+        outer = self._tokens, self._text
+        self._tokens, self._text = ["", *reversed(_TOKEN.findall(text[:10 * _MAX_TOKENS]))], text.strip()[:80]
+        self._left -= max(len(self._tokens), len(text) // 10)
+        value = self._value(0, True, depth) if text.strip() else 0
+        self._expect("")
+        self._tokens, self._text = outer
+        return value
+
+    def _expect(self, sign: str) -> None:
+        if self._tokens.pop() != sign:
+            raise ShellError(f"{self._text}: arithmetic syntax error")
+
+    def _value(self, least: int, live: bool, depth: int) -> int:
+        left = self._operand(live, depth + 1)
+        while (level := _LEVELS.get(self._tokens[-1], -1)) >= least:
+            sign = self._tokens.pop()
+            if sign == "?":
+                first = self._value(0, live and bool(left), depth + 1)
+                self._expect(":")
+                second = self._value(level, live and not left, depth + 1)
+                left = first if left else second
+            else:
+                counts = live and sign != ("||" if left else "&&")
+                right = self._value(level + (sign != "**"), counts, depth + 1)
+                left = _wrapped(_BINARY[sign](left, right)) if live else 0
+        return left
+
+    def _operand(self, live: bool, depth: int) -> int:
+        if depth > _MAX_DEPTH or self._left < 0:
+            raise ShellError(f"{self._text}: the expression is too long or too deeply nested for the simulation")
+        token = self._tokens.pop()
+        if token == "(":
+            value = self._value(0, live, depth)
+            self._expect(")")
+            return value
+        if token in ("-", "+", "!", "~"):
+            value = self._operand(live, depth + 1)
+            return {"-": _wrapped(-value), "+": value, "!": int(not value), "~": ~value}[token]
+        step = token if token in ("++", "--") else ""
+        name = self._tokens.pop() if step else token
+        if not name.partition("[")[0].isidentifier():
+            try:
+                base, hexadecimal, octal, digits = _NUMBER.findall(token if _NUMBER.fullmatch(token) else "")[0]
+                return _wrapped(int(digits, int(base or (16 if hexadecimal else 8 if octal else 10))))
+            except (IndexError, ValueError):
+                raise ShellError(f"{self._text}: arithmetic syntax error") from None
+        sign = step or (self._tokens.pop() if self._tokens[-1] in ("++", "--", *_ASSIGNING) else "")
+        text = (self._variables.get(name) or "") if live and sign != "=" else ""
+        before = self.whole(text.replace("[", "$"), depth)  # a value may be an expression, without subscripts
+        right = self._value(1, live, depth) if sign in _ASSIGNING else 1
+        if not sign or not live:
+            return before
+        after = _wrapped(_BINARY[sign[:-1]](before, right))
+        self._variables[name] = str(after)
+        return after if step or sign in _ASSIGNING else before

@@ -1,37 +1,37 @@
-"""The shell's built-in commands."""
+"""The shell's built-in commands. They raise UsageError (status 2) and ShellError (status 1)."""
 
 from __future__ import annotations
 
 import posixpath
 import re
-from collections.abc import Awaitable, Callable, Mapping
-from shlex import quote
-from typing import TYPE_CHECKING
+from collections.abc import Mapping
+from dataclasses import replace
+from datetime import UTC, datetime
 
 from orrery.kernel import SECOND
+from orrery.machinery.portable import formatted_time
+from orrery.userland.options import OptionSyntax, UsageError
 from orrery.userland.shell.arithmetic import result_of
-from orrery.userland.shell.conditions import Comparison, holds
-from orrery.userland.shell.context import Io
-from orrery.userland.shell.escapes import unescaped
-from orrery.userland.shell.expansion import matches
-from orrery.userland.shell.flow import Break, NotFound, Return, ShellExit
-from orrery.userland.system.memory import check_size
-from orrery.userland.tools.text.patterns import MAX_LINE, compile_pattern
-
-if TYPE_CHECKING:
-    from orrery.userland.shell.interpreter import Shell
-
-Builtin = Callable[["Shell", list[str], Io], Awaitable[int]]
+from orrery.userland.shell.conditions import holds
+from orrery.userland.shell.context import Io, Tool
+from orrery.userland.shell.expansion import quoted
+from orrery.userland.shell.flow import Abort, Break, NotFound, Return, ShellError, ShellExit
+from orrery.userland.shell.interpreter import Shell
+from orrery.userland.shell.printing import echo, printf
+from orrery.userland.shell.scope import SET_OPTIONS
+from orrery.userland.shell.signals import SIGNAL_BUILTINS
+from orrery.userland.shell.variables import VARIABLE_BUILTINS
 
 _UNITS_S = {"": 1, "s": 1, "m": 60, "h": 3600, "d": 86400}
+_SPANS_S = {"sec": 1, "min": 60, "hou": 3600, "day": 86400, "wee": 604800}
 _SPAN = re.compile(r"(\d{0,12})(?:\.(\d*))?([smhd]?)")
 _LIMITS = {
     "c": ("core file size", "unlimited"), "f": ("file size", "unlimited"), "l": ("max locked memory", "8192"),
     "n": ("open files", "1048576"), "s": ("stack size", "8192"), "t": ("cpu time", "unlimited"),
     "u": ("max user processes", "unlimited"), "v": ("virtual memory", "unlimited"),
 }
-_FORMAT = re.compile(r"%([-0 +]*\d{0,3}(?:\.\d{1,3})?)([sdifuxcbq%])")
-WIDEST = 10_000
+_SHOPT = ("nullglob", "dotglob", "expand_aliases", "inherit_errexit")
+_KEYWORDS = ("if", "for", "while", "until", "case", "function", "[[")
 
 
 def sleep_ns(arguments: list[str]) -> int | None:
@@ -48,50 +48,41 @@ def sleep_ns(arguments: list[str]) -> int | None:
     return total_ns
 
 
-async def _echo(shell: Shell, arguments: list[str], io: Io) -> int:
-    """dash knows only ``-n``, and always replaces escapes."""
-    newline, escapes = True, shell.is_dash
-    while arguments and re.fullmatch(r"-n" if shell.is_dash else r"-[neE]+", arguments[0]):
-        newline, escapes = newline and "n" not in arguments[0], escapes or "e" in arguments[0]
-        arguments = arguments[1:]
-    text = " ".join(arguments)
-    io.out((unescaped(text) if escapes else text) + "\n" * newline)
-    return 0
-
-
-async def _printf(shell: Shell, arguments: list[str], io: Io) -> int:
-    if not arguments:
-        io.err("printf: usage: printf format [arguments]\n")
-        return 2
-    form, left = unescaped(arguments[0]), arguments[1:]
-    padding = 0
-
-    def one(found: re.Match[str]) -> str:
-        nonlocal padding
-        width, kind = found[1], found[2]
-        padding += sum(map(int, re.findall(r"\d+", width)))
-        check_size(padding)
-        if kind == "%":
-            return "%"
-        value = left.pop(0) if left else ""
-        if kind in "difux":
-            number = float(value) if re.fullmatch(r"-?\d{1,18}(\.\d*)?", value) else 0.0
-            return f"%{width}{kind}" % (number if kind == "f" else int(number))
-        value = unescaped(value) if kind == "b" else value[:1] if kind == "c" else value
-        return f"%{width}s" % value
-
-    text = _FORMAT.sub(one, form)
-    while left and _FORMAT.search(form) and len(text) < WIDEST:
-        text += _FORMAT.sub(one, form)
-    io.out(text)
-    return 0
-
-
-async def _sleep(shell: Shell, arguments: list[str], io: Io) -> int:
+def _date_in(text: str, now_ns: int) -> int:
+    """The time that ``date -d`` means: ``@SECONDS``, a date, or one relative to now. Now, if it is none of these."""
+    if found := re.fullmatch(r"@(\d{1,10})", text):
+        return int(found[1]) * SECOND
+    if found := re.fullmatch(r"([-+]?\d{1,6}) ?(sec|second|min|minute|hour|day|week)s?( ago)?", text):
+        seconds = int(found[1]) * _SPANS_S[found[2][:3]]
+        return max(0, now_ns + (-seconds if found[3] else seconds) * SECOND)
     try:
-        if not arguments:
+        there = datetime.fromisoformat(text.strip())
+        return max(0, int((there if there.tzinfo else there.replace(tzinfo=UTC)).timestamp())) * SECOND
+    except (ValueError, OverflowError):
+        return now_ns
+
+
+def date(wall_ns: int, arguments: list[str]) -> str:
+    """What ``date`` prints, without its newline. The machines' time zone is UTC."""
+    for before, text in zip(arguments, [*arguments[1:], ""], strict=False):
+        if before == "-d" or before.startswith("--date="):
+            wall_ns = _date_in(text if before == "-d" else before.partition("=")[2], wall_ns)
+    now = datetime.fromtimestamp(wall_ns // SECOND, UTC)
+    asked = next((each[1:] for each in arguments if each.startswith("+")), None)
+    if asked is not None:
+        return formatted_time(now, asked.replace("%N", f"{wall_ns % SECOND:09d}"))
+    if any(each in ("-I", "--iso-8601") for each in arguments):
+        return f"{now:%Y-%m-%d}"
+    if any(each in ("-Is", "-Iseconds", "--iso-8601=seconds") for each in arguments):
+        return f"{now:%Y-%m-%dT%H:%M:%S}+00:00"
+    return f"{now:%a %b} {now.day:2} {now:%H:%M:%S} UTC {now:%Y}"
+
+
+async def _sleep(shell: Shell, words: list[str], io: Io) -> int:
+    try:
+        if not words[1:]:
             raise ValueError("missing operand")
-        duration_ns = sleep_ns(arguments)
+        duration_ns = sleep_ns(words[1:])
     except ValueError as error:
         io.err(f"sleep: {error}\n")
         return 1
@@ -99,237 +90,222 @@ async def _sleep(shell: Shell, arguments: list[str], io: Io) -> int:
     return 0
 
 
-async def _test(shell: Shell, arguments: list[str], io: Io) -> int:
-    return _condition(shell, arguments, io, None)
-
-
-async def _bracket(shell: Shell, arguments: list[str], io: Io) -> int:
-    if arguments[-1:] != ["]"]:
-        io.err(f"{shell.name}: [: missing ]\n")
-        return 2
-    return _condition(shell, arguments[:-1], io, None)
-
-
-class _InBrackets:
-    """How ``[[`` compares."""
-
-    def __init__(self, shell: Shell) -> None:
-        self._shell = shell
-
-    def fits(self, text: str, pattern: str) -> bool:
-        return matches(text, pattern)
-
-    def finds(self, text: str, pattern: str) -> bool:
-        compiled = compile_pattern(pattern, extended=True, fixed=False, ignore_case=False, whole_word=False)
-        found = compiled.search(text[:MAX_LINE])
-        groups = found.groups() if found else ()
-        self._shell.arrays["BASH_REMATCH"] = [] if found is None else [found[0], *(each or "" for each in groups)]
-        return found is not None
-
-    def number(self, text: str) -> int:
-        return result_of(text, self._shell.variables)
-
-
-async def _brackets(shell: Shell, arguments: list[str], io: Io) -> int:
-    return _condition(shell, arguments[:-1], io, _InBrackets(shell))
-
-
-def _condition(shell: Shell, words: list[str], io: Io, inside: Comparison | None) -> int:
+async def _test(shell: Shell, words: list[str], io: Io) -> int:
+    if words[0].endswith("[") and words[-1] != "]":
+        raise UsageError("missing ]")
     try:
-        return int(not holds(words[:100], shell.context.files, shell.path, inside))
-    except ValueError as error:
-        io.err(f"{shell.name}: {error}\n")
-        return 2
+        return int(not holds(words[1:-1] if words[0].endswith("[") else words[1:], shell, io))
+    except ShellError as error:
+        raise UsageError(str(error)) from None
 
 
-async def _true(shell: Shell, arguments: list[str], io: Io) -> int:
+async def _let(shell: Shell, words: list[str], io: Io) -> int:
+    return int(not [0, *(result_of(word, shell) for word in words[1:])][-1])
+
+
+async def _true(shell: Shell, words: list[str], io: Io) -> int:
+    return int(words[0].endswith("false"))
+
+
+async def _jump(shell: Shell, words: list[str], io: Io) -> int:
+    """exit, return, break, continue and shift."""
+    name = words[0]
+    text = words[1] if words[1:] else "1" if name in ("break", "continue", "shift") else str(shell.status)
+    if not re.fullmatch(r"-?\d{1,18}", text):
+        io.err(f"{shell.name}: {name}: {text}: numeric argument required\n")
+        raise Abort(2)
+    if name in ("exit", "logout", "return"):
+        raise (Return if name == "return" else ShellExit)(int(text))
+    if name != "shift" and shell.loops:
+        raise Break(min(int(text), shell.loops), again=name == "continue")
+    if name != "shift" or not 0 <= int(text) <= len(shell.arguments):
+        return int(name == "shift")
+    shell.arguments = shell.arguments[int(text):]
     return 0
 
 
-async def _false(shell: Shell, arguments: list[str], io: Io) -> int:
-    return 1
-
-
-def _number(arguments: list[str], otherwise: int) -> int:
-    return int(arguments[0]) if arguments and arguments[0].lstrip("-").isdecimal() else otherwise
-
-
-async def _exit(shell: Shell, arguments: list[str], io: Io) -> int:
-    raise ShellExit(_number(arguments, shell.status))
-
-
-async def _return(shell: Shell, arguments: list[str], io: Io) -> int:
-    raise Return(_number(arguments, shell.status))
-
-
-async def _break(shell: Shell, arguments: list[str], io: Io) -> int:
-    raise Break(_number(arguments, 1))
-
-
-async def _continue(shell: Shell, arguments: list[str], io: Io) -> int:
-    raise Break(_number(arguments, 1), again=True)
-
-
-async def _cd(shell: Shell, arguments: list[str], io: Io) -> int:
-    if arguments == ["-"]:
-        arguments = [shell.variables.get("OLDPWD", shell.directory)]
-        io.out(f"{arguments[0]}\n")
-    wanted = shell.path(arguments[0] if arguments else shell.variables.get("HOME", "/"))
-    if not shell.context.files.is_folder(wanted):
-        io.err(f"{shell.name}: cd: can't cd to {arguments[0]}: No such file or directory\n")
-        return 2
-    shell.variables["OLDPWD"], shell.directory = shell.directory, posixpath.normpath(wanted)
-    shell.variables["PWD"] = shell.directory
+async def _cd(shell: Shell, words: list[str], io: Io) -> int:
+    options = OptionSyntax("-L -P").read(words)
+    given = options.rest[0] if options.rest else shell.get("HOME") or "/"
+    wanted = posixpath.normpath(shell.path(shell.get("OLDPWD") or "." if given == "-" else given)).replace("//", "/")
+    if not shell.files.is_folder(wanted):
+        problem = "Not a directory" if shell.files.exists(wanted) else "No such file or directory"
+        if shell.dialect == "bash":
+            raise ShellError(f"{given}: {problem}")
+        raise UsageError(f"can't cd to {given}: {problem}")
+    shell["OLDPWD"], shell.directory = shell.directory, shell.files.real(wanted) if "P" in options else wanted
+    shell["PWD"] = shell.directory
+    io.out(f"{wanted}\n" * (given == "-"))
     return 0
 
 
-async def _pwd(shell: Shell, arguments: list[str], io: Io) -> int:
-    io.out(f"{shell.directory}\n")
+async def _pwd(shell: Shell, words: list[str], io: Io) -> int:
+    io.out(f"{shell.files.real(shell.directory) if 'P' in OptionSyntax('-L -P').read(words) else shell.directory}\n")
     return 0
 
 
-async def _export(shell: Shell, arguments: list[str], io: Io) -> int:
-    """Without arguments or with ``-p``: prints what is exported, as bash or other shells do."""
-    if not [each for each in arguments if each != "-p"]:
-        begin, quote = ("declare -x", '"') if shell.name == "bash" else ("export", "'")
-        lines = (f"{begin} {name}={quote}{value}{quote}\n" for name, value in sorted(shell.environment().items()))
-        io.out("".join(lines))
+def set_options(shell: Shell, words: list[str], others: str = "") -> str:
+    """Takes options such as ``-e`` and ``+o pipefail`` from the words; returns the letters of ``others`` among them."""
+    found = ""
+    while words and re.fullmatch(r"[-+]\w+", words[0]):
+        sign, *letters = words.pop(0)
+        for letter in letters:
+            name = words.pop(0) if letter == "o" and words else SET_OPTIONS.get(letter, sign + letter)
+            if letter in others:
+                found += letter
+            elif name in SET_OPTIONS.values():
+                shell.options = shell.options | {name} if sign == "-" else shell.options - {name}
+            elif sign == "-":  # what is not simulated is off already
+                raise UsageError(f"option {name} is unknown or not simulated")
+    return found
+
+
+async def _set(shell: Shell, words: list[str], io: Io) -> int:
+    rest = words[1:]
+    if not rest:
+        io.out("".join(f"{name}={quoted(value)}\n" for name, value in sorted(shell.variables.items())))
+    set_options(shell, rest)
+    if rest:
+        shell.arguments = rest[rest[0] in ("--", "-"):]
+    return 0
+
+
+async def _shopt(shell: Shell, words: list[str], io: Io) -> int:
+    options = OptionSyntax("-s -u -q").read(words)
+    if unknown := [name for name in options.rest if name not in _SHOPT and "u" not in options]:
+        raise ShellError(f"{unknown[0]} is unknown or not simulated; simulated are: {' '.join(_SHOPT)}")
+    if "s" in options or "u" in options:
+        shell.options = shell.options | {*options.rest} if "s" in options else shell.options - {*options.rest}
         return 0
-    for each in arguments:
-        name, equals, value = each.partition("=")
-        if equals:
-            shell.variables[name] = value
-        shell.exported[name] = None
-    return 0
+    for name in () if "q" in options else options.rest or _SHOPT:
+        io.out(f"{name:<15}\t{'on' if name in shell.options else 'off'}\n")
+    return int(not shell.options >= {*options.rest})
 
 
-async def _alias(shell: Shell, arguments: list[str], io: Io) -> int:
-    shell.aliases |= dict(each.partition("=")[::2] for each in arguments)
-    io.out("".join(f"alias {name}='{text}'\n" for name, text in shell.aliases.items() if not arguments))
-    return 0
-
-
-async def _local(shell: Shell, arguments: list[str], io: Io) -> int:
-    for each in arguments:
-        name, equals, value = each.partition("=")
-        if equals or name not in shell.variables:
-            shell.variables[name] = value
-    return 0
-
-
-async def _unset(shell: Shell, arguments: list[str], io: Io) -> int:
-    for name in arguments:
-        shell.variables.pop(name, None)
-        shell.arrays.pop(name, None)
-    return 0
-
-
-async def _set(shell: Shell, arguments: list[str], io: Io) -> int:
-    if not arguments:
-        io.out("".join(f"{name}={quote(value)}\n" for name, value in sorted(shell.variables.items())))
-    while arguments and arguments[0][:1] in ("-", "+") and arguments[0] != "--":
-        if "e" in arguments[0]:
-            shell.stops_on_error = arguments[0][0] == "-"
-        arguments = arguments[2:] if arguments[0].endswith("o") else arguments[1:]
-    if arguments:
-        shell.arguments = arguments[1:] if arguments[0] == "--" else arguments
-    return 0
-
-
-async def _ulimit(shell: Shell, arguments: list[str], io: Io) -> int:
-    """``ulimit [-n|-u|...]`` tells a limit; nothing changes one."""
-    asked = next(iter(arguments), "-f")
-    if asked == "-a":
-        io.out("".join(f"{title:<32} (-{letter}) {value}\n" for letter, (title, value) in _LIMITS.items()))
-    elif len(arguments) < 2:
-        io.out(f"{_LIMITS.get(asked[-1:], ('', 'unlimited'))[1]}\n")
-    return 0
-
-
-async def _shift(shell: Shell, arguments: list[str], io: Io) -> int:
-    count = _number(arguments, 1)
-    if count > len(shell.arguments):
-        return 1
-    shell.arguments = shell.arguments[count:]
-    return 0
-
-
-async def _read(shell: Shell, arguments: list[str], io: Io) -> int:
-    names = [each for each in arguments if not each.startswith("-")] or ["REPLY"]
-    line = await io.stdin.line()
-    pieces = (line or "").split(None, len(names) - 1)
-    for place, name in enumerate(names):
-        shell.variables[name] = pieces[place] if place < len(pieces) else ""
-    return int(line is None)
-
-
-async def _trap(shell: Shell, arguments: list[str], io: Io) -> int:
-    names = {"0": "EXIT", "1": "HUP", "2": "INT", "3": "QUIT", "10": "USR1", "12": "USR2", "15": "TERM"}
-    for signal in arguments[1:]:
-        name = names.get(signal, signal.removeprefix("SIG"))
-        if arguments[0] == "-":
-            shell.traps.pop(name, None)
+async def _ulimit(shell: Shell, words: list[str], io: Io) -> int:
+    """A limit can be set and read, but programs do not reach it."""
+    options = OptionSyntax("-a " + " ".join(f"-{letter}" for letter in _LIMITS), harmless="-S -H").read(words)
+    for letter in [letter for letter in _LIMITS if letter in options or "a" in options] or ["f"]:
+        title, value = _LIMITS[letter][0], shell.context.limits.get(letter, _LIMITS[letter][1])
+        if options.rest:
+            shell.context = replace(shell.context, limits={**shell.context.limits, letter: options.rest[0][:20]})
         else:
-            shell.traps[name] = arguments[0]
+            io.out(f"{title:<32} (-{letter}) " * ("a" in options) + f"{value}\n")
     return 0
 
 
-async def _wait(shell: Shell, arguments: list[str], io: Io) -> int:
-    """Waits until all background jobs are done, or a signal arrives."""
-    while any(not job.done for job in shell.context.tasks) and not shell.is_signalled:
-        await shell.settle()
-        shell.woken.clear()
-        await shell.woken.wait()
+async def _umask(shell: Shell, words: list[str], io: Io) -> int:
+    if not words[1:]:
+        io.out(f"{shell.files.user.umask:04o}\n")
+    elif re.fullmatch(r"0?[0-7]{1,3}", words[1]):
+        user = shell.files.user._replace(umask=int(words[1], 8))
+        shell.context = replace(shell.context, files=shell.files.seen_by(user))
+    else:
+        raise ShellError("only an octal mask is simulated")
     return 0
 
 
-async def _eval(shell: Shell, arguments: list[str], io: Io) -> int:
-    return await shell.include(" ".join(arguments), io)
+async def _eval(shell: Shell, words: list[str], io: Io) -> int:
+    return await shell.include(" ".join(words[1:]), io) if "".join(words[1:]).strip() else 0
 
 
-async def _source(shell: Shell, arguments: list[str], io: Io) -> int:
-    text = shell.context.files.read(shell.path(arguments[0])) if arguments else None
-    if text is None:
-        io.err(f"{shell.name}: .: can't open '{' '.join(arguments[:1])}': No such file or directory\n")
-        return 0 if shell.context.assumes else 2
-    return await shell.include(text, io)
-
-
-async def _exec(shell: Shell, arguments: list[str], io: Io) -> int:
-    if not arguments:
-        return 0
-    shell.replace_with(arguments)
+async def _source(shell: Shell, words: list[str], io: Io) -> int:
+    if not words[1:]:
+        raise UsageError("filename argument required")
+    if (text := shell.files.read(shell.path(words[1]))) is None:
+        io.err(f"{shell.name}: {words[0]}: can't open '{words[1]}': {shell.files.why_not(shell.path(words[1]))}\n")
+        return 0 if shell.context.assumes else 1 if shell.dialect == "bash" else 2
+    arguments, shell.arguments, shell.status = shell.arguments, words[2:] or shell.arguments, 0
     try:
-        raise ShellExit(await shell.dispatch(arguments, io, last=True))
+        return await shell.include(text, io)
+    except Return as end:
+        return end.code
+    finally:
+        shell.arguments = arguments if words[2:] else shell.arguments
+
+
+async def _exec(shell: Shell, words: list[str], io: Io) -> int:
+    if not (command := OptionSyntax(mixed=False).read(words).rest):
+        return 0
+    shell.replace_with(command)
+    shell.traps.pop("EXIT", None)
+    try:
+        raise ShellExit(await _without_function(shell, command, io, last=True))
     except NotFound:
-        io.err(f"{shell.name}: exec: {arguments[0]}: not found\n")
-        raise ShellExit(127) from None
+        io.err(f"{shell.name}: exec: {command[0]}: not found\n")
+        raise Abort(127) from None
 
 
-async def _command(shell: Shell, arguments: list[str], io: Io) -> int:
-    if arguments[:1] in (["-v"], ["-V"]):
-        found = arguments[1:2] and shell.has(arguments[1])
-        if found:
-            io.out(f"{arguments[1]}\n")
-        return 0 if found else 127
-    return await shell.dispatch(arguments, io, last=False) if arguments else 0
+async def _without_function(shell: Shell, command: list[str], io: Io, *, last: bool) -> int:
+    hidden = {name: shell.functions.pop(name) for name in command[:1] if name in shell.functions}
+    try:
+        return await shell.dispatch(command, io, last=last) if command else 0
+    finally:
+        shell.functions |= hidden
 
 
-async def _type(shell: Shell, arguments: list[str], io: Io) -> int:
-    for name in arguments:
-        what = " is a shell builtin" if name in BUILTINS else "" if shell.has(name) else ": not found"
-        io.out(f"{name}{what}\n")
-    return int(not all(map(shell.has, arguments))) * 127
+def _meaning(shell: Shell, name: str) -> tuple[str, str, str]:
+    """What ``type -t``, ``command -v`` and ``type`` say of a name."""
+    if name in shell.aliases:
+        return "alias", f"alias {name}={quoted(shell.aliases[name])}", f"aliased to `{shell.aliases[name]}'"
+    if name in _KEYWORDS or name in shell.functions or (name in BUILTINS and name != "sleep"):
+        kind = "keyword" if name in _KEYWORDS else "function" if name in shell.functions else "builtin"
+        return kind, name, "a function" if kind == "function" else f"a shell {kind}"
+    folder = "/bin" if shell.context.image.base == "busybox" else "/usr/bin"
+    path = name if "/" in name else script_of(shell, name) or f"{folder}/{name}"
+    return ("file", path, path) if name and shell.has(name) else ("", "", "")
 
 
-BUILTINS: Mapping[str, Builtin] = {
-    "echo": _echo, "printf": _printf, "sleep": _sleep, "test": _test, "[": _bracket, "[[": _brackets, ":": _true,
-    "true": _true, "false": _false, "exit": _exit, "return": _return, "break": _break, "continue": _continue, "cd": _cd,
-    "pwd": _pwd, "export": _export, "readonly": _export, "local": _local, "declare": _local, "unset": _unset,
-    "set": _set, "shift": _shift, "read": _read, "trap": _trap, "wait": _wait, "eval": _eval, ".": _source,
-    "source": _source, "exec": _exec, "command": _command, "type": _type, "umask": _true, "ulimit": _ulimit,
-    "shopt": _true, "alias": _alias, "complete": _true,
+def script_of(shell: Shell, name: str) -> str:
+    """The path of a script in a folder of PATH, or ""."""
+    folders = (*filter(None, shell.variables.get("PATH", "").split(":")[:50]), *USUAL_PATH)
+    return next((path for each in folders if shell.files.read(path := shell.path(f"{each}/{name}"))), "")
+
+
+async def _type(shell: Shell, words: list[str], io: Io) -> int:
+    """type, command, builtin and hash."""
+    options = OptionSyntax({"type": "-t -P|-p", "hash": "-r"}.get(words[0], "-v -V"), mixed=False).read(words)
+    if words[0] in ("command", "builtin") and not options.values:
+        return await _without_function(shell, options.rest, io, last=False)
+    status, is_brief = 0, bool(options.values) and "V" not in options
+    for name in options.rest:
+        kind, short, long = _meaning(shell, name)
+        if not kind:
+            io.err(f"{shell.name}: {words[0]}: {name}: not found\n" * (not is_brief))
+            status = 1 if shell.dialect == "bash" else 127
+        elif words[0] != "hash":
+            io.out(f"{kind if 't' in options else short if is_brief else f'{name} is {long}'}\n")
+    return status
+
+
+async def _alias(shell: Shell, words: list[str], io: Io) -> int:
+    options = OptionSyntax("-p" if words[0] == "alias" else "-a").read(words)
+    for name, equals, text in (word.partition("=") for word in options.rest or sorted(shell.aliases)):
+        if equals:
+            shell.aliases[name] = text
+        elif name not in shell.aliases:
+            raise ShellError(f"{name}: not found")
+        elif words[0] == "alias":
+            io.out(f"{'alias ' * (shell.dialect == 'bash')}{name}={quoted(shell.aliases[name])}\n")
+        elif options.rest or "a" in options:
+            del shell.aliases[name]
+    return 0
+
+
+async def _not_simulated(shell: Shell, words: list[str], io: Io) -> int:
+    raise UsageError("this built-in command is not simulated")
+
+
+BUILTINS: Mapping[str, Tool] = {
+    **VARIABLE_BUILTINS, **SIGNAL_BUILTINS, "echo": echo, "printf": printf, "sleep": _sleep, "test": _test, "[": _test,
+    "let": _let, "cd": _cd, "pwd": _pwd, "set": _set, "shopt": _shopt, "ulimit": _ulimit, "umask": _umask,
+    "eval": _eval, ".": _source, "source": _source, "exec": _exec, "alias": _alias, "unalias": _alias,
+    **dict.fromkeys((":", "true", "false", "complete"), _true),
+    **dict.fromkeys(("exit", "logout", "return", "break", "continue", "shift"), _jump),
+    **dict.fromkeys(("type", "command", "builtin", "hash"), _type),
+    **dict.fromkeys(("fg", "bg", "pushd", "popd", "dirs", "times", "caller", "compgen", "bind"), _not_simulated),
 }
 
 PROGRAMS = ("echo", "printf", "sleep", "test", "[", "true", "false", "pwd")
 """Those that are programs of their own as well."""
+USUAL_PATH = ("/usr/local/bin", "/usr/bin", "/bin")

@@ -1,90 +1,121 @@
-"""``test``, ``[`` and ``[[``."""
+"""``test``, ``[`` and ``[[``. An invalid condition raises ShellError."""
 
 from __future__ import annotations
 
+import math
 import operator
 import re
 from collections.abc import Callable, Mapping
-from typing import Protocol
 
-from orrery.userland.files.container import ContainerFiles
+from orrery.machinery.expressions.automaton import Pattern
 from orrery.userland.files.identity import EXECUTE, READ, WRITE
+from orrery.userland.shell.arithmetic import result_of
+from orrery.userland.shell.expansion import Expansion
+from orrery.userland.shell.flow import ShellError
+from orrery.userland.shell.grammar import Condition
+from orrery.userland.shell.inputs import Io
+from orrery.userland.shell.patterns import matches, with_classes
+from orrery.userland.shell.scope import ShellScope
 
 _RIGHTS = {"-r": READ, "-w": WRITE, "-x": EXECUTE}
+_KINDS = {"-e": "-db", "-a": "-db", "-f": "-", "-d": "d", "-b": "b", "-S": "", "-p": "", "-c": ""}
 _NUMBERS: Mapping[str, Callable[[int, int], bool]] = {
     "-eq": operator.eq, "-ne": operator.ne, "-lt": operator.lt, "-le": operator.le, "-gt": operator.gt,
     "-ge": operator.ge,
 }
+_TEXTS: Mapping[str, Callable[[str, str], bool]] = {
+    "=": operator.eq, "==": operator.eq, "!=": operator.ne, "<": operator.lt, ">": operator.gt,
+}
+_MAX_WORDS, _MAX_PATTERN, _MAX_STEPS = 100, 1000, 10**7
 
 
-class Comparison(Protocol):
-    """How ``[[`` compares."""
-
-    def fits(self, text: str, pattern: str) -> bool:
-        """``==``."""
-
-    def finds(self, text: str, pattern: str) -> bool:
-        """``=~``. Raises ValueError if the pattern is invalid."""
-
-    def number(self, text: str) -> int:
-        """The value of an expression. Raises ValueError if it is invalid."""
-
-
-def holds(
-    words: list[str], files: ContainerFiles, path: Callable[[str], str], inside: Comparison | None
-) -> bool:
-    """Whether a condition is true. ``inside``: that of ``[[``. Raises ValueError if it is invalid."""
-    for signs, join in ((("-o", "||"), any), (("-a", "&&"), all)):
+def holds(words: list[str], scope: ShellScope, io: Io) -> bool:
+    """The condition of ``test``."""
+    if len(words) > _MAX_WORDS:
+        raise ShellError("too many arguments")
+    if len(words) == 3 and words[1] in (*_NUMBERS, *_TEXTS, "-nt", "-ot"):
+        return _compared(words[0], words[1], words[2], scope)
+    for sign, join in (("-o", any), ("-a", all)):
         for place in range(1, len(words) - 1):
-            if words[place] in signs:
-                sides = (words[:place], words[place + 1:])
-                return join(holds(side, files, path, inside) for side in sides)
-    if words and words[0] == "!":
-        return not holds(words[1:], files, path, inside)
+            if words[place] == sign and words[:place].count("(") == words[:place].count(")"):
+                return join([holds(side, scope, io) for side in (words[:place], words[place + 1:])])
+    if len(words) > 1 and words[0] == "!":
+        return not holds(words[1:], scope, io)
     if len(words) > 2 and words[0] == "(" and words[-1] == ")":
-        return holds(words[1:-1], files, path, inside)
-    if len(words) == 3:
-        return _compared(words[0], words[1], words[2], inside)
-    if len(words) == 2:
-        return _evaluate(words[0], words[1], files, path)
-    if len(words) > 3:
-        raise ValueError(f"{words[3]}: unexpected operator")
-    return bool(words and words[0])
+        return holds(words[1:-1], scope, io)
+    if len(words) > 2:
+        raise ShellError(f"{words[1]}: binary operator expected" if len(words) == 3 else "too many arguments")
+    return _asked(words[0], words[1], scope, io) if len(words) == 2 else any(words)
 
 
-def _compared(left: str, sign: str, right: str, inside: Comparison | None) -> bool:
+async def holds_in_brackets(condition: Condition, expansion: Expansion) -> bool:
+    """The condition of ``[[``. Only what matters is expanded."""
+    (sign, words, sides), scope = condition, expansion.scope
+    if sides:
+        for side in sides:
+            if (result := await holds_in_brackets(side, expansion)) == (sign == "||"):
+                break
+        return result != (sign == "!")
+    left = await expansion.text(words[0])
+    if len(words) == 1:
+        return _asked(sign, left, scope, expansion.io)
+    if sign == "=~":
+        return _finds(left, await expansion.pattern(words[1], is_regular=True), scope)
+    if sign in ("=", "==", "!="):
+        return matches(left, await expansion.pattern(words[1])) != (sign == "!=")
+    right = await expansion.text(words[1])
     if sign in _NUMBERS:
-        number = inside.number if inside is not None else _number
-        return _NUMBERS[sign](number(left), number(right))
-    if sign in ("=", "=="):
-        return left == right if inside is None else inside.fits(left, right)
-    if sign == "!=":
-        return left != right if inside is None else not inside.fits(left, right)
-    if sign in ("<", ">"):
-        return left < right if sign == "<" else left > right
-    if sign == "=~" and inside is not None:
-        return inside.finds(left, right)
-    raise ValueError(f"{sign}: unknown operand")
+        return _NUMBERS[sign](result_of(left, scope), result_of(right, scope))
+    return _compared(left, sign, right, scope)
 
 
-def _number(text: str) -> int:
-    if not re.fullmatch(r"\s*[-+]?\d+\s*", text):
-        raise ValueError(f"bad number '{text}'")
-    return int(text)
+def _finds(text: str, pattern: str, scope: ShellScope) -> bool:
+    """The groups come from Python's engine, where that is certain to be fast."""
+    try:
+        if len(pattern) > _MAX_PATTERN:
+            raise ValueError("it is too long for the simulation")
+        found = Pattern(pattern := with_classes(pattern)).search(text)
+    except (re.error, ValueError, OverflowError) as error:
+        raise ShellError(f"invalid regular expression: {error}") from None
+    if found is not None and not isinstance(found, re.Match) and not re.search(r"\)[*+{]", pattern):
+        loops, choices = len(re.findall(r"[*+{]", pattern)), len(re.findall(r"[?|]", pattern))
+        if math.comb(len(found[0]) + loops, loops) << choices <= _MAX_STEPS:
+            found = re.fullmatch(pattern, found[0]) or found
+    groups = found.groups("") if isinstance(found, re.Match) else ()
+    scope.fill("BASH_REMATCH", [] if found is None else [(None, each) for each in (found[0], *groups)])
+    scope.attributes["BASH_REMATCH"] = "" if found is None or isinstance(found, re.Match) else "?"
+    return found is not None
 
 
-def _evaluate(question: str, text: str, files: ContainerFiles, path: Callable[[str], str]) -> bool:
+def _compared(left: str, sign: str, right: str, scope: ShellScope) -> bool:
+    if sign in _NUMBERS:
+        for text in (left, right):
+            if not re.fullmatch(r"\s*[-+]?\d{1,19}\s*", text):
+                raise ShellError(f"{text}: integer expression expected")
+        return _NUMBERS[sign](int(left), int(right))
+    if sign in ("-nt", "-ot"):
+        first, second = (each.changed_ns if (each := scope.files.stat(scope.path(p))) else -1 for p in (left, right))
+        return first > second if sign == "-nt" else first < second
+    if sign not in _TEXTS:
+        raise ShellError(f"{sign}: the operator is unknown or not simulated")
+    return _TEXTS[sign](left, right)
+
+
+def _asked(question: str, text: str, scope: ShellScope, io: Io) -> bool:
     if question in ("-z", "-n"):
         return bool(text) is (question == "-n")
-    where = path(text)
-    if question == "-d":
-        return files.is_folder(where)
-    if question in ("-f", "-s"):
-        return files.exists(where) and not files.is_folder(where) and (question == "-f" or files.size(where) > 0)
-    if question in ("-e", "-a"):
-        return files.exists(where)
-    if question in _RIGHTS:
-        return files.exists(where) and files.can(where, _RIGHTS[question])
-    if question in ("-h", "-L", "-S", "-p", "-b", "-c", "-t"):
+    if question == "-v":
+        return scope.get(text) is not None
+    if question == "-t":
+        return bool(io.columns) or io.stdin.terminal is not None
+    if question in ("-h", "-L"):
+        return scope.files.target(scope.path(text)) is not None
+    if question not in (*_KINDS, *_RIGHTS, "-s"):
+        raise ShellError(f"{question}: the unary operator is unknown or not simulated")
+    if text == "/dev/null":
+        return question in ("-e", "-c", "-r", "-w")
+    if not text or (status := scope.files.stat(scope.path(text))) is None:
         return False
-    raise ValueError(f"{question}: unknown operand")
+    if question in _RIGHTS:
+        return scope.files.can(scope.path(text), _RIGHTS[question])
+    return status.size > 0 if question == "-s" else status.kind in _KINDS[question]

@@ -128,6 +128,7 @@ class Context:
     packages: Mapping[str, tuple[str, ...]] = field(default_factory=dict)  # which of these each package installs
     node_tools: Callable[[], tuple[FileSystem | None, Mapping[str, Tool]]] = lambda: (None, {})  # for a chroot
     profiles: dict[str, Profile] = field(default_factory=dict)  # of AppArmor, which the machine's kernel has
+    limits: Mapping[str, str] = field(default_factory=dict)  # that ``ulimit`` has set, by its letter
     memory: ProgramMemory = field(default_factory=ProgramMemory)
 
     def __post_init__(self) -> None:

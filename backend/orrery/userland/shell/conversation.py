@@ -2,19 +2,13 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
 from orrery.userland.files.users import user_name
 from orrery.userland.shell import grammar
 from orrery.userland.shell.context import Io
-from orrery.userland.shell.flow import Break, Closed, Return, ShellExit
+from orrery.userland.shell.flow import SIGINT_CODE, Abort, Break, Closed, Return, ShellExit
 from orrery.userland.shell.inputs import Interrupted, LiveInput
+from orrery.userland.shell.interpreter import Shell
 from orrery.userland.shell.tokens import Lexer, ShellSyntaxError
-
-if TYPE_CHECKING:
-    from orrery.userland.shell.interpreter import Shell
-
-SIGINT_CODE = 130
 
 
 async def converse(shell: Shell, stdin: LiveInput, io: Io, name: str) -> int:
@@ -22,7 +16,7 @@ async def converse(shell: Shell, stdin: LiveInput, io: Io, name: str) -> int:
     task, terminal, before = shell.context.kernel.current, stdin.terminal, stdin.on_interrupt
     if terminal is not None and task is not None:
         stdin.on_interrupt = lambda: task.interrupt(Interrupted())
-    begun = ""
+    begun, shell.options = "", shell.options | {"expand_aliases"}
     try:
         while True:
             try:
@@ -59,8 +53,9 @@ async def _run(shell: Shell, script: str, io: Io) -> None:
         await shell.include(script, io)
     except (Return, Break, Closed):
         pass
-    except ShellExit:
-        if is_valid(script) or io.stdin.terminal is None:
+    except Abort as end:
+        shell.status = end.code
+        if io.stdin.terminal is None:
             raise
     await shell.settle()
 

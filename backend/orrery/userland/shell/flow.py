@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+SIGINT_CODE, KILLED = 130, 137
+
 
 class ShellExit(Exception):
     """Raised by the shell's ``exit``."""
@@ -13,6 +15,10 @@ class ShellExit(Exception):
 
 class Abort(ShellExit):
     """An error that ends a script, but only the line of a shell at which a person types."""
+
+
+class ShellError(ValueError):
+    """An invalid expansion, assignment or argument; the message is what a shell prints after its name."""
 
 
 class Return(Exception):

@@ -1,10 +1,8 @@
-"""Parses a script into a syntax tree. Pure functions; source: POSIX.1-2024, Shell Command Language.
-
-Not supported, because few scripts need them: expansion in here-documents, and aliases.
-"""
+"""Parses a script into a syntax tree (POSIX.1-2024, Shell Command Language, and the manual of bash)."""
 
 from __future__ import annotations
 
+import re
 from functools import lru_cache
 from typing import NamedTuple
 
@@ -13,23 +11,47 @@ from orrery.userland.shell.tokens import Lexer, Part, ShellSyntaxError, Token, W
 MAX_SCRIPT = 64 * 1024  # characters in a script
 _MAX_DEPTH = 40  # levels of nested commands
 
-_CLOSING = frozenset(("then", "elif", "else", "fi", "do", "done", "esac", "}", ")", ";;"))
+_CLOSING = frozenset(("then", "elif", "else", "fi", "do", "done", "esac", "}", ")", ";;", ";&", ";;&", ""))
+_REDIRECTS = ("<", ">", ">>", ">|", ">&", "<&", "<>", "&>", "&>>", "<<", "<<-", "<<<")
+_DECLARING = ("declare", "typeset", "local", "export", "readonly")
+_ASSIGNED = re.compile(r"([A-Za-z_]\w*|(?=\[))(\[|\+?=)", re.ASCII)
 
 
 class Redirect(NamedTuple):
-    """``channel`` 1 or 2; ``mode`` ``>``, ``>>``, ``<``, ``>&`` or ``<<``."""
+    """``mode`` is its operator. The ``target`` of ``<<`` is the document."""
 
     channel: int
     mode: str
     target: Word
 
 
-class Simple(NamedTuple):
-    """``arrays``: assignments such as ``names=(a b)``. A name with a final ``+`` is extended."""
+_ERRORS_TOO = Redirect(2, ">&", (Part("text", "1", False),))
 
-    assignments: tuple[tuple[str, Word], ...]
-    words: tuple[Word, ...]
-    arrays: tuple[tuple[str, tuple[Word, ...]], ...] = ()
+
+class Assignment(NamedTuple):
+    """``name[subscript]=value``, or with ``appends`` ``+=``."""
+
+    name: str
+    subscript: Word
+    appends: bool
+    value: Word
+
+
+class Simple(NamedTuple):
+    """``words`` contain assignments after ``export`` and the like. ``written``: their texts."""
+
+    assignments: tuple[Assignment, ...]
+    words: tuple[Word | Assignment, ...]
+    written: tuple[str, ...]
+    line: int
+
+
+class Condition(NamedTuple):
+    """Of ``[[``: an operator with its ``words``, or ``!``, ``&&`` or ``||`` with their ``sides``."""
+
+    operator: str
+    words: tuple[Word, ...] = ()
+    sides: tuple[Condition, ...] = ()
 
 
 class Pipeline(NamedTuple):
@@ -42,7 +64,7 @@ class Chain(NamedTuple):
 
     first: Pipeline
     rest: tuple[tuple[str, Pipeline], ...]
-    background: bool
+    job: str = ""  # its text, if it runs in the background
 
 
 class Block(NamedTuple):
@@ -59,6 +81,7 @@ class Loop(NamedTuple):
     condition: Block
     body: Block
     until: bool
+    step: Block = Block(())  # of ``for ((...))``
 
 
 class For(NamedTuple):
@@ -68,8 +91,10 @@ class For(NamedTuple):
 
 
 class Case(NamedTuple):
+    """``items``: patterns, commands, and the operator after them."""
+
     word: Word
-    items: tuple[tuple[tuple[Word, ...], Block], ...]
+    items: tuple[tuple[tuple[Word, ...], Block, str], ...]
 
 
 class Function(NamedTuple):
@@ -77,7 +102,7 @@ class Function(NamedTuple):
     body: Redirected
 
 
-Command = Simple | Block | If | Loop | For | Case | Function
+Command = Simple | Block | If | Loop | For | Case | Function | Condition
 
 
 class Redirected(NamedTuple):
@@ -87,239 +112,242 @@ class Redirected(NamedTuple):
 
 @lru_cache(maxsize=256)
 def parse(script: str) -> Block:
-    """The commands of a script. Raises ScriptError."""
-    parser = _ScriptParser(Lexer(script[:MAX_SCRIPT]).tokens())
-    block = parser.block()
+    """The commands of a script. Raises ShellSyntaxError."""
+    if len(script) > MAX_SCRIPT:
+        raise ShellSyntaxError(f"a simulated script may have {MAX_SCRIPT} characters; split it into several files")
+    parser = _ScriptParser(Lexer(script).tokens())
+    block = parser.block(may_be_empty=True)
     if parser.here.text:
-        raise ShellSyntaxError(f'syntax error: unexpected "{_shown(parser.here.text)}"')
+        raise parser.unexpected()
     return block
 
 
-def _shown(text: str) -> str:
-    return "newline" if text == "\n" else text or "end of file"
+def assignment(word: Word) -> Assignment | None:
+    """The word as an assignment, if it is one. In an array, ``[key]=value`` has no name."""
+    found = _ASSIGNED.match(word[0].text) if word and word[0].kind == "text" and not word[0].quoted else None
+    if found is None:
+        return None
+    rest = (word[0]._replace(text=word[0].text[found.end():]), *word[1:])
+    if found[2] != "[":
+        return Assignment(found[1], (), found[2] == "+=", rest)
+    for at, part in enumerate(rest):
+        if part.kind == "text" and not part.quoted and (end := re.search(r"\](\+?)=", part.text)):
+            before, after = (part._replace(text=text) for text in (part.text[:end.start()], part.text[end.end():]))
+            return Assignment(found[1], (*rest[:at], before), bool(end[1]), (after, *rest[at + 1:]))
+    return None
+
+
+def _alone(*commands: Command) -> Block:
+    return Block(tuple(Chain(Pipeline((Redirected(command, ()),), False), ()) for command in commands))
+
+
+def _let(expression: Word) -> Simple:
+    """``((expression))`` as a command; an empty one is true."""
+    is_empty = all(part.kind == "text" and part.text.isspace() for part in expression)
+    return Simple((), ((Part("text", ":" if is_empty else "let", True),), expression), (), 0)
 
 
 class _ScriptParser:
     def __init__(self, tokens: list[Token]) -> None:
-        self._tokens = [*tokens, Token("")]
-        self._at = 0
-        self._depth = 0
+        self._tokens = [*tokens, Token(""), Token("")]
+        self._at = self._depth = 0
+        self._line = 1
 
     @property
     def here(self) -> Token:
         return self._tokens[self._at]
 
-    def _take(self, *expected: str) -> Token:
-        token = self.here
-        if expected and token.text not in expected:
-            raise ShellSyntaxError(f'syntax error: unexpected "{_shown(token.text)}" (expecting "{expected[0]}")')
-        self._at += token.text != "" or token.word is not None
-        return token
+    def unexpected(self, expected: str = "") -> ShellSyntaxError:
+        shown = "newline" if self.here.text == "\n" else self.here.text or "end of file"
+        return ShellSyntaxError(f'syntax error: unexpected "{shown}"' + (expected and f' (expecting "{expected}")'))
 
-    def _skip_lines(self) -> None:
-        while self.here.text == "\n":
-            self._at += 1
+    def _skip(self, *texts: str) -> str:
+        """Takes the next token if it is one of these."""
+        text = self.here.text if self.here.text in texts else ""
+        self._at += bool(text)
+        self._line += text.count("\n")
+        return text
 
-    def block(self, *, subshell: bool = False) -> Block:
-        """Commands up to a word that ends the block."""
+    def _expect(self, text: str) -> None:
+        if not self._skip(text):
+            raise self.unexpected(text)
+
+    def _skip_lines(self, *others: str) -> None:
+        while self._skip("\n", *others):
+            pass
+
+    def _word(self) -> Word:
+        if (word := self.here.word) is None:
+            raise self.unexpected()
+        self._skip(self.here.text)
+        return word
+
+    def _descend(self) -> None:
         self._depth += 1
         if self._depth > _MAX_DEPTH:
             raise ShellSyntaxError("syntax error: too deeply nested")
+
+    def block(self, end: str = "", *, may_be_empty: bool = False) -> Block:
+        """Commands up to a word that ends the block, which is taken if it is given as ``end``."""
         chains: list[Chain] = []
-        while True:
-            while self.here.text in ("\n", ";") and self.here.word is None:
-                self._at += 1
-            if self.here.text == "" and self.here.word is None or self.here.text in _CLOSING:
-                self._depth -= 1
-                return Block(tuple(chains), subshell)
+        self._skip_lines()
+        while self.here.text not in _CLOSING or not (chains or may_be_empty):
             chains.append(self._chain())
+            self._skip_lines()
+        if end:
+            self._expect(end)
+        return Block(tuple(chains), end == ")")
 
     def _chain(self) -> Chain:
-        first = self._pipeline()
-        rest: list[tuple[str, Pipeline]] = []
-        while self.here.text in ("&&", "||"):
-            operator = self._take().text
+        begin, first, rest = self._at, self._pipeline(), list[tuple[str, Pipeline]]()
+        while operator := self._skip("&&", "||"):
             self._skip_lines()
             rest.append((operator, self._pipeline()))
-        background = self.here.text == "&"
-        if background or self.here.text in (";", "\n"):
-            self._at += 1
-        return Chain(first, tuple(rest), background)
+        end = self._skip("&", ";", "\n")
+        if not end and self.here.text not in _CLOSING:
+            raise self.unexpected()
+        job = " ".join(token.text for token in self._tokens[begin:self._at]) if end == "&" else ""
+        return Chain(first, tuple(rest), job)
 
     def _pipeline(self) -> Pipeline:
-        negated = self.here.text == "!"
-        if negated:
-            self._at += 1
-        commands = [self._command()]
-        while self.here.text == "|":
-            self._at += 1
+        negated, commands = bool(self._skip("!")), [self._command()]
+        while operator := self._skip("|", "|&"):
+            if operator == "|&":
+                commands[-1] = commands[-1]._replace(redirects=(*commands[-1].redirects, _ERRORS_TOO))
             self._skip_lines()
             commands.append(self._command())
         return Pipeline(tuple(commands), negated)
 
     def _command(self) -> Redirected:
+        token, after = self.here, [each.text for each in self._tokens[self._at + 1:self._at + 3]]
+        if token.text in ("select", "coproc") or (token.text == "time" and after[0] in ("{", "(", "for", "while")):
+            raise ShellSyntaxError(f"{token.text} {after[0]}: this syntax is not simulated")
+        if token.text in _CLOSING:
+            raise self.unexpected()
         compound = {
             "if": self._if, "while": self._loop, "until": self._loop, "for": self._for, "case": self._case,
-            "{": self._braces, "(": self._braces,
-        }.get(self.here.text)
-        if compound is None:
+            "{": lambda: self.block("}"), "(": lambda: self.block(")"), "[[": self._brackets,
+            "((": lambda: _let((token.document or ())[0].words[0]), "function": self._function,
+        }.get(token.text)
+        if compound is None and (token.word is None or after != ["(", ")"]):
             return self._simple()
-        command = compound()
-        redirects: list[Redirect] = []
-        while (redirect := self._redirect()) is not None:
-            redirects += redirect
+        self._descend()
+        self._at += compound is not None
+        command, redirects = (compound or self._function)(), list[Redirect]()
+        self._depth -= 1
+        while self.here.text in _REDIRECTS:
+            redirects += self._redirect()
         return Redirected(command, tuple(redirects))
 
-    def _braces(self) -> Command:
-        subshell = self._take().text == "("
-        block = self.block(subshell=subshell)
-        self._take(")" if subshell else "}")
-        return block
+    def _function(self) -> Command:
+        name = self.here.text
+        self._word()
+        if self._skip("("):
+            self._expect(")")
+        self._skip_lines()
+        return Function(name, self._command())
 
     def _if(self) -> Command:
-        branches = []
-        while self.here.text in ("if", "elif"):
-            self._at += 1
-            condition = self.block()
-            self._take("then")
-            branches.append((condition, self.block()))
-        otherwise = Block(())
-        if self.here.text == "else":
-            self._at += 1
-            otherwise = self.block()
-        self._take("fi")
+        branches = [(self.block("then"), self.block())]
+        while self._skip("elif"):
+            branches.append((self.block("then"), self.block()))
+        otherwise = self.block() if self._skip("else") else Block(())
+        self._expect("fi")
         return If(tuple(branches), otherwise)
 
-    def _body(self) -> Block:
-        self._take("do")
-        body = self.block()
-        self._take("done")
-        return body
-
     def _loop(self) -> Command:
-        until = self._take().text == "until"
-        condition = self.block()
-        return Loop(condition, self._body(), until)
+        until = self._tokens[self._at - 1].text == "until"
+        return Loop(self.block("do"), self.block("done"), until)
+
+    def _body(self) -> Block:
+        self._skip_lines(";")
+        if self._skip("{"):
+            return self.block("}")
+        self._expect("do")
+        return self.block("done")
 
     def _for(self) -> Command:
-        self._at += 1
-        name, words = self._take().text, None
+        token = self.here
+        if token.document is not None and len(token.document[0].words) == 3 and self._skip("(("):
+            first, condition, step = map(_let, token.document[0].words)
+            once, again = (If(((_alone(each), Block(())),), Block(())) for each in (first, step))  # these never fail
+            return _alone(once, Loop(_alone(condition), self._body(), False, _alone(again)))
+        self._word()
         self._skip_lines()
-        if self.here.text == "in":
-            self._at += 1
-            found = []
-            while self.here.word is not None:
-                found.append(self._take().word or ())
-            words = tuple(found)
-        while self.here.text in (";", "\n"):
-            self._at += 1
-        return For(name, words, self._body())
+        words = list[Word]() if self._skip("in") else None
+        while words is not None and self.here.word is not None:
+            words.append(self._word())
+        return For(token.text, None if words is None else tuple(words), self._body())
 
     def _case(self) -> Command:
-        self._at += 1
-        word, items = self._take().word or (), []
+        word, items = self._word(), []
         self._skip_lines()
-        self._take("in")
+        self._expect("in")
         self._skip_lines()
-        while self.here.text != "esac":
-            if self.here.text == "(":
-                self._at += 1
-            patterns = [self._take().word or ()]
-            while self.here.text == "|":
-                self._at += 1
-                patterns.append(self._take().word or ())
-            self._take(")")
-            items.append((tuple(patterns), self.block()))
-            if self.here.text == ";;":
-                self._at += 1
+        while not self._skip("esac"):
+            self._skip("(")
+            patterns = [self._word()]
+            while self._skip("|"):
+                patterns.append(self._word())
+            self._expect(")")
+            items.append((tuple(patterns), self.block(may_be_empty=True), self._skip(";;", ";&", ";;&")))
             self._skip_lines()
-        self._at += 1
         return Case(word, tuple(items))
 
-    def _simple(self) -> Redirected:
-        assignments: list[tuple[str, Word]] = []
-        arrays: list[tuple[str, tuple[Word, ...]]] = []
-        words: list[Word] = []
-        redirects: list[Redirect] = []
-        while True:
-            if (redirect := self._redirect()) is not None:
-                redirects += redirect
-                continue
-            token = self.here
-            if token.word is None:
-                if words and words[0] == (Part("text", "[[", False),) and words[-1] != (Part("text", "]]", False),) \
-                        and token.text not in ("", "\n", ";"):
-                    words.append((Part("text", token.text, True),))  # an operator of [[ ]]
-                    self._at += 1
-                    continue
-                break
-            self._at += 1
-            name, equals, value = token.text.partition("=")
-            bare = name.removesuffix("+").replace("_", "a")
-            if equals and not words and bare.isalnum() and not name[:1].isdigit():
-                if not value and self.here.text == "(":
-                    arrays.append((name, self._array()))
-                else:
-                    assignments.append((name, _without(token.word, len(name) + 1)))
-            else:
-                words.append(token.word)
-                if len(words) == 1 and self.here.text == "(" and self._tokens[self._at + 1].text == ")":
-                    self._at += 2
-                    self._skip_lines()
-                    return Redirected(Function(token.text, self._command()), ())
-        if not (assignments or arrays or words or redirects):
-            raise ShellSyntaxError(f'syntax error: unexpected "{_shown(self.here.text)}"')
-        simple = Simple(tuple(assignments), tuple(words), tuple(arrays))
-        return Redirected(_in_turn(simple) or simple, tuple(redirects))
+    def _brackets(self) -> Command:
+        condition = self._joined("||")
+        self._expect("]]")
+        return condition
 
-    def _array(self) -> tuple[Word, ...]:
-        """The words of ``(a b)``."""
-        self._take("(")
-        words: list[Word] = []
-        while self.here.text != ")" or self.here.word is not None:
+    def _joined(self, operator: str) -> Condition:
+        sides: list[Condition] = []
+        while not sides or self._skip(operator):
             self._skip_lines()
+            sides.append(self._joined("&&") if operator == "||" else self._condition())
+            self._skip_lines()
+        return Condition(operator, sides=tuple(sides)) if sides[1:] else sides[0]
+
+    def _condition(self) -> Condition:
+        if sign := self._skip("!", "("):
+            self._descend()
+            inner = Condition("!", sides=(self._condition(),)) if sign == "!" else self._joined("||")
+            self._depth -= 1
+            if sign == "(":
+                self._expect(")")
+            return inner
+        first, word = self.here.text, self._word()
+        if self.here.text in ("]]", "&&", "||", ")", "\n", ""):
+            return Condition("-n", (word,))
+        if re.fullmatch(r"-[A-Za-z]", first):
+            return Condition(first, (self._word(),))
+        return Condition(self._skip(self.here.text), (word, self._word()))
+
+    def _simple(self) -> Redirected:
+        assignments, words, written = list[Assignment](), list[Word | Assignment](), list[str]()
+        redirects, line = list[Redirect](), self._line
+        while self.here.word is not None or self.here.text in _REDIRECTS:
             if self.here.word is None:
-                break
-            words.append(self._take().word or ())
-        self._skip_lines()
-        self._take(")")
-        return tuple(words)
+                redirects += self._redirect()
+                continue
+            text, word = self.here.text, self._word()
+            found = assignment(word) if text[0] != "[" and (not words or written[0] in _DECLARING) else None
+            if found is not None and not words:
+                assignments.append(found)
+            elif found is None and word and word[-1].kind == "array":
+                raise ShellSyntaxError('syntax error: unexpected "("')
+            else:
+                words.append(found or word)
+                written.append(text)
+        if not (assignments or words or redirects):
+            raise self.unexpected()
+        return Redirected(Simple(tuple(assignments), tuple(words), tuple(written), line), tuple(redirects))
 
-    def _redirect(self) -> list[Redirect] | None:
-        token = self.here
-        if token.word is not None or token.text not in ("<", ">", ">>", ">&", "<&", "<>", "&>", "<<", "<<-", "<<<"):
-            return None
-        self._at += 1
-        target = self._take().word
-        if target is None:
-            raise ShellSyntaxError(f'syntax error: unexpected "{_shown(self._tokens[self._at - 1].text)}"')
-        if token.text == "&>":
-            return [Redirect(1, ">", target), Redirect(2, ">&", (Part("text", "1", False),))]
-        if token.document is not None:
-            return [Redirect(0, "<<", token.document)]
-        channel = token.channel if token.channel is not None else int(token.text[0] == ">")
-        return [Redirect(channel, token.text, target)]
-
-
-_OPENS, _CLOSES = (Part("text", "[[", False),), (Part("text", "]]", False),)
-
-
-def _in_turn(command: Simple) -> Block | None:
-    """``[[ a && b ]]`` as ``[[ a ]] && [[ b ]]``, so that b is only expanded if it matters; None for other commands."""
-    signs = {part.text for word in command.words for part in word[:1] if part.text in ("&&", "||", "(") and part.quoted}
-    if command.words[:1] != (_OPENS,) or len(signs) != 1 or "(" in signs:
-        return None
-    operator, sides = signs.pop(), list[list[Word]]()
-    for word in (_OPENS, *command.words[1:-1]):
-        if word == (Part("text", operator, True),) or not sides:
-            sides.append([_OPENS])
-        else:
-            sides[-1].append(word)
-    parts = [Pipeline((Redirected(Simple((), (*side, _CLOSES)), ()),), False) for side in sides]
-    return Block((Chain(parts[0], tuple((operator, part) for part in parts[1:]), False),))
-
-
-def _without(word: Word, characters: int) -> Word:
-    """An assignment's value: the word without ``NAME=``."""
-    first, *others = word
-    return tuple(part for part in (first._replace(text=first.text[characters:]), *others) if part.text or part.quoted)
+    def _redirect(self) -> list[Redirect]:
+        token, mode, target = self.here, self._skip(*_REDIRECTS), self._word()
+        if mode[0] == "&":
+            return [Redirect(1, mode[1:], target), _ERRORS_TOO]
+        channel = int(mode[0] == ">") if token.channel is None else token.channel
+        if mode in ("<<", "<<-"):
+            self._line += sum(part.text.count("\n") for part in token.document or ()) + 1
+            return [Redirect(channel, "<<", token.document or ())]
+        return [Redirect(channel, mode, target)]

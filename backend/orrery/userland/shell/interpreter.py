@@ -7,16 +7,16 @@ endless loop does not slow down the simulation.
 from __future__ import annotations
 
 from collections.abc import Awaitable, Mapping
+from functools import partial
 
 from orrery.kernel import MILLISECOND, SECOND, Event, sleep
-from orrery.userland.shell import compound, grammar, pipes, redirects
-from orrery.userland.shell.builtins import BUILTINS, PROGRAMS
-from orrery.userland.shell.context import Context, Io
-from orrery.userland.shell.conversation import SIGINT_CODE
-from orrery.userland.shell.expansion import Expansion
-from orrery.userland.shell.flow import Abort, Break, Closed, NotFound, Return, ShellExit
-from orrery.userland.shell.inputs import Interrupted, LineInput
-from orrery.userland.shell.tokens import Lexer, ShellSyntaxError
+from orrery.userland.files.interface import IO_ERROR, FileSystem
+from orrery.userland.shell import execution, grammar
+from orrery.userland.shell.context import Context
+from orrery.userland.shell.flow import KILLED, SIGINT_CODE, Abort, Break, Closed, Return, ShellExit
+from orrery.userland.shell.inputs import Interrupted, Io, LineInput, Write
+from orrery.userland.shell.scope import SET_OPTIONS, ShellScope
+from orrery.userland.shell.tokens import ShellSyntaxError
 from orrery.userland.system.memory import TOO_DEEP, KeptOutput, OutOfMemory, size_of_words
 
 _COMMAND_NS = 2 * MILLISECOND
@@ -24,40 +24,29 @@ _LATE_NS = 100 * MILLISECOND  # time is spent in steps of this size
 _BUSY = 500  # the duration doubles after this many commands without a pause
 _SLOW = 64 << 10  # from this many characters on, each 1024 count as a command
 _MAX_FRAMES = 750  # of Python's stack, which has 1000; they are estimated, so that every Python gives the same result
-_BLOCK_FRAMES, _CALL_FRAMES = 7, 6
-_FUNCTION_SIZE = 1024
-KILLED = 137
-_MAX_JOBS = 32
+_CALL_FRAMES = 6
+_PRESET = {"IFS": " \t\n", "OPTIND": "1", "PS4": "+ ", "$": "1", "PPID": "0"}
 
 
-class Shell:
-    """``environment`` are the exported variables. ``name`` is the prefix of its error messages."""
+class Shell(ShellScope):
+    """A shell's process in its ``context``."""
 
     def __init__(self, context: Context, environment: Mapping[str, str], name: str = "sh") -> None:
+        super().__init__(environment, name, context.directory)
         self.context: Context = context
-        self.name = name
-        self.is_dash = False
-        self.variables = dict(environment)
-        self.arrays: dict[str, list[str]] = {}
-        self.exported = dict.fromkeys(environment)
-        self.arguments: list[str] = []
-        self.functions: dict[str, grammar.Redirected] = {}
-        self.aliases: dict[str, str] = {}
-        self.traps: dict[str, str] = {}
-        self.directory = context.directory
-        self.status = 0
-        self.stops_on_error = False
         self.woken = Event(context.kernel)  # a signal has arrived, or a background job is done
+        self.signals: list[str] = []  # that wait for their traps
+        self.jobs: dict[int, execution.ShellJob] = {}  # by process id
         self.is_main = False  # it is the container's main process
         self.replaced_by: list[str] = []  # the command that the main process has become
-        self._execs_last = False  # it replaces itself with its last command, as sh -c does
-        self._signals: list[str] = []
-        self._inner: Shell | None = None  # a nested shell, which receives the signals
-        self.other_size = 0  # what it holds besides its variables: arguments of outer calls, or a program's values
+        self.execs_last = False  # it replaces itself with its last command, as sh -c does
+        self.is_tested = False  # a failure now is part of a condition, and does not count for ``set -e``
+        self.depth = self.loops = self.line = self.last_job = 0
         self.shared_size = size_of_words(self.variables.values())  # what another process holds for it
-        self._depth = 0
-        self._frames = 0
-        self._late_ns = 0
+        self._inner: Shell | None = None  # a nested shell, which receives the signals
+        self._rebound: list[tuple[Io, Io]] = []  # by ``exec >FILE``
+        self._started_ns = context.kernel.now_ns
+        self._frames = self._late_ns = 0
         self._busy = 0.0
 
     # -- for callers
@@ -65,17 +54,7 @@ class Shell:
     async def run(self, script: str, io: Io, arguments: tuple[str, ...] = ()) -> int:
         """Runs a script and returns its exit code."""
         self.name, self.arguments = (arguments[0] if arguments else self.name), list(arguments[1:])
-        try:
-            await self._parsed(script, io)
-        except ShellExit as end:
-            self.status = end.code
-        except (Return, Break, Closed):
-            pass
-        if (last := self.traps.pop("EXIT", None)) is not None:
-            try:
-                await self._parsed(last, io)
-            except ShellExit as end:
-                self.status = end.code
+        await execution.to_end(self, partial(self._parsed, script, io), io)
         await self.settle()
         return self.status
 
@@ -101,7 +80,7 @@ class Shell:
             return self._inner.take(signal)
         if signal not in self.traps:
             return False
-        self._signals.append(signal)
+        self.signals.append(signal)
         self.woken.set()
         return True
 
@@ -113,13 +92,6 @@ class Shell:
 
     # -- memory
 
-    @property
-    def size(self) -> int:
-        """The characters that it holds."""
-        lists = (self.variables, self.variables.values(), self.exported, self.arrays, self.arguments, self.functions,
-                 self.traps, self.traps.values(), *self.arrays.values())
-        return sum(map(size_of_words, lists)) + _FUNCTION_SIZE * len(self.functions) + self.other_size
-
     def _account(self) -> None:
         self.context.memory.hold(self.context.kernel.current, self.size - self.shared_size)
 
@@ -128,7 +100,8 @@ class Shell:
         self.status = KILLED
         self.context.memory.on_exhausted(str(error) if isinstance(error, OutOfMemory) else TOO_DEEP)
 
-    def _enter(self, frames: int) -> None:
+    def enter(self, frames: int) -> None:
+        """Counts frames of Python's stack."""
         if self._frames + frames > _MAX_FRAMES:
             raise OutOfMemory(TOO_DEEP)
         self._frames += frames
@@ -172,201 +145,36 @@ class Shell:
             self._busy = min(self._busy + (size >> 10), 10 * _BUSY)
             await self.tick()
 
-    # -- the syntax tree
+    # -- scripts and commands
 
     async def _parsed(self, script: str, io: Io) -> None:
         try:
             tree = grammar.parse(script)
         except ShellSyntaxError as error:
             io.err(f"{self.name}: {error}\n")
-            self.status = 2
-            raise ShellExit(2) from None
-        await self.block(tree, io, last=self._depth == 0)
+            raise Abort(2) from None
+        await execution.block(self, tree, io, last=self.depth == 0)
 
     async def include(self, script: str, io: Io) -> int:
         """Runs a script in this shell: ``eval``, a sourced file, a trap."""
-        self._depth += 1
+        self.depth += 1
         try:
             await self._parsed(script, io)
         finally:
-            self._depth -= 1
+            self.depth -= 1
         return self.status
-
-    async def block(self, block: grammar.Block, io: Io, *, last: bool = False) -> None:
-        self._enter(_BLOCK_FRAMES)
-        try:
-            for number, chain in enumerate(block.chains, start=1):
-                if chain.background:
-                    self._spawn(chain._replace(background=False), io)
-                    await self.pause(_COMMAND_NS)  # it usually starts first
-                else:
-                    await self._chain(chain, io, last=last and number == len(block.chains))
-                while self._signals:
-                    await self.include(self.traps.get(self._signals.pop(0), ""), io)
-        finally:
-            self._frames -= _BLOCK_FRAMES
-
-    async def _chain(self, chain: grammar.Chain, io: Io, *, last: bool) -> None:
-        await self._pipeline(chain.first, io, last=last and not chain.rest)
-        for number, (operator, pipeline) in enumerate(chain.rest, start=1):
-            if (self.status == 0) == (operator == "&&"):
-                await self._pipeline(pipeline, io, last=last and number == len(chain.rest))
-        if self.stops_on_error and self.status and not chain.rest and not chain.first.negated:
-            raise Abort(self.status)
-
-    def _spawn(self, chain: grammar.Chain, io: Io) -> None:
-        """Runs a background job in a subshell."""
-        jobs = self.context.tasks
-        jobs[:] = [job for job in jobs if not job.done]
-        if len(jobs) >= _MAX_JOBS or not self.context.can_fork():
-            io.err(f"{self.name}: can't fork: Resource temporarily unavailable\n")
-            self.status = 2
-            return
-        other = self.forked()
-
-        async def work() -> None:
-            try:
-                await other.block(grammar.Block((chain,)), io)
-            except (ShellExit, Return, Break, Closed):
-                pass
-            except (OutOfMemory, RecursionError) as error:
-                other.exhausted(error)
-            self.woken.set()
-
-        jobs.append(self.context.kernel.spawn(work(), name=f"{self.context.hostname} job"))
-        self.variables["!"], self.status = str(20 + len(jobs)), 0
-
-    def spend_with(self, other: Shell) -> None:
-        """Takes over the status of a subshell, and the time that it still has to wait."""
-        self.status = other.status
-        self._late_ns += other._late_ns
-
-    def copy(self) -> Shell:
-        """A subshell: its changes do not affect this shell."""
-        other = Shell(self.context, {}, self.name)
-        other.inherit(self)
-        other.directory, other.status, other._depth = self.directory, self.status, self._depth + 1
-        other._busy, other.stops_on_error = self._busy, self.stops_on_error
-        other._frames, other.other_size, other.shared_size = self._frames, self.other_size, self.shared_size
-        return other
-
-    def inherit(self, other: Shell) -> None:
-        self.variables, self.exported, self.name = dict(other.variables), dict(other.exported), other.name
-        self.arrays, self.is_dash = {name: [*words] for name, words in other.arrays.items()}, other.is_dash
-        self.arguments, self.functions, self.aliases = list(other.arguments), dict(other.functions), dict(other.aliases)
-
-    def forked(self) -> Shell:
-        """A subshell for another task. Only what it adds counts as its memory."""
-        other = self.copy()
-        other.shared_size = other.size
-        return other
-
-    def within(self, context: Context) -> Shell:
-        """A subshell in other surroundings, such as another root folder."""
-        other = self.copy()
-        other.context, other.directory = context, context.directory
-        return other
-
-    async def _pipeline(self, pipeline: grammar.Pipeline, io: Io, *, last: bool) -> None:
-        *before, final = pipeline.commands
-        if before:
-            await pipes.run(self, pipeline.commands, io)
-        else:
-            await self.redirected(final, io, last=last)
-        if pipeline.negated:
-            self.status = int(not self.status)
-
-    async def redirected(self, command: grammar.Redirected, io: Io, *, last: bool) -> None:
-        failed: list[str] = []
-        for redirect in command.redirects:
-            io, problem = await redirects.redirected(self, redirect, io, failed)
-            if problem:
-                io.err(f"{self.name}: {problem}\n")
-                self.status = 1
-                return
-        await self._run(command.command, io, last=last)
-        if failed:
-            self.status = self.status or 1
-
-    # -- one command
-
-    async def _run(self, command: grammar.Command, io: Io, *, last: bool) -> None:
-        if isinstance(command, grammar.Simple):
-            await self._simple(command, io, last=last)
-        elif isinstance(command, grammar.Block):
-            if command.subshell:
-                other = self.copy()
-                try:
-                    await other.block(command, io)
-                except ShellExit as end:
-                    other.status = end.code
-                self.status = other.status
-                self._late_ns += other._late_ns
-            else:
-                await self.block(command, io, last=last)
-        elif isinstance(command, grammar.If):
-            await compound.if_(self, command, io)
-        elif isinstance(command, grammar.Loop):
-            await compound.loop(self, command, io)
-        elif isinstance(command, grammar.For):
-            await compound.for_(self, command, io)
-        elif isinstance(command, grammar.Case):
-            await compound.case(self, command, io)
-        else:
-            self.functions[command.name] = command.body
-            self.status = 0
-
-    async def _simple(self, command: grammar.Simple, io: Io, *, last: bool) -> None:
-        await self.tick()
-        expansion = self.expansion(io)
-        words = await expansion.fields(command.words)
-        values = dict[str, str]()
-        for name, word in command.assignments:
-            bare = name.removesuffix("+")
-            values[bare] = (self.variables.get(bare, "") if bare != name else "") + await expansion.text(word)
-        for name, elements in command.arrays:
-            before_it = self.arrays.get(name[:-1], []) if name.endswith("+") else []
-            self.arrays[name.removesuffix("+")] = [*before_it, *await expansion.fields(elements)]
-        await self.handle(expansion.size)
-        if not words:
-            self.variables |= values
-            self.status = expansion.status
-            return
-        if words[0] in self.aliases:
-            alias = Lexer(self.aliases[words[0]]).tokens()
-            words[:1] = await expansion.fields(tuple(token.word or () for token in alias))
-        before = dict(self.variables)
-        self.variables |= values
-        self.exported |= dict.fromkeys(values)
-        is_own = words[0] in self.functions or (words[0] in BUILTINS and words[0] not in PROGRAMS)
-        if last and self._execs_last and not self.traps and not is_own:
-            self.replace_with(words)
-        try:
-            self.status = await self.dispatch(words, io, last=last)
-        except NotFound:
-            what = "command not found" if self.name.endswith("bash") else "not found"
-            io.err(f"{self.name}: {words[0]}: {what}{self.context.tools.hint}\n")
-            self.status = 127
-        finally:
-            for name in values:
-                if name in before:
-                    self.variables[name] = before[name]
-                else:
-                    self.variables.pop(name, None)
 
     async def dispatch(self, words: list[str], io: Io, *, last: bool) -> int:
         """Runs a function, built-in command or program by its name. Raises NotFound."""
-        self._enter(_CALL_FRAMES)
+        self.enter(_CALL_FRAMES)
         try:
             return await self.context.tools.run(self, words, io, last=last)
         finally:
-            self._frames -= _CALL_FRAMES
+            self.enter(-_CALL_FRAMES)
 
-    def for_program(self, words: list[str]) -> Shell:
-        """The shell that runs a script as a program."""
-        other = self.copy()
-        other.is_main = words == self.replaced_by
-        return other
+    def has(self, name: str, *, alone: bool = False) -> bool:
+        """Whether there is a command of this name; ``alone``: one that runs without a shell."""
+        return self.context.tools.has(self, name, alone=alone)
 
     async def serve(self, words: list[str]) -> int:
         """Runs the image's own program: a server if it is the container's main program, otherwise a short command."""
@@ -381,16 +189,64 @@ class Shell:
     async def call(self, body: grammar.Redirected, words: list[str], io: Io) -> int:
         """Runs a function."""
         arguments, self.arguments, other_size = self.arguments, words[1:], self.other_size
-        self._depth += 1
+        self.depth += 1
         self.other_size += size_of_words(arguments)
+        self.calls.append((words[0], {}))
         try:
-            await self.redirected(body, io, last=False)
+            await execution.redirected(self, body, io)
         except Return as end:
             self.status = end.code
         finally:
             self.arguments, self.other_size = arguments, other_size
-            self._depth -= 1
+            self.restore(self.calls.pop()[1])
+            self.depth -= 1
         return self.status
+
+    def rebind(self, old: Io, new: Io) -> None:
+        """Commands that would use the old channels get the new ones."""
+        pairs = [*((first, new if now is old else now) for first, now in self._rebound), (old, new)]
+        self._rebound = pairs[:8] + pairs[8:][-8:]
+
+    def rebound(self, io: Io) -> Io:
+        return next((now for first, now in self._rebound if first is io), io)
+
+    # -- other shells
+
+    def copy(self) -> Shell:
+        """A subshell: its changes do not affect this shell."""
+        other = Shell(self.context, {})
+        other.inherit(self)
+        other.directory, other.depth, other.is_tested = self.directory, self.depth + 1, self.is_tested
+        other.jobs, other.last_job, other.line = dict(self.jobs), self.last_job, self.line
+        other._busy, other._frames, other._started_ns = self._busy, self._frames, self._started_ns
+        other.other_size, other.shared_size, other.loops = self.other_size, self.shared_size, self.loops
+        return other
+
+    def forked(self) -> Shell:
+        """A subshell for another task. Only what it adds counts as its memory."""
+        other = self.copy()
+        other.shared_size = other.size
+        return other
+
+    def within(self, context: Context) -> Shell:
+        """A subshell in other surroundings, such as another root folder."""
+        other = self.copy()
+        other.context, other.directory = context, context.directory
+        return other
+
+    def for_program(self, words: list[str]) -> Shell:
+        """The shell of a program that this one starts. It gets only what is exported."""
+        other = Shell(self.context, self.environment(), self.name)
+        other.functions = {name: body for name, body in self.functions.items() if f"{name}()" in self.exported}
+        other.exported |= self.exported
+        other.directory, other.depth, other.is_main = self.directory, self.depth + 1, words == self.replaced_by
+        other.channels, other._busy, other._frames = self.channels, self._busy, self._frames
+        other.other_size, other.shared_size = self.size - other.size, self.shared_size
+        return other
+
+    def spend_with(self, other: Shell) -> None:
+        """Takes over the status of a subshell, and the time that it still has to wait."""
+        self.status, self._late_ns = other.status, self._late_ns + other._late_ns
 
     async def supervise(self, other: Shell, work: Awaitable[int]) -> int:
         """Waits for a nested shell, which receives this shell's signals meanwhile."""
@@ -400,38 +256,45 @@ class Shell:
         finally:
             self._inner = None
 
-    # -- for the commands
+    # -- for expansions and redirections
 
     @property
-    def is_signalled(self) -> bool:
-        """Whether a signal waits for its trap."""
-        return bool(self._signals)
+    def files(self) -> FileSystem:
+        return self.context.files
 
-    def has(self, name: str, *, alone: bool = False) -> bool:
-        """Whether there is a command of this name; ``alone``: one that runs without a shell."""
-        return self.context.tools.has(self, name, alone=alone)
-
-    def expansion(self, io: Io) -> Expansion:
-        return Expansion(self, io)
-
-    def path(self, path: str) -> str:
-        """An absolute path."""
-        return path if path.startswith("/") else f"{self.directory}/{path}"
-
-    def environment(self) -> dict[str, str]:
-        """The environment variables of a started command."""
-        return {name: self.variables[name] for name in self.exported if name in self.variables}
+    def special(self, name: str) -> str | None:
+        context = self.context
+        if name == "RANDOM":
+            return str(context.kernel.stream(f"shell/{context.hostname}").below(1 << 15))
+        known: dict[str, object] = {
+            **_PRESET, "?": self.status, "#": len(self.arguments), "!": self.last_job or None, "PWD": self.directory,
+            "-": "".join(letter for letter, option in SET_OPTIONS.items() if option in self.options),
+            "LINENO": self.line, "HOSTNAME": context.hostname,
+        }
+        if self.dialect == "bash" and name not in known:
+            known |= {
+                "SECONDS": self.seconds + (context.kernel.now_ns + self._late_ns - self._started_ns) // SECOND,
+                "EPOCHSECONDS": context.wall_ns() // SECOND, "UID": self.files.user.uid, "EUID": self.files.user.uid,
+                "FUNCNAME": self.calls[-1][0] if self.calls else None, "BASH_SOURCE": self.name,
+                "BASH_VERSION": "5.2.15(1)-release", "OSTYPE": "linux-gnu",
+            }
+        return None if known.get(name) is None else str(known[name])
 
     async def output_of(self, script: str, io: Io) -> str:
-        """The output of a script, for ``$(...)``."""
         if script.lstrip().startswith("<"):
             script = f"cat {script}"  # $(<FILE)
         kept, other = KeptOutput(), self.copy()
-        other._enter(_BLOCK_FRAMES)
-        try:
-            await other._parsed(script, Io(kept, io.err, LineInput()))
-        except ShellExit as end:
-            other.status = end.code
-        self.status = other.status
-        self._late_ns += other._late_ns
+        other.enter(execution.BLOCK_FRAMES)
+        if self.dialect == "bash" and "inherit_errexit" not in self.options:
+            other.options -= {"errexit"}
+        io = io._replace(out=kept)
+        await execution.to_end(other, partial(other._parsed, script, io), io)
+        self.spend_with(other)
         return kept.text
+
+    async def device(self, path: str) -> LineInput | Write | None:
+        if path in ("/proc/1/fd/1", "/proc/1/fd/2") and (first := self.context.first_io()) is not None:
+            return first.out if path.endswith("1") else first.err
+        if self.context.reach is not None and not await self.context.reach(path):
+            raise OSError(IO_ERROR)
+        return await self.context.tools.open_device(self, path)

@@ -9,20 +9,21 @@ from dataclasses import dataclass
 from orrery.kernel import MILLISECOND
 from orrery.userland.files.assumed import PLACEHOLDER, assume_files
 from orrery.userland.files.container import ContainerFiles
-from orrery.userland.files.file_servers import IO_ERROR, files_answer
-from orrery.userland.files.interface import DENIED
+from orrery.userland.files.file_servers import files_answer
+from orrery.userland.files.interface import DENIED, IO_ERROR
 from orrery.userland.image import ImageProfile
-from orrery.userland.shell.builtins import BUILTINS, PROGRAMS
+from orrery.userland.options import UsageError
+from orrery.userland.shell.builtins import BUILTINS, PROGRAMS, USUAL_PATH, script_of, set_options
 from orrery.userland.shell.context import Context, Io, Tool
 from orrery.userland.shell.conversation import converse
-from orrery.userland.shell.flow import AssumedToWork, NotFound
+from orrery.userland.shell.flow import AssumedToWork, NotFound, ShellError
 from orrery.userland.shell.inputs import LineInput, LiveInput
 from orrery.userland.shell.interpreter import Shell
+from orrery.userland.shell.signals import is_for_jobs, kill_jobs
 
 SHELLS = ("sh", "bash", "ash", "dash")
 
-_PROGRAM = re.compile(r"#!\s*(?:/usr/bin/env\s+)?(?:/\S*/)?([\w.-]+)")  # the first line of a script
-_PATH = ("/usr/local/bin", "/usr/bin", "/bin")
+_PROGRAM = re.compile(r"#!\s*(?:/usr/bin/env\s+)?(?:/\S*/)?([\w.-]+)(.*)")  # the first line of a script
 
 
 @dataclass(frozen=True)
@@ -53,22 +54,17 @@ class Toolbox:
         name = context.files.programs.get(name, name)
         if not name:
             raise NotFound(words[0])
-        if words[0] in BUILTINS or name in PROGRAMS:
-            return await BUILTINS[name](shell, words[1:], io)
+        if words[0] in BUILTINS or name in PROGRAMS or is_for_jobs(shell, words):
+            try:
+                return await BUILTINS.get(name, kill_jobs)(shell, [name, *words[1:]], io)
+            except (ShellError, UsageError) as error:
+                io.err(f"{shell.name}: {name}: {error}\n")
+                return 1 if isinstance(error, ShellError) else 2
         path = shell.path(words[0])
         if "/" in words[0] and context.files.exists(path) and not context.files.is_folder(path):  # a script
-            text = context.files.read(path) if context.files.can_run(path) else None
-            if text is None:
-                io.err(f"{shell.name}: {words[0]}: {DENIED}\n")
-                return 126
-            if text == PLACEHOLDER:
-                return await _assumed(shell, words, last=last)
-            program = _PROGRAM.match(text)
-            if program is not None and program[1] not in SHELLS:
-                return await shell.dispatch([program[1], path, *words[1:]], io, last=last)
-            return await shell.for_program(words).run(text, io, tuple(words))
+            return await self._script(shell, path, words, io, last=last)
         if name in SHELLS and (added or self.runs_in(context.image, name)):
-            return await self._nested(shell, words, io)
+            return await self._nested(shell, words, io, words)
         if name in context.clients:
             if not added and not context.image.has_client(name):
                 raise NotFound(words[0])
@@ -84,9 +80,8 @@ class Toolbox:
         if added:
             io.err(f"{words[0]}: the simulation does not have this command\n")
             return 1
-        script = next((text for path in _PATH if (text := context.files.read(f"{path}/{words[0]}"))), None)
-        if script is not None and script != PLACEHOLDER:
-            return await shell.for_program(words).run(script, io, tuple(words))
+        if script := script_of(shell, words[0]):
+            return await self._script(shell, script, words, io, last=last)
         if name in context.image.programs or (context.assumes and not _is_removed(shell, words[0])):
             return await _assumed(shell, words, last=last or name in context.image.programs)
         raise NotFound(words[0])
@@ -104,7 +99,7 @@ class Toolbox:
             return True
         if "/" in name and context.files.read(shell.path(name)) is not None:
             return True
-        if any(context.files.read(f"{path}/{name}") for path in _PATH):
+        if script_of(shell, name):
             return True
         if bare in context.clients:
             return context.image.has_client(bare)
@@ -119,22 +114,39 @@ class Toolbox:
             return self.runs_in(image, name)
         return name in context.image_tools and (name in (*image.tools, *image.programs) or not image.described)
 
-    async def _nested(self, shell: Shell, words: list[str], io: Io) -> int:
-        """``sh -c SCRIPT``, ``sh FILE``, or a script on its input."""
-        other, rest, name = shell.for_program(words), words[1:], words[0].rpartition("/")[2]
-        other.is_dash = name == "dash" or (name == "sh" and _has_dash(shell.context.image))
-        other._depth = 0 if shell._depth == 0 else other._depth
-        while rest and rest[0].startswith(("-", "+")) and rest[0] != "-":
-            flags = rest.pop(0)
-            other.stops_on_error |= "e" in flags and not flags.startswith("--")
-            if flags.endswith("o") and not flags.startswith("--"):
-                rest = rest[1:]
-            if "c" in flags and not flags.startswith("--"):
-                if not rest:
-                    io.err(f"{words[0]}: -c requires an argument\n")
-                    return 2
-                other._execs_last = True
-                return await shell.supervise(other, other.run(rest[0], io, tuple(rest[1:]) or (words[0],)))
+    async def _script(self, shell: Shell, path: str, words: list[str], io: Io, *, last: bool) -> int:
+        text = shell.files.read(path) if shell.files.can_run(path) else None
+        if text is None:
+            io.err(f"{shell.name}: {words[0]}: {DENIED}\n")
+            return 126
+        if text == PLACEHOLDER:
+            return await _assumed(shell, words, last=last)
+        program = _PROGRAM.match(text)
+        if program is not None and program[1] not in SHELLS:
+            return await shell.dispatch([program[1], path, *words[1:]], io, last=last)
+        flags, path = program[2].split() if program else [], words[0] if "/" in words[0] else path
+        return await self._nested(shell, words, io, [program[1] if program else "sh", *flags, path, *words[1:]])
+
+    async def _nested(self, shell: Shell, words: list[str], io: Io, command: list[str]) -> int:
+        """The ``command`` ``sh -c SCRIPT``, ``sh FILE``, or a script on its input. ``words`` have started it."""
+        other, rest = shell.for_program(words), command[1:]
+        other.dialect = _dialect(shell.context.image, command[0].rpartition("/")[2])
+        other.depth -= shell.depth == 0 and command is words
+        while rest[:1] in (["--login"], ["--norc"], ["--noprofile"], ["--posix"]):
+            rest.pop(0)
+        try:
+            flags = set_options(other, rest, "cils")
+            rest = rest[rest[:1] in (["--"], ["-"]):]
+            if "c" in flags and not rest:
+                raise UsageError("-c requires an argument")
+        except UsageError as error:
+            io.err(f"{command[0]}: {error}\n")
+            return 2
+        if "c" in flags:
+            other.execs_last = True
+            return await shell.supervise(other, other.run(rest[0], io, tuple(rest[1:]) or (words[0],)))
+        if "s" in flags:
+            other.arguments, rest = rest, []
         if not rest and self.hand_over(other, io):
             return 0
         if not rest and isinstance(io.stdin, LiveInput):
@@ -145,8 +157,8 @@ class Toolbox:
             if shell.context.assumes:
                 return await shell.serve(words)
             io.err(f"{words[0]}: can't open '{rest[0]}': No such file or directory\n")
-            return 2
-        return await shell.supervise(other, other.run(text, io, tuple(rest) or (words[0],)))
+            return 127 if other.dialect == "bash" else 2
+        return await shell.supervise(other, other.run(text, io, tuple(rest) or (words[0], *other.arguments)))
 
 
 async def _assumed(shell: Shell, words: list[str], *, last: bool) -> int:
@@ -158,11 +170,13 @@ async def _assumed(shell: Shell, words: list[str], *, last: bool) -> int:
     return 0
 
 
-def _has_dash(image: ImageProfile) -> bool:
-    return image.described and image.base == "debian" and image.distribution != "fedora"
+def _dialect(image: ImageProfile, name: str) -> str:
+    if name == "sh" and image.described and image.base == "debian":
+        return "bash" if image.distribution == "fedora" else "dash"
+    return "ash" if name == "sh" else name
 
 
 def _is_removed(shell: Shell, name: str) -> bool:
     """For a command that was not found: whether the image had a script of this name."""
-    paths = [shell.path(name)] if "/" in name else [f"{path}/{name}" for path in _PATH]
+    paths = [shell.path(name)] if "/" in name else [f"{path}/{name}" for path in USUAL_PATH]
     return not shell.context.image.files.keys().isdisjoint(paths)

@@ -1,81 +1,99 @@
-"""``>``, ``>>``, ``<``, ``2>&1``, ``<<<``, here-documents and ``/dev/tcp``."""
+"""``>``, ``>>``, ``<``, ``2>&1``, ``<<<`` and here-documents."""
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+import re
+from collections.abc import Callable, Iterable
 
-from orrery.userland.files.file_servers import IO_ERROR
-from orrery.userland.shell import grammar
-from orrery.userland.shell.context import Io, Write
-from orrery.userland.shell.inputs import LineInput
+from orrery.userland.shell.expansion import Expansion
+from orrery.userland.shell.grammar import Redirect
+from orrery.userland.shell.inputs import Io, LineInput, Write
+from orrery.userland.shell.tokens import Word
 from orrery.userland.system.memory import MAX_WRITES, TOO_MANY_WRITES, OutOfMemory
 
-if TYPE_CHECKING:
-    from orrery.userland.shell.interpreter import Shell
+_STANDARD = {"/dev/stdin": "0", "/dev/stdout": "1", "/dev/stderr": "2"}
 
 
-def drop(text: str) -> None:
+def _drop(text: str) -> None:
     """Discards output, like /dev/null."""
 
 
-async def redirected(shell: Shell, redirect: grammar.Redirect, io: Io, failed: list[str]) -> tuple[Io, str]:
-    """The channels after a redirection, or an error message. ``failed`` gets the error of the first write to a file
-    that fails."""
-    target = await shell.expansion(io).text(redirect.target)
-    if redirect.mode == "<<":
-        return io._replace(stdin=LineInput(target)), ""
-    if redirect.mode == "<<<":
-        return io._replace(stdin=LineInput(f"{target}\n")), ""
-    if redirect.mode in (">&", "<&"):
-        return _writing(io, redirect, {"1": io.out, "2": io.err, "-": drop}.get(target, io.out)), ""
-    path = shell.path(target)
-    try:
-        if (given := await shell.context.tools.open_device(shell, path)) is not None:
-            return (_reading(io, redirect, given) if redirect.mode[0] == "<" else _writing(io, redirect, drop)), ""
-    except OSError as error:
-        return io, f"{path}: {error}"
-    if shell.context.reach is not None and not await shell.context.reach(path):
-        return io, f"can't open {target}: {IO_ERROR}"
-    if redirect.mode in ("<", "<>"):
-        text = shell.context.files.read(path)
-        problem = f"can't open {target}: no such file" if text is None else ""
-        return _reading(io, redirect, LineInput(text or "")), problem
-    device = _device(path, io, shell.context.first_io() or io)
-    if device is None:
-        problem = shell.context.files.write(path, "", append=redirect.mode == ">>")
-        if problem:
-            return io, f"can't create {target}: {problem}"
+class Redirections:
+    """The channels of one command. ``has_failed``: a write to a file did."""
 
-    at_ns, writes = -1, 0
+    def __init__(self, expansion: Expansion, now_ns: Callable[[], int]) -> None:
+        self._expansion, self._scope, self._now_ns = expansion, expansion.scope, now_ns
+        self._channels = {0: expansion.io.stdin, 1: expansion.io.out, 2: expansion.io.err, **self._scope.channels}
+        self.has_failed = False
 
-    def write(text: str) -> None:
-        nonlocal at_ns, writes
-        now_ns = shell.context.kernel.now_ns
-        at_ns, writes = now_ns, writes + 1 if now_ns == at_ns else 1
-        if writes > MAX_WRITES:
-            raise OutOfMemory(TOO_MANY_WRITES)
-        if (problem := shell.context.files.write(path, text, append=True)) and not failed:
-            failed.append(problem)
-            io.err(f"{shell.name}: write error: {problem}\n")
+    @property
+    def io(self) -> Io:
+        stdin, out, err = (self._channels.get(number) for number in range(3))
+        return Io(
+            out if callable(out) else _drop, err if callable(err) else _drop,
+            stdin if isinstance(stdin, LineInput) else LineInput(),
+        )
 
-    return _writing(io, redirect, device or write), ""
+    async def open(self, redirects: Iterable[Redirect]) -> bool:
+        """Gives the shell the channels above 2; False after an error, which it reports."""
+        for redirect in redirects:
+            try:
+                await self._open(*redirect)
+            except OSError as error:
+                self.io.err(f"{self._scope.name}: {error}\n")
+                return False
+        self._scope.channels = {number: each for number, each in self._channels.items() if number > 2}
+        return True
 
+    async def _open(self, channel: int, mode: str, word: Word) -> None:
+        scope, channels = self._scope, self._channels
+        if mode == "<" and word[0].kind == "process":
+            channels[channel] = LineInput(await scope.output_of(word[0].text, self.io))
+            return
+        target = await self._expansion.text(word)
+        path = scope.path(target)
+        number = target if "&" in mode else _STANDARD.get(path) or re.sub(r"^/(dev|proc/self)/fd/", "", path)
+        if mode in ("<<", "<<<"):
+            channels[channel] = LineInput(target + "\n" * (mode == "<<<"))
+        elif number == "-":
+            channels.pop(channel, None)
+        elif re.fullmatch(r"\d{1,3}", number) and ("&" in mode or int(number) in channels):
+            if int(number) not in channels:
+                raise OSError(f"{target}: Bad file descriptor")
+            channels[channel] = channels[int(number)]
+        elif (device := LineInput() if path == "/dev/null" else await self._device(path)) is not None:
+            channels[channel] = device if callable(device) or mode[0] == "<" else _drop
+        elif mode[0] == "<":
+            if (text := scope.files.read(path)) is None:
+                raise self._problem("open", target, scope.files.why_not(path))
+            channels[channel] = LineInput(text)
+        else:
+            is_kept = mode == ">" and "noclobber" in scope.options and scope.files.exists(path)
+            if problem := "File exists" if is_kept else scope.files.write(path, "", append=mode == ">>"):
+                raise self._problem("create", target, problem)
+            channels[channel] = self._writer(path)
+        if mode == ">&" and not target.isdecimal() and target != "-":
+            channels[2] = channels[channel]
 
-def _reading(io: Io, redirect: grammar.Redirect, source: LineInput) -> Io:
-    """Channels above 2 are opened, but not kept."""
-    return io if redirect.channel > 2 else io._replace(stdin=source)
+    async def _device(self, path: str) -> LineInput | Write | None:
+        try:
+            return await self._scope.device(path)
+        except OSError as error:
+            raise self._problem("open", path, str(error)) from None
 
+    def _problem(self, verb: str, target: str, problem: str) -> OSError:
+        return OSError(f"{target}: {problem}" if self._scope.dialect == "bash" else f"can't {verb} {target}: {problem}")
 
-def _writing(io: Io, redirect: grammar.Redirect, where: Write) -> Io:
-    return io if redirect.channel > 2 else io._replace(err=where) if redirect.channel == 2 else io._replace(out=where)
+    def _writer(self, path: str) -> Write:
+        at_ns, writes, files = -1, 0, self._scope.files
 
+        def write(text: str) -> None:
+            nonlocal at_ns, writes
+            at_ns, writes = self._now_ns(), writes + 1 if self._now_ns() == at_ns else 1
+            if writes > MAX_WRITES:
+                raise OutOfMemory(TOO_MANY_WRITES)
+            if (problem := files.write(path, text, append=True)) and not self.has_failed:
+                self.has_failed = True
+                self._expansion.io.err(f"{self._scope.name}: write error: {problem}\n")
 
-def _device(path: str, io: Io, first: Io) -> Write | None:
-    """The target for writing to a device. ``first``: the outputs of process 1."""
-    if path in ("/proc/1/fd/1", "/proc/1/fd/2"):
-        return first.out if path.endswith("1") else first.err
-    if path in ("/dev/stdout", "/proc/self/fd/1", "/dev/fd/1"):
-        return io.out
-    if path in ("/dev/stderr", "/proc/self/fd/2", "/dev/fd/2"):
-        return io.err
-    return drop if path == "/dev/null" else None
+        return write

@@ -1,4 +1,4 @@
-"""Splits a script into words and operators (POSIX.1-2024, Shell Command Language)."""
+"""Splits a script into words and operators (POSIX.1-2024, Shell Command Language, and the manual of bash)."""
 
 from __future__ import annotations
 
@@ -7,10 +7,16 @@ from typing import NamedTuple
 
 from orrery.userland.shell.escapes import unescaped
 
-_OPERATORS = (
-    "&&", "||", ";;", "<<<", "<<-", "<<", ">>", "&>", ">&", "<&", "<>", "<", ">", ";", "&", "|", "(", ")", "\n",
-)
-_WITH_ESCAPES = re.compile(r"\$'((?:[^'\\]|\\.)*)'", re.DOTALL)
+_MAX_DEPTH = 20  # of expansions inside each other
+_BLANK = re.compile(r"(?:[ \t\r]|\\\n|#[^\n]*)+")
+_OPERATOR = re.compile(r"(\d{1,3}(?=[<>]))?(&&|\|[|&]|;;&?|;&|<<[<-]?|&?>>|&>|[<>]&|<>|>\||[<>;&|()\n])")
+_PLAIN = re.compile(r"[\w.=-]+|.", re.DOTALL)
+_SINGLE = re.compile(r"'([^']*)'|\$'((?:[^'\\]|\\.)*)'", re.DOTALL)
+_BACKQUOTES = re.compile(r"`((?:[^`\\]|\\.)*)`", re.DOTALL)
+_NAME = re.compile(r"[A-Za-z_]\w*|[\d?#@*$!-]", re.ASCII)
+_BRACED = re.compile(r"([#!](?=[\w@*]))?([A-Za-z_]\w*|\d{1,9}|[?#@*$!-])", re.ASCII)
+_CHANGE = re.compile(r":?[-=+?]|%%?|##?|/[/#%]?|\^\^?|,,?|[:@*]|(?=\})")
+_BEFORE_COMMAND = ("", "\n", ";", "&&", "||", "|", "(", ")", "{", "do", "then", "else", ";;")
 
 
 class ShellSyntaxError(Exception):
@@ -19,16 +25,25 @@ class ShellSyntaxError(Exception):
     @property
     def is_incomplete(self) -> bool:
         """Whether more text could make it valid."""
-        return any(words in str(self) for words in ("unterminated", "end of file", "EOF"))
+        return "end of file" in str(self)
 
 
 class Part(NamedTuple):
-    """A piece of a word: text, a variable (``${...}`` as written), a command substitution, an arithmetic expression,
-    or ``<(...)``, a file with the output of a command."""
+    """A piece of a word. ``kind`` says what its ``text`` and ``words`` are:
 
-    kind: str  # "text", "variable", "command", "sum", "process"
+    text      itself
+    variable  its name; its subscript and the arguments of its ``operator``. ``prefix`` is the # or ! of ``${#a}``
+    command   the script of ``$(...)``; process: that of ``<(...)``
+    sum       the expressions of ``$((...))``
+    array     the elements of ``a=(...)``
+    """
+
+    kind: str
     text: str
     quoted: bool
+    words: tuple[tuple[Part, ...], ...] = ()
+    operator: str = ""
+    prefix: str = ""
 
 
 Word = tuple[Part, ...]
@@ -39,7 +54,7 @@ class Token(NamedTuple):
 
     text: str
     word: Word | None = None
-    document: Word | None = None  # of ``<<``
+    document: Word | None = None  # of ``<<`` and ``((``
     channel: int | None = None  # of ``2>``
 
 
@@ -48,174 +63,155 @@ class Lexer:
 
     def __init__(self, script: str) -> None:
         self._script = script
-        self._at = 0
+        self._at = self._depth = 0
         self.in_document = False  # the script ends inside a here-document
-        self._documents: list[tuple[int, str, bool]] = []  # (index of the token, end marker, whether it was quoted)
-        self._tokens: list[Token] = []
 
-    def tokens(self) -> list[Token]:
-        script, end = self._script, len(self._script)
-        while self._at < end:
-            letter, channel = script[self._at], None
-            if letter in "0123456789" and script[self._at + 1:self._at + 2] in ("<", ">"):
-                channel, self._at = int(letter), self._at + 1
-            if letter in " \t\r":
-                self._at += 1
-            elif script.startswith("\\\n", self._at):
-                self._at += 2
-            elif self._tokens and self._tokens[-1].text == "=~" and letter != "\n":
-                self._word(pattern=True)
-            elif letter == "#":
-                self._at = (script.find("\n", self._at) + 1 or end + 1) - 1
-            elif script.startswith("<(", self._at):
-                end_at = _closing(script, self._at + 1)
-                part = Part("process", script[self._at + 2:end_at], True)
-                self._tokens.append(Token(script[self._at:end_at + 1], (part,)))
-                self._at = end_at + 1
-            elif operator := next((each for each in _OPERATORS if script.startswith(each, self._at)), ""):
-                self._at += len(operator)
-                self._tokens.append(Token(operator, channel=channel))
-                if operator == "\n":
-                    self._read_documents()
-            else:
-                self._word()
-        return self._tokens
+    def _take(self, pattern: re.Pattern[str]) -> re.Match[str] | None:
+        if found := pattern.match(self._script, self._at):
+            self._at = found.end()
+        return found
 
-    def _word(self, *, pattern: bool = False) -> None:
-        begin = self._at
-        word = tuple(self._parts(pattern=pattern))
-        written = self._script[begin:self._at]
-        if self._tokens and self._tokens[-1].text in ("<<", "<<-") and self._tokens[-1].word is None:
-            ends = "".join(part.text for part in word)
-            self._documents.append((len(self._tokens) - 1, ends, any(part.quoted for part in word)))
-        self._tokens.append(Token(written, word))
+    def _skip(self, text: str) -> bool:
+        found = self._script.startswith(text, self._at)
+        self._at += len(text) * found
+        return found
 
-    def _read_documents(self) -> None:
-        for place, ends, quoted in self._documents:
-            lines: list[str] = []
-            self.in_document = True
-            while self._at < len(self._script):
-                line, _, _ = self._script[self._at:].partition("\n")
-                self._at += len(line) + 1
-                if line.strip("\t") == ends:
-                    self.in_document = False
-                    break
-                lines.append(line.lstrip("\t") if self._tokens[place].text == "<<-" else line)
-            text = "".join(f"{line}\n" for line in lines)
-            document = (Part("text", text, True),) if quoted else tuple(inside_quotes(text))
-            self._tokens[place] = self._tokens[place]._replace(document=document)
-        self._documents = []
+    def _expect(self, text: str) -> None:
+        if not self._skip(text):
+            shown = self._script[self._at:self._at + 1] or "end of file"
+            raise ShellSyntaxError(f'syntax error: unexpected {shown} (expecting "{text}")')
 
-    def _parts(self, *, pattern: bool = False) -> list[Part]:
-        """The pieces of one word. ``pattern``: a regular expression, which may contain brackets and ``|``."""
-        script, plain = self._script, ""
-        parts: list[Part] = []
-        ends = " \t\r\n" if pattern else " \t\r\n;&|<>()"
-        while self._at < len(script):
-            letter = script[self._at]
-            if letter in ends:
+    def tokens(self, *, inside: bool = False) -> list[Token]:
+        """``inside``: up to the ``)`` that closes a bracket which is open already."""
+        tokens, documents, brackets, cases = list[Token](), list[int](), 0, 0
+        while True:
+            self._take(_BLANK)
+            begin, before = self._at, tokens[-1].text if tokens else ""
+            if begin >= len(self._script) or (inside and not brackets and not cases and self._script[begin] == ")"):
                 break
-            if script.startswith("\\\n", self._at):
-                self._at += 2
-            elif letter == "\\":
-                parts += [Part("text", plain, False), Part("text", script[self._at + 1:self._at + 2], True)]
-                plain, self._at = "", self._at + 2
-            elif letter == "'":
-                end = script.find("'", self._at + 1)
-                if end < 0:
-                    raise ShellSyntaxError("syntax error: unterminated quoted string")
-                parts += [Part("text", plain, False), Part("text", script[self._at + 1:end], True)]
-                plain, self._at = "", end + 1
-            elif letter == '"':
-                end = _end_of_quotes(script, self._at + 1)
-                inner = inside_quotes(script[self._at + 1:end]) or [Part("text", "", True)]
-                parts += [Part("text", plain, False), *inner]
-                plain, self._at = "", end + 1
-            elif script.startswith("$'", self._at) and (found := _WITH_ESCAPES.match(script, self._at)):
-                parts += [Part("text", plain, False), Part("text", unescaped(found[1].replace("\\'", "'")), True)]
-                plain, self._at = "", found.end()
-            elif letter in "$`":
-                part, self._at = _expansion(script, self._at, quoted=False)
-                parts += [Part("text", plain, False), part]
-                plain = ""
+            if before == "=~" and (word := self._parts(" \t\r\n;&)", nests="()")):
+                tokens.append(Token(self._script[begin:self._at], word))
+            elif self._skip("(("):
+                tokens.append(Token("((", document=(self._sum(quoted=False),)))
+            elif self._skip(">("):
+                raise ShellSyntaxError("the process substitution >(...) is not simulated; use a pipe")
+            elif self._skip("<("):
+                tokens.append(Token("<(...)", (self._command("process", quoted=True),)))
+            elif found := self._take(_OPERATOR):
+                tokens.append(Token(found[2], channel=int(found[1]) if found[1] else None))
+                brackets = max(0, brackets + (found[2] == "(") - (found[2] == ")"))
+                while found[2] == "\n" and documents:
+                    self._read_document(tokens, documents.pop(0))
             else:
-                plain, self._at = plain + letter, self._at + 1
-        parts.append(Part("text", plain, False))
-        return [part for part in parts if part.text or part.quoted]
+                word = self._parts(" \t\r\n;&|<>()")
+                if self._script.startswith("=(", self._at - 1):
+                    word += self._array()
+                documents += [len(tokens) - 1] * (before in ("<<", "<<-"))
+                tokens.append(Token(self._script[begin:self._at], word))
+                cases += {"case": 1, "esac": -bool(cases)}.get(tokens[-1].text, 0) * (before in _BEFORE_COMMAND)
+        if inside:
+            self._expect(")")
+        return tokens
 
+    def _read_document(self, tokens: list[Token], place: int) -> None:
+        mark, text = tokens[place + 1].word or (), ""
+        self.in_document = True
+        while self.in_document and self._at < len(self._script):
+            end = self._script.find("\n", self._at) % (len(self._script) + 1)
+            line, self._at = self._script[self._at:end], end + 1
+            self.in_document = line.strip("\t") != "".join(part.text for part in mark)
+            text += (line.lstrip("\t" * (tokens[place].text == "<<-")) + "\n") * self.in_document
+        inner = Lexer(text)
+        inner._depth = self._depth + 1
+        is_literal = any(part.quoted for part in mark)
+        document = (Part("text", text, True),) if is_literal else inner._parts("", quoted=True)
+        tokens[place] = tokens[place]._replace(document=document)
 
-def _end_of_quotes(script: str, at: int) -> int:
-    while at < len(script):
-        if script[at] == "\\":
-            at += 2
-        elif script[at] == '"':
-            return at
-        elif script[at] in "$`":
-            _, at = _expansion(script, at, quoted=True)
-        else:
-            at += 1
-    raise ShellSyntaxError("syntax error: unterminated quoted string")
+    def _inner(self) -> list[Token]:
+        self._depth += 1
+        tokens = self.tokens(inside=True)
+        self._depth -= 1
+        return tokens
 
+    def _array(self) -> Word:
+        self._expect("(")
+        return (Part("array", "", False, tuple(token.word for token in self._inner() if token.word is not None)),)
 
-def inside_quotes(text: str) -> list[Part]:
-    """The pieces of a double-quoted text."""
-    parts: list[Part] = []
-    plain, at = "", 0
-    while at < len(text):
-        if text[at] == "\\" and text[at + 1:at + 2] in ("$", "`", '"', "\\", "\n"):
-            plain, at = plain + text[at + 1].replace("\n", ""), at + 2
-        elif text[at] in "$`":
-            part, at = _expansion(text, at, quoted=True)
-            parts += [Part("text", plain, True), part]
-            plain = ""
-        else:
-            plain, at = plain + text[at], at + 1
-    parts.append(Part("text", plain, True))
-    return [part for part in parts if part.text]
+    def _command(self, kind: str, *, quoted: bool) -> Part:
+        begin = self._at
+        self._check_depth()
+        self._inner()
+        return Part(kind, self._script[begin:self._at - 1], quoted)
 
+    def _sum(self, *, quoted: bool) -> Part:
+        words = [self._parts(";)", quoted=True, nests="()")]
+        while self._skip(";"):
+            words.append(self._parts(";)", quoted=True, nests="()"))
+        self._expect("))")
+        return Part("sum", "", quoted, tuple(words))
 
-def _expansion(text: str, at: int, *, quoted: bool) -> tuple[Part, int]:
-    """The expansion that begins with ``$`` or a backquote, and its end."""
-    if text[at] == "`":
-        end = text.find("`", at + 1)
-        if end < 0:
-            raise ShellSyntaxError("syntax error: EOF in backquote substitution")
-        return Part("command", text[at + 1:end].replace("\\`", "`"), quoted), end + 1
-    if text.startswith("$((", at) and (end := _closing(text, at + 1)) and text[end - 1] == ")":
-        return Part("sum", text[at + 3:end - 1], quoted), end + 1
-    if text.startswith("$(", at):
-        end = _closing(text, at + 1)
-        return Part("command", text[at + 2:end], quoted), end + 1
-    if text.startswith("${", at):
-        end = _closing(text, at + 1)
-        return Part("variable", text[at + 2:end], quoted), end + 1
-    end = at + 1
-    if text[end:end + 1] in ("?", "#", "@", "*", "$", "!", "-") or text[end:end + 1].isdigit():
-        return Part("variable", text[end], quoted), end + 1
-    while end < len(text) and (text[end].isalnum() or text[end] == "_"):
-        end += 1
-    if end == at + 1:
-        return Part("text", "$", quoted), end
-    return Part("variable", text[at + 1:end], quoted), end
+    def _check_depth(self) -> None:
+        if self._depth > _MAX_DEPTH:
+            raise ShellSyntaxError("syntax error: too deeply nested")
 
+    def _parts(self, ends: str, *, quoted: bool = False, nests: str = "  ") -> Word:
+        """The pieces up to one of ``ends`` outside the brackets ``nests``. ``quoted``: as in double quotes."""
+        self._check_depth()
+        self._depth += 1
+        script, parts, brackets = self._script, list[Part](), 0
+        while self._at < len(script) and ((letter := script[self._at]) not in ends or brackets):
+            brackets += (letter == nests[0]) - (letter == nests[1])
+            if self._skip("\\\n"):
+                continue
+            if letter == "\\":
+                after, self._at = script[self._at + 1:self._at + 2], self._at + 2
+                is_kept = not after or (quoted and after not in "$`\\" + (ends and f'"{ends}'))
+                new = [Part("text", "\\" * is_kept + after, True)]
+            elif not quoted and script.startswith(("'", "$'"), self._at):
+                if (found := self._take(_SINGLE)) is None:
+                    raise ShellSyntaxError("syntax error: unexpected end of file in a quoted string")
+                new = [Part("text", unescaped(found[2], quotes=True) if found[2] else found[1] or "", True)]
+            elif ends and self._skip('"'):
+                new = [*self._parts('"', quoted=True)] or [Part("text", "", True)]
+                self._expect('"')
+            elif letter in "$`":
+                new = [self._expansion(quoted=quoted)]
+            else:
+                new = [Part("text", (self._take(_PLAIN) or letter)[0], quoted)]
+            if parts and parts[-1].kind == new[0].kind == "text" and parts[-1].quoted == new[0].quoted:
+                new[0] = Part("text", parts.pop().text + new[0].text, new[0].quoted)
+            parts += new
+        self._depth -= 1
+        return tuple(parts)
 
-def _closing(text: str, at: int) -> int:
-    """The position of the closing bracket, ignoring quoted text."""
-    opening, closing = text[at], {"(": ")", "{": "}"}[text[at]]
-    depth, quote = 0, ""
-    while at < len(text):
-        letter = text[at]
-        if letter == "\\":
-            at += 1
-        elif quote:
-            quote = "" if letter == quote else quote
-        elif letter in "'\"":
-            quote = letter
-        elif letter == opening:
-            depth += 1
-        elif letter == closing:
-            depth -= 1
-            if depth == 0:
-                return at
-        at += 1
-    raise ShellSyntaxError(f'syntax error: unexpected end of file (expecting "{closing}")')
+    def _expansion(self, *, quoted: bool) -> Part:
+        """What begins with ``$`` or a backquote."""
+        if self._skip("$(("):
+            return self._sum(quoted=quoted)
+        if self._skip("$("):
+            return self._command("command", quoted=quoted)
+        if self._skip("${"):
+            return self._variable(quoted=quoted)
+        if self._skip("$"):
+            name = self._take(_NAME)
+            return Part("variable", name[0], quoted, ((),)) if name else Part("text", "$", quoted)
+        if (found := self._take(_BACKQUOTES)) is None:
+            raise ShellSyntaxError("syntax error: unexpected end of file in a backquote substitution")
+        return Part("command", re.sub(r'\\([$`\\"])' if quoted else r"\\([$`\\])", r"\1", found[1]), quoted)
+
+    def _variable(self, *, quoted: bool) -> Part:
+        """One that is invalid has no name, and fails when it is expanded."""
+        name, words = self._take(_BRACED), list[Word]([()])
+        if self._skip("["):
+            words[0] = self._parts("]", nests="[]")
+            self._expect("]")
+        change = self._take(_CHANGE)
+        operator = change[0] if change else ""
+        if operator == ":" or operator[:1] == "/":
+            words.append(self._parts(operator[0] + "}"))
+        if len(words) == 1 or self._skip(operator[0]):
+            words.append(self._parts("}", quoted=quoted and operator[-1:] in tuple("-=+?")))
+        self._expect("}")
+        if name is None or change is None:
+            return Part("variable", "", quoted, ((),))
+        return Part("variable", name[2], quoted, tuple(words), operator, name[1] or "")

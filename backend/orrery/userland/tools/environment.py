@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING
 
 from orrery.kernel import MILLISECOND
 from orrery.userland.options import ParsedOptions, UsageError
-from orrery.userland.shell.flow import NotFound
 from orrery.userland.shell.inputs import Io
+from orrery.userland.tools.runners import launch
 from orrery.userland.tools.tool import Tool, tool
 
 if TYPE_CHECKING:
@@ -26,13 +26,7 @@ async def _env(shell: Shell, given: ParsedOptions, io: Io) -> int:
     if not rest:
         io.out("".join(f"{name}={value}" + ("\0" if "null" in given else "\n") for name, value in values.items()))
         return 0
-    other = shell.copy()
-    other.variables, other.exported = values, dict.fromkeys(values)
-    try:
-        return await other.dispatch(rest, io, last=True)
-    except NotFound:
-        io.err(f"env: '{rest[0]}': No such file or directory\n")
-        return 127
+    return await launch(shell, given, rest, io, last=True, environment=values)
 
 
 @tool(status=2)

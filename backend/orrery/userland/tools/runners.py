@@ -3,129 +3,169 @@
 from __future__ import annotations
 
 import re
+import shlex
 from collections.abc import Mapping
-from itertools import dropwhile
-from typing import TYPE_CHECKING
 
 from orrery.kernel import SECOND, TimeoutExpired, timeout
-from orrery.userland.shell.builtins import sleep_ns
+from orrery.userland.options import ParsedOptions, UsageError
+from orrery.userland.shell.builtins import date, sleep_ns
 from orrery.userland.shell.context import Io
-from orrery.userland.shell.flow import NotFound
-from orrery.userland.system.clock import shown_time
+from orrery.userland.shell.escapes import unescaped
+from orrery.userland.shell.flow import KILLED, NotFound, ShellExit
+from orrery.userland.shell.inputs import LineInput
+from orrery.userland.shell.interpreter import Shell
 from orrery.userland.system.hardware import list_text
 from orrery.userland.system.memory import check_size
-from orrery.userland.tools.tool import Tool
-
-if TYPE_CHECKING:
-    from orrery.userland.shell.interpreter import Shell
+from orrery.userland.tools.system.switching import SWITCHING_TOOLS
+from orrery.userland.tools.tool import Tool, tool
 
 
-async def _runner(shell: Shell, words: list[str], io: Io) -> int:
-    """``nohup``, ``nice`` and similar: runs another command."""
-    rest = words[1:]
-    while rest and (rest[0].startswith("-") or rest[0].isdecimal()):
-        rest = rest[1:]
-    return await shell.dispatch(rest, io, last=True) if rest else 125
+async def launch(
+    shell: Shell, given: ParsedOptions, command: list[str], io: Io, *, last: bool = False,
+    environment: Mapping[str, str] | None = None,
+) -> int:
+    """Runs a program for a tool, without the shell's functions and private variables. Raises UsageError."""
+    if not command:
+        raise UsageError("missing operand")
+    other = shell.for_program(command)
+    other.depth = shell.depth
+    if environment is not None:
+        other.variables, other.exported = dict(environment), dict.fromkeys(environment)
+    try:
+        return await shell.supervise(other, other.dispatch(command, io, last=last))
+    except NotFound:
+        is_sudo = given.command == "sudo"
+        io.err(f"{given.command}: {command[0]}: {'command not found' if is_sudo else 'No such file or directory'}\n")
+        return 1 if is_sudo else 127
+    except ShellExit as end:
+        return end.code
+    finally:
+        shell.spend_with(other)
 
 
-async def _taskset(shell: Shell, words: list[str], io: Io) -> int:
-    """``taskset -p PID`` prints the CPUs that the container may use, with ``-c`` as a list. They cannot be changed."""
-    flags = "".join(word[1:] for word in words[1:-1] if word.startswith("-") and not word.startswith("--"))
-    if "p" not in flags or not words[-1].isdecimal() or not all(word.startswith("-") for word in words[1:-1]):
-        return await _runner(shell, words, io)
+async def _runner(shell: Shell, given: ParsedOptions, io: Io) -> int:
+    """``nohup``, ``nice`` and similar. Simulated programs have no priorities and no buffers."""
+    return await launch(shell, given, given.rest, io, last=True)
+
+
+@tool("-p|--pid -c|--cpu-list", mixed=False)
+async def _taskset(shell: Shell, given: ParsedOptions, io: Io) -> int:
+    if "pid" not in given or len(given.rest) != 1:
+        raise UsageError("choosing CPUs is not simulated; taskset -p PID prints them")
     cpus = shell.context.cpuset() or range(shell.context.hardware.cpus)
-    shown = f"list: {list_text(cpus)}" if "c" in flags else f"mask: {sum(1 << cpu for cpu in cpus):x}"
-    io.out(f"pid {words[-1]}'s current affinity {shown}\n")
+    shown = f"list: {list_text(cpus)}" if "cpu-list" in given else f"mask: {sum(1 << cpu for cpu in cpus):x}"
+    io.out(f"pid {given.rest[0]}'s current affinity {shown}\n")
     return 0
 
 
-async def _sudo(shell: Shell, words: list[str], io: Io) -> int:
-    """Runs another command as the same user: on the machines, that is root."""
-    rest = [*dropwhile(lambda word: word.startswith("-"), words[1:])]
-    try:
-        return await shell.dispatch(rest, io, last=False) if rest else await shell.dispatch(["bash"], io, last=False)
-    except NotFound:
-        io.err(f"sudo: {rest[0]}: command not found\n")
-        return 1
+@tool("-i|--login -s|--shell -u|--user=", harmless="-n|--non-interactive -E|--preserve-env -H|--set-home", mixed=False)
+async def _sudo(shell: Shell, given: ParsedOptions, io: Io) -> int:
+    """It gives no rights, because on the machines everybody is root. It keeps the environment."""
+    rest, environment = given.rest, shell.environment()
+    while rest and re.match(r"\w+=", rest[0]):
+        name, _, environment[name] = rest.pop(0).partition("=")
+    if "login" in given or "shell" in given:
+        shell, rest = shell.copy(), rest or ["bash"]
+        shell.directory = environment.get("HOME", "/") if "login" in given else shell.directory
+    if given.last("user", "root") != "root":
+        return await SWITCHING_TOOLS["gosu"](shell, ["sudo", given.last("user"), *rest], io)
+    return await launch(shell, given, rest, io, environment=environment)
 
 
-async def _time(shell: Shell, words: list[str], io: Io) -> int:
+@tool("-p", mixed=False)
+async def _time(shell: Shell, given: ParsedOptions, io: Io) -> int:
     """Prints how long another command has taken. Its CPU time is not known."""
     began_ns = shell.context.kernel.now_ns
-    status = await shell.dispatch(words[1:], io, last=False) if len(words) > 1 else 0
+    status = await shell.dispatch(given.rest, io, last=False) if given.rest else 0
     await shell.settle()
-    minutes, rest_ns = divmod(shell.context.kernel.now_ns - began_ns, 60 * SECOND)
-    io.err(f"real\t{minutes}m {rest_ns / SECOND:.2f}s\n")
+    took_s = (shell.context.kernel.now_ns - began_ns) / SECOND
+    io.err(f"real {took_s:.2f}\n" if "p" in given else f"real\t{took_s // 60:.0f}m {took_s % 60:.2f}s\n")
     return status
 
 
-async def _timeout(shell: Shell, words: list[str], io: Io) -> int:
-    """Ends another command when its time is up."""
-    rest = words[1:]
-    while rest and rest[0].startswith("-"):
-        rest = rest[2:] if rest[0] in ("-s", "-k") else rest[1:]
+def _duration_ns(words: list[str]) -> int | None:
     try:
-        duration_ns = sleep_ns(rest[:1])
+        return sleep_ns(words)
     except ValueError as error:
-        io.err(f"timeout: {error}\n")
-        return 125
-    if len(rest) < 2:
-        io.err("timeout: missing operand\n")
-        return 125
-    if not duration_ns:
-        return await shell.dispatch(rest[1:], io, last=True)
+        raise UsageError(str(error)) from None
+
+
+@tool("-s|--signal= --preserve-status", harmless="-k|--kill-after= --foreground", mixed=False, status=125)
+async def _timeout(shell: Shell, given: ParsedOptions, io: Io) -> int:
+    """Ends another command when its time is up, without running its traps."""
+    code = {"TERM": 143, "15": 143, "INT": 130, "2": 130, "KILL": KILLED, "9": KILLED}.get(
+        given.last("signal", "TERM").removeprefix("SIG")
+    )
+    if code is None:
+        raise UsageError("only the signals TERM, INT and KILL are simulated")
+    if not (duration_ns := _duration_ns(given.rest[:1])):
+        return await launch(shell, given, given.rest[1:], io, last=True)
     limit = timeout(shell.context.kernel, duration_ns)
     try:
         with limit:
-            return await shell.dispatch(rest[1:], io, last=False)
+            return await launch(shell, given, given.rest[1:], io)
     except TimeoutExpired:
         if not limit.expired:
             raise
-        return 124
+        return code if code == KILLED or "preserve-status" in given or shell.context.image.base == "busybox" else 124
 
 
-async def _xargs(shell: Shell, words: list[str], io: Io) -> int:
-    """``-n 2``: so many arguments each time; ``-I {}``: replaces {} by each line."""
-    rest, size, mark = words[1:], 1000, ""
-    while rest and rest[0].startswith("-"):
-        flag, rest = rest[0], rest[1:]
-        if flag[1:2] in ("n", "I", "P", "L", "d"):
-            value, rest = (flag[2:], rest) if flag[2:] else (rest[0] if rest else "", rest[1:])
-            size = max(1, int(value)) if flag[1] == "n" and value.isdecimal() else size
-            mark = value if flag[1] == "I" else mark
-        elif flag[1:2] == "i":
-            mark = flag[2:] or "{}"
-    text, status, command = await io.stdin.rest(), 0, rest or ["echo"]
-    if mark:
-        lines = [line.strip() for line in text.splitlines() if line.strip()][:1000]
-        marks = sum(word.count(mark) for word in command)
-        check_size(sum(marks * len(line) + sum(map(len, command)) for line in lines))
-        calls = [[word.replace(mark, line) for word in command] for line in lines]
+@tool("-0|--null -d|--delimiter= -I= -i|--replace[=] -L= -n|--max-args= -r|--no-run-if-empty -t|--verbose",
+      harmless="-P|--max-procs=", mixed=False)
+async def _xargs(shell: Shell, given: ParsedOptions, io: Io) -> int:
+    """Its commands run one after the other."""
+    text, command, status = await io.stdin.rest(), given.rest or ["echo"], 0
+    mark = given.last("I") or (given.last("replace") or "{}") * ("replace" in given)
+    if end := "\0" if "null" in given else unescaped(given.last("delimiter")):
+        lines = [[item] for item in text.removesuffix(end).split(end) if text]
     else:
-        given = text.replace("\0", " ").split()[:1000]
-        calls = [[*command, *given[begin:begin + size]] for begin in range(0, len(given), size)]
+        try:
+            lines = [words for line in text.split("\n") if (words := _arguments(line, whole=bool(mark)))]
+        except ValueError:
+            raise UsageError("unmatched quote; by default quotes are special to xargs unless you use -0") from None
+    if mark:
+        marks = sum(word.count(mark) for word in command)
+        check_size(sum(marks * len(line[0]) + sum(map(len, command)) for line in lines))
+        calls = [[word.replace(mark, line[0]) for word in command] for line in lines]
+    else:
+        items = lines if "L" in given else [[word] for line in lines for word in line]
+        size = max(1, given.number("L" if "L" in given else "max-args", len(items)))
+        places = range(0, len(items) or "no-run-if-empty" not in given, size)
+        check_size(len(places) * len(command))
+        calls = [[*command, *(word for item in items[at:at + size] for word in item)] for at in places]
     for call in calls:
-        status = await shell.dispatch(call, io, last=False)
+        io.err(f"{shlex.join(call)}\n" * ("verbose" in given))
+        await shell.tick()
+        if (code := await launch(shell, given, call, io._replace(stdin=LineInput()))) == 255:
+            io.err(f"xargs: {call[0]}: exited with status 255; aborting\n")
+            return 124
+        if code == 127 and not shell.has(call[0]):
+            return code
+        status = 123 if code else status
     return status
 
 
-async def _watch(shell: Shell, words: list[str], io: Io) -> int:
-    """Repeats a command, every two seconds unless ``-n`` says otherwise."""
-    rest, every_s = words[1:], 2
-    while rest and rest[0].startswith("-"):
-        flag = rest.pop(0)
-        if flag == "-n" and rest:
-            every_s = int(rest[0]) if re.fullmatch(r"\d{1,6}", rest[0]) else 2
-            rest = rest[1:]
-    while rest:
-        io.out(f"Every {every_s}.0s: {' '.join(rest)}\t{shown_time(shell.context.wall_ns())}\n\n")
-        await shell.dispatch(["sh", "-c", " ".join(rest)], io, last=False)
-        await shell.pause(max(1, every_s) * SECOND)
-    io.err("Usage: watch [-n SEC] PROG ARGS\n")
-    return 1
+def _arguments(line: str, *, whole: bool) -> list[str]:
+    """The words of a line of xargs' input. Raises ValueError."""
+    reader = shlex.shlex(line.lstrip(), posix=True)
+    reader.whitespace_split, reader.commenters, reader.whitespace = True, "", "" if whole else " \t"
+    return [*reader]
 
 
+@tool("-n|--interval= -t|--no-title -x|--exec", harmless="-d|--differences -c|--color", mixed=False)
+async def _watch(shell: Shell, given: ParsedOptions, io: Io) -> int:
+    """Repeats a command. Each result is printed below the one before it."""
+    every_ns, line = max(SECOND // 2, _duration_ns([given.last("interval", "2")]) or 0), " ".join(given.rest)
+    while given.rest:
+        if "no-title" not in given:
+            io.out(f"Every {every_ns / SECOND:.1f}s: {line}\t{date(shell.context.wall_ns(), [])}\n\n")
+        await launch(shell, given, given.rest if "exec" in given else ["sh", "-c", line], io)
+        await shell.pause(every_ns)
+    raise UsageError("usage: watch [-n SECONDS] COMMAND")
+
+
+_OPTIONS = {"nice": "-n|--adjustment=", "nohup": "", "ionice": "-c= -n=", "setsid": "-w", "stdbuf": "-i= -o= -e="}
 RUNNERS: Mapping[str, Tool] = {
-    **dict.fromkeys(("nice", "nohup", "ionice", "setsid", "stdbuf"), _runner), "taskset": _taskset, "sudo": _sudo,
-    "time": _time, "timeout": _timeout, "watch": _watch, "xargs": _xargs,
+    **{name: tool(harmless=options, mixed=False, status=125)(_runner) for name, options in _OPTIONS.items()},
+    "taskset": _taskset, "sudo": _sudo, "time": _time, "timeout": _timeout, "watch": _watch, "xargs": _xargs,
 }

@@ -27,7 +27,7 @@ TOOLS: Mapping[str, Tool] = {
 async def _open_device(shell: Shell, path: str) -> LineInput | None:
     """/dev/tcp/HOST/PORT is bash's way to check a port: the connection is opened, but carries no data."""
     host, _, port = path.removeprefix("/dev/tcp/").partition("/")
-    if host and port.isdecimal() and not shell.is_dash and runs_in(shell.context.image, "bash"):
+    if host and port.isdecimal() and shell.dialect != "dash" and runs_in(shell.context.image, "bash"):
         if problem := await why_not_connected(shell, host, port):
             raise OSError(problem)
         return LineInput()

@@ -1,0 +1,98 @@
+"""The built-in commands for signals and background jobs: trap, wait, jobs, kill and disown."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from orrery.userland.options import OptionSyntax, UsageError
+from orrery.userland.shell.context import Io, Tool
+from orrery.userland.shell.expansion import quoted
+from orrery.userland.shell.flow import ShellError
+from orrery.userland.shell.interpreter import Shell
+
+_NUMBERS = {
+    "EXIT": 0, "HUP": 1, "INT": 2, "QUIT": 3, "ABRT": 6, "KILL": 9, "USR1": 10, "USR2": 12, "PIPE": 13, "ALRM": 14,
+    "TERM": 15, "CHLD": 17, "WINCH": 28, "ERR": -1,
+}
+
+
+def signal_named(text: str) -> tuple[str, int]:
+    """The name and number of a signal. Raises ShellError."""
+    for name, number in _NUMBERS.items():
+        if text.upper().removeprefix("SIG") in (name, str(number)):
+            return name, number
+    raise ShellError(f"{text}: the signal is unknown or not simulated")
+
+
+async def _trap(shell: Shell, words: list[str], io: Io) -> int:
+    options = OptionSyntax("-p", mixed=False).read(words)
+    if "p" in options or not options.rest:
+        io.out("".join(f"trap -- {quoted(script)} {name}\n" for name, script in shell.traps.items()))
+        return 0
+    script, *signals = options.rest if options.rest[1:] else ("-", *options.rest)
+    for name, _ in map(signal_named, signals):
+        shell.traps.pop(name, None)
+        shell.traps |= {} if script == "-" else {name: script}
+    return 0
+
+
+def _pid(shell: Shell, word: str) -> int | None:
+    """That of a job, by its own or by ``%NUMBER``."""
+    named = (pid for pid, job in reversed(shell.jobs.items()) if word in (str(pid), f"%{job.number}", "%", "%%", "%+"))
+    return next(named, None)
+
+
+async def _wait(shell: Shell, words: list[str], io: Io) -> int:
+    """Waits until background jobs are done, or a signal arrives."""
+    options = OptionSyntax("-n").read(words)
+    pids = [pid for word in options.rest if (pid := _pid(shell, word))] if options.rest else [*shell.jobs]
+    jobs = {pid: shell.jobs[pid] for pid in pids if shell.jobs[pid].woken is shell.woken}
+    if len(jobs) < max(len(options.rest), "n" in options):
+        io.err(f"{shell.name}: wait: no such child of this shell\n")
+        return 127
+    await shell.settle()
+    while len(done := [pid for pid in jobs if jobs[pid].task.done]) < (1 if "n" in options else len(jobs)):
+        if shell.signals:
+            return 128 + _NUMBERS.get(shell.signals[0], 0)
+        shell.woken.clear()
+        await shell.woken.wait()
+    statuses = [shell.jobs.pop(pid).status for pid in (done[:1] if "n" in options else done)]
+    return statuses[-1] if options.rest or "n" in options else 0
+
+
+async def _jobs(shell: Shell, words: list[str], io: Io) -> int:
+    only_pids = "p" in OptionSyntax("-p", harmless="-r").read(words)
+    running = [(pid, job) for pid, job in shell.jobs.items() if not job.task.done]
+    for at, (pid, job) in enumerate(running, 1 - len(running)):
+        io.out(f"{pid}\n" if only_pids else f"[{job.number}]{'+- '[min(-at, 2)]}  {'Running':<24}{job.text}\n")
+    return 0
+
+
+async def _disown(shell: Shell, words: list[str], io: Io) -> int:
+    for word in OptionSyntax().read(words).rest or ["%"]:
+        if shell.jobs.pop(_pid(shell, word) or 0, None) is None:
+            raise ShellError(f"{word}: no such job")
+    return 0
+
+
+def is_for_jobs(shell: Shell, words: list[str]) -> bool:
+    """Whether it is a ``kill`` that the shell does itself."""
+    return words[0] == "kill" and (words[-1][:1] == "%" or _pid(shell, words[-1]) is not None)
+
+
+async def kill_jobs(shell: Shell, words: list[str], io: Io) -> int:
+    at = 3 if words[1] in ("-s", "-n") else 2 if words[1][:1] == "-" else 1
+    if at >= len(words):
+        raise UsageError("usage: kill [-s SIGNAL | -SIGNAL] PID | %JOB ...")
+    name, number = signal_named(words[at - 1].lstrip("-") if at > 1 else "TERM")
+    for word in words[at:]:
+        job = shell.jobs.get(_pid(shell, word) or 0)
+        if job is None or job.shell is None:
+            raise ShellError(f"({word}) - No such process")
+        if number > 0 and (name == "KILL" or not job.shell.take(name)) and name not in ("CHLD", "WINCH"):
+            job.status = 128 + number
+            job.task.kill()
+    return 0
+
+
+SIGNAL_BUILTINS: Mapping[str, Tool] = {"trap": _trap, "wait": _wait, "jobs": _jobs, "disown": _disown}
