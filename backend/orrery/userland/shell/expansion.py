@@ -85,6 +85,8 @@ class Expansion:
     def _named(self, field: list[_Piece]) -> list[str]:
         """The files that match a pattern, or the text itself."""
         self._count(ITEM)
+        if len(field) == 1 and field[0][1] == _QUOTED:
+            return [field[0][0]]
         plain, scope = "".join(text for text, _ in field), self.scope
         if "noglob" in scope.options or not _WILDCARD.search("".join("x" if k == _QUOTED else t for t, k in field)):
             return [plain]
@@ -114,7 +116,7 @@ class Expansion:
                 new = [(self.scope.get("HOME") or "/root", _QUOTED), (part.text[1:], plain)]
             else:
                 new = [(part.text, _QUOTED if part.quoted else plain)]
-            self._count(sum(len(text) + 1 for text, _ in new))
+            self._count(sum(len(text) for text, _ in new) + ITEM * (len(new) - 1))
             pieces += new
         return pieces
 

@@ -10,6 +10,8 @@ from collections.abc import Awaitable, Mapping
 from functools import partial
 
 from orrery.kernel import MILLISECOND, SECOND, Event, sleep
+from orrery.userland.files.assumed import assume_files
+from orrery.userland.files.container import ContainerFiles
 from orrery.userland.files.interface import IO_ERROR, FileSystem
 from orrery.userland.shell import execution, grammar
 from orrery.userland.shell.context import Context
@@ -261,6 +263,11 @@ class Shell(ShellScope):
     @property
     def files(self) -> FileSystem:
         return self.context.files
+
+    def assume(self, words: list[str]) -> list[str]:
+        if self.context.image.described or not isinstance(self.files, ContainerFiles):
+            return words
+        return assume_files(self.files, self.directory, words)
 
     def special(self, name: str) -> str | None:
         context = self.context

@@ -7,8 +7,7 @@ from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import dataclass
 
 from orrery.kernel import MILLISECOND
-from orrery.userland.files.assumed import PLACEHOLDER, assume_files
-from orrery.userland.files.container import ContainerFiles
+from orrery.userland.files.assumed import PLACEHOLDER
 from orrery.userland.files.file_servers import files_answer
 from orrery.userland.files.interface import DENIED, IO_ERROR
 from orrery.userland.image import ImageProfile
@@ -48,8 +47,7 @@ class Toolbox:
             return 1
         if name in context.commands:
             return await context.commands[name](shell, words, io)
-        if not context.image.described and isinstance(context.files, ContainerFiles):
-            words = assume_files(context.files, shell.directory, words)
+        words = shell.assume(words)
         added = name in context.files.programs
         name = context.files.programs.get(name, name)
         if not name:

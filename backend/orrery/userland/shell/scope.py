@@ -56,6 +56,10 @@ class ShellScope(ABC):
     def files(self) -> FileSystem: ...
 
     @abstractmethod
+    def assume(self, words: list[str]) -> list[str]:
+        """Creates the files that a command expects in an image of unknown contents; returns its words."""
+
+    @abstractmethod
     def special(self, name: str) -> str | None:
         """A variable that the shell has without an assignment, such as RANDOM."""
 

@@ -19,6 +19,8 @@ from orrery.userland.system.memory import check_size
 from orrery.userland.tools.system.switching import SWITCHING_TOOLS
 from orrery.userland.tools.tool import Tool, tool
 
+_QUOTED = re.compile(r"""'[^']*'|"[^"]*"|\\.""")
+
 
 async def launch(
     shell: Shell, given: ParsedOptions, command: list[str], io: Io, *, last: bool = False,
@@ -119,10 +121,7 @@ async def _xargs(shell: Shell, given: ParsedOptions, io: Io) -> int:
     if end := "\0" if "null" in given else unescaped(given.last("delimiter")):
         lines = [[item] for item in text.removesuffix(end).split(end) if text]
     else:
-        try:
-            lines = [words for line in text.split("\n") if (words := _arguments(line, whole=bool(mark)))]
-        except ValueError:
-            raise UsageError("unmatched quote; by default quotes are special to xargs unless you use -0") from None
+        lines = [words for line in text.split("\n") if (words := _arguments(line, whole=bool(mark)))]
     if mark:
         marks = sum(word.count(mark) for word in command)
         check_size(sum(marks * len(line[0]) + sum(map(len, command)) for line in lines))
@@ -146,10 +145,11 @@ async def _xargs(shell: Shell, given: ParsedOptions, io: Io) -> int:
 
 
 def _arguments(line: str, *, whole: bool) -> list[str]:
-    """The words of a line of xargs' input. Raises ValueError."""
-    reader = shlex.shlex(line.lstrip(), posix=True)
-    reader.whitespace_split, reader.commenters, reader.whitespace = True, "", "" if whole else " \t"
-    return [*reader]
+    """The words of a line of xargs' input. Raises UsageError."""
+    if re.search("['\"]", _QUOTED.sub("", line)):
+        raise UsageError("unmatched quote; by default quotes are special to xargs unless you use -0")
+    words = [line.lstrip()] if whole else re.findall(rf"(?:{_QUOTED.pattern}|\S)++", line)
+    return [_QUOTED.sub(lambda at: at[0][1:] if at[0][0] == "\\" else at[0][1:-1], word) for word in words if word]
 
 
 @tool("-n|--interval= -t|--no-title -x|--exec", harmless="-d|--differences -c|--color", mixed=False)
