@@ -6,10 +6,8 @@ import posixpath
 import re
 from collections.abc import Mapping
 from dataclasses import replace
-from datetime import UTC, datetime
 
 from orrery.kernel import SECOND
-from orrery.machinery.portable import formatted_time
 from orrery.userland.options import OptionSyntax, UsageError
 from orrery.userland.shell.arithmetic import result_of
 from orrery.userland.shell.conditions import holds
@@ -23,7 +21,6 @@ from orrery.userland.shell.signals import SIGNAL_BUILTINS
 from orrery.userland.shell.variables import VARIABLE_BUILTINS
 
 _UNITS_S = {"": 1, "s": 1, "m": 60, "h": 3600, "d": 86400}
-_SPANS_S = {"sec": 1, "min": 60, "hou": 3600, "day": 86400, "wee": 604800}
 _SPAN = re.compile(r"(\d{0,12})(?:\.(\d*))?([smhd]?)")
 _LIMITS = {
     "c": ("core file size", "unlimited"), "f": ("file size", "unlimited"), "l": ("max locked memory", "8192"),
@@ -46,36 +43,6 @@ def sleep_ns(arguments: list[str]) -> int | None:
         amount_ns = int(match[1] or 0) * SECOND + int(((match[2] or "") + "0" * 9)[:9])
         total_ns += amount_ns * _UNITS_S[match[3]]
     return total_ns
-
-
-def _date_in(text: str, now_ns: int) -> int:
-    """The time that ``date -d`` means: ``@SECONDS``, a date, or one relative to now. Now, if it is none of these."""
-    if found := re.fullmatch(r"@(\d{1,10})", text):
-        return int(found[1]) * SECOND
-    if found := re.fullmatch(r"([-+]?\d{1,6}) ?(sec|second|min|minute|hour|day|week)s?( ago)?", text):
-        seconds = int(found[1]) * _SPANS_S[found[2][:3]]
-        return max(0, now_ns + (-seconds if found[3] else seconds) * SECOND)
-    try:
-        there = datetime.fromisoformat(text.strip())
-        return max(0, int((there if there.tzinfo else there.replace(tzinfo=UTC)).timestamp())) * SECOND
-    except (ValueError, OverflowError):
-        return now_ns
-
-
-def date(wall_ns: int, arguments: list[str]) -> str:
-    """What ``date`` prints, without its newline. The machines' time zone is UTC."""
-    for before, text in zip(arguments, [*arguments[1:], ""], strict=False):
-        if before == "-d" or before.startswith("--date="):
-            wall_ns = _date_in(text if before == "-d" else before.partition("=")[2], wall_ns)
-    now = datetime.fromtimestamp(wall_ns // SECOND, UTC)
-    asked = next((each[1:] for each in arguments if each.startswith("+")), None)
-    if asked is not None:
-        return formatted_time(now, asked.replace("%N", f"{wall_ns % SECOND:09d}"))
-    if any(each in ("-I", "--iso-8601") for each in arguments):
-        return f"{now:%Y-%m-%d}"
-    if any(each in ("-Is", "-Iseconds", "--iso-8601=seconds") for each in arguments):
-        return f"{now:%Y-%m-%dT%H:%M:%S}+00:00"
-    return f"{now:%a %b} {now.day:2} {now:%H:%M:%S} UTC {now:%Y}"
 
 
 async def _sleep(shell: Shell, words: list[str], io: Io) -> int:

@@ -8,12 +8,13 @@ from collections.abc import Mapping
 
 from orrery.kernel import SECOND, TimeoutExpired, timeout
 from orrery.userland.options import ParsedOptions, UsageError
-from orrery.userland.shell.builtins import date, sleep_ns
+from orrery.userland.shell.builtins import sleep_ns
 from orrery.userland.shell.context import Io
 from orrery.userland.shell.escapes import unescaped
 from orrery.userland.shell.flow import KILLED, NotFound, ShellExit
 from orrery.userland.shell.inputs import LineInput
 from orrery.userland.shell.interpreter import Shell
+from orrery.userland.system.clock import shown_time
 from orrery.userland.system.hardware import list_text
 from orrery.userland.system.memory import check_size
 from orrery.userland.tools.system.switching import SWITCHING_TOOLS
@@ -158,7 +159,7 @@ async def _watch(shell: Shell, given: ParsedOptions, io: Io) -> int:
     every_ns, line = max(SECOND // 2, _duration_ns([given.last("interval", "2")]) or 0), " ".join(given.rest)
     while given.rest:
         if "no-title" not in given:
-            io.out(f"Every {every_ns / SECOND:.1f}s: {line}\t{date(shell.context.wall_ns(), [])}\n\n")
+            io.out(f"Every {every_ns / SECOND:.1f}s: {line}\t{shown_time(shell.context.wall_ns())}\n\n")
         await launch(shell, given, given.rest if "exec" in given else ["sh", "-c", line], io)
         await shell.pause(every_ns)
     raise UsageError("usage: watch [-n SECONDS] COMMAND")
