@@ -10,18 +10,19 @@ from orrery.userland.shell.expansion import quoted
 from orrery.userland.shell.flow import ShellError
 from orrery.userland.shell.interpreter import Shell
 
-_NUMBERS = {
-    "EXIT": 0, "HUP": 1, "INT": 2, "QUIT": 3, "ABRT": 6, "KILL": 9, "USR1": 10, "USR2": 12, "PIPE": 13, "ALRM": 14,
-    "TERM": 15, "CHLD": 17, "WINCH": 28, "ERR": -1,
+SIGNALS = {
+    "0": "0", "1": "HUP", "2": "INT", "3": "QUIT", "6": "ABRT", "9": "KILL", "10": "USR1", "11": "SEGV", "12": "USR2",
+    "13": "PIPE", "14": "ALRM", "15": "TERM", "18": "CONT", "19": "STOP", "28": "WINCH",
 }
+_NUMBERS = {"EXIT": 0, "ERR": -1, "CHLD": 17} | {name: int(number) for number, name in SIGNALS.items()}
 
 
 def signal_named(text: str) -> tuple[str, int]:
-    """The name and number of a signal. Raises ShellError."""
+    """The name and number of a signal. Raises UsageError."""
     for name, number in _NUMBERS.items():
-        if text.upper().removeprefix("SIG") in (name, str(number)):
+        if text.upper().removeprefix("SIG") in (name, str(number)) and name not in ("STOP", "CONT"):
             return name, number
-    raise ShellError(f"{text}: the signal is unknown or not simulated")
+    raise UsageError(f"{text}: the signal is unknown or not simulated")
 
 
 async def _trap(shell: Shell, words: list[str], io: Io) -> int:

@@ -14,10 +14,11 @@ from orrery.userland.shell.escapes import unescaped
 from orrery.userland.shell.flow import KILLED, NotFound, ShellExit
 from orrery.userland.shell.inputs import LineInput
 from orrery.userland.shell.interpreter import Shell
+from orrery.userland.shell.signals import signal_named
 from orrery.userland.system.clock import shown_time
 from orrery.userland.system.hardware import list_text
 from orrery.userland.system.memory import check_size
-from orrery.userland.tools.system.switching import SWITCHING_TOOLS
+from orrery.userland.tools.system.switching import gosu
 from orrery.userland.tools.tool import Tool, tool
 
 _QUOTED = re.compile(r"""'[^']*'|"[^"]*"|\\.""")
@@ -71,7 +72,7 @@ async def _sudo(shell: Shell, given: ParsedOptions, io: Io) -> int:
         shell, rest = shell.copy(), rest or ["bash"]
         shell.directory = environment.get("HOME", "/") if "login" in given else shell.directory
     if given.last("user", "root") != "root":
-        return await SWITCHING_TOOLS["gosu"](shell, ["sudo", given.last("user"), *rest], io)
+        return await gosu(shell, ["sudo", given.last("user"), *rest], io)
     return await launch(shell, given, rest, io, environment=environment)
 
 
@@ -96,11 +97,7 @@ def _duration_ns(words: list[str]) -> int | None:
 @tool("-s|--signal= --preserve-status", harmless="-k|--kill-after= --foreground", mixed=False, status=125)
 async def _timeout(shell: Shell, given: ParsedOptions, io: Io) -> int:
     """Ends another command when its time is up, without running its traps."""
-    code = {"TERM": 143, "15": 143, "INT": 130, "2": 130, "KILL": KILLED, "9": KILLED}.get(
-        given.last("signal", "TERM").removeprefix("SIG")
-    )
-    if code is None:
-        raise UsageError("only the signals TERM, INT and KILL are simulated")
+    code = 128 + signal_named(given.last("signal", "TERM"))[1]
     if not (duration_ns := _duration_ns(given.rest[:1])):
         return await launch(shell, given, given.rest[1:], io, last=True)
     limit = timeout(shell.context.kernel, duration_ns)

@@ -11,12 +11,9 @@ from orrery.userland.options import UsageError
 from orrery.userland.shell.context import Context, VisibleProcess
 from orrery.userland.system.clock import shown_time
 from orrery.userland.tools.call import ToolCall, aligned, operand_tool
+from orrery.userland.shell.signals import SIGNALS
 from orrery.userland.tools.text.patterns import compile_pattern
 
-_SIGNALS = {
-    "0": "0", "1": "HUP", "2": "INT", "3": "QUIT", "6": "ABRT", "9": "KILL", "10": "USR1", "11": "SEGV", "12": "USR2",
-    "13": "PIPE", "14": "ALRM", "15": "TERM", "18": "CONT", "19": "STOP", "28": "WINCH",
-}
 _COLUMNS = {  # of ps: title, side, smallest width
     "pid": "PID > 7", "ppid": "PPID > 7", "user": "USER < 8", "uid": "UID > 5", "%cpu": "%CPU > 4", "%mem": "%MEM > 4",
     "vsz": "VSZ > 6", "rss": "RSS > 5", "tty": "TTY < 8", "stat": "STAT < 4", "start_time": "START < 5",
@@ -130,7 +127,7 @@ def _with_signal(words: list[str]) -> list[str]:
 
 def _send(call: ToolCall, processes: list[VisibleProcess]) -> None:
     given = call.given.last("signal", "TERM").upper().removeprefix("SIG")
-    if (signal := _SIGNALS.get(given, given)) not in _SIGNALS.values() or signal in ("STOP", "CONT"):
+    if (signal := SIGNALS.get(given, given)) not in SIGNALS.values() or signal in ("STOP", "CONT"):
         raise UsageError(f"the signal {given} is unknown or not simulated")
     for process in processes:
         if call.files.user.uid != process.uid and not call.files.user.can("KILL"):
