@@ -9,8 +9,8 @@ from terminal_client import fresh
 
 from orrery.terminal.completion import split_words
 from orrery.userland.options import UsageError, read
+from orrery.userland.regular import compile_pattern
 from orrery.userland.shell.conversation import is_complete, is_valid
-from orrery.userland.tools.text.patterns import compile_pattern
 
 
 @pytest.mark.parametrize("text", ["echo 'a", 'echo "a', "a |", "a &&", "a \\", "cat <<EOF\nkind: Pod", "echo $(a"])

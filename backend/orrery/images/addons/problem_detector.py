@@ -21,7 +21,7 @@ from orrery.machinery.wire import StatusError
 from orrery.node.containerd.machine import Machine
 from orrery.userland.container_image import Executable
 from orrery.userland.program import Launch
-from orrery.userland.tools.text.patterns import MAX_LINE, compile_pattern
+from orrery.userland.regular import MAX_LINE, compile_pattern
 
 NAME = "node-problem-detector"
 _CONFIGURATION = "/config/kernel-monitor.json"

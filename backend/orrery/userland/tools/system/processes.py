@@ -8,11 +8,11 @@ from orrery.kernel import SECOND
 from orrery.machinery.expressions.automaton import PatternTooComplex
 from orrery.userland.files.users import user_name
 from orrery.userland.options import UsageError
+from orrery.userland.regular import compile_pattern
 from orrery.userland.shell.context import Context, VisibleProcess
+from orrery.userland.shell.signals import SIGNALS
 from orrery.userland.system.clock import shown_time
 from orrery.userland.tools.call import ToolCall, aligned, operand_tool
-from orrery.userland.shell.signals import SIGNALS
-from orrery.userland.tools.text.patterns import compile_pattern
 
 _COLUMNS = {  # of ps: title, side, smallest width
     "pid": "PID > 7", "ppid": "PPID > 7", "user": "USER < 8", "uid": "UID > 5", "%cpu": "%CPU > 4", "%mem": "%MEM > 4",

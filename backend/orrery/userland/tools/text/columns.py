@@ -9,8 +9,8 @@ from string import ascii_lowercase, digits
 
 from orrery.machinery.encoding.byte_text import bytes_of, text_of
 from orrery.userland.options import UsageError
+from orrery.userland.regular import CLASSES, CONTROLS
 from orrery.userland.system.memory import check_size
-from orrery.userland.tools.text.patterns import CLASSES, CONTROLS
 from orrery.userland.tools.text.streams import TextJob, TextSource, bare, text_tool
 from orrery.userland.tools.tool import Tool
 

@@ -8,8 +8,8 @@ from fnmatch import fnmatchcase
 
 from orrery.machinery.expressions.automaton import Pattern
 from orrery.userland.options import UsageError
+from orrery.userland.regular import compile_pattern
 from orrery.userland.system.memory import check_size
-from orrery.userland.tools.text.patterns import compile_pattern
 from orrery.userland.tools.text.streams import TextJob, TextSource, bare, text_tool
 
 _MATCH, _PLAIN = "\x1b[01;31m", "\x1b[0m"

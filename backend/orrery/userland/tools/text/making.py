@@ -9,8 +9,8 @@ from decimal import Decimal
 from typing import Any
 
 from orrery.userland.options import UsageError
+from orrery.userland.regular import compile_pattern
 from orrery.userland.system.memory import KeptOutput, OutOfMemory
-from orrery.userland.tools.text.patterns import compile_pattern
 from orrery.userland.tools.text.streams import CHUNK, TextJob, text_tool
 from orrery.userland.tools.tool import Tool
 

@@ -8,8 +8,8 @@ from dataclasses import dataclass
 
 from orrery.machinery.expressions.automaton import Pattern
 from orrery.userland.options import UsageError
+from orrery.userland.regular import BRACKETS, CONTROLS, compile_pattern
 from orrery.userland.system.memory import KeptOutput, check_size
-from orrery.userland.tools.text.patterns import BRACKETS, CONTROLS, compile_pattern
 from orrery.userland.tools.text.scanner import ScriptScanner
 from orrery.userland.tools.text.streams import TextJob, TextSource, bare, text_tool
 

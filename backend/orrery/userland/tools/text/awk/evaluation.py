@@ -11,9 +11,9 @@ from typing import Any
 from orrery.kernel import RandomStream
 from orrery.machinery.expressions.automaton import Pattern
 from orrery.userland.options import UsageError
+from orrery.userland.regular import compile_pattern
 from orrery.userland.system.memory import ITEM, KeptOutput, check_size
 from orrery.userland.tools.text.awk.grammar import NUMBER, Node
-from orrery.userland.tools.text.patterns import compile_pattern
 
 Value = float | str | None
 _NUMBER = re.compile(rf"\s*([-+]?{NUMBER})\s*")

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from typing import Any, NamedTuple
 
-from orrery.userland.tools.text.patterns import BRACKETS, CONTROLS, compile_pattern
+from orrery.userland.regular import BRACKETS, CONTROLS, compile_pattern
 from orrery.userland.tools.text.scanner import ScriptError, ScriptScanner
 
 Node = tuple[Any, ...]

@@ -12,8 +12,8 @@ from itertools import islice
 from typing import Any
 from urllib.parse import quote
 
+from orrery.userland.regular import compile_pattern
 from orrery.userland.tools.text.jq.values import LONGEST, JqBudget, JqError, JqTooMuch, child, is_true, kind_of
-from orrery.userland.tools.text.patterns import compile_pattern
 from orrery.userland.tools.text.scanner import ScriptError
 
 
