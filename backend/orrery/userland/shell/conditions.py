@@ -2,19 +2,18 @@
 
 from __future__ import annotations
 
-import math
 import operator
 import re
 from collections.abc import Callable, Mapping
 
-from orrery.machinery.expressions.automaton import Pattern
 from orrery.userland.files.identity import EXECUTE, READ, WRITE
+from orrery.userland.regular import compile_pattern
 from orrery.userland.shell.arithmetic import result_of
 from orrery.userland.shell.expansion import Expansion
 from orrery.userland.shell.flow import ShellError
 from orrery.userland.shell.grammar import Condition
 from orrery.userland.shell.inputs import Io
-from orrery.userland.shell.patterns import matches, with_classes
+from orrery.userland.shell.patterns import matches
 from orrery.userland.shell.scope import ShellScope
 
 _RIGHTS = {"-r": READ, "-w": WRITE, "-x": EXECUTE}
@@ -26,7 +25,7 @@ _NUMBERS: Mapping[str, Callable[[int, int], bool]] = {
 _TEXTS: Mapping[str, Callable[[str, str], bool]] = {
     "=": operator.eq, "==": operator.eq, "!=": operator.ne, "<": operator.lt, ">": operator.gt,
 }
-_MAX_WORDS, _MAX_PATTERN, _MAX_STEPS = 100, 1000, 10**7
+_MAX_WORDS = 100
 
 
 def holds(words: list[str], scope: ShellScope, io: Io) -> bool:
@@ -70,20 +69,11 @@ async def holds_in_brackets(condition: Condition, expansion: Expansion) -> bool:
 
 
 def _finds(text: str, pattern: str, scope: ShellScope) -> bool:
-    """The groups come from Python's engine, where that is certain to be fast."""
     try:
-        if len(pattern) > _MAX_PATTERN:
-            raise ValueError("it is too long for the simulation")
-        found = Pattern(pattern := with_classes(pattern)).search(text)
-    except (re.error, ValueError, OverflowError) as error:
-        raise ShellError(f"invalid regular expression: {error}") from None
-    if found is not None and not isinstance(found, re.Match) and not re.search(r"\)[*+{]", pattern):
-        loops, choices = len(re.findall(r"[*+{]", pattern)), len(re.findall(r"[?|]", pattern))
-        if math.comb(len(found[0]) + loops, loops) << choices <= _MAX_STEPS:
-            found = re.fullmatch(pattern, found[0]) or found
-    groups = found.groups("") if isinstance(found, re.Match) else ()
-    scope.fill("BASH_REMATCH", [] if found is None else [(None, each) for each in (found[0], *groups)])
-    scope.attributes["BASH_REMATCH"] = "" if found is None or isinstance(found, re.Match) else "?"
+        found = compile_pattern(pattern, extended=True, dialect="sed").search(text)
+    except ValueError as error:
+        raise ShellError(str(error)) from None
+    scope.fill("BASH_REMATCH", [] if found is None else [(None, each or "") for each in (found[0], *found.groups())])
     return found is not None
 
 

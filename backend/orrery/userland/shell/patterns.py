@@ -5,16 +5,13 @@ from __future__ import annotations
 import re
 from functools import lru_cache
 
+from orrery.userland.regular import CLASSES
 from orrery.userland.shell.flow import ShellError
 from orrery.userland.shell.tokens import Part, Word
 from orrery.userland.system.memory import ITEM, check_size
 
-_CLASSES = {
-    "alpha": "A-Za-z", "digit": "0-9", "alnum": "A-Za-z0-9", "upper": "A-Z", "lower": "a-z", "space": r"\s",
-    "blank": r" \t", "xdigit": "0-9A-Fa-f", "punct": r"!-/:-@\[-`{-~", "print": " -~", "cntrl": r"\x00-\x1f\x7f",
-}
 _ATOM = re.compile(r"\[([!^]?+)(\]?+(?:\[:\w+:\]|\\.|[^]])*+)\]|\\?(.)", re.DOTALL)
-_MEMBER = re.compile(r"\[:\w+:\]|\\?(.)", re.DOTALL)
+_MEMBER = re.compile(r"\[:(\w+):\]|\\?.", re.DOTALL)
 _RANGE = re.compile(r"(?:(-?\d{1,18})\.\.(-?\d{1,18})|([A-Za-z])\.\.([A-Za-z]))(?:\.\.-?(\d{1,18}))?")
 _LONGEST = 10_000  # of a pattern with wildcards, and of a text in which one with * is searched
 
@@ -24,16 +21,11 @@ def literal(text: str) -> str:
     return re.sub(r"([][*?\\!^-])", r"\\\1", text)
 
 
-def with_classes(expression: str) -> str:
-    """A regular expression with the members of classes such as ``[:digit:]``."""
-    return re.sub(r"\[:(\w+):\]", lambda found: _CLASSES.get(found[1], found[0]), expression)
-
-
 def _atom(found: re.Match[str]) -> str:
     if found[3]:
         return {"*": "*", "?": "."}.get(found[0], re.escape(found[3]))
-    members = _MEMBER.sub(lambda each: re.escape(each[1]) if each[1] and each[0] != "-" else each[0], found[2])
-    return f"[{'^' * bool(found[1])}{with_classes(members)}]"
+    members = _MEMBER.sub(lambda at: CLASSES.get(at[1]) or (at[0] if at[0] == "-" else re.escape(at[0][-1])), found[2])
+    return f"[{'^' * bool(found[1])}{members}]"
 
 
 @lru_cache(maxsize=64)

@@ -126,8 +126,6 @@ class ShellScope(ABC):
         if reference in ("?", "#", "$", "!", "-", "PWD", "RANDOM"):
             return self.special(reference)
         name, key = self.resolve(reference)
-        if self.is_a(name, "?") and key not in (None, "0"):
-            raise ShellError(f"{name}: the groups of such a pattern are not simulated; use a simpler one, or sed -E")
         return (self.arrays[name] if name in self.arrays else self.elements(name)).get(key or "0")
 
     def __setitem__(self, reference: str, value: str) -> None:
