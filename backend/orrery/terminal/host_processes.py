@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from orrery.client.process_usage import process_cpu_ns
+from orrery.client.process_usage import process_cpu_ns, process_memory_bytes
 from orrery.kernel import SECOND, Host
 from orrery.node.containerd.process_list import container_processes
 from orrery.node.usage import system_load
@@ -23,7 +23,7 @@ def describe_host(context: Context, services: TerminalServices, host: Host) -> N
         begin_ns = host.wall_ns() - host.kernel.now_ns
         return sorted([
             VisibleProcess(services.journal.pid(host.name, name), 0, process_cpu_ns(host, name) // SECOND, name,
-                           started_ns=begin_ns + each.started_ns, is_stopped=each.state == "hung")
+                           process_memory_bytes(name), begin_ns + each.started_ns, is_stopped=each.state == "hung")
             for name, each in host.processes.items() if each.alive
         ]) + container_processes(machine.every() if machine else [], _FIRST_OF_CONTAINERS)
 

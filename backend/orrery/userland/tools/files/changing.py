@@ -88,9 +88,10 @@ async def _copy(call: ToolCall, source: str, target: str, above: tuple[str, ...]
         return
     if "verbose" in call and (is_new or status.kind != "d"):
         call.out(f"'{source}' -> '{target}'\n")
-    above += (files.real(old), files.real(new))
+    plain = {*files.entries(old)} if status.kind == "d" else ()  # the others lead to a volume's files again
     for name in files.entries(old, hidden=True) if status.kind == "d" else ():
-        await _copy(call, f"{source.rstrip('/')}/{name}", f"{target}/{name}", above)
+        more = (files.real(old), files.real(new)) if name in plain else ()
+        await _copy(call, f"{source.rstrip('/')}/{name}", f"{target}/{name}", (*above, *more))
     if status.kind != "l":
         _inherit(call, status, target, is_new=is_new)
 

@@ -200,11 +200,11 @@ class _Search:
             await self._try(found)
         enters = status.kind == "d" and not self.is_pruned and len(above) < self.depths["-maxdepth"]
         if enters and not (above and real in self.borders):
-            is_loop = self.follows and real in above and files.target(path) not in (None, "..data")
-            problem = "File system loop detected" if is_loop else "" if files.can(path, READ) else DENIED
+            problem = "File system loop detected" if real in above else "" if files.can(path, READ) else DENIED
+            plain = {*files.entries(path)}  # the others lead to a volume's files again
             for each in files.entries(path, hidden=True) if call.check(problem, f"'{name}'", name) else ():
                 if files.stat(f"{path}/{each}", follow=False):
-                    await self.visit(f"{name.rstrip('/')}/{each}", (*above, real))
+                    await self.visit(f"{name.rstrip('/')}/{each}", (*above, real if each in plain else ""))
         if is_tested and self.is_bottom_up:
             await self._try(found)
 
