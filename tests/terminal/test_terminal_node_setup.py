@@ -58,7 +58,7 @@ def test_pods_see_the_files_that_are_copied_or_moved_on_their_node(terminal: Ter
 
 def test_a_copy_replaces_its_target_and_a_move_onto_itself_loses_nothing(terminal: TerminalClient) -> None:
     assert terminal.run("echo new > x; echo old > y; cp x y; cat y") == "new\n"
-    assert terminal.run("mv x .; cat x") == "mv: 'x' and '.' are the same file\nnew\n"
+    assert terminal.run("mv x .; cat x") == "mv: 'x' and './x' are the same file\nnew\n"
 
 
 def test_a_node_has_the_user_namespace_of_its_ordinary_pods(terminal: TerminalClient) -> None:

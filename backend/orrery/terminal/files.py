@@ -67,31 +67,17 @@ class SessionFiles:
     def __init__(
         self, config: ClusterConfig, host: Host, own: Mapping[str, str | None] | None, nodes: PodNetwork
     ) -> None:
-        self._config, self._nodes = config, nodes
+        node = nodes.nodes.get(host.name)
         self.host, self.directory = host, HOME
         self.own = own if own is None or isinstance(own, Folder) else home_folder(own)
         self.translated: Callable[[LocalizedText], str] = str
-        self._system = self._files_of(host)
-
-    def _files_of(self, host: Host) -> MachineFiles:
-        node = self._nodes.nodes.get(host.name)
-        return MachineFiles(self._config, host, node.machine if node else None, self.own, lambda t: self.translated(t))
-
-    @property
-    def system(self) -> MachineFiles:
-        """The files of the present host, for the shell and its tools."""
-        if self._system.host is not self.host:
-            self._system = self._files_of(self.host)
-        return self._system
+        self.system = MachineFiles(config, host, node and node.machine, self.own, lambda text: self.translated(text))
 
     def resolve(self, path: str) -> str:
         """The absolute path, without dots; ~ is the home directory."""
         if path == "~" or path.startswith("~/"):
             path = HOME + path[1:]
         return posixpath.normpath(posixpath.join(self.directory, path))
-
-    def exists(self, path: str) -> bool:
-        return self.system.exists(self.resolve(path)) and not self.is_directory(path)
 
     def is_directory(self, path: str) -> bool:
         return self.system.is_folder(self.resolve(path))

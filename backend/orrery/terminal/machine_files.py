@@ -82,7 +82,7 @@ class MachineFiles(ContainerFiles):
 
     def _text(self, path: str) -> str | None:
         host = self.host
-        if path not in self._own and (data := host.disk.read(path)) is not None:
+        if (data := host.disk.read(path)) is not None:
             return text_of(data)
         if path == "/etc/hosts":
             names = host.kernel.network.names()
@@ -96,23 +96,20 @@ class MachineFiles(ContainerFiles):
         given = {**_GIVEN, "/etc/hostname": f"{host.name}\n", "/proc/uptime": f"{up_s:.2f} {up_s:.2f}\n"}
         return given[path] if path in given else pki_files.text(self._config, host, path)
 
-    def _is_on_disk(self, path: str) -> bool:
-        return path not in self._own and self.host.disk.exists(path)
-
     def _size(self, path: str) -> int | None:
         path = self.real(path)
-        return self.host.disk.size_bytes(path) if self._is_on_disk(path) else super()._size(path)
+        return self.host.disk.size_bytes(path) if self.host.disk.exists(path) else super()._size(path)
 
     def content(self, path: str) -> bytes | None:
         """Like `read`, as bytes."""
-        if self._is_on_disk(path := self.real(path)):
+        if self.host.disk.exists(path := self.real(path)):
             return self.host.disk.read(path)
         return None if (text := self.read(path)) is None else bytes_of(text)
 
     def follower(self, path: str) -> Callable[[], str]:
         """A log on the disk is read record by record. Its old records may be dropped meanwhile."""
         disk, path = self.host.disk, self.real(path)
-        if not self._is_on_disk(path):
+        if not self.host.disk.exists(path):
             return super().follower(path)
         count = disk.count(path)
         last = disk.records(path, max(0, count - 1))
@@ -142,12 +139,12 @@ class MachineFiles(ContainerFiles):
 
     def changed_ns(self, path: str) -> int:
         host, path = self.host, self.real(path)
-        written_ns = host.wall_ns() - host.kernel.now_ns + host.disk.changed_ns(path) if self._is_on_disk(path) else 0
-        return super().changed_ns(path) or written_ns
+        written_ns = host.wall_ns() - host.kernel.now_ns + host.disk.changed_ns(path)
+        return super().changed_ns(path) or written_ns * host.disk.exists(path)
 
     def access(self, path: str) -> FilePermissions:
         folder, rest = self._place(path := self.real(path))
-        is_secret = rest not in folder.access and (self._is_on_disk(path) or path.endswith(".key"))
+        is_secret = rest not in folder.access and (self.host.disk.exists(path) or path.endswith(".key"))
         return FilePermissions(mode=0o600) if is_secret else super().access(path)
 
     def target(self, path: str) -> str | None:
@@ -179,7 +176,7 @@ class MachineFiles(ContainerFiles):
         """Whether the simulation would not notice a change of this file, or could not bear one."""
         if parent_of(path) == MANIFESTS:
             return self._is_control_plane and path.rpartition("/")[2].removesuffix(".yaml") in self.host.processes
-        if path.startswith("/var/lib/kubelet/") and path != KUBELET_FILE and self._is_on_disk(path):
+        if path.startswith("/var/lib/kubelet/") and path != KUBELET_FILE and self.host.disk.exists(path):
             return True
         is_given = path in self._computed() and path not in ("/etc/passwd", "/etc/group")
         return is_given or path in _KUBEADMS or (path.startswith(_FIXED) and not self._is_private(path))
@@ -188,7 +185,7 @@ class MachineFiles(ContainerFiles):
         return path.startswith((f"{CONFIGURATION}/", *self._admission)) or path == KUBELET_FILE
 
     def _belongs_on_disk(self, path: str, text: str) -> bool:
-        if self._is_on_disk(path) or self._is_setting(path) or path.startswith("/var/lib/etcd/"):
+        if self.host.disk.exists(path) or self._is_setting(path) or path.startswith("/var/lib/etcd/"):
             return True
         is_binary = bool("\0" in text and text.strip("\0")) or bytes_of(text) != text.encode()
         has_no_folder = self._machine is None and not self._is_private(path)
@@ -244,22 +241,22 @@ class MachineFiles(ContainerFiles):
         return ""
 
     def copy(self, path: str, target: str) -> str:
-        if not self._is_on_disk(self.real(path)):
+        if not self.host.disk.exists(self.real(path)):
             return super().copy(path, target)
         return self.store(self.real(target), self.content(path) or b"")
 
     def _stays(self, path: str) -> str:
-        is_fixed = path.startswith(_FIXED) or (path in self._computed() and not self._is_on_disk(path))
+        is_fixed = path.startswith(_FIXED) or (path in self._computed() and not self.host.disk.exists(path))
         return super()._stays(path) or (READ_ONLY if is_fixed and not self._is_private(path) else "")
 
     def _forget(self, path: str) -> None:
-        if self._is_on_disk(path):
+        if self.host.disk.exists(path):
             self.host.disk.delete(path)
         super()._forget(path)
 
     def _move(self, path: str, target: str) -> str:
         """A file of the disk stays there, where it outlives the session."""
-        if not self._is_on_disk(path):
+        if not self.host.disk.exists(path):
             is_plain = not self._is_fixed(target) and not self._belongs_on_disk(target, self._text(path) or "")
             return super()._move(path, target) if is_plain else self.copy(path, target) or self.remove(path)
         if problem := self._refuses(target, self.content(path) or b""):

@@ -251,7 +251,8 @@ class ContainerFiles(Space, FileSystem):
 
     def takes_files(self, path: str) -> bool:
         path = self.real(path)
-        return self.is_folder(path) or (self._place(path)[0] is self._own and path[1:].partition("/")[0] in DEEP)
+        is_assumed = path == "/dev/fd" or (path[1:].partition("/")[0] in DEEP and not path.startswith(KERNEL))
+        return self.is_folder(path) or (is_assumed and self._place(path)[0] is self._own)
 
     def is_folder(self, path: str) -> bool:
         path = self.real(path)

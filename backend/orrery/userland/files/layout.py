@@ -13,7 +13,7 @@ DEEP = ("dev", "etc", "home", "lib", "opt", "proc", "root", "run", "srv", "sys",
 TOP = (*DEEP, "bin", "mnt", "sbin", "tmp")
 USUAL = (
     "usr/bin", "usr/lib", "usr/local", "usr/local/bin", "usr/share", "var/cache", "var/lib", "var/log", "var/run",
-    "var/tmp",
+    "var/tmp", "dev/shm",
 )
 KERNEL = ("/dev", "/proc", "/sys")  # not part of the root file system
 _SYSTEM = ("", "bin", "boot", "dev", "etc", "lib", "lib64", "proc", "root", "sbin", "sys", "usr")  # belong to root

@@ -41,38 +41,3 @@ def random_text(shell: Shell) -> str:
     """What a program reads from one of them."""
     stream = shell.context.kernel.stream(f"shell/{shell.context.hostname}")
     return text_of(stream.bits(8 * _RANDOM).to_bytes(_RANDOM))
-
-
-def prints(text: Callable[[Shell, list[str]], str]) -> Tool:
-    """A tool that only prints."""
-
-    async def print_text(shell: Shell, words: list[str], io: Io) -> int:
-        io.out(text(shell, words))
-        return 0
-
-    return print_text
-
-
-def each(shell: Shell, words: list[str], io: Io, work: Callable[[str], str]) -> int:
-    """Does the same with every path of a command; ``work`` returns the error message, or ""."""
-    status = 0
-    for path in words[1:]:
-        problem = "" if path.startswith("-") else work(shell.path(path))
-        if problem:
-            io.err(f"{words[0]}: {path}: {problem}\n")
-            status = 1
-    return status
-
-
-def paths_of(words: list[str], valued: str = "") -> list[str]:
-    """The arguments of a command that are not options. ``valued``: letters of options that have a value."""
-    found = [word for word in words[1:] if not word.startswith("-") or word == "-"]
-    for before, word in zip(words[1:], words[2:], strict=False):
-        if len(before) == 2 and before[0] == "-" and before[1] in valued and word in found:
-            found.remove(word)
-    return found
-
-
-async def text_at(shell: Shell, path: str, io: Io) -> str | None:
-    """The text of a file, or of the input for "-"; None if the file does not exist."""
-    return await io.stdin.rest() if path == "-" else shell.context.files.read(shell.path(path))

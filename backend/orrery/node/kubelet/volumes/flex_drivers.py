@@ -20,6 +20,7 @@ from orrery.node.kubelet.resources.plugins import CALL_NS
 from orrery.node.kubelet.volumes.storage_servers import export_of, mount_nfs
 from orrery.userland.files.container import ContainerFiles
 from orrery.userland.files.folders import normal
+from orrery.userland.options import ParsedOptions, UsageError
 from orrery.userland.shell.context import Context, Io
 from orrery.userland.shell.flow import NotFound
 from orrery.userland.shell.inputs import LineInput
@@ -27,7 +28,7 @@ from orrery.userland.shell.interpreter import Shell
 from orrery.userland.system.memory import SMALL
 from orrery.userland.tools.system.host_tools import NODE_IMAGE
 from orrery.userland.tools.table import TOOLBOX
-from orrery.userland.tools.tool import paths_of
+from orrery.userland.tools.tool import tool
 
 _NOT_SUPPORTED = "Not supported"
 _MAX_OUTPUT = 4096  # pieces
@@ -90,9 +91,12 @@ class FlexDrivers:
             problem = "permission denied" if files.exists(words[0]) else "no such file or directory"
             raise FlexFailed(f"fork/exec {words[0]}: {problem}")
         files.programs["jq"] = "jq"
+        commands = {
+            "mount": tool("-t= -o= --bind --rbind")(self._mount), "umount": tool(harmless="-f -l")(self._umount),
+        }
         context = Context(
             host.kernel, host.name, host.ip, files, NODE_IMAGE, host.wall_ns, _no_client, tools=TOOLBOX,
-            hardware=self._machine.hardware, commands={"mount": self._mount, "umount": self._umount},
+            hardware=self._machine.hardware, commands=commands,
         )
 
         def keep(text: str) -> None:
@@ -111,14 +115,12 @@ class FlexDrivers:
                 job.kill()
         return code, "".join(output)
 
-    async def _mount(self, shell: Shell, words: list[str], io: Io) -> int:
-        given = paths_of(words, "to")
-        if len(given) != 2:
-            io.err("mount: bad usage\n")
-            return 1
-        what, where = given[0], normal(shell.path(given[1]))
-        kind, options = (words[words.index(flag) + 1] if flag in words[:-1] else "" for flag in ("-t", "-o"))
-        if {"--bind", "--rbind", "bind", "rbind"} & {*words, *options.split(",")}:
+    async def _mount(self, shell: Shell, given: ParsedOptions, io: Io) -> int:
+        if len(given.rest) != 2:
+            raise UsageError("bad usage")
+        what, where = given.rest[0], normal(shell.path(given.rest[1]))
+        kind, options = given.last("t"), ",".join(given.all("o"))
+        if {"bind", "rbind"} & {*given.values, *options.split(",")}:
             what = normal(shell.path(what))
             is_there = what != "/" and shell.context.files.is_folder(what)
             problem = "" if is_there else f"mount: {where}: special device {what} does not exist."
@@ -137,8 +139,8 @@ class FlexDrivers:
         self._machine.mounts[where] = what
         return 0
 
-    async def _umount(self, shell: Shell, words: list[str], io: Io) -> int:
-        for path in paths_of(words):
+    async def _umount(self, shell: Shell, given: ParsedOptions, io: Io) -> int:
+        for path in given.rest:
             where = normal(shell.path(path))
             if where not in self._machine.mounts:
                 io.err(f"umount: {path}: not mounted.\n")

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Mapping
 
 from orrery.userland.files.folders import normal, parent_of
 from orrery.userland.files.identity import READ, shown_mode
@@ -130,7 +131,7 @@ def file_facts(call: ToolCall, path: str, status: FileStatus) -> dict[str, objec
     }
 
 
-def filled(form: str, facts: dict[str, object]) -> str:
+def filled(form: str, facts: Mapping[str, object]) -> str:
     """A format with ``%s`` and the like. Raises UsageError."""
 
     def fact(found: re.Match[str]) -> str:
