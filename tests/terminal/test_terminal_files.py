@@ -44,3 +44,12 @@ def test_a_chroot_has_the_files_and_commands_of_the_terminal(terminal: TerminalC
     first, *middle, pulled, count = terminal.run("kubectl logs $(kubectl get pods -o name)").splitlines()
     assert ["two", *middle] == terminal.run(f"ssh worker-1 'cat /tmp/note; {same}'").splitlines()
     assert (first, count) == ("one", "1") and pulled.startswith("Image is up to date") and "active" in middle
+
+
+@pytest.mark.long
+def test_etcd_starts_from_a_data_directory_that_was_packed_and_moved_back() -> None:
+    terminal = fresh()
+    terminal.run("etcdctl put k v; systemctl stop etcd; tar czf /mnt/e.tgz -C /var/lib etcd; rm -r /var/lib/etcd")
+    back = "tar xf /mnt/e.tgz -C /srv; cp -a /srv/etcd /opt/copy; mv /opt/copy /var/lib/etcd"
+    assert terminal.run(f"{back}; systemctl start etcd; sleep 10") == ""
+    assert terminal.run("etcdctl get k --consistency=s --print-value-only") == "v\n"

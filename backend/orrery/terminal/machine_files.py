@@ -15,6 +15,7 @@ from orrery.kernel import MILLISECOND, SECOND, DiskFull, Host, LocalizedText, lo
 from orrery.machinery.encoding.byte_text import bytes_of, text_of
 from orrery.node.containerd.host_root import CONFIGURATION, MANIFESTS, root_of
 from orrery.node.containerd.machine import Machine
+from orrery.node.kubelet.resources.managers.state_files import STATE_FILES
 from orrery.userland.dns import MACHINE_RESOLV_CONF
 from orrery.userland.files.container import NULL, ContainerFiles
 from orrery.userland.files.folders import MAX_ENTRIES, MAX_FILE, Folder, MountedFolder, PartialText, parent_of, zeros
@@ -30,9 +31,11 @@ MAX_SETTING, MAX_SETTINGS = 512 << 10, 64  # the size of a manifest or kubeconfi
 _RUNTIME = "/var/lib/containerd/"
 _LAYERS = f"{_RUNTIME}layers"  # stands for the unpacked images
 _FIXED = ("/proc/", "/sys/", "/dev/", _RUNTIME)
+_STATE = ("/var/lib/kubelet/", "/var/lib/cni/")
 _KUBEADMS = tuple(
     f"{CONFIGURATION}/{name}.conf" for name in ("admin", "super-admin", "kubelet", "scheduler", "controller-manager")
 )
+_READ_FROM_DISK = ("/var/lib/etcd/", "/etc/default/", "/var/lib/kubelet/pki/", *STATE_FILES.values())
 _FOLDERS = (MANIFESTS, "/etc/default", "/var/backups")
 _GIVEN = {
     "/etc/resolv.conf": MACHINE_RESOLV_CONF,
@@ -176,7 +179,7 @@ class MachineFiles(ContainerFiles):
         """Whether the simulation would not notice a change of this file, or could not bear one."""
         if parent_of(path) == MANIFESTS:
             return self._is_control_plane and path.rpartition("/")[2].removesuffix(".yaml") in self.host.processes
-        if path.startswith("/var/lib/kubelet/") and path != KUBELET_FILE and self.host.disk.exists(path):
+        if path.startswith(_STATE) and path != KUBELET_FILE and self.host.disk.exists(path):
             return True
         is_given = path in self._computed() and path not in ("/etc/passwd", "/etc/group")
         return is_given or path in _KUBEADMS or (path.startswith(_FIXED) and not self._is_private(path))
@@ -185,7 +188,7 @@ class MachineFiles(ContainerFiles):
         return path.startswith((f"{CONFIGURATION}/", *self._admission)) or path == KUBELET_FILE
 
     def _belongs_on_disk(self, path: str, text: str) -> bool:
-        if self.host.disk.exists(path) or self._is_setting(path) or path.startswith("/var/lib/etcd/"):
+        if self.host.disk.exists(path) or self._is_setting(path) or path.startswith(_READ_FROM_DISK):
             return True
         is_binary = bool("\0" in text and text.strip("\0")) or bytes_of(text) != text.encode()
         has_no_folder = self._machine is None and not self._is_private(path)
