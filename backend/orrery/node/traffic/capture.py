@@ -19,7 +19,8 @@ from orrery.node.traffic.network import PodNetwork
 from orrery.node.traffic.wire import ephemeral, ports
 from orrery.userland.http import Segment
 from orrery.userland.network import CaptureRequest
-from orrery.userland.tools.network.capture_filter import FilterError, Packet, parse_filter
+from orrery.userland.options import UsageError
+from orrery.userland.tools.network.tcpdump import Packet, parse_filter
 
 BRIDGE, TUNNEL = "cni0", "flannel.1"
 _TCP = {"syn": "S", "syn-ack": "S.", "fin": "F.", "reset": "R"}
@@ -30,7 +31,7 @@ _VXLAN = "OTV, flags [I] (0x08), overlay 0, instance 1"  # tcpdump knows this po
 
 
 class PacketCapture:
-    """``pod_ip``: only this Pod's packets; "" for all of the host. Raises FilterError."""
+    """``pod_ip``: only this Pod's packets; "" for all of the host. Raises UsageError."""
 
     def __init__(self, host: Host, pods: PodNetwork, asked: CaptureRequest, pod_ip: str) -> None:
         self._kernel = host.kernel
@@ -75,7 +76,7 @@ class PacketCapture:
             try:
                 return address_text(ip_address(name))
             except ValueError:
-                raise FilterError(f"unknown host '{name}'") from None
+                raise UsageError(f"unknown host '{name}'") from None
 
     def _on_event(self, event: TraceEvent) -> None:
         kind = type(event)

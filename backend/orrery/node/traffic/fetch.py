@@ -18,15 +18,7 @@ from orrery.node.traffic.names import look_up, routable
 from orrery.node.traffic.network import PodNetwork
 from orrery.node.traffic.websites import ANSWER_NS, is_site, page_at
 from orrery.userland.http import NOT_HTTP, HttpPage, Request, further_headers
-from orrery.userland.http_client import (
-    HttpAnswer,
-    HttpTarget,
-    NoReply,
-    NotHttp,
-    NotTls,
-    SelfSigned,
-    UnknownAuthority,
-)
+from orrery.userland.http_client import HttpAnswer, HttpTarget, NoReply, NotHttp, NotTls, SelfSigned, UnknownAuthority
 from orrery.userland.program import Execution
 from orrery.userland.resolver import is_loopback
 

@@ -46,7 +46,7 @@ def span_ns(given: ParsedOptions, name: str, otherwise_s: int = 0) -> int:
 
 
 @dataclass(frozen=True, slots=True)
-class ClientCall:
+class NetCall:
     """One call of a tool that sends packets."""
 
     shell: Shell
@@ -70,15 +70,15 @@ class ClientCall:
         return ""
 
 
-async def run_client(shell: Shell, given: ParsedOptions, io: Io, work: Callable[[ClientCall], Awaitable[int]]) -> int:
+async def run_client(shell: Shell, given: ParsedOptions, io: Io, work: Callable[[NetCall], Awaitable[int]]) -> int:
     """Raises UsageError."""
     await shell.settle()
-    return await network_of(shell).run(given.words, io.err, lambda sockets: work(ClientCall(shell, given, io, sockets)))
+    return await network_of(shell).run(given.words, io.err, lambda sockets: work(NetCall(shell, given, io, sockets)))
 
 
 def client(
     options: str, *, harmless: str = "", status: int = 1
-) -> Callable[[Callable[[ClientCall], Awaitable[int]]], Tool]:
+) -> Callable[[Callable[[NetCall], Awaitable[int]]], Tool]:
     """`tool` for one that sends packets."""
     make = tool(options, harmless=harmless, status=status)
     return lambda work: make(lambda shell, given, io: run_client(shell, given, io, work))

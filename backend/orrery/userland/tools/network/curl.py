@@ -21,7 +21,7 @@ from orrery.userland.network import TIMED_OUT, connect_error
 from orrery.userland.options import UsageError
 from orrery.userland.resolver import Unresolved, is_address
 from orrery.userland.tools.network import tls_options
-from orrery.userland.tools.network.client import ClientCall, client, family_asked, span_ns
+from orrery.userland.tools.network.client import NetCall, client, family_asked, span_ns
 
 AGENT = "curl/8.5.0"
 MAX_URLS = 1000  # of one pattern
@@ -52,7 +52,7 @@ _FAILURES: dict[type[RpcError], tuple[int, str]] = {
     f"-V|--version {tls_options.OPTIONS}",
     harmless="-q|--disable -N|--no-buffer --no-progress-meter --compressed --noproxy=", status=2,
 )
-async def curl(call: ClientCall) -> int:
+async def curl(call: NetCall) -> int:
     given = call.given
     if "version" in given:
         call.io.out("curl 8.5.0 (x86_64-pc-linux-gnu) libcurl/8.5.0 OpenSSL/3.0.13\nProtocols: http https\n")
@@ -71,7 +71,7 @@ async def curl(call: ClientCall) -> int:
     return code
 
 
-async def _data(call: ClientCall, option: str, value: str) -> str:
+async def _data(call: NetCall, option: str, value: str) -> str:
     """One part of the body. Raises UsageError."""
     if option == "data-urlencode":
         name, equals, text = value.partition("=")
@@ -102,7 +102,7 @@ def _expanded(pattern: str) -> list[str]:
     return ["".join(map(str, parts)) for parts in product(*choices)] if count else []
 
 
-async def _with_retries(call: ClientCall, url: str, body: str | None, output: str | None) -> int:
+async def _with_retries(call: NetCall, url: str, body: str | None, output: str | None) -> int:
     given = call.given
     left, fixed_ns, wait_ns = given.number("retry", 0), span_ns(given, "retry-delay"), SECOND
     while True:
@@ -125,7 +125,7 @@ async def _with_retries(call: ClientCall, url: str, body: str | None, output: st
 class _Transfer:
     """One try to download a URL, with its redirects. ``output`` None: to a file with the name in the URL."""
 
-    def __init__(self, call: ClientCall, url: str, output: str | None) -> None:
+    def __init__(self, call: NetCall, url: str, output: str | None) -> None:
         self.answer = HttpAnswer(0, "")
         self._call, self._given, self._url, self._output = call, call.given, url, output
         self._begin_ns = call.now_ns

@@ -13,7 +13,7 @@ from orrery.kernel import MILLISECOND, SECOND
 from orrery.userland.dns import DNS_PORT, NOERROR, DnsAnswer, DnsRecord
 from orrery.userland.options import UsageError
 from orrery.userland.resolver import Resolver, Unresolved, is_address
-from orrery.userland.tools.network.client import ClientCall, client
+from orrery.userland.tools.network.client import NetCall, client
 
 TYPES = ("A", "AAAA", "CNAME", "MX", "NS", "PTR", "SOA", "SRV", "TXT", "ANY")
 _PARTS = ("cmd", "comments", "question", "answer", "authority", "additional", "stats")
@@ -38,12 +38,12 @@ def record_type(text: str) -> str:
     return text.upper()
 
 
-def _is_old(call: ClientCall) -> bool:
+def _is_old(call: NetCall) -> bool:
     """BIND 9.9 says less."""
     return "dig" in call.shell.context.image.old_tools
 
 
-def bind_resolver(call: ClientCall, *, tries: int = 3, timeout_s: int = 5, client_port: int = 0) -> Resolver:
+def bind_resolver(call: NetCall, *, tries: int = 3, timeout_s: int = 5, client_port: int = 0) -> Resolver:
     """A resolver that reports each failed try."""
     resolver = Resolver(partial(call.sockets.ask_name_server, port=client_port), call.read)
     resolver.config = replace(resolver.config, attempts=tries, timeout_s=timeout_s)
@@ -52,7 +52,7 @@ def bind_resolver(call: ClientCall, *, tries: int = 3, timeout_s: int = 5, clien
     return resolver
 
 
-def no_server(call: ClientCall) -> str:
+def no_server(call: NetCall) -> str:
     """The last line when no try was answered."""
     return f";; {'connection timed out; ' * _is_old(call)}no servers could be reached\n"
 
@@ -69,7 +69,7 @@ async def first_existing(
 
 
 @client("-x= -t= -b=", harmless="-4")
-async def dig(call: ClientCall) -> int:
+async def dig(call: NetCall) -> int:
     given, out, begin_ns = call.given, call.io.out, call.now_ns
     names = [reverse_name(ip) for ip in given.all("x")]
     kind, server = record_type(given.last("t", "PTR" if names else "A")), ""
@@ -132,7 +132,7 @@ def _section(records: tuple[DnsRecord, ...]) -> str:
 
 
 def _report(
-    call: ClientCall, flags: list[str], name: str, kind: str, answer: DnsAnswer, server: str, took_ns: int
+    call: NetCall, flags: list[str], name: str, kind: str, answer: DnsAnswer, server: str, took_ns: int
 ) -> str:
     authority, process = (answer.zone,) if answer.zone is not None else (), call.sockets.process
     number, when = process.random.below(1 << 16), datetime.fromtimestamp(process.wall_ns() // SECOND, UTC)

@@ -15,7 +15,7 @@ from orrery.userland.dns import DNS_PORT, NOERROR, NXDOMAIN, REFUSED, SERVFAIL, 
 from orrery.userland.options import ParsedOptions, UsageError
 from orrery.userland.resolver import ADDRESSES, CONNECTION_REFUSED, RECORD_TYPES, Resolver, Unresolved, is_address
 from orrery.userland.shell.context import Io
-from orrery.userland.tools.network.client import ClientCall, client, is_applet, run_client
+from orrery.userland.tools.network.client import NetCall, client, is_applet, run_client
 from orrery.userland.tools.network.dig import bind_resolver, first_existing, no_server, record_type, reverse_name
 from orrery.userland.tools.tool import tool
 
@@ -47,7 +47,7 @@ async def _name_of(resolver: Resolver, ip: str, server: str = "") -> str:
 
 
 @client("-q|-query|-querytype|-ty|-type= -timeout=")
-async def nslookup(call: ClientCall) -> int:
+async def nslookup(call: NetCall) -> int:
     if len(call.given.rest) not in (1, 2):
         raise UsageError("usage: nslookup [-type=QUERY_TYPE] HOST [DNS_SERVER]; the interactive mode is not simulated")
     try:
@@ -58,7 +58,7 @@ async def nslookup(call: ClientCall) -> int:
 
 
 class _NsLookup:
-    def __init__(self, call: ClientCall) -> None:
+    def __init__(self, call: NetCall) -> None:
         (name, *server), kind = call.given.rest, record_type(call.given.last("type").lstrip("="))
         self._call, self._server = call, "".join(server)
         self._resolver = Resolver(call.sockets.ask_name_server, call.read)
@@ -142,7 +142,7 @@ def _listed(answer: DnsAnswer, *, dots: bool) -> str:
 
 
 @client("-t=")
-async def host(call: ClientCall) -> int:
+async def host(call: NetCall) -> int:
     kind, out = record_type(call.given.last("t")), call.io.out
     if len(call.given.rest) not in (1, 2):
         raise UsageError("usage: host [-t TYPE] NAME [SERVER]")
@@ -182,7 +182,7 @@ async def getent(shell: Shell, given: ParsedOptions, io: Io) -> int:
     return 0 if all(found) else 2
 
 
-async def _hosts(call: ClientCall) -> int:
+async def _hosts(call: NetCall) -> int:
     (database, *keys), resolver, code = call.given.rest, Resolver(call.sockets.ask_name_server, call.read), 0
     for key in keys or [""]:
         found = [(ip, " ".join(names)) for ip, *names in resolver.hosts_file() if key == ip or not keys]

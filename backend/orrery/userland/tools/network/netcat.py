@@ -17,7 +17,7 @@ from orrery.userland.options import ParsedOptions, UsageError
 from orrery.userland.resolver import Unresolved
 from orrery.userland.shell.context import Io
 from orrery.userland.tools.network.client import (
-    ClientCall,
+    NetCall,
     client,
     family_asked,
     is_applet,
@@ -84,7 +84,7 @@ async def nc(shell: Shell, given: ParsedOptions, io: Io) -> int:
     return 0
 
 
-async def _talk(call: ClientCall) -> int:
+async def _talk(call: NetCall) -> int:
     given, err, is_small = call.given, call.io.err, is_applet(call.shell, "nc")
     if len(given.rest) != 2 or "e" in given or "p" in given:
         raise UsageError("usage: nc [-z] [-v] [-w SECONDS] HOST PORT; -e and -p are simulated only with -l")
@@ -127,7 +127,7 @@ async def _answer(sockets: ClientSockets, ip: str, port: int, lines: list[str]) 
 
 
 @client("")
-async def telnet(call: ClientCall) -> int:
+async def telnet(call: NetCall) -> int:
     """Connects and, without input, ends."""
     if len(call.given.rest) not in (1, 2):
         raise UsageError("usage: telnet HOST [PORT]")

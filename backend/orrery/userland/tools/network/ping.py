@@ -8,14 +8,14 @@ import re
 from orrery.kernel import MILLISECOND, SECOND, Task
 from orrery.userland.options import UsageError
 from orrery.userland.resolver import Unresolved, is_address
-from orrery.userland.tools.network.client import ClientCall, client, family_asked, is_applet, network_of, span_ns
+from orrery.userland.tools.network.client import NetCall, client, family_asked, is_applet, network_of, span_ns
 
 MIN_INTERVAL_NS = 20 * MILLISECOND  # every packet is simulated
 _ALLOWED_GROUPS = "/proc/sys/net/ipv4/ping_group_range"
 
 
 @client("-4 -6 -c= -i= -w= -W= -q -n", status=2)
-async def ping(call: ClientCall) -> int:
+async def ping(call: NetCall) -> int:
     given, is_small = call.given, is_applet(call.shell, "ping")
     if len(given.rest) != 1:
         raise UsageError("usage error: Destination address required")
@@ -37,7 +37,7 @@ async def ping(call: ClientCall) -> int:
     return await _Echoes(call, name, ip, is_small=is_small).run()
 
 
-def _is_allowed(call: ClientCall) -> bool:
+def _is_allowed(call: NetCall) -> bool:
     """It needs the capability NET_RAW, or a group in the range that the kernel allows to send echo requests."""
     user = call.shell.context.files.user
     allowed = re.fullmatch(r"\s*(\d{1,10})\s+(\d{1,10})\s*", call.read(_ALLOWED_GROUPS) or "")
@@ -49,7 +49,7 @@ def _is_allowed(call: ClientCall) -> bool:
 class _Echoes:
     """Requests leave at fixed intervals, whether or not the earlier ones are answered."""
 
-    def __init__(self, call: ClientCall, name: str, ip: str, *, is_small: bool) -> None:
+    def __init__(self, call: NetCall, name: str, ip: str, *, is_small: bool) -> None:
         self._call, self._name, self._ip, self._is_small = call, name, ip, is_small
         self._woken = call.sockets.process.event()
         self._lines, self._received = list[str](), 0

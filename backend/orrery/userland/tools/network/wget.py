@@ -13,7 +13,7 @@ from orrery.userland.http_client import FORM, HttpAnswer, HttpTarget, NotTls, Un
 from orrery.userland.network import TIMED_OUT, connect_error
 from orrery.userland.options import UsageError
 from orrery.userland.resolver import Unresolved
-from orrery.userland.tools.network.client import ClientCall, client, family_asked, is_applet, span_ns
+from orrery.userland.tools.network.client import NetCall, client, family_asked, is_applet, span_ns
 
 _MAX_REDIRECTS = 20
 
@@ -23,7 +23,7 @@ _MAX_REDIRECTS = 20
     "-t|--tries= -U|--user-agent= -c|--continue --spider --header= --post-data= --post-file= --no-check-certificate "
     "--ca-certificate=", harmless="-Y|--proxy= --no-proxy",
 )
-async def wget(call: ClientCall) -> int:
+async def wget(call: NetCall) -> int:
     given, kind = call.given, _Busybox if is_applet(call.shell, "wget") else _Gnu
     if not given.rest:
         raise UsageError("missing URL")
@@ -43,7 +43,7 @@ class _Busybox:
 
     agent, spider_method = "Wget", "GET"
 
-    def __init__(self, call: ClientCall) -> None:
+    def __init__(self, call: NetCall) -> None:
         self._call, self._given = call, call.given
         self._tell = len if "quiet" in call.given else call.io.err
         self._ip, self._is_connected, self._try, self._is_moved = "", False, 1, False
@@ -153,7 +153,7 @@ class _Gnu(_Busybox):
 
     agent, spider_method = "Wget/1.21.3", "HEAD"
 
-    def __init__(self, call: ClientCall) -> None:
+    def __init__(self, call: NetCall) -> None:
         super().__init__(call)
         self._is_brief = "no-verbose" in call.given
         self._explain = len if self._is_brief else self._tell
