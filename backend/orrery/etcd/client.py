@@ -18,6 +18,7 @@ from orrery.etcd.requests import (
     Compare,
     DeleteRange,
     DeleteResponse,
+    Envelope,
     LeaseGrant,
     LeaseKeepAlive,
     LeaseLeases,
@@ -33,6 +34,7 @@ from orrery.etcd.requests import (
     PutResponse,
     Range,
     RangeResponse,
+    Secret,
     SnapshotRequest,
     StatusRequest,
     StatusResponse,
@@ -71,7 +73,7 @@ class Client:
 
     def __init__(
         self, process: Process, endpoints: Sequence[Address], *, request_timeout_ns: int = REQUEST_TIMEOUT_NS,
-        certificate: Certificate | None = None, patience_ns: int = 0,
+        certificate: Certificate | None = None, patience_ns: int = 0, token: str = "",
     ) -> None:
         """A process that starts together with the nearest member waits `patience_ns` for it instead of asking another
         one."""
@@ -80,7 +82,7 @@ class Client:
         self._process = process
         self._timeout_ns = request_timeout_ns
         self._patient_until_ns = process.now_ns + patience_ns
-        self._certificate = certificate
+        self._certificate, self._token = certificate, token
         self._channels = {
             endpoint: process.dial(
                 endpoint, protocol="etcd", keepalive_ns=KEEPALIVE_NS, keepalive_timeout_ns=KEEPALIVE_TIMEOUT_NS,
@@ -183,7 +185,7 @@ class Client:
         require_leader: bool = True,
     ) -> WatchStream:
         """Watch a key or range from `start_revision` on (0: from now)."""
-        body = WatchRequest(key, range_end, start_revision, prev_kv, require_leader)
+        body = self._signed(WatchRequest(key, range_end, start_revision, prev_kv, require_leader))
         deadline_ns = self._process.now_ns + self._timeout_ns
         while True:
             try:
@@ -202,7 +204,7 @@ class Client:
             return await self._call(kind, body, quiet=quiet)
         channel = self._channels.get(endpoint) or self._dialled(endpoint)
         try:
-            return await channel.call(kind, body, timeout_ns=self._timeout_ns, quiet=quiet)
+            return await channel.call(kind, self._signed(body), timeout_ns=self._timeout_ns, quiet=quiet)
         except RpcFailure as failure:
             raise EtcdError(failure.code, failure.message) from None
         except RpcError as error:
@@ -213,7 +215,7 @@ class Client:
         channel = self._channels.get(endpoint) or self._dialled(endpoint)
         try:
             response: StatusResponse = await channel.call(
-                "Status", StatusRequest(), timeout_ns=self._timeout_ns, quiet=True
+                "Status", self._signed(StatusRequest()), timeout_ns=self._timeout_ns, quiet=True
             )
         except RpcFailure as failure:
             raise EtcdError(failure.code, failure.message) from None
@@ -225,7 +227,7 @@ class Client:
         """The database of one member with its checksum, as a snapshot file has it."""
         channel = self._channels.get(endpoint) or self._dialled(endpoint)
         try:
-            return await snapshot_stream.receive(await channel.stream("Snapshot", SnapshotRequest()))
+            return await snapshot_stream.receive(await channel.stream("Snapshot", self._signed(SnapshotRequest())))
         except RpcFailure as failure:
             raise EtcdError(failure.code, failure.message) from None
         except RpcError as error:
@@ -245,7 +247,7 @@ class Client:
         while True:
             try:
                 remaining_ns = deadline_ns - kernel.now_ns
-                return await self._channel().call(kind, body, timeout_ns=remaining_ns, quiet=quiet)
+                return await self._channel().call(kind, self._signed(body), timeout_ns=remaining_ns, quiet=quiet)
             except RpcFailure as failure:
                 if failure.code in (errors.UNAVAILABLE, errors.UNKNOWN):
                     self._rotate()  # the member may have lost its leader: try another one next time
@@ -264,6 +266,9 @@ class Client:
                 if not (repeatable or never_sent) or process.now_ns + pause_ns >= deadline_ns:
                     raise _unavailable(error) from None
                 await sleep(pause_ns)
+
+    def _signed(self, body: object) -> object:
+        return Envelope(body, Secret(self._token)) if self._token else body
 
     def _dialled(self, endpoint: Address) -> Channel:
         return self._process.dial(endpoint, protocol="etcd", certificate=self._certificate)

@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+import re
 from collections import deque
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
+
+from orrery.machinery.expressions.automaton import Pattern, PatternTooComplex
 
 
 class UsageError(ValueError):
@@ -20,6 +23,7 @@ class ParsedOptions:
     command: str = ""
     words: Sequence[str] = ()  # the whole command
     order: list[tuple[str, str]] = field(default_factory=list)  # names and values, as they were given
+    dashes_at: int = -1  # the number of arguments before `--`; -1 without one
 
     def add(self, name: str, value: str) -> None:
         self.values.setdefault(name, []).append(value)
@@ -33,6 +37,11 @@ class ParsedOptions:
 
     def all(self, name: str) -> list[str]:
         return self.values.get(name, [])
+
+    def at_most(self, count: int) -> None:
+        """Raises UsageError if there are more arguments."""
+        if len(self.rest) > count:
+            raise UsageError(f"argument '{self.rest[count]}' is unexpected or not simulated")
 
     def number(self, name: str, otherwise: int) -> int:
         """Raises UsageError if the value is no number."""
@@ -125,10 +134,13 @@ class OptionSyntax:
     def __init__(self, options: str = "", *, harmless: str = "", mixed: bool = True, number: str = "") -> None:
         self._mixed, self._number = mixed, number
         self._listed = " ".join(option.partition("|")[0].rstrip("[=]") for option in options.split()) or "none"
-        self._known: dict[str, tuple[str, bool]] = {}  # by spelling: the name, and whether it needs a value
-        for option in (*options.split(), *harmless.split()):
-            spellings = option.removesuffix("[=]").removesuffix("=").split("|")
-            self._known |= dict.fromkeys(spellings, (spellings[-1].lstrip("-"), option.endswith("=")))
+        self.known: dict[str, tuple[str, str]] = {}  # by spelling: the name, and "=", "[=]" or ""
+        self.names = [option.rpartition("|")[2].rstrip("[=]").lstrip("-") for option in options.split()]
+        for option in (*harmless.split(), *options.split()):
+            bare = option.removesuffix("[=]").removesuffix("=")
+            self.known |= dict.fromkeys(bare.split("|"), (bare.rpartition("|")[2].lstrip("-"), option[len(bare):]))
+        lengths = [len(spelling) for spelling in self.known if not spelling.startswith("--")]
+        self._has_letters = min(lengths, default=2) == 2  # openssl has only words, such as -out
 
     def read(self, words: Sequence[str]) -> ParsedOptions:
         """`words`: the command's name and its arguments. Raises UsageError."""
@@ -137,18 +149,15 @@ class OptionSyntax:
         while waiting:
             word = waiting.popleft()
             if word == "--":
+                given.dashes_at = len(given.rest)
                 break
             spelling, equals, value = word.partition("=")
-            if word.startswith("--") or (len(spelling) > 2 and spelling in self._known):
+            if word.startswith("--") or (len(spelling) > 2 and spelling in self.known):
                 self._take(given, spelling, value if equals else None, waiting)
             elif self._number and word[:1] == "-" and word[1:].isdecimal():
                 given.add(self._number, word[1:])
             elif word[:1] == "-" and len(word) > 1:
-                for place, letter in enumerate(word[1:], 2):
-                    has_value = self._known.get(f"-{letter}", ("", False))[1]
-                    self._take(given, f"-{letter}", (word[place:] or None) if has_value else None, waiting)
-                    if has_value:
-                        break
+                self._take_letters(given, word, waiting)
             else:
                 given.rest.append(word)
                 if not self._mixed:
@@ -156,12 +165,34 @@ class OptionSyntax:
         given.rest += waiting
         return given
 
+    def completions(self, begun: str) -> list[str]:
+        """The long options that start so."""
+        spelled = [name + "=" * (takes == "=") for name, (_, takes) in self.known.items() if name.startswith("--")]
+        return [option for option in spelled if option.startswith(begun)]
+
+    def _take_letters(self, given: ParsedOptions, word: str, waiting: deque[str]) -> None:
+        for place, letter in enumerate(word[1:] if self._has_letters else [word[1:]], 2):
+            has_value = self.known.get(f"-{letter}", ("", ""))[1] == "="
+            self._take(given, f"-{letter}", (word[place:] or None) if has_value else None, waiting)
+            if has_value:
+                break
+
     def _take(self, given: ParsedOptions, spelling: str, value: str | None, waiting: deque[str]) -> None:
-        if spelling not in self._known:
+        if spelling not in self.known:
             raise UsageError(f"option {spelling} is unknown or not simulated; simulated are: {self._listed}")
-        name, needs_value = self._known[spelling]
-        if needs_value and value is None:
+        name, takes = self.known[spelling]
+        if value is not None and not takes:
+            raise UsageError(f"option {spelling} with a value is not simulated")
+        if takes == "=" and value is None:
             if not waiting:
                 raise UsageError(f"option {spelling} requires an argument")
             value = waiting.popleft()
         given.add(name, value or "")
+
+
+def pattern_of(text: str, flags: int = 0) -> Pattern:
+    """The regular expression that an option gives. Raises UsageError."""
+    try:
+        return Pattern(text, flags)
+    except (re.error, PatternTooComplex) as error:
+        raise UsageError(f'the pattern "{text}" is invalid or not simulated: {error}') from None

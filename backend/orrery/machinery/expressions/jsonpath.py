@@ -263,10 +263,10 @@ def _one_subscript(text: str) -> Step:
     if quoted is not None:
         return _fields(quoted.group(1) if quoted.group(1) is not None else quoted.group(2))
     match = re.fullmatch(r"(-?\d*)(:(-?\d*))?(:(-?\d*))?", text)
-    if match is None or not text:
+    if match is None or text == "-":
         raise PathError(f"invalid array index {text}")
     if match.group(2) is None:
-        return _index(int(match.group(1)))
+        return _index(int(match.group(1) or 0))
     first, last, step = (int(part) if part else None for part in (match.group(1), match.group(3), match.group(5)))
     return lambda values: [found for value in values if isinstance(value, list) for found in value[first:last:step]]
 

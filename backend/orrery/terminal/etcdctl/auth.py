@@ -31,15 +31,13 @@ from orrery.etcd.requests import (
 )
 from orrery.etcd_api import encoding
 from orrery.etcd_api.messages import rpc_pb2
-from orrery.terminal.etcdctl.context import BAD_FEATURE, EtcdctlContext, printable
-from orrery.terminal.etcdctl.messages import print_header, print_json, supports
+from orrery.terminal.etcdctl.context import EtcdctlContext, printable
+from orrery.terminal.etcdctl.messages import print_header, print_json
 from orrery.userland.options import UsageError
 
 
 async def _change(context: EtcdctlContext, request: object, message: Any, words: str) -> int:
     """Send a change, and print that it is done."""
-    if not supports(context, "simple", "json", "fields"):
-        return BAD_FEATURE
     context.flow("request", f"etcdctl {context.name}", "etcd")
     answer = encoding.only_header(message)(await context.client().ask(request))
     if context.output == "json":
@@ -106,8 +104,6 @@ async def user_revoke_role(context: EtcdctlContext) -> int:
 
 async def user_get(context: EtcdctlContext) -> int:
     (name,) = _names(context, 1, "user get command requires user name as its argument")
-    if not supports(context, "simple", "json"):
-        return BAD_FEATURE
     found: AuthNamesResponse = await context.client().ask(AuthUserGet(name))
     if context.output == "json":
         print_json(context, encoding.user_get(found))
@@ -123,12 +119,10 @@ async def user_get(context: EtcdctlContext) -> int:
 
 
 async def user_list(context: EtcdctlContext) -> int:
-    return await _list(context, AuthUserList(), encoding.user_list, ("simple", "json"))
+    return await _list(context, AuthUserList(), encoding.user_list)
 
 
-async def _list(context: EtcdctlContext, request: object, make: Any, outputs: tuple[str, ...]) -> int:
-    if not supports(context, *outputs):
-        return BAD_FEATURE
+async def _list(context: EtcdctlContext, request: object, make: Any) -> int:
     found: AuthNamesResponse = await context.client().ask(request)
     if context.output == "json":
         print_json(context, make(found))
@@ -156,13 +150,11 @@ async def role_delete(context: EtcdctlContext) -> int:
 
 
 async def role_list(context: EtcdctlContext) -> int:
-    return await _list(context, AuthRoleList(), encoding.role_list, ("simple", "json", "fields"))
+    return await _list(context, AuthRoleList(), encoding.role_list)
 
 
 async def role_get(context: EtcdctlContext) -> int:
     (role,) = _names(context, 1, "role get command requires role name as its argument")
-    if not supports(context, "simple", "json"):
-        return BAD_FEATURE
     if context.output == "json":
         print_json(context, encoding.role_get(await context.client().ask(AuthRoleGet(role))))
     else:
@@ -246,8 +238,6 @@ async def disable(context: EtcdctlContext) -> int:
 
 
 async def status(context: EtcdctlContext) -> int:
-    if not supports(context, "simple", "json"):
-        return BAD_FEATURE
     found: AuthStatusResponse = await context.client().ask(AuthStatus())
     if context.output == "json":
         print_json(context, encoding.auth_status(found))

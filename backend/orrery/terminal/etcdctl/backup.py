@@ -23,33 +23,32 @@ from orrery.etcd.disk.schema import StoredLease
 from orrery.etcd.requests import FROM_KEY, WatchEvent
 from orrery.kernel import MILLISECOND, SECOND, sleep
 from orrery.terminal.command import Invocation
-from orrery.terminal.etcdctl.context import EtcdEndpoint, endpoints_of, error_text, seconds
+from orrery.terminal.etcdctl.context import PASSING, EtcdEndpoint, duration_ns, endpoints_of, error_text
 from orrery.terminal.host_files import HostFiles
-from orrery.userland.options import ParsedOptions, UsageError, read
+from orrery.userland.options import OptionSyntax, ParsedOptions, UsageError
 
 DIRECTORY = "/var/backups/etcd"
 AGAIN_NS = 500 * MILLISECOND
-FLAGS = {
-    "dir": True, "endpoints": True, "every": True, "revision": True, "time": True, "help": False, "cacert": True,
-    "cert": True, "key": True,
+VERBS = {
+    "run": OptionSyntax("--dir= --endpoints= --every="), "list": OptionSyntax("--dir="),
+    "build": OptionSyntax("--dir= --revision= --time="),
 }
 USAGE = (__doc__ or "").partition("\n\n")[2].partition("\n\n")[2]
 
 
 async def etcd_backup(invocation: Invocation, files: HostFiles) -> int:
     try:
-        options = read(invocation.arguments, FLAGS, {"h": "help"})
-        verb = options.rest[0] if options.rest else ""
-        if verb == "run":
-            return await _run(invocation, files, options)
-        if verb == "list":
-            return _list(invocation, files, options)
+        verb = "".join(invocation.arguments[:1])
+        if not verb or {"-h", "--help"} & {*invocation.arguments}:
+            invocation.stdout(USAGE)
+            return 0
+        if verb not in VERBS:
+            raise UsageError(f'unknown command "{verb}"')
+        options = VERBS[verb].read(invocation.arguments)
         if verb == "build":
             return await _build(invocation, files, options)
-        if verb and "help" not in options:
-            raise UsageError(f'unknown command "{verb}"')
-        invocation.stdout(USAGE)
-        return 0
+        options.at_most(0)
+        return await _run(invocation, files, options) if verb == "run" else _list(invocation, files, options)
     except (UsageError, ArchiveError, SnapshotError, OSError) as error:
         invocation.stderr(f"Error: {error}\n")
         return 1
@@ -59,9 +58,9 @@ async def etcd_backup(invocation: Invocation, files: HostFiles) -> int:
 
 
 def complete(words: list[str], current: str) -> list[str]:
-    if current.startswith("-"):
-        return [f"--{flag}" for flag in FLAGS if f"--{flag}".startswith(current)]
-    return [verb for verb in ("run", "list", "build") if verb.startswith(current)] if not words else []
+    if words and words[0] in VERBS and current.startswith("-"):
+        return VERBS[words[0]].completions(current)
+    return [verb for verb in VERBS if verb.startswith(current)] if not words else []
 
 
 # ------------------------------------------------------------------------------------------------------ run
@@ -153,11 +152,11 @@ class _Run:
 
 
 async def _run(invocation: Invocation, files: HostFiles, options: ParsedOptions) -> int:
-    endpoints = endpoints_of(options, {}, invocation.process.host.name)
+    endpoints = endpoints_of(options, invocation.process.host.name)
     certificate = pki.terminal_certificate(invocation.process.kernel)
     client = Client(invocation.process, [endpoint.address for endpoint in endpoints], certificate=certificate)
     directory = options.last("dir", DIRECTORY)
-    run = _Run(invocation, files, directory, client, endpoints[0], seconds(options.last("every", "60s")) * SECOND)
+    run = _Run(invocation, files, directory, client, endpoints[0], duration_ns(options, "every", "60s"))
     invocation.process.start_flow(kind="other", title="etcd-backup run", subject="etcd")
     try:
         await run.snapshot()
@@ -170,6 +169,8 @@ async def _run(invocation: Invocation, files: HostFiles, options: ParsedOptions)
                     run.revision, run.crcs = 0, {}
                     await run.snapshot()
                     continue
+                if error.code not in PASSING:
+                    raise
                 await sleep(AGAIN_NS)
     finally:
         client.close()
@@ -209,7 +210,7 @@ def _list(invocation: Invocation, files: HostFiles, options: ParsedOptions) -> i
 
 async def _build(invocation: Invocation, files: HostFiles, options: ParsedOptions) -> int:
     """Build a snapshot from the newest one before that point and the archive after it."""
-    if len(options.rest) != 2:
+    if len(options.rest) != 1:
         raise UsageError("etcd-backup build needs one argument: the file to write")
     if "revision" in options and "time" in options:
         raise UsageError("--revision and --time are mutually exclusive")
@@ -231,9 +232,9 @@ async def _build(invocation: Invocation, files: HostFiles, options: ParsedOption
     path = snapshots[fitting[-1]]
     contents = snapshot_file.decode(snapshot_file.verify(files.read(path) or b""))
     built = archive.roll_forward(contents, records, to_revision=to_revision)
-    await files.write(options.rest[1], snapshot_file.sign(snapshot_file.encode(built)))
+    await files.write(options.rest[0], snapshot_file.sign(snapshot_file.encode(built)))
     count = built.revision - contents.revision
-    invocation.stdout(f"{options.rest[1]}: revision {built.revision}, from {path} and {count} revisions after it\n")
+    invocation.stdout(f"{options.rest[0]}: revision {built.revision}, from {path} and {count} revisions after it\n")
     return 0
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Awaitable, Callable, Mapping
+from typing import NamedTuple
 
 from orrery.etcd import EtcdError
 from orrery.etcd.version import API_VERSION, VERSION
@@ -20,192 +21,155 @@ from orrery.terminal.etcdctl import (
     txns,
     watch,
 )
-from orrery.terminal.etcdctl.context import CommandError, EtcdctlContext, ReadPem, endpoints_of, error_text
+from orrery.terminal.etcdctl.context import BAD_FEATURE, CommandError, EtcdctlContext, ReadPem, endpoints_of, error_text
+from orrery.terminal.go_flags import GoSyntax
 from orrery.terminal.host_files import HostFiles
-from orrery.userland.options import ParsedOptions, UsageError, read
+from orrery.userland.options import ParsedOptions, UsageError
 
-Subcommand = Callable[[EtcdctlContext], Awaitable[int]]
+_JSON, _ALL = ("simple", "json"), ("simple", "json", "fields", "table")
+_GLOBAL = (
+    "--endpoints= --cacert= --cert= --key= --user= --password= -w|--write-out= --command-timeout= --hex "
+    "--insecure-skip-tls-verify --insecure-transport"
+)
+_HARMLESS = "--dial-timeout= --keepalive-time= --keepalive-timeout="
+_ABSENT = (
+    "--debug -d|--discovery-srv --discovery-srv-name --insecure-discovery --max-request-bytes --max-recv-bytes "
+    "--auth-jwt-token"
+)
+_ABSENT_COMMANDS = ("check", "completion", "diagnosis", "downgrade", "options")
+_WITHOUT_ARGUMENTS = ("txn", "alarm", "auth", "user list", "role list")
+
+
+class Subcommand(NamedTuple):
+    """`absent`: the flags of the real one that are not simulated."""
+
+    run: Callable[[EtcdctlContext], Awaitable[int]]
+    summary: str
+    flags: str = ""
+    outputs: tuple[str, ...] = (*_JSON, "fields")
+    absent: str = ""
+
 
 COMMANDS: Mapping[str, Subcommand] = {
-    "get": keys.get,
-    "put": keys.put,
-    "del": keys.delete,
-    "watch": watch.watch,
-    "txn": txns.txn,
-    "compaction": keys.compaction,
-    "endpoint health": cluster.health,
-    "endpoint status": cluster.status,
-    "endpoint hashkv": maintenance.hashkv,
-    "member list": members.list_all,
-    "member add": members.add,
-    "member remove": members.remove,
-    "member update": members.update,
-    "member promote": members.promote,
-    "move-leader": members.move_leader,
-    "alarm list": maintenance.alarms,
-    "alarm disarm": maintenance.disarm,
-    "defrag": maintenance.defrag,
-    "lock": coordination.lock,
-    "elect": coordination.elect,
-    "make-mirror": mirror.make_mirror,
-    "user add": auth.user_add,
-    "user delete": auth.user_delete,
-    "user get": auth.user_get,
-    "user list": auth.user_list,
-    "user passwd": auth.user_passwd,
-    "user grant-role": auth.user_grant_role,
-    "user revoke-role": auth.user_revoke_role,
-    "role add": auth.role_add,
-    "role delete": auth.role_delete,
-    "role get": auth.role_get,
-    "role list": auth.role_list,
-    "role grant-permission": auth.role_grant_permission,
-    "role revoke-permission": auth.role_revoke_permission,
-    "auth enable": auth.enable,
-    "auth disable": auth.disable,
-    "auth status": auth.status,
-    "lease grant": leases.grant,
-    "lease list": leases.list_all,
-    "lease timetolive": leases.time_to_live,
-    "lease keep-alive": leases.keep_alive,
-    "lease revoke": leases.revoke,
-    "snapshot save": snapshots.save,
-    "snapshot status": snapshots.status,
-    "snapshot restore": snapshots.restore,
+    "get": Subcommand(
+        keys.get, "Gets the key or a range of keys",
+        "--prefix --from-key --consistency= --count-only --keys-only --limit= --order= --print-value-only --rev= --sort-by=",
+        absent="--max-create-rev --max-mod-rev --min-create-rev --min-mod-rev --stream",
+    ),
+    "put": Subcommand(
+        keys.put, "Puts the given key into the store", "--ignore-lease --ignore-value --lease= --prev-kv",
+    ),
+    "del": Subcommand(
+        keys.delete, "Removes the specified key or range of keys [key, range_end)", "--prefix --from-key --prev-kv",
+        absent="--range",
+    ),
+    "watch": Subcommand(
+        watch.watch, "Watches events stream on keys or prefixes", "--prefix --prev-kv --rev=",
+        absent="-i|--interactive --progress-notify",
+    ),
+    "txn": Subcommand(txns.txn, "Txn processes all the requests in one transaction", "-i|--interactive"),
+    "compaction": Subcommand(keys.compaction, "Compacts the event history in etcd", "--physical", outputs=_ALL),
+    "endpoint health": Subcommand(
+        cluster.health, "Checks the healthiness of endpoints specified in `--endpoints` flag", "--cluster",
+        outputs=_ALL,
+    ),
+    "endpoint status": Subcommand(
+        cluster.status, "Prints out the status of endpoints specified in `--endpoints` flag", "--cluster", outputs=_ALL,
+    ),
+    "endpoint hashkv": Subcommand(
+        maintenance.hashkv, "Prints the KV history hash for each endpoint in --endpoints", "--cluster --rev=",
+        outputs=_ALL,
+    ),
+    "member list": Subcommand(members.list_all, "Lists all members in the cluster", "--consistency=", outputs=_ALL),
+    "member add": Subcommand(members.add, "Adds a member into the cluster", "--peer-urls= --learner", outputs=_JSON),
+    "member remove": Subcommand(members.remove, "Removes a member from the cluster", outputs=_JSON),
+    "member update": Subcommand(members.update, "Updates a member in the cluster", "--peer-urls=", outputs=_JSON),
+    "member promote": Subcommand(members.promote, "Promotes a non-voting member in the cluster", outputs=_JSON),
+    "move-leader": Subcommand(
+        members.move_leader, "Transfers leadership to another etcd cluster member.", outputs=("simple",),
+    ),
+    "alarm list": Subcommand(maintenance.alarms, "Lists all alarms"),
+    "alarm disarm": Subcommand(maintenance.disarm, "Disarms all alarms"),
+    "defrag": Subcommand(
+        maintenance.defrag, "Defragments the storage of the etcd members with given endpoints", "--cluster",
+        outputs=_ALL, absent="--data-dir",
+    ),
+    "lock": Subcommand(coordination.lock, "Acquires a named lock", "--ttl="),
+    "elect": Subcommand(coordination.elect, "Observes and participates in leader election", "-l|--listen"),
+    "make-mirror": Subcommand(
+        mirror.make_mirror, "Makes a mirror at the destination etcd cluster",
+        "--prefix= --dest-prefix= --no-dest-prefix --rev=", outputs=_ALL,
+        absent="--dest-cacert --dest-cert --dest-key --dest-insecure-transport --dest-user "
+        "--dest-password --max-txn-ops",
+    ),
+    "user add": Subcommand(auth.user_add, "Adds a new user", "--interactive[=] --new-user-password= --no-password"),
+    "user delete": Subcommand(auth.user_delete, "Deletes a user"),
+    "user get": Subcommand(auth.user_get, "Gets detailed information of a user", "--detail", outputs=_JSON),
+    "user list": Subcommand(auth.user_list, "Lists all users", outputs=_JSON),
+    "user passwd": Subcommand(auth.user_passwd, "Changes password of user", "--interactive[=]"),
+    "user grant-role": Subcommand(auth.user_grant_role, "Grants a role to a user"),
+    "user revoke-role": Subcommand(auth.user_revoke_role, "Revokes a role from a user"),
+    "role add": Subcommand(auth.role_add, "Adds a new role"),
+    "role delete": Subcommand(auth.role_delete, "Deletes a role"),
+    "role get": Subcommand(auth.role_get, "Gets detailed information of a role", outputs=_JSON),
+    "role list": Subcommand(auth.role_list, "Lists all roles"),
+    "role grant-permission": Subcommand(auth.role_grant_permission, "Grants a key to a role", "--prefix --from-key"),
+    "role revoke-permission": Subcommand(
+        auth.role_revoke_permission, "Revokes a key from a role", "--prefix --from-key",
+    ),
+    "auth enable": Subcommand(auth.enable, "Enables authentication"),
+    "auth disable": Subcommand(auth.disable, "Disables authentication"),
+    "auth status": Subcommand(auth.status, "Returns authentication status", outputs=_JSON),
+    "lease grant": Subcommand(leases.grant, "Creates leases"),
+    "lease list": Subcommand(leases.list_all, "List all active leases"),
+    "lease timetolive": Subcommand(leases.time_to_live, "Get lease information", "--keys"),
+    "lease keep-alive": Subcommand(leases.keep_alive, "Keeps leases alive (renew)", "--once"),
+    "lease revoke": Subcommand(leases.revoke, "Revokes leases"),
+    "snapshot save": Subcommand(snapshots.save, "Stores an etcd node backend snapshot to a given file", outputs=_ALL),
+    "snapshot status": Subcommand(
+        snapshots.status, "[deprecated] Gets backend snapshot status of a given file", outputs=_ALL,
+    ),
+    "snapshot restore": Subcommand(
+        snapshots.restore, "Restores an etcd member snapshot to an etcd directory", snapshots.RESTORE_FLAGS,
+        outputs=_ALL, absent=snapshots.RESTORE_ABSENT,
+    ),
 }
-
-_SUMMARIES = {
-    "get": "Gets the key or a range of keys",
-    "put": "Puts the given key into the store",
-    "del": "Removes the specified key or range of keys [key, range_end)",
-    "watch": "Watches events stream on keys or prefixes",
-    "txn": "Txn processes all the requests in one transaction",
-    "compaction": "Compacts the event history in etcd",
-    "endpoint health": "Checks the healthiness of endpoints specified in `--endpoints` flag",
-    "endpoint status": "Prints out the status of endpoints specified in `--endpoints` flag",
-    "endpoint hashkv": "Prints the KV history hash for each endpoint in --endpoints",
-    "member list": "Lists all members in the cluster",
-    "member add": "Adds a member into the cluster",
-    "member remove": "Removes a member from the cluster",
-    "member update": "Updates a member in the cluster",
-    "member promote": "Promotes a non-voting member in the cluster",
-    "move-leader": "Transfers leadership to another etcd cluster member.",
-    "alarm list": "Lists all alarms",
-    "alarm disarm": "Disarms all alarms",
-    "lock": "Acquires a named lock",
-    "elect": "Observes and participates in leader election",
-    "make-mirror": "Makes a mirror at the destination etcd cluster",
-    "defrag": "Defragments the storage of the etcd members with given endpoints",
-    "user add": "Adds a new user",
-    "user delete": "Deletes a user",
-    "user get": "Gets detailed information of a user",
-    "user list": "Lists all users",
-    "user passwd": "Changes password of user",
-    "user grant-role": "Grants a role to a user",
-    "user revoke-role": "Revokes a role from a user",
-    "role add": "Adds a new role",
-    "role delete": "Deletes a role",
-    "role get": "Gets detailed information of a role",
-    "role list": "Lists all roles",
-    "role grant-permission": "Grants a key to a role",
-    "role revoke-permission": "Revokes a key from a role",
-    "auth enable": "Enables authentication",
-    "auth disable": "Disables authentication",
-    "auth status": "Returns authentication status",
-    "lease grant": "Creates leases",
-    "lease list": "List all active leases",
-    "lease timetolive": "Get lease information",
-    "lease keep-alive": "Keeps leases alive (renew)",
-    "lease revoke": "Revokes leases",
-    "snapshot save": "Stores an etcd node backend snapshot to a given file",
-    "snapshot status": "[deprecated] Gets backend snapshot status of a given file",
-    "snapshot restore": "Restores an etcd member snapshot to an etcd directory",
-}
-
-# All flags of the real one, and whether they take a value. Key files and authorities are ignored.
-FLAGS = {
-    "endpoints": True,
-    "cacert": True,
-    "cert": True,
-    "key": True,
-    "user": True,
-    "password": True,
-    "write-out": True,
-    "command-timeout": True,
-    "dial-timeout": True,
-    "keepalive-time": True,
-    "keepalive-timeout": True,
-    "insecure-skip-tls-verify": False,
-    "insecure-transport": False,
-    "debug": False,
-    "hex": False,
-    "discovery-srv": True,
-    "prefix": False,
-    "from-key": False,
-    "keys-only": False,
-    "print-value-only": False,
-    "count-only": False,
-    "rev": True,
-    "limit": True,
-    "order": True,
-    "sort-by": True,
-    "consistency": True,
-    "lease": True,
-    "prev-kv": False,
-    "ignore-value": False,
-    "ignore-lease": False,
-    "interactive": False,
-    "cluster": False,
-    "once": False,
-    "keys": False,
-    "physical": False,
-    "progress-notify": False,
-    "help": False,
-    "version": False,
-    "peer-urls": True,
-    "ttl": True,
-    "listen": False,
-    "dest-prefix": True,
-    "no-dest-prefix": False,
-    "dest-cert": True,
-    "dest-key": True,
-    "dest-cacert": True,
-    "dest-insecure-transport": False,
-    "learner": False,
-    "no-password": False,
-    "new-user-password": True,
-    "detail": False,
-} | snapshots.RESTORE_FLAGS
-SHORT = {"w": "write-out", "i": "interactive", "h": "help", "l": "listen"}
 _GROUPS = tuple(dict.fromkeys(name.partition(" ")[0] for name in COMMANDS if " " in name))
+
+
+def syntax_of(name: str) -> GoSyntax:
+    """The flags of a subcommand; for any other name, those that all have."""
+    flags, absent = (COMMANDS[name].flags, COMMANDS[name].absent) if name in COMMANDS else ("", "")
+    flags = flags or "--cluster" * (name == "endpoint")
+    return GoSyntax(f"{_GLOBAL} {flags}", harmless=_HARMLESS, absent=f"{_ABSENT} {absent}")
 
 
 async def etcdctl(
     invocation: Invocation, read_pem: ReadPem, environment: Mapping[str, str] | None = None,
     files: HostFiles | None = None,
 ) -> int:
-    """`environment` may have ETCDCTL_ENDPOINTS; files are in `files`, or on the disk of the process's host."""
+    """`environment` may have flags, such as ETCDCTL_ENDPOINTS; files are in `files`, or on the disk of the host."""
     try:
-        flags = FLAGS | {"prefix": True} if "make-mirror" in invocation.arguments else FLAGS
-        options = read(invocation.arguments, flags, SHORT)
-        name, arguments = _subcommand(options)
-        if not name:
-            invocation.stdout(_usage())
-            return 0
-        if name == "version":
-            invocation.stdout(f"etcdctl version: {VERSION}\nAPI version: {API_VERSION}\n")
-            return 0
-        endpoints = endpoints_of(options, environment or {}, invocation.process.host.name)
-        context = EtcdctlContext(
-            invocation, options, endpoints, arguments, files or HostFiles(invocation.process.host), read_pem, name
-        )
-        try:
-            return await COMMANDS[name](context)
-        finally:
-            context.close()
-    except _Unknown as error:
+        name, options = _read(list(invocation.arguments), environment or {})
+    except UsageError as error:
         invocation.stderr(f"Error: {error}\nRun 'etcdctl --help' for usage.\nError: {error}\n")
         return 1
+    if name not in COMMANDS or "help" in options:
+        version = f"etcdctl version: {VERSION}\nAPI version: {API_VERSION}\n"
+        invocation.stdout(version if name == "version" else _usage())
+        return 0
+    try:
+        _check(name, options)
+        host = invocation.process.host
+        context = EtcdctlContext(
+            invocation, options, endpoints_of(options, host.name), options.rest, files or HostFiles(host), read_pem,
+            name,
+        )
+        try:
+            await context.log_in()
+            return await COMMANDS[name].run(context)
+        finally:
+            context.close()
     except UsageError as error:
         invocation.stderr(f"Error: {error}\n")
         return 128
@@ -217,55 +181,55 @@ async def etcdctl(
         return 1
 
 
-class _Unknown(Exception):
-    """No such subcommand."""
+def _read(words: list[str], environment: Mapping[str, str]) -> tuple[str, ParsedOptions]:
+    """The subcommand, whose words may be cut short while they are unambiguous, and its flags. Raises UsageError."""
+    path: list[str] = []
+    while not path or " ".join(path) in _GROUPS:
+        word, words = syntax_of(" ".join(path)).command(words)
+        if not word:
+            break
+        names = [name.split() for name in (*COMMANDS, *_ABSENT_COMMANDS, "help", "version")]
+        known = {name[len(path)]: True for name in names if name[:len(path)] == path}
+        fitting = [word] if word in known else [name for name in known if name.startswith(word)]
+        if len(fitting) != 1:
+            raise UsageError(f'unknown command "{" ".join([*path, word])}" for "etcdctl"')
+        path += fitting
+    name = " ".join(path)
+    if name in _ABSENT_COMMANDS:
+        raise UsageError(f'command "{name}" is not simulated')
+    options, everywhere = syntax_of(name).read(["etcdctl", *words]), syntax_of("")
+    variables = {f"ETCDCTL_{flag.upper().replace('-', '_')}": flag for flag in everywhere.names}
+    inherited = [f"--{flag}={environment[key]}" for key, flag in variables.items() if environment.get(key)]
+    options.values = everywhere.read(["etcdctl", *inherited]).values | options.values
+    return name, options
 
 
-def _subcommand(options: ParsedOptions) -> tuple[str, list[str]]:
-    """The subcommand and its arguments; "" for none."""
-    words = options.rest
-    if "version" in options or words[:1] == ["version"]:
-        return "version", []
-    if not words or words[0] == "help" or "help" in options:
-        return "", []
-    if words[0] in _GROUPS:
-        name = " ".join(words[:2])
-        if name not in COMMANDS:
-            raise _Unknown(f'unknown command "{name}" for "etcdctl"')
-        return name, words[2:]
-    if words[0] not in COMMANDS:
-        raise _Unknown(f'unknown command "{words[0]}" for "etcdctl"')
-    return words[0], words[1:]
+def _check(name: str, options: ParsedOptions) -> None:
+    """Refuses arguments and output formats that the subcommand would ignore. Raises UsageError, CommandError."""
+    output = options.last("write-out", "simple")
+    if options.rest and name.startswith(_WITHOUT_ARGUMENTS):
+        raise UsageError(f"{name} command does not accept any arguments")
+    if output not in (*_ALL, "protobuf"):
+        raise CommandError(BAD_FEATURE, "unsupported output format")
+    if output not in COMMANDS[name].outputs:
+        why = "not supported as output format" if output == "table" else f"is not simulated as output format of {name}"
+        raise CommandError(BAD_FEATURE, f"{output} {why}")
+    if "hex" in options and output in ("json", "fields"):
+        raise CommandError(BAD_FEATURE, f"--hex is not simulated with the output format {output}")
 
 
 def _usage() -> str:
-    lines = [
-        "NAME:",
-        "\tetcdctl - A simple command line client for etcd3.",
-        "",
-        "USAGE:",
-        "\tetcdctl [flags]",
-        "",
-        "VERSION:",
-        f"\t{VERSION}",
-        "",
-        "API VERSION:",
-        f"\t{API_VERSION}",
-        "",
-        "",
-        "COMMANDS:",
-    ]
-    lines += [f"\t{name:<24}{text}" for name, text in sorted(_SUMMARIES.items())]
-    return "\n".join(lines) + "\n"
+    return (
+        "NAME:\n\tetcdctl - A simple command line client for etcd3.\n\nUSAGE:\n\tetcdctl [flags]\n\n"
+        f"VERSION:\n\t{VERSION}\n\nAPI VERSION:\n\t{API_VERSION}\n\n\nCOMMANDS:\n"
+    ) + "".join(f"\t{name:<24}{COMMANDS[name].summary}\n" for name in sorted(COMMANDS))
 
 
 def complete(words: list[str], current: str) -> list[str]:
     """Completions for the current word, given the words before it."""
-    if current.startswith("-"):
-        return [
-            f"--{flag}" + ("=" if takes else "") for flag, takes in FLAGS.items() if f"--{flag}".startswith(current)
-        ]
     bare = [word for word in words if not word.startswith("-")]
+    if current.startswith("-"):
+        return syntax_of(" ".join(bare[:2 if bare and bare[0] in _GROUPS else 1])).completions(current)
     names = [name.split(" ") for name in COMMANDS]
     if not bare:
         return [name for name in dict.fromkeys(name[0] for name in names) if name.startswith(current)]

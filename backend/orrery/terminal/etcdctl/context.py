@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable
 from dataclasses import dataclass, field
 
 from orrery.cluster import pki
-from orrery.etcd import CLIENT_PORT, Client, EtcdError
+from orrery.etcd import CLIENT_PORT, Client, EtcdError, errors
+from orrery.etcd.auth.errors import auth_not_enabled
+from orrery.etcd.requests import Authenticate, Secret
 from orrery.etcd.server.membership import LOOPBACK
 from orrery.etcd.server.tls import CLOSED, PLAINTEXT, certificate_of
-from orrery.kernel import SECOND, Address, Certificate
+from orrery.kernel import Address, Certificate
 from orrery.machinery.pki.handshake import readable
 from orrery.machinery.pki.pem_files import is_key_of
 from orrery.machinery.time import parse_go_duration
@@ -18,6 +20,7 @@ from orrery.terminal.host_files import HostFiles
 from orrery.userland.options import ParsedOptions, UsageError
 
 ERROR, INVALID_INPUT, BAD_FEATURE, INTERRUPTED, BAD_ARGUMENTS = 1, 3, 4, 5, 128  # exit codes of etcdctl
+PASSING = (errors.UNAVAILABLE, errors.UNKNOWN, errors.DEADLINE_EXCEEDED)  # a watch tries again after these errors
 ReadPem = Callable[[str], str | None]
 """The text of a file with a certificate or a key; None if there is none."""
 
@@ -47,11 +50,12 @@ class EtcdctlContext:
     files: HostFiles
     read_pem: ReadPem
     name: str = ""  # of the subcommand
+    _token: str = ""
     _clients: list[Client] = field(default_factory=list)
 
     @property
     def timeout_ns(self) -> int:
-        return seconds(self.options.last("command-timeout", "5s")) * SECOND
+        return duration_ns(self.options, "command-timeout", "5s")
 
     @property
     def output(self) -> str:
@@ -67,19 +71,31 @@ class EtcdctlContext:
         """A client that the caller must close."""
         addresses = [endpoint.address] if endpoint is not None else [each.address for each in self.endpoints]
         return Client(
-            self.invocation.process, addresses, request_timeout_ns=self.timeout_ns, certificate=self._certificate()
+            self.invocation.process, addresses, request_timeout_ns=self.timeout_ns, certificate=self._certificate(),
+            token=self._token,
         )
+
+    async def log_in(self) -> None:
+        """With --user, gets the token that all later requests carry. Raises UsageError, EtcdError."""
+        user, password = self.options.last("user"), self.options.last("password")
+        name, _, password = (user, "", password) if password else user.partition(":")
+        if name and not password:
+            raise UsageError("asking for a password is not simulated: use --user NAME:PASSWORD")
+        try:
+            self._token = (await self.client().ask(Authenticate(name, Secret(password)))).token if name else ""
+        except EtcdError as error:
+            if error.message != auth_not_enabled().message:
+                raise
 
     def _certificate(self) -> Certificate | None:
         """The certificate that --cert names; with --cacert alone none; without both that of the terminal. Raises
         UsageError if the files do not fit."""
-        if "insecure-transport" in self.options:
-            return PLAINTEXT
         path, key, authority = (self.options.last(flag) for flag in ("cert", "key", "cacert"))
         if bool(path) != bool(key):
             raise UsageError(f"KeyFile and CertFile must both be present[key: {key}, cert: {path}]")
         if not path and not authority:
-            return pki.terminal_certificate(self.invocation.process.kernel)
+            is_plain = "insecure-transport" in self.options
+            return PLAINTEXT if is_plain else pki.terminal_certificate(self.invocation.process.kernel)
         text, key_text, trusted = (self._pem(given) if given else "" for given in (path, key, authority))
         shown = readable(text)
         if (path and shown is None) or (authority and readable(trusted) is None):
@@ -107,9 +123,9 @@ class EtcdctlContext:
         self.invocation.process.start_flow(kind=kind, title=title, subject=subject)
 
 
-def endpoints_of(options: ParsedOptions, environment: Mapping[str, str], host: str) -> tuple[EtcdEndpoint, ...]:
+def endpoints_of(options: ParsedOptions, host: str) -> tuple[EtcdEndpoint, ...]:
     """The given endpoints; without any, the member on this host."""
-    given = options.last("endpoints") or environment.get("ETCDCTL_ENDPOINTS", "") or f"127.0.0.1:{CLIENT_PORT}"
+    given = ",".join(options.all("endpoints")).strip(", ") or f"127.0.0.1:{CLIENT_PORT}"
     return tuple(endpoint_of(text.strip(), host) for text in given.split(",") if text.strip())
 
 
@@ -122,12 +138,12 @@ def endpoint_of(text: str, host: str) -> EtcdEndpoint:
     return EtcdEndpoint(text, Address(where, int(port or CLIENT_PORT)))
 
 
-def seconds(text: str) -> int:
-    """A Go duration, in whole seconds."""
+def duration_ns(options: ParsedOptions, name: str, otherwise: str) -> int:
+    """The value of a flag that is a Go duration."""
     try:
-        return max(1, parse_go_duration(text) // SECOND)
+        return max(1, parse_go_duration(options.last(name, otherwise)))
     except ValueError as error:
-        raise UsageError(f'invalid argument "{text}" for "--command-timeout" flag: {error}') from None
+        raise UsageError(f'invalid argument "{options.last(name)}" for "--{name}" flag: {error}') from None
 
 
 def error_text(error: EtcdError) -> str:

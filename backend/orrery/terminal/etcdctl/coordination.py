@@ -20,9 +20,8 @@ from orrery.etcd.requests import (
 )
 from orrery.etcd_api import encoding
 from orrery.kernel import MILLISECOND, SECOND, Cancelled, Process, Task, sleep
-from orrery.terminal.etcdctl.context import BAD_FEATURE, CommandError, EtcdctlContext
+from orrery.terminal.etcdctl.context import CommandError, EtcdctlContext
 from orrery.terminal.etcdctl.keys import show_range
-from orrery.terminal.etcdctl.messages import supports
 from orrery.userland.options import UsageError
 
 SESSION_TTL_S = 10
@@ -143,8 +142,6 @@ async def elect(context: EtcdctlContext) -> int:
 
 
 async def _hold(context: EtcdctlContext, name: str, value: bytes) -> int:
-    if not supports(context, "simple", "json", "fields"):
-        return BAD_FEATURE
     context.flow("request", f"etcdctl {context.name} {name}", name)
     client, session = await _session(context)
     try:

@@ -4,13 +4,14 @@ from __future__ import annotations
 
 from orrery.etcd.version import API_VERSION, VERSION
 from orrery.terminal.command import Invocation
-from orrery.terminal.etcdctl.snapshots import RESTORE_FLAGS, make_data_directory, show_status
+from orrery.terminal.etcdctl.snapshots import RESTORE_ABSENT, RESTORE_FLAGS, make_data_directory, show_status
+from orrery.terminal.go_flags import GoSyntax
 from orrery.terminal.host_files import HostFiles
-from orrery.userland.options import UsageError, read
+from orrery.userland.options import UsageError
 
-FLAGS = {"write-out": True, "help": False} | RESTORE_FLAGS
-SHORT = {"w": "write-out", "h": "help"}
-
+SYNTAX = GoSyntax("-w|--write-out=")
+RESTORE = GoSyntax(RESTORE_FLAGS, harmless="-w|--write-out=", absent=RESTORE_ABSENT)
+_ABSENT_COMMANDS = ("completion", "defrag", "hash", "hashkv", "iterate-bucket", "list-bucket", "migrate")
 _USAGE = """Usage:
   etcdutl [command]
 
@@ -44,11 +45,13 @@ Use "etcdutl snapshot [command] --help" for more information about a command.
 
 async def etcdutl(invocation: Invocation, files: HostFiles) -> int:
     try:
-        options = read(invocation.arguments, FLAGS, SHORT)
+        if (name := SYNTAX.command(invocation.arguments)[0]) in _ABSENT_COMMANDS:
+            raise UsageError(f'command "{name}" is not simulated')
+        options = (RESTORE if "restore" in invocation.arguments else SYNTAX).read(["etcdutl", *invocation.arguments])
     except UsageError as error:
         invocation.stderr(f"Error: {error}\n{_USAGE}\nError: {error}\n")
         return 1
-    words = options.rest
+    words = options.rest[:1] if "help" in options else options.rest
     match words[:2]:
         case ["snapshot", "status"]:
             return show_status(invocation, files, words[2:], options.last("write-out", "simple"))
@@ -74,8 +77,7 @@ async def etcdutl(invocation: Invocation, files: HostFiles) -> int:
 def complete(words: list[str], current: str) -> list[str]:
     """Completions for the current word; none for file names."""
     if current.startswith("-"):
-        flags = [f"--{flag}{'=' * takes}" for flag, takes in FLAGS.items()]
-        return [flag for flag in flags if flag.startswith(current)]
+        return (RESTORE if "restore" in words else SYNTAX).completions(current)
     bare = [word for word in words if not word.startswith("-")]
     names = ["snapshot", "version"] if not bare else ["restore", "status"] if bare == ["snapshot"] else []
     return [name for name in names if name.startswith(current)]

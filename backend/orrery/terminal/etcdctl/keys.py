@@ -7,8 +7,8 @@ from typing import Any
 from orrery.etcd.requests import FROM_KEY, Compaction, DeleteRange, Put, Range, prefix_end
 from orrery.etcd_api import encoding
 from orrery.terminal.etcdctl.context import BAD_FEATURE, CommandError, EtcdctlContext, printable
-from orrery.terminal.etcdctl.messages import print_header, print_json, print_pair, supports
-from orrery.userland.options import UsageError
+from orrery.terminal.etcdctl.messages import print_header, print_json, print_pair
+from orrery.userland.options import ParsedOptions, UsageError
 
 _SORTS = {"": "key", "KEY": "key", "CREATE": "create", "MODIFY": "mod", "VERSION": "version", "VALUE": "value"}
 _ORDERS = {"": "none", "ASCEND": "ascend", "DESCEND": "descend"}
@@ -19,16 +19,11 @@ async def get(context: EtcdctlContext) -> int:
     key, range_end = range_of(context, "get")
     if "count-only" in options and context.output != "fields":
         raise UsageError("--count-only is only for `--write-out=fields`")
-    if not supports(context, "simple", "json", "fields"):
-        return BAD_FEATURE
     order, by = options.last("order").upper(), options.last("sort-by").upper()
     if order not in _ORDERS:
         raise CommandError(BAD_FEATURE, f"bad sort order {options.last('order')}")
     if by not in _SORTS:
         raise CommandError(BAD_FEATURE, f"bad sort target {options.last('sort-by')}")
-    consistency = options.last("consistency", "l")
-    if consistency not in ("l", "s"):
-        raise CommandError(BAD_FEATURE, f'unknown consistency flag "{consistency}"')
     context.flow("other", f"get {printable(key)}", printable(key))
     request = Range(
         key,
@@ -36,13 +31,20 @@ async def get(context: EtcdctlContext) -> int:
         max(options.number("rev", 0), 0),
         options.number("limit", 0),
         "count-only" in options,
-        consistency == "s",
+        is_serializable(context),
         "keys-only" in options,
         "ascend" if by and not order else _ORDERS[order],
         _SORTS[by],
     )
     show_range(context, encoding.range_(await context.client().ask(request)))
     return 0
+
+
+def is_serializable(context: EtcdctlContext) -> bool:
+    consistency = context.options.last("consistency", "l")
+    if consistency not in ("l", "s"):
+        raise CommandError(BAD_FEATURE, f'unknown consistency flag "{consistency}"')
+    return consistency == "s"
 
 
 def show_range(context: EtcdctlContext, message: Any) -> None:
@@ -71,12 +73,10 @@ async def put(context: EtcdctlContext) -> int:
         while (line := await context.invocation.stdin.line()) is not None:
             lines.append(line)
         value = "\n".join(lines)
-    if not supports(context, "simple", "json", "fields"):
-        return BAD_FEATURE
     request = Put(
         arguments[0].encode(),
         value.encode(),
-        lease_of(context),
+        lease_of(context.options),
         "prev-kv" in context.options,
         ignore_value,
         "ignore-lease" in context.options,
@@ -101,8 +101,6 @@ def show_put(context: EtcdctlContext, message: Any) -> None:
 
 async def delete(context: EtcdctlContext) -> int:
     key, range_end = range_of(context, "del")
-    if not supports(context, "simple", "json", "fields"):
-        return BAD_FEATURE
     context.flow("request", f"etcdctl del {printable(key)}", printable(key))
     request = DeleteRange(key, range_end, "prev-kv" in context.options)
     show_delete(context, encoding.delete_range(await context.client().ask(request)))
@@ -154,8 +152,8 @@ def range_of(context: EtcdctlContext, name: str) -> tuple[bytes, bytes | None]:
     return key, None
 
 
-def lease_of(context: EtcdctlContext) -> int:
-    text = context.options.last("lease", "0")
+def lease_of(options: ParsedOptions) -> int:
+    text = options.last("lease", "0")
     try:
         return int(text, 16)
     except ValueError:

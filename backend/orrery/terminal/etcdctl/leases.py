@@ -9,8 +9,8 @@ from orrery.etcd.requests import LeaseGrant, LeaseKeepAlive, LeaseLeases, LeaseR
 from orrery.etcd_api import encoding
 from orrery.etcd_api.messages import rpc_pb2
 from orrery.kernel import SECOND, sleep
-from orrery.terminal.etcdctl.context import BAD_FEATURE, CommandError, EtcdctlContext, error_text, printable
-from orrery.terminal.etcdctl.messages import go_json, print_header, print_json, quoted, supports
+from orrery.terminal.etcdctl.context import CommandError, EtcdctlContext, error_text, printable
+from orrery.terminal.etcdctl.messages import go_json, print_header, print_json, quoted
 from orrery.terminal.etcdctl.printing import as_json
 from orrery.userland.options import UsageError
 
@@ -26,8 +26,6 @@ async def grant(context: EtcdctlContext) -> int:
     text = context.arguments[0]
     if not text.lstrip("-").isdigit():
         raise UsageError(f'bad TTL (strconv.ParseInt: parsing "{text}": invalid syntax)')
-    if not supports(context, "simple", "json", "fields"):
-        return BAD_FEATURE
     context.flow("request", "etcdctl lease grant", "lease")
     try:
         message = encoding.lease_grant(await context.client().ask(LeaseGrant(0, int(text))))
@@ -44,8 +42,6 @@ async def grant(context: EtcdctlContext) -> int:
 
 
 async def list_all(context: EtcdctlContext) -> int:
-    if not supports(context, "simple", "json", "fields"):
-        return BAD_FEATURE
     message = encoding.lease_leases(await context.client().ask(LeaseLeases()))
     if context.output == "json":
         _flat(context, message, {"leases": [{"id": lease.ID} for lease in message.leases]})
@@ -61,8 +57,6 @@ async def list_all(context: EtcdctlContext) -> int:
 
 async def time_to_live(context: EtcdctlContext) -> int:
     lease = _lease(context, "lease timetolive command needs lease ID as argument")
-    if not supports(context, "simple", "json", "fields"):
-        return BAD_FEATURE
     keys = "keys" in context.options
     message = encoding.lease_time_to_live(await context.client().ask(LeaseTimeToLive(lease, keys=keys)))
     if context.output == "json":
@@ -88,8 +82,6 @@ async def time_to_live(context: EtcdctlContext) -> int:
 async def keep_alive(context: EtcdctlContext) -> int:
     """Renew the lease until interrupted or until it is gone; with `--once`, renew it once."""
     lease = _lease(context, "lease keep-alive command needs lease ID as argument")
-    if not supports(context, "simple", "json", "fields"):
-        return BAD_FEATURE
     client = context.client()
     while True:
         message = encoding.lease_keep_alive(await client.ask(LeaseKeepAlive(lease), quiet=True))
@@ -112,8 +104,6 @@ async def keep_alive(context: EtcdctlContext) -> int:
 
 async def revoke(context: EtcdctlContext) -> int:
     lease = _lease(context, "lease revoke command needs 1 argument")
-    if not supports(context, "simple", "json", "fields"):
-        return BAD_FEATURE
     context.flow("request", f"etcdctl lease revoke {lease:016x}", f"lease {lease:016x}")
     try:
         answer = await context.client().ask(LeaseRevoke(lease))

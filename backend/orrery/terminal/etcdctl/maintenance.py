@@ -6,15 +6,13 @@ from orrery.etcd import EtcdError
 from orrery.etcd.requests import AlarmRequest, AlarmResponse, Defragment, HashKv, HashKvResponse
 from orrery.etcd_api import encoding
 from orrery.terminal.etcdctl.cluster import ask_all, requested_endpoints
-from orrery.terminal.etcdctl.context import BAD_FEATURE, EtcdctlContext, EtcdEndpoint, error_text
-from orrery.terminal.etcdctl.messages import go_json, print_header, print_json, supports
+from orrery.terminal.etcdctl.context import EtcdctlContext, EtcdEndpoint, error_text
+from orrery.terminal.etcdctl.messages import go_json, print_header, print_json
 from orrery.terminal.etcdctl.printing import as_json, table
 
 
 async def hashkv(context: EtcdctlContext) -> int:
     """The hash of all keys up to a revision. Members with different hashes have different data."""
-    if not supports(context, "simple", "json", "table", "fields"):
-        return BAD_FEATURE
     context.flow("other", "etcdctl endpoint hashkv", "etcd")
     found = [one for one in await ask_all(context, _hash) if one is not None]
     messages = [(endpoint, encoding.hash_kv(answer)) for endpoint, answer in found]
@@ -72,8 +70,6 @@ async def disarm(context: EtcdctlContext) -> int:
 
 
 async def _alarm(context: EtcdctlContext, request: AlarmRequest) -> int:
-    if not supports(context, "simple", "json", "fields"):
-        return BAD_FEATURE
     answer: AlarmResponse = await context.client().ask(request)
     message = encoding.alarm(answer)
     if context.output == "json":

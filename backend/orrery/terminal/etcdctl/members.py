@@ -14,17 +14,16 @@ from orrery.etcd.requests import (
 )
 from orrery.etcd_api import encoding
 from orrery.etcd_api.messages import rpc_pb2
-from orrery.terminal.etcdctl.context import BAD_FEATURE, EtcdctlContext
-from orrery.terminal.etcdctl.messages import print_header, print_json, supports
+from orrery.terminal.etcdctl.context import EtcdctlContext
+from orrery.terminal.etcdctl.keys import is_serializable
+from orrery.terminal.etcdctl.messages import print_header, print_json
 from orrery.terminal.etcdctl.printing import table
 from orrery.userland.options import UsageError
 
 
 async def list_all(context: EtcdctlContext) -> int:
     context.flow("other", "etcdctl member list", "etcd")
-    if not supports(context, "simple", "json", "table", "fields"):
-        return BAD_FEATURE
-    answer: MembersResponse = await context.client().ask(MemberList())
+    answer: MembersResponse = await context.client().ask(MemberList(not is_serializable(context)))
     message = encoding.members(rpc_pb2.MemberListResponse)(answer)
     match context.output:
         case "json":

@@ -62,13 +62,3 @@ def print_pair(context: EtcdctlContext, pair: Any, prefix: str = "") -> None:
 def quoted(data: bytes) -> str:
     """As Go's %q writes it."""
     return as_json(printable(data))
-
-
-def supports(context: EtcdctlContext, *outputs: str) -> bool:
-    """Whether a command supports the requested output format; if not, print an error."""
-    if context.output in outputs:
-        return True
-    known = context.output in ("simple", "json", "fields", "table", "protobuf")
-    why = f"{context.output} not supported as output format" if known else "unsupported output format"
-    context.invocation.stderr(f"Error: {why}\n")
-    return False

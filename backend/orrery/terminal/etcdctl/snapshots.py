@@ -20,17 +20,11 @@ from orrery.userland.options import ParsedOptions, UsageError
 
 ERROR, INTERRUPTED, BAD_ARGUMENTS = 1, 5, 128
 DEPRECATED = "Deprecated: Use `etcdutl snapshot {}` instead.\n\n"
-RESTORE_FLAGS = {
-    "data-dir": True,
-    "initial-advertise-peer-urls": True,
-    "initial-cluster": True,
-    "initial-cluster-token": True,
-    "name": True,
-    "skip-hash-check": False,
-    "wal-dir": True,
-    "bump-revision": True,
-    "mark-compacted": False,
-}
+RESTORE_FLAGS = (
+    "--data-dir= --initial-advertise-peer-urls= --initial-cluster= --initial-cluster-token= --name= --skip-hash-check "
+    "--bump-revision= --mark-compacted"
+)
+RESTORE_ABSENT = "--wal-dir --initial-memory-map-size"
 
 
 async def save(context: EtcdctlContext) -> int:

@@ -8,10 +8,15 @@ from typing import Any
 from orrery.etcd.requests import Compare, DeleteRange, Op, Put, Range, Txn, prefix_end
 from orrery.etcd_api import encoding
 from orrery.terminal.completion import split_words
-from orrery.terminal.etcdctl.context import BAD_FEATURE, INVALID_INPUT, CommandError, EtcdctlContext, printable
-from orrery.terminal.etcdctl.keys import show_delete, show_put, show_range
-from orrery.terminal.etcdctl.messages import print_header, print_json, supports
+from orrery.terminal.etcdctl.context import INVALID_INPUT, CommandError, EtcdctlContext, printable
+from orrery.terminal.etcdctl.keys import lease_of, show_delete, show_put, show_range
+from orrery.terminal.etcdctl.messages import print_header, print_json
+from orrery.userland.options import OptionSyntax, ParsedOptions
 
+OPERATIONS = {
+    "put": OptionSyntax("--lease= --prev-kv"), "get": OptionSyntax("--prefix --keys-only"),
+    "del": OptionSyntax("--prefix --prev-kv"),
+}
 _COMPARISON = re.compile(r'(\w+)\("?([^"]*)"?\)\s*([=<>]|!=)\s*"?([^"]*)"?')
 _TARGETS = {
     "val": "value", "value": "value", "ver": "version", "version": "version", "c": "create", "create": "create",
@@ -20,8 +25,6 @@ _TARGETS = {
 
 
 async def txn(context: EtcdctlContext) -> int:
-    if not supports(context, "simple", "json", "fields"):
-        return BAD_FEATURE
     interactive = "interactive" in context.options
     if context.invocation.stdin is None:
         raise CommandError(INVALID_INPUT, "EOF")
@@ -80,27 +83,17 @@ def _comparison(line: str) -> Compare:
     return Compare(match[2].encode(), target, match[3], int(number))
 
 
-def _lease(flags: list[str]) -> int:
-    text = next((flag.partition("=")[2] for flag in flags if flag.startswith("--lease=")), "0")
-    try:
-        return int(text, 16)
-    except ValueError:
-        raise CommandError(
-            INVALID_INPUT, f'bad lease ID (strconv.ParseInt: parsing "{text}": invalid syntax), expecting ID in Hex'
-        ) from None
-
-
 def _operation(line: str) -> Op:
     words, last, _ = split_words(line)
     words = [*words, last] if last else words
-    flags = [word for word in words if word.startswith("--")]
-    verb, *keys = [word for word in words if not word.startswith("--")] or [""]
+    verb = "".join(words[:1])
+    flags = OPERATIONS[verb].read(words) if verb in OPERATIONS else ParsedOptions()
+    keys = [word.encode() for word in flags.rest]
     if verb == "put" and len(keys) == 2:
-        return Put(keys[0].encode(), keys[1].encode(), _lease(flags), prev_kv="--prev-kv" in flags)
-    if verb in ("get", "del") and 1 <= len(keys) <= 2:
-        key = keys[0].encode()
-        end = prefix_end(key) if "--prefix" in flags else keys[1].encode() if len(keys) == 2 else None
+        return Put(keys[0], keys[1], lease_of(flags), prev_kv="prev-kv" in flags)
+    if verb != "put" and 1 <= len(keys) <= 2:
+        end = prefix_end(keys[0]) if "prefix" in flags else keys[1] if len(keys) == 2 else None
         if verb == "get":
-            return Range(key, end, keys_only="--keys-only" in flags)
-        return DeleteRange(key, end, "--prev-kv" in flags)
+            return Range(keys[0], end, keys_only="keys-only" in flags)
+        return DeleteRange(keys[0], end, "prev-kv" in flags)
     raise CommandError(INVALID_INPUT, f"invalid txn request: {line}")

@@ -6,9 +6,9 @@ from orrery.etcd import EtcdError, errors
 from orrery.etcd.requests import WatchResponse
 from orrery.etcd_api import encoding
 from orrery.kernel import MILLISECOND, sleep
-from orrery.terminal.etcdctl.context import BAD_FEATURE, INTERRUPTED, EtcdctlContext, printable
+from orrery.terminal.etcdctl.context import INTERRUPTED, PASSING, EtcdctlContext, printable
 from orrery.terminal.etcdctl.keys import print_key_value, range_of
-from orrery.terminal.etcdctl.messages import go_json, print_header, print_pair, supports
+from orrery.terminal.etcdctl.messages import go_json, print_header, print_pair
 from orrery.terminal.etcdctl.printing import as_json
 from orrery.userland.options import UsageError
 
@@ -20,8 +20,8 @@ async def watch(context: EtcdctlContext) -> int:
     options = context.options
     if not context.arguments:
         raise UsageError("bad number of arguments")
-    if not supports(context, "simple", "json", "fields"):
-        return BAD_FEATURE
+    if options.dashes_at > 0:
+        raise UsageError("a command for each event is not simulated: pipe the events into a loop")
     key, range_end = range_of(context, "watch")
     context.flow("other", f"watch {printable(key)}", printable(key))
     client = context.client()
@@ -41,8 +41,9 @@ async def watch(context: EtcdctlContext) -> int:
             finally:
                 stream.close()
         except EtcdError as error:
-            if error.code == errors.OUT_OF_RANGE:
-                context.invocation.stderr(f"watch was canceled ({error.message})\n")
+            if error.code not in PASSING:
+                code = "" if error.code == errors.OUT_OF_RANGE else f"rpc error: code = {error.code} desc = "
+                context.invocation.stderr(f"watch was canceled ({code}{error.message})\n")
                 context.invocation.stderr("Error: watch is canceled by the server\n")
                 return INTERRUPTED
             await sleep(_AGAIN_NS)  # the member is gone: continue with the next one from the same revision

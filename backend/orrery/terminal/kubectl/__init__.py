@@ -9,10 +9,12 @@
     output/        tables, YAML, JSON, JSONPath, templates     describe/      shared parts of ``kubectl describe``
     tabwriter.py   aligns columns                              errors.py      error messages and exit codes
     completion.py  suggestions for the Tab key                 dryrun.py      --dry-run
+    absent.py      what is not simulated
 
 Rules
 - It knows the cluster only through the API server, and waits only in virtual time.
 - Output, errors and exit codes are those of kubectl 1.37, byte for byte; ``tests/clients`` compares the two.
+- A command reads every flag that it declares, unless the flag is `harmless` or `fixed`.
 - Every request goes from the simulated process over the simulated network, through the load balancer.
 
 To add a command: a file in ``verbs`` with its ``Verb``, and its line in ``registry.py``.

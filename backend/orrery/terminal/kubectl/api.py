@@ -39,7 +39,7 @@ class Api(ApiClient):
     def __init__(self, process: Process, access: KubeconfigContext, agent: str, warn: Callable[[str], object]) -> None:
         super().__init__(
             process, access.server, user=access.user, groups=access.groups, user_agent=agent, headers=access.headers,
-            timeout_ns=TIMEOUT_NS, on_warning=warn,
+            timeout_ns=access.timeout_ns or TIMEOUT_NS, on_warning=warn,
         )
         self.access = access
         self.certificate = access.certificate
@@ -102,7 +102,8 @@ class Api(ApiClient):
         self, path: str, query: Mapping[str, str], *, accept: str = JSON
     ) -> AsyncIterator[AsyncIterator[WatchChange]]:
         """A watch: a context whose value yields the changes until the server ends it."""
-        async with self.follow("GET", path, {"watch": "true", **query}, accept=accept) as items:
+        limit = {"timeoutSeconds": str(-(-self.access.timeout_ns // SECOND))} if self.access.timeout_ns else {}
+        async with self.follow("GET", path, {"watch": "true", **limit, **query}, accept=accept) as items:
             yield _changes(items)
 
 

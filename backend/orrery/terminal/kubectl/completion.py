@@ -12,11 +12,12 @@ from orrery.terminal.command import Invocation
 from orrery.terminal.kubectl import config
 from orrery.terminal.kubectl.api import Api
 from orrery.terminal.kubectl.errors import WORDED
-from orrery.terminal.kubectl.flags import GLOBAL, Flag, FlagError, Flags, HelpRequested
+from orrery.terminal.kubectl.flags import GLOBAL, Flag, Flags
 from orrery.terminal.kubectl.kinds import KnownKinds, named
 from orrery.terminal.kubectl.output.formats import ALLOWED
 from orrery.terminal.kubectl.registry import VERBS
 from orrery.terminal.kubectl.verb import Verb
+from orrery.userland.options import UsageError
 
 T = TypeVar("T")
 
@@ -71,7 +72,7 @@ async def _arguments(invocation: Invocation, verb: Verb, words: Sequence[str], l
     flags = Flags((*GLOBAL, *verb.flags))
     try:
         flags.parse(words)
-    except (FlagError, HelpRequested):
+    except UsageError:
         return []
     given = flags.arguments
     namespace = str(flags["namespace"])

@@ -14,6 +14,7 @@ from orrery.machinery.encoding.documents import DocumentError, read_document
 from orrery.machinery.pki.der import Malformed
 from orrery.machinery.pki.handshake import readable
 from orrery.machinery.pki.x509 import CERTIFICATE, CertificateSubject, from_pem, pem, read_certificate
+from orrery.machinery.time import parse_go_duration
 from orrery.terminal.command import Invocation
 from orrery.terminal.files import ReadableFiles
 from orrery.terminal.kubectl.errors import Failure, error
@@ -37,6 +38,7 @@ class KubeconfigContext:
     headers: Mapping[str, str] = field(default_factory=dict)
     certificate: str = ""
     server_name: str = ""
+    timeout_ns: int = 0  # of each request; 0: none was given
 
 
 def load(invocation: Invocation, flags: Flags, *, may_be_new: bool = False) -> dict[str, Any]:
@@ -102,8 +104,17 @@ def access(config: dict[str, Any], flags: Flags, files: Mapping[str, str]) -> Ku
     if flags["insecure-skip-tls-verify"] or entry.get("insecure-skip-tls-verify"):
         server_name = ""
     return KubeconfigContext(
-        server, subject.common_name, subject.organizations, namespace, headers, certificate, server_name
+        server, subject.common_name, subject.organizations, namespace, headers, certificate, server_name,
+        _timeout_ns(flags["request-timeout"]),
     )
+
+
+def _timeout_ns(text: str) -> int:
+    try:
+        return max(0, parse_go_duration(f"{text}s" if text.isdecimal() else text))
+    except ValueError:
+        raise error("Invalid timeout value. Timeout must be a single integer in seconds, or an integer followed by a "
+                    "corresponding time unit (e.g. 1s | 2m | 3h)") from None
 
 
 def named(config: dict[str, Any], plural: str, singular: str, name: str) -> dict[str, Any] | None:

@@ -22,6 +22,7 @@ ALL_NAMESPACES = Flag("all-namespaces", False, "If present, list the requested o
 ALL = Flag("all", False, "Select all resources, in the namespace of the specified resource types.", "bool")
 FINDING = (SELECTOR, FIELD_SELECTOR, ALL_NAMESPACES, ALL, *manifests.FILES)
 
+FILES_AND_NAMES = "when paths, URLs, or stdin is provided as input, you may not specify resource arguments as well"
 NOTHING_GIVEN = (
     "You must provide one or more resources by argument or filename.\n"
     "Example resource specifications include:\n"
@@ -63,12 +64,9 @@ async def find(
     flags = kubectl.flags
     words = kubectl.arguments if arguments is None else list(arguments)
     files = flags.get("filename") or ()
-    if flags.get("kustomize"):
-        raise error(manifests.NO_KUSTOMIZE)
     if files:
         if words:
-            raise error("when paths, URLs, or stdin is provided as input, you may not specify resource arguments as "
-                        "well")
+            raise error(FILES_AND_NAMES)
         return await _from_files(kubectl, files, fetch)
     if flags.get("all") and (flags.get("selector") or flags.get("field-selector")):
         raise error("setting 'all' parameter but found a non empty selector. ")

@@ -9,17 +9,18 @@ from dataclasses import dataclass
 from typing import Any, Literal
 
 from orrery.machinery.time import parse_go_duration
+from orrery.terminal.go_flags import GoSyntax, parse_bool
+from orrery.userland.options import UsageError
 
 Kind = Literal["string", "bool", "int", "duration", "strings", "array"]
 
-_TRUE = ("1", "t", "T", "TRUE", "true", "True")
-_FALSE = ("0", "f", "F", "FALSE", "false", "False")
 
 
 @dataclass(frozen=True, slots=True)
 class Flag:
     """One flag. The values of ``strings`` are split at commas, those of an ``array`` are not; both may be repeated.
-    ``without`` is the value of a flag that is given without one (None: it needs one)."""
+    ``without`` is the value of a flag that is given without one (None: it needs one). ``harmless``: real kubectl
+    gives the same result here without it. ``fixed``: only its default is simulated."""
 
     name: str
     default: Any
@@ -27,6 +28,8 @@ class Flag:
     kind: Kind = "string"
     short: str = ""
     without: str | None = None
+    harmless: bool = False
+    fixed: bool = False
 
     @property
     def label(self) -> str:
@@ -34,21 +37,16 @@ class Flag:
         return f"-{self.short}, --{self.name}" if self.short else f"--{self.name}"
 
 
-class FlagError(Exception):
-    """The flags could not be parsed; the text is pflag's."""
-
-
-class HelpRequested(Exception):
-    """``--help`` was given."""
-
-
 class Flags:
     """The values of all flags by name: ``flags["namespace"]``. ``given`` tells whether a value was set or is the
-    default. Of two known flags with the same name, the later one counts."""
+    default. Of two known flags with the same name, the later one counts. ``absent``: real flags that are not
+    simulated."""
 
-    def __init__(self, known: Sequence[Flag]) -> None:
+    def __init__(self, known: Sequence[Flag], absent: str = "") -> None:
         self._known = {flag.name: flag for flag in known}
-        self._short = {flag.short: flag for flag in known if flag.short}
+        self.syntax = GoSyntax(" ".join(
+            flag.label.replace(", ", "|") + ("[=]" if flag.kind == "bool" or flag.without else "=") for flag in known
+        ), absent=absent)
         self._values: dict[str, Any] = {}
         self.arguments: list[str] = []
         self.dash_at = -1  # number of arguments before ``--``; -1 without one
@@ -64,66 +62,22 @@ class Flags:
         """Whether the flag was set on the command line."""
         return name in self._values
 
-    def parse(self, words: Sequence[str]) -> None:
-        """Separates flags from arguments. Raises FlagError, or HelpRequested for ``--help``."""
-        rest = list(words)
-        while rest:
-            word = rest.pop(0)
-            if word == "--":
-                self.dash_at = len(self.arguments)
-                self.arguments += rest
-                return
-            if word.startswith("--"):
-                self._long(word, rest)
-            elif word.startswith("-") and word != "-":
-                self._shorts(word, rest)
-            else:
-                self.arguments.append(word)
-
-    def _long(self, word: str, rest: list[str]) -> None:
-        name, equals, value = word[2:].partition("=")
-        flag = self._known.get(name)
-        if flag is None:
-            if name == "help":
-                raise HelpRequested
-            raise FlagError(f"unknown flag: --{name}")
-        if not equals:
-            if flag.without is not None:
-                value = flag.without
-            elif flag.kind == "bool":
-                value = "true"
-            elif rest:
-                value = rest.pop(0)
-            else:
-                raise FlagError(f"flag needs an argument: --{name}")
-        self._set(flag, value)
-
-    def _shorts(self, word: str, rest: list[str]) -> None:
-        letters = word[1:]
-        while letters:
-            letter, letters = letters[0], letters[1:]
-            flag = self._short.get(letter)
-            if flag is None:
-                if letter == "h":
-                    raise HelpRequested
-                raise FlagError(f"unknown shorthand flag: '{letter}' in {word}")
-            if letters.startswith("="):
-                value, letters = letters[1:], ""
-            elif flag.kind == "bool" or flag.without is not None:
-                value = "true" if flag.without is None else flag.without
-            elif letters:
-                value, letters = letters, ""
-            elif rest:
-                value = rest.pop(0)
-            else:
-                raise FlagError(f"flag needs an argument: '{letter}' in {word}")
-            self._set(flag, value)
+    def parse(self, words: Sequence[str]) -> bool:
+        """Separates flags from arguments; False if they ask for help. Raises UsageError."""
+        given = self.syntax.read(["kubectl", *words])
+        self.arguments, self.dash_at = given.rest, given.dashes_at
+        for name, text in () if "help" in given else given.order:
+            if flag := self._known.get(name):
+                self._set(flag, text or flag.without or ("true" if flag.kind == "bool" else ""))
+        return "help" not in given
 
     def _set(self, flag: Flag, text: str) -> None:
         try:
             value = _value(flag, text)
         except ValueError as error:
-            raise FlagError(f'invalid argument "{text}" for "{flag.label}" flag: {error}') from None
+            raise UsageError(f'invalid argument "{text}" for "{flag.label}" flag: {error}') from None
+        if flag.fixed and value != flag.default:
+            raise UsageError(f"flag --{flag.name}={text} is not simulated")
         if flag.kind in ("strings", "array"):
             value = [*self._values.get(flag.name, ()), *value]
         self._values[flag.name] = value
@@ -131,11 +85,7 @@ class Flags:
 
 def _value(flag: Flag, text: str) -> Any:
     if flag.kind == "bool":
-        if text in _TRUE:
-            return True
-        if text in _FALSE:
-            return False
-        raise ValueError(f'strconv.ParseBool: parsing "{text}": invalid syntax')
+        return parse_bool(text)
     if flag.kind == "int":
         if re.fullmatch(r"[+-]?\d+", text):
             return int(text)
@@ -163,8 +113,8 @@ GLOBAL: tuple[Flag, ...] = (
          "hostname used to contact the server is used"),
     Flag("token", "", "Bearer token for authentication to the API server"),
     Flag("user", "", "The name of the kubeconfig user to use"),
-    Flag("v", "0", "number for the log level verbosity", short="v"),
-    Flag("warnings-as-errors", False, "Treat warnings received from the server as errors", "bool"),
+    Flag("v", "0", "number for the log level verbosity", short="v", fixed=True),
+    Flag("warnings-as-errors", False, "Treat warnings received from the server as errors", "bool", fixed=True),
 )
 
 

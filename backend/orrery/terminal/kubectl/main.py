@@ -6,15 +6,17 @@ from collections.abc import Sequence
 
 from orrery.kernel import RpcError
 from orrery.terminal.command import Invocation
-from orrery.terminal.kubectl import config
+from orrery.terminal.kubectl import absent, config
 from orrery.terminal.kubectl.api import Api
-from orrery.terminal.kubectl.errors import WORDED, ConnectionFailure, Exit, code_of, error, error_lines
-from orrery.terminal.kubectl.flags import GLOBAL, FlagError, Flags, HelpRequested
+from orrery.terminal.kubectl.errors import WORDED, ConnectionFailure, Exit, code_of, error, error_lines, usage
+from orrery.terminal.kubectl.flags import GLOBAL, Flags
 from orrery.terminal.kubectl.help import group_help, root_help, suggestions, verb_help
 from orrery.terminal.kubectl.registry import VERBS
 from orrery.terminal.kubectl.verb import Kubectl, Verb
+from orrery.userland.options import UsageError
 
 AGENT = "kubectl/v1.37.0 (linux/amd64) kubernetes"
+_ROOT = Verb("", "", verbs=VERBS)
 
 
 async def kubectl(invocation: Invocation) -> int:
@@ -30,20 +32,25 @@ async def kubectl(invocation: Invocation) -> int:
 
 
 async def _run(invocation: Invocation) -> int:
-    before, verb, words = _find(list(invocation.arguments))
-    if verb is None:
+    verb, words = _find(list(invocation.arguments))
+    flags = _flags(verb)
+    try:
+        wants_help = not flags.parse(words)
+    except UsageError as problem:
+        raise error(f"{problem}\nSee '{f'kubectl {verb.name}'.strip()} --help' for usage.") from None
+    if verb is _ROOT:
         invocation.stdout(root_help())
         return 0
-    if verb.run is None:
-        return _group(invocation, verb, words)
-    flags = Flags((*GLOBAL, *verb.flags))
-    try:
-        flags.parse([*before, *words])
-    except HelpRequested:
-        invocation.stdout(verb_help(verb))
+    if wants_help:
+        invocation.stdout(verb_help(verb) if verb.run else group_help(verb))
         return 0
-    except FlagError as problem:
-        raise error(f"{problem}\nSee 'kubectl {verb.name} --help' for usage.") from None
+    if verb.run is None:
+        if flags.arguments:
+            raise usage(verb.name, f'unknown command "{" ".join(flags.arguments)}"')
+        invocation.stderr(group_help(verb))
+        return 1
+    if verb.takes is not None and len(flags.arguments) > verb.takes:
+        raise usage(verb.name, f"Unexpected args: [{' '.join(flags.arguments[verb.takes:])}]")
     return await _carry_out(invocation, verb, flags)
 
 
@@ -73,56 +80,28 @@ async def _carry_out(invocation: Invocation, verb: Verb, flags: Flags) -> int:
         api.close()
 
 
-def _find(words: list[str]) -> tuple[list[str], Verb | None, list[str]]:
-    """The flags before the command, the command, and its arguments. Failure if it is unknown."""
-    before = _leading_flags(words)
-    words = words[len(before):]
-    if not words or words[0] in ("help", "--help", "-h"):
-        topic = [word for word in words[1:] if not word.startswith("-")]
-        return (before, None, []) if not topic else ([], *_descend([*topic, "--help"]))
-    return (before, *_descend(words))
+def _flags(verb: Verb) -> Flags:
+    return Flags((*GLOBAL, *verb.flags), absent.flags_of(verb.name))
 
 
-def _leading_flags(words: Sequence[str]) -> list[str]:
-    taken = 0
-    known = {name: flag for flag in GLOBAL for name in (f"--{flag.name}", f"-{flag.short}") if name != "-"}
-    while taken < len(words) and words[taken].startswith("-") and words[taken] not in ("--help", "-h"):
-        name, equals, _ = words[taken].partition("=")
-        flag = known.get(name)
-        if flag is None and not any(name.startswith(f"-{one.short}") for one in GLOBAL if one.short):
-            raise error(f"unknown flag: {name}\nSee 'kubectl --help' for usage.")
-        taken += 1 if equals or flag is None or flag.kind == "bool" else 2
-    return list(words[:taken])
-
-
-def _descend(words: list[str]) -> tuple[Verb, list[str]]:
-    verb = by_word(VERBS, words[0])
-    if verb is None:
-        close = suggestions(words[0])
-        also = "".join(f"\n\t{word}" for word in close)
-        raise error(f'unknown command "{words[0]}" for "kubectl"' + (f"\n\nDid you mean this?{also}" if also else ""))
-    rest = words[1:]
-    while verb.verbs and rest and (inner := by_word(verb.verbs, rest[0])) is not None:
-        verb, rest = inner, rest[1:]
-    return verb, rest
+def _find(words: list[str]) -> tuple[Verb, list[str]]:
+    """The command, and its flags and arguments. Failure if it is unknown."""
+    verb = _ROOT
+    while True:
+        word, rest = _flags(verb).syntax.command(words)
+        if (name := f"{verb.name} {word}".strip()) in absent.COMMANDS:
+            raise error(f"kubectl {name} is not simulated: use a real kubectl, which 'orrery kubeconfig' connects")
+        if name == "help":
+            words = [*rest, "--help"]
+        elif inner := by_word(verb.verbs, word):
+            verb, words = inner, rest
+        elif verb is _ROOT and word:
+            close = "".join(f"\n\t{one}" for one in suggestions(word))
+            raise error(f'unknown command "{word}" for "kubectl"' + (f"\n\nDid you mean this?{close}" if close else ""))
+        else:
+            return verb, words
 
 
 def by_word(verbs: Sequence[Verb], word: str) -> Verb | None:
     """The command of this name or alias."""
     return next((verb for verb in verbs if word == verb.word or word in verb.aliases), None)
-
-
-def _group(invocation: Invocation, verb: Verb, words: list[str]) -> int:
-    """A command that only has subcommands."""
-    plain = [word for word in words if not word.startswith("-")]
-    unknown = [word for word in words if word.startswith("-") and word not in ("--help", "-h")]
-    if unknown:
-        kind = "unknown flag: " if unknown[0].startswith("--") else f"unknown shorthand flag: '{unknown[0][1]}' in "
-        raise error(f"{kind}{unknown[0]}\nSee 'kubectl {verb.name} --help' for usage.")
-    if plain and "--help" not in words and "-h" not in words:
-        raise error(f'unknown command "{" ".join(plain)}"\nSee \'kubectl {verb.name} -h\' for help and examples')
-    if "--help" in words or "-h" in words:
-        invocation.stdout(group_help(verb))
-        return 0
-    invocation.stderr(group_help(verb))
-    return 1

@@ -8,8 +8,9 @@ from typing import Any, NamedTuple
 
 from orrery.images.addons import published
 from orrery.machinery.encoding.documents import DocumentError, read_documents
-from orrery.machinery.objects import Document
+from orrery.machinery.objects import Document, labels_of
 from orrery.machinery.resources import Resource, by_kind
+from orrery.machinery.selectors import parse_label_selector
 from orrery.machinery.serving.served import ServedKinds
 from orrery.terminal.command import Invocation
 from orrery.terminal.files import ReadableFiles
@@ -21,9 +22,8 @@ FILENAME = Flag(
     "filename", (), "The files that contain the configurations to apply.", "strings", "f"
 )
 RECURSIVE = Flag("recursive", False, "Process the directory used in -f, --filename recursively.", "bool", "R")
-KUSTOMIZE = Flag("kustomize", "", "Process a kustomization directory.", short="k")
+KUSTOMIZE = Flag("kustomize", "", "Process a kustomization directory.", short="k", fixed=True)
 FILES = (FILENAME, RECURSIVE, KUSTOMIZE)
-NO_KUSTOMIZE = "the terminal's kubectl cannot build a kustomization: use -f, or a real kubectl"
 _EXTENSIONS = (".json", ".yaml", ".yml")
 
 
@@ -59,6 +59,12 @@ async def read(
                 manifests.append(_manifest(document, source, namespace, enforce, kubectl.kinds.served))
             except Failure as failure:
                 errors.append(failure)
+    if kubectl.flags.get("selector") and kubectl.verb.name != "expose":  # there, it is the Service's selector
+        try:
+            selector = parse_label_selector(kubectl.flags["selector"])
+        except ValueError as problem:
+            raise error(str(problem)) from None
+        manifests = [one for one in manifests if selector.matches(labels_of(one.document))]
     if errors and not manifests:
         raise ErrorList(errors)
     if errors:

@@ -22,8 +22,6 @@ async def send_file(kubectl: Kubectl, method: str) -> int:
     names = kubectl.flags["filename"]
     if len(names) != 1:
         raise usage(kubectl.verb.name, "--raw can only use a single local file or stdin")
-    if kubectl.flags["output"]:
-        raise usage(kubectl.verb.name, "--raw and --output are mutually exclusive")
     text = await manifests.read_text(kubectl.invocation, names[0])
     try:
         body = orjson.loads(text)
@@ -34,6 +32,10 @@ async def send_file(kubectl: Kubectl, method: str) -> int:
 
 async def send(kubectl: Kubectl, method: str, body: object = None) -> int:
     """Sends the request and prints the answer. Raises StatusError."""
+    if kubectl.flags["output"]:
+        raise usage(kubectl.verb.name, "--raw and --output are mutually exclusive")
+    if kubectl.flags.given("dry-run"):
+        raise usage(kubectl.verb.name, "--raw with --dry-run is not simulated")
     path, _, query = str(kubectl.flags["raw"]).partition("?")
     parameters = dict(parse_qsl(query, keep_blank_values=True))
     answer = await kubectl.api.send(method, "/" + path.removeprefix("/"), parameters, body)

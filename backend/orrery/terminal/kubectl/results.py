@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import Awaitable, Callable, Sequence
 from typing import Any
 
-from orrery.client.api import PatchType
+from orrery.client.api import PATCH_MEDIA_TYPES, PatchType
 from orrery.machinery.objects import Document
+from orrery.machinery.patch import apply
 from orrery.machinery.wire import StatusError
 from orrery.terminal.kubectl import dryrun
 from orrery.terminal.kubectl.errors import ErrorList, Failure
@@ -61,7 +62,8 @@ async def patched(
 ) -> Document:
     """The object after a patch, or as it would be with ``--dry-run=client``."""
     if teller.dry == "client":
-        return item.object
+        types = item.resource.api_version, item.resource.kind
+        return item.object if subresource == "scale" else apply(PATCH_MEDIA_TYPES[kind], item.object, patch, *types)
     query = {**teller.query, **({"fieldManager": manager} if manager else {})}
     return await teller.kubectl.api.patch(
         item.resource, item.name, patch, item.namespace, type=kind, query=query, subresource=subresource

@@ -18,7 +18,8 @@ Completes = Literal["", "resource", "type", "node", "pod", "deployment", "file"]
 
 @dataclass(frozen=True, slots=True)
 class Verb:
-    """One command: ``name`` is its whole path (``rollout status``). ``run`` gives the exit code, None being 0."""
+    """One command: ``name`` is its whole path (``rollout status``). ``run`` gives the exit code, None being 0.
+    ``takes``: the most arguments, if ``run`` does not check that."""
 
     name: str
     summary: str
@@ -30,6 +31,7 @@ class Verb:
     verbs: tuple[Verb, ...] = ()
     writes: bool = False
     completes: Completes = ""
+    takes: int | None = None
 
     @property
     def word(self) -> str:

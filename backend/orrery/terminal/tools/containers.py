@@ -13,46 +13,37 @@ from orrery.node import cri
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import ShellState
 from orrery.userland.image import parse_reference
-from orrery.userland.options import UsageError, read
+from orrery.userland.options import OptionSyntax, ParsedOptions, UsageError, pattern_of
 
-_FLAGS = {
-    "all": False,
-    "quiet": False,
-    "name": True,
-    "namespace": True,
-    "state": True,
-    "output": True,
-    "no-trunc": False,
-    "runtime-endpoint": True,
-    "image-endpoint": True,
-    "pod": True,
-    "timeout": True,
-}
-_SHORT = {
-    "a": "all",
-    "q": "quiet",
-    "o": "output",
-    "r": "runtime-endpoint",
-    "i": "image-endpoint",
-    "p": "pod",
-    "t": "timeout",
+GLOBAL = OptionSyntax("-r|--runtime-endpoint= -i|--image-endpoint=", harmless="-t|--timeout=", mixed=False)
+VERBS = {
+    "ps": OptionSyntax("-a|--all -q|--quiet --name= --namespace= -p|--pod= -s|--state= --no-trunc"),
+    "pods": OptionSyntax("-q|--quiet --name= --namespace= -s|--state= --no-trunc"),
+    "images": OptionSyntax("-q|--quiet --no-trunc"), "pull": OptionSyntax(), "inspect": OptionSyntax("-o|--output="),
+    "info": OptionSyntax("-o|--output="), "stop": OptionSyntax("-t|--timeout="), "version": OptionSyntax(),
 }
 
 
 async def crictl(shell: ShellState, invocation: Invocation) -> int:
-    options = read(invocation.arguments, _FLAGS, _SHORT)
-    name = options.rest[0] if options.rest else ""
+    before = GLOBAL.read(["crictl", *invocation.arguments])
+    name = "images" if before.rest[:1] == ["image"] else "".join(before.rest[:1])
+    if name not in VERBS:
+        raise UsageError(f"command '{name}' is unknown or not simulated; simulated are: {', '.join(VERBS)}")
+    options, runtime = VERBS[name].read(before.rest), runtime_of(invocation.process.host)
+    options.at_most(len(options.rest) if name == "stop" else int(name in ("pull", "inspect")))
+    if options.last("output", "json") != "json":
+        raise UsageError(f"output format {options.last('output')} is not simulated")
+    for endpoint in (*before.all("runtime-endpoint"), *before.all("image-endpoint")):
+        if runtime is not None and not endpoint.endswith(socket_of(runtime).removeprefix("/var")):
+            raise UsageError(f"nothing listens on {endpoint}: the runtime is at unix://{socket_of(runtime)}")
     ask = {
-        "ps": _ps, "pods": _pods, "images": _images, "image": _images, "info": _info, "inspect": _inspect,
-        "pull": _pull, "stop": _stop, "version": _version,
-    }.get(name)
-    if ask is None:
-        raise UsageError(f"{name or 'no command'}: it is one of ps, pods, images, pull, inspect, info, stop, version")
+        "ps": _ps, "pods": _pods, "images": _images, "info": _info, "inspect": _inspect, "pull": _pull, "stop": _stop,
+        "version": _version,
+    }[name]
     channel = invocation.process.dial(cri.address(invocation.process.host.name), protocol=cri.PROTOCOL)
     try:
         return await ask(invocation, options, channel)
     except RpcError as error:
-        runtime = runtime_of(invocation.process.host)
         if runtime is None:
             invocation.stderr(_no_runtime(shell) + "\n")
         else:
@@ -80,29 +71,29 @@ async def call_runtime(channel: Channel, kind: str, **body: Any) -> Any:
     return await channel.call(kind, body, timeout_ns=2 * SECOND, quiet=True)
 
 
-async def _ps(invocation: Invocation, options: Any, channel: Channel) -> int:
+async def _ps(invocation: Invocation, options: ParsedOptions, channel: Channel) -> int:
     containers: list[cri.ContainerStatus] = await call_runtime(channel, "ListContainers")
     sandboxes: list[cri.SandboxStatus] = await call_runtime(channel, "ListPodSandbox")
     pods = {sandbox.id: sandbox for sandbox in sandboxes}
+    state = _state(options, "created", "running", "exited", "unknown") or ("" if "all" in options else "running")
+    name, namespace = pattern_of(options.last("name")), pattern_of(options.last("namespace"))
     kept = [
-        c
-        for c in sorted(containers, key=lambda c: -c.created_ns)
-        if ("all" in options or c.state == cri.RUNNING)
-        and options.last("name") in c.name
-        and c.sandbox_id.startswith(options.last("pod"))
+        c for c in sorted(containers, key=lambda c: -c.created_ns)
+        if state in ("", c.state.removeprefix("CONTAINER_").lower()) and c.sandbox_id.startswith(options.last("pod"))
+        and name.search(c.name) and namespace.search(c.pod.partition("/")[0])
     ]
     if "quiet" in options:
         invocation.stdout("".join(f"{c.id}\n" for c in kept))
         return 0
     rows = [
         [
-            c.id[:13],
-            _image(c),
+            _id(options, c.id),
+            _id(options, c.image_id),
             ago(invocation, c.created_ns),
             c.state.removeprefix("CONTAINER_").capitalize(),
             c.name,
             str(c.attempt),
-            c.sandbox_id[:13],
+            _id(options, c.sandbox_id),
             c.pod.partition("/")[2],
             pods[c.sandbox_id].namespace if c.sandbox_id in pods else "",
         ]
@@ -114,21 +105,21 @@ async def _ps(invocation: Invocation, options: Any, channel: Channel) -> int:
     return 0
 
 
-async def _pods(invocation: Invocation, options: Any, channel: Channel) -> int:
+async def _pods(invocation: Invocation, options: ParsedOptions, channel: Channel) -> int:
     sandboxes: list[cri.SandboxStatus] = await call_runtime(channel, "ListPodSandbox")
+    state = _state(options, "ready", "notready")
+    name, namespace = pattern_of(options.last("name")), pattern_of(options.last("namespace"))
     kept = [
-        s
-        for s in sorted(sandboxes, key=lambda s: -s.created_ns)
-        if options.last("namespace") in s.namespace
-        and options.last("name") in s.name
-        and options.last("state").lower() in s.state.lower().removeprefix("sandbox_")
+        s for s in sorted(sandboxes, key=lambda s: -s.created_ns)
+        if state in ("", s.state.removeprefix("SANDBOX_").lower()) and name.search(s.name)
+        and namespace.search(s.namespace)
     ]
     if "quiet" in options:
         invocation.stdout("".join(f"{s.id}\n" for s in kept))
         return 0
     rows = [
         [
-            s.id[:13],
+            _id(options, s.id),
             ago(invocation, s.created_ns),
             "Ready" if s.state == cri.SANDBOX_READY else "NotReady",
             s.name,
@@ -142,21 +133,25 @@ async def _pods(invocation: Invocation, options: Any, channel: Channel) -> int:
     return 0
 
 
-async def _images(invocation: Invocation, options: Any, channel: Channel) -> int:
+async def _images(invocation: Invocation, options: ParsedOptions, channel: Channel) -> int:
     images: list[cri.Image] = await call_runtime(channel, "ListImages")
+    images = sorted(images, key=lambda image: image.reference)
+    if "quiet" in options:
+        invocation.stdout("".join(f"{image.image_id}\n" for image in images))
+        return 0
     rows = []
-    for image in sorted(images, key=lambda image: image.reference):
+    for image in images:
         repository, _, tag = image.reference.rpartition(":")
         size = image.size_bytes / 1e6
-        rows.append([repository, tag, image.image_id.removeprefix("sha256:")[:13], f"{size:.3g}MB"])
+        rows.append([repository, tag, _id(options, image.image_id), f"{size:.3g}MB"])
     _table(invocation, ["IMAGE", "TAG", "IMAGE ID", "SIZE"], rows)
     return 0
 
 
-async def _pull(invocation: Invocation, options: Any, channel: Channel) -> int:
+async def _pull(invocation: Invocation, options: ParsedOptions, channel: Channel) -> int:
     await call_runtime(channel, "Status")  # fails if the runtime is down
-    images, out, err = options.rest[1:], invocation.stdout, invocation.stderr
-    if len(images) != 1 or not images[0]:
+    images, out, err = options.rest, invocation.stdout, invocation.stderr
+    if not images or not images[0]:
         err("FATA[0000] image name cannot be empty\n")
         return 1
     try:
@@ -172,7 +167,7 @@ async def _pull(invocation: Invocation, options: Any, channel: Channel) -> int:
     return 0
 
 
-async def _info(invocation: Invocation, options: Any, channel: Channel) -> int:
+async def _info(invocation: Invocation, options: ParsedOptions, channel: Channel) -> int:
     status = await call_runtime(channel, "Status")
     conditions = [
         {"type": "RuntimeReady", "status": status["runtime_ready"], "reason": "", "message": ""},
@@ -183,20 +178,20 @@ async def _info(invocation: Invocation, options: Any, channel: Channel) -> int:
     return 0
 
 
-async def _version(invocation: Invocation, options: Any, channel: Channel) -> int:
+async def _version(invocation: Invocation, options: ParsedOptions, channel: Channel) -> int:
     await call_runtime(channel, "Status")  # fails if the runtime is down
     invocation.stdout(kind_on(invocation.process.host).version_text)
     return 0
 
 
-async def _inspect(invocation: Invocation, options: Any, channel: Channel) -> int:
-    if len(options.rest) != 2:
+async def _inspect(invocation: Invocation, options: ParsedOptions, channel: Channel) -> int:
+    if not options.rest:
         raise UsageError("inspect: ID cannot be empty")
     containers: list[cri.ContainerStatus] = await call_runtime(channel, "ListContainers")
-    found = next((c for c in containers if c.id.startswith(options.rest[1])), None)
+    found = next((c for c in containers if c.id.startswith(options.rest[0])), None)
     if found is None:
         invocation.stderr(
-            f'E0000 "ContainerStatus from runtime service failed" err="container \\"{options.rest[1]}\\" not found"\n'
+            f'E0000 "ContainerStatus from runtime service failed" err="container \\"{options.rest[0]}\\" not found"\n'
         )
         return 1
     document = {
@@ -218,15 +213,15 @@ async def _inspect(invocation: Invocation, options: Any, channel: Channel) -> in
     return 0
 
 
-async def _stop(invocation: Invocation, options: Any, channel: Channel) -> int:
+async def _stop(invocation: Invocation, options: ParsedOptions, channel: Channel) -> int:
     """Kills containers, after SIGTERM and ``--timeout`` seconds if that is given."""
     timeout = options.last("timeout") or "0"
-    if len(options.rest) < 2 or not all(options.rest):
+    if not options.rest or not all(options.rest):
         raise UsageError("stop: ID cannot be empty")
     if not timeout.isdecimal() or len(timeout) > 6:
         raise UsageError(f'invalid value "{timeout}" for flag -timeout: parse error')
     containers: list[cri.ContainerStatus] = await call_runtime(channel, "ListContainers")
-    for wanted in options.rest[1:]:
+    for wanted in options.rest:
         found = next((c for c in containers if c.id.startswith(wanted)), None)
         if found is None:
             invocation.stderr(f'FATA[0000] stopping the container "{wanted}": rpc error: code = NotFound\n')
@@ -237,8 +232,14 @@ async def _stop(invocation: Invocation, options: Any, channel: Channel) -> int:
     return 0
 
 
-def _image(container: cri.ContainerStatus) -> str:
-    return container.image_id.removeprefix("sha256:")[:13]
+def _id(options: ParsedOptions, whole: str) -> str:
+    return whole if "no-trunc" in options else whole.removeprefix("sha256:")[:13]
+
+
+def _state(options: ParsedOptions, *known: str) -> str:
+    if options.last("state").lower() not in ("", *known):
+        raise UsageError(f"--state should be one of {', '.join(known)}")
+    return options.last("state").lower()
 
 
 def ago(invocation: Invocation, then_ns: int) -> str:

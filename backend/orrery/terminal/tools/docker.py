@@ -19,14 +19,15 @@ from orrery.terminal.command import Invocation
 from orrery.terminal.context import ShellState
 from orrery.terminal.tools.containers import ago, call_runtime
 from orrery.userland.image import parse_reference
-from orrery.userland.options import ParsedOptions, UsageError, read
+from orrery.userland.options import OptionSyntax, ParsedOptions, UsageError, pattern_of
 from orrery.userland.system.kernel import LINUX
 
-_FLAGS = {
-    "all": False, "quiet": False, "no-trunc": False, "filter": True, "version": False, "tail": True,
-    "timestamps": False, "format": True,
+VERBS = {
+    "ps": OptionSyntax("-a|--all -q|--quiet --no-trunc -f|--filter="),
+    "images": OptionSyntax("-q|--quiet --no-trunc", harmless="-a|--all"), "info": OptionSyntax(),
+    "version": OptionSyntax(), "logs": OptionSyntax("-n|--tail= -t|--timestamps"),
+    "inspect": OptionSyntax("-f|--format="),
 }
-_SHORT = {"a": "all", "q": "quiet", "f": "filter", "v": "version", "n": "tail", "t": "timestamps"}
 _LONG_FORMS = {
     "container ls": "ps", "container ps": "ps", "image ls": "images", "system info": "info", "container logs": "logs",
     "container inspect": "inspect",
@@ -66,17 +67,17 @@ async def docker(shell: ShellState, invocation: Invocation) -> int:
             "docker: command not found. runtime: docker인 워커에만 있습니다. 다른 노드에서는 crictl을 쓰세요.",
         )) + "\n")
         return 127
-    if "logs" in invocation.arguments[:2] and {"-f", "--follow"} & {*invocation.arguments}:
-        raise UsageError("logs: --follow is not simulated; use kubectl logs -f")
-    short = {**_SHORT, "f": "format"} if "inspect" in invocation.arguments[:2] else _SHORT
-    options = read(invocation.arguments, _FLAGS, short)
-    if "version" in options:
+    words = invocation.arguments
+    if words in (("-v",), ("--version",)):
         invocation.stdout(f"Docker version {DOCKER.version}\n")
         return 0
-    long_form = _LONG_FORMS.get(" ".join(options.rest[:2]))
-    name, targets = long_form or "".join(options.rest[:1]), options.rest[2 if long_form else 1 :]
-    if name not in _ON_CONTAINERS and (name not in _COMMANDS or targets):
-        raise UsageError(f"{' '.join(options.rest) or 'no command'}: it is one of {', '.join(_NAMES)}")
+    long_form = _LONG_FORMS.get(" ".join(words[:2]))
+    name = long_form or "".join(words[:1])
+    if name not in VERBS:
+        raise UsageError(f"command '{name}' is unknown or not simulated; simulated are: {', '.join(VERBS)}")
+    options = VERBS[name].read(words[1:] if long_form else words)
+    targets = options.rest
+    options.at_most(len(targets) if name in _ON_CONTAINERS else 0)
     if name in _ON_CONTAINERS and not targets:
         raise UsageError(f"'docker {name}' requires the name or ID of a container")
     channel = invocation.process.dial(cri.address(host.name), protocol=cri.PROTOCOL)
@@ -110,7 +111,7 @@ async def docker(shell: ShellState, invocation: Invocation) -> int:
 
 
 def complete(shell: ShellState, words: list[str], current: str) -> list[str]:
-    return [] if words else [name for name in _NAMES if name.startswith(current)]
+    return [] if words else [name for name in VERBS if name.startswith(current)]
 
 
 def _name(container: str, pod: str, uid: str, attempt: int) -> str:
@@ -150,12 +151,12 @@ def _ps(invocation: Invocation, options: ParsedOptions, engine: _Engine) -> None
     for given in options.all("filter"):
         field, _, value = given.partition("=")
         if field not in ("name", "id", "status"):
-            raise UsageError(f"invalid filter '{field}': it is one of name, id, status")
+            raise UsageError(f"invalid filter '{field}': simulated are name, id, status")
         wanted.setdefault(field, []).append(value)
     kept = [
         each for each in engine.containers
         if each.state in wanted.get("status", [each.state if "all" in options else "running"])
-        and any(part in each.name for part in wanted.get("name", [""]))
+        and any(pattern_of(part).search(each.name) for part in wanted.get("name", [""]))
         and each.id.startswith(tuple(wanted.get("id", [""])))
     ]
     whole = "no-trunc" in options
@@ -176,8 +177,6 @@ def _quoted(command: str, *, whole: bool) -> str:
 
 
 def _images(invocation: Invocation, options: ParsedOptions, engine: _Engine) -> None:
-    if "filter" in options:
-        raise UsageError("images: --filter is not simulated")
     rows = []
     for image in engine.images:
         reference, size = parse_reference(image.reference), image.size_bytes
@@ -291,4 +290,3 @@ _COMMANDS: dict[str, Callable[[Invocation, ParsedOptions, _Engine], None]] = {
 _ON_CONTAINERS: dict[str, Callable[[Invocation, ParsedOptions, Machine, list[_Container]], None]] = {
     "logs": _logs, "inspect": _inspect,
 }
-_NAMES = (*_COMMANDS, *_ON_CONTAINERS)

@@ -19,12 +19,15 @@ from orrery.machinery.pki.kubeconfigs import certificate_in
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import ShellState
 from orrery.terminal.tools import kubeadm_token
-from orrery.userland.options import UsageError
+from orrery.userland.options import OptionSyntax, UsageError
 
 _CA, _ETCD_CA, _PROXY_CA = "ca", "etcd-ca", "front-proxy-ca"
 _SIGNERS = {_CA: pki.KUBERNETES_CA, _ETCD_CA: pki.ETCD_CA, _PROXY_CA: pki.FRONT_PROXY_CA}
 _DAY_S = 24 * 3600
-_USAGE = f"usage: kubeadm certs (check-expiration | renew (all | CERTIFICATE)), {kubeadm_token.USAGE}"
+_USAGE = (
+    "this command is unknown or not simulated; "
+    f"usage: kubeadm certs (check-expiration | renew (all | CERTIFICATE)), {kubeadm_token.USAGE}"
+)
 _RESTART = """
 Done renewing certificates. You must restart the kube-apiserver, kube-controller-manager, kube-scheduler and etcd, so \
 that they can use the new certificates.
@@ -75,7 +78,7 @@ def completions(words: list[str]) -> list[str]:
 async def kubeadm(shell: ShellState, invocation: Invocation) -> int:
     if invocation.arguments[:1] == ("token",):
         return await kubeadm_token.run(shell, invocation, list(invocation.arguments[1:]))
-    words = [word for word in invocation.arguments if not word.startswith("-")]
+    words = OptionSyntax().read(["kubeadm", *invocation.arguments]).rest
     if words[:1] != ["certs"] or len(words) < 2:
         raise UsageError(_USAGE)
     if shell.host.name not in {host.name for host in shell.services.config.control_planes}:

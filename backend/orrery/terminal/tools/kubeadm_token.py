@@ -16,11 +16,13 @@ from orrery.machinery.time import format_time, human_duration, parse_go_duration
 from orrery.machinery.wire import StatusError
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import ShellState
-from orrery.userland.options import ParsedOptions, UsageError, read
+from orrery.userland.options import OptionSyntax, ParsedOptions, UsageError
 
-VERBS = ("create", "delete", "generate", "list")
+VERBS = {
+    "create": OptionSyntax("--ttl= --print-join-command --description= --usages= --groups="),
+    "delete": OptionSyntax(), "generate": OptionSyntax(), "list": OptionSyntax(),
+}
 USAGE = "kubeadm token (create [TOKEN] [--ttl 24h] [--print-join-command] | delete TOKEN | generate | list)"
-_FLAGS = {"ttl": True, "print-join-command": False, "description": True, "usages": True, "groups": True}
 _TOKEN = re.compile(r"([a-z0-9]{6})\.([a-z0-9]{16})")
 _NAMESPACE, _PREFIX = "kube-system", "bootstrap-token-"
 _NODES = "system:bootstrappers:kubeadm:default-node-token"
@@ -30,10 +32,12 @@ _TITLES = ("TOKEN", "TTL", "EXPIRES", "USAGES", "DESCRIPTION", "EXTRA GROUPS")
 
 async def run(shell: ShellState, invocation: Invocation, words: list[str]) -> int:
     """The words after ``kubeadm token``. Raises UsageError."""
-    options = read(words, _FLAGS)
-    verb, given = (*options.rest, "list")[0], options.rest[1:]
-    if verb not in VERBS or len(given) > 1 or (verb == "delete" and not given):
+    verb = "".join(words[:1])
+    if verb not in VERBS or words == ["delete"]:
         raise UsageError(f"usage: {USAGE}")
+    options = VERBS[verb].read(words)
+    given = options.rest
+    options.at_most(len(given) if verb == "delete" else int(verb == "create"))
     if verb == "generate":
         invocation.stdout(f"{_new(invocation)}\n")
         return 0
@@ -46,8 +50,9 @@ async def run(shell: ShellState, invocation: Invocation, words: list[str]) -> in
         if verb == "create":
             await _create(shell, invocation, api, given[0] if given else _new(invocation), options)
         elif verb == "delete":
-            await api.delete(SECRETS, f"{_PREFIX}{given[0][:6]}", _NAMESPACE)
-            invocation.stdout(f'bootstrap token "{given[0][:6]}" deleted\n')
+            for name in (token.partition(".")[0] for token in given):
+                await api.delete(SECRETS, f"{_PREFIX}{name}", _NAMESPACE)
+                invocation.stdout(f'bootstrap token "{name}" deleted\n')
         else:
             await _list(invocation, api)
     except (StatusError, RpcError) as error:
@@ -74,7 +79,7 @@ async def _create(
     except ValueError as error:
         raise UsageError(str(error)) from None
     data = {
-        "token-id": parts[1], "token-secret": parts[2], "auth-extra-groups": options.last("groups", _NODES),
+        "token-id": parts[1], "token-secret": parts[2], "auth-extra-groups": ",".join(options.all("groups")) or _NODES,
         **{f"{_USAGE}{use}": "true" for use in options.last("usages", "signing,authentication").split(",")},
     }
     if options.last("description"):

@@ -5,6 +5,8 @@ from __future__ import annotations
 import re
 from collections.abc import Callable
 from datetime import UTC, datetime
+from functools import partial
+from itertools import pairwise
 
 import orjson
 
@@ -12,50 +14,17 @@ from orrery.kernel import SECOND, Process, localized
 from orrery.machinery.workloads.runtimes import process_of, unit_of
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import ShellState
-from orrery.terminal.journal import DESCRIPTIONS, JournalEntry
-from orrery.userland.options import ParsedOptions, UsageError, read
+from orrery.terminal.journal import DESCRIPTIONS, MAX_LINES, JournalEntry
+from orrery.userland.options import OptionSyntax, ParsedOptions, UsageError, pattern_of
 
-_FLAGS = {
-    "unit": True,
-    "follow": False,
-    "lines": True,
-    "since": True,
-    "until": True,
-    "output": True,
-    "reverse": False,
-    "no-pager": False,
-    "boot": False,
-    "pager-end": False,
-    "catalog": False,
-    "priority": True,
-    "grep": True,
-    "dmesg": False,
-    "identifier": True,
-    "merge": False,
-    "quiet": False,
-    "utc": False,
-    "all": False,
-    "no-hostname": False,
-}
-_SHORT = {
-    "u": "unit",
-    "f": "follow",
-    "n": "lines",
-    "S": "since",
-    "U": "until",
-    "o": "output",
-    "r": "reverse",
-    "b": "boot",
-    "e": "pager-end",
-    "x": "catalog",
-    "p": "priority",
-    "g": "grep",
-    "k": "dmesg",
-    "t": "identifier",
-    "m": "merge",
-    "q": "quiet",
-    "a": "all",
-}
+JOURNALCTL = OptionSyntax(
+    "-u|--unit= -f|--follow -n|--lines= -S|--since= -U|--until= -o|--output= -r|--reverse -b|--boot -e|--pager-end "
+    "-p|--priority= -g|--grep= -k|--dmesg -t|--identifier= -m|--merge -q|--quiet --no-hostname",
+    harmless="--no-pager -x|--catalog --utc -a|--all -l|--full",
+)
+SYSTEMCTL = OptionSyntax("-t|--type= -n|--lines=", harmless="--no-pager -l|--full -a|--all")
+_ON_UNITS = ("status", "is-active", "start", "restart", "stop")
+_ON_HOST = ("list-units", "daemon-reload", "poweroff", "halt", "reboot")
 _LEVELS = ("emerg", "alert", "crit", "err", "warning", "notice", "info", "debug")
 _OUTPUTS = ("short", "short-iso", "short-precise", "short-full", "cat", "json")
 _AGO = re.compile(r"-?(\d+)\s*(s|sec|seconds?|m|min|minutes?|h|hours?|d|days?)(?:\s+ago)?")
@@ -65,32 +34,27 @@ _KLOG = {2: "F", 3: "E", 4: "W", 6: "I", 7: "I"}
 
 
 async def journalctl(shell: ShellState, invocation: Invocation) -> int:
-    options = read(invocation.arguments, _FLAGS, _SHORT, optional=("lines",))
+    words = ["journalctl", *invocation.arguments]
+    options = JOURNALCTL.read([  # the number of -n may be left out
+        "-n10" if word in ("-n", "--lines") and after[:1] in "-" else word for word, after in pairwise([*words, ""])
+    ])
+    options.at_most(0)
     output = options.last("output", "short")
     if output not in _OUTPUTS:
-        raise UsageError(f"Unknown output '{output}'.")
+        raise UsageError(f"output '{output}' is unknown or not simulated; simulated are: {', '.join(_OUTPUTS)}")
     journal = shell.services.journal
     units = [process_of(unit) for unit in options.all("unit")]
     hosts = _hosts(shell, invocation, options, units)
     keeps = _filter(shell, options, units)
     found = [entry for entry in journal.entries(hosts) if keeps(entry)]
-    count = options.last("lines")
-    if "lines" in options or "follow" in options or "pager-end" in options:
-        most = (
-            len(found)
-            if count == "all"
-            else int(count)
-            if count.isdigit()
-            else 10
-            if "pager-end" not in options
-            else 1000
-        )
-        found = found[len(found) - min(most, len(found)) :]
-    last = journal.last
+    most = 1000 if "pager-end" in options else 10 if "follow" in options and "since" not in options else len(found)
+    most = len(found) if options.last("lines") == "all" else options.number("lines", most)
+    if most >= len(found) and "since" not in options and any(len(journal.entries([h])) >= MAX_LINES for h in hosts):
+        invocation.stderr(f"-- Older entries are gone: a host's journal keeps {MAX_LINES} lines --\n")
+    found, last = found[max(0, len(found) - most) :], journal.last
+    line = partial(line_of, output=output, coloured=invocation.is_terminal, host="no-hostname" not in options)
     for entry in reversed(found) if "reverse" in options else found:
-        invocation.stdout(
-            line_of(entry, output, coloured=invocation.is_terminal, host="no-hostname" not in options) + "\n"
-        )
+        invocation.stdout(line(entry) + "\n")
     if "follow" not in options:
         if not found and "quiet" not in options:
             invocation.stdout("-- No entries --\n")
@@ -103,7 +67,7 @@ async def journalctl(shell: ShellState, invocation: Invocation) -> int:
             for entry in journal.since(hosts, last):
                 last = max(last, entry.number)
                 if keeps(entry):
-                    invocation.stdout(line_of(entry, output, coloured=invocation.is_terminal) + "\n")
+                    invocation.stdout(line(entry) + "\n")
     finally:
         journal.leave(news)
 
@@ -144,18 +108,20 @@ def _filter(shell: ShellState, options: ParsedOptions, units: list[str]) -> Call
     now_ns = shell.host.wall_ns()
     since_ns = _instant(options.last("since"), now_ns) if "since" in options else None
     until_ns = _instant(options.last("until"), now_ns) if "until" in options else None
-    words = options.last("grep").lower() if options.last("grep").islower() else options.last("grep")
-    ignore_case = words.islower()
+    grep = options.last("grep")
+    pattern = pattern_of(grep, re.IGNORECASE if grep.islower() else 0)
+    kernel = shell.services.kernel
+    boots = {name: host.wall_ns() - kernel.now_ns + host.booted_ns for name, host in kernel.hosts.items()}
     identifiers = options.all("identifier")
 
     def keeps(entry: JournalEntry) -> bool:
-        text = entry.text.lower() if ignore_case else entry.text
         return (
             (not units or entry.unit in units)
             and entry.priority <= most
             and (since_ns is None or entry.wall_ns >= since_ns)
             and (until_ns is None or entry.wall_ns <= until_ns)
-            and (not words or words in text)
+            and (not grep or pattern.search(entry.text) is not None)
+            and ("boot" not in options or entry.wall_ns >= boots[entry.host])
             and (not identifiers or entry.identifier in identifiers)
             and ("dmesg" not in options or entry.identifier == "kernel")
         )
@@ -227,22 +193,21 @@ def _message(entry: JournalEntry) -> str:
 
 
 async def systemctl(shell: ShellState, invocation: Invocation) -> int:
-    options = read(
-        invocation.arguments,
-        {"no-pager": False, "full": False, "type": True, "all": False, "lines": True},
-        {"l": "full", "t": "type", "a": "all", "n": "lines"},
-    )
-    verb, names = (
-        (options.rest[0] if options.rest else "list-units"),
-        [process_of(n) for n in options.rest[1:]],
-    )
-    if verb in ("list-units", "list-unit-files"):
+    options = SYSTEMCTL.read(["systemctl", *invocation.arguments])
+    verb, names = (*options.rest, "list-units")[0], [process_of(name) for name in options.rest[1:]]
+    if verb not in (*_ON_UNITS, *_ON_HOST):
+        raise UsageError(f"verb '{verb}' is unknown or not simulated; simulated are: {', '.join(_ON_UNITS + _ON_HOST)}")
+    if options.last("type", "service") != "service":
+        raise UsageError("units other than services are not simulated")
+    if verb in _ON_UNITS and not names:
+        raise UsageError(f"{verb} without the name of a unit is not simulated")
+    options.at_most(1 if verb in _ON_HOST else len(options.rest))
+    if verb == "list-units":
         _list_units(shell, invocation)
-        return 0
     if verb in ("poweroff", "halt", "reboot"):
         return _power_off(shell, invocation, reboot=verb == "reboot")
     code = 0
-    for name in names or ([""] if verb == "status" else []):
+    for name in names:
         process = shell.host.processes.get(name)
         if process is None or name not in DESCRIPTIONS:
             invocation.stderr(f"Unit {unit_of(name)}.service could not be found.\n")
@@ -252,12 +217,10 @@ async def systemctl(shell: ShellState, invocation: Invocation) -> int:
         elif verb == "is-active":
             invocation.stdout(("active" if process.alive else "inactive" if process.kept_down else "failed") + "\n")
             code = max(code, 0 if process.alive else 3)
-        elif verb in ("start", "restart", "stop"):
+        else:
             fault = "crash-process" if verb == "stop" else "restart-process"
             if verb != "start" or not process.alive:
                 shell.services.kernel.faults.apply(fault, component=process.id)
-        else:
-            raise UsageError(f"Unknown command verb '{verb}'.")
     return code
 
 

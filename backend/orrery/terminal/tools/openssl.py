@@ -12,60 +12,64 @@ from orrery.machinery.pki import der, p256, x509
 from orrery.machinery.pki.authority import subject_for
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import InputError, ShellState
-from orrery.userland.options import UsageError
+from orrery.userland.options import OptionSyntax, ParsedOptions, UsageError
 
-_VALUED = (
-    "-out", "-in", "-key", "-subj", "-algorithm", "-pkeyopt", "-name", "-days", "-config", "-hex", "-base64", "-ext",
-    "-CA", "-CAkey", "-newkey", "-keyout", "-addext",
-)
+VERBS = {
+    "genrsa": OptionSyntax("-out="), "genpkey": OptionSyntax("-out= -algorithm= -pkeyopt="),
+    "ecparam": OptionSyntax("-out= -name= -genkey", harmless="-noout"),
+    "req": OptionSyntax("-in= -out= -noout -subject -text"),
+    "req -new": OptionSyntax(
+        "-new -newkey= -x509 -key= -keyout= -out= -subj= -addext= -days=", harmless="-nodes -noenc -sha256 -batch"
+    ),
+    "x509": OptionSyntax("-in= -out= -noout -text -serial -issuer -subject -dates -startdate -enddate -ext="),
+    "x509 -req": OptionSyntax("-req -in= -out= -CA= -CAkey= -days=", harmless="-CAcreateserial -sha256"),
+    "rand": OptionSyntax("-hex -base64 -out="),
+}
+_MODES = {"-new": " -new", "-newkey": " -new", "-x509": " -new", "-req": " -req"}
 _DAY_S = 24 * 3600
 _PURPOSES = {x509.SERVER_AUTH: "TLS Web Server Authentication", x509.CLIENT_AUTH: "TLS Web Client Authentication"}
 _NAMES = ("CN", "O")
 _HOST = re.compile(r"(?:DNS|IP):\s*([\w.*:-]{1,253})", re.ASCII)  # in subjectAltName=...
 
 
-def _options(words: tuple[str, ...]) -> dict[str, str]:
-    """Options by name; "" for those without a value."""
-    found: dict[str, str] = {}
-    left = list(words)
-    while left:
-        word = left.pop(0)
-        if word.startswith("-"):
-            found[word] = left.pop(0) if word in _VALUED and left and not left[0].startswith("-") else ""
-    return found
+async def _genkey(shell: ShellState, invocation: Invocation, options: ParsedOptions) -> None:
+    if options.command == "ecparam" and "genkey" not in options:
+        raise UsageError("ecparam without -genkey is not simulated")
+    _new_key(shell, invocation, options, options.last("out"))
 
 
-async def _genkey(shell: ShellState, invocation: Invocation, options: dict[str, str]) -> None:
-    _new_key(shell, invocation, options)
-
-
-def _new_key(shell: ShellState, invocation: Invocation, options: dict[str, str]) -> p256.PrivateKey:
+def _new_key(shell: ShellState, invocation: Invocation, options: ParsedOptions, path: str) -> p256.PrivateKey:
+    asked = " ".join(value for name in ("algorithm", "pkeyopt", "name", "newkey") for value in options.all(name))
+    if not re.search("prime256v1|secp256r1|P-256", asked):
+        invocation.stderr("-- this kind of key is not simulated: the new key is of the curve P-256 --\n")
     key = p256.key_from("openssl", invocation.process.random.hex(64))
-    _put(shell, invocation, options, x509.pem(x509.PRIVATE_KEY, x509.private_key_der(key)))
+    _put(shell, invocation, path, x509.pem(x509.PRIVATE_KEY, x509.private_key_der(key)))
     return key
 
 
-async def _req(shell: ShellState, invocation: Invocation, options: dict[str, str]) -> None:
-    if {"-new", "-newkey", "-x509"} & {*options}:
-        _put(shell, invocation, options, _new_request(shell, invocation, options))
+async def _req(shell: ShellState, invocation: Invocation, options: ParsedOptions) -> None:
+    if any(name in options for name in ("new", "newkey", "x509")):
+        _put(shell, invocation, options.last("out"), _new_request(shell, invocation, options))
         return
     text = await _input(shell, invocation, options)
     subject = x509.read_request(x509.from_pem(x509.REQUEST, text)).subject
-    invocation.stdout(f"subject={_shown(subject)}\n" if {"-subject", "-text"} & {*options} else "")
-    invocation.stdout("" if "-noout" in options else text)
+    lines = f"subject={_shown(subject)}\n" if "subject" in options or "text" in options else ""
+    _put(shell, invocation, options.last("out"), lines + ("" if "noout" in options else text))
 
 
-def _new_request(shell: ShellState, invocation: Invocation, options: dict[str, str]) -> str:
+def _new_request(shell: ShellState, invocation: Invocation, options: ParsedOptions) -> str:
     """A request; with ``-x509``, a certificate that is signed with its own key."""
-    if "-key" not in options and "-keyout" not in options:
+    if "key" not in options and "keyout" not in options:
         raise UsageError("name the key: openssl req -new -key FILE -subj /CN=USER/O=GROUP")
-    named, hosts = _subject(options.get("-subj", "")), _HOST.findall(options.get("-addext", ""))
+    if not all(extension.startswith("subjectAltName") for extension in options.all("addext")):
+        raise UsageError("extensions other than subjectAltName are not simulated")
+    named, hosts = _subject(options.last("subj")), _HOST.findall(",".join(options.all("addext")))
     subject = subject_for(named.common_name, hosts, named.organizations)
-    if "-key" in options:
-        key = x509.read_private_key(_text(shell, options["-key"]))
+    if "key" in options:
+        key = x509.read_private_key(_text(shell, options.last("key")))
     else:
-        key = _new_key(shell, invocation, {"-out": options["-keyout"]})
-    if "-x509" not in options:
+        key = _new_key(shell, invocation, options, options.last("keyout"))
+    if "x509" not in options:
         return x509.pem(x509.REQUEST, x509.request(subject, key))
     begin_s, end_s = _validity(shell, options)
     return x509.pem(x509.CERTIFICATE, x509.issue(
@@ -73,42 +77,41 @@ def _new_request(shell: ShellState, invocation: Invocation, options: dict[str, s
     ))
 
 
-def _validity(shell: ShellState, options: dict[str, str]) -> tuple[int, int]:
+def _validity(shell: ShellState, options: ParsedOptions) -> tuple[int, int]:
     """From now until the end of ``-days``, in Unix seconds."""
-    days, now_s = options.get("-days", "30"), shell.host.wall_ns() // SECOND
+    days, now_s = options.last("days", "30"), shell.host.wall_ns() // SECOND
     if not days.isdecimal() or len(days) > 5:
         raise UsageError("say for how many days, up to 99999: -days 30")
     return now_s, now_s + int(days) * _DAY_S
 
 
-async def _x509(shell: ShellState, invocation: Invocation, options: dict[str, str]) -> None:
+async def _x509(shell: ShellState, invocation: Invocation, options: ParsedOptions) -> None:
     text = await _input(shell, invocation, options)
-    if "-req" in options:
-        _put(shell, invocation, options, _signed(shell, text, options))
+    if "req" in options:
+        _put(shell, invocation, options.last("out"), _signed(shell, text, options))
         return
     found = x509.read_certificate(x509.from_pem(x509.CERTIFICATE, text))
     shown = {
-        "-serial": f"serial={found.serial:X}", "-issuer": f"issuer=CN={found.issuer}",
-        "-startdate": f"notBefore={_date(found.not_before_s)}", "-enddate": f"notAfter={_date(found.not_after_s)}",
-        "-subject": f"subject={_shown(found.subject)}",
+        "serial": f"serial={found.serial:X}", "issuer": f"issuer=CN={found.issuer}",
+        "startdate": f"notBefore={_date(found.not_before_s)}", "enddate": f"notAfter={_date(found.not_after_s)}",
+        "subject": f"subject={_shown(found.subject)}",
     }
-    wanted = {*options} | ({"-startdate", "-enddate"} if "-dates" in options else set())
-    lines = [line for name, line in shown.items() if name in wanted]
+    lines = [line for name, line in shown.items() if name in options or (name.endswith("date") and "dates" in options)]
     extensions = _extensions(found)
-    lines += [line for name in options.get("-ext", "").split(",") for line in extensions.get(name, ())]
-    if "-text" in options:
+    lines += [line for name in options.last("ext").split(",") for line in extensions.get(name, ())]
+    if "text" in options:
         lines += [*_described(found), *(f"            {line}" for each in extensions.values() for line in each)]
-    invocation.stdout("".join(f"{line}\n" for line in lines))
-    invocation.stdout("" if "-noout" in options else text)
+    printed = "".join(f"{line}\n" for line in lines) + ("" if "noout" in options else text)
+    _put(shell, invocation, options.last("out"), printed)
 
 
-def _signed(shell: ShellState, text: str, options: dict[str, str]) -> str:
+def _signed(shell: ShellState, text: str, options: ParsedOptions) -> str:
     """The certificate for a request."""
-    if "-CA" not in options or "-CAkey" not in options:
+    if "CA" not in options or "CAkey" not in options:
         raise UsageError("name the authority: openssl x509 -req -in FILE -CA FILE -CAkey FILE -days 30")
     asked = x509.read_request(x509.from_pem(x509.REQUEST, text))
-    authority = x509.read_certificate(x509.from_pem(x509.CERTIFICATE, _text(shell, options["-CA"])))
-    key = x509.read_private_key(_text(shell, options["-CAkey"]))
+    authority = x509.read_certificate(x509.from_pem(x509.CERTIFICATE, _text(shell, options.last("CA"))))
+    key = x509.read_private_key(_text(shell, options.last("CAkey")))
     if key.public.der != authority.key:
         raise InputError("CA certificate and CA private key do not match")
     begin_s, end_s = _validity(shell, options)
@@ -141,18 +144,21 @@ def _extensions(found: x509.X509Certificate) -> dict[str, tuple[str, str]]:
     return {name: (f"X509v3 {title}", f"    {', '.join(items)}") for name, (title, items) in known.items() if items}
 
 
-async def _rand(shell: ShellState, invocation: Invocation, options: dict[str, str]) -> None:
-    size = next((word for word in reversed(invocation.arguments) if word.isdecimal()), "")
-    if not size or not 0 < int(size) <= 4096:
+async def _rand(shell: ShellState, invocation: Invocation, options: ParsedOptions) -> None:
+    size = "".join(options.rest)
+    if ("hex" in options) == ("base64" in options):
+        raise UsageError("raw bytes are not simulated: use -hex or -base64")
+    if not size.isdecimal() or len(size) > 4 or not 0 < int(size) <= 4096:
         raise UsageError("say how many bytes, up to 4096: openssl rand -hex 16")
     data = bytes.fromhex(invocation.process.random.hex(2 * int(size)))
-    invocation.stdout((base64.b64encode(data).decode() if "-base64" in options else data.hex()) + "\n")
+    text = base64.b64encode(data).decode() if "base64" in options else data.hex()
+    _put(shell, invocation, options.last("out"), f"{text}\n")
 
 
-async def _input(shell: ShellState, invocation: Invocation, options: dict[str, str]) -> str:
+async def _input(shell: ShellState, invocation: Invocation, options: ParsedOptions) -> str:
     """The file of ``-in``, or what is piped in."""
-    if "-in" in options or invocation.stdin is None:
-        return _text(shell, options.get("-in", ""))
+    if "in" in options or invocation.stdin is None:
+        return _text(shell, options.last("in"))
     pieces = []
     while (piece := await invocation.stdin.piece()) is not None:
         pieces.append(piece)
@@ -166,14 +172,14 @@ def _text(shell: ShellState, path: str) -> str:
     return text
 
 
-def _put(shell: ShellState, invocation: Invocation, options: dict[str, str], text: str) -> None:
-    if "-out" not in options:
+def _put(shell: ShellState, invocation: Invocation, path: str, text: str) -> None:
+    if path in ("", "-", "/dev/stdout"):
         invocation.stdout(text)
         return
     try:
-        shell.files.write(options["-out"], text)
+        shell.files.write(path, text)
     except OSError as error:
-        raise InputError(f"Can't open \"{options['-out']}\" for writing, {error}") from None
+        raise InputError(f"Can't open \"{path}\" for writing, {error}") from None
 
 
 def _subject(text: str) -> x509.CertificateSubject:
@@ -194,7 +200,7 @@ def _date(unix_s: int) -> str:
     return f"{moment:%b} {moment.day:2} {moment:%H:%M:%S %Y} GMT"
 
 
-_COMMANDS: dict[str, Callable[[ShellState, Invocation, dict[str, str]], Awaitable[None]]] = {
+_COMMANDS: dict[str, Callable[[ShellState, Invocation, ParsedOptions], Awaitable[None]]] = {
     "genrsa": _genkey, "genpkey": _genkey, "ecparam": _genkey, "req": _req, "x509": _x509, "rand": _rand,
 }
 
@@ -202,9 +208,13 @@ _COMMANDS: dict[str, Callable[[ShellState, Invocation, dict[str, str]], Awaitabl
 async def openssl(shell: ShellState, invocation: Invocation) -> int:
     work = _COMMANDS.get("".join(invocation.arguments[:1]))
     if work is None:
-        raise UsageError(f"this openssl knows {', '.join(_COMMANDS)}")
+        raise UsageError(f"this command is unknown or not simulated; this openssl knows {', '.join(_COMMANDS)}")
+    words = invocation.arguments
+    mode = next((_MODES[word] for word in words if word in _MODES), "")
+    options = VERBS.get(words[0] + mode, VERBS[words[0]]).read(words)
+    options.at_most(int(words[0] in ("genrsa", "rand")))
     try:
-        await work(shell, invocation, _options(invocation.arguments[1:]))
+        await work(shell, invocation, options)
     except der.Malformed as error:
         raise InputError(f"openssl: {error}") from None
     return 0

@@ -30,7 +30,7 @@ FOR_CHANGES = tuple(name for name in ALLOWED if name not in ("custom-columns", "
 
 def chosen(flags: Flags) -> str:
     """The value of ``-o``. ``--template`` alone asks for a Go template."""
-    return str(flags["output"]) or ("go-template" if flags.get("template") else "")
+    return str(flags.get("output") or "") or ("go-template" if flags.get("template") else "")
 
 
 def printer(flags: Flags, *, allowed: tuple[str, ...] = ALLOWED, headers: bool = True) -> Print | None:
@@ -58,6 +58,8 @@ def printer(flags: Flags, *, allowed: tuple[str, ...] = ALLOWED, headers: bool =
     if name == "custom-columns" and "custom-columns" in allowed:
         columns = parse_columns(spec)
         return lambda obj: print_columns(columns, items_of(obj), headers=headers)
+    if name in allowed and name.endswith("file"):
+        raise error(f"the output format {name} is not simulated")
     raise error(
         f'unable to match a printer suitable for the output format "{text}", allowed formats are: {",".join(allowed)}'
     )

@@ -10,11 +10,13 @@ from orrery.machinery.objects import Document
 from orrery.machinery.wire import StatusError
 from orrery.terminal.kubectl import dryrun, manifests
 from orrery.terminal.kubectl.errors import ErrorList, Failure, error, with_source
+from orrery.terminal.kubectl.finding import Found
 from orrery.terminal.kubectl.flags import Flag
 from orrery.terminal.kubectl.manifests import Manifest
 from orrery.terminal.kubectl.naming import printed_name
 from orrery.terminal.kubectl.output import formats
 from orrery.terminal.kubectl.verb import Kubectl, Verb
+from orrery.terminal.kubectl.verbs.delete import WEEK_NS, wait_gone
 
 APPLY_PATCH = "application/apply-patch+yaml"
 _MISSING = (
@@ -38,11 +40,7 @@ See https://kubernetes.io/docs/reference/using-api/server-side-apply/#conflicts"
 
 async def run(kubectl: Kubectl) -> int:
     flags = kubectl.flags
-    if kubectl.arguments:
-        raise error(f"Unexpected args: [{' '.join(kubectl.arguments)}]\nSee 'kubectl apply -h' for help and examples")
     if not flags["filename"]:
-        if flags["kustomize"]:
-            raise error(manifests.NO_KUSTOMIZE)
         raise error("must specify one of -f and -k")
     if flags["force-conflicts"] and not flags["server-side"]:
         raise error("--force-conflicts only works with --server-side")
@@ -83,7 +81,7 @@ async def _apply(kubectl: Kubectl, manifest: Manifest, dry: str) -> tuple[Docume
         )
     wanted = with_last_applied(manifest.document)
     live = await kubectl.api.find(resource, name, namespace)
-    query = {**dryrun.query(dry), "fieldManager": "kubectl-client-side-apply",
+    query = {**dryrun.query(dry), "fieldManager": kubectl.flags["field-manager"] or "kubectl-client-side-apply",
              "fieldValidation": manifests.field_validation(kubectl)}
     if live is None:
         if dry == "client":
@@ -103,7 +101,11 @@ async def _apply(kubectl: Kubectl, manifest: Manifest, dry: str) -> tuple[Docume
     try:
         return await kubectl.api.patch(resource, name, patch, namespace, type=how, query=query), "configured"
     except StatusError as problem:
-        raise _patch_failed(problem, patch, manifest) from None
+        if not (kubectl.flags["force"] and problem.code in (409, 422) and dry == "none"):
+            raise _patch_failed(problem, patch, manifest) from None
+    await kubectl.api.delete(resource, name, namespace)
+    await wait_gone(kubectl, [(Found(resource, namespace, name, live), live["metadata"]["uid"])], WEEK_NS)
+    return await kubectl.api.create(resource, wanted, namespace, query=query), "configured"
 
 
 def _patch_failed(problem: StatusError, patch: Document, manifest: Manifest) -> StatusError:
@@ -144,16 +146,16 @@ async def _server_side(kubectl: Kubectl, manifest: Manifest, dry: str) -> tuple[
 
 VERB = Verb(
     "apply", "Apply a configuration to a resource by file name or stdin", "(-f FILENAME | -k DIRECTORY)", run,
-    writes=True, completes="file",
+    writes=True, completes="file", takes=0,
     flags=(
         *manifests.FILES, formats.OUTPUT, dryrun.FLAG,
         Flag("server-side", False, "If true, apply runs in the server instead of the client.", "bool"),
         Flag("force-conflicts", False, "If true, server-side apply will force the changes against conflicts.", "bool"),
         Flag("field-manager", "", "Name of the manager used to track field ownership."),
         Flag("validate", "strict", "Must be one of: strict (or true), warn, ignore (or false).", without="strict"),
-        Flag("overwrite", True, "Automatically resolve conflicts by using values from the modified config.", "bool"),
-        Flag("force", False, "If true, immediately remove resources from API and bypass graceful deletion.", "bool"),
-        Flag("wait", False, "If true, wait for resources to be gone before returning.", "bool"),
+        Flag("overwrite", True, "Resolve conflicts by using values from the modified config.", "bool", fixed=True),
+        Flag("force", False, "If true, delete and create again an object that cannot be patched.", "bool"),
+        Flag("wait", False, "If true, wait for resources to be gone before returning.", "bool", harmless=True),
         Flag("selector", "", "Selector (label query) to filter on.", short="l"),
     ),
     examples="""

@@ -20,7 +20,7 @@ _STATUSES = ("containerStatuses", "initContainerStatuses", "ephemeralContainerSt
 async def run(kubectl: Kubectl) -> int:
     if not kubectl.arguments:
         raise usage("attach", "at least 1 argument is required for attach")
-    pod = await pod_of(kubectl, kubectl.arguments[0])
+    pod = await pod_of(kubectl, "/".join(kubectl.arguments))
     if (phase := dig(pod, "status", "phase")) in ("Succeeded", "Failed"):
         raise error(f"cannot attach a container in a completed pod; current phase is {phase}")
     return await _attach(kubectl, pod, kubectl.flags["container"] or default_container(kubectl, pod))
@@ -81,7 +81,7 @@ def _named(pod: Document, part: str, lists: tuple[str, ...], name: str) -> Docum
 
 VERB = Verb(
     "attach", "Attach to a running container", "(POD | TYPE/NAME) -c CONTAINER", run, writes=True, completes="pod",
-    flags=(Flag("container", "", "Container name.", short="c"), *attaching.FLAGS),
+    flags=(Flag("container", "", "Container name.", short="c"), *attaching.FLAGS), takes=2,
     examples="""
 # Get output from running pod mypod
 kubectl attach mypod

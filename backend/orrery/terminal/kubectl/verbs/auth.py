@@ -28,6 +28,8 @@ _VERBS = (
 async def can_i(kubectl: Kubectl) -> int:
     flags, words = kubectl.flags, kubectl.arguments
     if flags["list"]:
+        if words or flags["quiet"] or flags["all-namespaces"] or flags["subresource"]:
+            raise error("list option can't be specified with arguments, quiet, all-namespaces or subresource")
         return await _list(kubectl)
     if len(words) not in (2, 3):
         raise error(f"you must specify two arguments: verb resource or verb resource/resourceName.{_HINT}")
@@ -146,6 +148,6 @@ VERB = Verb(
               Flag("subresource", "", "SubResource such as pod/log or deployment/scale"),
               Flag("no-headers", False, "If true, prints allowed actions without headers", "bool"))),
         reconcile.VERB,
-        Verb("auth whoami", "Experimental: Check self subject attributes", "", whoami, (formats.OUTPUT,)),
+        Verb("auth whoami", "Experimental: Check self subject attributes", "", whoami, (formats.OUTPUT,), takes=0),
     ),
 )

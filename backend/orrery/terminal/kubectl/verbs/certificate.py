@@ -41,7 +41,7 @@ def _runner(kind: str, word: str) -> Run:
 
 
 _FLAGS = (
-    *manifests.FILES, finding.SELECTOR, formats.OUTPUT,
+    *manifests.FILES, formats.OUTPUT,
     Flag("force", False, "Update the CSR even if it is already decided.", "bool"),
 )
 

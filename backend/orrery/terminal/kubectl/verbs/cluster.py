@@ -26,7 +26,8 @@ _GREEN, _YELLOW, _OFF = "\x1b[0;32m", "\x1b[0;33m", "\x1b[0m"
 
 
 async def cluster_info(kubectl: Kubectl) -> int:
-    services = await kubectl.api.items(SERVICES, "kube-system", labels="kubernetes.io/cluster-service=true")
+    namespace = kubectl.flags["namespace"] or "kube-system"
+    services = await kubectl.api.items(SERVICES, namespace, labels="kubernetes.io/cluster-service=true")
     host, number = kubectl.api.access.server
     looks = kubectl.invocation.is_terminal
     green, yellow, off = (_GREEN, _YELLOW, _OFF) if looks else ("", "", "")
@@ -68,10 +69,22 @@ async def version(kubectl: Kubectl) -> int:
 
 
 async def view(kubectl: Kubectl) -> int:
-    document = kubectl.config if kubectl.flags["raw"] else kubeconfig.redacted(kubectl.config)
+    document = _minified(kubectl) if kubectl.flags["minify"] else kubectl.config
+    if not kubectl.flags["raw"] and not kubectl.flags["flatten"]:
+        document = kubeconfig.redacted(document)
     printer = formats.printer(kubectl.flags, allowed=formats.FOR_CHANGES)
     kubectl.out(dump_yaml(document) if printer is None else printer(document))
     return 0
+
+
+def _minified(kubectl: Kubectl) -> dict[str, Any]:
+    """The kubeconfig with only what the current context uses."""
+    config, name = kubectl.config, kubectl.flags["context"] or kubectl.config.get("current-context", "")
+    if (context := kubeconfig.named(config, "contexts", "context", name)) is None:
+        raise error("current-context must exist in order to minify")
+    used = {"contexts": name, "clusters": context.get("cluster"), "users": context.get("user")}
+    kept = {key: [entry for entry in config.get(key) or () if entry["name"] == used[key]] for key in used}
+    return {**config, **kept, "current-context": name}
 
 
 async def current_context(kubectl: Kubectl) -> int:
@@ -85,21 +98,19 @@ async def current_context(kubectl: Kubectl) -> int:
 async def get_contexts(kubectl: Kubectl) -> int:
     current = kubectl.config.get("current-context")
     contexts = kubectl.config.get("contexts") or []
-    if kubectl.flags["output"] == "name":
-        for entry in contexts:
-            kubectl.line(entry["name"])
-        return 0
-    wanted = kubectl.arguments
+    wanted, output = kubectl.arguments, kubectl.flags["output"]
+    if output not in ("", "name"):
+        raise error(f"output must be one of '' or 'name': {output}")
     missing = [name for name in wanted if all(entry["name"] != name for entry in contexts)]
     writer = table_writer()
-    if not kubectl.flags["no-headers"]:
+    if not kubectl.flags["no-headers"] and not output:
         writer.write("CURRENT\tNAME\tCLUSTER\tAUTHINFO\tNAMESPACE\n")
     for entry in contexts:
         if wanted and entry["name"] not in wanted:
             continue
         mark, context = "*" if entry["name"] == current else "", entry["context"]
         cells = (mark, entry["name"], context.get("cluster", ""), context.get("user", ""), context.get("namespace", ""))
-        writer.write("\t".join(cells) + "\n")
+        writer.write((entry["name"] if output else "\t".join(cells)) + "\n")
     kubectl.out(writer.flush())
     if missing:
         raise ErrorList(error(f"context {name} not found") for name in missing)
@@ -151,8 +162,8 @@ async def edit(kubectl: Kubectl) -> int:
     _, errors = await find(kubectl)
     if errors:
         raise ErrorList(errors)
-    raise error('unable to launch the editor "vi": this terminal has none; change a file and apply it, or use the '
-                "objects' own page")
+    raise error('unable to launch the editor "vi": editing is not simulated; change a file and apply it, or use '
+                "the objects' own page")
 
 
 async def completion(kubectl: Kubectl) -> int:
@@ -174,10 +185,10 @@ async def _impossible(kubectl: Kubectl) -> int:
         raise usage(word, "TYPE/NAME and list of ports are required for port-forward")
     if word == "cp" and len(words) != 2:
         raise error("source and destination are required")
-    raise error(f"{word} works only with a real kubectl, on your own machine: 'orrery kubeconfig' connects it")
+    raise error(f"{word} is not simulated. It works only with a real kubectl: 'orrery kubeconfig' connects it")
 
 
-CLUSTER_INFO = Verb("cluster-info", "Display cluster information", "", cluster_info)
+CLUSTER_INFO = Verb("cluster-info", "Display cluster information", "", cluster_info, takes=0)
 VERSION = Verb(
     "version", "Print the client and server version information", "[flags]", version,
     (Flag("client", False, "If true, shows client version only (no server required).", "bool"),
@@ -186,22 +197,23 @@ VERSION = Verb(
 CONFIG = Verb(
     "config", "Modify kubeconfig files", "SUBCOMMAND",
     verbs=(
-        Verb("config current-context", "Display the current-context", "[flags]", current_context),
-        Verb("config get-clusters", "Display clusters defined in the kubeconfig", "[flags]", _names("clusters")),
+        Verb("config current-context", "Display the current-context", "[flags]", current_context, takes=0),
+        Verb("config get-clusters", "Display clusters defined in the kubeconfig", "[flags]", _names("clusters"),
+             takes=0),
         Verb("config get-contexts", "Describe one or many contexts", "[(-o|--output=)name)]", get_contexts,
              (formats.OUTPUT, Flag("no-headers", False, "Don't print headers.", "bool"))),
-        Verb("config get-users", "Display users defined in the kubeconfig", "[flags]", _names("users")),
+        Verb("config get-users", "Display users defined in the kubeconfig", "[flags]", _names("users"), takes=0),
         credentials.SET_CLUSTER,
         credentials.VERB,
         Verb("config set-context", "Set a context entry in kubeconfig",
              "[NAME | --current] [--cluster=cluster_nickname] [--user=user_nickname] [--namespace=namespace]",
-             set_context, (Flag("current", False, "Modify the current context", "bool"),)),
+             set_context, (Flag("current", False, "Modify the current context", "bool"),), takes=1),
         Verb("config use-context", "Set the current-context in a kubeconfig file", "CONTEXT_NAME", use_context,
              aliases=("use",)),
         Verb("config view", "Display merged kubeconfig settings or a specified kubeconfig file", "[flags]", view,
              (formats.OUTPUT, Flag("raw", False, "Display raw byte data", "bool"),
               Flag("minify", False, "Remove all information not used by current-context.", "bool"),
-              Flag("flatten", False, "Flatten the resulting kubeconfig file.", "bool"))),
+              Flag("flatten", False, "Flatten the resulting kubeconfig file.", "bool")), takes=0),
     ),
 )
 EDIT = Verb("edit", "Edit a resource on the server", "(RESOURCE/NAME | -f FILENAME)", edit,

@@ -5,7 +5,7 @@ from __future__ import annotations
 from orrery.machinery.apply.client_apply import with_last_applied
 from orrery.machinery.wire import StatusError
 from orrery.terminal.kubectl import dryrun, manifests, raw
-from orrery.terminal.kubectl.errors import ErrorList, error, usage, with_source
+from orrery.terminal.kubectl.errors import ErrorList, error, with_source
 from orrery.terminal.kubectl.flags import Flag
 from orrery.terminal.kubectl.naming import printed_name
 from orrery.terminal.kubectl.output import formats
@@ -17,8 +17,6 @@ from orrery.terminal.kubectl.verbs import create_access, create_secret, create_t
 async def run(kubectl: Kubectl) -> int:
     flags = kubectl.flags
     if not flags["filename"]:
-        if kubectl.arguments:
-            raise usage("create", f"Unexpected args: [{' '.join(kubectl.arguments)}]")
         raise error("must specify one of -f and -k")
     if flags["raw"]:
         return await raw.send_file(kubectl, "POST")
@@ -44,7 +42,7 @@ async def run(kubectl: Kubectl) -> int:
 
 
 VERB = Verb(
-    "create", "Create a resource from a file or from stdin", "-f FILENAME", run, writes=True, completes="file",
+    "create", "Create a resource from a file or from stdin", "-f FILENAME", run, writes=True, completes="file", takes=0,
     verbs=tuple(sorted(
         (*generators.VERBS, *create_access.VERBS, create_secret.VERB, create_token.VERB, *create_workloads.VERBS),
         key=lambda verb: verb.name,

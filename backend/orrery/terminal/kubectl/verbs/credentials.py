@@ -12,15 +12,16 @@ from orrery.terminal.kubectl.verb import Kubectl, Verb
 
 
 async def run(kubectl: Kubectl) -> int:
-    return await _set(kubectl, "user", "token", ("client-certificate", "client-key"))
+    return await _set(kubectl, "user", ("token",), ("client-certificate", "client-key"))
 
 
 async def set_cluster(kubectl: Kubectl) -> int:
-    return await _set(kubectl, "cluster", "server", ("certificate-authority",))
+    fields = ("server", "insecure-skip-tls-verify", "tls-server-name")
+    return await _set(kubectl, "cluster", fields, ("certificate-authority",))
 
 
-async def _set(kubectl: Kubectl, kind: str, field: str, files: tuple[str, ...]) -> int:
-    """Changes or adds an entry. ``field`` and ``files`` are names of flags."""
+async def _set(kubectl: Kubectl, kind: str, fields: tuple[str, ...], files: tuple[str, ...]) -> int:
+    """Changes or adds an entry. ``fields`` and ``files`` are names of flags."""
     flags, words = kubectl.flags, kubectl.arguments
     if len(words) != 1:
         raise usage(kubectl.verb.name, f"unexpected args: {words}")
@@ -31,8 +32,7 @@ async def _set(kubectl: Kubectl, kind: str, field: str, files: tuple[str, ...]) 
         if flags[name]:
             text = await manifests.read_text(kubectl.invocation, flags[name])
             content[f"{name}-data"] = base64.b64encode(text.encode()).decode()
-    if flags[field]:
-        content[field] = flags[field]
+    content |= {field: flags[field] for field in fields if flags.given(field)}
     entry = {"name": words[0], kind: content}
     entries = [entry if one is known else one for one in entries] if known else [*entries, entry]
     kubeconfig.save(kubectl.invocation, flags, {**kubectl.config, f"{kind}s": entries})
@@ -44,12 +44,12 @@ SET_CLUSTER = Verb(
     "config set-cluster", "Set a cluster entry in kubeconfig",
     "NAME [--server=server] [--certificate-authority=path/to/certificate/authority]", set_cluster,
     (Flag("certificate-authority", "", "Path to the certificate of the cluster's authority."),
-     Flag("embed-certs", False, "Embed the certificate in the kubeconfig; this terminal always does.", "bool")),
+     Flag("embed-certs", False, "Embed the certificate; this terminal always does.", "bool", harmless=True)),
 )
 VERB = Verb(
     "config set-credentials", "Set a user entry in kubeconfig",
     "NAME [--client-certificate=path/to/certfile] [--client-key=path/to/keyfile] [--token=bearer_token]", run,
     (Flag("client-certificate", "", "Path to the client certificate file of the user."),
      Flag("client-key", "", "Path to the client key file of the user."),
-     Flag("embed-certs", False, "Embed the certificate and key in the kubeconfig; this terminal always does.", "bool")),
+     Flag("embed-certs", False, "Embed the certificate and key; this terminal always does.", "bool", harmless=True)),
 )

@@ -68,7 +68,7 @@ VERB = Verb(
     flags=(
         *manifests.FILES, SELECTOR, ALL_NAMESPACES,
         Flag("show-events", True, "If true, display events related to the described object.", "bool"),
-        Flag("chunk-size", 500, "Return large lists in chunks rather than all at once.", "int"),
+        Flag("chunk-size", 500, "Return large lists in chunks rather than all at once.", "int", harmless=True),
     ),
     examples="""
 # Describe a node

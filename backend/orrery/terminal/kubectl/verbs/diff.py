@@ -78,6 +78,5 @@ def _print(kubectl: Kubectl, manifest: Manifest, folders: list[str], before: str
 
 VERB = Verb(
     "diff", "Diff the live version against a would-be applied version", "-f FILENAME", run, completes="file",
-    flags=(*manifests.FILES, Flag("selector", "", "Selector (label query) to filter on.", short="l"),
-           Flag("server-side", False, "If true, apply runs in the server instead of the client.", "bool")),
+    flags=(*manifests.FILES, Flag("selector", "", "Selector (label query) to filter on.", short="l")), takes=0,
 )

@@ -125,7 +125,7 @@ API_RESOURCES = Verb(
         Flag("categories", (), "Limit to resources that belong to the specified categories.", "strings"),
         Flag("no-headers", False, "When using the default output format, don't print headers.", "bool"),
         Flag("sort-by", "", "If non-empty, sort list of resources using specified field: name or kind."),
-        Flag("cached", False, "Use the cached list of resources if available.", "bool"),
+        Flag("cached", False, "Use the cached list of resources if available.", "bool", harmless=True),
     ),
 )
 API_VERSIONS = Verb(

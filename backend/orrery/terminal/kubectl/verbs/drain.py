@@ -55,7 +55,7 @@ async def _drain(teller: ResultPrinter, item: Found) -> None:
     if warnings:
         kubectl.warn("; ".join(warnings))
     end_ns = kubectl.process.now_ns + (kubectl.flags["timeout"] or WEEK_NS)
-    for pod in chosen:
+    for pod in () if kubectl.flags["disable-eviction"] else chosen:
         name = f"{pod['metadata']['namespace']}/{pod['metadata']['name']}"
         kubectl.line(f"evicting pod {name}{dryrun.SUFFIX[teller.dry]}")
     if teller.dry != "none":
@@ -118,7 +118,10 @@ async def _evict(kubectl: Kubectl, pod: Document) -> None:
     }
     while True:
         try:
-            await kubectl.api.ask("POST", PODS.path(namespace, name, "eviction"), None, eviction)
+            if kubectl.flags["disable-eviction"]:
+                await kubectl.api.delete(PODS, name, namespace, grace_period_s=options.get("gracePeriodSeconds"))
+            else:
+                await kubectl.api.ask("POST", PODS.path(namespace, name, "eviction"), None, eviction)
             return
         except StatusError as problem:
             if problem.code == 404:
@@ -132,7 +135,7 @@ async def _evict(kubectl: Kubectl, pod: Document) -> None:
 async def _emptied(kubectl: Kubectl, pod: Document) -> None:
     await _evict(kubectl, pod)
     await _wait_until_deleted(kubectl, pod)
-    kubectl.line(f"pod/{pod['metadata']['name']} evicted")
+    kubectl.line(f"pod/{pod['metadata']['name']} {'deleted' if kubectl.flags['disable-eviction'] else 'evicted'}")
 
 
 async def _wait_until_deleted(kubectl: Kubectl, pod: Document) -> None:
@@ -147,7 +150,7 @@ async def _wait_until_deleted(kubectl: Kubectl, pod: Document) -> None:
 VERB = Verb(
     "drain", "Drain node in preparation for maintenance", "NODE", run, writes=True, completes="node",
     flags=(
-        SELECTOR, dryrun.FLAG, Flag("output", "", "Output format.", short="o"),
+        SELECTOR, dryrun.FLAG,
         Flag("force", False, "Continue even if there are pods that do not declare a controller.", "bool"),
         Flag("ignore-daemonsets", False, "Ignore DaemonSet-managed pods.", "bool"),
         Flag("delete-emptydir-data", False, "Continue even if there are pods using emptyDir.", "bool"),

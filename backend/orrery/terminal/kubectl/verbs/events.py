@@ -24,6 +24,8 @@ async def run(kubectl: Kubectl) -> int:
         if kind.lower() not in ("normal", "warning"):
             raise error("valid --types are Normal or Warning")
     printer = formats.printer(flags, allowed=formats.FOR_CHANGES)
+    if printer is not None and flags["watch"]:
+        raise error("--watch with --output is not simulated: use kubectl get events")
     fields = _about(flags["for"], kubectl.kinds.served)
     pages = await kubectl.api.pages(EVENTS, namespace, fields=fields)
     events = [event for page in pages for event in page.get("items") or () if _is_selected(flags, event)]
@@ -114,5 +116,5 @@ VERB = Verb(
         Flag("types", (), "Output only events of given types.", "strings"),
         Flag("watch", False, "After listing the requested events, watch for more events.", "bool", "w"),
         Flag("no-headers", False, "When using the default output format, don't print headers.", "bool"),
-    ),
+    ), takes=0,
 )

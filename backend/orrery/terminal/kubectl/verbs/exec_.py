@@ -15,7 +15,7 @@ async def run(kubectl: Kubectl) -> int:
         raise error("pod, type/name or --filename must be specified")
     if flags.dash_at < 0 and len(words) > 1:
         raise usage("exec", "exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead")
-    command = words[1:]
+    command = words[max(1, flags.dash_at):]
     if not command:
         raise error("you must specify at least one command for the container")
     pod = await pod_of(kubectl, words[0])

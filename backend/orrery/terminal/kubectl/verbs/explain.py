@@ -28,6 +28,11 @@ async def run(kubectl: Kubectl) -> int:
         resource = resource_of(kind, kubectl.kinds.served)
     except Failure as problem:
         raise Failure(problem.text.removeprefix("error: ")) from None
+    if wanted := kubectl.flags["api-version"]:
+        group, _, version = wanted.rpartition("/")
+        if (other := kubectl.kinds.served.lookup(group, version, resource.plural)) is None:
+            raise error(f'couldn\'t find resource for "{group}/{version}, Resource={resource.plural}"')
+        resource = other
     root = f"/openapi/v3/{resource.root.removeprefix('/')}"
     document = await kubectl.api.ask("GET", root)
     kubectl.out(_head(resource))
@@ -180,9 +185,9 @@ VERB = Verb(
     "[--output=plaintext|plaintext-openapiv2]",
     run,
     (
-        Flag("recursive", False, "When true, print the name of all the fields recursively.", "bool"),
+        Flag("recursive", False, "When true, print the name of all the fields recursively.", "bool", "R"),
         Flag("api-version", "", "Use given api-version (group/version) of the resource."),
-        Flag("output", "plaintext", "Format in which to render the schema.", short="o"),
+        Flag("output", "plaintext", "Format in which to render the schema.", short="o", fixed=True),
     ),
     completes="type",
     examples="""

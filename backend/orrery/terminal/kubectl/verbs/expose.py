@@ -36,7 +36,9 @@ def _service(kubectl: Kubectl, item: Found) -> Document:
         if len(ports) == 1:
             del ports[0]["name"]
     else:
-        ports = _own_ports(item)
+        target = flags["target-port"]
+        changes = {"protocol": flags["protocol"], "targetPort": int(target) if target.isdecimal() else target}
+        ports = [port | {key: value for key, value in changes.items() if value} for port in _own_ports(item)]
     if not ports:
         raise error("couldn't find port via --port flag or introspection")
     labels = dict(pair.partition("=")[::2] for pair in flags["labels"].split(",")) if flags["labels"] else \

@@ -259,7 +259,6 @@ DATA = (
     Flag("from-literal", (), "Specify a key and literal value (i.e. mykey=somevalue).", "array"),
     Flag("from-file", (), "A file, its name being the key, or key=file, or a directory of files.", "array"),
     Flag("from-env-file", (), "A file to read lines of key=val pairs from.", "array"),
-    Flag("append-hash", False, "Append a hash to the name.", "bool"),
 )
 _TCP = Flag("tcp", (), "Port pairs can be specified as '<port>:<targetPort>'.", "strings")
 

@@ -13,7 +13,7 @@ from orrery.machinery.wire import StatusError
 from orrery.terminal.kubectl import manifests, raw
 from orrery.terminal.kubectl.api import TABLE, WatchChange, typed
 from orrery.terminal.kubectl.errors import ErrorList, Failure, error, usage
-from orrery.terminal.kubectl.finding import ALL_NAMESPACES, FIELD_SELECTOR, SELECTOR, namespace_for
+from orrery.terminal.kubectl.finding import ALL_NAMESPACES, FIELD_SELECTOR, FILES_AND_NAMES, SELECTOR, namespace_for
 from orrery.terminal.kubectl.flags import Flag
 from orrery.terminal.kubectl.naming import NamedObject, parse_names
 from orrery.terminal.kubectl.output import formats
@@ -38,6 +38,10 @@ async def run(kubectl: Kubectl) -> int:
         raise error("--output-watch-events option can only be used with --watch or --watch-only")
     if flags["no-headers"] and flags["output"] not in ("", "wide") and not flags["output"].startswith("custom-col"):
         raise error("--no-headers option cannot be used with --output option other than wide or custom-columns")
+    if flags["show-labels"] and flags["output"] not in ("", "wide"):
+        raise error(f"--show-labels option cannot be used with {flags['output']} printer")
+    if watches and (flags["sort-by"] or flags["subresource"]):
+        raise error("--watch with --sort-by or --subresource is not simulated")
     things = await _things(kubectl)
     if flags["subresource"] and not all(thing.name for thing in things):
         raise error("subresource cannot be used when bulk resources are specified")
@@ -65,6 +69,8 @@ async def _raw(kubectl: Kubectl) -> int:
 async def _things(kubectl: Kubectl) -> list[NamedObject]:
     flags = kubectl.flags
     if flags["filename"]:
+        if kubectl.arguments:
+            raise error(FILES_AND_NAMES)
         listed = await manifests.read(kubectl, flags["filename"], kubectl.namespace, noun="get")
         return [NamedObject(manifest.resource, manifest.name) for manifest in listed]
     if not kubectl.arguments:
@@ -311,7 +317,7 @@ VERB = Verb(
         Flag("ignore-not-found", False, "Suppresses NotFound error for specific objects that do not exist.", "bool"),
         Flag("chunk-size", 500, "Return large lists in chunks rather than all at once.", "int"),
         Flag("raw", "", "Raw URI to request from the server."),
-        Flag("server-print", True, "If true, have the server return the appropriate table output.", "bool"),
+        Flag("server-print", True, "If true, have the server return the table output.", "bool", fixed=True),
         Flag("subresource", "", "If specified, gets the subresource of the requested object."),
     ),
     examples="""

@@ -91,7 +91,9 @@ async def _change(
     if not patch:
         teller.tell(item.printed, done if field == "annotations" else f"not {done}", item.object)
         return
-    obj = await patched(teller, item, {"metadata": {field: patch}}, kind="merge", manager=f"kubectl-{field[:5]}")
+    version = {"resourceVersion": wanted_version} if (wanted_version := kubectl.flags["resource-version"]) else {}
+    metadata = {field: patch, **version}
+    obj = await patched(teller, item, {"metadata": metadata}, kind="merge", manager=f"kubectl-{field[:5]}")
     word = "unlabeled" if field == "labels" and removed and not changes else done
     teller.tell(item.printed, word, obj)
 

@@ -50,9 +50,14 @@ async def run(kubectl: Kubectl) -> int:
     for pod in pods if container else ():
         _check(pod, container)
     query = _query(kubectl, by_selector=bool(flags["selector"]))
-    for pod in pods:
-        for name in _containers(kubectl, pod, container):
-            await _print(kubectl, pod, name, query)
+    logs = ((pod, name) for pod in pods for name in _containers(kubectl, pod, container))
+    if flags["follow"] and (len(pods) > 1 or flags["all-containers"]):
+        async with kubectl.process.task_group() as group:
+            for pod, name in logs:
+                group.spawn(_print(kubectl, pod, name, query), name=f"log of {name}")
+        return 0
+    for pod, name in logs:
+        await _print(kubectl, pod, name, query)
     return 0
 
 
@@ -146,7 +151,7 @@ def _prefixed(text: str, prefix: str) -> str:
 
 VERB = Verb(
     "logs", "Print the logs for a container in a pod", "[-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]", run,
-    completes="pod",
+    completes="pod", takes=2,
     flags=(
         SELECTOR,
         Flag("follow", False, "Specify if the logs should be streamed.", "bool", "f"),

@@ -128,11 +128,11 @@ async def cordon(teller: ResultPrinter, item: Found, unschedulable: bool) -> Non
     teller.kubectl.line(f"{item.printed} {word}{dryrun.SUFFIX[teller.dry]}")
 
 
-_NODE_FLAGS = (SELECTOR, dryrun.FLAG, formats.OUTPUT)
+_NODE_FLAGS = (SELECTOR, dryrun.FLAG)
 TAINT = Verb(
     "taint", "Update the taints on one or more nodes",
     "NODE NAME KEY_1=VAL_1:TAINT_EFFECT_1 ... KEY_N=VAL_N:TAINT_EFFECT_N", taint, writes=True, completes="resource",
-    flags=(*_NODE_FLAGS, ALL, Flag("overwrite", False, "If true, allow taints to be overwritten.", "bool")),
+    flags=(*_NODE_FLAGS, ALL, formats.OUTPUT, Flag("overwrite", False, "Allow taints to be overwritten.", "bool")),
     examples="""
 # Update node 'foo' with a taint with key 'dedicated', value 'special-user' and effect 'NoSchedule'
 kubectl taint nodes foo dedicated=special-user:NoSchedule

@@ -70,7 +70,7 @@ async def _write(kubectl: Kubectl, manifest: Manifest, query: dict[str, str]) ->
 
 
 VERB = Verb(
-    "replace", "Replace a resource by file name or stdin", "-f FILENAME", run, writes=True, completes="file",
+    "replace", "Replace a resource by file name or stdin", "-f FILENAME", run, writes=True, completes="file", takes=0,
     flags=(
         *manifests.FILES, formats.OUTPUT, dryrun.FLAG, raw.flag("PUT"), *DELETING,
         Flag("force", False, "If true, delete the resources and create them again.", "bool"),

@@ -272,11 +272,12 @@ def _resource(item: Found) -> str:
     return f'{item.resource.group_resource} "{item.name}"'
 
 
-_FLAGS = (*manifests.FILES, SELECTOR, formats.OUTPUT, dryrun.FLAG)
+_FLAGS = (*manifests.FILES, SELECTOR)
 _USAGE = "(TYPE NAME | TYPE/NAME) [flags]"
 
 
 def _verb(word: str, summary: str, run: Run, *flags: Flag, writes: bool = False) -> Verb:
+    flags += (formats.OUTPUT,) if writes else ()
     return Verb(f"rollout {word}", summary, _USAGE, run, (*_FLAGS, *flags), writes=writes, completes="resource")
 
 
@@ -298,7 +299,7 @@ kubectl rollout status deployment/foo
         _verb("status", "Show the status of the rollout", status, _REVISION,
               Flag("watch", True, "Watch the status of the rollout until it's done.", "bool", "w"),
               Flag("timeout", 0, "The length of time to wait before ending watch.", "duration")),
-        _verb("undo", "Undo a previous rollout", undo,
+        _verb("undo", "Undo a previous rollout", undo, dryrun.FLAG,
               Flag("to-revision", 0, "The revision to rollback to. Default to 0 (last revision).", "int"), writes=True),
     ),
 )

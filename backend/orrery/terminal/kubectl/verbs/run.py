@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from orrery.machinery import patch
+from orrery.machinery.apply.client_apply import with_last_applied
 from orrery.machinery.objects import Document
 from orrery.machinery.resources import PODS, SERVICES
 from orrery.machinery.wire import StatusError
@@ -59,6 +60,7 @@ async def run(kubectl: Kubectl) -> int:
     }
     pod = _overridden(pod, flags["overrides"])
     if attaches:
+        pod = with_last_applied(pod) if flags["save-config"] else pod
         pod = await kubectl.api.create(PODS, pod, kubectl.namespace, query={"fieldManager": "kubectl-run"})
     else:
         await create_from_flags(kubectl, PODS, pod)

@@ -45,7 +45,7 @@ async def patch(kubectl: Kubectl) -> int:
         raise error(f'--type must be one of [json merge strategic], not "{flags["type"]}"')
     if not flags["patch"] and not flags["patch-file"]:
         raise error("must specify --patch or --patch-file containing the contents of the patch")
-    content = _patch_content(flags["patch"] or kubectl.invocation.files.get(flags["patch-file"], ""))
+    content = _patch_content(flags["patch"] or await manifests.read_text(kubectl.invocation, flags["patch-file"]))
     teller = ResultPrinter(kubectl)
 
     async def act(item: Found) -> None:
@@ -82,7 +82,6 @@ SCALE = Verb(
         *manifests.FILES, SELECTOR, ALL, formats.OUTPUT, dryrun.FLAG,
         Flag("replicas", 0, "The new desired number of replicas. Required.", "int"),
         Flag("current-replicas", -1, "Precondition for current size.", "int"),
-        Flag("timeout", 0, "The length of time to wait before giving up on a scale operation.", "duration"),
     ),
     examples="""
 # Scale a deployment named 'web' to 3

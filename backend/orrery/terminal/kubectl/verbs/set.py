@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from fnmatch import fnmatchcase
 
 from orrery.machinery import selectors
 from orrery.machinery.objects import Document, dig
@@ -28,6 +29,14 @@ def _patch(item: Found, spec: Document) -> Document:
 
 def _containers(item: Found, kind: str = "containers") -> list[Document]:
     return list(dig(item.object, *_path(item), kind, default=()))
+
+
+def _chosen(kubectl: Kubectl, item: Found) -> list[Document]:
+    """The containers that fit ``--containers``. Failure if none does."""
+    pattern = kubectl.flags["containers"]
+    if chosen := [container for container in _containers(item) if fnmatchcase(container["name"], pattern)]:
+        return chosen
+    raise error(f"unable to find container named {pattern}")
 
 
 def _split(words: Sequence[str], noun: str) -> tuple[list[str], list[str]]:
@@ -99,11 +108,7 @@ async def env(kubectl: Kubectl) -> int:
             {"name": name, "value": value} for name, value in (pair.split("=", 1) for pair in pairs)
         ]
         changes += [{"$patch": "delete", "name": name} for name in removed]
-        chosen = kubectl.flags["containers"]
-        patch = [
-            {"name": container["name"], "env": changes} for container in _containers(item)
-            if chosen in ("*", container["name"])
-        ]
+        patch = [{"name": container["name"], "env": changes} for container in _chosen(kubectl, item)]
         obj = await patched(teller, item, _patch(item, {"containers": patch}), manager="kubectl-set")
         teller.tell(item.printed, "env updated", obj)
 
@@ -111,7 +116,7 @@ async def env(kubectl: Kubectl) -> int:
 
 
 def _list_env(kubectl: Kubectl, item: Found) -> None:
-    for container in _containers(item):
+    for container in _chosen(kubectl, item):
         kubectl.line(f"# {item.resource.plural} {item.name}, container {container['name']}")
         for variable in container.get("env") or ():
             kubectl.line(f"{variable['name']}={variable.get('value', '')}")
@@ -131,10 +136,7 @@ async def resources(kubectl: Kubectl) -> int:
     teller = ResultPrinter(kubectl)
 
     async def act(item: Found) -> None:
-        patch = [
-            {"name": container["name"], "resources": amounts} for container in _containers(item)
-            if flags["containers"] in ("*", container["name"])
-        ]
+        patch = [{"name": container["name"], "resources": amounts} for container in _chosen(kubectl, item)]
         obj = await patched(teller, item, _patch(item, {"containers": patch}), manager="kubectl-set")
         teller.tell(item.printed, "resource requirements updated", obj)
 

@@ -122,7 +122,7 @@ async def _without_metrics(kubectl: Kubectl, namespace: str) -> int:
 
 
 _HEADERS = Flag("no-headers", False, "If present, print output without headers.", "bool")
-_BUFFERS = Flag("use-protocol-buffers", True, "Enables using protocol-buffers to access Metrics API.", "bool")
+_BUFFERS = Flag("use-protocol-buffers", True, "Use protocol-buffers to access Metrics API.", "bool", harmless=True)
 
 
 def _sort_by(kind: str) -> Flag:

@@ -1,0 +1,60 @@
+"""Flags as kubectl and etcdctl read them, with the error texts of their libraries (cobra and pflag)."""
+
+from __future__ import annotations
+
+from collections import deque
+from collections.abc import Sequence
+
+from orrery.userland.options import OptionSyntax, ParsedOptions, UsageError
+
+_BOOLEANS = dict.fromkeys("1 t T TRUE true True".split(), True) | dict.fromkeys("0 f F FALSE false False".split(), False)
+
+
+def parse_bool(text: str) -> bool:
+    """Raises ValueError."""
+    if text not in _BOOLEANS:
+        raise ValueError(f'strconv.ParseBool: parsing "{text}": invalid syntax')
+    return _BOOLEANS[text]
+
+
+class GoSyntax(OptionSyntax):
+    """`absent`: the real tool's flags that are not simulated. Any other flag is unknown to the real tool too."""
+
+    def __init__(self, options: str, *, harmless: str = "", absent: str = "") -> None:
+        super().__init__(f"-h|--help {options}", harmless=harmless)
+        self._absent = absent.replace("|", " ").split()
+
+    def command(self, words: Sequence[str]) -> tuple[str, list[str]]:
+        """The first word that is no flag ("" without one), and all others. An unknown flag may have a value."""
+        at = 0
+        while at < len(words) and (word := words[at]).startswith("-"):
+            is_whole = "=" not in word and (word.startswith("--") or len(word) == 2)
+            at += 2 if is_whole and self.known.get(word, ("", "="))[1] == "=" else 1
+        return "".join(words[at:at + 1]), [*words[:at], *words[at + 1:]]
+
+    def _take_letters(self, given: ParsedOptions, word: str, waiting: deque[str]) -> None:
+        for place, letter in enumerate(word[1:], 1):
+            spelling, after = f"-{letter}", word[place + 1:]
+            if spelling not in self.known and spelling not in self._absent:
+                raise UsageError(f"unknown shorthand flag: '{letter}' in -{word[place:]}")
+            has_value = after.startswith("=") or self.known.get(spelling, ("", ""))[1] == "="
+            self._take(given, spelling, after.removeprefix("=") if has_value and after else None, waiting)
+            if has_value:
+                break
+
+    def _take(self, given: ParsedOptions, spelling: str, value: str | None, waiting: deque[str]) -> None:
+        if spelling not in self.known:
+            is_real = spelling in self._absent
+            raise UsageError(f"flag {spelling} is not simulated" if is_real else f"unknown flag: {spelling}")
+        name, takes = self.known[spelling]
+        if takes == "=" and value is None and not waiting:
+            shown = spelling if spelling.startswith("--") else f"'{spelling[1]}' in {spelling}"
+            raise UsageError(f"flag needs an argument: {shown}")
+        try:
+            is_given = bool(takes) or value is None or parse_bool(value)
+        except ValueError as error:
+            raise UsageError(f'invalid argument "{value}" for "--{name}" flag: {error}') from None
+        if is_given:
+            super()._take(given, spelling, value if takes else None, waiting)
+        else:
+            given.values.pop(name, None)

@@ -1,0 +1,57 @@
+"""The commands and flags of real kubectl that are not simulated."""
+
+from __future__ import annotations
+
+import re
+
+COMMANDS = (
+    "apply edit-last-applied", "apply set-last-applied", "apply view-last-applied", "cluster-info dump",
+    "config delete-cluster", "config delete-context", "config delete-user", "config rename-context", "config set",
+    "config unset", "kuberc", "kustomize", "plugin", "proxy", "set subject",
+)
+_CHANGING = "create(?! token).*|expose|run|set .*|edit|rollout (pause|re.*)|autoscale|taint|patch|replace|label"
+_CHANGING += "|annotate"
+_PRINTING = f"{_CHANGING}|create token|rollout (history|undo)|scale|certificate .*|auth (reconcile|whoami)|apply|wait"
+_PRINTING += "|config view"
+_FLAGS = {  # by a pattern for the names of commands
+    ".*": "--as-user-extra --cache-dir --certificate-authority --client-certificate --client-key --disable-compression "
+          "--kuberc --log-flush-frequency --match-server-version --password --profile --profile-output --proxy-url "
+          "--username --vmodule",
+    f"{_CHANGING}|diff": "--field-manager",
+    _PRINTING: "--template",
+    f"{_PRINTING}|events|diff|api-resources": "--show-managed-fields",
+    f"{_PRINTING}|events|get": "--allow-missing-template-keys",
+    "create (?!token).*|edit|taint|replace": "--validate",
+    "set .*|patch|wait|label|annotate": "--local",
+    "run|logs|attach|exec|port-forward": "--pod-running-timeout",
+    "apply": "--all --cascade --grace-period --openapi-patch --prune --prune-allowlist --subresource --timeout",
+    "attach": "--detach-keys",
+    "config set-credentials": "--auth-provider --auth-provider-arg --exec-api-version --exec-arg --exec-command "
+                              "--exec-env --exec-interactive-mode --exec-provide-cluster-info",
+    "config view": "--merge",
+    "cp": "-c|--container --no-preserve --retries",
+    "create": "--edit -l|--selector --windows-line-endings",
+    "create (configmap|secret .*)": "--append-hash --from-file",
+    "delete": "-i|--interactive",
+    "diff": "--concurrency --force-conflicts --prune --prune-allowlist --server-side --show-secrets",
+    "drain": "--chunk-size --skip-wait-for-delete-timeout",
+    "edit": "--output-patch --save-config --subresource --windows-line-endings",
+    "events": "--chunk-size",
+    "exec": "-f|--filename",
+    "explain": "--max-depth",
+    "expose": "--external-ip --load-balancer-ip --override-type --overrides --save-config",
+    "logs": "--all-pods --ignore-errors --insecure-skip-tls-verify-backend --max-log-requests",
+    "port-forward": "--address",
+    "replace": "--subresource --wait",
+    "rollout history": "-o|--output",
+    "run": "--cascade --detach-keys --force --grace-period -k|--kustomize --override-type -R|--recursive --timeout "
+           "--wait",
+    "scale": "--resource-version --timeout",
+    "set env": "-e|--env --from --keys --overwrite --prefix --resolve",
+    "set selector": "--resource-version",
+    "top .*": "--show-swap",
+}
+
+
+def flags_of(command: str) -> str:
+    return " ".join(flags for pattern, flags in _FLAGS.items() if re.fullmatch(pattern, command))
