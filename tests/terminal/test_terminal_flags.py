@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 from terminal_client import TerminalClient, fresh
 
-from orrery.cluster import default_config
+from orrery.cluster.load import parse
 from orrery.run.simulation import Simulation
 from orrery.terminal.etcdctl import backup, command, txns
 from orrery.terminal.etcdctl.etcdutl import RESTORE, SYNTAX
@@ -19,7 +19,14 @@ from orrery.terminal.kubectl.verb import Kubectl, Verb
 from orrery.terminal.tools import containers, docker, kubeadm_token, logs, openssl
 from orrery.userland.options import OptionSyntax, ParsedOptions
 
+CONFIG = """
+apiVersion: orrery.dev/v1
+kind: Cluster
+controlPlanes: 1
+workers: [{name: worker-1}, {name: moby, runtime: docker}]
+"""
 FILES = """
+RELEASES=https://github.com/kubernetes-sigs/metrics-server/releases
 kubectl create deployment web --image=nginx:1.27 --port=80
 kubectl run p --image=nginx:1.27 -l app=p
 kubectl wait --for=condition=Ready pod/p
@@ -40,7 +47,8 @@ create svc clusterip a --tcp=80; create svc nodeport b --tcp=80; create svc load
 create svc externalname d --external-name=a; create token a --bound-object-kind=Pod --bound-object-name=p
 expose deploy web; expose -f p.yaml; run q --image=busybox -i --attach --rm --restart=Never -- true < c.yaml
 run q --image=a --dry-run=client; explain pod.spec.hostname; get pods; get -f c.yaml -o yaml; describe -f c.yaml
-describe cm a; delete cm a; delete -f c.yaml --dry-run=client; top node; top pod; api-resources; version; events
+describe cm a; delete cm a; delete -f c.yaml --dry-run=client; top node; top pod; version; events
+api-resources --namespaced --api-group=; create token default; debug p --image=a --copy-to=s --share-processes
 scale deploy web --replicas=1; scale -f c.yaml --replicas=1; autoscale deploy web --max=2; autoscale -f c.yaml --max=2
 rollout status deploy/web; rollout history deploy/web; rollout undo deploy/web; rollout pause deploy/web
 rollout resume deploy/web; rollout restart deploy/web
@@ -48,7 +56,7 @@ rollout status -f c.yaml; rollout history -f c.yaml; rollout undo -f c.yaml; rol
 rollout resume -f c.yaml; rollout restart -f c.yaml
 set env -f p.yaml A=b --dry-run=client; set image -f p.yaml p=a --dry-run=client; set selector -f p.yaml a=b
 set resources -f p.yaml --limits=cpu=1; set sa -f p.yaml a
-certificate approve -f c.yaml; certificate deny -f c.yaml; certificate approve -f csr.yaml; certificate deny -f csr.yaml
+certificate approve -f c.yaml; certificate deny -f c.yaml; certificate deny b; certificate deny b
 cordon worker-1; uncordon worker-1; taint node worker-1 a=b:PreferNoSchedule; logs p; exec p -- true < c.yaml
 exec -it p -- true < c.yaml; auth can-i get pods; auth can-i --list; auth whoami; auth reconcile -f role.yaml
 auth reconcile -f binding.yaml; debug -f p.yaml --image=busybox --copy-to=r -- true; diff -f c.yaml; apply -f c.yaml
@@ -66,9 +74,9 @@ openssl req -x509 -keyout b.key -subj /CN=b -out b.crt; openssl x509 -in b.crt
 openssl x509 -req -in a.csr -CA b.crt -CAkey b.key
 echo "{apiVersion: certificates.k8s.io/v1, kind: CertificateSigningRequest, metadata: {name: a}," > csr.yaml
 echo " spec: {request: $(base64 -w0 a.csr), signerName: a.io/b, usages: [client auth]}}" >> csr.yaml
-kubectl create -f csr.yaml; kubectl certificate approve a; kubectl certificate deny a
-kubectl certificate approve a; kubectl apply -f https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml
-kubectl -n kube-system patch deploy metrics-server --type=json -p "$INSECURE"
+kubectl create -f csr.yaml; kubectl certificate approve a; kubectl certificate approve a
+sed 's/name: a/name: b/' csr.yaml | kubectl create -f -
+kubectl apply -f $RELEASES/latest/download/components.yaml
 etcdctl put a 1; etcdctl get a; etcdctl del a; etcdctl compaction 1; timeout 1 etcdctl watch a; etcdctl defrag
 printf '\\nput a 1\\nget b\\ndel c\\n' | etcdctl txn; etcdctl endpoint health; etcdctl endpoint status
 etcdctl endpoint hashkv; etcdctl member list; etcdctl member add a --peer-urls=x; etcdctl member update 1
@@ -78,12 +86,11 @@ etcdctl role revoke-permission a a; etcdctl lease timetolive 1; etcdctl lease ke
 etcdctl --cacert=/etc/kubernetes/pki/etcd/ca.crt version; etcdctl --cacert=b.crt --command-timeout=1s get a
 etcdctl snapshot save s.db; etcdctl snapshot restore s.db; etcdutl snapshot status s.db
 etcdutl snapshot restore s.db --data-dir=d; timeout 1 etcd-backup run; etcd-backup list; etcd-backup build a
-kubeadm token create; journalctl -u kubelet; systemctl status kubelet
+kubeadm token create; journalctl -u none; systemctl status kubelet
 ssh worker-1 'crictl ps; crictl pods; crictl images; crictl inspect a; crictl info; crictl stop none'
 ssh moby 'docker ps; docker images; docker inspect $(docker ps -q); for c in $(docker ps -q); do docker logs $c; done'
 timeout 1 kubectl attach p -it < c.yaml; sleep 45
 """
-INSECURE = '[{"op":"add","path":"/spec/template/spec/containers/0/args/-","value":"--kubelet-insecure-tls"}]'
 LAST = "kubectl drain -l kubernetes.io/os=linux --force --ignore-daemonsets --timeout=1s"
 ALWAYS_FAIL = ("edit",)
 
@@ -128,12 +135,10 @@ class Reading:
 @pytest.mark.long
 def test_every_command_reads_each_flag_that_it_declares(monkeypatch: pytest.MonkeyPatch) -> None:
     """A new flag or command fails here until a line above makes the command read it."""
-    config = default_config()
-    moby = config.workers[-1].replace(name="moby", runtime="docker")
-    terminal = TerminalClient(Simulation(7, config.replace(workers=(*config.workers[:-1], moby))))
+    terminal = TerminalClient(Simulation(7, parse(CONFIG)))
     reading = Reading(monkeypatch)
     lines = [f"kubectl {part.strip()}" for line in KUBECTL.strip().splitlines() for part in line.split(";")]
-    for line in (f"INSECURE='{INSECURE}'", *(FILES + MORE).splitlines(), *lines, LAST):
+    for line in (*(FILES + MORE).splitlines(), *lines, LAST):
         terminal.run(line, limit_s=120)
 
     unread = {
@@ -152,7 +157,7 @@ def test_every_command_reads_each_flag_that_it_declares(monkeypatch: pytest.Monk
         for name, syntax in table.items():
             own = syntax.names[len(shared):] if tool == "etcdctl" and name != "get" else syntax.names
             unread[f"{tool} {name}"] = [flag for flag in own if flag not in reading.by_syntax[tuple(syntax.names)]]
-    assert {name: flags for name, flags in unread.items() if flags} == {}
+    assert not any(unread.values()), "\n".join(f"{name}: {flags}" for name, flags in unread.items() if flags)
 
 
 @pytest.fixture(scope="module")

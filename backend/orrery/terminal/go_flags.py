@@ -7,14 +7,14 @@ from collections.abc import Sequence
 
 from orrery.userland.options import OptionSyntax, ParsedOptions, UsageError
 
-_BOOLEANS = dict.fromkeys("1 t T TRUE true True".split(), True) | dict.fromkeys("0 f F FALSE false False".split(), False)
+_TRUE, _FALSE = ("1", "t", "T", "TRUE", "true", "True"), ("0", "f", "F", "FALSE", "false", "False")
 
 
 def parse_bool(text: str) -> bool:
     """Raises ValueError."""
-    if text not in _BOOLEANS:
+    if text not in (*_TRUE, *_FALSE):
         raise ValueError(f'strconv.ParseBool: parsing "{text}": invalid syntax')
-    return _BOOLEANS[text]
+    return text in _TRUE
 
 
 class GoSyntax(OptionSyntax):

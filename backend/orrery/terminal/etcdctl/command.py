@@ -53,7 +53,8 @@ class Subcommand(NamedTuple):
 COMMANDS: Mapping[str, Subcommand] = {
     "get": Subcommand(
         keys.get, "Gets the key or a range of keys",
-        "--prefix --from-key --consistency= --count-only --keys-only --limit= --order= --print-value-only --rev= --sort-by=",
+        "--prefix --from-key --consistency= --count-only --keys-only --limit= --order= --print-value-only --rev= "
+        "--sort-by=",
         absent="--max-create-rev --max-mod-rev --min-create-rev --min-mod-rev --stream",
     ),
     "put": Subcommand(
