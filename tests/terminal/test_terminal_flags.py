@@ -34,6 +34,7 @@ kubectl create cm c -o yaml --dry-run=client > c.yaml
 kubectl create role r --verb=get --resource=pods -o yaml --dry-run=client > role.yaml
 kubectl create rolebinding b --role=r --user=u -o yaml --dry-run=client >> binding.yaml
 kubectl get pod p -o yaml > p.yaml
+kubectl get deploy web -o yaml | sed 's/kind: Deployment/kind: DaemonSet/' | kubectl create -f - --validate=false
 """
 KUBECTL = """
 create -f c.yaml; create --raw /x -f c.yaml; create cm a; create deploy a --image=a --dry-run=client
@@ -51,7 +52,7 @@ describe cm a; delete cm a; delete -f c.yaml --dry-run=client; top node; top pod
 api-resources --namespaced --api-group=; create token default; debug p --image=a --copy-to=s --share-processes
 scale deploy web --replicas=1; scale -f c.yaml --replicas=1; autoscale deploy web --max=2; autoscale -f c.yaml --max=2
 rollout status deploy/web; rollout history deploy/web; rollout undo deploy/web; rollout pause deploy/web
-rollout resume deploy/web; rollout restart deploy/web
+rollout resume deploy/web; rollout restart deploy/web; rollout status deploy/web
 rollout status -f c.yaml; rollout history -f c.yaml; rollout undo -f c.yaml; rollout pause -f c.yaml
 rollout resume -f c.yaml; rollout restart -f c.yaml
 set env -f p.yaml A=b --dry-run=client; set image -f p.yaml p=a --dry-run=client; set selector -f p.yaml a=b
@@ -63,7 +64,8 @@ auth reconcile -f binding.yaml; debug -f p.yaml --image=busybox --copy-to=r -- t
 apply -f immutable.yaml; apply -f changed.yaml; patch -f c.yaml --patch-file=c.yaml; replace -f c.yaml --force
 wait -f c.yaml --for=create; wait cm c --for=create; label -f c.yaml a=b; label cm c b=c; annotate -f c.yaml a=b
 annotate cm c b=c; config view; config get-contexts; config set-context a; config set-cluster a
-config set-credentials a
+config set-credentials a; set env pod p A=b; set image pod p p=a --dry-run=client; set selector pod p a=b
+set resources pod p --limits=cpu=1; set sa pod p a; get cm none; logs p --tail=1
 """
 MORE = """
 echo '{apiVersion: v1, kind: ConfigMap, metadata: {name: i}, immutable: true, data: {a: x}}' > immutable.yaml
@@ -86,12 +88,12 @@ etcdctl role revoke-permission a a; etcdctl lease timetolive 1; etcdctl lease ke
 etcdctl --cacert=/etc/kubernetes/pki/etcd/ca.crt version; etcdctl --cacert=b.crt --command-timeout=1s get a
 etcdctl snapshot save s.db; etcdctl snapshot restore s.db; etcdutl snapshot status s.db
 etcdutl snapshot restore s.db --data-dir=d; timeout 1 etcd-backup run; etcd-backup list; etcd-backup build a
-kubeadm token create; journalctl -u none; systemctl status kubelet
+kubeadm token create; journalctl -u none; journalctl -n 1; systemctl status kubelet
 ssh worker-1 'crictl ps; crictl pods; crictl images; crictl inspect a; crictl info; crictl stop none'
 ssh moby 'docker ps; docker images; docker inspect $(docker ps -q); for c in $(docker ps -q); do docker logs $c; done'
 timeout 1 kubectl attach p -it < c.yaml; sleep 45
 """
-LAST = "kubectl drain -l kubernetes.io/os=linux --force --ignore-daemonsets --timeout=1s"
+LAST = "kubectl drain -l kubernetes.io/os=linux --force --delete-emptydir-data --ignore-daemonsets --timeout=1s"
 ALWAYS_FAIL = ("edit",)
 
 
@@ -157,7 +159,7 @@ def test_every_command_reads_each_flag_that_it_declares(monkeypatch: pytest.Monk
         for name, syntax in table.items():
             own = syntax.names[len(shared):] if tool == "etcdctl" and name != "get" else syntax.names
             unread[f"{tool} {name}"] = [flag for flag in own if flag not in reading.by_syntax[tuple(syntax.names)]]
-    assert not any(unread.values()), "\n".join(f"{name}: {flags}" for name, flags in unread.items() if flags)
+    assert "; ".join(f"{name}: {flags}" for name, flags in unread.items() if flags) == ""
 
 
 @pytest.fixture(scope="module")
