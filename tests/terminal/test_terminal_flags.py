@@ -34,7 +34,9 @@ kubectl create cm c -o yaml --dry-run=client > c.yaml
 kubectl create role r --verb=get --resource=pods -o yaml --dry-run=client > role.yaml
 kubectl create rolebinding b --role=r --user=u -o yaml --dry-run=client >> binding.yaml
 kubectl get pod p -o yaml > p.yaml
-kubectl get deploy web -o yaml | sed 's/kind: Deployment/kind: DaemonSet/' | kubectl create -f - --validate=false
+echo '{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: d}, spec: {selector: {matchLabels: {a: d}},' > d.yaml
+echo ' template: {metadata: {labels: {a: d}}, spec: {containers: [{name: d, image: nginx}]}}}}' >> d.yaml
+kubectl create -f d.yaml
 """
 KUBECTL = """
 create -f c.yaml; create --raw /x -f c.yaml; create cm a; create deploy a --image=a --dry-run=client
