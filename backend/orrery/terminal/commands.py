@@ -30,6 +30,8 @@ from orrery.terminal.tools import (
     rules,
 )
 
+_OF_THE_ADMIN = (KUBECONFIG, "/etc/kubernetes/admin.conf")  # both mean the kubeconfig on the client
+
 
 async def _etcdctl(shell: ShellState, invocation: Invocation) -> int:
     from orrery.terminal.etcdctl import etcdctl
@@ -138,7 +140,7 @@ async def _kubectl(shell: ShellState, invocation: Invocation) -> int:
         )
 
     arguments = static_pod_names.replaced(shell.services.config, invocation.arguments, print_note)
-    if (path := shell.variables.get("KUBECONFIG")) and shell.files.resolve(path) != KUBECONFIG:
+    if (path := shell.variables.get("KUBECONFIG")) and shell.files.resolve(path) not in _OF_THE_ADMIN:
         arguments = (f"--kubeconfig={path}", *arguments)
     return await kubectl.kubectl(replace(invocation, arguments=arguments))
 

@@ -154,7 +154,7 @@ class TerminalSession:
     async def _drive(self, text: str) -> None:
         """Each command runs in the shell that the one before it has left: after `ssh`, on another host."""
         for chain in parse(f"{text}\n").chains:
-            shell, before = self.shell, self.shell.copy()
+            shell, before, count = self.shell, self.shell.copy(), len(self._shells)
             shell.attend()
             try:
                 await block(shell, Block((chain,)), self._io)
@@ -169,6 +169,8 @@ class TerminalSession:
             except ShellExit as end:
                 if shell is self.shell:  # else it was `exec bash`
                     self._leave(end.code)
+            if len(self._shells) > count:
+                await self.shell.include("[ ! -f ~/.bashrc ] || . ~/.bashrc", self._io)
         await self.shell.settle()
         self._ended()
 

@@ -115,7 +115,7 @@ def set_options(shell: Shell, words: list[str], others: str = "") -> str:
     """Takes options such as ``-e`` and ``+o pipefail`` from the words; returns the letters of ``others`` among them."""
     found = ""
     while words and re.fullmatch(r"[-+]\w+", words[0]):
-        sign, *letters = words.pop(0)
+        sign, letters = words[0][0], words.pop(0)[1:]
         for letter in letters:
             name = words.pop(0) if letter == "o" and words else SET_OPTIONS.get(letter, sign + letter)
             if letter in others:

@@ -74,10 +74,9 @@ def is_complete(script: str) -> bool:
     lexer = Lexer(script)
     try:
         lexer.tokens()
-        grammar.parse(script)
+        return not lexer.in_document and not script.endswith("\\\n") and grammar.parse(script) is not None
     except ShellSyntaxError as error:
         return not error.is_incomplete
-    return not lexer.in_document and not script.endswith("\\\n")
 
 
 def _prompt(shell: Shell, name: str) -> str:

@@ -11,6 +11,7 @@ from orrery.userland.shell.inputs import Io, LineInput, Write
 from orrery.userland.shell.tokens import Word
 from orrery.userland.system.memory import MAX_WRITES, TOO_MANY_WRITES, OutOfMemory
 
+_MAX_CHANNELS = 16
 _STANDARD = {"/dev/stdin": "0", "/dev/stdout": "1", "/dev/stderr": "2"}
 
 
@@ -39,6 +40,8 @@ class Redirections:
         for redirect in redirects:
             try:
                 await self._open(*redirect)
+                if len(self._channels) > _MAX_CHANNELS:
+                    raise OSError(f"Too many open files: a simulated shell may have {_MAX_CHANNELS}")
             except OSError as error:
                 self.io.err(f"{self._scope.name}: {error}\n")
                 return False

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from abc import ABC, abstractmethod
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from typing import NamedTuple
 
 from orrery.userland.files.interface import FileSystem
@@ -83,7 +83,8 @@ class ShellScope(ABC):
     def size(self) -> int:
         """The characters that it holds."""
         tables = (self.variables, self.traps, self.aliases, self.attributes, *self.arrays.values())
-        lists = (self.exported, self.arrays, self.arguments, *tables, *(table.values() for table in tables))
+        lists: list[Collection[str]] = [self.exported, self.arrays, self.arguments, *tables]
+        lists += [table.values() for table in tables]
         return sum(map(size_of_words, lists)) + _FUNCTION_SIZE * len(self.functions) + self.other_size
 
     def path(self, path: str) -> str:

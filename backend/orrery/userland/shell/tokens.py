@@ -10,7 +10,7 @@ from orrery.userland.shell.escapes import unescaped
 _MAX_DEPTH = 20  # of expansions inside each other
 _BLANK = re.compile(r"(?:[ \t\r]|\\\n|#[^\n]*)+")
 _OPERATOR = re.compile(r"(\d{1,3}(?=[<>]))?(&&|\|[|&]|;;&?|;&|<<[<-]?|&?>>|&>|[<>]&|<>|>\||[<>;&|()\n])")
-_PLAIN = re.compile(r"[\w.=-]+|.", re.DOTALL)
+_PLAIN, _IN_DOCUMENT = re.compile(r"[\w.=-]+|.", re.DOTALL), re.compile(r"[^\\$`]+")
 _SINGLE = re.compile(r"'([^']*)'|\$'((?:[^'\\]|\\.)*)'", re.DOTALL)
 _BACKQUOTES = re.compile(r"`((?:[^`\\]|\\.)*)`", re.DOTALL)
 _NAME = re.compile(r"[A-Za-z_]\w*|[\d?#@*$!-]", re.ASCII)
@@ -61,9 +61,8 @@ class Token(NamedTuple):
 class Lexer:
     """Reads one script."""
 
-    def __init__(self, script: str) -> None:
-        self._script = script
-        self._at = self._depth = 0
+    def __init__(self, script: str, depth: int = 0) -> None:
+        self._script, self._at, self._depth = script, 0, depth
         self.in_document = False  # the script ends inside a here-document
 
     def _take(self, pattern: re.Pattern[str]) -> re.Match[str] | None:
@@ -121,10 +120,13 @@ class Lexer:
             line, self._at = self._script[self._at:end], end + 1
             self.in_document = line.strip("\t") != "".join(part.text for part in mark)
             text += (line.lstrip("\t" * (tokens[place].text == "<<-")) + "\n") * self.in_document
-        inner = Lexer(text)
-        inner._depth = self._depth + 1
-        is_literal = any(part.quoted for part in mark)
-        document = (Part("text", text, True),) if is_literal else inner._parts("", quoted=True)
+        inner, is_literal = Lexer(text, self._depth + 1), any(part.quoted for part in mark)
+        try:
+            document = (Part("text", text, True),) if is_literal else inner._parts("", quoted=True)
+        except ShellSyntaxError as error:
+            if self.in_document:
+                raise
+            raise ShellSyntaxError(str(error).replace("end of file", "end of the here-document")) from None
         tokens[place] = tokens[place]._replace(document=document)
 
     def _inner(self) -> list[Token]:
@@ -177,7 +179,7 @@ class Lexer:
             elif letter in "$`":
                 new = [self._expansion(quoted=quoted)]
             else:
-                new = [Part("text", (self._take(_PLAIN) or letter)[0], quoted)]
+                new = [Part("text", (self._take(_PLAIN if ends else _IN_DOCUMENT) or letter)[0], quoted)]
             if parts and parts[-1].kind == new[0].kind == "text" and parts[-1].quoted == new[0].quoted:
                 new[0] = Part("text", parts.pop().text + new[0].text, new[0].quoted)
             parts += new
