@@ -219,3 +219,32 @@ def test_a_command_that_grows_ends_with_a_sentence_and_the_session_goes_on(termi
     printed = terminal.run(line)
     assert printed.startswith("Killed: out of memory. In this terminal") and printed.count("\n") == 1
     assert terminal.run("for i in 1; do echo $? $((${#a} < 3000000)); done")[-2:] == "1\n"
+
+
+def test_the_session_is_one_shell_that_survives_errors(terminal: TerminalClient) -> None:
+    terminal.run("greet() { echo hi $1; }; set -e; echo 'alias k=kubectl' >> ~/.bashrc")
+    assert terminal.run("greet you; false; echo never") == "hi you\n"
+    assert terminal.run("echo $?; set +e; bash\nk get ns default -o name; exit") == "1\nnamespace/default\nexit\n"
+    assert "not found" in terminal.run("k version")
+    terminal.run("source ~/.bashrc")
+    assert terminal.complete("k descr") == ["describe"]
+
+
+def test_a_variable_before_a_command_reaches_only_that_command(terminal: TerminalClient) -> None:
+    printed = terminal.run("sudo ETCDCTL_ENDPOINTS=cp-2:2379 etcdctl endpoint health; etcdctl endpoint health")
+    assert [line.split()[0] for line in printed.splitlines()] == ["cp-2:2379", "127.0.0.1:2379"]
+    assert "stat /none" in terminal.run("KUBECONFIG=/none kubectl get ns")
+    assert terminal.run("KUBECONFIG=/etc/kubernetes/admin.conf kubectl get ns default -o name") == "namespace/default\n"
+
+
+def test_a_job_runs_beside_later_lines_until_it_is_killed(terminal: TerminalClient) -> None:
+    assert terminal.run("kubectl get nodes -w -o name > seen &") == ""
+    assert terminal.run("sleep 1; head -1 seen; jobs -p | wc -l; kill %1; wait $!; echo $?") == "node/cp-1\n1\n143\n"
+
+
+@pytest.mark.parametrize("line", [
+    "select a in b; do :; done", "tee >(cat)", "set -o vi", "shopt -s extglob", "read -N 1 a", "echo ${HOME@E}",
+    "pushd /", "xargs -p", "timeout -v 1 true", "declare -t a", "bash -n web.yaml", "taskset 1 true", "printf %a 1",
+])
+def test_what_the_shell_lacks_is_refused_with_a_sentence(terminal: TerminalClient, line: str) -> None:
+    assert "not simulated" in terminal.run(line) and terminal.run("echo $?") != "0\n"

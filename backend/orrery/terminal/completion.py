@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import dataclass
 
 from orrery.terminal.context import ShellState
 
 MAX_ITEMS = 200
+_PIECE = re.compile(r"""(['"])(.*?)(\1|\Z)|\\?.""", re.DOTALL)
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,31 +46,15 @@ def words_to_ask(shell: ShellState, text: str) -> list[str] | None:
 def split_words(text: str) -> tuple[list[str], str, str]:
     """For completion: (the finished words of the last command, the word that is being typed, its open quote). Never
     raises."""
-    words: list[str] = []
-    current, quote, begun, i = "", "", False, 0
-    while i < len(text):
-        letter = text[i]
-        if quote:
-            if letter == quote:
-                quote = ""
-            else:
-                current += letter
-        elif letter in "'\"":
-            quote, begun = letter, True
-        elif letter == "\\" and i + 1 < len(text):
-            current, begun, i = current + text[i + 1], True, i + 1
-        elif letter in " \t":
-            if begun:
-                words.append(current)
-            current, begun = "", False
-        elif letter in "|;&\n":
-            words, current, begun = [], "", False
-        elif letter in "<>":
-            current, begun = "", False
+    words, current, quote = list[str](), list[str](), ""
+    for found in _PIECE.finditer(text):
+        piece, quote = found[0], found[1] if found[1] and not found[3] else ""
+        if piece in " \t|;&\n<>":
+            words = [] if piece in "|;&\n" else [*words, "".join(current)] if current and piece in " \t" else words
+            current = []
         else:
-            current, begun = current + letter, True
-        i += 1
-    return words, current, quote
+            current.append(found[2] if found[1] else piece[-1])
+    return words, "".join(current), quote
 
 
 def paths(shell: ShellState, current: str) -> list[str]:

@@ -57,11 +57,9 @@ class ShellState:
 @dataclass(frozen=True, slots=True)
 class Tool:
     """A command. `complete` completes a word, given the words between it and the command's name; `ask` does it with a
-    request to the cluster. Without both, files are completed. `help` shows `summary` under `group`."""
+    request to the cluster. Without both, files are completed."""
 
     run: Callable[[ShellState, Invocation], Awaitable[int]] | None  # None: the shell has it
-    summary: LocalizedText
-    group: Literal["cluster", "host", "files", "shell"]
     complete: Callable[[ShellState, list[str], str], list[str]] | None = None
     ask: Callable[[ShellState, Invocation, list[str]], Awaitable[list[str]]] | None = None
     on_client: bool = False  # always runs on the client, which has the credentials

@@ -35,6 +35,14 @@ _INSTALLED = ("jq", "watch", "less", "rev", "nc", "pgrep", "pkill", "pidof", "ki
 _HINT = " (kubectl, etcdctl, journalctl, tcpdump, tail, grep, cat, ls … : help)"
 
 
+async def _only_in_containers(shell: Shell, words: list[str], io: Io) -> int:
+    io.err(f"{words[0]}: on a machine this is not simulated; run it in a container\n")
+    return 1
+
+
+_TABLE = {**TOOLBOX.table, **dict.fromkeys(("stress", "apt", "apt-get"), _only_in_containers)}
+
+
 class TypedInput(LineInput):
     """The lines that are typed for the running command."""
 
@@ -74,7 +82,7 @@ class HostSurroundings:
         self._state, self._services, self._keyboard, self._converse = state, state.services, keyboard, converse
 
     def context(self, host: Host) -> Context:
-        tools = _HostTools(TOOLBOX.table, TOOLBOX.runs_in, TOOLBOX.open_device, _HINT, self._converse, self._on_host)
+        tools = _HostTools(_TABLE, TOOLBOX.runs_in, TOOLBOX.open_device, _HINT, self._converse, self._on_host)
         own = {name: self._own for name, command in self._state.commands.items() if command.run is not None}
         context = Context(
             host.kernel, host.name, host.ip, self._files(host, HOME).system,

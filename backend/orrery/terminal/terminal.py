@@ -97,7 +97,8 @@ class Terminal:
         found = self._sessions.get(session)
         if found is None:
             return
-        words = words_to_ask(found.state, text)
+        first, space, rest = text.partition(" ")
+        words = words_to_ask(found.state, f"{found.shell.aliases.get(first, first)} {rest}" if space else text)
         if words is None:
             answer(complete(found.state, text))
             return
