@@ -49,3 +49,22 @@ def test_the_panel_of_a_pod_shows_drops_and_answers(stage: Stage) -> None:
     stage.wait("it runs", lambda: stage.run_all("trainer", 1))
     stage.part("pod-trainer").click()
     stage.wait("its GPU", lambda: stage.part("pod-devices").count() and "healthy" in stage.text("pod-devices").split())
+
+
+@pytest.mark.long
+def test_an_unknown_image_says_so_and_is_defined_from_its_pods_panel(stage: Stage) -> None:
+    pod = "{apiVersion: v1, kind: Pod, metadata: {name: %s}, spec: {containers: [{name: c, image: 'own/cart:v2'}]}}"
+    stage.open()
+    stage.server.real_time(10)
+    assert stage.server.post("/api/apply", {"text": pod % "before"})[0] == 200
+    stage.wait("it runs", lambda: stage.run_all("before", 1))
+    stage.part("pod-before").click()
+    stage.wait("the panel says it", lambda: "own/cart are not simulated" in stage.shown("pod-stand-in"))
+    stage.part("pod-stand-in").get_by_role("button").click()
+    stage.expect(lambda: '"own/cart:v2"' in stage.part("yaml-text").input_value())
+    stage.part("yaml-apply").click()
+    stage.wait("it is defined", lambda: not stage.part("yaml-text").is_visible())
+    assert stage.server.post("/api/apply", {"text": pod % "after"})[0] == 200
+    stage.wait("another one runs", lambda: stage.run_all("after", 1))
+    stage.part("pod-after").click()
+    stage.wait("it has no stand-in", lambda: "after" in stage.text("inspector") and not stage.shown("pod-stand-in"))

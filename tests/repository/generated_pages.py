@@ -5,6 +5,9 @@ from collections.abc import Callable
 from pathlib import Path
 
 from orrery.cluster.keys import CLUSTER_KEYS
+from orrery.images.apps.defined import IMAGE_KEYS, ImageDefinition
+from orrery.machinery.quantity import format_bytes
+from orrery.machinery.time import go_duration
 from orrery.scenes import CHAPTERS, SCENES
 
 REFERENCE = Path(__file__).resolve().parents[2] / "docs" / "reference"
@@ -37,11 +40,18 @@ def _default(value: object) -> str:
     return f"`{value.replace('µ', 'u') if isinstance(value, str) else json.dumps(value)}`"
 
 
+def _of_an_image(key: str) -> str:
+    usual = ImageDefinition("")
+    spans = {"startup": usual.ready_ns, "shutdown": usual.stop_ns}
+    return _default(go_duration(spans[key]) if key in spans else {"size": format_bytes(usual.size_bytes)}.get(key))
+
+
 def configuration() -> str:
     sections: dict[str, list[tuple[str, ...]]] = {heading: [] for heading in SECTIONS.values()}
     for path, (meaning, default) in CLUSTER_KEYS.items():
         heading = SECTIONS.get(path.partition(".")[0].removesuffix("[]"), SECTIONS[""])
         sections[heading].append((f"`{path}`", meaning, _default(default)))
+    sections["An image"] = [(f"`{key}`", meaning, _of_an_image(key)) for key, (meaning, _) in IMAGE_KEYS.items()]
     introduction = (
         "The keys of a document with `apiVersion: orrery.dev/v1` and `kind: Cluster`. `[]` stands for an item of a "
         "list.\n[Configure a cluster](../guides/configure.md) has an example, and lists the other kinds of documents."

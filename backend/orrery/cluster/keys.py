@@ -68,7 +68,8 @@ CLUSTER_KEYS: dict[str, tuple[str, object]] = {
     "images.bandwidth": ("bytes per second that one node pulls", format_bytes(_IMAGES.client_bytes_per_s)),
     "images.registryBandwidth": ("bytes per second that the registry sends", format_bytes(_IMAGES.line_bytes_per_s)),
     "images.logins": ("further private registries, each with its `user:password`", dict(_IMAGES.logins)),
-    "images.catalogue": ("a list of [your images](../guides/define-an-image.md)", None),
+    "images.catalogue": (
+        "[your images](../guides/define-an-image.md): `name`, `tags` and [these keys](#an-image)", None),
     "scheduler": (
         "a [`KubeSchedulerConfiguration`](scheduler.md#configuration), the name of a file with one, or "
         "`{configuration: FILE, plugins: [{file: my_plugin.py}]}`", _USUAL.scheduler),

@@ -41,12 +41,11 @@ from orrery.cluster.kubeadm import (
     apply_cluster_configuration,
 )
 from orrery.cluster.subnets import with_subnets
-from orrery.images.apps.defined import ImageDefinition
+from orrery.images.apps.defined import MAX_DEFINITIONS, read_image
 from orrery.kernel import MILLISECOND, SECOND
 from orrery.machinery import quantity
 from orrery.machinery.encoding.text import NotText, read_text
 from orrery.machinery.workloads.runtimes import RUNTIMES
-from orrery.userland.image import parse_reference
 
 API_VERSION = "orrery.dev/v1"
 _VERSIONS: dict[str, tuple[str, ...]] = {
@@ -303,30 +302,9 @@ def _images(images: Field) -> ImagesConfig:
         config = replace(config, logins=(*config.logins, *own_logins))
     catalogue = images.get("catalogue")
     if catalogue is not None:
-        config = replace(config, catalogue=tuple(_image(item) for item in catalogue.list()))
+        defined = [each for item in catalogue.list() for each in read_image(item.need("name", "shop"), item)]
+        if len(defined) > MAX_DEFINITIONS:
+            raise catalogue.error(f"defines {len(defined)} images and tags; keep at most {MAX_DEFINITIONS}")
+        config = replace(config, catalogue=tuple(defined))
     images.done()
     return config
-
-
-def _image(item: Field) -> ImageDefinition:
-    name, size = item.need("name", "example.com/shop"), item.need("size", "120Mi")
-    try:
-        reference = parse_reference(name.text())
-    except ValueError as error:
-        raise name.error(f"{error}; write a repository such as example.com/shop") from None
-    values: dict[str, Any] = {}
-    command, ports, runs = item.get("command"), item.get("ports"), item.get("runs")
-    if command is not None:
-        values["command"] = tuple(word.text() for word in command.list())
-    if ports is not None:
-        values["ports"] = tuple(port.integer(1, 65535) for port in ports.list())
-    if runs is not None:
-        values["ends"] = runs.choice("forever", "once") == "once"
-    for key, attribute in (("startup", "ready_ns"), ("shutdown", "stop_ns"), ("latency", "latency_ns")):
-        span = item.get(key)
-        if span is not None:
-            values[attribute] = span.span_ns(0)
-    if (errors := item.get("errorPercent")) is not None:
-        values["error_percent"] = errors.integer(0, 100)
-    item.done()
-    return ImageDefinition(reference.name, quantity.units(size.amount()), **values)

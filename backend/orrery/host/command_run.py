@@ -59,7 +59,9 @@ class CommandRun:
         if self._tracing is not None:
             kernel.trace.subscribe_lines(self._lines.append)
         cluster = build(kernel, config)
-        self._actions = UserActions(kernel, kernel.process(CLIENT), cluster.api_address, Chaos(kernel))
+        self._actions = UserActions(
+            kernel, kernel.process(CLIENT), cluster.api_address, Chaos(kernel), cluster.images.defined
+        )
         call.end()
 
     def _repeat(self, call: OpenCall) -> None:

@@ -83,7 +83,8 @@ class Catalogue:
 
     def described(self, reference: Reference) -> ContainerImage | None:
         """The image, unless it needs a stand-in."""
-        return self.defined.find(reference) or self._images.get(reference.name)
+        known = self.defined.find(reference, reference.tag, "") or self._images.get(reference.name)
+        return known or self.defined.find(reference)
 
     def find(self, reference: Reference, use: ContainerUse | None = None) -> ContainerImage:
         """The image, or a stand-in for it."""
@@ -102,6 +103,8 @@ class Catalogue:
 
     def why_missing(self, reference: Reference) -> str:
         """The registry's error message; "" if it has the image."""
+        if self.defined.find(reference, reference.tag):
+            return ""
         return why_missing(reference, self._tags, known=self.described(reference) is not None, unknown=self.unknown)
 
     def runs_on(self, reference: Reference, system: str) -> bool:

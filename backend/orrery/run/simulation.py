@@ -42,7 +42,9 @@ class Simulation:
         self.terminal = Terminal(self.cluster)
         self.cluster.boot()
         chaos = Chaos(self.kernel, self.store)
-        self.actions = UserActions(self.kernel, self.kernel.process(CLIENT), self.cluster.api_address, chaos)
+        self.actions = UserActions(
+            self.kernel, self.kernel.process(CLIENT), self.cluster.api_address, chaos, self.cluster.images.defined
+        )
         self.client_streams = ClientStreams(self.kernel, self.kernel.process(CLIENT), self.cluster.api_address)
         self.etcd_calls = EtcdCalls(self.kernel, self.kernel.process(CLIENT))
         self.raft_timing = RaftTimingControl(self.cluster)

@@ -1,9 +1,11 @@
 <!-- The containers of a Pod whose programs are not simulated, and what runs in their place. -->
 <script lang="ts">
+  import { access } from '../access/access.svelte';
   import { RUNTIMES } from '../parts/runtimes';
+  import { defineImage } from '../shell/dialogs.svelte';
   import { Items } from '../stage/inside/items';
   import { store } from '../state/store.svelte';
-  import { localize } from '../text/index.svelte';
+  import { localize, t } from '../text/index.svelte';
   import type { PodRecord } from '../wire';
 
   const { pod }: { pod: PodRecord } = $props();
@@ -13,5 +15,9 @@
 </script>
 
 {#each notes as [name, note] (name)}
-  <p class="notice keep-words" data-testid="pod-stand-in"><b class="mono">{name}</b>: {localize(note)}</p>
+  {@const image = pod.containers.find((each) => each.name === name)?.image}
+  <p class="notice keep-words" data-testid="pod-stand-in">
+    <b class="mono">{name}</b>: {localize(note)}
+    {#if image && access.actsHere}<button class="button small" onclick={() => defineImage(image)}>{t('deploy.image')}</button>{/if}
+  </p>
 {/each}

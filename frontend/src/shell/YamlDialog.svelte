@@ -4,15 +4,19 @@
   import Icon from '../parts/Icon.svelte';
   import { t } from '../text/index.svelte';
   import { apply, freshName, sampleDeployment } from './actions';
+  import { defineImage, dialogs } from './dialogs.svelte';
 
   let { open = $bindable() }: { open: boolean } = $props();
   let text = $state('');
+  let sample = $state('');
   let busy = $state(false);
   let wrong = $state.raw<string[]>([]);
+  const isImage = $derived(/^kind: Image$/m.test(text));
 
   $effect(() => {
     if (!open) return;
-    if (untrack(() => text.trim()) === '') text = sampleDeployment(freshName());
+    if (dialogs.draft) [text, dialogs.draft] = [dialogs.draft, ''];
+    if (untrack(() => text.trim()) === '') text = sample = sampleDeployment(freshName());
     wrong = [];
   });
 
@@ -29,7 +33,7 @@
 </script>
 
 <Dialog bind:open title={t('deploy.title')} width={52} testid="yaml-dialog">
-  <p class="muted" id="yaml-hint">{t('deploy.hint')}</p>
+  <p class="muted" id="yaml-hint">{t(isImage ? 'deploy.imageHint' : 'deploy.hint')}</p>
   <textarea
     class="mono"
     bind:value={text}
@@ -44,6 +48,7 @@
     <ul class="notice red scroll" role="alert" data-testid="yaml-error">{#each wrong as sentence, i (i)}<li>{sentence}</li>{/each}</ul>
   {/if}
   {#snippet actions()}
+    {#if text === sample}<button class="button" onclick={() => defineImage('course/app:v1')}>{t('deploy.image')}</button>{/if}
     <button class="button" onclick={() => (open = false)}>{t('deploy.cancel')}</button>
     <button class="button primary" disabled={busy || text.trim() === ''} onclick={submit} data-testid="yaml-apply">
       <Icon name="play" fill size={1} />{t('deploy.apply')}

@@ -1,2 +1,18 @@
 /** Which of the page's own dialogs are open. */
-export const dialogs = $state({ yaml: false, share: false, finder: false });
+export const dialogs = $state({ yaml: false, share: false, finder: false, draft: '' });
+
+/** Opens the YAML dialog with a definition of an image. */
+export function defineImage(name: string): void {
+  dialogs.draft = `apiVersion: orrery.dev/v1
+kind: Image
+metadata: {name: ${JSON.stringify(name)}}
+spec:
+  # ports: [8080]
+  paths: {/: hello, /healthz: ok}
+  errorPercent: 0
+  startup: 1s
+  memory: 20Mi
+  runs: forever
+`;
+  dialogs.yaml = true;
+}

@@ -1,22 +1,34 @@
-"""The images that people define in the cluster's configuration."""
+"""The images that people define: in the cluster's configuration, or by a document of the kind Image."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable
-from dataclasses import dataclass
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass, replace
+from typing import Any
 
 from orrery.images.apps.admission import review_or_name
 from orrery.kernel import MILLISECOND
-from orrery.userland.container_image import ContainerImage, Imitation
-from orrery.userland.image import Reference
+from orrery.machinery import quantity
+from orrery.machinery.encoding.config_values import ConfigValue
+from orrery.machinery.objects import Object
+from orrery.userland.container_image import ContainerImage, Imitation, ServerContainer, ServerUsage
+from orrery.userland.files.container import ContainerFiles
+from orrery.userland.http import HttpPage, Request
+from orrery.userland.image import MIB, Reference, parse_reference
+from orrery.userland.program import Behaviour
+
+IMAGE_TYPE = ("orrery.dev/v1", "Image")
+MAX_DEFINITIONS = 1000  # of a run; each tag is one
+MAX_ITEMS, MAX_TEXT = 100, 4096  # of a definition's lists, and of their texts
 
 
 @dataclass(frozen=True, slots=True)
 class ImageDefinition:
-    """``name``: a repository in full. ``command``: empty for the last part of the name. ``ends``: it is no server."""
+    """``name``: a repository in full; ``tag`` "": all its tags. ``ends``: it is no server, unless it serves for
+    ``lifetime_ns`` first. ``paths``: each with its status and text. IMAGE_KEYS explains the rest."""
 
     name: str
-    size_bytes: int
+    size_bytes: int = 50 * MIB
     command: tuple[str, ...] = ()
     ports: tuple[int, ...] = ()
     ends: bool = False
@@ -24,6 +36,37 @@ class ImageDefinition:
     stop_ns: int = 100 * MILLISECOND
     latency_ns: int = 0
     error_percent: int = 0
+    tag: str = ""
+    paths: tuple[tuple[str, int, str], ...] = ()
+    user: str = ""
+    memory_bytes: int = 0
+    lifetime_ns: int = 0
+    exit_code: int = 0
+    log: tuple[str, ...] = ()
+
+    def image(self) -> ContainerImage:
+        mib = -(-self.memory_bytes // MIB)
+        imitation = Imitation(
+            answer=self._answer, configure=self._end, usage=ServerUsage(mib, mib, 1, 1000) if mib else None
+        )
+        return ContainerImage(
+            self.name, self.size_bytes, cmd=self.command or (self.name.rpartition("/")[2],), ports=self.ports,
+            server=not self.ends or bool(self.exit_code), ready_ns=self.ready_ns, stop_ns=self.stop_ns, log=self.log,
+            latency_ns=self.latency_ns, error_percent=self.error_percent, user=self.user, imitation=imitation,
+        )
+
+    def _answer(self, container: ServerContainer, port: int, request: Request) -> HttpPage:
+        if not self.paths:
+            return review_or_name(container, port, request)
+        asked = request.path.partition("?")[0]
+        found = (HttpPage(code=code, text=text) for path, code, text in self.paths if path == asked)
+        return next(found, HttpPage(code=404, text="404 page not found\n"))
+
+    def _end(self, usual: Behaviour, files: ContainerFiles) -> Behaviour:
+        if self.lifetime_ns:
+            return replace(usual, run_ns=self.lifetime_ns, exit_code=self.exit_code)
+        failing = replace(usual, run_ns=self.ready_ns or 1, exit_code=self.exit_code, ports=())
+        return failing if self.exit_code else usual
 
 
 class DefinedImages:
@@ -32,10 +75,112 @@ class DefinedImages:
     def __init__(self, definitions: Iterable[ImageDefinition] = ()) -> None:
         self._definitions = [*definitions]
 
-    def find(self, reference: Reference) -> ContainerImage | None:
-        found = next((each for each in self._definitions if each.name == reference.name), None)
-        return found and ContainerImage(
-            found.name, found.size_bytes, cmd=found.command or (found.name.rpartition("/")[2],), ports=found.ports,
-            server=not found.ends, ready_ns=found.ready_ns, stop_ns=found.stop_ns, latency_ns=found.latency_ns,
-            error_percent=found.error_percent, imitation=Imitation(answer=review_or_name),
-        )
+    def find(self, reference: Reference, *tags: str) -> ContainerImage | None:
+        """The first definition of the image's repository that has one of the tags; without `tags`, of any."""
+        own = [each for each in self._definitions if each.name == reference.name]
+        found = [each for tag in tags for each in own if each.tag == tag] if tags else own
+        return found[0].image() if found else None
+
+    def apply(self, document: Object) -> bool:
+        """Replaces the definitions that a document of the kind Image names, for the containers that start from now on.
+        Returns whether there were any. Raises ValueError."""
+        root = ConfigValue.of({"spec": {}, **document})
+        root.ignore("apiVersion", "kind")
+        name, spec = root.need("metadata", "{name: shop}").need("name", "shop"), root.need("spec", "{ports: [8080]}")
+        root.done()
+        new = read_image(name, spec)
+        kept = [each for each in self._definitions if each.name != new[0].name or new[0].tag not in ("", each.tag)]
+        if len(kept) + len(new) > MAX_DEFINITIONS:
+            raise ValueError(f"a run may define {MAX_DEFINITIONS} images and tags; change one that is defined already")
+        existed, self._definitions = len(kept) < len(self._definitions), [*kept, *new]
+        return existed
+
+
+def _items(value: ConfigValue, items: list[Any]) -> list[Any]:
+    if len(items) > MAX_ITEMS:
+        raise value.error(f"has {len(items)} items; keep at most {MAX_ITEMS}")
+    return items
+
+
+def _text(value: ConfigValue) -> str:
+    if len(value.text()) > MAX_TEXT:
+        raise value.error(f"is too long; shorten it to {MAX_TEXT} characters")
+    return value.text()
+
+
+def _texts(value: ConfigValue) -> tuple[str, ...]:
+    return tuple(map(_text, _items(value, value.list())))
+
+
+def _bytes(value: ConfigValue) -> int:
+    amount = value.value
+    if type(amount) not in (str, int, float) or not quantity.is_valid(amount) or quantity.nano(amount) <= 0:
+        raise value.error("must be a positive quantity such as 120Mi")
+    return quantity.units(amount)
+
+
+def _runs(value: ConfigValue) -> dict[str, Any]:
+    if value.value in ("forever", "once"):
+        return {"ends": value.value == "once", "lifetime_ns": 0, "exit_code": 0}
+    if not isinstance(value.value, str) or not value.value[:1].isdigit():
+        raise value.error("must be forever, once, or a duration such as 30s")
+    return {"ends": False, "lifetime_ns": value.span_ns(1, None)}
+
+
+def _path(path: object, value: ConfigValue) -> tuple[str, int, str]:
+    if not isinstance(path, str) or not path.startswith("/") or len(path) > MAX_TEXT:
+        raise value.error("a path begins with /, such as /healthz")
+    status, text = (value, None) if isinstance(value.value, int) else (None, value)
+    if isinstance(value.value, dict):
+        status, text = value.get("status"), value.get("text")
+        value.done()
+    body = _text(text) if text is not None else ""
+    return path, 200 if status is None else status.integer(200, 599), body.removesuffix("\n") + "\n" if body else ""
+
+
+# By key, in the order of reading: its meaning in Markdown, and the fields that its value sets.
+IMAGE_KEYS: dict[str, tuple[str, Callable[[ConfigValue], dict[str, Any]]]] = {
+    "ports": ("where it listens; without any, at the ports that its Pod declares", lambda value: {
+        "ports": tuple(port.integer(1, 65535) for port in _items(value, value.list()))}),
+    "paths": ("its answers: `{/: hello, /healthz: 503, /old: {status: 410, text: gone}}`. Other paths give 404; "
+              "without any, each names the Pod", lambda value: {
+        "paths": tuple(_path(*item) for item in _items(value, value.items()))}),
+    "errorPercent": ("the share of requests and probes that get 500", lambda value: {
+        "error_percent": value.integer(0, 100)}),
+    "latency": ("the time before each answer", lambda value: {"latency_ns": value.span_ns()}),
+    "startup": ("the time until it listens", lambda value: {"ready_ns": value.span_ns()}),
+    "shutdown": ("the time from SIGTERM to its end", lambda value: {"stop_ns": value.span_ns()}),
+    "runs": ("`forever`; `once`: it ends after `startup`; or how long it serves before it ends, such as `30s`", _runs),
+    "exitCode": ("with which it ends. Without a duration in `runs`, any but 0 ends it at its start", lambda value: {
+        "exit_code": value.integer(0, 255)}),
+    "log": ("the lines that it prints at its start", lambda value: {"log": _texts(value)}),
+    "user": ("the number of its user; without one, root", lambda value: {"user": str(value.integer(0))}),
+    "memory": ("what it needs: a lower limit gives `OOMKilled`", lambda value: {"memory_bytes": _bytes(value)}),
+    "size": ("what a node pulls", lambda value: {"size_bytes": _bytes(value)}),
+    "command": ("its default command", lambda value: {"command": _texts(value)}),
+}
+
+
+def read_image(name: ConfigValue, spec: ConfigValue) -> list[ImageDefinition]:
+    """The definition, then those of its `tags`, which change some of its keys. Raises the error of the wrong value."""
+    def changed(definition: ImageDefinition, values: ConfigValue) -> ImageDefinition:
+        for key, (_, read) in IMAGE_KEYS.items():
+            definition = definition if (value := values.get(key)) is None else replace(definition, **read(value))
+        values.done()
+        return definition
+
+    def reference_of(value: ConfigValue, text: str) -> Reference:
+        try:
+            return parse_reference(text)
+        except ValueError as error:
+            raise value.error(f"{error}; write a name such as example.com/shop or shop:v2") from None
+
+    reference, tags = reference_of(name, name.text()), spec.get("tags")
+    tag = reference.tag if ":" in name.text().partition("@")[0].rpartition("/")[2] else ""
+    found = [changed(ImageDefinition(reference.name, tag=tag), spec)]
+    if tags is not None and tag:
+        raise tags.error(f"the name has the tag {tag} already; remove it from the name")
+    for key, values in _items(tags, tags.items()) if tags is not None else ():
+        usual = replace(found[0], tag=reference_of(values, f"{reference.name}:{key}").tag)
+        found.append(usual if values.value is None else changed(usual, values))
+    return found

@@ -4,8 +4,10 @@ from collections.abc import Mapping
 from typing import Any, Literal
 
 from orrery.client.api import STRICT, ApiClient
+from orrery.images.apps.defined import IMAGE_TYPE, DefinedImages
 from orrery.kernel import SECOND, Address, RpcError, sleep
 from orrery.machinery.apply.client_apply import apply_patch, patch_type, with_last_applied
+from orrery.machinery.objects import dig
 from orrery.machinery.resources import Resource
 from orrery.machinery.wire import StatusError
 from orrery.records import ApplyResult
@@ -23,6 +25,17 @@ def failed(title: str, error: StatusError | RpcError, server: Address) -> ApplyR
     return ApplyResult(
         object=title, verb="failed", message=error_lines(ConnectionFailure(server, error))[0], why="unreachable"
     )
+
+
+def define_image(images: DefinedImages, document: Mapping[str, Any]) -> ApplyResult | None:
+    """An Image goes to the registry, not to the API server. None for other documents."""
+    if (document.get("apiVersion"), document.get("kind")) != IMAGE_TYPE:
+        return None
+    title = f"image/{dig(document, 'metadata', 'name')}"
+    try:
+        return ApplyResult(object=title, verb="configured" if images.apply(document) else "created")
+    except ValueError as error:
+        return ApplyResult(object=title, verb="failed", message=str(error))
 
 
 async def apply_document(

@@ -10,12 +10,13 @@ from dataclasses import dataclass
 from typing import Any
 
 from orrery.client import ApiClient
+from orrery.images.apps.defined import DefinedImages
 from orrery.kernel import SECOND, Address, Kernel, Process, RpcError, RpcFailure, Task, localized
 from orrery.kernel.faults import BadArgument, find_fault
 from orrery.machinery.resources import DEPLOYMENTS, Resource, by_kind, by_name
 from orrery.machinery.wire import ApiRequest, ApiResponse, StatusError, is_watch_path, status_failure
 from orrery.records import ApplyResult
-from orrery.run.actions.apply import apply_document, failed
+from orrery.run.actions.apply import apply_document, define_image, failed
 from orrery.run.actions.chaos import Chaos
 from orrery.run.inventory import unknown_resource
 from orrery.terminal.kubectl.kinds import KnownKinds, named
@@ -39,7 +40,10 @@ class ResponseHandler:
 class UserActions:
     """The actions of one run. Those that return a number return the flow that they started."""
 
-    def __init__(self, kernel: Kernel, client: Process, server: Address, chaos: Chaos) -> None:
+    def __init__(
+        self, kernel: Kernel, client: Process, server: Address, chaos: Chaos, images: DefinedImages | None = None
+    ) -> None:
+        self._images = images or DefinedImages()
         self._kernel = kernel
         self._chaos = chaos
         self._client = client
@@ -158,7 +162,10 @@ class UserActions:
 
         async def work() -> None:
             client = self._kubectl("kubectl-apply")
-            self._report(flow, [await apply_document(client, self._server, each, before) for each in documents])
+            self._report(flow, [
+                define_image(self._images, each) or await apply_document(client, self._server, each, before)
+                for each in documents
+            ])
 
         self._client.spawn(work(), name=title)
         return flow

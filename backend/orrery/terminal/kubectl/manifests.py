@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from typing import Any, NamedTuple
 
 from orrery.images.addons import published
+from orrery.images.apps.defined import IMAGE_TYPE
 from orrery.machinery.encoding.documents import DocumentError, read_documents
 from orrery.machinery.objects import Document, labels_of
 from orrery.machinery.resources import Resource, by_kind
@@ -183,6 +184,8 @@ def _manifest(document: Any, source: str, namespace: str, enforce: bool, kinds: 
         )
     metadata = document.get("metadata") if isinstance(document.get("metadata"), dict) else {}
     assert metadata is not None
+    if _type_of(document) == IMAGE_TYPE:
+        raise error(f'"{source}": an Image is for Orrery, not for the API server: use "Paste YAML" on the page')
     resource = kinds.by_kind(*_type_of(document))
     if resource is None:
         raise error(

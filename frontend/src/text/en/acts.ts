@@ -23,6 +23,8 @@ export const acts = {
 
   'deploy.title': 'Paste YAML or JSON',
   'deploy.hint': 'Works like kubectl apply. Separate several documents with ---.',
+  'deploy.image': 'Define an image',
+  'deploy.imageHint': 'Says what this image does in the simulation. It applies to containers that start afterwards: restart those that run.',
   'deploy.apply': 'Apply',
   'deploy.cancel': 'Cancel',
   'deploy.created': '{object} created',

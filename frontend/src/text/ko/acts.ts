@@ -23,6 +23,8 @@ export const acts = {
 
   'deploy.title': 'YAML 또는 JSON 붙여넣기',
   'deploy.hint': 'kubectl apply와 같습니다. 문서가 여럿이면 ---로 나눕니다.',
+  'deploy.image': '이미지 정의',
+  'deploy.imageHint': '이 이미지가 시뮬레이션에서 하는 일을 정합니다. 이후에 시작하는 컨테이너에 적용되므로, 실행 중인 컨테이너는 다시 시작하세요.',
   'deploy.apply': '적용',
   'deploy.cancel': '취소',
   'deploy.created': '{object} 생성됨',
