@@ -12,14 +12,15 @@ from orrery.userland.shell.inputs import Io, LineInput
 from orrery.userland.tools.table import TOOLBOX
 
 EVERYTHING = replace(TOOLBOX, table={**TOOLBOX.table, **Catalogue().tools}, runs_in=lambda image, name: True)
-TAKE_ANY_WORD = {"echo", "true", "false", "test", "[", "expr"}  # as the real ones do
+TAKE_ANY_WORD = {"echo", "true", "false", "test", "[", "expr", "printf"}  # as the real ones do
+STAND_INS = {"java", "node", "perl", "php", "python", "python3", "ruby"}  # for programs that are not simulated
 
 
 @pytest.mark.parametrize("option", ["--no-such-option", "-%"])
 def test_every_tool_refuses_an_option_that_no_program_has(option: str) -> None:
     """The refusal must be about the option, and not about a missing argument or file."""
     accepting: dict[str, str] = {}
-    for name in sorted({*EVERYTHING.table, *PROGRAMS} - TAKE_ANY_WORD):
+    for name in sorted({*EVERYTHING.table, *PROGRAMS} - TAKE_ANY_WORD - STAND_INS):
         lab, out, err = ShellLab("myapp"), list[str](), list[str]()
         lab.context.tools = EVERYTHING
         work = lab.shell().execute([name, option], Io(out.append, err.append, LineInput()))

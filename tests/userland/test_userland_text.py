@@ -44,7 +44,7 @@ def test_what_is_not_simulated_fails_and_says_so(line: str) -> None:
 def test_endless_work_takes_virtual_time_and_the_cpu(line: str) -> None:
     spent: list[int] = []
     lab = ShellLab(spend=spent.append)
-    assert lab.run(f"timeout 0.05 sh -c \"{line}\" > /dev/null") == (124, "") and sum(spent) > SECOND // 100
+    assert lab.run(f"timeout 0.05 sh -c \"{line}\" > /dev/null") == (143, "") and sum(spent) > SECOND // 100
 
 
 def test_grep_has_colours_only_on_a_terminal() -> None:

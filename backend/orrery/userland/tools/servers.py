@@ -122,6 +122,8 @@ async def _one_line(shell: Shell, name: str, code: str, arguments: list[str], io
         io.out(f"{pi(min(int(digits[1]), MAX_DIGITS))}\n")
         return 0
     printed = _PRINTED.fullmatch(code)
+    if printed is None:
+        io.err(f"{name}: this program is not simulated, and has done nothing\n")
     io.out(f"{printed[2] or printed[3]}\n" if printed else "")
     return 0
 
