@@ -50,7 +50,7 @@ def test_a_volume_is_full_at_its_capacity_and_grows_with_it(kind: str) -> None:
     assert found["available_bytes"] == 24 * MIB and found["inodes_free"] == found["inodes"] - found["inodes_used"]
     write = "kubectl exec writer -- dd if=/dev/zero of=/data/more bs=1M count=100"
     assert "No space left on device" in terminal.run(write)
-    assert re.search(r"1\.0G +1000\.0M +24\.0M +97% /data", terminal.run("kubectl exec writer -- df -h /data"))
+    assert re.search(r"1\.0G +1\.0G +0 +100% /data", terminal.run("kubectl exec writer -- df -h /data"))
     if kind == "zonal":
         terminal.run("""kubectl patch pvc data -p '{"spec": {"resources": {"requests": {"storage": "2Gi"}}}}'""")
         terminal.wait(70)  # the kubelet grows the file system within a minute

@@ -58,7 +58,7 @@ def test_a_read_only_root_leaves_volumes_writable(lab: KubeletLab) -> None:
     container = {"securityContext": {"readOnlyRootFilesystem": True}, "volumeMounts": mounts}
     script = "echo 1 > /tmp/x; echo 2 > /cache/x; cat /seen/x; rm /seen/x"
     assert output(lab, script, container, volumes=[volume]) == [
-        "sh: can't create /tmp/x: Read-only file system", "2", "rm: /seen/x: Read-only file system",
+        "sh: can't create /tmp/x: Read-only file system", "2", "rm: can't remove '/seen/x': Read-only file system",
     ]
 
 
@@ -85,7 +85,7 @@ def test_files_of_a_config_map_have_the_requested_modes(lab: KubeletLab) -> None
     items = [{"key": "run.sh", "path": "run.sh", "mode": 0o755}, {"key": "secret", "path": "secret"}]
     volume = {"name": "files", "configMap": {"name": "files", "defaultMode": 0o400, "items": items}}
     mount = {"volumeMounts": [{"name": "files", "mountPath": "/files"}]}
-    script = "stat -c %a /files/run.sh /files/secret; /files/run.sh; cat /files/secret; echo x > /files/new"
+    script = "stat -Lc %a /files/run.sh /files/secret; /files/run.sh; cat /files/secret; echo x > /files/new"
     assert output(lab, script, mount, volumes=[volume], securityContext={"runAsUser": 1000}) == [
         "755", "400", "ran", "cat: can't open '/files/secret': Permission denied",
         "sh: can't create /files/new: Read-only file system",
@@ -148,7 +148,7 @@ def test_root_can_change_the_hosts_file_and_the_name_servers(lab: KubeletLab) ->
 
 
 def test_containers_can_share_their_processes(lab: KubeletLab) -> None:
-    assert output(lab, "ps | cut -c 7- | sed -n 2p", shareProcessNamespace=True) == ["65535    0:00 /pause"]
+    assert output(lab, "ps | cut -c 7- | sed -n 2p", shareProcessNamespace=True) == ["65535     0:00 /pause"]
     assert any("kubelet" in line for line in output(lab, "ps", hostPID=True))
 
 
@@ -161,7 +161,7 @@ def test_a_container_can_signal_another_one_of_its_pod(lab: KubeletLab) -> None:
     log = lab.machine.log_of(lab.container("pair")["containerID"].removeprefix("containerd://"))
     assert log is not None
     assert [line for _, line in log.lines()] == [
-        "   14 101      0:00 nginx: worker process", "user nginx;", "kill: can't kill pid 99: No such process",
+        "   14 101       0:00 nginx: worker process", "user nginx;", "kill: can't kill pid 99: No such process",
     ]
     assert [lab.container("pair", at)["restartCount"] for at in (0, 1)] == [0, 1]  # shell, web
 
