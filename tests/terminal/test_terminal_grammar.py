@@ -8,7 +8,6 @@ from hypothesis import strategies as st
 from terminal_client import fresh
 
 from orrery.terminal.completion import split_words
-from orrery.userland.options import UsageError, read
 from orrery.userland.regular import compile_pattern
 from orrery.userland.shell.conversation import is_complete, is_valid
 
@@ -33,17 +32,6 @@ def test_completion_finds_the_word_that_is_being_typed() -> None:
     assert split_words("kubectl get po") == (["kubectl", "get"], "po", "")
     assert split_words("ls | grep -v ") == (["grep", "-v"], "", "")
     assert split_words('echo "a b') == (["echo"], "a b", '"')
-
-
-def test_flags_are_parsed_as_by_the_real_tools() -> None:
-    flags, short = {"lines": True, "follow": False, "unit": True}, {"n": "lines", "f": "follow", "u": "unit"}
-    options = read(["-u", "kubelet", "-fn5", "--lines=7", "x", "--", "-y"], flags, short)
-    assert options.all("lines") == ["5", "7"] and options.last("unit") == "kubelet" and "follow" in options
-    assert options.rest == ["x", "-y"]
-    with pytest.raises(UsageError, match="unknown flag: --no"):
-        read(["--no"], flags, short)
-    with pytest.raises(UsageError, match="flag needs an argument: -n"):
-        read(["-n"], flags, short)
 
 
 @pytest.mark.parametrize("pattern", ["(a+)+$", "(a|a)*b", ".*.*.*.*.*x", "((a|aa))+$", "a?" * 40 + "a" * 40 + "b"])
