@@ -19,6 +19,7 @@ def test_the_tools_show_the_values_of_the_host(terminal: TerminalClient) -> None
     assert int(after) - int(before) in (1024, 1025)
 
 
+@pytest.mark.long
 def test_a_snapshot_survives_cp_mv_tar_and_scp(terminal: TerminalClient) -> None:
     terminal.run("mkdir /backup; etcdctl snapshot save /backup/a.db")
     copies = "cp /backup/a.db b; mv b /mnt/c; tar cf t -C /mnt c; mkdir d; tar xf t -C d; scp -qr d cp-2:/srv/e"
