@@ -9,7 +9,7 @@ from samples import first_of
 from orrery.apiserver import service_allocation
 from orrery.cluster.config import CloudConfig
 from orrery.kernel import SECOND
-from orrery.node.containerd import machine
+from orrery.node.containerd import machine_state
 from orrery.simtest.cluster.profile import run
 from orrery.simtest.cluster.random_faults import KINDS as RANDOM_KINDS
 from orrery.simtest.cluster.random_faults import random_faults
@@ -39,7 +39,7 @@ def test_every_kind_of_fault_occurs_and_a_seed_always_means_the_same() -> None:
 def test_two_owners_of_an_ipv6_address_are_found(monkeypatch: pytest.MonkeyPatch) -> None:
     world = ClusterWorld(1, control_planes=1, cloud=CloudConfig())
     checker = SafetyChecker(world)
-    monkeypatch.setattr(machine, "paired_ipv6", lambda ip, cidr: "fd00:10:244::2")
+    monkeypatch.setattr(machine_state, "paired_ipv6", lambda ip, cidr: "fd00:10:244::2")
     monkeypatch.setattr(service_allocation, "claims", lambda resource, obj: {})
     specs = {
         "Pod": {"containers": [{"name": "main", "image": "nginx"}]},
