@@ -10,7 +10,7 @@ import kube
 from orrery.apiserver import ApiServer, ApiServerConfig
 from orrery.client import ApiClient
 from orrery.cluster.uploads import KUBEADM_POLICY
-from orrery.etcd import EtcdMember
+from orrery.etcd.member import EtcdMember
 from orrery.kernel import MILLISECOND, SECOND, Address, Kernel, Process, Stream, StreamEnded, sleep
 from orrery.kernel.tasks import TimeoutExpired, timeout
 from orrery.machinery.wire import ApiRequest, ApiResponse

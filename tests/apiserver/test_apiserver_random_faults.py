@@ -13,8 +13,8 @@ from samples import first_of
 
 from orrery.apiserver.storage import store as storage
 from orrery.apiserver.storage.cacher import Cacher
-from orrery.etcd import Compare
 from orrery.etcd.events import EtcdApplied
+from orrery.etcd.requests.kv import Compare
 from orrery.kernel import MILLISECOND, SECOND, RandomStream, RpcError, sleep
 from orrery.machinery.wire import ApiRequest, StatusError
 

@@ -206,7 +206,7 @@ def test_when_the_caches_revision_is_compacted_all_watches_end_and_the_cache_is_
     lab.kernel.faults.apply("cut-link", **cut)
 
     async def meanwhile() -> None:
-        from orrery.etcd import Client
+        from orrery.etcd.client import Client
         from orrery.kernel import Address
 
         etcd = Client(lab.client, [Address("etcd-1", 2379)])

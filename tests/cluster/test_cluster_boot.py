@@ -6,7 +6,7 @@ from cluster_lab import ClusterLab
 from orrery.cluster import EXAMPLES, BootFailure, build, default_config, load, parse
 from orrery.cluster.config import worker_hosts
 from orrery.cluster.etcd_flags import EtcdFlags
-from orrery.etcd import EtcdMember
+from orrery.etcd.member import EtcdMember
 from orrery.kernel import MILLISECOND, SECOND, Kernel
 from orrery.machinery.objects import labels_of, name_of
 from orrery.machinery.resources import LEASES, NODES

@@ -9,7 +9,7 @@ from cluster_files import refused
 from orrery.cluster import EXAMPLES, ConfigError, default_config, load, parse
 from orrery.cluster.static_pods import static_pods
 from orrery.kernel import SECOND
-from orrery.raft import RaftTiming
+from orrery.raft.timing import RaftTiming
 
 LECTURE = EXAMPLES / "lecture.yaml"
 HEAD = "apiVersion: kubeadm.k8s.io/v1beta3\nkind: ClusterConfiguration\n"

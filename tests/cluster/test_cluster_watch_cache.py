@@ -7,7 +7,7 @@ from terminal_client import TerminalClient
 
 from orrery.apiserver.storage import store as storage
 from orrery.cluster import default_config
-from orrery.etcd import KeyValue
+from orrery.etcd.requests.kv import KeyValue
 from orrery.run.simulation import Simulation
 
 

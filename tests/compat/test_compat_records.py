@@ -3,8 +3,8 @@
 from pathlib import Path
 from typing import Literal, get_args, get_origin
 
-from orrery import records
 from orrery.records.base import Model
+from orrery.records.schema import all_models
 
 RELEASED = Path(__file__).with_name("released_records.txt")
 
@@ -19,8 +19,7 @@ def tag(model: type[Model]) -> str:
 
 
 def test_records_have_every_released_field() -> None:
-    models = [each for each in vars(records).values() if isinstance(each, type) and issubclass(each, Model)]
-    found = {tag(model): set(model.model_fields) for model in models}
+    found = {tag(model): set(model.model_fields) for model in all_models()}
     released = [line.split() for line in RELEASED.read_text().splitlines()[1:]]
     missing = {kind: sorted(set(fields) - found.get(kind, set())) for kind, *fields in released}
     assert {kind: fields for kind, fields in missing.items() if fields} == {}

@@ -3,7 +3,7 @@
 import pytest
 
 from orrery.host.api.actions import fault_arguments
-from orrery.records import FaultRequest
+from orrery.records.actions import FaultRequest
 
 
 @pytest.mark.parametrize(("sent", "value"), [

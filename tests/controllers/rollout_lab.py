@@ -22,8 +22,8 @@ from orrery.controllers.controller import Controller, Informers
 from orrery.controllers.events import Reconciled
 from orrery.controllers.workloads.deployment import DeploymentController
 from orrery.controllers.workloads.replicaset import ReplicaSetController
-from orrery.etcd import EtcdMember
 from orrery.etcd.events import EtcdApplied
+from orrery.etcd.member import EtcdMember
 from orrery.kernel import SECOND, Address, Kernel, Process, sleep
 from orrery.machinery.objects import condition_is_true, controller_of, is_deleting, name_of, node_name_of, uid_of
 from orrery.machinery.resources import (

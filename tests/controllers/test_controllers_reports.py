@@ -22,7 +22,8 @@ from orrery.kernel import SECOND, TraceEvent
 from orrery.machinery.pki import p256, x509
 from orrery.machinery.resources import DEVICETAINTRULES, PODCERTIFICATEREQUESTS, STORAGEVERSIONMIGRATIONS, Resource
 from orrery.machinery.wire import ApiRequest, ApiResponse
-from orrery.records import InteriorRecord, LoopsPart, LoopView, Words
+from orrery.records.base import Words
+from orrery.records.interiors import InteriorRecord, LoopsPart, LoopView
 from orrery.run.simulation import Simulation
 
 HERE = Path(__file__).parent

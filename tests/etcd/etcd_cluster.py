@@ -6,9 +6,12 @@ from collections.abc import Awaitable, Callable
 from dataclasses import replace
 from typing import Any
 
-from orrery.etcd import CLIENT_PORT, Client, EtcdError, EtcdMember
+from orrery.etcd.client import Client
+from orrery.etcd.errors import EtcdError
+from orrery.etcd.member import EtcdMember
 from orrery.etcd.options import MemberOptions
 from orrery.kernel import SECOND, Address, Kernel, MessageSent, Process, RpcFailure, TraceEvent, sleep
+from orrery.machinery.etcd_ports import CLIENT_PORT
 
 HOSTS = ("etcd-1", "etcd-2", "etcd-3")
 

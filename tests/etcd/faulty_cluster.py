@@ -6,7 +6,8 @@ import random
 
 from etcd_cluster import Cluster
 
-from orrery.etcd import Client, EtcdError
+from orrery.etcd.client import Client
+from orrery.etcd.errors import EtcdError
 from orrery.kernel import MILLISECOND, sleep
 
 KEYS = (b"a", b"b")

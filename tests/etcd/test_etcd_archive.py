@@ -13,7 +13,10 @@ from orrery.etcd.backup.restore import contents_of, machine_of
 from orrery.etcd.backup.snapshot_file import DatabaseContents, decode, encode
 from orrery.etcd.disk.schema import StoredLease
 from orrery.etcd.mvcc.state_machine import StateMachine
-from orrery.etcd.requests import Command, DeleteRange, LeaseGrant, Put, Txn, WatchEvent
+from orrery.etcd.requests.kv import DeleteRange, Put, Txn
+from orrery.etcd.requests.lease import LeaseGrant
+from orrery.etcd.requests.log import Command
+from orrery.etcd.requests.watch import WatchEvent
 
 SECOND_NS = 1_000_000_000
 KEYS = (b"a", b"b", b"c", b"d")

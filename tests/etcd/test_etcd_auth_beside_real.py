@@ -15,8 +15,7 @@ from orrery.etcd.auth.passwords import hashed
 from orrery.etcd.auth.store import NOBODY, AuthInfo
 from orrery.etcd.errors import EtcdError
 from orrery.etcd.mvcc.state_machine import StateMachine
-from orrery.etcd.requests import (
-    FROM_KEY,
+from orrery.etcd.requests.auth import (
     AuthDisable,
     AuthEnable,
     Authenticate,
@@ -35,15 +34,11 @@ from orrery.etcd.requests import (
     AuthUserGrantRole,
     AuthUserList,
     AuthUserRevokeRole,
-    DeleteRange,
-    LeaseGrant,
-    LeaseRevoke,
     Permission,
-    Put,
-    Range,
-    Secret,
-    Txn,
 )
+from orrery.etcd.requests.header import Secret
+from orrery.etcd.requests.kv import FROM_KEY, DeleteRange, Put, Range, Txn
+from orrery.etcd.requests.lease import LeaseGrant, LeaseRevoke
 from orrery.etcd.server.request_validation import check
 
 USERS = ["root", "ann", "bob"]

@@ -11,20 +11,9 @@ from real_etcd import RealEtcd
 
 from orrery.etcd.errors import EtcdError
 from orrery.etcd.mvcc.state_machine import StateMachine
-from orrery.etcd.requests import (
-    FROM_KEY,
-    Compaction,
-    Compare,
-    DeleteRange,
-    HashKv,
-    HashKvResponse,
-    LeaseGrant,
-    LeaseRevoke,
-    Op,
-    Put,
-    Range,
-    Txn,
-)
+from orrery.etcd.requests.kv import FROM_KEY, Compaction, Compare, DeleteRange, Op, Put, Range, Txn
+from orrery.etcd.requests.lease import LeaseGrant, LeaseRevoke
+from orrery.etcd.requests.maintenance import HashKv, HashKvResponse
 from orrery.etcd.server.request_validation import check
 
 KEYS = [b"a", b"ab", b"b", b"c", b"d/1", b"d/2"]

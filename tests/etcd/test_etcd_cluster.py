@@ -5,8 +5,9 @@ from __future__ import annotations
 import pytest
 from etcd_cluster import Cluster
 
-from orrery.etcd import Compare, EtcdError, Put, Range
+from orrery.etcd.errors import EtcdError
 from orrery.etcd.events import EtcdApplied, RaftLogChanged, RaftStateChanged, VoteCast
+from orrery.etcd.requests.kv import Compare, Put, Range
 from orrery.kernel import SECOND, Address, FlowStarted, MessageSent
 
 # ------------------------------------------------------------------------------------- elections

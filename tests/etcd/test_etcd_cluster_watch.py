@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 from etcd_cluster import Cluster, error_message
 
-from orrery.etcd import EtcdError
+from orrery.etcd.errors import EtcdError
 from orrery.kernel import SECOND, sleep
 
 

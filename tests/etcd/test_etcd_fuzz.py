@@ -10,9 +10,12 @@ from orrery.etcd.backup.restore import contents_of
 from orrery.etcd.disk import bbolt, raft_snapshot_file, wal
 from orrery.etcd.disk.storage import MemberStorage
 from orrery.etcd.mvcc.state_machine import StateMachine
-from orrery.etcd.requests import InternalRaftRequest, Member, Put
+from orrery.etcd.requests.cluster import Member
+from orrery.etcd.requests.kv import Put
+from orrery.etcd.requests.log import InternalRaftRequest
 from orrery.kernel import Fatal, Kernel
-from orrery.raft import Entry, HardState, Persist
+from orrery.raft.entries import Entry, HardState
+from orrery.raft.outputs import Persist
 
 METADATA = (7, 9)
 COUNT = 24

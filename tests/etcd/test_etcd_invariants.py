@@ -8,9 +8,9 @@ from faulty_cluster import cluster_after_faults
 
 from orrery.etcd.invariants import RaftInvariants
 from orrery.kernel import SECOND
-from orrery.raft import Raft
 from orrery.raft.checkers import ELECTION_SAFETY, PROPERTIES
 from orrery.raft.leader import Leader
+from orrery.raft.node import Raft
 
 
 def replay(cluster: Cluster) -> RaftInvariants:

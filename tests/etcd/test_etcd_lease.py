@@ -11,21 +11,9 @@ from orrery.etcd.errors import EtcdError
 from orrery.etcd.mvcc.lease import Lessor
 from orrery.etcd.mvcc.ranges import in_range
 from orrery.etcd.mvcc.state_machine import StateMachine
-from orrery.etcd.requests import (
-    Command,
-    Compare,
-    DeleteRange,
-    InternalRaftRequest,
-    LeaseCheckpoint,
-    LeaseGrant,
-    LeaseRevoke,
-    Put,
-    Range,
-    Txn,
-    pack,
-    summary,
-    unpack,
-)
+from orrery.etcd.requests.kv import Compare, DeleteRange, Put, Range, Txn
+from orrery.etcd.requests.lease import LeaseCheckpoint, LeaseGrant, LeaseRevoke
+from orrery.etcd.requests.log import Command, InternalRaftRequest, pack, summary, unpack
 from orrery.etcd.server.request_validation import check
 from orrery.kernel import MILLISECOND, SECOND
 

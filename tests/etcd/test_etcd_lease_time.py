@@ -11,9 +11,10 @@ from etcd_cluster import Cluster
 from orrery.etcd.errors import EtcdError
 from orrery.etcd.mvcc.lease import Lease, Lessor, min_ttl_s
 from orrery.etcd.mvcc.state_machine import StateMachine
-from orrery.etcd.requests import LeaseCheckpoint, LeaseGrant, LeaseKeepAlive, LeaseRevoke, LeaseTimeToLive, Put
+from orrery.etcd.requests.kv import Put
+from orrery.etcd.requests.lease import LeaseCheckpoint, LeaseGrant, LeaseKeepAlive, LeaseRevoke, LeaseTimeToLive
 from orrery.kernel import MILLISECOND, SECOND, MessageSent
-from orrery.raft import RaftTiming
+from orrery.raft.timing import RaftTiming
 
 
 def lessor_with(*ttls_s: int, at_ns: int = 0) -> Lessor:

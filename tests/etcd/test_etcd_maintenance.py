@@ -7,23 +7,24 @@ from typing import Any
 import pytest
 from etcd_cluster import Cluster
 
-from orrery.etcd import CLIENT_PORT, EtcdError
 from orrery.etcd.backup import snapshot_file
-from orrery.etcd.requests import (
+from orrery.etcd.errors import EtcdError
+from orrery.etcd.requests.header import Envelope
+from orrery.etcd.requests.kv import Range
+from orrery.etcd.requests.lease import LeaseGrant
+from orrery.etcd.requests.maintenance import (
     AlarmRequest,
     Defragment,
-    Envelope,
     HashKv,
     HashKvResponse,
-    LeaseGrant,
     MoveLeader,
     RaisedAlarm,
-    Range,
     SnapshotChunk,
     SnapshotRequest,
     StatusRequest,
 )
 from orrery.kernel import SECOND, Address, ProcessExited, StreamEnded
+from orrery.machinery.etcd_ports import CLIENT_PORT
 
 
 def ask(cluster: Cluster, host: str, body: object) -> Any:

@@ -5,10 +5,9 @@ from __future__ import annotations
 import pytest
 from etcd_cluster import Cluster
 
-from orrery.etcd import EtcdError
+from orrery.etcd.errors import EtcdError
 from orrery.etcd.events import EtcdMembershipChanged
-from orrery.etcd.requests import (
-    HashKv,
+from orrery.etcd.requests.cluster import (
     Member,
     MemberAdd,
     MemberList,
@@ -16,10 +15,9 @@ from orrery.etcd.requests import (
     MemberRemove,
     MembersResponse,
     MemberUpdate,
-    Put,
-    Range,
-    StatusRequest,
 )
+from orrery.etcd.requests.kv import Put, Range
+from orrery.etcd.requests.maintenance import HashKv, StatusRequest
 from orrery.etcd.server.membership import CLUSTER_TOKEN, cluster_id, member_id, peer_url
 from orrery.kernel import LogLine, ProcessExited
 

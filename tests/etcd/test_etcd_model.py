@@ -15,24 +15,17 @@ from orrery.etcd.auth.store import AuthInfo
 from orrery.etcd.errors import EtcdError
 from orrery.etcd.mvcc.state_machine import StateMachine
 from orrery.etcd.mvcc.store import MvccStore
-from orrery.etcd.requests import (
-    FROM_KEY,
+from orrery.etcd.requests.auth import (
     AuthEnable,
     AuthRoleAdd,
     AuthRoleGrantPermission,
     AuthUserAdd,
     AuthUserGrantRole,
-    Compaction,
-    Compare,
-    DeleteRange,
-    LeaseGrant,
-    LeaseRevoke,
     Permission,
-    Put,
-    Range,
-    Secret,
-    Txn,
 )
+from orrery.etcd.requests.header import Secret
+from orrery.etcd.requests.kv import FROM_KEY, Compaction, Compare, DeleteRange, Put, Range, Txn
+from orrery.etcd.requests.lease import LeaseGrant, LeaseRevoke
 from orrery.etcd.server.request_validation import check
 
 KEYS = st.sampled_from([b"a", b"b", b"b/1", b"b/2", b"c"])

@@ -10,7 +10,7 @@ from etcd_history import events_from
 from orrery.etcd.errors import EtcdError
 from orrery.etcd.mvcc.keys import SortedKeys
 from orrery.etcd.mvcc.store import MvccStore
-from orrery.etcd.requests import FROM_KEY, Compare, DeleteRange, KeyValue, Put, Range, Txn
+from orrery.etcd.requests.kv import FROM_KEY, Compare, DeleteRange, KeyValue, Put, Range, Txn
 
 
 def put(store: MvccStore, key: bytes, value: bytes = b"v") -> int:

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 from etcd_cluster import Cluster
 
-from orrery.etcd import EtcdError
+from orrery.etcd.errors import EtcdError
 from orrery.kernel import MILLISECOND, MessageSent
 
 

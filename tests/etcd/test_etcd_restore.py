@@ -8,14 +8,16 @@ import pytest
 from etcd_cluster import Cluster
 from etcd_tools import must, running_etcd
 
-from orrery.etcd import CLIENT_PORT, EtcdError
 from orrery.etcd.backup import data_directory, snapshot_file
 from orrery.etcd.backup.data_directory import InitialCluster
 from orrery.etcd.backup.snapshot_file import DatabaseContents, SnapshotError, bumped, decode, verify
+from orrery.etcd.errors import EtcdError
 from orrery.etcd.invariants import RaftInvariants
 from orrery.etcd.options import MemberOptions
-from orrery.etcd.requests import FROM_KEY, KeyValue, MemberAdd
+from orrery.etcd.requests.cluster import MemberAdd
+from orrery.etcd.requests.kv import FROM_KEY, KeyValue
 from orrery.kernel import Address
+from orrery.machinery.etcd_ports import CLIENT_PORT
 
 
 def initial_cluster(cluster: Cluster, token: str = "restored") -> InitialCluster:

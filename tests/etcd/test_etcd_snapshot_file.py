@@ -22,19 +22,11 @@ from orrery.etcd.errors import EtcdError
 from orrery.etcd.mvcc.hashing import content
 from orrery.etcd.mvcc.state_machine import StateMachine
 from orrery.etcd.mvcc.store import KeyVersion
-from orrery.etcd.requests import (
-    FROM_KEY,
-    Command,
-    Compaction,
-    DeleteRange,
-    KeyValue,
-    LeaseGrant,
-    Permission,
-    Put,
-    RaisedAlarm,
-    Range,
-    Txn,
-)
+from orrery.etcd.requests.auth import Permission
+from orrery.etcd.requests.kv import FROM_KEY, Compaction, DeleteRange, KeyValue, Put, Range, Txn
+from orrery.etcd.requests.lease import LeaseGrant
+from orrery.etcd.requests.log import Command
+from orrery.etcd.requests.maintenance import RaisedAlarm
 from orrery.etcd.server.membership import initial_member
 
 MEMBERS = tuple(initial_member(f"cp-{number}", f"10.0.0.{10 + number}") for number in (1, 2, 3))

@@ -12,7 +12,7 @@ from orrery.etcd.errors import EtcdError
 from orrery.etcd.mvcc import hashing, keys
 from orrery.etcd.mvcc.ranges import in_range
 from orrery.etcd.mvcc.store import MvccStore
-from orrery.etcd.requests import FROM_KEY, Compare, DeleteRange, KeyValue, Put, Range, Txn
+from orrery.etcd.requests.kv import FROM_KEY, Compare, DeleteRange, KeyValue, Put, Range, Txn
 
 FIELDS = {"key": "key", "version": "version", "create": "create_revision", "mod": "mod_revision", "value": "value"}
 ALL = Range(FROM_KEY, FROM_KEY)

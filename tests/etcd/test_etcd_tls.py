@@ -7,19 +7,21 @@ from typing import Any
 import pytest
 from etcd_cluster import Cluster
 
-from orrery.etcd import CLIENT_PORT, Client, EtcdError
+from orrery.etcd.client import Client
+from orrery.etcd.errors import EtcdError
 from orrery.etcd.events import EtcdHandshake
-from orrery.etcd.requests import (
+from orrery.etcd.requests.auth import (
     AuthEnable,
     AuthRoleAdd,
     AuthRoleGrantPermission,
     AuthUserAdd,
     AuthUserGrantRole,
     Permission,
-    Secret,
 )
+from orrery.etcd.requests.header import Secret
 from orrery.etcd.server.tls import UNKNOWN_AUTHORITY, MemberTls, certificate_of
 from orrery.kernel import DEFAULT_EPOCH_S, SECOND, Address, Certificate
+from orrery.machinery.etcd_ports import CLIENT_PORT
 from orrery.machinery.pki import p256, x509
 from orrery.machinery.pki.authority import cluster_authority, issued, subject_for
 from orrery.machinery.pki.handshake import NO_CERTIFICATE

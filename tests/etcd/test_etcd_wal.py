@@ -12,7 +12,8 @@ from etcd_cluster import Cluster
 
 from orrery.etcd.disk import raft_snapshot_file, wal
 from orrery.etcd.disk.storage import KEPT
-from orrery.etcd.requests import Compare, DeleteRange, InternalRaftRequest, Put, Range, Txn, pack, unpack
+from orrery.etcd.requests.kv import Compare, DeleteRange, Put, Range, Txn
+from orrery.etcd.requests.log import InternalRaftRequest, pack, unpack
 from orrery.kernel import Kernel, Process, ProcessExited, sleep
 
 WAL = "/var/lib/etcd/member/wal/"

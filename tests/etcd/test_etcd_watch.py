@@ -7,28 +7,22 @@ from typing import Any
 import pytest
 from etcd_cluster import Cluster, error_message
 
-from orrery.etcd import CLIENT_PORT
-from orrery.etcd.requests import (
-    FROM_KEY,
-    METHODS,
+from orrery.etcd.requests import METHODS
+from orrery.etcd.requests.auth import (
     AuthEnable,
     Authenticate,
     AuthRoleAdd,
     AuthRoleGrantPermission,
     AuthUserAdd,
     AuthUserGrantRole,
-    Envelope,
-    KeyValue,
     Permission,
-    Secret,
-    WatchCancel,
-    WatchEvent,
-    WatchProgress,
-    WatchRequest,
-    WatchResponse,
 )
+from orrery.etcd.requests.header import Envelope, Secret
+from orrery.etcd.requests.kv import FROM_KEY, KeyValue
+from orrery.etcd.requests.watch import WatchCancel, WatchEvent, WatchProgress, WatchRequest, WatchResponse
 from orrery.etcd.server.watch import MAX_WAITING, PERMISSION_DENIED, fragments
 from orrery.kernel import SECOND, Address
+from orrery.machinery.etcd_ports import CLIENT_PORT
 
 Plain = tuple[Any, ...]
 

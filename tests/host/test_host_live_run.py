@@ -9,7 +9,8 @@ from orrery.cluster import default_config
 from orrery.host.calls import OpenCall
 from orrery.host.kubernetes_requests import KubernetesRequests
 from orrery.kernel import SECOND, Kernel, MessageReceived, MessageSent, localized
-from orrery.records import Batch, PodRecord
+from orrery.records.frames import Batch
+from orrery.records.workloads import PodRecord
 from orrery.run.actions.user_actions import ResponseHandler
 from orrery.run.simulation import Simulation
 from orrery.scenes import ScenePlayer, manifests

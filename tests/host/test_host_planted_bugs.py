@@ -10,7 +10,7 @@ from orrery.apiserver.storage import store as storage
 from orrery.controllers.garbage.garbage_collector import GarbageCollector
 from orrery.controllers.nodes.node_lifecycle import NodeLifecycleController
 from orrery.controllers.workloads.replicaset import ReplicaSetController
-from orrery.etcd import Compare
+from orrery.etcd.requests.kv import Compare
 from orrery.kernel import NO_CAUSE
 from orrery.node.kubelet.backoff import Backoff
 from orrery.node.kubelet.containers.probes import Prober

@@ -10,12 +10,15 @@ from orrery.apiserver.storage.encryption import Encryption
 from orrery.etcd.backup import archive, data_directory, snapshot_file
 from orrery.etcd.mvcc.lease import Lessor
 from orrery.etcd.mvcc.store import MvccStore
-from orrery.etcd.requests import Compare, MemberChange, Range, RangeResponse, WatchResponse
+from orrery.etcd.requests.cluster import MemberChange
+from orrery.etcd.requests.kv import Compare, Range, RangeResponse
+from orrery.etcd.requests.watch import WatchResponse
 from orrery.etcd.server import cluster_service
 from orrery.etcd.server.alarms import AlarmStore
-from orrery.raft import ConfChange, leader, quorum
+from orrery.raft import leader, quorum
 from orrery.raft.follower import Follower
 from orrery.raft.leader import Leader
+from orrery.raft.membership import ConfChange
 from orrery.scenes.atlas import play
 from orrery.terminal.etcdctl import mirror
 

@@ -12,7 +12,7 @@ import pytest
 from orrery.machinery.definitions import Schema, reference_of, resolve, schema_of
 from orrery.machinery.resources import LEASECANDIDATES, RESOURCES, Resource
 from orrery.machinery.serving.columns import name_and_age
-from orrery.records import StatusRow
+from orrery.records.objects import StatusRow
 from orrery.terminal.kinds import DISPLAYS
 from orrery.terminal.kubectl.describe.generic import describe_generic
 

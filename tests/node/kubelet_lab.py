@@ -8,7 +8,7 @@ from simulation_lab import SimulationLab
 from orrery.apiserver import ApiServer, ApiServerConfig
 from orrery.apiserver.admission_config import AdmissionConfig
 from orrery.client import ApiClient
-from orrery.etcd import EtcdMember
+from orrery.etcd.member import EtcdMember
 from orrery.images.catalogue import Catalogue
 from orrery.kernel import SECOND, Address, Kernel, Process, TraceEvent
 from orrery.machinery.kinds.pods import pod_status

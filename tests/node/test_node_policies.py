@@ -6,7 +6,7 @@ import kube
 import pytest
 
 from orrery.machinery.resources import NETWORKPOLICIES
-from orrery.node.policies import NewConnection, PolicyDecision, PolicyPeer, decide, parse_policy
+from orrery.node.policies.rules import NewConnection, PolicyDecision, PolicyPeer, decide, parse_policy
 
 PORTS = [{"name": "http", "containerPort": 8080}, {"name": "dns", "containerPort": 53, "protocol": "UDP"}]
 

@@ -10,40 +10,28 @@
 
 from __future__ import annotations
 
-from orrery.raft import (
+from orrery.raft.checkers import RaftCheckers
+from orrery.raft.entries import Entry, HardState
+from orrery.raft.membership import ChangeKind, ConfChange, ConfChangeSingle, ConfState, Transition, bootstrap_changes
+from orrery.raft.messages import (
     AppendEntries,
     AppendEntriesResponse,
-    Apply,
-    ConfChange,
-    ConfChangeSingle,
-    ConfState,
-    Entry,
-    HardState,
     Heartbeat,
     HeartbeatResponse,
     InstallSnapshot,
     InstallSnapshotResponse,
-    Limits,
-    Output,
-    Persist,
     Proposal,
-    Raft,
     RaftMessage,
     ReadIndexRequest,
     ReadIndexResponse,
-    ReadReady,
-    Restore,
-    RoleChanged,
     TimeoutNow,
     TransferRequest,
-    VoteCount,
-    VoteDecision,
     VoteRequest,
     VoteResponse,
-    bootstrap_changes,
 )
-from orrery.raft.checkers import RaftCheckers
-from orrery.raft.membership import ChangeKind, Transition
+from orrery.raft.node import Raft
+from orrery.raft.outputs import Apply, Output, Persist, ReadReady, Restore, RoleChanged, VoteCount, VoteDecision
+from orrery.raft.timing import Limits
 from orrery.simtest.raft.disk import RaftDisk
 from orrery.simtest.raft.invariants import seen
 

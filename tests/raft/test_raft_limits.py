@@ -5,29 +5,25 @@ from __future__ import annotations
 import pytest
 from raft_lab import SECOND, Lab
 
-from orrery.raft import (
+from orrery.raft.entries import Entry, HardState, RaftSnapshot
+from orrery.raft.errors import RaftError
+from orrery.raft.log import RaftLog
+from orrery.raft.membership import ConfState
+from orrery.raft.messages import (
     AppendEntries,
     AppendEntriesResponse,
-    ConfState,
-    Entry,
-    HardState,
     Heartbeat,
     InstallSnapshot,
     InstallSnapshotResponse,
-    Limits,
-    Persist,
     Proposal,
-    Raft,
-    RaftError,
-    RaftLog,
-    RaftSnapshot,
-    RaftTiming,
     ReadIndexRequest,
     TimeoutNow,
-    VoteDecision,
     VoteRequest,
     VoteResponse,
 )
+from orrery.raft.node import Raft
+from orrery.raft.outputs import Persist, VoteDecision
+from orrery.raft.timing import Limits, RaftTiming
 
 
 def member(**options: object) -> Raft:

@@ -7,18 +7,19 @@ from hypothesis import given
 from hypothesis import strategies as st
 from raft_lab import SECOND, Lab
 
-from orrery.raft import (
+from orrery.raft.entries import Entry
+from orrery.raft.errors import ConfError, RaftError
+from orrery.raft.membership import (
+    ChangeKind,
     ConfChange,
     ConfChangeSingle,
-    ConfError,
     ConfState,
-    Entry,
-    Raft,
-    RaftError,
-    VoteRequest,
+    Transition,
     bootstrap_changes,
+    conf_after,
 )
-from orrery.raft.membership import ChangeKind, Transition, conf_after
+from orrery.raft.messages import VoteRequest
+from orrery.raft.node import Raft
 from orrery.raft.quorum import VoteTally, majority, quorum_index, reached
 
 # ------------------------------------------------------------------------------------- configurations

@@ -5,7 +5,8 @@ from __future__ import annotations
 import pytest
 from raft_lab import Lab
 
-from orrery.raft import AppendEntries, Entry, HardState, RaftSnapshot, TimeoutNow, VoteRequest, VoteResponse
+from orrery.raft.entries import Entry, HardState, RaftSnapshot
+from orrery.raft.messages import AppendEntries, TimeoutNow, VoteRequest, VoteResponse
 
 SECOND = 1_000_000_000
 

@@ -7,32 +7,24 @@ from itertools import product
 
 import pytest
 
-from orrery.raft import (
+from orrery.raft.checkers import PROPERTIES, RaftCheckers
+from orrery.raft.entries import Entry, HardState, RaftSnapshot
+from orrery.raft.log import RaftLog
+from orrery.raft.membership import ConfChange, ConfChangeSingle, ConfState, conf_after
+from orrery.raft.messages import (
     AppendEntriesResponse,
-    ConfChange,
-    ConfChangeSingle,
-    ConfState,
-    Entry,
-    HardState,
     InstallSnapshot,
-    Limits,
-    Persist,
     Proposal,
-    RaftLog,
-    RaftSnapshot,
-    RaftTiming,
     ReadIndexRequest,
     TransferRequest,
     VoteRequest,
     VoteResponse,
-    instabilities,
 )
-from orrery.raft.checkers import PROPERTIES, RaftCheckers
-from orrery.raft.membership import conf_after
+from orrery.raft.outputs import Persist
 from orrery.raft.progress import PROBING, REPLICATING, SNAPSHOTTING, FollowerProgress
 from orrery.raft.quorum import VoteTally
 from orrery.raft.snapshots import SnapshotAssembler, snapshot_message
-from orrery.raft.timing import Instability, disagreement
+from orrery.raft.timing import Instability, Limits, RaftTiming, disagreement, instabilities
 
 MILLISECOND = 1_000_000
 TERMS = {10: 2, 11: 2, 12: 4, 13: 4, 14: 6}

@@ -5,9 +5,12 @@ from __future__ import annotations
 import pytest
 from raft_lab import SECOND, Lab
 
-from orrery.raft import AppendEntries, Entry, InstallSnapshot, Limits, RaftLog, RaftSnapshot
+from orrery.raft.entries import Entry, RaftSnapshot
 from orrery.raft.leader import Leader
+from orrery.raft.log import RaftLog
+from orrery.raft.messages import AppendEntries, InstallSnapshot
 from orrery.raft.progress import PROBING, REPLICATING, SNAPSHOTTING, FollowerProgress
+from orrery.raft.timing import Limits
 
 MS = 1_000_000
 

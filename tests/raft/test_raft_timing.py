@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from raft_lab import SECOND, Lab
 
-from orrery.raft import RaftTiming, disagreement, instabilities
+from orrery.raft.timing import RaftTiming, disagreement, instabilities
 
 MS = 1_000_000
 

@@ -8,7 +8,7 @@ import pytest
 from terminal_client import TerminalClient
 
 from orrery.cluster import default_config
-from orrery.etcd import EtcdMember
+from orrery.etcd.member import EtcdMember
 from orrery.kernel import SECOND
 from orrery.run.simulation import Simulation
 

@@ -8,7 +8,7 @@ import pytest
 from orrery.cluster import default_config
 from orrery.kernel import SECOND
 from orrery.machinery.resources import DEPLOYMENTS
-from orrery.records import ApplyResult
+from orrery.records.actions import ApplyResult
 from orrery.run.actions.user_actions import ResponseHandler
 from orrery.run.inventory import Inventory
 from orrery.run.simulation import Simulation

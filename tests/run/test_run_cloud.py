@@ -7,7 +7,8 @@ from terminal_client import TerminalClient
 
 from orrery.cluster import default_config
 from orrery.cluster.config import CloudConfig, control_plane_hosts, worker_hosts
-from orrery.records import FaultRecord, InteriorRecord
+from orrery.records.interiors import InteriorRecord
+from orrery.records.machines import FaultRecord
 from orrery.run.simulation import Simulation
 
 

@@ -11,7 +11,7 @@ from orrery.cluster import default_config
 from orrery.etcd.events import EtcdMembershipChanged, RaftLogChanged, RaftStateChanged, VoteCast
 from orrery.kernel import MILLISECOND, SECOND, Kernel, TraceEvent
 from orrery.raft.follower import Follower
-from orrery.records import QuorumRecord, RaftRecord, SafetyRecord, TimerRecord
+from orrery.records.consensus import QuorumRecord, RaftRecord, SafetyRecord, TimerRecord
 from orrery.run.events.vote_reasons import reason_words
 from orrery.run.projections.election_timers import LATE_NS, ElectionTimer
 from orrery.run.projections.etcd_cluster import EtcdClusterView

@@ -8,7 +8,7 @@ from run_viewer import POD, RunViewer
 
 from orrery.kernel import Cause, Kernel, LogLine, MessageReceived, MessageSent, ProcessExited, TraceEvent, packed_list
 from orrery.kernel.packed_list import CHUNK
-from orrery.records import EventPage
+from orrery.records.events import EventPage
 from orrery.run.events.history import UPKEEP, EventHistory
 from orrery.run.events.pages import EventFilter, page
 from orrery.run.events.ring import Arrivals, EventRing

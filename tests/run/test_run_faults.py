@@ -9,7 +9,8 @@ import pytest
 from orrery.cluster import default_config
 from orrery.kernel import Kernel
 from orrery.kernel.faults import FAULTS, BadArgument, Fault, Repair, find_fault
-from orrery.records import FaultDefinition, FaultRecord
+from orrery.records.actions import FaultDefinition
+from orrery.records.machines import FaultRecord
 from orrery.run.actions.fault_definitions import fault_definitions
 from orrery.run.actions.fault_texts import FAULT_TEXTS
 from orrery.run.projections.active_faults import ActiveFaults

@@ -15,7 +15,9 @@ from orrery.cluster import default_config, parse
 from orrery.host.live_run import LiveRun
 from orrery.kernel import DEFAULT_EPOCH_S, MILLISECOND
 from orrery.pace.controller import PaceController
-from orrery.records import Batch, Mark, QuorumRecord
+from orrery.records.consensus import QuorumRecord
+from orrery.records.flows import Mark
+from orrery.records.frames import Batch
 from orrery.run.events.history import EventHistory
 from orrery.run.guard import LONGEST_PAUSE, MAX_ERRORS, MAX_TRACEBACKS, ErrorGuard
 from orrery.run.projections.consensus import Consensus

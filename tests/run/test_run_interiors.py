@@ -10,11 +10,12 @@ from aetcd.rpc import rpc_pb2
 from terminal_client import TerminalClient
 
 from orrery.cluster import default_config
-from orrery.etcd import EtcdMember
+from orrery.etcd.member import EtcdMember
 from orrery.etcd_api import CallListener, CallMetadata
 from orrery.kernel import SECOND
 from orrery.machinery.resources import PODS
-from orrery.records import (
+from orrery.records.base import Words
+from orrery.records.interiors import (
     AlarmView,
     AnswersPart,
     BackendPart,
@@ -30,7 +31,6 @@ from orrery.records import (
     ServiceRulesPart,
     StorePart,
     WatchCachePart,
-    Words,
     WritesPart,
 )
 from orrery.records.texts import all_text

@@ -8,7 +8,8 @@ from typing import Any, cast
 import pytest
 
 from orrery.kernel import MessageSent
-from orrery.raft import InstallSnapshot, InstallSnapshotResponse, RaftSnapshot, TransferRequest, VoteResponse
+from orrery.raft.entries import RaftSnapshot
+from orrery.raft.messages import InstallSnapshot, InstallSnapshotResponse, TransferRequest, VoteResponse
 from orrery.run.events.labels import label
 
 KIB = 1024

@@ -5,7 +5,8 @@ from test_run_interiors import RunDriver
 
 from orrery.controllers.registry import CONTROLLERS
 from orrery.kernel import SECOND
-from orrery.records import LoopsPart, Words, ZonesPart
+from orrery.records.base import Words
+from orrery.records.interiors import LoopsPart, ZonesPart
 
 MANAGER = "kube-controller-manager"
 

@@ -10,7 +10,7 @@ from orrery.apiserver.events import RequestAudited
 from orrery.cluster import default_config
 from orrery.etcd.events import RaftLogChanged
 from orrery.kernel import SECOND, MessageSent, TraceEvent
-from orrery.records import MetricsReply
+from orrery.records.metrics import MetricsReply
 from orrery.run.simulation import Simulation
 from orrery.run.time_series import LEVELS, TimeSeries, TimeSeriesSample, percentile_ms
 from orrery.scenes import manifests

@@ -9,7 +9,7 @@ from orrery.cluster import default_config
 from orrery.images.addons import documents
 from orrery.kernel import SECOND
 from orrery.machinery.resources import CUSTOMRESOURCEDEFINITIONS, INGRESSES, PODS, SERVICES
-from orrery.records import InteriorRecord, RequestPart
+from orrery.records.interiors import InteriorRecord, RequestPart
 from orrery.records.texts import all_text
 from orrery.run.simulation import Simulation
 from orrery.scenes import api, manifests, state, terminal

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from orrery.kernel import SECOND, TraceEvent
-from orrery.records import PlacementRecord, PreemptionRecord, Words
+from orrery.records.base import Words
+from orrery.records.scheduling import PlacementRecord, PreemptionRecord
 from orrery.run.events.titles import title
 from orrery.run.projections.decisions import decision_record
 from orrery.run.projections.marks import Marks

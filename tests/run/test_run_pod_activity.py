@@ -9,18 +9,10 @@ from orrery.cluster import default_config
 from orrery.cluster.config import control_plane_hosts
 from orrery.images.addons import documents
 from orrery.kernel import SECOND
-from orrery.records import (
-    AlertsPart,
-    DevicesPart,
-    InteriorRecord,
-    NamesPart,
-    NotificationsPart,
-    PodDetailPart,
-    PodRecord,
-    PolicyDecisionsPart,
-    TargetsPart,
-)
+from orrery.records.addons import AlertsPart, NamesPart, NotificationsPart, TargetsPart
+from orrery.records.interiors import DevicesPart, InteriorRecord, PodDetailPart, PolicyDecisionsPart
 from orrery.records.texts import all_text
+from orrery.records.workloads import PodRecord
 from orrery.run.simulation import Simulation
 from orrery.scenes import SCENES, manifests, run_headless
 

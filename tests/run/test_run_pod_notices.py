@@ -5,7 +5,7 @@ import pytest
 from terminal_client import TerminalClient
 
 from orrery.cluster.load import parse
-from orrery.records import NodeRecord, PodRecord
+from orrery.records.workloads import NodeRecord, PodRecord
 from orrery.run.simulation import Simulation
 
 

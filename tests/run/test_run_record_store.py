@@ -1,6 +1,6 @@
 """The marks that a run keeps."""
 
-from orrery.records import Mark
+from orrery.records.flows import Mark
 from orrery.run.record_store import MARKS_KEPT, MARKS_PACKED, RecordStore
 
 

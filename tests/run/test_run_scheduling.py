@@ -7,7 +7,7 @@ from typing import Any
 
 import kube
 
-from orrery.records import DecisionRecord
+from orrery.records.scheduling import DecisionRecord
 from orrery.run.projections.decisions import decision_record
 from orrery.scheduler import schedule
 from orrery.scheduler.decision import Decision

@@ -7,7 +7,8 @@ import pytest
 
 from orrery.cluster import default_config
 from orrery.kernel import SECOND, MessageSent
-from orrery.records import DisplayText, SequenceReply, SequenceStep, Words
+from orrery.records.base import DisplayText, Words
+from orrery.records.sequence import SequenceReply, SequenceStep
 from orrery.run.events.history import EventHistory
 from orrery.run.events.sequence import Sequences
 from orrery.run.simulation import Simulation

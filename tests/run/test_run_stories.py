@@ -9,7 +9,7 @@ from scene_figures import text_of
 from orrery.cluster import default_config
 from orrery.kernel import SECOND
 from orrery.machinery.resources import PODS
-from orrery.records import Story, WaitRecord
+from orrery.records.stories import Story, WaitRecord
 from orrery.run.simulation import Simulation
 from orrery.run.stories import steps
 from orrery.run.stories.flow_story import flow_story, messages_of

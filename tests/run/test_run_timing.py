@@ -8,7 +8,7 @@ import pytest
 
 from orrery.cluster import default_config
 from orrery.kernel import MILLISECOND, SECOND
-from orrery.raft import RaftTiming
+from orrery.raft.timing import RaftTiming
 from orrery.run.projections.etcd_cluster import EtcdClusterView
 from orrery.run.projections.timing import timing_record
 from orrery.run.simulation import Simulation

@@ -6,7 +6,7 @@ import pkgutil
 import orrery
 from orrery.cluster import default_config
 from orrery.kernel import MessageReceived, MessageSent, TraceEvent
-from orrery.records import DisplayText, Words
+from orrery.records.base import DisplayText, Words
 from orrery.run.events.history import EventHistory
 from orrery.run.events.titles import TITLES, title
 from orrery.run.simulation import Simulation

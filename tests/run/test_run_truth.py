@@ -11,7 +11,8 @@ from terminal_client import TerminalClient
 
 from orrery.cluster import default_config
 from orrery.kernel import SECOND
-from orrery.records import NodeRecord, OutageRecord, PodRecord, SettingsRecord
+from orrery.records.machines import OutageRecord, SettingsRecord
+from orrery.records.workloads import NodeRecord, PodRecord
 from orrery.run.projections import settings
 from orrery.run.simulation import Simulation
 from orrery.scenes import manifests

@@ -10,8 +10,8 @@ import pytest
 from orrery.client.events import CacheSynced, LeadershipChanged
 from orrery.cluster import default_config
 from orrery.cluster.events import BackendChanged
-from orrery.etcd import EtcdMember
 from orrery.etcd.events import RaftStateChanged
+from orrery.etcd.member import EtcdMember
 from orrery.kernel import (
     FAULTS,
     SECOND,

@@ -14,7 +14,8 @@ from orrery.kernel import SECOND, localized
 from orrery.kernel.faults import FAULTS, Fault
 from orrery.machinery.objects import dig, pod_is_ready
 from orrery.machinery.resources import CONFIGMAPS, DEPLOYMENTS, NODES, PODS
-from orrery.records import HandshakePart, InteriorRecord, RequestPart, SceneFocus, SceneRecord
+from orrery.records.interiors import HandshakePart, InteriorRecord, RequestPart
+from orrery.records.scenes import SceneFocus, SceneRecord
 from orrery.records.texts import all_text
 from orrery.run.simulation import Simulation
 from orrery.scenes import (

@@ -14,7 +14,9 @@ from orrery.host.api.explain import ExplainRequest
 from orrery.host.api.explain import explain as explain_route
 from orrery.scheduler import Decision, explain, explain_all
 from orrery.scheduler.causes.similar import meant, meant_key
-from orrery.scheduler.explainer import ExplainOptions, decide_pending, profiles_of, read_cluster
+from orrery.scheduler.explainer.cluster import read_cluster
+from orrery.scheduler.explainer.decisions import ExplainOptions, decide_pending
+from orrery.scheduler.explainer.profiles import profiles_of
 
 HOSTNAME, ZONE = "kubernetes.io/hostname", "topology.kubernetes.io/zone"
 REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"

@@ -13,7 +13,7 @@ from scheduler_objects import a_pod, node
 
 from orrery.scheduler import Decision, explain, explain_all
 from orrery.scheduler.devices import allocator
-from orrery.scheduler.explainer import read_cluster
+from orrery.scheduler.explainer.cluster import read_cluster
 from orrery.scheduler.plugins.dynamic_resources import ClaimsCheck, DynamicResources
 from orrery.scheduler.state.nodeinfo import PodInfo
 

@@ -8,7 +8,7 @@ import pytest
 from scheduler_objects import a_container, a_pod, node, taint
 
 from orrery.scheduler import Decision, SchedulerConfig, explain, explain_all
-from orrery.scheduler.explainer import LocatedObject, read_cluster
+from orrery.scheduler.explainer.cluster import LocatedObject, read_cluster
 from orrery.scheduler.framework import MAX_NODE_SCORE
 
 Object = dict[str, Any]

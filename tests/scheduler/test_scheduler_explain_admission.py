@@ -7,7 +7,7 @@ from typing import Any
 from scheduler_objects import a_container, a_pod, node
 
 from orrery.scheduler import explain, explain_all
-from orrery.scheduler.explainer import read_cluster
+from orrery.scheduler.explainer.cluster import read_cluster
 
 Object = dict[str, Any]
 BY_AN_API_SERVER = "2026-05-01T00:00:01Z"

@@ -8,7 +8,7 @@ import pytest
 from scheduler_objects import a_container, a_pod, node
 
 from orrery.scheduler import explain, explain_all
-from orrery.scheduler.explainer import LocatedObject, ObjectError, read_cluster
+from orrery.scheduler.explainer.cluster import LocatedObject, ObjectError, read_cluster
 
 Object = dict[str, Any]
 

@@ -13,7 +13,7 @@ from pathlib import Path
 import pytest
 
 from orrery.scheduler import explain_all
-from orrery.scheduler.explainer import parse_objects
+from orrery.scheduler.explainer.parsing import parse_objects
 
 QUESTIONS = sorted((Path(__file__).parent / "questions").glob("*.yaml"))
 FIRST_FIXES = 3

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from itertools import chain
 
 from orrery.etcd.mvcc.store import MvccStore
-from orrery.etcd.requests import WatchEvent
+from orrery.etcd.requests.watch import WatchEvent
 
 
 def events_from(store: MvccStore, revision: int) -> Iterator[WatchEvent]:

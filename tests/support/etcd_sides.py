@@ -18,7 +18,7 @@ from etcd_tools import BINARIES
 from local_run import branch_of
 
 from orrery.bench.ports import free_port
-from orrery.etcd import EtcdMember
+from orrery.etcd.member import EtcdMember
 from orrery.etcd.options import MemberOptions
 from orrery.etcd_api import EtcdCalls
 from orrery.host.etcd_requests import etcd_call, etcd_http

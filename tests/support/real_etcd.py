@@ -15,7 +15,7 @@ from aetcd.rpc import auth_pb2, kv_pb2, rpc_pb2, rpc_pb2_grpc
 
 from orrery.bench.ports import free_port
 from orrery.etcd.errors import EtcdError
-from orrery.etcd.requests import (
+from orrery.etcd.requests.auth import (
     AuthDisable,
     AuthEnable,
     Authenticate,
@@ -38,27 +38,26 @@ from orrery.etcd.requests import (
     AuthUserGrantRole,
     AuthUserList,
     AuthUserRevokeRole,
+    Permission,
+)
+from orrery.etcd.requests.header import Secret
+from orrery.etcd.requests.kv import (
     Compaction,
     CompactResponse,
     Compare,
     DeleteRange,
     DeleteResponse,
-    HashKv,
-    HashKvResponse,
     KeyValue,
-    LeaseGrant,
-    LeaseResponse,
-    LeaseRevoke,
     Op,
-    Permission,
     Put,
     PutResponse,
     Range,
     RangeResponse,
-    Secret,
     Txn,
     TxnResponse,
 )
+from orrery.etcd.requests.lease import LeaseGrant, LeaseResponse, LeaseRevoke
+from orrery.etcd.requests.maintenance import HashKv, HashKvResponse
 
 BINARY = Path(sys.executable).parent / "etcd"
 _OPERATIONS = {"=": "EQUAL", "!=": "NOT_EQUAL", "<": "LESS", ">": "GREATER"}

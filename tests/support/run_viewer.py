@@ -7,7 +7,8 @@ import kube
 from orrery.cluster import ClusterConfig, default_config
 from orrery.host.live_run import LiveRun
 from orrery.kernel import DEFAULT_EPOCH_S, TraceEvent
-from orrery.records import Batch, ControlRequest, RecordSnapshot
+from orrery.records.frames import Batch, RecordSnapshot
+from orrery.records.time import ControlRequest
 
 POD = kube.pod("solo")
 

@@ -6,7 +6,8 @@ from functools import cache
 from pydantic import BaseModel
 
 from orrery.cluster import default_config
-from orrery.records import SceneFocus, Words
+from orrery.records.base import Words
+from orrery.records.scenes import SceneFocus
 from orrery.run.simulation import Simulation
 from orrery.scenes import SCENES, run_headless
 

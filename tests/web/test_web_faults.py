@@ -4,7 +4,7 @@ import pytest
 
 from orrery.host.api.actions import fault_arguments
 from orrery.kernel.faults import FAULTS, BadArgument, find_fault
-from orrery.records import FaultRequest
+from orrery.records.actions import FaultRequest
 
 
 def test_arguments_of_other_faults_are_ignored() -> None:

@@ -35,8 +35,7 @@ from orrery.apiserver.routes import Relay, Router
 from orrery.apiserver.storage.registry import ObjectRegistry
 from orrery.apiserver.verbs import rendering
 from orrery.client.tls import TlsEndpoint
-from orrery.etcd import EtcdError
-from orrery.etcd.errors import DEADLINE_EXCEEDED
+from orrery.etcd.errors import DEADLINE_EXCEEDED, EtcdError
 from orrery.kernel import Call, Process, Reply, localized, sleep
 from orrery.machinery.pki.tls import ClientHello
 from orrery.machinery.wire import ApiRequest, ApiResponse, StatusError

@@ -33,7 +33,7 @@ from orrery.apiserver.verbs.reviews import review_handlers
 from orrery.apiserver.verbs.watching import Watches
 from orrery.apiserver.verbs.writing import WritePath
 from orrery.client.tls import TlsEndpoint
-from orrery.etcd import Client
+from orrery.etcd.client import Client
 from orrery.kernel import MILLISECOND, Process
 from orrery.machinery.resources import optional_kinds
 from orrery.machinery.serving.served import BUILT_IN, ServedKinds

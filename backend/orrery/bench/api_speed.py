@@ -15,8 +15,9 @@ from orrery.apiserver import ApiServer, ApiServerConfig
 from orrery.apiserver.admission_config import AdmissionConfig
 from orrery.bench.etcd_speed import timed, yardstick
 from orrery.client import ApiClient
-from orrery.etcd import CLIENT_PORT, EtcdMember
+from orrery.etcd.member import EtcdMember
 from orrery.kernel import SECOND, Address, Kernel, Process
+from orrery.machinery.etcd_ports import CLIENT_PORT
 from orrery.machinery.resources import CONFIGMAPS, PODS
 
 BASELINE = "api_baseline.json"

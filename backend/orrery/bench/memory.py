@@ -15,7 +15,7 @@ from orrery.etcd_api import CallListener, CallMetadata
 from orrery.host.collector import collect_rarely
 from orrery.host.live_run import LiveRun
 from orrery.kernel.units import SECOND
-from orrery.records import ControlRequest
+from orrery.records.time import ControlRequest
 
 READS = 10_000
 READS_BEFORE = 30_000  # until the limits of the trace history are reached

@@ -28,8 +28,9 @@ from orrery.bench.scheduler_workloads import (
     with_namespaces,
 )
 from orrery.client import ApiClient
-from orrery.etcd import CLIENT_PORT, EtcdMember
+from orrery.etcd.member import EtcdMember
 from orrery.kernel import MILLISECOND, SECOND, Address, Kernel, Process, RpcError, sleep
+from orrery.machinery.etcd_ports import CLIENT_PORT
 from orrery.machinery.objects import Document, dig, name_of, node_name_of
 from orrery.machinery.resources import NAMESPACES, NODES, PODS, by_kind
 from orrery.machinery.wire import StatusError

@@ -9,7 +9,7 @@ from collections.abc import Callable, Mapping, Sequence
 
 from orrery.branches.branch import MAIN, Branch
 from orrery.branches.feed import RecordedFeed
-from orrery.records import BranchView
+from orrery.records.time import BranchView
 
 FEW = 8  # branches: up to this number, all are told at once
 LATER_S = 2.0

@@ -14,9 +14,9 @@ from orrery.host.protocol import CLIENT_S
 from orrery.host.recording_files import last_state
 from orrery.host.run_folder import RunFolder
 from orrery.kernel import localized
-from orrery.records import BranchView
 from orrery.records.scenes import SceneProgress
 from orrery.records.texts import localize
+from orrery.records.time import BranchView
 from orrery.run.documents import difference
 from orrery.run.release import release
 

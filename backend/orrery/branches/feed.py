@@ -15,7 +15,8 @@ from typing import Any
 import orjson
 
 from orrery.branches.connection import RunConnection
-from orrery.records import Batch, BranchView, PlaybackSegment
+from orrery.records.frames import Batch
+from orrery.records.time import BranchView, PlaybackSegment
 
 MAX_KEPT = 8 << 20  # bytes
 KEPT_FOR_ONE = 512 << 10  # of a student's branch: a snapshot for one page costs little, and a class has many branches

@@ -26,7 +26,7 @@ from orrery.cluster import ClusterConfig
 from orrery.host.run_folder import RunFolder
 from orrery.kernel import localized
 from orrery.pace.controller import Mode
-from orrery.records import BranchView
+from orrery.records.time import BranchView
 from orrery.run.documents import RunDocument, new_run
 from orrery.scheduler.custom import sources_of
 

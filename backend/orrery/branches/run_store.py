@@ -32,7 +32,7 @@ from orrery.host.run_folder import RunFolder
 from orrery.host.run_header import LATER_FORMAT
 from orrery.kernel import localized
 from orrery.kernel.localized import error_message
-from orrery.records import RunList, StoredRun
+from orrery.records.runs import RunList, StoredRun
 from orrery.records.texts import localize
 from orrery.run.release import release
 

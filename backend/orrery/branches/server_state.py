@@ -4,7 +4,7 @@ from typing import Literal
 
 from orrery.branches.branch import Branch
 from orrery.host.run_folder import RunFolder
-from orrery.records import Model
+from orrery.records.base import Model
 
 
 class BranchState(Model):

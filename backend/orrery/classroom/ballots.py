@@ -8,7 +8,7 @@ from pydantic import BaseModel
 
 from orrery.kernel import localized
 from orrery.lessons.format import Prediction, in_both
-from orrery.records import Words
+from orrery.records.base import Words
 
 MAX_VOTERS = 2_000
 MAX_ROUNDS = 2

@@ -7,7 +7,7 @@ from orrery.classroom.teaching import Teaching
 from orrery.kernel import localized
 from orrery.lessons.format import Lesson, in_both
 from orrery.lessons.outline import Outline, scene_named
-from orrery.records import Words
+from orrery.records.base import Words
 from orrery.records.lessons import (
     DetourView,
     LessonState,

@@ -11,7 +11,8 @@ from dataclasses import dataclass
 import click
 
 from orrery.scheduler.decision import Decision, Preemption
-from orrery.scheduler.explainer import OfflineCluster, PodDecision
+from orrery.scheduler.explainer.cluster import OfflineCluster
+from orrery.scheduler.explainer.decisions import PodDecision
 from orrery.scheduler.node_verdict import NodeVerdict, PluginScore
 from orrery.scheduler.remedies.fix import Fix
 from orrery.scheduler.reporting.describe import common_end

@@ -31,13 +31,14 @@ from orrery.cluster.scheduling import CONFIG_PATH, scheduler_config
 from orrery.cluster.static_pods import CONTROL_PLANE_LABELS, static_pods
 from orrery.cluster.uploads import DEFAULT_STORAGE_CLASS, KUBEADM_POLICY, coredns, kubeadm_config
 from orrery.controllers import ControllerManager, ControllerManagerConfig
-from orrery.etcd import CLIENT_PORT, EtcdMember
+from orrery.etcd.member import EtcdMember
 from orrery.etcd.server.tls import MemberTls
 from orrery.images.addons.scheduler import SchedulerBuild
 from orrery.images.apps.databases.protocol import COMMAND
 from orrery.images.apps.defined import DefinedImages
 from orrery.images.catalogue import BUILT_IN, Catalogue
 from orrery.kernel import Address, Host, Kernel, LinkProfile, Process
+from orrery.machinery.etcd_ports import CLIENT_PORT
 from orrery.machinery.pki.kubeconfigs import certificate_in
 from orrery.machinery.pki.x509 import CertificateSubject
 from orrery.machinery.resources import optional_kinds

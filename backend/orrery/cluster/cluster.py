@@ -10,7 +10,7 @@ from orrery.cluster.readiness import Readiness
 from orrery.images.catalogue import Catalogue
 from orrery.kernel import MILLISECOND, SECOND, Address, Host, Kernel, Process
 from orrery.node import PodNetwork
-from orrery.raft import RaftTiming
+from orrery.raft.timing import RaftTiming
 from orrery.userland.files.folders import Folder
 
 BOOT_LIMIT_NS = 120 * SECOND

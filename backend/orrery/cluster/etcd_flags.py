@@ -7,10 +7,10 @@ from collections.abc import Mapping
 from dataclasses import dataclass, replace
 
 from orrery.cluster.document import Field
-from orrery.etcd import CLIENT_PORT, PEER_PORT
 from orrery.etcd.options import MemberOptions
 from orrery.kernel import HOUR, MILLISECOND, SECOND
-from orrery.raft import RaftTiming, instabilities
+from orrery.machinery.etcd_ports import CLIENT_PORT, PEER_PORT
+from orrery.raft.timing import RaftTiming, instabilities
 
 MIB = 1 << 20
 _METRICS_URL = re.compile(r"https?://[\w.-]+:[1-9]\d{0,4}")

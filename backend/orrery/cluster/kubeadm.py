@@ -37,8 +37,8 @@ from orrery.cluster.feature_flags import feature_flags, runtime_config
 from orrery.cluster.flag_files import without_missing_files
 from orrery.cluster.subnets import with_subnets
 from orrery.cluster.tls_flags import tls_flags
-from orrery.etcd import CLIENT_PORT
 from orrery.kernel import HOUR, MINUTE, SECOND, Address
+from orrery.machinery.etcd_ports import CLIENT_PORT
 
 GROUP = "kubeadm.k8s.io"
 API_VERSIONS = (f"{GROUP}/v1beta2", f"{GROUP}/v1beta3", f"{GROUP}/v1beta4")

@@ -11,14 +11,24 @@ from typing import Any
 from orrery.etcd import errors
 from orrery.etcd.backup import snapshot_stream
 from orrery.etcd.errors import EtcdError
-from orrery.etcd.requests import (
-    METHODS,
+from orrery.etcd.requests import METHODS
+from orrery.etcd.requests.cluster import MemberList, MembersResponse
+from orrery.etcd.requests.header import Envelope, Secret
+from orrery.etcd.requests.kv import (
     Compaction,
     CompactResponse,
     Compare,
     DeleteRange,
     DeleteResponse,
-    Envelope,
+    Op,
+    Put,
+    PutResponse,
+    Range,
+    RangeResponse,
+    Txn,
+    TxnResponse,
+)
+from orrery.etcd.requests.lease import (
     LeaseGrant,
     LeaseKeepAlive,
     LeaseLeases,
@@ -27,22 +37,9 @@ from orrery.etcd.requests import (
     LeasesResponse,
     LeaseTimeToLive,
     LeaseTimeToLiveResponse,
-    MemberList,
-    MembersResponse,
-    Op,
-    Put,
-    PutResponse,
-    Range,
-    RangeResponse,
-    Secret,
-    SnapshotRequest,
-    StatusRequest,
-    StatusResponse,
-    Txn,
-    TxnResponse,
-    WatchRequest,
-    WatchResponse,
 )
+from orrery.etcd.requests.maintenance import SnapshotRequest, StatusRequest, StatusResponse
+from orrery.etcd.requests.watch import WatchRequest, WatchResponse
 from orrery.kernel import (
     MILLISECOND,
     SECOND,

@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from orrery.etcd.backup import data_directory
 from orrery.etcd.disk.storage import Recovered
 from orrery.etcd.options import MemberOptions
-from orrery.etcd.requests import InternalRaftRequest
+from orrery.etcd.requests.log import InternalRaftRequest
 from orrery.etcd.server.alarms import cost_bytes
 from orrery.etcd.server.applier import Applier
 from orrery.etcd.server.http import EtcdMetricsServer, readings
@@ -28,7 +28,8 @@ from orrery.etcd.server.tls import CertificateVerifier
 from orrery.etcd.version import VERSION
 from orrery.kernel import Fatal, Message, Process
 from orrery.machinery.etcd_ports import CLIENT_PORT, PEER_PORT
-from orrery.raft import Raft, RaftSnapshot
+from orrery.raft.entries import RaftSnapshot
+from orrery.raft.node import Raft
 
 
 class EtcdMember(LocalMember):

@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from orrery.etcd.disk import wal
 from orrery.etcd.server.tls import MemberTls
 from orrery.kernel import MINUTE
-from orrery.raft import RaftTiming
+from orrery.raft.timing import RaftTiming
 
 
 @dataclass(frozen=True, slots=True)

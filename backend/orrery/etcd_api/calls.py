@@ -12,7 +12,11 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from orrery.cluster import pki
-from orrery.etcd import CLIENT_PORT, errors, requests
+from orrery.etcd import errors
+from orrery.etcd.requests import METHODS
+from orrery.etcd.requests.header import Envelope, Secret
+from orrery.etcd.requests.kv import Range, Txn
+from orrery.etcd.requests.watch import WatchRequest
 from orrery.etcd_api import decoding
 from orrery.etcd_api.wire import MalformedRequest
 from orrery.kernel import (
@@ -27,6 +31,7 @@ from orrery.kernel import (
     StreamEnded,
     Task,
 )
+from orrery.machinery.etcd_ports import CLIENT_PORT
 
 if TYPE_CHECKING:
     from orrery.etcd_api.methods import Method
@@ -209,7 +214,7 @@ class EtcdCalls:
     async def _watch(self, payload: Mapping[str, Any], method: Method) -> None:
         """A stream of watches. It is opened at the member with its first watch."""
         inbox, first = self._inboxes[payload["number"]], None
-        while not isinstance(first, requests.WatchRequest):
+        while not isinstance(first, WatchRequest):
             data = await inbox.get()
             if data is None:
                 return
@@ -223,7 +228,7 @@ class EtcdCalls:
                 if isinstance(data, Exception):
                     raise data
                 more = decoding.watch(method.parse(data), require_leader=payload["require_leader"])
-                stream.send(_kind(more), more, quiet=not isinstance(more, requests.WatchRequest))
+                stream.send(_kind(more), more, quiet=not isinstance(more, WatchRequest))
         finally:
             listening.cancel()
             stream.close()
@@ -252,7 +257,7 @@ class EtcdCalls:
     def _sealed(self, payload: Mapping[str, Any], body: object) -> object:
         """The request with its metadata, if there is any."""
         if payload["token"] or payload["require_leader"]:
-            return requests.Envelope(body, requests.Secret(payload["token"]), "", payload["require_leader"])
+            return Envelope(body, Secret(payload["token"]), "", payload["require_leader"])
         return body
 
     def _channel(self, payload: Mapping[str, Any]) -> Channel:
@@ -306,14 +311,14 @@ def _parse_request(payload: Mapping[str, Any], name: str) -> tuple[Method, Any]:
 
 
 def _kind(body: object) -> str:
-    if isinstance(body, requests.Envelope):
+    if isinstance(body, Envelope):
         body = body.body
-    return requests.METHODS.get(type(body), type(body).__name__)
+    return METHODS.get(type(body), type(body).__name__)
 
 
 def _only_reads(body: object) -> bool:
-    return isinstance(body, requests.Txn) and all(
-        isinstance(op, requests.Range) or _only_reads(op) for op in (*body.success, *body.failure)
+    return isinstance(body, Txn) and all(
+        isinstance(op, Range) or _only_reads(op) for op in (*body.success, *body.failure)
     )
 
 

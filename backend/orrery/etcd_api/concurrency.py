@@ -13,7 +13,10 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from orrery.etcd import requests
+from orrery.etcd.requests import METHODS
+from orrery.etcd.requests.kv import Compare, DeleteRange, KeyValue, Op, Put, Range, Txn, prefix_end
+from orrery.etcd.requests.lease import LeaseGrant
+from orrery.etcd.requests.watch import WatchRequest, WatchResponse
 from orrery.etcd_api import encoding
 from orrery.etcd_api.messages import described
 from orrery.kernel import Channel, Process, RpcError, RpcFailure, Stream, StreamEnded
@@ -52,11 +55,11 @@ class MemberClient:
     hand: Callable[[Any], object]  # sends the client a message, for methods with several answers
 
     async def ask(self, body: object) -> Any:
-        return await self.channel.call(requests.METHODS[type(body)], self.seal(body))
+        return await self.channel.call(METHODS[type(body)], self.seal(body))
 
     async def watch(self, key: bytes, end: bytes | None, revision: int, *filters: str) -> KeyWatch:
         """Watches a range of keys, starting at ``revision``."""
-        body = requests.WatchRequest(key, end, revision, False, False, filters=filters)
+        body = WatchRequest(key, end, revision, False, False, filters=filters)
         return KeyWatch(await self.channel.stream("Watch", self.seal(body)))
 
 
@@ -68,11 +71,11 @@ class KeyWatch:
     def __init__(self, stream: Stream) -> None:
         self._stream = stream
 
-    async def next(self) -> requests.WatchResponse:
+    async def next(self) -> WatchResponse:
         """The next response with events."""
         while True:
             try:
-                response: requests.WatchResponse = await self._stream.next()
+                response: WatchResponse = await self._stream.next()
             except StreamEnded:
                 raise RpcFailure(UNKNOWN, LOST) from None
             if response.canceled or response.compact_revision:
@@ -90,16 +93,16 @@ class KeyWatch:
 async def _queue(member: MemberClient, name: bytes, lease: int, value: bytes) -> tuple[bytes, int, int, Any]:
     """Wait for the client's turn; returns the key, its revision, its lease, and the last answer."""
     if not lease:
-        lease = (await member.ask(requests.LeaseGrant(0, SESSION_TTL_S))).id
+        lease = (await member.ask(LeaseGrant(0, SESSION_TTL_S))).id
     prefix = name + b"/"
     key = prefix + f"{lease:x}".encode()
     owner = _oldest(prefix)
-    mine = requests.Compare(key, "create", "=", 0)
-    put, get = requests.Put(key, value, lease), requests.Range(key)
-    answer = await member.ask(requests.Txn((mine,), (put, owner), (get, owner)))
+    mine = Compare(key, "create", "=", 0)
+    put, get = Put(key, value, lease), Range(key)
+    answer = await member.ask(Txn((mine,), (put, owner), (get, owner)))
     revision = answer.revision if answer.succeeded else answer.responses[0].kvs[0].create_revision
     if not answer.succeeded and value and answer.responses[0].kvs[0].value != value:
-        await member.ask(requests.Put(key, value, lease))
+        await member.ask(Put(key, value, lease))
     first = answer.responses[1].kvs
     if not first or first[0].create_revision == revision:
         return key, revision, lease, answer
@@ -116,15 +119,15 @@ async def _queue(member: MemberClient, name: bytes, lease: int, value: bytes) ->
 
 async def _leave(member: MemberClient, key: bytes) -> None:
     try:
-        await member.ask(requests.DeleteRange(key))
+        await member.ask(DeleteRange(key))
     except RpcError:
         pass  # its lease will delete it
 
 
 async def _wait_for_those_before(member: MemberClient, prefix: bytes, revision: int) -> None:
     while True:
-        last = requests.Range(
-            prefix, requests.prefix_end(prefix), limit=1, sort_order="descend", sort_target="create",
+        last = Range(
+            prefix, prefix_end(prefix), limit=1, sort_order="descend", sort_target="create",
             max_create_revision=revision,
         )
         answer = await member.ask(last)
@@ -138,8 +141,8 @@ async def _wait_for_those_before(member: MemberClient, prefix: bytes, revision: 
             watching.close()
 
 
-def _oldest(prefix: bytes) -> requests.Range:
-    return requests.Range(prefix, requests.prefix_end(prefix), limit=1, sort_order="ascend", sort_target="create")
+def _oldest(prefix: bytes) -> Range:
+    return Range(prefix, prefix_end(prefix), limit=1, sort_order="ascend", sort_target="create")
 
 
 # ---------------------------------------------------------------------------------------------- Lock
@@ -151,7 +154,7 @@ async def lock(member: MemberClient, m: Any) -> Any:
 
 
 async def unlock(member: MemberClient, m: Any) -> Any:
-    return LOCK["UnlockResponse"](header=encoding.header(await member.ask(requests.DeleteRange(m.key))))
+    return LOCK["UnlockResponse"](header=encoding.header(await member.ask(DeleteRange(m.key))))
 
 
 # ---------------------------------------------------------------------------------------------- Election
@@ -165,7 +168,7 @@ async def campaign(member: MemberClient, m: Any) -> Any:
 
 async def proclaim(member: MemberClient, m: Any) -> Any:
     leader = _leader_of(m)
-    answer = await _if_still(member, leader, requests.Put(leader.key, m.value, leader.lease))
+    answer = await _if_still(member, leader, Put(leader.key, m.value, leader.lease))
     if not answer.succeeded:
         raise RpcFailure(UNKNOWN, "election: not leader")
     return ELECTION["ProclaimResponse"](header=encoding.header(answer))
@@ -173,7 +176,7 @@ async def proclaim(member: MemberClient, m: Any) -> Any:
 
 async def resign(member: MemberClient, m: Any) -> Any:
     leader = _leader_of(m)
-    answer = await _if_still(member, leader, requests.DeleteRange(leader.key))
+    answer = await _if_still(member, leader, DeleteRange(leader.key))
     return ELECTION["ResignResponse"](header=encoding.header(answer))
 
 
@@ -194,7 +197,7 @@ async def observe(member: MemberClient, m: Any) -> None:
             member.hand(_led(answer, led))
             watching = await member.watch(led.key, None, answer.revision + 1)
         else:
-            watching = await member.watch(prefix, requests.prefix_end(prefix), answer.revision + 1, "nodelete")
+            watching = await member.watch(prefix, prefix_end(prefix), answer.revision + 1, "nodelete")
         try:
             over = False
             while not over:
@@ -207,7 +210,7 @@ async def observe(member: MemberClient, m: Any) -> None:
             watching.close()
 
 
-def _led(answer: Any, kv: requests.KeyValue) -> Any:
+def _led(answer: Any, kv: KeyValue) -> Any:
     return ELECTION["LeaderResponse"](header=encoding.header(answer), kv=encoding.key_value(kv))
 
 
@@ -217,9 +220,9 @@ def _leader_of(m: Any) -> Any:
     return m.leader
 
 
-async def _if_still(member: MemberClient, leader: Any, op: requests.Op) -> Any:
-    still = requests.Compare(leader.key, "create", "=", leader.rev)
-    return await member.ask(requests.Txn((still,), (op,), ()))
+async def _if_still(member: MemberClient, leader: Any, op: Op) -> Any:
+    still = Compare(leader.key, "create", "=", leader.rev)
+    return await member.ask(Txn((still,), (op,), ()))
 
 
 SERVICES: Sequence[tuple[str, dict[str, Any], str, Any, Any, tuple[str, ...]]] = (

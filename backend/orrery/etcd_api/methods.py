@@ -8,7 +8,7 @@ from typing import Any, Literal
 
 from google.protobuf.message import DecodeError
 
-from orrery.etcd.requests import prefix_end
+from orrery.etcd.requests.kv import prefix_end
 from orrery.etcd_api import concurrency, decoding, encoding, wire
 from orrery.etcd_api.messages import rpc_pb2
 

@@ -13,7 +13,7 @@ from orrery.host.promises import Promise
 from orrery.machinery.apply.client_apply import LAST_APPLIED, apply_patch, patch_type, with_last_applied
 from orrery.machinery.resources import Resource, by_kind
 from orrery.machinery.wire import ApiResponse
-from orrery.records import ConflictView, TryResult
+from orrery.records.objects import ConflictView, TryResult
 from orrery.run.actions.user_actions import ResponseHandler
 from orrery.run.inventory import Inventory, as_yaml, differences, merge_edits
 from orrery.run.projections.object_versions import ObjectTimeline

@@ -9,7 +9,7 @@ from http import HTTPStatus
 from typing import Any
 from urllib.parse import parse_qs, urlsplit
 
-from orrery.etcd import EtcdMember
+from orrery.etcd.member import EtcdMember
 from orrery.etcd.server.http import JSON, TEXT, health_text, unhealthy, version_text
 from orrery.etcd_api import OK, CallListener, CallMetadata
 from orrery.host.calls import OpenCall

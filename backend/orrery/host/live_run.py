@@ -14,16 +14,17 @@ from typing import NamedTuple
 
 import orrery
 from orrery.cluster import ClusterConfig
-from orrery.etcd import CLIENT_PORT
 from orrery.host.collector import RunMemory
 from orrery.host.promises import WallTimers
 from orrery.host.protocol import CLIENT_S
 from orrery.host.recording_files import Recorder
 from orrery.host.step_marker import StepMarker
 from orrery.kernel import Input, Process
+from orrery.machinery.etcd_ports import CLIENT_PORT
 from orrery.pace.controller import PaceController
 from orrery.pace.patience import Patience
-from orrery.records import Batch, BranchView, ControlRequest, Pace, PlaybackSegment, RecordSnapshot, RunInfo
+from orrery.records.frames import Batch, RecordSnapshot
+from orrery.records.time import BranchView, ControlRequest, Pace, PlaybackSegment, RunInfo
 from orrery.run.frames import to_json
 from orrery.run.record_store import Changes, view
 from orrery.run.simulation import Simulation

@@ -13,7 +13,7 @@ from orrery.host.routes import Routes
 from orrery.host.terminals import open_terminal
 from orrery.lessons.outline import Section
 from orrery.lessons.playing import scene_of
-from orrery.records import BranchView
+from orrery.records.time import BranchView
 from orrery.run.frames import to_json
 from orrery.scenes import SCENES, ScenePlayer, is_free
 

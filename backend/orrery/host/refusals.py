@@ -5,7 +5,7 @@ from types import MappingProxyType
 from typing import NamedTuple
 
 from orrery.kernel import LocalizedText, localized
-from orrery.records import ErrorDetail, ErrorReply
+from orrery.records.actions import ErrorDetail, ErrorReply
 from orrery.records.texts import localize
 
 JSON = "application/json"

@@ -12,7 +12,7 @@ from orrery.host.checksums import has_checksum
 from orrery.host.damage import read_copy, read_intact, restored_from_copy
 from orrery.host.recording_files import last_state
 from orrery.kernel import localized
-from orrery.records import Model
+from orrery.records.base import Model
 from orrery.run.documents import RunDocument
 
 LATER_FORMAT = re.compile(rb'"(data|recording|run)/([2-9]|[1-9]\d+)"')

@@ -10,7 +10,7 @@ from orrery.lessons.format import LessonAction
 from orrery.lessons.observations import observer_of
 from orrery.machinery.cel import CelError
 from orrery.machinery.time import duration_setting
-from orrery.records import ApplyResult
+from orrery.records.actions import ApplyResult
 from orrery.scenes import terminal
 from orrery.scenes.scene import Do, Expect, SceneRun, Step, StepFailed, Wait
 

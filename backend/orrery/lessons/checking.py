@@ -10,7 +10,7 @@ from orrery.kernel import localized
 from orrery.lessons.format import Lesson
 from orrery.lessons.outline import Caption, Outline, Section
 from orrery.lessons.playing import scene_of
-from orrery.records import Words
+from orrery.records.base import Words
 from orrery.records.scenes import SceneProgress
 from orrery.run.simulation import Simulation
 from orrery.scenes.headless import progress_at_pace

@@ -6,7 +6,7 @@ from pydantic import BaseModel, ConfigDict, Field, model_validator
 from pydantic.alias_generators import to_camel
 
 from orrery.kernel import LocalizedText, localized
-from orrery.records import Words
+from orrery.records.base import Words
 
 MOST_STEPS, MOST_ACTIONS = 100, 50  # of a part; of a step
 VERBS = ("run", "apply", "scale", "delete", "fault", "wait", "expect", "save")

@@ -17,7 +17,7 @@ from orrery.lessons.format import (
     Translations,
     in_both,
 )
-from orrery.records import Words
+from orrery.records.base import Words
 from orrery.records.texts import words
 from orrery.scenes import MERGED, SCENES, Scene
 from orrery.scenes.scene import Say

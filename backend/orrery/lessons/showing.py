@@ -12,7 +12,7 @@ from orrery.lessons.observations import observer_of
 from orrery.machinery.objects import is_deleting, labels_of, uid_of
 from orrery.machinery.resources import PODS, by_name
 from orrery.pictures import PICTURES
-from orrery.records import SceneFocus
+from orrery.records.scenes import SceneFocus
 from orrery.scenes import focus, state, terminal
 from orrery.scenes.scene import SceneRun, Show, StepFailed
 

@@ -25,7 +25,7 @@ A node knows only the API server: not etcd, other nodes, the scheduler or contro
 
 from orrery.node.containerd import Containerd, Machine
 from orrery.node.kubelet import Kubelet, KubeletConfig, StaticPod
-from orrery.node.policies import KINDNET_POLICY, Kindnetd
+from orrery.node.policies.kindnetd import KINDNET_POLICY, Kindnetd
 from orrery.node.proxy import KubeProxy, ProxyConfig
 from orrery.node.registry import ImageRegistry, RegistryConfig
 from orrery.node.traffic import PodNetwork, fetch_from_pod

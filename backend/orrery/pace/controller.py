@@ -26,7 +26,8 @@ from orrery.kernel import SECOND, FlowStarted, Kernel, MessageDropped, MessageRe
 from orrery.pace.patience import PATIENCE_S, Patience
 from orrery.pace.retries import Retries
 from orrery.pace.story_pace import STORY_HOP_S, StoryPace
-from orrery.records import Pace, PlaybackSegment, SceneRecord
+from orrery.records.scenes import SceneRecord
+from orrery.records.time import Pace, PlaybackSegment
 from orrery.run.projections import Projections
 from orrery.run.record_store import RecordStore
 from orrery.run.stories.steps import StoryStep

@@ -19,7 +19,7 @@ from pydantic import Field, TypeAdapter, ValidationError
 from orrery.cluster import ClusterConfig, default_config
 from orrery.kernel import Input, Kernel, localized
 from orrery.machinery.encoding.documents import DocumentError, read_json
-from orrery.records import Model
+from orrery.records.base import Model
 from orrery.run.release import release
 from orrery.scheduler.custom import missing
 

@@ -1,7 +1,7 @@
 """Frames of the websocket as bytes. A part that cannot be serialized is left out, so that the page gets the rest."""
 
-from orrery.records import Batch, RecordSnapshot
 from orrery.records.base import Model
+from orrery.records.frames import Batch, RecordSnapshot
 from orrery.run.guard import ErrorGuard
 
 

@@ -12,7 +12,7 @@ from orrery.machinery.objects import controller_of, is_deleting, labels_of, meta
 from orrery.machinery.resources import RESOURCES, Resource
 from orrery.machinery.serving import tables
 from orrery.machinery.time import parse_time
-from orrery.records import KindView, ObjectRow, VersionView, WriterView
+from orrery.records.objects import KindView, ObjectRow, VersionView, WriterView
 from orrery.run.projections.custom_kinds import label_of
 from orrery.run.projections.object_versions import UNKNOWN_WRITER, ObjectTimeline, ObjectVersions, StoredVersion
 from orrery.terminal.kinds import summary

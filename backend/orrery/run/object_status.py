@@ -8,7 +8,7 @@ from typing import Any
 
 from orrery.machinery.objects import is_deleting, key_of, meta
 from orrery.machinery.resources import Resource
-from orrery.records import ObservationView, StatusRow
+from orrery.records.objects import ObservationView, StatusRow
 from orrery.records.texts import localize
 from orrery.run.inventory import Inventory
 from orrery.run.projections.observations import Observations

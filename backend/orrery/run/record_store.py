@@ -12,7 +12,8 @@ from typing import Literal
 
 from orrery.kernel import MessageSent
 from orrery.kernel.packed_list import PackedList
-from orrery.records import Mark, MessageOutcome, MessageView, Record, RecordChange
+from orrery.records.flows import Mark, MessageOutcome, MessageView
+from orrery.records.frames import Record, RecordChange
 from orrery.records.texts import localize
 from orrery.run.events.labels import label
 from orrery.run.guard import ErrorGuard, part_of

@@ -14,7 +14,7 @@ import orjson
 
 from orrery.kernel import SECOND
 from orrery.kernel.kept_json import kept_json
-from orrery.records import MetricsReply
+from orrery.records.metrics import MetricsReply
 
 LEVELS = ((1, 7_200), (10, 4_320), (60, 10_080))  # seconds of a sample, and how many are kept
 PER_OCTAVE = 8

@@ -3,7 +3,7 @@
 from orrery.kernel import localized
 from orrery.machinery.objects import dig, find_condition, name_of
 from orrery.machinery.resources import PODS
-from orrery.records import Words
+from orrery.records.base import Words
 from orrery.records.texts import words
 from orrery.run.actions.fault_texts import FAULT_TEXTS
 from orrery.scenes import state

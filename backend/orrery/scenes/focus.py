@@ -11,7 +11,8 @@ from orrery.apiserver import RequestAuthorized
 from orrery.machinery.resources import PODS, Resource
 from orrery.pictures import PICTURES, Asked
 from orrery.pictures.picture import figure
-from orrery.records import Figure, SceneFocus
+from orrery.records.figures import Figure
+from orrery.records.scenes import SceneFocus
 from orrery.scenes import state, terminal, trace
 from orrery.scenes.scene import SceneRun, Show
 

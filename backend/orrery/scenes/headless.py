@@ -8,8 +8,7 @@ from dataclasses import dataclass
 
 from orrery.kernel import SECOND
 from orrery.pace.controller import PaceController
-from orrery.records import SceneFocus
-from orrery.records.scenes import SceneProgress
+from orrery.records.scenes import SceneFocus, SceneProgress
 from orrery.scenes.player import ScenePlayer
 from orrery.scenes.scene import Scene, SceneFailed
 from orrery.scenes.scene_run import PlayableRun

@@ -2,7 +2,7 @@
 
 from orrery.kernel import MINUTE
 from orrery.kernel.faults import find_fault, undo_of
-from orrery.records import FaultRecord
+from orrery.records.machines import FaultRecord
 from orrery.run.actions.user_actions import UserActions
 from orrery.scenes import state
 from orrery.scenes.scene import SceneRun

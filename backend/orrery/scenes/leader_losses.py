@@ -4,7 +4,7 @@ from dataclasses import replace
 
 from orrery.cluster import ClusterConfig, default_config
 from orrery.cluster.config import etcd_hosts
-from orrery.etcd import EtcdMember
+from orrery.etcd.member import EtcdMember
 from orrery.machinery.resources import CONFIGMAPS
 from orrery.scenes import api, focus, manifests, state
 from orrery.scenes.scene import SceneRun

@@ -16,9 +16,10 @@ from orrery.etcd.events import EtcdApplied
 from orrery.kernel import SECOND, LocalizedText, MessageReceived, TraceEvent, in_korean
 from orrery.kernel.localized import error_message
 from orrery.pace.controller import WAITING_RATE, PaceController
-from orrery.records import PlaybackSegment, SceneFocus, SceneRecord, SceneState, Words
-from orrery.records.scenes import SceneProgress
+from orrery.records.base import Words
+from orrery.records.scenes import SceneFocus, SceneProgress, SceneRecord, SceneState
 from orrery.records.texts import words
+from orrery.records.time import PlaybackSegment
 from orrery.run.simulation import CLIENT
 from orrery.scenes import failure_reasons
 from orrery.scenes.cleanup import CLEANUP

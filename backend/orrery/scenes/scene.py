@@ -11,7 +11,7 @@ from typing import Any, Protocol
 from orrery.cluster import ClusterConfig
 from orrery.kernel import SECOND, LocalizedText, localized
 from orrery.pictures import PictureRun
-from orrery.records import SceneFocus
+from orrery.records.scenes import SceneFocus
 from orrery.run.actions.user_actions import UserActions
 from orrery.scenes.scene_actions import SceneActions
 from orrery.terminal import Terminal

@@ -13,7 +13,7 @@ from orrery.kernel import Kernel
 from orrery.kernel.faults import FAULTS, Fault, find_fault, find_target, undo_of
 from orrery.machinery.objects import annotations_of, dig, is_deleting, owners_of
 from orrery.machinery.resources import CLUSTERROLEBINDINGS, CLUSTERROLES, PERSISTENTVOLUMES
-from orrery.records import ApplyResult
+from orrery.records.actions import ApplyResult
 from orrery.run.actions.user_actions import ADMIN, ADMIN_GROUPS, ResponseHandler, UserActions
 from orrery.run.projections.objects import Objects, Stored
 

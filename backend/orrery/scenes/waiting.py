@@ -2,7 +2,7 @@
 
 from orrery.kernel import SECOND
 from orrery.pictures import PICTURES, Asked
-from orrery.records import SceneFocus
+from orrery.records.scenes import SceneFocus
 from orrery.scenes.scene import Do, SceneRun, Show, Wait
 
 BEGIN = Do("the pictures begin here", lambda run: run.notes.update(begin_ns=run.kernel.now_ns))

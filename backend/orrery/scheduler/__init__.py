@@ -39,7 +39,7 @@ from orrery.scheduler.config import SchedulerConfig
 from orrery.scheduler.cycle import schedule
 from orrery.scheduler.decision import Decision
 from orrery.scheduler.events import QueueChanged, SchedulingDecision
-from orrery.scheduler.explainer import explain, explain_all
+from orrery.scheduler.explainer.decisions import explain, explain_all
 from orrery.scheduler.framework import Framework
 from orrery.scheduler.node_verdict import FilterVerdict, NodeVerdict, PluginScore
 from orrery.scheduler.plugins import default_framework

@@ -9,7 +9,8 @@ import orjson
 from pydantic import ValidationError
 
 from orrery.host.pasted_documents import read_objects
-from orrery.records import ApplyRequest, TryRequest
+from orrery.records.actions import ApplyRequest
+from orrery.records.objects import TryRequest
 
 T = TypeVar("T")
 

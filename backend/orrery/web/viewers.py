@@ -17,7 +17,7 @@ from pydantic import ValidationError
 from orrery.branches.connection import RunLost
 from orrery.branches.feed import Batches, PageBatch
 from orrery.branches.run_manager import RunManager
-from orrery.records import Hello, PageVisibility, SilentBranches
+from orrery.records.frames import Hello, PageVisibility, SilentBranches
 from orrery.records.lessons import LessonState
 from orrery.web.access.people import ClassRole, Person
 

@@ -15,8 +15,9 @@ from orrery.apiserver.config import ApiServerConfig
 from orrery.apiserver.policy import startup
 from orrery.apiserver.storage.registry import ObjectRegistry
 from orrery.apiserver.storage.store import Changed
-from orrery.etcd import Client, EtcdError
-from orrery.etcd.requests import prefix_end
+from orrery.etcd.client import Client
+from orrery.etcd.errors import EtcdError
+from orrery.etcd.requests.kv import prefix_end
 from orrery.kernel import MINUTE, NO_CAUSE, SECOND, Event, sleep
 from orrery.machinery.objects import Document, name_of
 from orrery.machinery.priorities import SYSTEM_CLASSES

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Awaitable, Callable, Sequence
 
 from orrery.apiserver.storage.cacher import Cacher, Change
-from orrery.etcd import EtcdError
+from orrery.etcd.errors import EtcdError
 from orrery.kernel import SECOND, Event, Process, sleep
 from orrery.machinery.resources import Resource
 

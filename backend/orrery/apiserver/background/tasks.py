@@ -6,7 +6,9 @@ Every five minutes one of the servers compacts etcd to the revision of five minu
 
 from __future__ import annotations
 
-from orrery.etcd import Client, Compare, EtcdError, Put, Range, RangeResponse
+from orrery.etcd.client import Client
+from orrery.etcd.errors import EtcdError
+from orrery.etcd.requests.kv import Compare, Put, Range, RangeResponse
 from orrery.kernel import NO_CAUSE, SECOND, Process, TimeoutExpired, sleep
 
 COMPACT_KEY = b"compact_rev_key"

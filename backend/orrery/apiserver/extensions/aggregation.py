@@ -20,7 +20,7 @@ from orrery.apiserver.metrics import ServerMetrics
 from orrery.apiserver.storage.cacher import Cacher
 from orrery.apiserver.storage.registry import ObjectRegistry
 from orrery.apiserver.storage.store import Changed, KeyTaken
-from orrery.etcd import EtcdError
+from orrery.etcd.errors import EtcdError
 from orrery.kernel import SECOND, sleep
 from orrery.machinery.custom.kinds import version_order
 from orrery.machinery.kinds.apiservices import AVAILABLE

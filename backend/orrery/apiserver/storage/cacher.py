@@ -18,7 +18,10 @@ from typing import NamedTuple, Protocol
 from orrery.apiserver.events import WatchCacheChanged
 from orrery.apiserver.storage.listeners import KindListeners
 from orrery.apiserver.storage.store import ROOT, ROOT_END, Storage, with_version
-from orrery.etcd import EtcdError, KeyValue, RangeResponse, WatchEvent, WatchStream
+from orrery.etcd.client import WatchStream
+from orrery.etcd.errors import EtcdError
+from orrery.etcd.requests.kv import KeyValue, RangeResponse
+from orrery.etcd.requests.watch import WatchEvent
 from orrery.kernel import MILLISECOND, NO_CAUSE, SECOND, Event, Process, TimeoutExpired, sleep
 from orrery.machinery.fields import FieldTerm
 from orrery.machinery.indexes import Indexes, IndexFunction

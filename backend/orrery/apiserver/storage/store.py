@@ -15,8 +15,8 @@ from typing import Any, NamedTuple, cast
 import orjson
 
 from orrery.apiserver.storage.encryption import Encryption, Unreadable
-from orrery.etcd import Client, Compare, DeleteRange, KeyValue, Op, Put, Range, RangeResponse
-from orrery.etcd.requests import prefix_end
+from orrery.etcd.client import Client
+from orrery.etcd.requests.kv import Compare, DeleteRange, KeyValue, Op, Put, Range, RangeResponse, prefix_end
 from orrery.kernel.kept_json import kept_json
 from orrery.machinery.custom.kind import CustomKind
 from orrery.machinery.objects import Document, name_of, namespace_of, resource_version_of

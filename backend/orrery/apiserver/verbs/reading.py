@@ -28,7 +28,7 @@ from orrery.apiserver.storage.store import Page, Storage
 from orrery.apiserver.verbs import rendering
 from orrery.apiserver.verbs.options import invalid_options
 from orrery.apiserver.verbs.selection import ListSelection, selection
-from orrery.etcd import EtcdError
+from orrery.etcd.errors import EtcdError
 from orrery.machinery.objects import Document
 from orrery.machinery.resources import STORAGE_ROOT
 from orrery.machinery.validation.causes import forbidden, not_supported

@@ -12,7 +12,8 @@ import yaml
 from orrery.cli.options import plugin_option, read_plugins
 
 if TYPE_CHECKING:
-    from orrery.scheduler.explainer import ExplainOptions, LocatedObject, OfflineCluster, PodDecision
+    from orrery.scheduler.explainer.cluster import LocatedObject, OfflineCluster
+    from orrery.scheduler.explainer.decisions import ExplainOptions, PodDecision
 
 SUFFIXES = (".yaml", ".yml", ".json")
 STANDARD_INPUT = "-"
@@ -60,7 +61,7 @@ def command(
     If nodes have equal totals, the real scheduler picks one at random; this command picks the first. Extenders in the
     configuration are called over HTTP.
     """
-    from orrery.scheduler.explainer import decide_pending
+    from orrery.scheduler.explainer.decisions import decide_pending
 
     options = _options(config_file, plugins, scheduler)
     cluster = _read([placed for file in (*files, *more_files) for placed in _objects_in(file)])
@@ -102,7 +103,8 @@ def _options(config_file: Path | None, plugins: tuple[Path, ...], scheduler: str
     from orrery.cli.extender_http import ask
     from orrery.machinery.encoding.text import NotText, read_text
     from orrery.scheduler.custom import PluginError, plugins_of
-    from orrery.scheduler.explainer import ExplainOptions, configuration, profiles_of, with_scheduler
+    from orrery.scheduler.explainer.decisions import ExplainOptions
+    from orrery.scheduler.explainer.profiles import configuration, profiles_of, with_scheduler
 
     own = read_plugins(plugins)
     try:
@@ -129,7 +131,8 @@ def _options(config_file: Path | None, plugins: tuple[Path, ...], scheduler: str
 def _objects_in(file: str) -> "list[LocatedObject]":
     """The objects of a file, of all files of a folder, or of standard input."""
     from orrery.machinery.encoding import text
-    from orrery.scheduler.explainer import ObjectError, parse_objects
+    from orrery.scheduler.explainer.cluster import ObjectError
+    from orrery.scheduler.explainer.parsing import parse_objects
 
     path = Path(file)
     if file != STANDARD_INPUT and os.path.isdir(file):
@@ -154,7 +157,7 @@ def _objects_in(file: str) -> "list[LocatedObject]":
 
 
 def _read(objects: "list[LocatedObject]") -> "OfflineCluster":
-    from orrery.scheduler.explainer import ObjectError, read_cluster
+    from orrery.scheduler.explainer.cluster import ObjectError, read_cluster
 
     if not objects:
         raise click.ClickException("there are no objects in the input: it needs Nodes and Pods.")

@@ -16,7 +16,7 @@ from orrery.kernel.units import SECOND
 
 if TYPE_CHECKING:
     from orrery.cli.local_run import LocalRun
-    from orrery.records import FaultArgument
+    from orrery.records.actions import FaultArgument
     from orrery.run.script import Step
 
 SLICE_NS = SECOND  # virtual time between two looks at whether progress is due

@@ -17,7 +17,7 @@ from orrery.kernel.units import SECOND
 
 if TYPE_CHECKING:
     from orrery.branches.run_store import RunStore
-    from orrery.records import StoredRun
+    from orrery.records.runs import StoredRun
 
 TIMEOUT_S = 30
 

@@ -7,7 +7,9 @@ from __future__ import annotations
 
 from orrery.etcd.auth.store import READ, WRITE, AuthInfo, AuthStore
 from orrery.etcd.mvcc.lease import Lessor
-from orrery.etcd.requests import Command, DeleteRange, LeaseRevoke, Op, Put, Range, Txn
+from orrery.etcd.requests.kv import DeleteRange, Op, Put, Range, Txn
+from orrery.etcd.requests.lease import LeaseRevoke
+from orrery.etcd.requests.log import Command
 
 
 def check(auth: AuthStore, lessor: Lessor, asker: AuthInfo, command: Command) -> None:

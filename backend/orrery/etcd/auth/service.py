@@ -12,27 +12,13 @@ from orrery.etcd.auth.passwords import SALT_BYTES, hashed
 from orrery.etcd.auth.store import NOBODY, READ, ROOT, AuthInfo, AuthStore
 from orrery.etcd.auth.tokens import index_of, prefix
 from orrery.etcd.errors import EtcdError
-from orrery.etcd.requests import (
-    AuthCommand,
-    Authenticate,
-    AuthUserAdd,
-    AuthUserChangePassword,
-    Defragment,
-    Envelope,
-    Hash,
-    HashKv,
-    MemberAdd,
-    MemberPromote,
-    MemberRemove,
-    MemberUpdate,
-    MoveLeader,
-    Range,
-    Response,
-    Secret,
-    SnapshotRequest,
-    Txn,
-    WatchRequest,
-)
+from orrery.etcd.requests.auth import AuthCommand, Authenticate, AuthUserAdd, AuthUserChangePassword
+from orrery.etcd.requests.cluster import MemberAdd, MemberPromote, MemberRemove, MemberUpdate
+from orrery.etcd.requests.header import Envelope, Secret
+from orrery.etcd.requests.kv import Range, Txn
+from orrery.etcd.requests.log import Response
+from orrery.etcd.requests.maintenance import Defragment, Hash, HashKv, MoveLeader, SnapshotRequest
+from orrery.etcd.requests.watch import WatchRequest
 from orrery.etcd.server.linearizable_reads import LinearizableReads
 from orrery.etcd.server.local_member import LocalMember
 from orrery.etcd.server.proposer import Proposer

@@ -17,8 +17,7 @@ from typing import Any, NamedTuple
 from orrery.etcd.auth import errors
 from orrery.etcd.auth.passwords import matches
 from orrery.etcd.auth.tokens import Tokens
-from orrery.etcd.requests import (
-    FROM_KEY,
+from orrery.etcd.requests.auth import (
     AnyAuthResponse,
     AuthCommand,
     AuthDisable,
@@ -44,8 +43,9 @@ from orrery.etcd.requests import (
     AuthUserList,
     AuthUserRevokeRole,
     Permission,
-    Secret,
 )
+from orrery.etcd.requests.header import Secret
+from orrery.etcd.requests.kv import FROM_KEY
 
 ROOT = "root"
 READ, WRITE, READWRITE = "READ", "WRITE", "READWRITE"

@@ -24,7 +24,8 @@ from orrery.etcd.disk import encoding
 from orrery.etcd.disk.schema import StoredLease
 from orrery.etcd.mvcc.hashing import crc32c
 from orrery.etcd.mvcc.store import KeyVersion
-from orrery.etcd.requests import KeyValue, WatchEvent
+from orrery.etcd.requests.kv import KeyValue
+from orrery.etcd.requests.watch import WatchEvent
 from orrery.kernel import MICROSECOND, SECOND
 
 MAX_RECORD_BYTES = 64 << 20

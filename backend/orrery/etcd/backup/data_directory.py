@@ -14,7 +14,9 @@ from orrery.etcd.backup.snapshot_file import DatabaseContents, SnapshotError
 from orrery.etcd.disk.storage import DATA_DIRECTORY, MemberStorage
 from orrery.etcd.events import EtcdRestored
 from orrery.etcd.mvcc.state import MemberState
-from orrery.etcd.requests import FROM_KEY, InternalRaftRequest, Member, MemberChange, Range
+from orrery.etcd.requests.cluster import Member, MemberChange
+from orrery.etcd.requests.kv import FROM_KEY, Range
+from orrery.etcd.requests.log import InternalRaftRequest
 from orrery.etcd.server.membership import (
     CLUSTER_TOKEN,
     ClusterStore,
@@ -24,7 +26,9 @@ from orrery.etcd.server.membership import (
     raft_name,
 )
 from orrery.kernel import Process
-from orrery.raft import ConfChange, ConfState, HardState, Persist, RaftSnapshot
+from orrery.raft.entries import HardState, RaftSnapshot
+from orrery.raft.membership import ConfChange, ConfState
+from orrery.raft.outputs import Persist
 
 FIRST_TERM = 1
 SCHEMES = ("http", "https", "unix", "unixs")

@@ -13,7 +13,7 @@ from orrery.etcd.disk.schema import StoredLease, StoredRole, StoredUser
 from orrery.etcd.mvcc.lease import Lessor
 from orrery.etcd.mvcc.state_machine import StateMachine
 from orrery.etcd.mvcc.store import MvccStore
-from orrery.etcd.requests import Member
+from orrery.etcd.requests.cluster import Member
 
 
 def contents_of(machine: StateMachine, *, index: int, term: int, members: Sequence[Member]) -> DatabaseContents:

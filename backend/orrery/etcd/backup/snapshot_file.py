@@ -18,7 +18,8 @@ from orrery.etcd.disk import bbolt, schema
 from orrery.etcd.disk.schema import StoredLease, StoredRole, StoredUser
 from orrery.etcd.mvcc.hashing import crc32c
 from orrery.etcd.mvcc.store import NEVER_COMPACTED, KeyVersion
-from orrery.etcd.requests import Member, RaisedAlarm
+from orrery.etcd.requests.cluster import Member
+from orrery.etcd.requests.maintenance import RaisedAlarm
 from orrery.etcd.version import CLUSTER_VERSION
 from orrery.machinery.encoding.protobuf_wire import MalformedMessage
 

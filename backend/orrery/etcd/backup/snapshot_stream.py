@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from orrery.etcd.backup.restore import contents_of
 from orrery.etcd.backup.snapshot_file import chunks, encode
-from orrery.etcd.requests import SnapshotChunk
+from orrery.etcd.requests.maintenance import SnapshotChunk
 from orrery.etcd.server.local_member import LocalMember
 from orrery.etcd.version import CLUSTER_VERSION
 from orrery.kernel import Call, RpcFailure, Stream, StreamEnded

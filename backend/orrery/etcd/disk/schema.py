@@ -23,7 +23,10 @@ import orjson
 
 from orrery.etcd.mvcc import hashing
 from orrery.etcd.mvcc.store import KeyVersion
-from orrery.etcd.requests import KeyValue, Member, Permission, RaisedAlarm
+from orrery.etcd.requests.auth import Permission
+from orrery.etcd.requests.cluster import Member
+from orrery.etcd.requests.kv import KeyValue
+from orrery.etcd.requests.maintenance import RaisedAlarm
 from orrery.machinery.encoding import protobuf_wire as protobuf
 from orrery.machinery.encoding.protobuf_wire import MalformedMessage
 

@@ -23,9 +23,12 @@ from typing import Any
 from orrery.etcd.disk import encoding, wal
 from orrery.etcd.disk.raft_snapshot_file import RaftSnapshotError, RaftSnapshotFile, decode, encode, file_name
 from orrery.etcd.disk.snapshot_data import SnapshotData
-from orrery.etcd.requests import pack, unpack
+from orrery.etcd.requests.log import pack, unpack
 from orrery.kernel import Disk, Fatal
-from orrery.raft import ConfChange, ConfState, Entry, HardState, Persist, RaftLog, RaftSnapshot
+from orrery.raft.entries import Entry, HardState, RaftSnapshot
+from orrery.raft.log import RaftLog
+from orrery.raft.membership import ConfChange, ConfState
+from orrery.raft.outputs import Persist
 
 DATA_DIRECTORY = "/var/lib/etcd"  # --data-dir
 KEPT = 5

@@ -12,7 +12,7 @@ import sys
 from array import array
 from functools import cache, lru_cache
 
-from orrery.etcd.requests import KeyValue
+from orrery.etcd.requests.kv import KeyValue
 
 BUCKET = b"key"
 _POLYNOMIAL = 0x82F63B78  # reflected

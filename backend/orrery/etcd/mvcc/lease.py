@@ -13,8 +13,8 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from orrery.etcd import errors
-from orrery.etcd.requests import LeaseCheckpoint
-from orrery.raft import RaftTiming
+from orrery.etcd.requests.lease import LeaseCheckpoint
+from orrery.raft.timing import RaftTiming
 
 SECOND_NS = 1_000_000_000
 MAX_TTL_S = 9_000_000_000

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 from typing import Any
 
-from orrery.etcd.requests import FROM_KEY, KeyValue, Range
+from orrery.etcd.requests.kv import FROM_KEY, KeyValue, Range
 
 _TARGETS: dict[str, Callable[[KeyValue], Any]] = {
     "key": lambda kv: kv.key,

@@ -7,19 +7,12 @@ from orrery.etcd.auth.store import NOBODY, AuthInfo
 from orrery.etcd.disk import encoding
 from orrery.etcd.disk.snapshot_data import SnapshotData
 from orrery.etcd.mvcc.state_machine import Applied, StateImage, StateMachine
-from orrery.etcd.requests import (
-    AlarmRequest,
-    AlarmResponse,
-    ClusterVersion,
-    InternalRaftRequest,
-    MemberAttributes,
-    MemberChange,
-    MembersResponse,
-    Response,
-)
+from orrery.etcd.requests.cluster import ClusterVersion, MemberAttributes, MemberChange, MembersResponse
+from orrery.etcd.requests.log import InternalRaftRequest, Response
+from orrery.etcd.requests.maintenance import AlarmRequest, AlarmResponse
 from orrery.etcd.server.alarms import AlarmStore
 from orrery.etcd.server.membership import ClusterStore
-from orrery.raft import ConfState
+from orrery.raft.membership import ConfState
 
 PAGE_BYTES = 4096
 EMPTY_PAGES = 5  # the size of an empty bbolt file with etcd's buckets

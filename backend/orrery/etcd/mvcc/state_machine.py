@@ -14,23 +14,12 @@ from orrery.etcd.auth.store import NOBODY, AuthInfo, AuthStore
 from orrery.etcd.disk import encoding
 from orrery.etcd.mvcc.lease import Lessor
 from orrery.etcd.mvcc.store import MvccStore
-from orrery.etcd.requests import (
-    METHODS,
-    AuthCommand,
-    Command,
-    Compaction,
-    CompactResponse,
-    DeleteRange,
-    LeaseCheckpoint,
-    LeaseGrant,
-    LeaseResponse,
-    LeaseRevoke,
-    Put,
-    Range,
-    Response,
-    Txn,
-    WatchEvent,
-)
+from orrery.etcd.requests import METHODS
+from orrery.etcd.requests.auth import AuthCommand
+from orrery.etcd.requests.kv import Compaction, CompactResponse, DeleteRange, Put, Range, Txn
+from orrery.etcd.requests.lease import LeaseCheckpoint, LeaseGrant, LeaseResponse, LeaseRevoke
+from orrery.etcd.requests.log import Command, Response
+from orrery.etcd.requests.watch import WatchEvent
 
 
 class StateImage:

@@ -24,7 +24,7 @@ from orrery.etcd.mvcc import hashing
 from orrery.etcd.mvcc import txn as txns
 from orrery.etcd.mvcc.keys import SortedKeys
 from orrery.etcd.mvcc.ranges import filtered_and_sorted, is_arranged
-from orrery.etcd.requests import (
+from orrery.etcd.requests.kv import (
     FROM_KEY,
     Compare,
     DeleteRange,
@@ -36,8 +36,8 @@ from orrery.etcd.requests import (
     RangeResponse,
     Txn,
     TxnResponse,
-    WatchEvent,
 )
+from orrery.etcd.requests.watch import WatchEvent
 
 NEVER_COMPACTED = -1
 

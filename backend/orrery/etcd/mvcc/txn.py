@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Any
 
 from orrery.etcd import errors
 from orrery.etcd.mvcc.ranges import in_range
-from orrery.etcd.requests import (
+from orrery.etcd.requests.kv import (
     Compare,
     DeleteRange,
     DeleteResponse,

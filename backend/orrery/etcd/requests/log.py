@@ -11,7 +11,7 @@ from weakref import WeakValueDictionary, ref
 from orrery.etcd.disk import encoding
 from orrery.etcd.requests import auth, cluster, kv, lease, maintenance
 from orrery.etcd.requests.header import Secret
-from orrery.raft import ConfChange, ConfChangeSingle
+from orrery.raft.membership import ConfChange, ConfChangeSingle
 
 Command = (
     kv.Range

@@ -9,20 +9,10 @@ Alarms are raised and cleared through the log, so every member starts and stops 
 from __future__ import annotations
 
 from orrery.etcd import errors
-from orrery.etcd.requests import (
-    AlarmRequest,
-    Command,
-    Compaction,
-    DeleteRange,
-    LeaseCheckpoint,
-    LeaseGrant,
-    LeaseRevoke,
-    Op,
-    Put,
-    RaisedAlarm,
-    Range,
-    Txn,
-)
+from orrery.etcd.requests.kv import Compaction, DeleteRange, Op, Put, Range, Txn
+from orrery.etcd.requests.lease import LeaseCheckpoint, LeaseGrant, LeaseRevoke
+from orrery.etcd.requests.log import Command
+from orrery.etcd.requests.maintenance import AlarmRequest, RaisedAlarm
 
 NOSPACE, CORRUPT = "NOSPACE", "CORRUPT"
 KINDS = (NOSPACE, CORRUPT)

@@ -14,29 +14,19 @@ from orrery.etcd.events import (
     RaftSnapshotInstalled,
 )
 from orrery.etcd.mvcc.state_machine import Applied
-from orrery.etcd.requests import (
-    FROM_KEY,
-    AlarmRequest,
-    AlarmResponse,
-    Command,
-    Compaction,
-    DeleteRange,
-    InternalRaftRequest,
-    LeaseGrant,
-    LeaseRevoke,
-    MemberChange,
-    MembersResponse,
-    Put,
-    Range,
-    Txn,
-    WatchEvent,
-    summary,
-)
+from orrery.etcd.requests.cluster import MemberChange, MembersResponse
+from orrery.etcd.requests.kv import FROM_KEY, Compaction, DeleteRange, Put, Range, Txn
+from orrery.etcd.requests.lease import LeaseGrant, LeaseRevoke
+from orrery.etcd.requests.log import Command, InternalRaftRequest, summary
+from orrery.etcd.requests.maintenance import AlarmRequest, AlarmResponse
+from orrery.etcd.requests.watch import WatchEvent
 from orrery.etcd.server.local_member import LocalMember
 from orrery.etcd.server.peers import on_removed
 from orrery.etcd.server.service import EtcdServer
 from orrery.kernel import NO_CAUSE, SECOND, Cause, Fatal
-from orrery.raft import Apply, ConfChange, Entry, RaftSnapshot, Restore
+from orrery.raft.entries import Entry, RaftSnapshot
+from orrery.raft.membership import ConfChange
+from orrery.raft.outputs import Apply, Restore
 
 STOP_NS = 1 * SECOND  # how long a member keeps running after it applied its own removal
 SHORTENED_EVERY = 100  # entries: how often the log in memory is shortened (memorySnapshotCount)

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from orrery.etcd import errors
 from orrery.etcd.events import EtcdMembershipChanged
-from orrery.etcd.requests import (
+from orrery.etcd.requests.cluster import (
     ClusterVersion,
     Member,
     MemberAdd,

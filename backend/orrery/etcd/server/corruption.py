@@ -4,7 +4,8 @@
 from __future__ import annotations
 
 from orrery.etcd import errors
-from orrery.etcd.requests import AlarmRequest, HashKv, HashKvResponse, Member
+from orrery.etcd.requests.cluster import Member
+from orrery.etcd.requests.maintenance import AlarmRequest, HashKv, HashKvResponse
 from orrery.etcd.server.alarms import CORRUPT
 from orrery.etcd.server.linearizable_reads import LinearizableReads
 from orrery.etcd.server.local_member import LocalMember

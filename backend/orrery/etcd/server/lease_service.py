@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from orrery.etcd import errors
 from orrery.etcd.auth.service import AuthService
-from orrery.etcd.requests import (
+from orrery.etcd.requests.lease import (
     LeaseCheckpoint,
     LeaseKeepAlive,
     LeaseResponse,

@@ -10,15 +10,18 @@ from orrery.etcd.events import RaftTimingChanged
 from orrery.etcd.mvcc.state import MemberState
 from orrery.etcd.mvcc.state_machine import StateMachine
 from orrery.etcd.options import MemberOptions
-from orrery.etcd.requests import Header, InternalRaftRequest
+from orrery.etcd.requests.header import Header
+from orrery.etcd.requests.log import InternalRaftRequest
 from orrery.etcd.server.apply_gate import ApplyGate
 from orrery.etcd.server.membership import (
     ClusterStore,
 )
 from orrery.etcd.server.metrics import MemberMetrics
 from orrery.kernel import NO_CAUSE, DatagramSender, Process, Timer, localized
-from orrery.raft import ConfChange, Raft, RaftTiming, instabilities
 from orrery.raft.leader import Leader
+from orrery.raft.membership import ConfChange
+from orrery.raft.node import Raft
+from orrery.raft.timing import RaftTiming, instabilities
 
 NEVER_NS = 1 << 62
 

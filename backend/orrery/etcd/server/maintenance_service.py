@@ -5,10 +5,10 @@ from __future__ import annotations
 from orrery.etcd import errors
 from orrery.etcd.backup import snapshot_stream
 from orrery.etcd.mvcc.hashing import crc32c
-from orrery.etcd.requests import (
+from orrery.etcd.requests.log import Command
+from orrery.etcd.requests.maintenance import (
     AlarmRequest,
     AlarmResponse,
-    Command,
     Defragment,
     DefragmentResponse,
     Hash,

@@ -9,10 +9,10 @@ from types import MappingProxyType
 from typing import Any
 
 from orrery.etcd import errors
-from orrery.etcd.requests import Member, MemberAttributes, MemberChange
+from orrery.etcd.requests.cluster import Member, MemberAttributes, MemberChange
 from orrery.kernel import Address, Host, Unreachable
 from orrery.machinery.etcd_ports import CLIENT_PORT, PEER_PORT
-from orrery.raft import ChangeKind, ConfChange, ConfChangeSingle
+from orrery.raft.membership import ChangeKind, ConfChange, ConfChangeSingle
 
 LOOPBACK = ("localhost", "127.0.0.1", "::1")
 MAX_LEARNERS = 1  # --max-learners

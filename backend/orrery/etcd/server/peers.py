@@ -8,11 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from orrery.etcd.requests import (
-    Member,
-    MemberList,
-    MembersResponse,
-)
+from orrery.etcd.requests.cluster import Member, MemberList, MembersResponse
 from orrery.etcd.server.local_member import LocalMember
 from orrery.etcd.server.membership import address_of, peer_url, raft_name
 from orrery.kernel import SECOND, Address, Fatal, Message, RpcError

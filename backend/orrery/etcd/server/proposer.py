@@ -9,11 +9,7 @@ from orrery.etcd import errors
 from orrery.etcd.auth import errors as auth_errors
 from orrery.etcd.auth.store import NOBODY, AuthInfo
 from orrery.etcd.mvcc.state_machine import Applied
-from orrery.etcd.requests import (
-    Command,
-    InternalRaftRequest,
-    Response,
-)
+from orrery.etcd.requests.log import Command, InternalRaftRequest, Response
 from orrery.etcd.server.local_member import LocalMember
 from orrery.kernel import MILLISECOND, NO_CAUSE, SECOND, Cause, Event, TimeoutExpired, sleep, timeout
 

@@ -10,34 +10,27 @@ from __future__ import annotations
 from collections import deque
 
 from orrery.etcd.events import RaftStateChanged, VoteCast, VotesCounted
-from orrery.etcd.requests import InternalRaftRequest
+from orrery.etcd.requests.log import InternalRaftRequest
 from orrery.etcd.server.applier import Applier
 from orrery.etcd.server.local_member import LocalMember
 from orrery.etcd.server.service import EtcdServer
 from orrery.kernel import Cause, DatagramSender, Unreachable
-from orrery.raft import (
+from orrery.raft.messages import (
     AppendEntries,
     AppendEntriesResponse,
-    Apply,
     Heartbeat,
     HeartbeatResponse,
     InstallSnapshot,
     InstallSnapshotResponse,
-    Output,
-    Persist,
     Proposal,
     ReadIndexRequest,
     ReadIndexResponse,
-    ReadReady,
-    Restore,
-    RoleChanged,
     TimeoutNow,
     TransferRequest,
-    VoteCount,
-    VoteDecision,
     VoteRequest,
     VoteResponse,
 )
+from orrery.raft.outputs import Apply, Output, Persist, ReadReady, Restore, RoleChanged, VoteCount, VoteDecision
 
 # The names of messages in the trace.
 KINDS: dict[type, str] = {

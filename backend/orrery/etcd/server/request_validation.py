@@ -6,7 +6,8 @@ from collections.abc import Iterable
 
 from orrery.etcd import errors
 from orrery.etcd.mvcc.ranges import in_range
-from orrery.etcd.requests import FROM_KEY, Command, DeleteRange, Op, Put, Range, Txn
+from orrery.etcd.requests.kv import FROM_KEY, DeleteRange, Op, Put, Range, Txn
+from orrery.etcd.requests.log import Command
 
 MAX_REQUEST_BYTES = 1536 * 1024  # --max-request-bytes
 MAX_TXN_OPS = 128  # --max-txn-ops

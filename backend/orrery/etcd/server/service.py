@@ -11,35 +11,29 @@ from orrery.etcd.auth.service import AuthService
 from orrery.etcd.auth.store import AuthInfo
 from orrery.etcd.events import EtcdWatchChanged
 from orrery.etcd.mvcc.lease import min_ttl_s
-from orrery.etcd.requests import (
-    METHODS,
-    AlarmRequest,
-    AuthCommand,
-    Compaction,
-    Defragment,
-    DeleteRange,
-    Envelope,
-    Hash,
-    HashKv,
+from orrery.etcd.requests import METHODS
+from orrery.etcd.requests.auth import AuthCommand
+from orrery.etcd.requests.cluster import MemberAdd, MemberList, MemberPromote, MemberRemove, MemberUpdate
+from orrery.etcd.requests.header import Envelope
+from orrery.etcd.requests.kv import Compaction, DeleteRange, Put, Range, Txn
+from orrery.etcd.requests.lease import (
     LeaseGrant,
     LeaseKeepAlive,
     LeaseLeases,
     LeaseRevoke,
     LeasesResponse,
     LeaseTimeToLive,
-    MemberAdd,
-    MemberList,
-    MemberPromote,
-    MemberRemove,
-    MemberUpdate,
+)
+from orrery.etcd.requests.maintenance import (
+    AlarmRequest,
+    Defragment,
+    Hash,
+    HashKv,
     MoveLeader,
-    Put,
-    Range,
     SnapshotRequest,
     StatusRequest,
-    Txn,
-    WatchRequest,
 )
+from orrery.etcd.requests.watch import WatchRequest
 from orrery.etcd.server.cluster_service import ClusterService
 from orrery.etcd.server.corruption import CorruptionChecker
 from orrery.etcd.server.lease_service import LeaseService

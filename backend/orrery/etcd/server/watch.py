@@ -19,15 +19,9 @@ from itertools import islice
 from orrery.etcd import errors
 from orrery.etcd.mvcc.ranges import in_range
 from orrery.etcd.mvcc.store import MvccStore
-from orrery.etcd.requests import (
-    FROM_KEY,
-    Header,
-    KeyValue,
-    WatchCancel,
-    WatchEvent,
-    WatchRequest,
-    WatchResponse,
-)
+from orrery.etcd.requests.header import Header
+from orrery.etcd.requests.kv import FROM_KEY, KeyValue
+from orrery.etcd.requests.watch import WatchCancel, WatchEvent, WatchRequest, WatchResponse
 from orrery.kernel import MILLISECOND, MINUTE, NO_CAUSE, Call, Process, RpcFailure
 
 PUSH = "WatchResponse"

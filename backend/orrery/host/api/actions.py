@@ -12,7 +12,7 @@ from orrery.host.refusals import HttpReply, Refusal
 from orrery.host.routes import Routes
 from orrery.kernel import localized
 from orrery.kernel.faults import FAULTS, BadArgument, find_fault
-from orrery.records import (
+from orrery.records.actions import (
     Accepted,
     ApplyReply,
     ApplyRequest,

@@ -2,7 +2,7 @@
 
 from orrery.host.live_run import LiveRun
 from orrery.host.routes import Routes
-from orrery.records import ControlRequest, Pace, RunInfo
+from orrery.records.time import ControlRequest, Pace, RunInfo
 
 routes = Routes()
 

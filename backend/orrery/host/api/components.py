@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterator
 from typing import Literal, NamedTuple, Protocol, runtime_checkable
 
-from orrery.etcd import EtcdMember
+from orrery.etcd.member import EtcdMember
 from orrery.host.live_run import LiveRun
 from orrery.host.refusals import HttpReply, Refusal
 from orrery.host.routes import Routes

@@ -1,11 +1,11 @@
 """etcd's members: adding a machine, and the metrics of each member."""
 
-from orrery.etcd import EtcdMember
+from orrery.etcd.member import EtcdMember
 from orrery.host.live_run import LiveRun
 from orrery.host.refusals import TEXT, HttpReply, Refusal
 from orrery.host.routes import Routes
 from orrery.kernel import localized
-from orrery.records import Joined
+from orrery.records.actions import Joined
 
 routes = Routes()
 

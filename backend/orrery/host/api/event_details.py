@@ -4,7 +4,7 @@ from orrery.host.live_run import LiveRun
 from orrery.host.refusals import Refusal, unknown_flow
 from orrery.host.routes import Routes
 from orrery.kernel import localized
-from orrery.records import EventView, FlowReply
+from orrery.records.event_details import EventView, FlowReply
 from orrery.run.projections.flows import flow_from_events
 
 routes = Routes()

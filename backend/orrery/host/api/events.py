@@ -7,7 +7,7 @@ from pydantic import Field
 from orrery.host.live_run import LiveRun
 from orrery.host.routes import Routes
 from orrery.machinery.resources import RESOURCES
-from orrery.records import EventPage
+from orrery.records.events import EventPage
 from orrery.run.events.pages import MAX_ROWS, EventFilter, page
 
 Words = Annotated[list[str], Field(max_length=40)]

@@ -22,21 +22,13 @@ from orrery.host.routes import Routes
 from orrery.kernel import localized
 from orrery.kernel.localized import error_message
 from orrery.machinery.objects import name_of
-from orrery.records import ExplainedPod, ExplainReply
+from orrery.records.scheduling import ExplainedPod, ExplainReply
 from orrery.run.projections.decisions import explained_pod
-from orrery.scheduler.explainer import (
-    ExplainOptions,
-    ObjectError,
-    PodDecision,
-    configuration,
-    decide_pending,
-    parse_objects,
-    profiles_of,
-    read_cluster,
-    with_scheduler,
-)
+from orrery.scheduler.explainer.cluster import ObjectError, read_cluster
+from orrery.scheduler.explainer.decisions import ExplainOptions, PodDecision, decide_pending
+from orrery.scheduler.explainer.parsing import parse_objects
 from orrery.scheduler.explainer.problems import problems_of
-from orrery.scheduler.explainer.profiles import ExplainedProfile
+from orrery.scheduler.explainer.profiles import ExplainedProfile, configuration, profiles_of, with_scheduler
 from orrery.scheduler.remedies.kinds import is_advice
 from orrery.scheduler.reporting.describe import common_end
 from orrery.scheduler.reporting.document import document_of

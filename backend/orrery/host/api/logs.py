@@ -9,7 +9,7 @@ from pydantic import Field
 from orrery.host.live_run import LiveRun
 from orrery.host.routes import Routes
 from orrery.kernel import LogLine, TraceEvent
-from orrery.records import LogPage, LogRow
+from orrery.records.events import LogPage, LogRow
 from orrery.records.texts import all_text
 from orrery.run.events.titles import title
 from orrery.run.projections.component_logs import ComponentLogs

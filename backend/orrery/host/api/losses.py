@@ -2,7 +2,7 @@
 
 from orrery.host.routes import Routes
 from orrery.kernel import MILLISECOND
-from orrery.records import ClusterLosses, LossMoment
+from orrery.records.consensus import ClusterLosses, LossMoment
 from orrery.simtest.etcd.member_losses import LossExperiment, LossResult
 from orrery.simtest.etcd.sizes import SIZES
 

@@ -9,7 +9,7 @@ from orrery.host.routes import Routes
 from orrery.machinery.apply.client_apply import LAST_APPLIED
 from orrery.machinery.objects import dig
 from orrery.machinery.resources import RESOURCES
-from orrery.records import ManifestReply
+from orrery.records.objects import ManifestReply
 from orrery.run.inventory import Inventory, as_yaml
 
 KINDS = (

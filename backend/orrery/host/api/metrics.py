@@ -6,7 +6,7 @@ from pydantic import Field
 
 from orrery.host.live_run import LiveRun
 from orrery.host.routes import Routes
-from orrery.records import MetricsReply
+from orrery.records.metrics import MetricsReply
 
 routes = Routes()
 

@@ -14,7 +14,7 @@ from orrery.host.routes import Routes
 from orrery.machinery.objects import dig, uid_of
 from orrery.machinery.resources import EVENTS
 from orrery.machinery.selectors import parse_label_selector
-from orrery.records import EventLine, ObjectHistory, ObjectList, ObjectReply, TryReply, TryRequest
+from orrery.records.objects import EventLine, ObjectHistory, ObjectList, ObjectReply, TryReply, TryRequest
 from orrery.run.inventory import Inventory, as_yaml, matching, unknown_resource
 from orrery.run.object_status import observed, status_rows
 from orrery.run.projections.object_versions import ObjectTimeline

@@ -47,7 +47,7 @@ from orrery.machinery.resources import (
     by_name,
 )
 from orrery.machinery.wire import ApiResponse
-from orrery.records import (
+from orrery.records.rights import (
     AccessAnswer,
     AuthorizerChain,
     AuthorizerOpinion,

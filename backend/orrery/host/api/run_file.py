@@ -3,7 +3,8 @@
 from orrery.host.live_run import LiveRun
 from orrery.host.refusals import HttpReply
 from orrery.host.routes import Routes
-from orrery.records import Mark, RunLink
+from orrery.records.flows import Mark
+from orrery.records.time import RunLink
 from orrery.run.documents import MAX_LINK, document_of, to_code, to_text
 
 routes = Routes()

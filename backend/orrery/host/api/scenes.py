@@ -5,8 +5,8 @@ from collections.abc import Callable
 from orrery.host.live_run import LiveRun
 from orrery.host.routes import Routes
 from orrery.lessons.recording import lesson_text
-from orrery.records import Pace
 from orrery.records.lessons import RecordedLesson, RecordRequest
+from orrery.records.time import Pace
 from orrery.scenes import ScenePlayer
 
 routes = Routes()

@@ -8,7 +8,7 @@ from pydantic import Field
 from orrery.host.live_run import LiveRun
 from orrery.host.refusals import unknown_flow
 from orrery.host.routes import Routes
-from orrery.records import SequenceReply
+from orrery.records.sequence import SequenceReply
 from orrery.run.events.sequence import Sequences
 
 routes = Routes()

@@ -8,7 +8,8 @@ from orrery.host.live_run import LiveRun
 from orrery.host.refusals import Refusal, unknown_flow
 from orrery.host.routes import Routes
 from orrery.kernel import localized
-from orrery.records import EventBrief, Story
+from orrery.records.event_details import EventBrief
+from orrery.records.stories import Story
 from orrery.run.stories.flow_story import flow_story, messages_of
 from orrery.run.stories.why import WhyStories
 

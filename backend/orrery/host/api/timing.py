@@ -2,7 +2,7 @@
 
 from orrery.host.live_run import LiveRun
 from orrery.host.routes import Routes
-from orrery.records import Accepted, TimingRequest
+from orrery.records.actions import Accepted, TimingRequest
 
 routes = Routes()
 

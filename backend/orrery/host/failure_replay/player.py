@@ -8,17 +8,17 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any
 
-from orrery.etcd import EtcdMember
 from orrery.etcd.disk.storage import DATA_DIRECTORY
 from orrery.etcd.events import EtcdApplied, EtcdMembershipChanged, RaftLogChanged
-from orrery.etcd.requests import Member
+from orrery.etcd.member import EtcdMember
+from orrery.etcd.requests.cluster import Member
 from orrery.etcd.server.membership import peer_url
 from orrery.etcd_api import CallListener, CallMetadata
 from orrery.etcd_api.messages import rpc_pb2
 from orrery.host.failure_replay.checks import FailureChecker
 from orrery.host.failure_replay.faults import CHANGE, CRASH_AT, REMOVE, Step
 from orrery.kernel import MICROSECOND, MILLISECOND, SECOND, Disk, MessageSent, TraceEvent
-from orrery.raft import InstallSnapshot
+from orrery.raft.messages import InstallSnapshot
 from orrery.run.simulation import Simulation
 from orrery.simtest.etcd.admin_requests import ADMIN_REQUESTS
 from orrery.simtest.etcd.clients import KEYS

@@ -27,7 +27,7 @@ from orrery.kernel import (
 from orrery.machinery.ip_families import with_port, without_port
 from orrery.node.containerd.inside import lost_server, reach
 from orrery.node.containerd.machine import Machine, Running
-from orrery.node.policies import Direction, NewConnection
+from orrery.node.policies.rules import Direction, NewConnection
 from orrery.node.proxy import Netfilter
 from orrery.node.proxy.conntrack import Key
 from orrery.node.traffic.errands import run_errand

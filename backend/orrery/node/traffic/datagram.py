@@ -11,7 +11,7 @@ from zlib import crc32
 from orrery.kernel import MILLISECOND, ConnectionRefused, Host, Message, Process, Unreachable, sleep
 from orrery.machinery.ip_families import canonical, with_port
 from orrery.node.containerd.machine import Running
-from orrery.node.policies import NewConnection
+from orrery.node.policies.rules import NewConnection
 from orrery.node.proxy import Netfilter
 from orrery.node.proxy.conntrack import Key
 from orrery.node.traffic.connection import EPHEMERAL_COUNT, EPHEMERAL_FIRST

@@ -12,7 +12,9 @@ from orrery.machinery.ip_families import with_port
 from orrery.node.containerd.machine import Machine
 from orrery.node.containerd.network import NO_ADDRESSES
 from orrery.node.events import PolicyDecided
-from orrery.node.policies import Direction, Kindnetd, NewConnection, PolicyDecision, explain
+from orrery.node.policies.explaining import explain
+from orrery.node.policies.kindnetd import Kindnetd
+from orrery.node.policies.rules import Direction, NewConnection, PolicyDecision
 from orrery.node.proxy.netfilter import Netfilter
 from orrery.node.proxy.rules import is_in
 from orrery.userland.files.interface import FileSystem

@@ -7,7 +7,7 @@ from orrery.machinery.objects import uid_of
 from orrery.machinery.resources import NODES, PODS, SERVICES
 from orrery.pictures import shared_words
 from orrery.pictures.picture import Asked, NothingToDraw, Picture, PictureRun, figure
-from orrery.records import DisplayText, Words
+from orrery.records.base import DisplayText, Words
 from orrery.records.figures import Bar, Bars, Figure, Panel, Stretch
 from orrery.records.stories import Story, StoryLine
 from orrery.records.texts import words

@@ -1,8 +1,8 @@
 """The copies of etcd's data: on each member, and on a standby etcd."""
 
-from orrery.etcd import EtcdMember
 from orrery.etcd.disk.storage import DATA_DIRECTORY
-from orrery.etcd.requests import HashKv, HashKvResponse
+from orrery.etcd.member import EtcdMember
+from orrery.etcd.requests.maintenance import HashKv, HashKvResponse
 from orrery.kernel import localized
 from orrery.pictures import shared_words
 from orrery.pictures.etcd import etcd_state, etcd_words

@@ -1,6 +1,6 @@
 """Calls of etcd's clients, and the answers."""
 
-from orrery.etcd import DeleteRange, Range, TxnResponse
+from orrery.etcd.requests.kv import DeleteRange, Range, TxnResponse
 from orrery.kernel import localized
 from orrery.pictures.etcd import etcd_state, etcd_words
 from orrery.pictures.picture import Asked, NothingToDraw, Picture, PictureRun, figure

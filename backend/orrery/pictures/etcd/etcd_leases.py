@@ -3,8 +3,8 @@
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 
-from orrery.etcd import Put
 from orrery.etcd.mvcc.store import MvccStore
+from orrery.etcd.requests.kv import Put
 from orrery.kernel import SECOND, localized
 from orrery.pictures import shared_words
 from orrery.pictures.etcd import etcd_state, etcd_words

@@ -1,6 +1,6 @@
 """The database files of etcd's members against their quota."""
 
-from orrery.etcd import EtcdMember
+from orrery.etcd.member import EtcdMember
 from orrery.kernel import localized
 from orrery.pictures import shared_words
 from orrery.pictures.etcd import etcd_state, etcd_words

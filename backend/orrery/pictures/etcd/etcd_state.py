@@ -3,9 +3,9 @@
 from collections.abc import Iterator
 from typing import Any
 
-from orrery.etcd import DeleteRange, EtcdMember, KeyValue, Put, Range
+from orrery.etcd.member import EtcdMember
 from orrery.etcd.mvcc.store import MvccStore
-from orrery.etcd.requests import FROM_KEY, Txn, prefix_end
+from orrery.etcd.requests.kv import FROM_KEY, DeleteRange, KeyValue, Put, Range, Txn, prefix_end
 from orrery.kernel import localized
 from orrery.machinery.objects import uid_of
 from orrery.machinery.resources import PODS

@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Iterator
 
 from orrery.apiserver.storage.encryption import encrypted_with
-from orrery.etcd import EtcdMember
+from orrery.etcd.member import EtcdMember
 from orrery.kernel import localized
 from orrery.pictures.etcd import etcd_state, etcd_words
 from orrery.pictures.etcd.etcd_values import value_lines

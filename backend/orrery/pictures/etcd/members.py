@@ -6,8 +6,8 @@ from typing import Any
 
 from orrery.apiserver.events import RequestAudited
 from orrery.apiserver.identity import User
-from orrery.etcd import EtcdMember
 from orrery.etcd.disk.storage import DATA_DIRECTORY
+from orrery.etcd.member import EtcdMember
 from orrery.kernel import localized
 from orrery.machinery.portable import http_phrase
 from orrery.pictures import shared_words

@@ -4,8 +4,8 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import accumulate, pairwise
 from math import log2
 
-from orrery.etcd import Range, RangeResponse
 from orrery.etcd.mvcc.store import KeyVersion, MvccStore
+from orrery.etcd.requests.kv import Range, RangeResponse
 from orrery.kernel import localized
 from orrery.pictures import shared_words
 from orrery.pictures.etcd import etcd_state, etcd_words

@@ -1,7 +1,6 @@
 """Transactions of etcd: their conditions, and the keys that they write if all of these hold."""
 
-from orrery.etcd import Compare, TxnResponse
-from orrery.etcd.requests import Txn
+from orrery.etcd.requests.kv import Compare, Txn, TxnResponse
 from orrery.kernel import localized
 from orrery.pictures.etcd import etcd_state, etcd_words
 from orrery.pictures.etcd.etcd_state import last_part, text

@@ -10,7 +10,7 @@ from orrery.machinery.apply.client_apply import apply_patch, patch_type, with_la
 from orrery.machinery.objects import dig
 from orrery.machinery.resources import Resource
 from orrery.machinery.wire import StatusError
-from orrery.records import ApplyResult
+from orrery.records.actions import ApplyResult
 from orrery.terminal.kubectl.errors import ConnectionFailure, error_lines
 from orrery.terminal.kubectl.kinds import served_kind
 

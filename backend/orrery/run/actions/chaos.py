@@ -10,7 +10,7 @@ from typing import Any, NamedTuple
 
 from orrery.kernel import NO_CAUSE, SECOND, Host, Kernel, Process, RandomStream, Task, sleep
 from orrery.kernel.faults import FAULTS, Fault, undo_of
-from orrery.records import ChaosRecord
+from orrery.records.machines import ChaosRecord
 from orrery.run.record_store import RecordStore
 from orrery.terminal.context import SHELL
 

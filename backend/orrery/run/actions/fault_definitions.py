@@ -4,7 +4,7 @@ from functools import cache
 
 from orrery.kernel import MILLISECOND
 from orrery.kernel.faults import FAULTS, Argument, Fault, Operation, Share, Time
-from orrery.records import FaultArgument, FaultDefinition, FaultVariant
+from orrery.records.actions import FaultArgument, FaultDefinition, FaultVariant
 from orrery.records.texts import words
 from orrery.run.actions.fault_texts import FAULT_TEXTS
 

@@ -9,9 +9,9 @@ from collections.abc import Mapping
 from typing import Any
 
 from orrery.cluster import Cluster
-from orrery.etcd import EtcdMember
+from orrery.etcd.member import EtcdMember
 from orrery.kernel import MILLISECOND, localized
-from orrery.raft import RaftTiming
+from orrery.raft.timing import RaftTiming
 
 
 class RaftTimingControl:

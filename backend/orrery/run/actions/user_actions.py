@@ -15,7 +15,7 @@ from orrery.kernel import SECOND, Address, Kernel, Process, RpcError, RpcFailure
 from orrery.kernel.faults import BadArgument, find_fault
 from orrery.machinery.resources import DEPLOYMENTS, Resource, by_kind, by_name
 from orrery.machinery.wire import ApiRequest, ApiResponse, StatusError, is_watch_path, status_failure
-from orrery.records import ApplyResult
+from orrery.records.actions import ApplyResult
 from orrery.run.actions.apply import apply_document, define_image, failed
 from orrery.run.actions.chaos import Chaos
 from orrery.run.inventory import unknown_resource

@@ -29,7 +29,7 @@ from orrery.controllers.events import LoopStarted, WorkChanged, ZonesChanged
 from orrery.etcd.events import EtcdWatchChanged
 from orrery.images.addons.events import NameAnswered
 from orrery.kernel import Kernel, LogLine, MessageReceived, MessageSent, TraceEvent, encode
-from orrery.records import EventBrief, EventView
+from orrery.records.event_details import EventBrief, EventView
 from orrery.run.events.causes import API_REQUEST, OTHER, RECONCILED, role_in_chain
 from orrery.run.events.fault_origins import FaultOrigins
 from orrery.run.events.labels import label

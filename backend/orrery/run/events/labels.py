@@ -7,7 +7,7 @@ from collections.abc import Callable, Mapping
 from typing import Any
 
 from orrery.kernel import MessageSent
-from orrery.raft import (
+from orrery.raft.messages import (
     AppendEntries,
     AppendEntriesResponse,
     InstallSnapshot,

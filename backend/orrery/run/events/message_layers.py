@@ -12,7 +12,7 @@ from orrery.kernel import Kernel, MessageDelayed, MessageDropped, MessageSent, T
 from orrery.kernel.trace import json_of
 from orrery.machinery.wire import ApiRequest, ApiResponse
 from orrery.node.events import ServiceRouted
-from orrery.records import Fact, Layer
+from orrery.records.event_details import Fact, Layer
 from orrery.run.events.labels import name_of
 from orrery.run.events.traffic_path import hops_and_rules, service_rules
 from orrery.userland.http import HttpPage, Request

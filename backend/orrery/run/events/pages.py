@@ -9,7 +9,8 @@ from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 
 from orrery.kernel import MessageSent, TraceEvent
-from orrery.records import DisplayText, EventPage, EventRow
+from orrery.records.base import DisplayText
+from orrery.records.events import EventPage, EventRow
 from orrery.records.texts import all_text
 from orrery.run.events.history import EventHistory, is_quiet
 from orrery.run.events.labels import label

@@ -13,7 +13,7 @@ from typing import Any, NamedTuple
 import orjson
 
 from orrery.apiserver import RequestAuthorized
-from orrery.etcd.requests import Put, Txn
+from orrery.etcd.requests.kv import Put, Txn
 from orrery.kernel import MessageSent, TraceEvent
 from orrery.machinery.objects import dig
 from orrery.machinery.resources import PODS

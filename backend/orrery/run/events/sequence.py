@@ -29,7 +29,8 @@ from orrery.kernel import (
     localized,
 )
 from orrery.node.events import ContainerChanged, ImagePulled, SandboxChanged
-from orrery.records import LectureStep, MessageOutcome, PodCreation, SequenceReply, SequenceStep
+from orrery.records.flows import MessageOutcome
+from orrery.records.sequence import LectureStep, PodCreation, SequenceReply, SequenceStep
 from orrery.records.texts import localize
 from orrery.run.events.history import EventHistory
 from orrery.run.events.labels import label

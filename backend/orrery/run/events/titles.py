@@ -64,9 +64,9 @@ from orrery.node.events import (
     ServiceRouted,
     VolumeChanged,
 )
-from orrery.node.policies import explained
+from orrery.node.policies.explaining import explained
 from orrery.node.proxy.netfilter import CONNTRACK, DIRECT
-from orrery.records import DisplayText
+from orrery.records.base import DisplayText
 from orrery.records.texts import localize
 from orrery.run.events.addon_titles import ADDON_TITLES
 from orrery.run.events.cloud_titles import CLOUD_TITLES

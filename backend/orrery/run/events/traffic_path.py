@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from orrery.kernel import MessageSent, TraceEvent
 from orrery.node.events import PolicyDecided, ServiceRouted
 from orrery.node.proxy.netfilter import CONNTRACK
-from orrery.records import Fact
+from orrery.records.event_details import Fact
 
 if TYPE_CHECKING:
     from orrery.run.events.history import EventHistory

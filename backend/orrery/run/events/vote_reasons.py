@@ -7,7 +7,7 @@ import re
 from collections.abc import Callable
 
 from orrery.kernel import LocalizedText, localized
-from orrery.records import Words
+from orrery.records.base import Words
 from orrery.records.texts import words
 
 _REASONS: tuple[tuple[re.Pattern[str], Callable[..., LocalizedText]], ...] = tuple(

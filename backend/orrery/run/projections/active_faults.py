@@ -20,7 +20,7 @@ from orrery.kernel import (
 )
 from orrery.kernel.faults import FAULTS, Ends, Fault, Target, partition_name
 from orrery.kernel.faults.targets import NAMED_BY
-from orrery.records import FaultRecord
+from orrery.records.machines import FaultRecord
 from orrery.run.projections.handlers import Handlers
 from orrery.run.record_store import RecordStore
 from orrery.terminal.context import SHELL

@@ -16,7 +16,7 @@ from orrery.etcd.events import (
 )
 from orrery.kernel import Kernel
 from orrery.raft.leader import Leader
-from orrery.records import CastVote, ElectionCount, LogEntry, Peer, RaftRecord, RaftRole, VoteState
+from orrery.records.consensus import CastVote, ElectionCount, LogEntry, Peer, RaftRecord, RaftRole, VoteState
 from orrery.run.events.vote_reasons import reason_words
 from orrery.run.projections.etcd_cluster import EtcdClusterView
 from orrery.run.projections.handlers import Handlers

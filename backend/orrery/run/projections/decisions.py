@@ -4,7 +4,7 @@ from collections.abc import Container, Iterable, Sequence
 from dataclasses import asdict
 from typing import Any, Literal, cast
 
-from orrery.records import (
+from orrery.records.scheduling import (
     Amount,
     CandidateView,
     ConstraintView,

@@ -7,10 +7,10 @@ is made only when they stop. If time passes so slowly that people can see each r
 from dataclasses import dataclass
 
 from orrery.kernel import MILLISECOND
-from orrery.raft import Raft
 from orrery.raft.candidate import Candidate
 from orrery.raft.follower import Follower
-from orrery.records import TimerRecord
+from orrery.raft.node import Raft
+from orrery.records.consensus import TimerRecord
 from orrery.run.projections.etcd_cluster import EtcdClusterView
 from orrery.run.record_store import RecordStore
 

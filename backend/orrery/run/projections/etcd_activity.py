@@ -8,7 +8,9 @@ from dataclasses import dataclass, field
 
 from orrery.etcd.events import EtcdApplied, EtcdRestored, LeaseChanged
 from orrery.etcd.invariants import RestoredClusters
-from orrery.etcd.requests import DeleteRange, HashKv, LeaseKeepAlive, Put, Range, Txn
+from orrery.etcd.requests.kv import DeleteRange, Put, Range, Txn
+from orrery.etcd.requests.lease import LeaseKeepAlive
+from orrery.etcd.requests.maintenance import HashKv
 from orrery.kernel import MessageSent, ProcessExited, ProcessHung, ProcessResumed, ProcessStarted
 from orrery.run.projections.handlers import Handlers
 

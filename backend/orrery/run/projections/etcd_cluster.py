@@ -1,12 +1,12 @@
 """The members of the cluster's etcd, read directly: who belongs to it, who runs, and the state of their Raft."""
 
 from orrery.cluster import Cluster
-from orrery.etcd import EtcdMember
 from orrery.etcd.events import EtcdMembershipChanged, EtcdRestored
 from orrery.etcd.invariants import RestoredClusters
+from orrery.etcd.member import EtcdMember
 from orrery.kernel import Process
-from orrery.raft import Raft
-from orrery.records import MembershipState, MemberState
+from orrery.raft.node import Raft
+from orrery.records.consensus import MembershipState, MemberState
 from orrery.run.projections.handlers import Handlers
 
 

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from typing import cast
 
 from orrery.kernel import FlowStarted, MessageDelayed, MessageDropped, MessageReceived, MessageSent, TraceEvent
-from orrery.records import FlowKind, FlowRecord
+from orrery.records.flows import FlowKind, FlowRecord
 from orrery.run.events.flow_titles import FlowTitle, parse_title
 from orrery.run.projections.handlers import Handlers
 from orrery.run.record_store import RecordStore

@@ -8,11 +8,12 @@ from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from typing import Any, NamedTuple
 
-from orrery.etcd.requests import Txn
+from orrery.etcd.requests.kv import Txn
 from orrery.kernel import Kernel, MessageDropped, MessageSent, localized
 from orrery.machinery.objects import dig, is_deleting
 from orrery.machinery.resources import by_name
-from orrery.records import HopRecord, ProtocolName
+from orrery.records.base import ProtocolName
+from orrery.records.hops import HopRecord
 from orrery.records.texts import localize
 from orrery.run.projections.handlers import Handlers
 from orrery.run.record_store import RecordStore

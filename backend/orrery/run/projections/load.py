@@ -3,7 +3,7 @@ whether they fail, so that the pace does not rush through an outage."""
 
 from orrery.kernel import SECOND
 from orrery.node.events import RequestEnded
-from orrery.records import LoadRecord
+from orrery.records.workloads import LoadRecord
 from orrery.run.projections.handlers import Handlers
 from orrery.run.record_store import RecordStore
 

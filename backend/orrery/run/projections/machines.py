@@ -19,7 +19,7 @@ from orrery.kernel import (
     ProcessStarted,
     TraceEvent,
 )
-from orrery.records import ComponentRecord, Cut, HostRecord, HostRole, LinkRecord, ProcessState
+from orrery.records.machines import ComponentRecord, Cut, HostRecord, HostRole, LinkRecord, ProcessState
 from orrery.records.texts import localize
 from orrery.run.projections.handlers import Handlers
 from orrery.run.record_store import RecordStore

@@ -10,7 +10,7 @@ from orrery.kernel import MINUTE, FlowStarted, ProcessExited, ProcessStarted
 from orrery.machinery.objects import dig, find_condition, pod_is_ready
 from orrery.machinery.resources import DEPLOYMENTS, NODES, PODS
 from orrery.node.kubelet.registration import shutdown
-from orrery.records import Mark, MarkKind
+from orrery.records.flows import Mark, MarkKind
 from orrery.run.projections.handlers import Handlers
 from orrery.run.projections.objects import Objects, Stored
 from orrery.run.projections.open_faults import OpenFaults, is_repair

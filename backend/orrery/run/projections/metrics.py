@@ -11,8 +11,8 @@ from orrery.kernel import SECOND, MessageDropped, MessageSent
 from orrery.machinery.objects import dig
 from orrery.machinery.resources import NODES, PODS
 from orrery.node.events import RequestEnded
-from orrery.raft import AppendEntries
-from orrery.records import MetricsReply
+from orrery.raft.messages import AppendEntries
+from orrery.records.metrics import MetricsReply
 from orrery.run.projections.handlers import Handlers
 from orrery.run.projections.machines import Machines
 from orrery.run.projections.objects import Objects, Stored

@@ -11,7 +11,8 @@ from orrery.etcd.events import EtcdApplied, EtcdRestored
 from orrery.etcd.invariants import RestoredClusters
 from orrery.machinery.objects import controller_of
 from orrery.machinery.resources import LEASES, NODES, PODS, RESOURCES, STORAGE_ROOT, Resource
-from orrery.records import ObjectRecord, Record
+from orrery.records.frames import Record
+from orrery.records.workloads import ObjectRecord
 from orrery.run.projections.custom_kinds import CustomKindsByPrefix, label_of
 from orrery.run.projections.handlers import Handlers
 from orrery.run.record_store import RecordStore

@@ -13,7 +13,9 @@ from orrery.controllers.nodes import node_taints
 from orrery.kernel import SECOND, Process, localized
 from orrery.machinery.objects import condition_is_true
 from orrery.machinery.resources import NODES
-from orrery.records import OutageKind, OutageRecord, QuorumRecord, Record
+from orrery.records.consensus import QuorumRecord
+from orrery.records.frames import Record
+from orrery.records.machines import OutageKind, OutageRecord
 from orrery.records.texts import words
 from orrery.run.projections.handlers import Handlers
 from orrery.run.projections.machines import Machines

@@ -2,8 +2,7 @@
 
 from typing import cast
 
-from orrery.records import PermitWait, Phase, PlacementRecord, PreemptionRecord
-from orrery.records.scheduling import PhasePoint, PreemptionState
+from orrery.records.scheduling import PermitWait, Phase, PhasePoint, PlacementRecord, PreemptionRecord, PreemptionState
 from orrery.run.record_store import RecordStore
 from orrery.scheduler.events import BindingEnded, BindingPhase, BindingRequested, PreemptionPhase
 

@@ -1,7 +1,7 @@
 """What a host really runs of a Pod, which may differ from the Pod's status."""
 
 from orrery.cluster import Cluster
-from orrery.records import ActualState
+from orrery.records.workloads import ActualState
 
 
 class PodProcesses:

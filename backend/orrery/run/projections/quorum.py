@@ -19,7 +19,7 @@ from orrery.kernel import (
     localized,
 )
 from orrery.raft.quorum import majority
-from orrery.records import MemberState, QuorumRecord, QuorumState, Voter
+from orrery.records.consensus import MemberState, QuorumRecord, QuorumState, Voter
 from orrery.records.texts import words
 from orrery.run.events.labels import host_of
 from orrery.run.projections.etcd_cluster import EtcdClusterView

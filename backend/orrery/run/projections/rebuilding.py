@@ -11,7 +11,6 @@ import orjson
 
 from orrery.apiserver.storage.encryption import encrypted_with
 from orrery.cluster import Cluster
-from orrery.etcd import EtcdMember
 from orrery.etcd.events import (
     EtcdApplied,
     EtcdMembershipChanged,
@@ -19,7 +18,9 @@ from orrery.etcd.events import (
     RaftSnapshotInstalled,
     RaftStateChanged,
 )
-from orrery.etcd.requests import FROM_KEY, KeyValue, Range, summary
+from orrery.etcd.member import EtcdMember
+from orrery.etcd.requests.kv import FROM_KEY, KeyValue, Range
+from orrery.etcd.requests.log import summary
 from orrery.kernel import TraceEvent
 from orrery.run.guard import ErrorGuard, part_of
 from orrery.run.projections.active_faults import ActiveFaults

@@ -10,7 +10,8 @@ from orrery.etcd.events import EtcdRestored, RaftLogChanged, RaftSnapshotInstall
 from orrery.etcd.invariants import RaftInvariants
 from orrery.kernel import SECOND, Kernel, ProcessStarted, TraceEvent
 from orrery.raft.checkers import SENTENCES, Violation
-from orrery.records import SafetyProperty, SafetyRecord, Words
+from orrery.records.base import Words
+from orrery.records.consensus import SafetyProperty, SafetyRecord
 from orrery.run.events.labels import host_of
 from orrery.run.projections.handlers import Handlers
 from orrery.run.record_store import RecordStore

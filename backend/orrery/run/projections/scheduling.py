@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from orrery.etcd.events import EtcdApplied
 from orrery.machinery.objects import dig
 from orrery.machinery.resources import PODS
-from orrery.records import (
+from orrery.records.scheduling import (
     BindingRecord,
     Hints,
     NominatedPod,

@@ -4,9 +4,9 @@ from orrery.cluster import Cluster
 from orrery.cluster.config import API_PORT
 from orrery.cluster.kubelets import configured
 from orrery.cluster.loadbalancer import CHECK_INTERVAL_NS, FALL, RISE
-from orrery.etcd import CLIENT_PORT
+from orrery.machinery.etcd_ports import CLIENT_PORT
 from orrery.node import KubeletConfig
-from orrery.records import SettingsRecord
+from orrery.records.machines import SettingsRecord
 
 
 def settings_of(cluster: Cluster) -> SettingsRecord:

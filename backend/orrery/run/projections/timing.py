@@ -3,8 +3,8 @@
 from collections.abc import Callable, Mapping
 
 from orrery.kernel import MILLISECOND, localized
-from orrery.raft import Instability, RaftTiming, disagreement, instabilities
-from orrery.records import MemberTiming, TimingProblem, TimingRecord
+from orrery.raft.timing import Instability, RaftTiming, disagreement, instabilities
+from orrery.records.consensus import MemberTiming, TimingProblem, TimingRecord
 from orrery.records.texts import words
 from orrery.run.projections.etcd_cluster import EtcdClusterView
 from orrery.run.record_store import RecordStore

@@ -21,7 +21,7 @@ from orrery.machinery.resources import LEASES, NODES, PODS
 from orrery.machinery.workloads.runtimes import runtime_of
 from orrery.node.events import ContainerChanged
 from orrery.node.kubelet.manifests.static_pods import uid_on_node
-from orrery.records import ContainerView, NodeRecord, PodPhase, PodRecord, Readiness
+from orrery.records.workloads import ContainerView, NodeRecord, PodPhase, PodRecord, Readiness
 from orrery.run.projections.handlers import Handlers
 from orrery.run.projections.machines import Machines
 from orrery.run.projections.objects import Objects, Stored

@@ -7,7 +7,7 @@ from orrery.etcd.events import EtcdApplied
 from orrery.images.addons.events import NameAnswered
 from orrery.kernel import FlowStarted, MessageSent, TraceEvent, localized
 from orrery.node.events import PolicyDecided, RequestEnded, ServiceRouted
-from orrery.records import EventBrief
+from orrery.records.event_details import EventBrief
 from orrery.records.stories import Story
 from orrery.run.events.history import EventHistory, is_quiet
 from orrery.run.events.titles import TITLES

@@ -14,21 +14,3 @@
 
 These are pure functions without a clock or random numbers. The scheduler's own cycle decides.
 """
-
-from orrery.scheduler.explainer.cluster import LocatedObject, ObjectError, OfflineCluster, read_cluster
-from orrery.scheduler.explainer.decisions import (
-    ExplainOptions,
-    PodDecision,
-    decide_pending,
-    explain,
-    explain_all,
-    in_queue_order,
-)
-from orrery.scheduler.explainer.parsing import parse_objects
-from orrery.scheduler.explainer.profiles import configuration, profiles_of, with_scheduler
-
-__all__ = [
-    "ExplainOptions", "LocatedObject", "ObjectError", "OfflineCluster", "PodDecision", "configuration",
-    "decide_pending", "explain", "explain_all", "in_queue_order", "parse_objects", "profiles_of", "read_cluster",
-    "with_scheduler",
-]

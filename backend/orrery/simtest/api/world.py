@@ -6,9 +6,10 @@ from collections.abc import Awaitable, Callable, Sequence
 
 from orrery.apiserver import ApiServer, ApiServerConfig
 from orrery.client import ApiClient
-from orrery.etcd import CLIENT_PORT, EtcdMember
 from orrery.etcd.events import EtcdApplied
+from orrery.etcd.member import EtcdMember
 from orrery.kernel import MILLISECOND, SECOND, Address, Kernel, Process, TraceEvent, sleep
+from orrery.machinery.etcd_ports import CLIENT_PORT
 from orrery.simtest.etcd.random_faults import KINDS as ETCD_KINDS
 from orrery.simtest.etcd.random_faults import Kinds, inputs, kernel_fault
 from orrery.simtest.script import ScriptedFault

@@ -6,18 +6,12 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import TYPE_CHECKING
 
-from orrery.etcd import CLIENT_PORT
-from orrery.etcd.requests import (
-    Compaction,
-    Defragment,
-    Member,
-    MemberAdd,
-    MemberPromote,
-    MemberRemove,
-    MoveLeader,
-)
+from orrery.etcd.requests.cluster import Member, MemberAdd, MemberPromote, MemberRemove
+from orrery.etcd.requests.kv import Compaction
+from orrery.etcd.requests.maintenance import Defragment, MoveLeader
 from orrery.etcd.server.membership import peer_url, raft_name
 from orrery.kernel import SECOND, Address, RpcError
+from orrery.machinery.etcd_ports import CLIENT_PORT
 
 if TYPE_CHECKING:
     from orrery.simtest.etcd.world import EtcdWorld

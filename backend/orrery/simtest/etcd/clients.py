@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 
-from orrery.etcd import Client, EtcdError
-from orrery.etcd.requests import Compare, Op, Put, Range, RangeResponse
+from orrery.etcd.client import Client
+from orrery.etcd.errors import EtcdError
+from orrery.etcd.requests.kv import Compare, Op, Put, Range, RangeResponse
 from orrery.kernel import MILLISECOND, SECOND, Process, RandomStream, Task, sleep
 from orrery.simtest.etcd.checks import TXN_KEYS, KeyRead, KeyState, LeaseRecord, WatchRecord
 from orrery.simtest.etcd.linearizable import ClientOperation

@@ -14,7 +14,7 @@ import msgpack
 
 from orrery.etcd.disk.storage import DATA_DIRECTORY
 from orrery.kernel import Disk, Kernel, MessageSent, ProcessStarted, TraceEvent
-from orrery.raft import AppendEntriesResponse, VoteResponse
+from orrery.raft.messages import AppendEntriesResponse, VoteResponse
 from orrery.simtest.outcome import BrokenInvariant
 
 LOG = f"{DATA_DIRECTORY}/member/wal/"

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from orrery.etcd import EtcdError
+from orrery.etcd.errors import EtcdError
 from orrery.etcd.events import RaftStateChanged
 from orrery.kernel import MILLISECOND, SECOND, TraceEvent, sleep
 from orrery.simtest.etcd.world import EtcdWorld

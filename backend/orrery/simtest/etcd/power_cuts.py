@@ -5,7 +5,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from orrery.etcd import EtcdError
+from orrery.etcd.errors import EtcdError
 from orrery.etcd.events import RaftSnapshotInstalled
 from orrery.kernel import MICROSECOND, MILLISECOND, SECOND, LogLine, TraceEvent, sleep
 from orrery.simtest.etcd.world import EtcdWorld

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from orrery.etcd import EtcdError
+from orrery.etcd.errors import EtcdError
 from orrery.kernel import SECOND, sleep
 from orrery.simtest.etcd.checks import WatchRecord, check_watch
 from orrery.simtest.etcd.world import SNAPSHOT_ENTRIES, EtcdWorld

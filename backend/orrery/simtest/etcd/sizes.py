@@ -10,7 +10,8 @@ from collections.abc import Coroutine, Iterable
 from dataclasses import dataclass
 from typing import Any
 
-from orrery.etcd import Client, EtcdError
+from orrery.etcd.client import Client
+from orrery.etcd.errors import EtcdError
 from orrery.kernel import MILLISECOND, SECOND, MessageSent, TraceEvent, sleep
 from orrery.simtest.etcd.world import EtcdWorld
 

@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Awaitable, Callable
 
-from orrery.etcd import Client, EtcdMember
+from orrery.etcd.client import Client
 from orrery.etcd.events import EtcdApplied
+from orrery.etcd.member import EtcdMember
 from orrery.etcd.options import MemberOptions
 from orrery.kernel import SECOND, Address, Kernel, Process, TraceEvent, sleep
 from orrery.machinery.etcd_ports import CLIENT_PORT

@@ -11,7 +11,8 @@ from orrery.apiserver.authorization.rbac import RbacAuthorizer
 from orrery.apiserver.storage import store as storage
 from orrery.apiserver.storage.cacher import Cacher
 from orrery.client.informer import Informer
-from orrery.etcd.requests import Compare, WatchEvent
+from orrery.etcd.requests.kv import Compare
+from orrery.etcd.requests.watch import WatchEvent
 from orrery.machinery.policies import rbac as machinery_rbac
 from orrery.machinery.resources import ROLEBINDINGS
 from orrery.simtest.mutants.mutant import Mutant, swap

@@ -4,10 +4,14 @@ from __future__ import annotations
 
 from contextlib import AbstractContextManager
 
-from orrery.raft import AppendEntries, HardState, Heartbeat, Persist, Raft, RaftLog, RaftMessage
 from orrery.raft.candidate import Candidate
+from orrery.raft.entries import HardState
 from orrery.raft.follower import Follower
 from orrery.raft.leader import Leader
+from orrery.raft.log import RaftLog
+from orrery.raft.messages import AppendEntries, Heartbeat, RaftMessage
+from orrery.raft.node import Raft
+from orrery.raft.outputs import Persist
 from orrery.raft.quorum import VoteTally, reached
 from orrery.raft.reads import ReadQueue, WaitingRead
 from orrery.simtest.mutants.mutant import Mutant, swap

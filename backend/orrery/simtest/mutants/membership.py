@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from contextlib import AbstractContextManager
 
-from orrery.raft import ConfChange, ConfError
+from orrery.raft.errors import ConfError
 from orrery.raft.leader import Leader
-from orrery.raft.membership import conf_after
+from orrery.raft.membership import ConfChange, conf_after
 from orrery.raft.quorum import VoteTally, quorum_index
 from orrery.simtest.mutants.mutant import Mutant, swap
 from orrery.simtest.raft import schedules

@@ -8,7 +8,8 @@ from typing import Any
 from orrery.etcd.disk import encoding, wal
 from orrery.etcd.disk.storage import MemberStorage
 from orrery.etcd.server.raft_driver import KINDS, RaftDriver
-from orrery.raft import Persist, RaftSnapshot
+from orrery.raft.entries import RaftSnapshot
+from orrery.raft.outputs import Persist
 from orrery.simtest.etcd import power_cuts
 from orrery.simtest.mutants.mutant import Mutant, swap
 

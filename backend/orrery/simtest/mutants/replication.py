@@ -5,20 +5,13 @@ from __future__ import annotations
 from contextlib import AbstractContextManager
 from typing import Any
 
-from orrery.raft import (
-    AppendEntries,
-    Apply,
-    Entry,
-    Heartbeat,
-    InstallSnapshot,
-    Output,
-    Persist,
-    Raft,
-    RaftLog,
-    RaftSnapshot,
-)
+from orrery.raft.entries import Entry, RaftSnapshot
 from orrery.raft.follower import Follower
 from orrery.raft.leader import Leader
+from orrery.raft.log import RaftLog
+from orrery.raft.messages import AppendEntries, Heartbeat, InstallSnapshot
+from orrery.raft.node import Raft
+from orrery.raft.outputs import Apply, Output, Persist
 from orrery.raft.snapshots import SnapshotAssembler
 from orrery.simtest.mutants.mutant import Mutant, swap
 from orrery.simtest.raft import schedules

@@ -9,7 +9,9 @@ from orrery.etcd.disk.storage import MemberStorage
 from orrery.etcd.mvcc import txn as txns
 from orrery.etcd.mvcc.lease import Lessor
 from orrery.etcd.mvcc.store import MvccStore
-from orrery.etcd.requests import Compare, LeaseRevoke, Put, PutResponse, Txn, TxnResponse, WatchEvent
+from orrery.etcd.requests.kv import Compare, Put, PutResponse, Txn, TxnResponse
+from orrery.etcd.requests.lease import LeaseRevoke
+from orrery.etcd.requests.watch import WatchEvent
 from orrery.etcd.server.lease_service import LeaseService
 from orrery.etcd.server.linearizable_reads import LinearizableReads
 from orrery.etcd.server.watch import WatchHub

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
-from orrery.raft import Entry, HardState, Persist, RaftLog, RaftSnapshot
+from orrery.raft.entries import Entry, HardState, RaftSnapshot
+from orrery.raft.log import RaftLog
+from orrery.raft.outputs import Persist
 
 
 class RaftDisk:

@@ -26,7 +26,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import TYPE_CHECKING, TypeVar
 
-from orrery.raft import ConfChange, ConfChangeSingle
+from orrery.raft.membership import ConfChange, ConfChangeSingle
 from orrery.simtest.script import ScriptedFault
 
 if TYPE_CHECKING:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from orrery.raft import ConfChange
+from orrery.raft.membership import ConfChange
 
 
 @dataclass(frozen=True, slots=True)

@@ -4,7 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from orrery.raft import Entry, Output, Persist, Raft
+from orrery.raft.entries import Entry
+from orrery.raft.node import Raft
+from orrery.raft.outputs import Output, Persist
 from orrery.simtest.raft.disk import RaftDisk
 
 NEVER_NS = 1 << 62

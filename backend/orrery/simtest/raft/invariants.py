@@ -18,8 +18,11 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import NamedTuple, Protocol
 
-from orrery.raft import AppendEntriesResponse, ConfChange, Entry, Persist, RoleChanged, VoteRequest, VoteResponse
 from orrery.raft.checkers import RaftCheckers, SeenEntry
+from orrery.raft.entries import Entry
+from orrery.raft.membership import ConfChange
+from orrery.raft.messages import AppendEntriesResponse, VoteRequest, VoteResponse
+from orrery.raft.outputs import Persist, RoleChanged
 from orrery.simtest.outcome import BrokenInvariant
 from orrery.simtest.raft.disk import RaftDisk
 from orrery.simtest.raft.group import ExpectedMembership

@@ -13,7 +13,8 @@ from __future__ import annotations
 
 from typing import Any
 
-from orrery.raft import AppendEntries, Persist
+from orrery.raft.messages import AppendEntries
+from orrery.raft.outputs import Persist
 from orrery.simtest.raft.host import RaftHost
 from orrery.simtest.raft.world import FATAL_ERRORS, SECOND, RaftWorld
 

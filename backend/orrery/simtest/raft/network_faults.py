@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from orrery.kernel import RandomStream
-from orrery.raft import AppendEntries
+from orrery.raft.messages import AppendEntries
 
 TWIN_NS = 20_000_000  # the most that a duplicate arrives later
 

@@ -10,7 +10,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 
 from orrery.kernel import RandomStream
-from orrery.raft import Limits, RaftTiming
+from orrery.raft.timing import Limits, RaftTiming
 from orrery.simtest.raft.faults import FAULTS
 from orrery.simtest.raft.world import LIMITS
 from orrery.simtest.script import ScriptedFault

@@ -3,7 +3,10 @@ invariant."""
 
 from __future__ import annotations
 
-from orrery.raft import ConfChange, ConfChangeSingle, InstallSnapshot, Limits, RaftSnapshot
+from orrery.raft.entries import RaftSnapshot
+from orrery.raft.membership import ConfChange, ConfChangeSingle
+from orrery.raft.messages import InstallSnapshot
+from orrery.raft.timing import Limits
 from orrery.simtest.outcome import BrokenInvariant
 from orrery.simtest.raft.manual_group import ManualGroup
 from orrery.simtest.raft.world import SECOND, RaftWorld

@@ -13,32 +13,21 @@ from itertools import count
 from typing import Any, get_args
 
 from orrery.kernel import RandomStream
-from orrery.raft import (
+from orrery.raft.entries import Entry, RaftSnapshot
+from orrery.raft.errors import ConfError, RaftError
+from orrery.raft.membership import ConfChange, ConfState
+from orrery.raft.messages import (
     AppendEntries,
     AppendEntriesResponse,
-    Apply,
-    ConfChange,
-    ConfError,
-    ConfState,
-    Entry,
     HeartbeatResponse,
     InstallSnapshot,
-    Limits,
-    Output,
-    Persist,
-    Raft,
-    RaftError,
     RaftMessage,
-    RaftSnapshot,
-    RaftTiming,
-    ReadReady,
-    Restore,
-    RoleChanged,
-    VoteCount,
-    VoteDecision,
     VoteRequest,
     VoteResponse,
 )
+from orrery.raft.node import Raft
+from orrery.raft.outputs import Apply, Output, Persist, ReadReady, Restore, RoleChanged, VoteCount, VoteDecision
+from orrery.raft.timing import Limits, RaftTiming
 from orrery.simtest.raft.faults import FAULTS
 from orrery.simtest.raft.host import NEVER_NS, RaftHost
 from orrery.simtest.raft.invariants import GroupInvariants

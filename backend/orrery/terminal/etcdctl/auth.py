@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from orrery.etcd.requests import (
-    FROM_KEY,
+from orrery.etcd.requests.auth import (
     AuthDisable,
     AuthEnable,
     AuthNamesResponse,
@@ -26,9 +25,9 @@ from orrery.etcd.requests import (
     AuthUserList,
     AuthUserRevokeRole,
     Permission,
-    Secret,
-    prefix_end,
 )
+from orrery.etcd.requests.header import Secret
+from orrery.etcd.requests.kv import FROM_KEY, prefix_end
 from orrery.etcd_api import encoding
 from orrery.etcd_api.messages import rpc_pb2
 from orrery.terminal.etcdctl.context import EtcdctlContext, printable

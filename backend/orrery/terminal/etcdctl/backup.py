@@ -15,12 +15,15 @@ from datetime import UTC, datetime
 from itertools import groupby
 
 from orrery.cluster import pki
-from orrery.etcd import Client, EtcdError, WatchResponse, errors
+from orrery.etcd import errors
 from orrery.etcd.backup import archive, snapshot_file
 from orrery.etcd.backup.archive import ArchiveError
 from orrery.etcd.backup.snapshot_file import SnapshotError
+from orrery.etcd.client import Client
 from orrery.etcd.disk.schema import StoredLease
-from orrery.etcd.requests import FROM_KEY, WatchEvent
+from orrery.etcd.errors import EtcdError
+from orrery.etcd.requests.kv import FROM_KEY
+from orrery.etcd.requests.watch import WatchEvent, WatchResponse
 from orrery.kernel import MILLISECOND, SECOND, sleep
 from orrery.terminal.command import Invocation
 from orrery.terminal.etcdctl.context import PASSING, EtcdEndpoint, duration_ns, endpoints_of, error_text

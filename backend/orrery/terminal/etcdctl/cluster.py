@@ -6,7 +6,8 @@ from collections.abc import Callable, Coroutine, Sequence
 from dataclasses import dataclass
 from typing import Any, TypeVar
 
-from orrery.etcd import EtcdError, StatusResponse
+from orrery.etcd.errors import EtcdError
+from orrery.etcd.requests.maintenance import StatusResponse
 from orrery.etcd_api import encoding
 from orrery.terminal.etcdctl.context import EtcdctlContext, EtcdEndpoint, endpoint_of, error_text
 from orrery.terminal.etcdctl.messages import go_json, print_header

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Awaitable, Callable, Mapping
 from typing import NamedTuple
 
-from orrery.etcd import EtcdError
+from orrery.etcd.errors import EtcdError
 from orrery.etcd.version import API_VERSION, VERSION
 from orrery.terminal.command import Invocation
 from orrery.terminal.etcdctl import (

@@ -6,12 +6,16 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 
 from orrery.cluster import pki
-from orrery.etcd import CLIENT_PORT, Client, EtcdError, errors
+from orrery.etcd import errors
 from orrery.etcd.auth.errors import auth_not_enabled
-from orrery.etcd.requests import Authenticate, Secret
+from orrery.etcd.client import Client
+from orrery.etcd.errors import EtcdError
+from orrery.etcd.requests.auth import Authenticate
+from orrery.etcd.requests.header import Secret
 from orrery.etcd.server.membership import LOOPBACK
 from orrery.etcd.server.tls import CLOSED, PLAINTEXT, certificate_of
 from orrery.kernel import Address, Certificate
+from orrery.machinery.etcd_ports import CLIENT_PORT
 from orrery.machinery.pki.handshake import readable
 from orrery.machinery.pki.pem_files import is_key_of
 from orrery.machinery.time import parse_go_duration

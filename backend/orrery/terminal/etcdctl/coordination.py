@@ -6,18 +6,11 @@ lease: a client that pauses for longer loses it without noticing.
 
 from __future__ import annotations
 
-from orrery.etcd import Client, EtcdError, errors
-from orrery.etcd.requests import (
-    Compare,
-    LeaseGrant,
-    LeaseKeepAlive,
-    LeaseRevoke,
-    Put,
-    Range,
-    RangeResponse,
-    Txn,
-    prefix_end,
-)
+from orrery.etcd import errors
+from orrery.etcd.client import Client
+from orrery.etcd.errors import EtcdError
+from orrery.etcd.requests.kv import Compare, Put, Range, RangeResponse, Txn, prefix_end
+from orrery.etcd.requests.lease import LeaseGrant, LeaseKeepAlive, LeaseRevoke
 from orrery.etcd_api import encoding
 from orrery.kernel import MILLISECOND, SECOND, Cancelled, Process, Task, sleep
 from orrery.terminal.etcdctl.context import CommandError, EtcdctlContext

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import Any
 
-from orrery.etcd import EtcdError
-from orrery.etcd.requests import LeaseGrant, LeaseKeepAlive, LeaseLeases, LeaseRevoke, LeaseTimeToLive
+from orrery.etcd.errors import EtcdError
+from orrery.etcd.requests.lease import LeaseGrant, LeaseKeepAlive, LeaseLeases, LeaseRevoke, LeaseTimeToLive
 from orrery.etcd_api import encoding
 from orrery.etcd_api.messages import rpc_pb2
 from orrery.kernel import SECOND, sleep

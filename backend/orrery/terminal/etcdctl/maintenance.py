@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from orrery.etcd import EtcdError
-from orrery.etcd.requests import AlarmRequest, AlarmResponse, Defragment, HashKv, HashKvResponse
+from orrery.etcd.errors import EtcdError
+from orrery.etcd.requests.maintenance import AlarmRequest, AlarmResponse, Defragment, HashKv, HashKvResponse
 from orrery.etcd_api import encoding
 from orrery.terminal.etcdctl.cluster import ask_all, requested_endpoints
 from orrery.terminal.etcdctl.context import EtcdctlContext, EtcdEndpoint, error_text

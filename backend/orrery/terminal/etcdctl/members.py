@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from orrery.etcd.requests import (
+from orrery.etcd.requests.cluster import (
     Member,
     MemberAdd,
     MemberList,
@@ -10,8 +10,8 @@ from orrery.etcd.requests import (
     MemberRemove,
     MembersResponse,
     MemberUpdate,
-    MoveLeader,
 )
+from orrery.etcd.requests.maintenance import MoveLeader
 from orrery.etcd_api import encoding
 from orrery.etcd_api.messages import rpc_pb2
 from orrery.terminal.etcdctl.context import EtcdctlContext

@@ -9,8 +9,11 @@ from __future__ import annotations
 from itertools import groupby
 
 from orrery.cluster import pki
-from orrery.etcd import Client, DeleteRange, EtcdError, Put, WatchResponse, errors
-from orrery.etcd.requests import FROM_KEY, Op, Range, RangeResponse, prefix_end
+from orrery.etcd import errors
+from orrery.etcd.client import Client
+from orrery.etcd.errors import EtcdError
+from orrery.etcd.requests.kv import FROM_KEY, DeleteRange, Op, Put, Range, RangeResponse, prefix_end
+from orrery.etcd.requests.watch import WatchResponse
 from orrery.kernel import MILLISECOND, SECOND, sleep
 from orrery.terminal.etcdctl.context import EtcdctlContext, endpoint_of
 from orrery.userland.options import UsageError

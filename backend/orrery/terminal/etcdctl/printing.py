@@ -9,7 +9,7 @@ from typing import Any
 
 import orjson
 
-from orrery.etcd import KeyValue
+from orrery.etcd.requests.kv import KeyValue
 
 _UNITS = ("B", "kB", "MB", "GB", "TB")
 

@@ -7,10 +7,10 @@ from datetime import UTC, datetime
 
 import orjson
 
-from orrery.etcd import EtcdError
 from orrery.etcd.backup import data_directory, snapshot_file
 from orrery.etcd.backup.data_directory import InitialCluster
 from orrery.etcd.backup.snapshot_file import SnapshotError
+from orrery.etcd.errors import EtcdError
 from orrery.kernel import SECOND
 from orrery.terminal.command import Invocation
 from orrery.terminal.etcdctl.context import EtcdctlContext, error_text

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from typing import Any
 
-from orrery.etcd.requests import Compare, DeleteRange, Op, Put, Range, Txn, prefix_end
+from orrery.etcd.requests.kv import Compare, DeleteRange, Op, Put, Range, Txn, prefix_end
 from orrery.etcd_api import encoding
 from orrery.terminal.completion import split_words
 from orrery.terminal.etcdctl.context import INVALID_INPUT, CommandError, EtcdctlContext, printable

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from orrery.etcd import EtcdError, errors
-from orrery.etcd.requests import WatchResponse
+from orrery.etcd import errors
+from orrery.etcd.errors import EtcdError
+from orrery.etcd.requests.watch import WatchResponse
 from orrery.etcd_api import encoding
 from orrery.kernel import MILLISECOND, sleep
 from orrery.terminal.etcdctl.context import INTERRUPTED, PASSING, EtcdctlContext, printable

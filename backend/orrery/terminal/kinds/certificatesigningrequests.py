@@ -10,7 +10,7 @@ from orrery.machinery.objects import Object, annotations_of, labels_of, meta
 from orrery.machinery.resources import CERTIFICATESIGNINGREQUESTS
 from orrery.machinery.serving.columns import labels_cell
 from orrery.machinery.time import human_duration
-from orrery.records import StatusRow
+from orrery.records.objects import StatusRow
 from orrery.terminal.kinds.display import Display, ObjectLookup
 from orrery.terminal.kinds.status_rows import condition_rows
 from orrery.terminal.kubectl.describe.context import DescribeContext

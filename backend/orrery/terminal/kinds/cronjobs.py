@@ -7,7 +7,7 @@ from typing import Any
 
 from orrery.machinery.objects import Object, dig
 from orrery.machinery.resources import CRONJOBS
-from orrery.records import StatusRow
+from orrery.records.objects import StatusRow
 from orrery.terminal.kinds.display import Display, ObjectLookup
 from orrery.terminal.kubectl.describe.containers import template
 from orrery.terminal.kubectl.describe.context import DescribeContext

@@ -16,7 +16,7 @@ from orrery.machinery.resources import (
     PODS,
 )
 from orrery.machinery.serving.columns import labels_cell
-from orrery.records import StatusRow
+from orrery.records.objects import StatusRow
 from orrery.terminal.kinds.display import Display, ObjectLookup
 from orrery.terminal.kinds.status_rows import count_row, generation_rows, image_rows
 from orrery.terminal.kubectl.describe.containers import template

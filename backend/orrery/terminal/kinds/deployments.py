@@ -18,7 +18,7 @@ from orrery.machinery.resources import (
     PODS,
     REPLICASETS,
 )
-from orrery.records import StatusRow
+from orrery.records.objects import StatusRow
 from orrery.terminal.kinds.display import Display, ObjectLookup
 from orrery.terminal.kinds.status_rows import condition_is, condition_rows, count_row, generation_rows, image_rows
 from orrery.terminal.kubectl.describe.containers import template

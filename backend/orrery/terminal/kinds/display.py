@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from typing import Any, Protocol
 
 from orrery.machinery.resources import Resource
-from orrery.records import ObjectRow, StatusRow
+from orrery.records.objects import ObjectRow, StatusRow
 from orrery.terminal.kubectl.describe.context import DescribeContext
 
 

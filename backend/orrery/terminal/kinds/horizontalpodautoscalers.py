@@ -9,7 +9,7 @@ from orrery.machinery.kinds.horizontalpodautoscalers import SOURCES, metric_text
 from orrery.machinery.objects import Object, conditions_of, dig
 from orrery.machinery.resources import HORIZONTALPODAUTOSCALERS
 from orrery.machinery.serving.columns import UNKNOWN, UNSET
-from orrery.records import StatusRow
+from orrery.records.objects import StatusRow
 from orrery.terminal.kinds.display import Display, ObjectLookup
 from orrery.terminal.kinds.status_rows import condition_rows, count_row
 from orrery.terminal.kubectl.describe.context import DescribeContext

@@ -10,7 +10,7 @@ from orrery.machinery.objects import Object, dig, labels_of, name_of
 from orrery.machinery.resources import ENDPOINTSLICES, INGRESSES, SERVICES
 from orrery.machinery.serving.columns import NONE
 from orrery.machinery.wire import StatusError
-from orrery.records import StatusRow
+from orrery.records.objects import StatusRow
 from orrery.terminal.kinds.display import Display, ObjectLookup
 from orrery.terminal.kinds.services import endpoints_text
 from orrery.terminal.kubectl.describe.context import DescribeContext

@@ -10,7 +10,7 @@ from orrery.machinery.objects import Object, dig, uid_of
 from orrery.machinery.resources import JOBS, PODS
 from orrery.machinery.time import human_duration, parse_time
 from orrery.machinery.validation.jobs import INDEXED
-from orrery.records import StatusRow
+from orrery.records.objects import StatusRow
 from orrery.terminal.kinds.display import Display, ObjectLookup
 from orrery.terminal.kinds.status_rows import condition_rows, count_row, image_rows
 from orrery.terminal.kubectl.describe.containers import template

@@ -11,7 +11,7 @@ from orrery.machinery.objects import (
 from orrery.machinery.resources import (
     LEASES,
 )
-from orrery.records import StatusRow
+from orrery.records.objects import StatusRow
 from orrery.terminal.kinds.display import Display, ObjectLookup
 from orrery.terminal.kubectl.describe.generic import describe_generic
 

@@ -11,7 +11,7 @@ from orrery.machinery.objects import (
     labels_of,
 )
 from orrery.machinery.resources import LIMITRANGES, NAMESPACES, RESOURCEQUOTAS
-from orrery.records import StatusRow
+from orrery.records.objects import StatusRow
 from orrery.terminal.kinds.display import Display, ObjectLookup
 from orrery.terminal.kinds.status_rows import condition_rows
 from orrery.terminal.kubectl.describe.context import DescribeContext

@@ -18,7 +18,7 @@ from orrery.machinery.resources import (
     NODES,
     PODS,
 )
-from orrery.records import StatusRow
+from orrery.records.objects import StatusRow
 from orrery.scheduler.pod_requirements.requests import pod_requests
 from orrery.terminal.kinds.display import Display, ObjectLookup
 from orrery.terminal.kinds.leases import lease_row

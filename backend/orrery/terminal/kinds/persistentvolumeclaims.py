@@ -15,7 +15,7 @@ from orrery.machinery.resources import (
     PODS,
 )
 from orrery.machinery.storage.volumes import access_modes_text, claims_of, class_of
-from orrery.records import StatusRow
+from orrery.records.objects import StatusRow
 from orrery.terminal.kinds.display import Display, ObjectLookup
 from orrery.terminal.kinds.persistentvolumes import phase_summary, write_phase
 from orrery.terminal.kubectl.describe.context import DescribeContext

@@ -15,7 +15,7 @@ from orrery.machinery.resources import (
     PERSISTENTVOLUMES,
 )
 from orrery.machinery.storage.volumes import access_modes_text, class_of
-from orrery.records import StatusRow
+from orrery.records.objects import StatusRow
 from orrery.terminal.kinds.display import Display, ObjectLookup
 from orrery.terminal.kubectl.describe.context import DescribeContext
 from orrery.terminal.kubectl.describe.writer import PrefixWriter, go_bool, go_list

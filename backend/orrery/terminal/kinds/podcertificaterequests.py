@@ -7,7 +7,7 @@ from typing import Any
 
 from orrery.machinery.kinds.podcertificaterequests import state_of
 from orrery.machinery.resources import PODCERTIFICATEREQUESTS
-from orrery.records import StatusRow
+from orrery.records.objects import StatusRow
 from orrery.terminal.kinds.display import Display, ObjectLookup
 from orrery.terminal.kinds.status_rows import condition_rows
 from orrery.terminal.kubectl.describe.generic import describe_generic

@@ -13,7 +13,7 @@ from orrery.machinery.resources import (
     PODDISRUPTIONBUDGETS,
 )
 from orrery.machinery.serving.columns import UNSET, selector_cell
-from orrery.records import StatusRow
+from orrery.records.objects import StatusRow
 from orrery.terminal.kinds.display import Display, ObjectLookup
 from orrery.terminal.kinds.status_rows import condition_rows, generation_rows
 from orrery.terminal.kubectl.describe.context import DescribeContext

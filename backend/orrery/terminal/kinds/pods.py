@@ -15,7 +15,7 @@ from orrery.machinery.objects import (
 from orrery.machinery.resources import (
     PODS,
 )
-from orrery.records import StatusRow
+from orrery.records.objects import StatusRow
 from orrery.terminal.kinds.display import Display, ObjectLookup
 from orrery.terminal.kinds.status_rows import condition_rows
 from orrery.terminal.kubectl.describe.containers import containers, spread, volumes

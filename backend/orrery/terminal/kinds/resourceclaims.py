@@ -7,7 +7,7 @@ from typing import Any
 
 from orrery.machinery.kinds.resourceclaims import state
 from orrery.machinery.resources import RESOURCECLAIMS
-from orrery.records import StatusRow
+from orrery.records.objects import StatusRow
 from orrery.terminal.kinds.display import Display, ObjectLookup
 from orrery.terminal.kubectl.describe.generic import describe_generic
 

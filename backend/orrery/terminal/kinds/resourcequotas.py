@@ -8,7 +8,7 @@ from typing import Any
 from orrery.machinery import quantity
 from orrery.machinery.objects import Object, dig
 from orrery.machinery.resources import RESOURCEQUOTAS
-from orrery.records import StatusRow
+from orrery.records.objects import StatusRow
 from orrery.terminal.kinds.display import Display, ObjectLookup
 from orrery.terminal.kubectl.describe.context import DescribeContext
 from orrery.terminal.kubectl.describe.quotas import amounts, scopes

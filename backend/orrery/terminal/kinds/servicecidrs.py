@@ -7,7 +7,7 @@ from typing import Any
 
 from orrery.machinery.objects import Object, conditions_of, dig, labels_of
 from orrery.machinery.resources import SERVICECIDRS
-from orrery.records import StatusRow
+from orrery.records.objects import StatusRow
 from orrery.terminal.kinds.display import Display, ObjectLookup
 from orrery.terminal.kinds.status_rows import condition_rows
 from orrery.terminal.kubectl.describe.context import DescribeContext

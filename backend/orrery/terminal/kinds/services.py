@@ -18,7 +18,7 @@ from orrery.machinery.resources import (
     PODS,
     SERVICES,
 )
-from orrery.records import StatusRow
+from orrery.records.objects import StatusRow
 from orrery.terminal.kinds.display import Display, ObjectLookup
 from orrery.terminal.kinds.status_rows import count_row
 from orrery.terminal.kubectl.describe.context import DescribeContext

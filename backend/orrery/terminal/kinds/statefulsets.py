@@ -8,7 +8,7 @@ from typing import Any
 from orrery.machinery.objects import Object, annotations_of, dig, labels_of, name_of, uid_of
 from orrery.machinery.resources import PODS, STATEFULSETS
 from orrery.machinery.storage.volumes import class_of
-from orrery.records import StatusRow
+from orrery.records.objects import StatusRow
 from orrery.terminal.kinds.deployments import ready_summary
 from orrery.terminal.kinds.display import Display, ObjectLookup
 from orrery.terminal.kinds.status_rows import count_row, generation_rows, image_rows

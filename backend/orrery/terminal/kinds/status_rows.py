@@ -10,7 +10,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from orrery.machinery.objects import dig, find_condition, meta
-from orrery.records import StatusRow
+from orrery.records.objects import StatusRow
 
 # Conditions that are good when they are False.
 BAD_WHEN_TRUE = ("ReplicaFailure", "MemoryPressure", "DiskPressure", "PIDPressure", "NetworkUnavailable",

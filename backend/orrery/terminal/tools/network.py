@@ -7,7 +7,7 @@ from datetime import UTC, datetime
 from functools import partial
 
 from orrery.kernel import SECOND, Host, localized
-from orrery.node.policies import explain
+from orrery.node.policies.explaining import explain
 from orrery.node.proxy.rules import is_in
 from orrery.node.traffic.access import NetworkAccess
 from orrery.terminal.command import Invocation

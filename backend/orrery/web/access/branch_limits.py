@@ -6,7 +6,7 @@ from orrery.branches.branch import Branch
 from orrery.branches.run_manager import RunManager
 from orrery.host.refusals import Refusal
 from orrery.kernel import localized
-from orrery.records import BranchView
+from orrery.records.time import BranchView
 from orrery.web.access.people import MAX_BRANCHES, ClassRole, Person
 
 FOR_PRESENTER = 8  # branches

@@ -21,7 +21,7 @@ from pydantic import ValidationError
 from starlette.requests import HTTPConnection
 
 from orrery.host.private_files import replace_file
-from orrery.records import Model
+from orrery.records.base import Model
 
 log = logging.getLogger("orrery.access")
 

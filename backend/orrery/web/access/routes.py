@@ -7,8 +7,9 @@ from fastapi import APIRouter, Request, Response
 from orrery.branches.run_manager import RunManager
 from orrery.host.refusals import Refusal
 from orrery.kernel import localized
-from orrery.records import AccessView, BranchView, JoinRequest, PresenterView, SecretRequest
+from orrery.records.access import AccessView, JoinRequest, PresenterView, SecretRequest
 from orrery.records.texts import localize
+from orrery.records.time import BranchView
 from orrery.web.access.branch_limits import check_branch_limit, close_branches_of, hand_over
 from orrery.web.access.guard import REFUSALS, Guard, give_token, token_of
 from orrery.web.access.hosts import LOOPBACK_NAMES, host_in, network_addresses

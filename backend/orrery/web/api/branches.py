@@ -4,7 +4,7 @@ from fastapi import APIRouter, Request
 
 from orrery.branches.run_manager import RunManager
 from orrery.host.refusals import Refusal
-from orrery.records import BranchRequest, BranchView, ForkRequest, OpenRequest, RunInfo, RunRequest
+from orrery.records.time import BranchRequest, BranchView, ForkRequest, OpenRequest, RunInfo, RunRequest
 from orrery.run.documents import read_run
 from orrery.web.access.branch_limits import check_branch_limit, hand_over
 from orrery.web.access.people import person_of

@@ -7,7 +7,8 @@ from orrery.branches.connection import RunCallFailed, RunLost
 from orrery.branches.run_manager import NotReady, RunManager
 from orrery.host.refusals import HttpReply, Refusal
 from orrery.kernel import localized
-from orrery.records import ApplyRequest, TryRequest
+from orrery.records.actions import ApplyRequest
+from orrery.records.objects import TryRequest
 from orrery.web.access.people import person_of
 from orrery.web.reading import as_json
 

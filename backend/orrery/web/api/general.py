@@ -7,7 +7,8 @@ from fastapi import APIRouter, Request, Response
 from orrery.branches.run_manager import RunManager
 from orrery.host.refusals import HttpReply, Refusal
 from orrery.kernel import localized
-from orrery.records import ConceptView, FaultDefinition
+from orrery.records.actions import FaultDefinition
+from orrery.records.scenes import ConceptView
 from orrery.records.texts import words
 from orrery.run.actions.fault_definitions import fault_definitions
 from orrery.scenes import SCENES

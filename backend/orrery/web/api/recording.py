@@ -10,7 +10,7 @@ from orrery.branches.run_manager import RunManager
 from orrery.host.recording_files import chapters_in
 from orrery.host.refusals import JSON, Refusal
 from orrery.kernel import localized
-from orrery.records import ChapterView, RecordingIndex
+from orrery.records.time import ChapterView, RecordingIndex
 
 
 def add(api: APIRouter, manager: RunManager) -> None:

@@ -9,7 +9,7 @@ from orrery.host.damage import joined
 from orrery.host.recording_files import recording_loss
 from orrery.host.refusals import Refusal
 from orrery.host.run_folder import RunFolder
-from orrery.records import RunList, RunsRequest
+from orrery.records.runs import RunList, RunsRequest
 
 LOOK_S = 1.0  # between two looks for damage that was found while a run is open
 

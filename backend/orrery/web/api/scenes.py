@@ -5,8 +5,9 @@ from fastapi import APIRouter, Request
 from orrery.branches.run_manager import RunManager
 from orrery.branches.scene_branches import SceneBranches
 from orrery.kernel import localized
-from orrery.records import BranchView, SceneRequest, SceneView
+from orrery.records.scenes import SceneRequest, SceneView
 from orrery.records.texts import words
+from orrery.records.time import BranchView
 from orrery.scenes import CHAPTERS, MERGED, SCENES, Chapter, Scene
 from orrery.web.access.branch_limits import check_branch_limit, owner_for
 from orrery.web.access.people import person_of

@@ -10,7 +10,7 @@ from orrery.host.refusals import Refusal
 from orrery.machinery.definitions import definition_name, reference_of
 from orrery.machinery.resources import by_kind
 from orrery.machinery.serving import openapi
-from orrery.records import SchemaReply
+from orrery.records.objects import SchemaReply
 
 Text = Annotated[str, Query(max_length=300)]
 

@@ -14,7 +14,7 @@ from orrery.images.addons.events import (
 from orrery.kernel import SECOND, ProcessExited, TraceEvent
 from orrery.machinery.objects import dig
 from orrery.machinery.resources import PODS
-from orrery.records import (
+from orrery.records.addons import (
     AlertsPart,
     AlertView,
     DashboardPageView,

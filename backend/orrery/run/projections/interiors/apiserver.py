@@ -20,16 +20,15 @@ from orrery.apiserver.events import (
 from orrery.apiserver.identity import User
 from orrery.controllers.events import Reconciled
 from orrery.kernel import MessageSent, ProcessExited
-from orrery.records import (
+from orrery.records.interiors import (
     AnswerCount,
     AnswersPart,
-    Judgement,
     PriorityLevelPart,
     RequestPart,
-    RuleCheck,
     StageVerdict,
     WatchCachePart,
 )
+from orrery.records.rights import Judgement, RuleCheck
 from orrery.records.texts import localize
 from orrery.run.projections.handlers import Handlers
 from orrery.run.projections.interiors.deliveries import Deliveries

@@ -1,7 +1,8 @@
 """Inside the cloud: its machines, load balancers and routes. They stay when the process of its API ends."""
 
 from orrery.cluster.cloud.events import CloudBalancerChanged, CloudMachineChanged, CloudRouteChanged
-from orrery.records import CloudBalancerPart, CloudMachinePart, CloudRoutePart, InteriorPart
+from orrery.records.cloud import CloudBalancerPart, CloudMachinePart, CloudRoutePart
+from orrery.records.interiors import InteriorPart
 from orrery.run.projections.handlers import Handlers
 from orrery.run.projections.interiors.interior import InteriorProjection
 

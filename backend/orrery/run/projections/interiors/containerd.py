@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from orrery.kernel import HostCrashed
 from orrery.machinery.workloads.runtimes import PROCESSES
 from orrery.node.events import ContainerChanged, ImagePulled, NetworkPluginCalled, SandboxChanged
-from orrery.records import ImagePart, LayerView, RuntimeContainer, SandboxPart, SetupView
+from orrery.records.interiors import ImagePart, LayerView, RuntimeContainer, SandboxPart, SetupView
 from orrery.records.texts import localize
 from orrery.run.projections.handlers import Handlers
 from orrery.run.projections.interiors.interior import InteriorProjection

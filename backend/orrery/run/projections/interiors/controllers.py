@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 
 from orrery.controllers.events import LoopStarted, Reconciled, WorkChanged, ZonesChanged
 from orrery.kernel import ProcessExited
-from orrery.records import ControllerPart, LoopsPart, LoopView, ReconciledView, ZonesPart, ZoneView
+from orrery.records.interiors import ControllerPart, LoopsPart, LoopView, ReconciledView, ZonesPart, ZoneView
 from orrery.records.texts import localize
 from orrery.run.projections.handlers import Handlers
 from orrery.run.projections.interiors.interior import InteriorProjection

@@ -14,7 +14,7 @@ from orrery.etcd.events import (
     RaftSnapshotInstalled,
 )
 from orrery.kernel import ProcessExited
-from orrery.records import (
+from orrery.records.interiors import (
     AlarmView,
     EtcdClientsPart,
     EtcdWatchView,

@@ -6,7 +6,7 @@ from orrery.client.events import TlsHandshake
 from orrery.client.tls import MAX_SEEN
 from orrery.etcd.events import EtcdHandshake
 from orrery.kernel import ProcessExited
-from orrery.records import HandshakePart, HandshakeStep
+from orrery.records.interiors import HandshakePart, HandshakeStep
 from orrery.run.projections.handlers import Handlers
 from orrery.run.projections.interiors.interior import InteriorProjection
 from orrery.run.record_store import RecordStore

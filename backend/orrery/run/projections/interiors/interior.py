@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterable
 
 from orrery.kernel import HostCrashed, ProcessExited, ProcessStarted
-from orrery.records import InteriorPart, InteriorRecord
+from orrery.records.interiors import InteriorPart, InteriorRecord
 from orrery.run.projections.handlers import Handlers
 from orrery.run.record_store import RecordStore
 

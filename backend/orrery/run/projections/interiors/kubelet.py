@@ -14,7 +14,14 @@ from orrery.node.events import (
     PodWorkerChanged,
     ProbeResult,
 )
-from orrery.records import ClientCertificatePart, DevicesPart, DeviceView, KubeletAnswerPart, PodWorkerPart, ProbeView
+from orrery.records.interiors import (
+    ClientCertificatePart,
+    DevicesPart,
+    DeviceView,
+    KubeletAnswerPart,
+    PodWorkerPart,
+    ProbeView,
+)
 from orrery.run.projections.handlers import Handlers
 from orrery.run.projections.interiors.interior import InteriorProjection
 from orrery.run.projections.objects import Objects, Stored

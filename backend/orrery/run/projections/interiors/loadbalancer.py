@@ -2,7 +2,7 @@
 
 from orrery.cluster.events import BackendChanged
 from orrery.kernel import ProcessExited
-from orrery.records import BackendPart
+from orrery.records.interiors import BackendPart
 from orrery.records.texts import localize
 from orrery.run.projections.handlers import Handlers
 from orrery.run.projections.interiors.interior import InteriorProjection

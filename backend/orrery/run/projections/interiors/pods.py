@@ -9,8 +9,8 @@ from orrery.machinery.objects import Object, conditions_of, dig
 from orrery.machinery.resources import PERSISTENTVOLUMECLAIMS, PODS
 from orrery.machinery.storage.volumes import claim_name, volume_name_of
 from orrery.node.events import ContainersMeasured, PolicyDecided, VolumeChanged
-from orrery.node.policies import explained
-from orrery.records import PodDetailPart, PolicyDecisionsPart, PolicyDecisionView, ProbeSpec, VolumeView
+from orrery.node.policies.explaining import explained
+from orrery.records.interiors import PodDetailPart, PolicyDecisionsPart, PolicyDecisionView, ProbeSpec, VolumeView
 from orrery.records.texts import localize
 from orrery.run.projections.handlers import Handlers
 from orrery.run.projections.interiors.interior import InteriorProjection

@@ -6,7 +6,7 @@ from orrery.kernel import HostCrashed, ProcessStarted
 from orrery.machinery.ip_families import IPV6
 from orrery.node.events import ProxyRulesChanged, ProxyRulesDeleted
 from orrery.node.proxy.costs import COMPARED, lookup_steps
-from orrery.records import EndpointView, LookupCost, ProxyPart, ServiceRulesPart
+from orrery.records.interiors import EndpointView, LookupCost, ProxyPart, ServiceRulesPart
 from orrery.run.projections.handlers import Handlers
 from orrery.run.projections.interiors.interior import InteriorProjection
 from orrery.run.record_store import RecordStore

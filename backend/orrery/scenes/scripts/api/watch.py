@@ -2,7 +2,7 @@
 
 import orjson
 
-from orrery.etcd import WatchResponse
+from orrery.etcd.requests.watch import WatchResponse
 from orrery.kernel import SECOND, MessageSent, localized
 from orrery.machinery.resources import CONFIGMAPS, PODS
 from orrery.run.actions.user_actions import ADMIN_GROUPS

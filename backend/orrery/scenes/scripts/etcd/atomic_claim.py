@@ -2,7 +2,7 @@
 
 from orrery.apiserver.service_allocation import ADDRESSES
 from orrery.etcd.events import EtcdApplied
-from orrery.etcd.requests import Put, Txn
+from orrery.etcd.requests.kv import Put, Txn
 from orrery.kernel import MessageSent, localized
 from orrery.machinery.objects import dig
 from orrery.machinery.resources import SERVICES

@@ -3,8 +3,8 @@
 from dataclasses import replace
 
 from orrery.cluster import ClusterConfig, default_config
-from orrery.etcd import EtcdMember
 from orrery.etcd.events import EtcdAlarm
+from orrery.etcd.member import EtcdMember
 from orrery.kernel import MINUTE, SECOND, localized
 from orrery.machinery.resources import CONFIGMAPS
 from orrery.scenes import api, etcd_shell, focus, manifests, state, trace

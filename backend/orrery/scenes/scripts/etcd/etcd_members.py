@@ -1,10 +1,10 @@
 """An etcd member is replaced while the cluster runs: the new one is a learner first, then a voter."""
 
 from orrery.cluster import ClusterConfig, default_config
-from orrery.etcd import EtcdMember
+from orrery.etcd.member import EtcdMember
 from orrery.kernel import MINUTE, SECOND, localized
 from orrery.machinery.resources import CONFIGMAPS
-from orrery.raft import ConfState
+from orrery.raft.membership import ConfState
 from orrery.scenes import api, etcd_shell, focus, leader_losses, state, terminal
 from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 

@@ -2,7 +2,8 @@
 
 from orrery.cluster import ClusterConfig, default_config
 from orrery.cluster.config import standby_hosts
-from orrery.etcd import EtcdMember, KeyValue
+from orrery.etcd.member import EtcdMember
+from orrery.etcd.requests.kv import KeyValue
 from orrery.kernel import MILLISECOND, MINUTE, localized
 from orrery.machinery.objects import dig
 from orrery.machinery.resources import CONFIGMAPS

@@ -1,7 +1,7 @@
 """The network splits. etcd's leader is in the minority and steps down, and the majority elects a new one."""
 
-from orrery.etcd import EtcdMember
 from orrery.etcd.events import EtcdApplied, RaftStateChanged
+from orrery.etcd.member import EtcdMember
 from orrery.kernel import MILLISECOND, MINUTE, SECOND, localized
 from orrery.machinery.resources import CONFIGMAPS
 from orrery.scenes import api, focus, leader_losses, manifests, state, trace

@@ -9,7 +9,7 @@ from orrery.machinery.objects import find_condition
 from orrery.machinery.policies.rbac import GROUP
 from orrery.machinery.resources import CLUSTERROLEBINDINGS, FLOWSCHEMAS, PODS
 from orrery.pictures import PICTURES, Asked
-from orrery.records import SceneFocus
+from orrery.records.scenes import SceneFocus
 from orrery.scenes import api, focus, state, trace
 from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 
