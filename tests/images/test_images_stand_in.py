@@ -10,14 +10,14 @@ from shell_lab import ShellLab
 from orrery.images.catalogue import Catalogue
 from orrery.kernel import in_korean
 from orrery.machinery.resources import PODS
-from orrery.userland.container_image import ContainerImage, ContainerUse
+from orrery.userland.container_image import ContainerImage, ContainerPurpose
 from orrery.userland.image import parse_reference
 
 APP = "example.com/team/shop:2"
 
 
 def image(name: str = APP, **use: Any) -> ContainerImage:
-    return Catalogue().find(parse_reference(name), ContainerUse(**use))
+    return Catalogue().find(parse_reference(name), ContainerPurpose(**use))
 
 
 @pytest.mark.parametrize(("use", "ports"), [

@@ -55,7 +55,7 @@ from orrery.images.drivers import (  # noqa: F401
     csi,
     devices,
 )
-from orrery.userland.container_image import ContainerImage, ContainerUse
+from orrery.userland.container_image import ContainerImage, ContainerPurpose
 from orrery.userland.image import Reference
 
 BUILT_IN: tuple[ContainerImage, ...] = tuple(
@@ -86,7 +86,7 @@ class Catalogue:
         known = self.defined.find(reference, reference.tag, "") or self._images.get(reference.name)
         return known or self.defined.find(reference)
 
-    def find(self, reference: Reference, use: ContainerUse | None = None) -> ContainerImage:
+    def find(self, reference: Reference, use: ContainerPurpose | None = None) -> ContainerImage:
         """The image, or a stand-in for it."""
         image = self.described(reference)
         if image is None:

@@ -130,7 +130,7 @@ class ContainerImage(ImageProfile):
     packages: Mapping[str, tuple[str, ...]] = field(default_factory=dict, hash=False)
 
 
-class ContainerUse(NamedTuple):
+class ContainerPurpose(NamedTuple):
     """What a Pod says about a container. ``ends``: it is an init container, or belongs to a Job."""
 
     command: tuple[str, ...] = ()
@@ -152,7 +152,7 @@ class ImageCatalogue(Protocol):
     commands: dict[str, Command]
     packages: dict[str, tuple[str, ...]]
 
-    def find(self, reference: Reference, use: ContainerUse | None = None) -> ContainerImage:
+    def find(self, reference: Reference, use: ContainerPurpose | None = None) -> ContainerImage:
         """The image, or a stand-in for it that suits this use."""
 
     def why_missing(self, reference: Reference) -> str:

@@ -15,7 +15,7 @@ from orrery.images.availability import NAMED_AS_MISSING
 from orrery.kernel import MILLISECOND, localized
 from orrery.userland.container_image import (
     ContainerImage,
-    ContainerUse,
+    ContainerPurpose,
     Imitation,
     ServerContainer,
     StartConditions,
@@ -34,7 +34,7 @@ _SHELLS = ("sh",), ("bash",)
 
 
 def stand_in(
-    reference: Reference, namesake: ContainerImage | None, similar: ContainerImage | None, use: ContainerUse | None
+    reference: Reference, namesake: ContainerImage | None, similar: ContainerImage | None, use: ContainerPurpose | None
 ) -> ContainerImage:
     """``namesake``: the official image whose name ends in the same way; ``similar``: any image of the catalogue whose
     name does, which lends its server and its files. Without ``use``, for registry and kubelet, its user is a number
@@ -42,7 +42,7 @@ def stand_in(
     is_mirrored = reference.repository.rpartition("/")[0].rpartition("/")[2] in ("", "library")
     if namesake is not None and (is_mirrored or (namesake.shell and len(namesake.cmd) > 1)):  # or a tutorial's script
         return replace(namesake, name=reference.name, conditions=StartConditions())
-    use = use or ContainerUse(non_root=True)
+    use = use or ContainerPurpose(non_root=True)
     user = str(use.uid) if use.uid is not None else _NON_ROOT if use.non_root else ""
     name = reference.repository.rpartition("/")[2]
     draw = int.from_bytes(hashlib.sha256(reference.name.encode()).digest()[:4])
@@ -73,7 +73,7 @@ def stand_in(
     return replace(_with_entry_point(image, use), user=user, described=False)
 
 
-def standing_in(image: ContainerImage, use: ContainerUse, reason: str = "") -> ContainerImage:
+def standing_in(image: ContainerImage, use: ContainerPurpose, reason: str = "") -> ContainerImage:
     """The image with a stand-in for the programs that are not simulated."""
     reason = reason or localized("This program is not simulated.", "이 프로그램은 시뮬레이션하지 않습니다.")
     ports = _ports(use)
@@ -102,21 +102,21 @@ def _answer(container: ServerContainer, port: int, request: Request) -> HttpPage
     return review_or_name(container, port, request)
 
 
-def _is_rebuilt(namesake: ContainerImage, use: ContainerUse) -> bool:
+def _is_rebuilt(namesake: ContainerImage, use: ContainerPurpose) -> bool:
     """Whether the Pod uses the image like the official server: at its port, or with files in its folders."""
     has_files = any(path.startswith(mount) for mount in use.mounts for path in namesake.own_files)
     has_port = not use.ports or any(port in use.ports for port in _named(PORT_OPTION, use) or namesake.ports)
     return namesake.server and not use.ends and (has_files or has_port)
 
 
-def _with_entry_point(image: ContainerImage, use: ContainerUse) -> ContainerImage:
+def _with_entry_point(image: ContainerImage, use: ContainerPurpose) -> ContainerImage:
     """Arguments without a command are for the image's program, unless they begin with a command."""
     if use.command or not use.args or image.entrypoint or image.shell or use.args[0] in image.programs:
         return image
     return replace(image, shell=True) if _COMMAND.fullmatch(use.args[0]) else replace(image, entrypoint=image.cmd[:1])
 
 
-def _ports(use: ContainerUse) -> tuple[int, ...]:
+def _ports(use: ContainerPurpose) -> tuple[int, ...]:
     """The declared ports, and those of the arguments and of variables such as ADMIN_PORT, unless an ADMIN_HOST says
     that it is another server's. Without declared ports, only an option such as --port names one."""
     if not use.ports:
@@ -130,5 +130,5 @@ def _ports(use: ContainerUse) -> tuple[int, ...]:
     return tuple(port for port in dict.fromkeys((*use.ports, *_named(_ANY_PORT, use), *given)) if 0 < port < 65536)
 
 
-def _named(pattern: re.Pattern[str], use: ContainerUse) -> tuple[int, ...]:
+def _named(pattern: re.Pattern[str], use: ContainerPurpose) -> tuple[int, ...]:
     return tuple(dict.fromkeys(map(int, pattern.findall(" ".join((*use.command, *use.args))))))

@@ -13,7 +13,7 @@ from orrery.node.containerd.namespaces import MachineNamespaces
 from orrery.node.containerd.proc_files import NAMESPACE_LINKS, proc_files, shared
 from orrery.node.containerd.propagation import Bind, binds_of, show_mounts
 from orrery.node.cri import SandboxStatus
-from orrery.userland.container_image import ContainerImage, ContainerUse
+from orrery.userland.container_image import ContainerImage, ContainerPurpose
 from orrery.userland.files.container import ContainerFiles
 from orrery.userland.files.folders import Folder
 from orrery.userland.files.identity import CAPABILITIES, DEFAULT_CAPABILITIES, FilePermissions, Identity
@@ -146,12 +146,12 @@ def contents_of(
     )
 
 
-def use_of(config: Mapping[str, Any]) -> ContainerUse:
+def use_of(config: Mapping[str, Any]) -> ContainerPurpose:
     """What a CreateContainer request says about the image's use."""
     security = config.get("security") or {}
     mounts = (*(path for path, *_ in (*(config.get("mounts") or ()), *(config.get("files") or ()))),
               *(config.get("volumes") or ()))
-    return ContainerUse(
+    return ContainerPurpose(
         tuple(config["command"]), tuple(config["args"]), tuple(config["ports"]), dict(config.get("env") or ()), mounts,
         security.get("uid"), bool(security.get("non_root")), bool(config.get("ends")),
     )

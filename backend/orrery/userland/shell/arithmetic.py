@@ -41,13 +41,13 @@ _BINARY: Mapping[str, Callable[[int, int], int]] = {
 }
 
 
-class Variables(Protocol):
+class ArithmeticVariables(Protocol):
     def get(self, reference: str, /) -> str | None: ...
 
     def __setitem__(self, reference: str, value: str, /) -> None: ...
 
 
-def result_of(text: str, variables: Variables) -> int:
+def result_of(text: str, variables: ArithmeticVariables) -> int:
     """The result of an expression, after performing its assignments. Raises ShellError."""
     return _Calculation(variables).whole(text, 0)
 
@@ -59,7 +59,7 @@ def _wrapped(value: int) -> int:
 class _Calculation:
     """A side of ``&&``, ``||`` or ``?`` that does not count is read, but not ``live``."""
 
-    def __init__(self, variables: Variables) -> None:
+    def __init__(self, variables: ArithmeticVariables) -> None:
         self._variables, self._left = variables, _MAX_TOKENS
         self._tokens, self._text = [""], ""  # the next token is the last
 

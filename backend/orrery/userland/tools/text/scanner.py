@@ -7,7 +7,7 @@ import re
 from orrery.userland.options import UsageError
 
 
-class ScriptError(UsageError):
+class TextScriptError(UsageError):
     """A script is wrong, or uses something that is not simulated."""
 
 
@@ -30,5 +30,5 @@ class ScriptScanner:
         found = self.take(pattern, skip=skip)
         if found is None:
             place = self.text[self.at:].strip()[:20]
-            raise ScriptError(f"syntax error, or not simulated, at {repr(place) if place else 'the end'}")
+            raise TextScriptError(f"syntax error, or not simulated, at {repr(place) if place else 'the end'}")
         return found

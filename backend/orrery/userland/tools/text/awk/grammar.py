@@ -6,7 +6,7 @@ import re
 from typing import Any, NamedTuple
 
 from orrery.userland.regular import BRACKETS, CONTROLS, compile_pattern
-from orrery.userland.tools.text.scanner import ScriptError, ScriptScanner
+from orrery.userland.tools.text.scanner import ScriptScanner, TextScriptError
 
 Node = tuple[Any, ...]
 RECORD: Node = ("field", ("value", 0.0))
@@ -48,7 +48,7 @@ def awk_text(text: str) -> str:
 
 
 class AwkReader(ScriptScanner):
-    """Raises ScriptError."""
+    """Raises TextScriptError."""
 
     def __init__(self, text: str) -> None:
         super().__init__(text, r"(?:[ \t]|\\\n|#.*)*")
@@ -171,7 +171,7 @@ class AwkReader(ScriptScanner):
 
     def _call(self, name: str, values: tuple[Node, ...]) -> Node:
         if name not in FUNCTIONS or not FUNCTIONS[name][0] <= len(values) <= FUNCTIONS[name][1]:
-            raise ScriptError(f"the function {name} with {len(values)} arguments is unknown or not simulated")
+            raise TextScriptError(f"the function {name} with {len(values)} arguments is unknown or not simulated")
         if name in ("sub", "gsub"):
             return ("substitute", name == "gsub", *values[:2], self._place((*values, RECORD)[2]))
         if name == "split":

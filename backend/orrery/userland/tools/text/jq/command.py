@@ -12,7 +12,7 @@ from orrery.userland.system.memory import check_size
 from orrery.userland.tools.text.jq.evaluation import JqEvaluation
 from orrery.userland.tools.text.jq.grammar import Tree, parse
 from orrery.userland.tools.text.jq.values import MOST_STEPS, JqError, JqTooMuch, is_true
-from orrery.userland.tools.text.scanner import ScriptError
+from orrery.userland.tools.text.scanner import TextScriptError
 from orrery.userland.tools.text.streams import TextJob, TextSource, bare, text_tool
 
 _DECODER = json.JSONDecoder(parse_int=float)
@@ -53,7 +53,7 @@ async def jq(job: TextJob) -> None:
         if slurps or "null-input" in given:
             whole = None if "null-input" in given else "".join(kept) if "raw-input" in given else kept
             code = await _run(job, tree, whole, scope, code)
-    except ScriptError as error:
+    except TextScriptError as error:
         job.warn(f"jq: error: {error}\njq: 1 compile error\n")
         code = 3
     except json.JSONDecodeError as error:

@@ -12,7 +12,7 @@ from orrery.userland.options import UsageError
 from orrery.userland.tools.text.jq.functions import DEFINED, FUNCTIONS
 from orrery.userland.tools.text.jq.grammar import Tree, parse
 from orrery.userland.tools.text.jq.values import JqBudget, JqError, child, is_true, with_child, without
-from orrery.userland.tools.text.scanner import ScriptError
+from orrery.userland.tools.text.scanner import TextScriptError
 
 Path = tuple[Any, ...] | None  # None: the value was computed
 Found = Iterator[tuple[Any, Path]]
@@ -22,7 +22,7 @@ _defined = cache(parse)
 
 
 class JqEvaluation(JqBudget):
-    """Raises JqError, ScriptError for an unknown name, and JqTooMuch."""
+    """Raises JqError, TextScriptError for an unknown name, and JqTooMuch."""
 
     def results(self, tree: Tree, value: Any, scope: Scope) -> Iterator[Any]:
         return (each for each, _ in self._run(tree, value, None, scope))
@@ -51,7 +51,7 @@ class JqEvaluation(JqBudget):
 
     def _variable(self, value: Any, path: Path, scope: Scope, name: str) -> Found:
         if name not in scope:
-            raise ScriptError(f"{name} is not defined")
+            raise TextScriptError(f"{name} is not defined")
         yield scope[name], None
 
     def _pipe(self, value: Any, path: Path, scope: Scope, left: Tree, right: Tree) -> Found:
@@ -171,4 +171,4 @@ class JqEvaluation(JqBudget):
             keyed.sort(key=lambda pair: pair[0])
             yield [[each for _, each in group] for _, group in groupby(keyed, key=lambda pair: pair[0])]
         elif signature != "empty/0":
-            raise ScriptError(f"{signature} is not defined, or not simulated")
+            raise TextScriptError(f"{signature} is not defined, or not simulated")

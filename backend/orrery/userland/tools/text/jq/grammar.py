@@ -6,7 +6,7 @@ import json
 import re
 from typing import Any
 
-from orrery.userland.tools.text.scanner import ScriptError, ScriptScanner
+from orrery.userland.tools.text.scanner import ScriptScanner, TextScriptError
 
 Tree = tuple[Any, ...]
 SAME: Tree = ("same",)
@@ -21,7 +21,7 @@ _CONSTANTS = {"true": True, "false": False, "null": None}
 
 
 def parse(text: str) -> Tree:
-    """Raises ScriptError."""
+    """Raises TextScriptError."""
     reader = _Reader(text, r"(?:\s|#.*)*")
     tree = SAME if reader.take(r"\Z") is not None else reader.pipe()
     reader.expect(r"\Z")
@@ -134,12 +134,12 @@ class _Reader(ScriptScanner):
         while True:
             found = re.compile(r'((?:[^"\\]|\\[^(])*)("|\\\()').match(self.text, self.at)
             if found is None:
-                raise ScriptError("syntax error, unexpected $end")
+                raise TextScriptError("syntax error, unexpected $end")
             self.at = found.end()
             try:
                 piece: Tree = ("value", json.loads(f'"{found[1]}"', strict=False))
             except ValueError:
-                raise ScriptError("Invalid escape") from None
+                raise TextScriptError("Invalid escape") from None
             whole = piece if whole is None else ("binary", "+", whole, piece)
             if found[2] == '"':
                 return whole

@@ -6,7 +6,7 @@ import json
 import math
 from typing import Any
 
-from orrery.userland.tools.text.scanner import ScriptError
+from orrery.userland.tools.text.scanner import TextScriptError
 
 MOST_STEPS = 300_000
 LONGEST = 1_000_000
@@ -92,7 +92,7 @@ class JqBudget:
         if (operator, kind) == ("/", "string"):
             return a.split(b) if a and b else [*a]
         if operator == "*" and {kind_of(a), kind_of(b)} == {"string", "number"}:
-            raise ScriptError("repeating a string is not simulated")
+            raise TextScriptError("repeating a string is not simulated")
         verb = {"+": "added", "-": "subtracted", "*": "multiplied"}.get(operator, "divided")
         raise JqError(f"{self.named(a)} and {self.named(b)} cannot be {verb}")
 
