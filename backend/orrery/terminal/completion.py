@@ -60,9 +60,8 @@ def split_words(text: str) -> tuple[list[str], str, str]:
 def paths(shell: ShellState, current: str) -> list[str]:
     """Files whose names begin with the typed text. Directories end with a slash."""
     head, slash, last = current.rpartition("/")
-    directory = (head + slash) if slash else "."
+    names = shell.files.system.entries(shell.files.resolve(head + slash))
     return [
-        f"{head}{slash}{entry.name}{'/' if entry.is_directory else ''}"
-        for entry in shell.files.entries(directory)
-        if entry.name.startswith(last) and (last or not entry.name.startswith("."))
+        f"{head}{slash}{name}{'/' * shell.files.is_directory(head + slash + name)}"
+        for name in names if name.startswith(last) and (last or not name.startswith("."))
     ]

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import posixpath
 from collections.abc import Callable, Iterator, Mapping
-from dataclasses import dataclass
 
 from orrery.cluster import ClusterConfig
 from orrery.kernel import Host, LocalizedText
@@ -13,14 +12,6 @@ from orrery.terminal.machine_files import HOME, MachineFiles, home_folder
 from orrery.userland.files.folders import Folder
 
 __all__ = ["HOME", "ReadableFiles", "SessionFiles"]
-
-
-@dataclass(frozen=True, slots=True)
-class DirectoryEntry:
-    """A file or directory in a directory."""
-
-    name: str
-    is_directory: bool = False
 
 
 class ReadableFiles(Mapping[str, str]):
@@ -37,7 +28,8 @@ class ReadableFiles(Mapping[str, str]):
         return text
 
     def __iter__(self) -> Iterator[str]:
-        return (entry.name for entry in self._files.entries(self._files.directory) if not entry.is_directory)
+        files = self._files
+        return (name for name in files.system.entries(files.directory) if not files.is_directory(name))
 
     def __len__(self) -> int:
         return sum(1 for _ in self)
@@ -48,16 +40,11 @@ class ReadableFiles(Mapping[str, str]):
 
     def in_directory(self, path: str, *, recursive: bool) -> list[str] | None:
         """The paths of a directory's files; None if it is no directory."""
-        if not self._files.is_directory(path):
+        system, top = self._files.system, self._files.system.real(self._files.resolve(path))
+        if not system.is_folder(top):
             return None
-        found: list[str] = []
-        for entry in self._files.entries(path):
-            inner = posixpath.normpath(posixpath.join(path, entry.name))
-            if not entry.is_directory:
-                found.append(inner)
-            elif recursive:
-                found += self.in_directory(inner, recursive=True) or ()
-        return found
+        found = system.walk(top) if recursive else (f"{top}/{name}" for name in system.entries(top))
+        return [posixpath.normpath(f"{path}/{each[len(top):]}") for each in found if not system.is_folder(each)]
 
 
 class SessionFiles:
@@ -67,11 +54,11 @@ class SessionFiles:
     def __init__(
         self, config: ClusterConfig, host: Host, own: Mapping[str, str | None] | None, nodes: PodNetwork
     ) -> None:
-        node = nodes.nodes.get(host.name)
+        machine = nodes.nodes[host.name].machine if host.name in nodes.nodes else None
         self.host, self.directory = host, HOME
         self.own = own if own is None or isinstance(own, Folder) else home_folder(own)
         self.translated: Callable[[LocalizedText], str] = str
-        self.system = MachineFiles(config, host, node and node.machine, self.own, lambda text: self.translated(text))
+        self.system = MachineFiles(config, host, machine, self.own, lambda text: self.translated(text))
 
     def resolve(self, path: str) -> str:
         """The absolute path, without dots; ~ is the home directory."""
@@ -90,8 +77,3 @@ class SessionFiles:
         """Raises OSError."""
         if problem := self.system.write(self.resolve(path), text):
             raise OSError(problem)
-
-    def entries(self, directory: str) -> list[DirectoryEntry]:
-        """The files and directories in a directory, by name."""
-        names = self.system.entries(self.resolve(directory))
-        return [DirectoryEntry(name, self.is_directory(posixpath.join(directory, name))) for name in names]

@@ -43,18 +43,15 @@ class HostFiles:
 
     async def put(self, path: str, data: bytes) -> None:
         """Writes a file to the host's disk, and creates missing directories."""
-        path = self.resolve(path)
-        try:
-            self.host.disk.write(path, data)
-        except DiskFull:
-            raise OSError("no space left on device") from None
-        await self.host.disk.sync(path)
+        await self._change(self.host.disk.write, self.resolve(path), data)
 
     async def append(self, path: str, data: bytes) -> None:
         """Append to a file; durable when this returns. Raises OSError."""
-        path = self.resolve(path)
+        await self._change(self.host.disk.append, self.resolve(path), data)
+
+    async def _change(self, change: Callable[[str, bytes], None], path: str, data: bytes) -> None:
         try:
-            self.host.disk.append(path, data)
+            change(path, data)
         except DiskFull:
             raise OSError("no space left on device") from None
         await self.host.disk.sync(path)
