@@ -185,7 +185,7 @@ def test_the_controllers_webhook_refuses_a_path_that_is_taken() -> None:
         apply(lab, document)
     apply(lab, job("create", "--host=admission,admission.ingress-nginx.svc"))
     lab.until(lambda: any(name_of(secret) == "admission" for secret in lab.objects(SECRETS, "ingress-nginx")))
-    apply(lab, job("patch", "--webhook-name=admission"))
+    apply(lab, job("patch", "--webhook-name=admission", "--patch-mutating=false"))
     lab.until(lambda: all(dig(each, "status", "succeeded") == 1 for each in lab.objects(JOBS, "ingress-nginx")))
     hooks = lab.objects(VALIDATINGWEBHOOKCONFIGURATIONS)[0]["webhooks"]
     assert hooks[0]["clientConfig"]["caBundle"]

@@ -7,19 +7,22 @@ import base64
 from typing import Any
 
 from orrery.client import ApiClient
-from orrery.kernel import SECOND, Fatal, Process
+from orrery.kernel import SECOND, Fatal, Process, sleep
 from orrery.machinery.objects import put
 from orrery.machinery.pki import p256, x509
 from orrery.machinery.pki.authority import VALID_S, cluster_authority, issued, subject_for
 from orrery.machinery.pki.pem_files import private_key_pem
-from orrery.machinery.resources import SECRETS, VALIDATINGWEBHOOKCONFIGURATIONS
+from orrery.machinery.resources import MUTATINGWEBHOOKCONFIGURATIONS, SECRETS, VALIDATINGWEBHOOKCONFIGURATIONS
 from orrery.userland.program import Launch
+
+_TAKES_NS = 3 * SECOND  # as its real Job; a faster one may be deleted before helm has begun to watch it
 
 
 async def certgen(process: Process, api: ApiClient, launch: Launch) -> int:
     """Runs kube-webhook-certgen and returns its exit code."""
     command = launch.arguments[0] if launch.arguments else ""
     secret, namespace = launch.flag("secret-name") or "", launch.flag("namespace") or launch.namespace
+    await sleep(_TAKES_NS)
     if command == "create":
         if await api.find(SECRETS, secret, namespace) is None:
             await api.create(SECRETS, _secret(process, secret, namespace, launch.flag("host") or ""))
@@ -28,9 +31,11 @@ async def certgen(process: Process, api: ApiClient, launch: Launch) -> int:
     if command == "patch":
         found = await api.get(SECRETS, secret, namespace)
         name = launch.flag("webhook-name") or ""
-        hooks = await api.get(VALIDATINGWEBHOOKCONFIGURATIONS, name)
-        changed = [put(hook, "clientConfig", "caBundle", value=found["data"]["ca"]) for hook in hooks["webhooks"]]
-        await api.update(VALIDATINGWEBHOOKCONFIGURATIONS, {**hooks, "webhooks": changed})
+        kinds = {"validating": VALIDATINGWEBHOOKCONFIGURATIONS, "mutating": MUTATINGWEBHOOKCONFIGURATIONS}
+        for resource in (each for kind, each in kinds.items() if launch.flag(f"patch-{kind}") != "false"):
+            hooks = await api.get(resource, name)
+            changed = [put(hook, "clientConfig", "caBundle", value=found["data"]["ca"]) for hook in hooks["webhooks"]]
+            await api.update(resource, {**hooks, "webhooks": changed})
         process.log(f"Patched webhook {name}")
         return 0
     raise Fatal(f"unknown command {command!r} for kube-webhook-certgen; use create or patch")
