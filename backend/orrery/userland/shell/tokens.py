@@ -149,6 +149,8 @@ class Lexer:
         words = [self._parts(";)", quoted=True, nests="()")]
         while self._skip(";"):
             words.append(self._parts(";)", quoted=True, nests="()"))
+        if self._script.startswith(")", self._at) and not self._script.startswith("))", self._at):
+            raise ShellSyntaxError('syntax error: (( always begins arithmetic here; write "( (" for subshells')
         self._expect("))")
         return Part("sum", "", quoted, tuple(words))
 
