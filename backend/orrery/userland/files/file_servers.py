@@ -5,12 +5,10 @@ Reading and writing files takes no time here, so a command waits before it start
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Protocol
+from typing import Protocol
 
 from orrery.kernel import Process
-
-if TYPE_CHECKING:
-    from orrery.userland.shell.interpreter import Shell
+from orrery.userland.shell.interpreter import Shell
 
 _WITHOUT_FILES = ("echo", "printf", "sleep", "export", "trap", "sh", "bash")
 _USE_DIRECTORY = ("ls", "du", "find", "touch", "mkdir", "tee", "cp", "mv", "dd")  # even without a file that exists

@@ -5,16 +5,13 @@ from __future__ import annotations
 import re
 import shlex
 from collections.abc import Iterator, Mapping
-from typing import TYPE_CHECKING
 
 from orrery.userland.files.folders import posix_path
 from orrery.userland.shell.context import Io, read_line
 from orrery.userland.shell.conversation import is_valid
 from orrery.userland.shell.flow import ShellExit
+from orrery.userland.shell.interpreter import Shell
 from orrery.userland.tools.tool import Tool
-
-if TYPE_CHECKING:
-    from orrery.userland.shell.interpreter import Shell
 
 _COMMANDS = {  # by their names on Windows
     "echo": "echo", "write-output": "echo", "write-host": "echo", "cat": "cat", "type": "cat", "get-content": "cat",

@@ -3,15 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import TYPE_CHECKING
 
 from orrery.userland.image import ImageProfile
 from orrery.userland.shell.context import Io
+from orrery.userland.shell.interpreter import Shell
 from orrery.userland.tools.servers import SERVERS
 from orrery.userland.tools.tool import Tool
-
-if TYPE_CHECKING:
-    from orrery.userland.shell.interpreter import Shell
 
 # Programs of busybox 1.37 that do nothing here: those that Debian's images have too, and the others.
 _COMMON = frozenset("""

@@ -4,16 +4,13 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
-from typing import TYPE_CHECKING
 
 from orrery.kernel import MILLISECOND
 from orrery.userland.options import ParsedOptions, UsageError
 from orrery.userland.shell.inputs import Io
+from orrery.userland.shell.interpreter import Shell
 from orrery.userland.tools.runners import launch
 from orrery.userland.tools.tool import Tool, tool
-
-if TYPE_CHECKING:
-    from orrery.userland.shell.interpreter import Shell
 
 
 @tool("-i|--ignore-environment -u|--unset= -0|--null", mixed=False, status=125)

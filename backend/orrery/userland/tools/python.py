@@ -7,17 +7,15 @@ import ast
 import operator
 import re
 from collections.abc import Awaitable, Callable, Collection, Mapping
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from orrery.kernel import SECOND
 from orrery.machinery.portable import float_sum, python_message
 from orrery.userland.shell.context import Io
 from orrery.userland.shell.flow import Break
 from orrery.userland.shell.inputs import LineInput
+from orrery.userland.shell.interpreter import Shell
 from orrery.userland.system.memory import ITEM, MAX_HELD, SMALL, check_size
-
-if TYPE_CHECKING:
-    from orrery.userland.shell.interpreter import Shell
 
 MAX_LENGTH = 100_000  # of a program or a range
 MAX_BITS = 4096  # of a number

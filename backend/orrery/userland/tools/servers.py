@@ -5,18 +5,15 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping
 from html import escape
-from typing import TYPE_CHECKING
 from urllib.parse import quote
 
 from orrery.kernel import MILLISECOND
 from orrery.userland.options import ParsedOptions, UsageError
 from orrery.userland.shell.context import Io
+from orrery.userland.shell.interpreter import Shell
 from orrery.userland.tools.python import NotSimple, run_python
 from orrery.userland.tools.tool import Tool, tool
 from orrery.userland.web_files import WebServer, path_of, status_text
-
-if TYPE_CHECKING:
-    from orrery.userland.shell.interpreter import Shell
 
 _PRINTED = re.compile(r"""\s*(?:print|console\.log|say)\s*\(?\s*(?:(["'])(.*?)\1|(\d+))\s*\)?;?\s*""")
 

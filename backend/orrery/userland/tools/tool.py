@@ -3,15 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Awaitable, Callable
-from typing import TYPE_CHECKING
 
 from orrery.machinery.encoding.byte_text import text_of
 from orrery.userland.options import OptionSyntax, ParsedOptions, UsageError
 from orrery.userland.shell.context import Io
 from orrery.userland.shell.context import Tool as Tool
-
-if TYPE_CHECKING:
-    from orrery.userland.shell.interpreter import Shell
+from orrery.userland.shell.interpreter import Shell
 
 RANDOM_DEVICES = ("/dev/random", "/dev/urandom")
 _RANDOM = 4096  # bytes that they give to a program
