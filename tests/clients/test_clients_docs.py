@@ -24,18 +24,16 @@ from manual_session import type_example
 from real_tools import tools
 
 from orrery.bench.ports import free_port
-from orrery.cluster import default_config, parse
+from orrery.cluster import parse
 from orrery.images.addons.manifests import published
 from orrery.images.addons.prometheus.config import configuration
+from orrery.images.apps.defined import DefinedImages
 from orrery.machinery.yaml import parse_yaml
 from orrery.run.script import read_script
 
 LISTS = "compatibility.md"  # its `text` blocks list names
 CHANGE_ORRERY = ("add-a-controller.md", "add-an-image.md", "add-a-tool.md")
-LONG = (
-    "define-an-image.md", "dropped-requests.md", "extend-the-api.md", "helm.md", "ingress.md", "load-and-failures.md",
-    "storage.md",
-)
+LONG = ("dropped-requests.md", "extend-the-api.md", "helm.md", "ingress.md", "load-and-failures.md", "storage.md")
 
 # These cannot run here: make (its targets are checked), what needs a Ray cluster, docker, and pip. `orrery serve` does
 # not end, and has its own test.
@@ -203,8 +201,12 @@ def test_a_server_starts(arguments: str, folder: Path, tmp_path: Path, monkeypat
 
 @pytest.mark.parametrize(("page", "text"), blocks("text"))
 def test_a_terminal_command_works(page: Path, text: str) -> None:
-    clusters = [parse(each) for each in blocks_of(page, "yaml") if "kind: Cluster\n" in each]
-    type_example(text, clusters[0] if clusters else default_config())
+    if text.startswith("apiVersion: orrery.dev/v1\nkind: Image\n"):  # for the page's Paste YAML
+        images = DefinedImages()
+        assert not images.apply(parse_yaml(text)[0])
+        assert images.apply(parse_yaml(text)[0]), "the first one has defined the image"
+    else:
+        type_example(text)
 
 
 @pytest.mark.parametrize(("page", "text"), blocks("yaml"))

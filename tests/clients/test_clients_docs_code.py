@@ -1,6 +1,7 @@
 """The guides that change Orrery work: their code is registered as they say, and their commands are typed."""
 
 import re
+import sys
 from typing import Any
 
 import pytest
@@ -8,9 +9,10 @@ from manual import DOCS, blocks_of
 from manual_session import type_example
 
 from orrery.apiserver.policy import CONTROLLER_ROLES, default_objects, rules
-from orrery.cluster import default_config
 from orrery.controllers import ControllerManager
 from orrery.controllers.registry import CONTROLLERS
+from orrery.images.catalogue import BUILT_IN
+from orrery.terminal import surroundings
 
 pytestmark = pytest.mark.long
 
@@ -24,7 +26,7 @@ def code_of(guide: str) -> dict[str, Any]:
 def try_it(guide: str) -> None:
     text = "".join(blocks_of(DOCS / "guides" / guide, "text"))
     assert "# prints: " in text
-    type_example(text, default_config())
+    type_example(text)
 
 
 def test_a_controller_is_added(monkeypatch: pytest.MonkeyPatch, request: pytest.FixtureRequest) -> None:
@@ -35,4 +37,16 @@ def test_a_controller_is_added(monkeypatch: pytest.MonkeyPatch, request: pytest.
     request.addfinalizer(default_objects.cache_clear)
     registered = (*CONTROLLERS, code_of(guide)["WelcomeController"])
     monkeypatch.setattr(ControllerManager.__init__, "__defaults__", (None, registered))
+    try_it(guide)
+
+
+def test_an_image_is_added(monkeypatch: pytest.MonkeyPatch) -> None:
+    guide = "add-an-image.md"
+    monkeypatch.setattr(sys.modules["orrery.cluster.build"], "BUILT_IN", (*BUILT_IN, *code_of(guide)["IMAGES"]))
+    try_it(guide)
+
+
+def test_a_tool_is_added(monkeypatch: pytest.MonkeyPatch) -> None:
+    guide = "add-a-tool.md"
+    monkeypatch.setitem(surroundings._TABLE, "unlink", code_of(guide)["unlink"])
     try_it(guide)

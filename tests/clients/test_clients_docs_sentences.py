@@ -26,7 +26,7 @@ READ_ONLY = ("docker", "make", "orrery", "pip", "ray")
 
 NEITHER = {
     "apt-get install prometheus": "it installs a program on the developer's machine",
-    **dict.fromkeys(("connection refused", "timed out"), "an error message"),
+    **dict.fromkeys(("connection refused", "timed out", "flag --x is not simulated", "unknown flag: --x"), "an error message"),
     "rewrite name": "a line of a Corefile",
     "kill -9": "the sentence is about the process of the server",
     "kubeadm config print init-defaults": "a real kubeadm makes the file that the sentence is about",
@@ -88,12 +88,13 @@ IN_THE_TERMINAL = {
     "kubectl create token": "{} robot",
     "kubectl certificate approve": "{} --help",  # no request waits for somebody
     "kubectl apply": "{} -f examples/ingress-nginx.yaml",
-    "bash FILE": "echo date > /tmp/a; {}",
     "kubectl exec -it POD -- sh": "{} -c date",
     "kubectl cp": "{} --help",  # only a real kubectl copies: test_clients_streams.py
     "ab -n 100 -c 5 http://web/": "kubectl run ab --image=httpd --restart=Never --attach --rm -- {}",
     "load -qps 10 -t 0 -timeout 1s http://web": "kubectl run fortio --image=fortio/fortio -- {}",
     "kubectl get": "{} pods",
+    "pkill kubelet": "ssh old {}",
+    "fallocate -l 35G /mnt/big": "ssh old '{} && rm /mnt/big'",
     "cloud delete worker-2": "{}; kubectl wait --for=delete node/worker-2 --timeout=3m; " + AVAILABLE,
     "kubectl top": "{} nodes",
     "docker ps": "ssh old {}",
@@ -203,11 +204,11 @@ def test_commands_outside_the_simulation_have_valid_options() -> None:
 
 
 def test_the_tables_of_commands_name_existing_ones() -> None:
-    tools = (DOCS / "reference" / "shell.md").read_text()
-    table = re.findall(r"^\| [a-z ]+ \| (`.*`) \|$", tools, re.MULTILINE)
+    tools = (DOCS / "reference" / "cluster-tools.md").read_text()
+    table = re.findall(r"^\| [a-z ]+ \| (`.*`) \|$", tools.partition("\n## ")[0], re.MULTILINE)
     assert len(table) == 4
     named = {program(command) for row in table for command in re.findall(r"`(.+?)`", row)}
-    assert named - {"for", "while", "if", "$(…)"} <= {*COMMANDS}
+    assert named <= {*COMMANDS}
     rest = (DOCS / "reference" / "command-line.md").read_text()
     assert re.findall(r"^\| `(.+?)` \|", rest, re.MULTILINE) == application.list_commands(click.Context(application))
 

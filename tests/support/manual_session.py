@@ -1,17 +1,14 @@
 """Types an example of the manual into the terminal of a new cluster."""
 
 from manual import PRINTS
-from terminal_client import TerminalClient
-
-from orrery.cluster import ClusterConfig
-from orrery.run.simulation import Simulation
+from terminal_client import fresh
 
 ENDLESS = ("journalctl -u kubelet -f", "tcpdump ", "etcd-backup run")
 
 
-def type_example(text: str, config: ClusterConfig) -> None:
+def type_example(text: str) -> None:
     """A line must print what its comment says, or else succeed. One that never ends is interrupted."""
-    terminal = TerminalClient(Simulation(7, config))
+    terminal = fresh()
     for line in text.splitlines():
         if line.startswith(ENDLESS):
             terminal.stream(line, 5)
