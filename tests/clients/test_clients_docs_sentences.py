@@ -21,12 +21,15 @@ from orrery.cli.application import application
 from orrery.cluster.load import parse
 from orrery.run.simulation import Simulation
 from orrery.terminal.commands import COMMANDS
+from orrery.userland.shell.builtins import BUILTINS
+from orrery.userland.tools.table import TOOLS
 
 READ_ONLY = ("docker", "make", "orrery", "pip", "ray")
 
 NEITHER = {
     "apt-get install prometheus": "it installs a program on the developer's machine",
-    **dict.fromkeys(("connection refused", "timed out", "flag --x is not simulated", "unknown flag: --x"), "an error message"),
+    **dict.fromkeys(("connection refused", "timed out", "flag --x is not simulated"), "an error message"),
+    "unknown flag: --x": "an error message",
     "rewrite name": "a line of a Corefile",
     "kill -9": "the sentence is about the process of the server",
     "kubeadm config print init-defaults": "a real kubeadm makes the file that the sentence is about",
@@ -209,6 +212,9 @@ def test_the_tables_of_commands_name_existing_ones() -> None:
     assert len(table) == 4
     named = {program(command) for row in table for command in re.findall(r"`(.+?)`", row)}
     assert named <= {*COMMANDS}
+    rows = re.findall(r"(?m)^\| [a-z ]+ \| (`.*`) \|$", (DOCS / "reference" / "tools.md").read_text())
+    shared = {name for row in rows for name in re.findall(r"`(\w+)`", row)}
+    assert len(shared) > 50 and shared <= {*TOOLS, *BUILTINS}
     rest = (DOCS / "reference" / "command-line.md").read_text()
     assert re.findall(r"^\| `(.+?)` \|", rest, re.MULTILINE) == application.list_commands(click.Context(application))
 
