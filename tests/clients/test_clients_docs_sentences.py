@@ -128,6 +128,7 @@ IN_THE_TERMINAL = {
     "kubectl describe": "{} deployment web",
     "kubectl drain": "{} worker-3 --ignore-daemonsets --delete-emptydir-data; " + AVAILABLE,
     "kubectl logs": "{} deployment/web",
+    "kubeadm token": "{} list",
     "kubeadm certs": "{} check-expiration",
     "tail -f": "{} /etc/kubernetes/manifests/etcd.yaml",
     "ssh worker-1": "{} hostname",

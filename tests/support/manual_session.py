@@ -14,6 +14,7 @@ def type_example(text: str) -> None:
             terminal.stream(line, 5)
             printed = terminal.interrupt()
             assert terminal.kind == "ready" and "Error" not in printed, printed
+            terminal.run("true")  # or `exit` would pass on the status of the interruption
             continue
         printed = terminal.run(line, limit_s=180)
         if promised := PRINTS.match(line):

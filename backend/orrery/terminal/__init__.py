@@ -9,7 +9,7 @@ surroundings  what that shell finds on a host; it starts programs as tasks of th
 command     the arguments, input and output of a command; `context` the session that the shell's own commands use
 commands    every command by its name
 tools       the commands of a host: journalctl, systemctl, crictl …
-etcdctl     etcd's client, its tools for files, and backups; `kubectl` the API server's client
+etcdctl     etcd's client, its tools for files, and backups; `kubectl/` the API server's client
 kinds       how each kind of object is described, and shown on the page
 journal     each host's journal; `files` the files of a session, and those on its host's disk
 completion  Tab completion
