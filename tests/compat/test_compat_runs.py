@@ -90,3 +90,12 @@ def test_twenty_thousand_inputs_are_replayed_in_order_at_their_times() -> None:
         kernel.call_at(number * 1_000_000_000, int)
     kernel.inbox.replay((Input(n, 0, n * 10_000_000, "count", n) for n in range(20_000)), until_ns=1 << 40)
     assert taken == list(range(20_000)) and kernel.steps == 1_000
+
+
+def test_a_stored_catalogue_keeps_the_users_images_and_hides_no_built_in_one() -> None:
+    stored = json.loads((HERE / "68e007bd" / "own-cluster.json").read_text())
+    catalogue = stored["config"]["images"]["catalogue"]
+    own = {**catalogue[-1], "name": "example.com/job", "entrypoint": [], "cmd": ["work"], "error_percent": 5}
+    catalogue.insert(0, own)
+    (image,) = read_run(json.dumps(stored)).cluster().images.catalogue
+    assert (image.name, image.command, image.ends, image.error_percent) == ("example.com/job", ("work",), True, 5)

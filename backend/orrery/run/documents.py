@@ -11,6 +11,7 @@ import base64
 import binascii
 import zlib
 from collections.abc import Mapping
+from itertools import takewhile
 from typing import Any, Literal
 
 import orjson
@@ -19,6 +20,7 @@ from pydantic import Field, TypeAdapter, ValidationError
 from orrery.cluster import ClusterConfig, default_config
 from orrery.kernel import Input, Kernel, localized
 from orrery.machinery.encoding.documents import DocumentError, read_json
+from orrery.machinery.objects import dig
 from orrery.records.base import Model
 from orrery.run.release import release
 from orrery.scheduler.custom import missing
@@ -60,7 +62,7 @@ class RunDocument(Model):
         if self.config is None:
             return default_config()
         try:
-            config = _CONFIG.validate_python(self.config)
+            config = _CONFIG.validate_python(_with_own_images(self.config))
         except ValidationError as error:
             raise RunError(localized(
                 "the run's configuration is not valid: {error}",
@@ -83,6 +85,17 @@ class RunDocument(Model):
             Input(number, item.steps, item.time_ns, item.kind, item.payload)
             for number, item in enumerate(self.inputs, start=1)
         ]
+
+
+def _with_own_images(config: Mapping[str, Any]) -> Mapping[str, Any]:
+    """Earlier releases stored their whole catalogue, in another form: the user's images, then the built-in ones, of
+    which the first has an entry point."""
+    stored = dig(config, "images", "catalogue")
+    if not isinstance(stored, list) or not all(isinstance(each, dict) and "entrypoint" in each for each in stored):
+        return config
+    own = takewhile(lambda each: not each["entrypoint"], stored)
+    defined = [each | {"command": each.get("cmd", ()), "ends": not each.get("server", True)} for each in own]
+    return {**config, "images": {**config["images"], "catalogue": defined}}
 
 
 def difference(document: RunDocument, digest: str) -> str:
