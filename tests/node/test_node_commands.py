@@ -8,6 +8,8 @@ from kubelet_lab import KubeletLab
 
 from orrery.machinery.resources import CONFIGMAPS, PODS, SECRETS
 from orrery.machinery.wire import ApiRequest
+from orrery.node.traffic.pages import page
+from orrery.userland.http import Request
 
 
 @pytest.fixture(scope="module")
@@ -159,7 +161,8 @@ def test_a_web_server_serves_files_written_by_an_init_container(lab: KubeletLab)
     assert lab.container("served")["ready"] and not lab.container("empty")["ready"]
     assert "Unhealthy: Readiness probe failed: HTTP probe failed with statuscode: 403" in lab.events("empty")
     (server,) = [each for each in lab.machine.answering(lab.see("served")["metadata"]["uid"]) if each.launch.container]
-    assert server.served("/") == "work\n"
+    answer = page(server, 80, Request(method="GET", path="/", host="served"))
+    assert answer is not None and answer.text == "work\n"
 
 
 def test_a_running_container_sees_changes_of_its_config_map(lab: KubeletLab) -> None:

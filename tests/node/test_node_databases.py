@@ -104,6 +104,7 @@ def terminal() -> TerminalClient:
 
 def test_a_replica_gets_what_was_written_before_and_what_is_written_later(terminal: TerminalClient) -> None:
     write = "kubectl exec first -- mysql -pabc -e"
+    assert "is simulated\ncommand terminated" in terminal.run("kubectl exec first -- mysqladmin status")
     assert "Access denied for user 'root'@'localhost'" in terminal.run("kubectl exec first -- mysql -e 'select 1'")
     terminal.run(f"{write} 'create database early'")
     begin = "CHANGE MASTER TO MASTER_HOST='first', MASTER_USER='root'; START SLAVE"
@@ -218,4 +219,5 @@ def test_mongodb_answers_a_ping(terminal: TerminalClient) -> None:
     assert terminal.run(ping) == terminal.run(f"{ping} mongodb://me:secret@documents/shop") == "{ ok: 1 }\n"
     assert "ECONNREFUSED 127.0.0.1:27018" in terminal.run(f"{ping} --port 27018")
     assert "ENOTFOUND nowhere" in terminal.run(f"{ping} --host nowhere")
+    assert "exit code 1" in terminal.run("kubectl exec documents -- mongosh --eval 'db.shipping.find()'")
     assert "Waiting for connections" in terminal.run("kubectl logs documents")

@@ -30,6 +30,17 @@ def test_simple_python_programs_run(code: str, result: tuple[int, str]) -> None:
     assert lab.run('python3 -c "$(cat /tmp/code.py)"', N="7") == result
 
 
+@pytest.mark.parametrize(("image", "line"), [("python", "python3 -c 'import json'"), ("node", "node -e 'f()'")])
+def test_a_program_that_cannot_run_fails_only_if_a_person_has_typed_it(image: str, line: str) -> None:
+    assert [ShellLab(image, is_typed=is_typed).run(line)[0] for is_typed in (False, True)] == [0, 1]
+
+
+def test_taskset_runs_a_command_on_the_chosen_cpus() -> None:
+    script = "cd /tmp; taskset -c 0,1 taskset -cp 1; taskset 0x1 nproc; taskset 1 pwd; taskset -c 999 true"
+    shown = "pid 1's current affinity list: 0-1\n1\n/tmp\ntaskset: failed to set affinity: Invalid argument\n"
+    assert ShellLab("debian").run(script) == (1, shown)
+
+
 def test_perl_computes_pi() -> None:
     assert ShellLab("perl").run("perl -Mbignum=bpi -wle 'print bpi(30)'") == (0, "3.14159265358979323846264338328\n")
 

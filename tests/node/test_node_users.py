@@ -16,7 +16,8 @@ def lab() -> KubeletLab:
 def test_su_runs_a_command_as_another_user() -> None:
     lab = ShellLab("debian")
     assert lab.run("su nobody -s /bin/sh -c id")[1] == "uid=65534(nobody) gid=65534(nogroup) groups=65534(nogroup)\n"
-    assert lab.run("su nobody -s /bin/sh -c 'touch /etc/new'") == (1, "touch: cannot touch '/etc/new': Permission denied\n")
+    denied = "touch: cannot touch '/etc/new': Permission denied\n"
+    assert lab.run("su nobody -s /bin/sh -c 'touch /etc/new'") == (1, denied)
     assert lab.run("su nobody") == (1, "This account is currently not available.\n")
     assert lab.run("runuser -u nobody -- sh -c 'su root -c id'") == (1, "su: Authentication failure\n")
     assert lab.run("su zed")[1].startswith("su: user zed does not exist")

@@ -49,7 +49,7 @@ def test_the_api_servers_certificate_has_the_names_that_it_answers_to(terminal: 
     assert "Subject: CN=kube-apiserver" in shown and "Not After : Jan  1 00:00:00 2027 GMT" in shown
     names = [name.partition(":")[2] for name in shown.splitlines()[-1].strip().split(", ")]
     assert {"cp-1", "k8s-api", "kubernetes.default.svc", "10.96.0.1"} <= {*names}
-    served = terminal.simulation.cluster.parts["cp-1/kube-apiserver"].tls.certificate()
+    served = terminal.simulation.cluster.parts["cp-1/kube-apiserver"]._chain._tls.certificate()
     assert served == terminal.run(f"cat {PKI}/apiserver.crt")
 
 

@@ -18,5 +18,9 @@ def test_the_manifests_of_a_directory_are_read_in_order() -> None:
     keys = "--dry-run=client -o json | jq -c '.data | keys'"
     assert terminal.run(f"kubectl create configmap all --from-file=app/ {keys}") == '["README.md","a.yaml","b.yml"]\n'
     assert "cannot give a key name for a directory" in terminal.run("kubectl create secret generic s --from-file=k=app")
+    terminal.run("kubectl create configmap far -n kube-public --dry-run=client -o yaml > far; kubectl create -f far")
+    assert terminal.run("kubectl get -f far -o name") == "configmap/far\n"
+    assert "\nfar " in terminal.run("kubectl get -f far")
+    assert "does not match the namespace" in terminal.run("kubectl get -f far -n default")
     for verb in ("apply", "delete"):
-        assert "cannot build a kustomization" in terminal.run(f"kubectl {verb} -k app")
+        assert "--kustomize=app is not simulated" in terminal.run(f"kubectl {verb} -k app")

@@ -55,7 +55,7 @@ def test_nodes_pods_and_services_have_addresses_and_names_of_both_families() -> 
     terminal = started()
     node = terminal.run("kubectl get node worker-2 -o jsonpath='{.spec.podCIDRs[*]} {.status.addresses[*].address}'")
     assert node.split()[:4] == ["10.244.2.0/24", "fd00:10:244:2::/64", "10.0.0.22", NODE]
-    inside = terminal.run("kubectl exec c -- sh -c 'set; cat /etc/hosts; ip addr'")
+    inside = terminal.run("kubectl exec c -- sh -c 'env; cat /etc/hosts; ip addr'")
     for line in (f"MY_POD=10.244.2.3,{CLIENT}\n", f"MY_HOST=10.0.0.22,{NODE}\n", f"{CLIENT}\tc\n", f"{CLIENT}/64"):
         assert line in inside
     slices = "kubectl get endpointslices -l kubernetes.io/service-name=both -o jsonpath='{..addresses[0]}'"

@@ -152,7 +152,7 @@ def test_the_number_of_sessions_and_the_size_of_lines_and_files_are_limited() ->
         TerminalClient(terminal.simulation)
     with pytest.raises(ValueError, match="too long"):
         terminal.type("x" * 20_000)
-    assert "No space left" in terminal.run("a=$(seq 9999); for n in $(seq 50); do echo $a > f$n; done")
+    assert "No space left" in terminal.run("a=$(seq 9999); for n in $(seq 50); do echo \"$a\" > f$n; done")
 
 
 def test_a_shell_is_not_shown_as_a_component_on_the_stage() -> None:

@@ -6,6 +6,7 @@ wait, or are read by the running command.
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable
 from typing import Literal, Protocol
 
@@ -21,7 +22,7 @@ from orrery.userland.shell.flow import KILLED, SIGINT_CODE, Abort, Break, Closed
 from orrery.userland.shell.grammar import MAX_SCRIPT, Block, parse
 from orrery.userland.shell.inputs import Interrupted, Io, TerminalOutput
 from orrery.userland.shell.interpreter import Shell
-from orrery.userland.shell.tokens import ShellSyntaxError
+from orrery.userland.shell.tokens import Lexer, ShellSyntaxError
 from orrery.userland.system.memory import MAX_HELD, OutOfMemory, check_size
 
 MAX_TYPED = 200
@@ -153,6 +154,8 @@ class TerminalSession:
 
     async def _drive(self, text: str) -> None:
         """Each command runs in the shell that the one before it has left: after `ssh`, on another host."""
+        if any(re.match(r"!(!|\$$|-?\d+$)", token.text) for token in Lexer(f"{text}\n").tokens()):
+            raise ShellSyntaxError("history expansion (!!, !$, !1) is not simulated; the up arrow recalls a line")
         for chain in parse(f"{text}\n").chains:
             shell, before, count = self.shell, self.shell.copy(), len(self._shells)
             shell.attend()

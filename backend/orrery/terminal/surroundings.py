@@ -88,7 +88,7 @@ class HostSurroundings:
             host.kernel, host.name, host.ip, self._files(host, HOME).system,
             replace(NODE_IMAGE, tools=(*NODE_IMAGE.tools, *_INSTALLED)), host.wall_ns, _no_client, tools=tools,
             commands={**own, "ssh": tool("-l= -p= -o=", harmless="-t -T -q -v", mixed=False, status=255)(self._ssh)},
-            directory=HOME, tasks=self.jobs, memory=self.memory, network=host_network(self._state, host),
+            directory=HOME, tasks=self.jobs, memory=self.memory, network=host_network(self._state, host), is_typed=True,
         )
         describe_host(context, self._services, host)
         return context

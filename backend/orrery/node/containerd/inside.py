@@ -221,12 +221,13 @@ async def run_main(machine: Machine, running: Running) -> int:
 
 async def run_in(
     process: Process, machine: Machine, running: Running, command: list[str], io: Io, *, assumes: bool,
-    on_start: Callable[[], object] = lambda: None,
+    is_typed: bool = False, on_start: Callable[[], object] = lambda: None,
 ) -> int:
     """Runs a command in the container and stops it when the container ends. Raises NotFound. ``assumes``: an unknown
     program belongs to the image and succeeds. ``on_start`` is called when the image is known to have it."""
     terminal = {"TERM": "xterm"} if io.stdin.terminal is not None else {}
     shell = Shell(context(machine, running, assumes=assumes), {**running.interior.variables(), **terminal})
+    shell.context.is_typed = is_typed
     if not assumes:
         shell.context.on_assumed = lambda name: io.err(f"[orrery] {name} is not simulated; it is assumed to succeed\n")
     if not shell.has(command[0], alone=True):

@@ -368,7 +368,8 @@ class Containerd:
         image = running.interior.image
         assumes = not by_person and (image.server or not image.described)  # a server may have tools that are not listed
         try:
-            return await run_in(self._process, self._machine, running, command, io, assumes=assumes, on_start=on_start)
+            return await run_in(self._process, self._machine, running, command, io, assumes=assumes,
+                                is_typed=by_person, on_start=on_start)
         except NotFound:
             if self.kind.missing_code and not by_person:
                 io.out(f"{exec_failed(command)}\r\n")

@@ -102,7 +102,7 @@ async def _by_name(
     found: list[Found] = []
     errors: list[Exception] = []
     for thing in things:
-        resource, name = thing
+        resource, name, _ = thing
         if name and (labels or fields or everything):
             raise error("name cannot be provided when a selector is specified")
         if name and flags.get("all-namespaces") and resource.namespaced:

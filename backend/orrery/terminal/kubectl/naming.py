@@ -21,6 +21,7 @@ class NamedObject(NamedTuple):
 
     resource: Resource
     name: str = ""
+    namespace: str = ""  # if a manifest names the object
 
 
 def resource_of(word: str, kinds: ServedKinds) -> Resource:

@@ -106,6 +106,7 @@ class Context:
     hold: Callable[[int, int, int], object] = _nothing
     spend: Callable[[int], object] = _nothing
     assumes: bool = False
+    is_typed: bool = False  # by a person; a script that is not simulated fails then, but not in probes and Jobs
     on_assumed: Callable[[str], object] = _nothing  # a program that is not simulated has done nothing, and succeeded
     tasks: list[Task] = field(default_factory=list)  # background jobs
     ip6: str = ""

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 import shlex
 from collections.abc import Mapping
+from dataclasses import replace
 
 from orrery.kernel import SECOND, TimeoutExpired, timeout
 from orrery.userland.options import ParsedOptions, UsageError
@@ -16,12 +17,13 @@ from orrery.userland.shell.inputs import LineInput
 from orrery.userland.shell.interpreter import Shell
 from orrery.userland.shell.signals import signal_named
 from orrery.userland.system.clock import shown_time
-from orrery.userland.system.hardware import list_text
+from orrery.userland.system.hardware import list_text, parse_list
 from orrery.userland.system.memory import check_size
 from orrery.userland.tools.system.switching import gosu
 from orrery.userland.tools.tool import Tool, tool
 
 _QUOTED = re.compile(r"""'[^']*'|"[^"]*"|\\.""")
+_CPU_LIST = r"\d{1,3}(-\d{1,3})?(,\d{1,3}(-\d{1,3})?){0,255}"
 
 
 async def launch(
@@ -54,9 +56,20 @@ async def _runner(shell: Shell, given: ParsedOptions, io: Io) -> int:
 
 @tool("-p|--pid -c|--cpu-list", mixed=False)
 async def _taskset(shell: Shell, given: ParsedOptions, io: Io) -> int:
-    if "pid" not in given or len(given.rest) != 1:
-        raise UsageError("choosing CPUs is not simulated; taskset -p PID prints them")
-    cpus = shell.context.cpuset() or range(shell.context.hardware.cpus)
+    """A command sees only the chosen CPUs, but may use as much CPU time as before."""
+    cpus, wanted = shell.context.cpuset() or range(shell.context.hardware.cpus), "".join(given.rest[:1])
+    if "pid" not in given:
+        if not re.fullmatch(_CPU_LIST if "cpu-list" in given else r"(0x)?[\da-fA-F]{1,256}", wanted, re.ASCII):
+            raise UsageError(f"failed to parse CPU {'list' if 'cpu-list' in given else 'mask'}: {wanted}")
+        mask = sum(1 << cpu for cpu in parse_list(wanted)) if "cpu-list" in given else int(wanted, 16)
+        if not (chosen := [cpu for cpu in cpus if mask >> cpu & 1]):
+            raise UsageError("failed to set affinity: Invalid argument")
+        other = shell.within(replace(shell.context, cpuset=lambda: chosen, directory=shell.directory))
+        other.status = await shell.supervise(other, launch(other, given, given.rest[1:], io, last=True))
+        shell.spend_with(other)
+        return other.status
+    if len(given.rest) != 1:
+        raise UsageError("changing the CPUs of a process is not simulated; taskset -p PID prints them")
     shown = f"list: {list_text(cpus)}" if "cpu-list" in given else f"mask: {sum(1 << cpu for cpu in cpus):x}"
     io.out(f"pid {given.rest[0]}'s current affinity {shown}\n")
     return 0

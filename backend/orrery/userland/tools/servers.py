@@ -112,7 +112,7 @@ async def _one_line(shell: Shell, name: str, code: str, arguments: list[str], io
             return await run_python(shell, code, ["-c", *arguments], io)
         except NotSimple as part:
             io.err(f"{name}: the simulation runs only simple programs, without {part}\n")
-            return 0
+            return int(shell.context.is_typed)
     digits = _PI.fullmatch(code)
     if digits is not None:
         await shell.pause(int(digits[1]) * 3 * MILLISECOND)
@@ -121,7 +121,8 @@ async def _one_line(shell: Shell, name: str, code: str, arguments: list[str], io
     printed = _PRINTED.fullmatch(code)
     if printed is None:
         io.err(f"{name}: this program is not simulated, and has done nothing\n")
-    io.out(f"{printed[2] or printed[3]}\n" if printed else "")
+        return int(shell.context.is_typed)
+    io.out(f"{printed[2] or printed[3]}\n")
     return 0
 
 

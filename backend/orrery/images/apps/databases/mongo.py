@@ -91,10 +91,10 @@ async def _mongo(shell: Shell, given: ParsedOptions, io: Io) -> int:
         why = f"getaddrinfo ENOTFOUND {host}" if code == UNRESOLVED else f"connect ECONNREFUSED {host}:{port}"
         io.err(f"MongoNetworkError: {why}\n")
         return 1
-    if "ping" in line:
-        io.out("1\n" if ".ok" in line else "{ ok: 1 }\n")
-    else:
+    if not re.search(r"\bping\b", line):
         io.err(f"{given.command}: the server answers, but only the command ping is simulated\n")
+        return int(shell.context.is_typed)
+    io.out("1\n" if ".ok" in line else "{ ok: 1 }\n")
     return 0
 
 

@@ -22,7 +22,7 @@ async def _create_job(kubectl: Kubectl) -> int | None:
         raise error("cannot specify --from and command")
     found: Document = {}
     if source:
-        ((resource, name),) = parse_names([source], kubectl.kinds.served)
+        ((resource, name, _),) = parse_names([source], kubectl.kinds.served)
         found = await kubectl.api.get(resource, name, kubectl.namespace if resource.namespaced else "")
         if resource is not CRONJOBS:
             raise error("from must be an existing cronjob")

@@ -53,7 +53,7 @@ async def _by_prefix(kubectl: Kubectl, errors: list[Exception]) -> tuple[list[Fo
     things = _things(kubectl)
     if len(things) != 1 or not things[0].name:
         return [], errors
-    resource, prefix = things[0]
+    resource, prefix, _ = things[0]
     items = await kubectl.api.items(resource, namespace_for(kubectl, resource))
     found = [
         Found(resource, item["metadata"].get("namespace", ""), item["metadata"]["name"], item)

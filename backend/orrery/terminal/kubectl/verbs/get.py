@@ -71,8 +71,10 @@ async def _things(kubectl: Kubectl) -> list[NamedObject]:
     if flags["filename"]:
         if kubectl.arguments:
             raise error(FILES_AND_NAMES)
-        listed = await manifests.read(kubectl, flags["filename"], kubectl.namespace, noun="get")
-        return [NamedObject(manifest.resource, manifest.name) for manifest in listed]
+        listed = await manifests.read(
+            kubectl, flags["filename"], kubectl.namespace, enforce=flags.given("namespace"), noun="get"
+        )
+        return [NamedObject(manifest.resource, manifest.name, manifest.namespace) for manifest in listed]
     if not kubectl.arguments:
         raise Failure(_NOTHING)
     things = parse_names(kubectl.arguments, kubectl.kinds.served)
@@ -118,7 +120,7 @@ async def _print_objects(kubectl: Kubectl, things: list[NamedObject]) -> int:
 
 
 async def _objects(kubectl: Kubectl, thing: NamedObject) -> list[Document]:
-    namespace = namespace_for(kubectl, thing.resource)
+    namespace = thing.namespace or namespace_for(kubectl, thing.resource)
     if thing.name:
         part = kubectl.flags["subresource"]
         return [await kubectl.api.ask("GET", thing.resource.path(namespace, thing.name, part))]
@@ -208,7 +210,7 @@ def _table_options(kubectl: Kubectl, resource: Resource, *, kind: bool = False) 
 
 
 async def _tables(kubectl: Kubectl, thing: NamedObject) -> list[Document]:
-    namespace = namespace_for(kubectl, thing.resource)
+    namespace = thing.namespace or namespace_for(kubectl, thing.resource)
     include = {"includeObject": "Object"} if kubectl.flags["sort-by"] else {}
     if thing.name:
         path = thing.resource.path(namespace, thing.name, kubectl.flags["subresource"])
@@ -243,7 +245,7 @@ async def _watch(kubectl: Kubectl, things: list[NamedObject], printer: formats.P
     fields = f"metadata.name={thing.name}" if thing.name else kubectl.flags["field-selector"]
     query = {"fieldSelector": fields, "labelSelector": kubectl.flags["selector"], "resourceVersion": version}
     query = {key: value for key, value in query.items() if value}
-    path = thing.resource.path(namespace_for(kubectl, thing.resource))
+    path = thing.resource.path(thing.namespace or namespace_for(kubectl, thing.resource))
     async with kubectl.api.changes(path, query, accept=TABLE if printer is None else JSON) as changes:
         async for change in changes:
             watcher.show(change)
@@ -269,7 +271,7 @@ class _Watcher:
                 self._table.print(table, "ADDED")
             self._kubectl.out(self._writer.flush())
             return str((tables[-1].get("metadata") or {}).get("resourceVersion", ""))
-        namespace = namespace_for(self._kubectl, self._thing.resource)
+        namespace = self._thing.namespace or namespace_for(self._kubectl, self._thing.resource)
         if self._thing.name:
             obj = await self._kubectl.api.get(self._thing.resource, self._thing.name, namespace)
             items, version = [obj], str(obj["metadata"]["resourceVersion"])

@@ -64,7 +64,7 @@ async def run(kubectl: Kubectl) -> int:
 async def pod_of(kubectl: Kubectl, word: str, *, names_choice: bool = False) -> Document:
     """The Pod for POD or TYPE/NAME. ``names_choice``: says which one of several it is. Raises Failure, StatusError."""
     thing = parse_names([word], kubectl.kinds.served)[0] if "/" in word else NamedObject(PODS, word)
-    resource, name = thing
+    resource, name, _ = thing
     if resource is PODS:
         return await kubectl.api.get(PODS, name, kubectl.namespace)
     owner = await kubectl.api.get(resource, name, kubectl.namespace if resource.namespaced else "")

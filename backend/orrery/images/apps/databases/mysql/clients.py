@@ -100,16 +100,19 @@ async def _mysql(shell: Shell, given: ParsedOptions, io: Io) -> int:
 
 @tool(_LOGIN, harmless=f"{_HARMLESS} -s|--silent")
 async def _mysqladmin(shell: Shell, given: ParsedOptions, io: Io) -> int:
-    """``ping``: whether the server answers, also if it refuses the password."""
+    """``ping``: whether the server answers, also if it refuses the password. Probes may ask that with ``status``."""
     options = dict(given.order)
     if given.rest not in (["ping"], ["status"]):
-        raise UsageError("only the commands ping and status are simulated")
+        raise UsageError("only the command ping is simulated")
     host = options.get("h") or "localhost"
     code, _ = await send(shell, host, options.get("P") or "3306", "ping", {"text": "select 1"})
     if code:
         io.err(f"mysqladmin: connect to server at '{host}' failed\nerror: 'Can't connect to MySQL server on '{host}' "
                "(111)'\n")
         return 1
+    if given.rest == ["status"]:
+        io.err(f"{given.command}: the server answers, but only the command ping is simulated\n")
+        return int(shell.context.is_typed)
     io.out("mysqld is alive\n")
     return 0
 
