@@ -130,3 +130,6 @@ printf 'a b\n"c d"\n' | xargs -n1 echo; printf ' a b\nc\n' | xargs -I{} echo '<{
 printf 'a b\0c' | xargs -0 -n1; true | xargs -r echo never; true | xargs echo once; seq 3000 | xargs echo | wc -w
 bash: seq 3 | xargs -L2; printf a,b | xargs -d, -n1; echo a | xargs false; echo $?; echo a | xargs nosuchprogram; echo $?
 bash: timeout 0.1 sleep 5; echo $?; timeout 5 sh -c 'exit 3'; echo $?; timeout 5 nosuchprogram; echo $?; nice -n 5 echo a
+
+# The last argument
+bash: mkdir -p new/folder && cd $_ && echo "${PWD##*/}"

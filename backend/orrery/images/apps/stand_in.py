@@ -30,6 +30,7 @@ _NON_ROOT = "65532"  # as in distroless images
 _COMMAND = re.compile(r"(ba|a|da)?sh|tail|sleep|echo|cat|ls|curl|wget|ping|nc|dig|nslookup|\S*/s?bin/\S+|\S+\.sh")
 _ANY_PORT = re.compile(r"(?i)(?:port[= ]|[= ](?:0\.0\.0\.0|\[::\])?:)(\d{1,5})\b")
 _ABSENT = re.compile(rf"/(?:{NAMED_AS_MISSING.pattern}|absent|not[-/]?exists?)(?:[/?]|$)")
+_MIRRORS = ("", "library", "google-containers", "google_containers")  # folders with copies of official images
 _SHELLS = ("sh",), ("bash",)
 
 
@@ -39,7 +40,7 @@ def stand_in(
     """``namesake``: the official image whose name ends in the same way; ``similar``: any image of the catalogue whose
     name does, which lends its server and its files. Without ``use``, for registry and kubelet, its user is a number
     that satisfies ``runAsNonRoot``."""
-    is_mirrored = reference.repository.rpartition("/")[0].rpartition("/")[2] in ("", "library")
+    is_mirrored = reference.repository.rpartition("/")[0].rpartition("/")[2] in _MIRRORS
     if namesake is not None and (is_mirrored or (namesake.shell and len(namesake.cmd) > 1)):  # or a tutorial's script
         return replace(namesake, name=reference.name, conditions=StartConditions())
     use = use or ContainerPurpose(non_root=True)

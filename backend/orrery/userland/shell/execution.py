@@ -245,6 +245,7 @@ async def _prepare(
             what = "command not found" if shell.dialect == "bash" else "not found"
             io.err(f"{shell.name}: {error}: {what}{shell.context.tools.hint}\n")
             shell.status = 127
+        shell.last_word = words[-1] if words else ""
         for fill in arrays:
             fill()
 

@@ -44,6 +44,7 @@ class Shell(ShellScope):
         self.execs_last = False  # it replaces itself with its last command, as sh -c does
         self.is_tested = False  # a failure now is part of a condition, and does not count for ``set -e``
         self.depth = self.loops = self.line = self.last_job = 0
+        self.last_word = ""  # of the command before: $_
         self.shared_size = size_of_words(self.variables.values())  # what another process holds for it
         self._inner: Shell | None = None  # a nested shell, which receives the signals
         self._rebound: list[tuple[Io, Io]] = []  # by ``exec >FILE``
@@ -220,6 +221,7 @@ class Shell(ShellScope):
         other.inherit(self)
         other.directory, other.depth, other.is_tested = self.directory, self.depth + 1, self.is_tested
         other.jobs, other.last_job, other.line = dict(self.jobs), self.last_job, self.line
+        other.last_word = self.last_word
         other._busy, other._frames, other._started_ns = self._busy, self._frames, self._started_ns
         other.other_size, other.shared_size, other.loops = self.other_size, self.shared_size, self.loops
         return other
@@ -276,7 +278,7 @@ class Shell(ShellScope):
         known: dict[str, object] = {
             **_PRESET, "?": self.status, "#": len(self.arguments), "!": self.last_job or None, "PWD": self.directory,
             "-": "".join(letter for letter, option in SET_OPTIONS.items() if option in self.options),
-            "LINENO": self.line, "HOSTNAME": context.hostname,
+            "LINENO": self.line, "HOSTNAME": context.hostname, "_": self.last_word,
         }
         if self.dialect == "bash" and name not in known:
             known |= {

@@ -5,6 +5,7 @@ from __future__ import annotations
 import base64
 import json
 
+from orrery.machinery.encoding.byte_text import bytes_of
 from orrery.machinery.objects import Document
 from orrery.machinery.resources import SECRETS
 from orrery.terminal.kubectl.errors import error
@@ -19,7 +20,7 @@ def _made(name: str, kind: str, data: dict[str, str]) -> Document:
     made: Document = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": name}}
     if kind:
         made["type"] = kind
-    coded = {key: base64.b64encode(value.encode()).decode() for key, value in data.items()}
+    coded = {key: base64.b64encode(bytes_of(value)).decode() for key, value in data.items()}
     return {**made, "data": coded} if coded else made
 
 

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import base64
 import re
 from collections.abc import Callable
 
 from orrery.machinery import selectors
 from orrery.machinery.apply.client_apply import with_last_applied
+from orrery.machinery.encoding import byte_text
 from orrery.machinery.objects import Document
 from orrery.machinery.priorities import PREEMPT_LOWER
 from orrery.machinery.resources import (
@@ -172,14 +174,21 @@ def text_of(kubectl: Kubectl, path: str) -> str | None:
     text = kubectl.invocation.files.get(path.removeprefix("./"))
     if text is None:
         data = kubectl.process.disk.read(path)
-        text = None if data is None else data.decode(errors="replace")
+        text = None if data is None else byte_text.text_of(data)
     return text
 
 
 def _config_map(kubectl: Kubectl, name: str) -> Document:
-    data = pairs(kubectl)
     made: Document = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": name}}
-    return {**made, "data": data} if data else made
+    for key, value in pairs(kubectl).items():
+        content = byte_text.bytes_of(value)
+        try:
+            text = content.decode()
+        except UnicodeDecodeError:
+            made.setdefault("binaryData", {})[key] = base64.b64encode(content).decode()
+        else:
+            made.setdefault("data", {})[key] = text
+    return made
 
 
 def _budget(kubectl: Kubectl, name: str) -> Document:
