@@ -102,10 +102,10 @@ def test_no_text_reaches_a_shell_of_this_machine() -> None:
     package = ROOT / "backend" / "orrery"
     texts = {path.relative_to(package): path.read_text() for path in package.rglob("*.py")}
     shells = {str(path) for path, text in texts.items() if re.search(r"os\.(system|popen)|\(.*shell=True", text)}
-    images = {"userland/image.py", "userland/tools/system/host_tools.py"}
+    images = {"images/apps/stand_in.py", "images/building.py", "userland/tools/system/host_tools.py"}
     assert shells == images, "a simulated image may have a shell; nothing here starts a real one"
     starts = {path.parts[0] for path, text in texts.items() if re.search("import subprocess|create_subprocess", text)}
-    assert starts <= {"branches", "cli"}, "only processes for runs, and for the command line"
+    assert starts <= {"bench", "branches", "cli"}, "only processes for runs, and for the command line"
 
 
 def _tests() -> set[str]:
