@@ -161,7 +161,7 @@ def test_all_branches_of_a_class_share_the_memory_for_checkpoints(tmp_path: Path
     for branch in branches:
         branch.state, branch.owner = "ready", "" if branch.id in (MAIN, "b1") else "student"
     given = [manager._settings_of(branch)["checkpoint_bytes"] for branch in branches]
-    assert given == [125 * MIB, 250 * MIB, 0, 0, 0]
+    assert given == [125 * MIB, 2 * SIZE, 0, 0, 0]
     manager.close()
 
 
