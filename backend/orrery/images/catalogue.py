@@ -64,7 +64,7 @@ BUILT_IN: tuple[ContainerImage, ...] = tuple(
 
 
 class Catalogue:
-    """The images of one cluster. ``unknown``: whether the registry also has those that nobody has described."""
+    """The images of one cluster. ``unknown``: whether the registry also has those without a description."""
 
     def __init__(
         self, images: Sequence[ContainerImage] = BUILT_IN, defined: DefinedImages | None = None, *,

@@ -49,7 +49,7 @@ class ReadableFiles(Mapping[str, str]):
 
 class SessionFiles:
     """What the terminal's own commands use of the files, with relative paths. `own`: the home directory, which the
-    session takes to every host; None: nobody is logged in. `nodes`: the machines that are Nodes."""
+    session takes to every host; None without a session. `nodes`: the machines that are Nodes."""
 
     def __init__(
         self, config: ClusterConfig, host: Host, own: Mapping[str, str | None] | None, nodes: PodNetwork

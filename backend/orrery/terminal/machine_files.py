@@ -51,7 +51,7 @@ def home_folder(files: Mapping[str, str | None]) -> Folder:
 
 
 class MachineFiles(ContainerFiles):
-    """``machine``: None if the host is no Node. ``home``: None if nobody is logged in."""
+    """``machine``: None if the host is no Node. ``home``: None without a session."""
 
     follow_ns = 100 * MILLISECOND
 

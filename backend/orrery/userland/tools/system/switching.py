@@ -25,7 +25,7 @@ async def su(call: ToolCall) -> None:
         raise UsageError(f"user {wanted} does not exist or the user entry does not contain all the required fields")
     if files.user.uid not in (0, who.uid):
         if call.io.stdin.terminal is not None:
-            call.out("Password: ")  # nobody has one
+            call.out("Password: ")  # no account has a password
             await call.io.stdin.line()
         raise UsageError("Authentication failure")
     program, script = call.given.last("shell", who.shell), ("-c", call.given.last("command")) * ("command" in call)
