@@ -9,7 +9,7 @@ import pytest
 from apiserver_lab import CONFIGMAPS, DEPLOYMENTS, PODS, Lab, config_map, deployment, pod
 
 from orrery.apiserver.authorization.selectors import NO_SELECTORS, of_query
-from orrery.apiserver.policy import CONTROLLER_ROLES
+from orrery.apiserver.policy.controllers import CONTROLLER_ROLES
 from orrery.controllers.registry import CONTROLLERS as CONTROLLER_KINDS
 from orrery.kernel import SECOND, sleep
 

@@ -12,7 +12,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from orrery.apiserver.access_config import AccessConfig
-from orrery.apiserver.authorization import Attributes
+from orrery.apiserver.authorization.decision import Attributes
 from orrery.apiserver.authorization.rbac import RbacAuthorizer
 from orrery.apiserver.identity import User
 from orrery.apiserver.requests import RequestInfo

@@ -7,7 +7,7 @@ import pytest
 from apiserver_lab import CONFIGMAPS, PODS, Lab
 
 from orrery.apiserver.events import PriorityLevelChanged, RequestQueued
-from orrery.apiserver.flow_control import damaged
+from orrery.apiserver.flow_control.conditions import damaged
 from orrery.apiserver.flow_control.lending import Claim, divide
 from orrery.apiserver.flow_control.level import PriorityLevel, deal
 from orrery.apiserver.identity import AUTHENTICATED, MASTERS, User, account_groups

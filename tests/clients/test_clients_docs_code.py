@@ -8,8 +8,10 @@ import pytest
 from manual import DOCS, blocks_of
 from manual_session import type_example
 
-from orrery.apiserver.policy import CONTROLLER_ROLES, default_objects, rules
-from orrery.controllers import ControllerManager
+from orrery.apiserver.policy import rules
+from orrery.apiserver.policy.bindings import default_objects
+from orrery.apiserver.policy.controllers import CONTROLLER_ROLES
+from orrery.controllers.manager import ControllerManager
 from orrery.controllers.registry import CONTROLLERS
 from orrery.images.catalogue import BUILT_IN
 from orrery.terminal import surroundings

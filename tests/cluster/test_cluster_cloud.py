@@ -15,7 +15,7 @@ from orrery.cluster.config import CloudConfig, control_plane_hosts, worker_hosts
 from orrery.machinery.objects import dig, name_of
 from orrery.machinery.resources import DEPLOYMENTS, EVENTS, NODES, SERVICES
 from orrery.machinery.wire import StatusError
-from orrery.node import PodNetwork
+from orrery.node.traffic.network import PodNetwork
 
 HELLO = "gcr.io/google-samples/hello-app:1.0"
 

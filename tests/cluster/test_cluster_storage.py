@@ -11,7 +11,7 @@ import yaml
 from cluster_lab import ClusterLab
 
 from orrery.cluster import default_config
-from orrery.controllers import Reconciled
+from orrery.controllers.events import Reconciled
 from orrery.machinery.objects import annotations_of, dig, find_condition, labels_of, name_of, node_name_of
 from orrery.machinery.resources import (
     CSINODES,

@@ -15,7 +15,7 @@ from controllers_lab import World
 from orrery.client import ApiClient
 from orrery.cluster import default_config
 from orrery.cluster.config import CloudConfig, control_plane_hosts, worker_hosts
-from orrery.controllers import Controller
+from orrery.controllers.controller import Controller
 from orrery.controllers.events import Reconciled, WorkChanged
 from orrery.controllers.identity import certificate_approval, pod_certificates
 from orrery.kernel import SECOND, TraceEvent

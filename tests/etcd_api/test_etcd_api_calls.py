@@ -9,8 +9,9 @@ import pytest
 from aetcd.rpc import rpc_pb2
 
 from orrery.cluster import default_config
-from orrery.etcd_api import CallListener, CallMetadata, MalformedRequest
+from orrery.etcd_api.calls import CallListener, CallMetadata
 from orrery.etcd_api.methods import METHODS
+from orrery.etcd_api.wire import MalformedRequest
 from orrery.kernel import SECOND, FlowStarted, MessageSent
 from orrery.run.simulation import Simulation
 

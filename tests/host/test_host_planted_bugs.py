@@ -5,7 +5,8 @@ from typing import Any
 
 import pytest
 
-from orrery.apiserver.authorization import Attributes, AuthorizationDecision, Authorizer
+from orrery.apiserver.authorization.authorizer import Authorizer
+from orrery.apiserver.authorization.decision import Attributes, AuthorizationDecision
 from orrery.apiserver.storage import store as storage
 from orrery.controllers.garbage.garbage_collector import GarbageCollector
 from orrery.controllers.nodes.node_lifecycle import NodeLifecycleController

@@ -5,9 +5,9 @@ from shell_lab import ShellLab
 
 from orrery.images.catalogue import Catalogue
 from orrery.kernel import SECOND, Kernel
-from orrery.node import Machine
 from orrery.node.behaviour import behaviour_of
 from orrery.node.containerd.contents import ContainerContents
+from orrery.node.containerd.machine import Machine
 from orrery.node.traffic.pages import page
 from orrery.userland.files.container import ContainerFiles
 from orrery.userland.http import HttpPage, Request

@@ -15,8 +15,12 @@ from orrery.machinery.kinds.pods import pod_status
 from orrery.machinery.resources import EVENTS, NODES, PODS, SERVICEACCOUNTS
 from orrery.machinery.wire import StatusError
 from orrery.machinery.workloads.runtimes import RUNTIMES
-from orrery.node import Containerd, ImageRegistry, Kubelet, KubeletConfig, KubeProxy, Machine
-from orrery.node.proxy import Netfilter
+from orrery.node.containerd.machine import Machine
+from orrery.node.containerd.service import Containerd
+from orrery.node.kubelet.config import KubeletConfig
+from orrery.node.kubelet.kubelet import Kubelet
+from orrery.node.proxy import KubeProxy, Netfilter
+from orrery.node.registry import ImageRegistry
 
 SERVER = Address("cp-1", 6443)
 

@@ -9,7 +9,8 @@ import pytest
 from orrery.images.apps import nginx
 from orrery.images.catalogue import Catalogue
 from orrery.kernel import SECOND, Kernel, Process, RpcFailure, sleep
-from orrery.node.containerd import Containerd, Machine
+from orrery.node.containerd.machine import Machine
+from orrery.node.containerd.service import Containerd
 from orrery.node.cri import EXITED, RUNNING, SANDBOX_NOTREADY, ContainerStatus, SandboxStatus, address
 from orrery.node.registry import ImageRegistry, RegistryConfig
 from orrery.userland.container_image import ContainerImage

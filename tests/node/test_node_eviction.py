@@ -10,7 +10,7 @@ from node_objects import container, pod
 from orrery.kernel import SECOND
 from orrery.machinery.objects import find_condition
 from orrery.machinery.resources import EVENTS, PODS
-from orrery.node import KubeletConfig
+from orrery.node.kubelet.config import KubeletConfig
 from orrery.node.kubelet.resources.eviction import Shortage, first_to_evict, message, shortages
 from orrery.node.kubelet.resources.stats import ContainerUse, PodUse
 

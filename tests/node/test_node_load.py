@@ -10,8 +10,8 @@ from test_node_traffic import SERVICE, TrafficLab
 
 from orrery.images.apps.load_generators import LOAD_GENERATORS
 from orrery.kernel import SECOND
-from orrery.node import PodNetwork
 from orrery.node.events import RequestEnded, ServiceRouted
+from orrery.node.traffic.network import PodNetwork
 from orrery.userland.program import Command, Parts
 
 

@@ -11,8 +11,8 @@ from shell_lab import ShellLab
 from orrery.kernel import SECOND
 from orrery.machinery.resources import PODS
 from orrery.machinery.wire import ApiRequest
-from orrery.node.traffic import PodNetwork
 from orrery.node.traffic.access import NetworkAccess
+from orrery.node.traffic.network import PodNetwork
 from orrery.userland.system.hardware import Hardware
 
 

@@ -11,12 +11,13 @@ from network_lab import run_tool
 
 from orrery.images.catalogue import Catalogue
 from orrery.kernel import MILLISECOND, SECOND, Host, Kernel, MessageSent, Process, TraceEvent
-from orrery.node import Machine, PodNetwork
 from orrery.node.behaviour import behaviour_of
 from orrery.node.containerd.contents import ContainerContents
+from orrery.node.containerd.machine import Machine
 from orrery.node.events import ServiceRouted
 from orrery.node.proxy import RuleTable, build_rules
 from orrery.node.traffic.http_text import MAX_BODY, RequestReader
+from orrery.node.traffic.network import PodNetwork
 from orrery.userland.image import parse_reference
 from orrery.userland.program import Execution, Launch
 

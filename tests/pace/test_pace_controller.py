@@ -6,7 +6,7 @@ import pytest
 from aetcd.rpc import rpc_pb2
 
 from orrery.cluster import default_config
-from orrery.etcd_api import CallListener, CallMetadata
+from orrery.etcd_api.calls import CallListener, CallMetadata
 from orrery.kernel import SECOND
 from orrery.machinery.resources import CONFIGMAPS
 from orrery.pace.controller import CATCH_UP, MAX_BEHIND_S, PaceController

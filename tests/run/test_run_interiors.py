@@ -11,7 +11,7 @@ from terminal_client import TerminalClient
 
 from orrery.cluster import default_config
 from orrery.etcd.member import EtcdMember
-from orrery.etcd_api import CallListener, CallMetadata
+from orrery.etcd_api.calls import CallListener, CallMetadata
 from orrery.kernel import SECOND
 from orrery.machinery.resources import PODS
 from orrery.records.base import Words

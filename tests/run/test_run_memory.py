@@ -10,7 +10,7 @@ from orrery.apiserver.server import ApiServer
 from orrery.cluster import default_config
 from orrery.etcd.disk.storage import Recovered
 from orrery.etcd.member import EtcdMember
-from orrery.etcd_api import CallListener, CallMetadata
+from orrery.etcd_api.calls import CallListener, CallMetadata
 from orrery.kernel import SECOND
 from orrery.kernel.packed_list import CHUNK
 from orrery.run.events import history

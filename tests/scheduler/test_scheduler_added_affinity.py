@@ -10,7 +10,7 @@ from equivalence import Chance, differences
 from scheduler_objects import a_node, a_pod
 
 from orrery.scheduler.changes import node_change
-from orrery.scheduler.columns import Engine
+from orrery.scheduler.columns.engine import Engine
 from orrery.scheduler.cycle import decide
 from orrery.scheduler.decision import Decision
 from orrery.scheduler.framework import Framework

@@ -9,7 +9,7 @@ import pytest
 from equivalence import Chance, differences, play
 from scheduler_objects import a_node, a_pod
 
-from orrery.scheduler.columns import Engine
+from orrery.scheduler.columns.engine import Engine
 from orrery.scheduler.cycle import decide
 from orrery.scheduler.framework import (
     SUCCESS,

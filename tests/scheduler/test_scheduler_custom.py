@@ -11,7 +11,7 @@ from orrery.kernel import SECOND
 from orrery.machinery.objects import find_condition
 from orrery.scheduler.config import SchedulerConfig
 from orrery.scheduler.configuration import API_VERSION, KIND, ConfigurationError, enabling, parse_configuration
-from orrery.scheduler.custom import PluginError, PluginFile, keep, missing, plugins_of
+from orrery.scheduler.custom.loading import PluginError, PluginFile, keep, missing, plugins_of
 
 EXAMPLES = Path(__file__).parents[2] / "examples"
 EXAMPLE = EXAMPLES / "scheduler_plugin.py"

@@ -7,7 +7,7 @@ from scheduler_objects import a_node, a_pod, taint
 from orrery.kernel import TraceEvent
 from orrery.kernel.trace import WithoutSentences
 from orrery.scheduler import events
-from orrery.scheduler.columns import Engine
+from orrery.scheduler.columns.engine import Engine
 from orrery.scheduler.plugins import default_framework
 from orrery.scheduler.reporting.trace_events import scheduling_decision
 from orrery.scheduler.state.cache import Cache

@@ -27,7 +27,7 @@ from storage_objects import (
 from orrery.kernel import SECOND
 from orrery.machinery.objects import annotations_of, dig, find_condition
 from orrery.scheduler.binding import extension_points
-from orrery.scheduler.columns import Engine
+from orrery.scheduler.columns.engine import Engine
 from orrery.scheduler.config import SchedulerConfig
 from orrery.scheduler.cycle import decide
 from orrery.scheduler.framework import Attempt, Status

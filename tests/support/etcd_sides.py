@@ -20,13 +20,13 @@ from local_run import branch_of
 from orrery.bench.ports import free_port
 from orrery.etcd.member import EtcdMember
 from orrery.etcd.options import MemberOptions
-from orrery.etcd_api import EtcdCalls
+from orrery.etcd_api.calls import EtcdCalls
 from orrery.host.etcd_requests import etcd_call, etcd_http
 from orrery.host.live_run import LiveRun
 from orrery.host.promises import WallTimers
 from orrery.kernel import Kernel, Process
 from orrery.pace.patience import Patience
-from orrery.web.etcd import EtcdServers
+from orrery.web.etcd.servers import EtcdServers
 
 HOSTS = ("etcd-1", "etcd-2", "etcd-3")
 LATER = "etcd-4"  # joins only when `join` is called

@@ -4,8 +4,8 @@ from collections.abc import Mapping, Sequence
 
 from orrery.images.catalogue import Catalogue
 from orrery.kernel import Process
-from orrery.node import PodNetwork
 from orrery.node.traffic.access import NetworkAccess
+from orrery.node.traffic.network import PodNetwork
 from orrery.userland.files.container import ContainerFiles
 from orrery.userland.image import parse_reference
 from orrery.userland.network import NetworkStack

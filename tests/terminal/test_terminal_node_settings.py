@@ -9,7 +9,7 @@ from orrery.cluster.kubelet_file import KUBELET_FILE as FILE
 from orrery.cluster.kubelet_file import KubeletFile
 from orrery.cluster.kubelets import configured
 from orrery.kernel import Fatal
-from orrery.node import KubeletConfig
+from orrery.node.kubelet.config import KubeletConfig
 
 CLUSTER = "{apiVersion: orrery.dev/v1, kind: Cluster, controlPlanes: 1, workers: 2, cloud: {}}"
 SETTINGS = """{apiVersion: kubelet.config.k8s.io/v1beta1, kind: KubeletConfiguration, maxPods: 50, podPidsLimit: 9,

@@ -19,10 +19,10 @@ from __future__ import annotations
 
 from orrery.apiserver import deadlines, reasons
 from orrery.apiserver.audit.auditor import Auditor
-from orrery.apiserver.authentication import Authenticator, Impersonation
-from orrery.apiserver.authentication.authenticator import certificate
-from orrery.apiserver.authorization import Attributes, refusal
+from orrery.apiserver.authentication.authenticator import Authenticator, certificate
+from orrery.apiserver.authentication.impersonation import Impersonation
 from orrery.apiserver.authorization.authorizer import Authorizer
+from orrery.apiserver.authorization.decision import Attributes, refusal
 from orrery.apiserver.authorization.explanation import explain
 from orrery.apiserver.authorization.rbac import RBAC
 from orrery.apiserver.authorization.selectors import NO_SELECTORS, of_query

@@ -7,9 +7,9 @@ from collections.abc import Callable
 
 from orrery.apiserver.admission import PluginTools
 from orrery.apiserver.audit.auditor import Auditor
-from orrery.apiserver.authentication import Authenticator
 from orrery.apiserver.authentication.accounts import AccountTokens
-from orrery.apiserver.authorization import Authorizer
+from orrery.apiserver.authentication.authenticator import Authenticator
+from orrery.apiserver.authorization.authorizer import Authorizer
 from orrery.apiserver.background import bootstrap, coordinated_election
 from orrery.apiserver.background import tasks as background_tasks
 from orrery.apiserver.chain import RequestChain
@@ -20,7 +20,8 @@ from orrery.apiserver.extensions.aggregation import AggregatedApis
 from orrery.apiserver.extensions.custom_kinds import CustomKinds
 from orrery.apiserver.extensions.remote import Fetch, RemoteCaller, no_pod_network
 from orrery.apiserver.extensions.static_manifests import StaticManifests
-from orrery.apiserver.flow_control import FlowControl, follow_changes
+from orrery.apiserver.flow_control.conditions import follow_changes
+from orrery.apiserver.flow_control.control import FlowControl
 from orrery.apiserver.metrics import ServerMetrics
 from orrery.apiserver.routes import Router
 from orrery.apiserver.service_allocation import ServiceAllocator

@@ -11,7 +11,7 @@ from collections.abc import Callable, Iterator
 
 from orrery.bench.measure import BenchRow, resident_bytes
 from orrery.cluster import default_config
-from orrery.etcd_api import CallListener, CallMetadata
+from orrery.etcd_api.calls import CallListener, CallMetadata
 from orrery.host.collector import collect_rarely
 from orrery.host.live_run import LiveRun
 from orrery.kernel.units import SECOND

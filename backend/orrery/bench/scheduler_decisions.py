@@ -26,7 +26,7 @@ from orrery.kernel import Kernel
 from orrery.machinery.objects import Document
 from orrery.machinery.resources import by_kind
 from orrery.machinery.writing.defaults import add_default_tolerations, apply_defaults
-from orrery.scheduler.columns import Engine
+from orrery.scheduler.columns.engine import Engine
 from orrery.scheduler.plugins import default_framework
 from orrery.scheduler.state.cache import Cache
 from orrery.scheduler.state.nodeinfo import PodInfo

@@ -28,7 +28,7 @@ from orrery.kernel import localized
 from orrery.pace.controller import Mode
 from orrery.records.time import BranchView
 from orrery.run.documents import RunDocument, new_run
-from orrery.scheduler.custom import sources_of
+from orrery.scheduler.custom.loading import sources_of
 
 log = logging.getLogger("orrery.branches")
 

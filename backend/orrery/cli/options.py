@@ -11,7 +11,7 @@ from orrery.cli.values import Port, Seed
 if TYPE_CHECKING:
     from orrery.cluster import ClusterConfig
     from orrery.lessons.reading import LessonFile
-    from orrery.scheduler.custom import PluginFile
+    from orrery.scheduler.custom.loading import PluginFile
 
 F = TypeVar("F")
 
@@ -70,7 +70,7 @@ def ray_option(text: str) -> Callable[[F], F]:
 def read_plugins(paths: tuple[Path, ...]) -> "tuple[PluginFile, ...]":
     """Reads the plugin files. Raises ClickException."""
     from orrery.machinery.encoding.text import NotText, read_text
-    from orrery.scheduler.custom import PluginError, keep
+    from orrery.scheduler.custom.loading import PluginError, keep
 
     files = []
     for path in paths:

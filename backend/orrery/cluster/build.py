@@ -17,7 +17,8 @@ from orrery.apiserver import ApiServer, ApiServerConfig
 from orrery.client import ApiClient
 from orrery.client.component_server import CONTROLLER_MANAGER_PORT, SCHEDULER_PORT
 from orrery.cluster import pki_files
-from orrery.cluster.cloud import CLOUD_POLICY, UNINITIALIZED, add_cloud, manager_image
+from orrery.cluster.cloud.manager import CLOUD_POLICY, add_cloud, manager_image
+from orrery.cluster.cloud.nodes import UNINITIALIZED
 from orrery.cluster.cluster import Cluster, Component
 from orrery.cluster.config import API_PORT, NODE_MASK, ClusterConfig, HostConfig, WorkerConfig
 from orrery.cluster.feature_flags import gates_in
@@ -30,7 +31,8 @@ from orrery.cluster.proxying import proxy_objects
 from orrery.cluster.scheduling import CONFIG_PATH, scheduler_config
 from orrery.cluster.static_pods import CONTROL_PLANE_LABELS, static_pods
 from orrery.cluster.uploads import DEFAULT_STORAGE_CLASS, KUBEADM_POLICY, coredns, kubeadm_config
-from orrery.controllers import ControllerManager, ControllerManagerConfig
+from orrery.controllers.config import ControllerManagerConfig
+from orrery.controllers.manager import ControllerManager
 from orrery.etcd.member import EtcdMember
 from orrery.etcd.server.tls import MemberTls
 from orrery.images.addons.scheduler import SchedulerBuild
@@ -43,24 +45,19 @@ from orrery.machinery.pki.kubeconfigs import certificate_in
 from orrery.machinery.pki.x509 import CertificateSubject
 from orrery.machinery.resources import optional_kinds
 from orrery.machinery.workloads.runtimes import CONTAINERD, RUNTIMES, RuntimeKind
-from orrery.node import (
-    KINDNET_POLICY,
-    Containerd,
-    ImageRegistry,
-    Kindnetd,
-    Kubelet,
-    KubeletConfig,
-    KubeProxy,
-    Machine,
-    RegistryConfig,
-    StaticPod,
-    fetch_from_pod,
-)
-from orrery.node.kubelet.manifests.static_pods import manifest
+from orrery.node.containerd.machine import Machine
+from orrery.node.containerd.service import Containerd
+from orrery.node.kubelet.config import KubeletConfig
+from orrery.node.kubelet.kubelet import Kubelet
+from orrery.node.kubelet.manifests.static_pods import StaticPod, manifest
 from orrery.node.kubelet.registration.client_certificate import FILE as CERTIFICATE_FILE
 from orrery.node.kubelet.volumes.flex_drivers import FlexDrivers
+from orrery.node.policies.kindnetd import KINDNET_POLICY, Kindnetd
+from orrery.node.proxy import KubeProxy
 from orrery.node.proxy.config import KERNELSPACE
+from orrery.node.registry import ImageRegistry, RegistryConfig
 from orrery.node.traffic.access import NetworkAccess
+from orrery.node.traffic.proxying import fetch_from_pod
 from orrery.node.traffic.query import query
 from orrery.scheduler.component import Scheduler
 

@@ -9,7 +9,7 @@ from orrery.cluster.config import ClusterConfig
 from orrery.cluster.readiness import Readiness
 from orrery.images.catalogue import Catalogue
 from orrery.kernel import MILLISECOND, SECOND, Address, Host, Kernel, Process
-from orrery.node import PodNetwork
+from orrery.node.traffic.network import PodNetwork
 from orrery.raft.timing import RaftTiming
 from orrery.userland.files.folders import Folder
 

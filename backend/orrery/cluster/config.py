@@ -27,7 +27,7 @@ from orrery.machinery.pki.tls import TlsPolicy
 from orrery.node.kubelet.containers.dns import ClusterDns
 from orrery.node.proxy.config import ProxyConfig
 from orrery.node.registry import LOGINS
-from orrery.scheduler.custom import PluginFile
+from orrery.scheduler.custom.loading import PluginFile
 from orrery.userland.image import MIB
 
 KUBERNETES_VERSION = "v1.37.0"

@@ -13,8 +13,7 @@ from orrery.cluster.document import Field
 from orrery.kernel import HOUR, MINUTE, SECOND
 from orrery.machinery.policies.rbac import GROUP as RBAC
 from orrery.machinery.time import go_duration
-from orrery.node import ProxyConfig
-from orrery.node.proxy import MODES, SCHEDULERS
+from orrery.node.proxy import MODES, SCHEDULERS, ProxyConfig
 from orrery.node.proxy.config import IPTABLES, KERNELSPACE, USERSPACE, masquerade_section, metrics_host
 from orrery.node.proxy.health import METRICS_PORT
 from orrery.node.proxy.proxy import CONFIG_FILE, CONFIG_MAP

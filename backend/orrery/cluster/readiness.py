@@ -16,7 +16,7 @@ from orrery.machinery.objects import condition_is_true
 from orrery.machinery.resources import NODES, PODS
 from orrery.scheduler.config import SchedulerConfig
 from orrery.scheduler.configuration import parse_configuration
-from orrery.scheduler.custom import plugins_of
+from orrery.scheduler.custom.loading import plugins_of
 
 _NODES = NODES.key_prefix()
 _PODS = PODS.key_prefix("kube-system")

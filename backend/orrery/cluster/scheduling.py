@@ -18,7 +18,7 @@ from orrery.machinery.encoding.documents import DocumentError, read_document
 from orrery.machinery.encoding.text import NotText, read_text
 from orrery.scheduler.config import SchedulerConfig
 from orrery.scheduler.configuration import API_VERSION, KIND, ConfigurationError, enabling, parse_configuration
-from orrery.scheduler.custom import PluginError, PluginFile, keep, plugins_of
+from orrery.scheduler.custom.loading import PluginError, PluginFile, keep, plugins_of
 from orrery.scheduler.release import release_of
 
 CONFIG_PATH = "/etc/kubernetes/scheduler-config.yaml"

@@ -13,8 +13,7 @@ from orrery.cluster.scheduling import CONFIG_PATH
 from orrery.etcd import version
 from orrery.etcd.disk.storage import DATA_DIRECTORY
 from orrery.etcd.server.membership import address_of, client_url, initial_member
-from orrery.node import StaticPod
-from orrery.node.kubelet.manifests.static_pods import ProbePaths
+from orrery.node.kubelet.manifests.static_pods import ProbePaths, StaticPod
 
 CONTROL_PLANE_LABELS = (
     "node-role.kubernetes.io/control-plane", "node.kubernetes.io/exclude-from-external-load-balancers",

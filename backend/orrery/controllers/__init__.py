@@ -20,10 +20,3 @@ through the API server. Decisions are pure functions of cached objects; ``sync``
 may be behind: a write names the version that it is based on, and a set that has just created Pods waits until its cache
 has them. If nothing changes, nothing is written. A controller does not list all Pods to find some: it uses an index.
 """
-
-from orrery.controllers.config import ControllerManagerConfig
-from orrery.controllers.controller import Controller, Informers
-from orrery.controllers.events import Reconciled
-from orrery.controllers.manager import ControllerManager
-
-__all__ = ["Controller", "ControllerManager", "ControllerManagerConfig", "Informers", "Reconciled"]

@@ -10,8 +10,3 @@
 An input holds the bytes of the request as they arrived, so that a replay is exact. Invalid bytes are refused before
 they become an input. Every answer comes from a member.
 """
-
-from orrery.etcd_api.calls import OK, CallListener, CallMetadata, EtcdCalls
-from orrery.etcd_api.wire import MalformedRequest
-
-__all__ = ["OK", "EtcdCalls", "CallListener", "MalformedRequest", "CallMetadata"]

@@ -11,7 +11,7 @@ from urllib.parse import parse_qs, urlsplit
 
 from orrery.etcd.member import EtcdMember
 from orrery.etcd.server.http import JSON, TEXT, health_text, unhealthy, version_text
-from orrery.etcd_api import OK, CallListener, CallMetadata
+from orrery.etcd_api.calls import OK, CallListener, CallMetadata
 from orrery.host.calls import OpenCall
 from orrery.host.live_run import LiveRun
 from orrery.host.promises import Promise, Work

@@ -32,7 +32,7 @@ from orrery.host.run_folder import SAME_STEP_NS, Journal, Position, RunFolder
 from orrery.host.step_limit import begin_step, end_on_limit
 from orrery.kernel.localized import error_message
 from orrery.run.documents import RunDocument
-from orrery.scheduler.custom import keep
+from orrery.scheduler.custom.loading import keep
 
 FRAME_S = 1 / 40  # between two steps while the clock runs
 IDLE_S = 0.25  # and while it is paused

@@ -22,15 +22,3 @@ Rules
 
 A node knows only the API server: not etcd, other nodes, the scheduler or controllers.
 """
-
-from orrery.node.containerd import Containerd, Machine
-from orrery.node.kubelet import Kubelet, KubeletConfig, StaticPod
-from orrery.node.policies.kindnetd import KINDNET_POLICY, Kindnetd
-from orrery.node.proxy import KubeProxy, ProxyConfig
-from orrery.node.registry import ImageRegistry, RegistryConfig
-from orrery.node.traffic import PodNetwork, fetch_from_pod
-
-__all__ = [
-    "KINDNET_POLICY", "Containerd", "ImageRegistry", "Kindnetd", "KubeProxy", "Kubelet", "KubeletConfig",
-    "Machine", "PodNetwork", "ProxyConfig", "RegistryConfig", "StaticPod", "fetch_from_pod",
-]

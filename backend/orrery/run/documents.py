@@ -23,7 +23,7 @@ from orrery.machinery.encoding.documents import DocumentError, read_json
 from orrery.machinery.objects import dig
 from orrery.records.base import Model
 from orrery.run.release import release
-from orrery.scheduler.custom import missing
+from orrery.scheduler.custom.loading import missing
 
 MAX_LINK = 24_000  # characters that browsers, mail and chat accept
 MAX_TEXT = 64 << 20  # bytes of a document from a link

@@ -8,7 +8,7 @@ from functools import cached_property
 from typing import Any
 
 from orrery.cluster import Cluster, ClusterConfig, build
-from orrery.etcd_api import EtcdCalls
+from orrery.etcd_api.calls import EtcdCalls
 from orrery.kernel import DEFAULT_EPOCH_S, Kernel
 from orrery.run.actions.add_member import EtcdHosts
 from orrery.run.actions.chaos import Chaos

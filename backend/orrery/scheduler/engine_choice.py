@@ -9,7 +9,7 @@ from orrery.scheduler.framework import Chance, Framework
 from orrery.scheduler.state.nodeinfo import PodInfo, Snapshot
 
 if TYPE_CHECKING:
-    from orrery.scheduler.columns import Engine
+    from orrery.scheduler.columns.engine import Engine
 
 MIN_NODES = 16
 """With fewer nodes the cycle is as fast node by node, if its details are read."""
@@ -28,7 +28,7 @@ class EngineChoice:
         if len(snapshot.nodes) < self._least_nodes:
             return decide(pod, snapshot, framework, chance, start=start, percentage=percentage)
         if self._engine is None:
-            from orrery.scheduler.columns import Engine
+            from orrery.scheduler.columns.engine import Engine
 
             self._engine = Engine(self._least_nodes)
         return self._engine.decide(pod, snapshot, framework, chance, start=start, percentage=percentage)

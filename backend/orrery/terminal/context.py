@@ -8,7 +8,7 @@ from typing import Literal
 
 from orrery.cluster import ClusterConfig
 from orrery.kernel import Host, Kernel, LocalizedText, Process, in_korean
-from orrery.node import PodNetwork
+from orrery.node.traffic.network import PodNetwork
 from orrery.terminal.command import Invocation
 from orrery.terminal.files import SessionFiles
 from orrery.terminal.journal import HostJournals

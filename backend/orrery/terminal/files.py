@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterator, Mapping
 
 from orrery.cluster import ClusterConfig
 from orrery.kernel import Host, LocalizedText
-from orrery.node import PodNetwork
+from orrery.node.traffic.network import PodNetwork
 from orrery.terminal.machine_files import HOME, MachineFiles, home_folder
 from orrery.userland.files.folders import Folder
 

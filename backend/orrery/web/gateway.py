@@ -20,7 +20,7 @@ from orrery.web.access.log import note
 from orrery.web.client_certificates import CERTIFICATE
 from orrery.web.kubeconfig import BRANCHES, person_name, token_for
 from orrery.web.pki import name_in
-from orrery.web.streams import StreamServer
+from orrery.web.streams.server import StreamServer
 
 MAX_BODY = 3 << 20  # kube-apiserver's own limit
 MAX_CLIENTS = 16_384  # open requests; a program with informers keeps ten or more open

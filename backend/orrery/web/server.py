@@ -28,12 +28,12 @@ from orrery.web.access.people import People
 from orrery.web.access.public_url import PublicUrl
 from orrery.web.app import create_app
 from orrery.web.client_certificates import CertificateProtocol, accept_certificates
-from orrery.web.etcd import EtcdServers
+from orrery.web.etcd.servers import EtcdServers
 from orrery.web.gateway import Gateway
 from orrery.web.idle_connections import IdleTimeoutProtocol
 from orrery.web.kubeconfig import kubeconfig, person_name
 from orrery.web.pki import Credentials, credentials, person_certificate, state_folder
-from orrery.web.streams import StreamProtocol
+from orrery.web.streams.protocol import StreamProtocol
 
 CLUSTER_NAMES = ("kubernetes", "kubernetes.default", "kubernetes.default.svc")
 MAX_WEBSOCKET = 64 << 10  # bytes of one frame from a browser

@@ -9,8 +9,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, ClassVar
 
-from orrery.apiserver.authorization import Attributes, AuthorizationDecision
 from orrery.apiserver.authorization.authorizer import Authorizer
+from orrery.apiserver.authorization.decision import Attributes, AuthorizationDecision
 from orrery.apiserver.authorization.selectors import of_review
 from orrery.apiserver.identity import ACCOUNT_PREFIX, User, account_groups
 from orrery.apiserver.requests import RequestInfo

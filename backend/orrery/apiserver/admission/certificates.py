@@ -4,7 +4,7 @@ and sign requests for certificates, who may publish a signer's authorities, and 
 from __future__ import annotations
 
 from orrery.apiserver.admission.plugin import CREATE, UPDATE, AdmissionPlugin, Write
-from orrery.apiserver.authorization import Attributes
+from orrery.apiserver.authorization.decision import Attributes
 from orrery.apiserver.identity import MASTERS
 from orrery.apiserver.requests import RequestInfo
 from orrery.machinery.kinds.certificatesigningrequests import CLIENT, request_of

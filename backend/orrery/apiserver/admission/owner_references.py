@@ -7,7 +7,7 @@ Source: ``plugin/pkg/admission/gc``.
 from __future__ import annotations
 
 from orrery.apiserver.admission.plugin import CREATE, UPDATE, AdmissionPlugin, Write
-from orrery.apiserver.authorization import Attributes
+from orrery.apiserver.authorization.decision import Attributes
 from orrery.apiserver.requests import RequestInfo
 from orrery.machinery.objects import Document, meta
 

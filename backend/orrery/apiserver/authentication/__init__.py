@@ -7,8 +7,3 @@
     oidc.py             tokens of an OpenID Connect issuer      token_webhook.py   another server knows the tokens
     impersonation.py    a user who acts as another one (``kubectl --as``)
 """
-
-from orrery.apiserver.authentication.authenticator import Authenticator
-from orrery.apiserver.authentication.impersonation import Impersonation
-
-__all__ = ["Authenticator", "Impersonation"]

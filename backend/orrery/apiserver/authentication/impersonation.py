@@ -14,8 +14,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 
 from orrery.apiserver.authentication.accounts import EXTRA
-from orrery.apiserver.authorization import Attributes, refusal
 from orrery.apiserver.authorization.authorizer import Authorizer
+from orrery.apiserver.authorization.decision import Attributes, refusal
 from orrery.apiserver.exchange import Exchange
 from orrery.apiserver.identity import (
     ACCOUNT_PREFIX,

@@ -13,8 +13,3 @@
 
 Default roles and bindings are in ``orrery.apiserver.policy``.
 """
-
-from orrery.apiserver.authorization.authorizer import Authorizer
-from orrery.apiserver.authorization.decision import Attributes, AuthorizationDecision, refusal
-
-__all__ = ["Attributes", "Authorizer", "AuthorizationDecision", "refusal"]

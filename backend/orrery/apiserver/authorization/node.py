@@ -11,7 +11,7 @@ from functools import lru_cache
 
 from orrery.apiserver.authorization.decision import NO_OPINION, Attributes, AuthorizationDecision
 from orrery.apiserver.authorization.rbac import PolicySource
-from orrery.apiserver.policy import NODE_RULES
+from orrery.apiserver.policy.components import NODE_RULES
 from orrery.machinery.indexes import by_node
 from orrery.machinery.objects import Document, dig, name_of, namespace_of, node_name_of
 from orrery.machinery.policies.rbac import RequestedAction, allows

@@ -12,9 +12,3 @@
 As in Kubernetes (``apiserver/pkg/util/flowcontrol``, KEP-1040). The server has 600 seats, unless its flags say
 otherwise. While no level needs more than its minimum, nothing runs in the background.
 """
-
-from orrery.apiserver.flow_control.conditions import damaged, default_objects, follow_changes
-from orrery.apiserver.flow_control.control import FlowControl
-from orrery.apiserver.flow_control.level import Ticket
-
-__all__ = ["FlowControl", "Ticket", "damaged", "default_objects", "follow_changes"]

@@ -8,8 +8,8 @@ from typing import Any
 
 from orrery.apiserver.authentication.accounts import Invalid
 from orrery.apiserver.authentication.authenticator import Authenticator
-from orrery.apiserver.authorization import Attributes
 from orrery.apiserver.authorization.authorizer import Authorizer
+from orrery.apiserver.authorization.decision import Attributes
 from orrery.apiserver.authorization.selectors import of_review, review_causes
 from orrery.apiserver.exchange import Exchange, Handler
 from orrery.apiserver.identity import User

@@ -102,7 +102,7 @@ def _speaks_unicode() -> bool:
 def _options(config_file: Path | None, plugins: tuple[Path, ...], scheduler: str | None) -> "ExplainOptions":
     from orrery.cli.extender_http import ask
     from orrery.machinery.encoding.text import NotText, read_text
-    from orrery.scheduler.custom import PluginError, plugins_of
+    from orrery.scheduler.custom.loading import PluginError, plugins_of
     from orrery.scheduler.explainer.decisions import ExplainOptions
     from orrery.scheduler.explainer.profiles import configuration, profiles_of, with_scheduler
 

@@ -6,8 +6,3 @@ balancing   how its load balancers choose a node
 events      what it reports about its machines, load balancers and routes
 manager     cloud-controller-manager with its controllers: ``nodes``, ``services``, ``routes``
 """
-
-from orrery.cluster.cloud.manager import CLOUD_POLICY, add_cloud, manager_image
-from orrery.cluster.cloud.nodes import UNINITIALIZED
-
-__all__ = ["CLOUD_POLICY", "UNINITIALIZED", "add_cloud", "manager_image"]

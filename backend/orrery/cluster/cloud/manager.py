@@ -12,7 +12,8 @@ from orrery.cluster.cloud.services import ServiceController
 from orrery.cluster.cluster import Cluster
 from orrery.cluster.config import API_PORT, YEAR_NS, CloudConfig, ClusterConfig
 from orrery.cluster.kubeconfig import client_certificate
-from orrery.controllers import ControllerManager, ControllerManagerConfig
+from orrery.controllers.config import ControllerManagerConfig
+from orrery.controllers.manager import ControllerManager
 from orrery.images.building import anywhere
 from orrery.kernel import Address, Fatal, Process
 from orrery.machinery.pki.x509 import CertificateSubject

@@ -13,8 +13,8 @@ from orrery.cluster.cloud.events import CloudBalancerChanged, CloudMachineChange
 from orrery.cluster.config import CloudConfig, ClusterConfig
 from orrery.kernel import MILLISECOND, SECOND, Call, Process, RpcFailure, sleep
 from orrery.machinery.ip_families import IPV4, canonical, family_of
-from orrery.node import PodNetwork
 from orrery.node.proxy.health import HEALTHZ_PORT
+from orrery.node.traffic.network import PodNetwork
 
 PORT, PROTOCOL = 443, "api"
 NOT_FOUND = "NotFound"

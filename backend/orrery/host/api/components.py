@@ -10,7 +10,7 @@ from orrery.host.routes import Routes
 from orrery.images.addons.exposition import joined
 from orrery.kernel import localized
 from orrery.machinery.serving.metrics import TEXT_TYPE, written
-from orrery.node import Kubelet
+from orrery.node.kubelet.kubelet import Kubelet
 
 routes = Routes()
 

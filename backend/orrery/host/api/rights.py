@@ -22,7 +22,7 @@ from orrery.apiserver.identity import (
     UNAUTHENTICATED,
     User,
 )
-from orrery.apiserver.policy import NODE_RULES
+from orrery.apiserver.policy.components import NODE_RULES
 from orrery.apiserver.requests import RequestInfo
 from orrery.host.api.example_objects import PATCH_EXAMPLE, example_of
 from orrery.host.live_run import LiveRun

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from orrery.etcd.events import EtcdApplied
-from orrery.etcd_api import OK, CallListener
+from orrery.etcd_api.calls import OK, CallListener
 from orrery.kernel import TraceEvent
 from orrery.run.simulation import Simulation
 from orrery.simtest.etcd.checks import RevisionHistory, check_operations

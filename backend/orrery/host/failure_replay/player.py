@@ -13,7 +13,7 @@ from orrery.etcd.events import EtcdApplied, EtcdMembershipChanged, RaftLogChange
 from orrery.etcd.member import EtcdMember
 from orrery.etcd.requests.cluster import Member
 from orrery.etcd.server.membership import peer_url
-from orrery.etcd_api import CallListener, CallMetadata
+from orrery.etcd_api.calls import CallListener, CallMetadata
 from orrery.etcd_api.messages import rpc_pb2
 from orrery.host.failure_replay.checks import FailureChecker
 from orrery.host.failure_replay.faults import CHANGE, CRASH_AT, REMOVE, Step

@@ -16,7 +16,7 @@ from orrery.node.traffic.http_text import text_of
 from orrery.scheduler.component import Scheduler
 from orrery.scheduler.config import SchedulerConfig
 from orrery.scheduler.configuration import ConfigurationError, parse_configuration
-from orrery.scheduler.custom import PluginFile, plugins_of
+from orrery.scheduler.custom.loading import PluginFile, plugins_of
 from orrery.scheduler.release import release_of
 from orrery.userland.container_image import EVERY_PORT, Executable
 from orrery.userland.http import HttpPage, Request

@@ -14,8 +14,3 @@ and ``seccomp_log`` what these log.
 ``out_of_memory`` is the kernel's killer, ``process_list`` what ``ps`` sees, ``host_root`` the node's own files,
 among them ``log_files``.
 """
-
-from orrery.node.containerd.machine import Machine
-from orrery.node.containerd.service import Containerd
-
-__all__ = ["Containerd", "Machine"]

@@ -13,9 +13,3 @@
 
 Running Pods do not need the API server: while it is unreachable, workers continue with the last known state.
 """
-
-from orrery.node.kubelet.config import KubeletConfig
-from orrery.node.kubelet.kubelet import Kubelet
-from orrery.node.kubelet.manifests.static_pods import StaticPod
-
-__all__ = ["Kubelet", "KubeletConfig", "StaticPod"]

@@ -12,8 +12,3 @@ http_text   HTTP as text, for port forwarding; ``proxying``: requests through th
 A packet is a message of the simulated network, so faults of links affect it. It does not pass kube-proxy, only the
 rules that kube-proxy wrote into the nodes' kernels.
 """
-
-from orrery.node.traffic.network import NodeNetwork, PodNetwork
-from orrery.node.traffic.proxying import fetch_from_pod
-
-__all__ = ["NodeNetwork", "PodNetwork", "fetch_from_pod"]

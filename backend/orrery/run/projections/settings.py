@@ -5,7 +5,7 @@ from orrery.cluster.config import API_PORT
 from orrery.cluster.kubelets import configured
 from orrery.cluster.loadbalancer import CHECK_INTERVAL_NS, FALL, RISE
 from orrery.machinery.etcd_ports import CLIENT_PORT
-from orrery.node import KubeletConfig
+from orrery.node.kubelet.config import KubeletConfig
 from orrery.records.machines import SettingsRecord
 
 

@@ -18,7 +18,3 @@ may come in any order.
 Columns have no statuses, formulas or messages of their own, do not sample nodes, and never depend on the order of a
 hash.
 """
-
-from orrery.scheduler.columns.engine import Engine, signature
-
-__all__ = ["Engine", "signature"]

@@ -14,7 +14,3 @@ This does not protect against hostile code: a file runs only if somebody who may
 named it. A saved run therefore has a file's name and digest and never its text, and opens only if the same file is
 given.
 """
-
-from orrery.scheduler.custom.loading import PluginError, PluginFile, keep, missing, plugins_of, sources_of
-
-__all__ = ["PluginError", "PluginFile", "keep", "missing", "plugins_of", "sources_of"]

@@ -15,7 +15,7 @@ from orrery.kernel import MILLISECOND, NO_CAUSE, SECOND
 from orrery.kernel.randomness import RandomStream
 from orrery.machinery.objects import Document, put
 from orrery.scheduler.changes import ASSIGNED_POD, pod_change
-from orrery.scheduler.columns import Engine
+from orrery.scheduler.columns.engine import Engine
 from orrery.scheduler.cycle import decide
 from orrery.scheduler.decision import Decision
 from orrery.scheduler.event_handlers import EventHandlers

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from orrery.machinery.objects import Document, name_of, namespace_of
 from orrery.scheduler.binding import extension_points
-from orrery.scheduler.columns import Engine
+from orrery.scheduler.columns.engine import Engine
 from orrery.scheduler.cycle import decide
 from orrery.scheduler.framework import Attempt
 from orrery.scheduler.plugins import default_framework

@@ -9,7 +9,3 @@ Members tell their clients the addresses of simulated machines; these are replac
 
 While the clock is paused, requests wait until their client's deadline, and the page shows how many.
 """
-
-from orrery.web.etcd.servers import EtcdServers
-
-__all__ = ["EtcdServers"]

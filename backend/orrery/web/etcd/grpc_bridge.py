@@ -11,9 +11,10 @@ import grpc
 
 from orrery.branches.branch import Branch
 from orrery.branches.connection import RunCall, RunLost
-from orrery.etcd_api import OK, CallMetadata, MalformedRequest
+from orrery.etcd_api.calls import OK, CallMetadata
 from orrery.etcd_api.messages import rpc_pb2
 from orrery.etcd_api.methods import METHODS, Method
+from orrery.etcd_api.wire import MalformedRequest
 from orrery.web.access.log import note
 
 MAX_REQUEST = (1536 + 512) << 10  # --max-request-bytes plus etcd's allowance for gRPC

@@ -8,8 +8,3 @@ server     accepts a websocket, and passes its messages on to the run
 
 The messages of a run are those of `orrery.machinery.encoding.streams`, with bytes as their data.
 """
-
-from orrery.web.streams.protocol import StreamProtocol
-from orrery.web.streams.server import StreamServer
-
-__all__ = ["StreamProtocol", "StreamServer"]

@@ -20,7 +20,7 @@ from orrery.images.addons.alertmanager.pager import Pager
 from orrery.images.addons.alertmanager.server import Alertmanager
 from orrery.images.building import program_image
 from orrery.kernel import Process
-from orrery.node import PodNetwork
+from orrery.node.traffic.network import PodNetwork
 from orrery.userland.container_image import Executable, Imitation, ServerUsage
 from orrery.userland.program import Launch
 

@@ -16,8 +16,8 @@ from orrery.images.addons.prometheus.promql import duration_ms
 from orrery.images.addons.settings import SettingsError
 from orrery.kernel import MILLISECOND, RpcError
 from orrery.machinery.time import format_micro_time
-from orrery.node import PodNetwork
 from orrery.node.traffic.fetch import fetch
+from orrery.node.traffic.network import PodNetwork
 from orrery.userland.http_client import HttpTarget, parse
 from orrery.userland.options import OptionSyntax, ParsedOptions
 from orrery.userland.program import Execution

@@ -14,8 +14,8 @@ from orrery.images.addons.http_errors import error_text
 from orrery.kernel import SECOND, Process, RpcError, TimeoutExpired, sleep
 from orrery.machinery.portable import http_phrase
 from orrery.machinery.time import format_micro_time
-from orrery.node import PodNetwork
 from orrery.node.traffic.fetch import fetch
+from orrery.node.traffic.network import PodNetwork
 from orrery.userland.http_client import HttpTarget, parse
 from orrery.userland.program import Execution
 

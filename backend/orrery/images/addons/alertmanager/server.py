@@ -20,7 +20,7 @@ from orrery.images.addons.alertmanager.silences import Silences, shown_silence
 from orrery.images.addons.settings import SettingsError
 from orrery.kernel import Fatal, Process
 from orrery.machinery.time import format_micro_time
-from orrery.node import PodNetwork
+from orrery.node.traffic.network import PodNetwork
 from orrery.userland.http import HttpPage, Request
 from orrery.userland.program import Execution, Launch
 

@@ -16,8 +16,8 @@ from orrery.images.addons.coredns.forward import READ_NS, Question
 from orrery.images.addons.coredns.server import CoreDns
 from orrery.images.building import program_image
 from orrery.kernel import SECOND, Process
-from orrery.node import PodNetwork
 from orrery.node.traffic.datagram import ask_name_server
+from orrery.node.traffic.network import PodNetwork
 from orrery.userland.container_image import Executable
 from orrery.userland.dns import DnsAnswer, DnsQuery
 from orrery.userland.program import Launch

@@ -16,7 +16,7 @@ from orrery.images.addons.ingress.controller import IngressController
 from orrery.images.addons.ingress.gateway import PROGRAM, GatewayController
 from orrery.images.building import program_image
 from orrery.kernel import Process
-from orrery.node import PodNetwork
+from orrery.node.traffic.network import PodNetwork
 from orrery.userland.container_image import Executable
 from orrery.userland.program import Launch
 

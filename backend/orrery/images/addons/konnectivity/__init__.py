@@ -15,7 +15,7 @@ from orrery.images.addons.konnectivity.server import ProxyServer
 from orrery.images.building import anywhere
 from orrery.kernel import Address, Fatal, Process
 from orrery.machinery.pki.kubeconfigs import certificate_in
-from orrery.node import PodNetwork
+from orrery.node.traffic.network import PodNetwork
 from orrery.userland.container_image import Executable
 from orrery.userland.program import Launch
 

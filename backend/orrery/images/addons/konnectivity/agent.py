@@ -36,9 +36,9 @@ from orrery.kernel import (
     Unreachable,
     sleep,
 )
-from orrery.node import PodNetwork
 from orrery.node.traffic.connection import PodConnection
 from orrery.node.traffic.names import address_of
+from orrery.node.traffic.network import PodNetwork
 from orrery.node.traffic.proxying import fetch_from_pod
 from orrery.userland.program import Execution, Launch
 from orrery.userland.resolver import Unresolved

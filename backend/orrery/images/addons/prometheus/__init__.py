@@ -20,7 +20,7 @@ from orrery.images.addons.prometheus.scraping import Scraper
 from orrery.images.addons.prometheus.server import Prometheus
 from orrery.images.building import program_image
 from orrery.kernel import Process
-from orrery.node import PodNetwork
+from orrery.node.traffic.network import PodNetwork
 from orrery.userland.container_image import Executable, Imitation, ServerUsage
 from orrery.userland.program import Launch
 

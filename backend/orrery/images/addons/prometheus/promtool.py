@@ -8,8 +8,8 @@ import orjson
 
 from orrery.images.addons.prometheus.evaluation import shown
 from orrery.kernel import RpcError
-from orrery.node import PodNetwork
 from orrery.node.traffic.fetch import fetch
+from orrery.node.traffic.network import PodNetwork
 from orrery.userland.http_client import HttpTarget, parse
 from orrery.userland.program import Execution
 

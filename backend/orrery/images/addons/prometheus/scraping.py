@@ -10,10 +10,10 @@ from orrery.images.addons.http_errors import error_text
 from orrery.kernel import SECOND, Address, Process, RpcError, TimeoutExpired
 from orrery.machinery.portable import http_phrase
 from orrery.machinery.wire import ApiRequest, ApiResponse
-from orrery.node import PodNetwork
 from orrery.node.traffic.connection import PodConnection
 from orrery.node.traffic.fetch import fetch
 from orrery.node.traffic.names import address_of
+from orrery.node.traffic.network import PodNetwork
 from orrery.userland.http import Request
 from orrery.userland.http_client import HttpTarget, parse
 from orrery.userland.program import Execution, Launch

@@ -19,7 +19,7 @@ from orrery.images.drivers.csi.resizer import resize
 from orrery.images.drivers.csi.snapshot_controller import snapshots
 from orrery.images.drivers.csi.snapshotter import take_snapshots
 from orrery.kernel import SECOND, Process, RpcError
-from orrery.node import Machine
+from orrery.node.containerd.machine import Machine
 from orrery.node.csi import SocketConnection, grpc_error_text, shared_socket
 from orrery.userland.container_image import Executable
 from orrery.userland.program import Launch, Program

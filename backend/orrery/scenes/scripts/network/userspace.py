@@ -2,7 +2,7 @@
 
 from orrery.cluster import ClusterConfig, default_config
 from orrery.kernel import MINUTE, MessageSent, localized
-from orrery.node import ProxyConfig
+from orrery.node.proxy import ProxyConfig
 from orrery.scenes import callers, terminal, trace
 from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 

@@ -5,7 +5,7 @@ from orrery.cluster.scheduling import with_plugins
 from orrery.kernel import localized
 from orrery.scenes import focus, manifests, state, terminal, trace
 from orrery.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
-from orrery.scheduler.custom import keep
+from orrery.scheduler.custom.loading import keep
 from orrery.scheduler.events import SchedulingDecision
 
 LABEL = "example.com/resting"
