@@ -9,7 +9,6 @@ import pytest
 
 from orrery.machinery import resources as r
 from orrery.machinery.objects import put
-from orrery.machinery.serving.tables import cells
 from orrery.machinery.validation import validate_create, validate_update
 from orrery.machinery.writing.defaults import apply_defaults
 
@@ -98,7 +97,7 @@ def test_the_name_of_a_stateful_set_is_a_label_because_hosts_are_called_so() -> 
 
 
 def test_kubectl_prints_ready_and_wanted_pods_of_a_stateful_set() -> None:
-    shown = cells(r.STATEFULSETS, stateful_set(replicas=3, status={"readyReplicas": 2}), 0)
+    shown = r.STATEFULSETS.cells(stateful_set(replicas=3, status={"readyReplicas": 2}), 0)
     assert shown == ["web", "2/3", "<unknown>", "main", "nginx:1.27"]
 
 
@@ -200,4 +199,4 @@ def test_wrong_cron_jobs_are_refused(spec: dict[str, Any], complaint: str) -> No
 def test_kubectl_prints_state_and_duration_of_a_job(
     spec: dict[str, Any], status: dict[str, Any], shown: list[str]
 ) -> None:
-    assert cells(r.JOBS, {**job(**spec), "status": status}, 90)[1:4] == shown
+    assert r.JOBS.cells({**job(**spec), "status": status}, 90)[1:4] == shown

@@ -14,7 +14,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from orrery.etcd.requests import METHODS
-from orrery.etcd.requests.kv import Compare, DeleteRange, KeyValue, Op, Put, Range, Txn, prefix_end
+from orrery.etcd.requests.kv import Compare, DeleteRange, KeyValue, Op, Put, Range, Txn, prefix_end, printable
 from orrery.etcd.requests.lease import LeaseGrant
 from orrery.etcd.requests.watch import WatchRequest, WatchResponse
 from orrery.etcd_api import encoding
@@ -226,20 +226,16 @@ async def _if_still(member: MemberClient, leader: Any, op: Op) -> Any:
 
 
 SERVICES: Sequence[tuple[str, dict[str, Any], str, Any, Any, tuple[str, ...]]] = (
-    ("v3lockpb.Lock/Lock", LOCK, "LockRequest", lock, lambda m: f"lock {_text(m.name)}", ("writes",)),
-    ("v3lockpb.Lock/Unlock", LOCK, "UnlockRequest", unlock, lambda m: f"unlock {_text(m.key)}", ("writes",)),
+    ("v3lockpb.Lock/Lock", LOCK, "LockRequest", lock, lambda m: f"lock {printable(m.name)}", ("writes",)),
+    ("v3lockpb.Lock/Unlock", LOCK, "UnlockRequest", unlock, lambda m: f"unlock {printable(m.key)}", ("writes",)),
     ("v3electionpb.Election/Campaign", ELECTION, "CampaignRequest", campaign,
-     lambda m: f"elect {_text(m.name)} {_text(m.value)}", ("writes",)),
+     lambda m: f"elect {printable(m.name)} {printable(m.value)}", ("writes",)),
     ("v3electionpb.Election/Proclaim", ELECTION, "ProclaimRequest", proclaim,
-     lambda m: f"elect {_text(m.leader.name)} {_text(m.value)}", ("writes",)),
-    ("v3electionpb.Election/Leader", ELECTION, "LeaderRequest", leader, lambda m: f"elect --listen {_text(m.name)}",
+     lambda m: f"elect {printable(m.leader.name)} {printable(m.value)}", ("writes",)),
+    ("v3electionpb.Election/Leader", ELECTION, "LeaderRequest", leader, lambda m: f"elect --listen {printable(m.name)}",
      ()),
     ("v3electionpb.Election/Observe", ELECTION, "LeaderRequest", observe,
-     lambda m: f"elect --listen {_text(m.name)}", ("answers",)),
+     lambda m: f"elect --listen {printable(m.name)}", ("answers",)),
     ("v3electionpb.Election/Resign", ELECTION, "ResignRequest", resign,
-     lambda m: f"elect {_text(m.leader.name)}: resign", ("writes",)),
+     lambda m: f"elect {printable(m.leader.name)}: resign", ("writes",)),
 )
-
-
-def _text(key: bytes) -> str:
-    return key.decode("utf-8", "backslashreplace")

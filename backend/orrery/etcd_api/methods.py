@@ -8,7 +8,7 @@ from typing import Any, Literal
 
 from google.protobuf.message import DecodeError
 
-from orrery.etcd.requests.kv import prefix_end
+from orrery.etcd.requests.kv import prefix_end, printable
 from orrery.etcd_api import concurrency, decoding, encoding, wire
 from orrery.etcd_api.messages import rpc_pb2
 
@@ -45,17 +45,13 @@ class Method:
         return f"etcdctl {self.words(message)}"[:MAX_TITLE]
 
 
-def text(key: bytes) -> str:
-    return key.decode("utf-8", "backslashreplace")
-
-
 def _keys(verb: str) -> Callable[[Any], str]:
     def words(m: Any) -> str:
         if m.key and m.range_end and m.range_end == prefix_end(m.key):
-            return f"{verb} {text(m.key)} --prefix"
+            return f"{verb} {printable(m.key)} --prefix"
         if m.range_end == b"\0":
-            return f"{verb} {text(m.key)} --from-key"
-        return f"{verb} {text(m.key)}" + (f" {text(m.range_end)}" if m.range_end else "")
+            return f"{verb} {printable(m.key)} --from-key"
+        return f"{verb} {printable(m.key)}" + (f" {printable(m.range_end)}" if m.range_end else "")
 
     return words
 
@@ -66,12 +62,12 @@ def _watched(m: Any) -> str:
 
 def _permission(m: Any) -> str:
     kind = decoding.named(decoding.PERMISSIONS, m.perm.permType).lower()
-    return f"role grant-permission {m.name} {kind} {text(m.perm.key)}"
+    return f"role grant-permission {m.name} {kind} {printable(m.perm.key)}"
 
 
 _ROWS: tuple[tuple[Any, ...], ...] = (
     ("KV", "Range", decoding.range_, encoding.range_, _keys("get")),
-    ("KV", "Put", decoding.put, encoding.put, lambda m: f"put {text(m.key)}", "writes"),
+    ("KV", "Put", decoding.put, encoding.put, lambda m: f"put {printable(m.key)}", "writes"),
     ("KV", "DeleteRange", decoding.delete_range, encoding.delete_range, _keys("del"), "writes"),
     ("KV", "Txn", decoding.txn, encoding.txn, lambda m: "txn", "writes"),
     ("KV", "Compact", decoding.compaction, encoding.only_header(rpc_pb2.CompactionResponse),
@@ -133,7 +129,7 @@ _ROWS: tuple[tuple[Any, ...], ...] = (
      encoding.only_header(rpc_pb2.AuthRoleGrantPermissionResponse), _permission, "writes"),
     ("Auth", "RoleRevokePermission", decoding.role_revoke_permission,
      encoding.only_header(rpc_pb2.AuthRoleRevokePermissionResponse),
-     lambda m: f"role revoke-permission {m.role} {text(m.key)}", "writes"),
+     lambda m: f"role revoke-permission {m.role} {printable(m.key)}", "writes"),
 )
 
 

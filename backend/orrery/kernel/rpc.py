@@ -427,6 +427,3 @@ class Channel:
             self._process.call_later(self._keepalive_ns, self._check, end)
         else:
             self._check(end)
-
-
-__all__ = ["Call", "Channel", "ErrorResponse", "Handler", "Reply", "RpcFailure", "Stream", "StreamEnded", "serve"]

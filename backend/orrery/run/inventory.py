@@ -113,7 +113,7 @@ class Inventory:
         document = self.document(past, version)
         resource = past.resource
         owner = controller_of(document) or next(iter(owners_of(document)), None)
-        cells = tables.cells(resource, document, self.now_s(version.time_ns))
+        cells = resource.cells(document, self.now_s(version.time_ns))
         columns = tables.columns(resource)
         return ObjectRow(
             id=past.id, resource=label_of(resource), kind=resource.kind, namespace=past.namespace, name=past.name,

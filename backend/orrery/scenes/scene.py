@@ -16,11 +16,6 @@ from orrery.run.actions.user_actions import UserActions
 from orrery.scenes.scene_actions import SceneActions
 from orrery.terminal import Terminal
 
-__all__ = [
-    "RESULTS", "START", "Chapter", "Do", "Expect", "Say", "Scene", "SceneFailed", "SceneRun", "Step", "StepFailed",
-    "Wait", "say",
-]
-
 
 class SceneRun(PictureRun, Protocol):
     """The run, as the steps of a scene use it. `notes` is what the scene remembers between its steps."""

@@ -13,11 +13,9 @@ from orrery.apiserver.admission import conditions
 from orrery.apiserver.admission.plugin import Write
 from orrery.machinery import selectors
 from orrery.machinery.cel import CelError, program
-from orrery.machinery.objects import Document, meta
+from orrery.machinery.objects import Document, Object, meta
 from orrery.machinery.policies.admission_rules import GROUP, MatchedWrite, matched
 from orrery.machinery.resource import Resource
-
-Fields = Mapping[str, Any]
 
 
 def in_force(write: Write, policies: Resource, bindings: Resource) -> Iterator[tuple[Document, Document, Resource]]:
@@ -55,7 +53,7 @@ class Misconfigured(Exception):
     """The parameters cannot be found."""
 
 
-def params_of(write: Write, spec: Fields, reference: Fields | None) -> list[Document | None]:
+def params_of(write: Write, spec: Object, reference: Object | None) -> list[Document | None]:
     """The objects with the parameters; None stands for none. Misconfigured."""
     kind = spec.get("paramKind")
     if kind is None or reference is None:
@@ -86,7 +84,7 @@ class Variables:
 
     cel_type = "kubernetes.variables"
 
-    def __init__(self, definitions: Sequence[Fields], names: Mapping[str, Any]) -> None:
+    def __init__(self, definitions: Sequence[Object], names: Mapping[str, Any]) -> None:
         self._texts = {str(one["name"]): str(one["expression"]) for one in definitions}
         self._names = {**names, "variables": self}
         self._values: dict[str, Any] = {}

@@ -16,12 +16,10 @@ from orrery.apiserver.admission.plugin import DELETE, AdmissionPlugin, Write
 from orrery.apiserver.admission.versions import as_plain, seen_as, take_changes
 from orrery.machinery.apply import field_merging
 from orrery.machinery.cel import CelError
-from orrery.machinery.objects import Document, name_of
+from orrery.machinery.objects import Document, Object, name_of
 from orrery.machinery.patch import PatchError, json_patch
 from orrery.machinery.resources import MUTATINGADMISSIONPOLICIES, MUTATINGADMISSIONPOLICYBINDINGS
 from orrery.machinery.wire import StatusError
-
-Fields = Mapping[str, Any]
 
 
 async def _admit(write: Write) -> None:
@@ -37,7 +35,7 @@ async def _admit(write: Write) -> None:
         write.note_asked(key, spec)
 
 
-async def _apply(write: Write, seen: Write, spec: Fields, reference: Fields | None) -> None:
+async def _apply(write: Write, seen: Write, spec: Object, reference: Object | None) -> None:
     """Changes the object once for each parameter object. Raises CelError, PatchError, Misconfigured."""
     ignored = spec.get("failurePolicy") == "Ignore"
     for params in params_of(seen, spec, reference):
@@ -50,7 +48,7 @@ async def _apply(write: Write, seen: Write, spec: Fields, reference: Fields | No
             await take_changes(write, seen, await _mutated(seen, mutation, names))
 
 
-async def _mutated(write: Write, mutation: Fields, names: Mapping[str, Any]) -> Document:
+async def _mutated(write: Write, mutation: Object, names: Mapping[str, Any]) -> Document:
     if mutation["patchType"] == "JSONPatch":
         operations = await evaluate(mutation["jsonPatch"]["expression"], names)
         patched: Document = json_patch(write.obj, operations)

@@ -23,7 +23,7 @@ Labels = Mapping[str, str]
 async def _admit(write: Write) -> None:
     wanted, own = await _of_namespace(write), dig(write.obj, "spec", "nodeSelector", default={})
     if any(own.get(key, value) != value for key, value in wanted.items()):
-        raise _refused(write, "pod node label selector conflicts with its namespace node label selector")
+        raise write.refusal("pod node label selector conflicts with its namespace node label selector")
     if wanted:
         write.new = put(write.obj, "spec", "nodeSelector", value={**own, **wanted})
 
@@ -31,10 +31,10 @@ async def _admit(write: Write) -> None:
 async def _validate(write: Write) -> None:
     own, wanted = dig(write.obj, "spec", "nodeSelector", default={}), await _of_namespace(write)
     if any(own.get(key, value) != value for key, value in wanted.items()):
-        raise _refused(write, "pod node label selector conflicts with its namespace node label selector")
+        raise write.refusal("pod node label selector conflicts with its namespace node label selector")
     allowed = labels_in(_configured(write).get(write.exchange.info.namespace, ""))
     if allowed and any(allowed.get(key) != value for key, value in own.items()):
-        raise _refused(write, "pod node label selector labels conflict with its namespace whitelist")
+        raise write.refusal("pod node label selector labels conflict with its namespace whitelist")
 
 
 def _configured(write: Write) -> Labels:
@@ -62,10 +62,6 @@ def labels_in(text: str) -> Labels:
             raise ValueError(f"invalid selector: {text}")
         labels[key.strip()] = value.strip()
     return labels
-
-
-def _refused(write: Write, why: str) -> StatusError:
-    return write.refusal(why)
 
 
 PLUGIN = AdmissionPlugin(

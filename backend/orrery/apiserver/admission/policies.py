@@ -16,11 +16,9 @@ from orrery.apiserver.admission.cel_authorizer import evaluate
 from orrery.apiserver.admission.plugin import AdmissionPlugin, Write
 from orrery.apiserver.admission.versions import seen_as
 from orrery.machinery.cel import CelError
-from orrery.machinery.objects import Document, dig, name_of
+from orrery.machinery.objects import Document, Object, dig, name_of
 from orrery.machinery.resources import VALIDATINGADMISSIONPOLICIES, VALIDATINGADMISSIONPOLICYBINDINGS
 from orrery.machinery.wire import StatusError
-
-Fields = Mapping[str, Any]
 
 _CODES = {"Unauthorized": 401, "Forbidden": 403, "RequestEntityTooLarge": 413, "Invalid": 422}
 _FAILURES = "validation.policy.admission.k8s.io/validation_failure"
@@ -95,7 +93,7 @@ async def _evaluated(write: Write, policy: Document, names: dict[str, Any], *, i
     return found
 
 
-async def _message(validation: Fields, names: Mapping[str, Any]) -> str:
+async def _message(validation: Object, names: Mapping[str, Any]) -> str:
     if not validation.get("messageExpression"):
         return ""
     try:

@@ -181,5 +181,3 @@ VALIDATING = AdmissionPlugin(
     "ValidatingAdmissionWebhook", lambda operation, what: True, validate=_validate,
     needs=VALIDATINGWEBHOOKCONFIGURATIONS.plural,
 )
-
-__all__ = ["MUTATING", "VALIDATING"]

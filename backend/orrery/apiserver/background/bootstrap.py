@@ -10,8 +10,8 @@ from __future__ import annotations
 
 from typing import Any
 
-from orrery.apiserver import flow_control
 from orrery.apiserver.config import ApiServerConfig
+from orrery.apiserver.flow_control import conditions as flow_control
 from orrery.apiserver.policy import startup
 from orrery.apiserver.storage.registry import ObjectRegistry
 from orrery.apiserver.storage.store import Changed

@@ -6,11 +6,12 @@ from functools import partial
 
 from orrery.apiserver.background.reconciling import reconcile
 from orrery.apiserver.flow_control.control import FlowControl
+from orrery.apiserver.flow_control.matching import level_of
 from orrery.apiserver.storage.cacher import Cacher
 from orrery.apiserver.storage.registry import ObjectRegistry
 from orrery.apiserver.storage.store import Changed
 from orrery.machinery.kinds.flowschemas import DANGLING
-from orrery.machinery.objects import Document, annotations_of, dig, find_condition, name_of
+from orrery.machinery.objects import Document, annotations_of, find_condition, name_of
 from orrery.machinery.resources import FLOWSCHEMAS, PRIORITYLEVELCONFIGURATIONS, Resource
 from orrery.machinery.serving.flow_control import AUTO_UPDATE, CATCH_ALL, EXEMPT, FLOW_SCHEMAS, PRIORITY_LEVELS
 from orrery.machinery.writing.defaults import apply_defaults
@@ -48,7 +49,7 @@ async def _update(registry: ObjectRegistry, control: FlowControl) -> None:
     control.configure()
     levels = {name_of(level): None for level in registry.cacher.listed(PRIORITYLEVELCONFIGURATIONS)}
     for schema in registry.cacher.listed(FLOWSCHEMAS):
-        exists = _level(schema) in levels
+        exists = level_of(schema) in levels
         if (find_condition(schema, DANGLING) or {}).get("status") == ("False" if exists else "True"):
             continue
         new = _with_condition(schema, exists=exists, now=registry.process.timestamp())
@@ -58,10 +59,6 @@ async def _update(registry: ObjectRegistry, control: FlowControl) -> None:
             pass  # another server was faster, or the next event brings the newer version
 
 
-def _level(schema: Document) -> str:
-    return str(dig(schema, "spec", "priorityLevelConfiguration", "name", default=""))
-
-
 def _with_condition(schema: Document, *, exists: bool, now: str) -> Document:
     found = "and it exists" if exists else "but there is no such object"
     condition = {
@@ -69,6 +66,7 @@ def _with_condition(schema: Document, *, exists: bool, now: str) -> Document:
         "status": "False" if exists else "True",
         "lastTransitionTime": now,
         "reason": "Found" if exists else "NotFound",
-        "message": f'This FlowSchema references the PriorityLevelConfiguration object named "{_level(schema)}" {found}',
+        "message": "This FlowSchema references the PriorityLevelConfiguration object named "
+                   f'"{level_of(schema)}" {found}',
     }
     return {**schema, "status": {"conditions": [condition]}}

@@ -6,21 +6,19 @@ from __future__ import annotations
 from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import dataclass
 from ipaddress import IPv4Network, ip_network
-from typing import Any
 
 from orrery.cluster.cloud.balancing import CloudLoadBalancer
 from orrery.cluster.cloud.events import CloudBalancerChanged, CloudMachineChanged, CloudRouteChanged
 from orrery.cluster.config import CloudConfig, ClusterConfig
 from orrery.kernel import MILLISECOND, SECOND, Call, Process, RpcFailure, sleep
 from orrery.machinery.ip_families import IPV4, canonical, family_of
+from orrery.machinery.objects import Object
 from orrery.node.proxy.health import HEALTHZ_PORT
 from orrery.node.traffic.network import PodNetwork
 
 PORT, PROTOCOL = 443, "api"
 NOT_FOUND = "NotFound"
 _CALL_NS, _CREATE_NS = 60 * MILLISECOND, 3 * SECOND  # a load balancer takes longer
-
-Body = Mapping[str, Any]
 
 
 @dataclass(slots=True)
@@ -66,7 +64,7 @@ class Cloud:
             _report_balancer(process, balancer)
         for cidr, node in self.routes.items():
             process.emit(CloudRouteChanged(cidr=cidr, node=node, deleted=False), follow=False)
-        answers: dict[str, Callable[[Process, Body], Awaitable[object]]] = {
+        answers: dict[str, Callable[[Process, Object], Awaitable[object]]] = {
             "DescribeInstance": self._describe, "ListInstances": self._list, "TerminateInstance": self._terminate,
             "EnsureLoadBalancer": self._ensure, "DeleteLoadBalancer": self._delete,
             "GetLoadBalancer": self._exists, "ListLoadBalancers": self._balancers,
@@ -82,7 +80,7 @@ class Cloud:
 
     # -- machines
 
-    async def _describe(self, process: Process, body: Body) -> object:
+    async def _describe(self, process: Process, body: Object) -> object:
         """A machine by its ID, or else by its name."""
         if not body.get("id"):
             return self._shown(process, self._instance(body["name"]))
@@ -97,7 +95,7 @@ class Cloud:
             raise RpcFailure(NOT_FOUND, f"instance {name} not found")
         return found
 
-    def _shown(self, process: Process, instance: Instance) -> Body:
+    def _shown(self, process: Process, instance: Instance) -> Object:
         host = process.kernel.hosts[instance.name]
         return {
             "name": instance.name, "id": instance.id, "ip": instance.ip, "ips": host.ips,
@@ -105,10 +103,10 @@ class Cloud:
             "type": instance.kind, "state": "running" if host.up else "stopped",
         }
 
-    async def _list(self, process: Process, body: Body) -> object:
+    async def _list(self, process: Process, body: Object) -> object:
         return [self._shown(process, instance) for instance in self.instances.values()]
 
-    async def _terminate(self, process: Process, body: Body) -> object:
+    async def _terminate(self, process: Process, body: Object) -> object:
         """Switches a machine off for ever."""
         instance = self._instance(body["name"])
         del self.instances[instance.name], self._network.public[instance.external_ip]
@@ -118,7 +116,7 @@ class Cloud:
 
     # -- load balancers
 
-    async def _ensure(self, process: Process, body: Body) -> object:
+    async def _ensure(self, process: Process, body: Object) -> object:
         name = str(body["name"])
         if name not in self.balancers:
             await sleep(_CREATE_NS)
@@ -136,7 +134,7 @@ class Cloud:
         for ip in balancer.ips:
             del self._network.balancers[ip]
 
-    def _address(self, balancer: CloudLoadBalancer, family: str, body: Body) -> str:
+    def _address(self, balancer: CloudLoadBalancer, family: str, body: Object) -> str:
         """The wanted address of a family, or else the one that the load balancer has, or else the first free one."""
         wanted = canonical(body.get("wantedIP") or "")
         if family_of(wanted) != family and len(body.get("families") or ()) > 1:
@@ -154,17 +152,17 @@ class Cloud:
             raise RpcFailure("QuotaExceeded", f"all {len(own)} addresses of load balancers are in use")
         return str(wanted or free)
 
-    async def _delete(self, process: Process, body: Body) -> object:
+    async def _delete(self, process: Process, body: Object) -> object:
         balancer = self.balancers.pop(str(body["name"]), None)
         if balancer is not None:
             self._release(balancer)
             _report_balancer(process, balancer, deleted=True)
         return {}
 
-    async def _exists(self, process: Process, body: Body) -> object:
+    async def _exists(self, process: Process, body: Object) -> object:
         return body["name"] in self.balancers
 
-    async def _balancers(self, process: Process, body: Body) -> object:
+    async def _balancers(self, process: Process, body: Object) -> object:
         return [
             {"service": each.service, "ip": ",".join(each.ips), "ports": each.ports, "nodes": each.nodes}
             for each in self.balancers.values()
@@ -172,18 +170,18 @@ class Cloud:
 
     # -- routes
 
-    async def _create_route(self, process: Process, body: Body) -> object:
+    async def _create_route(self, process: Process, body: Object) -> object:
         self.routes[str(body["cidr"])] = self._instance(body["node"]).name
         process.emit(CloudRouteChanged(cidr=body["cidr"], node=body["node"], deleted=False), follow=False)
         return {}
 
-    async def _delete_route(self, process: Process, body: Body) -> object:
+    async def _delete_route(self, process: Process, body: Object) -> object:
         if self.routes.get(body["cidr"]) == body["node"]:
             del self.routes[body["cidr"]]
             process.emit(CloudRouteChanged(cidr=body["cidr"], node=body["node"], deleted=True), follow=False)
         return {}
 
-    async def _list_routes(self, process: Process, body: Body) -> object:
+    async def _list_routes(self, process: Process, body: Object) -> object:
         """All routes, or those to one machine."""
         return {cidr: node for cidr, node in self.routes.items() if body.get("node") in (None, node)}
 

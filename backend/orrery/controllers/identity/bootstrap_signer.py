@@ -19,6 +19,7 @@ from orrery.controllers.identity.token_cleaner import NAMESPACE, expiry_ns
 from orrery.kernel import localized
 from orrery.machinery.kinds.secrets import BOOTSTRAP_TOKEN
 from orrery.machinery.objects import name_of, namespace_of, put
+from orrery.machinery.pki.tokens import base64url
 from orrery.machinery.resources import CONFIGMAPS, SECRETS
 
 CLUSTER_INFO = "kube-public/cluster-info"
@@ -87,10 +88,6 @@ def signing_token(secret: Mapping[str, Any], now_ns: int) -> tuple[str, str] | N
 
 def detached_signature(content: str, identifier: str, secret: str) -> str:
     """A JSON web signature (HS256) without the content itself."""
-    header = _encoded(orjson.dumps({"alg": "HS256", "kid": identifier}))
-    signed = f"{header}.{_encoded(content.encode())}".encode()
-    return f"{header}..{_encoded(hmac.new(secret.encode(), signed, hashlib.sha256).digest())}"
-
-
-def _encoded(data: bytes) -> str:
-    return base64.urlsafe_b64encode(data).rstrip(b"=").decode()
+    header = base64url(orjson.dumps({"alg": "HS256", "kid": identifier}))
+    signed = f"{header}.{base64url(content.encode())}".encode()
+    return f"{header}..{base64url(hmac.new(secret.encode(), signed, hashlib.sha256).digest())}"

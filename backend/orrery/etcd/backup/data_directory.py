@@ -15,7 +15,7 @@ from orrery.etcd.disk.storage import DATA_DIRECTORY, MemberStorage
 from orrery.etcd.events import EtcdRestored
 from orrery.etcd.mvcc.state import MemberState
 from orrery.etcd.requests.cluster import Member, MemberChange
-from orrery.etcd.requests.kv import FROM_KEY, Range
+from orrery.etcd.requests.kv import FROM_KEY, Range, printable
 from orrery.etcd.requests.log import InternalRaftRequest
 from orrery.etcd.server.membership import (
     CLUSTER_TOKEN,
@@ -140,7 +140,7 @@ def announce(process: Process, state: MemberState, directory: str = DATA_DIRECTO
         members=list(state.conf.voters),
         revision=store.revision,
         puts=[
-            (_text(kv.key), _text(kv.value), kv.create_revision, kv.version, kv.mod_revision)
+            (printable(kv.key), printable(kv.value), kv.create_revision, kv.version, kv.mod_revision)
             for kv in store.range(Range(FROM_KEY, FROM_KEY)).kvs
         ],
         leases=[(f"{lease.id:x}", lease.ttl_s) for lease in leases],
@@ -150,7 +150,3 @@ def announce(process: Process, state: MemberState, directory: str = DATA_DIRECTO
 
 def _made_path(directory: str) -> str:
     return f"{directory}/member/made-from-snapshot"
-
-
-def _text(data: bytes) -> str:
-    return data.decode("utf-8", "backslashreplace")

@@ -15,6 +15,11 @@ def prefix_end(prefix: bytes) -> bytes:
     return bare[:-1] + bytes((bare[-1] + 1,)) if bare else FROM_KEY
 
 
+def printable(data: bytes) -> str:
+    """A key or value for people: bytes that are no UTF-8 are escaped."""
+    return data.decode("utf-8", "backslashreplace")
+
+
 @dataclass(slots=True)
 class KeyValue:
     """One version of a key (mvccpb.KeyValue)."""

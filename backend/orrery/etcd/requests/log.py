@@ -11,6 +11,7 @@ from weakref import WeakValueDictionary, ref
 from orrery.etcd.disk import encoding
 from orrery.etcd.requests import auth, cluster, kv, lease, maintenance
 from orrery.etcd.requests.header import Secret
+from orrery.etcd.requests.kv import printable
 from orrery.raft.membership import ConfChange, ConfChangeSingle
 
 Command = (
@@ -193,13 +194,13 @@ def summary(request: object) -> str:
 def words(command: Command) -> str:
     match command:
         case kv.Put(key):
-            return f"put {_text(key)}"
+            return f"put {printable(key)}"
         case kv.DeleteRange(key, None):
-            return f"delete {_text(key)}"
+            return f"delete {printable(key)}"
         case kv.DeleteRange(key):
-            return f"delete {_text(key)}*"
+            return f"delete {printable(key)}*"
         case kv.Range(key):
-            return f"get {_text(key)}"
+            return f"get {printable(key)}"
         case kv.Txn():
             writes: tuple[kv.Op, ...] = tuple(op for op in command.success if not isinstance(op, kv.Range))
             return "txn " + ", ".join(words(op) for op in writes or command.success)
@@ -218,11 +219,7 @@ def words(command: Command) -> str:
         case cluster.ClusterVersion(version):
             return f"cluster version {version}"
         case auth.AuthRoleGrantPermission(name, permission):
-            return f"auth grant {permission.type} {_text(permission.key)} to role {name}"
+            return f"auth grant {permission.type} {printable(permission.key)} to role {name}"
     kind = type(command).__name__.removeprefix("Auth")
     named = " ".join(str(getattr(command, name)) for name in ("name", "user", "role") if hasattr(command, name))
     return f"auth {kind} {named}".strip()
-
-
-def _text(key: bytes) -> str:
-    return key.decode("utf-8", "backslashreplace")

@@ -15,7 +15,7 @@ from orrery.etcd.events import (
 )
 from orrery.etcd.mvcc.state_machine import Applied
 from orrery.etcd.requests.cluster import MemberChange, MembersResponse
-from orrery.etcd.requests.kv import FROM_KEY, Compaction, DeleteRange, Put, Range, Txn
+from orrery.etcd.requests.kv import FROM_KEY, Compaction, DeleteRange, Put, Range, Txn, printable
 from orrery.etcd.requests.lease import LeaseGrant, LeaseRevoke
 from orrery.etcd.requests.log import Command, InternalRaftRequest, summary
 from orrery.etcd.requests.maintenance import AlarmRequest, AlarmResponse
@@ -111,10 +111,10 @@ class Applier:
                 term=entry.term,
                 revision=revision,
                 puts=[
-                    (_text(kv.key), _text(kv.value), kv.create_revision, kv.version)
+                    (printable(kv.key), printable(kv.value), kv.create_revision, kv.version)
                     for kv in (event.kv for event in events if event.type == "PUT")
                 ],
-                deletes=[_text(event.kv.key) for event in events if event.type == "DELETE"],
+                deletes=[printable(event.kv.key) for event in events if event.type == "DELETE"],
                 quiet=quiet,
             )
         )
@@ -225,7 +225,7 @@ class Applier:
                 index=snapshot.index,
                 term=snapshot.term,
                 revision=store.revision,
-                keys=[_text(kv.key) for kv in store.range(Range(FROM_KEY, FROM_KEY)).kvs],
+                keys=[printable(kv.key) for kv in store.range(Range(FROM_KEY, FROM_KEY)).kvs],
                 leases=[(f"{lease.id:x}", lease.ttl_s) for lease in lessor.leases.values()],
             )
         )
@@ -260,7 +260,3 @@ class Applier:
             ),
             follow=False,
         )
-
-
-def _text(data: bytes) -> str:
-    return data.decode("utf-8", "backslashreplace")

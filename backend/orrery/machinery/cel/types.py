@@ -8,11 +8,8 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
-from typing import Any
 
-from orrery.machinery.definitions import resolve
-
-Schema = Mapping[str, Any]
+from orrery.machinery.definitions import Schema, resolve
 
 LARGEST_REQUEST_BYTES = 3 * 1024 * 1024
 _LONGEST_TEXT = LARGEST_REQUEST_BYTES - 2  # without its quotes

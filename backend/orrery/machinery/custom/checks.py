@@ -7,13 +7,13 @@ from typing import Any
 
 import orjson
 
+from orrery.machinery.apply.field_sets import as_json
 from orrery.machinery.custom import embedded
+from orrery.machinery.definitions import Schema
 from orrery.machinery.expressions import regex
 from orrery.machinery.expressions.string_formats import fits_format
 from orrery.machinery.validation.causes import duplicate, invalid, not_supported, required, too_long, too_many
 from orrery.machinery.wire import StatusCause
-
-Schema = Mapping[str, Any]
 
 INT_OR_STRING = "x-kubernetes-int-or-string"
 _TYPES: dict[str, tuple[type, ...]] = {
@@ -37,7 +37,7 @@ def check(value: Any, schema: Schema, path: str) -> Iterator[StatusCause]:
         yield _wrong_type(path, value, kind)
         return
     if schema.get("enum") and not any(_same(value, one) for one in schema["enum"]):
-        yield not_supported(path, value, [one if isinstance(one, str) else _json(one) for one in schema["enum"]])
+        yield not_supported(path, value, [one if isinstance(one, str) else as_json(one) for one in schema["enum"]])
     if isinstance(value, str):
         yield from _text(value, schema, path)
     elif isinstance(value, list):
@@ -60,10 +60,6 @@ def has_type(value: Any, kind: str) -> bool:
 
 def _same(one: Any, other: Any) -> bool:
     return bool(one == other) and isinstance(one, bool) == isinstance(other, bool)
-
-
-def _json(value: Any) -> str:
-    return orjson.dumps(value).decode()
 
 
 def _wrong_type(path: str, value: Any, kind: str) -> StatusCause:
@@ -107,7 +103,7 @@ def _number(value: float, schema: Schema, path: str) -> Iterator[StatusCause]:
         yield _should(path, value, f"be a multiple of {factor}")
     width = {"int32": 31, "int64": 63}.get(schema.get("format", ""))
     if width is not None and not -(1 << width) <= value < 1 << width:
-        yield invalid(path, value, f"{_body(path)} must be of type {schema['format']}: {_json(value)}")
+        yield invalid(path, value, f"{_body(path)} must be of type {schema['format']}: {as_json(value)}")
 
 
 def _list(value: list[Any], schema: Schema, path: str) -> Iterator[StatusCause]:

@@ -2,20 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Any
-
 from orrery.machinery.cel.values import ABSENT
 from orrery.machinery.custom import checks
 from orrery.machinery.custom.pruning import defaulted, has_defaults, pruned
 from orrery.machinery.custom.rules import checker
 from orrery.machinery.definitions import META, reference_to, schema_of
-from orrery.machinery.objects import Document, dig, is_deleting
+from orrery.machinery.objects import Document, Object, dig, is_deleting
 from orrery.machinery.wire import StatusCause
 from orrery.machinery.writing import schema as published
 from orrery.machinery.writing.schema import STRICT, WARN, Decoded, Walk, WrongType
-
-Fields = Mapping[str, Any]
 
 _BLOCKING = (
     "FieldValueRequired", "FieldValueNotSupported", "FieldValueTooLong", "FieldValueTooMany", "FieldValueTypeInvalid",
@@ -35,7 +30,7 @@ class CustomKind:
     ``webhook`` converts the objects, if the definition has one.
     """
 
-    def __init__(self, crd: Fields, version: Fields) -> None:
+    def __init__(self, crd: Object, version: Object) -> None:
         spec, names = crd["spec"], accepted_names(crd)
         self.api_version = f"{spec['group']}/{version['name']}"
         self.kind = names["kind"]
@@ -43,19 +38,19 @@ class CustomKind:
         stored = next(one["name"] for one in spec["versions"] if one.get("storage"))
         self.stored_version = f"{spec['group']}/{stored}"
         self.terminating = is_deleting(crd)
-        conversion: Fields = spec.get("conversion") or {}
-        self.webhook: Fields | None = conversion.get("webhook") if conversion.get("strategy") == "Webhook" else None
-        self.scale: Fields = dig(version, "subresources", "scale", default={})
-        self._schema: Fields = dig(version, "schema", "openAPIV3Schema", default={})
+        conversion: Object = spec.get("conversion") or {}
+        self.webhook: Object | None = conversion.get("webhook") if conversion.get("strategy") == "Webhook" else None
+        self.scale: Object = dig(version, "subresources", "scale", default={})
+        self._schema: Object = dig(version, "schema", "openAPIV3Schema", default={})
         if spec.get("preserveUnknownFields"):
             self._schema = {**self._schema, "x-kubernetes-preserve-unknown-fields": True}
         self._has_defaults = has_defaults(self._schema)
         self._rules = checker(self._schema)
         self.has_rules = self._rules is not None
         self.definition = ".".join([*reversed(spec["group"].split(".")), version["name"], self.kind])
-        self.schema: Fields = self._published()
+        self.schema: Object = self._published()
 
-    def _published(self) -> Fields:
+    def _published(self) -> Object:
         """The schema as OpenAPI documents have it."""
         group, _, version = self.api_version.partition("/")
         like_others = (schema_of("apps", "v1", "Deployment") or {})["properties"]
@@ -69,7 +64,7 @@ class CustomKind:
             "x-kubernetes-group-version-kind": [{"group": group, "kind": self.kind, "version": version}],
         }
 
-    def decode(self, document: Fields, field_validation: str = STRICT) -> Decoded:
+    def decode(self, document: Object, field_validation: str = STRICT) -> Decoded:
         """A request's body without unknown fields. Raises StatusError 400 for these, if strict, and for wrong
         metadata."""
         unknown: list[str] = []
@@ -92,7 +87,7 @@ class CustomKind:
         document.clear()
         document.update(filled)
 
-    def check(self, new: Fields, old: Fields | None) -> list[StatusCause]:
+    def check(self, new: Object, old: Object | None) -> list[StatusCause]:
         """What schema and rules refuse. Rules run only on objects without certain errors."""
         causes = list(checks.check(new, self._schema, ""))
         if self._rules is None:
@@ -112,7 +107,7 @@ class CustomKind:
         return self.served(pruned(obj, self._schema, [], root=True))
 
 
-def accepted_names(crd: Fields) -> Fields:
+def accepted_names(crd: Object) -> Object:
     """The names under which the resource is served: those that no other resource had before."""
-    accepted: Fields = dig(crd, "status", "acceptedNames", default={})
+    accepted: Object = dig(crd, "status", "acceptedNames", default={})
     return accepted if accepted.get("kind") else crd["spec"]["names"]

@@ -10,13 +10,14 @@ import re
 from typing import Any
 
 from orrery.machinery.custom import columns, paths
-from orrery.machinery.custom.kind import CustomKind, Fields, accepted_names
+from orrery.machinery.custom.kind import CustomKind, accepted_names
 from orrery.machinery.custom.strategy import CustomStrategy
 from orrery.machinery.fields import Reader, path_reader
+from orrery.machinery.objects import Object
 from orrery.machinery.resource import SCALE, Resource, status_of
 
 
-def kinds_of(crd: Fields) -> tuple[Resource, ...]:
+def kinds_of(crd: Object) -> tuple[Resource, ...]:
     """A resource for each served version, the preferred one first."""
     versions = [version for version in crd["spec"]["versions"] if version.get("served")]
     return tuple(_resource(crd, version) for version in sorted(versions, key=lambda one: version_order(one["name"])))
@@ -34,10 +35,10 @@ def version_order(name: str) -> tuple[Any, ...]:
     return (stage, -int(match[1]), -int(match[3] or 0))
 
 
-def _resource(crd: Fields, version: Fields) -> Resource:
+def _resource(crd: Object, version: Object) -> Resource:
     spec, names = crd["spec"], accepted_names(crd)
     custom = CustomKind(crd, version)
-    parts: Fields = version.get("subresources") or {}
+    parts: Object = version.get("subresources") or {}
     subresources = [status_of(custom.kind)] if parts.get("status") is not None else []
     shown = version.get("additionalPrinterColumns") or ()
     return Resource(
@@ -66,7 +67,7 @@ def _selectable(given: Any) -> dict[str, Reader]:
     return {name: path_reader(*paths.fields(name)) for name in names}
 
 
-def _strategy(crd: Fields, version: Fields) -> type[CustomStrategy]:
+def _strategy(crd: Object, version: Object) -> type[CustomStrategy]:
     if not version.get("deprecated"):
         return CustomStrategy
     group, kind = crd["spec"]["group"], accepted_names(crd)["kind"]

@@ -10,9 +10,8 @@ from collections.abc import Mapping
 from typing import Any
 
 from orrery.machinery.custom.embedded import known_metadata
+from orrery.machinery.definitions import Schema
 from orrery.machinery.objects import deep_copy
-
-Schema = Mapping[str, Any]
 
 PRESERVE = "x-kubernetes-preserve-unknown-fields"
 EMBEDDED = "x-kubernetes-embedded-resource"

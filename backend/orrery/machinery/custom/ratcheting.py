@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-Schema = Mapping[str, Any]
+from orrery.machinery.definitions import Schema
 
 
 def is_kept(new: Any, old: Any, schema: Schema, path: str) -> bool:

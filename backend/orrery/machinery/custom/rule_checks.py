@@ -15,10 +15,9 @@ from orrery.machinery.cel.checking import Checked, check
 from orrery.machinery.cel.costs import bounded
 from orrery.machinery.cel.types import BOOL, LARGEST_REQUEST_BYTES, STRING, CelType
 from orrery.machinery.custom.rules import RULES, checker
+from orrery.machinery.definitions import Schema
 from orrery.machinery.validation.causes import forbidden, invalid, not_supported, required
 from orrery.machinery.wire import StatusCause
-
-Schema = Mapping[str, Any]
 
 COST_LIMIT, TOTAL_COST_LIMIT = 10_000_000, 100_000_000
 _MAX_EXPENSIVE = 4  # rules that an error about the total names
@@ -188,6 +187,3 @@ def _shown(rule: Schema) -> dict[str, Any]:
         "MessageExpression": rule.get("messageExpression") or "", "Reason": rule.get("reason"),
         "FieldPath": rule.get("fieldPath") or "", "OptionalOldSelf": rule.get("optionalOldSelf"),
     }
-
-
-__all__ = ["COST_LIMIT", "REASONS", "TOTAL_COST_LIMIT", "problems", "refused_defaults"]

@@ -14,11 +14,10 @@ from typing import Any
 from orrery.machinery.cel import CelError, program
 from orrery.machinery.cel.scope import OBJECT_LIMIT
 from orrery.machinery.cel.values import ABSENT, Duration, Optional, Timestamp, TooExpensive
+from orrery.machinery.definitions import Schema
 from orrery.machinery.encoding.go_json import ordered_json
 from orrery.machinery.time import parse_go_duration, parse_time
 from orrery.machinery.wire import StatusCause
-
-Schema = Mapping[str, Any]
 
 RULES = "x-kubernetes-validations"
 _LABELS = {

@@ -8,11 +8,10 @@ from typing import Any, NamedTuple
 from orrery.machinery.custom import checks, embedded
 from orrery.machinery.custom.pruning import EMBEDDED, PRESERVE, pruned
 from orrery.machinery.custom.rules import RULES
+from orrery.machinery.definitions import Schema
 from orrery.machinery.expressions import regex
 from orrery.machinery.validation.causes import forbidden, invalid, not_supported, required
 from orrery.machinery.wire import StatusCause
-
-Schema = Mapping[str, Any]
 
 _UNSUPPORTED = ("id", "additionalItems", "patternProperties", "definitions", "dependencies", "$ref")
 _TYPES = ("array", "boolean", "integer", "number", "object", "string")

@@ -2,12 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Any
-
 from orrery.machinery.cel.types import BOOL, NULL, STRING
 from orrery.machinery.expressions.jsonpath import PathError, Template
-from orrery.machinery.objects import dig, name_of
+from orrery.machinery.objects import Object, dig, name_of
 from orrery.machinery.policies.admission_rules import expression
 from orrery.machinery.policies.policy_rules import (
     BINDING_COLUMNS,
@@ -28,14 +25,12 @@ from orrery.machinery.validation import names, statuses
 from orrery.machinery.validation.causes import by_rule, duplicate, invalid, not_supported, required
 from orrery.machinery.wire import StatusCause
 
-Fields = Mapping[str, Any]
-
 ACTIONS = ("Audit", "Deny", "Warn")
 _REASONS = ("Forbidden", "Invalid", "RequestEntityTooLarge")
 _MAX_ANNOTATIONS, _LONGEST_BYTES = 20, 5 * 1024
 
 
-def _validate_policy(obj: Fields) -> list[StatusCause]:
+def _validate_policy(obj: Object) -> list[StatusCause]:
     spec = obj.get("spec") or {}
     causes = policy_head(spec)
     known, found = with_variables(spec, known_names(spec))
@@ -65,7 +60,7 @@ def _validate_policy(obj: Fields) -> list[StatusCause]:
     return causes
 
 
-def _validation(validation: Fields, path: str, known: Names) -> list[StatusCause]:
+def _validation(validation: Object, path: str, known: Names) -> list[StatusCause]:
     text, message, more = (validation.get(each) or "" for each in ("expression", "message", "messageExpression"))
     if text.strip():
         causes = expression(text, f"{path}.expression", (BOOL,), known)
@@ -86,7 +81,7 @@ def _validation(validation: Fields, path: str, known: Names) -> list[StatusCause
     return causes
 
 
-def _validate_binding(obj: Fields) -> list[StatusCause]:
+def _validate_binding(obj: Object) -> list[StatusCause]:
     spec = obj.get("spec") or {}
     causes, actions = binding_causes(spec), spec.get("validationActions") or ()
     for index, action in enumerate(actions):
@@ -102,7 +97,7 @@ def _validate_binding(obj: Fields) -> list[StatusCause]:
     return causes
 
 
-def _validate_status(new: Fields, old: Fields) -> list[StatusCause]:
+def _validate_status(new: Object, old: Object) -> list[StatusCause]:
     """What the controller says about the types in expressions, and conditions."""
     causes: list[StatusCause] = []
     for index, warning in enumerate(dig(new, "status", "typeChecking", "expressionWarnings", default=())):
@@ -118,7 +113,7 @@ def _validate_status(new: Fields, old: Fields) -> list[StatusCause]:
     return causes + statuses.common_conditions(new, old)
 
 
-def _policy_cells(policy: Fields, now_s: int) -> Cells:
+def _policy_cells(policy: Object, now_s: int) -> Cells:
     count = len(dig(policy, "spec", "validations", default=()))
     return [name_of(policy), count, param_kind(policy) or UNSET, age(policy, now_s)]
 

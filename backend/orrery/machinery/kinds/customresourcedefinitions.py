@@ -9,7 +9,7 @@ from typing import Any
 
 from orrery.machinery.custom import paths, rule_checks, structure
 from orrery.machinery.kinds.webhookconfigurations import client, review_versions
-from orrery.machinery.objects import Document, annotations_of, condition_is_true, dig, meta, name_of
+from orrery.machinery.objects import Document, Object, annotations_of, condition_is_true, dig, meta, name_of
 from orrery.machinery.pki import x509
 from orrery.machinery.portable import is_printable
 from orrery.machinery.resource import Resource, status_of
@@ -20,8 +20,6 @@ from orrery.machinery.validation.pod_fields import choice
 from orrery.machinery.wire import StatusCause
 from orrery.machinery.writing.defaults import part_of, set_defaults
 from orrery.machinery.writing.strategy import Strategy
-
-Fields = Mapping[str, Any]
 
 ESTABLISHED, NAMES_ACCEPTED, TERMINATING = "Established", "NamesAccepted", "Terminating"
 CLEANUP = "customresourcecleanup.apiextensions.k8s.io"
@@ -52,7 +50,7 @@ def _fill_defaults(crd: Document) -> None:
         set_defaults(service, port=443)
 
 
-def _validate(obj: Fields) -> list[StatusCause]:
+def _validate(obj: Object) -> list[StatusCause]:
     spec = obj.get("spec") or {}
     called, versions = spec.get("names") or {}, spec.get("versions") or ()
     wanted = f"{called.get('plural', '')}.{spec.get('group', '')}"
@@ -96,7 +94,7 @@ def _group(group: str) -> list[StatusCause]:
     return [invalid("spec.group", group, ",".join(problems))] if problems else []
 
 
-def _approval(obj: Fields, group: str) -> list[StatusCause]:
+def _approval(obj: Object, group: str) -> list[StatusCause]:
     """Kubernetes' own groups are protected."""
     protected = any(group == domain or group.endswith(f".{domain}") for domain in _PROTECTED)
     given, path = annotations_of(obj).get(_APPROVAL, ""), f"metadata.annotations[{_APPROVAL}]"
@@ -110,12 +108,12 @@ def _approval(obj: Fields, group: str) -> list[StatusCause]:
     return [invalid(path, given, why) if given else required(path, why)]
 
 
-def _names(called: Fields, path: str) -> list[StatusCause]:
+def _names(called: Object, path: str) -> list[StatusCause]:
     needed = ("plural", "singular", "kind", "listKind")
     return [required(f"{path}.{field}") for field in needed if not called.get(field)] + _given_names(called, path)
 
 
-def _given_names(called: Fields, path: str) -> list[StatusCause]:
+def _given_names(called: Object, path: str) -> list[StatusCause]:
     causes: list[StatusCause] = []
     for field in ("plural", "singular", "kind", "listKind"):
         value = called.get(field) or ""
@@ -135,7 +133,7 @@ def _words(listed: Sequence[str], path: str) -> list[StatusCause]:
     ]
 
 
-def _parts(versions: Sequence[Fields], part: str) -> list[tuple[Any, str]]:
+def _parts(versions: Sequence[Object], part: str) -> list[tuple[Any, str]]:
     """This part of each version with its path. What all versions have in common is checked once, and errors name it as
     if it were a part of the spec: the server turns the definition into its older form before it validates."""
     values = [version.get(part) for version in versions]
@@ -144,12 +142,12 @@ def _parts(versions: Sequence[Fields], part: str) -> list[tuple[Any, str]]:
     return [(value, f"spec.versions[{index}].{part}") for index, value in enumerate(values)]
 
 
-def _path_of(versions: Sequence[Fields], index: int, part: str) -> str:
+def _path_of(versions: Sequence[Object], index: int, part: str) -> str:
     found = _parts(versions, part)
     return found[min(index, len(found) - 1)][1]
 
 
-def _root_with_status(schema: Fields, path: str) -> list[StatusCause]:
+def _root_with_status(schema: Object, path: str) -> list[StatusCause]:
     allowed = [name.lower() for name in _AT_ROOT]
     if all(field.replace("x-kubernetes", "x").replace("-", "").lower() in allowed for field in schema):
         return []
@@ -157,7 +155,7 @@ def _root_with_status(schema: Fields, path: str) -> list[StatusCause]:
     return [invalid(path, schema, f"only [{' '.join(_AT_ROOT)}] fields are allowed {where}")]
 
 
-def _schema(given: Fields | None, path: str) -> list[StatusCause]:
+def _schema(given: Object | None, path: str) -> list[StatusCause]:
     schema = (given or {}).get("openAPIV3Schema")
     if schema is None:
         return []
@@ -166,16 +164,16 @@ def _schema(given: Fields | None, path: str) -> list[StatusCause]:
     return causes or list(rule_checks.refused_defaults(schema, path))
 
 
-def _subresources(given: Fields | None, path: str) -> list[StatusCause]:
+def _subresources(given: Object | None, path: str) -> list[StatusCause]:
     scale = (given or {}).get("scale")
     return [] if scale is None else list(_scale(scale, f"{path}.scale"))
 
 
-def _columns(given: Sequence[Fields] | None, path: str) -> list[StatusCause]:
+def _columns(given: Sequence[Object] | None, path: str) -> list[StatusCause]:
     return [cause for index, column in enumerate(given or ()) for cause in _column(column, f"{path}[{index}]")]
 
 
-def _version(version: Fields, path: str) -> list[StatusCause]:
+def _version(version: Object, path: str) -> list[StatusCause]:
     name = version.get("name") or ""
     problems, text = names.dns_1035(name), version.get("deprecationWarning")
     causes = [invalid(f"{path}.name", name, ",".join(problems))] if problems else []
@@ -193,7 +191,7 @@ def _version(version: Fields, path: str) -> list[StatusCause]:
     return [*causes, invalid(f"{path}.deprecationWarning", text, detail)] if detail else causes
 
 
-def _column(column: Fields, path: str) -> list[StatusCause]:
+def _column(column: Object, path: str) -> list[StatusCause]:
     causes = [] if column.get("name") else [required(f"{path}.name")]
     kind, detail = column.get("type") or "", f"must be one of {','.join(_COLUMN_TYPES)}"
     if kind not in _COLUMN_TYPES:
@@ -204,7 +202,7 @@ def _column(column: Fields, path: str) -> list[StatusCause]:
     return causes + (_path(text, path) if text else [required(path)])
 
 
-def _selectable(given: Sequence[Fields], schema: Fields | None, path: str) -> list[StatusCause]:
+def _selectable(given: Sequence[Object], schema: Object | None, path: str) -> list[StatusCause]:
     """Fields by which objects can be selected."""
     causes: list[StatusCause] = []
     seen: dict[str, None] = {}
@@ -238,7 +236,7 @@ def _path(text: str, path: str) -> list[StatusCause]:
     return [] if text.startswith(".") else [invalid(path, text, "must be a simple json path starting with .")]
 
 
-def _scale(scale: Fields, path: str) -> Iterator[StatusCause]:
+def _scale(scale: Object, path: str) -> Iterator[StatusCause]:
     for field, roots in (
         ("specReplicasPath", (".spec.",)), ("statusReplicasPath", (".status.",)),
         ("labelSelectorPath", (".spec.", ".status.")),
@@ -259,7 +257,7 @@ _PARTS: dict[str, Callable[[Any, str], list[StatusCause]]] = {
 }
 
 
-def _conversion(conversion: Fields, path: str) -> list[StatusCause]:
+def _conversion(conversion: Object, path: str) -> list[StatusCause]:
     """Errors name the fields as an older version of the definition had them."""
     strategy, webhook = conversion.get("strategy") or "", conversion.get("webhook") or {}
     config, reviews = webhook.get("clientConfig"), webhook.get("conversionReviewVersions") or ()
@@ -274,7 +272,7 @@ def _conversion(conversion: Fields, path: str) -> list[StatusCause]:
     return causes + ([forbidden(reviews_path, detail)] if reviews else [])
 
 
-def _validate_update(new: Fields, old: Fields) -> list[StatusCause]:
+def _validate_update(new: Object, old: Object) -> list[StatusCause]:
     stored = ("spec.scope", "spec.names.kind") if condition_is_true(old, ESTABLISHED) else ()
     causes = unchanged(new, old, *stored, "spec.group", "spec.names.plural")
     if stored and _has_broken_bundle(new) and not _has_broken_bundle(old):
@@ -292,20 +290,20 @@ def _validate_update(new: Fields, old: Fields) -> list[StatusCause]:
     return causes
 
 
-def _bundle(crd: Fields) -> str:
+def _bundle(crd: Object) -> str:
     return str(dig(crd, "spec", "conversion", "webhook", "clientConfig", "caBundle", default=""))
 
 
-def _has_broken_bundle(crd: Fields) -> bool:
+def _has_broken_bundle(crd: Object) -> bool:
     text = base64.b64decode(_bundle(crd)).decode("ascii", "replace")
     return bool(text) and not any(block.kind == x509.CERTIFICATE for block in x509.pem_blocks(text))
 
 
-def _validate_status(new: Fields, old: Fields) -> list[StatusCause]:
+def _validate_status(new: Object, old: Object) -> list[StatusCause]:
     return _given_names(dig(new, "status", "acceptedNames", default={}), "status.acceptedNames")
 
 
-def stored_version(crd: Fields) -> str:
+def stored_version(crd: Object) -> str:
     """The version in which objects are stored."""
     versions = dig(crd, "spec", "versions", default=())
     return next((str(version.get("name", "")) for version in versions if version.get("storage")), "")
@@ -337,7 +335,7 @@ class DefinitionStrategy(Strategy):
         return {**obj, "metadata": {**obj["metadata"], "finalizers": [*finalizers, CLEANUP]}}
 
 
-def _cells(crd: Fields, now_s: int) -> Cells:
+def _cells(crd: Object, now_s: int) -> Cells:
     return [name_of(crd), meta(crd).get("creationTimestamp", "")]
 
 

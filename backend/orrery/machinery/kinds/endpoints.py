@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from orrery.machinery.ip_families import with_port
 from orrery.machinery.objects import Document, name_of
 from orrery.machinery.resource import Resource
 from orrery.machinery.serving.columns import AGE, NAME, NONE, Cells, Column, age, at_most
@@ -58,12 +59,8 @@ def _cells(endpoints: Mapping[str, Any], now_s: int) -> Cells:
         if not ports:
             listed += addresses
         for port in ports:
-            listed += [_host_port(address, port.get("port")) for address in addresses]
+            listed += [with_port(address, port.get("port")) for address in addresses]
     return [name_of(endpoints), at_most(listed, _SHOWN, NONE), age(endpoints, now_s)]
-
-
-def _host_port(host: str, port: Any) -> str:
-    return f"[{host}]:{port}" if ":" in host else f"{host}:{port}"
 
 
 _COLUMNS = (NAME, Column("Endpoints", "Addresses and ports that are ready."), AGE)

@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
-from typing import Any
+from collections.abc import Sequence
 
-from orrery.machinery.objects import Document, dig, find_condition, name_of
+from orrery.machinery.objects import Document, Object, dig, find_condition, name_of
 from orrery.machinery.resource import Resource, status_of
 from orrery.machinery.serving.columns import AGE, NAME, NONE, Cells, Column, age
 from orrery.machinery.serving.flow_control import EXEMPT, FLOW_SCHEMAS, fixed_spec
@@ -14,8 +13,6 @@ from orrery.machinery.validation.causes import by_rule, forbidden, invalid, not_
 from orrery.machinery.wire import StatusCause
 from orrery.machinery.writing.defaults import part_of, set_defaults
 from orrery.machinery.writing.strategy import ALL_METADATA, Strategy
-
-Fields = Mapping[str, Any]
 
 DANGLING = "Dangling"
 _METHODS = ("ByNamespace", "ByUser")
@@ -28,7 +25,7 @@ def _fill_defaults(schema: Document) -> None:
     set_defaults(part_of(schema, "spec"), matchingPrecedence=1000)
 
 
-def _validate(obj: Fields) -> list[StatusCause]:
+def _validate(obj: Object) -> list[StatusCause]:
     spec, name = obj.get("spec") or {}, name_of(obj)
     precedence, causes = spec.get("matchingPrecedence", 0), list[StatusCause]()
     path = "spec.matchingPrecedence"
@@ -55,7 +52,7 @@ def _validate(obj: Fields) -> list[StatusCause]:
     return causes
 
 
-def _rule(rule: Fields, path: str) -> list[StatusCause]:
+def _rule(rule: Object, path: str) -> list[StatusCause]:
     causes: list[StatusCause] = []
     if not rule.get("subjects"):
         causes.append(required(f"{path}.subjects", "subjects must contain at least one value"))
@@ -70,7 +67,7 @@ def _rule(rule: Fields, path: str) -> list[StatusCause]:
     return causes
 
 
-def _subject(subject: Fields, path: str) -> list[StatusCause]:
+def _subject(subject: Object, path: str) -> list[StatusCause]:
     kind = subject.get("kind", "")
     if kind not in _SUBJECTS:
         return [not_supported(f"{path}.kind", kind, tuple(_SUBJECTS))]
@@ -94,7 +91,7 @@ def _subject(subject: Fields, path: str) -> list[StatusCause]:
     return causes
 
 
-def _verbs(rule: Fields, path: str) -> list[StatusCause]:
+def _verbs(rule: Object, path: str) -> list[StatusCause]:
     verbs = rule.get("verbs") or ()
     if not verbs:
         return [required(f"{path}.verbs", "verbs must contain at least one value")]
@@ -110,7 +107,7 @@ def _alone(values: Sequence[str], path: str, what: str) -> list[StatusCause]:
     return [invalid(path, values, f"if '*' is present, must not specify other {what}")]
 
 
-def _resource_rule(rule: Fields, path: str) -> list[StatusCause]:
+def _resource_rule(rule: Object, path: str) -> list[StatusCause]:
     causes = _verbs(rule, path)
     for field, what, one in (("apiGroups", "api groups", "api group"), ("resources", "resources", "resource")):
         if not rule.get(field):
@@ -129,7 +126,7 @@ def _resource_rule(rule: Fields, path: str) -> list[StatusCause]:
     return causes
 
 
-def _path_rule(rule: Fields, path: str) -> list[StatusCause]:
+def _path_rule(rule: Object, path: str) -> list[StatusCause]:
     causes, urls = _verbs(rule, path), rule.get("nonResourceURLs") or ()
     field = f"{path}.nonResourceURLs"
     if not urls:
@@ -155,7 +152,7 @@ def _url_problem(url: str) -> str:
     return "" if "*" not in url.removesuffix("/*") else "wildcard can only do suffix matching"
 
 
-def _cells(schema: Fields, now_s: int) -> Cells:
+def _cells(schema: Object, now_s: int) -> Cells:
     spec = schema.get("spec") or {}
     return [
         name_of(schema), dig(spec, "priorityLevelConfiguration", "name", default=""),

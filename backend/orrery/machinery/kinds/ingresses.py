@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
-from typing import Any
+from collections.abc import Sequence
 
-from orrery.machinery.objects import annotations_of, dig, name_of
+from orrery.machinery.objects import Object, annotations_of, dig, name_of
 from orrery.machinery.resource import Resource, status_of
 from orrery.machinery.serving.columns import AGE, NAME, NONE, Cells, Column, age
 from orrery.machinery.validation import names
@@ -14,8 +13,6 @@ from orrery.machinery.validation.causes import by_rule, invalid, not_supported, 
 from orrery.machinery.wire import StatusCause
 from orrery.machinery.writing.strategy import Strategy
 
-Fields = Mapping[str, Any]
-
 CLASS_ANNOTATION = "kubernetes.io/ingress.class"
 PATH_TYPES = ("Exact", "ImplementationSpecific", "Prefix")
 _IN_NO_PATH = ("//", "/./", "/../", "%2f", "%2F")
@@ -23,7 +20,7 @@ _AT_NO_END = ("/..", "/.")
 _HOSTS_SHOWN = 3
 
 
-def _validate(obj: Fields) -> list[StatusCause]:
+def _validate(obj: Object) -> list[StatusCause]:
     spec = obj.get("spec") or {}
     causes: list[StatusCause] = []
     if not spec.get("rules") and spec.get("defaultBackend") is None:
@@ -44,7 +41,7 @@ def _validate(obj: Fields) -> list[StatusCause]:
     return causes
 
 
-def _validate_new(obj: Fields) -> list[StatusCause]:
+def _validate_new(obj: Object) -> list[StatusCause]:
     """The class may be given in the old way too, if it is the same."""
     chosen = dig(obj, "spec", "ingressClassName")
     annotation = annotations_of(obj).get(CLASS_ANNOTATION, chosen)
@@ -54,7 +51,7 @@ def _validate_new(obj: Fields) -> list[StatusCause]:
     return [invalid(f"annotations.{CLASS_ANNOTATION}", annotation, detail)]
 
 
-def _validate_status(new: Fields, old: Fields) -> list[StatusCause]:
+def _validate_status(new: Object, old: Object) -> list[StatusCause]:
     causes: list[StatusCause] = []
     for index, one in enumerate(dig(new, "status", "loadBalancer", "ingress", default=())):
         path, ip, host = f"status.loadBalancer.ingress[{index}]", one.get("ip") or "", one.get("hostname") or ""
@@ -71,7 +68,7 @@ def _host(host: str, path: str) -> list[StatusCause]:
     return [invalid(path, host, problem) for problem in names.wildcard_subdomain(host)]
 
 
-def _rule(rule: Fields, path: str) -> list[StatusCause]:
+def _rule(rule: Object, path: str) -> list[StatusCause]:
     host, causes = rule.get("host") or "", list[StatusCause]()
     if host:
         if parsed(host) is not None:
@@ -87,7 +84,7 @@ def _rule(rule: Fields, path: str) -> list[StatusCause]:
     return causes
 
 
-def _path(one: Fields, path: str) -> list[StatusCause]:
+def _path(one: Object, path: str) -> list[StatusCause]:
     kind, value, causes = one.get("pathType"), one.get("path") or "", list[StatusCause]()
     if kind is None:
         return [required(f"{path}.pathType", "pathType must be specified")]
@@ -102,7 +99,7 @@ def _path(one: Fields, path: str) -> list[StatusCause]:
     return causes + _backend(one.get("backend") or {}, f"{path}.backend")
 
 
-def _backend(backend: Fields, path: str) -> list[StatusCause]:
+def _backend(backend: Object, path: str) -> list[StatusCause]:
     resource, service = backend.get("resource"), backend.get("service")
     if resource is not None and service is not None:
         return [invalid(path, "", "cannot set both resource and service backends")]
@@ -128,7 +125,7 @@ def _backend(backend: Fields, path: str) -> list[StatusCause]:
     return causes
 
 
-def typed_reference(reference: Fields, path: str) -> list[StatusCause]:
+def typed_reference(reference: Object, path: str) -> list[StatusCause]:
     """A reference to an object by group, kind and name."""
     group, causes = reference.get("apiGroup"), list[StatusCause]()
     if group is not None:
@@ -142,19 +139,19 @@ def typed_reference(reference: Fields, path: str) -> list[StatusCause]:
     return causes
 
 
-def _hosts(rules: Sequence[Fields]) -> str:
+def _hosts(rules: Sequence[Object]) -> str:
     hosts = [rule["host"] for rule in rules if rule.get("host")]
     shown = ",".join(hosts[:_HOSTS_SHOWN]) or "*"
     return f"{shown} + {len(rules) - _HOSTS_SHOWN} more..." if len(hosts) > _HOSTS_SHOWN else shown
 
 
-def addresses(ingress: Fields) -> str:
+def addresses(ingress: Object) -> str:
     """Where the Ingress can be reached."""
     found = dig(ingress, "status", "loadBalancer", "ingress", default=())
     return ",".join(sorted({one.get("ip") or one.get("hostname") or "" for one in found} - {""}))
 
 
-def _cells(ingress: Fields, now_s: int) -> Cells:
+def _cells(ingress: Object, now_s: int) -> Cells:
     spec = ingress.get("spec") or {}
     return [
         name_of(ingress), spec.get("ingressClassName") or NONE, _hosts(spec.get("rules") or ()), addresses(ingress),

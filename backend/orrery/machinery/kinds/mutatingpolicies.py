@@ -2,11 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Any
-
 from orrery.machinery.cel.types import CelType, list_of
-from orrery.machinery.objects import dig, name_of
+from orrery.machinery.objects import Object, dig, name_of
 from orrery.machinery.policies.admission_rules import expression
 from orrery.machinery.policies.policy_rules import (
     BINDING_COLUMNS,
@@ -28,15 +25,13 @@ from orrery.machinery.validation.causes import invalid, not_supported, required
 from orrery.machinery.validation.pod_fields import choice
 from orrery.machinery.wire import StatusCause
 
-Fields = Mapping[str, Any]
-
 _OBJECT, _OPERATION = CelType("Object"), CelType("JSONPatch")
 _REINVOCATION = ("IfNeeded", "Never")
 # The field with the expression of each type of patch, and what it must evaluate to.
 _PATCHES = {"ApplyConfiguration": ("applyConfiguration", _OBJECT), "JSONPatch": ("jsonPatch", list_of(_OPERATION))}
 
 
-def _validate_policy(obj: Fields) -> list[StatusCause]:
+def _validate_policy(obj: Object) -> list[StatusCause]:
     spec = obj.get("spec") or {}
     causes = policy_head(spec) + only_changing(spec.get("matchConstraints"), "spec.matchConstraints")
     types = {"Object": CelType("message"), "JSONPatch": CelType("message")}
@@ -49,7 +44,7 @@ def _validate_policy(obj: Fields) -> list[StatusCause]:
     return causes + choice(spec.get("reinvocationPolicy") or "", _REINVOCATION, "spec.reinvocationPolicy")
 
 
-def _mutation(mutation: Fields, path: str, known: Names) -> list[StatusCause]:
+def _mutation(mutation: Object, path: str, known: Names) -> list[StatusCause]:
     kind = mutation.get("patchType")
     if kind not in _PATCHES:
         where = f"{path}.patchType"
@@ -66,12 +61,12 @@ def _mutation(mutation: Fields, path: str, known: Names) -> list[StatusCause]:
     ]
 
 
-def _validate_binding(obj: Fields) -> list[StatusCause]:
+def _validate_binding(obj: Object) -> list[StatusCause]:
     spec = obj.get("spec") or {}
     return binding_causes(spec) + only_changing(spec.get("matchResources"), "spec.matchResources")
 
 
-def _policy_cells(policy: Fields, now_s: int) -> Cells:
+def _policy_cells(policy: Object, now_s: int) -> Cells:
     count = len(dig(policy, "spec", "mutations", default=()))
     return [name_of(policy), count, param_kind(policy) or UNSET, age(policy, now_s)]
 

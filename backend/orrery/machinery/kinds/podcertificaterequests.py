@@ -21,8 +21,8 @@ from orrery.machinery.validation.causes import (
     invalid,
     not_supported,
     required,
+    same_spec,
     too_long,
-    unchanged,
 )
 from orrery.machinery.validation.metadata import user_annotations
 from orrery.machinery.validation.projected_files import certificate_s
@@ -97,10 +97,6 @@ def _stub(obj: Mapping[str, Any]) -> list[StatusCause]:
     if not kind:
         return [bare_invalid(path, "unknown public key type; supported types are Ed25519, ECDSA, and RSA")]
     return [] if request.is_valid else [bare_invalid(path, "invalid signature")]
-
-
-def _validate_update(new: Mapping[str, Any], old: Mapping[str, Any]) -> list[StatusCause]:
-    return unchanged(new, old, "spec")
 
 
 def _cells(obj: Mapping[str, Any], now_s: int) -> Cells:
@@ -221,7 +217,7 @@ PODCERTIFICATEREQUESTS = Resource(
     subresources=(status_of("PodCertificateRequest"),),
     defaults=_defaults,
     validate=_validate,
-    validate_update=_validate_update,
+    validate_update=same_spec,
     selectable_fields=readers("spec.signerName", "spec.podName", "spec.nodeName"),
     columns=_COLUMNS,
     cells=_cells,

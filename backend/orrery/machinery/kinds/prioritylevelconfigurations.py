@@ -2,11 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from math import log2
-from typing import Any
 
-from orrery.machinery.objects import Document, annotations_of, dig, drop, name_of
+from orrery.machinery.objects import Document, Object, annotations_of, dig, drop, name_of
 from orrery.machinery.resource import Resource, status_of
 from orrery.machinery.serving.columns import AGE, NAME, NONE, Cells, Column, age
 from orrery.machinery.serving.flow_control import EXEMPT, PRIORITY_LEVELS, fixed_spec
@@ -16,8 +14,6 @@ from orrery.machinery.validation.pod_fields import choice
 from orrery.machinery.wire import StatusCause
 from orrery.machinery.writing.defaults import set_defaults
 from orrery.machinery.writing.strategy import ALL_METADATA, Strategy
-
-Fields = Mapping[str, Any]
 
 _MAX_QUEUES = 10_000_000
 _HASH_BITS = 60
@@ -37,7 +33,7 @@ def _fill_defaults(level: Document) -> None:
         set_defaults(queuing, queues=64, handSize=8, queueLengthLimit=50)
 
 
-def _validate(obj: Fields) -> list[StatusCause]:
+def _validate(obj: Object) -> list[StatusCause]:
     spec, name = obj.get("spec") or {}, name_of(obj)
     kind, causes = spec.get("type", ""), list[StatusCause]()
     if _OF_V1BETA3 in annotations_of(obj):
@@ -65,21 +61,21 @@ def _validate(obj: Fields) -> list[StatusCause]:
     return causes
 
 
-def _shares(given: Fields, path: str) -> list[StatusCause]:
+def _shares(given: Object, path: str) -> list[StatusCause]:
     shares = given.get("nominalConcurrencyShares", 0)
     return [] if shares >= 0 else [
         invalid(f"{path}.nominalConcurrencyShares", shares, "must be a non-negative integer")
     ]
 
 
-def _lendable(given: Fields, path: str) -> list[StatusCause]:
+def _lendable(given: Object, path: str) -> list[StatusCause]:
     percent = given.get("lendablePercent", 0)
     if 0 <= percent <= 100:
         return []
     return [invalid(f"{path}.lendablePercent", percent, "must be between 0 and 100, inclusive")]
 
 
-def _limited(limited: Fields, path: str) -> list[StatusCause]:
+def _limited(limited: Object, path: str) -> list[StatusCause]:
     causes = _shares(limited, path) + _response(limited.get("limitResponse") or {}, f"{path}.limitResponse")
     causes += _lendable(limited, path)
     borrowed = limited.get("borrowingLimitPercent")
@@ -89,7 +85,7 @@ def _limited(limited: Fields, path: str) -> list[StatusCause]:
     return causes
 
 
-def _response(response: Fields, path: str) -> list[StatusCause]:
+def _response(response: Object, path: str) -> list[StatusCause]:
     """What happens to requests that have to wait."""
     kind, queuing = response.get("type", ""), response.get("queuing")
     if kind not in ("Queue", "Reject"):
@@ -102,7 +98,7 @@ def _response(response: Fields, path: str) -> list[StatusCause]:
     return _queuing(queuing, f"{path}.queuing")
 
 
-def _queuing(queuing: Fields, path: str) -> list[StatusCause]:
+def _queuing(queuing: Object, path: str) -> list[StatusCause]:
     causes = [
         invalid(f"{path}.{field}", queuing.get(field, 0), "must be positive")
         for field in ("queueLengthLimit", "queues", "handSize") if queuing.get(field, 0) <= 0
@@ -120,7 +116,7 @@ def _queuing(queuing: Fields, path: str) -> list[StatusCause]:
     return causes
 
 
-def _cells(level: Fields, now_s: int) -> Cells:
+def _cells(level: Object, now_s: int) -> Cells:
     limited = dig(level, "spec", "limited", default={})
     queuing = dig(limited, "limitResponse", "queuing", default={})
     queues = [queuing.get(field, NONE) for field in ("queues", "handSize", "queueLengthLimit")]

@@ -9,7 +9,7 @@ from orrery.machinery.objects import Document, deep_copy, dig, drop, is_deleting
 from orrery.machinery.resource import Resource, status_of
 from orrery.machinery.serving.columns import AGE, NAME, Cells, Column, age
 from orrery.machinery.validation import device_statuses
-from orrery.machinery.validation.causes import forbidden, required, unchanged
+from orrery.machinery.validation.causes import forbidden, required, same_spec, unchanged
 from orrery.machinery.validation.devices import allocation, claim_spec, each
 from orrery.machinery.wire import StatusCause
 from orrery.machinery.workloads.resource_claims import MAX_CONSUMERS, results_of, share_of, statuses_of
@@ -39,11 +39,6 @@ def _fill_tolerations(given: Document) -> None:
 
 def _validate(obj: Mapping[str, Any]) -> list[StatusCause]:
     return claim_spec(obj.get("spec") or {}, "spec")
-
-
-def validate_same_spec(new: Mapping[str, Any], old: Mapping[str, Any]) -> list[StatusCause]:
-    """The spec never changes."""
-    return unchanged(new, old, "spec")
 
 
 def _validate_status(new: Mapping[str, Any], old: Mapping[str, Any]) -> list[StatusCause]:
@@ -106,7 +101,7 @@ RESOURCECLAIMS = Resource(
     defaults=_fill_defaults,
     validate=_validate,
     validate_status=_validate_status,
-    validate_update=validate_same_spec,
+    validate_update=same_spec,
     columns=(NAME, Column("State", "Whether devices are allocated, and reserved for a Pod."), AGE),
     cells=_cells,
     strategy=ResourceClaimStrategy,

@@ -5,9 +5,10 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from orrery.machinery.kinds.resourceclaims import fill_claim_spec, validate_same_spec
+from orrery.machinery.kinds.resourceclaims import fill_claim_spec
 from orrery.machinery.objects import Document, dig
 from orrery.machinery.resource import Resource
+from orrery.machinery.validation.causes import same_spec
 from orrery.machinery.validation.devices import claim_spec
 from orrery.machinery.validation.metadata import of_template
 from orrery.machinery.wire import StatusCause
@@ -31,5 +32,5 @@ RESOURCECLAIMTEMPLATES = Resource(
     namespaced=True,
     defaults=_fill_defaults,
     validate=_validate,
-    validate_update=validate_same_spec,
+    validate_update=same_spec,
 )

@@ -2,17 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
-from typing import Any
+from collections.abc import Callable
 
-from orrery.machinery.objects import Document, deep_copy, dig, name_of
+from orrery.machinery.objects import Document, Object, deep_copy, dig, name_of
 from orrery.machinery.resource import Resource
 from orrery.machinery.serving.columns import AGE, NAME, Cells, Column, age
 from orrery.machinery.validation import device_slices
 from orrery.machinery.writing.defaults import set_defaults
 from orrery.machinery.writing.strategy import Strategy
-
-Fields = Mapping[str, Any]
 
 
 def _fill_defaults(resource_slice: Document) -> None:
@@ -21,7 +18,7 @@ def _fill_defaults(resource_slice: Document) -> None:
         set_defaults(pool, generation=0)  # the field is required, and Go sends no zero
 
 
-def _cells(resource_slice: Fields, now_s: int) -> Cells:
+def _cells(resource_slice: Object, now_s: int) -> Cells:
     spec = resource_slice.get("spec") or {}
     pool = dig(spec, "pool", "name", default="")
     driver_name = spec.get("driver", "")

@@ -9,7 +9,7 @@ from orrery.machinery.objects import Document, condition_is_true, conditions_of,
 from orrery.machinery.resource import Resource, status_of
 from orrery.machinery.serving.columns import NAME, Column
 from orrery.machinery.validation import names, statuses
-from orrery.machinery.validation.causes import IMMUTABLE, invalid, required, unchanged
+from orrery.machinery.validation.causes import IMMUTABLE, invalid, required, same_spec
 from orrery.machinery.wire import StatusCause
 from orrery.machinery.writing.strategy import ALL_METADATA, Strategy
 
@@ -34,10 +34,6 @@ def _validate(obj: Mapping[str, Any]) -> list[StatusCause]:
     else:
         causes = [invalid(f"{path}.resource", plural, problem) for problem in names.dns_1035(plural)]
     return causes + [invalid(f"{path}.group", group, problem) for problem in names.subdomain(group) if group]
-
-
-def _validate_update(new: Mapping[str, Any], old: Mapping[str, Any]) -> list[StatusCause]:
-    return unchanged(new, old, "spec")
 
 
 class MigrationStrategy(Strategy):
@@ -71,7 +67,7 @@ STORAGEVERSIONMIGRATIONS = Resource(
     namespaced=False,
     subresources=(status_of("StorageVersionMigration"),),
     validate=_validate,
-    validate_update=_validate_update,
+    validate_update=same_spec,
     validate_status=statuses.common_conditions,
     columns=(NAME, Column("Resource", "Fully qualified resource to migrate."), Column("Status", "How far it is.")),
     cells=lambda obj, now_s: [name_of(obj), migrated(obj), _state(obj)],

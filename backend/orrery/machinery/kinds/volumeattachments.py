@@ -9,7 +9,7 @@ from orrery.machinery.objects import dig, name_of
 from orrery.machinery.resource import Resource, status_of
 from orrery.machinery.serving.columns import AGE, NAME, Cells, Column, age
 from orrery.machinery.validation import names
-from orrery.machinery.validation.causes import by_rule, forbidden, invalid, required, too_long, unchanged
+from orrery.machinery.validation.causes import by_rule, forbidden, invalid, required, same_spec, too_long
 from orrery.machinery.validation.volume_sources import driver_name, of_volume
 from orrery.machinery.validation.volumes import access_modes
 from orrery.machinery.wire import StatusCause
@@ -71,10 +71,6 @@ def _validate_status(new: Mapping[str, Any], old: Mapping[str, Any]) -> list[Sta
     return _status(new.get("status") or {})
 
 
-def _validate_update(new: Mapping[str, Any], old: Mapping[str, Any]) -> list[StatusCause]:
-    return unchanged(new, old, "spec")
-
-
 def _cells(obj: Mapping[str, Any], now_s: int) -> Cells:
     spec = obj.get("spec") or {}
     return [
@@ -111,7 +107,7 @@ VOLUMEATTACHMENTS = Resource(
     subresources=(status_of("VolumeAttachment"),),
     validate=_validate,
     validate_status=_validate_status,
-    validate_update=_validate_update,
+    validate_update=same_spec,
     columns=_COLUMNS,
     cells=_cells,
     strategy=AttachmentStrategy,

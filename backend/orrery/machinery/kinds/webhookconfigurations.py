@@ -2,11 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
-from typing import Any
+from collections.abc import Iterator, Sequence
 from urllib.parse import urlsplit
 
-from orrery.machinery.objects import Document, name_of
+from orrery.machinery.objects import Document, Object, name_of
 from orrery.machinery.policies.admission_rules import fill_match_defaults, match_conditions, rules
 from orrery.machinery.resource import Resource
 from orrery.machinery.serving.columns import AGE, NAME, Cells, Column, age
@@ -16,8 +15,6 @@ from orrery.machinery.validation.placement import label_selector
 from orrery.machinery.wire import StatusCause
 from orrery.machinery.writing.defaults import set_defaults
 from orrery.machinery.writing.strategy import Strategy
-
-Fields = Mapping[str, Any]
 
 _SIDE_EFFECTS = ("None", "NoneOnDryRun")
 REVIEW_VERSIONS, _AGAIN = ("v1", "v1beta1"), ("IfNeeded", "Never")
@@ -39,7 +36,7 @@ def _fill_defaults(configuration: Document) -> None:
             set_defaults(service, port=443)
 
 
-def _validate(obj: Fields) -> list[StatusCause]:
+def _validate(obj: Object) -> list[StatusCause]:
     causes: list[StatusCause] = []
     seen: list[str] = []
     for index, webhook in enumerate(obj.get("webhooks") or ()):
@@ -51,7 +48,7 @@ def _validate(obj: Fields) -> list[StatusCause]:
     return causes
 
 
-def _webhook(webhook: Fields, name: str, path: str) -> list[StatusCause]:
+def _webhook(webhook: Object, name: str, path: str) -> list[StatusCause]:
     problems = names.subdomain(name) if name else []
     if name and not problems and name.count(".") < 2:
         problems = ["should be a domain with at least three segments separated by dots"]
@@ -92,7 +89,7 @@ def review_versions(versions: Sequence[str], path: str) -> list[StatusCause]:
     return causes
 
 
-def client(config: Fields, path: str) -> list[StatusCause]:
+def client(config: Object, path: str) -> list[StatusCause]:
     """Where a webhook is called."""
     url, service = config.get("url"), config.get("service")
     if (url is None) == (service is None):
@@ -138,7 +135,7 @@ def _service_path(given: str, path: str) -> Iterator[StatusCause]:
             yield invalid(path, given, f"segment[{index}]{problem}")
 
 
-def _cells(configuration: Fields, now_s: int) -> Cells:
+def _cells(configuration: Object, now_s: int) -> Cells:
     return [name_of(configuration), len(configuration.get("webhooks") or ()), age(configuration, now_s)]
 
 

@@ -26,14 +26,14 @@ class InvalidToken(ValueError):
 
 def key_id(key: PublicKey) -> str:
     """The ``kid`` of a key: the hash of the key itself."""
-    return _encoded(hashlib.sha256(key.der).digest())
+    return base64url(hashlib.sha256(key.der).digest())
 
 
 def signed(claims: Mapping[str, Any], key: PrivateKey) -> str:
     """A token with these claims."""
-    head = _encoded(orjson.dumps({"alg": ALGORITHM, "kid": key_id(key.public)}))
-    text = f"{head}.{_encoded(orjson.dumps(claims))}"
-    return f"{text}.{_encoded(key.sign(text.encode()))}"
+    head = base64url(orjson.dumps({"alg": ALGORITHM, "kid": key_id(key.public)}))
+    text = f"{head}.{base64url(orjson.dumps(claims))}"
+    return f"{text}.{base64url(key.sign(text.encode()))}"
 
 
 @lru_cache(maxsize=1024)
@@ -67,7 +67,7 @@ def key_set(*keys: PublicKey) -> dict[str, Any]:
     """The keys as a JSON Web Key Set, with which anybody can check tokens."""
     return {"keys": [{
         "use": "sig", "kty": "EC", "kid": key_id(key), "crv": "P-256", "alg": ALGORITHM,
-        "x": _encoded(key.x.to_bytes(32, "big")), "y": _encoded(key.y.to_bytes(32, "big")),
+        "x": base64url(key.x.to_bytes(32, "big")), "y": base64url(key.y.to_bytes(32, "big")),
     } for key in keys]}
 
 
@@ -81,7 +81,7 @@ def _object(data: bytes) -> Claims:
     return found
 
 
-def _encoded(data: bytes) -> str:
+def base64url(data: bytes) -> str:
     return base64.urlsafe_b64encode(data).rstrip(b"=").decode()
 
 

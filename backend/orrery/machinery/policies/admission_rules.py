@@ -3,20 +3,18 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from orrery.machinery import selectors
 from orrery.machinery.cel import admission
 from orrery.machinery.cel.checking import check
 from orrery.machinery.cel.types import BOOL, CelType
-from orrery.machinery.objects import Document, meta
+from orrery.machinery.objects import Document, Object, meta
 from orrery.machinery.resource import Resource
 from orrery.machinery.validation import names
 from orrery.machinery.validation.causes import by_rule, duplicate, invalid, named, not_supported, required, too_many
 from orrery.machinery.wire import StatusCause
 from orrery.machinery.writing.defaults import set_defaults
-
-Fields = Mapping[str, Any]
 
 OPERATIONS = ("*", "CONNECT", "CREATE", "DELETE", "UPDATE")
 _SCOPES = ("*", "Cluster", "Namespaced")
@@ -33,7 +31,7 @@ def fill_match_defaults(match: Document, *rule_fields: str) -> None:
             set_defaults(rule, scope="*")
 
 
-def rules(listed: Sequence[Fields], path: str) -> list[StatusCause]:
+def rules(listed: Sequence[Object], path: str) -> list[StatusCause]:
     """What is wrong with rules."""
     causes: list[StatusCause] = []
     for index, rule in enumerate(listed):
@@ -78,7 +76,7 @@ def _resources(listed: Sequence[str], path: str) -> list[StatusCause]:
 
 
 def match_conditions(
-    listed: Sequence[Fields], path: str, variables: Mapping[str, CelType] = admission.NAMES
+    listed: Sequence[Object], path: str, variables: Mapping[str, CelType] = admission.NAMES
 ) -> list[StatusCause]:
     """What is wrong with CEL conditions that see these variables."""
     causes = [too_many(path, len(listed), _MAX_CONDITIONS)] if len(listed) > _MAX_CONDITIONS else []
@@ -120,7 +118,7 @@ class MatchedWrite(NamedTuple):
     equivalents: Sequence[Resource] = ()
 
 
-def matched(match: Fields, target: MatchedWrite, rule_field: str) -> Resource | None:
+def matched(match: Object, target: MatchedWrite, rule_field: str) -> Resource | None:
     """The version of the kind in which rules and selectors select a write; None if they do not. It is the version of
     the request if a rule names that, and otherwise, unless ``matchPolicy`` is Exact, an equivalent one."""
     versions = (target.resource, *(target.equivalents if match.get("matchPolicy") != "Exact" else ()))
@@ -131,11 +129,11 @@ def matched(match: Fields, target: MatchedWrite, rule_field: str) -> Resource | 
     return found if in_namespace and _has_labels(match.get("objectSelector"), target) else None
 
 
-def _first(listed: Sequence[Fields], target: MatchedWrite, versions: Sequence[Resource]) -> Resource | None:
+def _first(listed: Sequence[Object], target: MatchedWrite, versions: Sequence[Resource]) -> Resource | None:
     return next((each for each in versions if any(_rule_matches(rule, target, each) for rule in listed)), None)
 
 
-def _rule_matches(rule: Fields, target: MatchedWrite, resource: Resource) -> bool:
+def _rule_matches(rule: Object, target: MatchedWrite, resource: Resource) -> bool:
     scope = rule.get("scope", "*")
     named = rule.get("resourceNames")
     return (
@@ -157,14 +155,14 @@ def _names(pattern: str, plural: str, subresource: str) -> bool:
     return wanted in ("*", plural) and (part == subresource or part == "*")
 
 
-def _in_namespace(selector: Fields | None, target: MatchedWrite) -> bool:
+def _in_namespace(selector: Object | None, target: MatchedWrite) -> bool:
     """A namespace is selected by its own labels; other cluster-scoped objects are always selected."""
     own = target.resource.kind == "Namespace" and not target.resource.group
     where = (target.new or target.old) if own else target.namespace
     return not selector or where is None or selectors.from_object(selector).matches(meta(where).get("labels"))
 
 
-def _has_labels(selector: Fields | None, target: MatchedWrite) -> bool:
+def _has_labels(selector: Object | None, target: MatchedWrite) -> bool:
     if not selector:
         return True
     wanted = selectors.from_object(selector)

@@ -2,12 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
-from typing import Any
+from collections.abc import Iterator
 
-from orrery.machinery.objects import annotations_of, dig, name_of
-
-Fields = Mapping[str, Any]
+from orrery.machinery.objects import Object, annotations_of, dig, name_of
 
 _LIMITED = "kubernetes.io/enforce-mountable-secrets"
 _KINDS = {
@@ -15,12 +12,12 @@ _KINDS = {
 }
 
 
-def are_limited(account: Fields) -> bool:
+def are_limited(account: Object) -> bool:
     """Whether the account says so."""
     return annotations_of(account).get(_LIMITED) in ("1", "t", "T", "true", "True", "TRUE")
 
 
-def refusal(spec: Fields, account: Fields) -> str:
+def refusal(spec: Object, account: Object) -> str:
     """Why a new Pod may not use one of its Secrets; ``""`` if it may use all."""
     known = _names(account, "secrets")
     for volume in spec.get("volumes") or ():
@@ -36,7 +33,7 @@ def refusal(spec: Fields, account: Fields) -> str:
     return ""
 
 
-def container_refusal(spec: Fields, account: Fields, group: str) -> str:
+def container_refusal(spec: Object, account: Object, group: str) -> str:
     """The error if a container in ``spec[group]`` has variables from a Secret that the account does not list, else
     ""."""
     known = _names(account, "secrets")
@@ -48,7 +45,7 @@ def container_refusal(spec: Fields, account: Fields, group: str) -> str:
     return ""
 
 
-def _in_environment(container: Fields) -> Iterator[tuple[str, str]]:
+def _in_environment(container: Object) -> Iterator[tuple[str, str]]:
     for variable in container.get("env") or ():
         reference = dig(variable, "valueFrom", "secretKeyRef")
         if reference is not None:
@@ -58,9 +55,9 @@ def _in_environment(container: Fields) -> Iterator[tuple[str, str]]:
             yield "envFrom", source["secretRef"].get("name", "")
 
 
-def _names(obj: Fields, field: str) -> list[str]:
+def _names(obj: Object, field: str) -> list[str]:
     return [one.get("name", "") for one in obj.get(field) or ()]
 
 
-def _why(used: str, account: Fields, what: str = "secret") -> str:
+def _why(used: str, account: Object, what: str = "secret") -> str:
     return f"{used} is not allowed because service account {name_of(account)} does not reference that {what}"

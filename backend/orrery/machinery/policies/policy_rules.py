@@ -3,12 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any
 
 from orrery.machinery.cel import admission
 from orrery.machinery.cel.checking import check
 from orrery.machinery.cel.types import DYN, RESERVED, CelType, object_of
-from orrery.machinery.objects import Document, dig, name_of
+from orrery.machinery.objects import Document, Object, dig, name_of
 from orrery.machinery.policies.admission_rules import expression, fill_match_defaults, match_conditions, rules
 from orrery.machinery.serving.columns import AGE, NAME, UNSET, Cells, Column, age
 from orrery.machinery.validation import names
@@ -19,7 +18,6 @@ from orrery.machinery.wire import StatusCause
 from orrery.machinery.writing.defaults import part_of, set_defaults
 from orrery.machinery.writing.strategy import ALL_METADATA, Strategy
 
-Fields = Mapping[str, Any]
 Names = Mapping[str, CelType]
 
 _NOT_FOUND = ("Deny", "Allow")
@@ -50,7 +48,7 @@ def binding_defaults(binding: Document) -> None:
         fill_match_defaults(match, "resourceRules", "excludeResourceRules")
 
 
-def policy_head(spec: Fields) -> list[StatusCause]:
+def policy_head(spec: Object) -> list[StatusCause]:
     """What is wrong with the parts that come before a policy's own expressions."""
     causes: list[StatusCause] = []
     if spec.get("failurePolicy") not in ("Fail", "Ignore"):
@@ -66,7 +64,7 @@ def policy_head(spec: Fields) -> list[StatusCause]:
     return causes + match_conditions(spec.get("matchConditions") or (), "spec.matchConditions", known_names(spec))
 
 
-def _param_kind(kind: Fields, path: str) -> list[StatusCause]:
+def _param_kind(kind: Object, path: str) -> list[StatusCause]:
     """A group, version and kind that could be served."""
     version, name = kind.get("apiVersion") or "", kind.get("kind") or ""
     group, _, number = version.rpartition("/")
@@ -84,12 +82,12 @@ def _param_kind(kind: Fields, path: str) -> list[StatusCause]:
     return [*causes, invalid(f"{path}.kind", name, detail)] if wrong else causes
 
 
-def known_names(spec: Fields, **types: CelType) -> dict[str, CelType]:
+def known_names(spec: Object, **types: CelType) -> dict[str, CelType]:
     """The types of the variables that a policy's conditions see; ``types`` are better known ones."""
     return {**admission.NAMES, **({"params": DYN} if spec.get("paramKind") is not None else {}), **types}
 
 
-def with_variables(spec: Fields, known: Names) -> tuple[dict[str, CelType], list[StatusCause]]:
+def with_variables(spec: Object, known: Names) -> tuple[dict[str, CelType], list[StatusCause]]:
     """The ``known`` CEL types plus the policy's ``variables``, and the errors in these. Each may use those before
     it."""
     types: dict[str, CelType] = {}
@@ -108,7 +106,7 @@ def with_variables(spec: Fields, known: Names) -> tuple[dict[str, CelType], list
     return {**known, "variables": object_of("kubernetes.variables", types)}, causes
 
 
-def match(given: Fields, path: str) -> list[StatusCause]:
+def match(given: Object, path: str) -> list[StatusCause]:
     """What is wrong with rules and selectors."""
     causes = choice(given.get("matchPolicy"), ("Equivalent", "Exact"), f"{path}.matchPolicy")
     for field in ("namespaceSelector", "objectSelector"):
@@ -117,7 +115,7 @@ def match(given: Fields, path: str) -> list[StatusCause]:
     return causes + rules(given.get("excludeResourceRules") or (), f"{path}.excludeResourceRules")
 
 
-def only_changing(given: Fields | None, path: str) -> list[StatusCause]:
+def only_changing(given: Object | None, path: str) -> list[StatusCause]:
     """Nothing can be changed in what is deleted."""
     return [
         not_supported(f"{path}.resourceRules.operations", operation, _CHANGING)
@@ -126,7 +124,7 @@ def only_changing(given: Fields | None, path: str) -> list[StatusCause]:
     ]
 
 
-def binding_causes(spec: Fields) -> list[StatusCause]:
+def binding_causes(spec: Object) -> list[StatusCause]:
     """What is wrong with a binding of either kind."""
     name, reference, selected = spec.get("policyName") or "", spec.get("paramRef"), spec.get("matchResources")
     causes = named("spec.policyName", name, names.subdomain)
@@ -134,7 +132,7 @@ def binding_causes(spec: Fields) -> list[StatusCause]:
     return causes + ([] if selected is None else match(selected, "spec.matchResources"))
 
 
-def _reference(reference: Fields, path: str) -> list[StatusCause]:
+def _reference(reference: Object, path: str) -> list[StatusCause]:
     action, name, selector = (reference.get(each) for each in ("parameterNotFoundAction", "name", "selector"))
     causes = by_rule(f"{path}.name", name, names.path_segment) if name else []
     if name and selector is not None:
@@ -147,13 +145,13 @@ def _reference(reference: Fields, path: str) -> list[StatusCause]:
     return causes + choice(action or "", _NOT_FOUND, f"{path}.parameterNotFoundAction")
 
 
-def param_kind(policy: Fields) -> str:
+def param_kind(policy: Object) -> str:
     """The kind of a policy's parameters, as its column shows it."""
     kind = dig(policy, "spec", "paramKind")
     return f"{kind['apiVersion']}/{kind['kind']}" if kind is not None else ""
 
 
-def param_ref(binding: Fields) -> str:
+def param_ref(binding: Object) -> str:
     """The object with a binding's parameters, as its column shows it."""
     reference = dig(binding, "spec", "paramRef")
     return "" if reference is None else "/".join(
@@ -161,7 +159,7 @@ def param_ref(binding: Fields) -> str:
     )
 
 
-def binding_cells(binding: Fields, now_s: int) -> Cells:
+def binding_cells(binding: Object, now_s: int) -> Cells:
     """The columns of a binding in a table."""
     name = dig(binding, "spec", "policyName", default="")
     return [name_of(binding), name, param_ref(binding) or UNSET, age(binding, now_s)]

@@ -6,15 +6,13 @@ policy's status. Source: ``apiserver/pkg/admission/plugin/policy/validating/type
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
-from typing import Any, NamedTuple
+from collections.abc import Sequence
+from typing import NamedTuple
 
 from orrery.machinery.cel.checking import check
 from orrery.machinery.cel.types import CelType, of_schema
-from orrery.machinery.objects import Document, dig
+from orrery.machinery.objects import Document, Object, dig
 from orrery.machinery.policies.policy_rules import known_names, with_variables
-
-Fields = Mapping[str, Any]
 
 _MAX_KINDS = 10
 
@@ -24,10 +22,10 @@ class CheckedKind(NamedTuple):
 
     api_version: str
     kind: str
-    schema: Fields
+    schema: Object
 
 
-def targets(policy: Fields) -> list[tuple[str, str, str]]:
+def targets(policy: Object) -> list[tuple[str, str, str]]:
     """Group, version and plural of what the policy's rules name without wildcards."""
     found: dict[tuple[str, str, str], None] = {}
     for rule in dig(policy, "spec", "matchConstraints", "resourceRules", default=()):
@@ -39,7 +37,7 @@ def targets(policy: Fields) -> list[tuple[str, str, str]]:
     return sorted(found)[:_MAX_KINDS]
 
 
-def warnings(policy: Fields, kinds: Sequence[CheckedKind], params: CheckedKind | None) -> list[Document]:
+def warnings(policy: Object, kinds: Sequence[CheckedKind], params: CheckedKind | None) -> list[Document]:
     """The ``expressionWarnings``: for each expression its errors, by kind."""
     found: list[Document] = []
     for index, validation in enumerate(dig(policy, "spec", "validations", default=())):
@@ -52,7 +50,7 @@ def warnings(policy: Fields, kinds: Sequence[CheckedKind], params: CheckedKind |
     return found
 
 
-def _problem(spec: Fields, text: str, kind: CheckedKind, params: CheckedKind | None) -> str:
+def _problem(spec: Object, text: str, kind: CheckedKind, params: CheckedKind | None) -> str:
     types = {"object": _type(kind), "oldObject": _type(kind)} | ({"params": _type(params)} if params else {})
     known, _ = with_variables(spec, known_names(spec, **types))
     return check(text, known).problem

@@ -22,11 +22,6 @@ def columns(resource: Resource) -> tuple[Column, ...]:
     return resource.columns
 
 
-def cells(resource: Resource, obj: Mapping[str, Any], now_s: int) -> list[Any]:
-    """The cells of one object, one a column."""
-    return resource.cells(obj, now_s)
-
-
 def table(
     resource: Resource,
     objects: Iterable[Mapping[str, Any]],
@@ -51,7 +46,7 @@ def table(
 def _row(
     resource: Resource, obj: Mapping[str, Any], now_s: int, include_object: IncludeObject, api_version: str
 ) -> dict[str, Any]:
-    row: dict[str, Any] = {"cells": cells(resource, obj, now_s)}
+    row: dict[str, Any] = {"cells": resource.cells(obj, now_s)}
     conditions = resource.row_conditions(obj) if resource.row_conditions is not None else None
     if conditions:
         row["conditions"] = conditions

@@ -2,15 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Any
-
+from orrery.machinery.objects import Object
 from orrery.machinery.validation import names
 from orrery.machinery.validation.causes import by_rule, forbidden, invalid, not_supported, required
 from orrery.machinery.validation.operating_systems import stop_signal
 from orrery.machinery.wire import StatusCause
-
-Fields = Mapping[str, Any]
 
 PROBES = ("livenessProbe", "readinessProbe", "startupProbe")
 SCHEMES = ("HTTP", "HTTPS")
@@ -19,7 +15,7 @@ _HANDLERS = ("exec", "httpGet", "tcpSocket", "grpc", "sleep")
 _NUMBERS = ("initialDelaySeconds", "timeoutSeconds", "periodSeconds", "successThreshold", "failureThreshold")
 
 
-def probes_and_hooks(container: Fields, path: str, spec: Fields) -> list[StatusCause]:
+def probes_and_hooks(container: Object, path: str, spec: Object) -> list[StatusCause]:
     """Those of a container that may have them; ``spec`` is its Pod's."""
     causes, lifecycle = list[StatusCause](), container.get("lifecycle") or {}
     for hook in ("postStart", "preStop"):
@@ -35,7 +31,7 @@ def probes_and_hooks(container: Fields, path: str, spec: Fields) -> list[StatusC
     return causes
 
 
-def _probe(probe: Fields, path: str, kind: str) -> list[StatusCause]:
+def _probe(probe: Object, path: str, kind: str) -> list[StatusCause]:
     causes = _handler(probe, path, None)
     for field in _NUMBERS:
         causes += names.at_least(f"{path}.{field}", probe.get(field))
@@ -51,7 +47,7 @@ def _probe(probe: Fields, path: str, kind: str) -> list[StatusCause]:
     return causes
 
 
-def _handler(handler: Fields, path: str, grace_s: int | None) -> list[StatusCause]:
+def _handler(handler: Object, path: str, grace_s: int | None) -> list[StatusCause]:
     chosen = [kind for kind in _HANDLERS if handler.get(kind) is not None]
     if not chosen:
         return [required(path, "must specify a handler type")]
@@ -74,7 +70,7 @@ def _handler(handler: Fields, path: str, grace_s: int | None) -> list[StatusCaus
     return causes
 
 
-def _http(action: Fields, path: str) -> list[StatusCause]:
+def _http(action: Object, path: str) -> list[StatusCause]:
     causes = [] if action.get("path") else [required(f"{path}.path")]
     causes += port(action.get("port", 0), f"{path}.port")
     scheme, protocol = action.get("scheme") or "", action.get("protocol")

@@ -45,6 +45,11 @@ def named(field: str, value: str, rule: Callable[[str], Sequence[str]]) -> list[
     return by_rule(field, value, rule) if value else [required(field)]
 
 
+def same_spec(new: Mapping[str, Any], old: Mapping[str, Any]) -> list[StatusCause]:
+    """The update check of a kind whose spec never changes."""
+    return unchanged(new, old, "spec")
+
+
 def unchanged(new: Mapping[str, Any], old: Mapping[str, Any], *fields: str) -> list[StatusCause]:
     """One error for each field (``spec.controller``) that differs from the old version although it is immutable."""
     causes: list[StatusCause] = []

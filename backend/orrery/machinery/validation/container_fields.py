@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import Any
 
+from orrery.machinery.objects import Object
 from orrery.machinery.validation import names, references
 from orrery.machinery.validation.causes import (
     duplicate,
@@ -19,9 +19,8 @@ from orrery.machinery.validation.projected_files import relative_path
 from orrery.machinery.validation.references import no_backsteps
 from orrery.machinery.wire import StatusCause
 
-Fields = Mapping[str, Any]
-Items = Sequence[Fields]
-Volumes = Mapping[str, Fields]
+Items = Sequence[Object]
+Volumes = Mapping[str, Object]
 """The Pod's volumes by name."""
 
 PROTOCOLS = ("SCTP", "TCP", "UDP")
@@ -31,7 +30,7 @@ _SOURCES = "`fieldRef`, `resourceFieldRef`, `configMapKeyRef`, `secretKeyRef` or
 _BIND_OPTIONS = ("nodev", "noexec", "nosuid")
 
 
-def image_padding(container: Fields, path: str) -> list[StatusCause]:
+def image_padding(container: Object, path: str) -> list[StatusCause]:
     """Spaces around the name of an image."""
     image = str(container.get("image") or "")
     detail = "must not have leading or trailing whitespace"
@@ -93,7 +92,7 @@ def variables(listed: Items, field: str) -> list[StatusCause]:
     return causes
 
 
-def mounts(container: Fields, field: str, volumes: Volumes) -> list[StatusCause]:
+def mounts(container: Object, field: str, volumes: Volumes) -> list[StatusCause]:
     """Validates ``volumeMounts``."""
     causes: list[StatusCause] = []
     taken: list[str] = []
@@ -118,7 +117,7 @@ def mounts(container: Fields, field: str, volumes: Volumes) -> list[StatusCause]
     return causes
 
 
-def _parts(mount: Fields, path: str, listed: str) -> list[StatusCause]:
+def _parts(mount: Object, path: str, listed: str) -> list[StatusCause]:
     """``subPath`` and ``subPathExpr``. For some of a mount's fields Kubernetes names the list, not the mount."""
     part, expression = str(mount.get("subPath") or ""), str(mount.get("subPathExpr") or "")
     causes = relative_path(f"{listed}.subPath", part)
@@ -127,7 +126,7 @@ def _parts(mount: Fields, path: str, listed: str) -> list[StatusCause]:
     return causes + relative_path(f"{listed}.subPathExpr", expression)
 
 
-def _modes(mount: Fields, listed: str, container: Fields) -> list[StatusCause]:
+def _modes(mount: Object, listed: str, container: Object) -> list[StatusCause]:
     causes: list[StatusCause] = []
     propagation, read_only = mount.get("mountPropagation"), mount.get("recursiveReadOnly")
     if propagation is not None:
@@ -148,7 +147,7 @@ def _modes(mount: Fields, listed: str, container: Fields) -> list[StatusCause]:
     return causes
 
 
-def _bind_options(mount: Fields, path: str, volume: Fields) -> list[StatusCause]:
+def _bind_options(mount: Object, path: str, volume: Object) -> list[StatusCause]:
     options, causes = mount.get("bindMountOptions") or (), list[StatusCause]()
     for index, option in enumerate(options):
         where = f"{path}.bindMountOptions[{index}]"
@@ -162,7 +161,7 @@ def _bind_options(mount: Fields, path: str, volume: Fields) -> list[StatusCause]
     return causes
 
 
-def devices(container: Fields, field: str, volumes: Volumes) -> list[StatusCause]:
+def devices(container: Object, field: str, volumes: Volumes) -> list[StatusCause]:
     """Validates ``volumeDevices``."""
     causes: list[StatusCause] = []
     names_taken, paths_taken = list[str](), list[str]()

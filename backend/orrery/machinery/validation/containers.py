@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
-from typing import Any
+from collections.abc import Sequence
 
+from orrery.machinery.objects import Object
 from orrery.machinery.validation import actions, amounts, container_fields, names, references, security
 from orrery.machinery.validation.causes import (
     duplicate,
@@ -20,8 +20,7 @@ from orrery.machinery.validation.causes import (
 from orrery.machinery.validation.pod_fields import PULL_POLICIES, RESTART_POLICIES, choice
 from orrery.machinery.wire import StatusCause
 
-Fields = Mapping[str, Any]
-Items = Sequence[Fields]
+Items = Sequence[Object]
 Volumes = container_fields.Volumes
 
 MESSAGE_POLICIES = ("File", "FallbackToLogsOnError")
@@ -33,7 +32,7 @@ _NOT_IN_EPHEMERAL = (
 )
 
 
-def containers(spec: Fields, field: str, volumes: Volumes) -> list[StatusCause]:
+def containers(spec: Object, field: str, volumes: Volumes) -> list[StatusCause]:
     """All containers of a Pod's spec; ``volumes`` are those that they can mount."""
     regular, inits = spec.get("containers") or (), spec.get("initContainers") or ()
     causes = [] if regular else [required(f"{field}.containers")]
@@ -52,7 +51,7 @@ def containers(spec: Fields, field: str, volumes: Volumes) -> list[StatusCause]:
     return causes + _ephemeral(spec, f"{field}.ephemeralContainers", taken, volumes)
 
 
-def _of_plain_init(container: Fields, path: str) -> list[StatusCause]:
+def _of_plain_init(container: Object, path: str) -> list[StatusCause]:
     """An init container ends before the others start, so that nothing probes or resizes it."""
     detail = "may not be set for init containers without restartPolicy=Always"
     causes = [forbidden(f"{path}.{each}", detail) for each in _NOT_IN_INIT if container.get(each) is not None]
@@ -64,7 +63,7 @@ def _of_plain_init(container: Fields, path: str) -> list[StatusCause]:
     ]
 
 
-def _ephemeral(spec: Fields, field: str, others: list[str], volumes: Volumes) -> list[StatusCause]:
+def _ephemeral(spec: Object, field: str, others: list[str], volumes: Volumes) -> list[StatusCause]:
     causes: list[StatusCause] = []
     taken = list(others)
     for index, container in enumerate(spec.get("ephemeralContainers") or ()):
@@ -82,14 +81,14 @@ def _ephemeral(spec: Fields, field: str, others: list[str], volumes: Volumes) ->
     return causes
 
 
-def _unique(container: Fields, path: str, taken: list[str]) -> list[StatusCause]:
+def _unique(container: Object, path: str, taken: list[str]) -> list[StatusCause]:
     name = container.get("name") or ""
     causes = [duplicate(f"{path}.name", name)] if name and name in taken else []
     taken.append(name)
     return causes
 
 
-def _restarts(container: Fields, path: str, *, of_init: bool = False) -> list[StatusCause]:
+def _restarts(container: Object, path: str, *, of_init: bool = False) -> list[StatusCause]:
     policy, rules = container.get("restartPolicy"), container.get("restartPolicyRules") or ()
     causes = one_of(f"{path}.restartPolicy", policy, sorted(RESTART_POLICIES))
     if rules and policy is None:
@@ -103,7 +102,7 @@ def _restarts(container: Fields, path: str, *, of_init: bool = False) -> list[St
     return causes
 
 
-def _rule(rule: Fields, path: str) -> list[StatusCause]:
+def _rule(rule: Object, path: str) -> list[StatusCause]:
     """When a container is restarted whatever its policy says."""
     action, codes = rule.get("action"), rule.get("exitCodes")
     causes = [] if action in _RULE_ACTIONS else [not_supported(f"{path}.action", action or "", _RULE_ACTIONS)]
@@ -117,7 +116,7 @@ def _rule(rule: Fields, path: str) -> list[StatusCause]:
     return causes
 
 
-def _common(container: Fields, path: str, spec: Fields, volumes: Volumes) -> list[StatusCause]:
+def _common(container: Object, path: str, spec: Object, volumes: Volumes) -> list[StatusCause]:
     """What applies to every container."""
     causes = named(f"{path}.name", container.get("name") or "", names.label)
     if not container.get("image"):

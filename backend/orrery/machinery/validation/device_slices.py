@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from typing import Any
 
 from orrery.machinery import quantity
+from orrery.machinery.objects import Object
 from orrery.machinery.validation import gated_devices, names
 from orrery.machinery.validation.causes import by_rule, forbidden, invalid, named, required, too_long, unchanged
 from orrery.machinery.validation.devices import (
@@ -21,8 +22,6 @@ from orrery.machinery.validation.devices import (
 )
 from orrery.machinery.validation.placement import node_selector
 from orrery.machinery.wire import StatusCause
-
-Fields = Mapping[str, Any]
 
 _PLACES = ("nodeName", "nodeSelector", "allNodes", "perDeviceNodeSelection")
 _ONE_PLACE = "exactly one of `nodeName`, `nodeSelector`, `allNodes`, `perDeviceNodeSelection` is required"
@@ -47,7 +46,7 @@ _VERSION = re.compile(
 )
 
 
-def check(obj: Fields) -> list[StatusCause]:
+def check(obj: Object) -> list[StatusCause]:
     """Validates a ResourceSlice."""
     spec = obj.get("spec") or {}
     devices = spec.get("devices") or ()
@@ -61,7 +60,7 @@ def check(obj: Fields) -> list[StatusCause]:
     if spec.get("sharedCounters") is not None and spec.get("devices") is not None:
         causes.append(invalid("spec", "", "only one of `sharedCounters` or `devices` is allowed"))
 
-    def device(one: Fields, path: str) -> list[StatusCause]:
+    def device(one: Object, path: str) -> list[StatusCause]:
         return _device(one, path, own_place=bool(spec.get("perDeviceNodeSelection")))
 
     shared = any(one.get("taints") or one.get("consumesCounters") or _lists(one) for one in devices)
@@ -70,12 +69,12 @@ def check(obj: Fields) -> list[StatusCause]:
     return causes + gated_devices.partition_type(spec) + skipped_operations(spec, "spec")
 
 
-def changes(new: Fields, old: Fields) -> list[StatusCause]:
+def changes(new: Object, old: Object) -> list[StatusCause]:
     """A slice stays with its driver, pool and node."""
     return unchanged(new, old, "spec.pool.name", "spec.driver", "spec.nodeName")
 
 
-def _pool(pool: Fields) -> list[StatusCause]:
+def _pool(pool: Object) -> list[StatusCause]:
     name, count, generation = pool.get("name") or "", pool.get("resourceSliceCount", 0), pool.get("generation", 0)
     causes = pool_name(name, "spec.pool.name")
     if count <= 0:
@@ -85,7 +84,7 @@ def _pool(pool: Fields) -> list[StatusCause]:
     return causes
 
 
-def _places(given: Fields, path: str, fields: Sequence[str], no_name: str) -> tuple[list[str], list[StatusCause]]:
+def _places(given: Object, path: str, fields: Sequence[str], no_name: str) -> tuple[list[str], list[StatusCause]]:
     """Which fields say where devices are, and what is wrong with them."""
     used: list[str] = []
     causes: list[StatusCause] = []
@@ -109,7 +108,7 @@ def _places(given: Fields, path: str, fields: Sequence[str], no_name: str) -> tu
     return used, causes
 
 
-def _device(device: Fields, path: str, *, own_place: bool) -> list[StatusCause]:
+def _device(device: Object, path: str, *, own_place: bool) -> list[StatusCause]:
     attributes, capacity = device.get("attributes") or {}, device.get("capacity") or {}
     causes = by_rule(f"{path}.name", device.get("name") or "", names.label)
     if len(attributes) + len(capacity) > _MAX_ATTRIBUTES:
@@ -129,12 +128,12 @@ def _device(device: Fields, path: str, *, own_place: bool) -> list[StatusCause]:
     return causes + gated_devices.node_resources(device, path)
 
 
-def _lists(device: Fields) -> list[Sequence[Any]]:
+def _lists(device: Object) -> list[Sequence[Any]]:
     """The values of those attributes that are lists."""
     return [one[field] for one in (device.get("attributes") or {}).values() for field in _LISTS if one.get(field)]
 
 
-def _place_of(device: Fields, path: str, *, own_place: bool) -> list[StatusCause]:
+def _place_of(device: Object, path: str, *, own_place: bool) -> list[StatusCause]:
     if not own_place:
         used = any(device.get(field) is not None for field in _PLACES[:3])
         return [invalid(path, None, _NOT_OF_DEVICE)] if used else []
@@ -146,7 +145,7 @@ def _place_of(device: Fields, path: str, *, own_place: bool) -> list[StatusCause
     return [*causes, invalid(path, f"{{{', '.join(places)}}}", _ONE_OF_DEVICE)]
 
 
-def _attribute(value: Fields, path: str) -> list[StatusCause]:
+def _attribute(value: Object, path: str) -> list[StatusCause]:
     causes: list[StatusCause] = []
     for field in ("string", "version"):
         texts = {f"{path}.{field}": value[field]} if field in value else {}
@@ -158,7 +157,7 @@ def _attribute(value: Fields, path: str) -> list[StatusCause]:
     return causes if len(value) == 1 else [*causes, invalid(path, value or "", "exactly one value must be specified")]
 
 
-def _capacity(given: Fields, path: str, *, shared: bool) -> list[StatusCause]:
+def _capacity(given: Object, path: str, *, shared: bool) -> list[StatusCause]:
     """An amount, and how much of it a claim may ask for."""
     policy, path = given.get("requestPolicy"), f"{path}.requestPolicy"
     if policy is None:
@@ -196,7 +195,7 @@ def _options(values: Sequence[Any], usual: Any, whole: Any, path: str) -> list[S
     return [*causes, invalid(path, quantity.canonical(usual), detail)]
 
 
-def _range(span: Fields, usual: Any, whole: Any, path: str) -> list[StatusCause]:
+def _range(span: Object, usual: Any, whole: Any, path: str) -> list[StatusCause]:
     least, most, step = span.get("min"), span.get("max"), span.get("step")
     if least is None:
         return [required(f"{path}.min", "required when validRange is defined")]
@@ -235,15 +234,15 @@ def _range(span: Fields, usual: Any, whole: Any, path: str) -> list[StatusCause]
     return causes
 
 
-def _consumed(counters: Fields, path: str) -> list[StatusCause]:
+def _consumed(counters: Object, path: str) -> list[StatusCause]:
     return named(f"{path}.counterSet", counters.get("counterSet") or "", names.label) + _counters(counters, path)
 
 
-def _counter_set(counters: Fields, path: str) -> list[StatusCause]:
+def _counter_set(counters: Object, path: str) -> list[StatusCause]:
     return named(f"{path}.name", counters.get("name") or "", names.label) + _counters(counters, path)
 
 
-def _counters(given: Fields, path: str) -> list[StatusCause]:
+def _counters(given: Object, path: str) -> list[StatusCause]:
     counters, path = [*(given.get("counters") or ())], f"{path}.counters"
     if not counters:
         return [required(path)]

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any
 
 import orjson
 
+from orrery.machinery.objects import Object
 from orrery.machinery.validation import names
 from orrery.machinery.validation.causes import (
     by_rule,
@@ -30,7 +31,6 @@ from orrery.machinery.workloads.resource_claims import MAX_ALTERNATIVES
 if TYPE_CHECKING:
     from orrery.machinery.cel.types import CelType
 
-Fields = Mapping[str, Any]
 Check = Callable[[Any, str], list[StatusCause]]
 
 _MAX = 32  # requests, selectors, constraints, configurations
@@ -66,19 +66,19 @@ def repeated(values: Sequence[Any], path: str) -> list[StatusCause]:
     return [duplicate(f"{path}[{index}]", value) for index, value in enumerate(values) if value in values[:index]]
 
 
-def claim_spec(spec: Fields, path: str) -> list[StatusCause]:
+def claim_spec(spec: Object, path: str) -> list[StatusCause]:
     """The spec of a ResourceClaim or of its template."""
     devices, path = spec.get("devices") or {}, f"{path}.devices"
     requests, known = devices.get("requests") or (), _request_names(spec)
 
-    def constraint(one: Fields, at: str) -> list[StatusCause]:
+    def constraint(one: Object, at: str) -> list[StatusCause]:
         causes = _references(one, at, known)
         for field in ("matchAttribute", "distinctAttribute"):
             if one.get(field) is not None:
                 return causes + full_name(one[field], f"{at}.{field}")
         return [*causes, required(at, _ONE_ATTRIBUTE)]
 
-    def configuration(one: Fields, at: str) -> list[StatusCause]:
+    def configuration(one: Object, at: str) -> list[StatusCause]:
         return _references(one, at, known) + device_configuration(one, at)
 
     causes = each(requests, f"{path}.requests", _MAX, _request, key="name")
@@ -88,17 +88,17 @@ def claim_spec(spec: Fields, path: str) -> list[StatusCause]:
     return causes + each(devices.get("config"), f"{path}.config", _MAX, configuration)
 
 
-def allocation(given: Fields, path: str, spec: Fields) -> list[StatusCause]:
+def allocation(given: Object, path: str, spec: Object) -> list[StatusCause]:
     """The devices that were chosen for a claim with this spec."""
     devices, known = given.get("devices") or {}, _request_names(spec)
 
-    def result(one: Fields, at: str) -> list[StatusCause]:
+    def result(one: Object, at: str) -> list[StatusCause]:
         causes = _reference(one.get("request") or "", f"{at}.request", known)
         causes += driver(one.get("driver") or "", f"{at}.driver") + pool_name(one.get("pool") or "", f"{at}.pool")
         causes += by_rule(f"{at}.device", one.get("device") or "", names.label) + binding_conditions(one, at)
         return causes + _tolerations(one, at) + share_id(one, at) + skipped_operations(one, at)
 
-    def configuration(one: Fields, at: str) -> list[StatusCause]:
+    def configuration(one: Object, at: str) -> list[StatusCause]:
         causes = choice(one.get("source") or "", ("FromClaim", "FromClass"), f"{at}.source")
         return causes + _references(one, at, known) + device_configuration(one, at)
 
@@ -108,7 +108,7 @@ def allocation(given: Fields, path: str, spec: Fields) -> list[StatusCause]:
     return causes if nodes is None else causes + node_selector(nodes, f"{path}.nodeSelector")
 
 
-def _request_names(spec: Fields) -> list[Any]:
+def _request_names(spec: Object) -> list[Any]:
     """The names of a claim's requests and of their alternatives."""
     requests = (spec.get("devices") or {}).get("requests") or ()
     return [request.get("name") for request in requests] + [
@@ -118,7 +118,7 @@ def _request_names(spec: Fields) -> list[Any]:
     ]
 
 
-def _references(one: Fields, path: str, known: Sequence[Any]) -> list[StatusCause]:
+def _references(one: Object, path: str, known: Sequence[Any]) -> list[StatusCause]:
     listed, path = one.get("requests") or (), f"{path}.requests"
     return each(listed, path, _MAX, lambda name, at: _reference(name, at, known)) + repeated(listed, path)
 
@@ -129,7 +129,7 @@ def _reference(name: str, path: str, known: Sequence[Any]) -> list[StatusCause]:
     return causes if name in known else [*causes, invalid(path, name, _REFERENCE)]
 
 
-def _request(request: Fields, path: str) -> list[StatusCause]:
+def _request(request: Object, path: str) -> list[StatusCause]:
     causes = _name(request, path)
     exactly, alternatives = request.get("exactly"), request.get("firstAvailable")
     if exactly is not None and alternatives:
@@ -139,13 +139,13 @@ def _request(request: Fields, path: str) -> list[StatusCause]:
     if not alternatives:
         return [*causes, required(path, _ONE_KIND)]
 
-    def alternative(one: Fields, at: str) -> list[StatusCause]:
+    def alternative(one: Object, at: str) -> list[StatusCause]:
         return _name(one, at) + _exact(one, at)
 
     return causes + each(alternatives, f"{path}.firstAvailable", MAX_ALTERNATIVES, alternative, key="name")
 
 
-def _derived(request: Fields, path: str, constraints: Sequence[Fields]) -> list[StatusCause]:
+def _derived(request: Object, path: str, constraints: Sequence[Object]) -> list[StatusCause]:
     """Attributes that a request computes; a constraint on that request must use each."""
     name, causes = request.get("name"), list[StatusCause]()
     parts = [(request.get("exactly") or {}, f"{path}.exactly", name)] + [
@@ -166,11 +166,11 @@ def _derived(request: Fields, path: str, constraints: Sequence[Fields]) -> list[
     return causes
 
 
-def _name(request: Fields, path: str) -> list[StatusCause]:
+def _name(request: Object, path: str) -> list[StatusCause]:
     return by_rule(f"{path}.name", request.get("name") or "", names.label)
 
 
-def _exact(request: Fields, path: str) -> list[StatusCause]:
+def _exact(request: Object, path: str) -> list[StatusCause]:
     chosen = request.get("deviceClassName") or ""
     causes = named(f"{path}.deviceClassName", chosen, names.subdomain)
     causes += selectors(request.get("selectors"), f"{path}.selectors")
@@ -184,11 +184,11 @@ def _exact(request: Fields, path: str) -> list[StatusCause]:
     return causes + _tolerations(request, path)
 
 
-def _tolerations(given: Fields, path: str) -> list[StatusCause]:
+def _tolerations(given: Object, path: str) -> list[StatusCause]:
     return each(given.get("tolerations"), f"{path}.tolerations", _MAX_TOLERATIONS, _toleration)
 
 
-def _toleration(toleration: Fields, path: str) -> list[StatusCause]:
+def _toleration(toleration: Object, path: str) -> list[StatusCause]:
     key, value, operator = (toleration.get(field) or "" for field in ("key", "value", "operator"))
     causes = by_rule(f"{path}.key", key, names.qualified) if key else []
     if operator == "Exists" and value:
@@ -200,14 +200,14 @@ def _toleration(toleration: Fields, path: str) -> list[StatusCause]:
     return causes + choice(toleration.get("effect") or None, TAINT_EFFECTS, f"{path}.effect")
 
 
-def taint(given: Fields, path: str) -> list[StatusCause]:
+def taint(given: Object, path: str) -> list[StatusCause]:
     """A taint of a device."""
     causes = by_rule(f"{path}.key", given.get("key") or "", names.qualified)
     causes += by_rule(f"{path}.value", given.get("value") or "", names.label_value)
     return causes + choice(given.get("effect") or "", TAINT_EFFECTS, f"{path}.effect")
 
 
-def binding_conditions(device: Fields, path: str) -> list[StatusCause]:
+def binding_conditions(device: Object, path: str) -> list[StatusCause]:
     """Conditions that a Pod waits for before it is bound."""
     fields = ("bindingConditions", "bindingFailureConditions")
     listed = [device.get(field) or [] for field in fields]
@@ -230,7 +230,7 @@ def binding_conditions(device: Fields, path: str) -> list[StatusCause]:
     return causes
 
 
-def share_id(given: Fields, path: str) -> list[StatusCause]:
+def share_id(given: Object, path: str) -> list[StatusCause]:
     """``shareID`` is a UUID in its usual form."""
     text = given.get("shareID")
     if text is None or _UUID.fullmatch(text):
@@ -243,7 +243,7 @@ def share_id(given: Fields, path: str) -> list[StatusCause]:
     return [invalid(f"{path}.shareID", text, f"error validating uid: invalid UUID {why}")]
 
 
-def skipped_operations(given: Fields, path: str) -> list[StatusCause]:
+def skipped_operations(given: Object, path: str) -> list[StatusCause]:
     """The calls to a driver that the kubelet leaves out."""
     skipped, path = given.get("skipNodeOperations") or (), f"{path}.skipNodeOperations"
     known = ("*", _PREPARE, _UNPREPARE)
@@ -253,7 +253,7 @@ def skipped_operations(given: Fields, path: str) -> list[StatusCause]:
     return causes + repeated(skipped, path)
 
 
-def _expression(given: Fields, path: str, *, decides: bool) -> list[StatusCause]:
+def _expression(given: Object, path: str, *, decides: bool) -> list[StatusCause]:
     """A CEL expression about a device. ``decides``: its result must be true or false."""
     from orrery.machinery.cel.checking import check  # CEL's name formats need this package
 
@@ -283,10 +283,10 @@ def _variables() -> Mapping[str, CelType]:
     return {"device": object_of("kubernetes.DRADevice", device)}
 
 
-def selectors(listed: Sequence[Fields] | None, path: str) -> list[StatusCause]:
+def selectors(listed: Sequence[Object] | None, path: str) -> list[StatusCause]:
     """Validates CEL selectors of devices."""
 
-    def selector(one: Fields, at: str) -> list[StatusCause]:
+    def selector(one: Object, at: str) -> list[StatusCause]:
         if one.get("cel") is None:
             return [required(f"{at}.cel")]
         return _expression(one["cel"], f"{at}.cel", decides=True)
@@ -294,7 +294,7 @@ def selectors(listed: Sequence[Fields] | None, path: str) -> list[StatusCause]:
     return each(listed, path, _MAX, selector)
 
 
-def device_configuration(config: Fields, path: str) -> list[StatusCause]:
+def device_configuration(config: Object, path: str) -> list[StatusCause]:
     """Validates the parameters for a driver."""
     if config.get("opaque") is None:
         return [required(f"{path}.opaque")]

@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from orrery.machinery import quantity
+from orrery.machinery.objects import Object
 from orrery.machinery.validation.causes import invalid, not_found, required
-from orrery.machinery.validation.devices import Fields, full_name, qualified_name
+from orrery.machinery.validation.devices import full_name, qualified_name
 from orrery.machinery.wire import StatusCause
 
 
-def partition_type(spec: Fields) -> list[StatusCause]:
+def partition_type(spec: Object) -> list[StatusCause]:
     """Every device that consumes counters has the attribute that the slice names, as a string."""
     name, path = spec.get("partitionTypeAttribute"), "spec.partitionTypeAttribute"
     if name is None:
@@ -29,7 +30,7 @@ def partition_type(spec: Fields) -> list[StatusCause]:
     return causes
 
 
-def node_resources(device: Fields, path: str) -> list[StatusCause]:
+def node_resources(device: Object, path: str) -> list[StatusCause]:
     """How much of a node's CPU and memory a device takes."""
     causes: list[StatusCause] = []
     for name, taken in (device.get("nodeAllocatableResources") or {}).items():
@@ -44,7 +45,7 @@ def node_resources(device: Fields, path: str) -> list[StatusCause]:
     return causes
 
 
-def _mapping(mapping: Fields, path: str, capacity: Fields) -> list[StatusCause]:
+def _mapping(mapping: Object, path: str, capacity: Object) -> list[StatusCause]:
     key, at, causes = mapping.get("capacityKey"), f"{path}.capacityKey", list[StatusCause]()
     if key == "":
         causes.append(invalid(at, "", "capacityKey must not be an empty string"))
@@ -59,7 +60,7 @@ def _mapping(mapping: Fields, path: str, capacity: Fields) -> list[StatusCause]:
     ]
 
 
-def _overhead(overhead: Fields, path: str) -> list[StatusCause]:
+def _overhead(overhead: Object, path: str) -> list[StatusCause]:
     if not overhead:
         return [invalid(path, "", "at least one of perPod or perContainer must be set")]
     return [

@@ -3,21 +3,19 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from typing import Any
 
 from orrery.machinery import quantity
+from orrery.machinery.objects import Object
 from orrery.machinery.validation import names
 from orrery.machinery.validation.amounts import container_resource_name
 from orrery.machinery.validation.causes import by_rule, forbidden, invalid, named, not_supported, required
 from orrery.machinery.wire import StatusCause
 
-Fields = Mapping[str, Any]
-
 _TARGETS = ("Utilization", "Value", "AverageValue")
 _ORDER = ("Object", "External", "Pods", "Resource", "ContainerResource")
 
 
-def referenced(reference: Fields, path: str, *, core: bool = True) -> Iterator[StatusCause]:
+def referenced(reference: Object, path: str, *, core: bool = True) -> Iterator[StatusCause]:
     """The object that is scaled or measured. ``core``: it may be of the group without a name."""
     for field in ("kind", "name"):
         yield from named(f"{path}.{field}", reference.get(field) or "", names.path_segment)
@@ -28,13 +26,13 @@ def referenced(reference: Fields, path: str, *, core: bool = True) -> Iterator[S
         yield invalid(f"{path}.apiVersion", version, "apiVersion must specify API group")
 
 
-def listed(metrics: Sequence[Fields], path: str, sources: Mapping[str, str]) -> Iterator[StatusCause]:
+def listed(metrics: Sequence[Object], path: str, sources: Mapping[str, str]) -> Iterator[StatusCause]:
     """All metrics; ``sources`` has the field of each type."""
     for index, given in enumerate(metrics):
         yield from _metric(given, f"{path}[{index}]", sources)
 
 
-def _metric(given: Fields, path: str, sources: Mapping[str, str]) -> Iterator[StatusCause]:
+def _metric(given: Object, path: str, sources: Mapping[str, str]) -> Iterator[StatusCause]:
     kind = given.get("type") or ""
     if not kind:
         yield required(f"{path}.type", "must specify a metric source type")
@@ -50,7 +48,7 @@ def _metric(given: Fields, path: str, sources: Mapping[str, str]) -> Iterator[St
             yield forbidden(f"{path}.{sources[other]}", "must populate the given metric source only")
 
 
-def _source(kind: str, source: Fields, path: str) -> Iterator[StatusCause]:
+def _source(kind: str, source: Object, path: str) -> Iterator[StatusCause]:
     if kind == "Object":
         yield from referenced(source.get("describedObject") or {}, f"{path}.describedObject")
     if kind in ("Resource", "ContainerResource"):
@@ -68,14 +66,14 @@ def _source(kind: str, source: Fields, path: str) -> Iterator[StatusCause]:
     yield from _target(kind, source.get("target") or {}, f"{path}.target")
 
 
-def _identifier(given: Fields, path: str) -> Iterator[StatusCause]:
+def _identifier(given: Object, path: str) -> Iterator[StatusCause]:
     name = given.get("name") or ""
     if not name:
         yield required(f"{path}.name", "must specify a metric name")
     yield from by_rule(f"{path}.name", name, names.path_segment) if name else ()
 
 
-def _target(kind: str, target: Fields, path: str) -> Iterator[StatusCause]:
+def _target(kind: str, target: Object, path: str) -> Iterator[StatusCause]:
     shape = target.get("type") or ""
     if not shape:
         yield required(f"{path}.type", "must specify a metric target type")

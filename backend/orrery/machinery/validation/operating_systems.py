@@ -3,15 +3,13 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping
-from typing import Any
+from collections.abc import Iterator
 
+from orrery.machinery.objects import Object
 from orrery.machinery.validation import names
 from orrery.machinery.validation.causes import by_rule, forbidden, invalid, not_supported, required
 from orrery.machinery.validation.pod_annotations import each_container
 from orrery.machinery.wire import StatusCause
-
-Fields = Mapping[str, Any]
 
 _NOT_ON_WINDOWS = ("hostUsers", "hostPID", "hostIPC", "shareProcessNamespace")
 _POD_CONTEXT = (
@@ -38,7 +36,7 @@ _DOMAIN = re.compile(rf"{_NET_NAME}|{_LABEL}(?:\.{_LABEL})*")
 _USER_REFUSED = re.compile(r'["/\\:;|=,+*?<>@\[\]]')
 
 
-def by_system(spec: Fields, field: str) -> Iterator[StatusCause]:
+def by_system(spec: Object, field: str) -> Iterator[StatusCause]:
     """What does not fit ``spec.os``."""
     given = spec.get("os")
     system = str((given or {}).get("name") or "")
@@ -61,7 +59,7 @@ def by_system(spec: Fields, field: str) -> Iterator[StatusCause]:
                 yield forbidden(f"{path}.securityContext.{name}", "cannot be set for a windows pod")
 
 
-def host_processes(spec: Fields, field: str) -> Iterator[StatusCause]:
+def host_processes(spec: Object, field: str) -> Iterator[StatusCause]:
     """Windows containers that are processes of the host: all of a Pod, or none."""
     whole = _is_host_process(spec)
     own = [(path, _is_host_process(container)) for path, container in each_container(spec, field)]
@@ -79,7 +77,7 @@ def host_processes(spec: Fields, field: str) -> Iterator[StatusCause]:
         yield invalid(f"{field}.hostNetwork", False, detail)
 
 
-def _is_host_process(owner: Fields) -> bool | None:
+def _is_host_process(owner: Object) -> bool | None:
     options = (owner.get("securityContext") or {}).get("windowsOptions") or {}
     chosen: bool | None = options.get("hostProcess")
     return chosen
@@ -93,7 +91,7 @@ def stop_signal(signal: str, where: str, system: str) -> Iterator[StatusCause]:
         yield not_supported(where, signal, _SIGNALS.get(system, ()))
 
 
-def windows_options(options: Fields, path: str) -> Iterator[StatusCause]:
+def windows_options(options: Object, path: str) -> Iterator[StatusCause]:
     """Credentials and the user of a Windows container."""
     name, spec = options.get("gmsaCredentialSpecName"), options.get("gmsaCredentialSpec")
     user = options.get("runAsUserName")

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
-from typing import Any, NamedTuple
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
 
-Fields = Mapping[str, Any]
+from orrery.machinery.objects import Object
 
 
 class _File(NamedTuple):
@@ -16,7 +16,7 @@ class _File(NamedTuple):
         return f'"{self.path}" ({self.source})' if self.source else f'"{self.path}"'
 
 
-def warnings(volumes: Sequence[Fields]) -> Iterator[str]:
+def warnings(volumes: Sequence[Object]) -> Iterator[str]:
     """For the volumes of a Pod."""
     for volume in volumes:
         for kind, title, name in (("configMap", "ConfigMap", "name"), ("secret", "Secret", "secretName")):
@@ -31,11 +31,11 @@ def warnings(volumes: Sequence[Fields]) -> Iterator[str]:
         yield from _overlaps(volume, "Projected", files)
 
 
-def _items(source: Fields, title: str = "") -> list[_File]:
+def _items(source: Object, title: str = "") -> list[_File]:
     return [_File(str(item.get("path") or ""), title) for item in source.get("items") or ()]
 
 
-def _projected(source: Fields) -> list[_File]:
+def _projected(source: Object) -> list[_File]:
     """The files that one source of a projected volume makes."""
     for kind, title in (("configMap", "ConfigMap"), ("secret", "Secret")):
         if (source.get(kind) or {}).get("items"):
@@ -57,7 +57,7 @@ def _projected(source: Fields) -> list[_File]:
     ]
 
 
-def _overlaps(volume: Fields, title: str, files: Sequence[_File]) -> Iterator[str]:
+def _overlaps(volume: Object, title: str, files: Sequence[_File]) -> Iterator[str]:
     """Each file is compared with those before it."""
     cleaned = [_File(file.path.rstrip("/"), file.source) for file in files]
     for index, file in enumerate(cleaned):

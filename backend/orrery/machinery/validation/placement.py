@@ -3,15 +3,14 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Mapping, Sequence
-from typing import Any
+from collections.abc import Collection, Sequence
 
+from orrery.machinery.objects import Object
 from orrery.machinery.validation import names
 from orrery.machinery.validation.causes import by_rule, duplicate, forbidden, invalid, not_supported, required
 from orrery.machinery.wire import StatusCause
 from orrery.machinery.workloads.tolerations import CANONICAL_INTEGER, COMPARISON_GATE, COMPARISONS, number_in
 
-Fields = Mapping[str, Any]
 ACTIONS = ("DoNotSchedule", "ScheduleAnyway")
 POLICIES = ("Honor", "Ignore")
 _COMPARISON = re.compile(r'spec\.tolerations\[\d+\]\.operator: Unsupported value: "[LG]t"')
@@ -23,7 +22,7 @@ _PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution"
 _POSITIVE = "must be greater than zero"
 
 
-def affinity(given: Fields, field: str) -> list[StatusCause]:
+def affinity(given: Object, field: str) -> list[StatusCause]:
     """``affinity``: to nodes, to Pods, and against Pods."""
     nodes, path, causes = given.get("nodeAffinity") or {}, f"{field}.nodeAffinity", list[StatusCause]()
     if nodes.get(_REQUIRED) is not None:
@@ -42,12 +41,12 @@ def affinity(given: Fields, field: str) -> list[StatusCause]:
     return causes
 
 
-def _weight(item: Fields, path: str) -> list[StatusCause]:
+def _weight(item: Object, path: str) -> list[StatusCause]:
     weight = item.get("weight", 0)
     return [] if 1 <= weight <= 100 else [invalid(f"{path}.weight", weight, "must be in the range 1-100")]
 
 
-def _term(term: Fields, field: str) -> list[StatusCause]:
+def _term(term: Object, field: str) -> list[StatusCause]:
     causes = label_selector(term.get("labelSelector"), f"{field}.labelSelector")
     causes += label_selector(term.get("namespaceSelector"), f"{field}.namespaceSelector")
     for name in term.get("namespaces") or ():
@@ -59,7 +58,7 @@ def _term(term: Fields, field: str) -> list[StatusCause]:
     return causes + by_rule(f"{field}.topologyKey", key, names.qualified)
 
 
-def topology_spread(constraints: Sequence[Fields], field: str) -> list[StatusCause]:
+def topology_spread(constraints: Sequence[Object], field: str) -> list[StatusCause]:
     """Validates ``topologySpreadConstraints``."""
     causes: list[StatusCause] = []
     pairs = [(each.get("topologyKey") or "", each.get("whenUnsatisfiable") or "") for each in constraints]
@@ -92,7 +91,7 @@ def _min_domains(domains: int | None, action: str, path: str) -> list[StatusCaus
     return causes
 
 
-def _label_keys(term: Fields, field: str) -> list[StatusCause]:
+def _label_keys(term: Object, field: str) -> list[StatusCause]:
     """Checks label keys whose values were already merged into the selector: a key that was there before is a
     duplicate."""
     match, mismatch, selector = (term.get(name) for name in ("matchLabelKeys", "mismatchLabelKeys", "labelSelector"))
@@ -116,7 +115,7 @@ def _label_keys(term: Fields, field: str) -> list[StatusCause]:
     return causes
 
 
-def label_selector(selector: Fields | None, field: str) -> list[StatusCause]:
+def label_selector(selector: Object | None, field: str) -> list[StatusCause]:
     """A label selector; None is valid."""
     if not selector:
         return []
@@ -137,7 +136,7 @@ def label_selector(selector: Fields | None, field: str) -> list[StatusCause]:
     return causes
 
 
-def node_selector(selector: Fields, field: str) -> list[StatusCause]:
+def node_selector(selector: Object, field: str) -> list[StatusCause]:
     """A node selector, which needs a term."""
     terms, path = selector.get("nodeSelectorTerms") or (), f"{field}.nodeSelectorTerms"
     if not terms:
@@ -145,7 +144,7 @@ def node_selector(selector: Fields, field: str) -> list[StatusCause]:
     return [cause for index, term in enumerate(terms) for cause in node_selector_term(term, f"{path}[{index}]")]
 
 
-def node_selector_term(term: Fields, field: str, *, values: bool = True) -> list[StatusCause]:
+def node_selector_term(term: Object, field: str, *, values: bool = True) -> list[StatusCause]:
     """One term of a node selector. ``values``: they must be valid values of labels."""
     causes: list[StatusCause] = []
     for index, expression in enumerate(term.get("matchExpressions") or ()):
@@ -158,7 +157,7 @@ def node_selector_term(term: Fields, field: str, *, values: bool = True) -> list
     return causes
 
 
-def _node_expression(expression: Fields, path: str) -> list[StatusCause]:
+def _node_expression(expression: Object, path: str) -> list[StatusCause]:
     operator, values, causes = expression.get("operator", ""), expression.get("values") or (), list[StatusCause]()
     if operator not in NODE_OPERATORS:
         causes.append(invalid(f"{path}.operator", operator, "not a valid selector operator"))
@@ -171,7 +170,7 @@ def _node_expression(expression: Fields, path: str) -> list[StatusCause]:
     return causes + by_rule(f"{path}.key", expression.get("key", ""), names.qualified)
 
 
-def _node_field(expression: Fields, path: str) -> list[StatusCause]:
+def _node_field(expression: Object, path: str) -> list[StatusCause]:
     """``metadata.name`` is the only field that selects nodes."""
     key, operator, values = expression.get("key", ""), expression.get("operator", ""), expression.get("values") or ()
     causes: list[StatusCause] = []
@@ -187,7 +186,7 @@ def _node_field(expression: Fields, path: str) -> list[StatusCause]:
     ]
 
 
-def tolerations(tolerated: Sequence[Fields], field: str) -> list[StatusCause]:
+def tolerations(tolerated: Sequence[Object], field: str) -> list[StatusCause]:
     """Tolerations of a Pod or of a RuntimeClass. Gt and Lt are refused; see ``with_gates``."""
     causes: list[StatusCause] = []
     for index, toleration in enumerate(tolerated):

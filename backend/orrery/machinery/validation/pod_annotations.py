@@ -5,15 +5,13 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping
-from typing import Any
 
+from orrery.machinery.objects import Object
 from orrery.machinery.validation import placement
 from orrery.machinery.validation.causes import forbidden, invalid
 from orrery.machinery.validation.json_annotations import TOLERATIONS, checked, list_of
 from orrery.machinery.validation.projected_files import relative_path
 from orrery.machinery.wire import StatusCause
-
-Fields = Mapping[str, Any]
 
 MIRROR = "kubernetes.io/config.mirror"
 APPARMOR = "container.apparmor.security.beta.kubernetes.io/"
@@ -27,7 +25,7 @@ _LONGEST_PROFILE = 4095
 _TOLERATIONS = list_of("Toleration")
 
 
-def of_pod(annotations: Mapping[str, str], spec: Fields, path: str) -> list[StatusCause]:
+def of_pod(annotations: Mapping[str, str], spec: Object, path: str) -> list[StatusCause]:
     """The annotations of a Pod or template with this spec."""
     causes: list[StatusCause] = []
     if MIRROR in annotations and not spec.get("nodeName"):
@@ -50,7 +48,7 @@ def of_pod(annotations: Mapping[str, str], spec: Fields, path: str) -> list[Stat
     return causes
 
 
-def each_container(spec: Fields, path: str) -> Iterator[tuple[str, Fields]]:
+def each_container(spec: Object, path: str) -> Iterator[tuple[str, Object]]:
     """All containers with their paths, in Kubernetes' order."""
     for group in GROUPS:
         for index, container in enumerate(spec.get(group) or ()):
@@ -70,7 +68,7 @@ def _seccomp(value: str, path: str) -> list[StatusCause]:
     return [invalid(path, value, "must be a valid seccomp profile")]
 
 
-def against_fields(annotations: Mapping[str, str], spec: Fields, path: str) -> list[StatusCause]:
+def against_fields(annotations: Mapping[str, str], spec: Object, path: str) -> list[StatusCause]:
     """The annotations must say the same as the fields that replaced them."""
     whole, causes = spec.get("securityContext") or {}, list[StatusCause]()
     if SECCOMP in annotations:
@@ -89,13 +87,13 @@ def against_fields(annotations: Mapping[str, str], spec: Fields, path: str) -> l
     return causes
 
 
-def with_apparmor_fields(annotations: Mapping[str, str], spec: Fields) -> Fields:
+def with_apparmor_fields(annotations: Mapping[str, str], spec: Object) -> Object:
     """The spec of a new Pod, whose containers without an AppArmor profile get the one that their annotation names."""
     if not any(key.startswith(APPARMOR) for key in annotations) or (spec.get("os") or {}).get("name") == "windows":
         return spec
     of_whole = (spec.get("securityContext") or {}).get("appArmorProfile")
 
-    def completed(container: Fields) -> Fields:
+    def completed(container: Object) -> Object:
         own = container.get("securityContext") or {}
         profile = apparmor_profile(annotations.get(f"{APPARMOR}{container.get('name')}", ""))
         if profile in (None, of_whole) or own.get("appArmorProfile") is not None:
@@ -105,7 +103,7 @@ def with_apparmor_fields(annotations: Mapping[str, str], spec: Fields) -> Fields
     return {**spec, **{group: [completed(each) for each in spec[group]] for group in GROUPS if spec.get(group)}}
 
 
-def apparmor_profile(text: str) -> Fields | None:
+def apparmor_profile(text: str) -> Object | None:
     """The profile that an annotation names; None if it names none."""
     name = text.removeprefix(_LOCAL)
     if name != text:
@@ -115,7 +113,7 @@ def apparmor_profile(text: str) -> Fields | None:
     return {"type": kind} if kind else None
 
 
-def _same(annotation: str, profile: Fields | None, what: str, path: str) -> list[StatusCause]:
+def _same(annotation: str, profile: Object | None, what: str, path: str) -> list[StatusCause]:
     if profile is None:
         return []
     kind, local = profile.get("type"), annotation.startswith(_LOCAL)

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from typing import Any
 
 from orrery.machinery.encoding.internal_json import internal
+from orrery.machinery.objects import Object
 from orrery.machinery.validation import addresses, amounts, names, placement
 from orrery.machinery.validation.causes import (
     by_rule,
@@ -19,8 +20,6 @@ from orrery.machinery.validation.causes import (
 )
 from orrery.machinery.wire import StatusCause
 
-Fields = Mapping[str, Any]
-
 DNS_POLICIES = ("ClusterFirstWithHostNet", "ClusterFirst", "Default", "None")
 PREEMPTION_POLICIES = ("PreemptLowerPriority", "Never")
 PULL_POLICIES = ("Always", "IfNotPresent", "Never")
@@ -29,7 +28,7 @@ _HOSTNAME_LONGEST = 64
 _MAX_SERVERS, _MAX_SEARCHES, _MAX_SEARCH = 3, 32, 2048
 
 
-def single_fields(spec: Fields, field: str) -> list[StatusCause]:
+def single_fields(spec: Object, field: str) -> list[StatusCause]:
     """Names, numbers and short lists."""
 
     def name(of: str, rule: Any = names.subdomain) -> list[StatusCause]:
@@ -56,13 +55,13 @@ def choice(value: str | None, allowed: Sequence[str], field: str) -> list[Status
     return [not_supported(field, value, allowed) if value else required(field)]
 
 
-def policies(spec: Fields, field: str) -> list[StatusCause]:
+def policies(spec: Object, field: str) -> list[StatusCause]:
     """``restartPolicy`` and ``dnsPolicy``, which defaults set."""
     causes = choice(spec.get("restartPolicy") or "", RESTART_POLICIES, f"{field}.restartPolicy")
     return causes + choice(spec.get("dnsPolicy") or "", DNS_POLICIES, f"{field}.dnsPolicy")
 
 
-def hostname_override(spec: Fields, path: str) -> list[StatusCause]:
+def hostname_override(spec: Object, path: str) -> list[StatusCause]:
     name = spec.get("hostnameOverride")
     if name is None:
         return []
@@ -75,7 +74,7 @@ def hostname_override(spec: Fields, path: str) -> list[StatusCause]:
     return causes + by_rule(path, name, names.subdomain)
 
 
-def host_ports(spec: Fields, field: str, *, of_pod: bool) -> list[StatusCause]:
+def host_ports(spec: Object, field: str, *, of_pod: bool) -> list[StatusCause]:
     """On the host's network, a container's port is the node's."""
     causes = []
     for at, container in enumerate(spec.get("containers") or () if spec.get("hostNetwork") else ()):
@@ -87,7 +86,7 @@ def host_ports(spec: Fields, field: str, *, of_pod: bool) -> list[StatusCause]:
     return causes
 
 
-def dns_config(spec: Fields, field: str) -> list[StatusCause]:
+def dns_config(spec: Object, field: str) -> list[StatusCause]:
     config = spec.get("dnsConfig")
     if spec.get("dnsPolicy") == "None":
         if config is None:
@@ -115,7 +114,7 @@ def dns_config(spec: Fields, field: str) -> list[StatusCause]:
     return causes
 
 
-def _host_aliases(spec: Fields, field: str) -> list[StatusCause]:
+def _host_aliases(spec: Object, field: str) -> list[StatusCause]:
     causes: list[StatusCause] = []
     for index, alias in enumerate(spec.get("hostAliases") or ()):
         ip = str(alias.get("ip") or "")
@@ -125,7 +124,7 @@ def _host_aliases(spec: Fields, field: str) -> list[StatusCause]:
     return causes
 
 
-def gates(spec: Fields, field: str) -> list[StatusCause]:
+def gates(spec: Object, field: str) -> list[StatusCause]:
     """Scheduling gates and readiness gates."""
     causes: list[StatusCause] = []
     for index, gate in enumerate(spec.get("readinessGates") or ()):
@@ -141,7 +140,7 @@ def gates(spec: Fields, field: str) -> list[StatusCause]:
     return causes
 
 
-def claims(spec: Fields, field: str) -> list[StatusCause]:
+def claims(spec: Object, field: str) -> list[StatusCause]:
     """Validates ``resourceClaims``."""
     causes: list[StatusCause] = []
     taken: list[str] = []
@@ -165,9 +164,9 @@ def claims(spec: Fields, field: str) -> list[StatusCause]:
     return causes
 
 
-def account_tokens(spec: Fields) -> list[StatusCause]:
+def account_tokens(spec: Object) -> list[StatusCause]:
     """A token of a ServiceAccount needs one."""
-    volumes: Sequence[Fields] = () if spec.get("serviceAccountName") else spec.get("volumes") or ()
+    volumes: Sequence[Object] = () if spec.get("serviceAccountName") else spec.get("volumes") or ()
     return [
         forbidden(
             f"spec.volumes[{at}].projected.sources[{index}].serviceAccountToken",

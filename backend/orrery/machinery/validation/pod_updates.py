@@ -2,16 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from typing import Any
 
 from orrery.machinery.encoding.internal_json import difference, internal
-from orrery.machinery.objects import annotations_of, dig, with_old
+from orrery.machinery.objects import Object, annotations_of, dig, with_old
 from orrery.machinery.validation.causes import forbidden, invalid
 from orrery.machinery.validation.pod_annotations import APPARMOR, MIRROR
 from orrery.machinery.wire import StatusCause
-
-Fields = Mapping[str, Any]
 
 _REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
 _MUTABLE = (
@@ -21,7 +18,7 @@ _MUTABLE = (
 )
 
 
-def update(new: Fields, old: Fields) -> list[StatusCause]:
+def update(new: Object, old: Object) -> list[StatusCause]:
     """An update of a Pod."""
     fresh, stored = new.get("spec") or {}, old.get("spec") or {}
     causes = annotation_updates(new, old)
@@ -50,7 +47,7 @@ def update(new: Fields, old: Fields) -> list[StatusCause]:
     return causes
 
 
-def annotation_updates(new: Fields, old: Fields) -> list[StatusCause]:
+def annotation_updates(new: Object, old: Object) -> list[StatusCause]:
     """Reports changes to immutable annotations."""
     fresh, stored = annotations_of(new), annotations_of(old)
     causes = []
@@ -65,7 +62,7 @@ def annotation_updates(new: Fields, old: Fields) -> list[StatusCause]:
     return causes
 
 
-def debugging(new: Fields, old: Fields) -> list[StatusCause]:
+def debugging(new: Object, old: Object) -> list[StatusCause]:
     """An update of ``ephemeralcontainers``: containers can only be added."""
     if MIRROR in annotations_of(old):
         return [forbidden("[]", "static pods do not support ephemeral containers")]
@@ -93,11 +90,11 @@ def _deadline(new: int | None, old: int | None) -> list[StatusCause]:
     return []
 
 
-def _is_kept(old: Fields, new: Fields) -> bool:
+def _is_kept(old: Object, new: Object) -> bool:
     return {**old, "tolerationSeconds": None} == {**new, "tolerationSeconds": None}
 
 
-def _gated(new: Fields, old: Fields) -> list[StatusCause]:
+def _gated(new: Object, old: Object) -> list[StatusCause]:
     """A Pod with scheduling gates may choose its nodes more narrowly."""
     causes = []
     fresh, stored = new.get("nodeSelector") or {}, old.get("nodeSelector") or {}
@@ -118,14 +115,14 @@ def _gated(new: Fields, old: Fields) -> list[StatusCause]:
     return causes
 
 
-def _only_adds(new: Fields, old: Fields) -> bool:
+def _only_adds(new: Object, old: Object) -> bool:
     lists = [(new.get(part) or [], old.get(part) or []) for part in ("matchExpressions", "matchFields")]
     if not any(before for _, before in lists):  # it matched no node
         return not any(after for after, _ in lists)
     return all(after[:len(before)] == before for after, before in lists)
 
 
-def _without_allowed(new: Fields, old: Fields) -> dict[str, Any]:
+def _without_allowed(new: Object, old: Object) -> dict[str, Any]:
     """The new spec with the old values of what may change."""
     kept = with_old(new, old, "activeDeadlineSeconds", "tolerations", "schedulingGates")
     for group in ("containers", "initContainers"):

@@ -5,14 +5,13 @@ Source: ``kubernetes/pkg/api/pod/warnings.go``.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from typing import Any
 
 from orrery.machinery import quantity
+from orrery.machinery.objects import Object
 from orrery.machinery.validation import addresses, names, overlapping_files
 from orrery.machinery.validation.pod_annotations import APPARMOR, SECCOMP, SECCOMP_OF, apparmor_profile, each_container
-
-Fields = Mapping[str, Any]
 
 CURRENT_LABELS = {
     "beta.kubernetes.io/arch": "kubernetes.io/arch",
@@ -56,7 +55,7 @@ _NO_SELECTOR = "a null labelSelector results in matching no pod"
 _BYTES = ("memory", "ephemeral-storage")
 
 
-def of_template(path: str, template: Fields) -> Iterator[str]:
+def of_template(path: str, template: Object) -> Iterator[str]:
     """The warnings for a Pod (``path`` is empty) or for the Pod template at a path."""
     start = f"{path}." if path else ""
     pod, at = template.get("spec") or {}, f"{start}spec"
@@ -99,7 +98,7 @@ def of_template(path: str, template: Fields) -> Iterator[str]:
         yield from addresses.address_warnings(f"{at}.hostAliases[{index}].ip", alias.get("ip") or "")
 
 
-def _old_profiles(path: str, annotations: Fields, container: Fields, *, of_template: bool) -> Iterator[str]:
+def _old_profiles(path: str, annotations: Object, container: Object, *, of_template: bool) -> Iterator[str]:
     """Annotations in place of a container's security profiles. A Pod gets the AppArmor field from its annotation."""
     context, name = container.get("securityContext") or {}, container.get("name")
     if f"{SECCOMP_OF}{name}" in annotations and context.get("seccompProfile") is None:
@@ -108,7 +107,7 @@ def _old_profiles(path: str, annotations: Fields, container: Fields, *, of_templ
         yield f"{path}[{APPARMOR}{name}]: {_OLD_APPARMOR}"
 
 
-def apparmor_annotations(pod: Fields) -> Iterator[str]:
+def apparmor_annotations(pod: Object) -> Iterator[str]:
     """Annotations of a new Pod that say more about AppArmor than its fields do."""
     annotations, spec = (pod.get("metadata") or {}).get("annotations"), pod.get("spec") or {}
     if not annotations or (spec.get("os") or {}).get("name") == "windows":
@@ -121,7 +120,7 @@ def apparmor_annotations(pod: Fields) -> Iterator[str]:
             yield f"metadata.annotations[{key}]: {_OLD_APPARMOR}"
 
 
-def fractions(path: str, amounts: Fields | None, resources: Sequence[str]) -> Iterator[str]:
+def fractions(path: str, amounts: Object | None, resources: Sequence[str]) -> Iterator[str]:
     """Amounts of bytes that are no whole numbers: ``memory: 100m``."""
     for name in resources:
         value = (amounts or {}).get(name)
@@ -130,20 +129,20 @@ def fractions(path: str, amounts: Fields | None, resources: Sequence[str]) -> It
             yield f'{path}[{name}]: fractional byte value "{shown}" is invalid, must be an integer'
 
 
-def deprecated_volumes(path: str, volume: Fields) -> Iterator[str]:
+def deprecated_volumes(path: str, volume: Object) -> Iterator[str]:
     """Types of volumes that no longer work."""
     for source, why in _DEPRECATED_VOLUMES.items():
         if volume.get(source) is not None:
             yield f"{path}.{'storageOS' if source == 'storageos' else source}: {why}"
 
 
-def deprecated_expressions(path: str, terms: Sequence[Fields]) -> Iterator[str]:
+def deprecated_expressions(path: str, terms: Sequence[Object]) -> Iterator[str]:
     """Node selector terms with deprecated labels."""
     for index, term in enumerate(terms):
         yield from deprecated_keys(f"{path}[{index}]", term)
 
 
-def deprecated_keys(path: str, term: Fields) -> Iterator[str]:
+def deprecated_keys(path: str, term: Object) -> Iterator[str]:
     """The expressions of one term or selector that name deprecated labels."""
     for index, expression in enumerate(term.get("matchExpressions") or ()):
         key = expression.get("key", "")
@@ -151,7 +150,7 @@ def deprecated_keys(path: str, term: Fields) -> Iterator[str]:
             yield f"{path}.matchExpressions[{index}].key: {key} is {DEPRECATED_LABELS[key]}"
 
 
-def _placement(path: str, pod: Fields) -> Iterator[str]:
+def _placement(path: str, pod: Object) -> Iterator[str]:
     for key in pod.get("nodeSelector") or ():
         if key in DEPRECATED_LABELS:
             yield f"{path}.nodeSelector[{key}]: {DEPRECATED_LABELS[key]}"
@@ -174,7 +173,7 @@ def _placement(path: str, pod: Fields) -> Iterator[str]:
             yield f"{at}.labelSelector: {_NO_SELECTOR}"
 
 
-def _pod_affinity(path: str, affinity: Fields) -> Iterator[str]:
+def _pod_affinity(path: str, affinity: Object) -> Iterator[str]:
     for kind in ("podAffinity", "podAntiAffinity"):
         rules = affinity.get(kind) or {}
         for index, term in enumerate(rules.get(_REQUIRED) or ()):
@@ -185,20 +184,20 @@ def _pod_affinity(path: str, affinity: Fields) -> Iterator[str]:
                 yield f"{path}.{kind}.{_PREFERRED}[{index}].podAffinityTerm.labelSelector: {_NO_SELECTOR}"
 
 
-def _volume(path: str, volume: Fields) -> Iterator[str]:
+def _volume(path: str, volume: Object) -> Iterator[str]:
     yield from deprecated_volumes(path, volume)
     claim = (volume.get("ephemeral") or {}).get("volumeClaimTemplate")
     if claim:
         yield from of_claim(f"{path}.ephemeral.volumeClaimTemplate.spec", claim.get("spec") or {})
 
 
-def of_claim(path: str, spec: Fields) -> Iterator[str]:
+def of_claim(path: str, spec: Object) -> Iterator[str]:
     """The warnings for the specification of a PersistentVolumeClaim."""
     for group in ("requests", "limits"):
         yield from fractions(f"{path}.resources.{group}", (spec.get("resources") or {}).get(group), ("storage",))
 
 
-def _repeated(path: str, items: Sequence[Fields], key: str) -> Iterator[str]:
+def _repeated(path: str, items: Sequence[Object], key: str) -> Iterator[str]:
     seen: dict[str, None] = {}
     for index, item in enumerate(items):
         value = item.get(key) or ""
@@ -207,7 +206,7 @@ def _repeated(path: str, items: Sequence[Fields], key: str) -> Iterator[str]:
         seen[value] = None
 
 
-def _variables(path: str, variables: Sequence[Fields]) -> Iterator[str]:
+def _variables(path: str, variables: Sequence[Object]) -> Iterator[str]:
     seen: dict[str, None] = {}
     for index, variable in enumerate(variables):
         name, value = variable.get("name", ""), variable.get("value") or ""
@@ -218,8 +217,8 @@ def _variables(path: str, variables: Sequence[Fields]) -> Iterator[str]:
         seen[name] = None
 
 
-def _ports(ports: Sequence[tuple[str, Fields]]) -> Iterator[str]:
-    alike: dict[tuple[Any, Any], list[tuple[str, Fields]]] = {}
+def _ports(ports: Sequence[tuple[str, Object]]) -> Iterator[str]:
+    alike: dict[tuple[Any, Any], list[tuple[str, Object]]] = {}
     for path, port in ports:
         others = alike.setdefault((port.get("containerPort"), port.get("protocol")), [])
         host, address = port.get("hostPort") or 0, port.get("hostIP") or ""

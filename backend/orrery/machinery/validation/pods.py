@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
-from typing import Any
+from collections.abc import Sequence
 
-from orrery.machinery.objects import name_of
+from orrery.machinery.objects import Object, name_of
 from orrery.machinery.validation import (
     amounts,
     container_fields,
@@ -23,10 +22,8 @@ from orrery.machinery.validation.containers import containers
 from orrery.machinery.validation.metadata import annotation_causes
 from orrery.machinery.wire import StatusCause
 
-Fields = Mapping[str, Any]
 
-
-def pod_spec(spec: Fields, field: str) -> list[StatusCause]:
+def pod_spec(spec: Object, field: str) -> list[StatusCause]:
     """The spec of a Pod, which is at ``spec``, or of a template."""
     of_pod = field == "spec"
     volumes, causes = volume_sources.of_pod(spec.get("volumes") or (), f"{field}.volumes")
@@ -51,7 +48,7 @@ def pod_spec(spec: Fields, field: str) -> list[StatusCause]:
     return causes + (_only_of_pods(spec) if of_pod else [])
 
 
-def _only_of_pods(spec: Fields) -> list[StatusCause]:
+def _only_of_pods(spec: Object) -> list[StatusCause]:
     """What templates may have, so that older ones stay valid."""
     causes = pod_fields.account_tokens(spec)
     causes += names.at_least("spec.terminationGracePeriodSeconds", spec.get("terminationGracePeriodSeconds"))
@@ -61,7 +58,7 @@ def _only_of_pods(spec: Fields) -> list[StatusCause]:
     return causes
 
 
-def template(given: Fields, field: str) -> list[StatusCause]:
+def template(given: Object, field: str) -> list[StatusCause]:
     """A Pod template. Errors in its labels are at ``template.labels``, as in Kubernetes."""
     metadata, spec = given.get("metadata") or {}, given.get("spec") or {}
     annotations = metadata.get("annotations") or {}
@@ -76,17 +73,17 @@ def template(given: Fields, field: str) -> list[StatusCause]:
     return causes
 
 
-def name_and_annotations(obj: Fields) -> list[StatusCause]:
+def name_and_annotations(obj: Object) -> list[StatusCause]:
     """Checks that depend on the Pod's name and annotations."""
     spec, annotations = obj.get("spec") or {}, (obj.get("metadata") or {}).get("annotations") or {}
-    volumes: Sequence[Fields] = spec.get("volumes") or ()
+    volumes: Sequence[Object] = spec.get("volumes") or ()
     causes = pod_annotations.of_pod(annotations, spec, "metadata.annotations") if annotations else []
     if pod_annotations.MIRROR in annotations and spec.get("resourceClaims"):
         causes.append(forbidden("[]", "static pods do not support resource claims"))
     return causes + volume_sources.claim_names(volumes, name_of(obj), "spec.volumes")
 
 
-def only_on_create(obj: Fields) -> list[StatusCause]:
+def only_on_create(obj: Object) -> list[StatusCause]:
     """What a new Pod cannot have."""
     spec, annotations = obj.get("spec") or {}, (obj.get("metadata") or {}).get("annotations") or {}
     causes = []

@@ -2,23 +2,21 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from typing import Any
 
 from orrery.machinery import quantity
-from orrery.machinery.objects import annotations_of, dig
+from orrery.machinery.objects import Object, annotations_of, dig
 from orrery.machinery.validation.causes import forbidden, invalid
 from orrery.machinery.validation.pod_annotations import MIRROR
 from orrery.machinery.wire import StatusCause
 from orrery.machinery.workloads.pod_resources import OF_PODS, qos_class
 
-Fields = Mapping[str, Any]
 _GROUPS = ("containers", "initContainers")
 _KINDS = ("requests", "limits")
 _ONLY = "only cpu and memory resources"
 
 
-def check(new: Fields, old: Fields) -> list[StatusCause]:
+def check(new: Object, old: Object) -> list[StatusCause]:
     """Validates an update through a Pod's ``resize`` subresource."""
     if MIRROR in annotations_of(old):
         return [forbidden("[]", "static pods cannot be resized")]
@@ -47,14 +45,14 @@ def check(new: Fields, old: Fields) -> list[StatusCause]:
     return causes
 
 
-def _can_resize(pod: Fields) -> bool:
+def _can_resize(pod: Object) -> bool:
     """A kubelet that supports it reports the resources of running containers."""
     statuses = dig(pod, "status", "containerStatuses", default=())
     running = [each for each in statuses if dig(each, "state", "running") is not None]
     return not running or running[0].get("resources") is not None
 
 
-def _of_whole_pod(new: Fields | None, old: Fields | None) -> list[StatusCause]:
+def _of_whole_pod(new: Object | None, old: Object | None) -> list[StatusCause]:
     if old is not None and new is None:
         return [forbidden("spec.resources", "pod-level resources cannot be removed")]
     causes = _removed(new or {}, old or {}, "spec.resources", "pod-level resource")
@@ -63,7 +61,7 @@ def _of_whole_pod(new: Fields | None, old: Fields | None) -> list[StatusCause]:
     return causes
 
 
-def _moved(new: list[Fields], old: list[Fields], group: str) -> list[StatusCause]:
+def _moved(new: list[Object], old: list[Object], group: str) -> list[StatusCause]:
     if len(new) != len(old):
         return [forbidden(f"spec.{group}", f"{group} may not be added or removed on resize")]
     return [
@@ -72,14 +70,14 @@ def _moved(new: list[Fields], old: list[Fields], group: str) -> list[StatusCause
     ]
 
 
-def _removed(new: Fields, old: Fields, path: str, what: str) -> list[StatusCause]:
+def _removed(new: Object, old: Object, path: str, what: str) -> list[StatusCause]:
     return [
         forbidden(f"{path}.{kind}", f"{what} {kind} cannot be removed")
         for kind in _KINDS if set(old.get(kind) or ()) - set(new.get(kind) or ())
     ]
 
 
-def _of_init_container(new: Fields, old: Fields, path: str) -> list[StatusCause]:
+def _of_init_container(new: Object, old: Object, path: str) -> list[StatusCause]:
     causes = []
     if _without_amounts(new) != _without_amounts(old):
         causes.append(forbidden(path, f"{_ONLY} for init or sidecar containers are mutable"))
@@ -90,12 +88,12 @@ def _of_init_container(new: Fields, old: Fields, path: str) -> list[StatusCause]
     return causes
 
 
-def _without_amounts(container: Fields) -> dict[str, Any]:
+def _without_amounts(container: Object) -> dict[str, Any]:
     """A container without its CPU and memory."""
     return {**container, "resources": _others(container.get("resources") or {})}
 
 
-def _others(resources: Fields) -> dict[str, Any]:
+def _others(resources: Object) -> dict[str, Any]:
     kept = {
         kind: {name: quantity.nano(each) for name, each in (resources.get(kind) or {}).items() if name not in OF_PODS}
         for kind in _KINDS

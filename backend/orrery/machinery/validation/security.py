@@ -3,18 +3,15 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
-from typing import Any
 
 from orrery.machinery.encoding.internal_json import internal
+from orrery.machinery.objects import Object
 from orrery.machinery.validation.causes import duplicate, forbidden, invalid, not_supported, required, too_long
 from orrery.machinery.validation.operating_systems import windows_options
 from orrery.machinery.validation.pod_annotations import each_container
 from orrery.machinery.validation.projected_files import relative_path
 from orrery.machinery.wire import StatusCause
 from orrery.machinery.workloads import sysctls
-
-Fields = Mapping[str, Any]
 
 _PROFILES = ("Localhost", "RuntimeDefault", "Unconfined")
 _MAX_PROFILE = 4095
@@ -25,7 +22,7 @@ _CHOICES = {
 }
 
 
-def pod_context(spec: Fields, field: str) -> list[StatusCause]:
+def pod_context(spec: Object, field: str) -> list[StatusCause]:
     """Validates a Pod's security context."""
     context, path, causes = spec.get("securityContext") or {}, f"{field}.securityContext", list[StatusCause]()
     for name in ("fsGroup", "runAsUser", "runAsGroup"):
@@ -41,12 +38,12 @@ def pod_context(spec: Fields, field: str) -> list[StatusCause]:
     return causes
 
 
-def _choice(context: Fields, name: str, path: str) -> list[StatusCause]:
+def _choice(context: Object, name: str, path: str) -> list[StatusCause]:
     value = context.get(name)
     return [] if value in (None, *_CHOICES[name]) else [not_supported(f"{path}.{name}", value, _CHOICES[name])]
 
 
-def host_users(spec: Fields, field: str) -> list[StatusCause]:
+def host_users(spec: Object, field: str) -> list[StatusCause]:
     """A Pod with users of its own cannot use the host's namespaces or devices."""
     if spec.get("hostUsers") is not False:
         return []
@@ -56,7 +53,7 @@ def host_users(spec: Fields, field: str) -> list[StatusCause]:
     return [forbidden(path, "when `hostUsers` is false") for path in fields]
 
 
-def container_context(context: Fields, path: str, *, host_users: bool) -> list[StatusCause]:
+def container_context(context: Object, path: str, *, host_users: bool) -> list[StatusCause]:
     """Validates a container's security context."""
     causes = identifier(context.get("runAsUser"), f"{path}.runAsUser")
     causes += identifier(context.get("runAsGroup"), f"{path}.runAsGroup")
@@ -76,7 +73,7 @@ def container_context(context: Fields, path: str, *, host_users: bool) -> list[S
     return causes + _windows(context, path) + _apparmor(context, path)
 
 
-def _windows(context: Fields, path: str) -> list[StatusCause]:
+def _windows(context: Object, path: str) -> list[StatusCause]:
     options = context.get("windowsOptions")
     return [] if options is None else list(windows_options(options, f"{path}.windowsOptions"))
 
@@ -88,7 +85,7 @@ def identifier(number: int | None, field: str) -> list[StatusCause]:
     return [invalid(field, number, "must be between 0 and 2147483647, inclusive")]
 
 
-def _seccomp(context: Fields, path: str) -> list[StatusCause]:
+def _seccomp(context: Object, path: str) -> list[StatusCause]:
     profile, where = context.get("seccompProfile"), f"{path}.seccompProfile"
     if profile is None:
         return []
@@ -103,7 +100,7 @@ def _seccomp(context: Fields, path: str) -> list[StatusCause]:
     return causes
 
 
-def _apparmor(context: Fields, path: str) -> list[StatusCause]:
+def _apparmor(context: Object, path: str) -> list[StatusCause]:
     profile, where = context.get("appArmorProfile"), f"{path}.appArmorProfile"
     if profile is None:
         return []
@@ -119,14 +116,14 @@ def _apparmor(context: Fields, path: str) -> list[StatusCause]:
     return [*causes, too_long(field, _MAX_PROFILE)] if len(local) > _MAX_PROFILE else causes
 
 
-def _profile_type(profile: Fields, path: str, name: str) -> list[StatusCause]:
+def _profile_type(profile: Object, path: str, name: str) -> list[StatusCause]:
     kind = profile.get("type") or ""
     if not kind:
         return [required(f"{path}.type", f"type is required when {name} is set")]
     return [] if kind in _PROFILES else [not_supported(f"{path}.type", kind, _PROFILES)]
 
 
-def _sysctls(spec: Fields, context: Fields, field: str) -> list[StatusCause]:
+def _sysctls(spec: Object, context: Object, field: str) -> list[StatusCause]:
     causes: list[StatusCause] = []
     taken: list[str] = []
     for index, sysctl in enumerate(context.get("sysctls") or ()):

@@ -9,7 +9,7 @@ import base64
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any
 
-from orrery.machinery.objects import Document, dig, meta
+from orrery.machinery.objects import Document, annotations_of, dig, meta
 from orrery.machinery.validation import addresses, names, pod_warnings
 from orrery.machinery.validation.pod_warnings import DEPRECATED_LABELS
 from orrery.machinery.validation.services import TOPOLOGY_HINTS, TOPOLOGY_MODE
@@ -48,10 +48,6 @@ def of_status(obj: Document) -> list[str]:
     ]
 
 
-def _annotations(obj: Document) -> Mapping[str, str]:
-    return meta(obj).get("annotations") or {}
-
-
 def _name(obj: Document, used_in: str) -> Iterator[str]:
     problems = names.label(meta(obj).get("name", ""))
     if problems:
@@ -64,7 +60,7 @@ def _name(obj: Document, used_in: str) -> Iterator[str]:
 def _pod(obj: Document, old: Document | None) -> Iterator[str]:
     if old is None:
         yield from _name(obj, "the Pod's hostname")
-        yield from pod_warnings.of_template("", obj) if _annotations(obj) else _of_spec(obj.get("spec") or {})
+        yield from pod_warnings.of_template("", obj) if annotations_of(obj) else _of_spec(obj.get("spec") or {})
 
 
 @pod_specs.once
@@ -115,7 +111,7 @@ def _many_indexes(path: str, spec: Document) -> Iterator[str]:
 
 
 def _service(obj: Document, old: Document | None) -> Iterator[str]:
-    if TOPOLOGY_HINTS in _annotations(obj):
+    if TOPOLOGY_HINTS in annotations_of(obj):
         yield f"annotation {TOPOLOGY_HINTS} is deprecated, please use {TOPOLOGY_MODE} instead"
     spec = obj["spec"]
     kind, external, headless = spec.get("type"), spec.get("externalIPs") or (), spec.get("clusterIP") == "None"
@@ -143,7 +139,7 @@ def _service(obj: Document, old: Document | None) -> Iterator[str]:
 
 
 def _account(obj: Document, old: Document | None) -> Iterator[str]:
-    if _MOUNTABLE in _annotations(obj) and _MOUNTABLE not in _annotations(old or {}):
+    if _MOUNTABLE in annotations_of(obj) and _MOUNTABLE not in annotations_of(old or {}):
         why = "deprecated in v1.32+; prefer separate namespaces to isolate access to mounted secrets"
         yield f"metadata.annotations[{_MOUNTABLE}]: {why}"
 
@@ -203,13 +199,13 @@ def _claim(obj: Document, old: Document | None) -> Iterator[str]:
 
 
 def _storage_class(obj: Document) -> Iterator[str]:
-    if _BETA_CLASS in _annotations(obj):
+    if _BETA_CLASS in annotations_of(obj):
         why = 'deprecated since v1.8; use "storageClassName" attribute instead'
         yield f"metadata.annotations[{_BETA_CLASS}]: {why}"
 
 
 def _ingress(obj: Document, old: Document | None) -> Iterator[str]:
-    if old is None and _INGRESS_CLASS in _annotations(obj) and not obj["spec"].get("ingressClassName"):
+    if old is None and _INGRESS_CLASS in annotations_of(obj) and not obj["spec"].get("ingressClassName"):
         yield f"annotation \"{_INGRESS_CLASS}\" is deprecated, please use 'spec.ingressClassName' instead"
 
 

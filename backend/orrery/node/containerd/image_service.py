@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Awaitable, Callable, Mapping
+from collections.abc import Awaitable, Callable
 from typing import Any
 
 from orrery.kernel import Channel, Process, RpcFailure
+from orrery.machinery.objects import Object
 from orrery.machinery.workloads.runtimes import RuntimeKind, is_unknown_short_name
 from orrery.node.containerd.machine import Machine
 from orrery.node.containerd.pull import pull
@@ -13,8 +14,6 @@ from orrery.node.containerd.store import Store
 from orrery.node.cri import Image
 from orrery.node.runtime_errors import pull_failure
 from orrery.userland.image import parse_reference
-
-Body = Mapping[str, Any]
 
 
 class ImageService:
@@ -62,24 +61,24 @@ class ImageService:
                 'defined in "/etc/containers/registries.conf"',
             )
 
-    async def pull_image(self, body: Body) -> dict[str, Any]:
+    async def pull_image(self, body: Object) -> dict[str, Any]:
         self._check_name(str(body["image"]))
         image = await self._pull(str(body["image"]), str(body.get("login") or ""))
         return {"image_ref": image.image_id, "size_bytes": image.size_bytes}
 
-    async def image_status(self, body: Body) -> object:
+    async def image_status(self, body: Object) -> object:
         self._check_name(str(body["image"]))
         return self._store.images.get(str(parse_reference(str(body["image"]))))
 
-    async def list_images(self, body: Body) -> object:
+    async def list_images(self, body: Object) -> object:
         return [*self._store.images.values()]
 
-    async def remove_image(self, body: Body) -> None:
+    async def remove_image(self, body: Object) -> None:
         self._store.drop_image(str(parse_reference(str(body["image"]))))
         self._machine.image_bytes = self._store.image_bytes
 
 
-IMAGE_CALLS: dict[str, Callable[[ImageService, Body], Awaitable[object]]] = {
+IMAGE_CALLS: dict[str, Callable[[ImageService, Object], Awaitable[object]]] = {
     "PullImage": ImageService.pull_image,
     "ImageStatus": ImageService.image_status,
     "ListImages": ImageService.list_images,

@@ -8,6 +8,7 @@ from itertools import count
 from typing import Any, NoReturn, cast
 
 from orrery.kernel import MILLISECOND, SECOND, Call, Event, Process, RpcFailure, TimeoutExpired, sleep
+from orrery.machinery.objects import Object
 from orrery.machinery.workloads.runtimes import CONTAINERD, RuntimeKind
 from orrery.node.behaviour import behaviour_of
 from orrery.node.commands import exec_failed, for_client, not_started
@@ -50,8 +51,6 @@ _LOST_POWER_CODE = 255
 _IDS = 65536  # users in a user namespace
 _MAX_EXEC_S = 24 * 3600  # for a command without a timeout
 
-Body = Mapping[str, Any]
-
 
 class Containerd:
     """The runtime of one worker; ``run`` is the main coroutine of its process."""
@@ -68,7 +67,7 @@ class Containerd:
         self._network = CniPlugins(process, pod_cidr)
         channel = process.dial((registry or RegistryConfig()).address, protocol="image")
         self._images = ImageService(process, machine, self._store, channel, kind)
-        self._configs: dict[str, Body] = {}  # of containers that this daemon created
+        self._configs: dict[str, Object] = {}  # of containers that this daemon created
         self._ends: dict[str, Event] = {}  # of containers that are being stopped
 
     async def run(self) -> None:
@@ -135,7 +134,7 @@ class Containerd:
 
     # -- sandboxes
 
-    async def _run_pod_sandbox(self, body: Body) -> dict[str, str]:
+    async def _run_pod_sandbox(self, body: Object) -> dict[str, str]:
         process = self._process
         sandbox_id = process.random.hex(64)
         handler = str(body.get("runtime_handler") or "")
@@ -177,7 +176,7 @@ class Containerd:
         taken = {sandbox.first_id for sandbox in self._store.sandboxes.values()}
         return next(first for first in count(_IDS, _IDS) if first not in taken)
 
-    async def _stop_pod_sandbox(self, body: Body) -> None:
+    async def _stop_pod_sandbox(self, body: Object) -> None:
         sandbox = self._store.sandboxes.get(str(body["sandbox_id"]))
         if sandbox is None:
             return
@@ -189,7 +188,7 @@ class Containerd:
             self._reports.set_sandbox(replace(sandbox, state=SANDBOX_NOTREADY))
             self._reports.send_event("CONTAINER_STOPPED_EVENT", sandbox.id, sandbox.pod_uid)
 
-    async def _remove_pod_sandbox(self, body: Body) -> None:
+    async def _remove_pod_sandbox(self, body: Object) -> None:
         sandbox = self._store.sandboxes.get(str(body["sandbox_id"]))
         if sandbox is None:
             return
@@ -203,7 +202,7 @@ class Containerd:
         self._reports.show_sandbox(sandbox, "removed")
         self._reports.send_event("CONTAINER_DELETED_EVENT", sandbox.id, sandbox.pod_uid)
 
-    async def _list_pod_sandbox(self, body: Body) -> list[SandboxStatus]:
+    async def _list_pod_sandbox(self, body: Object) -> list[SandboxStatus]:
         return list(self._store.sandboxes.values())
 
     def _of_sandbox(self, sandbox_id: str) -> list[ContainerStatus]:
@@ -211,7 +210,7 @@ class Containerd:
 
     # -- containers
 
-    async def _create_container(self, body: Body) -> dict[str, str]:
+    async def _create_container(self, body: Object) -> dict[str, str]:
         process = self._process
         sandbox = self._store.sandboxes.get(str(body["sandbox_id"]))
         if sandbox is None or sandbox.state != SANDBOX_READY:
@@ -244,7 +243,7 @@ class Containerd:
         self._reports.send_event("CONTAINER_CREATED_EVENT", container.id, container.pod_uid)
         return {"container_id": container.id}
 
-    async def _start_container(self, body: Body) -> None:
+    async def _start_container(self, body: Object) -> None:
         process = self._process
         container = self._container(str(body["container_id"]))
         config = self._configs.get(container.id)
@@ -279,7 +278,7 @@ class Containerd:
         self._reports.send_event("CONTAINER_STOPPED_EVENT", container.id, container.pod_uid)
         raise RpcFailure("Unknown", message)
 
-    async def _stop_container(self, body: Body) -> None:
+    async def _stop_container(self, body: Object) -> None:
         """Its stop signal, then SIGKILL when ``timeout_s`` have passed; returns when the container has ended."""
         container = self._store.containers.get(str(body["container_id"]))
         if container is None or container.state != RUNNING:
@@ -293,11 +292,11 @@ class Containerd:
         except TimeoutExpired:
             self._machine.kill(container.id)
 
-    async def _update_container_resources(self, body: Body) -> None:
+    async def _update_container_resources(self, body: Object) -> None:
         running = self._running(self._container(str(body["container_id"])), "update")
         update_resources(self._machine, running, body)
 
-    async def _remove_container(self, body: Body) -> None:
+    async def _remove_container(self, body: Object) -> None:
         container = self._store.containers.get(str(body["container_id"]))
         if container is None:
             return
@@ -309,13 +308,13 @@ class Containerd:
         self._reports.show_container(container, "removed")
         self._reports.send_event("CONTAINER_DELETED_EVENT", container.id, container.pod_uid)
 
-    async def _list_containers(self, body: Body) -> list[ContainerStatus]:
+    async def _list_containers(self, body: Object) -> list[ContainerStatus]:
         return list(self._store.containers.values())
 
-    async def _container_status(self, body: Body) -> ContainerStatus:
+    async def _container_status(self, body: Object) -> ContainerStatus:
         return self._container(str(body["container_id"]))
 
-    async def _exec_sync(self, body: Body) -> dict[str, Any]:
+    async def _exec_sync(self, body: Object) -> dict[str, Any]:
         out, errors = FirstOutput(), FirstOutput()
         limit_s = int(body.get("timeout_s") or 0)
         try:
@@ -328,7 +327,7 @@ class Containerd:
 
     async def _exec(self, call: Call) -> None:
         """Runs a command for a client, with its input and output."""
-        body = cast(Body, call.body)
+        body = cast(Object, call.body)
         tty = bool(body.get("tty"))
         client = StreamClient(call, tty=tty)
         io, stdin, terminal = command_io(self._process.kernel, client, stdin=bool(body.get("stdin")), tty=tty)
@@ -342,13 +341,13 @@ class Containerd:
 
     async def _attach(self, call: Call) -> None:
         """Connects a client to a container's main program."""
-        body = cast(Body, call.body)
+        body = cast(Object, call.body)
         await attach(call, self._process, self._running(self._container(str(body["container_id"])), "attach to"),
                      stdin=bool(body.get("stdin")))
 
     async def _port_forward(self, call: Call) -> None:
         """Connects a client to the ports of a Pod."""
-        sandbox = self._store.sandboxes.get(str(cast(Body, call.body)["sandbox_id"]))
+        sandbox = self._store.sandboxes.get(str(cast(Object, call.body)["sandbox_id"]))
         if sandbox is None or sandbox.state != SANDBOX_READY:
             raise RpcFailure("Unknown", "failed to find sandbox: sandbox container is not running")
         await PortForwarder(call, to_containers(self._machine, sandbox.pod_uid), sandbox.id, sandbox.pod_uid).run()
@@ -360,7 +359,7 @@ class Containerd:
         return running
 
     async def _execute(
-        self, body: Body, io: Io, *, by_person: bool, on_start: Callable[[], object] = lambda: None
+        self, body: Object, io: Io, *, by_person: bool, on_start: Callable[[], object] = lambda: None
     ) -> int:
         running = self._running(self._container(str(body["container_id"])), "exec in")
         command = [str(word) for word in body["command"]] or [""]
@@ -376,7 +375,7 @@ class Containerd:
                 return self.kind.missing_code
             raise not_started(command, f"{running.id} {self._process.now_ns}") from None
 
-    async def _status(self, body: Body) -> dict[str, bool]:
+    async def _status(self, body: Object) -> dict[str, bool]:
         return {"runtime_ready": True, "network_ready": True}
 
     # -- shared
@@ -388,7 +387,7 @@ class Containerd:
         return container
 
 
-Method = Callable[[Containerd, Body], Awaitable[object]]
+Method = Callable[[Containerd, Object], Awaitable[object]]
 
 _CALLS: dict[str, Method] = {
     "RunPodSandbox": Containerd._run_pod_sandbox,

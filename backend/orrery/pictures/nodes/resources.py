@@ -17,6 +17,7 @@ from orrery.pictures.nodes.pods_on_nodes import Pod, chosen_pods, machine_of, no
 from orrery.pictures.picture import Asked, NothingToDraw, Picture, PictureRun, figure
 from orrery.pictures.things import shortened
 from orrery.records.figures import Bar, Bars, Figure, Line, Panel, Pin, Stretch, Tone
+from orrery.scheduler.pod_requirements.requests import amount_of
 
 CPU, MEMORY = "cpu", "memory"
 TITLES = {CPU: "CPU", MEMORY: localized("Memory", "메모리")}
@@ -43,11 +44,7 @@ def amount_text(resource: str, amount: float) -> str:
 
 def declared(pod: Pod, field: str, resource: str) -> int:
     """A Pod's "requests" or "limits"; 0: it has none."""
-    return _amount(resource, total(pod, field).get(resource, 0))
-
-
-def _amount(resource: str, text: str | int) -> int:
-    return quantity.milli(text) if resource == CPU else quantity.units(text)
+    return amount_of(resource, total(pod, field).get(resource, 0))
 
 
 def _draw(run: PictureRun, asked: Asked) -> Figure:
@@ -133,7 +130,7 @@ def _pod_row(run: PictureRun, use: _Use, resource: str) -> Bar:
 def _node_row(run: PictureRun, node: str, resource: str, uses: list[_Use]) -> Bar:
     stored, machine = run.projections.objects.get(NODES, "", node), machine_of(run, node)
     document = stored.document if stored else {}
-    capacity = _amount(resource, dig(document, "status", "capacity", resource, default=0))
+    capacity = amount_of(resource, dig(document, "status", "capacity", resource, default=0))
     system = system_load(machine.host)
     used = sum(use.amount for use in uses if not use.is_evicted)
     used += (system.cpu_milli if resource == CPU else system.memory_bytes) if machine.host.up else 0

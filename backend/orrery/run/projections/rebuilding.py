@@ -19,7 +19,7 @@ from orrery.etcd.events import (
     RaftStateChanged,
 )
 from orrery.etcd.member import EtcdMember
-from orrery.etcd.requests.kv import FROM_KEY, KeyValue, Range
+from orrery.etcd.requests.kv import FROM_KEY, KeyValue, Range, printable
 from orrery.etcd.requests.log import summary
 from orrery.kernel import TraceEvent
 from orrery.run.guard import ErrorGuard, part_of
@@ -69,7 +69,7 @@ class GuardedObjects(Objects):
         for key, now in stored.items():
             before = self.by_key.get(key)
             if before is None or before.revision != now.mod_revision:
-                value = _text(now.value)
+                value = printable(now.value)
                 self._guard.call(ONE_OBJECT, self._put, event, key, value, now.mod_revision, otherwise=None)
         self._revision = event.revision
 
@@ -206,7 +206,7 @@ class Rebuilding:
         store = newest.machine.store
         change = _nothing_applied(newest)
         self._stamped(change, newest.name)
-        stored = {_text(each.key): each for each in store.range(Range(FROM_KEY, FROM_KEY)).kvs}
+        stored = {printable(each.key): each for each in store.range(Range(FROM_KEY, FROM_KEY)).kvs}
         self._get(GuardedObjects).catch_up(change, stored)
 
     def _replay(self, kind: type, *kept: str) -> None:
@@ -225,7 +225,7 @@ def _events_of(member: EtcdMember) -> Iterator[TraceEvent]:
     store, log = state.machine.store, raft.log
     yield RaftSnapshotInstalled(
         member=member.name, index=state.applied_index, term=raft.term, revision=store.revision,
-        keys=[_text(each.key) for each in store.range(Range(FROM_KEY, FROM_KEY)).kvs],
+        keys=[printable(each.key) for each in store.range(Range(FROM_KEY, FROM_KEY)).kvs],
         leases=[(f"{lease.id:x}", lease.ttl_s) for lease in state.machine.lessor.leases.values()],
     )
     yield RaftStateChanged(
@@ -247,7 +247,3 @@ def _nothing_applied(member: EtcdMember) -> EtcdApplied:
         member=member.name, index=member.state.applied_index, term=member.raft.term, revision=revision, puts=[],
         deletes=[], quiet=True,
     )
-
-
-def _text(data: bytes) -> str:
-    return data.decode("utf-8", "backslashreplace")

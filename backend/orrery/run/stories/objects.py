@@ -83,7 +83,8 @@ class ObjectRules:
             step.sudden, step.detail = True, f"{report.observed}; {report.difference}"
             write.cause = self._log.last(f"object:object/{plural}/{report.key}") or write.cause
         if changed[0] == "finished":
-            step.actor, step.tone = controller_name("job"), "ok" if _has(either.document, "Complete") else "bad"
+            step.actor = controller_name("job")
+            step.tone = "ok" if condition_is_true(either.document, "Complete") else "bad"
         write.add(step, write.cause or self._log.last(owner) or self._log.last(subject))
 
     def _endpoints(self, event: EtcdApplied, before: Stored | None, after: Stored) -> None:
@@ -147,7 +148,7 @@ class ObjectRules:
                 grace = settings.node_grace(self._cluster.config.node_monitor_grace_period_ns)
                 yield step("not-ready", text, NODE_CONTROLLER, tone="wait", setting=grace)
         for pressure in PRESSURES:
-            if _has(new, pressure) and not _has(old, pressure):
+            if condition_is_true(new, pressure) and not condition_is_true(old, pressure):
                 text = localized(
                     "reported {condition} on {node}", "{node}의 {condition} 보고", condition=pressure, node=name
                 )
@@ -197,10 +198,6 @@ def taints_of(node: Object) -> list[str]:
     return [f"{taint['key']}:{taint['effect']}" for taint in dig(node, "spec", "taints", default=())]
 
 
-def _has(document: Object, condition: str) -> bool:
-    return condition_is_true(document, condition)
-
-
 def _ready_endpoints(endpoint_slice: Object) -> list[str]:
     endpoints = endpoint_slice.get("endpoints") or ()
     return sorted(str(each.get("addresses")) for each in endpoints if dig(each, "conditions", "ready") is not False)
@@ -240,7 +237,7 @@ def _change(name: str, old: Object | None, new: Object | None) -> tuple[str, str
         )
     if new.get("kind") == "Job":
         for outcome in ("Complete", "Failed"):
-            if _has(new, outcome) and not _has(old, outcome):
+            if condition_is_true(new, outcome) and not condition_is_true(old, outcome):
                 return "finished", localized(
                     "marked {object} {outcome}",
                     "{object}(을/를) {outcome} 상태로 표시했습니다",

@@ -27,7 +27,7 @@ DEFAULT_MEMORY_BYTES = 200 * 1024 * 1024
 NONZERO_DEFAULTS: Amounts = {CPU: DEFAULT_CPU_MILLI, MEMORY: DEFAULT_MEMORY_BYTES}
 
 
-def _amount(name: str, text: str | int | float) -> int:
+def amount_of(name: str, text: str | int | float) -> int:
     return quantity.milli(text) if name == CPU else quantity.units(text)
 
 
@@ -41,7 +41,7 @@ def amounts(resource_list: Mapping[str, Any] | None) -> Amounts:
     if not resource_list:
         return {}
     return {
-        name: _amount(name, text)
+        name: amount_of(name, text)
         for name, text in resource_list.items()
         if name in (CPU, MEMORY, EPHEMERAL_STORAGE, PODS) or is_scalar(name)
     }
@@ -114,7 +114,7 @@ def _raised(container: Document, others: list[Mapping[str, Any] | None]) -> Docu
     most = dict(resources.get("requests") or {})
     for other in others:
         for name, text in (other or {}).items():
-            if name not in most or _amount(name, text) > _amount(name, most[name]):
+            if name not in most or amount_of(name, text) > amount_of(name, most[name]):
                 most[name] = text
     return {**container, "resources": {**resources, "requests": most}}
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from contextlib import AbstractContextManager
 from typing import Any
 
 from orrery.apiserver.authorization import escalation, rbac
@@ -15,9 +14,7 @@ from orrery.etcd.requests.kv import Compare
 from orrery.etcd.requests.watch import WatchEvent
 from orrery.machinery.policies import rbac as machinery_rbac
 from orrery.machinery.resources import ROLEBINDINGS
-from orrery.simtest.mutants.mutant import Mutant, swap
-
-Planted = AbstractContextManager[None]
+from orrery.simtest.mutants.mutant import Mutant, Planted, swap
 
 
 def update_ignores_the_version() -> Planted:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from contextlib import AbstractContextManager
 from typing import Any
 
 from orrery.apiserver import service_allocation
@@ -20,10 +19,7 @@ from orrery.controllers.workloads.replicaset import ReplicaSetController
 from orrery.machinery.objects import Document, controller_of, name_of, namespace_of, owner_reference
 from orrery.machinery.resources import PODS
 from orrery.simtest.cluster.schedules import a_worker_is_isolated, a_worker_is_lost, people_change_workloads
-from orrery.simtest.mutants.mutant import Mutant, swap
-
-Planted = AbstractContextManager[None]
-
+from orrery.simtest.mutants.mutant import Mutant, Planted, swap
 
 # -- owners
 

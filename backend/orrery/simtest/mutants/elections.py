@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from contextlib import AbstractContextManager
-
 from orrery.raft.candidate import Candidate
 from orrery.raft.entries import HardState
 from orrery.raft.follower import Follower
@@ -14,11 +12,9 @@ from orrery.raft.node import Raft
 from orrery.raft.outputs import Persist
 from orrery.raft.quorum import VoteTally, reached
 from orrery.raft.reads import ReadQueue, WaitingRead
-from orrery.simtest.mutants.mutant import Mutant, swap
+from orrery.simtest.mutants.mutant import Mutant, Planted, swap
 from orrery.simtest.raft import schedules
 from orrery.simtest.raft.disk import RaftDisk
-
-Planted = AbstractContextManager[None]
 
 
 def vote_twice() -> Planted:

@@ -2,16 +2,12 @@
 
 from __future__ import annotations
 
-from contextlib import AbstractContextManager
-
 from orrery.raft.errors import ConfError
 from orrery.raft.leader import Leader
 from orrery.raft.membership import ConfChange, conf_after
 from orrery.raft.quorum import VoteTally, quorum_index
-from orrery.simtest.mutants.mutant import Mutant, swap
+from orrery.simtest.mutants.mutant import Mutant, Planted, swap
 from orrery.simtest.raft import schedules
-
-Planted = AbstractContextManager[None]
 
 
 def learner_counted_in_quorum() -> Planted:

@@ -12,6 +12,7 @@ from typing import Any
 from orrery.simtest.outcome import BrokenInvariant
 
 MAX_SEEDS = 2_000
+Planted = AbstractContextManager[None]
 
 
 @dataclass(frozen=True, slots=True)
@@ -19,7 +20,7 @@ class Mutant:
     """`plant` replaces the correct code while its context lasts. `schedule`, a script that drives exactly one
     interleaving, finds the bug; without one, random faults of `profile` do, and `first` is a seed that is known to."""
 
-    plant: Callable[[], AbstractContextManager[None]]
+    plant: Callable[[], Planted]
     sentence: str
     schedule: Callable[[], list[BrokenInvariant]] | None = None
     profile: str = "raft"

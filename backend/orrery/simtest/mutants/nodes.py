@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from contextlib import AbstractContextManager
 from typing import Any
 
 from orrery.node.containerd.network import LAST, NETWORKS, CniPlugins
@@ -11,9 +10,7 @@ from orrery.node.kubelet.pods.status_manager import StatusManager
 from orrery.node.kubelet.volumes.claims import VolumeClaims
 from orrery.node.proxy.proxy import KubeProxy
 from orrery.simtest.cluster.schedules import all_workers_are_isolated, kubelets_are_killed, people_change_workloads
-from orrery.simtest.mutants.mutant import Mutant, swap
-
-Planted = AbstractContextManager[None]
+from orrery.simtest.mutants.mutant import Mutant, Planted, swap
 
 
 def pod_addresses_given_twice() -> Planted:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from contextlib import AbstractContextManager
 from typing import Any
 
 from orrery.etcd.disk import encoding, wal
@@ -11,9 +10,7 @@ from orrery.etcd.server.raft_driver import KINDS, RaftDriver
 from orrery.raft.entries import RaftSnapshot
 from orrery.raft.outputs import Persist
 from orrery.simtest.etcd import power_cuts
-from orrery.simtest.mutants.mutant import Mutant, swap
-
-Planted = AbstractContextManager[None]
+from orrery.simtest.mutants.mutant import Mutant, Planted, swap
 
 
 def messages_sent_before_the_sync() -> Planted:

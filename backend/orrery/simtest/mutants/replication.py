@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from contextlib import AbstractContextManager
 from typing import Any
 
 from orrery.raft.entries import Entry, RaftSnapshot
@@ -13,13 +12,11 @@ from orrery.raft.messages import AppendEntries, Heartbeat, InstallSnapshot
 from orrery.raft.node import Raft
 from orrery.raft.outputs import Apply, Output, Persist
 from orrery.raft.snapshots import SnapshotAssembler
-from orrery.simtest.mutants.mutant import Mutant, swap
+from orrery.simtest.mutants.mutant import Mutant, Planted, swap
 from orrery.simtest.raft import schedules
 from orrery.simtest.raft.disk import RaftDisk
 from orrery.simtest.raft.host import RaftHost
 from orrery.simtest.raft.world import RaftWorld
-
-Planted = AbstractContextManager[None]
 
 
 def old_term_committed_by_counting() -> Planted:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from contextlib import AbstractContextManager
 from dataclasses import replace
 from typing import Any
 
@@ -37,9 +36,7 @@ from orrery.scheduler.queue import QueuedPod, SchedulingQueue
 from orrery.scheduler.state import podinfo
 from orrery.scheduler.state.cache import Cache
 from orrery.scheduler.state.nodeinfo import NodeInfo, PodInfo
-from orrery.simtest.mutants.mutant import Mutant, swap
-
-Planted = AbstractContextManager[None]
+from orrery.simtest.mutants.mutant import Mutant, Planted, swap
 
 
 def fits_with_one_unit_missing() -> Planted:

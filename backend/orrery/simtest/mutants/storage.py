@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from contextlib import AbstractContextManager
 from typing import Any
 
 from orrery.machinery.objects import Document, drop
@@ -15,9 +14,7 @@ from orrery.scheduler.state.nodeinfo import NodeInfo, PodInfo
 from orrery.scheduler.storage import search as volume_search
 from orrery.scheduler.storage import volume_candidates
 from orrery.scheduler.storage.search import VolumeSearch
-from orrery.simtest.mutants.mutant import Mutant, swap
-
-Planted = AbstractContextManager[None]
+from orrery.simtest.mutants.mutant import Mutant, Planted, swap
 
 
 def largest_volume_taken() -> Planted:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from contextlib import AbstractContextManager
 from typing import Any
 
 from orrery.etcd.disk.storage import MemberStorage
@@ -16,9 +15,7 @@ from orrery.etcd.server.lease_service import LeaseService
 from orrery.etcd.server.linearizable_reads import LinearizableReads
 from orrery.etcd.server.watch import WatchHub
 from orrery.simtest.etcd.schedules import watch_across_a_snapshot
-from orrery.simtest.mutants.mutant import Mutant, swap
-
-Planted = AbstractContextManager[None]
+from orrery.simtest.mutants.mutant import Mutant, Planted, swap
 
 
 def read_without_barrier() -> Planted:

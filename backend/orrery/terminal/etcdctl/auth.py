@@ -27,10 +27,10 @@ from orrery.etcd.requests.auth import (
     Permission,
 )
 from orrery.etcd.requests.header import Secret
-from orrery.etcd.requests.kv import FROM_KEY, prefix_end
+from orrery.etcd.requests.kv import FROM_KEY, prefix_end, printable
 from orrery.etcd_api import encoding
 from orrery.etcd_api.messages import rpc_pb2
-from orrery.terminal.etcdctl.context import EtcdctlContext, printable
+from orrery.terminal.etcdctl.context import EtcdctlContext
 from orrery.terminal.etcdctl.messages import print_header, print_json
 from orrery.userland.options import UsageError
 

@@ -167,7 +167,3 @@ def _handshake_failed(reason: str) -> str:
         'context deadline exceeded: latest balancer error: connection error: desc = "transport: authentication '
         f'handshake failed: {reason}"'
     )
-
-
-def printable(data: bytes) -> str:
-    return data.decode("utf-8", "backslashreplace")

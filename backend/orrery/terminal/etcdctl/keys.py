@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from typing import Any
 
-from orrery.etcd.requests.kv import FROM_KEY, Compaction, DeleteRange, Put, Range, prefix_end
+from orrery.etcd.requests.kv import FROM_KEY, Compaction, DeleteRange, Put, Range, prefix_end, printable
 from orrery.etcd_api import encoding
-from orrery.terminal.etcdctl.context import BAD_FEATURE, CommandError, EtcdctlContext, printable
+from orrery.terminal.etcdctl.context import BAD_FEATURE, CommandError, EtcdctlContext
 from orrery.terminal.etcdctl.messages import print_header, print_json, print_pair
 from orrery.userland.options import ParsedOptions, UsageError
 

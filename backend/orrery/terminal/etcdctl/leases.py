@@ -5,11 +5,12 @@ from __future__ import annotations
 from typing import Any
 
 from orrery.etcd.errors import EtcdError
+from orrery.etcd.requests.kv import printable
 from orrery.etcd.requests.lease import LeaseGrant, LeaseKeepAlive, LeaseLeases, LeaseRevoke, LeaseTimeToLive
 from orrery.etcd_api import encoding
 from orrery.etcd_api.messages import rpc_pb2
 from orrery.kernel import SECOND, sleep
-from orrery.terminal.etcdctl.context import CommandError, EtcdctlContext, error_text, printable
+from orrery.terminal.etcdctl.context import CommandError, EtcdctlContext, error_text
 from orrery.terminal.etcdctl.messages import go_json, print_header, print_json, quoted
 from orrery.terminal.etcdctl.printing import as_json
 from orrery.userland.options import UsageError

@@ -7,7 +7,8 @@ from typing import Any
 
 from google.protobuf.descriptor import FieldDescriptor
 
-from orrery.terminal.etcdctl.context import EtcdctlContext, printable
+from orrery.etcd.requests.kv import printable
+from orrery.terminal.etcdctl.context import EtcdctlContext
 from orrery.terminal.etcdctl.printing import as_json
 
 

@@ -3,13 +3,9 @@
 from __future__ import annotations
 
 import math
-from base64 import b64encode
 from collections.abc import Sequence
-from typing import Any
 
 import orjson
-
-from orrery.etcd.requests.kv import KeyValue
 
 _UNITS = ("B", "kB", "MB", "GB", "TB")
 
@@ -51,19 +47,6 @@ def duration(span_ns: int) -> str:
     if span_ns >= 1000:
         return f"{_trimmed(span_ns / 1e3, 3)}µs"
     return f"{span_ns}ns"
-
-
-def key_value(kv: KeyValue) -> dict[str, Any]:
-    """As JSON: keys and values in base64, without zeros."""
-    document: dict[str, Any] = {
-        "key": b64encode(kv.key).decode(),
-        "create_revision": kv.create_revision,
-        "mod_revision": kv.mod_revision,
-        "version": kv.version,
-        "value": b64encode(kv.value).decode(),
-        "lease": kv.lease,
-    }
-    return {name: value for name, value in document.items() if value}
 
 
 def as_json(document: object) -> str:

@@ -5,10 +5,10 @@ from __future__ import annotations
 import re
 from typing import Any
 
-from orrery.etcd.requests.kv import Compare, DeleteRange, Op, Put, Range, Txn, prefix_end
+from orrery.etcd.requests.kv import Compare, DeleteRange, Op, Put, Range, Txn, prefix_end, printable
 from orrery.etcd_api import encoding
 from orrery.terminal.completion import split_words
-from orrery.terminal.etcdctl.context import INVALID_INPUT, CommandError, EtcdctlContext, printable
+from orrery.terminal.etcdctl.context import INVALID_INPUT, CommandError, EtcdctlContext
 from orrery.terminal.etcdctl.keys import lease_of, show_delete, show_put, show_range
 from orrery.terminal.etcdctl.messages import print_header, print_json
 from orrery.userland.options import OptionSyntax, ParsedOptions

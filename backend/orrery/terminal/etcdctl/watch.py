@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from orrery.etcd import errors
 from orrery.etcd.errors import EtcdError
+from orrery.etcd.requests.kv import printable
 from orrery.etcd.requests.watch import WatchResponse
 from orrery.etcd_api import encoding
 from orrery.kernel import MILLISECOND, sleep
-from orrery.terminal.etcdctl.context import INTERRUPTED, PASSING, EtcdctlContext, printable
+from orrery.terminal.etcdctl.context import INTERRUPTED, PASSING, EtcdctlContext
 from orrery.terminal.etcdctl.keys import print_key_value, range_of
 from orrery.terminal.etcdctl.messages import go_json, print_header, print_pair
 from orrery.terminal.etcdctl.printing import as_json

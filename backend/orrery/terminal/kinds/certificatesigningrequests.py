@@ -2,17 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
-from typing import Any
-
 from orrery.machinery.kinds.certificatesigningrequests import condition_text, request_of
 from orrery.machinery.objects import Object, annotations_of, labels_of, meta
 from orrery.machinery.resources import CERTIFICATESIGNINGREQUESTS
 from orrery.machinery.serving.columns import labels_cell
 from orrery.machinery.time import human_duration
-from orrery.records.objects import StatusRow
-from orrery.terminal.kinds.display import Display, ObjectLookup
-from orrery.terminal.kinds.status_rows import condition_rows
+from orrery.terminal.kinds.display import Display
+from orrery.terminal.kinds.status_rows import only_conditions
 from orrery.terminal.kubectl.describe.context import DescribeContext
 from orrery.terminal.kubectl.describe.writer import date
 
@@ -44,15 +40,7 @@ async def _describe(context: DescribeContext, obj: Object) -> str:
     return writer.text()
 
 
-def _status_rows(document: Mapping[str, Any], objects: ObjectLookup, time_ns: int) -> Iterator[StatusRow]:
-    yield from condition_rows(document)
-
-
-def _summary(document: Mapping[str, Any]) -> str:
-    return condition_text(document)
-
-
 DISPLAY = Display(
-    CERTIFICATESIGNINGREQUESTS, describe=_describe, status_rows=_status_rows, summary=_summary,
+    CERTIFICATESIGNINGREQUESTS, describe=_describe, status_rows=only_conditions, summary=condition_text,
     controllers=("certificatesigningrequest-approving", "certificatesigningrequest-signing"),
 )

@@ -2,19 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
 from typing import Any
 
 from orrery.machinery.objects import dig
 from orrery.machinery.resources import FLOWSCHEMAS
-from orrery.records.objects import StatusRow
-from orrery.terminal.kinds.display import Display, ObjectLookup
-from orrery.terminal.kinds.status_rows import condition_rows
+from orrery.terminal.kinds.display import Display
+from orrery.terminal.kinds.status_rows import only_conditions
 from orrery.terminal.kubectl.describe.generic import describe_generic
-
-
-def _status_rows(document: Mapping[str, Any], objects: ObjectLookup, time_ns: int) -> Iterator[StatusRow]:
-    yield from condition_rows(document)
 
 
 def _summary(document: Mapping[str, Any]) -> str:
@@ -22,4 +17,4 @@ def _summary(document: Mapping[str, Any]) -> str:
     return f"{dig(document, 'spec', 'matchingPrecedence', default='')} → {level}"
 
 
-DISPLAY = Display(FLOWSCHEMAS, describe=describe_generic, status_rows=_status_rows, summary=_summary)
+DISPLAY = Display(FLOWSCHEMAS, describe=describe_generic, status_rows=only_conditions, summary=_summary)

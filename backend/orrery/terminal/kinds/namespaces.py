@@ -13,6 +13,7 @@ from orrery.machinery.objects import (
 from orrery.machinery.resources import LIMITRANGES, NAMESPACES, RESOURCEQUOTAS
 from orrery.records.objects import StatusRow
 from orrery.terminal.kinds.display import Display, ObjectLookup
+from orrery.terminal.kinds.persistentvolumes import phase_summary
 from orrery.terminal.kinds.status_rows import condition_rows
 from orrery.terminal.kubectl.describe.context import DescribeContext
 from orrery.terminal.kubectl.describe.quotas import of_namespace
@@ -44,14 +45,10 @@ def _status_rows(document: Mapping[str, Any], objects: ObjectLookup, time_ns: in
     yield from condition_rows(document)
 
 
-def _summary(document: Mapping[str, Any]) -> str:
-    return str(dig(document, "status", "phase", default=""))
-
-
 DISPLAY = Display(
     NAMESPACES,
     describe=_describe,
     status_rows=_status_rows,
-    summary=_summary,
+    summary=phase_summary,
     controllers=("namespace", "serviceaccount"),
 )

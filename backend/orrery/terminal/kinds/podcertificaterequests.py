@@ -2,19 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
-from typing import Any
-
 from orrery.machinery.kinds.podcertificaterequests import state_of
 from orrery.machinery.resources import PODCERTIFICATEREQUESTS
-from orrery.records.objects import StatusRow
-from orrery.terminal.kinds.display import Display, ObjectLookup
-from orrery.terminal.kinds.status_rows import condition_rows
+from orrery.terminal.kinds.display import Display
+from orrery.terminal.kinds.status_rows import only_conditions
 from orrery.terminal.kubectl.describe.generic import describe_generic
 
-
-def _status_rows(document: Mapping[str, Any], objects: ObjectLookup, time_ns: int) -> Iterator[StatusRow]:
-    yield from condition_rows(document)
-
-
-DISPLAY = Display(PODCERTIFICATEREQUESTS, describe=describe_generic, status_rows=_status_rows, summary=state_of)
+DISPLAY = Display(PODCERTIFICATEREQUESTS, describe=describe_generic, status_rows=only_conditions, summary=state_of)

@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
 from typing import Any
 
 from orrery.machinery.objects import Object, conditions_of, dig, labels_of
 from orrery.machinery.resources import SERVICECIDRS
-from orrery.records.objects import StatusRow
-from orrery.terminal.kinds.display import Display, ObjectLookup
-from orrery.terminal.kinds.status_rows import condition_rows
+from orrery.terminal.kinds.display import Display
+from orrery.terminal.kinds.status_rows import only_conditions
 from orrery.terminal.kubectl.describe.context import DescribeContext
 
 
@@ -36,8 +35,4 @@ async def _describe(context: DescribeContext, obj: Object) -> str:
     return writer.text()
 
 
-def _status_rows(document: Mapping[str, Any], objects: ObjectLookup, time_ns: int) -> Iterator[StatusRow]:
-    yield from condition_rows(document)
-
-
-DISPLAY = Display(SERVICECIDRS, describe=_describe, status_rows=_status_rows, summary=_cidrs)
+DISPLAY = Display(SERVICECIDRS, describe=_describe, status_rows=only_conditions, summary=_cidrs)

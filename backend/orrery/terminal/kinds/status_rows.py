@@ -11,6 +11,7 @@ from typing import Any
 
 from orrery.machinery.objects import dig, find_condition, meta
 from orrery.records.objects import StatusRow
+from orrery.terminal.kinds.display import ObjectLookup
 
 # Conditions that are good when they are False.
 BAD_WHEN_TRUE = ("ReplicaFailure", "MemoryPressure", "DiskPressure", "PIDPressure", "NetworkUnavailable",
@@ -84,3 +85,8 @@ def condition_rows(document: Mapping[str, Any]) -> Iterator[StatusRow]:
 def condition_is(document: Mapping[str, Any], kind: str, status: str) -> bool:
     """Whether a condition has this status."""
     return (find_condition(document, kind) or {}).get("status") == status
+
+
+def only_conditions(document: Mapping[str, Any], objects: ObjectLookup, time_ns: int) -> Iterator[StatusRow]:
+    """The status rows of a kind that reports nothing but conditions."""
+    return condition_rows(document)

@@ -2,22 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
-from typing import Any
-
 from orrery.machinery.kinds.storageversionmigrations import migrated
 from orrery.machinery.resources import STORAGEVERSIONMIGRATIONS
-from orrery.records.objects import StatusRow
-from orrery.terminal.kinds.display import Display, ObjectLookup
-from orrery.terminal.kinds.status_rows import condition_rows
+from orrery.terminal.kinds.display import Display
+from orrery.terminal.kinds.status_rows import only_conditions
 from orrery.terminal.kubectl.describe.generic import describe_generic
 
-
-def _status_rows(document: Mapping[str, Any], objects: ObjectLookup, time_ns: int) -> Iterator[StatusRow]:
-    yield from condition_rows(document)
-
-
 DISPLAY = Display(
-    STORAGEVERSIONMIGRATIONS, describe=describe_generic, status_rows=_status_rows, summary=migrated,
+    STORAGEVERSIONMIGRATIONS, describe=describe_generic, status_rows=only_conditions, summary=migrated,
     controllers=("storage-version-migrator",),
 )

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from orrery.userland.files.users import user_name
 from orrery.userland.shell import grammar
-from orrery.userland.shell.context import Io
+from orrery.userland.shell.context import Io, read_line
 from orrery.userland.shell.flow import SIGINT_CODE, Abort, Break, Closed, Return, ShellExit
 from orrery.userland.shell.inputs import Interrupted, LiveInput
 from orrery.userland.shell.interpreter import Shell
@@ -20,7 +20,7 @@ async def converse(shell: Shell, stdin: LiveInput, io: Io, name: str) -> int:
     try:
         while True:
             try:
-                line = await _line(shell, stdin, io, "> " if begun else _prompt(shell, name))
+                line = await read_line(io, "> " if begun else _prompt(shell, name))
                 if line is None:
                     break
                 begun += f"{line}\n"
@@ -34,18 +34,6 @@ async def converse(shell: Shell, stdin: LiveInput, io: Io, name: str) -> int:
     finally:
         stdin.on_interrupt = before
     return shell.status
-
-
-async def _line(shell: Shell, stdin: LiveInput, io: Io, prompt: str) -> str | None:
-    terminal = stdin.terminal
-    if terminal is None:
-        return await stdin.line()
-    io.err(prompt)
-    terminal.edits = True
-    try:
-        return await stdin.line()
-    finally:
-        terminal.edits = False
 
 
 async def _run(shell: Shell, script: str, io: Io) -> None:

@@ -8,9 +8,9 @@ from dataclasses import dataclass
 from typing import Any, NamedTuple
 
 from orrery.images.addons.alertmanager.matchers import Labels, Matcher, checked, match_all, matchers
-from orrery.images.addons.prometheus.promql import duration_ms
+from orrery.images.addons.prometheus.config import duration_ns
 from orrery.images.addons.settings import SettingsError, check_fields, read_settings
-from orrery.kernel import MILLISECOND, MINUTE
+from orrery.kernel import MINUTE
 
 _FIELDS = "global route inhibit_rules receivers templates mute_time_intervals time_intervals tracing"
 _ROUTE_FIELDS = """
@@ -112,14 +112,10 @@ def configuration(text: str) -> AlertmanagerConfig:
             raise SettingsError("root route must not have any matchers")
         route = _route(root, root, "", receivers)
         rules = tuple(_inhibit_rule(each) for each in document.get("inhibit_rules") or ())
-        resolve_ns = _ns((document.get("global") or {}).get("resolve_timeout", "5m"))
+        resolve_ns = duration_ns((document.get("global") or {}).get("resolve_timeout", "5m"))
     except (AttributeError, KeyError, TypeError, ValueError) as error:
         raise SettingsError(str(error)) from None
     return AlertmanagerConfig(route, receivers, rules, resolve_ns)
-
-
-def _ns(value: object) -> int:
-    return duration_ms(str(value)) * MILLISECOND
 
 
 def _route(document: dict[str, Any], above: dict[str, Any], path: str, receivers: Mapping[str, object]) -> AlertRoute:
@@ -130,7 +126,7 @@ def _route(document: dict[str, Any], above: dict[str, Any], path: str, receivers
         raise SettingsError(f'undefined receiver "{usual["receiver"]}" used in route')
     conditions = tuple(_matchers(document, ""))
     key = f"{path}/{{{','.join(map(str, conditions))}}}".removeprefix("/")
-    times = [_ns(usual[name]) for name in _TIMES]
+    times = [duration_ns(usual[name]) for name in _TIMES]
     for name, value in zip(_TIMES, times, strict=True):
         if not value and name != "group_wait":
             raise SettingsError(f"{name} cannot be zero")

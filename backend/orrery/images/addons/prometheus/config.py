@@ -121,7 +121,7 @@ def configuration(text: str, files: Mapping[str, str], folder: str) -> Prometheu
         for name in names:
             if names.count(name) > 1:
                 raise SettingsError(f'found multiple scrape configs with job name "{name}"')
-        evaluation_ns = _ns(shared.get("evaluation_interval", "1m"))
+        evaluation_ns = duration_ns(shared.get("evaluation_interval", "1m"))
         managers = (document.get("alerting") or {}).get("alertmanagers") or ()
         alertmanagers = tuple(_alertmanager(each, number) for number, each in enumerate(managers))
     except (AttributeError, KeyError, TypeError, ValueError, re.error) as error:
@@ -136,7 +136,7 @@ def _glob(pattern: str) -> re.Pattern[str]:
     return re.compile(re.escape(pattern).replace(r"\*", "[^/]*").replace(r"\?", "[^/]"))
 
 
-def _ns(value: object) -> int:
+def duration_ns(value: object) -> int:
     return duration_ms(str(value)) * MILLISECOND
 
 
@@ -149,7 +149,7 @@ def _job(document: dict[str, Any], interval: str) -> Job:
     discoveries = [_discovery(one) for one in document.get("kubernetes_sd_configs") or ()]
     relabels = [_relabel(one) for one in document.get("relabel_configs") or ()]
     return Job(
-        str(document["job_name"]), _ns(document.get("scrape_interval", interval)),
+        str(document["job_name"]), duration_ns(document.get("scrape_interval", interval)),
         str(document.get("metrics_path", "/metrics")), str(document.get("scheme", "http")),
         tuple(fixed), tuple(discoveries), tuple(relabels),
     )

@@ -23,7 +23,7 @@ from orrery.images.addons.prometheus.promql import (
     StringLiteral,
     read,
 )
-from orrery.images.addons.prometheus.series import Labels, SeriesStore
+from orrery.images.addons.prometheus.series import Labels, SeriesStore, labels_key
 from orrery.machinery.portable import float_sum
 
 NAME = "__name__"
@@ -168,7 +168,7 @@ class _Evaluation:
         groups: dict[tuple[tuple[str, str], ...], Vector] = {}
         for sample in self._vector(node.inner, f"aggregation expression {node.operation}"):
             labels = _reduced(sample.labels, node.labels, keep=not node.without)
-            groups.setdefault(_key(labels), []).append(sample)
+            groups.setdefault(labels_key(labels), []).append(sample)
         parameter = self._number(node.parameter, node.operation) if node.parameter is not None else 0
         if node.operation in ("topk", "bottomk"):
             first = node.operation == "topk"
@@ -211,14 +211,14 @@ def _matched(node: Binary, left: Vector, right: Vector) -> Vector:
     many, one = (right, left) if node.many == "right" else (left, right)
     partners: dict[object, Sample] = {}
     for sample in one:
-        key = _key(_reduced(sample.labels, node.labels, keep=node.on))
+        key = labels_key(_reduced(sample.labels, node.labels, keep=node.on))
         if key in partners:
             raise QueryError("found duplicate series for the match group on the "
                              f"{'left' if node.many == 'right' else 'right'} hand-side of the operation")
         partners[key] = sample
     found, seen = Vector(), set[object]()
     for sample in many:
-        key = _key(_reduced(sample.labels, node.labels, keep=node.on))
+        key = labels_key(_reduced(sample.labels, node.labels, keep=node.on))
         partner = partners.get(key)
         if partner is None:
             continue
@@ -237,7 +237,7 @@ def _matched(node: Binary, left: Vector, right: Vector) -> Vector:
 
 def _set(node: Binary, left: Vector, right: Vector) -> Vector:
     def keys(samples: Vector) -> list[object]:
-        return [_key(_reduced(sample.labels, node.labels, keep=node.on)) for sample in samples]
+        return [labels_key(_reduced(sample.labels, node.labels, keep=node.on)) for sample in samples]
 
     ours, others = keys(left), keys(right)
     if node.sign == "or":
@@ -246,10 +246,6 @@ def _set(node: Binary, left: Vector, right: Vector) -> Vector:
 
 
 # -- labels
-
-
-def _key(labels: Labels) -> tuple[tuple[str, str], ...]:
-    return tuple(sorted(labels.items()))
 
 
 def _unnamed(labels: Labels) -> Labels:
@@ -337,7 +333,8 @@ def _quantiles(share: float, buckets: Vector) -> Vector:
     for sample in buckets:
         if "le" in sample.labels:
             bound = float(sample.labels["le"].replace("+Inf", "inf"))
-            histograms.setdefault(_key(_reduced(sample.labels, ["le"], keep=False)), []).append((bound, sample.value))
+            key = labels_key(_reduced(sample.labels, ["le"], keep=False))
+            histograms.setdefault(key, []).append((bound, sample.value))
     return [Sample(dict(key), _in_buckets(share, sorted(found))) for key, found in histograms.items()]
 
 

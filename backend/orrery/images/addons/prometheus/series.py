@@ -47,14 +47,14 @@ class SeriesStore:
 
     def series(self, labels: Labels) -> Series:
         """The series with these labels, which include its name."""
-        return self._by_name.setdefault(labels.get("__name__", ""), {}).setdefault(_key(labels), Series(labels))
+        return self._by_name.setdefault(labels.get("__name__", ""), {}).setdefault(labels_key(labels), Series(labels))
 
     def put(self, origin: object, time_ms: int, values: Iterable[tuple[Series, float]]) -> None:
         """Adds what a target or rule gives now. Series that it gave before, but not now, end."""
         found: dict[Series, None] = {}
         for series, value in values:
             if not series.points:  # it is new, or was forgotten
-                self._by_name.setdefault(series.labels.get("__name__", ""), {})[_key(series.labels)] = series
+                self._by_name.setdefault(series.labels.get("__name__", ""), {})[labels_key(series.labels)] = series
             series.add(time_ms, value)
             found[series] = None
         for series in self._origins.get(origin, {}):
@@ -79,5 +79,5 @@ class SeriesStore:
             yield from each.values()
 
 
-def _key(labels: Labels) -> Key:
+def labels_key(labels: Labels) -> Key:
     return tuple(sorted(labels.items()))

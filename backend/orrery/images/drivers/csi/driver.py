@@ -14,13 +14,13 @@ from collections.abc import Awaitable, Callable, Mapping
 from typing import Any
 
 from orrery.kernel import MILLISECOND, Call, Fatal, Process, RpcFailure, sleep
+from orrery.machinery.objects import Object
 from orrery.machinery.storage.csi_migration import disk_of
 from orrery.node.containerd.machine import NETWORK, Machine
 from orrery.node.csi import PROTOCOL, TOKENS, node_socket, shared_socket
 from orrery.userland.files.folders import Folder
 from orrery.userland.program import Launch
 
-Body = Mapping[str, Any]
 Segments = Mapping[str, str]
 Topology = Callable[[Process, Launch], Awaitable[Segments]]
 """From where a driver learns which part of the cluster its node is in: a label and its value."""
@@ -81,7 +81,7 @@ async def _serve_node(process: Process, launch: Launch, machine: Machine, topolo
     process.log(f'"Listening for connections" address="{node_socket(name)}"')
 
 
-def _mount(machine: Machine, kind: str, body: Body) -> dict[str, Any]:
+def _mount(machine: Machine, kind: str, body: Object) -> dict[str, Any]:
     """Changes the machine's mount table, or a mounted file system, as the call requires."""
     volume = disk_of(str(body["volume_id"]))
     staged, target = str(body.get("staging_target_path", "")), str(body.get("target_path", ""))
@@ -145,7 +145,7 @@ async def _serve_controller(process: Process, launch: Launch, machine: Machine, 
     process.log('"Listening for connections" address="/csi/csi.sock"')
 
 
-def _expand(storage: dict[str, Folder], body: Body) -> dict[str, Any]:
+def _expand(storage: dict[str, Folder], body: Object) -> dict[str, Any]:
     """Makes a device larger. Its file system, if it has one, is resized on a node."""
     size_bytes, has_files = int(body["capacity_range"]["required_bytes"]), "mount" in body["volume_capability"]
     if size_bytes > MAX_BYTES:
@@ -184,7 +184,7 @@ def _copy(storage: Mapping[str, Folder], handle: object) -> Folder:
     return made
 
 
-async def _work(process: Process, kind: str, body: Body) -> None:
+async def _work(process: Process, kind: str, body: Object) -> None:
     """Waits for the duration of the call. Raises RpcFailure for an unknown call."""
     took_ns = _TAKES_NS.get(kind)
     if took_ns is None:

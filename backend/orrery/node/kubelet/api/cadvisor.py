@@ -8,8 +8,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import TYPE_CHECKING
 
-from orrery.kernel import SECOND
 from orrery.node.containerd.meter import PERIOD_NS
+from orrery.node.kubelet.resources.stats import seconds_text
 from orrery.userland.system.hardware import Hardware
 
 if TYPE_CHECKING:
@@ -31,7 +31,7 @@ def container_metrics(pods: Iterable[PodUse], now_ns: int, hardware: Hardware) -
         ("container_cpu_cfs_throttled_seconds_total", "counter",
          "Total time duration the container has been throttled.", stopped),
         ("container_cpu_usage_seconds_total", "counter", "Cumulative cpu time consumed in seconds.",
-         [({**labels, "cpu": "total"}, _seconds(each.cpu_ns)) for labels, each in used]),
+         [({**labels, "cpu": "total"}, seconds_text(each.cpu_ns)) for labels, each in used]),
         ("container_fs_usage_bytes", "gauge", "Number of bytes that the container uses.",
          [(labels, str(each.disk_bytes)) for labels, each in used]),
         ("container_memory_cache", "gauge", "Number of bytes of page cache memory.", none),
@@ -47,7 +47,7 @@ def container_metrics(pods: Iterable[PodUse], now_ns: int, hardware: Hardware) -
          [(labels, str(each.running.interior.memory_bytes if each.running is not None else 0))
           for labels, each in used]),
         ("container_start_time_seconds", "gauge", "Start time of the container since unix epoch in seconds.",
-         [(labels, _seconds(each.started_ns)) for labels, each in used]),
+         [(labels, seconds_text(each.started_ns)) for labels, each in used]),
         ("machine_cpu_cores", "gauge", "Number of logical CPU cores.", [({}, str(hardware.cpus))]),
         ("machine_memory_bytes", "gauge", "Amount of memory installed on the machine.",
          [({}, str(hardware.memory_bytes))]),
@@ -84,11 +84,7 @@ def _throttling(
                 continue
             periods, throttled = each.running.meter.periods(now_ns)
             idle_ns = throttled * PERIOD_NS * (1000 * hardware.cpus - limit) // (1000 * hardware.cpus)
-            yield (labels, str(periods)), (labels, str(throttled)), (labels, _seconds(idle_ns))
+            yield (labels, str(periods)), (labels, str(throttled)), (labels, seconds_text(idle_ns))
 
     found = [*rows()]
     return [row[0] for row in found], [row[1] for row in found], [row[2] for row in found]
-
-
-def _seconds(duration_ns: int) -> str:
-    return f"{duration_ns / SECOND:.6f}"

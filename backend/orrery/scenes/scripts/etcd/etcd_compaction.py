@@ -31,16 +31,12 @@ def _change(run: SceneRun) -> bool:
     return False
 
 
-def _revision(run: SceneRun, note: str) -> str:
-    return api.version_of(run, note)
-
-
 def _type(run: SceneRun, note: str, line: str) -> None:
     terminal.type_line(run, note, f"etcdctl {line}", host="cp-1")
 
 
 def _compact(run: SceneRun) -> None:
-    _type(run, "compact", f"compaction {_revision(run, f'change-{CHANGES}')} --physical")
+    _type(run, "compact", f"compaction {api.version_of(run, f'change-{CHANGES}')} --physical")
 
 
 def _status(run: SceneRun, note: str) -> tuple[int, int]:
@@ -63,7 +59,7 @@ SCENE = Scene(
         START,
         Wait("it has been changed", _change, 2 * MINUTE),
         Do("read the first version", lambda run: _type(
-            run, "past", f"get {KEY} --rev={_revision(run, 'made')}")),
+            run, "past", f"get {KEY} --rev={api.version_of(run, 'made')}")),
         Wait("it answers", lambda run: finished(run, "past")),
         Expect("the first version is still there", lambda run: '"first"' in output(run, "past")),
         Do("ask for the size", lambda run: _type(run, "full", "endpoint status -w json")),
@@ -74,7 +70,7 @@ SCENE = Scene(
         Do("compact", _compact),
         Wait("it is done", lambda run: finished(run, "compact"), MINUTE),
         Do("read the first version again", lambda run: _type(
-            run, "gone", f"get {KEY} --rev={_revision(run, 'made')}")),
+            run, "gone", f"get {KEY} --rev={api.version_of(run, 'made')}")),
         Wait("it answers", lambda run: finished(run, "gone")),
         Expect("it has been compacted", lambda run: "required revision has been compacted" in output(run, "gone")),
         say("Compaction removes the old versions. Reading the first one now fails.",

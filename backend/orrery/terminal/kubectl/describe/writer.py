@@ -113,9 +113,10 @@ class PrefixWriter:
             path = (event.get("involvedObject") or {}).get("fieldPath")
             message = str(event.get("message", "")).strip()
             message = f"{path}: {message}" if path else message
-            self.line(1, f"{event.get('type')}\t{event.get('reason')}\t{self._age(event)}\t{source}\t{message}")
+            self.line(1, f"{event.get('type')}\t{event.get('reason')}\t{self.event_age(event)}\t{source}\t{message}")
 
-    def _age(self, event: Object) -> str:
+    def event_age(self, event: Object) -> str:
+        """Such as ``5s (x3 over 1m)``."""
         first = self.since(event.get("eventTime") or event.get("firstTimestamp"))
         series = event.get("series")
         if series:

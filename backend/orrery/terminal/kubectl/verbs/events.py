@@ -7,7 +7,7 @@ from typing import Any
 from orrery.machinery.objects import Document
 from orrery.machinery.resources import EVENTS
 from orrery.machinery.serving.served import ServedKinds
-from orrery.machinery.time import human_duration, parse_time
+from orrery.terminal.kubectl.describe.writer import PrefixWriter
 from orrery.terminal.kubectl.errors import error
 from orrery.terminal.kubectl.finding import ALL_NAMESPACES
 from orrery.terminal.kubectl.flags import Flag
@@ -74,26 +74,13 @@ def _time(event: Document) -> str:
 
 
 def _row(kubectl: Kubectl, writer: TabWriter, event: Document, namespace: str) -> None:
-    subject = event.get("involvedObject") or {}
+    subject, age = event.get("involvedObject") or {}, PrefixWriter(kubectl.process.wall_ns()).event_age(event)
     cells = [] if namespace else [event["metadata"].get("namespace", "")]
     cells += [
-        _age(kubectl, event), event.get("type", ""), event.get("reason", ""),
+        age, event.get("type", ""), event.get("reason", ""),
         f"{subject.get('kind', '')}/{subject.get('name', '')}", str(event.get("message", "")).strip(),
     ]
     writer.write("\t".join(cells) + "\n")
-
-
-def _age(kubectl: Kubectl, event: Document) -> str:
-    def since(timestamp: str | None) -> str:
-        return human_duration(kubectl.process.wall_ns() - parse_time(timestamp)) if timestamp else "<unknown>"
-
-    first = since(event.get("eventTime") or event.get("firstTimestamp"))
-    series = event.get("series")
-    if series:
-        return f"{since(series.get('lastObservedTime'))} (x{series.get('count')} over {first})"
-    if (event.get("count") or 0) > 1:
-        return f"{since(event.get('lastTimestamp'))} (x{event['count']} over {first})"
-    return first
 
 
 async def _watch(kubectl: Kubectl, writer: TabWriter, namespace: str, fields: str, version: str) -> None:
