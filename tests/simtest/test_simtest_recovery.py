@@ -9,11 +9,11 @@ from collections.abc import Iterable
 from itertools import combinations, cycle, product
 
 import pytest
+from add_on_trial import ADD_ONS, AddOnTrial
 from apart import apart
+from recovery_trial import COMPONENTS, KINDS, PAIRS, Fault, RecoveryTrial
 from samples import first_of
 
-from orrery.simtest.cluster.add_ons import ADD_ONS, AddOnTrial
-from orrery.simtest.cluster.recovery import COMPONENTS, KINDS, PAIRS, Fault, RecoveryTrial
 from orrery.simtest.cluster.world import ClusterWorld
 
 

@@ -6,6 +6,5 @@ changes       what people do to them
 random_faults of every component and machine
 safety        what must hold at every instant
 convergence   what must be so when the faults are over
-recovery      each component killed, hung and disconnected, alone and in pairs
 profile       one seed
 """

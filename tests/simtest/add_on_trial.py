@@ -7,13 +7,14 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import parse_qsl
 
+from recovery_trial import BALANCER, COMPONENTS, CONTROL_PLANE, WORKERS, RecoveryTrial
+
 from orrery.cluster.config import CloudConfig
 from orrery.images.addons.manifests import documents
 from orrery.kernel import SECOND, RpcError, sleep
 from orrery.machinery.objects import Document, dig
 from orrery.machinery.resources import DEPLOYMENTS, INGRESSES, SERVICES
 from orrery.machinery.yaml import parse_yaml
-from orrery.simtest.cluster.recovery import BALANCER, COMPONENTS, CONTROL_PLANE, WORKERS, RecoveryTrial
 from orrery.simtest.cluster.world import ClusterWorld, attempt
 
 ADD_ONS: dict[str, tuple[str, ...]] = {
