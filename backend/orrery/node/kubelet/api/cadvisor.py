@@ -8,8 +8,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import TYPE_CHECKING
 
+from orrery.kernel import SECOND
 from orrery.node.containerd.meter import PERIOD_NS
-from orrery.node.kubelet.resources.stats import seconds_text
 from orrery.userland.system.hardware import Hardware
 
 if TYPE_CHECKING:
@@ -88,3 +88,7 @@ def _throttling(
 
     found = [*rows()]
     return [row[0] for row in found], [row[1] for row in found], [row[2] for row in found]
+
+
+def seconds_text(duration_ns: int) -> str:
+    return f"{duration_ns / SECOND:.6f}"

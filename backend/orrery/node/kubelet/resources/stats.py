@@ -206,7 +206,8 @@ class Stats:
             ("container_start_time_seconds", "gauge", "Start time of the container since unix epoch in seconds",
              of_containers("start")),
             ("node_cpu_usage_seconds_total", "counter",
-             "Cumulative cpu time consumed by the node in core-seconds", [({}, seconds_text(machine.cpu_ns()))]),
+             "Cumulative cpu time consumed by the node in core-seconds",
+             [({}, cadvisor.seconds_text(machine.cpu_ns()))]),
             ("node_memory_working_set_bytes", "gauge", "Current working set of the node in bytes",
              [({}, str(machine.memory_bytes()))]),
             ("pod_cpu_usage_seconds_total", "counter",
@@ -227,11 +228,7 @@ class Stats:
 def _value(kind: str, use: ContainerUse | PodUse) -> str:
     if kind == "memory":
         return str(use.memory_bytes)
-    return seconds_text(use.cpu_ns if kind == "cpu" else use.started_ns)
-
-
-def seconds_text(duration_ns: int) -> str:
-    return f"{duration_ns / SECOND:.6f}"
+    return cadvisor.seconds_text(use.cpu_ns if kind == "cpu" else use.started_ns)
 
 
 def _lines(metric: Metric, at_ms: int | None, stability: str = "[STABLE] ") -> str:
