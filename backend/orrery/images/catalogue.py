@@ -97,6 +97,10 @@ class Catalogue:
             image = replace(image, old_tools=())
         if use is not None and image.described and image.shell:
             image = standing_in(image, use)
+        if "nanoserver" in str(reference):
+            image = replace(image, windows_user="ContainerUser")
+        if "orrery/" in reference.repository:
+            image = replace(image, has_certificate=True)
         if image.described and "alpine" in reference.tag:
             return replace(image, base="busybox")
         return image

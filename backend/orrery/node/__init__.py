@@ -14,8 +14,8 @@ events          trace events of a node
 Rules
 - Kubelet and runtime communicate only by CRI calls. Both may restart while containers keep running: these belong to the
   machine (``containerd.machine``).
-- Decisions are pure functions: which containers to start or stop (``kubelet.actions``), a Pod's status
-  (``kubelet.status``), the chains of a Service (``proxy.rules``), whether a policy allows a connection
+- Decisions are pure functions: which containers to start or stop (``kubelet.pods.actions``), a Pod's status
+  (``kubelet.pods.status``), the chains of a Service (``proxy.rules``), whether a policy allows a connection
   (``policies.rules``).
 - Nothing here knows an image by its name: the cluster gives each machine its catalogue.
 - Names, messages and timings are Kubernetes' own.

@@ -9,7 +9,7 @@ from orrery.kernel import TraceEvent, event
 
 @event("PodWorkerChanged")
 class PodWorkerChanged(TraceEvent):
-    """The kubelet's worker for a Pod entered another phase; see ``kubelet.lifecycle``."""
+    """The kubelet's worker for a Pod entered another phase; see ``kubelet.pods.lifecycle``."""
 
     pod: str
     uid: str

@@ -122,6 +122,8 @@ class ContainerImage(ImageProfile):
 
     tags: str = ""
     new_references: str = ""  # a pattern for those that do not have ``old_tools``
+    windows_user: str = "ContainerAdministrator"
+    has_certificate: bool = False  # for any name, from the cluster's authority
     imitation: Imitation = Imitation()
     conditions: StartConditions = StartConditions()
     executable: Executable | None = None

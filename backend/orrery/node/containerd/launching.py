@@ -39,7 +39,7 @@ def plan_launch(
         machine.kernel_files,
     )
     if machine.system == "windows":
-        interior.environment = {**_of_windows(config, container.image, interior.hostname), **interior.environment}
+        interior.environment = {**_of_windows(config, profile, interior.hostname), **interior.environment}
     behaviour = behaviour_of(
         interior.image, tuple(config["command"]), tuple(config["args"]), interior.ports, interior.environment,
         interior.files, machine.images.executables,
@@ -64,10 +64,9 @@ def plan_launch(
     return LaunchPlan(behaviour, launch, interior, problem)
 
 
-def _of_windows(config: Mapping[str, Any], image: str, hostname: str) -> dict[str, str]:
+def _of_windows(config: Mapping[str, Any], image: ContainerImage, hostname: str) -> dict[str, str]:
     """The variables that Windows sets. Without ``runAsUserName``, the user is the image's."""
-    usual = "ContainerUser" if "nanoserver" in image else "ContainerAdministrator"
-    user = str((config.get("security") or {}).get("windows_user") or usual)
+    user = str((config.get("security") or {}).get("windows_user") or image.windows_user)
     return {"COMPUTERNAME": hostname.upper()[:15], "OS": "Windows_NT", "USERNAME": user.rpartition("\\")[2]}
 
 

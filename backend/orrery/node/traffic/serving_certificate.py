@@ -43,7 +43,7 @@ def _certificate(running: Running, host: str) -> str:
     """As PEM; "" if it is not known."""
     text = next((text for path, text in running.launch.files.items() if path.rpartition("/")[2] in _FILES), "")
     seed, epoch_s = running.host.kernel.seed, running.host.kernel.epoch_s
-    if not text and "orrery/" in running.launch.image:
+    if not text and running.image.has_certificate:
         authority, key = cluster_authority(seed, epoch_s), p256.key_from(seed, host)
         return issued(authority, subject_for(host, (host,)), key, epoch_s, VALID_S, x509.SERVER_AUTH)
     return text or (self_signed(seed, epoch_s) if running.behaviour.program else "")
