@@ -22,7 +22,7 @@ from orrery.userland.files.folders import Folder
 from orrery.userland.files.interface import FileSystem
 from orrery.userland.options import UsageError
 from orrery.userland.program import Command, Execution
-from orrery.userland.shell.context import Context, Io, Write
+from orrery.userland.shell.context import Context, Io, VisibleProcess, Write
 from orrery.userland.shell.flow import Closed, NotFound
 from orrery.userland.shell.inputs import Interrupted, LineInput, LiveInput
 from orrery.userland.shell.interpreter import Shell
@@ -37,9 +37,97 @@ if TYPE_CHECKING:
 SIGKILL_CODE = 137
 
 
+class _Controls:
+    """What the programs in a container can do to it, and learn about it. ``first``: the container with process 1."""
+
+    def __init__(self, machine: Machine, running: Running) -> None:
+        self._machine, self._running, self._kernel = machine, running, machine.host.kernel
+        target = running.interior.target
+        others = machine.answering(running.pod_uid) if target else ()
+        self.first = next((other for other in others if other.launch.container == target), running)
+
+    # -- ports
+
+    def listen(self, ports: tuple[int, ...]) -> None:
+        running = self._running
+        running.behaviour = replace(running.behaviour, ports=ports, ready_ns=self._kernel.now_ns - running.started_ns)
+
+    def offer(self, port: int, script: str) -> None:
+        self._running.scripts[port] = script
+        self.listen((*self._running.scripts,))
+
+    def open_ports(self) -> list[tuple[int, str]]:
+        """Containers of a Pod share its network."""
+        return sorted(
+            (port, (each.behaviour.argv or ("",))[0].rpartition("/")[2])
+            for each in self._machine.answering(self._running.pod_uid)
+            for port in dict.fromkeys((*(each.behaviour.ports or ()), *each.handlers, *each.sites))
+            if each.accepts(port)
+        )
+
+    def become(self, argv: tuple[str, ...]) -> None:
+        """The main program turns into the image's server."""
+        running, interior, now_ns = self._running, self._running.interior, self._kernel.now_ns
+        running.explain()
+        served = server(interior.image, argv, interior.ports, interior.files)
+        running.behaviour = replace(served, ready_ns=now_ns - running.started_ns + served.ready_ns)
+        running.meter.replace(now_ns, load_of(interior.image, interior.memory_bytes))
+        begin_serving(self._machine, running)
+        self._machine.memory.check()
+
+    # -- load
+
+    def hold(self, cpu_milli: int, memory_bytes: int, growth: int) -> None:
+        self._running.meter.hold(self._kernel.now_ns, cpu_milli, memory_bytes, growth)
+        if cpu_milli:
+            self._machine.cpu.divide()
+        self._machine.memory.check()
+
+    def spend(self, cpu_ns: int) -> None:
+        self._running.meter.work(self._kernel.now_ns, cpu_ns)
+
+    # -- processes
+
+    def processes(self) -> list[VisibleProcess]:
+        return visible_processes(self._machine, self.first)
+
+    def on_exec(self, argv: tuple[str, ...]) -> None:
+        self._running.behaviour = replace(self._running.behaviour, argv=argv)
+
+    def free_pids(self) -> int:
+        """How many more processes the Pod may have: its limit decides, and what the node has left."""
+        machine, most = self._machine, self._running.interior.pids_most
+        left = machine.hardware.pids - machine.process_count()
+        there = machine.answering(self._running.pod_uid)
+        count = sum(max(1, sum(not job.done for job in each.tasks)) + each.forked for each in there)
+        return max(0, min(left, most - count) if most else left)
+
+    def fork(self, count: int) -> int:
+        """Starts as many of these processes as it may, and returns how many; a negative count ends them."""
+        count = min(count, self.free_pids())
+        self._running.forked += count
+        return count
+
+    def signal(self, name: str, number: int) -> None:
+        seen = {process.pid: process.container for process in self.processes()} if number else {}
+        self._machine.signal(seen.get(number, self.first.id), name, is_first=number <= 1)
+
+    def connect_files(self) -> None:
+        """Lets the container's files see its processes and their roots, use its memory, and fill the node's disk."""
+        interior = self._running.interior
+        if self.first is not self._running:
+            interior.files.show("/proc/1/root", self.first.interior.files)
+        for process in self.processes() if interior.processes == "pod" else ():
+            if process.container and (other := self._machine.running(process.container)) is not None:
+                interior.files.show(f"/proc/{process.pid}/root", other.interior.files)
+        interior.files.on_memory = lambda size: self.hold(0, size, 0)
+        interior.files.is_full = self._machine.is_full
+        interior.files.processes = lambda: [each.pid for each in self.processes()]
+
+
 def context(machine: Machine, running: Running, *, main: bool = False, assumes: bool = False) -> Context:
     """What a shell in the container can use. ``main``: it runs the container's main program."""
-    interior, host = running.interior, machine.host
+    interior, host, own = running.interior, machine.host, _Controls(machine, running)
 
     async def ask(name: str, arguments: tuple[str, ...], out: Write, err: Write, directory: str = "/") -> int:
         return await execute(machine, running, name, arguments, out, err, directory)
@@ -47,88 +135,35 @@ def context(machine: Machine, running: Running, *, main: bool = False, assumes: 
     async def start(words: Sequence[str], err: Write, command: Command) -> int:
         return await execute(machine, running, words[0].rpartition("/")[2], (), len, err, command=command)
 
-    def listen(ports: tuple[int, ...]) -> None:
-        after_ns = host.kernel.now_ns - running.started_ns
-        running.behaviour = replace(running.behaviour, ports=ports, ready_ns=after_ns)
-
-    def offer(port: int, script: str) -> None:
-        running.scripts[port] = script
-        listen((*running.scripts,))
-
-    def become(argv: tuple[str, ...]) -> None:
-        after_ns = host.kernel.now_ns - running.started_ns
-        running.explain()
-        served = server(interior.image, argv, interior.ports, interior.files)
-        running.behaviour = replace(served, ready_ns=after_ns + served.ready_ns)
-        running.meter.replace(host.kernel.now_ns, load_of(interior.image, interior.memory_bytes))
-        begin_serving(machine, running)
-        machine.memory.check()
-
-    def on_exec(argv: tuple[str, ...]) -> None:
-        running.behaviour = replace(running.behaviour, argv=argv)
-
-    def hold(cpu_milli: int, memory_bytes: int, growth: int) -> None:
-        running.meter.hold(host.kernel.now_ns, cpu_milli, memory_bytes, growth)
-        if cpu_milli:
-            machine.cpu.divide()
-        machine.memory.check()
-
-    def open_ports() -> list[tuple[int, str]]:
-        """Containers of a Pod share its network."""
-        there = [
-            (port, (each.behaviour.argv or ("",))[0].rpartition("/")[2])
-            for each in machine.answering(running.pod_uid)
-            for port in dict.fromkeys((*(each.behaviour.ports or ()), *each.handlers, *each.sites))
-            if each.accepts(port)
-        ]
-        return sorted(there)
-
-    def free_pids() -> int:
-        """How many more processes the Pod may have: its limit decides, and what the node has left."""
-        left = machine.hardware.pids - machine.process_count()
-        there = machine.answering(running.pod_uid)
-        count = sum(max(1, sum(not job.done for job in each.tasks)) + each.forked for each in there)
-        return max(0, min(left, interior.pids_most - count) if interior.pids_most else left)
-
-    def fork(count: int) -> int:
-        """Starts as many of these processes as it may, and returns how many; a negative count ends them."""
-        count = min(count, free_pids())
-        running.forked += count
-        return count
-
-    def signal(name: str, number: int) -> None:
-        seen = {process.pid: process.container for process in visible_processes(machine, first)} if number else {}
-        machine.signal(seen.get(number, first.id), name, is_first=number <= 1)
-
-    others = machine.answering(running.pod_uid) if interior.target else ()
-    first = next((other for other in others if other.launch.container == interior.target), running)  # has process 1
-    if first is not running:
-        interior.files.show("/proc/1/root", first.interior.files)
-    for process in visible_processes(machine, first) if interior.processes == "pod" else ():
-        if process.container and (other := machine.running(process.container)) is not None:
-            interior.files.show(f"/proc/{process.pid}/root", other.interior.files)
-    interior.files.on_memory = lambda size: hold(0, size, 0)
+    own.connect_files()
     has_servers = any(bind.key in machine.file_servers for bind in interior.binds)
-    interior.files.is_full = machine.is_full
-    interior.files.processes = lambda: [each.pid for each in visible_processes(machine, first)]
     return Context(
         host.kernel, interior.hostname, running.ip, interior.files, interior.image, host.wall_ns, ask,
-        tools=TOOLBOX, argv=first.behaviour.argv, clients=machine.commands, listen=listen if main else None,
-        become=become if main and not interior.image.ends else None, offer=offer if main else None, on_exec=on_exec,
-        signal=signal, hold=hold, spend=lambda cpu_ns: running.meter.work(host.kernel.now_ns, cpu_ns),
+        # programs
+        tools=TOOLBOX, clients=machine.commands, image_tools=machine.images.tools, packages=machine.images.packages,
+        commands=WINDOWS_SHELLS if machine.system == "windows" else {},
+        node_tools=partial(_node_tools, machine, running), assumes=assumes or not interior.image.described,
+        # only for the main program
+        listen=own.listen if main else None, offer=own.offer if main else None,
+        become=own.become if main and not interior.image.ends else None,
         on_assumed=(lambda name: running.explain()) if main else lambda name: None,
-        assumes=assumes or not interior.image.described, tasks=running.tasks, ip6=running.ip6,
-        hardware=machine.hardware, open_ports=open_ports, processes=lambda: visible_processes(machine, first),
-        power_off=lambda reboot: machine.power_off(reboot=reboot),
-        cpuset=lambda: interior.cpuset.cpus, disk_in_use=machine.disk_used_bytes,
-        memory_in_use=machine.memory_bytes, directory=interior.directory, is_sandboxed=interior.is_sandboxed,
-        network=machine.network_stack(running.ip, start, open_ports),
-        can_fork=lambda: free_pids() > 0, fork=fork,
-        sites=running.sites, image_tools=machine.images.tools, packages=machine.images.packages,
-        shared_memory=interior.shared_memory, profiles=machine.profiles,
-        mount=partial(_change_mount, machine, running), commands=WINDOWS_SHELLS if machine.system == "windows" else {},
+        # processes
+        argv=own.first.behaviour.argv, first_io=lambda: own.first.console.io, processes=own.processes,
+        tasks=running.tasks, on_exec=own.on_exec, signal=own.signal, fork=own.fork,
+        can_fork=lambda: own.free_pids() > 0,
+        # CPU and memory
+        hold=own.hold, spend=own.spend, cpuset=lambda: interior.cpuset.cpus, memory=running.memory,
+        shared_memory=interior.shared_memory,
+        # network
+        network=machine.network_stack(running.ip, start, own.open_ports), ip6=running.ip6, open_ports=own.open_ports,
+        sites=running.sites,
+        # files
+        directory=interior.directory, mount=partial(_change_mount, machine, running),
         reach=partial(reach, machine, running) if has_servers else None,
-        node_tools=partial(_node_tools, machine, running), first_io=lambda: first.console.io, memory=running.memory,
+        # the machine
+        hardware=machine.hardware, memory_in_use=machine.memory_bytes, disk_in_use=machine.disk_used_bytes,
+        profiles=machine.profiles, is_sandboxed=interior.is_sandboxed,
+        power_off=lambda reboot: machine.power_off(reboot=reboot),
     )
 
 
