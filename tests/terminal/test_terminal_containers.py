@@ -176,7 +176,9 @@ def test_tcpdump_shows_the_packets_of_its_pod_or_node(terminal: TerminalClient) 
 
     handshake = rf"IP {own}\.\d+ > {web}\.80: Flags \[S\].*\n.* IP {web}\.80 > {own}\.\d+: Flags \[S\.\].*\n2 packets"
     assert re.search(handshake, captured(f"-nc 2 host {web}"))
-    assert re.search(rf"IP {own}\.\d+ > \S+\.53: A\S* kubernetes\.default.*\n1 packet", captured("-c 1 udp port 53"))
+    query = rf"IP {own}\.\d+ > 10\.96\.0\.10\.domain: (\d+)\+ A\? kubernetes\.default\S+ \(62\)\n"
+    answer = rf".* IP 10\.96\.0\.10\.domain > {own}\.\d+: \1 NXDomain\*- 0/1/0 \(155\)\n2 packets"
+    assert re.search(query + answer, captured("-c 2 udp port 53"))
     assert ".6443: Flags" in terminal.run("kubectl exec whole -- tcpdump -c 3 dst port 6443")
     assert "You don't have permission" in terminal.run("kubectl exec nobody -- tcpdump")
     assert "cni0: No such device" in terminal.run("kubectl exec sniffer -- tcpdump -i cni0")

@@ -15,6 +15,9 @@ from orrery.userland.program import Command
 NO_NETWORK = "network is unreachable"  # the text of Unreachable if the client has no address of that family
 REFUSED, TIMED_OUT = "Connection refused", "Connection timed out"
 
+PORT_NAMES = {"53": "domain", "80": "http", "443": "https", "3306": "mysql", "5432": "postgresql", "6379": "redis",
+              "8080": "http-alt"}  # of /etc/services
+
 _Notify = Callable[[str], object]
 StartCommand = Callable[[Sequence[str], _Notify, Command], Awaitable[int]]
 """Runs a command in a process of the machine, given its words and its output for errors."""
@@ -51,7 +54,7 @@ class IpRoute(NamedTuple):
 
 
 class TcpSocket(NamedTuple):
-    """Both ends as ADDRESS:PORT; a listening socket has no ``peer``."""
+    """Both ends as ADDRESS:PORT; a listening socket has no ``peer``. ``pid`` 0: its process cannot be seen."""
 
     local: str
     program: str
@@ -111,5 +114,5 @@ class NetworkStack(Protocol):
     def sockets(self) -> list[TcpSocket]: ...
 
 
-MakeStack = Callable[[str, StartCommand, Callable[[], list[tuple[int, str]]]], NetworkStack | None]
-"""The network of a container, from its address, how it starts commands, and its open ports with their programs."""
+MakeStack = Callable[[str, StartCommand, Callable[[], list[TcpSocket]]], NetworkStack | None]
+"""The network of a container, from its address, how it starts commands, and its listening sockets."""

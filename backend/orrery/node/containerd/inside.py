@@ -13,13 +13,14 @@ from typing import TYPE_CHECKING, Any
 
 from orrery.kernel import Event, Process, Task
 from orrery.node.behaviour import server
-from orrery.node.containerd.process_list import visible_processes
+from orrery.node.containerd.process_list import title_of, visible_processes
 from orrery.node.containerd.propagation import update_mount_table
 from orrery.node.proxy.rule_tools import RULE_TOOLS, RuleCall
 from orrery.node.usage import load_of
 from orrery.userland.files.file_servers import FileServer
 from orrery.userland.files.folders import Folder
 from orrery.userland.files.interface import FileSystem
+from orrery.userland.network import TcpSocket
 from orrery.userland.options import UsageError
 from orrery.userland.program import Command, Execution
 from orrery.userland.shell.context import Context, Io, VisibleProcess, Write
@@ -56,14 +57,25 @@ class _Controls:
         self._running.scripts[port] = script
         self.listen((*self._running.scripts,))
 
-    def open_ports(self) -> list[tuple[int, str]]:
+    def _listeners(self) -> list[tuple[int, Running]]:
         """Containers of a Pod share its network."""
-        return sorted(
-            (port, (each.behaviour.argv or ("",))[0].rpartition("/")[2])
-            for each in self._machine.answering(self._running.pod_uid)
+        return [
+            (port, each) for each in self._machine.answering(self._running.pod_uid)
             for port in dict.fromkeys((*(each.behaviour.ports or ()), *each.handlers, *each.sites))
             if each.accepts(port)
-        )
+        ]
+
+    def open_ports(self) -> list[tuple[int, str]]:
+        return sorted((port, (each.behaviour.argv or ("",))[0].rpartition("/")[2]) for port, each in self._listeners())
+
+    def sockets(self) -> list[TcpSocket]:
+        pids, found = {each.container: each.pid for each in reversed(self.processes())}, []
+        for port, each in sorted(self._listeners(), key=lambda pair: pair[0]):
+            argv = each.behaviour.argv
+            title = title_of(each, argv)
+            program = "".join(argv[:1]).rpartition("/")[2] if title == " ".join(argv) else title
+            found.append(TcpSocket(f"0.0.0.0:{port}", program, pids.get(each.id, 0)))
+        return found
 
     def become(self, argv: tuple[str, ...]) -> None:
         """The main program turns into the image's server."""
@@ -155,7 +167,7 @@ def context(machine: Machine, running: Running, *, main: bool = False, assumes: 
         hold=own.hold, spend=own.spend, cpuset=lambda: interior.cpuset.cpus, memory=running.memory,
         shared_memory=interior.shared_memory,
         # network
-        network=machine.network_stack(running.ip, start, own.open_ports), ip6=running.ip6, open_ports=own.open_ports,
+        network=machine.network_stack(running.ip, start, own.sockets), ip6=running.ip6, open_ports=own.open_ports,
         sites=running.sites,
         # files
         directory=interior.directory, mount=partial(_change_mount, machine, running),

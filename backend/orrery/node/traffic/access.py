@@ -70,14 +70,14 @@ class _Sockets:
 
 @dataclass(frozen=True, slots=True)
 class NetworkAccess:
-    """For a Pod with the address ``ip``, or the machine itself if that is its own. ``ports``: those at which containers
-    listen there, with their programs. ``pid``: the number of a process of the machine, by its name."""
+    """For a Pod with the address ``ip``, or the machine itself if that is its own. ``listening``: the sockets of the
+    containers there. ``pid``: the number of a process of the machine, by its name."""
 
     network: PodNetwork
     host: Host
     ip: str
     start: StartCommand
-    ports: Callable[[], list[tuple[int, str]]] = list
+    listening: Callable[[], list[TcpSocket]] = list
     pid: Callable[[str], int] | None = None
 
     async def run(self, words: Sequence[str], err: _Notify, work: Callable[[ClientSockets], Awaitable[int]]) -> int:
@@ -146,7 +146,7 @@ class NetworkAccess:
     def sockets(self) -> list[TcpSocket]:
         """A Pod's connections last only as long as their request, so none are listed."""
         host, pid = self.host, self.pid or (lambda name: 0)
-        found = [TcpSocket(f"0.0.0.0:{port}", program) for port, program in self.ports()]
+        found = self.listening()
         if self.ip != host.ip:
             return found
         found += [TcpSocket(f"*:{port}", one.process.name, pid(one.process.name))

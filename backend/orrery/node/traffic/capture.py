@@ -17,15 +17,17 @@ from orrery.machinery.ip_families import without_port
 from orrery.machinery.portable import address_text
 from orrery.node.traffic.network import PodNetwork
 from orrery.node.traffic.wire import ephemeral, ports
+from orrery.userland.dns import DNS_PORT, DnsAnswer, DnsQuery, question_size
 from orrery.userland.http import Segment
-from orrery.userland.network import CaptureRequest
+from orrery.userland.network import PORT_NAMES, CaptureRequest
 from orrery.userland.options import UsageError
-from orrery.userland.tools.network.tcpdump import Packet, parse_filter
+from orrery.userland.tools.network.tcpdump import Packet, dns_lines, parse_filter
 
 BRIDGE, TUNNEL = "cni0", "flannel.1"
 _TCP = {"syn": "S", "syn-ack": "S.", "fin": "F.", "reset": "R"}
 _BATCH_NS = SECOND // 4
 _MAX_KEPT = 5_000
+_ICMP_BYTES = 36  # its own header, and those of the refused packet
 _VXLAN_PORT = 8472
 _VXLAN = "OTV, flags [I] (0x08), overlay 0, instance 1"  # tcpdump knows this port by an older protocol
 
@@ -41,6 +43,7 @@ class PacketCapture:
         self._keeps = parse_filter(words, self._resolve)
         self._coming: dict[int, Packet] = {}  # messages in flight to this host
         self._sent: dict[tuple[str, str, int, str, int], int] = {}  # bytes so far, by direction
+        self._queries: dict[int, DnsQuery] = {}  # the latest, by call
         self._count, self._lines, self._has_lines = 0, list[str](), Event(host.kernel)
 
     @property
@@ -76,7 +79,8 @@ class PacketCapture:
             try:
                 return address_text(ip_address(name))
             except ValueError:
-                raise UsageError(f"unknown host '{name}'") from None
+                hint = "; names of the cluster's DNS are not simulated in filters" * bool(self._pod_ip)
+                raise UsageError(f"unknown host '{name}'{hint}") from None
 
     def _on_event(self, event: TraceEvent) -> None:
         kind = type(event)
@@ -93,6 +97,12 @@ class PacketCapture:
         source, target = message.source.partition("/")[0], message.target.partition("/")[0]
         if self._host not in (source, target):
             return
+        if isinstance(message.body, DnsQuery):
+            self._queries[message.call] = message.body
+            if len(self._queries) > _MAX_KEPT:
+                del self._queries[next(iter(self._queries))]
+        elif message.protocol == "dns" and message.call not in self._queries:
+            return  # it was asked before the capture began
         ends = [self._kernel.find_process(component) for component in (message.source, message.target)]
         packet = Packet(source, target, *ports(message, *ends), message, self._addresses(message))
         if self._pod_ip and self._pod_ip not in packet.addresses:
@@ -108,7 +118,13 @@ class PacketCapture:
         """Source and destination in the network of Pods; none for a message between components."""
         if isinstance(message.body, Segment):
             return without_port(message.body.source), without_port(message.body.destination)
-        return (self._address(message.source), self._address(message.target)) if message.protocol == "dns" else ()
+        if message.protocol != "dns":
+            return ()
+        way = 1 if message.part == "request" else -1
+        client, server = (self._address(message.source), self._address(message.target))[::way]
+        if client == self._pod_ip:  # a Pod sees the address that it has asked, not the endpoint behind it
+            server = self._queries[message.call].server
+        return (client, server)[::way]
 
     def _address(self, component: str) -> str:
         host, _, name = component.partition("/")
@@ -141,21 +157,31 @@ class PacketCapture:
     def _show(self, packet: Packet, direction: str, interface: str) -> None:
         if self._has_enough or self._interface not in ("any", interface) or not self._keeps(packet):
             return
-        self._count += 1
         wall_ns = self._kernel.hosts[self._host].wall_ns()
         when = datetime.fromtimestamp(wall_ns // SECOND, UTC)
         where = f"{interface:<5} {direction:<3} " if self._interface == "any" else ""
-        ends = self._ends(packet)
         stamp = f"{when:%H:%M:%S}.{wall_ns % SECOND // 1000:06d} " * self._has_times
-        self._lines.append(f"{stamp}{where}IP {ends}: {self._described(packet, interface)}\n")
+        for text in self._described(packet, interface)[: self._most - self._count if self._most else None]:
+            self._count += 1
+            self._lines.append(f"{stamp}{where}{self._ends(packet)}: {text}\n")
         self._has_lines.set()
 
-    def _described(self, packet: Packet, interface: str) -> str:
-        if packet.inner is not None:
-            return f"{_VXLAN}\nIP {self._ends(packet.inner)}: {self._described(packet.inner, interface)}"
+    def _described(self, packet: Packet, interface: str) -> list[str]:
+        """One text for each real packet that the message stands for."""
+        message, inner = packet.message, packet.inner
+        if inner is not None:
+            return [f"{_VXLAN}\n{self._ends(inner)}: {text}" for text in self._described(inner, interface)]
+        if message.protocol != "dns":
+            return [self._segment(packet, interface)]
+        if (query := self._queries.get(message.call)) is None:
+            return []
+        if message.body is None:
+            length = _ICMP_BYTES + question_size(query.name)
+            return [f"ICMP {packet.addresses[0]} udp port {self._port(DNS_PORT)} unreachable, length {length}"]
+        return dns_lines(message.call * 64021, query, message.body if isinstance(message.body, DnsAnswer) else None)
+
+    def _segment(self, packet: Packet, interface: str) -> str:
         message = packet.message
-        if message.protocol == "dns":
-            return message.kind
         length = 0 if message.body is None else len(json_of(message.body))
         if message.part in _TCP:
             length = 0
@@ -175,7 +201,13 @@ class PacketCapture:
     def _ends(self, packet: Packet) -> str:
         own = packet.addresses if packet.inner is None else ()
         source, target = own or (self._name(packet.source), self._name(packet.target))
-        return f"{source}.{packet.source_port} > {target}.{packet.target_port}"
+        family, transport = packet.protocols
+        if transport != "icmp":
+            source, target = f"{source}.{self._port(packet.source_port)}", f"{target}.{self._port(packet.target_port)}"
+        return f"{family.upper()} {source} > {target}"
+
+    def _port(self, port: int) -> str:
+        return str(port) if self._numeric else PORT_NAMES.get(str(port), str(port))
 
     def _name(self, host: str) -> str:
         return self._kernel.hosts[host].ip if self._numeric and host in self._kernel.hosts else host

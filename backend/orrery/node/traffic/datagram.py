@@ -6,6 +6,7 @@ lost packet is not sent again: the resolver asks anew after its timeout.
 
 from __future__ import annotations
 
+from dataclasses import replace
 from zlib import crc32
 
 from orrery.kernel import MILLISECOND, ConnectionRefused, Host, Message, Process, Unreachable, sleep
@@ -32,7 +33,7 @@ async def ask_name_server(
         await sleep(_OUTSIDE_NS)
         return of_machines(process, query)
     server, client_ip = canonical(server), network.source_for(process.host, client_ip, server)
-    exchange = _Exchange(network, process, client_ip, query, client_port)
+    exchange = _Exchange(network, process, client_ip, replace(query, server=server), client_port)
     if client_ip:
         exchange.send(server)
     kernel = process.kernel

@@ -20,7 +20,6 @@ from orrery.userland.program import Handler, Launch
 RELOAD_NS = 30 * SECOND
 STARTUP_NS = 5 * SECOND  # until it warns that it has not heard from the API
 _CODES = {SERVFAIL: 2, REFUSED: 5}
-_DATA_BYTES = {"A": 4, "AAAA": 16}
 _ADDRESSES = {"health": ":8080", "ready": ":8181", "prometheus": "localhost:9153"}  # unless the plugin is given one
 _USUAL = ".:53 {\n    whoami\n    log\n}\n"  # without a Corefile
 _TOOK_NS = MILLISECOND // 5
@@ -195,14 +194,15 @@ class CoreDns:
                 question = f'"{kind} IN {query.name} udp {len(name) + 17} false 512"'
                 self._process.log(
                     f"[INFO] {source} - {self._answered} {question} {answer.code} {flags} "
-                    f"{size(query.name, answer)} {took_ns / SECOND:.9f}s"
+                    f"{answer.size(query.name)} {took_ns / SECOND:.9f}s"
                 )
             if answer.code in _CODES:
                 break  # the other questions would fail at the same time
         first = answers[0]
         records: dict[DnsRecord, None] = dict.fromkeys(record for one in answers for record in one.records)
         extra = tuple(record for one in answers for record in one.extra)
-        return DnsAnswer(first.code, tuple(records), first.own, None if records else first.zone, extra)
+        zone = next((one.zone for one in answers if not one.records), None)
+        return DnsAnswer(first.code, tuple(records), first.own, zone, extra)
 
     async def _answer_one(self, chain: PluginChain, question: Question) -> DnsAnswer:
         try:
@@ -225,9 +225,3 @@ class CoreDns:
             self._process.log('[INFO] plugin/ready: Plugins not ready: "kubernetes"')
             return HttpPage(code=503, text="kubernetes")
         return HttpPage(code=200, text="OK")
-
-
-def size(name: str, answer: DnsAnswer) -> int:
-    """The size of an answer in bytes, as CoreDNS sends it: without compressed names."""
-    records = [*answer.records, *([answer.zone] if answer.zone is not None else ()), *answer.extra]
-    return 12 + len(name) + 5 + sum(len(one.name) + 11 + _DATA_BYTES.get(one.type, len(one.data)) for one in records)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from dataclasses import replace
 from datetime import UTC, datetime
 from functools import partial
@@ -17,6 +17,7 @@ from orrery.userland.tools.network.client import NetCall, client
 
 TYPES = ("A", "AAAA", "CNAME", "MX", "NS", "PTR", "SOA", "SRV", "TXT", "ANY")
 _PARTS = ("cmd", "comments", "question", "answer", "authority", "additional", "stats")
+_EDNS_BYTES, _COOKIE_BYTES = 11, 12
 _SETTING = re.compile(r"\+(time|timeout|tries|retry)=([0-9]{1,2})")
 _MULTICAST = (
     ";; WARNING: .local is reserved for Multicast DNS\n"
@@ -38,7 +39,7 @@ def record_type(text: str) -> str:
     return text.upper()
 
 
-def _is_old(call: NetCall) -> bool:
+def is_old_bind(call: NetCall) -> bool:
     """BIND 9.9 says less."""
     return "dig" in call.shell.context.image.old_tools
 
@@ -47,22 +48,32 @@ def bind_resolver(call: NetCall, *, tries: int = 3, timeout_s: int = 5, client_p
     """A resolver that reports each failed try."""
     resolver = Resolver(partial(call.sockets.ask_name_server, port=client_port), call.read)
     resolver.config = replace(resolver.config, attempts=tries, timeout_s=timeout_s)
-    if not _is_old(call):
+    if not is_old_bind(call):
         resolver.on_error = lambda ip, why: call.io.out(f";; communications error to {ip}#{DNS_PORT}: {why}\n")
     return resolver
 
 
 def no_server(call: NetCall) -> str:
     """The last line when no try was answered."""
-    return f";; {'connection timed out; ' * _is_old(call)}no servers could be reached\n"
+    return f";; {'connection timed out; ' * is_old_bind(call)}no servers could be reached\n"
+
+
+async def server_address(call: NetCall, server: str) -> str:
+    """The address of the name server that a command names; "" for none. Raises UsageError."""
+    try:
+        return server and await call.sockets.resolve(server)
+    except Unresolved:
+        raise UsageError(f"couldn't get address for '{server}': not found") from None
 
 
 async def first_existing(
-    resolver: Resolver, name: str, types: tuple[str, ...], server: str
+    resolver: Resolver, name: str, types: tuple[str, ...], server: str,
+    on_answer: Callable[[DnsAnswer, str], object] = lambda answer, server: None,
 ) -> tuple[str, DnsAnswer, str]:
     """Tries the search list until a name exists: the last full name, its answer, and the server. Raises Unresolved."""
     for full in resolver.config.candidates(name):
         answer, by = await resolver.query(full, types, server=server)
+        on_answer(answer, by)
         if answer.code == NOERROR:
             break
     return full, answer, by
@@ -72,7 +83,7 @@ async def first_existing(
 async def dig(call: NetCall) -> int:
     given, out, begin_ns = call.given, call.io.out, call.now_ns
     names = [reverse_name(ip) for ip in given.all("x")]
-    kind, server = record_type(given.last("t", "PTR" if names else "A")), ""
+    kind, server = record_type(given.last("t", "PTR" if names else "")), ""
     flags, tries, timeout_s, port = [*_PARTS], 3, 5, given.last("b").partition("#")[2] or "0"
     for word in given.rest:
         flag = word[1:].removeprefix("no")
@@ -96,14 +107,10 @@ async def dig(call: NetCall) -> int:
         raise UsageError(f"several queries at once are not simulated; ask for one name, and one of {' '.join(TYPES)}")
     if not re.fullmatch("[0-9]{1,5}", port) or int(port) > 65535:
         raise UsageError(f"invalid port number '{port}'")
-    version, found = "9.9.5" if _is_old(call) else "9.18.41", "; (1 server found)\n" * bool(server)
+    version, found = "9.9.5" if is_old_bind(call) else "9.18.41", "; (1 server found)\n" * bool(server)
     head = f"\n; <<>> DiG {version} <<>> {' '.join(given.words[1:])}\n{found};; global options: +cmd\n"
     head *= "cmd" in flags and "short" not in flags
-    try:
-        ip = server and await call.sockets.resolve(server)
-    except Unresolved:
-        call.io.err(f"dig: couldn't get address for '{server}': not found\n")
-        return 10
+    ip, kind = await server_address(call, server), kind or ("A" if names else "NS")
     resolver, name = bind_resolver(call, tries=tries, timeout_s=timeout_s, client_port=int(port)), "".join(names) or "."
     try:
         name = name if "search" in flags else f"{name.rstrip('.')}."
@@ -112,7 +119,7 @@ async def dig(call: NetCall) -> int:
         out(head + no_server(call))
         return 9
     out("".join(f"{record.data}\n" for record in answer.records) if "short" in flags else
-        head + _report(call, flags, name, kind, answer, by, call.now_ns - begin_ns))
+        head + _report(call, flags, name, kind, answer, f"{by}#{DNS_PORT}({server or by})", call.now_ns - begin_ns))
     return 0
 
 
@@ -134,23 +141,24 @@ def _section(records: tuple[DnsRecord, ...]) -> str:
 def _report(
     call: NetCall, flags: list[str], name: str, kind: str, answer: DnsAnswer, server: str, took_ns: int
 ) -> str:
-    authority, process = (answer.zone,) if answer.zone is not None else (), call.sockets.process
+    authority, process, is_old = (answer.zone,) if answer.zone else (), call.sockets.process, is_old_bind(call)
     number, when = process.random.below(1 << 16), datetime.fromtimestamp(process.wall_ns() // SECOND, UTC)
     counts = f"ANSWER: {len(answer.records)}, AUTHORITY: {len(authority)}, ADDITIONAL: {len(answer.extra) + 1}"
-    multicast = _MULTICAST if name.endswith(".local.") and not _is_old(call) else ""
+    multicast = _MULTICAST if name.endswith(".local.") and not is_old else ""
+    cookie = f"; COOKIE: {process.random.bits(64):016x} (echoed)\n" if answer.own and not is_old else ""
     recursion = "" if "ra" in answer.flags else ";; WARNING: recursion requested but not available\n"
     text = ("comments" in flags) * (
         f";; Got answer:\n{multicast};; ->>HEADER<<- opcode: QUERY, status: {answer.code}, id: {number}\n"
         f";; flags: {' '.join(answer.flags)}; QUERY: 1, {counts}\n{recursion}\n"
-        ";; OPT PSEUDOSECTION:\n; EDNS: version: 0, flags:; udp: 1232\n"
+        f";; OPT PSEUDOSECTION:\n; EDNS: version: 0, flags:; udp: {4096 if is_old else 1232}\n{cookie}"
     )
     sections = {"question": f";{_in_columns(name, ((32, 'IN'), (40, kind)))}", "answer": _section(answer.records),
                 "authority": _section(authority), "additional": _section(answer.extra)}
     for title, lines in sections.items():
         if lines and title in flags:
             text += f";; {title.upper()} SECTION:\n{lines}\n" if "comments" in flags else lines
-    size = 40 + len(name) + sum(len(one.name) + 10 + len(one.data) for one in (*answer.records, *authority))
+    size = answer.size(name) + _EDNS_BYTES + _COOKIE_BYTES * bool(cookie)
     return text + ("stats" in flags) * (
-        f";; Query time: {took_ns // MILLISECOND} msec\n;; SERVER: {server}#{DNS_PORT}({server}) (UDP)\n"
+        f";; Query time: {took_ns // MILLISECOND} msec\n;; SERVER: {server}{' (UDP)' * (not is_old)}\n"
         f";; WHEN: {when:%a %b %d %H:%M:%S} UTC {when.year}\n;; MSG SIZE  rcvd: {size}\n\n"
     )

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
+import re
 from ipaddress import IPv4Address, IPv4Interface, IPv4Network
 from typing import TYPE_CHECKING
 
 from orrery.machinery.ip_families import IPV6, family_of
-from orrery.userland.network import Interface, NetworkStack, TcpSocket
+from orrery.userland.network import PORT_NAMES, Interface, NetworkStack, TcpSocket
 from orrery.userland.options import ParsedOptions, UsageError
 from orrery.userland.shell.context import Io
 from orrery.userland.tools.network.client import family_asked, is_applet, network_of
@@ -16,8 +17,6 @@ if TYPE_CHECKING:
     from orrery.userland.shell.interpreter import Shell
 
 _SIMULATED = "only these are simulated: addr|link [show [dev] NAME], route [show [default]], route add|del"
-_SERVICES = {"53": "domain", "80": "http", "443": "https", "3306": "mysql", "5432": "postgresql", "6379": "redis",
-             "8080": "http-alt"}
 
 
 def _hardware_address(one: Interface) -> str:
@@ -155,7 +154,7 @@ def _sockets(shell: Shell, given: ParsedOptions) -> list[TcpSocket]:
 
     def shown(end: str) -> str:
         address, colon, port = end.rpartition(":")
-        return end if "n" in given else address + colon + _SERVICES.get(port, port)
+        return end if "n" in given else address + colon + PORT_NAMES.get(port, port)
 
     return [
         one._replace(local=shown(one.local), peer=shown(one.peer)) for one in network_of(shell).sockets()
@@ -172,26 +171,40 @@ async def netstat(shell: Shell, given: ParsedOptions, io: Io) -> int:
         io.out(_routing_table(network_of(shell), given, "  MSS Window  irtt", "    0 0          0"))
         return 0
     only = "servers and established" if "a" in given else "only servers" if "l" in given else "w/o servers"
-    lines = [
-        f"Active Internet connections ({only})",
-        "Proto Recv-Q Send-Q Local Address           Foreign Address         State       "
-        + "PID/Program name    " * ("p" in given),
-        *(f"tcp        0      0 {one.local.replace('*', '0.0.0.0'):<23} {one.peer or '0.0.0.0:*':<23} "
-          f"{'ESTABLISHED' if one.peer else 'LISTEN':<12}{f'{one.pid}/{one.program}' * ('p' in given)}"
-          for one in _sockets(shell, given)),
-    ]
-    io.out("\n".join(lines) + "\n")
+    is_small, has_owners = is_applet(shell, "netstat"), "p" in given
+    owners = "PID/Program name    " * has_owners
+    rows = [("Proto Recv-Q Send-Q", "Local Address", "Foreign Address", "State", owners)]
+    for one in sorted(_sockets(shell, given), key=lambda one: one.local.startswith("*")):
+        is_six = one.local.startswith("*")  # one socket for both families
+        anyone = "0.0.0.0" if not is_six else "::" if is_small or "n" in given else "[::]"
+        owner = f"{one.pid}/{one.program}"[:19] if one.pid else "-"
+        rows.append((f"{'tcp6' if is_six and not is_small else 'tcp':<5}      0      0", one.local.replace("*", anyone),
+                     one.peer or f"{anyone}:*", "ESTABLISHED" if one.peer else "LISTEN",
+                     f"{owner:<{0 if is_small else 20}}" * has_owners))
+    gap = " " * (is_small or has_owners)
+    io.out(f"Active Internet connections ({only})\n" + "".join(
+        f"{begin} {local:<23} {peer:<23} {state:<11}{gap}{owner}\n" for begin, local, peer, state, owner in rows
+    ))
+    if "t" not in given and "u" not in given:
+        io.out(f"Active UNIX domain sockets ({only})\nProto RefCnt Flags       Type       State         I-Node "
+               f"{owners if is_small else f'  {owners}{gap}'}Path\n")
     return 0
 
 
 @tool(f"{_SOCKET_OPTIONS} --no-header|-H")
 async def ss(shell: Shell, given: ParsedOptions, io: Io) -> int:
-    rows = [("Netid", "State", "Recv-Q", "Send-Q", "Local Address:Port", "Peer Address:Port", "Process")]
+    """Each column is as wide as its longest cell; an address and its port are two columns."""
+    rows = [("Netid", "State", "Recv-Q", "Send-Q", "Local Address", "Port", "Peer Address", "Port", "Process")]
     for one in _sockets(shell, given):
         state, queue = ("ESTAB", "0") if one.peer else ("LISTEN", "4096")
-        peer = one.peer or f"{one.local.rpartition(':')[0]}:*"
-        rows.append(("tcp", state, "0", queue, one.local, peer, f'users:(("{one.program}",pid={one.pid},fd=3))'))
-    for protocol, state, received, sent, local, peer, owner in rows["H" in given:]:
-        line = f"{state:<6} {received:<6} {sent:<6} {local:>21} {peer:>21} {owner * ('p' in given)}"
-        io.out(f"{protocol:<6}" * (("t" in given) == ("u" in given)) + f"{line.rstrip()}\n")
+        local, _, port = one.local.rpartition(":")
+        peer, _, peer_port = (one.peer or f"{local}:*").rpartition(":")
+        name = re.split("[: ]", one.program)[0][:15]  # as the kernel keeps it
+        owner = f' users:(("{name}",pid={one.pid},fd=3))' if "p" in given and one.pid else ""
+        rows.append(("tcp", state, "0", queue, local, port, peer, peer_port, owner))
+    widths = [max(len(row[at]) for row in rows["H" in given:] or rows) for at in range(len(rows[0]))]
+    widths[2:4] = 6, 6
+    for row in rows["H" in given:]:
+        cells = [cell.rjust(widths[at]) if at in (4, 6) else cell.ljust(widths[at]) for at, cell in enumerate(row)]
+        io.out(f"{cells[0]} " * (("t" in given) == ("u" in given)) + "{} {} {} {}:{} {}:{}{}\n".format(*cells[1:]))
     return 0
