@@ -201,8 +201,8 @@ class CoreDns:
         first = answers[0]
         records: dict[DnsRecord, None] = dict.fromkeys(record for one in answers for record in one.records)
         extra = tuple(record for one in answers for record in one.extra)
-        zone = next((one.zone for one in answers if not one.records), None)
-        return DnsAnswer(first.code, tuple(records), first.own, zone, extra)
+        soa = next((one.zone for one in answers if not one.records), None)
+        return DnsAnswer(first.code, tuple(records), first.own, soa, extra)
 
     async def _answer_one(self, chain: PluginChain, question: Question) -> DnsAnswer:
         try:
