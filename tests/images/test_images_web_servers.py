@@ -1,5 +1,7 @@
 """Web servers answer with the files that are in their container."""
 
+from typing import Any
+
 import pytest
 from shell_lab import ShellLab
 
@@ -7,6 +9,7 @@ from orrery.images.catalogue import Catalogue
 from orrery.kernel import SECOND, Kernel
 from orrery.node.behaviour import behaviour_of
 from orrery.node.containerd.contents import ContainerContents
+from orrery.node.containerd.log import MAX_LINES
 from orrery.node.containerd.machine import Machine
 from orrery.node.traffic.pages import page
 from orrery.userland.files.container import ContainerFiles
@@ -21,16 +24,16 @@ class Web:
 
     def __init__(self, image: str, *command: str, files: dict[str, str] | None = None) -> None:
         self.kernel = Kernel(1)
-        machine = Machine(self.kernel.add_host("worker-1", ip="10.0.0.21", role="worker"), Catalogue())
+        machine = self.machine = Machine(self.kernel.add_host("worker-1", ip="10.0.0.21", role="worker"), Catalogue())
         found = machine.image(image)
         self.files = ContainerFiles(None, None, {**found.files, **(files or {})})
         behaviour, launch = behaviour_of(found, command, (), files=self.files), Launch((), "default", "web", "main")
         machine.start("id", "uid", "10.244.1.2", behaviour, launch, ContainerContents(found, files=self.files))
-        self.kernel.run_for(2 * SECOND)
         (self.running,) = machine.every()
+        self.kernel.run_for(2 * SECOND)
 
-    def get(self, path: str, port: int = 80) -> HttpPage:
-        answer = page(self.running, port, Request(method="GET", path=path, host="web"))
+    def get(self, path: str, port: int = 80, **more: Any) -> HttpPage:
+        answer = page(self.running, port, Request(**{"method": "GET", "path": path, "host": "web", **more}))
         assert answer is not None
         return answer
 
@@ -74,8 +77,64 @@ def test_nginx_finds_files_as_its_configuration_says() -> None:
 
 
 def test_nginx_that_a_script_starts_reads_the_file_that_it_is_given() -> None:
-    files = {"/own.conf": "http { server { listen 81; return 200 own; } }"}
+    files = {"/own.conf": "events {} http { server { listen 81; return 200 own; } }"}
     assert Web("nginx", "sh", "-c", "nginx -c /own.conf -g 'daemon off;'", files=files).get("/", 81).text == "own"
+
+
+@pytest.mark.parametrize(("site", "problem"), [
+    ("server {\n listen 80\n root /a;\n}", f'invalid parameter "root" in {SITE}:3'),
+    ("server {\n root /a\n index b;\n}", f'invalid number of arguments in "root" directive in {SITE}:3'),
+    ("server {\n root /a\n}", f'unexpected "}}" in {SITE}:3'),
+    ("server {\n", f'unexpected end of file, expecting "}}" in {SITE}:2'),
+    ("server { server_name a location / { } }", f'directive "server_name" is not terminated by ";" in {SITE}:1'),
+    ("server { lisen 80; }", f'unknown directive "lisen" in {SITE}:1'),
+    ("events {}", f'"events" directive is not allowed here in {SITE}:1'),
+    ("include /none;", f'open() "/none" failed (2: No such file or directory) in {SITE}:1'),
+    (f"include {SITE};", f"so many nested blocks or included files are not simulated in {SITE}:1"),
+])
+def test_nginx_refuses_a_broken_configuration(site: str, problem: str) -> None:
+    line, log = f"nginx: [emerg] {problem}\n", (web := Web("nginx", files={SITE: site})).running.log
+    assert log.tail().endswith(line) and web.machine.exit_of("id").code == 1
+    failed = "nginx: configuration file /etc/nginx/nginx.conf test failed\n"
+    assert ShellLab("nginx", {SITE: site}).run("nginx -t") == (1, line + failed)
+
+
+def test_nginx_guards_its_files_and_says_what_it_ignores() -> None:
+    site = """server { listen 80; server_name *.shop; return 200 shop; }
+    server {
+        listen 80 default_server; root /srv; add_header X-A b; error_page 404 /a; rewrite a b; rewrite c d;
+        location /inner { allow 10.0.0.0/24; allow 127.0.0.1; deny all; stub_status; }
+        location /secret { auth_basic staff; }
+    }"""
+    web = Web("nginx", files={SITE: site, "/srv/a": "abcdef", "/srv/own": "x"})
+    assert web.running.log.tail().endswith("not simulated: error_page, rewrite, auth_basic\n")
+    assert web.get("/a", host="my.shop:80").text == "shop" and web.get("/a").headers == (("x-a", "b"),)
+    assert web.get("/inner", source="11.0.0.1:5").code == 403
+    assert "\n 4 4 4 \n" in web.get("/inner", source="10.0.0.1:5").text
+    assert web.get("/inner", source="10.244.1.2:5").code == 200
+    web.files.set_access("/srv/own", web.files.access("/srv/own")._replace(mode=0o600))
+    assert web.get("/own").code == 403
+    assert [web.get("/a", method=method).code for method in ("POST", "DELETE")] == [405, 405]
+    assert web.get("/a", headers=(("range", "bytes=1-2"),)).code == 501
+
+
+@pytest.mark.parametrize(("image", "command", "said"), [
+    ("redis", ("redis-server", "--requirepass", "secret"), "not simulated: --requirepass\n"),
+    ("python", ("python", "-m", "http.server", "--bind", "127.0.0.1"), "only on 127.0.0.1 is not simulated"),
+    ("python", ("python", "--bogus", "-V"), "unknown option --bogus"),
+    ("a.io/shop", ("sh", "-c", "[ -f /opt/done ] || echo first"), "first"),
+    ("a.io/shop", ("sh", "-c", "ls /opt/done || { touch /opt/done; echo first; }"), "first"),
+    ("a.io/shop", ("sh", "-c", ". /opt/lib.sh 2>/dev/null"), "/opt/lib.sh is assumed to exist"),
+])
+def test_the_log_tells_what_is_ignored_or_assumed(image: str, command: tuple[str, ...], said: str) -> None:
+    assert Web(image, *command).running.log.tail().count(said) == 1
+
+
+def test_a_log_says_that_older_lines_are_gone() -> None:
+    log = Web("nginx").running.log
+    log.write("x\n" * MAX_LINES)
+    (_, first), *rest = log.lines()
+    assert "Older lines are gone" in first and len(rest) == MAX_LINES and not log.lines(after_ns=rest[-1][0])
 
 
 def test_a_script_can_run_two_servers_and_stop_one() -> None:

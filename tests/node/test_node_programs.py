@@ -3,7 +3,7 @@
 import pytest
 from shell_lab import ShellLab
 
-from orrery.images.apps.nginx import site_at, sites_of
+from orrery.images.apps.nginx.sites import site_at, sites_of
 from orrery.images.catalogue import Catalogue
 from orrery.node.behaviour import behaviour_of
 from orrery.userland.files.container import ContainerFiles
@@ -52,11 +52,12 @@ server { listen [::]:443 ssl; server_name x; }  # }
 
 
 def test_nginx_follows_its_configuration() -> None:
-    files = ContainerFiles({"/etc/nginx/conf.d/own.conf": CONF}, own={"/etc/nginx/nginx.conf": "include conf.d/*;"})
-    assert [site.ports for site in sites_of(files)] == [{8080: False}, {443: True}]
-    site = site_at(files, 8080)
+    main = {"/etc/nginx/nginx.conf": "http { include conf.d/*; }"}
+    sites = sites_of(ContainerFiles({"/etc/nginx/conf.d/own.conf": CONF}, own=main))
+    assert [site.ports for site in sites] == [{8080: False}, {443: True}]
+    site = site_at(sites, 8080)
     assert site is not None and site.location("/").answer == ("200", "hi\\n")
-    assert site.location("/api/x").passes_to == "http://shop:81" and site_at(files, 80) is None
+    assert site.location("/api/x").passes_to == "http://shop:81" and site_at(sites, 80) is None
 
 
 @pytest.mark.parametrize(

@@ -41,6 +41,22 @@ def test_a_container_can_download_a_page_and_install_a_program(terminal: Termina
     assert "%CPU %MEM" in shown and "nginx: master process" in shown
 
 
+@pytest.mark.long
+def test_nginx_needs_its_upstream_and_websites_have_only_a_front_page(terminal: TerminalClient) -> None:
+    start(terminal, "front", "{containers: [{name: a, image: 'gcr.io/google-samples/hello-frontend:1.0'}]}", seconds=20)
+    assert 'host not found in upstream "hello" in' in terminal.run("kubectl logs front")
+    assert re.search("Error|CrashLoopBackOff", terminal.run("kubectl get pod front"))
+    terminal.run("kubectl run hello --image=nginx --port=80 --expose")
+    terminal.wait(40)
+    ask = "kubectl exec front -- curl -si"
+    assert "Welcome to nginx" in terminal.run(f"{ask} localhost")
+    assert "HTTP/1.1 404" in terminal.run(f"{ask} localhost/none")
+    assert "HTTP/1.1 405" in terminal.run(f"{ask} -d a=b localhost")
+    for line in (f"{ask} -O", "curl -sO", "wget -q"):
+        printed = terminal.run(f"{line} http://example.com/a.tgz || echo code $?")
+        assert "/a.tgz is not simulated" in printed and re.search("code [1-9]", printed)
+
+
 def test_without_a_way_out_nothing_is_installed(terminal: TerminalClient) -> None:
     start(terminal, "shut", "{containers: [{name: a, image: alpine, command: [sleep, inf]}]}")
     policy = "{podSelector: {matchLabels: {closed: y}}, policyTypes: [Egress]}"

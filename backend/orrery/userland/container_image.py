@@ -5,7 +5,7 @@ Kubelet, runtime and registry know images only through an ``ImageCatalogue``, wh
 
 from __future__ import annotations
 
-from collections.abc import Callable, Container, Mapping
+from collections.abc import Awaitable, Callable, Container, Mapping, Sequence
 from dataclasses import dataclass, field
 from types import MappingProxyType
 from typing import NamedTuple, Protocol
@@ -15,7 +15,8 @@ from orrery.userland.files.container import ContainerFiles
 from orrery.userland.http import HttpPage, Request
 from orrery.userland.image import ImageProfile, Reference
 from orrery.userland.program import Behaviour, Command, Launch, Program
-from orrery.userland.shell.context import Ask
+from orrery.userland.shell.context import Ask, Io
+from orrery.userland.shell.interpreter import Shell
 from orrery.userland.system.memory import ProgramMemory
 from orrery.userland.tools.tool import Tool
 
@@ -84,6 +85,8 @@ class Imitation:
     grpc: Callable[[str], bool] | None = None  # whether its health check knows a service
     is_tool: Callable[[tuple[str, ...]], bool] | None = None  # whether a command line only does something and ends
     configure: Callable[[Behaviour, ContainerFiles], Behaviour] | None = None  # by its arguments and files
+    check: Callable[[Shell, Sequence[str], Io], Awaitable[int]] | None = None  # at its start; it ends unless that is 0
+    options: tuple[str, ...] = ()  # that it follows; if there are any, its log names the others
     on_start: Callable[[ServerContainer, Ask], None] | None = None  # begins what it does without a request
     usage: ServerUsage | None = None  # None: derived from the image's name
     titles: tuple[tuple[str, str], ...] = ()  # command lines, and what ``ps`` shows for them

@@ -64,6 +64,7 @@ class HttpPage(Segment):
     asks: tuple[str, ...] = ()
     tells: tuple[tuple[str, ...], ...] = ()
     delay_ns: int = 0
+    headers: tuple[tuple[str, str], ...] = ()  # further ones
 
     @property
     def reason(self) -> str:

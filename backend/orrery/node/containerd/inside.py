@@ -11,7 +11,7 @@ from dataclasses import replace
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
-from orrery.kernel import Event, Process, Task
+from orrery.kernel import Event, Process, Task, sleep
 from orrery.node.behaviour import server
 from orrery.node.containerd.process_list import title_of, visible_processes
 from orrery.node.containerd.propagation import update_mount_table
@@ -199,8 +199,24 @@ def _change_mount(machine: Machine, running: Running, path: str, folder: Folder 
 
 def begin_serving(machine: Machine, running: Running) -> None:
     """A container's imitated server has started: begins what it does without a request."""
-    if running.image.imitation.on_start is not None:
-        running.image.imitation.on_start(running, partial(execute, machine, running))
+    imitation, given = running.image.imitation, (word.partition("=")[0] for word in running.behaviour.argv)
+    known = (*imitation.options, *running.image.cmd)
+    if imitation.options and (ignored := [name for name in given if name[:1] == "-" and name not in known]):
+        running.log.write_error(f"[orrery] The server ignores options that are not simulated: {' '.join(ignored)}\n")
+    if imitation.on_start is not None:
+        imitation.on_start(running, partial(execute, machine, running))
+
+
+async def check_server(machine: Machine, running: Running) -> None:
+    """Lets an imitated server check its configuration, and ends it if that is wrong."""
+    check, said, behaviour = running.image.imitation.check, list[str](), running.behaviour
+    shell, io = Shell(context(machine, running), {}), Io(len, said.append, LineInput())
+    if code := check and await check(shell, behaviour.argv, io):
+        running.behaviour = replace(behaviour, ports=())
+        await sleep(behaviour.ready_ns)  # after the lines of its entry point
+    running.log.write_error("".join(said))
+    if code:
+        machine.end(running, code)
 
 
 def _node_tools(machine: Machine, running: Running) -> tuple[FileSystem | None, Mapping[str, Tool]]:

@@ -18,6 +18,8 @@ MAX_LINE = 256 << 10  # kept of the end of one line
 FILE_BYTES = 10 << 20
 MAX_FILES = 5
 CHECK_NS = 10 * SECOND
+_CUT = "[orrery] The beginning of this line is gone: "
+_GONE = "[orrery] Older lines are gone: the simulation keeps only the end of a long log (see Limits in the docs)"
 _TAIL_LINES, _TAIL_CHARACTERS = 80, 2048
 _PREFIX_BYTES = 42  # of each line: time, stream, tag
 _KLOG = re.compile(r"[IWEF]\d{4} \d\d:")  # Kubernetes' programs write such lines to standard error
@@ -43,6 +45,7 @@ class Log:
     check_ns: int = CHECK_NS  # between two checks of its size
     written: deque[tuple[int, str]] = field(default_factory=deque)
     characters: int = 0  # in these lines
+    dropped_ns: int = -1  # the time of the last line that it has not kept
     errors: list[int] = field(default_factory=list)  # the times of the lines from standard error
     ended_ns: int | None = None
     process: Process | None = None  # of a program that runs as itself, and keeps its own
@@ -69,7 +72,7 @@ class Log:
             if had_room and self.file_bytes >= self.most_bytes and self.ended_ns is None:
                 kernel = self.host.kernel
                 kernel.call_at((kernel.now_ns // self.check_ns + 1) * self.check_ns, self._rotate)
-            self._keep(time_ns, line[-MAX_LINE:])
+            self._keep(time_ns, line if len(line) < MAX_LINE else _CUT + line[len(_CUT) - MAX_LINE:])
             if is_error:
                 self.errors.append(time_ns)
                 if len(self.errors) > 2 * MAX_LINES:
@@ -79,7 +82,8 @@ class Log:
         self.written.append((time_ns, line))
         self.characters += len(line)
         while len(self.written) > MAX_LINES or self.characters > MAX_CHARACTERS:
-            self.characters -= len(self.written.popleft()[1])
+            self.dropped_ns, dropped = self.written.popleft()
+            self.characters -= len(dropped)
 
     def write_error(self, text: str) -> None:
         """Adds text from standard error."""
@@ -110,13 +114,14 @@ class Log:
     def lines(self, *, after_ns: int = -1) -> list[tuple[int, str]]:
         """The lines of the newest file with their times; ``after_ns``: those after that time, of every file."""
         if self.process is not None:
-            return [(at_ns, line) for at_ns, line in self.process.output if at_ns > after_ns]
+            gone = [(kept[0][0], _GONE)] if len(kept := self.process.output) == kept.maxlen else []
+            return [(at_ns, line) for at_ns, line in (*gone, *kept) if at_ns > after_ns]
         now_ns = self.host.wall_ns() if self.ended_ns is None else self.ended_ns
         for is_error in (False, True):
             if self.ended_ns is not None and self.begun[is_error]:
                 self.write("\n", self.ended_ns, is_error=is_error)
         first_ns = self.first_ns if after_ns < 0 else after_ns + 1
-        return [(at_ns, line) for at_ns, line in self.written if first_ns <= at_ns <= now_ns + MAX_LINES]
+        return [each for each in ((self.dropped_ns, _GONE), *self.written) if first_ns <= each[0] <= now_ns + MAX_LINES]
 
     def tail(self) -> str:
         """The end of the log as a termination message."""

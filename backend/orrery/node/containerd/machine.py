@@ -17,7 +17,7 @@ from orrery.node.containerd.container_files import container_files
 from orrery.node.containerd.contents import ContainerContents, use_of
 from orrery.node.containerd.cpu_shares import CpuSharing
 from orrery.node.containerd.host_root import HOST, MANIFESTS
-from orrery.node.containerd.inside import SIGKILL_CODE, begin_serving, run_main
+from orrery.node.containerd.inside import SIGKILL_CODE, begin_serving, check_server, run_main
 from orrery.node.containerd.log import go_log_time, is_klog
 from orrery.node.containerd.machine_files import machine_files
 from orrery.node.containerd.machine_state import ContainerExit, MachineState
@@ -120,6 +120,8 @@ class Machine(MachineState):
             running.tasks.append(kernel.spawn(self._run_shell(running), name=f"{launch.pod} {launch.container}"))
         else:
             begin_serving(self, running)
+            if running.image.imitation.check is not None and behaviour.run_ns is None:
+                running.tasks.append(kernel.spawn(check_server(self, running), name=f"{launch.pod} configuration"))
         if behaviour.run_ns is not None:
             self._end_at(running, kernel.now_ns + behaviour.run_ns, behaviour.exit_code)
         self.cpu.containers_changed(running)

@@ -15,11 +15,13 @@ from orrery.node.traffic.fetch import connect, fetch
 from orrery.node.traffic.names import look_up, routable
 from orrery.node.traffic.network import ETHERNET_MTU, PodNetwork
 from orrery.node.traffic.outcomes import reported
+from orrery.node.traffic.websites import NO_SUCH_PAGE
 from orrery.node.traffic.wire import port_of
 from orrery.userland.dns import DnsAnswer, DnsQuery
 from orrery.userland.http import HttpPage, Request
 from orrery.userland.http_client import HttpAnswer, HttpTarget
 from orrery.userland.network import CaptureRequest, ClientSockets, Interface, IpRoute, StartCommand, TcpSocket
+from orrery.userland.options import UsageError
 from orrery.userland.program import Execution
 
 _ECHO_PORT = 7  # nothing listens there
@@ -46,6 +48,8 @@ class _Sockets:
         with reported(self.execution, wanted) as attempt:
             answer = await fetch(self.network, self.execution, wanted, trying=trying, connected=connected)
             attempt.code = answer.code
+        if answer.server == NO_SUCH_PAGE:
+            raise UsageError(answer.text.strip())
         return answer
 
     async def connect(self, ip: str, port: int, request: Request | None = None) -> HttpPage | None:

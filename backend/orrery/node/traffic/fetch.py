@@ -47,7 +47,8 @@ async def fetch(
         await sleep(ANSWER_NS)
         connected(ip)
         connection.answered_directly()
-        return HttpAnswer(200, page_at(ip), certificate=wanted.host)
+        front = page_at(ip, wanted.method, wanted.path_and_query)
+        return HttpAnswer(front.code, front.text, server=front.server, certificate=wanted.host)
     await connection.open(target)
     connected(ip)
     try:
@@ -68,7 +69,7 @@ async def fetch(
         raise NoReply(wanted.host)
     if page.code == NOT_HTTP:
         raise NotHttp(wanted.host)
-    return HttpAnswer(page.code, page.text, server=page.server, location=page.location, certificate=page.certificate)
+    return HttpAnswer(page.code, page.text, "1.1", page.server, page.location, page.certificate, dict(page.headers))
 
 
 async def connect(

@@ -73,6 +73,7 @@ def response_text(request: ReceivedRequest, page: HttpPage, wall_ns: int) -> str
         f"HTTP/1.1 {page.code} {page.reason}",
         *([f"Server: {page.server}"] if page.server else []),
         *([f"Location: {page.location}"] if page.location else []),
+        *(f"{name.title()}: {value}" for name, value in page.headers),
         f"Date: {datetime.fromtimestamp(wall_ns // 10**9, UTC):%a, %d %b %Y %H:%M:%S} GMT",
         f"Content-Type: {media_type(page.text)}",
         f"Content-Length: {len(bytes_of(page.text))}",

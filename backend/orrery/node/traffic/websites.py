@@ -1,11 +1,13 @@
-"""A few well-known websites, so that examples which download something work. Their addresses are reserved for
+"""A few well-known websites, so that examples which get a front page work. Their addresses are reserved for
 documentation. How packets travel outside the cluster is not simulated: an answer takes a fixed time."""
 
 from __future__ import annotations
 
 from orrery.kernel import MILLISECOND
+from orrery.userland.http import HttpPage
 
 ANSWER_NS = 40 * MILLISECOND
+NO_SUCH_PAGE = "orrery"  # the server of an answer that is not simulated
 
 _NAMES = (
     "info.cern.ch", "example.com", "www.example.com", "example.org", "example.net", "google.com", "www.google.com",
@@ -28,8 +30,9 @@ def is_site(ip: str) -> bool:
     return ip in _BY_ADDRESS
 
 
-def page_at(ip: str) -> str:
-    """The start page of the website at an address."""
-    url = f"http://{_BY_ADDRESS[ip]}"
-    heading = _HEADINGS.get(_BY_ADDRESS[ip], url)
-    return f"<html><head><title>{url}</title></head>\n<body><h1>{heading}</h1></body></html>\n"
+def page_at(ip: str, method: str, path: str) -> HttpPage:
+    """The answer of the website at an address; only its front page is simulated."""
+    title = _HEADINGS.get(_BY_ADDRESS[ip], url := f"http://{_BY_ADDRESS[ip]}")
+    if method not in ("GET", "HEAD") or path not in ("", "/", "/index.html"):
+        return HttpPage(code=501, text=f"{url}{path} is not simulated, only a GET of {url}/\n", server=NO_SUCH_PAGE)
+    return HttpPage(code=200, text=f"<html><head><title>{url}</title></head>\n<body><h1>{title}</h1></body></html>\n")

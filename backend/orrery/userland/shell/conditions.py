@@ -57,7 +57,7 @@ async def holds_in_brackets(condition: Condition, expansion: Expansion) -> bool:
         return result != (sign == "!")
     left = await expansion.text(words[0])
     if len(words) == 1:
-        return _asked(sign, scope.assume(["[[", sign, left])[2], scope, expansion.io)
+        return _asked(sign, scope.assume(["[[", sign, left], expansion.io)[2], scope, expansion.io)
     if sign == "=~":
         return _finds(left, await expansion.pattern(words[1], is_regular=True), scope)
     if sign in ("=", "==", "!="):

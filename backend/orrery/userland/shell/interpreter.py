@@ -266,10 +266,12 @@ class Shell(ShellScope):
     def files(self) -> FileSystem:
         return self.context.files
 
-    def assume(self, words: list[str]) -> list[str]:
-        if self.context.image.described or not isinstance(self.files, ContainerFiles):
+    def assume(self, words: list[str], io: Io) -> list[str]:
+        if (context := self.context).image.described or not isinstance(self.files, ContainerFiles):
             return words
-        return assume_files(self.files, self.directory, words)
+        say = (io if context.is_typed else context.first_io() or io).err
+        is_probe = context.listen is None and not context.is_typed
+        return assume_files(self.files, self.directory, words, " ".join(context.argv), say, is_probe=is_probe)
 
     def special(self, name: str) -> str | None:
         context = self.context

@@ -47,7 +47,7 @@ class Toolbox:
             return 1
         if name in context.commands:
             return await context.commands[name](shell, words, io)
-        words = shell.assume(words)
+        words = shell.assume(words, io)
         added = name in context.files.programs
         name = context.files.programs.get(name, name)
         if not name:

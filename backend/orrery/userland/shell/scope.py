@@ -56,7 +56,7 @@ class ShellScope(ABC):
     def files(self) -> FileSystem: ...
 
     @abstractmethod
-    def assume(self, words: list[str]) -> list[str]:
+    def assume(self, words: list[str], io: Io) -> list[str]:
         """Creates the files that a command expects in an image of unknown contents; returns its words."""
 
     @abstractmethod

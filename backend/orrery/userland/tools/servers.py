@@ -20,6 +20,7 @@ _PRINTED = re.compile(r"""\s*(?:print|console\.log|say)\s*\(?\s*(?:(["'])(.*?)\1
 
 _PI = re.compile(r"\s*print\s+bpi\s*\(?\s*(\d{1,6})\s*\)?;?\s*")
 MAX_DIGITS = 10_000
+_PYTHON_OPTION = re.compile(r"-[bBdEhiIOPqRsSuvVx]*([cmWX].*)?|--(version|help.*|check-hash-based-pycs|)")
 
 
 def _busybox_error(code: int, location: str) -> str:
@@ -47,15 +48,18 @@ _BUSYBOX = WebServer("", _busybox_error, no_index=404, moved=302, unreadable=404
 _PYTHON = WebServer("SimpleHTTP", _python_error, _python_listing, unreadable=404, names_host=False)
 
 
-async def _serve(shell: Shell, server: WebServer, port: str, folder: str, *, waits: bool = True) -> int:
+async def _serve(shell: Shell, server: WebServer, address: str, folder: str, io: Io, *, waits: bool = True) -> int:
     """Answers at a port with the files of a folder; if it ``waits``, only until it is stopped."""
     context, root = shell.context, shell.path(folder).rstrip("/")
+    host, _, port = address.rpartition(":")
     if not port.isdecimal() or not 0 < int(port) < 65536:
         raise UsageError(f"bad port '{port}'")
     await shell.settle()
     if int(port) in context.sites or int(port) in dict(context.open_ports()):
         raise UsageError("bind: Address already in use")
     context.sites[int(port)] = lambda request: server.page(context.files, root + path_of(request), request)
+    if host not in ("", "0.0.0.0", "::", "[::]"):
+        io.err(f"[orrery] Listening only on {host} is not simulated: the server answers at every address\n")
     if waits:
         try:
             await shell.pause(None)
@@ -70,12 +74,13 @@ async def _httpd(shell: Shell, given: ParsedOptions, io: Io) -> int:
     home = given.last("h", ".")
     if not shell.context.files.is_folder(shell.path(home)):
         raise UsageError(f"can't change directory to '{home}': No such file or directory")
-    return await _serve(shell, _BUSYBOX, given.last("p", "80").rpartition(":")[2], home, waits="f" in given)
+    return await _serve(shell, _BUSYBOX, given.last("p", "80"), home, io, waits="f" in given)
 
 
-@tool("-d|--directory=", harmless="-b|--bind=", status=2)
+@tool("-d|--directory= -b|--bind=", status=2)
 async def _http_server(shell: Shell, given: ParsedOptions, io: Io) -> int:
-    return await _serve(shell, _PYTHON, next(iter(given.rest), "8000"), given.last("directory", "."))
+    address = f"{given.last('bind')}:{next(iter(given.rest), '8000')}"
+    return await _serve(shell, _PYTHON, address, given.last("directory", "."), io)
 
 
 async def _interpreter(shell: Shell, words: list[str], io: Io) -> int:
@@ -84,6 +89,9 @@ async def _interpreter(shell: Shell, words: list[str], io: Io) -> int:
     name, rest = words[0].rpartition("/")[2], words[1:]
     if shell.context.image.server and name in shell.context.image.programs:
         return await shell.serve(words)
+    if name.startswith("python") and rest[:1] and rest[0][:1] == "-" and not _PYTHON_OPTION.fullmatch(rest[0]):
+        io.err(f"unknown option {rest[0]}\nTry `python -h' for more information.\n")
+        return 2
     if "http.server" in rest and rest[rest.index("http.server") - 1] == "-m":
         return await _http_server(shell, rest[rest.index("http.server"):], io)
     at = next((at for at, word in enumerate(rest[:-1]) if re.fullmatch(r"-\w*[ce]", word)), None)
@@ -91,8 +99,9 @@ async def _interpreter(shell: Shell, words: list[str], io: Io) -> int:
     if at is not None:
         return await _one_line(shell, name, rest[at + 1], rest[at + 2:], io)
     script = next((word for word in rest if not word.startswith("-")), "")
-    if not script or rest[:1] in (["--version"], ["-V"], ["-v"]):
-        return 0  # without a terminal there is no input
+    if not script or rest[:1] in (["--version"], ["-V"], ["-v"]):  # without a terminal there is no input
+        io.err(f"{name}: {' '.join(rest)} is not simulated\n" * bool(rest))
+        return int(bool(rest) and shell.context.is_typed)
     text = shell.context.files.read(shell.path(script))
     if text is None and not shell.context.assumes:
         io.err(f"{name}: can't open file '{shell.path(script)}': [Errno 2] No such file or directory\n")

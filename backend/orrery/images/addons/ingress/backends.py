@@ -63,7 +63,7 @@ class ServiceBackends:
         connection = PodConnection(self._network, self._process, self._launch.ip, ip, port)
         if is_site(ip) and connection.leaves():
             await sleep(ANSWER_NS)
-            return HttpPage(code=200, text=page_at(ip))
+            return page_at(ip, request.method, request.path)
         try:
             with self._process.timeout(CONNECT_NS):
                 await connection.open(connection.aim())

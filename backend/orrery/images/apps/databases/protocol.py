@@ -57,7 +57,7 @@ def database(
         assert connect is not None
         return connect(ask, send).take
 
-    return Imitation(query=query, wire=wire if connect else None, **more)
+    return Imitation(query=query, wire=wire if connect else None, **{"options": ("--port",), **more})
 
 
 def switches_to(user: str) -> tuple[str, str]:

@@ -1,12 +1,15 @@
-"""nginx and the images that are built on it. ``sites`` reads its configuration, ``serving`` answers requests."""
+"""nginx and the images that are built on it. ``config`` and ``sites`` read its configuration, ``serving`` answers."""
 
 from __future__ import annotations
 
+import re
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import Any
 
-from orrery.images.apps.nginx.serving import answer
-from orrery.images.apps.nginx.sites import FOLDER, MAIN, main_file, site_at, sites_of
+from orrery.images.apps.nginx.config import Block, not_simulated, read_config
+from orrery.images.apps.nginx.serving import BAD_GATEWAY, answer
+from orrery.images.apps.nginx.sites import FOLDER, MAIN, main_file, sites_of
 from orrery.images.building import server_image
 from orrery.userland.container_image import (
     ContainerImage,
@@ -21,6 +24,7 @@ from orrery.userland.options import ParsedOptions, UsageError
 from orrery.userland.program import Behaviour
 from orrery.userland.shell.context import Io
 from orrery.userland.shell.interpreter import Shell
+from orrery.userland.tools.network.lookups import getent
 from orrery.userland.tools.tool import tool
 
 _ROOT = "/usr/share/nginx/html"
@@ -46,6 +50,7 @@ _LOG = tuple(f"/docker-entrypoint.sh: {line}" for line in (
 def _files(port: int) -> dict[str, str]:
     return {
         f"{_ROOT}/index.html": _WELCOME,
+        f"{_ROOT}/50x.html": _WELCOME.replace("Welcome to nginx!", "An error occurred."),
         MAIN: (
             "user nginx;\nworker_processes auto;\npid /run/nginx.pid;\nevents { worker_connections 1024; }\n"
             "http {\n    include /etc/nginx/conf.d/*.conf;\n}\n"
@@ -62,8 +67,31 @@ def _configure(behaviour: Behaviour, files: ContainerFiles) -> Behaviour:
 
 
 def _speaks_tls(container: ServerContainer, port: int) -> bool:
-    site = site_at(container.files, port, container.behaviour.argv)
-    return site is not None and site.ports.get(port, False)
+    return any(site.ports.get(port) for site in sites_of(container.files, container.behaviour.argv))
+
+
+def _upstream_hosts(block: Block, groups: tuple[str, ...] = ()) -> Iterator[tuple[str, str]]:
+    groups += tuple(each.words[-1] for each in block if each.words[0] == "upstream")
+    for each in block:
+        found = re.match(r"(?:server |proxy_pass \w+://)(?!unix:)([a-zA-Z][\w.-]*)([:/ ][^$]*)?$", " ".join(each.words))
+        yield from [(found[1], each.place)] if found and found[1] not in groups else _upstream_hosts(each.block, groups)
+
+
+async def _check(shell: Shell, argv: Sequence[str], io: Io) -> int:
+    """Says what is wrong with the configuration, or not simulated; returns the exit code."""
+    try:
+        config, is_known = read_config(shell.files, main_file(argv)), shell.context.image.described
+        ignored = [*not_simulated(config, is_known=is_known), *shell.files.entries("/etc/nginx/templates")]
+        if is_known and all(each.words != ("events",) for each in config):
+            raise UsageError('no "events" section in configuration')
+        for host, place in dict(_upstream_hosts(config)).items():
+            if await getent(shell, ["getent", "hosts", host], io._replace(out=len)):
+                raise UsageError(f'host not found in upstream "{host}" in {place}')
+    except UsageError as error:
+        io.err(f"nginx: [emerg] {error}\n")
+        return 1
+    io.err(f"[orrery] nginx ignores what is not simulated: {', '.join(dict.fromkeys(ignored))}\n" if ignored else "")
+    return 0
 
 
 @tool("-v -V -t -T -s= -c= -g=", harmless="-e=")
@@ -72,6 +100,9 @@ async def _command(shell: Shell, given: ParsedOptions, io: Io) -> int:
     path = main_file(words)
     if "v" in given or "V" in given:
         io.err("nginx version: nginx/1.29\n")
+    elif await _check(shell, words, io):
+        io.err(f"nginx: configuration file {path} test failed\n" * ("t" in given or "T" in given))
+        return 1
     elif "t" in given or "T" in given:
         io.err(f"nginx: the configuration file {path} syntax is ok\n")
         io.err(f"nginx: configuration file {path} test is successful\n")
@@ -89,7 +120,8 @@ async def _command(shell: Shell, given: ParsedOptions, io: Io) -> int:
 _NGINX = Imitation(
     answer=answer, configure=_configure, speaks_tls=_speaks_tls, is_tool=lambda argv: bool(_ONLY_CHECKS & {*argv[1:]}),
     usage=ServerUsage(6, 3, 0, 150), titles=(("nginx -g daemon_off", "nginx: master process nginx -g daemon off;"),),
-    worker=("nginx: worker process", 101),
+    worker=("nginx: worker process", 101), check=_check,
+    finish=lambda _, first, text: replace(first, code=int(text[-3:]), text=text[:-3]) if text else BAD_GATEWAY,
 )
 
 
@@ -124,5 +156,6 @@ IMAGES = (
     ),
     _image("registry.k8s.io/nginx-slim", 40, conditions=StartConditions(port_in_use=_IN_USE)),
     _image("docker.io/bprashanth/nginxhttps", 60),
-    _image("gcr.io/google-samples/hello-frontend", 50, root="", own_files={f"{FOLDER}/frontend.conf": _FRONTEND}),
+    _image("gcr.io/google-samples/hello-frontend", 50, root="",
+           own_files={MAIN: _files(80)[MAIN], f"{FOLDER}/frontend.conf": _FRONTEND}),
 )

@@ -9,16 +9,20 @@ from http import HTTPStatus
 from posixpath import normpath
 from urllib.parse import quote
 
-from orrery.images.apps.nginx.sites import Location, Site, site_at
+from orrery.images.apps.nginx.sites import Location, Site, site_at, sites_of
 from orrery.kernel import SECOND
 from orrery.machinery.ip_families import without_port
+from orrery.node.proxy.rules import is_in
 from orrery.userland.container_image import ServerContainer
 from orrery.userland.files.container import ContainerFiles
+from orrery.userland.files.identity import Identity
 from orrery.userland.http import HttpPage, Request
 from orrery.userland.web_files import WebServer, path_of, status_text
 
 _CODES = frozenset(str(each.value) for each in HTTPStatus if each >= 200)
 _MAX_REDIRECTS = 10  # inside nginx
+_NO_RANGE = HttpPage(code=501, text="[orrery] requests with a Range header are not simulated\n")
+_STATUS = "Active connections: 1 \nserver accepts handled requests\n {0} {0} {0} \nReading: 0 Writing: 1 Waiting: 0 \n"
 
 
 def _error(code: int, location: str) -> str:
@@ -38,13 +42,20 @@ def _listing(path: str, names: list[str]) -> str:
 
 
 _NGINX = WebServer("nginx", _error)
+BAD_GATEWAY = _NGINX.refusal(502)
 
 
 def answer(container: ServerContainer, port: int, request: Request) -> HttpPage:
     """Also writes the access log."""
-    site = site_at(container.files, port, container.behaviour.argv)
-    site = site or Site({}, (Location("/", root=container.image.root),))
-    page = _page(container.files, site, request, _MAX_REDIRECTS)
+    files, root, is_own = container.files, container.image.root, without_port(request.source) == container.ip
+    before, count = container.state if isinstance(container.state, tuple) else ((), 0)
+    sites = sites_of(files, container.behaviour.argv) or before  # a broken file is not loaded
+    container.state = sites, count + 1
+    site = site_at(sites, port, without_port(request.host).lower()) or Site({}, (Location("/", root=root),))
+    place = site.location(path_of(request))
+    worker = Identity(101, 101) if files.user.uid == 0 and place.user != "root" else files.user
+    page = _page(files.seen_by(worker), site, replace(request, source="127.0.0.1:0") if is_own else request, count + 1)
+    page = replace(page, headers=tuple((one[0].lower(), one[1]) for one in place.headers if page.code < 400 or one[2:]))
     now = datetime.fromtimestamp(container.host.wall_ns() // SECOND, UTC)
     container.log.write(
         f'{without_port(request.source)} - - [{now:%d/%b/%Y:%H:%M:%S} +0000] "{request.method} {request.path} '
@@ -53,18 +64,24 @@ def answer(container: ServerContainer, port: int, request: Request) -> HttpPage:
     return page
 
 
-def _page(files: ContainerFiles, site: Site, request: Request, redirects: int) -> HttpPage:
+def _page(files: ContainerFiles, site: Site, request: Request, count: int, redirects: int = _MAX_REDIRECTS) -> HttpPage:
     path = path_of(request)
     place = site.location(path)
-    if place.passes_to:
-        url = place.passes_to if place.passes_to.count("/") > 2 else f"{place.passes_to}{request.path}"
-        further = (word for name, value in request.headers for word in ("-H", f"{name}: {value}"))
-        asks = ("curl", "-s", "-g", "-k", "-H", f"Host: {request.host}", *further, url)
-        return HttpPage(code=200, text="", server="nginx", asks=asks)
     if place.answer and place.answer[0] in _CODES:
         code, text = int(place.answer[0]), "".join(place.answer[1:2])
         moved = text if 300 <= code < 400 else ""
         return HttpPage(code=code, text="" if moved else text.replace("\\n", "\n"), server="nginx", location=moved)
+    fitting = (rule[0] for rule in place.rules if rule[-1] == "all" or is_in(without_port(request.source), rule[-1]))
+    if next(fitting, "") == "deny":
+        return _NGINX.refusal(403)
+    if place.shows_status:
+        return HttpPage(code=200, text=_STATUS.format(count))
+    if place.passes_to:
+        url = place.passes_to + request.path.removeprefix(place.path if place.passes_to.count("/") > 2 else "")
+        further = [word for name, value in request.headers for word in ("-H", f"{name}: {value}")]
+        further += ["-X", request.method, "--data-raw", request.body] * (request.method not in ("GET", "HEAD"))
+        asks = ("curl", "-s", "-g", "-k", "-w", "%{http_code}", "-H", f"Host: {request.host}", *further, url)
+        return HttpPage(code=200, text="", server="nginx", asks=asks)
     if place.tries:
         *tried, last = (each.replace("$uri", path) for each in place.tries)
         found = next((each for each in tried if _is_there(files, place.file(each))), "")
@@ -72,10 +89,13 @@ def _page(files: ContainerFiles, site: Site, request: Request, redirects: int) -
             return _NGINX.refusal(int(last[1:]) if last[1:] in _CODES else 500)
         if not found:
             again = replace(request, path=quote(last, safe="/?"))
-            return _page(files, site, again, redirects - 1) if redirects else _NGINX.refusal(500)
+            return _page(files, site, again, count, redirects - 1) if redirects else _NGINX.refusal(500)
         path = path if found.rstrip("/") == path.rstrip("/") else found
     server = _NGINX._replace(no_index=_listing) if place.lists else _NGINX
-    return server.page(files, place.file(path), request, place.indexes)
+    page = server.page(files, place.file(path), request, place.indexes)
+    if request.method not in ("GET", "HEAD") and (request.method != "POST" or page.code == 200):
+        return _NGINX.refusal(405)
+    return _NO_RANGE if "range" in request.all_headers and page.code == 200 else page
 
 
 def _is_there(files: ContainerFiles, path: str) -> bool:

@@ -1,26 +1,22 @@
 """What a container with nginx serves, according to its configuration files: ports, TLS, folders, fixed answers, and
-addresses to which it passes requests on. Pure functions; other directives have no effect."""
+addresses to which it passes requests on. Pure functions."""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Sequence
+from fnmatch import fnmatchcase
 from functools import lru_cache
 from itertools import pairwise
 from posixpath import join
 from typing import NamedTuple
 
-from orrery.userland.files.container import ContainerFiles
+from orrery.images.apps.nginx.config import Block, read_config
+from orrery.userland.files.interface import FileSystem
+from orrery.userland.options import UsageError
 
 MAIN, FOLDER = "/etc/nginx/nginx.conf", "/etc/nginx/conf.d"
-_TOKEN = re.compile(r"""\s+|#[^\n]*|([;{}])|"((?:\\.|[^"])*)"|'((?:\\.|[^'])*)'|([^\s;{}]+)""")
 _LISTEN = re.compile(r"(?:\S*:)?(\d{1,5})")
-_DEPTH = 10
-
-
-class NginxDirective(NamedTuple):
-    words: tuple[str, ...]
-    block: tuple[NginxDirective, ...] = ()
 
 
 class Location(NamedTuple):
@@ -35,6 +31,10 @@ class Location(NamedTuple):
     indexes: tuple[str, ...] = ("index.html",)
     tries: tuple[str, ...] = ()  # the arguments of ``try_files``
     lists: bool = False  # ``autoindex on``
+    rules: tuple[tuple[str, ...], ...] = ()  # ``allow`` and ``deny``
+    headers: tuple[tuple[str, ...], ...] = ()  # ``add_header``
+    shows_status: bool = False
+    user: str = ""  # of the workers
 
     def file(self, path: str) -> str:
         """The path in the container for that of a request."""
@@ -46,6 +46,8 @@ class Site(NamedTuple):
 
     ports: dict[int, bool]
     locations: tuple[Location, ...]
+    names: tuple[str, ...] = ()
+    is_default: bool = False
 
     def location(self, path: str) -> Location:
         """The exact one, or the one with the longest prefix."""
@@ -58,83 +60,57 @@ def main_file(argv: Sequence[str]) -> str:
     return next((join("/etc/nginx", path) for flag, path in pairwise(argv) if flag == "-c"), MAIN)
 
 
-def sites_of(files: ContainerFiles, argv: Sequence[str] = ()) -> tuple[Site, ...]:
-    """The sites of a container."""
-    main = files.read(main_file(argv)) or ""
-    others = files.entries(FOLDER) if "conf.d" in main or not main else ()
-    texts = [files.read(f"{FOLDER}/{name}") or "" for name in others if name.endswith(".conf")]
-    return _sites("\n".join((main, *texts)))
+def sites_of(files: FileSystem, argv: Sequence[str] = ()) -> tuple[Site, ...]:
+    """The sites of a container; none if its configuration cannot be read."""
+    try:
+        return _sites(read_config(files, main_file(argv)))
+    except UsageError:
+        return ()
 
 
-def site_at(files: ContainerFiles, port: int, argv: Sequence[str] = ()) -> Site | None:
-    """The site at a port."""
-    return next((site for site in sites_of(files, argv) if port in site.ports), None)
+def site_at(sites: Sequence[Site], port: int, host: str = "") -> Site | None:
+    """The site at a port that has the host's name, else one whose wildcard matches it, else the default."""
+    return max((site for site in sites if port in site.ports), default=None, key=lambda site: (
+        host in site.names, any(fnmatchcase(host, name) for name in site.names), site.is_default
+    ))
 
 
 @lru_cache(maxsize=64)
-def _sites(text: str) -> tuple[Site, ...]:
-    top = _parse(text)
-    every = [*top, *(inner for each in top if each.words[:1] == ("http",) for inner in each.block)]
-    upstreams = {
-        each.words[1]: next((one.words[1] for one in each.block if one.words[0] == "server" and len(one.words) > 1), "")
-        for each in every if each.words[0] == "upstream" and len(each.words) > 1
-    }
-    usual = _location(Location("/"), tuple(every), upstreams)
-    return tuple(_site(each.block, usual, upstreams) for each in every if each.words == ("server",))
+def _sites(top: Block) -> tuple[Site, ...]:
+    every = tuple(inner for each in top if each.words == ("http",) for inner in each.block)
+    upstreams = {each.words[-1]: "".join(_value(each.block, "server")[:1]) for each in _all(every, "upstream")}
+    usual = _location(Location("/", user="".join(_value(top, "user")[:1])), every, upstreams)
+    return tuple(_site(each.block, usual, upstreams) for each in _all(every, "server"))
 
 
-def _site(block: tuple[NginxDirective, ...], usual: Location, upstreams: dict[str, str]) -> Site:
-    ports = {
-        int(found[1]): "ssl" in each.words
-        for each in block if each.words[0] == "listen" and len(each.words) > 1
-        for found in [_LISTEN.fullmatch(each.words[1])] if found is not None
-    }
+def _site(block: Block, usual: Location, upstreams: dict[str, str]) -> Site:
+    listens = [each.words for each in _all(block, "listen") if each.words[1:]]
+    ports = {int(found[1]): "ssl" in words for words in listens if (found := _LISTEN.fullmatch(words[1]))}
     locations = [top := _location(usual, block, upstreams)]
     locations += [
         _location(top._replace(path=each.words[-1], is_exact=each.words[1] == "="), each.block, upstreams)
-        for each in block if each.words[0] == "location" and len(each.words) in (2, 3) and each.words[1][:1] != "~"
+        for each in _all(block, "location") if len(each.words) in (2, 3) and each.words[1][:1] != "~"
     ]
-    return Site(ports or {80: False}, tuple(reversed(locations)))
+    names = tuple(name.lower() for each in _all(block, "server_name") for name in each.words[1:])
+    return Site(ports or {80: False}, (*reversed(locations),), names, any("default_server" in one for one in listens))
 
 
-def _location(outer: Location, block: tuple[NginxDirective, ...], upstreams: dict[str, str]) -> Location:
+def _location(outer: Location, block: Block, upstreams: dict[str, str]) -> Location:
     """With the directives of a block. Some are inherited from the block around it."""
-    root, alias, lists = ("".join(_value(block, name)[:1]) for name in ("root", "alias", "autoindex"))
+    root, alias, lists, url = ("".join(_value(block, key)[:1]) for key in ("root", "alias", "autoindex", "proxy_pass"))
     return outer._replace(
-        answer=_value(block, "return"), passes_to=_target(block, upstreams), tries=_value(block, "try_files"),
+        answer=outer.answer or _value(block, "return"), tries=_value(block, "try_files"),
+        passes_to=re.sub(r"(?<=://)[^/]+", lambda host: upstreams.get(host[0], host[0]), url, count=1),
         root=join("/etc/nginx", root or outer.root), alias=alias, indexes=_value(block, "index") or outer.indexes,
-        lists=lists == "on" if lists else outer.lists,
+        lists=lists == "on" if lists else outer.lists, shows_status=bool(_all(block, "stub_status")),
+        rules=tuple(each.words for each in _all(block, "allow", "deny")) or outer.rules,
+        headers=tuple(each.words[1:] for each in _all(block, "add_header") if each.words[2:]) or outer.headers,
     )
 
 
-def _value(block: tuple[NginxDirective, ...], name: str) -> tuple[str, ...]:
-    return next((each.words[1:] for each in block if each.words[0] == name), ())
+def _all(block: Block, *names: str) -> Block:
+    return tuple(each for each in block if each.words[0] in names)
 
 
-def _target(block: tuple[NginxDirective, ...], upstreams: dict[str, str]) -> str:
-    url = next(iter(_value(block, "proxy_pass")), "")
-    scheme, mark, rest = url.partition("://")
-    host, slash, path = rest.partition("/")
-    return f"{scheme}{mark}{upstreams.get(host, host)}{slash}{path}"
-
-
-def _parse(text: str) -> tuple[NginxDirective, ...]:
-    """The directives of a file; what follows a syntax error is left out."""
-    stack: list[list[NginxDirective]] = [[]]
-    heads: list[tuple[str, ...]] = []
-    words: list[str] = []
-    for found in _TOKEN.finditer(text):
-        sign = found[1]
-        if sign == ";" and words:
-            stack[-1].append(NginxDirective(tuple(words)))
-        elif sign == "{" and words and len(stack) < _DEPTH:
-            heads.append(tuple(words))
-            stack.append([])
-        elif sign == "}" and heads:
-            block = tuple(stack.pop())
-            stack[-1].append(NginxDirective(heads.pop(), block))
-        if sign:
-            words = []
-        elif found[0].strip() and not found[0].startswith("#"):
-            words.append(next(each for each in (found[2], found[3], found[4]) if each is not None))
-    return tuple(stack[0])
+def _value(block: Block, name: str) -> tuple[str, ...]:
+    return next((each.words[1:] for each in _all(block, name)), ())

@@ -17,7 +17,7 @@ _LOG = (
 _ACCOUNT = "redis 999 999 /home/redis /bin/sh"
 _REDIS = database(
     answer, RedisConnection, hangs_up=(PORT,), on_start=follow_leader, usage=ServerUsage(8, 3, 2, 50),
-    titles=(("redis-server", f"redis-server *:{PORT}"),),
+    titles=(("redis-server", f"redis-server *:{PORT}"),), options=("--port", "--replicaof", "--slaveof"),
 )
 
 IMAGES = (

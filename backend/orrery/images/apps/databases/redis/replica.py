@@ -19,6 +19,8 @@ def follow_leader(running: ServerContainer, ask: Ask) -> None:
     """Starts the replication, if the container's server is a Redis with a leader."""
     is_redis = running.behaviour.argv and running.behaviour.argv[0].endswith(("redis-server", "valkey-server"))
     leader = redis.leader_of(running) if is_redis else None
+    if is_redis and "requirepass" in redis.settings_of(running):
+        running.log.write_error("[orrery] requirepass is not simulated: the server asks for no password\n")
     if leader is not None:
         work = _follow(running, ask, *leader)
         running.tasks.append(running.host.kernel.spawn(work, name=f"{running.launch.pod} replication"))

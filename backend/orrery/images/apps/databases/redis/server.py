@@ -49,7 +49,7 @@ def replication_of(running: ServerContainer) -> Replication:
 def leader_of(running: ServerContainer) -> tuple[str, str] | None:
     """The host and port of the server that it replicates, by its arguments or its configuration file."""
     given = re.search(r" --(?:replicaof|slaveof) (\S+ \S+)", " ".join(running.behaviour.argv))
-    written = _settings(running)
+    written = settings_of(running)
     found = re.fullmatch(r"(\S+)\s+([0-9]{1,5})", given[1] if given else written.get("replicaof") or
                          written.get("slaveof", ""))
     return (found[1], found[2]) if found is not None else None
@@ -123,7 +123,7 @@ def _run(running: ServerContainer, stored: dict[str, Any], words: list[str]) -> 
     return work(stored, rest)
 
 
-def _settings(running: ServerContainer) -> dict[str, str]:
+def settings_of(running: ServerContainer) -> dict[str, str]:
     """The values of the file that the server was started with."""
     path = next((word for word in running.behaviour.argv if word.endswith(".conf")), "")
     lines = (line.split(None, 1) for line in (running.files.read(path) or "").splitlines())
@@ -132,7 +132,7 @@ def _settings(running: ServerContainer) -> dict[str, str]:
 
 def _config(running: ServerContainer, rest: list[str]) -> list[str]:
     """``CONFIG GET NAME``"""
-    values = _settings(running)
+    values = settings_of(running)
     size = re.fullmatch(r"(\d{1,12})([a-z]*)", values["maxmemory"].lower())
     if size is not None and size[2] in _UNITS:
         values["maxmemory"] = str(int(size[1]) * _UNITS[size[2]])
