@@ -5,6 +5,7 @@ import yaml
 from terminal_client import TerminalClient
 
 from orrery.cluster import parse
+from orrery.host.pasted_documents import PasteError, read_objects
 from orrery.images.apps.defined import MAX_DEFINITIONS, DefinedImages
 from orrery.images.catalogue import Catalogue
 from orrery.run.documents import document_of, read_run, to_text
@@ -40,6 +41,8 @@ def test_a_tag_changes_its_entry_and_a_new_document_replaces_what_it_names() -> 
     ("app", "{paths: {healthz: ok}}", "spec.paths.healthz: a path begins with /"),
     ("app", "{paths: {/: 99}}", "from 200 to 599"),
     ("app", "{runs: sometimes}", "must be forever, once, or a duration"),
+    ("app", "{runs: forever, exitCode: 2}", "spec.exitCode: a program that runs forever"),
+    ("busybox", "{startup: 1s}", "cannot be changed in the built-in image busybox"),
     ("app", "{memory: [1]}", "must be a positive quantity"),
     ("app", "{tags: {v2: {tags: {}}}}", "spec.tags.v2.tags: unknown field"),
     ("app", "{tags: {'a b': {}}}", "invalid reference format"),
@@ -48,7 +51,42 @@ def test_a_tag_changes_its_entry_and_a_new_document_replaces_what_it_names() -> 
 ])
 def test_a_wrong_definition_names_its_place(name: str, spec: str, said: str) -> None:
     with pytest.raises(ValueError, match=said):
-        DefinedImages().apply(image(name, spec))
+        Catalogue().defined.apply(image(name, spec))
+
+
+def test_a_definition_changes_only_its_tags() -> None:
+    entries = "  - {name: 'a/app:v3', errorPercent: 100}\n  - {name: b/app, tags: {1.10: {errorPercent: 5}}}"
+    images = Catalogue(defined=DefinedImages(parse(CLUSTER + entries).images.catalogue))
+    names = ("a/app:v3", "a/app:v1", "b/app:1.10", "b/app:1.1")
+    assert [images.find(parse_reference(name)).error_percent for name in names] == [100, 0, 5, 0]
+    assert not images.why_missing(parse_reference("b/app:broken"))
+    assert images.why_missing(parse_reference("a/app:broken"))
+
+
+def test_a_pasted_cluster_is_refused() -> None:
+    with pytest.raises(PasteError, match="configures a cluster"):
+        read_objects(CLUSTER)
+
+
+@pytest.mark.long
+def test_commands_start_the_defined_program_and_imitations_stay() -> None:
+    terminal = TerminalClient(Simulation(7, parse(CLUSTER + """
+    - {name: a/op, paths: {/: hi}, tags: {bad: {exitCode: 3, log: [oops]}}}
+    - {name: nginx, tags: {v3: {errorPercent: 100}, moved: {ports: [82]}}}
+    - {name: 'redis:7', startup: 10s}""")))
+    pods = {"op": "a/op:1 --command -- /manager", "py": "a/op:1 --command -- python app.py", "web": "nginx:1.27",
+            "moved": "nginx:moved", "db": "redis:7", "bad": "a/op:bad --restart=Never --command -- /manager"}
+    for name, rest in pods.items():
+        terminal.run(f"kubectl run {name} --image={rest}")
+    terminal.wait(40)
+
+    def page(pod: str, port: int = 80) -> str:
+        return terminal.run(f"curl -sS $(kubectl get pod {pod} -o jsonpath={{.status.podIP}}):{port}")
+
+    assert page("op") == page("py") == "hi\n"
+    assert "Welcome to nginx" in page("web") and "Welcome to nginx" in page("moved", 82)
+    assert terminal.run("kubectl exec db -- redis-cli ping; kubectl logs bad") == "PONG\noops\n"
+    assert "exitCode: 3" in terminal.run("kubectl get pod bad -o yaml")
 
 
 def test_the_number_of_definitions_is_limited() -> None:

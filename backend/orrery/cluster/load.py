@@ -42,6 +42,7 @@ from orrery.cluster.kubeadm import (
 )
 from orrery.cluster.subnets import with_subnets
 from orrery.images.apps.defined import MAX_DEFINITIONS, read_image
+from orrery.images.catalogue import BUILT_IN
 from orrery.kernel import MILLISECOND, SECOND
 from orrery.machinery import quantity
 from orrery.machinery.encoding.text import NotText, read_text
@@ -302,7 +303,8 @@ def _images(images: Field) -> ImagesConfig:
         config = replace(config, logins=(*config.logins, *own_logins))
     catalogue = images.get("catalogue")
     if catalogue is not None:
-        defined = [each for item in catalogue.list() for each in read_image(item.need("name", "shop"), item)]
+        known = {each.name: each for each in BUILT_IN}
+        defined = [each for item in catalogue.list() for each in read_image(item.need("name", "shop"), item, known)]
         if len(defined) > MAX_DEFINITIONS:
             raise catalogue.error(f"defines {len(defined)} images and tags; keep at most {MAX_DEFINITIONS}")
         config = replace(config, catalogue=tuple(defined))

@@ -48,7 +48,7 @@ from orrery.images.apps.databases import (  # noqa: F401
     zookeeper,
 )
 from orrery.images.apps.defined import DefinedImages
-from orrery.images.apps.stand_in import stand_in, standing_in
+from orrery.images.apps.stand_in import stand_in, standing_in, with_entry_point
 from orrery.images.availability import runs_on, why_missing
 from orrery.images.building import ANYWHERE
 from orrery.images.drivers import (  # noqa: F401
@@ -80,14 +80,22 @@ class Catalogue:
         self._images = {each.name: each for each in images if not each.name.startswith(ANYWHERE)}
         self._similar = {each.short_name: each for each in reversed(images)}
         self._tags = {each.name: each.tags for each in images if each.tags}
+        self.defined.built_in = self._images
 
     def described(self, reference: Reference) -> ContainerImage | None:
-        """The image, unless it needs a stand-in."""
-        known = self.defined.find(reference, reference.tag, "") or self._images.get(reference.name)
-        return known or self.defined.find(reference)
+        """The built-in image of this name."""
+        return self._images.get(reference.name)
 
     def find(self, reference: Reference, use: ContainerPurpose | None = None) -> ContainerImage:
-        """The image, or a stand-in for it."""
+        """The image as it is defined, or else the built-in one, or a stand-in."""
+        image, definition = self._built_in(reference, use), self.defined.find(reference)
+        if definition is None:
+            return image
+        is_imitated = image.described or not image.is_stand_in
+        image = replace(definition.image(image if is_imitated else None), has_certificate=image.has_certificate)
+        return image if is_imitated or use is None else with_entry_point(image, use)
+
+    def _built_in(self, reference: Reference, use: ContainerPurpose | None) -> ContainerImage:
         image = self.described(reference)
         if image is None:
             name = reference.repository.rpartition("/")[2]
@@ -107,9 +115,10 @@ class Catalogue:
 
     def why_missing(self, reference: Reference) -> str:
         """The registry's error message; "" if it has the image."""
-        if self.defined.find(reference, reference.tag):
+        definition, known = self.defined.find(reference), self.described(reference) is not None
+        if definition is not None and (definition.tag or not known):
             return ""
-        return why_missing(reference, self._tags, known=self.described(reference) is not None, unknown=self.unknown)
+        return why_missing(reference, self._tags, known=known, unknown=self.unknown)
 
     def runs_on(self, reference: Reference, system: str) -> bool:
         """Whether the image exists for linux or windows."""

@@ -221,6 +221,8 @@ _NULL = ("", "~", "null", "Null", "NULL")
 class _Builder:
     """Turns YAML nodes into documents, and counts what comes from aliases. ``written``: the length of the text."""
 
+    keeps_keys = False  # as written, in Orrery's own documents: the tag 1.10 is not 1.1
+
     def __init__(self, max_values: int, written: int) -> None:
         self.nodes = 0
         self.max_values = max_values
@@ -263,6 +265,10 @@ class _Builder:
     def mapping(self, node: yaml.MappingNode, depth: int) -> dict[str, Any]:
         result: dict[str, Any] = {}
         merged: list[dict[str, Any]] = []
+        outer = self.keeps_keys
+        self.keeps_keys = outer or any(
+            key.value == "apiVersion" and value.value == "orrery.dev/v1" for key, value in node.value
+        )
         for key_node, value_node in node.value:
             if not isinstance(key_node, yaml.ScalarNode):
                 raise _error(key_node, "a key must be a single value")
@@ -270,10 +276,11 @@ class _Builder:
                 merged += self.merge(value_node, depth)
                 continue
             self.count_text(key_node)
-            key = _key(key_node)
+            key = key_node.value if self.keeps_keys else _key(key_node)
             if key in result:
                 raise _error(key_node, f'key "{key}" already set in map')
             result[key] = self.build(value_node, depth + 1)
+        self.keeps_keys = outer
         if not merged:
             return result
         return {key: value for source in (*reversed(merged), result) for key, value in source.items()}

@@ -49,6 +49,7 @@ class ImageProfile:
     latency_ns: int = 0  # it waits this long before each answer, without using CPU
     error_percent: int = 0  # of its answers that are 500
     described: bool = True  # False: its contents are unknown
+    is_defined: bool = False  # a person has said what its program does
     note: str = ""  # shown in the log and on the panel: what is not simulated, and what happens instead
     is_stand_in: bool = False  # its server is one, at exactly ``ports``, or without any at every port
     ends: bool = False  # its stand-in is no server

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, replace
+from functools import partial
 from typing import Any
 
 from orrery.images.apps.admission import review_or_name
@@ -20,12 +21,15 @@ from orrery.userland.program import Behaviour
 IMAGE_TYPE = ("orrery.dev/v1", "Image")
 MAX_DEFINITIONS = 1000  # of a run; each tag is one
 MAX_ITEMS, MAX_TEXT = 100, 4096  # of a definition's lists, and of their texts
+_SHORTEST_NS = 400 * MILLISECOND  # of a program that runs once
+_OF_ANY_IMAGE = ("size", "user", "command")  # the other keys describe a server
 
 
 @dataclass(frozen=True, slots=True)
 class ImageDefinition:
     """``name``: a repository in full; ``tag`` "": all its tags. ``ends``: it is no server, unless it serves for
-    ``lifetime_ns`` first. ``paths``: each with its status and text. IMAGE_KEYS explains the rest."""
+    ``lifetime_ns`` first. ``paths``: each with its status and text. ``keys``: those that were written.
+    IMAGE_KEYS explains the rest."""
 
     name: str
     size_bytes: int = 50 * MIB
@@ -43,43 +47,71 @@ class ImageDefinition:
     lifetime_ns: int = 0
     exit_code: int = 0
     log: tuple[str, ...] = ()
+    keys: tuple[str, ...] = ()
 
-    def image(self) -> ContainerImage:
-        mib = -(-self.memory_bytes // MIB)
-        imitation = Imitation(
-            answer=self._answer, configure=self._end, usage=ServerUsage(mib, mib, 1, 1000) if mib else None
+    def image(self, known: ContainerImage | None = None) -> ContainerImage:
+        """``known``: Orrery's own imitation of the image, which stays wherever the definition says nothing."""
+        if known is None or not (_has_server(known) or {*self.keys} <= {*_OF_ANY_IMAGE}):
+            known = ContainerImage(
+                self.name, self.size_bytes, cmd=(self.name.rpartition("/")[2],), ready_ns=self.ready_ns,
+                stop_ns=self.stop_ns, imitation=Imitation(answer=review_or_name), described=False,
+            )
+        old, mib = known.imitation, -(-self.memory_bytes // MIB)
+        imitation = replace(
+            old, answer=partial(self._answer, known), configure=partial(self._configure, known),
+            usage=ServerUsage(mib, mib, 1, 1000) if mib else old.usage,
+            hangs_up=() if self.paths else self.ports if self.ports and old.hangs_up else old.hangs_up,
+            speaks_first=old.speaks_first and not self.paths,
         )
-        return ContainerImage(
-            self.name, self.size_bytes, cmd=self.command or (self.name.rpartition("/")[2],), ports=self.ports,
-            server=not self.ends or bool(self.exit_code), ready_ns=self.ready_ns, stop_ns=self.stop_ns, log=self.log,
-            latency_ns=self.latency_ns, error_percent=self.error_percent, user=self.user, imitation=imitation,
+        return replace(
+            known, imitation=imitation, is_defined=True, cmd=self.command or known.cmd, user=self.user or known.user,
+            ports=self.ports or known.ports, paths=() if self.paths else known.paths,
+            size_bytes=self.size_bytes if "size" in self.keys else known.size_bytes,
+            ready_ns=self.ready_ns if "startup" in self.keys else known.ready_ns,
+            stop_ns=self.stop_ns if "shutdown" in self.keys else known.stop_ns,
+            log=self.log if self.log or "log" in self.keys else known.log,
+            latency_ns=self.latency_ns or known.latency_ns, error_percent=self.error_percent or known.error_percent,
         )
 
-    def _answer(self, container: ServerContainer, port: int, request: Request) -> HttpPage:
+    def _answer(
+        self, known: ContainerImage, container: ServerContainer, port: int, request: Request
+    ) -> HttpPage | None:
         if not self.paths:
-            return review_or_name(container, port, request)
+            is_moved = port in self.ports and known.ports and port not in known.ports
+            return known.imitation.answer(container, known.ports[0] if is_moved else port, request)
         asked = request.path.partition("?")[0]
         found = (HttpPage(code=code, text=text) for path, code, text in self.paths if path == asked)
         return next(found, HttpPage(code=404, text="404 page not found\n"))
 
-    def _end(self, usual: Behaviour, files: ContainerFiles) -> Behaviour:
+    def _configure(self, known: ContainerImage, usual: Behaviour, files: ContainerFiles) -> Behaviour:
+        if known.imitation.configure is not None:
+            usual = known.imitation.configure(usual, files)
+            if usual.exit_code:
+                return usual
+            usual = replace(usual, ports=self.ports or usual.ports, paths=() if self.paths else usual.paths)
         if self.lifetime_ns:
             return replace(usual, run_ns=self.lifetime_ns, exit_code=self.exit_code)
-        failing = replace(usual, run_ns=self.ready_ns or 1, exit_code=self.exit_code, ports=())
-        return failing if self.exit_code else usual
+        if self.ends or self.exit_code:
+            return replace(usual, run_ns=max(usual.ready_ns, _SHORTEST_NS), exit_code=self.exit_code, ports=())
+        return usual
+
+
+def _has_server(image: ContainerImage) -> bool:
+    """Whether its program is an imitated server, and neither a command nor a simulated process."""
+    return image.server and image.executable is None
 
 
 class DefinedImages:
-    """Those of one cluster. They hide the images of the same name that Orrery knows."""
+    """Those of one cluster. ``built_in``: the images that Orrery knows, by name."""
 
     def __init__(self, definitions: Iterable[ImageDefinition] = ()) -> None:
         self._definitions = [*definitions]
+        self.built_in: Mapping[str, ContainerImage] = {}
 
-    def find(self, reference: Reference, *tags: str) -> ContainerImage | None:
-        """The first definition of the image's repository that has one of the tags; without `tags`, of any."""
+    def find(self, reference: Reference) -> ImageDefinition | None:
+        """The definition of the image's tag, or else the one for all tags."""
         own = [each for each in self._definitions if each.name == reference.name]
-        found = [each for tag in tags for each in own if each.tag == tag] if tags else own
-        return found[0].image() if found else None
+        return next((each for tag in (reference.tag, "") for each in own if each.tag == tag), None)
 
     def apply(self, document: Object) -> bool:
         """Replaces the definitions that a document of the kind Image names, for the containers that start from now on.
@@ -88,7 +120,7 @@ class DefinedImages:
         root.ignore("apiVersion", "kind")
         name, spec = root.need("metadata", "{name: shop}").need("name", "shop"), root.need("spec", "{ports: [8080]}")
         root.done()
-        new = read_image(name, spec)
+        new = read_image(name, spec, self.built_in)
         kept = [each for each in self._definitions if each.name != new[0].name or new[0].tag not in ("", each.tag)]
         if len(kept) + len(new) > MAX_DEFINITIONS:
             raise ValueError(f"a run may define {MAX_DEFINITIONS} images and tags; change one that is defined already")
@@ -161,11 +193,19 @@ IMAGE_KEYS: dict[str, tuple[str, Callable[[ConfigValue], dict[str, Any]]]] = {
 }
 
 
-def read_image(name: ConfigValue, spec: ConfigValue) -> list[ImageDefinition]:
+def read_image(name: ConfigValue, spec: ConfigValue, built_in: Mapping[str, ContainerImage]) -> list[ImageDefinition]:
     """The definition, then those of its `tags`, which change some of its keys. Raises the error of the wrong value."""
     def changed(definition: ImageDefinition, values: ConfigValue) -> ImageDefinition:
+        known = built_in.get(definition.name)
         for key, (_, read) in IMAGE_KEYS.items():
-            definition = definition if (value := values.get(key)) is None else replace(definition, **read(value))
+            if (value := values.get(key)) is None:
+                continue
+            if known is not None and not _has_server(known) and key not in _OF_ANY_IMAGE:
+                raise value.error(f"cannot be changed in the built-in image {known.short_name}, which has no imitated "
+                                  "server; define an image with another name")
+            definition = replace(definition, keys=(*definition.keys, key), **read(value))
+            if key == "exitCode" and definition.exit_code and (runs := values.get("runs")) and runs.value == "forever":
+                raise value.error("a program that runs forever has none; remove runs, or set it to once or a duration")
         values.done()
         return definition
 

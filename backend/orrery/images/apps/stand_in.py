@@ -71,7 +71,7 @@ def stand_in(
                 image, imitation=lent, own_files=similar.own_files, account=similar.account, root=similar.root
             )
         image = standing_in(replace(image, server=not use.ends), use, unknown)
-    return replace(_with_entry_point(image, use), user=user, described=False)
+    return replace(with_entry_point(image, use), user=user, described=False)
 
 
 def standing_in(image: ContainerImage, use: ContainerPurpose, reason: str = "") -> ContainerImage:
@@ -110,7 +110,7 @@ def _is_rebuilt(namesake: ContainerImage, use: ContainerPurpose) -> bool:
     return namesake.server and not use.ends and (has_files or has_port)
 
 
-def _with_entry_point(image: ContainerImage, use: ContainerPurpose) -> ContainerImage:
+def with_entry_point(image: ContainerImage, use: ContainerPurpose) -> ContainerImage:
     """Arguments without a command are for the image's program, unless they begin with a command."""
     if use.command or not use.args or image.entrypoint or image.shell or use.args[0] in image.programs:
         return image

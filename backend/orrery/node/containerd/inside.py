@@ -77,15 +77,19 @@ class _Controls:
             found.append(TcpSocket(f"0.0.0.0:{port}", program, pids.get(each.id, 0)))
         return found
 
-    def become(self, argv: tuple[str, ...]) -> None:
-        """The main program turns into the image's server."""
+    def become(self, argv: tuple[str, ...]) -> tuple[int | None, int]:
+        """The main program turns into the image's server. Returns how long it runs (None: forever), and its status."""
         running, interior, now_ns = self._running, self._running.interior, self._kernel.now_ns
         running.explain()
         served = server(interior.image, argv, interior.ports, interior.files)
         running.behaviour = replace(served, ready_ns=now_ns - running.started_ns + served.ready_ns)
         running.meter.replace(now_ns, load_of(interior.image, interior.memory_bytes))
+        is_defined = interior.image.is_defined
+        for line in served.log if is_defined else ():
+            running.log.write(f"{line}\n")
         begin_serving(self._machine, running)
         self._machine.memory.check()
+        return (served.run_ns, served.exit_code) if is_defined else (None, 0)
 
     # -- load
 

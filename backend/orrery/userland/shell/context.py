@@ -98,7 +98,7 @@ class Context:
     clients: Collection[str] = ()
     network: NetworkStack | None = None
     listen: Callable[[tuple[int, ...]], object] | None = None
-    become: Callable[[tuple[str, ...]], object] | None = None
+    become: Callable[[tuple[str, ...]], tuple[int | None, int]] | None = None
     offer: Callable[[int, str], object] | None = None
     sites: dict[int, Callable[[Request], HttpPage]] = field(default_factory=dict)  # web servers, by port
     on_exec: Callable[[tuple[str, ...]], object] = _nothing  # the main program has become this command

@@ -183,8 +183,9 @@ class Shell(ShellScope):
         """Runs the image's own program: a server if it is the container's main program, otherwise a short command."""
         if self.context.become is not None:
             await self.settle()
-            self.context.become(tuple(words))
-            await self.pause(None)
+            run_ns, status = self.context.become(tuple(words))
+            await self.pause(run_ns)
+            return status
         self.context.on_assumed(words[0])
         await self.pause(20 * MILLISECOND)
         return 0
