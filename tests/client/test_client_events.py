@@ -3,16 +3,14 @@
 Source: client-go, tools/record/events_cache.go.
 """
 
-from typing import Any
 
 from apiserver_lab import Lab
 
 from orrery.client import ApiClient, EventRecorder
 from orrery.client.correlator import BURST, MAX_SIMILAR, REFILL_NS, SIMILAR_WITHIN_NS, Correlator
 from orrery.kernel import SECOND, Address
+from orrery.machinery.objects import Document
 from orrery.machinery.resources import EVENTS
-
-Document = dict[str, Any]
 
 
 class EventSeries:

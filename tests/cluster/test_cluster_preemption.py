@@ -2,18 +2,14 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 import kube
 from cluster_lab import ClusterLab
 
 from orrery.cluster import default_config
 from orrery.cluster.config import worker_hosts
-from orrery.machinery.objects import dig, find_condition, name_of, node_name_of
+from orrery.machinery.objects import Document, dig, find_condition, name_of, node_name_of
 from orrery.machinery.resources import EVENTS, PODDISRUPTIONBUDGETS, PODS, PRIORITYCLASSES
 from orrery.scheduler.events import SchedulingDecision
-
-Document = dict[str, Any]
 
 
 class FullNodesLab(ClusterLab):

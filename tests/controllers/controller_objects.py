@@ -4,7 +4,7 @@ from typing import Any
 
 import kube
 
-Document = dict[str, Any]
+from orrery.machinery.objects import Document
 
 BORN = "2026-01-01T00:00:00Z"
 

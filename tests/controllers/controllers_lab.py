@@ -9,6 +9,7 @@ from cluster_lab import ClusterLab, deployment
 from orrery.cluster import default_config
 from orrery.etcd.events import EtcdApplied
 from orrery.machinery.objects import (
+    Document,
     annotations_of,
     condition_is_true,
     controller_of,
@@ -19,7 +20,6 @@ from orrery.machinery.objects import (
 )
 from orrery.machinery.resources import DEPLOYMENTS, EVENTS, PODS, REPLICASETS, Resource
 
-Document = dict[str, Any]
 Checker = Callable[[Resource, Document | None, Document | None], None]
 
 REVISION = "deployment.kubernetes.io/revision"

@@ -25,7 +25,15 @@ from orrery.controllers.workloads.replicaset import ReplicaSetController
 from orrery.etcd.events import EtcdApplied
 from orrery.etcd.member import EtcdMember
 from orrery.kernel import SECOND, Address, Kernel, Process, sleep
-from orrery.machinery.objects import condition_is_true, controller_of, is_deleting, name_of, node_name_of, uid_of
+from orrery.machinery.objects import (
+    Document,
+    condition_is_true,
+    controller_of,
+    is_deleting,
+    name_of,
+    node_name_of,
+    uid_of,
+)
 from orrery.machinery.resources import (
     DEPLOYMENTS,
     EVENTS,
@@ -38,7 +46,6 @@ from orrery.machinery.resources import (
 )
 from orrery.machinery.wire import StatusError
 
-Document = dict[str, Any]
 SERVER = Address("cp-1", 6443)
 MANAGER = "cp-1/kube-controller-manager"
 THREE = ("n1", "n2", "n3")

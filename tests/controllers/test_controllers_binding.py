@@ -8,10 +8,9 @@ from rollout_lab import RolloutLab
 
 from orrery.controllers.storage.persistent_volumes import PersistentVolumeBinder
 from orrery.controllers.storage.volume_protection import VolumeProtection
-from orrery.machinery.objects import name_of
+from orrery.machinery.objects import Document, name_of
 from orrery.machinery.resources import PERSISTENTVOLUMECLAIMS, PERSISTENTVOLUMES, Resource
 
-Document = dict[str, Any]
 USUAL = {"accessModes": ["ReadWriteOnce"], "storageClassName": "manual"}
 
 

@@ -10,7 +10,15 @@ from rollout_lab import RolloutLab
 
 from orrery.controllers.events import Reconciled
 from orrery.controllers.garbage.namespace import NamespaceController
-from orrery.machinery.objects import condition_is_true, dig, find_condition, is_deleting, name_of, node_name_of
+from orrery.machinery.objects import (
+    Document,
+    condition_is_true,
+    dig,
+    find_condition,
+    is_deleting,
+    name_of,
+    node_name_of,
+)
 from orrery.machinery.resources import (
     APISERVICES,
     DEPLOYMENTS,
@@ -25,7 +33,6 @@ from orrery.machinery.resources import (
 )
 from orrery.machinery.wire import StatusError
 
-Document = dict[str, Any]
 WORKERS = ("worker-1", "worker-2", "worker-3", "worker-4")
 CONTROL_PLANE = ("lb", "cp-1", "cp-2", "cp-3")
 

@@ -15,7 +15,7 @@ from controllers_lab import World
 from orrery.cluster import default_config
 from orrery.kernel import RpcError
 from orrery.machinery.kinds.resourceclaims import state
-from orrery.machinery.objects import dig, is_deleting, name_of, node_name_of, uid_of
+from orrery.machinery.objects import Document, dig, is_deleting, name_of, node_name_of, uid_of
 from orrery.machinery.resources import (
     DEVICETAINTRULES,
     EVENTS,
@@ -28,7 +28,6 @@ from orrery.machinery.resources import (
 )
 from orrery.machinery.workloads.resource_claims import FINALIZER, device_of, results_of
 
-Document = dict[str, Any]
 EXAMPLE = Path(__file__).parents[2] / "examples/gpu.yaml"
 DRIVER, CLASS = "gpu.orrery.dev", "gpu.orrery.dev"
 

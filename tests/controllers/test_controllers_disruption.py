@@ -10,11 +10,9 @@ from cluster_lab import ClusterLab
 
 from orrery.cluster import default_config
 from orrery.controllers.workloads.disruption import scaled, still_disrupted
-from orrery.machinery.objects import find_condition, name_of
+from orrery.machinery.objects import Document, find_condition, name_of
 from orrery.machinery.resources import EVENTS, PODDISRUPTIONBUDGETS, PODS
 from orrery.machinery.wire import StatusError
-
-Document = dict[str, Any]
 
 
 @pytest.fixture(scope="module")

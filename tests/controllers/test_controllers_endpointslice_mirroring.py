@@ -10,10 +10,8 @@ from cluster_lab import ClusterLab
 
 from orrery.controllers.network.endpointslice_mirroring import MIRROR, changes, mirrors_of
 from orrery.controllers.network.endpointslice_plan import MANAGED_BY, SliceChanges
-from orrery.machinery.objects import labels_of
+from orrery.machinery.objects import Document, labels_of
 from orrery.machinery.resources import ENDPOINTS, ENDPOINTSLICES, SERVICES
-
-Document = dict[str, Any]
 
 
 def endpoints(*subsets: Document, **metadata: Any) -> Document:

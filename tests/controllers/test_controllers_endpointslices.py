@@ -12,8 +12,7 @@ from controller_objects import pod, service
 from orrery.controllers.network.endpointslice import endpoint_of
 from orrery.controllers.network.endpointslice_plan import PortGroup, SliceChanges, changes
 from orrery.controllers.network.services import ports_of
-
-Document = dict[str, Any]
+from orrery.machinery.objects import Document
 
 HTTP = [{"name": "http", "port": 8080, "protocol": "TCP"}]
 METRICS = [{"name": "metrics", "port": 9090, "protocol": "TCP"}]

@@ -15,7 +15,6 @@ from orrery.controllers.nodes.node_ipam import cidrs_of, next_free, part
 from orrery.machinery.objects import name_of
 from orrery.machinery.resources import NODES
 
-Document = dict[str, Any]
 CLUSTER = IPv4Network("10.244.0.0/22")  # four /24 subnets
 
 

@@ -26,10 +26,8 @@ from orrery.controllers.nodes.node_taints import (
     zone_of,
 )
 from orrery.controllers.nodes.taint_eviction import TaintEvictionController, tolerated_seconds
-from orrery.machinery.objects import find_condition
+from orrery.machinery.objects import Document, find_condition
 from orrery.machinery.resources import NODES, PODS
-
-Document = dict[str, Any]
 
 
 def keys(taints: list[Document]) -> list[tuple[str, str]]:

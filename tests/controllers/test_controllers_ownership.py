@@ -6,10 +6,8 @@ import kube
 import pytest
 from controllers_lab import OLD, Ownership, World
 
-from orrery.machinery.objects import controller_of, name_of, owner_reference, owners_of, uid_of
+from orrery.machinery.objects import Document, controller_of, name_of, owner_reference, owners_of, uid_of
 from orrery.machinery.resources import CLUSTERROLES, CONFIGMAPS, DEPLOYMENTS, PODS, REPLICASETS
-
-Document = dict[str, Any]
 
 
 def config_map(name: str, *owners: Document) -> Document:

@@ -10,14 +10,13 @@ import pytest
 from orrery.machinery.custom import checks, paths
 from orrery.machinery.custom.kinds import kinds_of, version_order
 from orrery.machinery.custom.ratcheting import is_kept
+from orrery.machinery.objects import Document
 from orrery.machinery.resources import CUSTOMRESOURCEDEFINITIONS, Resource
 from orrery.machinery.serving import discovery, openapi
 from orrery.machinery.serving.served import ServedKinds
 from orrery.machinery.validation import validate_create
 from orrery.machinery.wire import StatusError
 from orrery.machinery.writing.defaults import apply_defaults
-
-Document = dict[str, Any]
 
 
 def definition(spec: Document, **version: Any) -> Document:

@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from orrery.terminal.context import ShellState
 
 MAX_ITEMS = 200
+_RUNNERS = ("sudo", "time", "timeout", "watch", "xargs", "env", "nohup")  # a command follows them
 _PIECE = re.compile(r"""(['"])(.*?)(\1|\Z)|\\?.""", re.DOTALL)
 
 
@@ -54,6 +55,9 @@ def split_words(text: str) -> tuple[list[str], str, str]:
             current = []
         else:
             current.append(found[2] if found[1] else piece[-1])
+    is_run = False  # by one of the runners, whose options may have a number
+    while words and (words[0] in _RUNNERS or re.match(r"\w+=|[-\d]" if is_run else r"\w+=", words[0])):
+        is_run |= words.pop(0) in _RUNNERS
     return words, "".join(current), quote
 
 

@@ -24,11 +24,12 @@ class GoSyntax(OptionSyntax):
         super().__init__(f"-h|--help {options}", harmless=harmless)
         self._absent = absent.replace("|", " ").split()
 
-    def command(self, words: Sequence[str]) -> tuple[str, list[str]]:
-        """The first word that is no flag ("" without one), and all others. An unknown flag may have a value."""
+    def command(self, words: Sequence[str], switches: Sequence[str] = ()) -> tuple[str, list[str]]:
+        """The first word that is no flag ("" without one), and all others. An unknown flag may have a value,
+        unless it is among the `switches`."""
         at = 0
         while at < len(words) and (word := words[at]).startswith("-"):
-            is_whole = "=" not in word and (word.startswith("--") or len(word) == 2)
+            is_whole = "=" not in word and word not in switches and (word.startswith("--") or len(word) == 2)
             at += 2 if is_whole and self.known.get(word, ("", "="))[1] == "=" else 1
         return "".join(words[at:at + 1]), [*words[:at], *words[at + 1:]]
 

@@ -17,7 +17,7 @@ from orrery.node.containerd.host_root import CONFIGURATION, MANIFESTS, root_of
 from orrery.node.containerd.machine import Machine
 from orrery.node.kubelet.resources.managers.state_files import STATE_FILES
 from orrery.userland.dns import MACHINE_RESOLV_CONF
-from orrery.userland.files.container import NULL, ContainerFiles
+from orrery.userland.files.container import FULL, NULL, ContainerFiles
 from orrery.userland.files.folders import MAX_ENTRIES, MAX_FILE, Folder, MountedFolder, PartialText, parent_of, zeros
 from orrery.userland.files.identity import CAPABILITIES, FilePermissions, Identity
 from orrery.userland.files.interface import IS_FOLDER, MISSING, NO_SPACE, READ_ONLY
@@ -196,7 +196,7 @@ class MachineFiles(ContainerFiles):
 
     def write(self, path: str, text: str, *, append: bool = False) -> str:
         path = self.real(path)
-        if path == NULL or not (self._is_fixed(path) or self._belongs_on_disk(path, text)):
+        if path in (NULL, FULL) or not (self._is_fixed(path) or self._belongs_on_disk(path, text)):
             if append and path in _GIVEN and super()._text(path) is None:
                 text = _GIVEN[path] + text
             return super().write(path, text, append=append)

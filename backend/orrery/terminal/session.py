@@ -11,7 +11,6 @@ from collections.abc import Callable
 from typing import Literal, Protocol
 
 from orrery.kernel import SECOND, Kernel, Queue, RpcError, Task, TimeoutExpired, localized
-from orrery.node.containerd.contents import PATH
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import ShellState, TerminalServices, Tool
 from orrery.terminal.files import HOME, ReadableFiles, SessionFiles
@@ -69,9 +68,7 @@ class TerminalSession:
         self.settings = ShellState(services, files, {}, [], commands=tools)
         self._hosts = HostSurroundings(self.settings, self, self._converse)
         self._hosts.memory.on_exhausted = self._exhausted
-        environment = {"HOME": HOME, "USER": "root", "PWD": HOME, "PATH": PATH, "SHELL": "/bin/bash"}
-        if urls := services.config.external_etcd_urls:  # set the endpoints, as operators of an external etcd do
-            environment["ETCDCTL_ENDPOINTS"] = ",".join(urls)
+        environment = self._hosts.login_environment()
         self._shells = [Shell(self._hosts.context(files.host), environment, "-bash")]  # the last gets the typed lines
         self.shell.options = frozenset({"expand_aliases"})
         self._screen = TerminalOutput(self._print, self.settings.columns)
@@ -159,6 +156,7 @@ class TerminalSession:
         for chain in parse(f"{text}\n").chains:
             shell, before, count = self.shell, self.shell.copy(), len(self._shells)
             shell.attend()
+            shell.is_interactive, shell.lines_before = True, len(self.settings.history) - 1
             try:
                 await block(shell, Block((chain,)), self._io)
                 check_size(2 * shell.size)  # the next command needs room too

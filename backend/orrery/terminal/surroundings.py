@@ -10,16 +10,19 @@ from copy import copy
 from dataclasses import dataclass, replace
 from functools import partial
 
-from orrery.kernel import SECOND, Address, Cancelled, ConnectionRefused, Host, Process, RpcError, Task, Unreachable
+from orrery.kernel import Address, Cancelled, ConnectionRefused, Host, Process, RpcError, Task, Unreachable
+from orrery.node.containerd.contents import PATH
 from orrery.node.containerd.host_root import root_of
 from orrery.terminal.command import Invocation, Keyboard
 from orrery.terminal.context import InputError, ShellState
 from orrery.terminal.files import HOME, ReadableFiles, SessionFiles
 from orrery.terminal.host_processes import describe_host
+from orrery.terminal.tools.login import SSH_OPTIONS, destination_of
 from orrery.terminal.tools.network import host_network
 from orrery.userland.options import ParsedOptions, UsageError
 from orrery.userland.shell.builtins import BUILTINS
 from orrery.userland.shell.context import Context, Io, Write
+from orrery.userland.shell.execution import ShellJob
 from orrery.userland.shell.flow import KILLED, Abort, Closed
 from orrery.userland.shell.inputs import LineInput
 from orrery.userland.shell.interpreter import Shell
@@ -77,6 +80,7 @@ class HostSurroundings:
     def __init__(self, state: ShellState, keyboard: Keyboard | None, converse: Callable[[Shell, Io], bool]) -> None:
         self.memory = ProgramMemory()
         self.jobs: list[Task] = []
+        self._jobs_by_pid: dict[int, ShellJob] = {}
         self.running: list[Task] = []  # programs
         self._hosts: dict[str, SessionFiles] = {}
         self._state, self._services, self._keyboard, self._converse = state, state.services, keyboard, converse
@@ -87,11 +91,18 @@ class HostSurroundings:
         context = Context(
             host.kernel, host.name, host.ip, self._files(host, HOME).system,
             replace(NODE_IMAGE, tools=(*NODE_IMAGE.tools, *_INSTALLED)), host.wall_ns, _no_client, tools=tools,
-            commands={**own, "ssh": tool("-l= -p= -o=", harmless="-t -T -q -v", mixed=False, status=255)(self._ssh)},
+            commands={**own, "ssh": tool(SSH_OPTIONS, harmless="-t -T -q", mixed=False, status=255)(self._ssh)},
+            jobs=self._jobs_by_pid,
             directory=HOME, tasks=self.jobs, memory=self.memory, network=host_network(self._state, host), is_typed=True,
         )
         describe_host(context, self._services, host)
         return context
+
+    def login_environment(self) -> dict[str, str]:
+        environment = {"HOME": HOME, "USER": "root", "PWD": HOME, "PATH": PATH, "SHELL": "/bin/bash"}
+        if urls := self._services.config.external_etcd_urls:  # set the endpoints, as operators of an external etcd do
+            environment["ETCDCTL_ENDPOINTS"] = ",".join(urls)
+        return environment
 
     def _files(self, host: Host, directory: str) -> SessionFiles:
         services = self._services
@@ -183,10 +194,10 @@ class HostSurroundings:
         return code
 
     async def _ssh(self, shell: Shell, options: ParsedOptions, io: Io) -> int:
-        """Starts a shell on another host. It has the variables and aliases of this one."""
+        """Starts a shell on another host. Only an interactive one has the variables and aliases of this one."""
         if not options.rest:
             raise UsageError("usage: ssh [user@]destination [command]")
-        name = options.rest[0].rpartition("@")[2]
+        name, timeout_ns = destination_of(options.rest[0], options, port_option="p")
         try:
             host = self._services.kernel.network.resolve(name)
         except Unreachable:
@@ -194,7 +205,7 @@ class HostSurroundings:
 
         async def connect(process: Process) -> int:
             try:
-                await process.connect(Address(host.name, _CLOSED_PORT), timeout_ns=5 * SECOND)
+                await process.connect(Address(host.name, _CLOSED_PORT), timeout_ns=timeout_ns)
             except ConnectionRefused:
                 pass
             except RpcError:
@@ -207,7 +218,11 @@ class HostSurroundings:
             root_of(node.machine)  # from now on the node has its files, such as /var/log/pods
         there = shell.within(self.context(host))
         command = ["-c", " ".join(options.rest[1:])] if options.rest[1:] else []
-        return await there.dispatch(["bash", *command], io, last=False)
+        there.variables, there.functions = self.login_environment(), {}
+        there.exported, stdin = dict.fromkeys(there.variables), LineInput() if "n" in options else io.stdin
+        status = await there.dispatch(["bash", *command], io._replace(stdin=stdin), last=False)
+        stdin.drop_waiting()  # ssh sends its input, whether the command reads it or not
+        return status
 
 
 async def _no_client(*_: object, **__: object) -> int:

@@ -23,6 +23,7 @@ class ParsedOptions:
     command: str = ""
     words: Sequence[str] = ()  # the whole command
     order: list[tuple[str, str]] = field(default_factory=list)  # names and values, as they were given
+    spellings: list[str] = field(default_factory=list)  # of the options, such as -n and --lines
     dashes_at: int = -1  # the number of arguments before `--`; -1 without one
 
     def add(self, name: str, value: str) -> None:
@@ -120,6 +121,7 @@ class OptionSyntax:
                 raise UsageError(f"option {spelling} requires an argument")
             value = waiting.popleft()
         given.add(name, value or "")
+        given.spellings.append(spelling)
 
 
 def pattern_of(text: str, flags: int = 0) -> Pattern:

@@ -165,7 +165,7 @@ def context(machine: Machine, running: Running, *, main: bool = False, assumes: 
         on_assumed=(lambda name: running.explain()) if main else lambda name: None,
         # processes
         argv=own.first.behaviour.argv, first_io=lambda: own.first.console.io, processes=own.processes,
-        tasks=running.tasks, on_exec=own.on_exec, signal=own.signal, fork=own.fork,
+        tasks=running.tasks, jobs=running.jobs, on_exec=own.on_exec, signal=own.signal, fork=own.fork,
         can_fork=lambda: own.free_pids() > 0,
         # CPU and memory
         hold=own.hold, spend=own.spend, cpuset=lambda: interior.cpuset.cpus, memory=running.memory,

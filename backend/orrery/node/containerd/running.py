@@ -14,6 +14,7 @@ from orrery.node.containerd.seccomp_log import log_calls
 from orrery.node.usage import SANDBOX, SHELL, ProgramLoad, load_of, process_load
 from orrery.userland.http import HttpPage, Request
 from orrery.userland.program import Behaviour, Handler, Launch, QueryHandler
+from orrery.userland.shell.execution import ShellJob
 from orrery.userland.shell.interpreter import Shell
 from orrery.userland.system.memory import ProgramMemory
 
@@ -51,6 +52,7 @@ class Running:
         self.process: Process | None = None  # of a program that runs as itself
         self.shell: Shell | None = None  # that runs its main program
         self.tasks: list[Task] = []  # of its shells
+        self.jobs: dict[int, ShellJob] = {}
         self.commands: list[Process] = []  # what somebody has run in it, and still runs
         self.forked = 0  # processes that are only counted, such as the workers of stress --fork
         self.waiting: list[Event] = []  # set when the container ends, for callers that wait for a command

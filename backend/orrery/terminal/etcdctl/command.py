@@ -21,7 +21,15 @@ from orrery.terminal.etcdctl import (
     txns,
     watch,
 )
-from orrery.terminal.etcdctl.context import BAD_FEATURE, CommandError, EtcdctlContext, ReadPem, endpoints_of, error_text
+from orrery.terminal.etcdctl.context import (
+    BAD_FEATURE,
+    CommandError,
+    EtcdctlContext,
+    ReadPem,
+    duration_ns,
+    endpoints_of,
+    error_text,
+)
 from orrery.terminal.go_flags import GoSyntax
 from orrery.terminal.host_files import HostFiles
 from orrery.userland.options import ParsedOptions, UsageError
@@ -186,7 +194,7 @@ def _read(words: list[str], environment: Mapping[str, str]) -> tuple[str, Parsed
     """The subcommand, whose words may be cut short while they are unambiguous, and its flags. Raises UsageError."""
     path: list[str] = []
     while not path or " ".join(path) in _GROUPS:
-        word, words = syntax_of(" ".join(path)).command(words)
+        word, words = syntax_of(" ".join(path)).command(words, switches=("--debug", "--insecure-discovery"))
         if not word:
             break
         names = [name.split() for name in (*COMMANDS, *_ABSENT_COMMANDS, "help", "version")]
@@ -202,6 +210,8 @@ def _read(words: list[str], environment: Mapping[str, str]) -> tuple[str, Parsed
     variables = {f"ETCDCTL_{flag.upper().replace('-', '_')}": flag for flag in everywhere.names}
     inherited = [f"--{flag}={environment[key]}" for key, flag in variables.items() if environment.get(key)]
     options.values = everywhere.read(["etcdctl", *inherited]).values | options.values
+    for flag in _HARMLESS.split():
+        duration_ns(options, flag.strip("-="), "1s")
     return name, options
 
 

@@ -73,10 +73,11 @@ class EtcdctlContext:
 
     def client_of_its_own(self, endpoint: EtcdEndpoint | None = None) -> Client:
         """A client that the caller must close."""
-        addresses = [endpoint.address] if endpoint is not None else [each.address for each in self.endpoints]
+        endpoints, certificate = self.endpoints if endpoint is None else (endpoint,), self._certificate()
+        is_plain = endpoints[0].text.startswith("http://")  # the first one decides for all
         return Client(
-            self.invocation.process, addresses, request_timeout_ns=self.timeout_ns, certificate=self._certificate(),
-            token=self._token,
+            self.invocation.process, [each.address for each in endpoints], request_timeout_ns=self.timeout_ns,
+            certificate=PLAINTEXT if is_plain else certificate, token=self._token,
         )
 
     async def log_in(self) -> None:

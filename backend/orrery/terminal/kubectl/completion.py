@@ -30,21 +30,25 @@ async def complete(invocation: Invocation, words: Sequence[str]) -> list[str]:
     *before, last = list(words) or [""]
     verbs: Sequence[Verb] = VERBS
     verb: Verb | None = None
-    rest = list(before)
-    while rest and not rest[0].startswith("-"):
+    rest, leading, known = list(before), list[str](), {flag.name: flag for flag in GLOBAL}
+    while rest:
+        if rest[0].startswith("-") and verbs:  # a flag before the verb
+            count = 2 if _waiting(rest[:1], known) else 1
+            leading, rest = leading + rest[:count], rest[count:]
+            continue
         inner = next((one for one in verbs if rest[0] in (one.word, *one.aliases)), None)
         if inner is None:
             break
         verb, verbs, rest = inner, inner.verbs, rest[1:]
-    if verb is None or (verb.verbs and not rest):
-        return _beginning(last, [one.word for one in verbs]) if not rest else []
-    known = {flag.name: flag for flag in (*GLOBAL, *verb.flags)}
+    known |= {flag.name: flag for flag in (verb.flags if verb else ())}
     if last.startswith("-") and "=" not in last:
         return _beginning(last, sorted(f"--{name}" for name in known))
     flag = _waiting(before, known)
     if flag is not None:
         return _beginning(last, await _values(invocation, flag))
-    return await _arguments(invocation, verb, rest, last)
+    if verb is None or (verb.verbs and not rest):
+        return _beginning(last, [one.word for one in verbs]) if not rest else []
+    return await _arguments(invocation, verb, leading + rest, last)
 
 
 def _beginning(last: str, words: Sequence[str]) -> list[str]:

@@ -8,23 +8,26 @@ from orrery.kernel import SECOND, Address, Call, Process, RpcError, RpcFailure
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import ShellState
 from orrery.terminal.files import SessionFiles
+from orrery.terminal.tools.login import SSH_PORT, destination_of
 from orrery.userland.files.folders import parent_of
-from orrery.userland.files.interface import MISSING
+from orrery.userland.files.interface import MISSING, FileStatus
 from orrery.userland.options import OptionSyntax
 
-SSH_PORT = 22
-_OPTIONS = OptionSyntax("-q -r", harmless="-p -C")
+_OPTIONS = OptionSyntax("-q -r -p -P=", harmless="-C")
 
 
 @dataclass(frozen=True, slots=True)
 class SentFile:
     """A file that is sent to another host. `name`: that of the source, for a path that is a directory there. `inner`:
-    its place in a source that is a directory. The trace has only its path and size."""
+    its place in a source that is a directory; a directory follows its contents. `keeps`: its time and permissions
+    replace those there. The trace has only its path and size."""
 
     path: str
     name: str
     inner: str
     data: bytes
+    status: FileStatus
+    keeps: bool
 
     def to_trace(self) -> dict[str, object]:
         return {"path": self.path, "size_bytes": len(self.data)}
@@ -35,11 +38,10 @@ async def scp(shell: ShellState, invocation: Invocation) -> int:
     options, files = _OPTIONS.read(("scp", *invocation.arguments)), shell.files.system
     *sources, target = options.rest or [""]
     host, colon, path = target.partition(":")
-    host = host.rpartition("@")[2]
     if not sources or not colon:
         invocation.stderr("usage: scp [-pqr] source ... [user@]host:path\n")
         return 1
-    code = 0
+    code, (host, _) = 0, destination_of(host, options, port_option="P")
     for source in sources:
         resolved = shell.files.resolve(source)
         if not files.exists(resolved) or (files.is_folder(resolved) and "r" not in options):
@@ -47,18 +49,16 @@ async def scp(shell: ShellState, invocation: Invocation) -> int:
             code = 1
             continue
         top = resolved.rpartition("/")[2]
-        for inner in files.walk(resolved):
-            data = None if files.is_folder(inner) else files.content(inner)
-            if data is None and not files.is_folder(inner):
+        for inner in files.walk(resolved, top_first=False):
+            data, status = b"" if files.is_folder(inner) else files.content(inner), files.stat(inner)
+            if data is None or status is None:
                 invocation.stderr(f"scp: {inner}: {files.why_not(inner)}\n")
                 return 1
-            if data is None:
-                continue
-            sent = SentFile(path or ".", top, inner.removeprefix(resolved), data)
+            sent = SentFile(path or ".", top, inner.removeprefix(resolved), data, status, "p" in options)
             if error := await _send(shell, invocation.process, host, sent):
                 invocation.stderr(f"{error}\nscp: Connection closed\n")
                 return 255
-            if "q" not in options and invocation.is_terminal:
+            if "q" not in options and invocation.is_terminal and status.kind != "d":
                 invocation.stdout(f"{inner.rpartition('/')[2]:<40} 100% {max(1, len(data) // 1024):>4}KB\n")
     return code
 
@@ -97,7 +97,16 @@ def serve(process: Process, files: SessionFiles) -> None:
             made.clear()
             made[path] = sent.name
         path += sent.inner
-        if problem := files.system.make_folder(parent_of(path)) or files.system.store(path, sent.data):
+        system, is_folder = files.system, sent.status.kind == "d"
+        if is_folder and not sent.inner:
+            made.clear()
+        is_new, mode = not system.exists(path), sent.status.access.mode
+        problem = system.make_folder(path if is_folder else parent_of(path))
+        problem = problem or ("" if is_folder else system.store(path, sent.data))
+        if not problem and (sent.keeps or is_new):
+            mode &= ~(0 if sent.keeps else system.user.umask)
+            problem = system.set_access(path, system.access(path)._replace(mode=mode))
+        if problem := problem or (system.touch(path, sent.status.changed_ns) if sent.keeps else ""):
             raise RpcFailure("ResourceExhausted", problem)
 
     process.serve(SSH_PORT, answer, protocol="tcp")

@@ -13,6 +13,7 @@ from orrery.node.traffic.access import NetworkAccess
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import ShellState
 from orrery.userland.http_client import parse
+from orrery.userland.options import OptionSyntax
 from orrery.userland.program import Command, Execution
 from orrery.userland.shell.context import Write
 
@@ -38,7 +39,7 @@ def host_network(shell: ShellState, host: Host) -> NetworkAccess:
 
 async def dropped(shell: ShellState, invocation: Invocation) -> int:
     """Lists the last connections that NetworkPolicies refused, with the reason."""
-    wanted = [word for word in invocation.arguments if not word.startswith("-")]
+    wanted, found = OptionSyntax().read(("dropped", *invocation.arguments)).rest, False
     if shell.services.config.network_plugin != "kindnet":
         invocation.stderr(shell.translated(localized(
             "The network plugin {plugin} does not enforce NetworkPolicies",
@@ -49,9 +50,14 @@ async def dropped(shell: ShellState, invocation: Invocation) -> int:
     for time_ns, node, decision in shell.services.pods.dropped:
         names = [name for end in (decision.pod, decision.other) for name in (end, end.partition("/")[2])]
         if not wanted or any(name.startswith(word) for name in names for word in wanted):
-            when = datetime.fromtimestamp(time_ns // SECOND, UTC)
+            when, found = datetime.fromtimestamp(time_ns // SECOND, UTC), True
             invocation.stdout(f"{when:%H:%M:%S} {node} {decision.ends}: {shell.translated(explain(decision))}\n")
-    return 0
+    if not found:
+        invocation.stderr(shell.translated(localized(
+            "No dropped connections are recorded for {pods}", "버려진 연결의 기록이 없습니다: {pods}",
+            pods=", ".join(wanted),
+        ) if wanted else localized("No dropped connections are recorded", "버려진 연결의 기록이 없습니다")) + "\n")
+    return int(bool(wanted) and not found)
 
 
 def _is_service(shell: ShellState, host: Host, url: str) -> bool:

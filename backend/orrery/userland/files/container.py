@@ -38,7 +38,7 @@ from orrery.userland.files.space import Space
 
 MAX_LINKS = 16  # followed one after the other
 MAX_PATH = 4096
-NULL = "/dev/null"
+NULL, FULL = "/dev/null", "/dev/full"
 MAX_DEPTH = 64  # of folders in folders
 
 _NAMING = ("/etc/hosts", "/etc/hostname", "/etc/resolv.conf")  # given, but they can be written
@@ -289,8 +289,8 @@ class ContainerFiles(Space, FileSystem):
         return self._size(path) is not None or self.is_folder(path)
 
     def write(self, path: str, text: str, *, append: bool = False) -> str:
-        if (path := self.real(path)) == NULL:
-            return ""
+        if (path := self.real(path)) in (NULL, FULL):
+            return NO_SPACE if text and path == FULL else ""
         folder, rest = self._place(path)
         parent, known = parent_of(path), folder.get(rest)
         if path in _NAMING and path in self._given and not self._locked & {path, "/etc", "/"}:

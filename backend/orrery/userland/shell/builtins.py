@@ -151,11 +151,13 @@ async def _shopt(shell: Shell, words: list[str], io: Io) -> int:
 
 async def _ulimit(shell: Shell, words: list[str], io: Io) -> int:
     """A limit can be set and read, but programs do not reach it."""
-    options = OptionSyntax("-a " + " ".join(f"-{letter}" for letter in _LIMITS), harmless="-S -H").read(words)
+    options = OptionSyntax("-a -S -H " + " ".join(f"-{letter}" for letter in _LIMITS)).read(words)
+    kinds = [kind for kind in "SH" if kind in options] or ["S", "H"]
     for letter in [letter for letter in _LIMITS if letter in options or "a" in options] or ["f"]:
-        title, value = _LIMITS[letter][0], shell.context.limits.get(letter, _LIMITS[letter][1])
+        title, value = _LIMITS[letter][0], shell.context.limits.get(kinds[0] + letter, _LIMITS[letter][1])
         if options.rest:
-            shell.context = replace(shell.context, limits={**shell.context.limits, letter: options.rest[0][:20]})
+            changed = {kind + letter: options.rest[0][:20] for kind in kinds}
+            shell.context = replace(shell.context, limits={**shell.context.limits, **changed})
         else:
             io.out(f"{title:<32} (-{letter}) " * ("a" in options) + f"{value}\n")
     return 0

@@ -101,7 +101,8 @@ def _asked(question: str, text: str, scope: ShellScope, io: Io) -> bool:
     if question in ("-h", "-L"):
         return scope.files.target(scope.path(text)) is not None
     if question not in (*_KINDS, *_RIGHTS, "-s"):
-        raise ShellError(f"{question}: the unary operator is unknown or not simulated")
+        is_real = re.fullmatch(r"-[gkouGNOR]", question)
+        raise ShellError(f"{question}: {'this operator is not simulated' if is_real else 'unary operator expected'}")
     if text == "/dev/null":
         return question in ("-e", "-c", "-r", "-w")
     if not text or (status := scope.files.stat(scope.path(text))) is None:

@@ -20,6 +20,7 @@ from orrery.userland.system.hardware import Hardware
 from orrery.userland.system.memory import ProgramMemory
 
 if TYPE_CHECKING:
+    from orrery.userland.shell.execution import ShellJob
     from orrery.userland.shell.interpreter import Shell
 
 Tool = Callable[["Shell", list[str], Io], Awaitable[int]]
@@ -109,6 +110,7 @@ class Context:
     is_typed: bool = False  # by a person; a script that is not simulated fails then, but not in probes and Jobs
     on_assumed: Callable[[str], object] = _nothing  # a program that is not simulated has done nothing, and succeeded
     tasks: list[Task] = field(default_factory=list)  # background jobs
+    jobs: dict[int, ShellJob] = field(default_factory=dict)  # of all its shells, by process id
     ip6: str = ""
     hardware: Hardware = Hardware()
     cpuset: Callable[[], Collection[int]] = tuple  # the CPUs that its programs may use; none: all
@@ -129,7 +131,7 @@ class Context:
     packages: Mapping[str, tuple[str, ...]] = field(default_factory=dict)  # which of these each package installs
     node_tools: Callable[[], tuple[FileSystem | None, Mapping[str, Tool]]] = lambda: (None, {})  # for a chroot
     profiles: dict[str, Profile] = field(default_factory=dict)  # of AppArmor, which the machine's kernel has
-    limits: Mapping[str, str] = field(default_factory=dict)  # that ``ulimit`` has set, by its letter
+    limits: Mapping[str, str] = field(default_factory=dict)  # that ``ulimit`` has set: S or H, and its letter
     memory: ProgramMemory = field(default_factory=ProgramMemory)
 
     def __post_init__(self) -> None:

@@ -14,6 +14,7 @@ from orrery.userland.shell.tokens import Lexer, ShellSyntaxError
 async def converse(shell: Shell, stdin: LiveInput, io: Io, name: str) -> int:
     """Runs each command as soon as it is complete, until ``exit`` or the end of the input. Returns the exit code."""
     task, terminal, before = shell.context.kernel.current, stdin.terminal, stdin.on_interrupt
+    shell.is_interactive = terminal is not None
     if terminal is not None and task is not None:
         stdin.on_interrupt = lambda: task.interrupt(Interrupted())
     begun, shell.options = "", shell.options | {"expand_aliases"}

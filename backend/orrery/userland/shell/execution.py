@@ -24,6 +24,7 @@ if TYPE_CHECKING:
 
 BLOCK_FRAMES = 7  # of Python's stack
 BROKEN_PIPE = 141
+_MAX_TITLE = 256
 _MAX_JOBS = 32  # that run; as many that have ended keep their status
 
 
@@ -37,6 +38,7 @@ class ShellJob:
     shell: Shell | None
     woken: Event
     status: int = 0
+    started_ns: int = 0
 
 
 async def to_end(shell: Shell, work: Callable[[], Awaitable[object]], io: Io) -> None:
@@ -136,10 +138,15 @@ def _spawn(shell: Shell, chain: grammar.Chain, io: Io) -> None:
     work = _beside(other, partial(block, other, grammar.Block((chain._replace(job=""),)), io), io, ended)
     context.tasks.append(context.kernel.start_task(work, f"{context.hostname} job", None, failed))
     number = max((each.number for each in shell.jobs.values() if not each.task.done), default=0) + 1
-    shell.last_job, shell.status = max(shell.last_job, 20 + len(context.tasks) - 1) + 1, 0
+    shell.last_job, shell.status = max(shell.last_job, 20 + len(context.tasks) - 1, *context.jobs) + 1, 0
+    if chain.rest or not isinstance(chain.first.commands[0].command, grammar.Simple):
+        other.title = shell.name
+    for pid in [pid for pid, each in context.jobs.items() if each.task.done]:
+        del context.jobs[pid]
     for pid in [pid for pid, each in shell.jobs.items() if each.task.done][:-_MAX_JOBS]:
         del shell.jobs[pid]
-    job = shell.jobs[shell.last_job] = ShellJob(number, chain.job, context.tasks[-1], other, shell.woken)
+    job = ShellJob(number, chain.job, context.tasks[-1], other, shell.woken, started_ns=context.wall_ns())
+    shell.jobs[shell.last_job] = context.jobs[shell.last_job] = job
 
 
 async def _pipeline(shell: Shell, commands: Sequence[grammar.Redirected], io: Io) -> list[int]:
@@ -208,8 +215,8 @@ async def _prepare(
 ) -> Callable[[Io], Awaitable[object]]:
     """Expands a simple command into ``words`` and makes its assignments; ``hidden`` gets what they replace."""
     await shell.tick()
-    if shell.depth == len(shell.calls):
-        shell.line = command.line
+    if not shell.keeps_line and command.line:
+        shell.line, shell.command = shell.lines_before + command.line, " ".join(command.written)
     has_aliases = shell.dialect != "bash" or "expand_aliases" in shell.options
     is_alias = has_aliases and bool(command.written) and command.written[0] in shell.aliases
     arrays = []
@@ -235,6 +242,7 @@ async def _prepare(
             shell.fill(name, items, appends=given.appends)
     await shell.handle(expansion.size)
     _trace(shell, "", words, expansion.io)
+    shell.title = shell.title or " ".join(words)[:_MAX_TITLE]
 
     async def run(io: Io) -> None:
         if last and words and shell.execs_last and not shell.traps and shell.has(words[0], alone=True):

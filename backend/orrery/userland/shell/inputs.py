@@ -59,6 +59,10 @@ class LineInput:
         text = await self.until("\n")
         return text.removesuffix("\n") if text else None
 
+    def drop_waiting(self) -> None:
+        """Reads what has arrived, for nobody."""
+        self._at = len(self._text)
+
     async def rest(self) -> str:
         """Everything up to the end."""
         return await self.until("")
@@ -91,6 +95,10 @@ class Pipe(LineInput):
         """Marks the end of the input."""
         self._ended = True
         self._arrived.set()
+
+    def drop_waiting(self) -> None:
+        super().drop_waiting()
+        self._waiting, self._size = [], 0
 
     def close(self) -> None:
         """Ends the reading."""

@@ -15,9 +15,9 @@ from orrery.userland.files.container import ContainerFiles
 from orrery.userland.files.interface import IO_ERROR, FileSystem
 from orrery.userland.shell import execution, grammar
 from orrery.userland.shell.context import Context
-from orrery.userland.shell.flow import KILLED, SIGINT_CODE, Abort, Break, Closed, Return, ShellExit
+from orrery.userland.shell.flow import KILLED, SIGINT_CODE, Abort, Break, Closed, Return, ShellError, ShellExit
 from orrery.userland.shell.inputs import Interrupted, Io, LineInput, Write
-from orrery.userland.shell.scope import SET_OPTIONS, ShellScope
+from orrery.userland.shell.scope import BASH_VERSION, SET_OPTIONS, ShellScope
 from orrery.userland.shell.tokens import ShellSyntaxError
 from orrery.userland.system.memory import TOO_DEEP, KeptOutput, OutOfMemory, size_of_words
 
@@ -27,7 +27,12 @@ _BUSY = 500  # the duration doubles after this many commands without a pause
 _SLOW = 64 << 10  # from this many characters on, each 1024 count as a command
 _MAX_FRAMES = 750  # of Python's stack, which has 1000; they are estimated, so that every Python gives the same result
 _CALL_FRAMES = 6
-_PRESET = {"IFS": " \t\n", "OPTIND": "1", "PS4": "+ ", "$": "1", "PPID": "0"}
+_PRESET = {"IFS": " \t\n", "OPTIND": "1", "PS4": "+ ", "PPID": "0"}
+_FIRST_PID = 90_000  # of a shell that is not a container's main process
+_ABSENT = (  # variables of bash
+    "BASHPID", "BASHOPTS", "BASH_ARGC", "BASH_ARGV", "BASH_LINENO", "BASH_SUBSHELL", "DIRSTACK", "GROUPS", "SHELLOPTS",
+    "SRANDOM",
+)
 
 
 class Shell(ShellScope):
@@ -40,10 +45,15 @@ class Shell(ShellScope):
         self.signals: list[str] = []  # that wait for their traps
         self.jobs: dict[int, execution.ShellJob] = {}  # by process id
         self.is_main = False  # it is the container's main process
+        self.is_interactive = False
+        self.pid = _FIRST_PID  # $$
+        self.owner: Shell | None = None  # for a subshell, the shell that has this pid
+        self.title = self.command = ""  # its first command, for ps; the present one as it is written
+        self.keeps_line = False  # commands count as part of the present line: those of a trap, eval or $(...)
         self.replaced_by: list[str] = []  # the command that the main process has become
         self.execs_last = False  # it replaces itself with its last command, as sh -c does
         self.is_tested = False  # a failure now is part of a condition, and does not count for ``set -e``
-        self.depth = self.loops = self.line = self.last_job = 0
+        self.depth = self.loops = self.line = self.lines_before = self.last_job = 0
         self.last_word = ""  # of the command before: $_
         self.shared_size = size_of_words(self.variables.values())  # what another process holds for it
         self._inner: Shell | None = None  # a nested shell, which receives the signals
@@ -160,11 +170,11 @@ class Shell(ShellScope):
 
     async def include(self, script: str, io: Io) -> int:
         """Runs a script in this shell: ``eval``, a sourced file, a trap."""
-        self.depth += 1
+        self.depth, kept, self.keeps_line = self.depth + 1, self.keeps_line, True
         try:
             await self._parsed(script, io)
         finally:
-            self.depth -= 1
+            self.depth, self.keeps_line = self.depth - 1, kept
         return self.status
 
     async def dispatch(self, words: list[str], io: Io, *, last: bool) -> int:
@@ -222,7 +232,8 @@ class Shell(ShellScope):
         other.inherit(self)
         other.directory, other.depth, other.is_tested = self.directory, self.depth + 1, self.is_tested
         other.jobs, other.last_job, other.line = dict(self.jobs), self.last_job, self.line
-        other.last_word = self.last_word
+        other.last_word, other.keeps_line, other.lines_before = self.last_word, self.keeps_line, self.lines_before
+        other.pid, other.owner, other.command = self.pid, self.owner or self, self.command
         other._busy, other._frames, other._started_ns = self._busy, self._frames, self._started_ns
         other.other_size, other.shared_size, other.loops = self.other_size, self.shared_size, self.loops
         return other
@@ -245,6 +256,7 @@ class Shell(ShellScope):
         other.functions = {name: body for name, body in self.functions.items() if f"{name}()" in self.exported}
         other.exported |= self.exported
         other.directory, other.depth, other.is_main = self.directory, self.depth + 1, words == self.replaced_by
+        other.pid = 1 if other.is_main else max(_FIRST_PID, self.pid + 1)
         other.channels, other._busy, other._frames = self.channels, self._busy, self._frames
         other.other_size, other.shared_size = self.size - other.size, self.shared_size
         return other
@@ -267,6 +279,10 @@ class Shell(ShellScope):
     def files(self) -> FileSystem:
         return self.context.files
 
+    def path(self, path: str) -> str:
+        own = f"/proc/{self.pid}/"
+        return f"/proc/self/{path[len(own):]}" if self.pid > 1 and path.startswith(own) else super().path(path)
+
     def assume(self, words: list[str], io: Io) -> list[str]:
         if (context := self.context).image.described or not isinstance(self.files, ContainerFiles):
             return words
@@ -281,14 +297,18 @@ class Shell(ShellScope):
         known: dict[str, object] = {
             **_PRESET, "?": self.status, "#": len(self.arguments), "!": self.last_job or None, "PWD": self.directory,
             "-": "".join(letter for letter, option in SET_OPTIONS.items() if option in self.options),
-            "LINENO": self.line, "HOSTNAME": context.hostname, "_": self.last_word,
+            "LINENO": self.line, "HOSTNAME": context.hostname, "_": self.last_word, "$": self.pid,
         }
         if self.dialect == "bash" and name not in known:
+            if name in _ABSENT:
+                raise ShellError(f"{name}: this variable is not simulated")
             known |= {
                 "SECONDS": self.seconds + (context.kernel.now_ns + self._late_ns - self._started_ns) // SECOND,
                 "EPOCHSECONDS": context.wall_ns() // SECOND, "UID": self.files.user.uid, "EUID": self.files.user.uid,
                 "FUNCNAME": self.calls[-1][0] if self.calls else None, "BASH_SOURCE": self.name,
-                "BASH_VERSION": "5.2.15(1)-release", "OSTYPE": "linux-gnu",
+                "BASH_VERSION": "{}.{}.{}({})-{}".format(*BASH_VERSION), "OSTYPE": "linux-gnu", "HOSTTYPE": "x86_64",
+                "MACHTYPE": BASH_VERSION[-1], "BASH": "/bin/bash", "BASH_COMMAND": self.command,
+                "EPOCHREALTIME": "{}.{:06}".format(*divmod(context.wall_ns() // 1000, 10**6)),
             }
         return None if known.get(name) is None else str(known[name])
 
@@ -297,6 +317,7 @@ class Shell(ShellScope):
             script = f"cat {script}"  # $(<FILE)
         kept, other = KeptOutput(), self.copy()
         other.enter(execution.BLOCK_FRAMES)
+        other.keeps_line = True
         if self.dialect == "bash" and "inherit_errexit" not in self.options:
             other.options -= {"errexit"}
         io = io._replace(out=kept)

@@ -6,14 +6,16 @@ from collections.abc import Mapping
 
 from orrery.userland.options import OptionSyntax, UsageError
 from orrery.userland.shell.context import Io, Tool
+from orrery.userland.shell.execution import ShellJob
 from orrery.userland.shell.expansion import quoted
-from orrery.userland.shell.flow import ShellError
+from orrery.userland.shell.flow import ShellError, ShellExit
 from orrery.userland.shell.interpreter import Shell
 
 SIGNALS = {
     "0": "0", "1": "HUP", "2": "INT", "3": "QUIT", "6": "ABRT", "9": "KILL", "10": "USR1", "11": "SEGV", "12": "USR2",
     "13": "PIPE", "14": "ALRM", "15": "TERM", "18": "CONT", "19": "STOP", "28": "WINCH",
 }
+_IGNORED = ("CHLD", "WINCH")  # without a trap
 _NUMBERS = {"EXIT": 0, "ERR": -1, "CHLD": 17} | {name: int(number) for number, name in SIGNALS.items()}
 
 
@@ -78,7 +80,8 @@ async def _disown(shell: Shell, words: list[str], io: Io) -> int:
 
 def is_for_jobs(shell: Shell, words: list[str]) -> bool:
     """Whether it is a ``kill`` that the shell does itself."""
-    return words[0] == "kill" and (words[-1][:1] == "%" or _pid(shell, words[-1]) is not None)
+    is_own = words[-1] == str(shell.pid) and (shell.pid > 1 or bool((shell.owner or shell).traps.keys() - {"EXIT"}))
+    return words[0] == "kill" and (is_own or words[-1][:1] == "%" or _pid(shell, words[-1]) is not None)
 
 
 async def kill_jobs(shell: Shell, words: list[str], io: Io) -> int:
@@ -88,12 +91,34 @@ async def kill_jobs(shell: Shell, words: list[str], io: Io) -> int:
     name, number = signal_named(words[at - 1].lstrip("-") if at > 1 else "TERM")
     for word in words[at:]:
         job = shell.jobs.get(_pid(shell, word) or 0)
-        if job is None or job.shell is None:
+        if word == str(shell.pid):
+            _signal_itself(shell, name, number)
+        elif job is None or job.shell is None:
             raise ShellError(f"({word}) - No such process")
-        if number > 0 and (name == "KILL" or not job.shell.take(name)) and name not in ("CHLD", "WINCH"):
-            job.status = 128 + number
-            job.task.kill()
+        else:
+            signal_job(job, name, number)
     return 0
+
+
+def signal_job(job: ShellJob, name: str, number: int) -> None:
+    if job.shell and number > 0 and (name == "KILL" or not job.shell.take(name)) and name not in _IGNORED:
+        job.status = 128 + number
+        job.task.kill()
+
+
+def _signal_itself(shell: Shell, name: str, number: int) -> None:
+    """``kill $$``. Process 1 gets only the signals that it has a trap for."""
+    owner = shell.owner or shell
+    is_ignored = name in _IGNORED or shell.pid == 1 or (owner.is_interactive and name in ("TERM", "INT", "QUIT"))
+    if number > 0 and name in owner.traps and name != "KILL":
+        owner.signals.append(name)
+        owner.woken.set()
+    elif number > 0 and not is_ignored:
+        if owner is not shell:
+            raise UsageError(f"ending a shell from its subshell is not simulated; give it a trap: trap exit {name}")
+        if name == "KILL" or shell.dialect != "bash":
+            shell.traps.pop("EXIT", None)
+        raise ShellExit(128 + number)
 
 
 SIGNAL_BUILTINS: Mapping[str, Tool] = {"trap": _trap, "wait": _wait, "jobs": _jobs, "disown": _disown}

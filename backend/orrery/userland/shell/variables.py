@@ -12,7 +12,7 @@ from orrery.userland.shell.arithmetic import result_of
 from orrery.userland.shell.context import Io, Tool
 from orrery.userland.shell.expansion import quoted
 from orrery.userland.shell.flow import ShellError
-from orrery.userland.shell.inputs import LineInput
+from orrery.userland.shell.inputs import LineInput, Pipe
 from orrery.userland.shell.interpreter import Shell
 from orrery.userland.system.memory import ITEM, MAX_HELD, check_size, size_of_words
 
@@ -107,11 +107,13 @@ def _input(shell: Shell, options: ParsedOptions, io: Io) -> tuple[LineInput, str
 
 
 async def _read(shell: Shell, words: list[str], io: Io) -> int:
-    options = OptionSyntax("-r -a= -d= -n= -p= -t= -u=", harmless="-s -e", mixed=False).read(words)
+    options = OptionSyntax("-r -a= -d= -n= -p= -t= -u= -s", harmless="-e", mixed=False).read(words)
     (stdin, end), most, is_raw = _input(shell, options, io), max(0, options.number("n", 0)), "r" in options
     if not re.fullmatch(r"\d{1,9}(\.\d*)?|\.\d+", options.last("t", "0")):
         raise UsageError(f"{options.last('t')}: invalid timeout specification")
     if stdin.terminal is not None or (stdin.is_live and io.columns):
+        if "s" in options and (stdin.terminal is not None or not isinstance(stdin, Pipe)):
+            raise UsageError("-s: hiding what you type is not simulated")
         io.err(options.last("p"))
     limit = timeout(shell.context.kernel, round(float(options.last("t", "1e9")) * SECOND))
     try:

@@ -28,11 +28,13 @@ PROGRAMS_OF = {
 """The programs of packages that have another name."""
 
 
-@operand_tool(harmless="-y|--yes|--assume-yes -q|--quiet[=] --no-install-recommends --no-install-suggests "
-                       "--fix-missing --purge --auto-remove", least=1, failure=100)
+@operand_tool("-q|--quiet[=]", harmless="-y|--yes|--assume-yes --no-install-recommends --no-install-suggests "
+              "--fix-missing --purge --auto-remove", least=1, failure=100)
 async def apt(call: ToolCall) -> None:
     server = _UBUNTU if call.context.image.distribution == "ubuntu" else _DEBIAN
     url, io = f"http://{server}/{server.split('.')[1]} stable InRelease", call.io
+    if call.given.all("quiet")[1:] or call.given.last("quiet") == "2":
+        io = io._replace(out=len)
     action, names = _asked(call, "E: Could not open lock file /var/lib/dpkg/lock-frontend - open (13: {})", 100)
     if action == "update" and (problem := await _reach(call.shell, server)):
         io.out(f"Err:1 {url}\n  {problem}\nReading package lists...\n")
@@ -52,9 +54,10 @@ async def apt(call: ToolCall) -> None:
             _install(call, names, "Setting up {name} ...\n")
 
 
-@operand_tool(harmless="--no-cache -U|--update|--update-cache -u|--upgrade -q|--quiet --no-progress -t|--virtual=",
+@operand_tool("-q|--quiet", harmless="--no-cache -U|--update|--update-cache -u|--upgrade --no-progress -t|--virtual=",
               least=1)
 async def apk(call: ToolCall) -> None:
+    call.out = len if "quiet" in call else call.out
     action, names = _asked(call, "ERROR: Unable to lock database: {}", 99)
     index = f"https://{_ALPINE}/alpine/latest-stable/main/x86_64/APKINDEX.tar.gz"
     if not action:
@@ -69,8 +72,9 @@ async def apk(call: ToolCall) -> None:
         call.out("OK: 12 MiB in 20 packages\n")
 
 
-@operand_tool(harmless="-y|--assumeyes -q|--quiet --nodocs", least=1)
+@operand_tool("-q|--quiet", harmless="-y|--assumeyes --nodocs", least=1)
 async def dnf(call: ToolCall) -> None:
+    call.out = len if "quiet" in call else call.out
     action, names = _asked(call, "The requested operation requires superuser privileges and a writable disk: {}", 1)
     if not action:
         return

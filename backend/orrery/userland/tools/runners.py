@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 import shlex
+from collections import deque
 from collections.abc import Mapping
 from dataclasses import replace
 
@@ -23,6 +24,7 @@ from orrery.userland.tools.system.switching import gosu
 from orrery.userland.tools.tool import Tool, tool
 
 _QUOTED = re.compile(r"""'[^']*'|"[^"]*"|\\.""")
+_MAX_PARALLEL = 64
 _CPU_LIST = r"\d{1,3}(-\d{1,3})?(,\d{1,3}(-\d{1,3})?){0,255}"
 
 
@@ -110,6 +112,7 @@ def _duration_ns(words: list[str]) -> int | None:
 @tool("-s|--signal= --preserve-status", harmless="-k|--kill-after= --foreground", mixed=False, status=125)
 async def _timeout(shell: Shell, given: ParsedOptions, io: Io) -> int:
     """Ends another command when its time is up, without running its traps."""
+    _duration_ns(given.all("kill-after"))
     code = 128 + signal_named(given.last("signal", "TERM"))[1]
     if not (duration_ns := _duration_ns(given.rest[:1])):
         return await launch(shell, given, given.rest[1:], io, last=True)
@@ -123,11 +126,10 @@ async def _timeout(shell: Shell, given: ParsedOptions, io: Io) -> int:
         return code if code == KILLED or "preserve-status" in given or shell.context.image.base == "busybox" else 124
 
 
-@tool("-0|--null -d|--delimiter= -I= -i|--replace[=] -L= -n|--max-args= -r|--no-run-if-empty -t|--verbose",
-      harmless="-P|--max-procs=", mixed=False)
+@tool("-0|--null -d|--delimiter= -I= -i|--replace[=] -L= -n|--max-args= -r|--no-run-if-empty -t|--verbose "
+      "-P|--max-procs=", mixed=False)
 async def _xargs(shell: Shell, given: ParsedOptions, io: Io) -> int:
-    """Its commands run one after the other."""
-    text, command, status = await io.stdin.rest(), given.rest or ["echo"], 0
+    text, command = await io.stdin.rest(), given.rest or ["echo"]
     mark = given.last("I") or (given.last("replace") or "{}") * ("replace" in given)
     if end := "\0" if "null" in given else unescaped(given.last("delimiter")):
         lines = [[item] for item in text.removesuffix(end).split(end) if text]
@@ -143,14 +145,39 @@ async def _xargs(shell: Shell, given: ParsedOptions, io: Io) -> int:
         places = range(0, len(items) or "no-run-if-empty" not in given, size)
         check_size(len(places) * len(command))
         calls = [[*command, *(word for item in items[at:at + size] for word in item)] for at in places]
-    for call in calls:
+    count = min(given.number("max-procs", 1) or len(calls), len(calls))
+    if not 0 <= count <= _MAX_PARALLEL:
+        raise UsageError(f"-P: the simulation runs 1 to {_MAX_PARALLEL} commands at the same time")
+    waiting = deque(calls)
+    if count <= 1:
+        return await _run_calls(shell, given, waiting, io)
+
+    async def work(other: Shell) -> int:
+        status = await _run_calls(other, given, waiting, io)
+        await other.settle()
+        return status
+
+    start = shell.context.kernel.start_task
+    tasks = [start(work(shell.forked()), "xargs", None, lambda task, error: None) for _ in range(count)]
+    try:
+        return max([int(await task.join() or 0) for task in tasks])
+    finally:
+        for task in tasks:
+            task.kill()
+
+
+async def _run_calls(shell: Shell, given: ParsedOptions, waiting: deque[list[str]], io: Io) -> int:
+    """Takes xargs' commands one after the other; returns its status."""
+    status = 0
+    while waiting:
+        call = waiting.popleft()
         io.err(f"{shlex.join(call)}\n" * ("verbose" in given))
         await shell.tick()
         if (code := await launch(shell, given, call, io._replace(stdin=LineInput()))) == 255:
             io.err(f"xargs: {call[0]}: exited with status 255; aborting\n")
-            return 124
-        if code == 127 and not shell.has(call[0]):
-            return code
+        if code == 255 or (code == 127 and not shell.has(call[0])):
+            waiting.clear()
+            return 124 if code == 255 else code
         status = 123 if code else status
     return status
 
@@ -163,7 +190,7 @@ def _arguments(line: str, *, whole: bool) -> list[str]:
     return [_QUOTED.sub(lambda at: at[0][1:] if at[0][0] == "\\" else at[0][1:-1], word) for word in words if word]
 
 
-@tool("-n|--interval= -t|--no-title -x|--exec", harmless="-d|--differences -c|--color", mixed=False)
+@tool("-n|--interval= -t|--no-title -x|--exec", harmless="-c|--color", mixed=False)
 async def _watch(shell: Shell, given: ParsedOptions, io: Io) -> int:
     """Repeats a command. Each result is printed below the one before it."""
     every_ns, line = max(SECOND // 2, _duration_ns([given.last("interval", "2")]) or 0), " ".join(given.rest)

@@ -9,6 +9,7 @@ from orrery.userland.options import OptionSyntax, ParsedOptions, UsageError
 from orrery.userland.shell.context import Io
 from orrery.userland.shell.context import Tool as Tool
 from orrery.userland.shell.interpreter import Shell
+from orrery.userland.tools.busybox import check_long_options
 
 RANDOM_DEVICES = ("/dev/random", "/dev/urandom")
 _RANDOM = 4096  # bytes that they give to a program
@@ -24,7 +25,8 @@ def tool(
     def make(work: Callable[[Shell, ParsedOptions, Io], Awaitable[int]]) -> Tool:
         async def run(shell: Shell, words: list[str], io: Io) -> int:
             try:
-                return await work(shell, syntax.read(words), io)
+                check_long_options(shell.context, given := syntax.read(words))
+                return await work(shell, given, io)
             except UsageError as error:
                 io.err(f"{words[0].rpartition('/')[2]}: {error}\n")
                 return status

@@ -14,6 +14,7 @@ from orrery.userland.system.clock import shown_time
 from orrery.userland.system.kernel import CGROUPS
 from orrery.userland.tools.call import ToolCall, aligned, operand_tool
 
+_HALF_YEAR_S = 15_778_476
 _COLOURS = {"d": "01;34", "l": "01;36"}
 _KINDS = {"d": "directory", "l": "symbolic link", "b": "block special file", "-": "regular file"}
 _STATUS = (
@@ -83,11 +84,17 @@ def _show(call: ToolCall, listed: list[Listed]) -> None:
                 shown_mode(mode, kind), str(_link_count(call, path)),
                 *(each[:8] if call.is_busybox else each for each in owner),
                 call.human(size) if "human-readable" in call else str(size),
-                shown_time(call.changed_ns(path), "%b %e %H:%M"),
+                _shown_date(call, call.changed_ns(path)),
                 f"{shown} -> {call.files.target(path)}" if kind == "l" else shown,
             ])
     least = (0, 4, 8, 8, 7 if "human-readable" in call else 9) if call.is_busybox else ()
     call.out(aligned(rows, "<><<><", least) if is_long else _columns(cells, 0 if "1" in call else call.io.columns))
+
+
+def _shown_date(call: ToolCall, time_ns: int) -> str:
+    """With the year for what is older than half a year, or lies in the future."""
+    is_recent = -900 * call.is_busybox <= (call.context.wall_ns() - time_ns) // 10**9 < _HALF_YEAR_S
+    return shown_time(time_ns, "%b %e %H:%M" if is_recent else "%b %e  %Y")
 
 
 def _link_count(call: ToolCall, path: str) -> int:
@@ -212,7 +219,7 @@ async def dirname(call: ToolCall) -> None:
         call.out(f"{path.rstrip('/').rpartition('/')[0].rstrip('/') or ('/' if path[:1] == '/' else '.')}\n")
 
 
-@operand_tool(harmless="-a", least=1)
+@operand_tool(least=1)
 async def which(call: ToolCall) -> None:
     for name in call.rest:
         if call.shell.has(name, alone=True):

@@ -44,7 +44,7 @@ def _require_apparmor(call: ToolCall) -> None:
         raise UsageError("apparmor filesystem is not mounted.")
 
 
-@operand_tool("-R|--remove", harmless="-a|--add -r|--replace -q|--quiet -K|--skip-cache -W|--write-cache")
+@operand_tool("-R|--remove -r|--replace", harmless="-a|--add -q|--quiet -K|--skip-cache -W|--write-cache")
 async def apparmor_parser(call: ToolCall) -> None:
     """Loads profiles into the kernel, or removes them."""
     _require_apparmor(call)
@@ -57,6 +57,8 @@ async def apparmor_parser(call: ToolCall) -> None:
         for title, profile in found.items():
             if "remove" in call:
                 loaded.pop(title, None)
+            elif title in loaded and "replace" not in call:
+                call.fail(f'Unable to add "{title}".  Profile already exists; replace it with -r')
             elif title in loaded or len(loaded) < MAX_PROFILES:
                 loaded[title] = profile
             else:

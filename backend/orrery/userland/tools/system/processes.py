@@ -10,7 +10,7 @@ from orrery.userland.files.users import user_name
 from orrery.userland.options import UsageError
 from orrery.userland.regular import compile_pattern
 from orrery.userland.shell.context import Context, VisibleProcess
-from orrery.userland.shell.signals import SIGNALS
+from orrery.userland.shell.signals import SIGNALS, signal_job, signal_named
 from orrery.userland.system.clock import shown_time
 from orrery.userland.tools.call import ToolCall, aligned, operand_tool
 
@@ -22,6 +22,14 @@ _COLUMNS = {  # of ps: title, side, smallest width
     "wchan": "WCHAN < 6", "comm": "COMMAND < 15", "args": "COMMAND < 27", "cmd": "CMD < 27",
 }
 _SYNONYMS = {"pcpu": "%cpu", "pmem": "%mem", "command": "args"}
+
+
+def _processes(call: ToolCall) -> list[VisibleProcess]:
+    """Those of the container or host, and the background jobs of its shells."""
+    return sorted(call.context.processes() + [
+        VisibleProcess(pid, job.shell.files.user.uid, 0, job.shell.title or job.shell.name, started_ns=job.started_ns)
+        for pid, job in call.context.jobs.items() if job.shell and job.shell.context.hostname == call.context.hostname
+    ])
 
 
 def _facts(context: Context, each: VisibleProcess) -> dict[str, str | float]:
@@ -53,10 +61,12 @@ def _without_dash(words: list[str]) -> list[str]:
               most=0, before=_without_dash)
 async def ps(call: ToolCall) -> None:
     """Lists all that can be seen, and itself: no process has a terminal or a parent."""
-    context, seen = call.context, call.context.processes()
+    context, seen = call.context, _processes(call)
     flags = "".join(name for name, _ in call.given.order if len(name) == 1)
     pid, line = max((each.pid for each in seen), default=0) + 6, f"ps {'-' * ('x' not in flags)}{flags}".rstrip(" -")
     own = VisibleProcess(pid, call.files.user.uid, 0, line, started_ns=context.wall_ns())
+    if call.shell.pid > 1 and str(call.shell.pid) in call.given.all("pid"):
+        seen.append(own._replace(pid=call.shell.pid, command=call.shell.name))
     is_short = call.is_busybox or not context.image.described
     form = ",".join(call.given.all("format")) or (
         "pid,user,bsdtime,args" if is_short else
@@ -89,7 +99,7 @@ async def ps(call: ToolCall) -> None:
 async def top(call: ToolCall) -> None:
     context, left = call.context, call.given.number("n", -1)
     while left:
-        total, used, seen = context.hardware.memory_bytes >> 10, context.memory_in_use() >> 10, context.processes()
+        total, used, seen = context.hardware.memory_bytes >> 10, context.memory_in_use() >> 10, _processes(call)
         load = (call.files.read("/proc/loadavg") or "0.00 0.00 0.00").split()[:3]
         call.out(
             f"Mem: {used}K used, {total - used}K free, 0K shrd, 0K buff, 0K cached\n"
@@ -108,7 +118,7 @@ async def lsof(call: ToolCall) -> None:
     if wanted and not ("i" in call and re.fullmatch(r":\d+", wanted)):
         raise UsageError("only lsof, lsof -i and lsof -i :PORT are simulated")
     call.out("COMMAND   PID     USER   FD   TYPE DEVICE SIZE/OFF NODE NAME\n")
-    for number, each in enumerate(context.processes()):
+    for number, each in enumerate(_processes(call)):
         begin = f"{_name(each)[:9]:<9} {each.pid:>3} {user_name(call.files, each.uid):>8}"
         if "i" not in call:
             call.out(f"{begin}  cwd    DIR   0,50     4096    2 {context.directory}\n"
@@ -132,6 +142,8 @@ def _send(call: ToolCall, processes: list[VisibleProcess]) -> None:
     for process in processes:
         if call.files.user.uid != process.uid and not call.files.user.can("KILL"):
             call.fail(f"cannot kill pid {process.pid}: Operation not permitted")
+        elif not process.container and (job := call.context.jobs.get(process.pid)) and job.shell:
+            signal_job(job, *signal_named(signal))
         elif signal != "0":
             call.context.signal(signal, process.pid)
 
@@ -140,7 +152,7 @@ def _send(call: ToolCall, processes: list[VisibleProcess]) -> None:
 async def kill(call: ToolCall) -> None:
     """Also killall."""
     for wanted in call.rest:
-        found = [each for each in call.context.processes()
+        found = [each for each in _processes(call)
                  if wanted == (str(each.pid) if call.name == "kill" else _name(each))]
         if not found:
             call.fail(f"cannot kill pid {wanted}: No such process" if call.name == "kill" else
@@ -152,7 +164,7 @@ async def kill(call: ToolCall) -> None:
               least=1, most=1, failure=2, before=_with_signal)
 async def pgrep(call: ToolCall) -> None:
     """Also pkill."""
-    pattern, seen = compile_pattern(call.rest[0], extended=True, whole_line="exact" in call), call.context.processes()
+    pattern, seen = compile_pattern(call.rest[0], extended=True, whole_line="exact" in call), _processes(call)
     try:
         found = [each for each in seen if pattern.search(each.command if "full" in call else _name(each))]
     except PatternTooComplex as error:
@@ -169,6 +181,6 @@ async def pgrep(call: ToolCall) -> None:
 
 @operand_tool("-s")
 async def pidof(call: ToolCall) -> None:
-    found = [str(each.pid) for each in reversed(call.context.processes()) if _name(each) in call.rest]
+    found = [str(each.pid) for each in reversed(_processes(call)) if _name(each) in call.rest]
     call.out(f"{' '.join(found[:1] if 's' in call else found)}\n" if found else "")
     call.status = int(not found)
