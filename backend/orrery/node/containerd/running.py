@@ -24,7 +24,7 @@ class Running:
 
     __slots__ = (
         "behaviour", "commands", "console", "handlers", "host", "id", "interior", "ip", "launch", "log", "meter",
-        "pod_uid", "process", "receivers", "scripts", "shell", "started_ns", "stopping", "tasks", "timer", "waiting",
+        "pod_uid", "process", "receivers", "scripts", "shell", "started_ns", "stopping", "tasks", "jobs", "timer", "waiting",
         "forked", "ip6", "memory", "state", "worker_after", "files", "hostname", "image", "sites",
         "neighbours", "_note",
     )

@@ -12,7 +12,7 @@ sha256sum sha512sum shuf sort stat sync tail tee timeout tr truncate uniq wc
 _PACKAGES = {  # with the programs of busybox that each replaces
     "coreutils": _COREUTILS, "grep": "grep egrep fgrep", "sed": "sed", "findutils": "xargs", "diffutils": "cmp",
     "gzip": "gzip gunzip zcat", "procps-ng": "free ps sysctl watch", "net-tools": "hostname netstat",
-    "util-linux-misc": "fallocate hexdump mount taskset umount", "binutils": "strings",
+    "util-linux-misc": "fallocate hexdump taskset umount", "binutils": "strings",
 }
 _PACKAGE_OF = {name: package for package, names in _PACKAGES.items() for name in names.split()}
 _KNOWN = {  # the others have no long options
