@@ -24,9 +24,9 @@ class Running:
 
     __slots__ = (
         "behaviour", "commands", "console", "handlers", "host", "id", "interior", "ip", "launch", "log", "meter",
-        "pod_uid", "process", "receivers", "scripts", "shell", "started_ns", "stopping", "tasks", "jobs", "timer", "waiting",
+        "pod_uid", "process", "receivers", "scripts", "shell", "started_ns", "stopping", "tasks", "timer", "waiting",
         "forked", "ip6", "memory", "state", "worker_after", "files", "hostname", "image", "sites",
-        "neighbours", "_note",
+        "neighbours", "jobs", "_note",
     )
 
     def __init__(
