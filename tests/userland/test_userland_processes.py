@@ -16,8 +16,7 @@ from shell_lab import ShellLab
     ("[ $unset = a ]", 2, "sh: [: =: unary operator expected\n"),
     ("cd /tmp; touch -d 2001-02-03 f; ls -l f | grep -o 'Feb.*'", 0, "Feb  3  2001 f\n"),
     ("ulimit -Sn 9; ulimit -n; ulimit -Hn", 0, "9\n1048576\n"),
-    ("echo 3 1 2 | xargs -n1 -P3 sh -c 'sleep $0; echo $0; [ $0 != 1 ]'", 123, "1\n2\n3\n"),
-    ("seq 65 | xargs -n1 -P0 true", 1, "xargs: -P: the simulation runs 1 to 64 commands at the same time\n"),
+    ("seq 2 | xargs -n1 -P1; seq 2 | xargs -n1 -P2 2>&1 | grep -c 'not simulated'", 0, "1\n2\n1\n"),
 ])
 def test_scripts(script: str, code: int, printed: str) -> None:
     assert ShellLab("myapp").run(script) == (code, printed)

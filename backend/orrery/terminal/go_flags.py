@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import deque
 from collections.abc import Sequence
 
+from orrery.machinery.time import parse_go_duration
 from orrery.userland.options import OptionSyntax, ParsedOptions, UsageError
 
 _TRUE, _FALSE = ("1", "t", "T", "TRUE", "true", "True"), ("0", "f", "F", "FALSE", "false", "False")
@@ -15,6 +16,14 @@ def parse_bool(text: str) -> bool:
     if text not in (*_TRUE, *_FALSE):
         raise ValueError(f'strconv.ParseBool: parsing "{text}": invalid syntax')
     return text in _TRUE
+
+
+def duration_ns(options: ParsedOptions, name: str, otherwise: str) -> int:
+    """The value of a flag that is a Go duration."""
+    try:
+        return max(1, parse_go_duration(options.last(name, otherwise)))
+    except ValueError as error:
+        raise UsageError(f'invalid argument "{options.last(name)}" for "--{name}" flag: {error}') from None
 
 
 class GoSyntax(OptionSyntax):

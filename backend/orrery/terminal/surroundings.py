@@ -17,7 +17,7 @@ from orrery.terminal.command import Invocation, Keyboard
 from orrery.terminal.context import InputError, ShellState
 from orrery.terminal.files import HOME, ReadableFiles, SessionFiles
 from orrery.terminal.host_processes import describe_host
-from orrery.terminal.tools.login import SSH_OPTIONS, destination_of
+from orrery.terminal.tools.copying import destination_of
 from orrery.terminal.tools.network import host_network
 from orrery.userland.options import ParsedOptions, UsageError
 from orrery.userland.shell.builtins import BUILTINS
@@ -91,7 +91,7 @@ class HostSurroundings:
         context = Context(
             host.kernel, host.name, host.ip, self._files(host, HOME).system,
             replace(NODE_IMAGE, tools=(*NODE_IMAGE.tools, *_INSTALLED)), host.wall_ns, _no_client, tools=tools,
-            commands={**own, "ssh": tool(SSH_OPTIONS, harmless="-t -T -q", mixed=False, status=255)(self._ssh)},
+            commands={**own, "ssh": tool("-l= -p= -o= -n", harmless="-t -T -q", mixed=False, status=255)(self._ssh)},
             jobs=self._jobs_by_pid,
             directory=HOME, tasks=self.jobs, memory=self.memory, network=host_network(self._state, host), is_typed=True,
         )

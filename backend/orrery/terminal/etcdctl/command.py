@@ -21,16 +21,8 @@ from orrery.terminal.etcdctl import (
     txns,
     watch,
 )
-from orrery.terminal.etcdctl.context import (
-    BAD_FEATURE,
-    CommandError,
-    EtcdctlContext,
-    ReadPem,
-    duration_ns,
-    endpoints_of,
-    error_text,
-)
-from orrery.terminal.go_flags import GoSyntax
+from orrery.terminal.etcdctl.context import BAD_FEATURE, CommandError, EtcdctlContext, ReadPem, endpoints_of, error_text
+from orrery.terminal.go_flags import GoSyntax, duration_ns
 from orrery.terminal.host_files import HostFiles
 from orrery.userland.options import ParsedOptions, UsageError
 

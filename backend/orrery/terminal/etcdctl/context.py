@@ -18,8 +18,8 @@ from orrery.kernel import Address, Certificate
 from orrery.machinery.etcd_ports import CLIENT_PORT
 from orrery.machinery.pki.handshake import readable
 from orrery.machinery.pki.pem_files import is_key_of
-from orrery.machinery.time import parse_go_duration
 from orrery.terminal.command import Invocation
+from orrery.terminal.go_flags import duration_ns
 from orrery.terminal.host_files import HostFiles
 from orrery.userland.options import ParsedOptions, UsageError
 
@@ -141,14 +141,6 @@ def endpoint_of(text: str, host: str) -> EtcdEndpoint:
         raise UsageError(f"invalid endpoint {text!r}")
     where = host if name in (*LOOPBACK, "0.0.0.0") else name
     return EtcdEndpoint(text, Address(where, int(port or CLIENT_PORT)))
-
-
-def duration_ns(options: ParsedOptions, name: str, otherwise: str) -> int:
-    """The value of a flag that is a Go duration."""
-    try:
-        return max(1, parse_go_duration(options.last(name, otherwise)))
-    except ValueError as error:
-        raise UsageError(f'invalid argument "{options.last(name)}" for "--{name}" flag: {error}') from None
 
 
 def error_text(error: EtcdError) -> str:

@@ -1,18 +1,20 @@
-"""scp: sends files to another host over the simulated network."""
+"""scp: sends files to another host over the simulated network. It shares the rules for logins with ssh."""
 
 from __future__ import annotations
 
+import re
 from dataclasses import dataclass
 
 from orrery.kernel import SECOND, Address, Call, Process, RpcError, RpcFailure
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import ShellState
 from orrery.terminal.files import SessionFiles
-from orrery.terminal.tools.login import SSH_PORT, destination_of
 from orrery.userland.files.folders import parent_of
 from orrery.userland.files.interface import MISSING, FileStatus
-from orrery.userland.options import OptionSyntax
+from orrery.userland.options import OptionSyntax, ParsedOptions, UsageError
 
+SSH_PORT = 22
+_WITHOUT_EFFECT = ("stricthostkeychecking", "userknownhostsfile", "batchmode", "loglevel")
 _OPTIONS = OptionSyntax("-q -r -p -P=", harmless="-C")
 
 
@@ -31,6 +33,24 @@ class SentFile:
 
     def to_trace(self) -> dict[str, object]:
         return {"path": self.path, "size_bytes": len(self.data)}
+
+
+def destination_of(text: str, options: ParsedOptions, *, port_option: str) -> tuple[str, int]:
+    """The host of ``[user@]host``, and how long connecting may take. Raises UsageError."""
+    settings = {"user": "root", "port": str(SSH_PORT), "connecttimeout": "5"}
+    for setting in options.all("o"):
+        name, value, *_ = *re.split(r"[= ]+", setting, maxsplit=1), ""
+        if name.lower() not in (*settings, *_WITHOUT_EFFECT):
+            raise UsageError(f"the setting {name} is unknown or not simulated")
+        settings[name.lower()] = value
+    user, _, host = text.rpartition("@")
+    if (user := options.last("l") or user or settings["user"]) != "root":
+        raise UsageError(f"logging in as {user} is not simulated; use root@{host}")
+    if (port := options.last(port_option, settings["port"])) != str(SSH_PORT):
+        raise UsageError(f"connect to host {host} port {port}: the simulated SSH servers listen only on {SSH_PORT}")
+    if not re.fullmatch(r"[1-9][0-9]{0,5}", seconds := settings["connecttimeout"]):
+        raise UsageError(f"ConnectTimeout={seconds} is invalid or not simulated; give a number of seconds")
+    return host, int(seconds) * SECOND
 
 
 async def scp(shell: ShellState, invocation: Invocation) -> int:

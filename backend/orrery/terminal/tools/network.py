@@ -53,10 +53,8 @@ async def dropped(shell: ShellState, invocation: Invocation) -> int:
             when, found = datetime.fromtimestamp(time_ns // SECOND, UTC), True
             invocation.stdout(f"{when:%H:%M:%S} {node} {decision.ends}: {shell.translated(explain(decision))}\n")
     if not found:
-        invocation.stderr(shell.translated(localized(
-            "No dropped connections are recorded for {pods}", "버려진 연결의 기록이 없습니다: {pods}",
-            pods=", ".join(wanted),
-        ) if wanted else localized("No dropped connections are recorded", "버려진 연결의 기록이 없습니다")) + "\n")
+        text = shell.translated(localized("No dropped connections are recorded", "버려진 연결의 기록이 없습니다"))
+        invocation.stderr(f"{text}: {' '.join(wanted)}\n" if wanted else f"{text}\n")
     return int(bool(wanted) and not found)
 
 

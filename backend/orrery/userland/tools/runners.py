@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 import shlex
-from collections import deque
 from collections.abc import Mapping
 from dataclasses import replace
 
@@ -24,7 +23,6 @@ from orrery.userland.tools.system.switching import gosu
 from orrery.userland.tools.tool import Tool, tool
 
 _QUOTED = re.compile(r"""'[^']*'|"[^"]*"|\\.""")
-_MAX_PARALLEL = 64
 _CPU_LIST = r"\d{1,3}(-\d{1,3})?(,\d{1,3}(-\d{1,3})?){0,255}"
 
 
@@ -129,7 +127,8 @@ async def _timeout(shell: Shell, given: ParsedOptions, io: Io) -> int:
 @tool("-0|--null -d|--delimiter= -I= -i|--replace[=] -L= -n|--max-args= -r|--no-run-if-empty -t|--verbose "
       "-P|--max-procs=", mixed=False)
 async def _xargs(shell: Shell, given: ParsedOptions, io: Io) -> int:
-    text, command = await io.stdin.rest(), given.rest or ["echo"]
+    """Its commands run one after the other."""
+    text, command, status = await io.stdin.rest(), given.rest or ["echo"], 0
     mark = given.last("I") or (given.last("replace") or "{}") * ("replace" in given)
     if end := "\0" if "null" in given else unescaped(given.last("delimiter")):
         lines = [[item] for item in text.removesuffix(end).split(end) if text]
@@ -145,39 +144,16 @@ async def _xargs(shell: Shell, given: ParsedOptions, io: Io) -> int:
         places = range(0, len(items) or "no-run-if-empty" not in given, size)
         check_size(len(places) * len(command))
         calls = [[*command, *(word for item in items[at:at + size] for word in item)] for at in places]
-    count = min(given.number("max-procs", 1) or len(calls), len(calls))
-    if not 0 <= count <= _MAX_PARALLEL:
-        raise UsageError(f"-P: the simulation runs 1 to {_MAX_PARALLEL} commands at the same time")
-    waiting = deque(calls)
-    if count <= 1:
-        return await _run_calls(shell, given, waiting, io)
-
-    async def work(other: Shell) -> int:
-        status = await _run_calls(other, given, waiting, io)
-        await other.settle()
-        return status
-
-    start = shell.context.kernel.start_task
-    tasks = [start(work(shell.forked()), "xargs", None, lambda task, error: None) for _ in range(count)]
-    try:
-        return max([int(await task.join() or 0) for task in tasks])
-    finally:
-        for task in tasks:
-            task.kill()
-
-
-async def _run_calls(shell: Shell, given: ParsedOptions, waiting: deque[list[str]], io: Io) -> int:
-    """Takes xargs' commands one after the other; returns its status."""
-    status = 0
-    while waiting:
-        call = waiting.popleft()
+    if given.number("max-procs", 1) != 1 and calls[1:]:
+        raise UsageError("running commands at the same time is not simulated; leave out -P, or use & in a loop")
+    for call in calls:
         io.err(f"{shlex.join(call)}\n" * ("verbose" in given))
         await shell.tick()
         if (code := await launch(shell, given, call, io._replace(stdin=LineInput()))) == 255:
             io.err(f"xargs: {call[0]}: exited with status 255; aborting\n")
-        if code == 255 or (code == 127 and not shell.has(call[0])):
-            waiting.clear()
-            return 124 if code == 255 else code
+            return 124
+        if code == 127 and not shell.has(call[0]):
+            return code
         status = 123 if code else status
     return status
 
