@@ -27,6 +27,7 @@ from orrery.etcd.requests.watch import WatchEvent, WatchResponse
 from orrery.kernel import MILLISECOND, SECOND, sleep
 from orrery.terminal.command import Invocation
 from orrery.terminal.etcdctl.context import PASSING, EtcdEndpoint, endpoints_of, error_text
+from orrery.terminal.go_flags import duration_ns
 from orrery.terminal.host_files import HostFiles
 from orrery.userland.options import OptionSyntax, ParsedOptions, UsageError
 
