@@ -99,3 +99,4 @@ def test_a_stored_catalogue_keeps_the_users_images_and_hides_no_built_in_one() -
     catalogue.insert(0, own)
     (image,) = read_run(json.dumps(stored)).cluster().images.catalogue
     assert (image.name, image.command, image.ends, image.error_percent) == ("example.com/job", ("work",), True, 5)
+    assert {"size", "startup", "shutdown"} <= {*image.keys}

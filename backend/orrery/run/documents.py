@@ -18,6 +18,7 @@ import orjson
 from pydantic import Field, TypeAdapter, ValidationError
 
 from orrery.cluster import ClusterConfig, default_config
+from orrery.images.apps.defined import IMAGE_KEYS
 from orrery.kernel import Input, Kernel, localized
 from orrery.machinery.encoding.documents import DocumentError, read_json
 from orrery.machinery.objects import dig
@@ -89,12 +90,14 @@ class RunDocument(Model):
 
 def _with_own_images(config: Mapping[str, Any]) -> Mapping[str, Any]:
     """Earlier releases stored their whole catalogue, in another form: the user's images, then the built-in ones, of
-    which the first has an entry point."""
+    which the first has an entry point. A definition without `keys` replaces all of a built-in image."""
     stored = dig(config, "images", "catalogue")
-    if not isinstance(stored, list) or not all(isinstance(each, dict) and "entrypoint" in each for each in stored):
+    if not isinstance(stored, list) or not all(isinstance(each, dict) for each in stored):
         return config
-    own = takewhile(lambda each: not each["entrypoint"], stored)
-    defined = [each | {"command": each.get("cmd", ()), "ends": not each.get("server", True)} for each in own]
+    if all("entrypoint" in each for each in stored):
+        own = takewhile(lambda each: not each["entrypoint"], stored)
+        stored = [each | {"command": each.get("cmd", ()), "ends": not each.get("server", True)} for each in own]
+    defined = [{"keys": [*IMAGE_KEYS], **each} for each in stored]
     return {**config, "images": {**config["images"], "catalogue": defined}}
 
 
