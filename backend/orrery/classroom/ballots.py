@@ -1,19 +1,17 @@
 """The votes on a question, and all votes as CSV."""
 
-import csv
-import io
 from collections.abc import Iterable, Iterator
 
 from pydantic import BaseModel
 
 from orrery.kernel import localized
 from orrery.lessons.format import Prediction, in_both
+from orrery.lessons.spreadsheet import spreadsheet
 from orrery.records.base import Words
 
 MAX_VOTERS = 2_000
 MAX_ROUNDS = 2
 HEADS = ("began", "lesson", "number", "question", "letter", "option", "right", "round_1", "round_2")
-FORMULA = ("=", "+", "-", "@", "\t", "\r")  # a spreadsheet computes a cell that begins with one of these
 
 ResultRow = tuple[Words | str | int, ...]
 
@@ -76,11 +74,7 @@ def rows_of(head: ResultRow, question: Prediction, ballot: Ballot) -> Iterator[R
 
 
 def as_csv(rows: Iterable[ResultRow], language: str) -> bytes:
-    """With a byte order mark, without which Excel does not read Korean."""
     def cell(value: Words | str | int) -> str | int:
-        text = (value.ko if language == "ko" else value.en) if isinstance(value, Words) else value
-        return f"'{text}" if isinstance(text, str) and text.lstrip(" ").startswith(FORMULA) else text
+        return (value.ko if language == "ko" else value.en) if isinstance(value, Words) else value
 
-    file = io.StringIO()
-    csv.writer(file).writerows([HEADS, *(map(cell, row) for row in rows)])
-    return file.getvalue().encode("utf-8-sig", "replace")
+    return spreadsheet([HEADS, *(map(cell, row) for row in rows)])

@@ -14,7 +14,8 @@ from orrery.remote.cluster import RemoteError
 # Name and summary in `orrery --help`. The command itself is `command` in orrery/cli/commands/<name>.py.
 COMMANDS = {
     "serve": "Start the server: the page on one port, the Kubernetes API on another.",
-    "lesson": "Write and check lessons.",
+    "lesson": "Write and check lessons and exercises.",
+    "grade": "Grade the hand-ins of exercises.",
     "runs": "List, open, rename and delete earlier runs of the server.",
     "run": "Run a cluster without a browser, as fast as it can, and print one line of JSON.",
     "replay": "Run a saved run again and compare the digest of its trace.",

@@ -1,12 +1,15 @@
-"""Plays all sections and branches of a lesson with each seed."""
+"""Plays all sections and branches of a lesson, and its exercises, with each seed."""
 
 import time
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 from orrery.cli.players import play_all
 from orrery.cli.progress import Progress
+from orrery.exercises.checking import mistakes_in
 from orrery.lessons import checking
-from orrery.lessons.format import Lesson
+from orrery.lessons.format import Exercise, Lesson
+
+_UNPROVEN = "it has no 'solutions', so nothing proves that it can be solved"
 
 
 def check_lesson(lesson: Lesson, seeds: Sequence[int], progress: Progress) -> checking.LessonReport:
@@ -16,7 +19,27 @@ def check_lesson(lesson: Lesson, seeds: Sequence[int], progress: Progress) -> ch
         results.append(result)
         if progress.is_due():
             progress.say(f"played {len(results)} of {len(tasks)} clusters")
-    return checking.report(lesson, seeds, [results[at : at + len(seeds)] for at in range(0, len(tasks), len(seeds))])
+    report = checking.report(lesson, seeds, [results[at : at + len(seeds)] for at in range(0, len(tasks), len(seeds))])
+    report.mistakes += _mistakes_of_exercises(lesson, seeds, progress)
+    return report
+
+
+def _mistakes_of_exercises(lesson: Lesson, seeds: Sequence[int], progress: Progress) -> Iterator[tuple[str, str]]:
+    results = play_all(_check, [(exercise, seed) for exercise in lesson.exercises.values() for seed in seeds])
+    for place, exercise in lesson.exercises.items():
+        progress.say(f"checking the exercise {exercise.id}")
+        seeds_of: dict[str, dict[int, str]] = {} if exercise.solutions else {"id": dict.fromkeys(seeds, _UNPROVEN)}
+        for seed in seeds:
+            for key, text in next(results):
+                seeds_of.setdefault(key, {})[seed] = text
+        for key, texts in seeds_of.items():
+            seed, text = next(iter(texts.items()))
+            only = "" if len(texts) == len(seeds) else f"only with some seeds, such as {seed}: "
+            yield f"{place}.{key}", f"{exercise.id}: {only}{text}"
+
+
+def _check(task: tuple[Exercise, int]) -> list[tuple[str, str]]:
+    return mistakes_in(*task)
 
 
 def _play(task: tuple[checking.LessonTrial, int]) -> checking.TrialResult:

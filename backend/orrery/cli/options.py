@@ -87,9 +87,12 @@ def read_plugins(paths: tuple[Path, ...]) -> "tuple[PluginFile, ...]":
 
 def read_lesson(path: Path) -> "LessonFile":
     """A lesson's file, or the name of a built-in one. Raises ClickException, and LessonError for its mistakes."""
+    from orrery.exercises.library import exercise_names
     from orrery.lessons.library import BUILT_IN, built_in
-    from orrery.lessons.reading import load
+    from orrery.lessons.reading import EXERCISES, load
 
+    if str(path) in exercise_names() and not path.is_file():
+        path = EXERCISES / f"{path}.yaml"
     try:
         return built_in(str(path)) if str(path) in BUILT_IN and not path.is_file() else load(path)
     except OSError as error:

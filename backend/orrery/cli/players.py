@@ -22,14 +22,14 @@ def play_all(play: Callable[[Task], Result], tasks: Sequence[Task]) -> Iterator[
     if workers <= 1:
         yield from map(play, tasks)
         return
-    pool = ProcessPoolExecutor(workers, initializer=_start_worker)
+    pool = ProcessPoolExecutor(workers, initializer=start_worker)
     try:
         yield from pool.map(play, tasks)
     finally:
         pool.shutdown(cancel_futures=True)
 
 
-def _start_worker() -> None:
+def start_worker() -> None:
     signal.signal(signal.SIGINT, signal.SIG_IGN)
     _ignore_ended_clusters()
 

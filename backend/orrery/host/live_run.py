@@ -14,6 +14,7 @@ from typing import NamedTuple
 
 import orrery
 from orrery.cluster import ClusterConfig
+from orrery.exercises.exercise_run import ExerciseRun
 from orrery.host.collector import RunMemory
 from orrery.host.promises import WallTimers
 from orrery.host.protocol import CLIENT_S
@@ -27,7 +28,6 @@ from orrery.records.frames import Batch, RecordSnapshot
 from orrery.records.time import BranchView, ControlRequest, Pace, PlaybackSegment, RunInfo
 from orrery.run.frames import to_json
 from orrery.run.record_store import Changes, view
-from orrery.run.simulation import Simulation
 from orrery.scenes.player import ScenePlayer
 
 BUDGET_S = 0.018  # computing time of a step, so that requests are answered in between
@@ -44,7 +44,7 @@ class SentBatch(NamedTuple):
     text: bytes
 
 
-class LiveRun(Simulation):
+class LiveRun(ExerciseRun):
     """A simulation that viewers watch. Without a `recorder` its past cannot be shown."""
 
     def __init__(

@@ -38,28 +38,37 @@ class Inbox:
     def __init__(self, kernel: "Kernel") -> None:
         self._kernel = kernel
         self._count = 0
+        self._traced_count = 0
         self._handlers: dict[str, Callable[[Any], Any]] = {}
+        self._untraced: set[str] = set()
         self.inputs = PackedList[Input]()  # a client's read takes about 20 bytes
         # False: an input of an earlier run was taken at its time, because its position does not exist here
         self.exact = True
         self.on_input: Callable[[Input], object] = lambda item: None  # called before the input has any effect
+        self.refuse: Callable[[str, Any], object] = lambda kind, payload: None  # raises an error: nothing is taken
 
-    def handle(self, kind: str, handler: Callable[[Any], Any]) -> None:
-        """Set the handler for a kind of input: a plain function, called as `handler(payload)`."""
+    def handle(self, kind: str, handler: Callable[[Any], Any], *, is_traced: bool = True) -> None:
+        """Set the handler for a kind of input: a plain function, called as `handler(payload)`. An input that changes
+        nothing in the cluster need not be traced: it is recorded and replayed, but the digest stays the same."""
         self._handlers[kind] = handler
+        if not is_traced:
+            self._untraced.add(kind)
 
     def take(self, kind: str, payload: Any) -> Any:
         """Take an input now, between two callbacks; returns the result of its handler. Raises KeyError for an unknown
         kind. If the handler raises an error, the input stays recorded, because it is in the trace; a replay gets the
         same error."""
         handler = self._handlers[kind]
+        self.refuse(kind, payload)
         kernel = self._kernel
-        self._count = number = self._count + 1
-        taken = Input(number, kernel.steps, kernel.now_ns, kind, payload)
+        self._count += 1
+        taken = Input(self._count, kernel.steps, kernel.now_ns, kind, payload)
         self.on_input(taken)
         kernel.cause = NO_CAUSE
-        event = kernel.trace.emit(InputTaken(source="outside", number=number, kind=kind, payload=payload))
-        kernel.cause = Cause(0, event)
+        if kind not in self._untraced:
+            self._traced_count = number = self._traced_count + 1
+            event = kernel.trace.emit(InputTaken(source="outside", number=number, kind=kind, payload=payload))
+            kernel.cause = Cause(0, event)
         self.inputs.append(taken)
         return handler(payload)
 

@@ -10,6 +10,8 @@ outline        a lesson as sections and captions
 playing        from a section to a scene
 actions        the steps of a scene for each action
 observations   what conditions can see
+client_requests how the requests of each app have ended
+spreadsheet    CSV of votes and grades
 showing        the picture of a step, and its subjects
 cluster_file   a cluster's file, with what each line has created
 checking       plays a lesson with several seeds, and estimates its duration

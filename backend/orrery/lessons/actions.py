@@ -63,20 +63,12 @@ def _waiting(what: str, place: str, within: str) -> tuple[Step, ...]:
             Wait(place, lambda run: run.kernel.now_ns >= run.notes["until_ns"], span_ns + MINUTE, brisk=True),
         )
 
-    def holds(run: SceneRun) -> bool:
-        try:
-            return observer_of(run).holds(what)
-        except CelError as error:
-            may_appear = str(error).startswith("no such key") and ("objects" in what or "nodes[" in what)
-            if may_appear or str(error).startswith("index out of"):
-                return False
-            raise
-
     late = localized(
         "this has not become true within {limit}: {condition}", "{limit} 안에 참이 되지 않았습니다: {condition}",
         limit=within, condition=what,
     )
-    return (Wait(place, explained(holds), duration_setting(within) or 0, brisk=True, late=late),)
+    holds = explained(lambda run: observer_of(run).holds_yet(what))
+    return (Wait(place, holds, duration_setting(within) or 0, brisk=True, late=late),)
 
 
 def _expect(run: SceneRun, condition: str) -> bool:

@@ -47,6 +47,7 @@ def trials(lesson: Lesson) -> list[LessonTrial]:
     outline = Outline(lesson)
     parts = {caption.section: caption.part for caption in outline.captions}
     found = [LessonTrial(section, parts[at]) for at, section in enumerate(outline.sections)]
+    found = [each for each in found if each.section.steps[0].step.exercise is None]  # `orrery.exercises` checks those
     for caption in outline.captions:
         step = caption.placed.step
         for at, option in enumerate(step.question.options if step.question and caption.kind == "question" else ()):
@@ -107,6 +108,8 @@ def report(lesson: Lesson, seeds: Sequence[int], results: Sequence[Sequence[Tria
 def _talk_s(caption: Caption, *, is_first: bool) -> float:
     """The time for saying a caption and, once, its notes; and for what the class does."""
     step = caption.placed.step
+    if step.exercise is not None:
+        return 60.0 * step.exercise.minutes
     texts = [caption.text, *([caption.notes] if is_first else [])]
     spoken_s = max(
         sum(len(text) / SPOKEN_PER_S["ko" if re.search("[가-힣]", text) else "en"] for text in language)

@@ -7,16 +7,17 @@ import yaml
 from orrery.cluster import EXAMPLES, ClusterConfig, parse
 from orrery.cluster.load import API_VERSION
 
-NAMED = ("default", "lecture")
+_KEYS: dict[str, dict[str, Any]] = {"default": {}, "small": {"controlPlanes": 1, "workers": 2}}
+NAMED = (*_KEYS, "lecture")
 
 
 def cluster_text(source: str | dict[str, Any]) -> str:
     """The cluster's file. `source`: one of NAMED, the keys of a Cluster, or the text itself."""
     if source == "lecture":
         return (EXAMPLES / "lecture.yaml").read_text(encoding="utf-8")
-    if isinstance(source, str) and source != "default":
+    if isinstance(source, str) and source not in _KEYS:
         return source
-    keys = source if isinstance(source, dict) else {}
+    keys = source if isinstance(source, dict) else _KEYS[source]
     return yaml.safe_dump({"apiVersion": API_VERSION, "kind": "Cluster", **keys}, sort_keys=False, allow_unicode=True)
 
 

@@ -6,7 +6,9 @@ from pydantic import BaseModel, ConfigDict, Field, model_validator
 from pydantic.alias_generators import to_camel
 
 from orrery.kernel import LocalizedText, localized
+from orrery.machinery.time import duration_setting
 from orrery.records.base import Words
+from orrery.records.exercises import Aid, ExerciseTopic, Shortcut
 
 MOST_STEPS, MOST_ACTIONS = 100, 50  # of a part; of a step
 VERBS = ("run", "apply", "scale", "delete", "fault", "wait", "expect", "save")
@@ -46,8 +48,9 @@ class Translations(_Keys):
 Text = Sentences | Translations
 Expression = Annotated[str, Field(min_length=1, max_length=1000)]
 Name = Annotated[str, Field(min_length=1, max_length=253)]
+Id = Annotated[str, Field(pattern=r"^[a-z0-9][a-z0-9-]{0,39}$")]
 ClusterSource = Annotated[str | dict[str, Any], Field(
-    description="default, lecture, the name of a file beside the lesson, or the keys of a Cluster.",
+    description="default, small, lecture, the name of a file beside the lesson, or the keys of a Cluster.",
 )]
 
 
@@ -179,13 +182,73 @@ class LessonTable(_Keys):
     rows: tuple[TableRow, ...] = Field(min_length=1, max_length=10)
 
 
-class LessonStep(Shown):
-    """A built-in scene, or a caption that stands after the actions that make it true."""
+class Goal(_Keys):
+    """What the student must achieve. With `after` it is about the future, and is tried on copies of the cluster."""
 
-    model_config = ConfigDict(json_schema_extra=_schema_of_one("scene", "say"))
+    id: Id
+    text: Text
+    check: Expression = Field(description="The condition.")
+    holds: Name = Field("0s", description="For how long it must be true without a break.")
+    expected: Text | None = Field(None, description="The condition in words.")
+    found: Text | None = Field(None, description="What is the case now, with ${{ … }} for values.")
+    needs: tuple[Id, ...] = Field((), max_length=10, description="Earlier goals that must be met.")
+    points: int = Field(1, ge=0, le=100)
+    after: Actions = Field((), description="What happens in the copy before the condition is checked.")
+    each: Expression | None = Field(None, description="A list: there is one copy for each value, as saved.each.")
+
+    @property
+    def holds_ns(self) -> int:
+        return duration_setting(self.holds) or 0
+
+
+class ExerciseRule(_Keys):
+    """What must never be true."""
+
+    check: Expression
+    text: Text = Field(description="The rule, as the student reads it from the start.")
+
+
+class ExerciseHint(_Keys):
+    when: Expression = Field("true", description="It is given only while this is true.")
+    text: Text
+
+
+class Exercise(_Keys):
+    """A cluster with a problem, and goals."""
+
+    id: Id
+    title: Text
+    task: Text
+    topic: ExerciseTopic = "troubleshooting"
+    level: int = Field(2, ge=1, le=3)
+    minutes: int = Field(10, ge=1, le=120)
+    vary: dict[Name, Annotated[tuple[Name | int, ...], Field(min_length=1, max_length=50)]] = Field(
+        {}, max_length=20, description="Each student gets one of the values, as saved.NAME."
+    )
+    start: Start = Field(Start(), description="The cluster, and what it runs while all is well.")
+    problem: Actions = Field((), description="What goes wrong then.")
+    allow: tuple[Aid | Shortcut, ...] = Field((), description="Otherwise why and pictures count as hints.")
+    goals: tuple[Goal, ...] = Field(min_length=1, max_length=10)
+    never: tuple[ExerciseRule, ...] = Field((), max_length=10)
+    hints: tuple[ExerciseHint, ...] = Field((), max_length=20)
+    solutions: tuple[Actions, ...] = Field((), max_length=20)
+    cheats: tuple[Actions, ...] = Field((), max_length=20)
+    within: Name = Field("2m", description="How long a check waits after a solution or a cheat.")
+    debrief: Text | None = None
+
+    @property
+    def within_ns(self) -> int:
+        return duration_setting(self.within) or 0
+
+
+class LessonStep(Shown):
+    """A built-in scene, an exercise, or a caption that stands after the actions that make it true."""
+
+    model_config = ConfigDict(json_schema_extra=_schema_of_one("scene", "say", "exercise"))
 
     scene: Name | None = None
     captions: tuple[int, ...] = Field((), max_length=20, description="The scene's captions to keep, counted from 1.")
+    exercise: Exercise | None = Field(None, description="Its keys, a built-in one's id, or a file beside the lesson.")
     say: Text | None = None
     start: Start | None = None
     do: Actions = ()
@@ -201,11 +264,12 @@ class LessonStep(Shown):
 
     @model_validator(mode="after")
     def _is_one_kind(self) -> Self:
-        if self.scene is None and self.say is None:
+        if self.scene is None and self.say is None and self.exercise is None:
             raise ValueError(localized(
-                "a step needs a caption in 'say', or a 'scene'", "단계에는 자막인 'say'나 'scene'이 필요합니다"
+                "a step needs a caption in 'say', a 'scene' or an 'exercise'",
+                "단계에는 자막인 'say'나 'scene', 'exercise' 중 하나가 필요합니다",
             ))
-        _one_of(self, "scene", "say")
+        _one_of(self, "scene", "say", "exercise")
         if self.question is not None and self.table is not None:
             _one_of(self, "question", "table")
         return self
@@ -224,4 +288,13 @@ class Lesson(_Keys):
     format: Literal["lesson/1"]
     title: Text
     text: Text | None = Field(None, description="One sentence for the list of lessons.")
+    exam: bool = Field(False, description="Its exercises are a practice exam: no hints, and only its parts' minutes.")
     parts: tuple[LessonPart, ...] = Field(min_length=1, max_length=20)
+
+    @property
+    def exercises(self) -> dict[str, Exercise]:
+        """By their places."""
+        return {
+            f"parts[{at}].steps[{index}].exercise": step.exercise
+            for at, part in enumerate(self.parts) for index, step in enumerate(part.steps) if step.exercise is not None
+        }

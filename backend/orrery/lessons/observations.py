@@ -9,6 +9,7 @@ from orrery.apiserver.events import RequestAudited
 from orrery.client.events import Reconciled
 from orrery.etcd.events import EtcdApplied
 from orrery.kernel import SECOND, TraceEvent
+from orrery.lessons.client_requests import ClientRequests
 from orrery.machinery.cel import CelError, program
 from orrery.machinery.objects import dig, is_deleting, labels_of, name_of, pod_is_terminal, uid_of
 from orrery.machinery.resources import NODES, PODS
@@ -18,7 +19,7 @@ from orrery.scenes.scene import SceneRun
 from orrery.scheduler.events import SchedulingDecision
 
 INSERTED = re.compile(r"\$\{\{(.*?)\}\}", re.DOTALL)
-_APPS = re.compile(r"""\bapps(?:\.(\w+)|\[['"]([^'"]+)['"]\])""")
+_APPS = re.compile(r"""\b(?:apps|traffic)(?:\.(\w+)|\[['"]([^'"]+)['"]\])""")
 # The event that is one piece of work for each component.
 _WORK: dict[type[TraceEvent], str] = {
     RequestAudited: "kube-apiserver", EtcdApplied: "etcd", SchedulingDecision: "kube-scheduler",
@@ -39,6 +40,7 @@ class Observer:
     def begin_step(self) -> None:
         self._began_ns = self._run.kernel.now_ns
         self._requests = {"ok": 0, "failed": 0}
+        self._clients: dict[str, ClientRequests] = {}
         self._work: dict[str, Counter[str]] = {role: Counter() for role in _WORK.values()}
 
     def value(self, expression: str) -> Any:
@@ -52,6 +54,16 @@ class Observer:
         if not isinstance(found, bool):
             raise CelError(f"the result is {found!r}, not true or false")
         return found
+
+    def holds_yet(self, condition: str) -> bool:
+        """Like `holds`, but false while an object, a field of one or an item of a list does not exist."""
+        try:
+            return self.holds(condition)
+        except CelError as error:
+            may_appear = str(error).startswith("no such key") and ("objects" in condition or "nodes[" in condition)
+            if may_appear or str(error).startswith("index out of"):
+                return False
+            raise
 
     def filled(self, value: Any) -> Any:
         """With the values of its ${{ … }}. One that is the whole text keeps its type."""
@@ -68,15 +80,30 @@ class Observer:
     def _on_event(self, event: TraceEvent) -> None:
         if type(event) is RequestEnded:
             self._requests["ok" if event.outcome == "ok" else "failed"] += 1
+            if app := self._app_of_process(event.source):
+                self._clients.setdefault(app, ClientRequests()).add(event)
         elif (role := _WORK.get(type(event))) and not getattr(event, "quiet", False):
             self._work[role][event.source.partition("/")[0]] += 1
 
+    def _app_of_process(self, process: str) -> str:
+        """Commands in a container run as HOST/POD:NAME."""
+        host, _, name = process.partition("/")
+        pods = (each for each in self._run.projections.objects.all_of(PODS) if each.name == name.partition(":")[0])
+        return next((_app_of(each.document) for each in pods if state.node_of(each.document) == host), "")
+
+    def _named_apps(self, expression: str) -> list[str]:
+        """An app that the expression or a saved value names exists, also without Pods."""
+        saved = [each for each in self.saved.values() if isinstance(each, str) and "[saved" in expression]
+        return [*(plain or quoted for plain, quoted in _APPS.findall(expression)), *saved]
+
+    def _traffic(self, expression: str) -> dict[str, Any]:
+        clients = {name: ClientRequests() for name in self._named_apps(expression)} | self._clients
+        return {name: each.seen(self._run.kernel.now_ns) for name, each in clients.items()}
+
     def _apps(self, expression: str) -> dict[str, Any]:
-        """An app that the expression names exists, also without Pods."""
-        pods: dict[str, list[dict[str, Any]]] = {plain or quoted: [] for plain, quoted in _APPS.findall(expression)}
+        pods: dict[str, list[dict[str, Any]]] = {name: [] for name in self._named_apps(expression)}
         for stored in self._run.projections.objects.all_of(PODS):
-            labels = labels_of(stored.document)
-            name = labels.get("app") or labels.get("run") or labels.get("k8s-app")
+            name = _app_of(stored.document)
             if name and not is_deleting(stored.document):
                 pods.setdefault(name, []).append(stored.document)
         return {name: self._app(own) for name, own in pods.items()}
@@ -137,9 +164,14 @@ class Observer:
         return {role: of(role, counts) for role, counts in self._work.items()}
 
 
+def _app_of(pod: dict[str, Any]) -> str:
+    labels = labels_of(pod)
+    return labels.get("app") or labels.get("run") or labels.get("k8s-app") or ""
+
+
 _VARIABLES: dict[str, Callable[[Observer, str], Any]] = {
     "apps": Observer._apps, "objects": Observer._objects, "nodes": Observer._nodes, "leaders": Observer._leaders,
-    "etcd": Observer._etcd, "work": Observer._shares,
+    "etcd": Observer._etcd, "work": Observer._shares, "traffic": Observer._traffic,
     "requests": lambda observer, _: observer._requests, "last": lambda observer, _: observer.last(),
     "saved": lambda observer, _: observer.saved,
     "seconds": lambda observer, _: (observer._run.kernel.now_ns - observer._began_ns) // SECOND,

@@ -73,6 +73,8 @@ def captions_of(step: LessonStep) -> list[tuple[Literal["say", "question", "answ
     if step.scene is not None:
         said = [each.text for each in scene_named(step.scene).steps if isinstance(each, Say)]
         return [("say", words(text)) for at, text in enumerate(said, 1) if not step.captions or at in step.captions]
+    if step.exercise is not None:
+        return [("say", in_both(step.exercise.title))]
     if step.question is not None:
         return [("question", in_both(step.question.ask)), ("answer", in_both(step.say))]
     return [("say" if step.table is None else "table", in_both(step.say))]
@@ -98,7 +100,8 @@ class Outline:
         groups: list[tuple[Words, list[PlacedStep]]] = []
         for at, part in enumerate(lesson.parts):
             for index, step in enumerate(part.steps):
-                if index == 0 or step.scene or step.start or part.steps[index - 1].scene:
+                before_it = part.steps[index - 1]
+                if index == 0 or step.start or any(each.scene or each.exercise for each in (step, before_it)):
                     groups.append((words(scene_named(step.scene).title) if step.scene else in_both(part.title), []))
                 placed = PlacedStep(place=f"parts[{at}].steps[{index}]", step=step)
                 before = sum(len(captions_of(each.step)) for each in groups[-1][1])

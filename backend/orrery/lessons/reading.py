@@ -17,6 +17,10 @@ from orrery.lessons.actions import LONGEST_WAIT_NS
 from orrery.lessons.clusters import NAMED, cluster_of
 from orrery.lessons.format import (
     Alternative,
+    Exercise,
+    ExerciseHint,
+    ExerciseRule,
+    Goal,
     Lesson,
     LessonAction,
     LessonPart,
@@ -34,12 +38,15 @@ from orrery.machinery.encoding.text import NotText, read_text
 from orrery.machinery.time import duration_setting
 from orrery.scenes import MERGED, SCENES
 
+EXERCISES = Path(__file__).parent / "files" / "exercises"
+ONLY_EXERCISE = "parts[0].steps[0].exercise"  # its place, when an exercise's own file is read as a lesson
 MAX_BYTES = 1 << 20  # of a lesson with its files, and with its aliases unfolded
 MAX_VALUES = 100_000
 MAX_WORKERS = 20
 MOST_MISTAKES = 20
 _CUT_TEXT = re.compile(r"""[ -]*(say|ask|text|why|notes|title|en|ko): +[^ "'|>{#].*\S #\S""")
 _PASTED_INDENT = re.compile(r" *[\u00a0\u3000][\s-]*\w+:")
+_EXERCISE_TEXTS = ("title", "task", "text", "expected", "found", "debrief")
 VAGUE = ("_type", "too_short")  # errors of pydantic that may only follow from one further down
 _NO_TIME = localized(
     "write a time such as 500ms, 30s or 2m, up to {most}m", "500ms, 30s, 2m처럼 시간을 쓰세요. {most}m까지입니다",
@@ -88,13 +95,18 @@ def read(text: str, folder: Path | None = None) -> LessonFile:
         found = locate_documents(text, max_values=MAX_VALUES, every_line=True)
     except DocumentError as error:
         raise LessonError(*_cut_texts(text), Mistake(0, _with_advice(error))) from None
-    if len(found) != 1 or not isinstance(found[0].document, dict) or found[0].document.get("format") != "lesson/1":
+    written = found[0].document if len(found) == 1 and isinstance(found[0].document, dict) else {}
+    if written.get("format") not in ("lesson/1", "exercise/1"):
         raise LessonError(Mistake(0, localized(
-            "this is not a lesson that this release can read: it must be one document with 'format: lesson/1'",
-            "이 릴리스가 읽을 수 있는 수업이 아닙니다. 'format: lesson/1'이 있는 문서 하나여야 합니다",
+            "this is not a lesson that this release can read: it must be one document with 'format: lesson/1' or "
+            "'format: exercise/1'",
+            "이 릴리스가 읽을 수 있는 수업이 아닙니다. 'format: lesson/1'이나 'format: exercise/1'이 있는 문서 "
+            "하나여야 합니다",
         )))
     lines = found[0].lines
-    document = _Files(folder, lines).inlined(found[0].document, "")
+    if written["format"] == "exercise/1":
+        written, lines = _as_lesson(written), {f"{ONLY_EXERCISE}.{place}": line for place, line in lines.items()}
+    document = _Files(folder, lines).inlined(written, "")
     try:
         lesson = Lesson.model_validate(document)
     except ValidationError as error:
@@ -102,6 +114,14 @@ def read(text: str, folder: Path | None = None) -> LessonFile:
     if mistakes := [*(_at(lines, *each) for each in _mistakes(lesson, "")), *_cut_texts(text)]:
         raise LessonError(*sorted(mistakes))
     return LessonFile(lesson, lines)
+
+
+def _as_lesson(exercise: dict[str, Any]) -> dict[str, Any]:
+    keys = {key: value for key, value in exercise.items() if key != "format"}
+    title = keys.get("title") or "…"
+    minutes = keys["minutes"] if keys.get("minutes") in range(1, 601) else 10
+    part = {"title": title, "minutes": minutes, "steps": [{"exercise": keys}]}
+    return {"format": "lesson/1", "title": title, "parts": [part]}
 
 
 def _with_advice(error: DocumentError) -> str:
@@ -145,6 +165,8 @@ class _Files:
             is_objects = place.endswith("apply")
             if ".apply" not in place.removesuffix(".apply") and (is_objects or value not in NAMED):
                 value = self._read(value, place, is_objects=is_objects)
+        elif isinstance(value, str) and re.fullmatch(r"parts\[\d+\]\.steps\[\d+\]\.exercise", place):
+            value = self._exercise(value, place)
         self._size += len(value) if isinstance(value, str) else 1
         if self._size > MAX_BYTES:
             raise LessonError(_at(self._lines, place, localized(
@@ -155,6 +177,16 @@ class _Files:
             self._size += sum(map(len, value))
             return {key: self.inlined(each, f"{place}.{key}" if place else key) for key, each in value.items()}
         return [self.inlined(each, f"{place}[{at}]") for at, each in enumerate(value)] if type(value) is list else value
+
+    def _exercise(self, name: str, place: str) -> Any:
+        built_in = {path.stem: path for path in EXERCISES.glob("*.yaml")}
+        if name not in built_in and "." not in name:
+            text = localized("there is no exercise '{name}'", "'{name}' 실습이 없습니다", name=name[:80])
+            raise LessonError(_at(self._lines, place, _unknown(text, name, built_in)))
+        files = _Files(EXERCISES, self._lines) if name in built_in else self
+        documents = files._read(built_in[name].name if name in built_in else name, place, is_objects=True)
+        is_one = len(documents) == 1 and isinstance(documents[0], dict)
+        return {key: value for key, value in documents[0].items() if key != "format"} if is_one else documents
 
     def _read(self, name: str, place: str, *, is_objects: bool) -> Any:
         try:
@@ -264,6 +296,28 @@ def _own_mistakes(model: BaseModel) -> Iterator[tuple[str, str]]:
         yield from _expressions("right", [model.right])
     elif isinstance(model, TableColumn):
         yield from _expressions("check", [model.check])
+    elif isinstance(model, Exercise | Goal | ExerciseRule | ExerciseHint):
+        yield from _exercise(model)
+
+
+def _exercise(model: Exercise | Goal | ExerciseRule | ExerciseHint) -> Iterator[tuple[str, str]]:
+    keys = model.model_dump(include={"check", "when", "each", "holds", "within", *_EXERCISE_TEXTS})
+    for key, value in keys.items():
+        if key in _EXERCISE_TEXTS:
+            yield from _expressions(key, (found for text in _texts(value) for found in INSERTED.findall(text)))
+        elif key in ("holds", "within"):
+            span_ns = duration_setting(value)
+            yield from [(key, _NO_TIME)] if span_ns is None or span_ns > LONGEST_WAIT_NS else []
+        elif value is not None:
+            yield from _expressions(key, [value])
+    earlier: list[str] = []
+    for at, goal in enumerate(model.goals if isinstance(model, Exercise) else ()):
+        if goal.id in earlier or not set(goal.needs) <= set(earlier):
+            yield f"goals[{at}]", localized(
+                "each goal needs an id of its own, and can only need the goals above it",
+                "목표마다 id가 달라야 하고, needs에는 위에 있는 목표만 쓸 수 있습니다",
+            )
+        earlier.append(goal.id)
 
 
 def check_cluster(source: str | dict[str, Any]) -> None:
@@ -291,6 +345,7 @@ def _scene(name: str) -> Iterator[str]:
 def _step(step: LessonStep) -> Iterator[tuple[str, str]]:
     given = step.model_fields_set
     unused = given - {"scene", "captions", "notes"} if step.scene else given & {"captions"}
+    unused = given - {"exercise", "notes"} if step.exercise else unused
     yield from ((key, _unknown_key(key, ())) for key in sorted(unused))
     if step.scene and (unknown := list(_scene(step.scene))):
         yield "scene", unknown[0]

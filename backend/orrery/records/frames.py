@@ -8,6 +8,7 @@ from orrery.records.access import PresenterView
 from orrery.records.applications import AppRecord, TrafficRecord
 from orrery.records.base import Model
 from orrery.records.consensus import QuorumRecord, RaftRecord, SafetyRecord, TimerRecord, TimingRecord
+from orrery.records.exercises import ExerciseRecord
 from orrery.records.flows import FlowRecord, Mark, MessageOutcome, MessageView
 from orrery.records.hops import HopRecord
 from orrery.records.interiors import InteriorRecord
@@ -64,7 +65,8 @@ Record = Annotated[
     | FaultRecord
     | SettingsRecord
     | OutageRecord
-    | LoadRecord,
+    | LoadRecord
+    | ExerciseRecord,
     Field(discriminator="type"),
 ]
 

@@ -68,7 +68,7 @@ class RunDocument(Model):
             raise RunError(localized(
                 "the run's configuration is not valid: {error}",
                 "실행의 클러스터 설정이 올바르지 않습니다. {error}",
-                error=_first(error),
+                error=first_error(error),
             )) from None
         for file in missing(config.scheduler_plugins):
             raise RunError(localized(
@@ -135,12 +135,12 @@ def document_of(kernel: Kernel, config: ClusterConfig, name: str = "") -> RunDoc
     })
 
 
-def to_text(document: RunDocument) -> str:
+def to_text(document: Model) -> str:
     """The text of a file."""
     return orjson.dumps(document.model_dump(mode="json"), option=orjson.OPT_INDENT_2).decode() + "\n"
 
 
-def to_code(document: RunDocument) -> str:
+def to_code(document: Model) -> str:
     """The code of a link."""
     packed = zlib.compress(orjson.dumps(document.model_dump(mode="json")), 9)
     return base64.urlsafe_b64encode(packed).rstrip(b"=").decode()
@@ -148,7 +148,7 @@ def to_code(document: RunDocument) -> str:
 
 def read_run(text: str) -> RunDocument:
     """Reads a run from the text of a file or the code of a link. Raises RunError."""
-    data = text if "{" in text else _inflated(text.strip())
+    data = text if "{" in text else inflated(text.strip())
     try:
         loaded = read_json(data, max_depth=MAX_DEPTH)
     except DocumentError as error:
@@ -156,14 +156,14 @@ def read_run(text: str) -> RunDocument:
     try:
         return RunDocument.model_validate(loaded)
     except ValidationError as error:
-        raise _not_a_run(_first(error)) from None
+        raise _not_a_run(first_error(error)) from None
 
 
 def _not_a_run(error: str) -> RunError:
     return RunError(localized("this is not the file of a run: {error}", "실행 파일이 아닙니다. {error}", error=error))
 
 
-def _inflated(code: str) -> bytes:
+def inflated(code: str) -> bytes:
     try:
         packed = base64.b64decode(code + "=" * (-len(code) % 4), altchars=b"-_", validate=True)
         inflater = zlib.decompressobj()
@@ -181,7 +181,7 @@ def _inflated(code: str) -> bytes:
     return data
 
 
-def _first(error: ValidationError) -> str:
+def first_error(error: ValidationError) -> str:
     first = error.errors()[0]
     place = ".".join(str(part) for part in first["loc"])
     return f"{place}: {first['msg']}" if place else str(first["msg"])

@@ -81,6 +81,10 @@ class Terminal:
         found = self._sessions.get(session)
         return found.shell.status if found is not None else None
 
+    def begins_command(self, session: int) -> bool:
+        """Whether the next line is a command, and not the rest of one or its input."""
+        return session in self._sessions and self._sessions[session].kind in ("ready", "busy")
+
     def interrupt(self, session: int) -> None:
         self._kernel.inbox.take("terminal-interrupt", {"session": session})
 

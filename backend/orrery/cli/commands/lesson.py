@@ -78,6 +78,9 @@ def check(file: Path, seeds: int) -> int:
     FILE may also be a built-in lesson: lecture, raft or scheduling. Every question must have exactly one right option,
     the same with each seed. The branches of wrong options and the rows of tables are played too.
 
+    For an exercise, in a lesson or by its own file or id, it proves that the start and waiting alone fail, that every
+    solution passes, and that every cheat fails.
+
     A duration is an estimate: the time in which the pictures move, captions and notes read aloud, and the time for
     votes and tables. The exit code is 1 if there is a mistake.
     """

@@ -119,6 +119,11 @@ class StepLog:
         steps = self._indexes.get(subject, {}).values()
         return [step for step in steps if until_ns is None or step.time_ns <= until_ns]
 
+    def since(self, from_ns: int) -> list[StoryStep]:
+        """Oldest first."""
+        found = (step for step in (*self._origins.values(), *self._steps.values()) if step.time_ns >= from_ns)
+        return sorted(found, key=lambda step: step.number)
+
     def of_flow(self, flow: int, until_ns: int | None = None) -> list[StoryStep]:
         return self.of(f"flow {flow}", until_ns)
 

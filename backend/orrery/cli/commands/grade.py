@@ -1,0 +1,45 @@
+"""`orrery grade`."""
+
+from pathlib import Path
+
+import click
+
+from orrery.cli.options import ray_option, read_lesson
+from orrery.cli.progress import Progress
+
+
+@click.command()
+@click.argument("files", nargs=-1, required=True)
+@click.option("--lesson", type=click.Path(path_type=Path),
+              help="The lesson or exercise that was set. Without it: all exercises that come with Orrery.")
+@click.option("--csv", "csv_file", type=click.Path(path_type=Path, dir_okay=False), default="grades.csv",
+              show_default=True, help="Where to write a column for each goal, and the hints used.")
+@ray_option("Grade on all CPUs of the Ray cluster at this address.")
+def command(files: tuple[str, ...], lesson: Path | None, csv_file: Path, ray: str | None) -> int:
+    """Grade hand-ins: files, links, or files that contain a link.
+
+    Each student's actions are repeated on the lesson's own start and goals, so results that a file claims earn nothing.
+    An exercise in which a rule was broken has no points. The exit code is 1 if a file could not be graded.
+    """
+    from orrery.cli import campaign, grades
+    from orrery.exercises.library import built_in_exercises
+    from orrery.lessons.reading import LessonError
+    from orrery.lessons.spreadsheet import spreadsheet
+    from orrery.remote.seeds import ClusterExecutor
+
+    try:
+        found = read_lesson(lesson).lesson.exercises.values() if lesson is not None else built_in_exercises()
+    except LessonError as error:
+        raise click.ClickException(f"{lesson}: {error}.") from None
+    if not found:
+        raise click.ClickException(f"{lesson} has no exercises: name the lesson that was set.")
+    if not csv_file.parent.is_dir():
+        raise click.ClickException(f"--csv {csv_file}: its folder does not exist.")
+    exercises = {each.id: each for each in found}
+    graded = [grades.read_source(each) for each in files]
+    with Progress() as progress:
+        grades.grade_all(graded, exercises, ClusterExecutor(ray) if ray else None, campaign.cores(), progress)
+    click.echo("\n".join(grades.table(graded, exercises)))
+    csv_file.write_bytes(spreadsheet(grades.csv_rows(graded, exercises)))
+    click.echo(f"Wrote {csv_file}.")
+    return int(any(each.has_problem for each in graded))

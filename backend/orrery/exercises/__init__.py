@@ -1,0 +1,20 @@
+"""Exercises: a cluster with a problem, and goals that check themselves. docs/reference/exercises.md describes the file.
+
+The beginning of an exercise, each hint and each result of a copy is an input of the run, but none is in its trace. So
+an attempt continues wherever its run is replayed, and checking never changes the digest.
+
+exercise_run     a run that can have an attempt: begin here
+attempt          its goals, rules and hints, checked once a second
+goals            the state of one goal
+student_actions  what the student has changed
+shortcuts        the inputs that an exercise refuses
+performing       carries out the actions of a file
+trials           tries goals about the future, on `copies` of the run
+decisive_action  finds the action behind a setback
+side_work        these two, for a run that must not wait
+fault_story      for the debrief
+checking         proves that solutions pass, and that waiting and cheats do not
+hand_in          a student's attempts as a file, and how they are repeated
+grading          the points of a hand-in
+library          the exercises that come with Orrery
+"""

@@ -1,0 +1,36 @@
+"""The story of an exercise's problem, for the debrief: what was done to the cluster, and what followed."""
+
+from dataclasses import replace
+from itertools import takewhile
+
+from orrery.kernel import localized
+from orrery.records.stories import StoryLine
+from orrery.run.simulation import Simulation
+from orrery.run.stories.flow_story import group_of
+from orrery.run.stories.lines import joined, story_of
+from orrery.run.stories.names import YOU, cut
+from orrery.run.stories.steps import StoryStep
+
+SOMEBODY = localized("Somebody", "누군가")
+LONGEST_COMMAND = 160
+
+
+def fault_story(run: Simulation, from_ns: int) -> tuple[StoryLine, ...]:
+    """From an instant until now. Typed lines are told in full, also those that no flow follows from."""
+    inputs = run.kernel.inbox.inputs
+    typed = [
+        StoryStep(
+            "action", "", SOMEBODY, localized("ran {command}", "{command} 실행", command=cut(command, LONGEST_COMMAND)),
+            "violet", began_ns=item.time_ns, time_ns=item.time_ns,
+        )
+        for item in takewhile(lambda item: item.time_ns >= from_ns, inputs.backwards(len(inputs)))
+        if item.kind == "terminal-line" and (command := " ".join(item.payload["text"].split()))
+    ]
+    groups: dict[tuple[str, str], list[StoryStep]] = {}
+    for step in run.projections.stories.log.since(from_ns):
+        if step.actor != YOU:
+            groups.setdefault(group_of(step), []).append(step)
+        elif not step.text.startswith("ran "):
+            typed.append(replace(step, actor=SOMEBODY))
+    effects = (joined(group, kind) for (kind, _), group in groups.items())
+    return story_of("", sorted((*typed, *effects), key=lambda step: step.time_ns)).lines

@@ -1,0 +1,122 @@
+"""A hand-in: what a student has done in exercises, as a file or a link.
+
+It has no start, no goals and no results that anybody trusts: `resume` takes those from the exercise itself.
+"""
+
+from collections.abc import Iterator
+from itertools import dropwhile
+from typing import Literal
+
+from pydantic import Field, ValidationError
+
+from orrery.exercises.exercise_run import BEGIN, BLAMED, COPY, TRIED, TRY, ExerciseRun
+from orrery.exercises.trials import outcome_of
+from orrery.kernel import HOUR, SECOND, Input, localized
+from orrery.lessons.format import Exercise
+from orrery.machinery.encoding.documents import DocumentError, read_json
+from orrery.records.base import Model
+from orrery.run.documents import MAX_DEPTH, InputDocument, RunError, first_error, inflated
+from orrery.run.release import release
+
+LONGEST_NS = 24 * HOUR  # of an attempt, in the cluster's time
+SLICE_NS = 5 * SECOND
+
+
+class HandedAttempt(Model):
+    """Times and steps count from the beginning of the attempt."""
+
+    exercise: str = Field(max_length=100)
+    seed: int = Field(ge=0, lt=2**53)
+    epoch_s: int = Field(ge=0, lt=2**33)
+    inputs: tuple[InputDocument, ...]
+    until_ns: int = Field(ge=0, le=LONGEST_NS)
+    until_steps: int = Field(ge=0)
+
+
+class HandIn(Model):
+    orrery: Literal["hand-in/1"]
+    version: str = Field(default_factory=release, max_length=100)
+    name: str = Field(max_length=100)
+    attempts: tuple[HandedAttempt, ...] = Field(max_length=200)
+
+
+def handed_attempt(run: ExerciseRun) -> HandedAttempt:
+    """Up to now, or until the exercise was solved."""
+    attempt, kernel = run.begun_attempt(), run.kernel
+    until_ns, until_steps, count = attempt.passed_at or (kernel.now_ns, kernel.steps, len(kernel.inbox.inputs))
+    own = list(dropwhile(lambda item: item.kind != BEGIN, kernel.inbox.inputs[:count]))
+    begin = own[0]
+    inputs = tuple(
+        InputDocument(
+            steps=item.steps - begin.steps, time_ns=item.time_ns - begin.time_ns, kind=item.kind,
+            payload={**item.payload, "failed_in": None} if item.kind == TRIED else item.payload,
+        )
+        for item in own[1:]
+    )
+    return HandedAttempt(
+        exercise=attempt.exercise.id, seed=run.seed, epoch_s=kernel.epoch_s, inputs=inputs,
+        until_ns=until_ns - begin.time_ns, until_steps=until_steps - begin.steps,
+    )
+
+
+def read_hand_in(text: str) -> HandIn:
+    """From the text of a file, a link, or its code. Raises RunError."""
+    try:
+        data = text if "{" in text else inflated("".join(text.rpartition("/")[2].split()))
+        return HandIn.model_validate(read_json(data, max_depth=MAX_DEPTH))
+    except RunError:
+        reason = localized("it is neither JSON nor a complete link", "JSON도, 온전한 링크도 아닙니다")
+    except DocumentError as error:
+        reason = error.args[0]
+    except ValidationError as error:
+        reason = first_error(error)
+    raise RunError(localized(
+        "this is not a hand-in, or it is damaged: {reason}", "제출 파일이 아니거나 손상되었습니다: {reason}",
+        reason=reason,
+    ))
+
+
+def resume(run: ExerciseRun, exercise: Exercise, handed: HandedAttempt) -> Iterator[None]:
+    """Prepares the exercise in a new run with the attempt's seed and epoch, and repeats the student's actions. Inputs
+    that the exercise refuses are left out, and goals about the future are tried again. Yields whenever time has
+    passed. Raises ActionFailed."""
+    yield from run.prepare(exercise)
+    kernel, attempt = run.kernel, run.begun_attempt()
+    begin = kernel.inbox.inputs[len(kernel.inbox.inputs) - 1]
+    claimed, outcomes = _claimed_trials(handed), {}
+    for at, item in enumerate(handed.inputs):
+        time_ns, steps = begin.time_ns + min(item.time_ns, handed.until_ns), begin.steps + item.steps
+        yield from _run_until(run, time_ns, steps)
+        name = _goal_of(item)
+        if item.kind == TRY and at in claimed and name in attempt.goals and attempt.goals[name].goal.after:
+            kernel.inbox.retake(Input(0, steps, time_ns, TRY, {"goal": name}))
+            outcomes[name] = outcome_of(run, attempt.goals[name].goal).model_dump(mode="json")
+        elif item.kind == TRIED and name in outcomes:
+            kernel.inbox.retake(Input(0, steps, time_ns, TRIED, outcomes.pop(name)))
+        elif item.kind not in (TRY, TRIED, COPY, BLAMED):
+            kernel.inbox.retake(Input(0, steps, time_ns, item.kind, item.payload))
+    yield from _run_until(run, begin.time_ns + handed.until_ns, None)
+
+
+def _goal_of(item: InputDocument) -> str:
+    return str(item.payload.get("goal")) if isinstance(item.payload, dict) else ""
+
+
+def _claimed_trials(handed: HandedAttempt) -> set[int]:
+    """For each goal, the place of the last trial that is said to have succeeded. The others cannot earn anything."""
+    begun: dict[str, int] = {}
+    claimed: dict[str, int] = {}
+    for at, item in enumerate(handed.inputs):
+        if item.kind == TRY:
+            begun[_goal_of(item)] = at
+        elif item.kind == TRIED and _goal_of(item) in begun and item.payload.get("state") == "met":
+            claimed[_goal_of(item)] = begun[_goal_of(item)]
+    return set(claimed.values())
+
+
+def _run_until(run: ExerciseRun, time_ns: int, steps: int | None) -> Iterator[None]:
+    kernel = run.kernel
+    while kernel.now_ns + SLICE_NS < time_ns:
+        kernel.run_for(SLICE_NS)
+        yield
+    kernel.run_until(time_ns, max_steps=steps)

@@ -1,0 +1,20 @@
+"""The exercises that come with Orrery. To add one, write a file in `lessons/files/exercises/`."""
+
+from functools import cache
+
+from orrery.lessons.format import Exercise
+from orrery.lessons.reading import EXERCISES, load
+
+
+def exercise_names() -> list[str]:
+    return sorted(path.stem for path in EXERCISES.glob("*.yaml"))
+
+
+@cache
+def built_in_exercise(name: str) -> Exercise:
+    return next(iter(load(EXERCISES / f"{name}.yaml").lesson.exercises.values()))
+
+
+def built_in_exercises() -> list[Exercise]:
+    """The easiest first."""
+    return sorted(map(built_in_exercise, exercise_names()), key=lambda each: (each.level, each.minutes, each.id))

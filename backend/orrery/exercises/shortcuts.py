@@ -1,0 +1,44 @@
+"""The inputs that would solve an exercise without a repair, or change its problem."""
+
+from collections.abc import Collection, Mapping
+from typing import Any
+
+from orrery.images.apps.defined import IMAGE_TYPE
+from orrery.kernel import localized
+from orrery.kernel.faults import FAULTS, Repair
+from orrery.records.exercises import Shortcut
+
+_WHY_NOT: Mapping[Shortcut, str] = {
+    "repair": localized(
+        "Repair is off in this exercise: use kubectl or the terminal, as on a real cluster",
+        "이 실습에서는 복구 버튼을 쓸 수 없습니다. 실제 클러스터에서처럼 kubectl이나 터미널을 쓰세요.",
+    ),
+    "faults": localized(
+        "faults and the simulator's settings are off until this exercise is solved",
+        "이 실습을 풀기 전에는 장애 주입과 시뮬레이터 설정을 쓸 수 없습니다.",
+    ),
+    "images": localized(
+        "images cannot be defined until this exercise is solved: use those that the registry has",
+        "이 실습을 풀기 전에는 이미지를 정의할 수 없습니다. 레지스트리에 있는 이미지를 쓰세요.",
+    ),
+}
+
+
+class ShortcutRefused(ValueError):
+    """The exercise does not allow this input."""
+
+
+def refuse_shortcut(kind: str, payload: Any, allowed: Collection[str]) -> None:
+    """Raises ShortcutRefused."""
+    shortcut = _shortcut_of(kind, payload)
+    if shortcut is not None and shortcut not in allowed:
+        raise ShortcutRefused(_WHY_NOT[shortcut])
+
+
+def _shortcut_of(kind: str, payload: Any) -> Shortcut | None:
+    if kind == "fault":
+        return "repair" if isinstance(FAULTS.get(payload["name"]), Repair) else "faults"
+    documents = payload["documents"] if kind == "apply" else ()
+    if any((each.get("apiVersion"), each.get("kind")) == IMAGE_TYPE for each in documents):
+        return "images"
+    return "faults" if kind in ("chaos", "etcd-join", "raft-timing") else None

@@ -1,0 +1,109 @@
+"""The exercises of a server: their list, what a student asks of them, and the class's progress."""
+
+from typing import Literal
+
+from pydantic import Field
+
+from orrery.records.base import Model, Words
+from orrery.records.exercises import Aid, ExerciseTopic
+
+
+class ExerciseCard(Model):
+    """An exercise, and how far the person who asks has come in it."""
+    id: str
+    title: Words
+    topic: ExerciseTopic
+    level: int
+    minutes: int
+    points: int
+    state: Literal["new", "working", "passed"]
+    earned: int
+    hints_used: int
+
+
+class ExamView(Model):
+    """A timed set of exercises. `left_s`: when this was sent; None before it has begun, 0 when it is over."""
+    id: str
+    title: Words
+    minutes: int
+    exercises: tuple[ExerciseCard, ...]
+    left_s: float | None
+
+
+class ExerciseList(Model):
+    """GET /api/exercises"""
+    exercises: tuple[ExerciseCard, ...]
+    exams: tuple[ExamView, ...]
+
+
+class ExerciseRequest(Model):
+    """POST /api/exercise, which answers with an `ExerciseReply` when the branch can be shown.
+
+    prepare  this exercise will probably be opened soon
+    open     continues the attempt, or begins one
+    restart  begins it again; hints stay counted
+    undo     continues from just before the instant `t_ns`
+    copy     opens the copy in which `goal` has failed
+    begin-exam, end-exam  of `exam`
+    """
+    action: Literal["prepare", "open", "restart", "undo", "copy", "begin-exam", "end-exam"]
+    exercise: str = Field("", max_length=100)
+    exam: str = Field("", max_length=100)
+    goal: str = Field("", max_length=100)
+    t_ns: int = Field(0, ge=0)
+
+
+class ExerciseReply(Model):
+    branch: str
+
+
+class HelpRequest(Model):
+    """POST /api/exercise/help, in the attempt's branch: the next hint, or an aid."""
+    aid: Aid | None = None
+
+
+class HandInRequest(Model):
+    """POST /api/exercises/hand-in: all attempts of this person, or those of an exam."""
+    name: str = Field(min_length=1, max_length=100)
+    exam: str = Field("", max_length=100)
+
+
+class HandInReply(Model):
+    """`code`: for the link #/hand-in/CODE; "" if that would be too long."""
+    text: str
+    code: str
+
+
+class ResumeRequest(Model):
+    """POST /api/exercises/resume: continues the attempts of a hand-in's file or code. Answers with `ExerciseList`."""
+    text: str
+
+
+class RosterRow(Model):
+    """`student`: a number, never a name. `branch`: "" while its run has no process."""
+    student: int
+    name: str                   # that the student has given, if any; only the presenter window shows it
+    branch: str
+    met: tuple[str, ...]
+    is_passed: bool
+    has_broken_rule: bool
+    hints_used: int
+
+
+class RosterGoal(Model):
+    id: str
+    text: Words
+    met: int
+    stuck: int                  # students for whom it is the first goal that is not met
+
+
+class ExerciseRoster(Model):
+    exercise: str
+    title: Words
+    goals: tuple[RosterGoal, ...]
+    rows: tuple[RosterRow, ...]
+
+
+class Roster(Model):
+    """GET /api/roster: the exercises that students have begun, the one with the most at work first."""
+    exercises: tuple[ExerciseRoster, ...]

@@ -1,0 +1,112 @@
+"""Goals, rules, hints and shortcuts of an attempt."""
+
+import pytest
+from exercise_lab import SOLUTION, exercise, states, types
+
+from orrery.exercises.checking import mistakes_in, prepared
+from orrery.exercises.copies import replay_until
+from orrery.exercises.exercise_run import BEGIN, ExerciseRun
+from orrery.exercises.shortcuts import ShortcutRefused
+from orrery.exercises.side_work import due_work, take_result
+from orrery.kernel import SECOND, Input
+from orrery.lessons.clusters import cluster_of
+from orrery.lessons.reading import LessonError
+from orrery.run.simulation import Simulation
+
+
+def test_a_student_gets_hints_sees_the_copy_that_failed_and_passes():
+    run = ExerciseRun(3, cluster_of("small"))
+    assert run.history
+    list(run.prepare(exercise()))
+    attempt = run.attempt
+    assert states(run) == {"serves": "unmet", "survives": "waiting"}
+    assert attempt.record().goals[0].found.en == "traffic.visitor.working = false"
+    assert "${{" not in attempt.record().task.ko
+    run.help([attempt.next_hint()], ["why"])
+    assert attempt.next_hint() is None
+
+    for shortcut in (
+        lambda: run.actions.fault("heal-all"), lambda: run.actions.fault("crash-host", host="worker-1"),
+        lambda: run.actions.chaos(on=True, seed=1, wild=False),
+        lambda: run.actions.apply([{"apiVersion": "orrery.dev/v1", "kind": "Image", "metadata": {"name": "a"}}]),
+    ):
+        with pytest.raises(ShortcutRefused):
+            shortcut()
+
+    types(run, SOLUTION.replace("=2", "=1"))
+    assert states(run) == {"serves": "met", "survives": "unmet"}
+    assert attempt.next_hint() == 1
+    assert run.kernel.hosts["worker-1"].up and run.kernel.hosts["worker-2"].up
+    found, failed = attempt.record().goals[1].found.en, attempt.goals["survives"].outcome.failed_in
+    copy = ExerciseRun(run.seed, run.config)
+    tail = [Input(0, each.steps, each.time_ns, each.kind, each.payload) for each in failed.inputs]
+    copy.kernel.inbox.replay([*run.kernel.inbox.inputs[: failed.shared], *tail], until_ns=failed.until_ns)
+    (down,) = (name for name, host in copy.kernel.hosts.items() if not host.up)
+    assert (found, copy.attempt.record().state) == (f"without {down}: 0 Pods", "copy")
+
+    types(run, "kubectl get pods", SOLUTION)
+    record = attempt.record()
+    assert (record.state, record.hints_used, attempt.points) == ("passed", 2, 3)
+    assert [step.action[-2:] for step in record.debrief.repair if step.action] == ["=1", "=2"]
+    assert "scaled" in record.debrief.fault[0].text.en and record.debrief.fault[0].actor.en == "Somebody"
+    run.actions.fault("crash-host", host="worker-1")
+
+    # The same actions without an exercise give the same trace.
+    plain = Simulation(run.seed, run.config)
+    inputs = list(run.kernel.inbox.inputs)
+    for item in (each for each in inputs if not each.kind.startswith(BEGIN)):
+        plain.kernel.run_until(item.time_ns)
+        plain.kernel.inbox.take(item.kind, item.payload)
+    assert plain.kernel.trace.digest() == run.kernel.trace.digest()
+
+
+def test_the_decisive_action_need_not_be_the_last_and_a_branch_before_it_is_clean():
+    run = prepared(exercise(), 1)
+    types(run, "kubectl create configmap a", "ssh worker-2 systemctl stop kubelet", then_s=10)
+    types(run, "kubectl create configmap b", "ls", then_s=90)
+    assert (run.attempt.record().setback.action.text, run.attempt.points) == ("kubectl create configmap b", 0)
+    take_result(run, due_work(run)(run))
+    setback = run.attempt.record().setback
+    assert (setback.kind, setback.action.text) == ("rule", "ssh worker-2 systemctl stop kubelet")
+    assert due_work(run) is None
+
+    before = ExerciseRun(run.seed, run.config)
+    replay_until(before, run, setback.action.t_ns - 1)
+    before.kernel.run_for(70 * SECOND)
+    assert before.attempt.record().setback is None
+
+
+def test_a_goal_that_is_lost_names_the_action_and_a_broken_check_is_no_wrong_answer():
+    run = prepared(exercise("apps[saved.app].running > 0", "apps[saved.app].runing > 0"), 1)
+    types(run, SOLUTION)
+    assert states(run) == {"serves": "met", "survives": "unknown"}
+    types(run, "kubectl delete service ${{ saved.app }}", then_s=10)
+    setback = run.attempt.record().setback
+    assert (setback.kind, setback.text.en) == ("goal", "Requests succeed")
+    assert setback.action.text.startswith("kubectl delete service")
+
+
+def test_the_check_finds_a_cheat_that_passes_and_a_solution_that_fails():
+    swapped = exercise("--replicas=2", "--replicas=X", "--replicas=1", "--replicas=2", "--replicas=X", "--replicas=1")
+    found = dict(mistakes_in(swapped, 1))
+    assert found.keys() == {"solutions[0]", "cheats[0]"}
+    assert "survives is unmet (without worker-" in found["solutions[0]"]
+
+
+def test_the_check_finds_an_exercise_that_solves_itself():
+    healing = exercise(
+        "  - wait: traffic.visitor.blocked", "  - wait: traffic.visitor.blocked\n  - run: " + SOLUTION
+    )
+    assert mistakes_in(healing, 1, "goals") == [("goals", "waiting alone solves the exercise")]
+
+
+@pytest.mark.parametrize(("old", "new", "line", "words"), [
+    ("needs: [serves]", "needs: [later]", 22, "only need the goals above it"),
+    ("holds: 5s", "holds: soon", 21, "write a time"),
+    ("Visitors of ${{ saved.app }}", "Visitors of ${{ saved. }}", 5, "not a CEL expression"),
+    ("debrief:", "debreif:", 37, "did you mean 'debrief'"),
+])
+def test_mistakes_in_a_file_have_their_line(old, new, line, words):
+    with pytest.raises(LessonError) as error:
+        exercise(old, new)
+    assert error.value.mistakes[0].line == line and words in error.value.mistakes[0].text

@@ -1,0 +1,61 @@
+"""`orrery grade`."""
+
+import csv
+import io
+import json
+
+from exercise_lab import SOLUTION, TEXT, exercise, types
+
+from orrery.cli import grades
+from orrery.cli.application import run as orrery
+from orrery.exercises.checking import prepared
+from orrery.exercises.hand_in import HandIn, handed_attempt
+from orrery.run.documents import to_code, to_text
+
+
+def test_only_actions_earn_points(tmp_path, monkeypatch, capsys):
+    monkeypatch.chdir(tmp_path)
+    run = prepared(exercise(), 5)
+    run.help([0])
+    types(run, SOLUTION.replace("=2", "=1"))
+    half = HandIn(orrery="hand-in/1", name="=cmd|x", attempts=(handed_attempt(run),))
+    types(run, SOLUTION)
+    types(run, "kubectl delete deployment ${{ saved.app }}")  # after the end
+    whole = HandIn(orrery="hand-in/1", name="학생 하나", version="0.0.1", attempts=(handed_attempt(run),))
+
+    forged = json.loads(to_text(half).replace('"unmet"', '"met"')) | {"name": "0071"}
+    inputs = forged["attempts"][0]["inputs"]
+    last = {"steps": inputs[-1]["steps"], "time_ns": inputs[-1]["time_ns"]}
+    inputs += [
+        last | {"kind": "exercise-copy", "payload": {"goal": "survives"}},
+        last | {"kind": "fault", "payload": {"name": "crash-host", "arguments": {"host": "cp-1"}}},
+        last | {"kind": "exercise-help", "payload": 7}, last | {"kind": "nonsense", "payload": None},
+    ]
+    files = {
+        "whole.txt": f"http://localhost/#/hand-in/{to_code(whole)}\r\n", "cut.json": to_text(half)[:300],
+        "half.json": "\ufeff" + to_text(half), "forged.json": json.dumps(forged), "lesson.yaml": TEXT,
+    }
+    for name, text in files.items():
+        (tmp_path / name).write_text(text, encoding="utf-8")
+
+    assert orrery(["grade", *list(files)[:-1], "absent.json", "--lesson", "lesson.yaml"]) == 1
+    printed = capsys.readouterr().out
+    assert "cut.json: this is not a hand-in, or it is damaged" in printed
+    assert "absent.json: it cannot be read" in printed
+    data = (tmp_path / "grades.csv").read_bytes()
+    rows = list(csv.reader(io.StringIO(data.decode("utf-8-sig"))))
+    assert data.startswith(b"\xef\xbb\xbf")
+    assert [row[:-1] for row in rows] == [
+        ["name", "file", "points", "hints", "shop/serves", "shop/survives", "shop/hints"],
+        ["학생 하나", "whole.txt", "3", "1", "2", "1", "1"],
+        ["", "cut.json", "", "", "", "", ""],
+        ["'=cmd|x", "half.json", "2", "1", "2", "0", "1"],
+        ["'0071", "forged.json", "2", "1", "2", "0", "1"],
+        ["", "absent.json", "", "", "", "", ""],
+    ]
+    assert "another release of Orrery (0.0.1)" in rows[1][-1]
+
+
+def test_names_that_excel_would_convert_stay_text():
+    converted, kept = ("20261234", "1-2", "1E5", "TRUE", "Mar 3", "3월 4일", "50%"), ("group 3", "3조", "e", "a1")
+    assert [grades.as_text(name) for name in (*converted, *kept)] == [*(f"'{name}" for name in converted), *kept]
