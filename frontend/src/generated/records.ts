@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 f0239e0c599b251cb88904231aaa4556a88f4a6b9debaa10ce784f935e843b4b
+// schema sha256 1fb875058de8d01c7f1b8bc6e1100d6bfda5e61014c7584f3b94cc8e69a0edc3
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -433,6 +433,7 @@ export interface RecordChange {
         | SettingsRecord
         | OutageRecord
         | LoadRecord
+        | ExerciseRecord
       )
     | null;
   t_ns: number;
@@ -2181,6 +2182,99 @@ export interface LoadRecord {
   until_ns: number;
 }
 /**
+ * `state` "copy": this run is a copy in which the goal `tried` was tried.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "ExerciseRecord".
+ */
+export interface ExerciseRecord {
+  allowed: (("why" | "pictures") | ("faults" | "repair" | "images"))[];
+  begun_ns: number;
+  debrief: Debrief | null;
+  exercise: string;
+  goals: GoalView[];
+  has_hint: boolean;
+  hints: Words[];
+  hints_used: number;
+  id: string;
+  last_action: StudentAction | null;
+  passed_ns: number | null;
+  rules: RuleView[];
+  setback: Setback | null;
+  state: "working" | "passed" | "copy";
+  task: Words;
+  title: Words;
+  tried: string;
+  type: "exercise";
+}
+/**
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "Debrief".
+ */
+export interface Debrief {
+  fault: StoryLine[];
+  repair: RepairStep[];
+  text: Words;
+}
+/**
+ * An action of the student, or a goal that was met.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "RepairStep".
+ */
+export interface RepairStep {
+  action: string;
+  goal: Words | null;
+  t_ns: number;
+}
+/**
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "GoalView".
+ */
+export interface GoalView {
+  expected: Words;
+  found: Words;
+  has_copy: boolean;
+  held_s: number;
+  holds_s: number;
+  id: string;
+  is_future: boolean;
+  needs: string[];
+  points: number;
+  state: "waiting" | "unmet" | "holding" | "trying" | "met" | "unknown";
+  text: Words;
+}
+/**
+ * Something that has changed the cluster. A branch from `t_ns - 1` is without it.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "StudentAction".
+ */
+export interface StudentAction {
+  t_ns: number;
+  text: string;
+}
+/**
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "RuleView".
+ */
+export interface RuleView {
+  is_broken: boolean;
+  text: Words;
+}
+/**
+ * A rule was broken, or a goal that was met is not any more. `action`: what did it, if a student's action did.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "Setback".
+ */
+export interface Setback {
+  action: StudentAction | null;
+  kind: "rule" | "goal";
+  t_ns: number;
+  text: Words;
+}
+/**
  * An important event on the timeline. The page has a sentence for each kind.
  *
  * This interface was referenced by `Records`'s JSON-Schema
@@ -2585,6 +2679,108 @@ export interface Fact {
   text: string;
 }
 /**
+ * A timed set of exercises. `left_s`: when this was sent; None before it has begun, 0 when it is over.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "ExamView".
+ */
+export interface ExamView {
+  exercises: ExerciseCard[];
+  id: string;
+  left_s: number | null;
+  minutes: number;
+  title: Words;
+}
+/**
+ * An exercise, and how far the person who asks has come in it.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "ExerciseCard".
+ */
+export interface ExerciseCard {
+  earned: number;
+  hints_used: number;
+  id: string;
+  level: number;
+  minutes: number;
+  points: number;
+  state: "new" | "working" | "passed";
+  title: Words;
+  topic: "workloads" | "networking" | "storage" | "architecture" | "troubleshooting";
+}
+/**
+ * GET /api/exercises
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "ExerciseList".
+ */
+export interface ExerciseList {
+  exams: ExamView[];
+  exercises: ExerciseCard[];
+}
+/**
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "ExerciseReply".
+ */
+export interface ExerciseReply {
+  branch: string;
+}
+/**
+ * POST /api/exercise, which answers with an `ExerciseReply` when the branch can be shown.
+ *
+ * prepare  this exercise will probably be opened soon
+ * open     continues the attempt, or begins one
+ * restart  begins it again; hints stay counted
+ * undo     continues from just before the instant `t_ns`
+ * copy     opens the copy in which `goal` has failed
+ * begin-exam, end-exam  of `exam`
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "ExerciseRequest".
+ */
+export interface ExerciseRequest {
+  action: "prepare" | "open" | "restart" | "undo" | "copy" | "begin-exam" | "end-exam";
+  exam?: string;
+  exercise?: string;
+  goal?: string;
+  t_ns?: number;
+}
+/**
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "ExerciseRoster".
+ */
+export interface ExerciseRoster {
+  exercise: string;
+  goals: RosterGoal[];
+  rows: RosterRow[];
+  title: Words;
+}
+/**
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "RosterGoal".
+ */
+export interface RosterGoal {
+  id: string;
+  met: number;
+  stuck: number;
+  text: Words;
+}
+/**
+ * `student`: a number, never a name. `branch`: "" while its run has no process.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "RosterRow".
+ */
+export interface RosterRow {
+  branch: string;
+  has_broken_rule: boolean;
+  hints_used: number;
+  is_passed: boolean;
+  met: string[];
+  name: string;
+  student: number;
+}
+/**
  * The answer of POST /api/explain.
  *
  * This interface was referenced by `Records`'s JSON-Schema
@@ -2772,6 +2968,26 @@ export interface GrantedRule {
   verbs: string[];
 }
 /**
+ * `code`: for the link #/hand-in/CODE; "" if that would be too long.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "HandInReply".
+ */
+export interface HandInReply {
+  code: string;
+  text: string;
+}
+/**
+ * POST /api/exercises/hand-in: all attempts of this person, or those of an exam.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "HandInRequest".
+ */
+export interface HandInRequest {
+  exam?: string;
+  name: string;
+}
+/**
  * Page to server, first frame: the last frame that it has, to continue after a lost connection.
  *
  * This interface was referenced by `Records`'s JSON-Schema
@@ -2783,6 +2999,15 @@ export interface Hello {
   run?: string | null;
   seq?: number | null;
   type?: "hello";
+}
+/**
+ * POST /api/exercise/help, in the attempt's branch: the next hint, or an aid.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "HelpRequest".
+ */
+export interface HelpRequest {
+  aid?: ("why" | "pictures") | null;
 }
 /**
  * POST /api/access/branch?branch=: a branch of one's own from another; without `t_ns` from its present.
@@ -3343,6 +3568,7 @@ export interface RecordSnapshot {
     | SettingsRecord
     | OutageRecord
     | LoadRecord
+    | ExerciseRecord
   )[];
   run: RunInfo;
   seq: number;
@@ -3393,6 +3619,24 @@ export interface RecordingIndex {
  */
 export interface RequestBody {
   text: string;
+}
+/**
+ * POST /api/exercises/resume: continues the attempts of a hand-in's file or code. Answers with `ExerciseList`.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "ResumeRequest".
+ */
+export interface ResumeRequest {
+  text: string;
+}
+/**
+ * GET /api/roster: the exercises that students have begun, the one with the most at work first.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "Roster".
+ */
+export interface Roster {
+  exercises: ExerciseRoster[];
 }
 /**
  * GET /api/run: the run as a link and as a file.
