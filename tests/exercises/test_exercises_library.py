@@ -1,0 +1,53 @@
+"""The exercises that come with Orrery."""
+
+import re
+from collections import Counter
+
+import pytest
+from pydantic import BaseModel
+
+from orrery.exercises.checking import mistakes_in
+from orrery.exercises.library import built_in_exercise, built_in_exercises, exercise_names
+from orrery.lessons.format import Translations
+
+CKA = {"troubleshooting": 30, "architecture": 25, "networking": 20, "workloads": 15, "storage": 10}  # per cent
+TEXTS = ("title", "task", "text", "expected", "found", "debrief")
+each_exercise = pytest.mark.parametrize("name", exercise_names())
+
+
+def texts_of(model):
+    for key in type(model).model_fields:
+        value = getattr(model, key)
+        if key in TEXTS:
+            yield key, value
+        elif key in ("goals", "never", "hints"):
+            yield from (text for each in value if isinstance(each, BaseModel) for text in texts_of(each))
+
+
+def test_they_are_weighted_like_the_exam():
+    topics = Counter(each.topic for each in built_in_exercises())
+    assert topics.total() >= 24
+    assert {topic: abs(100 * topics[topic] / topics.total() - share) <= 6 for topic, share in CKA.items()} == (
+        dict.fromkeys(CKA, True)
+    ), topics
+
+
+@each_exercise
+def test_it_is_complete_in_both_languages(name):
+    exercise = built_in_exercise(name)
+    assert exercise.id == name and exercise.vary and exercise.solutions and exercise.cheats and len(exercise.hints) >= 2
+    for key, text in texts_of(exercise):
+        is_only_values = key in ("found", "expected") and text is not None
+        assert is_only_values or (isinstance(text, Translations) and text.en and re.search("[가-힣]", text.ko)), key
+
+
+@each_exercise
+def test_its_first_solution_passes(name):
+    assert mistakes_in(built_in_exercise(name), 1, "solutions[0]") == []
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("seed", [2, 3])
+@each_exercise
+def test_solutions_pass_and_waiting_and_cheats_fail(name, seed):
+    assert mistakes_in(built_in_exercise(name), seed) == []
