@@ -124,6 +124,7 @@ class Informer:
         self.resource = resource
         self.last_version = 0  # the newest resourceVersion that was seen
         self.error_prefix = f"watch of {resource.plural}"  # in the log
+        self.logs_every_error = False  # also that the server cannot be reached
         self._api = api
         self._process = api.process
         self._namespace = namespace
@@ -196,7 +197,7 @@ class Informer:
                 pass  # the server ends every watch after some time: continue from the last version
             except (RpcError, TimeoutExpired) as error:
                 lost = self._process.kernel.cause.parent  # the cause of the next request is what broke the connection
-                if isinstance(error, TlsError):
+                if self.logs_every_error or isinstance(error, TlsError):
                     self._process.log(f"{self.error_prefix}: {error}", level="warning")
             await self._back_off()
 

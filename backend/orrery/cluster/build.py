@@ -27,7 +27,7 @@ from orrery.cluster.kubeconfig import KUBECONFIG_PATH, client_certificate, kubec
 from orrery.cluster.kubelet_file import KubeletFile
 from orrery.cluster.kubelets import configured, machine_of, settings_for
 from orrery.cluster.loadbalancer import LoadBalancer
-from orrery.cluster.proxying import proxy_objects
+from orrery.cluster.proxying import proxy_image, proxy_objects
 from orrery.cluster.scheduling import CONFIG_PATH, scheduler_config
 from orrery.cluster.static_pods import CONTROL_PLANE_LABELS, static_pods
 from orrery.cluster.uploads import DEFAULT_STORAGE_CLASS, KUBEADM_POLICY, coredns, kubeadm_config
@@ -35,6 +35,7 @@ from orrery.controllers.config import ControllerManagerConfig
 from orrery.controllers.manager import ControllerManager
 from orrery.etcd.member import EtcdMember
 from orrery.etcd.server.tls import MemberTls
+from orrery.images.addons.kube_proxy import ProxyProcess
 from orrery.images.addons.scheduler import SchedulerBuild
 from orrery.images.apps.databases.protocol import COMMAND
 from orrery.images.apps.defined import DefinedImages
@@ -44,9 +45,11 @@ from orrery.machinery.etcd_ports import CLIENT_PORT
 from orrery.machinery.pki.kubeconfigs import certificate_in
 from orrery.machinery.pki.x509 import CertificateSubject
 from orrery.machinery.resources import optional_kinds
+from orrery.machinery.workloads.image_references import parse_reference
 from orrery.machinery.workloads.runtimes import CONTAINERD, RUNTIMES, RuntimeKind
 from orrery.node.containerd.machine import Machine
 from orrery.node.containerd.service import Containerd
+from orrery.node.containerd.store import install_image
 from orrery.node.kubelet.config import KubeletConfig
 from orrery.node.kubelet.kubelet import Kubelet
 from orrery.node.kubelet.manifests.static_pods import StaticPod, manifest
@@ -54,6 +57,7 @@ from orrery.node.kubelet.registration.client_certificate import FILE as CERTIFIC
 from orrery.node.kubelet.volumes.flex_drivers import FlexDrivers
 from orrery.node.policies.kindnetd import KINDNET_POLICY, Kindnetd
 from orrery.node.proxy import KubeProxy
+from orrery.node.proxy.command_line import ProxySettings
 from orrery.node.proxy.config import KERNELSPACE
 from orrery.node.registry import ImageRegistry, RegistryConfig
 from orrery.node.traffic.access import NetworkAccess
@@ -360,8 +364,10 @@ def _add_node(
         user, groups = f"system:serviceaccount:kube-system:{account}", ("system:serviceaccounts", _SYSTEM_ACCOUNTS)
         return ApiClient(process, config.endpoint, user=user, groups=groups, user_agent=process.name)
 
-    def proxy(process: Process) -> KubeProxy:
-        return KubeProxy(process, client(process, "kube-proxy"), name, node.netfilter, proxy_settings, node.netfilter6)
+    def proxy(process: Process, api: ApiClient, read: ProxySettings) -> KubeProxy:
+        part = KubeProxy(process, api, read.node_name, node.netfilter, read.config, node.netfilter6)
+        cluster.parts[process.id] = part
+        return part
 
     def plugin(process: Process) -> Kindnetd:
         node.plugin = Kindnetd(process, client(process, "kindnet"))
@@ -370,6 +376,9 @@ def _add_node(
     _add(cluster, name, runtime.process,
          lambda process: Containerd(process, machine, pod_cidr=pod_cidr, registry=registry, kind=runtime))
     _add(cluster, name, "kubelet", kubelet)
-    _add(cluster, name, "kube-proxy", proxy)
+    machine.parts.add(ProxyProcess(machine, ProxySettings(proxy_settings, config.endpoint, name), proxy))
+    if config.has_proxy_pods and kubelet_config.os == "linux":
+        for image in (cluster.images.sandbox, proxy_image(config)):
+            install_image(machine.host.disk, parse_reference(image), machine.image(image).size_bytes)
     if config.network_plugin == "kindnet":
         _add(cluster, name, "kindnetd", plugin)

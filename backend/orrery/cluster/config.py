@@ -40,6 +40,7 @@ MACHINES_IPV6 = "fc00::/64"
 MAX_CONTROL_PLANES = 7
 MAX_ETCD, MAX_STANDBY = 9, 3
 MAX_WORKERS = 200
+MOST_WORKERS_WITH_PROXY_PODS = 10
 PODS_PER_WORKER, SPARE_PODS = 110, 500  # of the default budget; the spare ones are pending or have ended
 OBJECTS_PER_POD, SPARE_OBJECTS = 2, 3000
 MIN_PODS, MIN_OBJECTS = 50, 1000  # of a budget: room for the cluster's own objects
@@ -196,6 +197,11 @@ class ClusterConfig:
         usual, addresses = self.kubelet.get("pods_most", PODS_PER_WORKER), 1 << (32 - NODE_MASK)
         room: int = sum(min(worker.kubelet.get("pods_most", usual), addresses) for worker in self.workers)
         return self.budget.pods or room + SPARE_PODS
+
+    @property
+    def has_proxy_pods(self) -> bool:
+        """Whether kube-proxy is a DaemonSet. In a large cluster its Pods would take longer than all else to boot."""
+        return len(self.workers) <= MOST_WORKERS_WITH_PROXY_PODS
 
     @property
     def object_budget(self) -> int:

@@ -1,5 +1,5 @@
 """kube-proxy's ``KubeProxyConfiguration``, a document next to the cluster's own: the mode, IPVS' scheduler, and how
-often rules are written."""
+often rules are written. Also the objects that install kube-proxy."""
 
 from __future__ import annotations
 
@@ -10,13 +10,14 @@ import yaml
 
 from orrery.cluster.config import ClusterConfig
 from orrery.cluster.document import Field
+from orrery.images.addons import documents, kube_proxy
 from orrery.kernel import HOUR, MINUTE, SECOND
 from orrery.machinery.policies.rbac import GROUP as RBAC
 from orrery.machinery.time import go_duration
 from orrery.node.proxy import MODES, SCHEDULERS, ProxyConfig
+from orrery.node.proxy.command_line import CONFIG_FILE, CONFIG_MAP, FOLDER, KUBECONFIG_FILE
 from orrery.node.proxy.config import IPTABLES, KERNELSPACE, USERSPACE, masquerade_section, metrics_host
 from orrery.node.proxy.health import METRICS_PORT
-from orrery.node.proxy.proxy import CONFIG_FILE, CONFIG_MAP
 
 GROUP = "kubeproxy.config.k8s.io"
 API_VERSION = f"{GROUP}/v1alpha1"
@@ -76,12 +77,28 @@ def check_release(document: Field, config: ClusterConfig) -> None:
         )
 
 
+def proxy_image(config: ClusterConfig) -> str:
+    return f"{kube_proxy.REPOSITORY}:{config.kubernetes_version}"
+
+
+def _kubeconfig(config: ClusterConfig) -> str:
+    secrets, usual = "/var/run/secrets/kubernetes.io/serviceaccount", {"name": "default"}
+    server = f"https://{config.endpoint.host}:{config.endpoint.port}"
+    return yaml.safe_dump({
+        "apiVersion": "v1", "kind": "Config", "current-context": "default",
+        "clusters": [{**usual, "cluster": {"certificate-authority": f"{secrets}/ca.crt", "server": server}}],
+        "contexts": [{**usual, "context": dict.fromkeys(("cluster", "namespace", "user"), "default")}],
+        "users": [{**usual, "user": {"tokenFile": f"{secrets}/token"}}],
+    })
+
+
 def proxy_objects(config: ClusterConfig) -> tuple[dict[str, Any], ...]:
-    """kube-proxy's ConfigMap, and the permission to read it: it takes effect when kube-proxy is restarted."""
+    """kube-proxy's ConfigMap, the permission to read it, and its DaemonSet."""
     settings, name = config.proxy, {"name": CONFIG_MAP, "namespace": "kube-system"}
     document: dict[str, Any] = {
         "apiVersion": API_VERSION, "kind": KIND, "clusterCIDR": config.pod_subnets, "mode": settings.mode,
         "ipvs": {"scheduler": settings.scheduler}, "metricsBindAddress": f"{settings.metrics_address}:{METRICS_PORT}",
+        "clientConnection": {"kubeconfig": f"{FOLDER}/{KUBECONFIG_FILE}"},
     }
     document.setdefault(settings.mode, {}).update(
         minSyncPeriod=go_duration(settings.min_sync_period_ns), syncPeriod=go_duration(settings.sync_period_ns)
@@ -91,9 +108,10 @@ def proxy_objects(config: ClusterConfig) -> tuple[dict[str, Any], ...]:
     account = {"kind": "ServiceAccount", "name": CONFIG_MAP, "namespace": "kube-system"}
     return (
         {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {**name, "labels": {"app": CONFIG_MAP}},
-         "data": {CONFIG_FILE: yaml.safe_dump(document, sort_keys=True)}},
+         "data": {CONFIG_FILE: yaml.safe_dump(document, sort_keys=True), KUBECONFIG_FILE: _kubeconfig(config)}},
         {"apiVersion": f"{RBAC}/v1", "kind": "Role", "metadata": name, "rules": [
             {"apiGroups": [""], "resources": ["configmaps"], "resourceNames": [CONFIG_MAP], "verbs": ["get"]}]},
         {"apiVersion": f"{RBAC}/v1", "kind": "RoleBinding", "metadata": name, "subjects": [account],
          "roleRef": {"apiGroup": RBAC, "kind": "Role", "name": CONFIG_MAP}},
+        *(documents("kube-proxy", {"PROXY_IMAGE": proxy_image(config)}) if config.has_proxy_pods else ()),
     )

@@ -14,6 +14,7 @@ from orrery.images.addons import (  # noqa: F401
     extender,
     ingress,
     konnectivity,
+    kube_proxy,
     metrics_server,
     pod_certificate_signer,
     problem_detector,

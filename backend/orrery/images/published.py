@@ -43,7 +43,7 @@ quay.io/jetstack/cert-manager-controller
 quay.io/prometheus/alertmanager quay.io/prometheus/node-exporter quay.io/prometheus/prometheus
 registry.k8s.io/busybox registry.k8s.io/echoserver registry.k8s.io/etcd registry.k8s.io/hpa-example
 registry.k8s.io/ingress-nginx/controller registry.k8s.io/kube-apiserver registry.k8s.io/kube-controller-manager
-registry.k8s.io/kube-proxy registry.k8s.io/kube-scheduler registry.k8s.io/kube-state-metrics/kube-state-metrics
+registry.k8s.io/kube-scheduler registry.k8s.io/kube-state-metrics/kube-state-metrics
 registry.k8s.io/metrics-server/metrics-server registry.k8s.io/nginx-slim
 """.split())  # noqa: SIM905
 

@@ -31,6 +31,8 @@ def behaviour_of(
         argv = (*profile.cmd[:1], *args)  # docker-entrypoint.sh adds the server's name
     name = argv[0].rpartition("/")[2] if argv else ""
     found = (executables or {}).get(name)
+    if found is not None and not found.is_in_any_image and profile.described and profile.executable is not found:
+        found = None
     if found is not None and (command or not _is_another(profile, found, declared_ports)):
         return Behaviour(
             argv, program=(name, *argv[1:]), ports=found.ports, paths=_HEALTH, stop_ns=profile.stop_ns,

@@ -110,12 +110,14 @@ class StartConditions(NamedTuple):
 
 
 class Executable(NamedTuple):
-    """A program that runs as a process of its host, in any image whose command has this name."""
+    """A program that runs as a process of its host, in any image whose command has this name. Without
+    ``is_in_any_image``, other images with known contents do not have it."""
 
     name: str
     main: Program
     ports: tuple[int, ...] = ()  # at which its health can be asked
     tls_ports: Container[int] = ()
+    is_in_any_image: bool = True
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -57,10 +57,11 @@ const PITCHES = [24, 20, 17, 14, 12, 10, 8.5, 7.2];
 
 export function placePods(layout: StageLayout, pods: readonly PodRecord[]): PodPlaces {
   const byNode = new Map<string, PodRecord[]>();
-  // A control plane's static Pod is drawn as its component.
+  // A control plane's static Pod and kube-proxy's Pod are drawn as their components.
   const bare = new Set(layout.hosts.filter((host) => !layout.podAreas.has(host.name)).map((host) => host.name));
   const controls = new Set(layout.hosts.filter(({ look }) => look === 'control-plane').map(({ name }) => name));
   for (const pod of [...pods].sort(inOrder)) {
+    if (isProxyPod(pod)) continue;
     if (pod.node !== null && (bare.has(pod.node) || (controls.has(pod.node) && isStatic(pod)))) continue;
     const node = pod.node !== null && layout.podAreas.has(pod.node) ? pod.node : '';
     const list = byNode.get(node);
@@ -104,15 +105,17 @@ export const holdsNamed = (area: Box, count: number): boolean => NAMED.some((for
 /** The number of Pods on the fullest of these nodes. */
 export function mostPodsOn(nodes: ReadonlySet<string>, pods: Iterable<PodRecord>): number {
   const counts = new Map<string, number>();
-  for (const { node } of pods) if (node !== null && nodes.has(node)) counts.set(node, (counts.get(node) ?? 0) + 1);
+  for (const pod of pods) if (pod.node !== null && nodes.has(pod.node) && !isProxyPod(pod)) counts.set(pod.node, (counts.get(pod.node) ?? 0) + 1);
   return Math.max(0, ...counts.values());
 }
+
+export const isProxyPod = (pod: Pick<PodRecord, 'namespace' | 'owner'>): boolean => pod.namespace === 'kube-system' && pod.owner === 'DaemonSet/kube-proxy';
 
 const isStatic = (pod: PodRecord) => pod.owner?.startsWith('Node/') ?? false;
 
 /** Whether control planes run Pods other than their own components. */
 export const hasWorkloadPods = (controls: ReadonlySet<string>, pods: Iterable<PodRecord>): boolean => {
-  for (const pod of pods) if (pod.node !== null && controls.has(pod.node) && !isStatic(pod)) return true;
+  for (const pod of pods) if (pod.node !== null && controls.has(pod.node) && !isStatic(pod) && !isProxyPod(pod)) return true;
   return false;
 };
 

@@ -8,9 +8,10 @@ from typing import Any
 import orjson
 
 from orrery.kernel import DiskFull, Process, RpcFailure
+from orrery.kernel.disk import Disk
 from orrery.kernel.kept_json import kept_json
 from orrery.node.cri import ContainerStatus, Image, SandboxStatus
-from orrery.userland.image import layers_of, parse_reference
+from orrery.userland.image import Reference, digest_of, layers_of, parse_reference
 
 ROOT = "/var/lib/containerd/"
 _IMAGES = ROOT + "images/"
@@ -18,6 +19,11 @@ _SANDBOXES = ROOT + "sandboxes/"
 _CONTAINERS = ROOT + "containers/"
 _CONTENT = ROOT + "content/"
 _FULL = "no space left on device"
+
+
+def install_image(disk: Disk, reference: Reference, size_bytes: int) -> None:
+    """Puts an image on a new machine's disk, as if it had been pulled."""
+    disk.install(_IMAGES + str(reference), kept_json(Image(str(reference), digest_of(reference), size_bytes, "")))
 
 
 class Store:

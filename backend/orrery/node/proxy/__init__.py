@@ -1,7 +1,7 @@
 """kube-proxy: forwards connections to Services, on one node.
 
 proxy       the process: follows Services and EndpointSlices, and writes the rules at most once a second
-config      its modes
+config      its modes; ``command_line``: the flags and files that it reads when it starts
 rules       turns Services and EndpointSlices into rules (pure functions); ``endpoints``: which endpoints a node uses
 netfilter   the node's kernel, which applies the rules; ``conntrack``: the connections that it knows
 health      tells load balancers whether the node has endpoints of a Service

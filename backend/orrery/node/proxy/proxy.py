@@ -7,14 +7,12 @@ from functools import partial
 from typing import Any
 
 from orrery.client import ApiClient, Informer
-from orrery.kernel import MILLISECOND, NO_CAUSE, SECOND, Fatal, Process, RpcError, TimeoutExpired, sleep
-from orrery.machinery.encoding.documents import read_document
+from orrery.kernel import MILLISECOND, NO_CAUSE, SECOND, Process, TimeoutExpired, sleep
 from orrery.machinery.ip_families import IPV4
 from orrery.machinery.objects import labels_of
-from orrery.machinery.resources import CONFIGMAPS, ENDPOINTSLICES, NODES, SERVICES
-from orrery.machinery.wire import StatusError
+from orrery.machinery.resources import ENDPOINTSLICES, NODES, SERVICES
 from orrery.node.events import ProxyRulesChanged
-from orrery.node.proxy.config import IPTABLES, IPVS, NFTABLES, USERSPACE, ProxyConfig, changed_config
+from orrery.node.proxy.config import IPTABLES, IPVS, NFTABLES, USERSPACE, ProxyConfig
 from orrery.node.proxy.health import HealthChecks, serve_metrics
 from orrery.node.proxy.metrics import ProxyMetrics
 from orrery.node.proxy.naming import rule_names
@@ -26,7 +24,6 @@ ZONE = "topology.kubernetes.io/zone"
 _RESTORE_NS = 20 * MILLISECOND  # for iptables-restore, and for each rule
 _CHANGE_NS = 2 * MILLISECOND  # for a transaction of nft or ipvsadm
 _PER_RULE_NS = 20_000
-CONFIG_MAP, CONFIG_FILE = "kube-proxy", "config.conf"
 DEFAULTS = ProxyConfig()
 _SLICES = "!service.kubernetes.io/headless,!service.kubernetes.io/service-proxy-name"
 
@@ -47,6 +44,7 @@ class KubeProxy:
         self._process = process
         self._node_name = node_name
         self._services = Informer(api, SERVICES, label_selector="!service.kubernetes.io/service-proxy-name")
+        self._services.logs_every_error = True
         self._slices = Informer(api, ENDPOINTSLICES, label_selector=_SLICES)
         self._node = Informer(api, NODES, field_selector=f"metadata.name={node_name}", quiet=True)
         self._wake = process.event()
@@ -60,8 +58,6 @@ class KubeProxy:
         return self._tables[IPV4]
 
     async def run(self) -> None:
-        if self._process.incarnation > 1:  # somebody may have changed the settings since
-            await self._read_config()
         for kind, informer in (("service", self._services), ("endpoint", self._slices)):
             changed = partial(self._object_changed, kind)
             informer.add_handlers(partial(changed, None), changed, changed)
@@ -80,18 +76,6 @@ class KubeProxy:
             self._process.kernel.cause = self._cause
             await self._sync()
             await sleep(self.config.min_sync_period_ns)
-
-    async def _read_config(self) -> None:
-        """Reads the ConfigMap ``kube-proxy``, which the real one finds mounted in its Pod."""
-        try:
-            found = await self._api.find(CONFIGMAPS, CONFIG_MAP, "kube-system")
-        except (StatusError, RpcError):
-            return  # it keeps the settings that it was installed with
-        text = ((found or {}).get("data") or {}).get(CONFIG_FILE, "")
-        try:
-            self.config = changed_config(self.config, read_document(text) if text else {})
-        except ValueError as error:
-            raise Fatal(f'"Error running ProxyServer" err="{error}"') from None
 
     def _object_changed(self, kind: str, old: object, new: Mapping[str, object] | None = None) -> None:
         """A Service or an EndpointSlice ("endpoint") has changed; ``new`` is missing if it is gone."""

@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from itertools import islice
 
+from orrery.images.addons.kube_proxy import is_proxy_pod
 from orrery.kernel import localized
 from orrery.machinery.objects import uid_of
 from orrery.machinery.resources import PODS
@@ -66,7 +67,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
 
 def _pods(run: PictureRun) -> list[Stored]:
     """The newest first."""
-    pods = [pod for pod in run.projections.objects.all_of(PODS) if pod.flow]
+    pods = [pod for pod in run.projections.objects.all_of(PODS) if pod.flow and not is_proxy_pod(pod.document)]
     return sorted(pods, key=lambda pod: -pod.created_ns)
 
 

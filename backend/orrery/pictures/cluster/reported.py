@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from typing import Any
 
+from orrery.images.addons.kube_proxy import is_proxy_pod
 from orrery.kernel import SECOND, localized
 from orrery.machinery.objects import dig, name_of, uid_of
 from orrery.machinery.resources import PODS
@@ -72,7 +73,7 @@ def _placed(run: PictureRun) -> list[dict[str, Any]]:
     """The Pods on workers, the newest first."""
     workers = {name for name, host in run.kernel.hosts.items() if host.role == "worker"}
     pods = [each.document for each in run.projections.objects.all_of(PODS)]
-    pods = [pod for pod in pods if dig(pod, "spec", "nodeName") in workers]
+    pods = [pod for pod in pods if dig(pod, "spec", "nodeName") in workers and not is_proxy_pod(pod)]
     return sorted(pods, key=lambda pod: (dig(pod, "metadata", "creationTimestamp"), name_of(pod)), reverse=True)
 
 

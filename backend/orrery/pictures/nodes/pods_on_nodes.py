@@ -3,6 +3,7 @@
 from collections.abc import Iterable
 from typing import Any
 
+from orrery.images.addons.kube_proxy import is_proxy_pod
 from orrery.kernel import SECOND, localized
 from orrery.machinery.objects import dig, name_of, namespace_of, uid_of
 from orrery.machinery.resources import NODES, PODS, Resource
@@ -34,6 +35,7 @@ def placed_pods(run: PictureRun) -> list[Pod]:
     found = [
         each for each in run.projections.objects.all_of(PODS) if node_of(each.document) in run.cluster.pods.nodes
         and "kubernetes.io/config.mirror" not in dig(each.document, "metadata", "annotations", default={})
+        and not is_proxy_pod(each.document)
     ]
     found.sort(key=lambda each: (each.namespace == "kube-system", -each.created_ns))
     return [each.document for each in found]

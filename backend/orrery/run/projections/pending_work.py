@@ -6,6 +6,7 @@ change it.
 """
 
 from orrery.etcd.events import EtcdApplied
+from orrery.images.addons.kube_proxy import is_proxy_pod
 from orrery.kernel import Kernel
 from orrery.machinery.objects import dig, find_condition, is_deleting, pod_is_ready, pod_is_terminal
 from orrery.machinery.resources import DEPLOYMENTS, NODES, PODS, STATEFULSETS
@@ -51,6 +52,7 @@ class PendingWork:
     def _has_pods(self, node: str) -> bool:
         return any(
             dig(pod.document, "spec", "nodeName") == node and not is_deleting(pod.document)
+            and not is_proxy_pod(pod.document)
             for pod in self._objects.all_of(PODS)
         )
 

@@ -3,7 +3,7 @@ import { border, box, line, podBox, podChip } from '../../figure/make';
 import type { Tone } from '../../figure/tones';
 import { groupBy } from '../../model/groupBy';
 import { RUNTIMES } from '../../parts/runtimes';
-import { shortPodName } from '../../stage/pods';
+import { isProxyPod, shortPodName } from '../../stage/pods';
 import { t } from '../../text/index.svelte';
 import type { Border, Box, ComponentRecord, HostRecord, Line, LinkRecord, NodeRecord, PodRecord, QuorumRecord } from '../../wire';
 
@@ -166,7 +166,7 @@ function worker(cluster: Cluster, host: HostRecord, pods: readonly PodRecord[], 
 
 /** One chip for each program; it is the Pod that is worst off. */
 function addonsBox(pods: readonly PodRecord[]): Box | null {
-  const programs = groupBy(pods.filter(({ owner }) => !owner?.startsWith('Node/')), (pod) => shortPodName(pod).app);
+  const programs = groupBy(pods.filter((pod) => !pod.owner?.startsWith('Node/') && !isProxyPod(pod)), (pod) => shortPodName(pod).app);
   const chips = [...programs].map(([name, all]) => ({ ...podChip(all.find(({ ready }) => !ready) ?? all[0]!), text: name }));
   return chips.length > 0 ? box('addons', t('overview.addons'), { chips: chips.slice(0, MOST_NAMES) }) : null;
 }
