@@ -11,6 +11,9 @@ playing        from a section to a scene
 actions        the steps of a scene for each action
 observations   what conditions can see
 client_requests how the requests of each app have ended
+pod_contents   the logs and files of an app
+user_rights    what RBAC allows a user
+computed_map   a variable that has a value for any key
 spreadsheet    CSV of votes and grades
 showing        the picture of a step, and its subjects
 cluster_file   a cluster's file, with what each line has created

@@ -3,23 +3,29 @@
 import re
 from collections import Counter
 from collections.abc import Callable
+from functools import partial
 from typing import Any
 
 from orrery.apiserver.events import RequestAudited
 from orrery.client.events import Reconciled
-from orrery.etcd.events import EtcdApplied
-from orrery.kernel import SECOND, TraceEvent
-from orrery.lessons.client_requests import ClientRequests
+from orrery.etcd.events import EtcdApplied, EtcdRestored
+from orrery.kernel import SECOND, MessageReceived, MessageSent, TraceEvent
+from orrery.lessons.client_requests import ClientRequests, EndedRequest, PodAnswer, RequestTracker
+from orrery.lessons.computed_map import ComputedMap
+from orrery.lessons.pod_contents import file_text, last_lines
+from orrery.lessons.user_rights import is_allowed, rights_of
 from orrery.machinery.cel import CelError, program
 from orrery.machinery.objects import dig, is_deleting, labels_of, name_of, pod_is_terminal, uid_of
 from orrery.machinery.resources import NODES, PODS
 from orrery.node.events import ContainerChanged, RequestEnded
+from orrery.run.projections.objects import Stored
 from orrery.scenes import state
 from orrery.scenes.scene import SceneRun
 from orrery.scheduler.events import SchedulingDecision
 
 INSERTED = re.compile(r"\$\{\{(.*?)\}\}", re.DOTALL)
 _APPS = re.compile(r"""\b(?:apps|traffic)(?:\.(\w+)|\[['"]([^'"]+)['"]\])""")
+_MAY_APPEAR = re.compile(r"objects|initial|nodes\[")
 # The event that is one piece of work for each component.
 _WORK: dict[type[TraceEvent], str] = {
     RequestAudited: "kube-apiserver", EtcdApplied: "etcd", SchedulingDecision: "kube-scheduler",
@@ -34,11 +40,14 @@ class Observer:
         self._run = run
         self.saved: dict[str, Any] = {}
         self.last: Callable[[], dict[str, Any]] = lambda: {"ok": False, "output": ""}
+        self._tracker = RequestTracker()
+        self._stored: dict[str, Any] | None = None  # the objects, until they change
         self.begin_step()
         run.notes["stops"].append(run.kernel.trace.subscribe(self._on_event))
 
     def begin_step(self) -> None:
         self._began_ns = self._run.kernel.now_ns
+        self._initial = self._objects("")
         self._requests = {"ok": 0, "failed": 0}
         self._clients: dict[str, ClientRequests] = {}
         self._work: dict[str, Counter[str]] = {role: Counter() for role in _WORK.values()}
@@ -60,7 +69,7 @@ class Observer:
         try:
             return self.holds(condition)
         except CelError as error:
-            may_appear = str(error).startswith("no such key") and ("objects" in condition or "nodes[" in condition)
+            may_appear = str(error).startswith("no such key") and _MAY_APPEAR.search(condition)
             if may_appear or str(error).startswith("index out of"):
                 return False
             raise
@@ -78,18 +87,35 @@ class Observer:
         return INSERTED.sub(lambda found: str(self.value(found[1])), value)
 
     def _on_event(self, event: TraceEvent) -> None:
-        if type(event) is RequestEnded:
-            self._requests["ok" if event.outcome == "ok" else "failed"] += 1
-            if app := self._app_of_process(event.source):
-                self._clients.setdefault(app, ClientRequests()).add(event)
+        if type(event) is EtcdApplied or type(event) is EtcdRestored:
+            self._stored = None
+        if type(event) is MessageSent:
+            self._tracker.sent(event)
+        elif type(event) is MessageReceived:
+            self._tracker.received(event)
+        elif type(event) is RequestEnded:
+            self._on_request(event)
         elif (role := _WORK.get(type(event))) and not getattr(event, "quiet", False):
             self._work[role][event.source.partition("/")[0]] += 1
 
-    def _app_of_process(self, process: str) -> str:
-        """Commands in a container run as HOST/POD:NAME."""
+    def _on_request(self, event: RequestEnded) -> None:
+        self._requests["ok" if event.outcome == "ok" else "failed"] += 1
+        queries = self._tracker.take_queries(event.source)
+        if app := _app_of(self._pod_of_process(event.source)):
+            maker, text = self._tracker.answer_at(event.source, event.time_ns)
+            server = self._pod_of_process(maker)
+            answer = PodAnswer(_app_of(server), server["spec"]["containers"][0]["image"] if server else "", text)
+            self._clients.setdefault(app, ClientRequests()).add(EndedRequest(event, answer, queries))
+
+    def _pod_of_process(self, process: str) -> dict[str, Any]:
+        """Commands in a container run as HOST/POD:NAME. Empty if there is no such Pod."""
         host, _, name = process.partition("/")
         pods = (each for each in self._run.projections.objects.all_of(PODS) if each.name == name.partition(":")[0])
-        return next((_app_of(each.document) for each in pods if state.node_of(each.document) == host), "")
+        return next((each.document for each in pods if state.node_of(each.document) == host), {})
+
+    def _pods_of(self, app: str) -> list[dict[str, Any]]:
+        pods = (each.document for each in self._run.projections.objects.all_of(PODS))
+        return [pod for pod in pods if _app_of(pod) == app and not is_deleting(pod)]
 
     def _named_apps(self, expression: str) -> list[str]:
         """An app that the expression or a saved value names exists, also without Pods."""
@@ -124,10 +150,24 @@ class Observer:
         return node is not None and is_up and bool(node.machine.observed_in(uid_of(pod)))
 
     def _objects(self, _: str) -> dict[str, Any]:
-        return {
-            "/".join(filter(None, (each.resource.plural, each.namespace * (each.namespace != "default"), each.name))):
-            each.document for each in self._run.projections.objects.by_key.values()
-        }
+        if self._stored is None:
+            self._stored = {_key_of(each): each.document for each in self._run.projections.objects.by_key.values()}
+        return self._stored
+
+    def _is_original(self, key: str) -> bool:
+        then, now = self._initial.get(key), self._objects("").get(key)
+        if then is None or now is None:
+            return False
+        return (uid_of(then), is_deleting(then)) == (uid_of(now), is_deleting(now))
+
+    def _logs(self, _: str) -> ComputedMap:
+        return ComputedMap(lambda app: last_lines(self._run, self._pods_of(app)))
+
+    def _files(self, _: str) -> ComputedMap:
+        return ComputedMap(lambda app: ComputedMap(partial(file_text, self._run, self._pods_of(app))))
+
+    def _can(self, _: str) -> ComputedMap:
+        return ComputedMap(lambda user: ComputedMap(partial(is_allowed, self._run.projections.objects, user)))
 
     def _nodes(self, _: str) -> dict[str, Any]:
         return {
@@ -164,6 +204,11 @@ class Observer:
         return {role: of(role, counts) for role, counts in self._work.items()}
 
 
+def _key_of(stored: Stored) -> str:
+    namespace = stored.namespace * (stored.namespace != "default")
+    return "/".join(filter(None, (stored.resource.plural, namespace, stored.name)))
+
+
 def _app_of(pod: dict[str, Any]) -> str:
     labels = labels_of(pod)
     return labels.get("app") or labels.get("run") or labels.get("k8s-app") or ""
@@ -172,6 +217,10 @@ def _app_of(pod: dict[str, Any]) -> str:
 _VARIABLES: dict[str, Callable[[Observer, str], Any]] = {
     "apps": Observer._apps, "objects": Observer._objects, "nodes": Observer._nodes, "leaders": Observer._leaders,
     "etcd": Observer._etcd, "work": Observer._shares, "traffic": Observer._traffic,
+    "logs": Observer._logs, "files": Observer._files, "can": Observer._can,
+    "rights": lambda observer, _: ComputedMap(partial(rights_of, observer._run.projections.objects)),
+    "initial": lambda observer, _: observer._initial,
+    "original": lambda observer, _: ComputedMap(observer._is_original),
     "requests": lambda observer, _: observer._requests, "last": lambda observer, _: observer.last(),
     "saved": lambda observer, _: observer.saved,
     "seconds": lambda observer, _: (observer._run.kernel.now_ns - observer._began_ns) // SECOND,

@@ -32,8 +32,7 @@ from orrery.host.routes import Routes
 from orrery.kernel import TraceEvent, localized
 from orrery.machinery.custom.kinds import kinds_of
 from orrery.machinery.encoding.documents import read_document
-from orrery.machinery.indexes import IndexFunction
-from orrery.machinery.objects import Document, drop, name_of, namespace_of
+from orrery.machinery.objects import drop, name_of, namespace_of
 from orrery.machinery.policies.rbac import EVERYTHING
 from orrery.machinery.resources import (
     CLUSTERROLEBINDINGS,
@@ -60,7 +59,7 @@ from orrery.records.rights import (
 )
 from orrery.run.actions.user_actions import ResponseHandler
 from orrery.run.inventory import as_yaml
-from orrery.run.projections.objects import Objects
+from orrery.run.projections.stored_policy import StoredPolicy
 
 ANSWER_S = 20.0
 METHODS = {
@@ -80,29 +79,6 @@ _ONLY_IN_RULES = tuple(
 )
 
 routes = Routes()
-
-
-class StoredPolicy:
-    """The roles and bindings that are stored now, as the authorizer reads them."""
-
-    def __init__(self, objects: Objects) -> None:
-        self._objects = objects
-
-    def find(self, resource: Resource, namespace: str, name: str) -> Document | None:
-        stored = self._objects.get(resource, namespace, name)
-        return stored.document if stored is not None else None
-
-    def listed(self, resource: Resource, namespace: str = "") -> list[Document]:
-        return [
-            stored.document for stored in self._objects.all_of(resource)
-            if not namespace or stored.namespace == namespace
-        ]
-
-    def indexed(self, resource: Resource, function: IndexFunction, value: str) -> list[Document]:
-        return [obj for obj in self.listed(resource) if value in function(obj)]
-
-    def version(self, resource: Resource) -> int:
-        return 0  # each answer is computed anew
 
 
 @routes.get("/rights/subjects")

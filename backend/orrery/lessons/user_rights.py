@@ -1,0 +1,54 @@
+"""What RBAC allows a user, by the stored roles and bindings: the variables `can` and `rights` of conditions."""
+
+from collections.abc import Iterator
+from itertools import islice
+
+from orrery.apiserver.authorization.rbac import RbacAuthorizer
+from orrery.apiserver.identity import ACCOUNT_PREFIX, AUTHENTICATED, User, account_groups
+from orrery.machinery.cel import CelError
+from orrery.machinery.policies.rbac import ALL, PolicyRule, RequestedAction, allows, split_rules
+from orrery.machinery.resources import ROLEBINDINGS
+from orrery.run.projections.objects import Objects
+from orrery.run.projections.stored_policy import StoredPolicy
+
+MOST_RIGHTS = 2000
+
+
+def is_allowed(objects: Objects, user: str, request: str) -> bool:
+    """`request`: VERB RESOURCE[.GROUP][/SUBRESOURCE] [NAMESPACE [NAME]]. Raises CelError."""
+    words = request.split()
+    if not 2 <= len(words) <= 4:
+        raise CelError(f"'{request}' is no request: write one such as 'list deployments.apps default'")
+    verb, target, namespace, name = [*words, "", ""][:4]
+    kind, _, subresource = target.partition("/")
+    resource, _, group = kind.partition(".")
+    action = RequestedAction(verb, group, resource, subresource, name)
+    return any(allows(rule, action) for rule in _rules(objects, user, "" if namespace == ALL else namespace))
+
+
+def rights_of(objects: Objects, user: str) -> list[str]:
+    """All that the user may do, written like requests. The namespace * stands for the whole cluster."""
+    return list(dict.fromkeys(islice(_rights(objects, user), MOST_RIGHTS)))
+
+
+def _rights(objects: Objects, user: str) -> Iterator[str]:
+    everywhere = _rules(objects, user, "")
+    yield from (_written(part, ALL) for part in split_rules(everywhere))
+    for namespace in sorted({each.namespace for each in objects.all_of(ROLEBINDINGS)}):
+        own = _rules(objects, user, namespace)[len(everywhere):]
+        yield from (_written(part, namespace) for part in split_rules(own))
+
+
+def _written(part: PolicyRule, namespace: str) -> str:
+    if "nonResourceURLs" in part:
+        return f"{part['verbs'][0]} {part['nonResourceURLs'][0]}"
+    resource, slash, subresource = part["resources"][0].partition("/")
+    target = ".".join(filter(None, (resource, part["apiGroups"][0]))) + slash + subresource
+    return " ".join((part["verbs"][0], target, namespace, *part.get("resourceNames", ())))
+
+
+def _rules(objects: Objects, name: str, namespace: str) -> list[PolicyRule]:
+    """Those for the whole cluster come first."""
+    home = name.removeprefix(ACCOUNT_PREFIX).partition(":")[0]
+    user = User(name, account_groups(home) if name.startswith(ACCOUNT_PREFIX) else (AUTHENTICATED,))
+    return [grant.rule for grant in RbacAuthorizer(StoredPolicy(objects)).grants(user, namespace).rules]
