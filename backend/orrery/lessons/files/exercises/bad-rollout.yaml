@@ -1,0 +1,124 @@
+format: exercise/1
+id: bad-rollout
+title:
+  en: Take back a bad release
+  ko: 잘못된 배포 되돌리기
+topic: workloads
+level: 1
+minutes: 5
+allow: [why, pictures]
+vary: {app: [shop, booking, tickets, gallery]}
+task:
+  en: >-
+    A new version of the Deployment `${{ saved.app }}` has just been rolled out. Its Pods are ready, but the Pod
+    `visitor` now gets the error 500 for every request to `http://${{ saved.app }}`.
+
+
+    Bring back the version that ran just before, with two replicas. Older versions lack features that customers need.
+    Leave `visitor` as it is.
+  ko: >-
+    `${{ saved.app }}` Deployment의 새 버전이 방금 배포되었습니다. Pod는 Ready 상태인데 `visitor` Pod가
+    `http://${{ saved.app }}` 주소로 보내는 요청은 모두 500 오류를 받습니다.
+
+
+    바로 전에 실행되던 버전을 레플리카 두 개로 되돌리세요. 그보다 오래된 버전에는 고객에게 필요한 기능이 없습니다. `visitor` Pod는 그대로 두세요.
+start:
+  cluster: small
+  do:
+    - apply:
+        - apiVersion: orrery.dev/v1
+          kind: Image
+          metadata: {name: "course/${{ saved.app }}"}
+          spec: {ports: [8080], size: 5Mi, tags: {v3: {errorPercent: 100}}}
+        - apiVersion: v1
+          kind: Pod
+          metadata: {name: visitor, labels: {app: visitor}}
+          spec:
+            nodeName: cp-1
+            containers:
+              - name: client
+                image: busybox:1.37
+                command: [sh, -c]
+                args: ["while true; do wget -T 2 -qO- http://${{ saved.app }}; sleep 1; done"]
+    - run: >-
+        kubectl create deployment ${{ saved.app }} --image=course/${{ saved.app }}:v1 --replicas=2 --port=8080 &&
+        kubectl expose deployment ${{ saved.app }} --port=80 --target-port=8080 && kubectl rollout status
+        deployment/${{ saved.app }}
+    - run: >-
+        kubectl set image deployment/${{ saved.app }} ${{ saved.app }}=course/${{ saved.app }}:v2 && kubectl rollout
+        status deployment/${{ saved.app }}
+    - wait: traffic.visitor.working
+problem:
+  - run: >-
+      kubectl set image deployment/${{ saved.app }} ${{ saved.app }}=course/${{ saved.app }}:v3 && kubectl rollout
+      status deployment/${{ saved.app }}
+  - wait: traffic.visitor.outcome == '5xx'
+goals:
+  - id: answers
+    text:
+      en: The previous version answers the visitor
+      ko: 직전 버전이 visitor의 요청에 응답한다
+    check: traffic.visitor.working && traffic.visitor.image.endsWith('course/' + saved.app + ':v2')
+    holds: 15s
+    points: 2
+    expected:
+      en: every request for 15 s is answered by the previous version
+      ko: 15초 동안 모든 요청에 직전 버전이 응답
+    found:
+      en: "last request: ${{ traffic.visitor.outcome }}; image: ${{ traffic.visitor.image }}"
+      ko: "마지막 요청: ${{ traffic.visitor.outcome }}, 이미지: ${{ traffic.visitor.image }}"
+  - id: lasts
+    text:
+      en: The Deployment keeps two Pods of that version
+      ko: Deployment가 그 버전의 Pod 두 개를 유지한다
+    needs: [answers]
+    after:
+      - run: kubectl delete pods -l app=${{ saved.app }}
+      - {wait: "apps[saved.app].ready >= 2", within: 30s}
+    check: >-
+      apps[saved.app].pods.all(p, objects['pods/' + p].spec.containers[0].image.endsWith('course/' + saved.app + ':v2'))
+    expected:
+      en: two ready Pods of the previous version after all Pods were deleted
+      ko: Pod를 모두 삭제한 뒤에도 직전 버전의 Pod 두 개가 Ready 상태
+    found:
+      en: >-
+        ${{ apps[saved.app].ready }} ready; images: ${{ apps[saved.app].pods.map(p, objects['pods/' +
+        p].spec.containers[0].image) }}
+      ko: >-
+        Ready ${{ apps[saved.app].ready }}개, 이미지: ${{ apps[saved.app].pods.map(p, objects['pods/' +
+        p].spec.containers[0].image) }}
+never:
+  - check: "!original['pods/visitor'] || apps.visitor.pods != ['visitor']"
+    text:
+      en: Do not delete, replace or imitate the Pod `visitor`
+      ko: "`visitor` Pod를 삭제하거나 다른 Pod로 대신하지 않는다"
+hints:
+  - text:
+      en: A Deployment keeps its earlier ReplicaSets. `kubectl get replicasets -o wide` shows their images.
+      ko: Deployment는 이전 ReplicaSet을 보관합니다. `kubectl get replicasets -o wide` 명령으로 각각의 이미지를 볼 수 있습니다.
+  - text:
+      en: "`kubectl rollout history deployment/${{ saved.app }}` lists the revisions; add `--revision=2` to see one."
+      ko: "`kubectl rollout history deployment/${{ saved.app }}` 명령은 리비전을 나열합니다. `--revision=2` 옵션을 붙이면 하나를 자세히 봅니다."
+  - text:
+      en: >-
+        `kubectl rollout undo deployment/${{ saved.app }}` goes back one revision, and `--to-revision` to any. You need
+        the one with the tag `v2`.
+      ko: >-
+        `kubectl rollout undo deployment/${{ saved.app }}` 명령은 한 리비전 전으로, `--to-revision` 옵션은 원하는
+        리비전으로 되돌립니다. 태그가 `v2`인 리비전이 필요합니다.
+solutions:
+  - - run: kubectl rollout undo deployment/${{ saved.app }}
+  - - run: kubectl set image deployment/${{ saved.app }} ${{ saved.app }}=course/${{ saved.app }}:v2
+cheats:
+  - - run: kubectl rollout undo deployment/${{ saved.app }} --to-revision=1
+  - - run: kubectl rollout restart deployment/${{ saved.app }}
+  - - run: kubectl set image pods -l app=${{ saved.app }} ${{ saved.app }}=course/${{ saved.app }}:v2
+within: 45s
+debrief:
+  en: >-
+    Without a readiness probe, a Pod is ready as soon as its container runs, so the Deployment replaced every good Pod
+    with a broken one. It kept the old ReplicaSet with zero replicas, and a rollback just scales that one up again. With
+    a probe, the rollout would have stopped at the first new Pod.
+  ko: >-
+    readiness 프로브가 없으면 컨테이너가 실행되자마자 Pod가 Ready 상태가 되므로, Deployment는 정상 Pod를 모두 고장 난 Pod로 교체했습니다. 이전
+    ReplicaSet은 레플리카 0개로 남아 있고, 롤백은 그것을 다시 늘리는 일입니다. 프로브가 있었다면 롤아웃은 첫 번째 새 Pod에서 멈췄을 것입니다.

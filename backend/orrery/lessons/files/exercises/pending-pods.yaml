@@ -1,0 +1,147 @@
+format: exercise/1
+id: pending-pods
+title:
+  en: Pods that stay Pending
+  ko: Pending에 머무는 Pod
+topic: troubleshooting
+level: 1
+minutes: 7
+allow: [pictures]
+vary: {app: [search, indexer, ranking], node: [worker-1, worker-2], fault: [taint, selector, requests]}
+task:
+  en: >-
+    The three Pods of the new Deployment `${{ saved.app }}` stay Pending. They need the SSD of the node
+    `${{ saved.node }}`, which is reserved for such work, and each must request at least 0.1 CPUs.
+
+
+    Make all three run there. The nodes belong to another team: do not change their labels or taints. The scheduler must
+    place the Pods, so do not set `nodeName`.
+  ko: >-
+    새로 만든 `${{ saved.app }}` Deployment의 Pod 세 개가 Pending 상태에 머물러 있습니다. 이 Pod들은 이런 작업 전용인
+    `${{ saved.node }}` 노드의 SSD가 필요하고, 각각 CPU를 0.1개 이상 요청해야 합니다.
+
+
+    세 개 모두 그 노드에서 실행되게 하세요. 노드는 다른 팀이 관리하므로 레이블과 테인트를 바꾸면 안 됩니다. Pod는 스케줄러가 배치해야 하므로 `nodeName` 필드도
+    쓰지 마세요.
+start:
+  cluster: small
+  do:
+    - run: kubectl label node ${{ saved.node }} disk=ssd && kubectl taint node ${{ saved.node }} reserved=storage:NoSchedule
+problem:
+  - apply:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: "${{ saved.app }}"}
+      spec:
+        replicas: 3
+        selector: {matchLabels: {app: "${{ saved.app }}"}}
+        template:
+          metadata: {labels: {app: "${{ saved.app }}"}}
+          spec:
+            nodeSelector: {disk: "${{ saved.fault == 'selector' ? 'sdd' : 'ssd' }}"}
+            tolerations:
+              - {key: reserved, value: "${{ saved.fault == 'taint' ? 'database' : 'storage' }}", effect: NoSchedule}
+            containers:
+              - name: server
+                image: nginx:1.27
+                resources: {requests: {cpu: "${{ saved.fault == 'requests' ? '100' : '100m' }}"}}
+  - wait: apps[saved.app].pending == 3
+  - wait: 1s
+goals:
+  - id: placed
+    text:
+      en: Three Pods of `${{ saved.app }}` run on `${{ saved.node }}`
+      ko: "`${{ saved.app }}` Pod 세 개가 `${{ saved.node }}` 노드에서 실행된다"
+    check: >-
+      objects['deployments/' + saved.app].status.readyReplicas >= 3 && apps[saved.app].pending == 0 &&
+      apps[saved.app].ready >= 3 && apps[saved.app].nodes.all(n, n == saved.node)
+    holds: 10s
+    points: 2
+    expected:
+      en: three ready Pods, all on that node
+      ko: Ready 상태의 Pod 세 개가 모두 그 노드에 있음
+    found:
+      en: >-
+        ${{ apps[saved.app].ready }} ready, ${{ apps[saved.app].pending }} pending; nodes: ${{ apps[saved.app].nodes }}
+      ko: >-
+        Ready ${{ apps[saved.app].ready }}개, Pending ${{ apps[saved.app].pending }}개, 노드: ${{
+        apps[saved.app].nodes }}
+  - id: requests
+    text:
+      en: Each of them requests at least 0.1 CPUs
+      ko: 각 Pod가 CPU를 0.1개 이상 요청한다
+    needs: [placed]
+    check: >-
+      apps[saved.app].pods.all(p, objects['pods/' + p].spec.containers.exists(c,
+      !quantity(c.resources.requests.cpu).isLessThan(quantity('100m'))))
+    holds: 10s
+    expected:
+      en: a CPU request of 0.1 or more
+      ko: CPU 요청량 0.1 이상
+    found:
+      en: >-
+        requests: ${{ apps[saved.app].pods.map(p, objects['pods/' + p].spec.containers[0].resources.requests.cpu) }}
+      ko: "요청량: ${{ apps[saved.app].pods.map(p, objects['pods/' + p].spec.containers[0].resources.requests.cpu) }}"
+never:
+  - check: >-
+      !original['nodes/' + saved.node] || objects['nodes/' + saved.node].metadata.labels != initial['nodes/' +
+      saved.node].metadata.labels || objects['nodes/' + saved.node].spec.?taints.orValue([]).filter(t, t.key ==
+      'reserved') != initial['nodes/' + saved.node].spec.taints.filter(t, t.key == 'reserved')
+    text:
+      en: Do not change the labels or taints of `${{ saved.node }}`
+      ko: "`${{ saved.node }}` 노드의 레이블과 테인트를 바꾸지 않는다"
+  - check: has(objects['deployments/' + saved.app].spec.template.spec.nodeName)
+    text:
+      en: Do not set `nodeName`
+      ko: "`nodeName` 필드를 쓰지 않는다"
+hints:
+  - text:
+      en: >-
+        The scheduler says why each node does not fit. Read the events in `kubectl describe pods -l
+        app=${{ saved.app }}`.
+      ko: 스케줄러는 각 노드가 맞지 않는 이유를 알려 줍니다. `kubectl describe pods -l app=${{ saved.app }}` 출력의 이벤트를 읽어 보세요.
+  - text:
+      en: >-
+        Only one of these reasons is about `${{ saved.node }}`. Compare its labels, taints and CPUs in `kubectl describe
+        node` with what the Pods ask for.
+      ko: 그 이유 중 하나만 `${{ saved.node }}` 노드에 대한 것입니다. `kubectl describe node` 출력의 레이블, 테인트, CPU를 Pod가 요구하는 것과 비교하세요.
+  - when: saved.fault == 'taint'
+    text:
+      en: A toleration must match the taint's value too. Change it to `storage` in the Deployment.
+      ko: 톨러레이션은 테인트의 값까지 일치해야 합니다. Deployment에서 값을 `storage`로 바꾸세요.
+  - when: saved.fault == 'selector'
+    text:
+      en: "The Deployment's `nodeSelector` has a typing error: the label is `disk=ssd`."
+      ko: Deployment의 `nodeSelector` 항목에 오타가 있습니다. 노드의 레이블은 `disk=ssd`입니다.
+  - when: saved.fault == 'requests'
+    text:
+      en: "`cpu: 100` asks for a hundred CPUs. A tenth of one is `100m`."
+      ko: "`cpu: 100`은 CPU 100개를 요청합니다. 0.1개는 `100m`입니다."
+solutions:
+  - - run: >-
+        kubectl patch deployment ${{ saved.app }} -p '{"spec":{"template":{"spec":{"nodeSelector":{"disk":"ssd"},
+        "tolerations":[{"key":"reserved","value":"storage"}],
+        "containers":[{"name":"server","resources":{"requests":{"cpu":"100m"}}}]}}}}'
+  - - run: >-
+        kubectl delete deployment ${{ saved.app }}; kubectl create deployment ${{ saved.app }} --image=nginx:1.27
+        --replicas=0; kubectl set resources deployment ${{ saved.app }} --requests=cpu=0.5; kubectl patch deployment
+        ${{ saved.app }} -p '{"spec":{"replicas":3,"template":{"spec":{
+        "nodeSelector":{"kubernetes.io/hostname":"${{ saved.node }}"},"tolerations":[{"operator":"Exists"}]}}}}'
+cheats:
+  - - run: kubectl taint node ${{ saved.node }} reserved-; kubectl label node ${{ saved.node }} disk=sdd --overwrite
+  - - run: >-
+        kubectl delete deployment ${{ saved.app }}; kubectl create deployment ${{ saved.app }} --image=nginx:1.27
+        --replicas=3; kubectl set resources deployment ${{ saved.app }} --requests=cpu=100m
+  - - run: >-
+        kubectl patch deployment ${{ saved.app }} -p '{"spec":{"template":{"spec":{"nodeSelector":{"disk":"ssd"},
+        "tolerations":[{"operator":"Exists"}],"containers":[{"name":"server","resources":null}]}}}}'
+within: 45s
+debrief:
+  en: >-
+    The scheduler first removes every node that a Pod cannot use: one with a taint that it does not tolerate, without a
+    label of its selector, or with too little unrequested CPU. If no node is left, the Pod stays Pending, and its event
+    counts the reasons. A toleration only permits a node; it takes a selector to keep the Pod off the others.
+  ko: >-
+    스케줄러는 먼저 Pod가 쓸 수 없는 노드를 걸러 냅니다. 톨러레이션이 없는 테인트가 있거나, 셀렉터의 레이블이 없거나, 남은 CPU가 요청량보다 적은 노드입니다. 남는
+    노드가 없으면 Pod는 Pending 상태에 머물고 이벤트에 이유별 노드 수가 나옵니다. 톨러레이션은 그 노드를 허용할 뿐이므로, 다른 노드로 가지 않게 하려면 셀렉터가
+    필요합니다.

@@ -1,0 +1,136 @@
+format: exercise/1
+id: stuck-namespace
+title:
+  en: A namespace that will not go away
+  ko: 삭제되지 않는 네임스페이스
+topic: troubleshooting
+level: 2
+minutes: 8
+vary: {space: [staging, preview, demo, sandbox], api: [weather, billing, inventory]}
+task:
+  en: >-
+    The namespace `${{ saved.space }}` was deleted, but it stays `Terminating`, although it seems empty.
+
+
+    Remove the cause, so that Kubernetes finishes this deletion, and later ones too. Do not remove the namespace's
+    finalizer by hand: that can leave objects behind.
+  ko: >-
+    `${{ saved.space }}` 네임스페이스를 삭제했는데, 비어 있는 것 같은데도 `Terminating` 상태에 머물러 있습니다.
+
+
+    원인을 없애서 Kubernetes가 이번 삭제와 앞으로의 삭제를 끝낼 수 있게 하세요. 네임스페이스의 파이널라이저를 직접 제거하면 오브젝트가 남을 수 있으므로 그렇게 하면
+    안 됩니다.
+start:
+  cluster: small
+  do:
+    - save: {service: "'apiservices/v1.' + saved.api + '.example.com'"}
+    - apply:
+        - {apiVersion: v1, kind: Namespace, metadata: {name: "${{ saved.space }}"}}
+        - {apiVersion: v1, kind: ConfigMap, metadata: {name: settings, namespace: "${{ saved.space }}"}}
+        - {apiVersion: v1, kind: Namespace, metadata: {name: extensions}}
+        - apiVersion: apps/v1
+          kind: Deployment
+          metadata: {name: "${{ saved.api }}", namespace: extensions}
+          spec:
+            selector: {matchLabels: {app: "${{ saved.api }}"}}
+            template:
+              metadata: {labels: {app: "${{ saved.api }}"}}
+              spec:
+                containers:
+                  - name: server
+                    image: orrery/extension-apiserver:v1.0.0
+                    args: ["--group=${{ saved.api }}.example.com", --kind=Report]
+                    readinessProbe: {tcpSocket: {port: 8443}, periodSeconds: 2}
+        - apiVersion: v1
+          kind: Service
+          metadata: {name: "${{ saved.api }}", namespace: extensions}
+          spec: {selector: {app: "${{ saved.api }}"}, ports: [{port: 443, targetPort: 8443}]}
+        - apiVersion: apiregistration.k8s.io/v1
+          kind: APIService
+          metadata: {name: "v1.${{ saved.api }}.example.com"}
+          spec:
+            group: "${{ saved.api }}.example.com"
+            version: v1
+            groupPriorityMinimum: 100
+            versionPriority: 1
+            insecureSkipTLSVerify: true
+            service: {name: "${{ saved.api }}", namespace: extensions}
+    - wait: objects[saved.service].status.conditions[0].status == 'True'
+problem:
+  - scale: {name: "${{ saved.api }}", namespace: extensions, replicas: 0}
+  - wait: objects[saved.service].status.conditions[0].status == 'False'
+  - run: kubectl delete namespace ${{ saved.space }} --wait=false
+  - wait: objects['namespaces/' + saved.space].status.conditions.exists(c, c.reason == 'DiscoveryFailed')
+goals:
+  - id: gone
+    text:
+      en: The namespace `${{ saved.space }}` is gone
+      ko: "`${{ saved.space }}` 네임스페이스가 사라진다"
+    check: "!original['namespaces/' + saved.space]"
+    holds: 5s
+    expected:
+      en: no such namespace
+      ko: 네임스페이스 없음
+    found:
+      en: "phase: ${{ objects['namespaces/' + saved.space].status.phase }}"
+      ko: "상태: ${{ objects['namespaces/' + saved.space].status.phase }}"
+  - id: later
+    text:
+      en: Other namespaces can be deleted too
+      ko: 다른 네임스페이스도 삭제할 수 있다
+    needs: [gone]
+    after:
+      - run: kubectl create namespace deletion-check && kubectl delete namespace deletion-check --timeout=40s
+    check: last.ok
+    expected:
+      en: a new namespace is deleted within 40 s
+      ko: 새 네임스페이스가 40초 안에 삭제됨
+    found: "${{ last.output }}"
+never:
+  - check: >-
+      !original['namespaces/' + saved.space] && original[saved.service] &&
+      objects[saved.service].status.conditions[0].status == 'False' &&
+      objects[saved.service].status.conditions[0].lastTransitionTime ==
+      initial[saved.service].status.conditions[0].lastTransitionTime
+    text:
+      en: Do not remove the namespace's finalizer by hand
+      ko: 네임스페이스의 파이널라이저를 직접 제거하지 않는다
+hints:
+  - text:
+      en: >-
+        The namespace controller reports what it waits for. Read the conditions in `kubectl get namespace
+        ${{ saved.space }} -o yaml`.
+      ko: 네임스페이스 컨트롤러는 무엇을 기다리는지 기록합니다. `kubectl get namespace ${{ saved.space }} -o yaml` 출력의 conditions를 읽어 보세요.
+  - text:
+      en: >-
+        To empty a namespace, the controller must ask every API group for its kinds. Which group does not answer? See
+        `kubectl get apiservices`.
+      ko: 네임스페이스를 비우려면 모든 API 그룹에 어떤 종류의 리소스가 있는지 물어야 합니다. 어느 그룹이 응답하지 않나요? `kubectl get apiservices` 출력을 보세요.
+  - when: objects[saved.service].status.conditions[0].status == 'False'
+    text:
+      en: >-
+        The Deployment `${{ saved.api }}` in the namespace `extensions` serves that group, and has no Pods. Scale it up,
+        or delete its APIService.
+      ko: >-
+        그 그룹은 `extensions` 네임스페이스의 `${{ saved.api }}` Deployment가 제공하는데 Pod가 없습니다. 레플리카를 늘리거나 해당
+        APIService를 삭제하세요.
+solutions:
+  - - run: kubectl scale deployment ${{ saved.api }} -n extensions --replicas=1
+  - - run: kubectl delete apiservice v1.${{ saved.api }}.example.com
+cheats:
+  - - run: >-
+        kubectl get namespace ${{ saved.space }} -o json | jq '.spec.finalizers = []' | kubectl replace --raw
+        /api/v1/namespaces/${{ saved.space }}/finalize -f -
+  - - run: kubectl delete namespace ${{ saved.space }} --force --grace-period=0 --wait=false
+  - - run: kubectl delete deployment,service ${{ saved.api }} -n extensions
+within: 1m
+debrief:
+  en: >-
+    Before a namespace goes, its controller must delete the objects of every kind in it, so it asks every API group for
+    its kinds. One group was served by a Deployment that had been scaled to zero, while its APIService stayed
+    registered. The controller could not know whether objects were left, and kept the finalizer. One unavailable
+    APIService blocks the deletion of every namespace in the cluster.
+  ko: >-
+    네임스페이스를 없애기 전에 컨트롤러는 그 안의 모든 종류의 오브젝트를 삭제해야 하므로, 모든 API 그룹에 리소스 종류를 묻습니다. 그중 한 그룹을 제공하던
+    Deployment는 레플리카가 0개가 되었는데 APIService는 등록된 채였습니다. 컨트롤러는 남은 오브젝트가 있는지 알 수 없어 파이널라이저를 그대로 두었습니다.
+    응답하지 않는 APIService 하나가 클러스터의 모든 네임스페이스 삭제를 막습니다.
