@@ -16,7 +16,7 @@ from orrery.terminal.etcdctl.etcdutl import RESTORE, SYNTAX
 from orrery.terminal.kubectl.flags import GLOBAL, Flags
 from orrery.terminal.kubectl.registry import VERBS
 from orrery.terminal.kubectl.verb import Kubectl, Verb
-from orrery.terminal.tools import containers, docker, kubeadm_token, logs, openssl
+from orrery.terminal.tools import containers, docker, kubeadm_token, logs, openssl, systemctl
 from orrery.userland.options import OptionSyntax, ParsedOptions
 
 CONFIG = """
@@ -91,6 +91,7 @@ etcdctl --cacert=/etc/kubernetes/pki/etcd/ca.crt version; etcdctl --cacert=b.crt
 etcdctl snapshot save s.db; etcdctl snapshot restore s.db; etcdutl snapshot status s.db
 etcdutl snapshot restore s.db --data-dir=d; timeout 1 etcd-backup run; etcd-backup list; etcd-backup build a
 kubeadm token create; journalctl -u none; journalctl -n 1; systemctl status kubelet
+systemctl enable kubelet; systemctl is-active kubelet; systemctl show kubelet; systemctl list-units
 ssh worker-1 'crictl ps; crictl pods; crictl images; crictl inspect a; crictl info; crictl stop none'
 ssh moby 'docker ps; docker images; docker inspect $(docker ps -q); for c in $(docker ps -q); do docker logs $c; done'
 timeout 1 kubectl attach p -it < c.yaml; sleep 45
@@ -155,7 +156,7 @@ def test_every_command_reads_each_flag_that_it_declares(monkeypatch: pytest.Monk
         "etcdctl": {name: command.syntax_of(name) for name in command.COMMANDS}, "txn": txns.OPERATIONS,
         "etcdutl": {"status": SYNTAX, "restore": RESTORE}, "etcd-backup": backup.VERBS, "docker": docker.VERBS,
         "crictl": {"": containers.GLOBAL, **containers.VERBS}, "kubeadm": kubeadm_token.VERBS, "openssl": openssl.VERBS,
-        "": {"journalctl": logs.JOURNALCTL, "systemctl": logs.SYSTEMCTL},
+        "": {"journalctl": logs.JOURNALCTL, "systemctl": systemctl.SYSTEMCTL},
     }
     for tool, table in tables.items():
         for name, syntax in table.items():

@@ -5,11 +5,11 @@ import pytest
 from terminal_client import Simulation, TerminalClient
 
 from orrery.cluster import parse
-from orrery.cluster.kubelet_file import KUBELET_FILE as FILE
+from orrery.cluster.document import ConfigError
 from orrery.cluster.kubelet_file import KubeletFile
 from orrery.cluster.kubelets import configured
-from orrery.kernel import Fatal
 from orrery.node.kubelet.config import KubeletConfig
+from orrery.node.system.kubelet_package import SETTINGS as FILE
 
 CLUSTER = "{apiVersion: orrery.dev/v1, kind: Cluster, controlPlanes: 1, workers: 2, cloud: {}}"
 SETTINGS = """{apiVersion: kubelet.config.k8s.io/v1beta1, kind: KubeletConfiguration, maxPods: 50, podPidsLimit: 9,
@@ -46,19 +46,18 @@ def test_a_new_cpu_policy_needs_a_restart_and_a_new_state_file(terminal: Termina
 
 
 def test_the_file_holds_all_settings_and_a_wrong_one_stops_the_kubelet(terminal: TerminalClient) -> None:
-    host, bare = terminal.simulation.kernel.hosts["worker-1"], KubeletConfig(node_name="worker-1", pod_cidr="")
+    ignored, bare = list[str](), KubeletConfig(node_name="worker-1", pod_cidr="")
     config = configured(bare, parse(f"{CLUSTER}\n---\n{SETTINGS}").kubelet)
-    file = KubeletFile(host, bare, config)
-    written = host.disk.read(FILE) or b""
-    host.disk.install(FILE, written + b"# changed\n")
-    assert file.read() == config
+    file = KubeletFile(bare, config)
+    written = file.written
+    assert file.read(FILE, written + "readOnlyPort: 1\n", {}, ignored.append) == config
+    assert ignored == ["readOnlyPort"]
     for content, problem in (
-        (b"", "was empty"), (b"\xff: [", "line 1"), (b"- 1", "line 1"), (b"maxPods: 5", "apiVersion"),
-        (written + b"syncFrequency: soon\n", "syncFrequency"), (written.replace(b"'0'", b"'9'"), "CPUs 0 to 3"),
+        ("", "was empty"), ("\udcff: [", "line 1"), ("- 1", "line 1"), ("maxPods: 5", "apiVersion"),
+        (written + "syncFrequency: soon\n", "syncFrequency"), (written.replace("'0'", "'9'"), "CPUs 0 to 3"),
     ):
-        host.disk.install(FILE, content)
-        with pytest.raises(Fatal, match=problem):
-            file.read()
+        with pytest.raises(ConfigError, match=problem):
+            file.read(FILE, content, {}, ignored.append)
     terminal.run(f"ssh worker-2 'rm {FILE}; systemctl restart kubelet; sleep 1'")
     assert "failed to load kubelet config file" in terminal.run("ssh worker-2 journalctl -u kubelet")
 

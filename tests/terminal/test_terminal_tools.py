@@ -108,8 +108,8 @@ def test_systemctl_stops_and_starts_a_service_and_the_journal_records_it() -> No
     terminal.wait(3)
     said = plain(terminal.run("journalctl -u kubelet -n 8 -t systemd"))
     assert [JOURNAL.match(line)[3] for line in said][-3:] == [  # type: ignore[index]
-        "kubelet.service: Main process exited, code=killed, status=9/KILL",
-        "kubelet.service: Failed with result 'signal'.",
+        "kubelet.service: Deactivated successfully.",
+        "Stopped kubelet.service - kubelet: The Kubernetes Node Agent.",
         "Started kubelet.service - kubelet: The Kubernetes Node Agent.",
     ]
     assert "Unit nothing.service could not be found." in terminal.run("systemctl status nothing")

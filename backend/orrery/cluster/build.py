@@ -23,8 +23,8 @@ from orrery.cluster.cluster import Cluster, Component
 from orrery.cluster.config import API_PORT, NODE_MASK, ClusterConfig, HostConfig, WorkerConfig
 from orrery.cluster.feature_flags import gates_in
 from orrery.cluster.joining import joining_objects
-from orrery.cluster.kubeconfig import KUBECONFIG_PATH, client_certificate, kubeconfig
-from orrery.cluster.kubelet_file import KubeletFile
+from orrery.cluster.kubeconfig import ADMIN_PATH, KUBECONFIG_PATH, client_certificate, kubeconfig
+from orrery.cluster.kubelet_setup import KubeletSetup, kubelet_client
 from orrery.cluster.kubelets import configured, machine_of, settings_for
 from orrery.cluster.loadbalancer import LoadBalancer
 from orrery.cluster.proxying import proxy_image, proxy_objects
@@ -104,7 +104,10 @@ def build(kernel: Kernel, config: ClusterConfig) -> Cluster:
     for worker, pod_cidr in zip(config.workers, config.pod_cidrs(), strict=True):
         _add_worker(cluster, worker, pod_cidr, registry)
     kernel.hosts[config.client.name].add_process("kubectl", lambda process: process.event().wait())
-    kernel.hosts[config.client.name].disk.install(KUBECONFIG_PATH, kubeconfig(kernel, config))
+    admin = kubeconfig(kernel, config)
+    kernel.hosts[config.client.name].disk.install(KUBECONFIG_PATH, admin)
+    for host in config.control_planes:
+        kernel.hosts[host.name].disk.install(ADMIN_PATH, admin)
     return cluster
 
 
@@ -329,10 +332,10 @@ def _add_node(
         kubelet_config = replace(kubelet_config, taints=(*kubelet_config.taints, UNINITIALIZED))
     config, name, pod_cidr = cluster.config, kubelet_config.node_name, kubelet_config.pod_cidr
     pod_cidr_ipv6 = config.ipv6_pod_cidrs().get(name, "") if pod_cidr else ""
-    bare = replace(kubelet_config, pod_cidr_ipv6=pod_cidr_ipv6)
+    bare = replace(kubelet_config, pod_cidr_ipv6=pod_cidr_ipv6, runtime_endpoint=runtime.endpoint)
     kubelet_config = configured(bare, settings_for(config, name))
     machine = Machine(cluster.kernel.hosts[name], cluster.images)
-    file = KubeletFile(machine.host, bare, kubelet_config) if kubelet_config.os == "linux" else None
+    setup = KubeletSetup(config, machine, bare, kubelet_config) if kubelet_config.os == "linux" else None
     cluster.pods.overlay = config.network_plugin == "flannel"
     machine.hardware = kubelet_config.hardware
     machine.system = kubelet_config.os
@@ -349,8 +352,7 @@ def _add_node(
     machine.host.disk.install(CERTIFICATE_FILE, (certificate + key).encode())
 
     def kubelet(process: Process) -> Kubelet:
-        user, settings = f"system:node:{name}", file.read() if file is not None else kubelet_config
-        api = ApiClient(process, config.endpoint, user=user, groups=("system:nodes",), user_agent="kubelet")
+        api, settings = setup.launch(process) if setup else (kubelet_client(process, config.endpoint), kubelet_config)
         return Kubelet(process, api, machine, settings, static)
 
     mode = config.proxy.mode if kubelet_config.os == "linux" else KERNELSPACE
@@ -370,12 +372,18 @@ def _add_node(
         return part
 
     def plugin(process: Process) -> Kindnetd:
+        machine.cni.restore()
         node.plugin = Kindnetd(process, client(process, "kindnet"))
         return node.plugin
 
     _add(cluster, name, runtime.process,
          lambda process: Containerd(process, machine, pod_cidr=pod_cidr, registry=registry, kind=runtime))
     _add(cluster, name, "kubelet", kubelet)
+    if setup is not None:
+        machine.parts.add(setup, setup.systemd)
+        machine.cni.install(config.network_plugin, [cidr for cidr in (pod_cidr, pod_cidr_ipv6) if cidr])
+        for service in (runtime.process, "kubelet"):
+            setup.systemd.manage(machine.host.processes[service])
     machine.parts.add(ProxyProcess(machine, ProxySettings(proxy_settings, config.endpoint, name), proxy))
     if config.has_proxy_pods and kubelet_config.os == "linux":
         for image in (cluster.images.sandbox, proxy_image(config)):

@@ -1,11 +1,13 @@
-"""The kubeconfigs that kubeadm writes, with client certificates of the cluster's authority: ``admin.conf`` on the
-client's disk, and those of the scheduler and the controller manager on each control plane. A kubelet's
+"""The kubeconfigs that kubeadm writes, with client certificates of the cluster's authority: ``admin.conf``, and those
+of the scheduler and the controller manager, on each control plane. The client has a copy of the first. A kubelet's
 names the file that the kubelet renews."""
 
 from __future__ import annotations
 
 import base64
+from functools import lru_cache
 
+import orjson
 import yaml
 
 from orrery.cluster.config import ClusterConfig
@@ -16,8 +18,9 @@ from orrery.machinery.pki.pem_files import private_key_pem
 from orrery.node.kubelet.registration import client_certificate as of_kubelet
 
 KUBECONFIG_PATH = "/root/.kube/config"
-KUBELET_PATH = "/etc/kubernetes/kubelet.conf"
+ADMIN_PATH, SUPER_ADMIN_PATH = "/etc/kubernetes/admin.conf", "/etc/kubernetes/super-admin.conf"
 ADMIN = x509.CertificateSubject("kubernetes-admin", ("kubeadm:cluster-admins",))
+SUPER_ADMIN = x509.CertificateSubject("kubernetes-super-admin", ("system:masters",))
 
 
 def client_certificate(
@@ -42,20 +45,26 @@ def kubeconfig(
     return _document(kernel, server or config.endpoint, subject.common_name, credentials).encode()
 
 
-def kubelet_kubeconfig(kernel: Kernel, config: ClusterConfig, node: str) -> str:
-    """The content of kubelet.conf."""
+def kubelet_kubeconfig(kernel: Kernel, endpoint: Address) -> str:
+    """The content of kubelet.conf, which is the same on all nodes."""
     credentials = {"client-certificate": of_kubelet.FILE, "client-key": of_kubelet.FILE}
-    return _document(kernel, config.endpoint, f"system:node:{node}", credentials)
+    return _document(kernel, endpoint, "default-auth", credentials)
 
 
 def _document(kernel: Kernel, server: Address, user: str, credentials: dict[str, str]) -> str:
     context = f"{user}@kubernetes"
-    return yaml.safe_dump({
+    return _as_yaml(orjson.dumps({
         "apiVersion": "v1", "kind": "Config", "current-context": context,
         "clusters": [{"name": "kubernetes", "cluster": cluster_entry(kernel, server)}],
         "contexts": [{"name": context, "context": {"cluster": "kubernetes", "user": user}}],
         "users": [{"name": user, "user": credentials}],
-    }, sort_keys=True)
+    }))
+
+
+@lru_cache(maxsize=8)
+def _as_yaml(document: bytes) -> str:
+    """Many hosts have the same file, and writing YAML is slow."""
+    return yaml.safe_dump(orjson.loads(document), sort_keys=True)
 
 
 def cluster_entry(kernel: Kernel, server: Address) -> dict[str, str]:

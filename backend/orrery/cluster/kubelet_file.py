@@ -2,56 +2,95 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import replace
 from functools import lru_cache
+from typing import Any
 
 import orjson
 import yaml
 
 from orrery.cluster import resource_managers
-from orrery.cluster.document import ConfigError, read_documents
-from orrery.cluster.kubelets import API_VERSION, KIND, configured, kubelet_settings
-from orrery.kernel import Fatal, Host
-from orrery.node.csi import KUBELET
+from orrery.cluster.document import ConfigError, Field, read_documents
+from orrery.cluster.kubelets import API_VERSION, KIND, configured, given_setting, kubelet_settings, with_flags
 from orrery.node.kubelet.api.configz import written_configuration
 from orrery.node.kubelet.config import KubeletConfig
 
-KUBELET_FILE = f"{KUBELET}/config.yaml"
-_ALWAYS = ("apiVersion", "kind", "authentication", "authorization", "clusterDNS", "clusterDomain")
-_DEFAULTS = written_configuration(KubeletConfig(node_name="", pod_cidr=""))
+_ALWAYS = (
+    "apiVersion", "kind", "authentication", "authorization", "clusterDNS", "clusterDomain", "containerRuntimeEndpoint",
+    "staticPodPath",
+)
+_USUAL = KubeletConfig(node_name="", pod_cidr="")
+_DEFAULTS = written_configuration(_USUAL)
+_FIXED = {"cgroupDriver": "systemd", "healthzBindAddress": "127.0.0.1", "healthzPort": 10248,
+          "rotateCertificates": True}  # kubeadm writes them; other values are not simulated
+_PATHS = {
+    "staticPodPath": ("static_pod_path", ""), "authentication.x509.clientCAFile": ("client_ca_file", ""),
+    "containerRuntimeEndpoint": ("runtime_endpoint", _USUAL.runtime_endpoint),
+}  # the field of KubeletConfig, and its value without the setting
+_SECTIONS = ("authentication", "authorization", "anonymous", "webhook", "x509", "crashLoopBackOff")
 
 
 class KubeletFile:
-    """Writes the file for a new node. ``bare``: its configuration without the settings; ``config``: with them."""
+    """``bare``: a node's configuration without the settings; ``config``: with them. ``written``: the file for a new
+    node."""
 
-    def __init__(self, host: Host, bare: KubeletConfig, config: KubeletConfig) -> None:
-        self._host, self._config = host, config
+    def __init__(self, bare: KubeletConfig, config: KubeletConfig) -> None:
+        self._config = config
         self._bare = replace(bare, taints=config.taints)  # kubeadm passes them as a flag
-        self._written = _as_yaml(orjson.dumps(_document(replace(config, taints=()))))
-        host.disk.install(KUBELET_FILE, self._written)
+        self.written = _as_yaml(orjson.dumps(_document(replace(config, taints=()))))
 
-    def read(self) -> KubeletConfig:
-        """What the file says now. Raises Fatal if a kubelet cannot start with it."""
-        content = self._host.disk.read(KUBELET_FILE)
-        if content == self._written:
+    def read(
+        self, path: str, text: str | None, flags: Mapping[str, str], warn: Callable[[str], object]
+    ) -> KubeletConfig:
+        """What a file says, with the flags that replace settings. ``path``: "" without a file. ``warn`` gets each
+        setting that has no effect. Raises ConfigError if a kubelet cannot start with it."""
+        if text == self.written and not flags:
             return self._config
-        if content is None:
-            raise _unreadable(
-                f'failed to read kubelet config file "{KUBELET_FILE}", error: open {KUBELET_FILE}: '
-                "no such file or directory"
-            )
         try:
-            documents = read_documents(content.decode(errors="replace"))
-            if not documents:
-                raise ConfigError(f'kubelet config file "{KUBELET_FILE}" was empty')
-            documents[0].need("apiVersion", API_VERSION).choice(API_VERSION)
-            documents[0].need("kind", KIND).choice(KIND)
-            config = configured(self._bare, kubelet_settings(documents[0]))
+            document = with_flags(_decoded(path, text) if path else Field({}), flags)
+            config = configured(self._bare, kubelet_settings(document) | _of_this_node(document))
         except ConfigError as error:
-            raise _unreadable(str(error)) from None
+            raise ConfigError(
+                f"failed to load kubelet config file, path: {path}, error: failed to load Kubelet config file {path}, "
+                f"error {error}"
+            ) from None
         if problem := resource_managers.node_problem(config):
-            raise Fatal(f"failed to run Kubelet: {problem}")
+            raise ConfigError(f"failed to run Kubelet: {problem}")
+        for name in _without_effect(document):
+            warn(name)
         return config
+
+
+def _decoded(path: str, text: str | None) -> Field:
+    if text is None:
+        raise ConfigError(f'failed to read kubelet config file "{path}", error: open {path}: no such file or directory')
+    documents = read_documents(text.encode(errors="replace").decode())
+    if not documents:
+        raise ConfigError(f'kubelet config file "{path}" was empty')
+    documents[0].need("apiVersion", API_VERSION).choice(API_VERSION)
+    documents[0].need("kind", KIND).choice(KIND)
+    return documents[0]
+
+
+def _of_this_node(document: Field) -> dict[str, Any]:
+    """The settings that name the node's files. Without ``clusterDNS``, Pods get no name server of the cluster."""
+    found = {
+        name: otherwise if (field := given_setting(document, key)) is None else field.text()
+        for key, (name, otherwise) in _PATHS.items()
+    }
+    return found if given_setting(document, "clusterDNS") is not None else found | {"dns.server": ""}
+
+
+def _without_effect(section: Field, prefix: str = "") -> Iterator[str]:
+    """The settings that nothing has read."""
+    fixed = {**_FIXED, "apiVersion": API_VERSION, "kind": KIND, "authentication.webhook.enabled": True}
+    for name, field in section.items():
+        path = f"{prefix}{name}"
+        if name in _SECTIONS and isinstance(field.value, dict):
+            yield from _without_effect(field, f"{path}.")
+        elif not section.has_read(name) and field.value != fixed.get(path):
+            yield path
 
 
 def _document(config: KubeletConfig) -> dict[str, object]:
@@ -60,17 +99,10 @@ def _document(config: KubeletConfig) -> dict[str, object]:
     found = {key: value for key, value in whole.items() if key in _ALWAYS or value != _DEFAULTS.get(key)}
     if "nodeStatusUpdateFrequency" in found:  # it would be the default of the other
         found["nodeStatusReportFrequency"] = whole["nodeStatusReportFrequency"]
-    return found
+    return found | _FIXED
 
 
 @lru_cache(maxsize=16)
-def _as_yaml(document: bytes) -> bytes:
+def _as_yaml(document: bytes) -> str:
     """Most nodes have the same file, and writing YAML is slow."""
-    return yaml.safe_dump(orjson.loads(document)).encode()
-
-
-def _unreadable(problem: str) -> Fatal:
-    return Fatal(
-        f"failed to load kubelet config file, path: {KUBELET_FILE}, error: failed to load Kubelet config file "
-        f"{KUBELET_FILE}, error {problem}"
-    )
+    return yaml.safe_dump(orjson.loads(document))

@@ -47,6 +47,7 @@ _SIMPLE: Mapping[str, tuple[str, Callable[[Field], Any]]] = {
     "cpuCFSQuota": ("cpu_quota", Field.flag),
     "crashLoopBackOff.maxContainerRestartPeriod": ("restart_most_ns", lambda field: field.span_ns(SECOND, MAX_NS)),
     "enableDebuggingHandlers": ("debugging", Field.flag),
+    "failSwapOn": ("fail_swap_on", Field.flag),
     "imagePullCredentialsVerificationPolicy": (
         "verifies_pulls", lambda field: field.choice(NEVER_VERIFY, *_VERIFYING) != NEVER_VERIFY
     ),
@@ -77,7 +78,7 @@ _SIMPLE: Mapping[str, tuple[str, Callable[[Field], Any]]] = {
 }
 
 # The settings that flags set. Of those with a sign, the flag lists names and values.
-_FLAGS = {
+SETTING_FLAGS = {
     "allowed-unsafe-sysctls": ("allowedUnsafeSysctls", ","), "eviction-hard": ("evictionHard", "<"),
     "container-log-max-files": ("containerLogMaxFiles", ""), "container-log-max-size": ("containerLogMaxSize", ""),
     "eviction-max-pod-grace-period": ("evictionMaxPodGracePeriod", ""),
@@ -99,6 +100,10 @@ _FLAGS = {
     "cpu-manager-policy-options": ("cpuManagerPolicyOptions", "="),
     "cpu-manager-reconcile-period": ("cpuManagerReconcilePeriod", ""),
     "topology-manager-policy": ("topologyManagerPolicy", ""), "topology-manager-scope": ("topologyManagerScope", ""),
+    "fail-swap-on": ("failSwapOn", ""), "pod-manifest-path": ("staticPodPath", ""),
+    "container-runtime-endpoint": ("containerRuntimeEndpoint", ""), "authorization-mode": ("authorization.mode", ""),
+    "anonymous-auth": ("authentication.anonymous.enabled", ""),
+    "client-ca-file": ("authentication.x509.clientCAFile", ""),
 }
 
 
@@ -110,7 +115,7 @@ def kubelet_settings(document: Field) -> dict[str, Any]:
     if pods is not None and pods.value:
         found["pods_most"] = pods.integer(1, _MAX_PODS)
     for key, (name, read) in _SIMPLE.items():
-        field = _given(document, key)
+        field = given_setting(document, key)
         if field is not None:
             found[name] = read(field)
     if "status_interval_ns" in found:
@@ -146,7 +151,7 @@ def _gates(document: Field) -> dict[str, bool]:
     return {name: state for name, state in states.items() if state is not None}
 
 
-def _given(document: Field, path: str) -> Field | None:
+def given_setting(document: Field, path: str) -> Field | None:
     """A setting, unless it is missing, empty or ``0s``, which all mean the default."""
     field: Field | None = document
     for name in path.split("."):
@@ -299,8 +304,25 @@ def kubelet_flags(document: Field) -> Field | None:
         return None
     pairs = [(one.need("name", "max-pods").text(), one.need("value", '"50"')) for one in given.value] if isinstance(
         given.value, list) else given.items()
-    found = {_FLAGS[name][0]: _flag(value, _FLAGS[name][1]) for name, value in pairs if name in _FLAGS}
-    return Field(found, given.line, given.path) if found else None
+    found = Field({}, given.line, given.path)
+    for name, value in pairs:
+        found = _with_flag(found, name, value) if name in SETTING_FLAGS else found
+    return found if found.value else None
+
+
+def with_flags(document: Field, flags: Mapping[str, str]) -> Field:
+    """A KubeletConfiguration in which flags have replaced their settings."""
+    for name, value in flags.items():
+        document = _with_flag(document, name, Field(value, 0, f"--{name}"))
+    return document
+
+
+def _with_flag(document: Field, flag: str, value: Field) -> Field:
+    def changed(section: Field, name: str, *inner: str) -> Field:
+        new = changed(section.get(name) or Field({}), *inner) if inner else _flag(value, SETTING_FLAGS[flag][1])
+        return Field({**dict(section.items()), name: new}, section.line, section.path)
+
+    return changed(document, *SETTING_FLAGS[flag][0].split("."))
 
 
 def _flag(value: Field, sign: str) -> Field:

@@ -10,7 +10,7 @@ from ipaddress import IPv4Network
 
 from orrery.cluster import pki
 from orrery.cluster.config import ClusterConfig
-from orrery.cluster.kubeconfig import KUBELET_PATH, kubelet_kubeconfig
+from orrery.cluster.kubeconfig import SUPER_ADMIN, SUPER_ADMIN_PATH, kubeconfig
 from orrery.etcd.server.tls import certificate_of
 from orrery.kernel import SECOND, Certificate, Host
 from orrery.machinery.pki import p256, x509
@@ -20,7 +20,7 @@ from orrery.machinery.policies.account_secrets import signing_key
 from orrery.node.kubelet.api import serving_certificate
 
 _SERVICE = ("kubernetes", "kubernetes.default", "kubernetes.default.svc", "kubernetes.default.svc.cluster.local")
-_OF_A_KUBELET = (KUBELET_PATH, serving_certificate.FILE, serving_certificate.KEY_FILE)
+_OF_A_KUBELET = (serving_certificate.FILE, serving_certificate.KEY_FILE)
 
 
 def paths(config: ClusterConfig, host: Host) -> list[str]:
@@ -33,15 +33,16 @@ def paths(config: ClusterConfig, host: Host) -> list[str]:
         files += ["sa.key", "sa.pub"]
     elif is_node:
         files.append("ca.crt")
-    return [*(f"{pki.DIRECTORY}/{file}" for file in files), *(_OF_A_KUBELET if is_node else ())]
+    others = [*_OF_A_KUBELET * is_node, *[SUPER_ADMIN_PATH] * (host.name == config.control_planes[0].name)]
+    return [*(f"{pki.DIRECTORY}/{file}" for file in files), *others]
 
 
 def text(config: ClusterConfig, host: Host, path: str) -> str | None:
     """A file as kubeadm created it; None if the host has no such file."""
-    if not path.startswith((pki.DIRECTORY, *_OF_A_KUBELET)) or path not in paths(config, host):
+    if not path.startswith((pki.DIRECTORY, SUPER_ADMIN_PATH, *_OF_A_KUBELET)) or path not in paths(config, host):
         return None
-    if path == KUBELET_PATH:
-        return kubelet_kubeconfig(host.kernel, config, host.name)
+    if path == SUPER_ADMIN_PATH:
+        return kubeconfig(host.kernel, config, SUPER_ADMIN).decode()
     if path == serving_certificate.FILE:
         return serving_certificate.certificate(host)
     if path == serving_certificate.KEY_FILE:

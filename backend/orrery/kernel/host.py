@@ -140,7 +140,7 @@ class Host:
         self.kernel.trace.emit(HostDeleted(source=self.name))
 
     def start(self) -> None:
-        """Power on: every supervised process starts, except those that somebody crashed."""
+        """Power on: every supervised process starts, except those that somebody crashed or disabled."""
         if self.up or self.deleted:
             return
         self.up = True
@@ -150,7 +150,7 @@ class Host:
         self.kernel.fault_causes.note(self.name, 0)
         cause = self.kernel.cause
         for process in self.processes.values():
-            if process.supervised and not process.kept_down:
+            if process.supervised and process.starts_at_boot():
                 self.kernel.fault_causes.attribute_to(number)
                 process.start()
                 self.kernel.cause = cause

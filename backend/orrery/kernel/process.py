@@ -68,6 +68,8 @@ class Process:
         self.group: Callable[[], Iterable[str]] | None = None  # the processes of which it needs a majority
         self.shut_out = 0  # the event that made its last attempt to connect fail; 0 if it succeeded
         self.certificate: Certificate | None = None  # shown when it connects, unless another one is given
+        self.restart_delay: Callable[[], int | None] | None = None  # replaces the back-off; None: it stays down
+        self.starts_at_boot: Callable[[], bool] = lambda: not self.kept_down
         self._main = main
         self._tasks: list[Task] = []
         self._sweep_at = _TASKS_BEFORE_SWEEP
@@ -317,7 +319,12 @@ class Process:
         if self.kernel.now_ns - self.started_ns > BACKOFF_FORGOTTEN_NS:
             self._backoff_ns = 0
         self._backoff_ns = min(max(2 * self._backoff_ns, BACKOFF_FIRST_NS), MAX_BACKOFF_NS)
-        at_ns = self.kernel.now_ns + self._backoff_ns
+        delay_ns = self._backoff_ns if self.restart_delay is None else self.restart_delay()
+        if delay_ns is None:
+            self.kept_down = True
+            self.end(reason)
+            return
+        at_ns = self.kernel.now_ns + delay_ns
         self.end(reason, restart_ns=at_ns)
         self._restart = self.kernel.call_at(at_ns, self.start)
 

@@ -8,6 +8,7 @@ cri, csi        messages between kubelet, runtime, CSI drivers and sidecars
 kubelet         the node's agent: registers the Node, runs its Pods, reports their status
 policies        NetworkPolicies, and the network plugin that enforces them
 proxy           kube-proxy: turns Services and EndpointSlices into rules, which the node's kernel applies
+system          systemd with the kubelet's unit, the files that the node's programs read, and swap
 traffic         requests between Pods, Services and machines: the Pod network, and how tools reach it
 events          trace events of a node
 

@@ -9,6 +9,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from orrery.cluster import pki_files
+from orrery.cluster.kubeconfig import ADMIN_PATH
 from orrery.kernel import localized
 from orrery.machinery.workloads.runtimes import unit_of
 from orrery.node.proxy.rule_tools import RULE_TOOLS
@@ -29,9 +30,8 @@ from orrery.terminal.tools import (
     network,
     openssl,
     rules,
+    systemctl,
 )
-
-_OF_THE_ADMIN = (KUBECONFIG, "/etc/kubernetes/admin.conf")  # both mean the kubeconfig on the client
 
 
 async def _etcdctl(shell: ShellState, invocation: Invocation) -> int:
@@ -100,11 +100,7 @@ def _certificates(shell: ShellState, words: list[str], current: str) -> list[str
 
 def _services(shell: ShellState, words: list[str], current: str) -> list[str]:
     if not words:
-        return [
-            verb
-            for verb in ("status", "start", "stop", "restart", "is-active", "list-units")
-            if verb.startswith(current)
-        ]
+        return [verb for verb in systemctl.VERBS if verb.startswith(current)]
     return _unit_names([*shell.host.processes], current)
 
 
@@ -141,7 +137,9 @@ async def _kubectl(shell: ShellState, invocation: Invocation) -> int:
         )
 
     arguments = static_pod_names.replaced(shell.services.config, invocation.arguments, print_note)
-    if (path := shell.variables.get("KUBECONFIG")) and shell.files.resolve(path) not in _OF_THE_ADMIN:
+    path = shell.variables.get("KUBECONFIG") or KUBECONFIG
+    is_usual = shell.files.resolve(path) == KUBECONFIG or (path == ADMIN_PATH and shell.files.text(path) is None)
+    if not is_usual:  # a host without admin.conf uses the client's copy
         arguments = (f"--kubeconfig={path}", *arguments)
     return await kubectl.kubectl(replace(invocation, arguments=arguments))
 
@@ -162,7 +160,11 @@ COMMANDS: dict[str, Tool] = {
     "cloud": Tool(cloud.cloud, on_client=True),
     "ssh": Tool(None, _hosts),
     "journalctl": Tool(logs.journalctl, _units),
-    "systemctl": Tool(logs.systemctl, _services),
+    "systemctl": Tool(systemctl.systemctl, _services),
+    "service": Tool(systemctl.service),
+    "reboot": Tool(systemctl.reboot),
+    "poweroff": Tool(systemctl.poweroff),
+    "shutdown": Tool(systemctl.shutdown),
     "tcpdump": Tool(None, _capture),
     "crictl": Tool(containers.crictl, _runtime),
     "docker": Tool(docker.docker, docker.complete),

@@ -5,11 +5,14 @@ A journal is on the host's disk, so it survives crashes, and its size is limited
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass
 
-from orrery.kernel import Event, HostStarted, Kernel, LogLine, ProcessExited, ProcessStarted, TraceEvent
+from orrery.kernel import Event, HostStarted, Kernel, LogLine, Process, ProcessExited, ProcessStarted, TraceEvent
 from orrery.kernel.packed_list import PackedList
 from orrery.machinery.workloads.runtimes import unit_of
+from orrery.node.system.systemd import EXEC_FAILED, NO_ENVIRONMENT
 
 MAX_LINES = 4000
 PID_FIRST = 612
@@ -33,6 +36,16 @@ DESCRIPTIONS = {
 }
 
 _WRITTEN = dict.fromkeys((LogLine, ProcessStarted, ProcessExited, HostStarted))
+_KILLED = "killed"
+
+
+def failure_of(reason: str) -> tuple[str, str] | None:
+    """systemd's result and cause for a process that has ended for this reason; None for "", a clean stop."""
+    if reason == _KILLED:
+        return "signal", "code=killed, status=9/KILL"
+    status = "203/EXEC" if reason.startswith(EXEC_FAILED) else "1/FAILURE"
+    result = "resources" if reason.startswith(NO_ENVIRONMENT) else "exit-code"
+    return (result, f"code=exited, status={status}") if reason else None
 
 
 @dataclass(frozen=True, slots=True)
@@ -57,6 +70,9 @@ class HostJournals:
         self._lines: dict[str, PackedList[JournalEntry]] = {}
         self._count = 0
         self._news: list[Event] = []
+        self._stopping = ""  # the process that systemd is stopping on request
+        self._ends: dict[str, str] = {}  # by service: why it has last failed
+        self._retries: dict[str, int] = {}  # by service: automatic restarts since it was started on request
         kernel.trace.subscribe(self._on_event)
 
     def entries(self, hosts: list[str]) -> list[JournalEntry]:
@@ -95,6 +111,27 @@ class HostJournals:
         place = 137 * list(processes).index(process) + 23 * list(hosts).index(host)
         return PID_FIRST + place + (processes[process].incarnation - 1) * 1009
 
+    @contextmanager
+    def stopping(self, process: Process) -> Iterator[None]:
+        """Meanwhile the end of this process is no failure."""
+        self._stopping = process.id
+        self._forget(process.id)
+        try:
+            yield
+        finally:
+            self._stopping = ""
+
+    def last_end(self, process: Process) -> str:
+        """Why a service has last failed; "" if it was stopped since."""
+        return self._ends.get(process.id, "")
+
+    def retries(self, process: Process) -> int:
+        return self._retries.get(process.id, 0)
+
+    def _forget(self, source: str) -> None:
+        self._ends.pop(source, None)
+        self._retries.pop(source, None)
+
     def _on_event(self, event: TraceEvent) -> None:
         kind = type(event)
         if kind not in _WRITTEN:
@@ -103,20 +140,31 @@ class HostJournals:
             host, _, process = event.source.partition("/")
             self._write(host, process, process, PRIORITIES.get(event.level, 6), _flat(event.text))  # type: ignore[attr-defined]
         elif kind is ProcessStarted:
+            if self._ends.pop(event.source, _KILLED) != _KILLED:
+                count = self._retries[event.source] = self._retries.get(event.source, 0) + 1
+                self._systemd(event.source, f"{{unit}}.service: Scheduled restart job, restart counter is at {count}.")
             self._systemd(event.source, "Started {unit}.service - {description}.")
         elif kind is ProcessExited:
             self._exited(event)  # type: ignore[arg-type]
         elif kind is HostStarted:
+            for process in self._kernel.hosts[event.source].processes.values():
+                self._forget(process.id)
             self._write(event.source, "", "kernel", 6, "Linux version 6.8.0 (simulated) booting")
 
     def _exited(self, event: ProcessExited) -> None:
-        if event.reason == "power lost":
+        source = event.source
+        if event.reason == "power lost" or source.partition("/")[2] not in DESCRIPTIONS:
             return  # journald was gone, too
-        cause = "code=killed, status=9/KILL" if event.crashed else "code=exited, status=1/FAILURE"
-        self._systemd(event.source, f"{{unit}}.service: Main process exited, {cause}", 5)
-        self._systemd(
-            event.source, "{unit}.service: Failed with result '%s'." % ("signal" if event.crashed else "exit-code"), 4
-        )
+        is_clean = source == self._stopping or event.reason == "restarted"
+        reason = "" if is_clean else _KILLED if event.crashed else event.reason
+        if (failure := failure_of(reason)) is None:
+            self._systemd(source, "Stopping {unit}.service - {description}...")
+            self._systemd(source, "{unit}.service: Deactivated successfully.")
+            self._systemd(source, "Stopped {unit}.service - {description}.")
+            return
+        self._ends[source] = reason
+        self._systemd(source, f"{{unit}}.service: Main process exited, {failure[1]}", 5)
+        self._systemd(source, f"{{unit}}.service: Failed with result '{failure[0]}'.", 4)
 
     def _systemd(self, source: str, text: str, priority: int = 6) -> None:
         host, _, unit = source.partition("/")

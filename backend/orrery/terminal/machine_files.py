@@ -10,17 +10,18 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 
 from orrery.cluster import ClusterConfig, pki_files
-from orrery.cluster.kubelet_file import KUBELET_FILE
 from orrery.kernel import MILLISECOND, SECOND, DiskFull, Host, LocalizedText, localized
 from orrery.machinery.encoding.byte_text import bytes_of, text_of
-from orrery.node.containerd.host_root import CONFIGURATION, MANIFESTS, root_of
+from orrery.node.containerd.host_root import CONFIGURATION, MANIFESTS, OWN_UNITS, PACKAGE_UNITS, SERVICE_SETTINGS, root_of
 from orrery.node.containerd.machine import Machine
+from orrery.node.kubelet.api import serving_certificate
 from orrery.node.kubelet.resources.managers.state_files import STATE_FILES
+from orrery.node.system.kubelet_package import KUBEADM_FLAGS, SETTINGS
 from orrery.userland.dns import MACHINE_RESOLV_CONF
 from orrery.userland.files.container import FULL, NULL, ContainerFiles
 from orrery.userland.files.folders import MAX_ENTRIES, MAX_FILE, Folder, MountedFolder, PartialText, parent_of, zeros
 from orrery.userland.files.identity import CAPABILITIES, FilePermissions, Identity
-from orrery.userland.files.interface import IS_FOLDER, MISSING, NO_SPACE, READ_ONLY
+from orrery.userland.files.interface import IS_FOLDER, MISSING, NO_SPACE, NOT_PERMITTED, READ_ONLY
 from orrery.userland.files.layout import FileRules
 
 HOME = "/root"
@@ -28,13 +29,16 @@ MAX_HOME = 2 << 20  # bytes of text in a session's home directory
 MAX_DISK = 256 << 20  # of a host's disk, beyond which tools write nothing more
 MAX_SETTING, MAX_SETTINGS = 512 << 10, 64  # the size of a manifest or kubeconfig, and their number in a directory
 
+_NOT_SIMULATED = f"{READ_ONLY} (a change of this file is not simulated)"
 _RUNTIME = "/var/lib/containerd/"
 _LAYERS = f"{_RUNTIME}layers"  # stands for the unpacked images
 _FIXED = ("/proc/", "/sys/", "/dev/", _RUNTIME)
 _STATE = ("/var/lib/kubelet/", "/var/lib/cni/")
-_KUBEADMS = tuple(
-    f"{CONFIGURATION}/{name}.conf" for name in ("admin", "super-admin", "kubelet", "scheduler", "controller-manager")
-)
+_KUBEADMS = tuple(f"{CONFIGURATION}/{name}.conf" for name in ("scheduler", "controller-manager"))
+_OF_THE_KUBELET = (SETTINGS, KUBEADM_FLAGS)
+_NOT_READ = ("/etc/systemd/", "/usr/lib/systemd/", "/etc/containerd/", "/etc/crio/", "/etc/docker/")  # but for:
+_READ_UNITS = (f"{OWN_UNITS}/kubelet.service", f"{PACKAGE_UNITS}/kubelet.service")
+_PUBLIC = ("/etc/systemd/", "/usr/", "/etc/cni/", "/etc/default/", *_OF_THE_KUBELET)
 _READ_FROM_DISK = ("/var/lib/etcd/", "/etc/default/", "/var/lib/kubelet/pki/", *STATE_FILES.values())
 _FOLDERS = (MANIFESTS, "/etc/default", "/var/backups")
 _GIVEN = {
@@ -148,7 +152,7 @@ class MachineFiles(ContainerFiles):
     def access(self, path: str) -> FilePermissions:
         folder, rest = self._place(path := self.real(path))
         is_secret = rest not in folder.access and (self.host.disk.exists(path) or path.endswith(".key"))
-        return FilePermissions(mode=0o600) if is_secret else super().access(path)
+        return FilePermissions(mode=0o600) if is_secret and not path.startswith(_PUBLIC) else super().access(path)
 
     def target(self, path: str) -> str | None:
         return self._text(path) if path.startswith("/proc/self/ns/") else super().target(path)
@@ -179,13 +183,17 @@ class MachineFiles(ContainerFiles):
         """Whether the simulation would not notice a change of this file, or could not bear one."""
         if parent_of(path) == MANIFESTS:
             return self._is_control_plane and path.rpartition("/")[2].removesuffix(".yaml") in self.host.processes
-        if path.startswith(_STATE) and path != KUBELET_FILE and self.host.disk.exists(path):
+        if path.startswith(_NOT_READ):
+            return not path.startswith(_READ_UNITS)
+        if path.startswith(_STATE) and not self._is_setting(path) and self.host.disk.exists(path):
             return True
         is_given = path in self._computed() and path not in ("/etc/passwd", "/etc/group")
         return is_given or path in _KUBEADMS or (path.startswith(_FIXED) and not self._is_private(path))
 
     def _is_setting(self, path: str) -> bool:
-        return path.startswith((f"{CONFIGURATION}/", *self._admission)) or path == KUBELET_FILE
+        manifests = self._machine.manifests if self._machine else MANIFESTS
+        folders = (f"{CONFIGURATION}/", f"{manifests}/", *SERVICE_SETTINGS, *self._admission)
+        return path.startswith(folders) or path.startswith(_OF_THE_KUBELET)
 
     def _belongs_on_disk(self, path: str, text: str) -> bool:
         if self.host.disk.exists(path) or self._is_setting(path) or path.startswith(_READ_FROM_DISK):
@@ -203,7 +211,7 @@ class MachineFiles(ContainerFiles):
         if isinstance(text, PartialText) or (append and self.size(path) > 4 * MAX_FILE):
             return NO_SPACE
         if append and self._is_fixed(path):
-            return READ_ONLY
+            return _NOT_SIMULATED
         before = self.content(path) if append and self.exists(path) else b""
         return self.why_not(path) if before is None else self.store(path, before + bytes_of(text), on_disk=True)
 
@@ -213,10 +221,10 @@ class MachineFiles(ContainerFiles):
         if self.is_folder(path) or not self.takes_files(parent):
             return IS_FOLDER if self.is_folder(path) else MISSING
         is_certificate = path.endswith(".crt") and data.startswith(b"-----BEGIN CERTIFICATE")
-        if self._is_fixed(path) and not is_certificate and (
-            not data or path.startswith(_FIXED) or self.content(path) not in (None, data)
+        if self._is_fixed(path) and (not is_certificate or path == serving_certificate.FILE) and (
+            not data or path.startswith((*_FIXED, *_NOT_READ)) or self.content(path) not in (None, data)
         ):
-            return READ_ONLY
+            return _NOT_SIMULATED
         is_setting = self._is_setting(path)
         count, most = (len(disk.list(f"{parent}/")), MAX_SETTINGS) if is_setting else (len(disk.list()), MAX_ENTRIES)
         if (count >= most and not disk.exists(path)) or (is_setting and len(data) > MAX_SETTING):
@@ -250,7 +258,10 @@ class MachineFiles(ContainerFiles):
 
     def _stays(self, path: str) -> str:
         is_fixed = path.startswith(_FIXED) or (path in self._computed() and not self.host.disk.exists(path))
-        return super()._stays(path) or (READ_ONLY if is_fixed and not self._is_private(path) else "")
+        if self._machine and path in self._machine.swaps:
+            return NOT_PERMITTED
+        is_fixed |= path.startswith(_NOT_READ) and self._is_fixed(path) and self._text(path) is not None
+        return super()._stays(path) or (_NOT_SIMULATED if is_fixed and not self._is_private(path) else "")
 
     def _forget(self, path: str) -> None:
         if self.host.disk.exists(path):

@@ -74,6 +74,10 @@ class ConfigValue:
         """Accepts known fields that have no effect here."""
         self._read.update(dict.fromkeys(names))
 
+    def has_read(self, name: str) -> bool:
+        """Whether somebody has asked for a field."""
+        return name in self._read
+
     def done(self) -> None:
         """Raises the error of the first field that was not read."""
         for name, found in self._fields().items():

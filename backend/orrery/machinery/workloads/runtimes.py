@@ -50,6 +50,11 @@ class RuntimeKind:
         return [begin + path for path in paths for begin in ("", "/var")]
 
     @property
+    def endpoint(self) -> str:
+        """The kubelet's ``containerRuntimeEndpoint``."""
+        return f"unix:///var{self.socket.removeprefix('/var')}"
+
+    @property
     def reported(self) -> str:
         """``containerRuntimeVersion`` in the Node's status."""
         return f"{self.scheme}://{self.version}"

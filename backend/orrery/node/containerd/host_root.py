@@ -8,7 +8,8 @@ from functools import partial
 
 from orrery.kernel import DiskFull, Host
 from orrery.machinery.encoding.byte_text import bytes_of, text_of
-from orrery.machinery.workloads.runtimes import RUNTIMES, kind_on
+from orrery.machinery.workloads.runtimes import RUNTIMES, kind_on, unit_of
+from orrery.node.containerd import cni_config
 from orrery.node.containerd.machine_files import own_kernel_files
 from orrery.node.containerd.machine_state import MachineState
 from orrery.userland.files.folders import Folder, LiveFolder, normal
@@ -18,11 +19,23 @@ HOST = "host"  # its key among a machine's folders
 MANIFESTS = "/etc/kubernetes/manifests"  # of static Pods
 FLEX_DRIVERS = "/usr/libexec/kubernetes/kubelet-plugins/volume/exec"
 CONFIGURATION = "/etc/kubernetes"
+OWN_UNITS, PACKAGE_UNITS = "/etc/systemd/system", "/usr/lib/systemd/system"
+WANTED = f"{OWN_UNITS}/multi-user.target.wants"  # has a link for each service that starts at a boot
+KUBELET_PROGRAM = "/usr/bin/kubelet"
+PROGRAM_MARK = "\x7fELF"  # begins the file of a program
+SERVICE_SETTINGS = (f"{OWN_UNITS}/", f"{PACKAGE_UNITS}/", f"{cni_config.FOLDER}/")  # their files are on the disk
+SYSTEM_LINKS = {
+    "/lib/systemd": "/usr/lib/systemd",
+    **{f"{WANTED}/{unit}.service": f"{PACKAGE_UNITS}/{unit}.service"
+       for unit in ("kubelet", *(unit_of(kind.process) for kind in RUNTIMES.values()))},
+}
+"""As they are before anybody changes them, for any runtime."""
 _FOLLOWED = ("/var/log/", "/var/backups/", "/mnt/", "/srv/", "/data/", "/opt/", "/home/", "/tmp/")
 _KUBELET = "/var/lib/kubelet/"
-_SHOWN = ("/etc/", _KUBELET)
+_SHOWN = ("/etc/", _KUBELET, f"{PACKAGE_UNITS}/")
 _FOLDERS = (
-    "/boot", "/dev", "/etc/cni/net.d", MANIFESTS, "/home", "/lib/modules", "/mnt", "/opt/cni/bin",
+    "/boot", "/dev", cni_config.FOLDER, MANIFESTS, "/home", "/lib/modules", "/mnt", "/etc/modules-load.d",
+    "/etc/sysctl.d", "/usr/local/bin", WANTED,
     "/proc", "/root", "/run", "/srv", "/sys/fs/bpf", "/sys/fs/cgroup", "/tmp", "/usr/bin", "/usr/lib", FLEX_DRIVERS,
     "/var/lib/containerd", "/var/lib/kubelet/device-plugins", "/var/lib/kubelet/plugins",
     "/var/lib/kubelet/plugins_registry", "/var/lib/kubelet/pods", "/var/log/containers", "/var/log/pods", "/var/run",
@@ -36,6 +49,7 @@ class HostRoot(LiveFolder):
     """Manifests and the like in it are files of the host's disk, where the kubelet and the API server read them."""
 
     host: Host
+    manifests = f"{MANIFESTS}/"  # the kubelet's staticPodPath
 
     def __setitem__(self, path: str, text: str | None) -> None:
         if text is None or not self._is_on_disk(path):
@@ -54,8 +68,21 @@ class HostRoot(LiveFolder):
 
     def _is_on_disk(self, path: str) -> bool:
         if not path.startswith(f"{CONFIGURATION}/"):
-            return self.host.disk.exists(path)
+            return self.host.disk.exists(path) or path.startswith((*SERVICE_SETTINGS, self.manifests))
         return not path.startswith(f"{CONFIGURATION}/pki/")
+
+    def keep_manifests_in(self, folder: str) -> None:
+        """From now on the files of this folder are on the disk."""
+        self.manifests = f"{folder}/"
+        for path in [path for path in self if path.startswith(self.manifests) and self.takes(path)]:
+            if not self.host.disk.exists(path):
+                self[path] = self[path]
+
+    def disk_changed(self, path: str) -> None:
+        if path.startswith(_FOLLOWED):
+            self.follow_log(path)
+        elif path.startswith((*_SHOWN, self.manifests)):
+            self.follow_disk(path)
 
     def follow_disk(self, path: str) -> None:
         """Shows a file as the disk has it now."""
@@ -90,10 +117,18 @@ def boot_id(host: Host) -> str:
 
 def host_root(host: Host) -> Folder:
     """Its content at the start: the system's files, and those that the node's programs keep as text."""
+    runtime, plugins = kind_on(host).process, [f"{cni_config.PROGRAMS}/{name}" for name in cni_config.PLUGINS]
+    unit = unit_of(runtime)
     files: dict[str, str | None] = {
         "/etc/hostname": f"{host.name}\n", "/etc/hosts": f"127.0.0.1\tlocalhost\n{host.ip}\t{host.name}\n",
         "/etc/machine-id": f"{machine_id(host)}\n",
         "/etc/os-release": 'PRETTY_NAME="Debian GNU/Linux 13 (trixie)"\nNAME="Debian GNU/Linux"\nID=debian\n',
+        "/etc/fstab": "# <file system> <mount point> <type> <options> <dump> <pass>\n/dev/vda1 / ext4 defaults 0 1\n",
+        f"{PACKAGE_UNITS}/{unit}.service": (
+            f"[Unit]\nAfter=network.target\n\n[Service]\nExecStart=/usr/bin/{runtime}\nRestart=always\n\n"
+            "[Install]\nWantedBy=multi-user.target\n"
+        ),
+        **dict.fromkeys(plugins, f"{PROGRAM_MARK}\n"),
         **dict.fromkeys(_FOLDERS), **dict.fromkeys(kind_on(host).socket_files, ""),
     }
     for begin in _SHOWN:
@@ -103,6 +138,8 @@ def host_root(host: Host) -> Folder:
                 files[path] = data.decode("utf-8", "replace")
     folder = Folder(files, FilePermissions())
     folder.access["/tmp"] = FilePermissions(mode=0o1777)
+    folder.access |= dict.fromkeys((KUBELET_PROGRAM, *plugins), FilePermissions(mode=0o755))
+    folder.links = {path: target for path, target in SYSTEM_LINKS.items() if target in files or WANTED not in path}
     return folder
 
 
@@ -112,13 +149,12 @@ def root_of(machine: MachineState) -> Folder:
         plain = host_root(machine.host)
         machine.folders[HOST] = folder = HostRoot(own_kernel_files(machine), plain.access[""], plain)
         folder.host = machine.host
-        machine.host.disk.watch(f"{CONFIGURATION}/", folder.follow_disk)
-        machine.host.disk.watch(_KUBELET, folder.follow_disk)
+        machine.host.disk.watch("/", folder.disk_changed)
         for begin in _FOLLOWED:
-            machine.host.disk.watch(begin, folder.follow_log)
             for path in machine.host.disk.list(begin):
                 folder.follow_log(path)
         folder.access |= plain.access
+        folder.links |= plain.links
         machine.logs.show_in(folder)
     return machine.folders[HOST]
 

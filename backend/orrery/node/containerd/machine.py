@@ -12,11 +12,12 @@ from typing import TYPE_CHECKING, Any
 
 from orrery.kernel import SECOND, Fatal, Host, Process, sleep
 from orrery.machinery.time import format_time
+from orrery.node.containerd.cni_config import PLUGINS, CniConfiguration
 from orrery.node.containerd.confinement import AT_START
 from orrery.node.containerd.container_files import container_files
 from orrery.node.containerd.contents import ContainerContents, use_of
 from orrery.node.containerd.cpu_shares import CpuSharing
-from orrery.node.containerd.host_root import HOST, MANIFESTS
+from orrery.node.containerd.host_root import HOST, MANIFESTS, HostRoot, root_of
 from orrery.node.containerd.inside import SIGKILL_CODE, begin_serving, check_server, run_main
 from orrery.node.containerd.log import go_log_time, is_klog
 from orrery.node.containerd.machine_files import machine_files
@@ -60,7 +61,18 @@ class Machine(MachineState):
         self.cpu = CpuSharing(self)
         self.on_shutdown: Callable[[], Awaitable[None]] | None = None  # set by a kubelet that ends its Pods before
         self.on_manifests: Callable[[], object] = lambda: None  # set by the kubelet: a static Pod's file has changed
-        host.disk.watch(f"{MANIFESTS}/", lambda path: self.on_manifests())
+        self.manifests = MANIFESTS  # the folder of these files
+        host.disk.watch("/", lambda path: path.startswith(f"{self.manifests}/") and self.on_manifests())
+        self.cni = CniConfiguration(host, self._has_plugin)
+
+    def keep_manifests_in(self, folder: str) -> None:
+        """Sets the kubelet's staticPodPath, whose files have to be on the disk; "" if it has none."""
+        if (folder := folder or MANIFESTS) != self.manifests and isinstance(root := root_of(self), HostRoot):
+            self.manifests = folder
+            root.keep_manifests_in(folder)
+
+    def _has_plugin(self, path: str) -> bool:
+        return self.host_file(path) is not None if HOST in self.folders else path.rpartition("/")[2] in PLUGINS
 
     def power_off(self, *, reboot: bool) -> None:
         """Shuts the machine down, as somebody has asked on it."""

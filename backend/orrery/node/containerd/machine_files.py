@@ -28,7 +28,7 @@ def machine_files(machine: MachineState) -> LiveFolder:
     return LiveFolder({
         "/cpuinfo": lambda: "".join(_cpu(number, machine.hardware) for number in range(machine.hardware.cpus)),
         "/loadavg": lambda: _load(machine), "/meminfo": lambda: _memory(machine), "/stat": lambda: _stat(machine),
-        "/uptime": lambda: _uptime(machine), "/version": lambda: LINUX.text,
+        "/uptime": lambda: _uptime(machine), "/version": lambda: LINUX.text, "/swaps": lambda: swap_table(machine),
     }, FilePermissions(mode=0o555))
 
 
@@ -70,6 +70,13 @@ def _layout(hardware: Hardware) -> dict[str, Callable[[], str]]:
     }
 
 
+def swap_table(machine: MachineState) -> str:
+    """``/proc/swaps``."""
+    return "Filename\t\t\t\tType\t\tSize\t\tUsed\t\tPriority\n" + "".join(
+        f"{path:<39} file\t\t{size >> 10}\t\t0\t\t{-at}\n" for at, (path, size) in enumerate(machine.swaps.items(), 2)
+    )
+
+
 def _memory_of_pods(machine: MachineState) -> int:
     return sum(each.meter.memory_bytes(machine.host.kernel.now_ns) for each in machine.every())
 
@@ -100,10 +107,10 @@ def _load(machine: MachineState) -> str:
 
 def _memory(machine: MachineState) -> str:
     total, used = machine.hardware.memory_bytes, machine.memory_bytes()
-    free = max(0, total - used)
+    free, swap = max(0, total - used), sum(machine.swaps.values())
     sizes = {
         "MemTotal": total, "MemFree": free, "MemAvailable": free, "Buffers": 0, "Cached": 0, "SwapCached": 0,
-        "Active": used, "Inactive": 0, "SwapTotal": 0, "SwapFree": 0, "Dirty": 0, "AnonPages": used, "Shmem": 0,
+        "Active": used, "Inactive": 0, "SwapTotal": swap, "SwapFree": swap, "Dirty": 0, "AnonPages": used, "Shmem": 0,
     }
     page, pages = PAGE_SIZES[_USUAL_PAGES], machine.hardware.pages(_USUAL_PAGES)
     taken = sum(folder.size_bytes for folder in machine.folders.values() if folder.page_bytes == page) // page

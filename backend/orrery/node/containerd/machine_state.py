@@ -46,6 +46,7 @@ class MachineState:
         self.namespaces = MachineNamespaces()
         self.profiles: dict[str, Profile] = {}  # of AppArmor, that are loaded
         self.mounts: dict[str, str] = {}  # by path: the volume that is mounted there
+        self.swaps: dict[str, int] = {}  # the bytes of each swap file that is in use, by path
         self.folders: dict[str, Folder] = {}  # the contents of writable volumes
         self.network_storage: dict[str, Folder] = {}  # of volumes that other machines can mount too; set by the builder
         self.file_servers: dict[str, FileServer] = {}  # of NFS, by the key of their folders

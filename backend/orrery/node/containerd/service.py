@@ -145,10 +145,12 @@ class Containerd:
             raise RpcFailure("Unknown", sandbox_failure(self.kind, sandbox_id, problem, process.timestamp()))
         holder = (await self._images.ensure_sandbox()).reference
         pod, uid = f"{body['namespace']}/{body['name']}", str(body["uid"])
+        where, cni = f'failed to setup network for sandbox "{sandbox_id}"', self._machine.cni
+        if not body.get("host_network") and (problem := cni.problem()):
+            raise RpcFailure("Unknown", f"{where}: {problem}")
         try:
             ip = process.host.ip if body.get("host_network") else await self._network.add(sandbox_id, pod, uid)
         except OSError as error:
-            where = f'failed to setup network for sandbox "{sandbox_id}"'
             raise RpcFailure("Unknown", f'{where}: plugin type="bridge" failed (add): {error}') from None
         try:
             await sleep(60 * MILLISECOND + process.random.below(40 * MILLISECOND))
@@ -162,9 +164,8 @@ class Containerd:
             self._store.drop_sandbox(sandbox_id)
             self._network.release(ip)
             raise
-        launch = Launch(
-            (), sandbox.namespace, sandbox.name, "", image=holder, host_ports=body.get("port_mappings") or {}
-        )
+        host_ports = body.get("port_mappings") or {} if cni.maps_ports else {}
+        launch = Launch((), sandbox.namespace, sandbox.name, "", image=holder, host_ports=host_ports)
         image = self._machine.image(holder)
         self._machine.start(sandbox_id, uid, ip, behaviour_of(image, (), ()), launch, ContainerContents(image))
         self._reports.show_sandbox(sandbox, "ready")
@@ -376,7 +377,7 @@ class Containerd:
             raise not_started(command, f"{running.id} {self._process.now_ns}") from None
 
     async def _status(self, body: Object) -> dict[str, bool]:
-        return {"runtime_ready": True, "network_ready": True}
+        return {"runtime_ready": True, "network_ready": self._machine.cni.is_loaded}
 
     # -- shared
 

@@ -10,6 +10,7 @@ from orrery.client.delegated_access import CacheTimes
 from orrery.kernel import MINUTE, SECOND
 from orrery.machinery import quantity
 from orrery.machinery.workloads.runtimes import CONTAINERD
+from orrery.node.containerd.host_root import MANIFESTS
 from orrery.node.containerd.log import CHECK_NS, FILE_BYTES, MAX_FILES
 from orrery.node.kubelet.backoff import MAX_NS
 from orrery.node.kubelet.containers.dns import ClusterDns
@@ -87,6 +88,11 @@ class KubeletConfig:
     dns: ClusterDns = ClusterDns()
     managers: ManagerSettings = ManagerSettings()
     stop_signals: bool = False  # the gate ContainerStopSignals
+    static_pod_path: str = MANIFESTS  # "": it runs no static Pods
+    runtime_endpoint: str = CONTAINERD.endpoint
+    client_ca_file: str = "/etc/kubernetes/pki/ca.crt"
+    trusts_clients: bool = True  # that file has the cluster's authority
+    fail_swap_on: bool = True
 
     @property
     def lease_interval_ns(self) -> int:

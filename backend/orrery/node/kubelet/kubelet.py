@@ -75,6 +75,7 @@ class Kubelet:
         self.config = config
         self.workers: dict[str, PodWorker] = {}
         self.runtime = Runtime(process, config.runtime_timeout_ns)
+        self.runtime.has_network = machine.cni.is_loaded
         self.statuses = StatusManager(process, api, self._current)
         checks = ProbeChecks(process, self.runtime, machine, config.version)
         self.prober = Prober(

@@ -24,6 +24,7 @@ from orrery.kernel import (
 from orrery.machinery.serving.metrics import DEFAULT_BOUNDS, Histogram
 from orrery.machinery.time import go_duration
 from orrery.machinery.workloads.runtimes import kind_on
+from orrery.node.containerd.cni_config import NOT_READY_MESSAGE, NOT_READY_REASON
 from orrery.node.cri import PROTOCOL, ContainerEvent, ContainerStatus, Image, SandboxStatus, address
 from orrery.node.kubelet.view import NOTHING, PodRuntime
 
@@ -32,6 +33,8 @@ _HEALTH_INTERVAL_NS = 5 * SECOND
 _RELIST_NS = 60 * SECOND
 _CALLS_S = tuple(0.005 * 2.5**number for number in range(14))
 _DOWN = "container runtime is down"
+_NETWORK = f"NetworkReady=false reason:{NOT_READY_REASON} message:{NOT_READY_MESSAGE}"
+NO_NETWORK = f"container runtime network not ready: {_NETWORK}"
 _DOWN_AFTER_NS = 30 * SECOND
 _STALE_AFTER_NS = 180 * SECOND
 _NO_PINGS_NS = 24 * HOUR  # a call to a runtime that hangs ends only with its timeout
@@ -68,6 +71,7 @@ class Runtime:
         self.pods: dict[str, PodRuntime] = {}
         self.on_change: Callable[[str], object] = lambda uid: None
         self.on_health: Callable[[], object] = lambda: None
+        self.has_network = True  # as the runtime has last said
         self.listed = process.event()
         self._process = process
         self._timeout_ns = timeout_ns
@@ -97,7 +101,7 @@ class Runtime:
         if silent_ns > _STALE_AFTER_NS:
             seen = f"pleg was last seen active {go_duration(silent_ns)} ago"
             return [_DOWN, f"PLEG is not healthy: {seen}; threshold is {go_duration(_STALE_AFTER_NS)}"]
-        return [_DOWN] if silent_ns > _DOWN_AFTER_NS else []
+        return [_DOWN] * (silent_ns > _DOWN_AFTER_NS) + [NO_NETWORK] * (not self.has_network)
 
     async def call(
         self, kind: str, *, quiet: bool = False, timeout_ns: int | None = _USUAL, **body: Any
@@ -206,8 +210,10 @@ class Runtime:
             self._process.kernel.cause = NO_CAUSE
             before = bool(self.errors())
             try:
-                await self.call("Status", quiet=True, timeout_ns=_HEALTH_INTERVAL_NS)
-                self._healthy_ns = self._process.now_ns
+                status = await self.call("Status", quiet=True, timeout_ns=_HEALTH_INTERVAL_NS)
+                self._healthy_ns, self.has_network = self._process.now_ns, status["network_ready"]
+                if not self.has_network:
+                    self._process.log(f'"Container runtime network not ready" networkReady="{_NETWORK}"', "error")
             except RpcError as error:
                 self._process.log(f"Container runtime sanity check failed: {error}", level="error")
             if bool(self.errors()) != before:

@@ -50,7 +50,8 @@ def load(invocation: Invocation, flags: Flags, *, may_be_new: bool = False) -> d
         if data is None and not may_be_new:
             raise error(f"stat {path}: no such file or directory")
     else:
-        data = invocation.process.disk.read(PATH)
+        own = invocation.files.get(PATH)  # a copy in the session's home directory comes first
+        data = invocation.process.disk.read(PATH) if own is None else own.encode()
     if data is None:
         return {}
     try:
@@ -63,8 +64,9 @@ def load(invocation: Invocation, flags: Flags, *, may_be_new: bool = False) -> d
 def save(invocation: Invocation, flags: Flags, document: dict[str, Any]) -> None:
     """Replaces the kubeconfig that was loaded."""
     path, text = str(flags["kubeconfig"]), dump_yaml({"apiVersion": "v1", "kind": "Config", **document})
-    if path in ("", PATH) or not isinstance(invocation.files, ReadableFiles):
-        invocation.process.disk.write(path or PATH, text.encode())
+    path = path or PATH
+    if (path == PATH and PATH not in invocation.files) or not isinstance(invocation.files, ReadableFiles):
+        invocation.process.disk.write(path, text.encode())
         return
     try:
         invocation.files.write(path, text)

@@ -1,4 +1,4 @@
-"""journalctl and systemctl: a host's journal and services."""
+"""journalctl: a host's journal."""
 
 from __future__ import annotations
 
@@ -10,11 +10,11 @@ from itertools import pairwise
 
 import orjson
 
-from orrery.kernel import SECOND, Process, localized
+from orrery.kernel import SECOND, localized
 from orrery.machinery.workloads.runtimes import process_of, unit_of
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import ShellState
-from orrery.terminal.journal import DESCRIPTIONS, MAX_LINES, JournalEntry
+from orrery.terminal.journal import MAX_LINES, JournalEntry
 from orrery.userland.options import OptionSyntax, ParsedOptions, UsageError, pattern_of
 
 JOURNALCTL = OptionSyntax(
@@ -22,14 +22,11 @@ JOURNALCTL = OptionSyntax(
     "-p|--priority= -g|--grep= -k|--dmesg -t|--identifier= -m|--merge -q|--quiet --no-hostname",
     harmless="--no-pager -x|--catalog --utc -a|--all -l|--full",
 )
-SYSTEMCTL = OptionSyntax("-t|--type= -n|--lines=", harmless="--no-pager -l|--full -a|--all")
-_ON_UNITS = ("status", "is-active", "start", "restart", "stop")
-_ON_HOST = ("list-units", "daemon-reload", "poweroff", "halt", "reboot")
 _LEVELS = ("emerg", "alert", "crit", "err", "warning", "notice", "info", "debug")
 _OUTPUTS = ("short", "short-iso", "short-precise", "short-full", "cat", "json")
 _AGO = re.compile(r"-?(\d+)\s*(s|sec|seconds?|m|min|minutes?|h|hours?|d|days?)(?:\s+ago)?")
 _SPANS_S = {"s": 1, "m": 60, "h": 3600, "d": 86400}
-_BOLD_RED, _BOLD, _YELLOW, _PLAIN = "\x1b[0;1;31m", "\x1b[0;1;39m", "\x1b[0;1;38;5;185m", "\x1b[0m"
+BOLD_RED, _BOLD, _YELLOW, PLAIN = "\x1b[0;1;31m", "\x1b[0;1;39m", "\x1b[0;1;38;5;185m", "\x1b[0m"
 _KLOG = {2: "F", 3: "E", 4: "W", 6: "I", 7: "I"}
 
 
@@ -178,8 +175,8 @@ def line_of(entry: JournalEntry, output: str = "short", *, coloured: bool = Fals
         "short-full": f"{when:%a %Y-%m-%d %H:%M:%S} UTC",
     }
     if coloured and entry.priority <= 5:
-        hue = _BOLD_RED if entry.priority <= 3 else _YELLOW if entry.priority == 4 else _BOLD
-        text = f"{hue}{text}{_PLAIN}"
+        hue = BOLD_RED if entry.priority <= 3 else _YELLOW if entry.priority == 4 else _BOLD
+        text = f"{hue}{text}{PLAIN}"
     owner = entry.identifier if entry.identifier == "kernel" else f"{entry.identifier}[{entry.pid}]"
     return f"{stamps[output]} {entry.host + ' ' if host else ''}{owner}: {text}"
 
@@ -187,82 +184,9 @@ def line_of(entry: JournalEntry, output: str = "short", *, coloured: bool = Fals
 def _message(entry: JournalEntry) -> str:
     if entry.identifier != entry.unit or not (entry.unit.startswith("kube-") or entry.unit == "kubelet"):
         return entry.text
+    if entry.text.startswith(f"{entry.unit}.service: "):  # systemd has written it before the program began
+        return entry.text
     seconds, rest_ns = divmod(entry.wall_ns, SECOND)
     when = datetime.fromtimestamp(seconds, UTC)
-    return f"{_KLOG[entry.priority]}{when:%m%d %H:%M:%S}.{rest_ns // 1000:06d} {entry.pid:>7}] {entry.text}"
-
-
-async def systemctl(shell: ShellState, invocation: Invocation) -> int:
-    options = SYSTEMCTL.read(["systemctl", *invocation.arguments])
-    verb, names = (*options.rest, "list-units")[0], [process_of(name) for name in options.rest[1:]]
-    if verb not in (*_ON_UNITS, *_ON_HOST):
-        raise UsageError(f"verb '{verb}' is unknown or not simulated; simulated are: {', '.join(_ON_UNITS + _ON_HOST)}")
-    if options.last("type", "service") != "service":
-        raise UsageError("units other than services are not simulated")
-    if verb in _ON_UNITS and not names:
-        raise UsageError(f"{verb} without the name of a unit is not simulated")
-    options.at_most(1 if verb in _ON_HOST else len(options.rest))
-    if verb == "list-units":
-        _list_units(shell, invocation)
-    if verb in ("poweroff", "halt", "reboot"):
-        return _power_off(shell, invocation, reboot=verb == "reboot")
-    code = 0
-    for name in names:
-        process = shell.host.processes.get(name)
-        if process is None or name not in DESCRIPTIONS:
-            invocation.stderr(f"Unit {unit_of(name)}.service could not be found.\n")
-            code = 4
-        elif verb == "status":
-            code = max(code, _status(shell, invocation, process, options.number("lines", 10)))
-        elif verb == "is-active":
-            invocation.stdout(("active" if process.alive else "inactive" if process.kept_down else "failed") + "\n")
-            code = max(code, 0 if process.alive else 3)
-        else:
-            fault = "crash-process" if verb == "stop" else "restart-process"
-            if verb != "start" or not process.alive:
-                shell.services.kernel.faults.apply(fault, component=process.id)
-    return code
-
-
-def _power_off(shell: ShellState, invocation: Invocation, *, reboot: bool) -> int:
-    node = shell.services.pods.nodes.get(shell.host.name)
-    if node is None:
-        only = localized("only Nodes shut down here; use a fault for other hosts",
-                         "여기서는 노드만 종료할 수 있습니다. 다른 호스트에는 장애 주입을 사용하세요")
-        invocation.stderr(f"systemctl: {shell.translated(only)}\n")
-        return 1
-    node.machine.power_off(reboot=reboot)
-    return 0
-
-
-def _status(shell: ShellState, invocation: Invocation, process: Process, most: int) -> int:
-    journal = shell.services.journal
-    alive = process.alive
-    name = process.name
-    dot = "●" if alive else "○" if process.kept_down else "×"
-    hue = "\x1b[0;1;32m" if alive else "" if process.kept_down else _BOLD_RED
-    mark = (lambda text: f"{hue}{text}{_PLAIN}") if invocation.is_terminal and hue else str
-    started = datetime.fromtimestamp(
-        (shell.host.wall_ns() - shell.services.kernel.now_ns + process.started_ns) // SECOND, UTC
-    )
-    state = "active (running)" if alive else "inactive (dead)" if process.kept_down else "activating (auto-restart)"
-    invocation.stdout(f"{mark(dot)} {unit_of(name)}.service - {DESCRIPTIONS[name]}\n")
-    invocation.stdout(f"     Loaded: loaded (/lib/systemd/system/{unit_of(name)}.service; enabled; preset: enabled)\n")
-    since = f" since {started:%a %Y-%m-%d %H:%M:%S} UTC" if alive else ""
-    invocation.stdout(f"     Active: {mark(state)}{since}\n")
-    if alive:
-        invocation.stdout(f"   Main PID: {journal.pid(shell.host.name, name)} ({name})\n")
-    invocation.stdout("\n")
-    found = [entry for entry in journal.entries([shell.host.name]) if entry.unit == name]
-    for entry in found[len(found) - min(most, len(found)) :]:
-        invocation.stdout(line_of(entry, coloured=invocation.is_terminal) + "\n")
-    return 0 if alive else 3
-
-
-def _list_units(shell: ShellState, invocation: Invocation) -> None:
-    invocation.stdout(f"  {'UNIT':<34} {'LOAD':<6} {'ACTIVE':<8} {'SUB':<8} DESCRIPTION\n")
-    for process in shell.host.processes.values():
-        if process.name in DESCRIPTIONS:
-            active, sub = ("active", "running") if process.alive else ("failed", "failed")
-            unit = f"{unit_of(process.name)}.service"
-            invocation.stdout(f"  {unit:<34} loaded {active:<8} {sub:<8} {DESCRIPTIONS[process.name]}\n")
+    level = "E" if entry.text.startswith('"command failed"') else _KLOG[entry.priority]
+    return f"{level}{when:%m%d %H:%M:%S}.{rest_ns // 1000:06d} {entry.pid:>7}] {entry.text}"

@@ -50,7 +50,9 @@ def written_configuration(config: KubeletConfig) -> dict[str, Any]:
     }
     return {
         "kind": "KubeletConfiguration", "apiVersion": "kubelet.config.k8s.io/v1beta1",
-        "clusterDNS": [config.dns.server], "clusterDomain": config.dns.domain, "maxPods": config.pods_most,
+        "clusterDNS": [*filter(None, [config.dns.server])], "clusterDomain": config.dns.domain,
+        "maxPods": config.pods_most, "staticPodPath": config.static_pod_path, "failSwapOn": config.fail_swap_on,
+        "containerRuntimeEndpoint": config.runtime_endpoint,
         "podPidsLimit": config.pids_most or -1, "nodeLeaseDurationSeconds": config.lease_duration_s,
         "serializeImagePulls": config.serialize_image_pulls, "evictionHard": dict(config.eviction_hard),
         "containerLogMaxSize": format_bytes(config.log_bytes), "containerLogMaxFiles": config.log_files,
@@ -62,7 +64,8 @@ def written_configuration(config: KubeletConfig) -> dict[str, Any]:
         "topologyManagerPolicy": managers.policy, "topologyManagerScope": managers.scope,
         "crashLoopBackOff": {"maxContainerRestartPeriod": go_duration(config.restart_most_ns)},
         "imagePullCredentialsVerificationPolicy": VERIFY if config.verifies_pulls else NEVER_VERIFY,
-        "authentication": {"anonymous": {"enabled": config.anonymous}, "webhook": {"enabled": True, "cacheTTL": token}},
+        "authentication": {"anonymous": {"enabled": config.anonymous}, "webhook": {"enabled": True, "cacheTTL": token},
+                           "x509": {"clientCAFile": config.client_ca_file}},
         "authorization": {"mode": "AlwaysAllow" if config.allows_all else "Webhook",
                           "webhook": {"cacheAuthorizedTTL": allowed, "cacheUnauthorizedTTL": denied}},
         **{name: go_duration(span_ns) for name, span_ns in spans.items()},

@@ -8,7 +8,7 @@ Logs are read from this host's files, where the runtime writes them. All others 
 from __future__ import annotations
 
 from collections.abc import AsyncIterator, Awaitable, Callable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 from functools import partial
 from typing import Any
@@ -86,10 +86,13 @@ class KubeletServer:
             return self._tls.answer(body)
         if isinstance(body, ApiRequest):  # of another client than the API server
             request = self._tls.identified(call.peer, body)
+            request = request if self._config.trusts_clients else replace(request, user="", groups=())
             return await refusal(self._reviews, self._config, request) or self._page(body.path)
         if not isinstance(body, dict):
             return ApiResponse(400, "Bad Request")
-        if self._tls.refusal(call.peer, call.certificate.pem if call.certificate else ""):
+        if self._tls.refusal(call.peer, call.certificate.pem if call.certificate else "") or (
+            not self._config.trusts_clients
+        ):
             if "path" in body:
                 return ApiResponse(401, "Unauthorized", _TEXT)
             raise RpcFailure("Unauthorized", "Unauthorized")

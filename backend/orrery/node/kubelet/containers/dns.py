@@ -12,6 +12,8 @@ from orrery.userland.dns import MACHINE_SERVER
 Pod = Mapping[str, Any]
 
 MAX_SERVERS, MAX_SEARCHES = 3, 32
+NO_SERVER = ('kubelet does not have ClusterDNS IP configured and cannot create Pod using "ClusterFirst" policy. '
+             'Falling back to "Default" policy.')
 _MAX_HOSTNAME = 64  # of Linux
 
 
@@ -78,12 +80,23 @@ def omissions(pod: Pod, cluster: ClusterDns) -> list[str]:
     return found
 
 
+def _asks_the_cluster(pod: Pod) -> bool:
+    spec = pod.get("spec") or {}
+    policy = spec.get("dnsPolicy") or "ClusterFirst"
+    return policy == "ClusterFirstWithHostNet" or (policy == "ClusterFirst" and not spec.get("hostNetwork"))
+
+
+def lacks_server(pod: Pod, cluster: ClusterDns) -> bool:
+    """Whether the Pod gets the node's name server because the kubelet has no ``clusterDNS``."""
+    return not cluster.server and _asks_the_cluster(pod)
+
+
 def _settings(pod: Pod, cluster: ClusterDns) -> tuple[list[str], list[str], dict[str, str | None]]:
     """Name servers, search domains and options."""
     spec = pod.get("spec") or {}
     policy, more = spec.get("dnsPolicy") or "ClusterFirst", spec.get("dnsConfig") or {}
     servers, searches, options = list[str](), list[str](), dict[str, str | None]()
-    if policy == "ClusterFirstWithHostNet" or (policy == "ClusterFirst" and not spec.get("hostNetwork")):
+    if _asks_the_cluster(pod) and cluster.server:
         domain = cluster.domain
         servers = [cluster.server]
         searches = [f"{namespace_of(pod) or 'default'}.svc.{domain}", f"svc.{domain}", domain]

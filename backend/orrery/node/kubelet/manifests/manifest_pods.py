@@ -14,7 +14,6 @@ from orrery.kernel import MILLISECOND, SECOND, RpcError, sleep
 from orrery.machinery.objects import Document, annotations_of, is_deleting, key_of, name_of, namespace_of, uid_of
 from orrery.machinery.resources import PODS
 from orrery.machinery.wire import StatusError
-from orrery.node.containerd.host_root import MANIFESTS
 from orrery.node.kubelet.manifests.manifest_file import BadManifest, static_pod
 from orrery.node.kubelet.manifests.static_pods import NAMESPACE, SOURCE, StaticPod, is_mirror, mirror_of, uid_on_node
 from orrery.node.kubelet.pods.worker import PodWorker
@@ -59,8 +58,9 @@ class ManifestPods:
         """Starts and ends Pods as the files say. Of two files with the same Pod, the first counts."""
         self._will_read, self._has_read, self._wanted = False, True, {}
         disk = self._process.host.disk
-        for path in disk.list(f"{MANIFESTS}/"):
-            name = path.removeprefix(f"{MANIFESTS}/")
+        folder = self._kubelet.config.static_pod_path
+        for path in disk.list(f"{folder}/") if folder else ():
+            name = path.removeprefix(f"{folder}/")
             if name.startswith(".") or "/" in name or path in self._component_paths:
                 continue
             try:

@@ -21,7 +21,7 @@ from orrery.machinery.objects import (
 from orrery.machinery.time import parse_time
 from orrery.node.cri import EXITED, SandboxStatus
 from orrery.node.events import PodWorkerChanged
-from orrery.node.kubelet.containers.dns import hostname_problem, omissions
+from orrery.node.kubelet.containers.dns import NO_SERVER, hostname_problem, lacks_server, omissions
 from orrery.node.kubelet.containers.runtime_classes import handler_of
 from orrery.node.kubelet.containers.security import sysctls_of
 from orrery.node.kubelet.containers.starter import NotStarted
@@ -38,7 +38,7 @@ from orrery.node.kubelet.pods.status import (
     rejected_status,
 )
 from orrery.node.kubelet.pods.tracked import TrackedPod
-from orrery.node.kubelet.runtime import described
+from orrery.node.kubelet.runtime import NO_NETWORK, described
 from orrery.node.kubelet.view import (
     Container,
     Pod,
@@ -248,6 +248,11 @@ class PodWorker(TrackedPod):
         spec = self.pod.get("spec") or {}
         runtime, ports = self._kubelet.runtime, {} if spec.get("hostNetwork") else port_mappings(self.pod)
         dns = self._kubelet.config.dns
+        if not runtime.has_network and not spec.get("hostNetwork"):
+            self._kubelet.record(self.pod, None, "Warning", "NetworkNotReady", f"network is not ready: {NO_NETWORK}")
+            raise NotStarted("ContainerCreating", "")
+        if lacks_server(self.pod, dns):
+            self._kubelet.record(self.pod, None, "Warning", "MissingClusterDNS", NO_SERVER)
         for message in omissions(self.pod, dns) if spec.get("dnsConfig") else ():
             self._kubelet.record(self.pod, None, "Warning", "DNSConfigForming", message)
         if problem := hostname_problem(self.pod, dns.domain):

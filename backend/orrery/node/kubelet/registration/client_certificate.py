@@ -17,13 +17,14 @@ from orrery.machinery.wire import StatusError
 from orrery.node.events import ClientCertificateLoaded
 
 FILE = "/var/lib/kubelet/pki/kubelet-client-current.pem"
-_KEY = f"-----BEGIN {x509.PRIVATE_KEY}-----"  # follows the certificate in the file
+KEY = f"-----BEGIN {x509.PRIVATE_KEY}-----"  # follows the certificate in the file
 PATIENCE_NS = 15 * MINUTE
 RETRY_FIRST_NS, MAX_RETRY_NS = 2 * SECOND, 32 * SECOND
 
 
 class ClientCertificate:
-    """Gives the certificate to the kubelet's client, and renews it. Without a file the kubelet has none.
+    """Gives the certificate to the kubelet's client, and renews it. Without a file the kubelet has none; one that
+    its kubeconfig has given to the client is not renewed.
     ``errors`` counts renewals that failed."""
 
     def __init__(self, process: Process, api: ApiClient, errors: Counter) -> None:
@@ -33,8 +34,8 @@ class ClientCertificate:
 
     def start(self) -> None:
         data = self._process.disk.read(FILE)
-        if data is not None:
-            self._api.certificate = data.decode().partition(_KEY)[0]
+        if data is not None and not self._api.certificate:
+            self._api.certificate = data.decode().partition(KEY)[0]
             self._process.spawn(self._renew(), name="certificate rotation")
 
     async def _renew(self) -> None:

@@ -68,9 +68,10 @@ async def free(call: ToolCall) -> None:
             "" if call.is_busybox else "i" if size >> 10 else "B"
         )
 
-    left = max(0, total - used)
+    left, about = max(0, total - used), (call.files.read("/proc/meminfo") or "").split()
+    swap = int(about[about.index("SwapTotal:") + 1]) << 10 if "SwapTotal:" in about else 0
     rows = {"": ("total", "used", "free", "shared", "buff/cache", "available"),
-            "Mem:": map(shown, (total, used, left, 0, 0, left)), "Swap:": map(shown, (0, 0, 0))}
+            "Mem:": map(shown, (total, used, left, 0, 0, left)), "Swap:": map(shown, (swap, 0, swap))}
     call.out("".join(f"{name:<{first}}{''.join(f'{cell:>12}' for cell in row)}\n" for name, row in rows.items()))
 
 

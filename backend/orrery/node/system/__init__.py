@@ -1,0 +1,1 @@
+"""A node's operating system, as far as the kubelet depends on it: systemd and its units, files, and swap."""

@@ -1,0 +1,34 @@
+"""How a node's own programs read its files: from the disk, or from its root folder if somebody has used that."""
+
+from __future__ import annotations
+
+from orrery.machinery.encoding.byte_text import text_of
+from orrery.node.containerd.host_root import HOST, SYSTEM_LINKS
+from orrery.node.containerd.machine_state import MachineState
+from orrery.userland.files.container import ContainerFiles
+from orrery.userland.files.folders import normal
+
+
+def links_of(machine: MachineState) -> dict[str, str]:
+    """By path, where the symbolic links point."""
+    return machine.folders[HOST].links if HOST in machine.folders else SYSTEM_LINKS
+
+
+def real_path(machine: MachineState, path: str) -> str:
+    """After links. Services run in /."""
+    if HOST not in machine.folders:
+        return normal(path)
+    return ContainerFiles(None, {"": machine.folders[HOST]}).real(path)
+
+
+def read_file(machine: MachineState, path: str) -> str | None:
+    """None if there is no such file."""
+    path = real_path(machine, path)
+    data = machine.host.disk.read(path)
+    return machine.host_file(path) if data is None else text_of(data)
+
+
+def is_executable(machine: MachineState, path: str) -> bool:
+    """For a file that exists."""
+    access = machine.folders[HOST].access.get(real_path(machine, path)) if HOST in machine.folders else None
+    return access is None or bool(access.mode & 0o111)
