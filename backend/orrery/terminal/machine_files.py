@@ -12,7 +12,14 @@ from collections.abc import Callable, Mapping
 from orrery.cluster import ClusterConfig, pki_files
 from orrery.kernel import MILLISECOND, SECOND, DiskFull, Host, LocalizedText, localized
 from orrery.machinery.encoding.byte_text import bytes_of, text_of
-from orrery.node.containerd.host_root import CONFIGURATION, MANIFESTS, OWN_UNITS, PACKAGE_UNITS, SERVICE_SETTINGS, root_of
+from orrery.node.containerd.host_root import (
+    CONFIGURATION,
+    MANIFESTS,
+    OWN_UNITS,
+    PACKAGE_UNITS,
+    SERVICE_SETTINGS,
+    root_of,
+)
 from orrery.node.containerd.machine import Machine
 from orrery.node.kubelet.api import serving_certificate
 from orrery.node.kubelet.resources.managers.state_files import STATE_FILES
