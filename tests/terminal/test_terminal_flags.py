@@ -16,7 +16,7 @@ from orrery.terminal.etcdctl.etcdutl import RESTORE, SYNTAX
 from orrery.terminal.kubectl.flags import GLOBAL, Flags
 from orrery.terminal.kubectl.registry import VERBS
 from orrery.terminal.kubectl.verb import Kubectl, Verb
-from orrery.terminal.tools import containers, docker, kubeadm_token, logs, openssl, systemctl
+from orrery.terminal.tools import containers, docker, kubeadm, logs, openssl, systemctl
 from orrery.userland.options import OptionSyntax, ParsedOptions
 
 CONFIG = """
@@ -155,7 +155,8 @@ def test_every_command_reads_each_flag_that_it_declares(monkeypatch: pytest.Monk
     tables = {
         "etcdctl": {name: command.syntax_of(name) for name in command.COMMANDS}, "txn": txns.OPERATIONS,
         "etcdutl": {"status": SYNTAX, "restore": RESTORE}, "etcd-backup": backup.VERBS, "docker": docker.VERBS,
-        "crictl": {"": containers.GLOBAL, **containers.VERBS}, "kubeadm": kubeadm_token.VERBS, "openssl": openssl.VERBS,
+        "crictl": {"": containers.GLOBAL, **containers.VERBS}, "openssl": openssl.VERBS,
+        "kubeadm": {name: syntax for name, syntax in kubeadm.VERBS.items() if name.startswith("token")},
         "": {"journalctl": logs.JOURNALCTL, "systemctl": systemctl.SYSTEMCTL},
     }
     for tool, table in tables.items():

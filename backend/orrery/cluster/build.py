@@ -27,6 +27,7 @@ from orrery.cluster.kubeconfig import ADMIN_PATH, KUBECONFIG_PATH, client_certif
 from orrery.cluster.kubelet_setup import KubeletSetup, kubelet_client
 from orrery.cluster.kubelets import configured, machine_of, settings_for
 from orrery.cluster.loadbalancer import LoadBalancer
+from orrery.cluster.packages import add_repository
 from orrery.cluster.proxying import proxy_image, proxy_objects
 from orrery.cluster.scheduling import CONFIG_PATH, scheduler_config
 from orrery.cluster.static_pods import CONTROL_PLANE_LABELS, static_pods
@@ -164,6 +165,8 @@ def _add_hosts(kernel: Kernel, config: ClusterConfig) -> None:
     _add_host(kernel, config.registry, "outside")
     if config.cloud is not None:
         _add_host(kernel, config.cloud.host, "outside")
+    for name in (config.client.name, *config.node_names):
+        add_repository(config, kernel.hosts[name])
     for each in kernel.hosts.values():
         if each.role != "outside" and (ip6 := config.machine_ipv6(each.ip)):
             each.add_ipv6(ip6)

@@ -22,7 +22,7 @@ def joining_objects(kernel: Kernel, config: ClusterConfig) -> Objects:
     """As the API server and kubeadm create them, with who may read them."""
     return (
         _map("extension-apiserver-authentication", "kube-system", _authentication(kernel)),
-        _map("kubelet-config", "kube-system", {"kubelet": _text(_kubelet(config))}),
+        _map("kubelet-config", "kube-system", {"kubelet": _text(kubelet_configuration(config))}),
         *_readable("kubeadm:kubelet-config", "kube-system", "kubelet-config", *_NODES),
         *_readable("kubeadm:nodes-kubeadm-config", "kube-system", "kubeadm-config", *_NODES),
         _map("cluster-info", "kube-public", {"kubeconfig": _text({
@@ -66,7 +66,7 @@ def _authentication(kernel: Kernel) -> dict[str, str]:
     }
 
 
-def _kubelet(config: ClusterConfig) -> dict[str, Any]:
+def kubelet_configuration(config: ClusterConfig) -> dict[str, Any]:
     """The KubeletConfiguration that kubeadm writes, with the settings of the user."""
     zero = "0s"
     return {

@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
@@ -186,8 +187,14 @@ def _cluster(document: Field, config: ClusterConfig, base: Path | None, *, alone
         _kind_of(embedded)
         config = apply_cluster_configuration(embedded, config, base)
     if version is not None:
-        config = config.replace(kubernetes_version=version.text())
+        config = config.replace(kubernetes_version=_full_version(version.text()))
     return config
+
+
+def _full_version(text: str) -> str:
+    """1.36 means v1.36.0."""
+    found = re.fullmatch(r"v?(1\.[0-9]+)(\.[0-9]+)?", text)
+    return f"v{found[1]}{found[2] or '.0'}" if found else text
 
 
 def _control_planes(found: Field) -> tuple[HostConfig, ...]:

@@ -21,10 +21,22 @@ from orrery.node.kubelet.api import serving_certificate
 
 _SERVICE = ("kubernetes", "kubernetes.default", "kubernetes.default.svc", "kubernetes.default.svc.cluster.local")
 _OF_A_KUBELET = (serving_certificate.FILE, serving_certificate.KEY_FILE)
+_REMOVED = "/var/lib/misc/.kubeadm-reset"  # computed files cannot be deleted, so this one says that they are gone
+
+
+def remove_all(host: Host) -> None:
+    """Raises DiskFull."""
+    host.disk.install(_REMOVED, b"")
+
+
+def restore_all(host: Host) -> None:
+    host.disk.delete(_REMOVED)
 
 
 def paths(config: ClusterConfig, host: Host) -> list[str]:
     """Those that a host has."""
+    if host.disk.exists(_REMOVED):
+        return []
     is_control_plane = any(one.name == host.name for one in config.control_planes)
     has_etcd, is_node = "etcd" in host.processes, "kubelet" in host.processes
     names = [name for name in pki.FILES if is_control_plane or (has_etcd and name.startswith("etcd/"))]

@@ -56,7 +56,7 @@ def coredns(config: ClusterConfig) -> tuple[dict[str, Any], ...]:
 
 def kubeadm_config(config: ClusterConfig) -> dict[str, Any]:
     """The ConfigMap ``kubeadm-config`` in ``kube-system``."""
-    document = yaml.safe_dump(_cluster_configuration(config), sort_keys=True, allow_unicode=True)
+    document = yaml.safe_dump(cluster_configuration(config), sort_keys=True, allow_unicode=True)
     return {
         "apiVersion": "v1",
         "kind": "ConfigMap",
@@ -65,7 +65,7 @@ def kubeadm_config(config: ClusterConfig) -> dict[str, Any]:
     }
 
 
-def _cluster_configuration(config: ClusterConfig) -> dict[str, Any]:
+def cluster_configuration(config: ClusterConfig) -> dict[str, Any]:
     endpoints = list(config.external_etcd_urls)
     local = {"dataDir": DATA_DIRECTORY, **_arguments(config, "etcd")}
     names = {"certSANs": list(config.cert_sans)} if config.cert_sans else {}

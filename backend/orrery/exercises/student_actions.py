@@ -21,7 +21,8 @@ _READS = re.compile(
     r"(ssh +\S+)?|(ssh +\S+ +)?['\"]?(sudo +)?(k|kubectl|cat|cd|clear|curl|date|df|diff|dig|dropped|echo|exit|export|find"
     r"|free|grep|head|help|history|hostname|jq|journalctl|less|ls|netstat|nslookup|ping|ps|pwd|sleep|sort|ss|tail"
     r"|uniq|watch|wc|wget|which|crictl +(ps|pods|logs|inspect\w*|images)|systemctl +(status|cat|is-\w+|list-\S+)"
-    r"|kubeadm +(version|upgrade +plan|certs +check-expiration)|openssl +x509"
+    r"|kubeadm +(version|upgrade +plan|certs +check-expiration|token +list|config +images +list)|openssl +x509"
+    r"|apt-cache|apt +(list|policy|show)|apt-mark +showhold|dpkg +-l"
     r"|etcdctl .*\b(status|health|list|get))(\s.*|['\"]?)", re.DOTALL,
 )
 _WRITES_A_SYSTEM_FILE = re.compile(r">\s*/(etc|var|usr|lib)/")

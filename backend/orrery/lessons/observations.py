@@ -8,6 +8,7 @@ from typing import Any
 
 from orrery.apiserver.events import RequestAudited
 from orrery.client.events import Reconciled
+from orrery.cluster import packages
 from orrery.etcd.events import EtcdApplied, EtcdRestored
 from orrery.kernel import SECOND, MessageReceived, MessageSent, TraceEvent
 from orrery.lessons.client_requests import ClientRequests, EndedRequest, PodAnswer, RequestTracker
@@ -178,6 +179,16 @@ class Observer:
             for node in self._run.projections.objects.all_of(NODES)
         }
 
+    def _kubeadm(self, _: str) -> dict[str, Any]:
+        run, config = self._run, self._run.cluster.config
+        return {
+            name: {
+                "version": str(packages.installed(config, run.kernel.hosts[name])["kubeadm"].version),
+                "upgradedTo": run.terminal.upgraded.get(name, ""),
+            }
+            for name in config.node_names if name in run.kernel.hosts
+        }
+
     def _leaders(self, _: str) -> dict[str, str]:
         run = self._run
         found = {
@@ -219,6 +230,7 @@ _VARIABLES: dict[str, Callable[[Observer, str], Any]] = {
     "etcd": Observer._etcd, "work": Observer._shares, "traffic": Observer._traffic,
     "logs": Observer._logs, "files": Observer._files, "can": Observer._can,
     "rights": lambda observer, _: ComputedMap(partial(rights_of, observer._run.projections.objects)),
+    "kubeadm": Observer._kubeadm,
     "initial": lambda observer, _: observer._initial,
     "original": lambda observer, _: ComputedMap(observer._is_original),
     "requests": lambda observer, _: observer._requests, "last": lambda observer, _: observer.last(),

@@ -44,6 +44,7 @@ class Invocation:
     is_terminal: bool = True  # stdout goes to the terminal, not into a pipe
     files: Mapping[str, str] = field(default_factory=dict)  # in the working directory, by name
     keyboard: Keyboard | None = None
+    version: str = ""  # of the program, if apt has installed it
 
 
 Command = Callable[[Invocation], Awaitable[int]]

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from orrery.cluster import pki_files
+from orrery.cluster import packages, pki_files
 from orrery.cluster.kubeconfig import ADMIN_PATH
 from orrery.kernel import localized
 from orrery.machinery.workloads.runtimes import unit_of
@@ -20,6 +20,7 @@ from orrery.terminal.host_files import HostFiles
 from orrery.terminal.journal import DESCRIPTIONS
 from orrery.terminal.kubectl.config import PATH as KUBECONFIG
 from orrery.terminal.tools import (
+    apt,
     builtins,
     cloud,
     containers,
@@ -94,10 +95,6 @@ def _units(shell: ShellState, words: list[str], current: str) -> list[str]:
     return [flag for flag in flags if flag.startswith(current)]
 
 
-def _certificates(shell: ShellState, words: list[str], current: str) -> list[str]:
-    return [word for word in kubeadm.completions(words) if word.startswith(current)]
-
-
 def _services(shell: ShellState, words: list[str], current: str) -> list[str]:
     if not words:
         return [verb for verb in systemctl.VERBS if verb.startswith(current)]
@@ -141,7 +138,8 @@ async def _kubectl(shell: ShellState, invocation: Invocation) -> int:
     is_usual = shell.files.resolve(path) == KUBECONFIG or (path == ADMIN_PATH and shell.files.text(path) is None)
     if not is_usual:  # a host without admin.conf uses the client's copy
         arguments = (f"--kubeconfig={path}", *arguments)
-    return await kubectl.kubectl(replace(invocation, arguments=arguments))
+    version = packages.installed(shell.services.config, shell.host)["kubectl"].version
+    return await kubectl.kubectl(replace(invocation, arguments=arguments, version=str(version)))
 
 
 async def _kubectl_words(shell: ShellState, invocation: Invocation, words: list[str]) -> list[str]:
@@ -155,7 +153,8 @@ COMMANDS: dict[str, Tool] = {
     "etcdctl": Tool(_etcdctl, _etcd_words, reads_terminal=True),
     "etcdutl": Tool(_etcdutl, _etcdutl_words),
     "etcd-backup": Tool(_etcd_backup, _etcd_backup_words),
-    "kubeadm": Tool(kubeadm.kubeadm, _certificates),
+    "kubeadm": Tool(kubeadm.kubeadm, kubeadm.complete, reads_terminal=True),
+    **apt.TOOLS,
     "dropped": Tool(network.dropped),
     "cloud": Tool(cloud.cloud, on_client=True),
     "ssh": Tool(None, _hosts),

@@ -31,6 +31,7 @@ class TerminalServices:
     pods: PodNetwork
     journal: HostJournals
     shell_on: Callable[[str], Process]  # the process in which commands run on a host; raises OSError
+    upgraded: dict[str, str] = field(default_factory=dict)  # by node: the version of its last `kubeadm upgrade`
 
 
 @dataclass(slots=True)

@@ -10,6 +10,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 
 from orrery.cluster import ClusterConfig, pki_files
+from orrery.cluster.packages import DPKG_FOLDER
 from orrery.kernel import MILLISECOND, SECOND, DiskFull, Host, LocalizedText, localized
 from orrery.machinery.encoding.byte_text import bytes_of, text_of
 from orrery.node.containerd.host_root import (
@@ -39,13 +40,13 @@ MAX_SETTING, MAX_SETTINGS = 512 << 10, 64  # the size of a manifest or kubeconfi
 _NOT_SIMULATED = f"{READ_ONLY} (a change of this file is not simulated)"
 _RUNTIME = "/var/lib/containerd/"
 _LAYERS = f"{_RUNTIME}layers"  # stands for the unpacked images
-_FIXED = ("/proc/", "/sys/", "/dev/", _RUNTIME)
+_FIXED = ("/proc/", "/sys/", "/dev/", _RUNTIME, DPKG_FOLDER)
 _STATE = ("/var/lib/kubelet/", "/var/lib/cni/")
 _KUBEADMS = tuple(f"{CONFIGURATION}/{name}.conf" for name in ("scheduler", "controller-manager"))
 _OF_THE_KUBELET = (SETTINGS, KUBEADM_FLAGS)
 _NOT_READ = ("/etc/systemd/", "/usr/lib/systemd/", "/etc/containerd/", "/etc/crio/", "/etc/docker/")  # but for:
 _READ_UNITS = (f"{OWN_UNITS}/kubelet.service", f"{PACKAGE_UNITS}/kubelet.service")
-_PUBLIC = ("/etc/systemd/", "/usr/", "/etc/cni/", "/etc/default/", *_OF_THE_KUBELET)
+_PUBLIC = ("/etc/apt/", "/etc/systemd/", "/usr/", "/etc/cni/", "/etc/default/", *_OF_THE_KUBELET)
 _READ_FROM_DISK = ("/var/lib/etcd/", "/etc/default/", "/var/lib/kubelet/pki/", *STATE_FILES.values())
 _FOLDERS = (MANIFESTS, "/etc/default", "/var/backups")
 _GIVEN = {

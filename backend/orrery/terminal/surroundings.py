@@ -43,7 +43,7 @@ async def _only_in_containers(shell: Shell, words: list[str], io: Io) -> int:
     return 1
 
 
-_TABLE = {**TOOLBOX.table, **dict.fromkeys(("stress", "apt", "apt-get"), _only_in_containers)}
+_TABLE = {**TOOLBOX.table, "stress": _only_in_containers}
 
 
 class TypedInput(LineInput):

@@ -42,6 +42,7 @@ class Terminal:
         programs.install(kernel, config)
         self._services = TerminalServices(kernel, config, cluster.pods, HostJournals(kernel), self._shell_on)
         cluster.pods.login = self._login
+        self.upgraded = self._services.upgraded
         self._sessions: dict[int, TerminalSession] = {}
         self._count = 0
         self._questions = 0

@@ -24,10 +24,8 @@ _CLUSTER = {
         "증분 백업: 스냅샷과 그 뒤의 모든 리비전 (run, list, build)",
     ),
     "kubeadm": localized(
-        "when certificates expire, and new ones, on a control plane (certs check-expiration, certs renew all); "
-        "tokens to join machines (token create --print-join-command)",
-        "컨트롤 플레인에서 인증서 만료일 확인과 갱신 (certs check-expiration, certs renew all), "
-        "머신을 추가할 토큰 (token create --print-join-command)",
+        "upgrades, removes and adds nodes, and renews certificates: upgrade, reset, join, token, certs",
+        "노드 업그레이드·초기화·추가, 인증서 갱신: upgrade, reset, join, token, certs",
     ),
     "curl": localized(
         "sends an HTTP request to a Pod, a Service or an API server: curl worker-1:30080, "
@@ -51,6 +49,11 @@ _HOST = {
         "shows the log of a unit: journalctl -u kubelet -f", "유닛의 로그 보기: journalctl -u kubelet -f",
     ),
     "systemctl": localized("shows, stops and starts services", "서비스 상태 보기, 중지, 시작"),
+    "apt": localized("lists and installs kubeadm, kubelet and kubectl", "kubeadm, kubelet, kubectl 조회와 설치"),
+    "apt-get": localized("installs them: apt-get install kubeadm=VERSION", "설치: apt-get install kubeadm=버전"),
+    "apt-cache": localized("shows their versions: apt-cache madison kubeadm", "버전 보기: apt-cache madison kubeadm"),
+    "apt-mark": localized("pins their versions: hold, unhold, showhold", "버전 고정: hold, unhold, showhold"),
+    "dpkg": localized("shows the installed versions: dpkg -l", "설치된 버전 보기: dpkg -l"),
     "tcpdump": localized(
         "shows network messages: tcpdump -i any port 6443 -n", "네트워크 메시지 보기: tcpdump -i any port 6443 -n",
     ),

@@ -52,7 +52,7 @@ class ClientCertificate:
             self._process.log('"Rotating certificates"')
             key = p256.key_from(self._process.random.hex(64))
             try:
-                renewed = await self._request(known.subject, key)
+                renewed = await request(self._api, known.subject, key, PATIENCE_NS)
             except (StatusError, RpcError, TimeoutError) as error:
                 self._errors.add()
                 self._process.log(f'"Failed while requesting a signed certificate" err="{error}"', "error")
@@ -73,22 +73,23 @@ class ClientCertificate:
             expires_ns=process.now_ns + not_after_s * SECOND - process.wall_ns(), renewed=renewed,
         ), follow=False)
 
-    async def _request(self, subject: x509.CertificateSubject, key: p256.PrivateKey) -> str:
-        """A new certificate for a new key. Raises TimeoutError if nobody signs it."""
-        text = x509.pem(x509.REQUEST, x509.request(subject, key))
-        made = await self._api.create(CERTIFICATESIGNINGREQUESTS, {
-            "apiVersion": CERTIFICATESIGNINGREQUESTS.api_version, "kind": CERTIFICATESIGNINGREQUESTS.kind,
-            "metadata": {"generateName": "csr-"},
-            "spec": {
-                "request": base64.b64encode(text.encode()).decode(), "signerName": KUBELET_CLIENT,
-                "usages": ["digital signature", "client auth"],
-            },
-        })
-        end_ns = self._process.now_ns + PATIENCE_NS
-        while self._process.now_ns < end_ns:
-            await sleep(SECOND)
-            found = await self._api.get(CERTIFICATESIGNINGREQUESTS, name_of(made), quiet=True)
-            issued = dig(found, "status", "certificate")
-            if issued:
-                return base64.b64decode(issued).decode()
-        raise TimeoutError("timed out waiting for the condition")
+
+async def request(api: ApiClient, subject: x509.CertificateSubject, key: p256.PrivateKey, patience_ns: int) -> str:
+    """A new certificate for a new key. Raises TimeoutError if nobody signs it."""
+    text = x509.pem(x509.REQUEST, x509.request(subject, key))
+    made = await api.create(CERTIFICATESIGNINGREQUESTS, {
+        "apiVersion": CERTIFICATESIGNINGREQUESTS.api_version, "kind": CERTIFICATESIGNINGREQUESTS.kind,
+        "metadata": {"generateName": "csr-"},
+        "spec": {
+            "request": base64.b64encode(text.encode()).decode(), "signerName": KUBELET_CLIENT,
+            "usages": ["digital signature", "client auth"],
+        },
+    })
+    end_ns = api.process.now_ns + patience_ns
+    while api.process.now_ns < end_ns:
+        await sleep(SECOND)
+        found = await api.get(CERTIFICATESIGNINGREQUESTS, name_of(made), quiet=True)
+        issued = dig(found, "status", "certificate")
+        if issued:
+            return base64.b64decode(issued).decode()
+    raise TimeoutError("timed out waiting for the condition")

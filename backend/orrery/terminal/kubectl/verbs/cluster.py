@@ -50,7 +50,9 @@ async def version(kubectl: Kubectl) -> int:
         raise error(f"extra arguments: [{' '.join(kubectl.arguments)}]")
     if flags["output"] not in ("", "json", "yaml"):
         raise error("--output must be 'yaml' or 'json'")
-    versions: dict[str, Any] = {"clientVersion": CLIENT, "kustomizeVersion": KUSTOMIZE}
+    own = kubectl.invocation.version or CLIENT["gitVersion"]
+    client = {**CLIENT, "minor": own.split(".")[1], "gitVersion": own}
+    versions: dict[str, Any] = {"clientVersion": client, "kustomizeVersion": KUSTOMIZE}
     if not flags["client"]:
         versions["serverVersion"] = await kubectl.api.ask("GET", "/version")
     if flags["output"] == "json":
@@ -58,7 +60,7 @@ async def version(kubectl: Kubectl) -> int:
     elif flags["output"] == "yaml":
         kubectl.out(dump_yaml(versions) + "\n")
     else:
-        kubectl.line(f"Client Version: {CLIENT['gitVersion']}")
+        kubectl.line(f"Client Version: {own}")
         kubectl.line(f"Kustomize Version: {KUSTOMIZE}")
         if "serverVersion" in versions:
             kubectl.line(f"Server Version: {versions['serverVersion']['gitVersion']}")

@@ -1,4 +1,4 @@
-"""kubeadm certs: when the certificates of a control plane expire, and new ones. (kubeadm token: kubeadm_token.py)
+"""kubeadm certs: when the certificates of a control plane expire, and new ones.
 
 A new cluster has the kubeconfigs of its components as files. Its other certificates follow from the configuration, and
 are stored when they are renewed. A program uses a new certificate after its next start; etcd reads the one for its
@@ -11,23 +11,20 @@ from datetime import UTC, datetime
 from typing import NamedTuple
 
 from orrery.cluster import pki, pki_files
-from orrery.cluster.kubeconfig import KUBECONFIG_PATH, kubeconfig
+from orrery.cluster.kubeconfig import ADMIN_PATH, KUBECONFIG_PATH, kubeconfig
 from orrery.kernel import SECOND, Address, localized
 from orrery.machinery.pki import x509
 from orrery.machinery.pki.authority import VALID_S
+from orrery.machinery.pki.handshake import readable
 from orrery.machinery.pki.kubeconfigs import certificate_in
 from orrery.terminal.command import Invocation
-from orrery.terminal.context import ShellState
-from orrery.terminal.tools import kubeadm_token
-from orrery.userland.options import OptionSyntax, UsageError
+from orrery.terminal.context import InputError, ShellState
+from orrery.terminal.tools.kubeadm.call import KubeadmCall
+from orrery.userland.options import UsageError
 
 _CA, _ETCD_CA, _PROXY_CA = "ca", "etcd-ca", "front-proxy-ca"
 _SIGNERS = {_CA: pki.KUBERNETES_CA, _ETCD_CA: pki.ETCD_CA, _PROXY_CA: pki.FRONT_PROXY_CA}
 _DAY_S = 24 * 3600
-_USAGE = (
-    "this command is unknown or not simulated; "
-    f"usage: kubeadm certs (check-expiration | renew (all | CERTIFICATE)), {kubeadm_token.USAGE}"
-)
 _RESTART = """
 Done renewing certificates. You must restart the kube-apiserver, kube-controller-manager, kube-scheduler and etcd, so \
 that they can use the new certificates.
@@ -65,47 +62,41 @@ _ENTRIES = (
     _Entry("front-proxy-client", "certificate for the front proxy client", _PROXY_CA, "front-proxy-client.crt"),
     _embedded("scheduler.conf", "the scheduler manager to use", "system:kube-scheduler"),
 )
+NAMES = tuple(entry.name for entry in _ENTRIES)
 
 
-def completions(words: list[str]) -> list[str]:
-    """What may come after these words."""
-    if words[:1] == ["token"]:
-        return list(kubeadm_token.VERBS) if len(words) == 1 else []
-    names = [entry.name for entry in _ENTRIES]
-    return {0: ["certs", "token"], 1: ["check-expiration", "renew"], 2: ["all", *names]}.get(len(words), [])
+async def check_expiration(call: KubeadmCall) -> None:
+    call.options.at_most(0)
+    _require_control_plane(call)
+    _print_expiration(call.shell, call.invocation)
 
 
-async def kubeadm(shell: ShellState, invocation: Invocation) -> int:
-    if invocation.arguments[:1] == ("token",):
-        return await kubeadm_token.run(shell, invocation, list(invocation.arguments[1:]))
-    words = OptionSyntax().read(["kubeadm", *invocation.arguments]).rest
-    if words[:1] != ["certs"] or len(words) < 2:
-        raise UsageError(_USAGE)
-    if shell.host.name not in {host.name for host in shell.services.config.control_planes}:
-        invocation.stderr(shell.translated(localized(
-            "this is no control plane; use ssh {host} first", "컨트롤 플레인이 아닙니다. 먼저 ssh {host}를 실행하세요",
-            host=shell.services.config.control_planes[0].name,
-        )) + "\n")
-        return 1
-    if words[1:] == ["check-expiration"]:
-        _print_expiration(shell, invocation)
-        return 0
-    chosen = [entry for entry in _ENTRIES if words[2:] in (["all"], [entry.name])]
-    if words[1] != "renew" or not chosen:
-        raise UsageError(_USAGE)
+async def renew(call: KubeadmCall) -> None:
+    _require_control_plane(call)
+    chosen = [entry for entry in _ENTRIES if call.options.rest in (["all"], [entry.name])]
+    if not chosen:
+        raise UsageError(f"usage: kubeadm certs renew (all | {' | '.join(NAMES)})")
     for entry in chosen:
-        _renew(shell, entry)
-        invocation.stdout(f"{entry.purpose} renewed\n")
-    if words[2] == "all":
-        invocation.stdout(_RESTART)
+        _renew(call.shell, entry)
+        call.say(f"{entry.purpose} renewed")
+    if call.options.rest == ["all"]:
+        call.invocation.stdout(_RESTART)
     if chosen[0].name == _ADMIN:
-        client = shell.services.config.client.name
-        invocation.stderr(shell.translated(localized(
+        client = call.host.kernel.hosts[call.config.client.name]
+        client.disk.write(KUBECONFIG_PATH, call.host.disk.read(ADMIN_PATH) or b"")
+        call.warn(call.shell.translated(localized(
             "-- copied to {host}:{path}, which kubectl uses here --",
             "-- kubectl이 쓰는 {host}:{path}에도 복사했습니다 --",
-            host=client, path=KUBECONFIG_PATH,
-        )) + "\n")
-    return 0
+            host=call.config.client.name, path=KUBECONFIG_PATH,
+        )))
+
+
+def _require_control_plane(call: KubeadmCall) -> None:
+    if call.control_plane is None:
+        raise InputError(call.shell.translated(localized(
+            "this is no control plane; use ssh {host} first", "컨트롤 플레인이 아닙니다. 먼저 ssh {host}를 실행하세요",
+            host=call.config.control_planes[0].name,
+        )))
 
 
 # -- expiry
@@ -113,25 +104,21 @@ async def kubeadm(shell: ShellState, invocation: Invocation) -> int:
 
 def _print_expiration(shell: ShellState, invocation: Invocation) -> None:
     now_s, epoch_s = shell.host.wall_ns() // SECOND, shell.services.kernel.epoch_s
-    certificates = [
-        (entry.name, *_times(_expires_s(shell, entry), now_s), entry.authority, "no") for entry in _ENTRIES
-    ]
+    certificates = [_row(shell, entry, now_s) for entry in _ENTRIES]
     authorities = [(name, *_times(epoch_s + VALID_S, now_s), "no") for name in _SIGNERS]
     titles = ("EXPIRES", "RESIDUAL TIME")
     invocation.stdout(_table((("CERTIFICATE", *titles, "CERTIFICATE AUTHORITY", "EXTERNALLY MANAGED"), *certificates)))
     invocation.stdout("\n" + _table((("CERTIFICATE AUTHORITY", *titles, "EXTERNALLY MANAGED"), *authorities)))
 
 
-def _expires_s(shell: ShellState, entry: _Entry) -> int:
-    """When a certificate expires, in unix seconds."""
-    services, disk = shell.services, shell.host.disk
+def _row(shell: ShellState, entry: _Entry, now_s: int) -> tuple[str, ...]:
     if entry.subject is None:
-        return x509.certificate_in(pki_files.current(services.config, shell.host, entry.file)).not_after_s
-    found = disk.read(entry.file)
-    if found is None and entry.name == _ADMIN:  # a new cluster has it only where kubectl runs
-        found = services.kernel.hosts[services.config.client.name].disk.read(KUBECONFIG_PATH)
-    text = certificate_in(found)
-    return x509.read_certificate(x509.from_pem(x509.CERTIFICATE, text)).not_after_s
+        text = shell.files.text(f"{pki.DIRECTORY}/{entry.file}") or ""
+    else:
+        text = certificate_in(shell.host.disk.read(entry.file))
+    if (found := readable(text)) is None:
+        return f"!MISSING! {entry.name}", "", "", "", ""
+    return entry.name, *_times(found.not_after_s, now_s), entry.authority, "no"
 
 
 def _times(expires_s: int, now_s: int) -> tuple[str, str]:
@@ -150,6 +137,11 @@ def _table(rows: tuple[tuple[str, ...], ...]) -> str:
 # -- renewal
 
 
+def renew_one(call: KubeadmCall, name: str) -> None:
+    """Only on this host."""
+    _renew(call.shell, _ENTRIES[NAMES.index(name)])
+
+
 def _renew(shell: ShellState, entry: _Entry) -> None:
     services, host = shell.services, shell.host
     kernel, config, now_s = services.kernel, services.config, host.wall_ns() // SECOND
@@ -158,6 +150,3 @@ def _renew(shell: ShellState, entry: _Entry) -> None:
         return
     server = None if entry.name == _ADMIN else Address(host.name, config.endpoint.port)
     host.disk.write(entry.file, kubeconfig(kernel, config, entry.subject, server, now_s=now_s))
-    if entry.name == _ADMIN:
-        client = kernel.hosts[config.client.name]
-        client.disk.write(KUBECONFIG_PATH, kubeconfig(kernel, config, entry.subject, now_s=now_s))
