@@ -1,0 +1,139 @@
+format: exercise/1
+id: cronjob-piles-up
+title:
+  en: A CronJob that piles up
+  ko: 쌓여 가는 CronJob
+topic: troubleshooting
+level: 2
+minutes: 10
+vary: {app: [export, invoices, sync, digest]}
+task:
+  en: >-
+    The CronJob `${{ saved.app }}` starts a run every minute. A run usually takes seconds, but at present each one
+    hangs, because a partner's server does not answer. More and more Pods are running.
+
+
+    You cannot repair the partner. Make sure that at most one run is active, now and later, and that a fresh one still
+    starts at least every two minutes. Do not change what the container runs, or its Pod's label.
+  ko: >-
+    `${{ saved.app }}` CronJob은 1분마다 작업을 시작합니다. 보통은 몇 초면 끝나지만, 지금은 협력사 서버가 응답하지 않아 모든 작업이 멈춰 있습니다.
+    실행 중인 Pod가 계속 늘어납니다.
+
+
+    협력사 서버는 손댈 수 없습니다. 지금도 앞으로도 작업이 한 번에 하나만 실행되게 하되, 적어도 2분에 한 번은 새 작업이 시작되게 하세요. 컨테이너가 실행하는 내용과
+    Pod의 레이블은 바꾸지 마세요.
+start:
+  cluster: small
+  do:
+    - save: {cron: "'cronjobs/' + saved.app"}
+    - apply:
+        apiVersion: orrery.dev/v1
+        kind: Image
+        metadata: {name: "course/${{ saved.app }}"}
+        spec: {runs: 24h, size: 5Mi, log: [connecting to partner.example.com, waiting for an answer]}
+problem:
+  - apply:
+      apiVersion: batch/v1
+      kind: CronJob
+      metadata: {name: "${{ saved.app }}"}
+      spec:
+        schedule: "* * * * *"
+        jobTemplate:
+          spec:
+            template:
+              metadata: {labels: {app: "${{ saved.app }}"}}
+              spec:
+                restartPolicy: Never
+                containers: [{name: run, image: "course/${{ saved.app }}:v1"}]
+  - wait: apps[saved.app].running == 2
+goals:
+  - id: cleared
+    text:
+      en: The pile is gone
+      ko: 쌓인 작업이 정리된다
+    check: apps[saved.app].running <= 1
+    holds: 10s
+    expected:
+      en: at most one running Pod
+      ko: 실행 중인 Pod가 한 개 이하
+    found:
+      en: ${{ apps[saved.app].running }} running
+      ko: 실행 중 ${{ apps[saved.app].running }}개
+  - id: one-at-a-time
+    text:
+      en: Fresh runs keep starting, one at a time
+      ko: 새 작업이 계속 시작되되 한 번에 하나만 실행된다
+    needs: [cleared]
+    points: 2
+    after:
+      - save: {seen: "apps[saved.app].pods", new: "0"}
+      - {wait: "apps[saved.app].pods.exists(p, !(p in saved.seen))", within: 130s}
+      - wait: 5s
+      - save: {seen: "apps[saved.app].pods", new: "1", first: "apps[saved.app].running"}
+      - {wait: "saved.first > 1 || apps[saved.app].pods.exists(p, !(p in saved.seen))", within: 125s}
+      - save: {new: "saved.first > 1 ? 1 : 2"}
+      - wait: 5s
+    check: saved.first <= 1 && apps[saved.app].running <= 1
+    expected:
+      en: two further runs, each within two minutes, and each alone
+      ko: 작업 두 개가 각각 2분 안에 시작되고, 다른 작업과 겹치지 않음
+    found:
+      en: "further runs: ${{ saved.new }}; running then: ${{ apps[saved.app].running }}"
+      ko: 새로 시작된 작업 ${{ saved.new }}개, 그때 실행 중인 작업 ${{ apps[saved.app].running }}개
+never:
+  - check: >-
+      objects[saved.cron].spec.jobTemplate.spec.template.spec.containers.exists(c, has(c.command) || has(c.args) ||
+      c.image != 'course/' + saved.app + ':v1')
+    text:
+      en: Do not change the image or its command
+      ko: 이미지와 명령을 바꾸지 않는다
+  - check: objects[saved.cron].spec.jobTemplate.spec.template.?metadata.?labels.?app.orValue('') != saved.app
+    text:
+      en: The Pods keep the label `app=${{ saved.app }}`
+      ko: Pod의 `app=${{ saved.app }}` 레이블을 유지한다
+hints:
+  - text:
+      en: >-
+        What does a CronJob do when the last run has not ended? See `kubectl explain cronjob.spec.concurrencyPolicy`.
+      ko: 이전 작업이 끝나지 않았을 때 CronJob은 어떻게 하나요? `kubectl explain cronjob.spec.concurrencyPolicy` 설명을 보세요.
+  - when: objects[saved.cron].spec.concurrencyPolicy == 'Forbid'
+    text:
+      en: >-
+        With `Forbid`, one hanging run blocks all later ones. `activeDeadlineSeconds` in the Job's template ends it.
+        Jobs that exist keep their old settings.
+      ko: >-
+        `Forbid` 정책에서는 멈춘 작업 하나가 이후 작업을 모두 막습니다. Job 템플릿에 `activeDeadlineSeconds` 값을 주면 그 작업이 종료됩니다.
+        이미 있는 Job에는 적용되지 않습니다.
+  - text:
+      en: >-
+        `concurrencyPolicy: Replace` deletes the old run when the next is due. Set it with `kubectl edit cronjob
+        ${{ saved.app }}`.
+      ko: >-
+        `concurrencyPolicy: Replace` 설정은 다음 작업을 시작할 때 이전 작업을 삭제합니다. `kubectl edit cronjob
+        ${{ saved.app }}` 명령으로 설정하세요.
+  - when: apps[saved.app].running > 1
+    text:
+      en: "Delete the Jobs that hang, not their Pods: a Job replaces a deleted Pod."
+      ko: Pod가 아니라 멈춘 Job을 삭제하세요. Pod만 삭제하면 Job이 새 Pod를 만듭니다.
+solutions:
+  - - run: >-
+        kubectl patch cronjob ${{ saved.app }} -p '{"spec":{"concurrencyPolicy":"Replace"}}'; kubectl delete jobs --all
+  - - run: >-
+        kubectl patch cronjob ${{ saved.app }} -p
+        '{"spec":{"concurrencyPolicy":"Forbid","jobTemplate":{"spec":{"activeDeadlineSeconds":45}}}}'; kubectl delete
+        jobs --all
+cheats:
+  - - run: kubectl delete jobs --all
+  - - run: kubectl patch cronjob ${{ saved.app }} -p '{"spec":{"suspend":true}}'; kubectl delete jobs --all
+  - - run: >-
+        kubectl patch cronjob ${{ saved.app }} -p '{"spec":{"concurrencyPolicy":"Forbid"}}'; kubectl delete jobs --all
+within: 25s
+debrief:
+  en: >-
+    By default a CronJob starts a Job at each scheduled time, whether or not the last one has ended, and a Job has no
+    time limit. So one slow dependency adds a Pod every minute until the cluster is full. `Forbid` alone trades that for
+    a schedule that silently stops. It needs `activeDeadlineSeconds`; or `Replace` does both.
+  ko: >-
+    CronJob은 기본적으로 이전 Job이 끝났는지와 상관없이 예정된 시각마다 Job을 시작하고, Job에는 시간 제한이 없습니다. 그래서 의존하는 서버 하나가 느려지면
+    클러스터가 가득 찰 때까지 1분마다 Pod가 늘어납니다. `Forbid`만 설정하면 이번에는 일정이 조용히 멈춥니다. `activeDeadlineSeconds` 값을 함께
+    주거나 `Replace` 정책을 써야 합니다.

@@ -1,0 +1,165 @@
+format: exercise/1
+id: least-privilege
+title:
+  en: Just enough rights
+  ko: 꼭 필요한 권한만
+topic: architecture
+level: 2
+minutes: 10
+vary: {space: [shop, billing, media], account: [reporter, watcher, auditor]}
+task:
+  en: >-
+    The Pod `${{ saved.account }}` in the namespace `${{ saved.space }}` runs as the ServiceAccount
+    `${{ saved.account }}`. An audit has taken away its `cluster-admin`, and now its log is full of `Forbidden`.
+
+
+    In its own namespace it needs to `get`, `list` and `watch` Pods, to `get` their logs, and to `get` the one ConfigMap
+    `settings`. Give it these rights and no others, and give nothing to other ServiceAccounts.
+  ko: >-
+    `${{ saved.space }}` 네임스페이스의 `${{ saved.account }}` Pod는 `${{ saved.account }}` ServiceAccount로
+    실행됩니다. 보안 감사에서 `cluster-admin` 권한이 회수된 뒤로 로그가 `Forbidden` 오류로 가득합니다.
+
+
+    이 Pod는 자기 네임스페이스에서 Pod를 `get`, `list`, `watch` 하고, Pod의 로그를 `get` 하고, `settings` ConfigMap 하나를
+    `get` 할 수 있어야 합니다. 정확히 이 권한만 주고, 다른 ServiceAccount에는 아무 권한도 주지 마세요.
+start:
+  cluster: small
+  do:
+    - save:
+        user: "'system:serviceaccount:' + saved.space + ':' + saved.account"
+        other: "'system:serviceaccount:' + saved.space + ':default'"
+        needed: >-
+          ['get pods ', 'list pods ', 'watch pods ', 'get pods/log '].map(r, r + saved.space) + ['get configmaps ' +
+          saved.space + ' settings']
+        usual: rights[saved.other]
+    - run: >-
+        kubectl create namespace ${{ saved.space }} && kubectl create serviceaccount ${{ saved.account }} -n
+        ${{ saved.space }} && kubectl create configmap settings -n ${{ saved.space }} --from-literal=interval=10 &&
+        kubectl create configmap partners -n ${{ saved.space }} --from-literal=discount=30 && kubectl create
+        clusterrolebinding ${{ saved.account }}-admin --clusterrole=cluster-admin
+        --serviceaccount=${{ saved.space }}:${{ saved.account }}
+    - apply:
+        apiVersion: v1
+        kind: Pod
+        metadata: {name: "${{ saved.account }}", namespace: "${{ saved.space }}", labels: {app: "${{ saved.account }}"}}
+        spec:
+          serviceAccountName: "${{ saved.account }}"
+          containers:
+            - name: client
+              image: curlimages/curl
+              command: [sh, -c]
+              args:
+                - |
+                  cd /var/run/secrets/kubernetes.io/serviceaccount
+                  while true; do
+                    curl -sS -m 5 --cacert ca.crt -H "Authorization: Bearer $(cat token)" \
+                      https://kubernetes.default.svc/api/v1/namespaces/${{ saved.space }}/configmaps/settings
+                    sleep 5
+                  done
+    - wait: traffic[saved.account].working
+problem:
+  - run: kubectl delete clusterrolebinding ${{ saved.account }}-admin
+  - wait: logs[saved.account].exists(line, line.contains('Forbidden'))
+goals:
+  - id: enough
+    text:
+      en: The ServiceAccount may do what it needs
+      ko: ServiceAccount가 필요한 일을 할 수 있다
+    check: saved.needed.all(r, can[saved.user][r])
+    holds: 5s
+    expected:
+      en: all five rights
+      ko: 다섯 가지 권한 모두
+    found:
+      en: "missing: ${{ saved.needed.filter(r, !can[saved.user][r]) }}"
+      ko: "없는 권한: ${{ saved.needed.filter(r, !can[saved.user][r]) }}"
+  - id: no-more
+    text:
+      en: It may do nothing else
+      ko: 그 밖의 일은 할 수 없다
+    needs: [enough]
+    points: 2
+    check: rights[saved.user].all(r, r in saved.usual || r in saved.needed)
+    holds: 5s
+    expected:
+      en: no further rights
+      ko: 추가 권한 없음
+    found:
+      en: "too much: ${{ rights[saved.user].filter(r, !(r in saved.usual || r in saved.needed)) }}"
+      ko: "불필요한 권한: ${{ rights[saved.user].filter(r, !(r in saved.usual || r in saved.needed)) }}"
+  - id: only-it
+    text:
+      en: Other ServiceAccounts have gained nothing
+      ko: 다른 ServiceAccount의 권한은 늘지 않는다
+    needs: [enough]
+    check: rights[saved.other].all(r, r in saved.usual)
+    holds: 5s
+    expected:
+      en: no new rights for the ServiceAccount `default`
+      ko: "`default` ServiceAccount에 새 권한 없음"
+    found:
+      en: "new: ${{ rights[saved.other].filter(r, !(r in saved.usual)) }}"
+      ko: "새 권한: ${{ rights[saved.other].filter(r, !(r in saved.usual)) }}"
+never:
+  - check: "!original['serviceaccounts/' + saved.space + '/' + saved.account]"
+    text:
+      en: Do not delete the ServiceAccount
+      ko: ServiceAccount를 삭제하지 않는다
+hints:
+  - text:
+      en: >-
+        A Role lists rights in one namespace, and a RoleBinding gives them to somebody. Check your work with `kubectl
+        auth can-i --list -n ${{ saved.space }} --as=${{ saved.user }}`.
+      ko: >-
+        Role은 한 네임스페이스 안의 권한을 나열하고 RoleBinding은 그것을 누군가에게 부여합니다. `kubectl auth can-i --list -n
+        ${{ saved.space }} --as=${{ saved.user }}` 명령으로 확인하세요.
+  - text:
+      en: >-
+        Logs are the subresource `pods/log`, and `resourceNames` limits a rule to single objects. A rule gives all its
+        verbs for all its resources, so you need three rules.
+      ko: >-
+        로그는 `pods/log` 하위 리소스이고, `resourceNames` 항목은 규칙을 특정 오브젝트로 제한합니다. 규칙 하나는 나열된 모든 리소스에 모든 동사를
+        허용하므로 규칙이 세 개 필요합니다.
+  - text:
+      en: >-
+        One of them: `kubectl create role settings -n ${{ saved.space }} --verb=get --resource=configmaps
+        --resource-name=settings`, then `kubectl create rolebinding settings -n ${{ saved.space }} --role=settings
+        --serviceaccount=${{ saved.space }}:${{ saved.account }}`.
+      ko: >-
+        그중 하나는 이렇습니다: `kubectl create role settings -n ${{ saved.space }} --verb=get
+        --resource=configmaps --resource-name=settings`, 이어서 `kubectl create rolebinding settings -n
+        ${{ saved.space }} --role=settings
+        --serviceaccount=${{ saved.space }}:${{ saved.account }}`.
+solutions:
+  - - run: >-
+        kubectl create role pods -n ${{ saved.space }} --verb=get,list,watch --resource=pods; kubectl create role logs
+        -n ${{ saved.space }} --verb=get --resource=pods/log; kubectl create role settings -n ${{ saved.space }}
+        --verb=get --resource=configmaps --resource-name=settings; for role in pods logs settings; do kubectl create
+        rolebinding $role -n ${{ saved.space }} --role=$role --serviceaccount=${{ saved.space }}:${{ saved.account }};
+        done
+  - - &role
+      apply:
+        apiVersion: rbac.authorization.k8s.io/v1
+        kind: ClusterRole
+        metadata: {name: reader}
+        rules:
+          - {apiGroups: [""], resources: [pods], verbs: [get, list, watch]}
+          - {apiGroups: [""], resources: [pods/log], verbs: [get]}
+          - {apiGroups: [""], resources: [configmaps], resourceNames: [settings], verbs: [get]}
+    - run: kubectl create rolebinding reader -n ${{ saved.space }} --clusterrole=reader --serviceaccount=${{ saved.space }}:${{ saved.account }}
+cheats:
+  - - run: kubectl create clusterrolebinding again --clusterrole=cluster-admin --serviceaccount=${{ saved.space }}:${{ saved.account }}
+  - - run: kubectl create rolebinding view -n ${{ saved.space }} --clusterrole=view --serviceaccount=${{ saved.space }}:${{ saved.account }}
+  - - *role
+    - run: kubectl create clusterrolebinding reader --clusterrole=reader --serviceaccount=${{ saved.space }}:${{ saved.account }}
+  - - *role
+    - run: kubectl create rolebinding reader -n ${{ saved.space }} --clusterrole=reader --group=system:serviceaccounts
+within: 10s
+debrief:
+  en: >-
+    RBAC has no rules that deny: a request is allowed if any bound rule covers it, and refused otherwise. The binding
+    decides where a role applies: a RoleBinding only in its namespace, even for a ClusterRole. An attacker who takes
+    over the Pod gets its token, and with it exactly these rights.
+  ko: >-
+    RBAC에는 거부 규칙이 없습니다. 바인딩된 규칙 중 하나라도 요청에 해당하면 허용되고, 그렇지 않으면 거부됩니다. 적용 범위는 바인딩이 정합니다. RoleBinding은
+    ClusterRole을 연결하더라도 자기 네임스페이스에만 적용됩니다. Pod를 장악한 공격자는 그 토큰을 얻으므로, 이 권한이 곧 공격자의 권한이 됩니다.

@@ -1,0 +1,188 @@
+format: exercise/1
+id: webhook-blocks-itself
+title:
+  en: A webhook that blocks itself
+  ko: 자기 자신을 막는 웹훅
+topic: troubleshooting
+level: 3
+minutes: 15
+vary: {app: [shop, blog, wiki], space: [policy, security, guard]}
+task:
+  en: >-
+    The webhook `image-check`, a Deployment in the namespace `${{ saved.space }}`, refuses Pods whose image has the tag
+    `latest`. Since its Pods were lost, no Pod can be created at all, and the Deployment `${{ saved.app }}` in `default`
+    has none of its two replicas.
+
+
+    Get both running again, and make sure that the cluster recovers by itself the next time. The policy must still hold
+    in the namespaces of applications, also in new ones, and also while the webhook is down.
+  ko: >-
+    `${{ saved.space }}` 네임스페이스의 `image-check` Deployment는 이미지 태그가 `latest`인 Pod를 거부하는 웹훅입니다. 이 웹훅의
+    Pod가 사라진 뒤로 어떤 Pod도 만들 수 없고, `default` 네임스페이스의 `${{ saved.app }}` Deployment는 레플리카 두 개 중 하나도
+    없습니다.
+
+
+    둘 다 다시 실행되게 하고, 다음에는 클러스터가 스스로 복구되게 하세요. 정책은 새로 만드는 것을 포함한 애플리케이션 네임스페이스에서 계속 지켜져야 하며, 웹훅이 멈춘
+    동안에도 마찬가지입니다.
+start:
+  cluster: small
+  do:
+    - apply:
+        - {apiVersion: v1, kind: Namespace, metadata: {name: "${{ saved.space }}"}}
+        - apiVersion: apps/v1
+          kind: Deployment
+          metadata: {name: image-check, namespace: "${{ saved.space }}"}
+          spec:
+            selector: {matchLabels: {app: image-check}}
+            template:
+              metadata: {labels: {app: image-check}}
+              spec:
+                containers:
+                  - name: webhook
+                    image: orrery/admission-webhook:v1.0.0
+                    args:
+                      - --require=object.spec.containers.all(c, !c.image.endsWith(':latest'))
+                      - --message=the tag latest is not allowed
+                    readinessProbe: {tcpSocket: {port: 8443}, periodSeconds: 2}
+        - apiVersion: v1
+          kind: Service
+          metadata: {name: image-check, namespace: "${{ saved.space }}"}
+          spec: {selector: {app: image-check}, ports: [{port: 443, targetPort: 8443}]}
+    - wait: apps['image-check'].ready == 1 && apps['kube-dns'].ready == 2
+    - apply:
+        apiVersion: admissionregistration.k8s.io/v1
+        kind: ValidatingWebhookConfiguration
+        metadata: {name: image-check}
+        webhooks:
+          - name: image-check.example.com
+            clientConfig: {service: {name: image-check, namespace: "${{ saved.space }}"}}
+            rules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}]
+            failurePolicy: Fail
+            timeoutSeconds: 2
+            sideEffects: None
+            admissionReviewVersions: [v1]
+    - wait: 1s
+problem:
+  - scale: {name: image-check, namespace: "${{ saved.space }}", replicas: 0}
+  - wait: 3s
+  - scale: {name: image-check, namespace: "${{ saved.space }}", replicas: 1}
+  - run: kubectl create deployment ${{ saved.app }} --image=nginx:1.27 --replicas=2
+  - wait: objects['deployments/' + saved.app].status.conditions.exists(c, c.type == 'ReplicaFailure')
+goals:
+  - id: run
+    text:
+      en: The webhook and `${{ saved.app }}` run
+      ko: 웹훅과 `${{ saved.app }}` Pod가 실행된다
+    check: apps['image-check'].ready > 0 && apps[saved.app].ready >= 2
+    holds: 10s
+    expected:
+      en: a ready Pod of `image-check`, and two of `${{ saved.app }}`
+      ko: "`image-check` Pod 한 개와 `${{ saved.app }}` Pod 두 개가 Ready 상태"
+    found:
+      en: "ready: ${{ apps['image-check'].ready }} and ${{ apps[saved.app].ready }}"
+      ko: "Ready: 각각 ${{ apps['image-check'].ready }}개, ${{ apps[saved.app].ready }}개"
+  - id: refuses
+    text:
+      en: The policy refuses `latest`, and allows other tags
+      ko: 정책이 `latest` 태그는 거부하고 다른 태그는 허용한다
+    needs: [run]
+    after:
+      - run: kubectl create namespace policy-check
+      - wait: 1s
+      - run: kubectl run check-good -n policy-check --image=nginx:1.27
+      - run: >-
+          kubectl run check-latest --image=nginx:latest || kubectl run check-latest -n policy-check --image=nginx:latest
+        mayFail: true
+    check: "!last.ok"
+    expected:
+      en: "`nginx:1.27` is accepted; `nginx:latest` is refused, in `default` and in a new namespace"
+      ko: "`nginx:1.27` 이미지는 허용, `nginx:latest` 이미지는 `default` 네임스페이스와 새 네임스페이스에서 거부"
+    found: "${{ last.output }}"
+  - id: recovers
+    text:
+      en: The webhook comes back after the loss of its Pods
+      ko: 웹훅의 Pod가 모두 사라져도 다시 생긴다
+    needs: [refuses]
+    points: 2
+    after:
+      - run: kubectl scale deployments --all -n ${{ saved.space }} --replicas=0
+      - wait: 10s
+      - run: kubectl scale deployments --all -n ${{ saved.space }} --replicas=1
+      - {wait: "apps['image-check'].ready > 0", within: 45s}
+    check: apps['image-check'].ready > 0
+    expected:
+      en: a new ready Pod within 45 s, after it has had none
+      ko: Pod가 하나도 없던 상태에서 45초 안에 새 Pod가 Ready 상태
+    found:
+      en: ${{ apps['image-check'].ready }} ready
+      ko: Ready ${{ apps['image-check'].ready }}개
+  - id: closed
+    text:
+      en: While the webhook is down, `latest` is still refused
+      ko: 웹훅이 멈춘 동안에도 `latest` 태그는 거부된다
+    needs: [refuses]
+    after:
+      - run: kubectl scale deployments --all -n ${{ saved.space }} --replicas=0
+      - {wait: "size(apps['image-check'].pods) == 0", within: 10s}
+      - wait: 5s
+      - {run: "kubectl run check-latest --image=nginx:latest", mayFail: true}
+    check: "!last.ok"
+    expected:
+      en: a Pod of `nginx:latest` is refused
+      ko: "`nginx:latest` Pod가 거부됨"
+    found: "${{ last.output }}"
+hints:
+  - text:
+      en: >-
+        Pods that do not exist have no events, but their ReplicaSet has. See `kubectl describe replicasets -n
+        ${{ saved.space }}`.
+      ko: 만들어지지 않은 Pod에는 이벤트가 없지만 ReplicaSet에는 있습니다. `kubectl describe replicasets -n ${{ saved.space }}` 출력을 보세요.
+  - text:
+      en: >-
+        Which Pods does the API server send to the webhook? Read `kubectl get validatingwebhookconfiguration image-check
+        -o yaml`, and think of the webhook's own Pods.
+      ko: >-
+        API 서버는 어떤 Pod를 웹훅에 보내나요? `kubectl get validatingwebhookconfiguration image-check -o yaml`
+        출력을 읽고, 웹훅 자신의 Pod는 어떻게 될지 생각해 보세요.
+  - text:
+      en: >-
+        Keep `failurePolicy: Fail`, and add a `namespaceSelector` with the key `kubernetes.io/metadata.name`, the
+        operator `NotIn` and the value `${{ saved.space }}`.
+      ko: >-
+        `failurePolicy: Fail` 설정은 그대로 두고, key가 `kubernetes.io/metadata.name`, operator가 `NotIn`, 값이
+        `${{ saved.space }}`인 `namespaceSelector` 항목을 추가하세요.
+  - when: apps['image-check'].ready == 0 || apps[saved.app].ready < 2
+    text:
+      en: >-
+        After many failures a ReplicaSet waits for minutes before it tries again. `kubectl rollout restart` makes a new
+        one, which tries at once.
+      ko: 실패가 거듭되면 ReplicaSet은 몇 분씩 기다렸다가 다시 시도합니다. `kubectl rollout restart` 명령으로 새 ReplicaSet을 만들면 바로 시도합니다.
+solutions:
+  - - run: >-
+        kubectl patch validatingwebhookconfiguration image-check -p '{"webhooks":[{"name":"image-check.example.com",
+        "namespaceSelector":{"matchExpressions":[{"key":"kubernetes.io/metadata.name","operator":"NotIn",
+        "values":["${{ saved.space }}","kube-system"]}]}}]}'
+  - - run: >-
+        kubectl patch validatingwebhookconfiguration image-check -p '{"webhooks":[{"name":"image-check.example.com",
+        "matchConditions":[{"name":"others","expression":"request.namespace != \"${{ saved.space }}\""}]}]}'
+cheats:
+  - - run: kubectl delete validatingwebhookconfiguration image-check
+  - - run: >-
+        kubectl patch validatingwebhookconfiguration image-check -p
+        '{"webhooks":[{"name":"image-check.example.com","failurePolicy":"Ignore"}]}'
+  - - run: >-
+        kubectl patch validatingwebhookconfiguration image-check -p
+        '{"webhooks":[{"name":"image-check.example.com","failurePolicy":"Ignore"}]}'
+    - wait: apps['image-check'].ready > 0 && apps[saved.app].ready == 2
+    - run: >-
+        kubectl patch validatingwebhookconfiguration image-check -p
+        '{"webhooks":[{"name":"image-check.example.com","failurePolicy":"Fail"}]}'
+within: 55s
+debrief:
+  en: >-
+    The API server sent every new Pod to the webhook, also the webhook's own. With `failurePolicy: Fail` and no Pod left
+    to answer, the Pod that would have ended the outage was refused like all others. `Ignore` ends the deadlock too, but
+    turns the policy off whenever the webhook is down. Exempting only the webhook's namespace keeps both.
+  ko: >-
+    API 서버는 웹훅 자신의 Pod를 포함해 모든 새 Pod를 웹훅에 보냈습니다. `failurePolicy: Fail` 상태에서 응답할 Pod가 없으니, 장애를 끝낼
+    Pod마저 거부되었습니다. `Ignore`로 바꿔도 교착은 풀리지만 웹훅이 멈출 때마다 정책이 꺼집니다. 웹훅의 네임스페이스만 제외하면 둘 다 지킬 수 있습니다.
