@@ -55,9 +55,9 @@ class RaftSnapshotInstalled(TraceEvent):
 
 @event("EtcdRestored")
 class EtcdRestored(TraceEvent):
-    """A member starts on a data directory that was made from a snapshot. It belongs to a new cluster, with these keys
-    at ``revision``, as (key, value, create_revision, version, mod_revision), and leases with their seconds to live.
-    ``members`` are named as Raft names them. ``made`` identifies the directory."""
+    """A member starts on a data directory that is new or made from a snapshot. It belongs to a new cluster, with these
+    keys at ``revision``, as (key, value, create_revision, version, mod_revision), and leases with their seconds to
+    live. ``members`` are named as Raft names them. ``made`` identifies the directory."""
 
     member: str
     cluster: str

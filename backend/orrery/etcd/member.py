@@ -6,10 +6,14 @@ It builds the parts in `server/`, restores the state from disk, and receives the
 from __future__ import annotations
 
 from collections.abc import Sequence
+from functools import partial
 
 from orrery.etcd.backup import data_directory
+from orrery.etcd.backup.data_directory import InitialCluster
+from orrery.etcd.backup.snapshot_file import SnapshotError
 from orrery.etcd.disk.storage import Recovered
 from orrery.etcd.options import MemberOptions
+from orrery.etcd.requests.cluster import MemberChange
 from orrery.etcd.requests.log import InternalRaftRequest
 from orrery.etcd.server.alarms import cost_bytes
 from orrery.etcd.server.applier import Applier
@@ -20,23 +24,31 @@ from orrery.etcd.server.membership import (
     conf_change,
     founding_change,
     initial_member,
+    raft_name,
 )
 from orrery.etcd.server.peers import REMOVED, Peers, on_removed
 from orrery.etcd.server.raft_driver import RaftDriver
 from orrery.etcd.server.service import EtcdServer
 from orrery.etcd.server.tls import CertificateVerifier
+from orrery.etcd.startup import MemberStartup, is_open_to_others, ports_of, refusal
 from orrery.etcd.version import VERSION
-from orrery.kernel import Fatal, Message, Process
+from orrery.kernel import SECOND, End, Fatal, Message, Process
 from orrery.machinery.etcd_ports import CLIENT_PORT, PEER_PORT
 from orrery.raft.entries import RaftSnapshot
 from orrery.raft.node import Raft
+
+PURGE_NS = 30 * SECOND  # between two looks at its directory
 
 
 class EtcdMember(LocalMember):
     """The member on `process`. `hosts` are those of all members; each runs a process named "etcd"."""
 
-    def __init__(self, process: Process, hosts: Sequence[str], *, options: MemberOptions | None = None) -> None:
-        super().__init__(process, options or MemberOptions())
+    def __init__(
+        self, process: Process, hosts: Sequence[str], *, options: MemberOptions | None = None,
+        startup: MemberStartup | None = None,
+    ) -> None:
+        super().__init__(process, options or MemberOptions(), startup or MemberStartup())
+        self.storage.on_deleted = lambda: process.call_later(PURGE_NS, self._fail_to_purge)
         self.hosts = tuple(hosts)
         self.peers = Peers(self)
         self.server = EtcdServer(self, self.peers)
@@ -56,7 +68,9 @@ class EtcdMember(LocalMember):
             await self.server.corruption.check_at_start()
             self.raft.become_follower(self.raft.term, "", self._kernel.now_ns)  # restart the election timer
         self._start_raft()
-        self.process.serve(CLIENT_PORT, self.server.answer, protocol="etcd", admit=self._verifier.admit)
+        for port in ports_of(urls := self.startup.listen_client_urls, CLIENT_PORT):
+            admit = self._verifier.admit if is_open_to_others(urls, port) else partial(self._admit_own_host, port)
+            self.process.serve(port, self.server.answer, protocol="etcd", admit=admit)
         EtcdMetricsServer(self.server).start()
         self.process.spawn(self.server.cluster_service.publish(), name="publish")
         if self.options.corrupt_check_ns:
@@ -70,7 +84,9 @@ class EtcdMember(LocalMember):
         self.id, self.state.cluster.id = recovered.identity
         if recovered.image is not None:
             self.applier.restore(recovered.image)
-            data_directory.announce(self.process, self.state)
+        self.process.group_id = self.state.cluster.id
+        members = self.state.conf.voters or (self.name,)
+        await data_directory.announce(self.process, self.state, self.storage.directory, members)
         self._check_recovered(recovered)
         self.raft = Raft(
             self.name,
@@ -104,8 +120,10 @@ class EtcdMember(LocalMember):
             f"starting etcd server: local-member-id {self.id:x}, local-server-version {VERSION}, "
             f"cluster-version {known}",
         )
-        self.process.listen(PEER_PORT, self._on_peer)
-        self.process.serve(PEER_PORT, self.server.answer_peer, protocol="etcd", admit=self._verifier.admit_peer)
+        for port in ports_of(urls := self.startup.listen_peer_urls, PEER_PORT):
+            if is_open_to_others(urls, port):
+                self.process.listen(port, self._on_peer)
+                self.process.serve(port, self.server.answer_peer, protocol="etcd", admit=self._verifier.admit_peer)
         self._started = True
         self.arm()
 
@@ -113,11 +131,37 @@ class EtcdMember(LocalMember):
         """The disk is empty: create a new cluster, or join the existing one."""
         if self.options.existing:
             return self.storage.begin(*await self.peers.cluster_to_join(self.hosts))
+        if self.startup.initial_cluster:
+            return await self._begin_as_told()
         hosts = self._kernel.hosts
         members = [initial_member(host, hosts[host].ip) for host in self.hosts]
         own = initial_member(self.process.host.name, self.process.host.ip).id
         founding = [conf_change(founding_change(member)) for member in members]
         return self.storage.begin(own, cluster_id(member.id for member in members), founding)
+
+    async def _begin_as_told(self) -> Recovered:
+        """Create the cluster of --initial-cluster. A member that another cluster expects (`etcdctl member add`) joins
+        that one instead."""
+        given, host = self.startup, self.process.host
+        try:
+            cluster = InitialCluster.parse(given.initial_cluster, given.initial_token)
+            own = cluster.member(given.name, given.initial_peer_urls)
+        except SnapshotError as error:
+            raise Fatal(f"discovery failed: {error}") from None
+        known, listed = await self.peers.known_cluster(self.hosts) or (0, None)
+        if listed is not None and not listed.client_urls:
+            return self.storage.begin(listed.id, known)
+        if listed is not None and known == cluster.id and len(cluster.members) > 1:
+            raise Fatal(f"discovery failed: member {own.id:x} has already been bootstrapped")
+        await data_directory.mark(self.process, self.storage.directory, f"{cluster.id:x} empty")
+        changes = [MemberChange("", "add", each, raft_name(each.peer_urls[0], host)) for each in cluster.members]
+        return self.storage.begin(own.id, cluster.id, [*map(conf_change, changes)])
+
+    def _admit_own_host(self, port: int, end: End) -> str:
+        return refusal(self.process.host, port, end) or self._verifier.admit(end)
+
+    def _fail_to_purge(self) -> None:
+        raise Fatal(f"failed to purge wal file: open {self.storage.directory}/member/wal: no such file or directory")
 
     def _check_recovered(self, recovered: Recovered) -> None:
         """The saved state may be newer than the snapshot at which the log begins. Then the log must reach it, and the
@@ -136,7 +180,7 @@ class EtcdMember(LocalMember):
         self.machine.store.flip_bit(offset)
 
     def _on_peer(self, message: Message) -> None:
-        if not self._verifier.knows(message.source):
+        if not self._verifier.knows(message.source) or self.peers.is_stranger(message.source):
             return
         raft = self.raft
         if self.state.cluster.removed_names and self.peers.reject_removed(message):

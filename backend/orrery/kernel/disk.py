@@ -124,6 +124,18 @@ class Disk:
         """The paths that begin with `prefix`, in order."""
         return sorted(path for path in self._files if path.startswith(prefix))
 
+    def handle(self, path: str) -> object:
+        """Stands for the file itself, under whatever name, like an open file; None if there is none."""
+        return self._files.get(path)
+
+    def path_of(self, handle: object) -> str:
+        """The present name of a file; "" if it was deleted."""
+        return next((path for path, file in self._files.items() if file is handle), "")
+
+    def nameless(self) -> "Disk":
+        """Takes the writes of a process whose files were deleted."""
+        return Disk(self._host, self.profile)
+
     def count(self, path: str) -> int:
         """How many records a file has; 0 for one that does not exist."""
         file = self._files.get(path)

@@ -66,6 +66,8 @@ class Process:
         self.ends: dict[int, End] = {}  # connections by number
         self.output: deque[tuple[int, str]] = deque(maxlen=MAX_OUTPUT)  # its output, with the time by its host's clock
         self.group: Callable[[], Iterable[str]] | None = None  # the processes of which it needs a majority
+        self.group_id = 0  # which group its datagrams say that it belongs to; 0: none yet
+        self.data_origin = ""  # how the data that it last started with were made, if not with the cluster
         self.shut_out = 0  # the event that made its last attempt to connect fail; 0 if it succeeded
         self.certificate: Certificate | None = None  # shown when it connects, unless another one is given
         self.restart_delay: Callable[[], int | None] | None = None  # replaces the back-off; None: it stays down

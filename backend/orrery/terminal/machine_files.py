@@ -7,10 +7,12 @@ with hostPath volumes; a host that is no Node keeps it on its disk.
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Mapping
 
 from orrery.cluster import ClusterConfig, pki_files
 from orrery.cluster.packages import DPKG_FOLDER
+from orrery.etcd.backup.database_file import bring_up_to_date
 from orrery.kernel import MILLISECOND, SECOND, DiskFull, Host, LocalizedText, localized
 from orrery.machinery.encoding.byte_text import bytes_of, text_of
 from orrery.node.containerd.host_root import (
@@ -48,6 +50,7 @@ _NOT_READ = ("/etc/systemd/", "/usr/lib/systemd/", "/etc/containerd/", "/etc/cri
 _READ_UNITS = (f"{OWN_UNITS}/kubelet.service", f"{PACKAGE_UNITS}/kubelet.service")
 _PUBLIC = ("/etc/apt/", "/etc/systemd/", "/usr/", "/etc/cni/", "/etc/default/", *_OF_THE_KUBELET)
 _READ_FROM_DISK = ("/var/lib/etcd/", "/etc/default/", "/var/lib/kubelet/pki/", *STATE_FILES.values())
+_OF_ETCD = re.compile(r"/member/(snap/|wal/|made-from-snapshot$)")  # in any data directory
 _FOLDERS = (MANIFESTS, "/etc/default", "/var/backups")
 _GIVEN = {
     "/etc/resolv.conf": MACHINE_RESOLV_CONF,
@@ -97,6 +100,7 @@ class MachineFiles(ContainerFiles):
 
     def _text(self, path: str) -> str | None:
         host = self.host
+        bring_up_to_date(host.disk, path)
         if (data := host.disk.read(path)) is not None:
             return text_of(data)
         if path == "/etc/hosts":
@@ -112,12 +116,13 @@ class MachineFiles(ContainerFiles):
         return given[path] if path in given else pki_files.text(self._config, host, path)
 
     def _size(self, path: str) -> int | None:
-        path = self.real(path)
+        bring_up_to_date(self.host.disk, path := self.real(path))
         return self.host.disk.size_bytes(path) if self.host.disk.exists(path) else super()._size(path)
 
     def content(self, path: str) -> bytes | None:
         """Like `read`, as bytes."""
         if self.host.disk.exists(path := self.real(path)):
+            bring_up_to_date(self.host.disk, path)
             return self.host.disk.read(path)
         return None if (text := self.read(path)) is None else bytes_of(text)
 
@@ -205,6 +210,8 @@ class MachineFiles(ContainerFiles):
 
     def _belongs_on_disk(self, path: str, text: str) -> bool:
         if self.host.disk.exists(path) or self._is_setting(path) or path.startswith(_READ_FROM_DISK):
+            return True
+        if _OF_ETCD.search(path):
             return True
         is_binary = bool("\0" in text and text.strip("\0")) or bytes_of(text) != text.encode()
         has_no_folder = self._machine is None and not self._is_private(path)

@@ -6,7 +6,7 @@ each kind are kept in a window: a watch may start at any revision in it; an olde
 Custom resources are cached by their place in etcd, whether or not their definition is known yet.
 
 If the connection to etcd breaks, the watch continues at the next revision, without a gap. If that revision has been
-compacted, everything is read again and all watches end: their clients list again.
+compacted, or is gone after a restore, everything is read again and all watches end: their clients list again.
 """
 
 from __future__ import annotations
@@ -138,6 +138,10 @@ class Cacher:
                 if not self.revision:
                     self._fill(await self._storage.etcd.range(ROOT, ROOT_END, quiet=True))
                     self.ready.set()
+                elif await self._storage.revision(_STORED[0], quiet=True) < self.revision:
+                    self._process.log(f"etcd no longer has revision {self.revision}: it was restored", "warning")
+                    self._reset()
+                    continue
                 await self._follow()
             except EtcdError as error:
                 self._process.log(f"watch of etcd ended: {error.message}", "warning")

@@ -161,7 +161,7 @@ class Watcher:
 
 
 async def begin(registry: ObjectRegistry, exchange: Exchange) -> ApiResponse:
-    """The checks before a watch is opened. Raises StatusError 400, 405, 422, 429, 504."""
+    """The checks before a watch is opened. Raises StatusError 400, 405, 410, 422, 429, 504."""
     info = exchange.info
     if info.resource is None:
         raise StatusError.unknown_path()
@@ -180,9 +180,18 @@ async def begin(registry: ObjectRegistry, exchange: Exchange) -> ApiResponse:
     await registry.cacher.wait_ready()
     if not exchange.query("resourceVersion") and (is_true(initial) or not initial):
         version = await registry.storage.revision(info.resource)
+    elif version > registry.cacher.revision and not initial and exchange.user.startswith("system:"):
+        await _check_not_lost(registry, info.resource, version)
     newest = is_true(initial) or not exchange.query("resourceVersion")
     await registry.cacher.wait_fresh(version if newest else 0, info.resource)
     return ApiResponse(200, None, {"Content-Type": media_type if media_type == JSON else media_type + STREAM})
+
+
+async def _check_not_lost(registry: ObjectRegistry, resource: Resource, version: int) -> None:
+    """After a restore of etcd, components watch from revisions that are gone. Real ones miss changes until they are
+    restarted; these list again. Raises StatusError 410."""
+    if version > (newest := await registry.storage.revision(resource, quiet=True)):
+        raise StatusError.expired(f"resource version {version} is gone after a restore of etcd ({newest})")
 
 
 class Watches:

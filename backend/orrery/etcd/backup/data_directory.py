@@ -9,14 +9,14 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 
+from orrery.etcd.backup.database_file import committed_state
 from orrery.etcd.backup.restore import machine_of
 from orrery.etcd.backup.snapshot_file import DatabaseContents, SnapshotError
-from orrery.etcd.disk.storage import DATA_DIRECTORY, MemberStorage
+from orrery.etcd.disk.storage import MemberStorage
 from orrery.etcd.events import EtcdRestored
 from orrery.etcd.mvcc.state import MemberState
 from orrery.etcd.requests.cluster import Member, MemberChange
 from orrery.etcd.requests.kv import FROM_KEY, Range, printable
-from orrery.etcd.requests.log import InternalRaftRequest
 from orrery.etcd.server.membership import (
     CLUSTER_TOKEN,
     ClusterStore,
@@ -25,9 +25,9 @@ from orrery.etcd.server.membership import (
     member_id,
     raft_name,
 )
-from orrery.kernel import Process
+from orrery.kernel import Fatal, Process
 from orrery.raft.entries import HardState, RaftSnapshot
-from orrery.raft.membership import ConfChange, ConfState
+from orrery.raft.membership import ConfState
 from orrery.raft.outputs import Persist
 
 FIRST_TERM = 1
@@ -90,28 +90,27 @@ async def create(
     storage.write(Persist(HardState(FIRST_TERM, "")))
     snapshot = RaftSnapshot(state.applied_index, FIRST_TERM, state.image(), state.conf)
     await storage.save_snapshot(snapshot, from_leader=True)
-    await _write_marker(process, directory, f"{cluster.id:x} at {contents.revision}, {process.host.wall_ns()}")
+    await mark(process, directory, f"{cluster.id:x} at {contents.revision}")
 
 
-async def force_new_cluster(process: Process, storage: MemberStorage, directory: str = DATA_DIRECTORY) -> None:
+async def force_new_cluster(process: Process, storage: MemberStorage) -> None:
     """--force-new-cluster: turn what this member knows to be committed into a cluster with one member. Uncommitted
     entries, and entries that only the others had, are lost."""
     recovered = storage.recover()
     own, cluster = recovered.identity
-    state = MemberState(ClusterStore(cluster))
-    if recovered.image is not None:
-        state.restore(recovered.image)
+    try:
+        state = committed_state(recovered)
+    except ValueError as error:
+        raise Fatal(f"failed to open database: {error}") from None
     log, name = recovered.log, process.id
-    for entry in log.slice(state.applied_index + 1, recovered.commit):
-        if isinstance(entry.data, InternalRaftRequest):
-            state.apply(entry.data, 0, index=entry.index)
-        elif isinstance(entry.data, ConfChange) and isinstance(entry.data.context, MemberChange):
-            state.change_members(entry.data.context)
-        state.applied_index = entry.index
     dropped = log.last_index - recovered.commit
     process.log(f"discarding uncommitted WAL entries: commit index {recovered.commit}, number of entries {dropped}")
     member = state.cluster.get(own) or initial_member(process.host.name, process.host.ip)
-    state.cluster = ClusterStore(cluster, {name: member}, state.cluster.version)
+    for other in state.cluster.members:
+        if other.id != own:
+            state.cluster.carry_out(MemberChange("", "remove", other, ""))
+    if state.cluster.name_of(own) != name:
+        state.cluster = ClusterStore(cluster, {name: member}, state.cluster.version)
     state.conf = ConfState((name,))
     process.log(f"forcing restart member: cluster {cluster:x}, local member {own:x}, commit index {recovered.commit}")
     term = log.term_at(state.applied_index)
@@ -119,25 +118,29 @@ async def force_new_cluster(process: Process, storage: MemberStorage, directory:
         state.applied_index, recovered.hard.term if term is None else term, state.image(), state.conf
     )
     await storage.save_snapshot(snapshot, from_leader=True)
-    await _write_marker(process, directory, f"{cluster:x} forced, {process.host.wall_ns()}")
+    await mark(process, storage.directory, f"{cluster:x} forced")
 
 
-async def _write_marker(process: Process, directory: str, made: str) -> None:
-    process.disk.write(_made_path(directory), made.encode())
+async def mark(process: Process, directory: str, how: str) -> None:
+    """Note that a directory does not continue the history that the trace has shown so far."""
+    process.disk.write(_made_path(directory), f"{how}, {process.host.wall_ns()}".encode())
     await process.disk.sync(_made_path(directory))
 
 
-def announce(process: Process, state: MemberState, directory: str = DATA_DIRECTORY) -> None:
-    """Trace that a member starts on a directory made here, which replaces everything known about its log and keys."""
+async def announce(process: Process, state: MemberState, directory: str, members: Sequence[str]) -> None:
+    """Trace that a member starts on a marked directory, which replaces everything known about its log and keys."""
+    if process.data_origin and not process.disk.exists(_made_path(directory)):
+        await mark(process, directory, f"{state.cluster.id:x} in use again")
     made = process.disk.read(_made_path(directory))
     if made is None:
         return
+    process.data_origin = made.decode("ascii", "replace")
     store, leases = state.machine.store, state.machine.lessor.leases.values()
     event = EtcdRestored(
         member=process.id,
         cluster=f"{state.cluster.id:x}",
-        made=made.decode("ascii", "replace"),
-        members=list(state.conf.voters),
+        made=process.data_origin,
+        members=list(members),
         revision=store.revision,
         puts=[
             (printable(kv.key), printable(kv.value), kv.create_revision, kv.version, kv.mod_revision)

@@ -49,7 +49,8 @@ class Recovered:
 
 
 class MemberStorage:
-    """The files of one member under `directory`. `say` writes a line to the member's log."""
+    """The files of one member under `directory`. `say` writes a line to the member's log. Without `repairs`,
+    reading them changes nothing. `on_deleted` is called when it finds that somebody has deleted its open log."""
 
     def __init__(
         self,
@@ -58,11 +59,14 @@ class MemberStorage:
         *,
         directory: str = DATA_DIRECTORY,
         segment_bytes: int = wal.SEGMENT_BYTES,
+        repairs: bool = True,
     ) -> None:
         self._disk = disk
         self._say = say
-        self._wal = f"{directory}/member/wal/"
-        self._snap = f"{directory}/member/snap/"
+        self._repairs = repairs
+        self._use(directory)
+        self.on_deleted: Callable[[], object] = lambda: None
+        self._open: object = None  # the last segment
         self._segment_bytes = segment_bytes
         self._path = ""
         self._sequence = 0
@@ -75,6 +79,24 @@ class MemberStorage:
         self._last_index = 0
         self._metadata = b""
         self._complete: deque[tuple[int, str]] = deque()  # segments that are not compressed yet: last entry, path
+
+    def _use(self, directory: str) -> None:
+        self.directory = directory
+        self._wal, self._snap = f"{directory}/member/wal/", f"{directory}/member/snap/"
+
+    def _follow_files(self) -> None:
+        """A member's files are open. So it continues in them after somebody has moved or deleted its directory."""
+        if self._disk.handle(self._path) is self._open:
+            return
+        name, path = self._path.removeprefix(self.directory), self._disk.path_of(self._open)
+        if path.endswith(name):
+            self._use(path.removesuffix(name))
+            self._path = path
+        else:
+            self._disk = self._disk.nameless()
+            self._disk.append(self._path, b"")
+            self._open = self._disk.handle(self._path)
+            self.on_deleted()
 
     @property
     def db_path(self) -> str:
@@ -117,6 +139,9 @@ class MemberStorage:
         self._complete = deque((wal.parse_name(later)[1] - 1, earlier) for earlier, later in pairwise(paths))
         self._path, self._sequence = paths[-1], wal.parse_name(paths[-1])[0]
         self._crc, self._size_bytes = read.crc, read.valid_bytes
+        self._open = self._disk.handle(self._path)
+        if not self._repairs:
+            return read.records
         if read.torn:
             self._say("info", f"repairing {self._path}")
             self._disk.write(f"{self._path}.broken", segments[-1])
@@ -166,6 +191,8 @@ class MemberStorage:
                 file = decode(data)
             except RaftSnapshotError as error:
                 self._say("warning", f"failed to read a snap file {path}: {error}")
+                if not self._repairs:
+                    continue
                 self._disk.write(f"{path}.broken", data)
                 self._disk.delete(path)
                 self._say("warning", f"renamed to a broken snapshot file {path}.broken")
@@ -177,7 +204,7 @@ class MemberStorage:
         """The state machine. Deletes those of snapshots from the leader at which the log does not begin."""
         meant = self._received_path(snapshot.index) if snapshot is not None else ""
         for path in self._received():
-            if path != meant:
+            if path != meant and self._repairs:
                 self._disk.delete(path)
         data = self._disk.read(meant) or self._disk.read(self.db_path)
         return SnapshotData(data) if data is not None else None
@@ -197,6 +224,7 @@ class MemberStorage:
 
     def write(self, persist: Persist) -> None:
         """Write a Persist to the disk; it is durable after the next `sync`."""
+        self._follow_files()
         for entry in persist.entries:
             self._append(wal.ENTRY, _ENTRY.pack(entry.index, entry.term), pack(entry.data))
             self._last_index = entry.index
@@ -210,6 +238,7 @@ class MemberStorage:
 
     def note_commit(self, index: int) -> None:
         """Record the commit index. It needs no sync: losing it does no harm."""
+        self._follow_files()
         self._commit = index
         self._append_state()
 
@@ -241,7 +270,7 @@ class MemberStorage:
         self._path = self._wal + wal.segment_name(sequence, index)
         head, _ = wal.frame(wal.CRC, b"", self._crc)
         self._disk.append(self._path, head)
-        self._size_bytes = len(head)
+        self._open, self._size_bytes = self._disk.handle(self._path), len(head)
         self._append(wal.METADATA, self._metadata)
         if self._hard.term:
             self._append_state()
@@ -265,6 +294,7 @@ class MemberStorage:
         """Save a snapshot whose data are the state machine; it is durable when this returns. With `from_leader` the log
         begins again at the snapshot."""
         assert isinstance(snapshot.data, bytes)
+        self._follow_files()
         received = self._received_path(snapshot.index)
         await self._save(received if from_leader else self.db_path, snapshot.data)
         file = encode(RaftSnapshotFile(snapshot.index, snapshot.term, _flat(snapshot.conf)))
@@ -284,6 +314,7 @@ class MemberStorage:
             self._disk.pack(self._complete.popleft()[1])
 
     async def save_db(self, image: bytes) -> None:
+        self._follow_files()
         await self._save(self.db_path, image)
 
     async def _save(self, path: str, data: bytes) -> None:

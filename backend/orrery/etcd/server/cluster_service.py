@@ -164,8 +164,8 @@ class ClusterService:
     async def publish(self) -> None:
         """Publish this member's name and client URLs, unless the cluster has them."""
         member = self._member
-        own = initial_member(self._process.host.name, self._process.host.ip)
-        attributes = MemberAttributes(member.id, own.name, own.client_urls)
+        own, given = initial_member(self._process.host.name, self._process.host.ip), member.startup
+        attributes = MemberAttributes(member.id, given.name or own.name, given.client_urls or own.client_urls)
         while True:
             known = member.state.cluster.get(member.id)
             if known is not None and (known.name, known.client_urls) == (attributes.name, attributes.client_urls):

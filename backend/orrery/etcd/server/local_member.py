@@ -17,6 +17,7 @@ from orrery.etcd.server.membership import (
     ClusterStore,
 )
 from orrery.etcd.server.metrics import MemberMetrics
+from orrery.etcd.startup import MemberStartup
 from orrery.kernel import NO_CAUSE, DatagramSender, Process, Timer, localized
 from orrery.raft.leader import Leader
 from orrery.raft.membership import ConfChange
@@ -36,13 +37,16 @@ class LocalMember:
     raft: Raft
     drive: _Drive
 
-    def __init__(self, process: Process, options: MemberOptions) -> None:
+    def __init__(self, process: Process, options: MemberOptions, startup: MemberStartup) -> None:
         self.process = process
         self.name = process.id
         self.options = options
+        self.startup = startup
         self.id = 0
         self.state = MemberState(ClusterStore())
-        self.storage = MemberStorage(process.disk, self.say, segment_bytes=options.segment_bytes)
+        self.storage = MemberStorage(
+            process.disk, self.say, directory=startup.directory, segment_bytes=options.segment_bytes
+        )
         self.leader_since_ns = 0  # when the current leader became known
         self.metrics = MemberMetrics()
         self.gate = ApplyGate(process.kernel)

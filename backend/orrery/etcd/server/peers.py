@@ -11,7 +11,7 @@ from collections.abc import Iterable
 from orrery.etcd.requests.cluster import Member, MemberList, MembersResponse
 from orrery.etcd.server.local_member import LocalMember
 from orrery.etcd.server.membership import address_of, peer_url, raft_name
-from orrery.kernel import SECOND, Address, Fatal, Message, RpcError
+from orrery.kernel import SECOND, Address, Fatal, Message, Process, RpcError
 from orrery.machinery.etcd_ports import PEER_PORT
 
 REMOVED = "MemberRemoved"
@@ -29,6 +29,22 @@ class Peers:
         self._member = member
         self._process = member.process
         self._kernel = member.process.kernel
+        self._senders: dict[str, Process] = {}
+        self._strangers: dict[str, int] = {}  # with the cluster that the log has named
+
+    def is_stranger(self, source: str) -> bool:
+        """Whether a message comes from a member of another cluster."""
+        sender = self._senders.get(source)
+        if sender is None:
+            sender = self._senders[source] = self._kernel.process(source)
+        own, other = self._process.group_id, sender.group_id
+        if other in (own, 0):
+            return False
+        if self._strangers.get(source) != other:
+            self._strangers[source] = other
+            ids = f"local-member-cluster-id {own:x}, remote-peer-cluster-id {other:x}"
+            self._member.say("warning", f"request cluster ID mismatch: {source}, {ids}")
+        return True
 
     # -------------------------------------------------------------------------------------------- those removed
 
@@ -69,8 +85,8 @@ class Peers:
         finally:
             channel.close()
 
-    async def cluster_to_join(self, hosts: tuple[str, ...]) -> tuple[int, int]:
-        """This member's id and the cluster's, as existing members know them. Raises Fatal with etcd's message."""
+    async def known_cluster(self, hosts: Iterable[str]) -> tuple[int, Member | None] | None:
+        """The cluster of the first of the other hosts that answers, and this member in it."""
         own = self._process.host
         for host in hosts:
             if host == own.name:
@@ -80,13 +96,22 @@ class Peers:
             except RpcError:
                 continue
             assert isinstance(answer, MembersResponse)
-            for member in answer.members:
-                if self._process.id in (raft_name(url, own) for url in member.peer_urls):
-                    return member.id, answer.header.cluster_id
+            name = self._process.id
+            found = (each for each in answer.members for url in each.peer_urls if raft_name(url, own) == name)
+            return answer.header.cluster_id, next(found, None)
+        return None
+
+    async def cluster_to_join(self, hosts: Iterable[str]) -> tuple[int, int]:
+        """This member's id and the cluster's, as existing members know them. Raises Fatal with etcd's message."""
+        known = await self.known_cluster(hosts)
+        if known is None:
             raise Fatal(
-                f"error validating peerURLs {{ClusterID:{answer.header.cluster_id:x}}}: "
-                f"unmatched member while checking PeerURLs ({peer_url(own.ip)})"
+                "cannot fetch cluster info from peer urls: could not retrieve cluster information from the given URLs"
             )
-        raise Fatal(
-            "cannot fetch cluster info from peer urls: could not retrieve cluster information from the given URLs"
-        )
+        cluster, member = known
+        if member is None:
+            raise Fatal(
+                f"error validating peerURLs {{ClusterID:{cluster:x}}}: "
+                f"unmatched member while checking PeerURLs ({peer_url(self._process.host.ip)})"
+            )
+        return member.id, cluster

@@ -170,8 +170,8 @@ ETCD_TITLES: dict[type[TraceEvent], Callable[[Any], str]] = {
         "installs the leader's snapshot, index {index}", "리더의 스냅샷을 받음: 인덱스 {index}", index=e.index,
     ),
     EtcdRestored: lambda e: localized(
-        "starts from a restored snapshot, revision {revision}",
-        "스냅샷에서 새로 시작: 리비전 {revision}",
+        "starts on another data directory, revision {revision}",
+        "다른 데이터 디렉터리에서 시작: 리비전 {revision}",
         revision=e.revision,
     ),
     VoteCast: _cast,

@@ -7,11 +7,11 @@ from datetime import UTC, datetime
 
 import orjson
 
-from orrery.etcd.backup import data_directory, snapshot_file
+from orrery.etcd.backup import data_directory, database_file, snapshot_file
 from orrery.etcd.backup.data_directory import InitialCluster
 from orrery.etcd.backup.snapshot_file import SnapshotError
 from orrery.etcd.errors import EtcdError
-from orrery.kernel import SECOND
+from orrery.kernel import SECOND, Host
 from orrery.terminal.command import Invocation
 from orrery.terminal.etcdctl.context import EtcdctlContext, error_text
 from orrery.terminal.etcdctl.printing import as_json, size, table
@@ -76,6 +76,13 @@ async def restore(context: EtcdctlContext) -> int:
     return await make_data_directory(context.invocation, context.files, context.arguments, context.options)
 
 
+def _database(files: HostFiles, path: str) -> bytes | None:
+    """A snapshot, or a member's own file."""
+    database_file.bring_up_to_date(files.host.disk, files.resolve(path))
+    file = files.read(path)
+    return None if file is None else database_file.as_bbolt(file)
+
+
 def show_status(invocation: Invocation, files: HostFiles, arguments: list[str], output: str) -> int:
     """Print hash, revision, number of keys and size of a snapshot, after checking its pages."""
     if len(arguments) != 1:
@@ -84,7 +91,7 @@ def show_status(invocation: Invocation, files: HostFiles, arguments: list[str], 
     if output not in ("simple", "json", "table", "fields"):
         invocation.stderr(f"Error: {output} not supported as output format\n")
         return ERROR
-    file = files.read(arguments[0])
+    file = _database(files, arguments[0])
     if file is None:
         invocation.stderr(f"Error: stat {arguments[0]}: no such file or directory\n")
         return ERROR
@@ -136,7 +143,7 @@ async def make_data_directory(
         if files.below(directory):
             raise SnapshotError(f'data-dir "{directory}" not empty or could not be read')
         log.line("snapshot/v3_snapshot.go:251", "restoring snapshot", **facts)
-        file = files.read(arguments[0])
+        file = _database(files, arguments[0])
         if file is None:
             raise SnapshotError(f"open {arguments[0]}: no such file or directory")
         contents = snapshot_file.decode(snapshot_file.verify(file, skip_hash_check="skip-hash-check" in options))
@@ -159,7 +166,20 @@ async def make_data_directory(
         invocation.stderr(f"Error: {error}\n")
         return ERROR
     log.line("snapshot/v3_snapshot.go:272", "restored snapshot", **facts)
+    if len(cluster.members) == 1 and (others := _running_peers(files.host)):
+        invocation.stderr(
+            f"[orrery] This directory is for a cluster with one member, and etcd also runs on {others} with the "
+            "present data. To replace that cluster, restore on every member, with --name and --initial-cluster.\n"
+        )
     return 0
+
+
+def _running_peers(host: Host) -> str:
+    """The hosts of the other members of the host's etcd that run."""
+    own = host.processes.get("etcd")
+    names = own.group() if own is not None and own.group is not None else ()
+    peers = (host.kernel.find_process(name) for name in names)
+    return ", ".join(each.host.name for each in peers if each is not None and each is not own and each.alive)
 
 
 @dataclass(slots=True)
