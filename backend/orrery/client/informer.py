@@ -123,6 +123,7 @@ class Informer:
         self.cache = InformerCache()
         self.resource = resource
         self.last_version = 0  # the newest resourceVersion that was seen
+        self.rewinds = 0  # how often that has gone back, after a restore of etcd
         self.error_prefix = f"watch of {resource.plural}"  # in the log
         self.logs_every_error = False  # also that the server cannot be reached
         self._api = api
@@ -213,6 +214,7 @@ class Informer:
         gone = [key for key in self.cache.keys() if key not in present]  # noqa: SIM118
         for key in gone:
             self._remove(key)
+        self.rewinds += int(version) < self.last_version
         self._saw(version)
         self._synced.set()
         self._process.emit(

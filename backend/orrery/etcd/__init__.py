@@ -3,7 +3,7 @@
 A member is a simulated process. It restores its state from disk, drives Raft over datagrams to its peers (port 2380),
 applies committed entries to its store, and serves clients (port 2379).
 
-    member      the process: begin here; `options` has etcd's flags
+    member      the process: begin here; `options` and `startup` have etcd's flags
     client      the client
     requests/   the API; its errors are in `errors`
     server/     the parts of a running member: they drive Raft, apply entries, and answer clients and peers

@@ -130,7 +130,7 @@ class EtcdMember(LocalMember):
     async def _begin(self) -> Recovered:
         """The disk is empty: create a new cluster, or join the existing one."""
         if self.options.existing:
-            return self.storage.begin(*await self.peers.cluster_to_join(self.hosts))
+            return self._join(*await self.peers.cluster_to_join(self.hosts))
         if self.startup.initial_cluster:
             return await self._begin_as_told()
         hosts = self._kernel.hosts
@@ -138,6 +138,10 @@ class EtcdMember(LocalMember):
         own = initial_member(self.process.host.name, self.process.host.ip).id
         founding = [conf_change(founding_change(member)) for member in members]
         return self.storage.begin(own, cluster_id(member.id for member in members), founding)
+
+    def _join(self, own: int, cluster: int) -> Recovered:
+        self.process.data_origin = ""  # it continues the history of the others
+        return self.storage.begin(own, cluster)
 
     async def _begin_as_told(self) -> Recovered:
         """Create the cluster of --initial-cluster. A member that another cluster expects (`etcdctl member add`) joins
@@ -150,7 +154,7 @@ class EtcdMember(LocalMember):
             raise Fatal(f"discovery failed: {error}") from None
         known, listed = await self.peers.known_cluster(self.hosts) or (0, None)
         if listed is not None and not listed.client_urls:
-            return self.storage.begin(listed.id, known)
+            return self._join(listed.id, known)
         if listed is not None and known == cluster.id and len(cluster.members) > 1:
             raise Fatal(f"discovery failed: member {own.id:x} has already been bootstrapped")
         await data_directory.mark(self.process, self.storage.directory, f"{cluster.id:x} empty")

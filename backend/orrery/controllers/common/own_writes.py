@@ -23,14 +23,22 @@ class OwnWrites:
     def __init__(self, informer: Informer) -> None:
         self._informer = informer
         self._newest: dict[str, int] = {}
+        self._rewinds = 0
 
     def note(self, key: str, written: Mapping[str, Any]) -> None:
         """Records an object as the server returned it."""
+        self._forget_lost()
         self._newest[key] = max(self._newest.get(key, 0), resource_version_of(written))
 
     def are_seen(self, key: str) -> bool:
         """Whether the cache has all writes for the key."""
+        self._forget_lost()
         if self._informer.last_version < self._newest.get(key, 0):
             return False
         self._newest.pop(key, None)
         return True
+
+    def _forget_lost(self) -> None:
+        """Writes from before a restore of etcd never arrive."""
+        if self._rewinds != self._informer.rewinds:
+            self._rewinds, self._newest = self._informer.rewinds, {}
