@@ -80,7 +80,7 @@ def test_a_request_is_stored_in_nanoseconds_and_converts_back(
         ("slow-link", {"host": "a", "peer": "b", "extra_ms": "5"},
          "extra_ms must be a number of milliseconds from 0 to 60000"),
         ("skew-clock", {"host": "a", "skew_ms": float("nan")},
-         "skew_ms must be a number of milliseconds from -86400000 to 86400000"),
+         "skew_ms must be a number of milliseconds from -31622400000 to 31622400000"),
         ("drop-link", {"host": "a", "peer": "b", "probability": 2},
          "probability must be a share from 0 (nothing) to 1 (all)"),
         ("cut-link", {"host": "a", "peer": "b", "one_way": "yes"}, "one_way must be true or false"),

@@ -146,7 +146,7 @@ def test_the_watch_cache_matches_etcd_and_lists_its_watchers(driver: RunDriver) 
     objects = driver.simulation.projections.objects
     for server in ("cp-1", "cp-2", "cp-3"):
         cached = {part.resource: part for part in driver.parts(f"{server}/kube-apiserver", WatchCachePart)}
-        assert cached["pods"].objects == len(objects.all_of(PODS)) == 4 + 12, "4 from this test, 12 static Pods"
+        assert cached["pods"].objects == len(objects.all_of(PODS)) == 4 + 12 + 7, "this test, static, kube-proxy"
     pods = [part for part in driver.everywhere("kube-apiserver", WatchCachePart) if part.resource == "pods"]
     users = {user for part in pods for user in part.watchers}
     assert {"system:kube-scheduler", "system:node:worker-1"} <= users
@@ -158,7 +158,7 @@ def test_every_member_shows_the_same_keys_as_are_stored(driver: RunDriver) -> No
         for host in ("cp-1", "cp-2", "cp-3")
     ]
     assert by_member[0] == by_member[1] == by_member[2]
-    assert by_member[0]["/registry/pods"] == {"default": 4, "kube-system": 12}
+    assert by_member[0]["/registry/pods"] == {"default": 4, "kube-system": 19}
     store = driver.parts("cp-1/etcd", StorePart)[0]
     assert store.keys == sum(sum(counts.values()) for counts in by_member[0].values())
     assert len(driver.simulation.projections.objects.by_key) <= store.keys
@@ -208,7 +208,7 @@ def test_a_controller_shows_what_it_observed_and_did(driver: RunDriver) -> None:
 
 
 def test_sandboxes_list_their_containers_and_images_their_layers(driver: RunDriver) -> None:
-    sandboxes = driver.everywhere("containerd", SandboxPart)
+    sandboxes = [part for part in driver.everywhere("containerd", SandboxPart) if part.pod.startswith("default/")]
     assert sorted(part.pod.split("-")[0] for part in sandboxes) == ["default/solo", *3 * ["default/web"]]
     for part in sandboxes:
         assert [container.state for container in part.containers] == ["running"]
@@ -220,7 +220,7 @@ def test_sandboxes_list_their_containers_and_images_their_layers(driver: RunDriv
 
 def test_a_kubelet_shows_a_worker_per_pod_and_its_probe_results(driver: RunDriver) -> None:
     workers = driver.everywhere("kubelet", PodWorkerPart)
-    assert len(workers) == 4 and {worker.state for worker in workers} == {"SyncPod"}
+    assert len(workers) == 4 + 7 and {worker.state for worker in workers} == {"SyncPod"}
     solo = next(worker for worker in workers if worker.pod == "default/solo")
     assert [(probe.probe, probe.success) for probe in solo.probes] == [("liveness", True)]
 

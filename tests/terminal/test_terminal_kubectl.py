@@ -77,7 +77,8 @@ def test_the_lectures_commands_work_unchanged(user: KubectlUser) -> None:
     names = [row.split()[0] for row in out.splitlines()[1:]]
     components = ("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler")
     assert code == 0 and [name[:8] for name in names[:2]] == ["coredns-"] * 2
-    assert names[2:] == [f"{component}-cp-{n}" for component in components for n in (1, 2, 3)]
+    assert [name[:11] for name in names[11:18]] == ["kube-proxy-"] * 7
+    assert names[2:11] + names[18:] == [f"{component}-cp-{n}" for component in components for n in (1, 2, 3)]
     health = "exec -n kube-system etcd-cp-1 -- etcdctl --endpoints=https://127.0.0.1:2379 endpoint health"
     code, out, _ = user.type(health)
     assert code == 0 and out.startswith("https://127.0.0.1:2379 is healthy: successfully committed proposal")

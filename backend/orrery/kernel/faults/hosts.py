@@ -55,7 +55,7 @@ CLOCK_FAULTS = (
         target="clock",
         arguments=(
             Time(
-                name="skew_ns", least=-24 * HOUR, most=24 * HOUR,
+                name="skew_ns", least=-366 * 24 * HOUR, most=366 * 24 * HOUR,  # enough for certificates to expire
                 steps=(
                     -3_600_000, -300_000, -60_000, -30_000, -10_000, -2_000, 0, 2_000, 10_000, 30_000, 60_000, 300_000,
                     3_600_000,

@@ -1,6 +1,5 @@
 """The copies of etcd's data: on each member, and on a standby etcd."""
 
-from orrery.etcd.disk.storage import DATA_DIRECTORY
 from orrery.etcd.member import EtcdMember
 from orrery.etcd.requests.maintenance import HashKv, HashKvResponse
 from orrery.kernel import localized
@@ -41,7 +40,7 @@ def _member(run: PictureRun, member: EtcdMember, key: str) -> Box:
     address = f"component:{member.name}"
     title = host_of(member.name)
     if not is_running(member):
-        has_data = member.process.host.disk.list(f"{DATA_DIRECTORY}/")
+        has_data = member.process.host.disk.list(f"{member.startup.directory}/")
         state = etcd_words.DOWN if has_data else shared_words.DATA_LOST
         return Box(
             id=address, address=address, title=title, symbol="etcd" if has_data else "disk", tone="bad", state=state,

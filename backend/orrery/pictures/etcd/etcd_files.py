@@ -7,7 +7,6 @@ from hashlib import sha256
 from orrery.etcd.backup import archive, snapshot_file
 from orrery.etcd.backup.archive import ArchiveError
 from orrery.etcd.backup.snapshot_file import SUM_BYTES, SnapshotError
-from orrery.etcd.disk.storage import DATA_DIRECTORY
 from orrery.pictures.etcd import etcd_state
 from orrery.pictures.picture import Asked, PictureRun
 
@@ -53,7 +52,7 @@ def backup_places(run: PictureRun) -> list[tuple[str, str]]:
 
 def _paths(run: PictureRun, host: str, start: str) -> list[str]:
     paths = run.kernel.hosts[host].disk.list(start) if host in run.kernel.hosts else []
-    return sorted((path for path in paths if not path.startswith(f"{DATA_DIRECTORY}/")), key=_is_archive)
+    return sorted((path for path in paths if "/member/" not in path), key=_is_archive)
 
 
 def _is_archive(path: str) -> bool:

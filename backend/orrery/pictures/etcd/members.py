@@ -90,13 +90,15 @@ def _checksums(running: dict[str, EtcdMember]) -> dict[str, int]:
 def _disk(run: PictureRun, name: str, checksums: dict[str, int]) -> Box:
     disk = run.kernel.hosts[name.partition("/")[0]].disk
     fields: dict[str, Any] = {"id": f"disk:{name}", "title": localized("Disk", "디스크"), "symbol": "disk"}
-    if not disk.list(f"{DATA_DIRECTORY}/"):
+    member = run.cluster.parts.get(name)
+    directory = member.startup.directory if isinstance(member, EtcdMember) else DATA_DIRECTORY
+    if not disk.list(f"{directory}/"):
         return Box(**fields, state=shared_words.DATA_LOST, tone="bad", missing=True)
     if name in checksums:
         agrees = 2 * Counter(checksums.values())[checksums[name]] > len(checksums)
         line = Line(text=f"{checksums[name]:08x}", mono=True, tone="ok" if agrees else "bad")
         return Box(**fields, state=localized("checksum", "체크섬"), lines=(line,), tone="green" if agrees else "orange")
-    if any(path.startswith(DATA_DIRECTORY) for path in disk.damaged):
+    if any(path.startswith(directory) for path in disk.damaged):
         return Box(**fields, state=localized("bit flipped", "비트 손상"), tone="bad", share=1.0)
     return Box(**fields, state=localized("has data", "데이터 있음"), tone="green", share=1.0)
 
