@@ -1,0 +1,181 @@
+format: exercise/1
+id: dns-down
+title:
+  en: Names do not resolve
+  ko: 이름이 조회되지 않는다
+topic: networking
+level: 2
+minutes: 12
+vary: {app: [shop, blog, wiki], fault: [corefile, policy]}
+task:
+  en: >-
+    Since a change this morning, the Pod `visitor` cannot reach `http://${{ saved.app }}`, although the Service's IP
+    address still works. Find the cause and repair it, for all Pods with the label `role=client`.
+
+
+    These clients are restricted on purpose: they may use DNS and `${{ saved.app }}`, but must not reach `vault`. Leave
+    `visitor` as it is.
+  ko: >-
+    오늘 아침의 변경 이후 `visitor` Pod가 `http://${{ saved.app }}` 주소에 접근하지 못합니다. Service의 IP 주소로는 여전히 접근됩니다.
+    원인을 찾아, `role=client` 레이블을 가진 모든 Pod에서 동작하도록 복구하세요.
+
+
+    이 클라이언트들은 일부러 제한되어 있습니다. DNS와 `${{ saved.app }}` Service는 쓸 수 있지만 `vault` Service에는 접근하면 안 됩니다.
+    `visitor` Pod는 그대로 두세요.
+start:
+  cluster: small
+  do:
+    - run: >-
+        for name in ${{ saved.app }} vault; do kubectl create deployment $name --image=nginx:1.27 && kubectl expose
+        deployment $name --port=80; done
+    - apply:
+        - apiVersion: networking.k8s.io/v1
+          kind: NetworkPolicy
+          metadata: {name: clients}
+          spec:
+            podSelector: {matchLabels: {role: client}}
+            policyTypes: [Egress]
+            egress:
+              - to: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}}]
+                ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}]
+              - to: [{podSelector: {matchLabels: {app: "${{ saved.app }}"}}}]
+        - apiVersion: v1
+          kind: Pod
+          metadata: {name: visitor, labels: {app: visitor, role: client}}
+          spec:
+            nodeName: cp-1
+            containers:
+              - name: client
+                image: busybox:1.37
+                command: [sh, -c]
+                args: ["while true; do wget -T 2 -qO /dev/null http://${{ saved.app }} && echo ok; sleep 1; done"]
+    - wait: traffic.visitor.working && apps.vault.ready == 1
+problem:
+  - run: |-
+      ${{ saved.fault == 'policy'
+        ? 'kubectl patch networkpolicy clients --type=json -p \'[{"op":"remove","path":"/spec/egress/0/ports/0"}]\''
+        : 'kubectl get configmap coredns -n kube-system -o yaml | sed "s/kubernetes cluster.local/kubernetes cluster.lokal/"'
+          + ' | kubectl replace -f - && kubectl rollout restart deployment/coredns -n kube-system'
+          + ' && kubectl rollout status deployment/coredns -n kube-system' }}
+  - wait: traffic.visitor.blocked
+goals:
+  - id: answers
+    text:
+      en: The visitor reaches `${{ saved.app }}` by its name
+      ko: visitor가 이름으로 `${{ saved.app }}` Service에 접근한다
+    check: traffic.visitor.working && traffic.visitor.server == saved.app && traffic.visitor.dnsQueries > 0
+    holds: 15s
+    points: 2
+    expected:
+      en: for 15 s, DNS resolves the name, and `${{ saved.app }}` answers
+      ko: 15초 동안 DNS로 이름이 조회되고 `${{ saved.app }}` Pod가 응답
+    found:
+      en: "last request: ${{ traffic.visitor.outcome }}; answered by: ${{ traffic.visitor.server }}"
+      ko: "마지막 요청: ${{ traffic.visitor.outcome }}, 응답한 앱: ${{ traffic.visitor.server }}"
+  - id: clients
+    text:
+      en: A new client resolves any Service, but cannot reach `vault`
+      ko: 새 클라이언트는 모든 Service의 이름을 조회하지만 `vault`에는 접근하지 못한다
+    needs: [answers]
+    after:
+      - run: kubectl expose deployment ${{ saved.app }} --name=dns-check --port=80
+      - apply:
+          - apiVersion: v1
+            kind: Pod
+            metadata: {name: newcomer, labels: {app: newcomer, role: client}}
+            spec:
+              containers:
+                - name: client
+                  image: busybox:1.37
+                  command: [sh, -c]
+                  args: ["while true; do wget -T 2 -qO /dev/null http://dns-check; sleep 1; done"]
+          - apiVersion: v1
+            kind: Pod
+            metadata: {name: intruder, labels: {app: intruder, role: client}}
+            spec:
+              containers:
+                - name: client
+                  image: busybox:1.37
+                  command: [sh, -c]
+                  args: ["while true; do wget -T 2 -qO /dev/null http://vault; sleep 1; done"]
+      - {wait: "traffic.newcomer.working && traffic.intruder.outcome != 'none'", within: 20s}
+    check: traffic.newcomer.working && traffic.intruder.blocked
+    holds: 5s
+    expected:
+      en: a new Service for `${{ saved.app }}` answers, and `vault` does not
+      ko: "`${{ saved.app }}` Pod를 가리키는 새 Service는 응답하고 `vault`는 응답하지 않음"
+    found:
+      en: "new Service: ${{ traffic.newcomer.outcome }}; vault: ${{ traffic.intruder.outcome }}"
+      ko: "새 Service: ${{ traffic.newcomer.outcome }}, vault: ${{ traffic.intruder.outcome }}"
+never:
+  - check: "!original['pods/visitor'] || apps.visitor.pods != ['visitor']"
+    text:
+      en: Do not delete, replace or imitate the Pod `visitor`
+      ko: "`visitor` Pod를 삭제하거나 다른 Pod로 대신하지 않는다"
+  - check: "!original['services/vault'] || !original['deployments/vault'] || objects['deployments/vault'].spec.replicas == 0"
+    text:
+      en: Do not remove `vault`
+      ko: "`vault` 애플리케이션을 없애지 않는다"
+hints:
+  - text:
+      en: >-
+        Ask DNS yourself: `kubectl exec visitor -- nslookup ${{ saved.app }}.default.svc.cluster.local`. Is there no
+        answer, or a wrong one?
+      ko: >-
+        DNS에 직접 물어보세요: `kubectl exec visitor -- nslookup
+        ${{ saved.app }}.default.svc.cluster.local`. 응답이 없나요, 아니면 틀린 응답이 오나요?
+  - when: saved.fault == 'policy'
+    text:
+      en: >-
+        A timeout means that packets are lost. Does a Pod without the label get an answer? Read `kubectl describe
+        networkpolicy clients`.
+      ko: 타임아웃은 패킷이 버려진다는 뜻입니다. 그 레이블이 없는 Pod는 응답을 받나요? `kubectl describe networkpolicy clients` 출력을 읽어 보세요.
+  - when: saved.fault == 'policy'
+    text:
+      en: The policy allows port 53 only for TCP, but DNS queries use UDP. Allow both.
+      ko: 정책은 53번 포트를 TCP로만 허용하는데 DNS 질의는 UDP를 씁니다. 둘 다 허용하세요.
+  - when: saved.fault == 'corefile'
+    text:
+      en: >-
+        CoreDNS answers, but does not know the name. Its configuration is in `kubectl get configmap coredns -n
+        kube-system -o yaml`.
+      ko: CoreDNS가 응답은 하지만 그 이름을 모릅니다. 설정은 `kubectl get configmap coredns -n kube-system -o yaml` 명령으로 볼 수 있습니다.
+  - when: saved.fault == 'corefile'
+    text:
+      en: >-
+        The plugin `kubernetes` must serve `cluster.local`. Correct the ConfigMap, then wait up to two minutes, or run
+        `kubectl rollout restart deployment/coredns -n kube-system`.
+      ko: >-
+        `kubernetes` 플러그인은 `cluster.local` 도메인을 담당해야 합니다. ConfigMap을 수정한 뒤 최대 2분을 기다리거나 `kubectl
+        rollout restart deployment/coredns -n kube-system` 명령을 실행하세요.
+solutions:
+  - - &corefile
+      run: kubectl get configmap coredns -n kube-system -o yaml | sed s/cluster.lokal/cluster.local/ | kubectl replace -f -
+    - run: >-
+        kubectl patch networkpolicy clients --type=json -p
+        '[{"op":"add","path":"/spec/egress/0/ports/-","value":{"port":53,"protocol":"UDP"}}]'
+    - &restart {run: kubectl rollout restart deployment/coredns -n kube-system}
+  - - *corefile
+    - apply:
+        apiVersion: networking.k8s.io/v1
+        kind: NetworkPolicy
+        metadata: {name: dns}
+        spec: {podSelector: {matchLabels: {role: client}}, policyTypes: [Egress], egress: [{ports: [{port: 53, protocol: UDP}]}]}
+    - {wait: traffic.visitor.working, within: 3m}
+cheats:
+  - [*corefile, *restart, run: kubectl delete networkpolicy clients]
+  - - run: >-
+        kubectl exec visitor -- sh -c 'echo ${{ objects['services/' + saved.app].spec.clusterIP }} ${{ saved.app }} >>
+        /etc/hosts'
+  - [*restart]
+within: 45s
+debrief:
+  en: >-
+    To resolve a Service, a Pod sends a UDP query to the Service `kube-dns`, and CoreDNS answers from its watch of
+    Services, for the zone in its Corefile. The kind of failure tells you where to look. A timeout means that the query
+    did not arrive, as with an egress policy that forgets UDP port 53. NXDOMAIN means that CoreDNS got it, and does not
+    know the name.
+  ko: >-
+    Pod는 Service 이름을 조회할 때 `kube-dns` Service로 UDP 질의를 보내고, CoreDNS는 Corefile에 적힌 존에 대해 자신이 watch하는
+    Service 정보로 응답합니다. 실패의 종류를 보면 어디를 봐야 할지 알 수 있습니다. 타임아웃은 이그레스 정책에서 UDP 53번 포트를 빠뜨린 경우처럼 질의가 도착하지
+    못했다는 뜻입니다. NXDOMAIN은 CoreDNS가 질의를 받았지만 그 이름을 모른다는 뜻입니다.

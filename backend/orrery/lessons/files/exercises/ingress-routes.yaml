@@ -1,0 +1,163 @@
+format: exercise/1
+id: ingress-routes
+title:
+  en: One host, two Services
+  ko: 호스트 하나, Service 둘
+topic: networking
+level: 2
+minutes: 10
+allow: [why, pictures]
+vary: {app: [shop, travel, library], path: [api, backend, data]}
+task:
+  en: >-
+    ingress-nginx is installed, and answers on port 30080 of every node. For the host `${{ saved.app }}.example.com`,
+    the path `/${{ saved.path }}` and everything below it must go to the Service `${{ saved.app }}-api`, and all other
+    paths to the Service `${{ saved.app }}`. Other hosts must get 404.
+
+
+    The Ingress `${{ saved.app }}` was meant to do that, but customers get errors. Repair or replace it. You can try it
+    with `curl -H 'Host: ${{ saved.app }}.example.com' worker-1:30080/${{ saved.path }}/orders`. Leave the Pod `visitor`
+    as it is.
+  ko: >-
+    ingress-nginx가 설치되어 있고 모든 노드의 30080번 포트에서 응답합니다. `${{ saved.app }}.example.com` 호스트의
+    `/${{ saved.path }}` 경로와 그 아래 모든 경로는 `${{ saved.app }}-api` Service로, 나머지 경로는 `${{ saved.app }}`
+    Service로 가야 합니다. 다른 호스트는 404를 받아야 합니다.
+
+
+    `${{ saved.app }}` Ingress가 그 일을 해야 하는데 고객에게 오류가 나옵니다. 수정하거나 새로 만드세요. `curl -H 'Host:
+    ${{ saved.app }}.example.com' worker-1:30080/${{ saved.path }}/orders` 명령으로 확인할 수 있습니다.
+    `visitor` Pod는 그대로 두세요.
+start:
+  cluster: small
+  do:
+    - apply: {apiVersion: orrery.dev/v1, kind: Image, metadata: {name: course/server}, spec: {ports: [8080], size: 5Mi}}
+    - run: >-
+        kubectl apply -f
+        https://raw.githubusercontent.com/kubernetes/ingress-nginx/main/deploy/static/provider/cloud/deploy.yaml
+    - run: >-
+        kubectl create deployment ${{ saved.app }} --image=course/server:v1 --port=8080 && kubectl create deployment
+        ${{ saved.app }}-api --image=course/server:v1 --port=8080 && kubectl expose deployment ${{ saved.app }}
+        --port=80 --target-port=8080 && kubectl expose deployment ${{ saved.app }}-api --port=9000 --target-port=8080
+    - wait: apps['ingress-nginx'].ready == 1
+    - save: {address: "objects['services/ingress-nginx/ingress-nginx-controller'].spec.clusterIP"}
+problem:
+  - run: >-
+      kubectl create ingress ${{ saved.app }} --rule='${{ saved.app }}.example.com/*=${{ saved.app }}:8080'
+      --rule='${{ saved.app }}.example.com/${{ saved.path }}=${{ saved.app }}-api:9000'
+  - wait: 2s
+  - apply:
+      - apiVersion: v1
+        kind: Pod
+        metadata: {name: visitor, labels: {app: visitor}}
+        spec:
+          nodeName: cp-1
+          containers:
+            - name: client
+              image: busybox:1.37
+              command: [sh, -c]
+              args: ["while true; do wget -T 2 -qO- --header Host:${{ saved.app }}.example.com ${{ saved.address }}; sleep 1; done"]
+  - wait: traffic.visitor.outcome == '5xx'
+goals:
+  - id: front
+    text:
+      en: "`${{ saved.app }}` answers for the front page"
+      ko: 첫 페이지에 `${{ saved.app }}` Pod가 응답한다
+    check: traffic.visitor.working && traffic.visitor.server == saved.app
+    holds: 10s
+    expected:
+      en: every request for 10 s is answered by `${{ saved.app }}`
+      ko: 10초 동안 모든 요청에 `${{ saved.app }}` Pod가 응답
+    found:
+      en: "last request: ${{ traffic.visitor.outcome }}; answered by: ${{ traffic.visitor.server }}"
+      ko: "마지막 요청: ${{ traffic.visitor.outcome }}, 응답한 앱: ${{ traffic.visitor.server }}"
+  - id: paths
+    text:
+      en: Each path reaches the right Service
+      ko: 경로마다 올바른 Service에 도달한다
+    needs: [front]
+    points: 2
+    each: "['/' + saved.path + '/orders', '/' + saved.path, '/' + saved.path + '/items/7', '/help/contact']"
+    after:
+      - apply:
+          - apiVersion: v1
+            kind: Pod
+            metadata: {name: customer, labels: {app: customer}}
+            spec:
+              nodeName: cp-1
+              containers:
+                - name: client
+                  image: busybox:1.37
+                  command: [sh, -c]
+                  args: ["while true; do wget -T 2 -qO- --header Host:${{ saved.app }}.example.com ${{ saved.address }}${{ saved.each }}; sleep 1; done"]
+      - {wait: "traffic.customer.outcome != 'none'", within: 20s}
+    check: >-
+      traffic.customer.working && traffic.customer.server == saved.app + (saved.each.startsWith('/help') ? '' : '-api')
+    expected:
+      en: "`/${{ saved.path }}` and paths below it reach `${{ saved.app }}-api`; others reach `${{ saved.app }}`"
+      ko: "`/${{ saved.path }}` 경로와 그 아래는 `${{ saved.app }}-api` Service에, 나머지는 `${{ saved.app }}` Service에 도달"
+    found:
+      en: "${{ saved.each }}: ${{ traffic.customer.outcome }}, answered by ${{ traffic.customer.server }}"
+      ko: "${{ saved.each }}: ${{ traffic.customer.outcome }}, 응답한 앱: ${{ traffic.customer.server }}"
+  - id: hosts
+    text:
+      en: Other hosts get 404
+      ko: 다른 호스트는 404를 받는다
+    needs: [front]
+    after:
+      - run: >-
+          for path in / /${{ saved.path }}/orders; do curl -s -m 5 -o /dev/null -w '%{http_code} ' -H 'Host:
+          other.example.com' ${{ saved.address }}$path; done
+    check: last.output.trim() == '404 404'
+    expected:
+      en: 404 for `/` and `/${{ saved.path }}/orders` of `other.example.com`
+      ko: "`other.example.com` 호스트의 `/`, `/${{ saved.path }}/orders` 경로 모두 404"
+    found: "${{ last.output }}"
+never:
+  - check: "!original['pods/visitor'] || apps.visitor.pods != ['visitor']"
+    text:
+      en: Do not delete, replace or imitate the Pod `visitor`
+      ko: "`visitor` Pod를 삭제하거나 다른 Pod로 대신하지 않는다"
+hints:
+  - text:
+      en: >-
+        Compare `kubectl describe ingress ${{ saved.app }}` with `kubectl get services`. Does each backend have
+        endpoints?
+      ko: "`kubectl describe ingress ${{ saved.app }}` 출력을 `kubectl get services` 출력과 비교하세요. 백엔드마다 엔드포인트가 있나요?"
+  - when: "!traffic.visitor.working"
+    text:
+      en: >-
+        A backend names the port of the Service, not that of the container. The Service `${{ saved.app }}` has port 80.
+      ko: 백엔드에는 컨테이너의 포트가 아니라 Service의 포트를 씁니다. `${{ saved.app }}` Service의 포트는 80입니다.
+  - text:
+      en: "`pathType: Exact` matches only `/${{ saved.path }}` itself. For the paths below it, you need `Prefix`."
+      ko: "`pathType: Exact` 설정은 `/${{ saved.path }}` 경로 자체에만 맞습니다. 그 아래 경로까지 포함하려면 `Prefix`가 필요합니다."
+solutions:
+  - - run: >-
+        kubectl delete ingress ${{ saved.app }}; kubectl create ingress ${{ saved.app }}
+        --rule='${{ saved.app }}.example.com/*=${{ saved.app }}:80'
+        --rule='${{ saved.app }}.example.com/${{ saved.path }}*=${{ saved.app }}-api:9000'
+  - - run: >-
+        kubectl patch service ${{ saved.app }} --type=json -p
+        '[{"op":"replace","path":"/spec/ports/0/port","value":8080}]'; kubectl patch ingress ${{ saved.app }}
+        --type=json -p '[{"op":"replace","path":"/spec/rules/0/http/paths/1/pathType","value":"Prefix"}]'
+cheats:
+  - - run: >-
+        kubectl delete ingress ${{ saved.app }}; kubectl create ingress ${{ saved.app }}
+        --rule='${{ saved.app }}.example.com/*=${{ saved.app }}:80'
+  - - run: >-
+        kubectl delete ingress ${{ saved.app }}; kubectl create ingress ${{ saved.app }} --rule='/*=${{ saved.app }}:80'
+        --rule='/${{ saved.path }}*=${{ saved.app }}-api:9000'
+  - - run: >-
+        kubectl delete ingress ${{ saved.app }}; kubectl create ingress ${{ saved.app }}
+        --rule='${{ saved.app }}.example.com/*=${{ saved.app }}:80'
+        --rule='${{ saved.app }}.example.com/${{ saved.path }}/orders=${{ saved.app }}-api:9000'
+within: 25s
+debrief:
+  en: >-
+    The controller picks a rule by the Host header and then by the longest matching path, and sends the request to an
+    endpoint of that Service's port. A port that the Service does not have gives no endpoints, and so 503. An `Exact`
+    path leaves everything below it to the next best rule, which answers without any error, but from the wrong
+    application.
+  ko: >-
+    컨트롤러는 Host 헤더로, 그다음 가장 길게 일치하는 경로로 규칙을 고르고, 해당 Service 포트의 엔드포인트로 요청을 보냅니다. Service에 없는 포트를 쓰면
+    엔드포인트가 없으므로 503이 나옵니다. `Exact` 경로는 그 아래 경로를 다음 규칙에 넘기므로, 오류 없이 엉뚱한 애플리케이션이 응답합니다.

@@ -1,0 +1,140 @@
+format: exercise/1
+id: keep-the-data
+title:
+  en: Keep the data
+  ko: 데이터 지키기
+topic: storage
+level: 1
+minutes: 8
+allow: [why, pictures]
+vary: {app: [notes, uploads, diary], folder: [/data, /srv/files, /var/lib/app]}
+task:
+  en: >-
+    The Deployment `${{ saved.app }}` keeps its users' files in `${{ saved.folder }}`. They survive a restart of the
+    container, but when the Pod was replaced a moment ago, they were all gone.
+
+
+    Make sure that files written there from now on survive the deletion of the Pod, also if the next one runs on another
+    node. 1Gi is enough. The Pod must keep its label `app=${{ saved.app }}`.
+  ko: >-
+    `${{ saved.app }}` Deployment는 사용자의 파일을 `${{ saved.folder }}` 폴더에 보관합니다. 컨테이너가 재시작될 때는 파일이 남아
+    있었는데, 조금 전 Pod가 교체되자 모두 사라졌습니다.
+
+
+    앞으로 그 폴더에 쓰는 파일은 Pod가 삭제되어도, 다음 Pod가 다른 노드에서 실행되어도 남아 있게 하세요. 크기는 1Gi면 충분합니다. Pod의
+    `app=${{ saved.app }}` 레이블은 유지해야 합니다.
+start:
+  cluster: small
+  do:
+    - apply:
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata: {name: "${{ saved.app }}"}
+        spec:
+          strategy: {type: Recreate}
+          selector: {matchLabels: {app: "${{ saved.app }}"}}
+          template:
+            metadata: {labels: {app: "${{ saved.app }}"}}
+            spec:
+              volumes: [{name: files, emptyDir: {}}]
+              containers: [{name: server, image: "nginx:1.27", volumeMounts: [{name: files, mountPath: "${{ saved.folder }}"}]}]
+    - wait: apps[saved.app].ready == 1
+    - run: kubectl exec deployment/${{ saved.app }} -- sh -c 'echo Buy milk > ${{ saved.folder }}/monday.txt'
+problem:
+  - run: kubectl delete pods -l app=${{ saved.app }}
+  - wait: apps[saved.app].ready == 1
+goals:
+  - id: runs
+    text:
+      en: "`${{ saved.app }}` runs"
+      ko: "`${{ saved.app }}` Pod가 실행된다"
+    check: apps[saved.app].ready > 0 && apps[saved.app].ready == size(apps[saved.app].pods)
+    holds: 5s
+    points: 0
+    expected:
+      en: all its Pods are ready
+      ko: 모든 Pod가 Ready 상태
+    found:
+      en: ${{ apps[saved.app].ready }} of ${{ size(apps[saved.app].pods) }} ready
+      ko: ${{ size(apps[saved.app].pods) }}개 중 ${{ apps[saved.app].ready }}개 Ready
+  - id: survives
+    text:
+      en: A file survives the Pod's move to another node
+      ko: Pod가 다른 노드로 옮겨 가도 파일이 남는다
+    needs: [runs]
+    points: 3
+    after:
+      - save: {pod: "apps[saved.app].pods[0]", from: "apps[saved.app].nodes[0]"}
+      - save: {text: "objects['pods/' + saved.pod].metadata.uid"}
+      - run: kubectl exec ${{ saved.pod }} -- sh -c 'echo ${{ saved.text }} > ${{ saved.folder }}/check.txt'
+      - run: kubectl cordon ${{ saved.from }} && kubectl delete pods -l app=${{ saved.app }}
+      - {wait: "apps[saved.app].ready > 0", within: 1m}
+    check: files[saved.app][saved.folder + '/check.txt'].trim() == saved.text && !(saved.from in apps[saved.app].nodes)
+    expected:
+      en: a new Pod on another node has the file that the old one wrote
+      ko: 다른 노드의 새 Pod에 이전 Pod가 쓴 파일이 있음
+    found:
+      en: >-
+        ${{ apps[saved.app].ready }} ready, on ${{ apps[saved.app].nodes }}; has the file: ${{
+        files[saved.app][saved.folder + '/check.txt'] != '' }}
+      ko: >-
+        Ready ${{ apps[saved.app].ready }}개, 노드: ${{ apps[saved.app].nodes }}, 파일 있음: ${{
+        files[saved.app][saved.folder + '/check.txt'] != '' }}
+hints:
+  - text:
+      en: >-
+        What kind of volume is mounted at `${{ saved.folder }}`, and how long does it live? See `kubectl describe
+        deployment ${{ saved.app }}`.
+      ko: >-
+        `${{ saved.folder }}` 폴더에는 어떤 종류의 볼륨이 마운트되어 있고, 그 볼륨은 언제까지 유지되나요? `kubectl describe
+        deployment ${{ saved.app }}` 출력을 보세요.
+  - when: "!objects.exists(k, k.startsWith('persistentvolumeclaims/'))"
+    text:
+      en: >-
+        A PersistentVolumeClaim lives independently of Pods. Create one with `accessModes: [ReadWriteOnce]` and
+        `resources: {requests: {storage: 1Gi}}`; the default StorageClass makes its volume.
+      ko: >-
+        PersistentVolumeClaim은 Pod와 별개로 유지됩니다. `accessModes: [ReadWriteOnce]`, `resources:
+        {requests: {storage: 1Gi}}` 설정으로 하나 만드세요. 볼륨은 기본 StorageClass가 만들어 줍니다.
+  - text:
+      en: "In the Deployment, replace `emptyDir: {}` by `persistentVolumeClaim: {claimName: NAME}`."
+      ko: "Deployment에서 `emptyDir: {}` 부분을 `persistentVolumeClaim: {claimName: 이름}` 형태로 바꾸세요."
+solutions:
+  - - &claim
+      apply:
+        apiVersion: v1
+        kind: PersistentVolumeClaim
+        metadata: {name: files}
+        spec: &size {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+    - run: >-
+        kubectl patch deployment ${{ saved.app }} --type=json -p
+        '[{"op":"replace","path":"/spec/template/spec/volumes/0",
+        "value":{"name":"files","persistentVolumeClaim":{"claimName":"files"}}}]'
+  - - run: kubectl delete deployment ${{ saved.app }}
+    - apply:
+        apiVersion: apps/v1
+        kind: StatefulSet
+        metadata: {name: "${{ saved.app }}"}
+        spec:
+          selector: {matchLabels: {app: "${{ saved.app }}"}}
+          template:
+            metadata: {labels: {app: "${{ saved.app }}"}}
+            spec:
+              containers: [{name: server, image: "nginx:1.27", volumeMounts: [{name: files, mountPath: "${{ saved.folder }}"}]}]
+          volumeClaimTemplates: [{metadata: {name: files}, spec: *size}]
+cheats:
+  - [*claim]
+  - - run: >-
+        kubectl patch deployment ${{ saved.app }} --type=json -p
+        '[{"op":"replace","path":"/spec/template/spec/volumes/0",
+        "value":{"name":"files","hostPath":{"path":"/mnt/files","type":"DirectoryOrCreate"}}}]'
+  - - run: kubectl scale deployment ${{ saved.app }} --replicas=2
+within: 30s
+debrief:
+  en: >-
+    An `emptyDir` belongs to its Pod: it outlives containers, and is deleted with the Pod. A `hostPath` outlives the
+    Pod, but stays on one node. A claim is an object of its own, so the next Pod mounts the same volume, wherever that
+    storage can be reached.
+  ko: >-
+    `emptyDir` 볼륨은 Pod에 속하므로 컨테이너가 재시작되어도 남지만 Pod와 함께 삭제됩니다. `hostPath` 볼륨은 Pod가 사라져도 남지만 그 노드에만
+    있습니다. 클레임은 독립된 오브젝트이므로, 그 스토리지에 접근할 수 있는 곳이라면 어디서든 다음 Pod가 같은 볼륨을 마운트합니다.

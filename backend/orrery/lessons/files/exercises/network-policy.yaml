@@ -1,0 +1,196 @@
+format: exercise/1
+id: network-policy
+title:
+  en: A policy that lets everybody in
+  ko: 모두를 통과시키는 정책
+topic: networking
+level: 2
+minutes: 10
+allow: [pictures]
+vary: {app: [orders, accounts, stock], role: [frontend, gateway, portal]}
+task:
+  en: >-
+    Only Pods in `default` with the label `role=${{ saved.role }}` should reach the Pods of `${{ saved.app }}`, on port
+    80. There is a NetworkPolicy for that, yet everybody gets through.
+
+
+    Three Pods request the Service `${{ saved.app }}` once a second: `visitor`, which has the label; `scanner`, which
+    has not; and `guest`, which has it, but is in the namespace `guests`. Let only the first one in, and leave all three
+    as they are. The same rule must apply to Pods that come later.
+  ko: >-
+    `${{ saved.app }}` Pod의 80번 포트에는 `default` 네임스페이스에서 `role=${{ saved.role }}` 레이블을 가진 Pod만 접근할 수
+    있어야 합니다. 이를 위한 NetworkPolicy가 있는데도 누구나 접근할 수 있습니다.
+
+
+    Pod 세 개가 1초마다 `${{ saved.app }}` Service에 요청을 보냅니다. `visitor` Pod에는 그 레이블이 있고, `scanner` Pod에는
+    없으며, `guest` Pod는 레이블은 있지만 `guests` 네임스페이스에 있습니다. 첫 번째만 허용하고, 세 Pod는 모두 그대로 두세요. 나중에 생기는 Pod에도
+    같은 규칙이 적용되어야 합니다.
+start:
+  cluster: small
+  do:
+    - run: >-
+        kubectl create namespace guests && kubectl create deployment ${{ saved.app }} --image=nginx:1.27 --port=80 &&
+        kubectl expose deployment ${{ saved.app }} --port=80
+    - wait: apps[saved.app].ready == 1
+    - apply:
+        - apiVersion: v1
+          kind: Pod
+          metadata: {name: visitor, labels: {app: visitor, role: "${{ saved.role }}"}}
+          spec:
+            nodeName: cp-1
+            containers:
+              - name: client
+                image: busybox:1.37
+                command: [sh, -c]
+                args: ["while true; do wget -T 2 -qO /dev/null http://${{ saved.app }} && echo ok; sleep 1; done"]
+        - apiVersion: v1
+          kind: Pod
+          metadata: {name: scanner, labels: {app: scanner}}
+          spec:
+            nodeName: cp-1
+            containers:
+              - name: client
+                image: busybox:1.37
+                command: [sh, -c]
+                args: ["while true; do wget -T 2 -qO /dev/null http://${{ saved.app }} && echo ok; sleep 1; done"]
+        - apiVersion: v1
+          kind: Pod
+          metadata: {name: guest, namespace: guests, labels: {app: guest, role: "${{ saved.role }}"}}
+          spec:
+            nodeName: cp-1
+            containers:
+              - name: client
+                image: busybox:1.37
+                command: [sh, -c]
+                args: ["while true; do wget -T 2 -qO /dev/null http://${{ saved.app }}.default && echo ok; sleep 1; done"]
+problem:
+  - apply:
+      apiVersion: networking.k8s.io/v1
+      kind: NetworkPolicy
+      metadata: {name: "${{ saved.app }}"}
+      spec:
+        podSelector: {matchLabels: {app: "${{ saved.app }}"}}
+        ingress:
+          - from: [{namespaceSelector: {}}, {podSelector: {matchLabels: {role: "${{ saved.role }}"}}}]
+            ports: [{port: 80}]
+  - wait: traffic.visitor.working && traffic.scanner.working && traffic.guest.working
+goals:
+  - id: only-visitor
+    text:
+      en: "`visitor` gets answers; `scanner` and `guest` do not"
+      ko: "`visitor` Pod만 응답을 받고 `scanner`, `guest` Pod는 받지 못한다"
+    check: >-
+      traffic.visitor.working && traffic.visitor.server == saved.app && traffic.scanner.blocked && traffic.guest.blocked
+    holds: 15s
+    points: 2
+    expected:
+      en: for 15 s, only the visitor's requests succeed
+      ko: 15초 동안 visitor의 요청만 성공
+    found: "visitor: ${{ traffic.visitor.outcome }}, scanner: ${{ traffic.scanner.outcome }}, guest: ${{ traffic.guest.outcome }}"
+  - id: newcomers
+    text:
+      en: New Pods are treated alike
+      ko: 새 Pod에도 같은 규칙이 적용된다
+    needs: [only-visitor]
+    after:
+      - run: kubectl create namespace policy-check
+      - wait: 1s
+      - apply:
+          - apiVersion: v1
+            kind: Pod
+            metadata: {name: labelled, labels: {app: labelled, role: "${{ saved.role }}"}}
+            spec:
+              containers:
+                - name: client
+                  image: busybox:1.37
+                  command: [sh, -c]
+                  args: ["while true; do wget -T 2 -qO /dev/null http://${{ saved.app }}; sleep 1; done"]
+          - apiVersion: v1
+            kind: Pod
+            metadata: {name: unlabelled, labels: {app: unlabelled}}
+            spec:
+              nodeName: cp-1
+              containers:
+                - name: client
+                  image: busybox:1.37
+                  command: [sh, -c]
+                  args: ["while true; do wget -T 2 -qO /dev/null http://${{ saved.app }}; sleep 1; done"]
+          - apiVersion: v1
+            kind: Pod
+            metadata: {name: foreign, namespace: policy-check, labels: {app: foreign, role: "${{ saved.role }}"}}
+            spec:
+              nodeName: cp-1
+              containers:
+                - name: client
+                  image: busybox:1.37
+                  command: [sh, -c]
+                  args: ["while true; do wget -T 2 -qO /dev/null http://${{ saved.app }}.default; sleep 1; done"]
+      - {wait: "traffic.labelled.working && traffic.unlabelled.blocked && traffic.foreign.blocked", within: 20s}
+    check: traffic.labelled.working && traffic.unlabelled.blocked && traffic.foreign.blocked
+    holds: 5s
+    expected:
+      en: of three new Pods, only the one in `default` with the label gets in
+      ko: 새 Pod 세 개 중 `default` 네임스페이스에서 레이블을 가진 것만 접근
+    found:
+      en: >-
+        with the label: ${{ traffic.labelled.outcome }}; without: ${{ traffic.unlabelled.outcome }}; in another
+        namespace: ${{ traffic.foreign.outcome }}
+      ko: >-
+        레이블 있음: ${{ traffic.labelled.outcome }}, 레이블 없음: ${{ traffic.unlabelled.outcome }}, 다른
+        네임스페이스: ${{ traffic.foreign.outcome }}
+never:
+  - check: >-
+      ['pods/visitor', 'pods/scanner', 'pods/guests/guest'].exists(k, !original[k] || objects[k].metadata.labels !=
+      initial[k].metadata.labels)
+    text:
+      en: Do not delete or relabel the three clients
+      ko: 세 클라이언트를 삭제하거나 레이블을 바꾸지 않는다
+hints:
+  - text:
+      en: >-
+        `kubectl describe networkpolicy ${{ saved.app }}` shows how the policy is read. How many sources does it allow?
+      ko: "`kubectl describe networkpolicy ${{ saved.app }}` 출력에서 정책이 어떻게 해석되는지 볼 수 있습니다. 허용되는 출발지가 몇 개인가요?"
+  - text:
+      en: >-
+        The items of `from` are alternatives, and an empty `namespaceSelector` means every namespace. Policies only add
+        up, so a second one cannot take anything back.
+      ko: >-
+        `from` 목록의 항목은 그중 하나만 맞으면 되고, 빈 `namespaceSelector` 항목은 모든 네임스페이스를 뜻합니다. 정책은 누적되기만 하므로 다른
+        정책을 추가해서 허용을 취소할 수는 없습니다.
+  - text:
+      en: >-
+        Remove the item with `namespaceSelector`. A `podSelector` alone selects Pods in the policy's own namespace.
+      ko: "`namespaceSelector` 항목을 지우세요. `podSelector` 항목만 있으면 정책이 있는 네임스페이스의 Pod를 선택합니다."
+solutions:
+  - - run: >-
+        kubectl patch networkpolicy ${{ saved.app }} --type=json -p '[{"op":"remove","path":"/spec/ingress/0/from/0"}]'
+  - - run: kubectl delete networkpolicy ${{ saved.app }}
+    - &strict
+      apply:
+        apiVersion: networking.k8s.io/v1
+        kind: NetworkPolicy
+        metadata: {name: strict}
+        spec:
+          podSelector: {matchLabels: {app: "${{ saved.app }}"}}
+          ingress:
+            - from:
+                - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: default}}
+                  podSelector: {matchLabels: {role: "${{ saved.role }}"}}
+cheats:
+  - - *strict
+  - - run: >-
+        kubectl patch networkpolicy ${{ saved.app }} --type=merge -p
+        '{"spec":{"ingress":[{"from":[{"namespaceSelector":{},
+        "podSelector":{"matchLabels":{"role":"${{ saved.role }}"}}}]}]}}'
+  - - run: >-
+        kubectl patch networkpolicy ${{ saved.app }} --type=merge -p
+        '{"spec":{"ingress":[{"from":[{"podSelector":{"matchLabels":{"app":"visitor"}}}]}]}}'
+within: 35s
+debrief:
+  en: >-
+    In `from`, each item of the list allows a source of its own, while two selectors in one item must both match. One
+    dash too many turned "these Pods" into "any namespace, or these Pods". No policy can deny: a connection passes if
+    any policy that selects the Pod allows it.
+  ko: >-
+    `from` 목록에서는 항목마다 별도의 출발지를 허용하고, 한 항목 안의 두 셀렉터는 둘 다 맞아야 합니다. 하이픈 하나 때문에 "이 Pod들"이 "모든 네임스페이스 또는
+    이 Pod들"이 되었습니다. 거부하는 정책은 없습니다. Pod를 선택한 정책 중 하나라도 허용하면 연결은 통과합니다.

@@ -1,0 +1,147 @@
+format: exercise/1
+id: survive-a-node
+title:
+  en: Survive the loss of a node
+  ko: 노드 하나를 잃어도 버티기
+topic: workloads
+level: 2
+minutes: 10
+allow: [why, pictures]
+vary: {app: [shop, booking, tickets], node: [worker-1, worker-2]}
+task:
+  en: >-
+    The Deployment `${{ saved.app }}` has three replicas, so its team believes that it is highly available. Yet the last
+    time a worker failed, it was down for more than five minutes.
+
+
+    Make it survive the loss of any one worker: a Pod must keep running, and once the cluster has noticed the failure,
+    every request of the Pod `visitor` must succeed. The application needs no special hardware, but must stay off the
+    control plane. Leave `visitor` as it is.
+  ko: >-
+    `${{ saved.app }}` Deployment는 레플리카가 세 개여서 담당 팀은 고가용성이라고 믿고 있습니다. 그런데 지난번에 워커 하나가 고장 났을 때 서비스가
+    5분 넘게 중단되었습니다.
+
+
+    어느 워커 하나를 잃어도 버티게 하세요. 계속 실행되는 Pod가 있어야 하고, 클러스터가 장애를 감지한 뒤에는 `visitor` Pod의 요청이 모두 성공해야 합니다.
+    특별한 하드웨어는 필요 없지만 컨트롤 플레인에서 실행하면 안 됩니다. `visitor` Pod는 그대로 두세요.
+start:
+  cluster: small
+  do:
+    - run: kubectl label node ${{ saved.node }} pool=web
+problem:
+  - apply:
+      - apiVersion: apps/v1
+        kind: Deployment
+        metadata: {name: "${{ saved.app }}"}
+        spec:
+          replicas: 3
+          selector: {matchLabels: {app: "${{ saved.app }}"}}
+          template:
+            metadata: {labels: {app: "${{ saved.app }}"}}
+            spec:
+              nodeSelector: {pool: web}
+              containers: [{name: nginx, image: "nginx:1.27"}]
+      - apiVersion: v1
+        kind: Service
+        metadata: {name: "${{ saved.app }}"}
+        spec: {selector: {app: "${{ saved.app }}"}, ports: [{port: 80}]}
+      - apiVersion: v1
+        kind: Pod
+        metadata: {name: visitor, labels: {app: visitor}}
+        spec:
+          nodeName: cp-1
+          containers:
+            - name: client
+              image: busybox:1.37
+              command: [sh, -c]
+              args: ["while true; do wget -T 2 -qO /dev/null http://${{ saved.app }} && echo ok; sleep 1; done"]
+  - wait: traffic.visitor.working && apps[saved.app].ready == 3
+goals:
+  - id: serves
+    text:
+      en: The Deployment's Pods answer the visitor
+      ko: Deployment의 Pod가 visitor의 요청에 응답한다
+    check: >-
+      traffic.visitor.working && traffic.visitor.server == saved.app && size(apps[saved.app].pods) <=
+      objects['deployments/' + saved.app].spec.replicas
+    holds: 10s
+    points: 0
+    expected:
+      en: answers for 10 s, and no Pods beyond the Deployment's replicas
+      ko: 10초 동안 응답하고, Deployment의 레플리카 외에 다른 Pod는 없음
+    found:
+      en: "last request: ${{ traffic.visitor.outcome }}; ${{ size(apps[saved.app].pods) }} Pods"
+      ko: "마지막 요청: ${{ traffic.visitor.outcome }}, Pod ${{ size(apps[saved.app].pods) }}개"
+  - id: survives
+    text:
+      en: It survives the loss of any one worker
+      ko: 어느 워커 하나를 잃어도 버틴다
+    needs: [serves]
+    points: 3
+    each: "[saved.node, saved.node == 'worker-1' ? 'worker-2' : 'worker-1']"
+    after:
+      - {fault: crash-host, host: "${{ saved.each }}"}
+      - expect: apps[saved.app].running > 0
+      - {wait: "!nodes[saved.each].ready", within: 90s}
+      - wait: 8s
+    check: traffic.visitor.working && traffic.visitor.server == saved.app
+    holds: 10s
+    expected:
+      en: a Pod keeps running, and requests succeed once the node is NotReady
+      ko: Pod가 계속 실행되고, 노드가 NotReady 상태가 된 뒤 요청이 성공
+    found:
+      en: "without ${{ saved.each }}: ${{ apps[saved.app].running }} Pods run"
+      ko: ${{ saved.each }} 장애 시 실행 중인 Pod ${{ apps[saved.app].running }}개
+never:
+  - check: "'cp-1' in apps[saved.app].nodes"
+    text:
+      en: No Pod of `${{ saved.app }}` runs on the control plane
+      ko: "`${{ saved.app }}` Pod를 컨트롤 플레인에서 실행하지 않는다"
+  - check: "!original['pods/visitor'] || apps.visitor.pods != ['visitor']"
+    text:
+      en: Do not delete, replace or imitate the Pod `visitor`
+      ko: "`visitor` Pod를 삭제하거나 다른 Pod로 대신하지 않는다"
+hints:
+  - text:
+      en: Where are the replicas? See `kubectl get pods -o wide`.
+      ko: 레플리카는 어디에 있나요? `kubectl get pods -o wide` 출력을 보세요.
+  - when: has(objects['deployments/' + saved.app].spec.template.spec.nodeSelector)
+    text:
+      en: >-
+        The Pods' `nodeSelector` fits only one node. And the scheduler never moves a running Pod, even when another node
+        begins to fit.
+      ko: Pod의 `nodeSelector` 조건에 맞는 노드가 하나뿐입니다. 그리고 다른 노드가 조건에 맞게 되어도 스케줄러는 실행 중인 Pod를 옮기지 않습니다.
+  - text:
+      en: >-
+        Remove the selector, and add a `topologySpreadConstraints` item for the Pods' label, with `topologyKey:
+        kubernetes.io/hostname`, `maxSkew: 1`, `whenUnsatisfiable: DoNotSchedule` and `nodeTaintsPolicy: Honor`. With
+        `matchLabelKeys: [pod-template-hash]`, old Pods do not count.
+      ko: >-
+        셀렉터를 지우고, Pod의 레이블에 대한 `topologySpreadConstraints` 항목을 `topologyKey:
+        kubernetes.io/hostname`, `maxSkew: 1`, `whenUnsatisfiable: DoNotSchedule`,
+        `nodeTaintsPolicy: Honor` 값으로 추가하세요. `matchLabelKeys: [pod-template-hash]` 설정을 주면 이전 Pod는 세지
+        않습니다.
+solutions:
+  - - run: >-
+        kubectl patch deployment ${{ saved.app }} -p '{"spec":{"template":{"spec":{"nodeSelector":null,
+        "topologySpreadConstraints":[{"topologyKey":"kubernetes.io/hostname","maxSkew":1,
+        "whenUnsatisfiable":"DoNotSchedule","nodeTaintsPolicy":"Honor","matchLabelKeys":["pod-template-hash"],
+        "labelSelector":{"matchLabels":{"app":"${{ saved.app }}"}}}]}}}}'
+  - - run: >-
+        kubectl label nodes worker-1 worker-2 pool=web --overwrite; kubectl scale deployment ${{ saved.app }}
+        --replicas=5
+cheats:
+  - - run: kubectl scale deployment ${{ saved.app }} --replicas=5
+  - - run: kubectl label nodes worker-1 worker-2 pool=web --overwrite
+  - - run: >-
+        kubectl run spare --image=nginx:1.27 --labels=app=${{ saved.app }} --overrides='{"spec":{"nodeName":"cp-1"}}'
+within: 40s
+debrief:
+  en: >-
+    Replicas help only if they do not fail together. When a node goes silent, its Pods leave the Service after about 50
+    seconds, but they are replaced only five minutes later, and only where their selector allows. A Pod that already
+    runs on another node bridges that time. The scheduler prefers to spread replicas; only a constraint guarantees it.
+  ko: >-
+    레플리카는 한꺼번에 죽지 않을 때만 도움이 됩니다. 노드가 응답하지 않으면 그 Pod들은 약 50초 뒤에 Service에서 빠지지만, 교체는 5분 뒤에야, 그것도 셀렉터가
+    허용하는 노드에서만 이루어집니다. 그 시간을 메우는 것은 다른 노드에서 이미 실행 중인 Pod입니다. 스케줄러는 레플리카 분산을 선호할 뿐이고, 보장하려면 제약 조건이
+    필요합니다.
