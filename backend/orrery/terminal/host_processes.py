@@ -5,6 +5,7 @@ from __future__ import annotations
 from orrery.client.process_usage import process_cpu_ns, process_memory_bytes
 from orrery.kernel import SECOND, Host
 from orrery.node.containerd.process_list import container_processes
+from orrery.node.system.systemd import KUBELET, Systemd
 from orrery.node.usage import system_load
 from orrery.terminal.context import TerminalServices
 from orrery.terminal.journal import DESCRIPTIONS
@@ -19,20 +20,26 @@ def describe_host(context: Context, services: TerminalServices, host: Host) -> N
     """Gives a context the values of a host."""
     machine = node.machine if (node := services.pods.nodes.get(host.name)) is not None else None
 
+    def command(name: str) -> str:
+        has_unit = name == KUBELET and machine is not None and machine.system == "linux"
+        return " ".join(machine.parts[Systemd].command) if machine and has_unit else name
+
     def processes() -> list[VisibleProcess]:
         begin_ns = host.wall_ns() - host.kernel.now_ns
         return sorted([
-            VisibleProcess(services.journal.pid(host.name, name), 0, process_cpu_ns(host, name) // SECOND, name,
-                           process_memory_bytes(name), begin_ns + each.started_ns, is_stopped=each.state == "hung")
+            VisibleProcess(services.journal.pid(host.name, name), 0, process_cpu_ns(host, name) // SECOND,
+                           command(name), process_memory_bytes(name), begin_ns + each.started_ns,
+                           is_stopped=each.state == "hung")
             for name, each in host.processes.items() if each.alive
         ]) + container_processes(machine.every() if machine else [], _FIRST_OF_CONTAINERS)
 
     def signal(name: str, pid: int) -> None:
         found = next((each for each in processes() if each.pid == pid), None)
+        own = next((each for each in DESCRIPTIONS if found and found.command == command(each)), "")
         if found and found.container and machine:
             machine.signal(found.container, name, is_first=name != "KILL")
-        elif found and found.command in DESCRIPTIONS and name in ("TERM", "INT", "KILL"):
-            host.kernel.faults.apply("restart-process", component=host.processes[found.command].id)
+        elif own and name in ("TERM", "INT", "KILL"):
+            host.kernel.faults.apply("restart-process", component=host.processes[own].id)
         elif found:
             raise UsageError(f"SIG{name} for {found.command} is not simulated")
 

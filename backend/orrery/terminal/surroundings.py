@@ -13,6 +13,7 @@ from functools import partial
 from orrery.kernel import Address, Cancelled, ConnectionRefused, Host, Process, RpcError, Task, Unreachable
 from orrery.node.containerd.contents import PATH
 from orrery.node.containerd.host_root import root_of
+from orrery.terminal.absent_programs import ABSENT_PROGRAMS
 from orrery.terminal.command import Invocation, Keyboard
 from orrery.terminal.context import InputError, ShellState
 from orrery.terminal.files import HOME, ReadableFiles, SessionFiles
@@ -28,6 +29,7 @@ from orrery.userland.shell.inputs import LineInput
 from orrery.userland.shell.interpreter import Shell
 from orrery.userland.shell.lookup import Toolbox
 from orrery.userland.system.memory import OutOfMemory, ProgramMemory
+from orrery.userland.tools.applets import APPLETS
 from orrery.userland.tools.system.host_tools import NODE_IMAGE
 from orrery.userland.tools.table import TOOLBOX
 from orrery.userland.tools.tool import tool
@@ -35,7 +37,7 @@ from orrery.userland.tools.tool import tool
 _CLOSED_PORT = 7  # the other host refuses the connection after one round trip
 _INSTALLED = ("jq", "watch", "less", "rev", "nc", "pgrep", "pkill", "pidof", "killall", "xxd", "hexdump", "strings",
               "lsof", "vi", "vim", "nano", "ping", "dig", "host", "tcpdump", "route", "telnet", "column", "envsubst")
-_HINT = " (kubectl, etcdctl, journalctl, tcpdump, tail, grep, cat, ls … : help)"
+_HINT = " (if a real machine has it, it is not simulated; for the commands here: help)"
 
 
 async def _only_in_containers(shell: Shell, words: list[str], io: Io) -> int:
@@ -43,7 +45,9 @@ async def _only_in_containers(shell: Shell, words: list[str], io: Io) -> int:
     return 1
 
 
-_TABLE = {**TOOLBOX.table, "stress": _only_in_containers}
+_ABSENT = {name: run for name, run in ABSENT_PROGRAMS.items() if TOOLBOX.table.get(name) is APPLETS.get(name)}
+_TABLE = {**TOOLBOX.table, **_ABSENT, "stress": _only_in_containers}
+_IMAGE = replace(NODE_IMAGE, tools=(*NODE_IMAGE.tools, *_INSTALLED, *_ABSENT))
 
 
 class TypedInput(LineInput):
@@ -90,7 +94,7 @@ class HostSurroundings:
         own = {name: self._own for name, command in self._state.commands.items() if command.run is not None}
         context = Context(
             host.kernel, host.name, host.ip, self._files(host, HOME).system,
-            replace(NODE_IMAGE, tools=(*NODE_IMAGE.tools, *_INSTALLED)), host.wall_ns, _no_client, tools=tools,
+            _IMAGE, host.wall_ns, _no_client, tools=tools,
             commands={**own, "ssh": tool("-l= -p= -o= -n", harmless="-t -T -q", mixed=False, status=255)(self._ssh)},
             jobs=self._jobs_by_pid,
             directory=HOME, tasks=self.jobs, memory=self.memory, network=host_network(self._state, host), is_typed=True,

@@ -171,7 +171,7 @@ class Terminal:
             await shell.settle()
             return await context.commands[words[0].rpartition("/")[2]](shell.within(context), words, io)
 
-        return context.files, dict.fromkeys(("systemctl", "journalctl", "crictl"), run)
+        return context.files, dict.fromkeys(("systemctl", "journalctl", "crictl", "swapon", "swapoff", "kubelet"), run)
 
     def _shell_on(self, host_name: str) -> Process:
         """The process that runs commands on a host. Raises OSError if the host or the process is down."""

@@ -42,6 +42,15 @@ _FOLDERS = (
 )
 _SOCKETS = frozenset(path for kind in RUNTIMES.values() for path in kind.socket_files)
 DEVICES = ("/dev/null", "/dev/zero", "/dev/random", "/dev/urandom", "/dev/fuse", "/dev/net/tun")
+_CONTAINERD = """\
+version = 3
+
+[plugins.'io.containerd.cri.v1.runtime'.containerd.runtimes.runc.options]
+  SystemdCgroup = true
+
+[plugins.'io.containerd.cri.v1.runtime'.containerd.runtimes.runsc]
+  runtime_type = 'io.containerd.runsc.v1'
+"""
 _LARGEST = 64 * 1024
 
 
@@ -128,6 +137,8 @@ def host_root(host: Host) -> Folder:
             f"[Unit]\nAfter=network.target\n\n[Service]\nExecStart=/usr/bin/{runtime}\nRestart=always\n\n"
             "[Install]\nWantedBy=multi-user.target\n"
         ),
+        **({"/etc/containerd/config.toml": _CONTAINERD} if runtime == "containerd" else {}),
+        "/etc/sysctl.conf": "",
         **dict.fromkeys(plugins, f"{PROGRAM_MARK}\n"),
         **dict.fromkeys(_FOLDERS), **dict.fromkeys(kind_on(host).socket_files, ""),
     }

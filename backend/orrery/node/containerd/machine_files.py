@@ -47,7 +47,28 @@ def own_kernel_files(machine: MachineState) -> dict[str, Callable[[], str]]:
         ),
         "/sys/module/apparmor/parameters/enabled": lambda: "Y\n",
         **_layout(machine.hardware),
+        **{f"/proc/sys{path}": partial(_parameter, machine, path) for path in parameter_files(machine)},
     }
+
+
+def fixed_parameters(machine: MachineState) -> dict[str, str]:
+    """The kernel parameters that the simulated network relies on, by path below /proc/sys."""
+    return {
+        **dict.fromkeys(("/net/ipv4/ip_forward", "/net/ipv4/conf/all/forwarding", "/net/bridge/bridge-nf-call-iptables",
+                         "/net/bridge/bridge-nf-call-ip6tables"), "1\n"),
+        "/net/netfilter/nf_conntrack_max": f"{32768 * max(4, machine.hardware.cpus)}\n",  # as kube-proxy sets it
+    }
+
+
+def parameter_files(machine: MachineState) -> dict[str, str]:
+    """All kernel parameters, likewise."""
+    network = {f"/net{path}": text for path, text in machine.namespaces.host.network.items()}
+    found = {path: text for path, text in {**machine.namespaces.kernel, **network}.items() if text is not None}
+    return found | fixed_parameters(machine)
+
+
+def _parameter(machine: MachineState, path: str) -> str:
+    return parameter_files(machine).get(path, "")
 
 
 def _layout(hardware: Hardware) -> dict[str, Callable[[], str]]:

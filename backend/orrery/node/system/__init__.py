@@ -1,1 +1,2 @@
-"""A node's operating system, as far as the kubelet depends on it: systemd and its units, files, and swap."""
+"""A node's operating system, as far as the kubelet depends on it: systemd and its units, files, swap and kernel
+parameters."""

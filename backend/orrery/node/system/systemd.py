@@ -8,12 +8,13 @@ from __future__ import annotations
 
 from functools import partial
 
-from orrery.kernel import SECOND, Fatal, Process
+from orrery.kernel import SECOND, Fatal, LogLine, Process
 from orrery.machinery.workloads.runtimes import unit_of
 from orrery.node.containerd.host_root import OWN_UNITS, PACKAGE_UNITS, WANTED, root_of
 from orrery.node.containerd.machine_state import MachineState
 from orrery.node.system.kubelet_package import version_in
 from orrery.node.system.node_files import is_executable, links_of, read_file
+from orrery.node.system.parameters import assignments, set_parameter, setting_files
 from orrery.node.system.swap import listed_swaps, swap_on
 from orrery.node.system.unit_file import ServiceUnit, UnitFiles, environment_in, service_unit
 
@@ -21,6 +22,7 @@ KUBELET = "kubelet"
 UNIT = f"{KUBELET}.service"
 EXEC_FAILED = f"{UNIT}: Failed at step EXEC"
 NO_ENVIRONMENT = f"{UNIT}: Failed to load environment files"
+_MAX_PROBLEMS = 20  # that a boot writes to the journal
 _LEAST_PAUSE_NS = SECOND  # between two starts, whatever RestartSec says
 
 
@@ -133,15 +135,22 @@ class Systemd:
     def disable(self, name: str) -> None:
         root_of(self._machine).links.pop(self.link_of(name), None)
 
+    def _boot(self) -> None:
+        machine = self._machine
+        self._boots = machine.host.boots
+        self.reload()
+        machine.every()  # forgets the kernel parameters of the last boot
+        machine.swaps.clear()
+        problems = [swap_on(machine, path) for path in listed_swaps(machine)]
+        for path in setting_files(machine):
+            problems += (set_parameter(machine, *each) for each in assignments(read_file(machine, path) or ""))
+        for problem in [*filter(None, problems)][:_MAX_PROBLEMS]:
+            machine.host.kernel.trace.emit(LogLine(source=f"{machine.host.name}/systemd", level="error", text=problem))
+
     def _starts_at_boot(self, process: Process) -> bool:
         """A process that a fault has crashed stays down."""
-        machine = self._machine
-        if self._boots != machine.host.boots:
-            self._boots = machine.host.boots
-            self.reload()
-            machine.swaps.clear()
-            for path in listed_swaps(machine):
-                swap_on(machine, path)
+        if self._boots != self._machine.host.boots:
+            self._boot()
         if not self.is_enabled(process.name) or self.refusal(process.name):
             self.stopped[process.name] = None
             process.kept_down = True

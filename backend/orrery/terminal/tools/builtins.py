@@ -54,6 +54,10 @@ _HOST = {
     "apt-cache": localized("shows their versions: apt-cache madison kubeadm", "버전 보기: apt-cache madison kubeadm"),
     "apt-mark": localized("pins their versions: hold, unhold, showhold", "버전 고정: hold, unhold, showhold"),
     "dpkg": localized("shows the installed versions: dpkg -l", "설치된 버전 보기: dpkg -l"),
+    "swapon": localized("shows swap, or turns it on: swapon --show", "스왑 보기, 켜기: swapon --show"),
+    "swapoff": localized("turns swap off: swapoff -a", "스왑 끄기: swapoff -a"),
+    "sysctl": localized("shows and sets kernel parameters", "커널 파라미터 보기, 설정"),
+    "reboot": localized("restarts this node", "이 노드 재부팅"),
     "tcpdump": localized(
         "shows network messages: tcpdump -i any port 6443 -n", "네트워크 메시지 보기: tcpdump -i any port 6443 -n",
     ),

@@ -10,6 +10,7 @@ import orjson
 from orrery.kernel import SECOND, Channel, RpcError, RpcFailure, localized
 from orrery.machinery.workloads.runtimes import kind_on, runtime_of, socket_of
 from orrery.node import cri
+from orrery.node.containerd.cni_config import NOT_READY_MESSAGE, NOT_READY_REASON
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import ShellState
 from orrery.userland.image import parse_reference
@@ -169,9 +170,10 @@ async def _pull(invocation: Invocation, options: ParsedOptions, channel: Channel
 
 async def _info(invocation: Invocation, options: ParsedOptions, channel: Channel) -> int:
     status = await call_runtime(channel, "Status")
+    reason, message = ("", "") if status["network_ready"] else (NOT_READY_REASON, NOT_READY_MESSAGE)
     conditions = [
         {"type": "RuntimeReady", "status": status["runtime_ready"], "reason": "", "message": ""},
-        {"type": "NetworkReady", "status": status["network_ready"], "reason": "", "message": ""},
+        {"type": "NetworkReady", "status": status["network_ready"], "reason": reason, "message": message},
     ]
     document = {"status": {"conditions": conditions}}
     invocation.stdout(orjson.dumps(document, option=orjson.OPT_INDENT_2).decode() + "\n")

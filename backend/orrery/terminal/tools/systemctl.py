@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime
+from functools import partial
 
-from orrery.kernel import SECOND, Process, localized
+from orrery.kernel import MILLISECOND, SECOND, Process, localized
 from orrery.machinery.workloads.runtimes import process_of, unit_of
 from orrery.node.containerd.host_root import OWN_UNITS, PACKAGE_UNITS
 from orrery.node.system.systemd import KUBELET, UNIT, Systemd
@@ -30,6 +31,7 @@ _STALE = (
 _OF_THE_SYSTEM = (
     "apparmor", "chrony", "chronyd", "cron", "dbus", "firewalld", "networking", "rsyslog", "ssh", "sshd", "ufw",
 )
+_SHUTDOWN_AFTER_NS = 50 * MILLISECOND  # the command ends first
 _GREEN = "\x1b[0;1;32m"
 
 
@@ -334,7 +336,8 @@ def _power_off(shell: ShellState, invocation: Invocation, *, reboot: bool) -> in
                          "여기서는 노드만 종료할 수 있습니다. 다른 호스트에는 장애 주입을 사용하세요")
         invocation.stderr(f"systemctl: {shell.translated(only)}\n")
         return 1
-    node.machine.power_off(reboot=reboot)
+    kernel = shell.services.kernel
+    kernel.call_at(kernel.now_ns + _SHUTDOWN_AFTER_NS, partial(node.machine.power_off, reboot=reboot))
     return 0
 
 

@@ -85,6 +85,7 @@ async def _edits(shell: Shell, words: list[str], io: Io) -> int:
     return 1
 
 
+NOT_SIMULATED = tuple(sorted({*_COMMON, *_RARE, *_ANALYSERS}))
 APPLETS: Mapping[str, Tool] = {
-    **dict.fromkeys(sorted({*_COMMON, *_RARE, *_ANALYSERS}), _not_simulated), **dict.fromkeys(_EDITORS, _edits),
+    **dict.fromkeys(NOT_SIMULATED, _not_simulated), **dict.fromkeys(_EDITORS, _edits),
 }

@@ -47,7 +47,7 @@ def _is_skipped(call: ToolCall, source: str, target: str) -> bool:
 
 @operand_tool(
     f"{_PLACING} -r|-R|--recursive -a|--archive -p|--preserve[=] --no-preserve= -n|--no-clobber -u|--update "
-    "-L|--dereference -P|-d|--no-dereference", least=1,
+    "-L|--dereference -P|-d|--no-dereference -i|--interactive", least=1,
 )
 async def cp(call: ToolCall) -> None:
     for source, target in _pairs(call):
@@ -69,6 +69,10 @@ async def _copy(call: ToolCall, source: str, target: str, above: tuple[str, ...]
         return
     if _is_skipped(call, source, target):
         return
+    if "interactive" in call and not is_new and status.kind != "d":
+        call.io.err(f"cp: overwrite '{target}'? ")
+        if not (await call.io.stdin.line() or "").lower().startswith("y"):
+            return
     await call.shell.handle(min(status.size, 1 << 20))
     if status.kind == "d":
         problem = files.make_folder(new) if files.takes_files(parent_of(files.real(new))) else MISSING

@@ -1,0 +1,104 @@
+format: exercise/1
+id: broken-kubelet
+title: {en: A node is NotReady, ko: NotReady가 된 노드}
+topic: troubleshooting
+level: 2
+minutes: 8
+vary: {node: [worker-1, worker-2], mistake: [program, port, authority, flag, socket]}
+task:
+  en: |-
+    A colleague has done maintenance on the node `${{ saved.node }}` and gone home. Since then it is NotReady, although the machine is up.
+
+    Log in with `ssh ${{ saved.node }}`, find the mistake and correct it. The node must run new Pods again, and `kubectl logs` must work for them.
+  ko: |-
+    동료가 `${{ saved.node }}` 노드를 점검하고 퇴근했습니다. 그 뒤로 머신은 켜져 있는데 노드가 NotReady 상태입니다.
+
+    `ssh ${{ saved.node }}` 명령으로 접속해 잘못된 곳을 찾아 수정하세요. 이 노드에서 새 Pod가 다시 실행되고, 그 Pod에 `kubectl logs`도 동작해야 합니다.
+start: {cluster: small}
+problem:
+  - host: ${{ saved.node }}
+    run: >-
+      ${{ {
+      'program': 'sed -i s,/usr/bin/kubelet,/usr/local/bin/kubelet, /usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf',
+      'port': 'sed -i s/:6443/:6553/ /etc/kubernetes/kubelet.conf',
+      'authority': 'sed -i s,pki/ca.crt,pki/kubelet-ca.crt, /var/lib/kubelet/config.yaml',
+      'flag': 'echo KUBELET_EXTRA_ARGS=--network-plugin=cni > /etc/default/kubelet',
+      'socket': 'sed -i s,containerd/containerd.sock,dockershim.sock, /var/lib/kubelet/config.yaml'
+      }[saved.mistake] }}; systemctl daemon-reload; systemctl restart kubelet
+  - wait: "!nodes[saved.node].ready"
+goals:
+  - id: ready
+    text: {en: "`${{ saved.node }}` is Ready", ko: "`${{ saved.node }}` 노드가 Ready 상태다"}
+    check: nodes[saved.node].ready
+    holds: 5s
+    expected: {en: the kubelet reports that the node is ready, ko: kubelet이 노드가 준비되었다고 보고함}
+    found:
+      en: "${{ objects['nodes/' + saved.node].status.conditions.filter(c, c.type == 'Ready')[0].message }}"
+      ko: "${{ objects['nodes/' + saved.node].status.conditions.filter(c, c.type == 'Ready')[0].message }}"
+  - id: runs-pods
+    text: {en: "A new Pod starts there, and its log can be read", ko: 그 노드에서 새 Pod가 시작되고 로그를 읽을 수 있다}
+    needs: [ready]
+    after:
+      - run: >-
+          kubectl run node-check --image=busybox --overrides='{"spec": {"nodeName": "${{ saved.node }}"} }' -- sh -c 'echo started; sleep 600';
+          kubectl wait --for=condition=Ready pod/node-check --timeout=30s && kubectl logs node-check
+        mayFail: true
+    check: last.ok
+    expected: {en: "kubectl logs prints the Pod's line", ko: kubectl logs가 Pod의 로그를 출력함}
+    found: {en: "${{ last.output }}", ko: "${{ last.output }}"}
+hints:
+  - when: "!nodes[saved.node].ready"
+    text:
+      en: The kubelet reports a node's status. What does `systemctl status kubelet` say on the node?
+      ko: 노드 상태는 kubelet이 보고합니다. 노드에서 `systemctl status kubelet`을 실행하면 무엇이 나오나요?
+  - when: "!nodes[saved.node].ready"
+    text:
+      en: "`journalctl -u kubelet -n 20` names the cause. `systemctl cat kubelet` shows the command and all files that it reads. Compare them with those of the other worker."
+      ko: "`journalctl -u kubelet -n 20`에 원인이 나옵니다. `systemctl cat kubelet`은 실행 명령과 kubelet이 읽는 파일을 보여 줍니다. 다른 워커의 파일과 비교해 보세요."
+  - when: "!nodes[saved.node].ready && saved.mistake == 'program'"
+    text:
+      en: "203/EXEC means that systemd cannot run the program. Compare `ExecStart` in `10-kubeadm.conf` with `which kubelet`. After the change, run `systemctl daemon-reload`."
+      ko: "203/EXEC는 systemd가 프로그램을 실행하지 못했다는 뜻입니다. `10-kubeadm.conf`의 `ExecStart`를 `which kubelet` 결과와 비교하세요. 수정한 뒤에는 `systemctl daemon-reload`가 필요합니다."
+  - when: "!nodes[saved.node].ready && saved.mistake == 'port'"
+    text:
+      en: The kubelet runs, but its connections are refused. The API is at port 6443. Correct `server` in `/etc/kubernetes/kubelet.conf`, and restart the kubelet.
+      ko: kubelet은 실행 중이지만 연결이 거부됩니다. API 포트는 6443입니다. `/etc/kubernetes/kubelet.conf`의 `server`를 수정하고 kubelet을 재시작하세요.
+  - when: saved.mistake == 'authority'
+    text:
+      en: "`clientCAFile` in `/var/lib/kubelet/config.yaml` must name the cluster's authority, which is in `/etc/kubernetes/pki`. Without it, the kubelet does not accept the API server's requests for logs."
+      ko: "`/var/lib/kubelet/config.yaml`의 `clientCAFile`은 `/etc/kubernetes/pki`에 있는 클러스터 CA 파일을 가리켜야 합니다. 이 설정이 없으면 kubelet이 API 서버의 로그 요청을 받지 않습니다."
+  - when: "!nodes[saved.node].ready && saved.mistake == 'flag'"
+    text:
+      en: The flag `--network-plugin` was removed in Kubernetes 1.24. It comes from `/etc/default/kubelet`; delete it there.
+      ko: "`--network-plugin` 플래그는 Kubernetes 1.24에서 제거되었습니다. `/etc/default/kubelet`에서 이 플래그를 지우세요."
+  - when: "!nodes[saved.node].ready && saved.mistake == 'socket'"
+    text:
+      en: This node runs containerd, at `unix:///run/containerd/containerd.sock`. Correct `containerRuntimeEndpoint` in `/var/lib/kubelet/config.yaml`.
+      ko: 이 노드의 런타임은 containerd이고 소켓은 `unix:///run/containerd/containerd.sock`입니다. `/var/lib/kubelet/config.yaml`의 `containerRuntimeEndpoint`를 수정하세요.
+solutions:
+  - - host: ${{ saved.node }}
+      run: >-
+        sed -i s,/usr/local/bin,/usr/bin, /usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf;
+        sed -i s/:6553/:6443/ /etc/kubernetes/kubelet.conf; echo KUBELET_EXTRA_ARGS= > /etc/default/kubelet;
+        sed -i -e s,kubelet-ca.crt,ca.crt, -e s,dockershim.sock,containerd/containerd.sock, /var/lib/kubelet/config.yaml;
+        systemctl daemon-reload; systemctl restart kubelet
+  - - host: ${{ saved.node }}
+      run: >-
+        ln -s /usr/bin/kubelet /usr/local/bin/kubelet; scp cp-1:/etc/kubernetes/kubelet.conf /etc/kubernetes/kubelet.conf;
+        echo KUBELET_EXTRA_ARGS=--client-ca-file=/etc/kubernetes/pki/ca.crt --container-runtime-endpoint=unix:///run/containerd/containerd.sock
+        > /etc/default/kubelet; systemctl restart kubelet
+cheats:
+  - [run: "ssh ${{ saved.node }} systemctl restart kubelet"]
+  - [run: "kubectl delete node ${{ saved.node }}"]
+  - - run: >-
+        kubectl patch node ${{ saved.node }} --subresource=status -p '{"status": {"conditions": [{"type": "Ready", "status": "True"}]} }'
+within: 30s
+debrief:
+  en: >-
+    The kubelet is not a Pod: systemd starts it, with the command in its unit and drop-in, and it reads kubelet.conf and config.yaml
+    only when it starts. With a mistake in any of them it exits, or cannot reach the API, so nothing renews the node's lease.
+    The API then only knows that the kubelet is silent; the reason is in the node's journal.
+  ko: >-
+    kubelet은 Pod가 아닙니다. systemd가 유닛과 드롭인에 적힌 명령으로 실행하고, kubelet은 시작할 때만 kubelet.conf와 config.yaml을 읽습니다.
+    이 중 하나라도 잘못되면 kubelet이 종료되거나 API에 접속하지 못해 노드의 리스가 갱신되지 않습니다.
+    API로는 kubelet의 보고가 끊겼다는 것만 알 수 있고, 이유는 노드의 저널에 있습니다.

@@ -1,0 +1,76 @@
+format: exercise/1
+id: static-pod
+title: {en: A Pod that needs no control plane, ko: 컨트롤 플레인 없이 실행되는 Pod}
+topic: architecture
+level: 1
+minutes: 5
+allow: [why, pictures]
+vary: {node: [worker-1, worker-2], app: [status, notice, beacon]}
+task:
+  en: |-
+    The node `${{ saved.node }}` should serve a page even while the control plane is down.
+
+    Create a static Pod there (`ssh ${{ saved.node }}`), with the name `${{ saved.app }}` and the image `nginx:1.27`, in the namespace `default`. kubectl will show it as `${{ saved.app }}-${{ saved.node }}`.
+  ko: |-
+    `${{ saved.node }}` 노드는 컨트롤 플레인이 멈춰도 페이지를 서비스해야 합니다.
+
+    이 노드(`ssh ${{ saved.node }}`)에 스태틱 Pod를 만드세요. 이름은 `${{ saved.app }}`, 이미지는 `nginx:1.27`, 네임스페이스는 `default`입니다. kubectl에는 `${{ saved.app }}-${{ saved.node }}` 이름으로 표시됩니다.
+start:
+  cluster: small
+  do:
+    - save: {pod: "'pods/' + saved.app + '-' + saved.node"}
+goals:
+  - id: runs
+    text:
+      en: "The static Pod `${{ saved.app }}` runs nginx 1.27 on `${{ saved.node }}`"
+      ko: "`${{ saved.node }}` 노드에서 스태틱 Pod(`${{ saved.app }}`)가 nginx 1.27을 실행한다"
+    check: >-
+      'kubernetes.io/config.mirror' in objects[saved.pod].metadata.annotations && objects[saved.pod].spec.nodeName == saved.node
+      && objects[saved.pod].status.containerStatuses.exists(c, c.ready && c.image.contains('nginx:1.27'))
+    holds: 3s
+    expected: {en: a ready Pod that the kubelet has started from a file, ko: kubelet이 파일을 읽어 시작한 Ready 상태의 Pod}
+    found:
+      en: "phase ${{ objects[saved.pod].status.phase }}, owner ${{ objects[saved.pod].metadata.ownerReferences[0].kind }}"
+      ko: "상태 ${{ objects[saved.pod].status.phase }}, 소유자 ${{ objects[saved.pod].metadata.ownerReferences[0].kind }}"
+  - id: stays
+    text: {en: It still answers after `kubectl delete pod`, ko: "`kubectl delete pod` 뒤에도 계속 응답한다"}
+    needs: [runs]
+    after:
+      - save: {ip: "objects[saved.pod].status.podIP"}
+      - run: kubectl delete ${{ saved.pod }} --wait=false
+      - wait: 5s
+      - {run: "curl -sS -m 2 -o /dev/null ${{ saved.ip }}", host: "${{ saved.node }}", mayFail: true}
+    check: last.ok
+    expected: {en: the same Pod answers at port 80, ko: 같은 Pod가 80번 포트에서 응답함}
+    found: {en: "${{ last.output }}", ko: "${{ last.output }}"}
+hints:
+  - text:
+      en: A kubelet runs every Pod whose manifest is in one folder of its node. `staticPodPath` in `/var/lib/kubelet/config.yaml` names that folder.
+      ko: kubelet은 노드의 특정 디렉터리에 매니페스트가 있는 Pod를 모두 실행합니다. 그 디렉터리는 `/var/lib/kubelet/config.yaml`의 `staticPodPath`에 적혀 있습니다.
+  - when: "!(saved.pod in objects)"
+    text:
+      en: "`kubectl run ${{ saved.app }} --image=nginx:1.27 --dry-run=client -o yaml` prints a manifest without creating anything."
+      ko: "`kubectl run ${{ saved.app }} --image=nginx:1.27 --dry-run=client -o yaml` 명령은 아무것도 만들지 않고 매니페스트만 출력합니다."
+  - text:
+      en: On `${{ saved.node }}`, save the manifest as `/etc/kubernetes/manifests/${{ saved.app }}.yaml`. If no Pod appears, `journalctl -u kubelet -n 10` says what is wrong with the file.
+      ko: "`${{ saved.node }}` 노드에서 매니페스트를 `/etc/kubernetes/manifests/${{ saved.app }}.yaml` 파일로 저장하세요. Pod가 나타나지 않으면 `journalctl -u kubelet -n 10`에서 파일의 문제를 확인할 수 있습니다."
+solutions:
+  - - host: ${{ saved.node }}
+      run: kubectl run ${{ saved.app }} --image=nginx:1.27 --dry-run=client -o yaml > /etc/kubernetes/manifests/page.yaml
+  - - host: ${{ saved.node }}
+      run: >-
+        mkdir /etc/kubelet.d; kubectl run ${{ saved.app }} --image=nginx:1.27 --dry-run=client -o json > /etc/kubelet.d/page.json;
+        sed -i s,/etc/kubernetes/manifests,/etc/kubelet.d, /var/lib/kubelet/config.yaml; systemctl restart kubelet
+cheats:
+  - - run: >-
+        kubectl run ${{ saved.app }}-${{ saved.node }} --image=nginx:1.27 --overrides='{"spec": {"nodeName": "${{ saved.node }}"} }'
+  - [run: "kubectl run ${{ saved.app }} --image=nginx:1.27 --dry-run=client -o yaml > /etc/kubernetes/manifests/page.yaml"]
+within: 30s
+debrief:
+  en: >-
+    The kubelet watches its staticPodPath and runs what it finds there, without scheduler or controllers. What kubectl shows is only a mirror Pod:
+    if you delete it, the container keeps running, and the kubelet creates the mirror again. kubeadm starts etcd and the API server in this way,
+    before there is any API.
+  ko: >-
+    kubelet은 staticPodPath를 지켜보다가 그 안의 Pod를 스케줄러나 컨트롤러 없이 실행합니다. kubectl에 보이는 것은 미러 Pod일 뿐이어서,
+    삭제해도 컨테이너는 계속 실행되고 kubelet이 미러 Pod를 다시 만듭니다. kubeadm도 API가 아직 없을 때 이 방법으로 etcd와 API 서버를 시작합니다.
