@@ -8,6 +8,7 @@ time_left       how long a replay will still take
 feed            the batches of a run, for any number of pages
 branch          one branch: its run, its origin and its state
 recovery        how a run goes on after its process has ended by itself
+side_turns      how many runs may try the goals of exercises at once
 announcer       tells the runs about all branches
 run_manager     all branches of the server
 scene_branches  a branch for each scene

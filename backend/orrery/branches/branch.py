@@ -10,6 +10,7 @@ from orrery.branches.connection import RunConnection, RunLost
 from orrery.branches.feed import KEPT_FOR_ONE, Feed, RecordedFeed
 from orrery.branches.recovery import Recovery
 from orrery.branches.run_process import ProcessLink
+from orrery.exercises.progress import AttemptProgress, TakenHelp
 from orrery.host.protocol import CLIENT_S
 from orrery.host.recording_files import last_state
 from orrery.host.run_folder import RunFolder
@@ -60,6 +61,12 @@ class Branch:
         self.recovery = Recovery(folder)
         self.scene_progress: SceneProgress | None = None  # of the scene that plays in it
         self.on_scene: Callable[[], object] = lambda: None
+        self.is_of_exercise = False  # a student's attempt or its copy, and not an ordinary branch from one
+        self.prepared: ProcessLink | None = None  # a process with the beginning of a new branch's run
+        self.help = TakenHelp()  # that its attempt gets, if its run does not have it
+        self.ends_s = 0.0  # when the time of its exam is up, in Unix seconds; 0: never
+        self.attempt: AttemptProgress | None = None
+        self.on_attempt: Callable[[], object] = lambda: None
 
     @property
     def connection(self) -> RunConnection:
@@ -101,6 +108,9 @@ class Branch:
             if progress != self.scene_progress:
                 self.scene_progress = progress
                 self.on_scene()
+        elif name == "attempt":
+            self.attempt = AttemptProgress.model_validate_json(data)
+            self.on_attempt()
         elif name == "problem":
             self.problem = data
         elif name == "near-end":

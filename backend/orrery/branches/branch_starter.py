@@ -11,6 +11,7 @@ from typing import Any, Protocol
 from orrery.branches.branch import Branch
 from orrery.branches.connection import RunCallFailed, RunLost
 from orrery.branches.run_process import ProcessLink, RunProcesses
+from orrery.branches.side_turns import SideTurns
 from orrery.branches.time_left import TimeLeft
 from orrery.kernel import localized
 from orrery.kernel.localized import error_message
@@ -58,6 +59,7 @@ class BranchStarter:
         self._pace = pace
         self._plugins = plugins
         self._owner = owner
+        self._side_turns = SideTurns()
 
     def make(self, branch: Branch, prepare: Callable[[], object]) -> None:
         """Opens the branch's run in the background, after `prepare` has written its folder."""
@@ -96,6 +98,7 @@ class BranchStarter:
                     "folder": await process.open_folder(branch.folder), "branch": branch.id, "name": branch.name,
                     "pace": self._pace, "plugins": self._plugins,
                     "checkpoint_bytes": self._owner.checkpoint_bytes_of(branch),
+                    "help": branch.help.model_dump_json(), "ends_s": branch.ends_s,
                 })
                 branch.begin(opened)
                 process.on_end = lambda: self._lost(branch)
@@ -109,7 +112,8 @@ class BranchStarter:
 
     async def _copy_for(self, branch: Branch) -> ProcessLink | None:
         """A process that continues from an instant before a new branch begins; None if there is none."""
-        for process, t_ns in list(self._sources(branch)):
+        prepared, branch.prepared = [(branch.prepared, 0)] if branch.prepared is not None else [], None
+        for process, t_ns in [*self._sources(branch), *prepared]:
             with contextlib.suppress(RunLost, RunCallFailed):
                 if (copy := await self._processes.resume(process, t_ns)) is not None:
                     return copy
@@ -149,6 +153,8 @@ class BranchStarter:
             branch.state, branch.message = "failed", error_message(error)
 
     def _take_news(self, branch: Branch, left: TimeLeft, name: str, data: Any) -> None:
+        if name == "side-work" and branch.process is not None:
+            self._side_turns.wanted_by(branch.process.connection)
         if name != "progress":
             branch.take_news(name, data)
             if name == "problem":

@@ -71,7 +71,8 @@ class RunManager:
         self.branches: dict[str, Branch] = {}
         self._announcer = Announcer(lambda: self.branches, self.views, self._settings_of)
         plugins = sources_of(config.scheduler_plugins)
-        self._starter = BranchStarter(self.processes, pace, plugins, run_memory or run_bytes(), self)
+        self.run_bytes = run_memory or run_bytes()
+        self._starter = BranchStarter(self.processes, pace, plugins, self.run_bytes, self)
 
     # -- finding a run
 
@@ -80,8 +81,12 @@ class RunManager:
         """The branch that real clients use. After a crash, the main run comes first."""
         branch = self.branches[self._clients]
         if self.branches[MAIN].state != "making":
-            self._wake(branch)
+            self.wake(branch)
         return branch
+
+    def has_clients(self, branch: Branch) -> bool:
+        """Whether it is the one that real clients use."""
+        return branch.id == self._clients
 
     def for_clients(self, branch_id: str) -> Branch:
         """A branch for a request of a real client; "" is the one that they use now. Raises LookupError."""
@@ -95,7 +100,7 @@ class RunManager:
     def find(self, branch_id: str) -> Branch:
         """A branch that is ready; "" is the main one. Raises LookupError."""
         branch = self.known(branch_id or MAIN)
-        self._wake(branch)
+        self.wake(branch)
         if branch.state != "ready":
             raise NotReady(branch.why_not_ready())
         return branch
@@ -104,7 +109,7 @@ class RunManager:
         """What a page gets that shows this branch, or the main one if there is none; None if there is nothing yet."""
         branch = self.branches.get(branch_id)
         if branch is not None:
-            self._wake(branch)
+            self.wake(branch)
         if branch is None or branch.feed is None:
             branch = self.branches[MAIN]
         return branch.feed
@@ -165,9 +170,9 @@ class RunManager:
             await self.begin()
             return
         self.is_continued = True
-        self._wake(main)
+        self.wake(main)
 
-    def _wake(self, branch: Branch) -> None:
+    def wake(self, branch: Branch) -> None:
         """Starts the process of a branch that has none, if there is enough memory. Shows its recording meanwhile."""
         if branch.state != "stored":
             return
@@ -221,6 +226,15 @@ class RunManager:
         branch = self._add(document.name or f"seed {document.seed}", document.seed)
         branch.has_own_cluster = has_own_cluster
         self._starter.make(branch, lambda: branch.folder.create(document))
+        return branch
+
+    def make(
+        self, name: str, seed: int, write: Callable[[RunFolder], object], *, folder: RunFolder | None = None,
+        is_replacement: bool = False,
+    ) -> Branch:
+        """A new branch whose folder `write` fills in the background. One that will replace another needs no room."""
+        branch = self._add(name, seed, folder=folder, needs_room=not is_replacement)
+        self._starter.make(branch, lambda: write(branch.folder))
         return branch
 
     def open_stored(self, run: str) -> Branch:
@@ -292,8 +306,21 @@ class RunManager:
 
     def _add(
         self, name: str, seed: int, *, parent: str | None = None, forked_ns: int | None = None,
-        folder: RunFolder | None = None,
+        folder: RunFolder | None = None, needs_room: bool = True,
     ) -> Branch:
+        if needs_room:
+            self._find_place()
+        self._count += 1
+        branch_id = f"b{self._count}"
+        branch = Branch(
+            branch_id, name.strip() or f"branch {self._count}", folder or self.store.new_folder(), seed, parent=parent
+        )
+        branch.forked_ns = forked_ns
+        self.branches[branch_id] = branch
+        self.announce()
+        return branch
+
+    def _find_place(self) -> None:
         """Raises ValueError if there are too many branches. One without a process makes room."""
         resting = [branch for branch in self.branches.values() if branch.state == "stored" and branch.id != MAIN]
         unused = min(resting, key=lambda branch: branch.is_used, default=None)
@@ -308,15 +335,6 @@ class RunManager:
             ))
         if not self._make_room():
             raise ValueError(NO_MEMORY)
-        self._count += 1
-        branch_id = f"b{self._count}"
-        branch = Branch(
-            branch_id, name.strip() or f"branch {self._count}", folder or self.store.new_folder(), seed, parent=parent
-        )
-        branch.forked_ns = forked_ns
-        self.branches[branch_id] = branch
-        self.announce()
-        return branch
 
     def _make_room(self) -> bool:
         """Whether another process may start. If memory is short, that of a branch which nobody uses now is ended; it
@@ -363,7 +381,11 @@ class RunManager:
     def set_voting(self, is_voting: bool) -> None:
         if is_voting != self.is_voting:
             self.is_voting = is_voting
-            self._announcer.tell_all()
+            self.tell_all()
+
+    def tell_all(self) -> None:
+        """All runs get their settings at once."""
+        self._announcer.tell_all()
 
     def trim(self) -> None:
         """Deletes the oldest runs if there are too many on the disk."""
@@ -377,9 +399,9 @@ class RunManager:
 
     def _settings_of(self, branch: Branch) -> dict[str, object]:
         return {
-            "name": branch.name, "plays_unwatched": branch.id in (MAIN, self._clients),
+            "plays_unwatched": branch.id in (MAIN, self._clients) and not branch.is_of_exercise,
             "checkpoint_bytes": self.checkpoint_bytes_of(branch), "saves_cpu": bool(branch.owner),
-            "is_frozen": self.is_voting and bool(branch.owner),
+            "is_frozen": self.is_voting and bool(branch.owner), "name": branch.name, "ends_s": branch.ends_s,
         }
 
     def _keep_state(self) -> None:

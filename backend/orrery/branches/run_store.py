@@ -5,10 +5,12 @@
     runs/ID/lock         locked by the server that shows the run; the lock ends with its process
     runs/ID/server.json  in the folder of a server's main run: its branches. A server that stops deletes it, so only
                          one that crashed leaves it behind.
+    runs/ID/attempt.json in the folder of a student's attempt, and `exams/` (see `orrery.classroom.students`)
 
 A run is checked and repaired when a server takes it (`RunFolder.repair`).
 
-Several servers may use the same folder. Above `most_bytes` the oldest runs that nobody has named or opened are deleted.
+Several servers may use the same folder. Above `most_bytes` the oldest runs that nobody has named or opened are deleted;
+of attempts only the recordings, which a replay makes again.
 """
 
 import logging
@@ -44,7 +46,7 @@ except ImportError:  # Windows: a run is not protected from other servers
 FORMAT = {"orrery": "data/1"}
 MAX_BYTES = 4 << 30
 TRIM_EVERY_S = 60.0
-SERVER = "server.json"
+SERVER, ATTEMPT = "server.json", "attempt.json"
 RUN_ID = re.compile(r"[0-9a-f]{16}")
 LISTED_JOURNAL_BYTES = 256 << 10  # the list checks journals up to this size; longer ones are checked on opening
 
@@ -189,10 +191,17 @@ class RunStore:
 
     # -- the list
 
+    def attempts(self) -> Iterator[RunFolder]:
+        return (folder for folder in self._folders() if self.is_attempt(folder.id))
+
+    def is_attempt(self, run: str) -> bool:
+        return RUN_ID.fullmatch(run) is not None and (self._runs / run / ATTEMPT).exists()
+
     def list(self, branches: Mapping[str, str]) -> RunList:
-        """All runs. `branches`: the branches of this server, by their runs."""
+        """All runs but attempts. `branches`: the branches of this server, by their runs."""
         sizes = {folder.id: _sizes(folder.path) for folder in self._folders()}
-        found = [self._view(RunFolder(self._runs / run), branches, sum(sizes[run].values())) for run in sizes]
+        listed = (run for run in sizes if not self.is_attempt(run))
+        found = [self._view(RunFolder(self._runs / run), branches, sum(sizes[run].values())) for run in listed]
         return RunList(
             runs=tuple(sorted(filter(None, found), key=lambda run: run.created_s, reverse=True)),
             bytes=_total(sizes), most_bytes=self._most_bytes,
@@ -224,10 +233,19 @@ class RunStore:
         folders = sorted(self._folders(), key=_last_use_s)
         sizes = {folder.id: _sizes(folder.path) for folder in folders}
         for folder in folders:
+            is_attempt = self.is_attempt(folder.id)
+            if is_attempt and not folder.recording.exists():
+                continue
             if _total(sizes) <= self._most_bytes:
                 return
             with suppress(OSError, ValueError):
-                if folder.id not in self._locks and not folder.header().named and self._lock(folder):
+                if folder.id in self._locks:
+                    continue
+                if is_attempt and (descriptor := _locked(folder)) is not None:
+                    shutil.rmtree(folder.recording, ignore_errors=True)
+                    os.close(descriptor)
+                    sizes[folder.id] = _sizes(folder.path)
+                elif not is_attempt and not folder.header().named and self._lock(folder):
                     self._remove(folder)
                     del sizes[folder.id]
 

@@ -6,4 +6,5 @@ teaching     what is kept through a crash: the place, the clock, votes and table
 ballots      the votes on a question, and all votes as CSV
 views        what the class is told, and what only the presenter is
 shelf        the lessons that can be started
+students/    exercises, exams and the roster
 """

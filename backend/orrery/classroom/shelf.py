@@ -5,7 +5,7 @@ from collections.abc import Sequence
 
 from orrery.kernel import localized
 from orrery.lessons.format import Lesson
-from orrery.lessons.library import BUILT_IN, built_in
+from orrery.lessons.library import BUILT_IN, built_in, built_in_exams
 
 MOST_OPENED = 20  # the oldest one makes room
 
@@ -16,11 +16,24 @@ class Shelf:
         self._opened: dict[str, Lesson] = {}
 
     def all(self) -> dict[str, Lesson]:
-        return {**dict(reversed(self._opened.items())), **self._given, **{n: built_in(n).lesson for n in BUILT_IN}}
+        """Without the exams."""
+        own = {name: lesson for name, lesson in self.own().items() if not lesson.exam}
+        return own | {name: built_in(name).lesson for name in BUILT_IN}
+
+    def own(self) -> dict[str, Lesson]:
+        """Those that are not built in, the latest first."""
+        return dict(reversed(self._opened.items())) | self._given
+
+    def exams(self) -> dict[str, Lesson]:
+        return {name: lesson for name, lesson in self.own().items() if lesson.exam} | built_in_exams()
 
     def find(self, lesson_id: str) -> Lesson:
         """Raises ValueError."""
         found = self.all().get(lesson_id)
+        if found is None and lesson_id in self.exams():
+            raise ValueError(localized(
+                "this is a practice exam: begin it under Exercises", "모의시험입니다. 실습 목록에서 시작하세요."
+            ))
         if found is None:
             raise ValueError(localized("there is no lesson '{name}'", "{name} 수업이 없습니다.", name=lesson_id))
         return found

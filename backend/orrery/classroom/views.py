@@ -47,7 +47,7 @@ def state_of(conductor: Conductor, *, for_presenter: bool) -> LessonState:
     is_reached = own is not None and own.waits and own.step == teaching.caption.number
     waits = is_reached if conductor.detour is None else progress is not None and progress.waits
     away = words(LIVE) if conductor.live else conductor.detour.section.title if conductor.detour else None
-    result = None
+    result, exercise = None, teaching.caption.placed.step.exercise
     if conductor.detour is not None and progress is not None and waits and teaching.caption.kind == "table":
         placed = conductor.detour.section.steps[min(progress.step, len(conductor.detour.section.steps) - 1)]
         result = next(iter(progress.results.get(placed.place, ())), None)
@@ -57,7 +57,7 @@ def state_of(conductor: Conductor, *, for_presenter: bool) -> LessonState:
         is_preparing=conductor.is_preparing, is_over=conductor.is_over, away=away, result=result,
         problem=_problem(conductor) if for_presenter else None, table=_table(conductor, teaching),
         question=_question(teaching, is_reached=is_reached, for_presenter=for_presenter),
-        desk=_desk(teaching) if for_presenter else None,
+        desk=_desk(teaching) if for_presenter else None, exercise=exercise.id if exercise is not None else "",
     ))
 
 

@@ -6,6 +6,7 @@ an attempt continues wherever its run is replayed, and checking never changes th
 exercise_run     a run that can have an attempt: begin here
 attempt          its goals, rules and hints, checked once a second
 goals            the state of one goal
+progress         how far it has come, for lists and the roster
 student_actions  what the student has changed
 shortcuts        the inputs that an exercise refuses
 performing       carries out the actions of a file

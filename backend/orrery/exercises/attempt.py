@@ -80,7 +80,9 @@ class Attempt:
 
     @property
     def allowed(self) -> tuple[Any, ...]:
-        return (*self.exercise.allow, *self.aids) if self.is_open else (*AIDS, "faults", "repair", "images")
+        """A copy allows all shortcuts, but only the aids of its attempt."""
+        aids = (*self.exercise.allow, *self.aids) if self.passed_at is None else AIDS
+        return aids if self.is_open else tuple(dict.fromkeys((*aids, "faults", "repair", "images")))
 
     @property
     def hints_used(self) -> int:

@@ -3,12 +3,13 @@
 It has no start, no goals and no results that anybody trusts: `resume` takes those from the exercise itself.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from itertools import dropwhile
 from typing import Literal
 
 from pydantic import Field, ValidationError
 
+from orrery.exercises.attempt import RunPlace
 from orrery.exercises.exercise_run import BEGIN, BLAMED, COPY, TRIED, TRY, ExerciseRun
 from orrery.exercises.trials import outcome_of
 from orrery.kernel import HOUR, SECOND, Input, localized
@@ -43,19 +44,23 @@ class HandIn(Model):
 def handed_attempt(run: ExerciseRun) -> HandedAttempt:
     """Up to now, or until the exercise was solved."""
     attempt, kernel = run.begun_attempt(), run.kernel
-    until_ns, until_steps, count = attempt.passed_at or (kernel.now_ns, kernel.steps, len(kernel.inbox.inputs))
-    own = list(dropwhile(lambda item: item.kind != BEGIN, kernel.inbox.inputs[:count]))
-    begin = own[0]
-    inputs = tuple(
+    until = attempt.passed_at or RunPlace(kernel.now_ns, kernel.steps, len(kernel.inbox.inputs))
+    return handed_from(kernel.inbox.inputs[: until.inputs], until, seed=run.seed, epoch_s=kernel.epoch_s)
+
+
+def handed_from(inputs: Sequence[Input], until: RunPlace, *, seed: int, epoch_s: int) -> HandedAttempt:
+    """From all inputs of a run. Raises ValueError if it has no exercise."""
+    begin, *own = dropwhile(lambda item: item.kind != BEGIN, inputs[: until.inputs])
+    documents = tuple(
         InputDocument(
             steps=item.steps - begin.steps, time_ns=item.time_ns - begin.time_ns, kind=item.kind,
             payload={**item.payload, "failed_in": None} if item.kind == TRIED else item.payload,
         )
-        for item in own[1:]
+        for item in own
     )
     return HandedAttempt(
-        exercise=attempt.exercise.id, seed=run.seed, epoch_s=kernel.epoch_s, inputs=inputs,
-        until_ns=until_ns - begin.time_ns, until_steps=until_steps - begin.steps,
+        exercise=begin.payload["exercise"]["id"], seed=seed, epoch_s=epoch_s, inputs=documents,
+        until_ns=min(until.time_ns - begin.time_ns, LONGEST_NS), until_steps=max(0, until.steps - begin.steps),
     )
 
 

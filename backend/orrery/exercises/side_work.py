@@ -8,29 +8,55 @@ Work whose result never comes is due again.
 """
 
 from functools import partial
+from typing import NamedTuple
 
 import orjson
 
 from orrery.exercises.copies import CopyLost, CopyWork
 from orrery.exercises.decisive_action import decisive_action, suspects
 from orrery.exercises.exercise_run import BLAMED, TRIED, TRY, ExerciseRun
+from orrery.exercises.goals import TrialOutcome
 from orrery.exercises.trials import outcome_of
+from orrery.kernel import localized
 from orrery.lessons.format import Goal
+from orrery.records.base import Model
 from orrery.records.exercises import Setback
+from orrery.records.texts import words
+
+GIVEN_UP = localized(
+    "This could not be checked: the copy of the cluster needed too much time or memory. It is tried again after your "
+    "next change.",
+    "클러스터 복사본에 시간이나 메모리가 너무 많이 들어 확인하지 못했습니다. 다음에 무언가를 바꾸면 다시 확인합니다.",
+)
 
 
-def due_work(run: ExerciseRun) -> CopyWork | None:
+class DueWork(NamedTuple):
+    """`otherwise`: the result to take if the work is given up."""
+
+    work: CopyWork
+    otherwise: str
+
+    def __call__(self, run: ExerciseRun) -> str:
+        return self.work(run)
+
+
+def has_due_work(run: ExerciseRun) -> bool:
+    attempt = run.attempt
+    return attempt is not None and attempt.is_open and (_unexplained(run) or attempt.due_goal()) is not None
+
+
+def due_work(run: ExerciseRun) -> DueWork | None:
     """Ask only while no other work of this run is under way."""
     attempt = run.attempt
     if attempt is None or not attempt.is_open:
         return None
-    setback = next(iter(attempt.setbacks), None)
-    if setback is not None and setback.t_ns > attempt.blamed_ns and len(suspects(run, setback)) > 1:
-        return partial(_blame, setback)
+    if (setback := _unexplained(run)) is not None:
+        return DueWork(partial(_blame, setback), _result(BLAMED, setback))
     if (goal := attempt.due_goal()) is None:
         return None
     run.kernel.inbox.take(TRY, {"goal": goal.id})
-    return partial(_try, goal)
+    unknown = TrialOutcome(goal=goal.id, actions=attempt.actions.count, state="unknown", found=words(GIVEN_UP))
+    return DueWork(partial(_try, goal), _result(TRIED, unknown))
 
 
 def take_result(run: ExerciseRun, result: str) -> None:
@@ -45,7 +71,7 @@ def try_due_goals(run: ExerciseRun) -> None:
 
 
 def _try(goal: Goal, run: ExerciseRun) -> str:
-    return orjson.dumps([TRIED, outcome_of(run, goal).model_dump(mode="json")]).decode()
+    return _result(TRIED, outcome_of(run, goal))
 
 
 def _blame(setback: Setback, run: ExerciseRun) -> str:
@@ -53,4 +79,15 @@ def _blame(setback: Setback, run: ExerciseRun) -> str:
         action = decisive_action(run, setback)
     except CopyLost:
         action = setback.action
-    return orjson.dumps([BLAMED, setback.model_copy(update={"action": action}).model_dump(mode="json")]).decode()
+    return _result(BLAMED, setback.model_copy(update={"action": action}))
+
+
+def _unexplained(run: ExerciseRun) -> Setback | None:
+    attempt = run.begun_attempt()
+    setback = next(iter(attempt.setbacks), None)
+    is_open = setback is not None and setback.t_ns > attempt.blamed_ns and len(suspects(run, setback)) > 1
+    return setback if is_open else None
+
+
+def _result(kind: str, payload: Model) -> str:
+    return orjson.dumps([kind, payload.model_dump(mode="json")]).decode()

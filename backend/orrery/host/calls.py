@@ -5,6 +5,7 @@ from collections import deque
 from collections.abc import Callable, Mapping
 from typing import Any
 
+from orrery.exercises.shortcuts import ShortcutRefused
 from orrery.host.protocol import WINDOW, Kind, pack
 
 log = logging.getLogger("orrery.run")
@@ -131,6 +132,8 @@ class CallServer:
         """An error of one call ends neither the run nor other calls."""
         try:
             work()
+        except ShortcutRefused as error:
+            call.fail(str(error))
         except Exception as error:
             log.error("A request to the run failed.", exc_info=error)
             call.fail("an unexpected error occurred; see the server's log")

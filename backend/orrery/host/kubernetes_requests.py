@@ -18,7 +18,7 @@ from orrery.host import outside_clock
 from orrery.host.calls import OpenCall
 from orrery.host.client_times import Translator
 from orrery.host.credentials import identity_of, kept_headers
-from orrery.host.live_run import LiveRun
+from orrery.host.live_run import TIME_IS_UP, LiveRun
 from orrery.host.promises import Work
 from orrery.machinery.encoding.bodies import JSON, encode_body, encode_watched, is_pretty
 from orrery.machinery.wire import ApiResponse, status_failure
@@ -44,7 +44,11 @@ class KubernetesRequests:
     async def _forward(self, call: OpenCall) -> None:
         run, asked = self._run, call.arguments
         run.note_client()
-        if not await run.is_running_within(MAX_PAUSED_S):
+        is_running = run.is_time_up or await run.is_running_within(MAX_PAUSED_S)
+        if run.is_time_up:
+            _answer(call, failure(403, "Forbidden", str(TIME_IS_UP)))
+            return
+        if not is_running:
             message = "the simulated cluster's clock is paused; press play and try again"
             _answer(call, failure(504, "Timeout", message))
             return

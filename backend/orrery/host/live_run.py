@@ -7,20 +7,21 @@ Nothing here waits: the program around the run calls `play` and `timers.run_due`
 """
 
 import secrets
-from collections.abc import Callable, Generator, Iterable, Iterator
+from collections.abc import Callable, Generator, Iterable, Iterator, Mapping
 from contextlib import nullcontext
-from time import monotonic
-from typing import NamedTuple
+from time import monotonic, time
+from typing import Any, NamedTuple
 
 import orrery
 from orrery.cluster import ClusterConfig
-from orrery.exercises.exercise_run import ExerciseRun
+from orrery.exercises.exercise_run import BLAMED, HELP, TRIED, TRY, ExerciseRun
+from orrery.exercises.shortcuts import ShortcutRefused
 from orrery.host.collector import RunMemory
 from orrery.host.promises import WallTimers
 from orrery.host.protocol import CLIENT_S
 from orrery.host.recording_files import Recorder
 from orrery.host.step_marker import StepMarker
-from orrery.kernel import Input, Process
+from orrery.kernel import Input, Process, localized
 from orrery.machinery.etcd_ports import CLIENT_PORT
 from orrery.pace.controller import PaceController
 from orrery.pace.patience import Patience
@@ -35,6 +36,13 @@ DIGEST_EVERY_S = 1.0
 ANSWER_S = 20.0  # how long an action waits for the cluster, also if its page is closed meanwhile
 CHECK_S = 0.05  # how often a client that waits for the clock looks at it
 ETCD = "etcd"  # the name of a member's process
+SETTLE_S = 120.0  # an attempt plays on after an action, so that its goals are met while the student is at the next one
+TIME_IS_UP = localized(
+    "this exam is over, so nothing can be done in its cluster", "시험이 끝나 이 클러스터에서는 아무것도 할 수 없습니다."
+)
+_AFTER_THE_END = (
+    HELP, TRY, TRIED, BLAMED, "terminal-open", "terminal-close", "hang-up", "stream-end", "etcd-end", "etcd-hang-up",
+)
 
 
 class SentBatch(NamedTuple):
@@ -62,11 +70,12 @@ class LiveRun(ExerciseRun):
         self.poked = False  # the next step should come at once
         self.plays_unwatched = True  # False: it stops while it has no viewers
         self.is_frozen = False  # students' branches are paused while the class votes
+        self.ends_s = 0.0  # when the time of its exam is up, in Unix seconds; 0: never
         self.checkpoint_bytes = 0  # the memory for copies of this run at earlier instants
         self.saves_cpu = False  # it sends fewer batches while nothing happens: a class has a run for each student
         self.viewers = 0
         self._client_s = -CLIENT_S  # when a real client last asked for something
-        self._acted_s = -ANSWER_S
+        self._acted_s = -SETTLE_S
         self.hidden_viewers = 0  # those whose page is in the background
         self.waiting_requests = 0  # of real clients, held while the clock is paused
         self.player: ScenePlayer | None = None
@@ -87,6 +96,23 @@ class LiveRun(ExerciseRun):
     def recording_problem(self) -> str:
         """Why the recording cannot be written; "" if it can."""
         return self._recorder.problem if self._recorder is not None else ""
+
+    # -- exercises
+
+    @property
+    def is_time_up(self) -> bool:
+        return 0 < self.ends_s <= time()
+
+    def _begin(self, payload: Mapping[str, Any]) -> None:
+        """The run begins with the attempt: pages get nothing of the preparation."""
+        super()._begin(payload)
+        self.begun_ns, self.pace.focus = self.kernel.now_ns, None
+        self.store.begin()
+
+    def _refuse(self, kind: str, payload: Any) -> None:
+        if self.is_time_up and kind not in _AFTER_THE_END:
+            raise ShortcutRefused(TIME_IS_UP)
+        super()._refuse(kind, payload)
 
     # -- controls
 
@@ -133,12 +159,13 @@ class LiveRun(ExerciseRun):
     @property
     def is_needed(self) -> bool:
         """Whether time passes here: not in a branch that nobody looks at or works with."""
-        if self.is_frozen:
+        if self.is_frozen or self.is_time_up:
             return False
         if self.player is not None and self.player.runs_ahead:
             return True
         now_s = self.timers.clock()
-        is_worked_with = now_s - self._client_s < CLIENT_S or now_s - self._acted_s < ANSWER_S
+        after_action_s = SETTLE_S if self.attempt is not None and self.attempt.is_open else ANSWER_S
+        is_worked_with = now_s - self._client_s < CLIENT_S or now_s - self._acted_s < after_action_s
         return self.plays_unwatched or self.viewers > 0 or is_worked_with
 
     async def is_running_within(self, limit_s: float | None) -> bool:
@@ -208,6 +235,7 @@ class LiveRun(ExerciseRun):
         self.pace.pause()
         self.pace.focus = self.player = None
         self.viewers = self.hidden_viewers = self.waiting_requests = 0
+        self.ends_s = 0.0
         self.listeners.clear()
         self.actions.forget_clients()
         self.client_streams.forget_clients()

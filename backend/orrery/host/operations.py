@@ -1,13 +1,14 @@
 """What a program around a run can ask of it: an operation for each name of a call (see `protocol`)."""
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 
 from orrery.host.api import GENERAL_ROUTES, ROUTES
+from orrery.host.attempts import give_help, tell_failed_copy
 from orrery.host.calls import OpenCall, Operation
 from orrery.host.etcd_requests import etcd_call, etcd_http
 from orrery.host.kubernetes_requests import KubernetesRequests
 from orrery.host.kubernetes_streams import kubernetes_stream
-from orrery.host.live_run import LiveRun
+from orrery.host.live_run import TIME_IS_UP, LiveRun
 from orrery.host.refusals import HttpReply
 from orrery.host.routes import Routes
 from orrery.host.terminals import open_terminal
@@ -30,11 +31,20 @@ def operations_of(run: LiveRun) -> Mapping[str, Operation]:
         "section": lambda call: _prepare_section(run, call),
         "is-free": lambda call: _tell_whether_free(run, call),
         "kubernetes": kubernetes.serve,
-        "kubernetes-stream": lambda call: kubernetes_stream(run, call),
-        "etcd": lambda call: etcd_call(run, call),
+        "kubernetes-stream": lambda call: _in_time(kubernetes_stream, run, call),
+        "etcd": lambda call: _in_time(etcd_call, run, call),
         "etcd-http": lambda call: etcd_http(run, call),
         "terminal": lambda call: open_terminal(run, call),
+        "help": lambda call: give_help(run, call),
+        "failed-copy": lambda call: tell_failed_copy(run, call),
     }
+
+
+def _in_time(operation: Callable[[LiveRun, OpenCall], object], run: LiveRun, call: OpenCall) -> None:
+    if run.is_time_up:
+        call.fail(str(TIME_IS_UP))
+    else:
+        operation(run, call)
 
 
 def answer_general(call: OpenCall) -> None:
@@ -69,7 +79,7 @@ def _announce(run: LiveRun, call: OpenCall) -> None:
     """The branches of the server, for the pages, and this branch's own settings."""
     run.name, run.plays_unwatched = call.arguments["name"], call.arguments["plays_unwatched"]
     run.checkpoint_bytes, run.is_frozen = call.arguments["checkpoint_bytes"], call.arguments["is_frozen"]
-    run.saves_cpu = call.arguments["saves_cpu"]
+    run.saves_cpu, run.ends_s = call.arguments["saves_cpu"], call.arguments["ends_s"]
     if run.saves_cpu:
         run.history.save_memory()
     run.announce(tuple(BranchView.model_validate_json(view) for view in call.arguments["branches"]))
@@ -82,7 +92,7 @@ def _tell_whether_free(run: LiveRun, call: OpenCall) -> None:
     player = run.player
     if player is not None and call.arguments["stop"]:
         player.stop()
-    call.end(is_free(run, cleaning_up=player is not None and player.is_cleaning_up))
+    call.end(run.attempt is None and is_free(run, cleaning_up=player is not None and player.is_cleaning_up))
 
 
 def _play_scene(run: LiveRun, call: OpenCall) -> None:
@@ -98,6 +108,9 @@ def _prepare_section(run: LiveRun, call: OpenCall) -> None:
 
 
 def _play(run: LiveRun, call: OpenCall, player: ScenePlayer) -> None:
+    if run.attempt is not None:
+        call.fail("no scene can play in an exercise")
+        return
     run.player = player
     run.pace.play()
     run.poke()

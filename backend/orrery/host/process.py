@@ -2,6 +2,7 @@
 
 It connects to the Unix socket ADDRESS, says KEY, and gets a call "open" with the folder of a run (`run_folder`). It
 replays the run up to the instant that it had reached, and then plays it. It ends when the connection does.
+After the calls "boot" and "prepare" it waits with an exercise instead, and its copies are opened.
 
 It has one thread. In each round of its loop it takes messages, advances the run, writes the journal, and only then
 sends what it has to say: so nothing that anybody has seen can be lost.
@@ -16,10 +17,17 @@ import warnings
 from collections.abc import Callable, Generator
 from contextlib import suppress
 from functools import cache
+from itertools import islice
 from pathlib import Path
 from time import monotonic, sleep, time_ns
 from typing import Any
 
+from orrery.cluster import BootFailure
+from orrery.exercises.exercise_run import BEGIN, COPY
+from orrery.exercises.performing import ActionFailed
+from orrery.exercises.progress import AttemptProgress, progress_of
+from orrery.exercises.side_work import due_work, has_due_work, take_result
+from orrery.host.attempts import booted, carry_over, prepare
 from orrery.host.calls import CallServer, OpenCall
 from orrery.host.checkpoints import Checkpoints, Resumed
 from orrery.host.collector import collect_rarely
@@ -29,6 +37,7 @@ from orrery.host.pipe import ProcessPipe
 from orrery.host.protocol import Kind, Messages, pack
 from orrery.host.recording_files import Recorder
 from orrery.host.run_folder import SAME_STEP_NS, Journal, Position, RunFolder
+from orrery.host.side_fork import SideFork
 from orrery.host.step_limit import begin_step, end_on_limit
 from orrery.kernel.localized import error_message
 from orrery.run.documents import RunDocument
@@ -64,6 +73,10 @@ class RunProcess:
         self._opening: OpenCall | None = None
         self._replaying: Generator[int, None, None] | None = None
         self._run: LiveRun | None = None
+        self._prepared: LiveRun | None = None  # for an exercise
+        self._progress: AttemptProgress | None = None  # that the program knows
+        self._side_fork: SideFork | None = None
+        self._waits_for_turn = False  # at side work
         self._journal: Journal | None = None
         self._folder: RunFolder
         self._document: RunDocument
@@ -88,14 +101,20 @@ class RunProcess:
             self._left.append(self._server)
         self._pipe = pipe
         self._messages = Messages()
-        self._state, self._problem = None, ""
-        self._server = CallServer(
-            {"open": self._open, "http": answer_general, "fork": _fork, "ping": OpenCall.end}, pipe.send
-        )
+        self._state, self._problem, self._progress, self._waits_for_turn = None, "", None, False
+        self._server = CallServer({
+            "open": self._open, "http": answer_general, "fork": _fork, "ping": OpenCall.end, "boot": self._boot,
+            "prepare": self._prepare,
+        }, pipe.send)
 
     def _release(self) -> None:
         """Closes what belongs to the process that this one was copied from."""
         self._pipe.close()
+        if self._checkpoints is not None:
+            self._checkpoints.end()
+        if self._side_fork is not None:
+            self._side_fork.close()
+            self._side_fork = None
         if self._run is not None:
             self._run.release_recording()
         if self._journal is not None:
@@ -120,6 +139,24 @@ class RunProcess:
         if self._journal is not None:
             self._journal.close()
 
+    # -- preparing an exercise
+
+    def _boot(self, call: OpenCall) -> None:
+        try:
+            self._prepared = booted(call.arguments["document"])
+        except BootFailure as error:
+            call.fail(str(error))
+        call.end()
+
+    def _prepare(self, call: OpenCall) -> None:
+        assert self._prepared is not None
+        try:
+            call.end(prepare(self._prepared, call.arguments, self._begin_step))
+        except ActionFailed as error:
+            call.fail(f"{error.place}: {error}".removeprefix(": "))
+        self._server.operations["resume"] = _fork
+        gc.freeze()  # a collection would copy all memory that its copies share
+
     # -- opening
 
     def _open(self, call: OpenCall) -> None:
@@ -131,9 +168,10 @@ class RunProcess:
         self._folder = RunFolder(Path(arguments["folder"]))
         self._document = document = self._folder.outline()
         self._is_recorded = known = self._folder.has_recording()
-        run = self._run or LiveRun(
+        unshown = 0 if known else self._folder.place_of_last(BEGIN, COPY)
+        run = self._run or self._prepared or LiveRun(
             document.seed, document.cluster(), epoch_s=document.epoch_s,
-            recorder=None if known else Recorder(self._folder.recording),
+            recorder=None if known or unshown else Recorder(self._folder.recording),
         )
         run.id, run.branch, run.name = self._folder.id, arguments["branch"], arguments["name"]
         self._position = position = self._folder.position() or Position(0, 0, paused=False)
@@ -142,10 +180,19 @@ class RunProcess:
         self._run, self._begun_ns, self._from_steps = run, run.begun_ns, run.kernel.steps
         run.checkpoint_bytes = arguments["checkpoint_bytes"]
         if document.until_ns:
-            left = self._folder.inputs(len(run.kernel.inbox.inputs))
-            self._replaying = run.replay(left, document.until_ns, document.until_steps or None, sending=not known)
+            self._replaying = self._repeat(run, unshown)
         else:
             self._begin(run)
+
+    def _repeat(self, run: LiveRun, unshown: int) -> Generator[int, None, None]:
+        """`unshown`: the inputs before the recording, which begins with an attempt, or with its copy."""
+        document, taken = self._document, len(run.kernel.inbox.inputs)
+        left = self._folder.inputs(taken)
+        if before := list(islice(left, max(0, unshown - taken))):
+            yield from run.replay(before, before[-1].time_ns, before[-1].steps, sending=False)
+        if unshown:
+            run.record(Recorder(self._folder.recording))
+        yield from run.replay(left, document.until_ns, document.until_steps or None, sending=not self._is_recorded)
 
     def _replay(self) -> None:
         """Repeats a part of the earlier run."""
@@ -190,8 +237,12 @@ class RunProcess:
         run.kernel.inbox.on_input = self._journal.add
         run.listeners.append(self._tell_batch)
         self._server.operations.update(operations_of(run))
-        self._server.operations["resume"] = self._resume
+        self._server.operations |= {"resume": self._resume, "side-work": lambda call: self._do_side_work(run, call)}
         self._take_checkpoint(run, at_once=not self._document.until_ns)  # a new run can be replayed from its beginning
+        carry_over(run, self._opening.arguments.get("help", ""))
+        run.ends_s = self._opening.arguments.get("ends_s", 0.0)
+        self._journal.flush()
+        self._tell_attempt(run)
         self._last_s = monotonic()
         self._opening.end({
             "id": run.id, "now_ns": run.kernel.now_ns, "begun_ns": run.begun_ns,
@@ -222,6 +273,8 @@ class RunProcess:
 
     def _step(self, run: LiveRun, journal: Journal) -> None:
         run.timers.run_due()
+        if self._side_fork is not None and self._side_fork.is_over():
+            self._side_fork = None
         now_s = monotonic()
         if run.poked or now_s - self._last_s >= FRAME_S or (run.player is not None and run.player.runs_ahead):
             run.poked = False
@@ -231,6 +284,7 @@ class RunProcess:
             self._last_s = now_s
             digest = run.kernel.trace.digest()
             self._tell_state(run, digest)
+            self._tell_attempt(run)
             journal.reach(Position(
                 run.kernel.now_ns, run.kernel.steps, run.pace.mode, run.pace.paused, run.pace.factor, digest
             ))
@@ -252,6 +306,27 @@ class RunProcess:
         """Lets a copy of an earlier instant connect with a key; ends with False if there is none."""
         arguments = call.arguments
         call.end(self._checkpoints is not None and self._checkpoints.resume(arguments["t_ns"], arguments["key"]))
+
+    def _do_side_work(self, run: LiveRun, call: OpenCall) -> None:
+        """It is this run's turn."""
+        self._waits_for_turn = False
+        work = due_work(run)
+        if work is not None and _can_fork():
+            self._side_fork = SideFork(run, work, call, self._release)
+            return
+        if work is not None:
+            take_result(run, work(run))
+        call.end()
+
+    def _tell_attempt(self, run: LiveRun) -> None:
+        if run.attempt is None:
+            return
+        if (progress := progress_of(run.attempt)) != self._progress:
+            self._progress = progress
+            self._server.tell("attempt", progress.model_dump_json())
+        if self._side_fork is None and not self._waits_for_turn and has_due_work(run):
+            self._waits_for_turn = True
+            self._server.tell("side-work", None)
 
     def _tell_problem(self, problem: str) -> None:
         """Tells once why the run's files cannot be written, and when they can be again."""

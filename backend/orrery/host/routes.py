@@ -19,6 +19,7 @@ from urllib.parse import parse_qs
 
 from pydantic import BaseModel, ConfigDict, TypeAdapter, ValidationError, create_model
 
+from orrery.exercises.shortcuts import ShortcutRefused
 from orrery.host.live_run import LiveRun
 from orrery.host.promises import Work, WorkCancelled
 from orrery.host.refusals import UNEXPECTED, HttpReply, Refusal, refuse
@@ -150,6 +151,8 @@ def _reply(route: Route, answer: Any) -> HttpReply:
 def _refusal_of(error: Exception) -> HttpReply:
     if isinstance(error, Refusal):
         return refuse(error.code, error.message, error.field)
+    if isinstance(error, ShortcutRefused):
+        return refuse(403, error_message(error), "exercise")
     if isinstance(error, ValidationError):
         first = error.errors()[0]
         place = ".".join(str(part) for part in first["loc"])

@@ -142,6 +142,11 @@ class RunFolder:
             value = orjson.loads(line)
             yield Input(number, value["steps"], value["time_ns"], value["kind"], value["payload"])
 
+    def place_of_last(self, *kinds: str) -> int:
+        """How many actions there are up to the last one of these kinds; 0 if there is none."""
+        intact = (line for line in lines_in(self.path / "inputs") if line.is_intact)
+        return max((number for number, line in enumerate(intact, 1) if line.kind in kinds), default=0)
+
     def lines(self) -> Iterator[bytes]:
         """The intact lines of the journal."""
         return (line.text for line in lines_in(self.path / "inputs") if line.is_intact)

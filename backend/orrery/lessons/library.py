@@ -3,6 +3,7 @@
 from functools import cache
 from pathlib import Path
 
+from orrery.lessons.format import Lesson
 from orrery.lessons.reading import LessonFile, load
 
 FILES = Path(__file__).parent / "files"
@@ -13,3 +14,9 @@ EXAMPLE = FILES / "example.yaml"
 @cache
 def built_in(name: str) -> LessonFile:
     return load(FILES / f"{name}.yaml")
+
+
+def built_in_exams() -> dict[str, Lesson]:
+    """The files exam.yaml and exam-NAME.yaml."""
+    paths = (*FILES.glob("exam.yaml"), *sorted(FILES.glob("exam-*.yaml")))
+    return {path.stem: built_in(path.stem).lesson for path in paths}

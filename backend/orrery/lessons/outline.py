@@ -45,7 +45,9 @@ class Section(BaseModel):
 
     @property
     def start(self) -> Start:
-        return self.steps[0].step.start or Start()
+        """Students solve an exercise on clusters of their own; its section only shows the title."""
+        step = self.steps[0].step
+        return step.start or Start(cluster="default" if step.exercise is None else "small")
 
     def config(self) -> ClusterConfig:
         scene = self.steps[0].step.scene

@@ -48,6 +48,9 @@ def _with_captions(scene: Scene, kept: Sequence[int]) -> Scene:
 def _steps(placed: PlacedStep, cluster: str) -> Iterator[Step]:
     step, place = placed.step, placed.place
     question = step.question
+    if step.exercise is not None:
+        yield Say(as_localized(step.exercise.title), show_of(step, cluster), place)
+        return
     assert step.say is not None
     if question is not None:
         yield Do(place, lambda run: observer_of(run).begin_step())

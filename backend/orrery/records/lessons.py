@@ -90,6 +90,7 @@ class PlayingLesson(Model):
     question: QuestionView | None
     table: TableView | None
     desk: PresenterDesk | None = None
+    exercise: str = ""          # the id of this step's exercise, which every student can open now
 
 
 class LessonState(Model):

@@ -16,9 +16,11 @@ from orrery.branches.branch import MAIN
 from orrery.branches.run_manager import RunManager
 from orrery.classroom.conductor import Conductor
 from orrery.classroom.shelf import Shelf
+from orrery.classroom.students.desk import ExerciseDesk
+from orrery.classroom.students.seats import alias_of
 from orrery.classroom.teaching import ClassroomFile
 from orrery.host.refusals import Refusal
-from orrery.web import lessons
+from orrery.web import exercises, lessons
 from orrery.web.access.guard import Guard
 from orrery.web.access.hosts import HostNames, host_in
 from orrery.web.access.people import People, Person
@@ -42,7 +44,7 @@ POLICY = (
 
 def create_app(
     manager: RunManager, *, hosts: HostNames, people: People, kubeconfig: Callable[[str, str], str],
-    conductor: Conductor | None = None,
+    conductor: Conductor | None = None, desk: ExerciseDesk | None = None,
 ) -> FastAPI:
     """`kubeconfig` gets the name by which the client has reached this server, and a branch."""
     app = FastAPI(title="Orrery", version=__version__, docs_url=None, redoc_url=None, openapi_url=None)
@@ -60,6 +62,7 @@ def create_app(
     guard = Guard(hosts, people, owner_of)
     guard.is_voting = lambda: manager.is_voting
     conductor = conductor or Conductor(manager, Shelf(), ClassroomFile(None), has_class=people.is_class)
+    desk = desk or ExerciseDesk(manager, conductor)
     terminals = Terminals(manager, guard.check_branch)
 
     @app.middleware("http")
@@ -98,9 +101,11 @@ def create_app(
 
     @app.get("/api/kubeconfig", response_class=PlainTextResponse)
     async def kubeconfig_(request: Request, branch: str = "") -> str:
-        """The kubeconfig for real clients of a branch; without one, of the branch that they use now."""
+        """The kubeconfig for real clients of a branch; without one, of the branch that they use now. That of an
+        attempt leads to the one that its student has opened last."""
         name = proxy.name if (proxy := proxy_of(request)) else host_in(request.headers["host"])
-        text = kubeconfig(name, branch and branch_of(manager, branch).id)
+        attempt = desk.seats.attempt_in(branch_of(manager, branch)) if branch else None
+        text = kubeconfig(name, branch if attempt is None else alias_of(attempt.key.student))
         if not text:
             raise HTTPException(404, "the Kubernetes port is off")
         return text
@@ -108,6 +113,7 @@ def create_app(
     _add_sockets(app, guard, viewers, terminals)
     app.include_router(access_router(manager, guard, viewers))
     app.include_router(lessons.router(conductor, viewers))
+    app.include_router(exercises.router(manager, desk, people))
     app.include_router(router(manager))
     app.mount("/static", PageFiles(directory=static), name="static")
     add_error_answers(app)

@@ -19,6 +19,8 @@ from orrery.branches.run_process import RunProcesses
 from orrery.branches.run_store import MAX_BYTES, RunStore
 from orrery.classroom.conductor import Conductor
 from orrery.classroom.shelf import Shelf
+from orrery.classroom.students.desk import ExerciseDesk
+from orrery.classroom.students.seats import student_in
 from orrery.classroom.teaching import ClassroomFile
 from orrery.cluster import ClusterConfig
 from orrery.lessons.format import Lesson
@@ -91,7 +93,7 @@ async def serve(
     secrets = certificate.credentials
 
     def owner_of(branch: str) -> str:
-        return manager.branches[branch].owner if branch in manager.branches else ""
+        return manager.branches[branch].owner if branch in manager.branches else student_in(branch) or ""
 
     def kubeconfig_at(name: str, branch: str) -> str:
         """The kubeconfig of a branch for a client that has reached this server by this name."""
@@ -104,10 +106,11 @@ async def serve(
     people = People(is_class=options.is_class, on_secret=on_secret, file=state_folder() / f"class-{options.port}.json")
     classroom = ClassroomFile(state_folder() / f"lessons-{options.port}.json")
     conductor = Conductor(manager, Shelf(options.lessons), classroom, has_class=options.is_class)
-    app = create_app(manager, hosts=hosts, people=people, kubeconfig=kubeconfig_at, conductor=conductor)
+    desk = ExerciseDesk(manager, conductor)
+    app = create_app(manager, hosts=hosts, people=people, kubeconfig=kubeconfig_at, conductor=conductor, desk=desk)
     page = _page_server(app, options)
     gateway = Gateway(
-        manager.for_clients, secrets.token, owner_of, people.shown, ca_pem=secrets.ca_pem,
+        desk.for_clients, secrets.token, owner_of, people.shown, ca_pem=secrets.ca_pem,
         trusts_clusters=not options.is_class,
     )
     kube = _kubernetes_server(gateway, certificate, options)
@@ -132,20 +135,22 @@ async def serve(
     if manager.is_continued:
         say("The last server with this command ended unexpectedly, so its run continues. --new begins a new one.")
     conductor.resume(new=options.new)
+    desk.load()
     await etcd.update()
-    serving_etcd = asyncio.ensure_future(etcd.run())
+    beside = [asyncio.ensure_future(work) for work in (etcd.run(), desk.run())]
     serving = [asyncio.ensure_future(server.serve()) for server in servers]
     try:
         await _started(servers, serving)
         on_ready()
         people.begin()
-        done, _ = await asyncio.wait((serving_etcd, *serving), return_when=asyncio.FIRST_COMPLETED)
+        done, _ = await asyncio.wait((*beside, *serving), return_when=asyncio.FIRST_COMPLETED)
         for task in done:
             task.result()
     finally:
         end()
-        serving_etcd.cancel()
-        await asyncio.gather(serving_etcd, *serving, return_exceptions=True)
+        for task in beside:
+            task.cancel()
+        await asyncio.gather(*beside, *serving, return_exceptions=True)
         people.close()
         manager.close()
         if temporary is not None:

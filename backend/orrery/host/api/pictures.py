@@ -5,6 +5,7 @@ from typing import Annotated
 
 from pydantic import Field
 
+from orrery.host.api.aids import need_aid
 from orrery.host.live_run import LiveRun
 from orrery.host.refusals import Refusal
 from orrery.host.routes import Routes
@@ -35,6 +36,7 @@ def _view(live_run: LiveRun, name: str, topic: str, with_subjects: bool) -> Pict
 @routes.get("/picture")
 def picture(live_run: LiveRun, name: str, subjects: Annotated[str, Field(max_length=2_000)] = "") -> Figure:
     """A picture of the cluster as it is now. `subjects` are separated by spaces."""
+    need_aid(live_run, "pictures")
     if name not in PICTURES:
         raise Refusal(404, localized(
             "There is no picture '{name}'. There are: {names}.", "{name} 그림이 없습니다. 있는 그림: {names}.",

@@ -4,6 +4,7 @@ from typing import Annotated
 
 from pydantic import Field
 
+from orrery.host.api.aids import need_aid
 from orrery.host.live_run import LiveRun
 from orrery.host.refusals import Refusal, unknown_flow
 from orrery.host.routes import Routes
@@ -21,6 +22,7 @@ routes = Routes()
 @routes.get("/story/flow/{number}")
 def story_of_flow(number: int, live_run: LiveRun, at_ns: Instant = None) -> Story:
     """The story of a flow, up to an instant or up to now."""
+    need_aid(live_run, "why")
     story = flow_story(live_run.projections.stories.log, live_run.history, number, _instant(live_run, at_ns))
     if story is None:
         raise unknown_flow(number)
@@ -30,6 +32,7 @@ def story_of_flow(number: int, live_run: LiveRun, at_ns: Instant = None) -> Stor
 @routes.get("/story/why")
 def why(live_run: LiveRun, subject: Annotated[str, Field(max_length=600)], at_ns: Instant = None) -> Story:
     """Why a thing is as it is, at an instant or now. `subject` is "pod:UID", "host:NAME" or "object:ID"."""
+    need_aid(live_run, "why")
     story = WhyStories(live_run.cluster, live_run.projections, _instant(live_run, at_ns)).about(subject)
     if story is None:
         raise Refusal(404, localized(
@@ -42,6 +45,7 @@ def why(live_run: LiveRun, subject: Annotated[str, Field(max_length=600)], at_ns
 @routes.get("/story/messages")
 def messages(live_run: LiveRun, event: int, after: int = 0) -> list[EventBrief]:
     """The messages of a line of a story, oldest first."""
+    need_aid(live_run, "why")
     found = messages_of(live_run.history, event, after)
     if found is None:
         raise Refusal(404, localized(

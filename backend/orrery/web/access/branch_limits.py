@@ -36,7 +36,7 @@ def check_branch_limit(manager: RunManager, person: Person) -> None:
     and some places are left for the presenter."""
     if person.role is ClassRole.PRESENTER:
         return
-    own = [branch for branch in manager.branches.values() if branch.owner == person.id]
+    own = [branch for branch in manager.branches.values() if branch.owner == person.id and not branch.is_of_exercise]
     if len(own) >= MAX_BRANCHES:
         raise Refusal(
             422,
@@ -46,17 +46,26 @@ def check_branch_limit(manager: RunManager, person: Person) -> None:
                 count=len(own),
             ),
         )
-    open_now = sum(branch.state != "stored" for branch in manager.branches.values())
-    if any(branch.state != "failed" for branch in own) and open_now >= manager.most // 2:
+    if any(branch.state != "failed" for branch in own) and _open_now(manager) >= manager.most // 2:
         raise Refusal(422, localized(
             "many people have branches now: close yours before you make another one",
             "지금 브랜치가 많습니다. 내 브랜치를 닫은 뒤 새로 만드세요.",
         ))
-    if open_now >= manager.most - FOR_PRESENTER and not _free_a_place(manager, person):
+    check_place(manager, person)
+
+
+def check_place(manager: RunManager, person: Person) -> None:
+    """Raises Refusal if only the places for the presenter are left."""
+    is_full = _open_now(manager) >= manager.most - FOR_PRESENTER
+    if is_full and person.role is not ClassRole.PRESENTER and not _free_a_place(manager, person):
         raise Refusal(422, localized(
             "there is no place for another branch: ask the presenter to close some",
             "브랜치를 더 만들 수 없습니다. 발표자에게 브랜치를 닫아 달라고 요청하세요.",
         ))
+
+
+def _open_now(manager: RunManager) -> int:
+    return sum(branch.state != "stored" for branch in manager.branches.values())
 
 
 def _free_a_place(manager: RunManager, person: Person) -> bool:

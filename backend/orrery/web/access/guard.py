@@ -20,7 +20,9 @@ from orrery.web.api.forwarding import response_of
 
 SAFE_METHODS = ("GET", "HEAD", "OPTIONS")
 MAX_BODY = 1 << 20
-LARGER_BODIES = {"/api/open": 32 << 20, "/api/explain": 8 << 20, "/api/lessons": 4 << 20}  # these contain files
+LARGER_BODIES = {
+    "/api/open": 32 << 20, "/api/exercises/resume": 32 << 20, "/api/explain": 8 << 20, "/api/lessons": 4 << 20,
+}  # these contain files
 NOT_LOGGED = ("/api/lesson/vote",)  # votes are anonymous
 COOKIE = "orrery-person"
 COOKIE_S = 30 * 24 * 3600
@@ -36,6 +38,7 @@ REFUSALS = {
         "지금은 보기만 할 수 있습니다. 직접 해 보려면 위의 '내 브랜치 만들기'를 누르세요.",
     ),
 }  # for actions in a branch of others
+PAUSED_FOR_VOTE = localized("your branch is paused while the class votes", "투표하는 동안에는 내 브랜치가 멈춥니다.")
 
 
 class Guard:
@@ -85,9 +88,7 @@ class Guard:
                 branch, need = await _named_branch(request, need)
             self._check_role(person, need, branch)
             if need in (Need.ACT, Need.MAKE_BRANCH) and person.role is not ClassRole.PRESENTER and self.is_voting():
-                raise Refusal(403, localized(
-                    "your branch is paused while the class votes", "투표하는 동안에는 내 브랜치가 멈춥니다."
-                ), "role")
+                raise Refusal(403, PAUSED_FOR_VOTE, "role")
 
     def check_socket(self, socket: WebSocket) -> Person:
         """The person who opens a websocket. Raises Refusal."""

@@ -4,7 +4,7 @@ The page gets a random token in a cookie, which scripts in the page cannot read.
 shell scripts, are known by their address. Only hashes of the tokens are kept.
 
 A class's presenters and participants are also kept in a file, so that they keep their roles when the server continues
-after a crash.
+after a crash. Students who have begun exercises stay there when it stops, because their attempts do.
 """
 
 import hashlib
@@ -47,6 +47,7 @@ class KnownPerson(Model):
     role: ClassRole
     name: str
     address: str
+    is_student: bool = False
 
 
 class KnownPeople(Model):
@@ -61,6 +62,7 @@ class Person:
         self.role = role
         self.address = address
         self.name = ""
+        self.is_student = False  # has begun an exercise
         self.sockets = 0
         self._requests = float(MAX_REQUESTS)
         self._asked_s = now_s
@@ -97,8 +99,10 @@ class People:
         self._restore()
 
     def close(self) -> None:
-        """The server stops: the next class has other people."""
-        if self._file is not None:
+        """The server stops: the next class has other people, except for those with attempts."""
+        if self.students():
+            self._keep(only_students=True)
+        elif self._file is not None:
             self._file.unlink(missing_ok=True)
 
     def begin(self) -> None:
@@ -142,10 +146,20 @@ class People:
         return token
 
     def join(self, person: Person, name: str) -> None:
-        """A viewer becomes a participant."""
-        if person.role is ClassRole.VIEWER:
+        """A viewer becomes a participant. The first name that one gives stays."""
+        if person.role is ClassRole.VIEWER or (person.role is ClassRole.PARTICIPANT and not person.name):
             person.role, person.name = ClassRole.PARTICIPANT, name
             self._keep()
+
+    def enrol(self, person: Person) -> None:
+        """Somebody begins an exercise, and so becomes a participant."""
+        if person.role is not ClassRole.PRESENTER and not person.is_student:
+            person.role, person.is_student = ClassRole.PARTICIPANT, True
+            self._keep()
+
+    def students(self) -> dict[str, str]:
+        """The names of those who have begun exercises, by their ids."""
+        return {person.id: person.name for person in self._people.values() if person.is_student}
 
     def leave(self, token: str) -> None:
         """The token is not valid any more, and open terminals of this person are closed."""
@@ -166,12 +180,16 @@ class People:
             idle = (key for key, person in self._people.items() if person.role is ClassRole.VIEWER or not self.is_class)
             self._people.pop(next(idle, next(iter(self._people))))
 
-    def _keep(self) -> None:
+    def _keep(self, *, only_students: bool = False) -> None:
         if self._file is None:
             return
         known = KnownPeople(people=tuple(
-            KnownPerson(key=key, id=person.id, role=person.role, name=person.name, address=person.address)
-            for key, person in self._people.items() if person.role is not ClassRole.VIEWER
+            KnownPerson(
+                key=key, id=person.id, role=person.role, name=person.name, address=person.address,
+                is_student=person.is_student,
+            )
+            for key, person in self._people.items()
+            if (person.is_student if only_students else person.role is not ClassRole.VIEWER)
         ))
         try:
             replace_file(self._file, known.model_dump_json().encode())
@@ -182,8 +200,7 @@ class People:
         if self._file is None:
             return
         try:
-            if time() - self._file.stat().st_mtime > KEPT_S:
-                return
+            is_old = time() - self._file.stat().st_mtime > KEPT_S
             known = KnownPeople.model_validate_json(self._file.read_bytes())
         except FileNotFoundError:
             return
@@ -191,8 +208,9 @@ class People:
             log.warning("The roles of the last class cannot be read from %s: people must join again.", self._file)
             return
         for each in known.people:
-            person = self._people[each.key] = Person(each.id, each.role, each.address, self._clock())
-            person.name = each.name
+            if each.is_student or not is_old:
+                person = self._people[each.key] = Person(each.id, each.role, each.address, self._clock())
+                person.name, person.is_student = each.name, each.is_student
 
 
 def person_of(connection: HTTPConnection) -> Person:

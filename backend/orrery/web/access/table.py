@@ -53,6 +53,13 @@ ROUTES: Mapping[str, Need] = {
     "POST /api/lesson/vote": Need.LOOK,
     "GET /api/lesson/votes.csv": Need.PRESENT,
     "POST /api/record": Need.ACT,
+    # Exercises: they concern only the attempts of the person who asks
+    "GET /api/exercises": Need.LOOK,
+    "POST /api/exercise": Need.LOOK,
+    "POST /api/exercise/help": Need.ACT,
+    "POST /api/exercises/hand-in": Need.LOOK,
+    "POST /api/exercises/resume": Need.LOOK,
+    "GET /api/roster": Need.PRESENT,
     # What does not depend on a run
     "GET /api/keywords": Need.LOOK,
     "GET /api/atlas": Need.LOOK,

@@ -9,6 +9,7 @@ from orrery.host.damage import joined
 from orrery.host.recording_files import recording_loss
 from orrery.host.refusals import Refusal
 from orrery.host.run_folder import RunFolder
+from orrery.kernel import localized
 from orrery.records.runs import RunList, RunsRequest
 
 LOOK_S = 1.0  # between two looks for damage that was found while a run is open
@@ -26,6 +27,11 @@ def add(api: APIRouter, manager: RunManager) -> None:
     @api.post("/runs")
     async def change(request: RunsRequest) -> RunList:
         """Opens a run as a branch, which is made in the background, names a run, or deletes it."""
+        if manager.store.is_attempt(request.id):
+            raise ValueError(localized(
+                "this run is an attempt at an exercise: its student opens it under Exercises",
+                "이 실행은 학생의 실습입니다. 그 학생이 실습 목록에서 열 수 있습니다.",
+            ))
         try:
             if request.action == "open":
                 manager.open_stored(request.id)

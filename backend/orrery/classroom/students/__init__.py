@@ -1,0 +1,12 @@
+"""The exercises of a server, and each student's attempts at them.
+
+A *student* is known by the `owner` of their branches: "" for the presenter, and for everybody without a class.
+
+desk       what a student asks: open, undo, restart, help, hand in
+catalogue  the exercises and exams that can be opened
+kept       attempts on the disk, with their progress
+seats      the branches in which attempts play, for as long as they are used
+prepared   processes with a prepared exercise, whose copies become attempts
+exams      each student's clock in an exam
+overview   the list for a student, and the roster for the presenter
+"""

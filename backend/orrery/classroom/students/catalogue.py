@@ -1,0 +1,51 @@
+"""The exercises and exams that can be opened: the built-in ones, and those in the shelf's lessons."""
+
+from typing import NamedTuple
+
+from orrery.classroom.conductor import Conductor
+from orrery.exercises.attempt import AIDS
+from orrery.exercises.library import built_in_exercises
+from orrery.kernel import localized
+from orrery.lessons.format import Exercise, Lesson
+
+
+class ExerciseCatalogue(NamedTuple):
+    """By their ids."""
+
+    exercises: dict[str, Exercise]
+    exams: dict[str, Lesson]
+
+    def exam(self, exam: str) -> Lesson:
+        """Raises ValueError."""
+        if exam not in self.exams:
+            raise ValueError(localized("there is no exam '{name}'", "{name} 시험이 없습니다.", name=exam))
+        return self.exams[exam]
+
+    def exercise(self, name: str, exam: str = "") -> Exercise:
+        """Raises ValueError."""
+        found = (exercises_of(self.exam(exam)) if exam else self.exercises).get(name)
+        if found is None:
+            raise ValueError(localized(
+                "there is no exercise '{name}' here: if it is from a lesson's file, open that file first",
+                "{name} 실습이 없습니다. 수업 파일에 있는 실습이라면 그 파일을 먼저 여세요.", name=name,
+            ))
+        return found
+
+
+def exercises_of(exam: Lesson) -> dict[str, Exercise]:
+    """Without hints and aids."""
+    return {
+        each.id: each.model_copy(update={"hints": (), "allow": tuple(one for one in each.allow if one not in AIDS)})
+        for each in exam.exercises.values()
+    }
+
+
+def catalogue_of(conductor: Conductor) -> ExerciseCatalogue:
+    """Of several with one id, that of the lesson being taught counts, then that of the lesson opened last. The first
+    call reads files."""
+    teaching, found = conductor.teaching, dict[str, Exercise]()
+    lessons = [*([teaching.lesson] if teaching is not None else ()), *conductor.shelf.own().values()]
+    own = (each for lesson in lessons if not lesson.exam for each in lesson.exercises.values())
+    for exercise in (*own, *built_in_exercises()):
+        found.setdefault(exercise.id, exercise)
+    return ExerciseCatalogue(found, conductor.shelf.exams())

@@ -1,0 +1,376 @@
+"""What a student asks about exercises. Requests raise ValueError; those of one student are answered one by one."""
+
+import asyncio
+import time
+from collections import Counter
+from collections.abc import AsyncIterator, Callable
+from contextlib import asynccontextmanager
+from functools import cached_property
+from typing import Any
+
+from orrery.branches.branch import Branch
+from orrery.branches.connection import RunCallFailed, RunLost
+from orrery.branches.run_manager import NotReady, RunManager
+from orrery.classroom.conductor import PREPARED_AHEAD, Conductor
+from orrery.classroom.students.catalogue import ExerciseCatalogue, catalogue_of, exercises_of
+from orrery.classroom.students.exams import ExamClocks
+from orrery.classroom.students.kept import AttemptKey, KeptAttempt, KeptAttempts
+from orrery.classroom.students.prepared import VARIANTS, PreparedClusters
+from orrery.classroom.students.seats import Seats, student_in
+from orrery.exercises.hand_in import HandIn
+from orrery.exercises.progress import AttemptProgress, TakenHelp
+from orrery.host.damage import joined
+from orrery.host.run_folder import RunFolder
+from orrery.kernel import localized
+from orrery.kernel.localized import error_message
+from orrery.lessons.format import Exercise, in_both
+from orrery.records.exercises import Aid
+from orrery.run.documents import RunDocument
+
+TIDY_EVERY_S = 1.0
+MOST_WAITING = 4  # requests of one student
+NOT_BEGUN = localized("you have not begun this exercise: open it first", "아직 시작하지 않은 실습입니다. 먼저 여세요.")
+
+
+class ExerciseDesk:
+    """`check_place` raises an error if a student cannot have another branch now."""
+
+    def __init__(self, manager: RunManager, conductor: Conductor) -> None:
+        self._manager, self._conductor = manager, conductor
+        self.attempts = KeptAttempts(manager.store)
+        self.seats = Seats(manager, self.attempts)
+        self.prepared = PreparedClusters(manager)
+        self._turns: dict[str, asyncio.Lock] = {}
+        self._waiting = Counter[str]()
+        self._reading = asyncio.Lock()
+
+    @cached_property
+    def clocks(self) -> ExamClocks:
+        return ExamClocks(self._manager.store.root / "exams")
+
+    def load(self) -> None:
+        """Finds the attempts of earlier servers, and the branches that they have again after a crash."""
+        self.attempts.load()
+        branches = {branch.folder.id: branch for branch in self._manager.branches.values()}
+        for attempt in self.attempts:
+            if attempt.folder.id in branches:
+                self.seats.seat(attempt, branches[attempt.folder.id], self._ends_s(attempt.key))
+
+    async def run(self) -> None:
+        """Lets attempts rest, and prepares the lesson's next exercise, until it is cancelled."""
+        try:
+            while True:
+                await asyncio.sleep(TIDY_EVERY_S)
+                self.seats.tidy()
+                if (exercise := self._next_of_lesson()) is not None:
+                    self.prepared.expect(exercise, VARIANTS if self._conductor.has_class else 1)
+                self.prepared.tidy()
+        finally:
+            self.prepared.close()
+
+    async def catalogue(self) -> ExerciseCatalogue:
+        async with self._reading:
+            return await asyncio.to_thread(catalogue_of, self._conductor)
+
+    # -- attempts
+
+    async def expect(self, key: AttemptKey) -> None:
+        exercise = (await self.catalogue()).exercise(key.exercise, key.exam)
+        if self.attempts.get(key) is None:
+            self.prepared.expect(exercise)
+
+    async def open(self, key: AttemptKey, check_place: Callable[[], object]) -> Branch:
+        async with self._turn(key.student):
+            attempt = self.attempts.get(key)
+            if attempt is not None and not attempt.folder.path.exists():  # another server has replaced it
+                self.attempts.load()
+                attempt = self.attempts.get(key)
+            if attempt is None or not attempt.folder.path.exists():
+                return await self._begin(key, None, check_place)
+            if self.seats.branch_of(attempt) is None:
+                self._make_room(key.student, check_place)
+            branch = self._wake(attempt)
+            if branch.state != "failed":
+                await self.seats.ready(branch)
+            self._follow(attempt, None)
+            return branch
+
+    async def restart(self, key: AttemptKey, check_place: Callable[[], object]) -> Branch:
+        async with self._turn(key.student):
+            return await self._begin(key, self.attempts.get(key), check_place)
+
+    async def undo(self, key: AttemptKey, t_ns: int, check_place: Callable[[], object]) -> Branch:
+        async with self._turn(key.student):
+            earlier = self._begun(key)
+            self._check_time(key)
+            source, folder = self.seats.branch_of(earlier), earlier.folder
+            if source is None:
+                self._make_room(key.student, check_place)
+            until_ns = max(t_ns - 1, earlier.progress.begun_ns)
+            if until_ns > (await asyncio.to_thread(folder.outline)).until_ns:
+                raise ValueError(localized(
+                    "this attempt has not reached that moment", "이 실습이 아직 지나지 않은 순간입니다."
+                ))
+            branch = self._make(key, earlier.label.name, earlier.label.seed, earlier, lambda new: new.create_until(
+                folder, until_ns, earlier.label.name
+            ))
+            branch.parent, branch.forked_ns = source and source.id, until_ns
+            prepared = earlier.prepared.run if earlier.prepared is not None else None
+            if prepared is not None and prepared.document.until_ns <= until_ns:
+                branch.prepared = prepared.process
+            attempt = await self._adopt(key, branch, earlier, is_resumed=earlier.label.is_resumed)
+            attempt.prepared = earlier.prepared
+            return branch
+
+    async def copy(self, key: AttemptKey, goal: str, check_place: Callable[[], object]) -> Branch:
+        async with self._turn(key.student):
+            attempt = self._begun(key)
+            check_place()
+            source = self._wake(attempt)
+            await self.seats.ready(source)
+            found = await _ask(source, "failed-copy", goal=goal)
+            if found is None:
+                raise ValueError(localized(
+                    "this goal has not failed in a copy", "이 목표가 실패한 복사본이 없습니다."
+                ))
+            document = await asyncio.to_thread(RunDocument.model_validate_json, found[0])
+            name = f"{attempt.label.name[:50]} ({goal[:20]})"
+            copy = self.seats.make(key.student, name, document.seed, lambda new: new.create(document))
+            copy.parent, copy.forked_ns, copy.is_new, copy.help = source.id, found[1] - 1, True, attempt.progress.help
+            self.seats.show_copy(attempt, copy)
+            await self.seats.ready(copy)
+            return copy
+
+    async def help(self, branch: Branch, aid: Aid | None) -> None:
+        """An aid in the copy of an attempt counts in the attempt."""
+        attempt = self.seats.attempt_in(branch, or_copy=aid is not None)
+        if attempt is None:
+            raise ValueError(localized(
+                "hints and aids are given only in the attempt itself: open it under Exercises",
+                "힌트와 도움은 실습 자체에서만 받을 수 있습니다. 실습 목록에서 여세요.",
+            ))
+        if attempt.key.exam or self.clocks.is_sitting(attempt.key.student):
+            raise ValueError(localized("an exam has no hints or aids", "시험에서는 힌트나 도움을 받을 수 없습니다."))
+        async with self._turn(attempt.key.student):
+            attempt = self._begun(attempt.key)
+            own = self._wake(attempt)
+            await self.seats.ready(own)
+            progress = await _ask(own, "help", aid=aid)
+            if progress is None:
+                raise ValueError(localized(
+                    "no further hint fits the cluster as it is now", "지금 클러스터 상태에 맞는 힌트가 더 없습니다."
+                ))
+            attempt.note(AttemptProgress.model_validate_json(progress))
+            if branch is not own and self.seats.attempt_in(branch, or_copy=True) is attempt:
+                await _ask(branch, "help", aid=aid)
+
+    def for_clients(self, branch_id: str) -> Branch:
+        """Like that of the manager, but it knows the alias for a student's last attempt. Raises LookupError."""
+        student = student_in(branch_id)
+        if student is None:
+            return self._manager.for_clients(branch_id)
+        own = self.attempts.of(student)
+        if not own:
+            raise LookupError("no exercise is open: open one on the page")
+        try:
+            return self._manager.for_clients(self._wake(own[-1]).id)
+        except (OSError, ValueError) as error:
+            raise NotReady(error_message(error)) from None
+
+    # -- exams
+
+    async def begin_exam(self, student: str, exam: str) -> None:
+        """One that is running goes on."""
+        lesson = (await self.catalogue()).exam(exam)
+        async with self._turn(student):
+            if self.clocks.ends_s(student).get(exam, 0.0) > time.time():
+                return
+            for attempt in self.attempts.of(student):
+                if attempt.key.exam == exam:
+                    self.seats.drop(attempt)
+            self.clocks.set_end(student, exam, time.time() + 60 * sum(part.minutes for part in lesson.parts))
+        for first in [*exercises_of(lesson).values()][:1]:
+            self.prepared.expect(first)
+
+    async def end_exam(self, student: str, exam: str) -> None:
+        async with self._turn(student):
+            end_s = self.clocks.ends_s(student).get(exam)
+            if end_s is None:
+                self.clocks.check_running(student, exam)
+            self.clocks.set_end(student, exam, end_s := min(end_s or 0.0, time.time()))
+            for attempt in self.attempts.of(student):
+                if attempt.key.exam == exam and attempt.branch is not None:
+                    attempt.branch.ends_s = end_s
+            self._manager.tell_all()
+
+    # -- hand-ins
+
+    async def hand_in(self, student: str, name: str, exam: str) -> HandIn:
+        async with self._turn(student):
+            own = [each for each in self.attempts.of(student) if each.key.exam == exam]
+            if not own:
+                raise ValueError(localized(
+                    "there is nothing to hand in: begin an exercise first",
+                    "제출할 것이 없습니다. 먼저 실습을 시작하세요.",
+                ))
+            for branch in filter(None, map(self.seats.branch_of, own)):
+                if branch.problem:
+                    raise ValueError(localized(
+                        "your last actions are not saved yet: {problem}",
+                        "마지막 작업이 아직 저장되지 않았습니다: {problem}", problem=branch.problem,
+                    ))
+            attempts = await asyncio.to_thread(lambda: tuple(map(KeptAttempt.handed, own)))
+            return HandIn(orrery="hand-in/1", name=name, attempts=attempts)
+
+    async def resume(self, student: str, hand_in: HandIn) -> None:
+        """Its attempts replace the student's. One that cannot be continued does not stop the others."""
+        catalogue, problems = await self.catalogue(), []
+        for name, handed in {each.exercise: each for each in hand_in.attempts}.items():
+            key = AttemptKey(student, name)
+            try:
+                async with self._turn(student):
+                    exercise, earlier = catalogue.exercise(name), self.attempts.get(key)
+                    self.attempts.check_room(key)
+                    run = await self.prepared.resumed(exercise, handed, _help_of(earlier))
+                    folder = self._manager.store.new_folder()
+                    try:
+                        await asyncio.to_thread(folder.create, run.document)
+                        _play_in_real_time(folder)
+                        self.attempts.add(key, _name_of(exercise), folder, run.progress, is_resumed=True)
+                    finally:
+                        self._manager.store.release(folder)
+                    if earlier is not None:
+                        self.seats.drop(earlier)
+            except ValueError as error:
+                problems.append(error_message(error))
+        if problems:
+            raise ValueError(joined(localized(
+                "{count} of this hand-in's attempts could not be continued",
+                "제출 파일의 실습 {count}개를 이어 가지 못했습니다.", count=len(problems),
+            ), *problems[:3]))
+
+    # -- details
+
+    @asynccontextmanager
+    async def _turn(self, student: str) -> AsyncIterator[None]:
+        if self._waiting[student] >= MOST_WAITING:
+            raise ValueError(localized(
+                "your earlier requests are not finished: wait a moment",
+                "앞선 요청이 끝나지 않았습니다. 잠시 기다리세요.",
+            ))
+        self._waiting[student] += 1
+        try:
+            async with self._turns.setdefault(student, asyncio.Lock()):
+                yield
+        finally:
+            self._waiting[student] -= 1
+            if not self._waiting[student]:
+                del self._waiting[student], self._turns[student]
+
+    async def _begin(self, key: AttemptKey, earlier: KeptAttempt | None, check_place: Callable[[], object]) -> Branch:
+        exercise = (await self.catalogue()).exercise(key.exercise, key.exam)
+        self._check_time(key)
+        self.attempts.check_room(key)
+        prepared, run = await self.prepared.take(exercise, earlier.label.seed if earlier is not None else None)
+        if self.seats.branch_of(earlier) is None:
+            self._make_room(key.student, check_place)
+        branch = self._make(key, _name_of(exercise), run.document.seed, earlier, lambda new: new.create(run.document))
+        branch.prepared = run.process
+        (await self._adopt(key, branch, earlier, is_resumed=False)).prepared = prepared
+        return branch
+
+    def _make(
+        self, key: AttemptKey, name: str, seed: int, earlier: KeptAttempt | None, create: Callable[[RunFolder], object]
+    ) -> Branch:
+        def write(folder: RunFolder) -> None:
+            create(folder)
+            _play_in_real_time(folder)
+
+        is_replacement = self.seats.branch_of(earlier) is not None
+        branch = self.seats.make(key.student, name, seed, write, is_replacement=is_replacement)
+        branch.is_new, branch.help, branch.ends_s = True, _help_of(earlier), self._ends_s(key)
+        return branch
+
+    async def _adopt(
+        self, key: AttemptKey, branch: Branch, earlier: KeptAttempt | None, *, is_resumed: bool
+    ) -> KeptAttempt:
+        """The earlier attempt stays if the new branch fails."""
+        try:
+            await self.seats.ready(branch)
+            if earlier is not None:
+                self._check_time(key)
+            progress = branch.attempt or AttemptProgress()
+            attempt = self.attempts.add(key, branch.name, branch.folder, progress, is_resumed=is_resumed)
+        except BaseException:
+            self.seats.delete(branch.folder)
+            raise
+        branch.parent = branch.forked_ns = None
+        self.seats.seat(attempt, branch, branch.ends_s)
+        self._follow(attempt, earlier)
+        if earlier is not None:
+            self.seats.drop(earlier)
+        return attempt
+
+    def _follow(self, attempt: KeptAttempt, earlier: KeptAttempt | None) -> None:
+        """The student's kubeconfig leads to it from now on. Without a class, all real clients do."""
+        attempt.opened_s = time.time()
+        attempt.note(attempt.progress)
+        branch, before = self.seats.branch_of(attempt), self.seats.branch_of(earlier)
+        had_clients = before is not None and self._manager.has_clients(before)
+        if branch is not None and branch.state == "ready" and (had_clients or not self._conductor.has_class):
+            self._manager.attach(branch.id)
+        self._manager.announce()
+
+    def _wake(self, attempt: KeptAttempt) -> Branch:
+        try:
+            return self.seats.wake(attempt, self._ends_s(attempt.key))
+        except LookupError:
+            raise ValueError(localized(
+                "the files of this attempt are gone: restart it", "이 실습의 파일이 없어졌습니다. 다시 시작하세요."
+            )) from None
+
+    def _make_room(self, student: str, check_place: Callable[[], object]) -> None:
+        self.seats.make_room(student)
+        if not self.seats.playing(student):
+            check_place()
+
+    def _begun(self, key: AttemptKey) -> KeptAttempt:
+        attempt = self.attempts.get(key)
+        if attempt is None:
+            raise ValueError(NOT_BEGUN)
+        return attempt
+
+    def _check_time(self, key: AttemptKey) -> None:
+        if key.exam:
+            self.clocks.check_running(key.student, key.exam)
+
+    def _ends_s(self, key: AttemptKey) -> float:
+        return self.clocks.ends_s(key.student).get(key.exam, time.time()) if key.exam else 0.0
+
+    def _next_of_lesson(self) -> Exercise | None:
+        teaching = self._conductor.teaching
+        ahead = teaching.outline.sections[teaching.caption.section :][: 1 + PREPARED_AHEAD] if teaching else ()
+        return next(filter(None, (section.steps[0].step.exercise for section in ahead)), None)
+
+
+def _name_of(exercise: Exercise) -> str:
+    title = in_both(exercise.title)
+    return exercise.id if "${{" in title.en + title.ko else " / ".join(dict.fromkeys((title.ko, title.en)))[:80]
+
+
+def _help_of(attempt: KeptAttempt | None) -> TakenHelp:
+    return attempt.progress.help if attempt is not None else TakenHelp()
+
+
+def _play_in_real_time(folder: RunFolder) -> None:
+    if (position := folder.position()) is not None:
+        folder.write_position(position._replace(mode="real-time", paused=False))
+
+
+async def _ask(branch: Branch, operation: str, **arguments: object) -> Any:
+    try:
+        return await branch.connection.ask(operation, arguments)
+    except (RunLost, RunCallFailed) as error:
+        raise ValueError(localized(
+            "the run cannot answer: {error}", "실행이 응답할 수 없습니다: {error}", error=str(error)
+        )) from None

@@ -1,0 +1,168 @@
+"""The branches in which attempts play. An attempt that nobody uses rests on the disk, without a process."""
+
+import asyncio
+import time
+from collections.abc import Callable
+from contextlib import suppress
+
+from orrery.branches.branch import Branch
+from orrery.branches.run_manager import RunManager
+from orrery.branches.run_store import StoreError
+from orrery.classroom.students.kept import KeptAttempt, KeptAttempts
+from orrery.host.run_folder import RunFolder
+from orrery.kernel import localized
+
+UNUSED_S = 150.0  # longer than an attempt plays on by itself after an action
+LINGER_S = 3.0  # until pages have changed from a replaced branch to the new one
+MOST_PLAYING = 3  # attempts of one student
+LOOK_S = 0.01
+ALIAS = "exercise"  # in the place of a branch, for real clients: the attempt that a student has opened last
+
+
+class Seats:
+    def __init__(self, manager: RunManager, attempts: KeptAttempts) -> None:
+        self._manager, self._attempts = manager, attempts
+        self._used_s: dict[KeptAttempt, float] = {}  # those with a branch
+        self._copies: dict[str, tuple[Branch, KeptAttempt]] = {}  # by student
+        self._replaced: dict[str, Branch] = {}  # by student
+
+    def branch_of(self, attempt: KeptAttempt | None) -> Branch | None:
+        branch = attempt.branch if attempt is not None else None
+        return branch if branch is not None and self._manager.is_wanted(branch) else None
+
+    def attempt_in(self, branch: Branch | None, *, or_copy: bool = False) -> KeptAttempt | None:
+        copied = (attempt for copy, attempt in self._copies.values() if or_copy and copy is branch)
+        own = (each for each in self._used_s if each.branch is branch)
+        return next((each for each in (*own, *copied) if self._attempts.get(each.key) is each), None)
+
+    def playing(self, student: str) -> list[KeptAttempt]:
+        return [each for each in self._attempts.of(student) if self.branch_of(each) is not None]
+
+    def make(
+        self, student: str, name: str, seed: int, write: Callable[[RunFolder], object], *,
+        folder: RunFolder | None = None, is_replacement: bool = False,
+    ) -> Branch:
+        """Raises ValueError."""
+        branch = self._manager.make(name, seed, write, folder=folder, is_replacement=is_replacement)
+        branch.owner, branch.has_own_cluster, branch.is_of_exercise = student, True, True
+        return branch
+
+    def wake(self, attempt: KeptAttempt, ends_s: float) -> Branch:
+        """Its branch, which may not be ready yet. Raises LookupError, OSError and ValueError."""
+        manager, branch = self._manager, self.branch_of(attempt)
+        if branch is not None and branch.state == "failed":  # its past can still be shown
+            return branch
+        if branch is None:
+            attempt.folder = folder = manager.store.take(attempt.folder.id)
+            try:
+                label = attempt.label
+                branch = self.make(label.key.student, label.name, label.seed, lambda _: None, folder=folder)
+            except ValueError:
+                manager.store.release(folder)
+                raise
+        self.seat(attempt, branch, ends_s)
+        manager.wake(branch)
+        return branch
+
+    def seat(self, attempt: KeptAttempt, branch: Branch, ends_s: float) -> None:
+        def note() -> None:
+            if branch.attempt is not None and self._attempts.get(attempt.key) is attempt:
+                attempt.note(branch.attempt)
+                branch.help = branch.attempt.help
+
+        attempt.branch, self._used_s[attempt] = branch, time.monotonic()
+        branch.is_of_exercise = branch.is_used = True
+        branch.help, branch.ends_s, branch.on_attempt = attempt.progress.help, ends_s, note
+        note()
+
+    async def ready(self, branch: Branch) -> None:
+        """Raises ValueError."""
+        self._manager.announce()
+        while branch.state == "making" and self._manager.is_wanted(branch):
+            await asyncio.sleep(LOOK_S)
+        if branch.state != "ready" or not self._manager.is_wanted(branch):
+            raise ValueError(branch.message or localized(
+                "the exercise's branch was closed: open it again", "실습의 브랜치가 닫혔습니다. 다시 여세요."
+            ))
+
+    def show_copy(self, attempt: KeptAttempt, copy: Branch) -> None:
+        """A student has one copy."""
+        earlier = self._copies.get(attempt.key.student)
+        self._copies[attempt.key.student] = (copy, attempt)
+        if earlier is not None:
+            self.delete(earlier[0].folder)
+
+    def drop(self, attempt: KeptAttempt) -> None:
+        """Deletes an attempt that has been replaced."""
+        student, branch = attempt.key.student, self.branch_of(attempt)
+        self._attempts.forget(attempt)
+        self._used_s.pop(attempt, None)
+        if student in self._copies and self._copies[student][1] is attempt:
+            self._delete_soon(f"copy of {student}", self._copies.pop(student)[0])
+        if branch is None:
+            self.delete(attempt.folder)
+        else:
+            self._delete_soon(student, branch)
+
+    def delete(self, folder: RunFolder) -> None:
+        """A run with its branch. If that fails, it is deleted with old runs."""
+        for branch in list(self._manager.branches.values()):
+            if branch.folder.id == folder.id and self._manager.is_wanted(branch):
+                self._manager.remove(branch.id)
+        with suppress(LookupError, OSError, StoreError):
+            self._manager.store.delete(folder.id)
+
+    def make_room(self, student: str) -> None:
+        """For another attempt of a student. On a busy server, everybody keeps only what a page shows, or the last."""
+        manager = self._manager
+        leaving = self.playing(student)[: 1 - MOST_PLAYING]
+        if len(manager.branches) >= manager.most // 2:
+            for each in {each.key.student for each in self._used_s}:
+                leaving += [one for one in self.playing(each)[:-1] if one.branch is not None and not one.branch.pages]
+        for attempt in leaving:
+            if (branch := self.branch_of(attempt)) is not None and branch.state != "making":
+                manager.remove(branch.id)
+
+    def tidy(self) -> None:
+        """The attempt that a student has opened last keeps its branch, so that a page which returns finds it."""
+        manager, now_s = self._manager, time.monotonic()
+        for attempt, used_s in list(self._used_s.items()):
+            branch = self.branch_of(attempt)
+            if branch is None:
+                del self._used_s[attempt]
+            elif not branch.is_unused or branch.is_used_by_clients or manager.has_clients(branch):
+                self._used_s[attempt] = now_s
+                if attempt.prepared is not None and branch.state == "ready":
+                    attempt.prepared.needed_s = now_s
+            elif now_s - used_s > UNUSED_S:
+                self._rest(attempt, branch)
+
+    def _rest(self, attempt: KeptAttempt, branch: Branch) -> None:
+        student = attempt.key.student
+        if student in self._copies and self._copies[student][1] is attempt and not self._copies[student][0].pages:
+            self.delete(self._copies.pop(student)[0].folder)
+        if attempt is self._attempts.of(student)[-1]:
+            branch.rest()
+            self._manager.announce()
+        else:
+            self._manager.remove(branch.id)
+
+    def _delete_soon(self, place: str, branch: Branch) -> None:
+        """Only one branch waits in each place."""
+        if (earlier := self._replaced.pop(place, None)) is not None:
+            self.delete(earlier.folder)
+        if branch.pages:
+            self._replaced[place] = branch
+            asyncio.get_running_loop().call_later(LINGER_S, self.delete, branch.folder)
+        else:
+            self.delete(branch.folder)
+
+
+def alias_of(student: str) -> str:
+    return f"{ALIAS}-{student}" if student else ALIAS
+
+
+def student_in(alias: str) -> str | None:
+    """None for the id of a branch."""
+    first, _, student = alias.partition("-")
+    return student if first == ALIAS else None

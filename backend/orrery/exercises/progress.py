@@ -1,0 +1,33 @@
+"""How far an attempt has come, for those who have no run of it."""
+
+from orrery.exercises.attempt import Attempt, RunPlace
+from orrery.records.base import Model
+from orrery.records.exercises import Aid
+
+
+class TakenHelp(Model):
+    """`hints`: their numbers in the file."""
+
+    hints: tuple[int, ...] = ()
+    aids: tuple[Aid, ...] = ()
+
+    @property
+    def count(self) -> int:
+        return len(self.hints) + len(self.aids)
+
+
+class AttemptProgress(Model):
+    begun_ns: int = 0
+    met: tuple[str, ...] = ()
+    points: int = 0
+    passed_at: RunPlace | None = None
+    has_broken_rule: bool = False
+    help: TakenHelp = TakenHelp()
+
+
+def progress_of(attempt: Attempt) -> AttemptProgress:
+    return AttemptProgress(
+        begun_ns=attempt.begun_ns, met=tuple(name for name, each in attempt.goals.items() if each.state == "met"),
+        points=attempt.points, passed_at=attempt.passed_at, has_broken_rule=attempt.has_broken_rule,
+        help=TakenHelp(hints=tuple(attempt.hints), aids=tuple(attempt.aids)),
+    )

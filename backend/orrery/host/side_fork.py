@@ -1,0 +1,99 @@
+"""Does an attempt's side work (`orrery.exercises.side_work`) in a fork, while the run plays on.
+
+The fork leads a process group and only watches: it ends the whole group when the run closes its socket or dies, and
+when the work is over or exceeds a limit. The work itself runs in a further fork, which makes copies of its own.
+"""
+
+import contextlib
+import logging
+import os
+import select
+import signal
+import socket
+from collections.abc import Callable
+from time import monotonic
+from typing import NoReturn
+
+import psutil
+
+from orrery.exercises.side_work import DueWork, take_result
+from orrery.host.calls import OpenCall
+from orrery.host.live_run import LiveRun
+
+LONGEST_S = 180.0  # of wall time
+MOST_BYTES = 1 << 30  # of each of its processes
+LOOK_S = 0.25
+NICENESS = 5
+PIECE = 256 << 10
+
+log = logging.getLogger("orrery.run")
+
+
+class SideFork:
+    """`call` ends when the run has taken the result. `release` closes the run's files and sockets."""
+
+    def __init__(self, run: LiveRun, work: DueWork, call: OpenCall, release: Callable[[], object]) -> None:
+        self._run, self._work, self._call = run, work, call
+        self._received = bytearray()
+        self._socket, theirs = socket.socketpair()
+        with theirs, contextlib.suppress(OSError):  # without a fork no result comes
+            if os.fork() == 0:
+                self._lead(theirs, release)
+        self._socket.setblocking(False)
+
+    def is_over(self) -> bool:
+        """Gives the run the result, if it has come."""
+        try:
+            while piece := self._socket.recv(PIECE):
+                self._received += piece
+        except BlockingIOError:
+            return False
+        except OSError:
+            pass
+        self.close()
+        take_result(self._run, self._received.decode() if self._received.endswith(b"\n") else self._work.otherwise)
+        self._run.poke()
+        self._call.end()
+        return True
+
+    def close(self) -> None:
+        """When no process has this socket any more, the fork ends."""
+        self._socket.close()
+
+    def _lead(self, to_run: socket.socket, release: Callable[[], object]) -> NoReturn:
+        try:
+            os.setpgid(0, 0)
+            self.close()
+            release()
+            os.nice(NICENESS)
+            worker_has_ended, held_by_worker = os.pipe()
+            if os.fork() == 0:
+                self._do_work(to_run)
+            os.close(held_by_worker)
+            end_s = monotonic() + LONGEST_S
+            while not select.select([to_run.fileno(), worker_has_ended], [], [], LOOK_S)[0]:
+                if monotonic() > end_s or _is_too_large():
+                    break
+        finally:
+            if os.getpgrp() == os.getpid():
+                os.killpg(os.getpid(), signal.SIGKILL)
+            os._exit(0)
+
+    def _do_work(self, to_run: socket.socket) -> NoReturn:
+        try:
+            self._run.leave_clients()
+            self._run.pace.mode = "fastest"
+            to_run.sendall(f"{self._work(self._run)}\n".encode())
+        except OSError:
+            pass  # the run has ended
+        except Exception as error:
+            log.error("A copy of the run has failed.", exc_info=error)
+        finally:
+            os._exit(0)
+
+
+def _is_too_large() -> bool:
+    try:
+        return any(each.memory_info().rss > MOST_BYTES for each in psutil.Process().children(recursive=True))
+    except psutil.Error:  # one has just ended
+        return False

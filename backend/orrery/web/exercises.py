@@ -1,0 +1,106 @@
+"""The routes for exercises, exams, hand-ins and the roster (see `orrery.records.student_work`)."""
+
+import asyncio
+
+from fastapi import APIRouter, Request
+
+from orrery.branches.run_manager import RunManager
+from orrery.classroom.students.desk import ExerciseDesk
+from orrery.classroom.students.kept import AttemptKey
+from orrery.classroom.students.overview import list_for, roster_of
+from orrery.exercises.hand_in import read_hand_in
+from orrery.host.refusals import Refusal
+from orrery.records.student_work import (
+    ExerciseList,
+    ExerciseReply,
+    ExerciseRequest,
+    HandInReply,
+    HandInRequest,
+    HelpRequest,
+    ResumeRequest,
+    Roster,
+)
+from orrery.run.documents import MAX_LINK, to_code, to_text
+from orrery.web.access.branch_limits import check_place, owner_for
+from orrery.web.access.guard import PAUSED_FOR_VOTE
+from orrery.web.access.people import People, Person, person_of
+from orrery.web.api.forwarding import branch_of
+from orrery.web.reading import read_in_thread
+
+
+def router(manager: RunManager, desk: ExerciseDesk, people: People) -> APIRouter:
+    api = APIRouter(prefix="/api")
+
+    def enrol(person: Person) -> None:
+        if owner_for(person) and manager.is_voting:
+            raise Refusal(403, PAUSED_FOR_VOTE, "role")
+        people.enrol(person)
+
+    def meant_by(asked: ExerciseRequest, student: str, branch: str) -> AttemptKey:
+        """Without an exam's id, a request may still be about the exam's attempt that the student works on."""
+        shown = desk.seats.attempt_in(manager.branches.get(branch), or_copy=True)
+        for attempt in filter(None, (shown, *desk.attempts.of(student)[-1:])):
+            key = attempt.key
+            if key.student == student and asked.exercise in ("", key.exercise) and asked.exam in ("", key.exam):
+                return key
+        return AttemptKey(student, asked.exercise, asked.exam)
+
+    @api.get("/exercises")
+    async def exercises(request: Request) -> ExerciseList:
+        desk.prepared.expect_any()
+        return list_for(desk, await desk.catalogue(), owner_for(person_of(request)))
+
+    @api.post("/exercise")
+    async def exercise(asked: ExerciseRequest, request: Request, branch: str = "") -> ExerciseReply:
+        person = person_of(request)
+        student = owner_for(person)
+        key = AttemptKey(student, asked.exercise, asked.exam)
+
+        def check() -> None:
+            check_place(manager, person)
+
+        if asked.action == "prepare":
+            await desk.expect(key)
+            return ExerciseReply(branch="")
+        enrol(person)
+        if asked.action in ("begin-exam", "end-exam"):
+            await (desk.begin_exam if asked.action == "begin-exam" else desk.end_exam)(student, asked.exam)
+            return ExerciseReply(branch="")
+        if asked.action == "open":
+            made = await desk.open(key, check)
+        elif asked.action == "restart":
+            made = await desk.restart(meant_by(asked, student, branch), check)
+        elif asked.action == "undo":
+            made = await desk.undo(meant_by(asked, student, branch), asked.t_ns, check)
+        else:
+            made = await desk.copy(meant_by(asked, student, branch), asked.goal, check)
+        made.owner_address = person.address
+        return ExerciseReply(branch=made.id)
+
+    @api.post("/exercise/help")
+    async def help_(asked: HelpRequest, branch: str = "") -> ExerciseReply:
+        here = branch_of(manager, branch)
+        await desk.help(here, asked.aid)
+        return ExerciseReply(branch=here.id)
+
+    @api.post("/exercises/hand-in")
+    async def hand_in(asked: HandInRequest, request: Request) -> HandInReply:
+        person = person_of(request)
+        made = await desk.hand_in(owner_for(person), asked.name, asked.exam)
+        people.join(person, asked.name)
+        text, code = await asyncio.to_thread(lambda: (to_text(made), to_code(made)))
+        return HandInReply(text=text, code=code if len(code) <= MAX_LINK else "")
+
+    @api.post("/exercises/resume")
+    async def resume(asked: ResumeRequest, request: Request) -> ExerciseList:
+        person = person_of(request)
+        read = await read_in_thread(read_hand_in, asked.text)
+        enrol(person)
+        await desk.resume(owner_for(person), read)
+        return await exercises(request)
+
+    @api.get("/roster")
+    async def roster() -> Roster:
+        return roster_of(desk, await desk.catalogue(), people.students())
+
+    return api

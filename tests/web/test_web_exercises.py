@@ -1,0 +1,245 @@
+"""Exercises on a server with a class: attempts, what they refuse, the roster, exams, and a restart of the server."""
+
+import contextlib
+import json
+import ssl
+from base64 import b64decode
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+import classroom
+import httpx
+import pytest
+import yaml
+from classroom import Member, until
+from live_server import LiveServer
+from websockets.sync.client import connect
+
+from orrery.host.recording_files import last_state
+
+EXERCISE = """\
+format: exercise/1
+id: two-pods
+title: Two Pods
+vary: {app: [shop, blog]}
+task: Run two Pods of ${{ saved.app }}.
+start:
+  cluster: small
+  do: [{run: kubectl create deployment web --image=nginx:1.27}, {wait: apps.web.ready == 1}]
+problem: [{run: kubectl scale deployment web --replicas=0 && echo SECRET-CAUSE}, {wait: apps.web.ready == 0}]
+goals:
+- {id: runs, text: "${{ saved.app }} runs", check: apps.web.ready >= 1}
+- id: survives
+  text: It survives the loss of a Pod
+  needs: [runs]
+  after: [{run: "kubectl delete --wait=false $(kubectl get pods -o name | head -1)"}]
+  check: objects['deployments/web'].spec.replicas >= 2
+hints: [{text: Count the Pods.}, {text: Scale it.}]
+"""
+LESSON = """\
+format: lesson/1
+title: With an exercise
+parts: [{title: Practice, minutes: 5, steps: [{exercise: exercise.yaml}]}]
+"""
+
+
+class Student(Member):
+    """`branch`: that of the last answer."""
+
+    branch = ""
+
+    def ask(self, action: str, **fields: Any) -> httpx.Response:
+        reply = self.http.post("/api/exercise", json={"action": action, "exercise": "two-pods", **fields})
+        self.branch = reply.json().get("branch") or self.branch
+        return reply
+
+    def post(self, path: str, **body: Any) -> httpx.Response:
+        return self.http.post(f"/api/{path}?branch={self.branch}", json=body)
+
+    def get(self, path: str, **query: Any) -> httpx.Response:
+        return self.http.get(f"/api/{path}", params={"branch": self.branch, **query})
+
+    @property
+    def card(self) -> Any:
+        return next(each for each in self.get("exercises").json()["exercises"] if each["id"] == "two-pods")
+
+    @property
+    def snapshot(self) -> Any:
+        with connect(f"ws://127.0.0.1:{self.http.base_url.port}/ws", proxy=None, max_size=None) as socket:
+            socket.send(json.dumps({"type": "hello", "branch": self.branch}))
+            return next(frame for frame in map(json.loads, socket) if "records" in frame)
+
+    @property
+    def record(self) -> Any:
+        return next(each for each in self.snapshot["records"] if each["type"] == "exercise")
+
+    def scale(self, replicas: int) -> None:
+        self.post("scale", name="web", namespace="default", replicas=replicas).raise_for_status()
+        self.post("control", action="factor", factor=10).raise_for_status()
+
+
+@contextlib.contextmanager
+def kubectl(kubeconfig: str) -> Iterator[httpx.Client]:
+    config = yaml.safe_load(kubeconfig)
+    cluster, token = config["clusters"][0]["cluster"], config["users"][0]["user"]["token"]
+    trusted = ssl.create_default_context(cadata=b64decode(cluster["certificate-authority-data"]).decode())
+    headers = {"authorization": f"Bearer {token}"}
+    with httpx.Client(base_url=cluster["server"], verify=trusted, headers=headers, trust_env=False, timeout=60) as http:
+        yield http
+
+
+def replicas(kubeconfig: str) -> int | None:
+    with kubectl(kubeconfig) as http:
+        reply = http.get("/apis/apps/v1/namespaces/default/deployments/web")
+    return reply.json()["spec"]["replicas"] if reply.is_success else None
+
+
+def start(folder: Path, earlier: LiveServer | None = None) -> LiveServer:
+    files = {"exercise": EXERCISE, "lesson": LESSON, "exam": LESSON.replace("With an exercise", "Mock\nexam: true")}
+    for name, text in files.items():
+        (folder / f"{name}.yaml").write_text(text)
+    lessons = ("--lesson", str(folder / "lesson.yaml"), "--lesson", str(folder / "exam.yaml"))
+    return classroom.start(folder, *lessons, earlier=earlier)
+
+
+@pytest.fixture(scope="module")
+def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[LiveServer]:
+    started = start(tmp_path_factory.mktemp("exercises"))
+    yield started
+    started.close()
+
+
+def test_an_attempt_refuses_shortcuts_and_keeps_its_hints(server: LiveServer) -> None:
+    student = Student(server)
+    student.ask("open").raise_for_status()
+    first, snapshot, begun_ns = student.branch, student.snapshot, student.record["begun_ns"]
+    assert snapshot["pace"]["mode"] == "real-time" and snapshot["run"]["horizon_ns"] >= begun_ns
+    assert student.get("branches").json()[-1]["same"] is True
+    assert all(mark["t_ns"] >= begun_ns for mark in snapshot["marks"])
+    assert student.post("fork", t_ns=begun_ns - 1).status_code == 422
+    assert student.post("fault", fault="crash-host", host="worker-1").status_code == 403
+    assert student.get("story/why", subject="host:worker-1").status_code == 403
+    assert student.get("picture", name="any").status_code == 403
+    kubeconfig = student.get("kubeconfig").text
+    student.scale(1)
+    assert replicas(kubeconfig) == 1
+    student.post("exercise/help").raise_for_status()
+    student.post("exercise/help", aid="why").raise_for_status()
+    assert student.get("story/why", subject="host:worker-1").status_code != 403
+
+    student.ask("undo", t_ns=student.record["last_action"]["t_ns"]).raise_for_status()
+    assert student.branch != first and replicas(kubeconfig) == 0 and student.record["hints_used"] == 2
+    student.scale(1)
+    student.ask("restart").raise_for_status()
+    assert student.snapshot["run"]["seed"] == snapshot["run"]["seed"] and replicas(kubeconfig) == 0
+    assert student.record["hints"] == [{"en": "Count the Pods.", "ko": "Count the Pods."}]
+    assert student.card["hints_used"] == 2 and Student(server).card["state"] == "new"
+
+
+@pytest.mark.long
+def test_a_goal_about_the_future_is_tried_beside_the_run(server: LiveServer) -> None:
+    student, presenter = Student(server), Student(server, presents=True)
+    student.ask("open").raise_for_status()
+    own = student.branch
+    assert student.ask("copy", goal="survives").status_code == 422
+    student.scale(1)
+    until(lambda: student.record["goals"][1]["has_copy"])
+    roster = presenter.get("roster").json()["exercises"][0]
+    assert next(row["met"] for row in roster["rows"] if row["branch"] == own) == ["runs"]
+    assert roster["goals"][0]["text"]["en"] == "… runs" and roster["goals"][1]["stuck"] == 1
+    assert student.get("roster").status_code == 403
+    student.ask("copy", goal="survives").raise_for_status()
+    assert student.record["state"] == "copy" and student.get("picture", name="any").status_code == 403
+    student.post("exercise/help", aid="pictures").raise_for_status()
+    assert student.get("picture", name="any").status_code == 404 and student.card["hints_used"] == 1
+    student.ask("open")
+    assert student.branch == own
+    student.scale(2)
+    until(lambda: student.card["state"] == "passed")
+
+    handed = student.post("exercises/hand-in", name="Kim").json()
+    other = Student(server)
+    other.post("exercises/resume", text=handed["code"]).raise_for_status()
+    assert other.card == student.card
+    assert [row["name"] for row in presenter.get("roster").json()["exercises"][0]["rows"] if row["is_passed"]] == ["Kim"]
+    other.ask("open").raise_for_status()
+    assert other.record["state"] == "passed"
+
+
+@pytest.mark.long
+def test_other_branches_are_no_way_round(server: LiveServer) -> None:
+    student = Student(server)
+    student.ask("open").raise_for_status()
+    own, begun_ns, text = student.branch, student.record["begun_ns"], student.get("run/file").text
+    assert "SECRET-CAUSE" not in json.dumps(student.snapshot) + student.get("events", limit=500).text
+    made = [student.post("fork", t_ns=begun_ns).json()["id"], student.post("open", text=text).json()["id"]]
+    made.append(student.post("scene", id="rest-api").json()["id"])
+    assert own not in made and student.post("fork", t_ns=begun_ns).status_code == 422
+    for student.branch in made[:2]:
+        until(lambda: student.get("info").is_success)
+        assert student.get("info").json()["horizon_ns"] >= begun_ns
+        assert student.post("exercise/help").status_code == 422
+        assert student.post("chaos", on=True).status_code == 403
+    student.ask("restart").raise_for_status()
+
+
+@pytest.mark.long
+def test_an_exam_has_no_help_and_an_end(server: LiveServer) -> None:
+    student = Student(server)
+    exam = student.get("exercises").json()["exams"][0]
+    assert exam["left_s"] is None and exam["id"] not in student.get("lessons").text
+    assert student.ask("open", exam=exam["id"]).status_code == 422
+    student.ask("begin-exam", exam=exam["id"]).raise_for_status()
+    student.ask("open", exam=exam["id"]).raise_for_status()
+    assert 200 < student.get("exercises").json()["exams"][0]["left_s"] < 300 and not student.record["has_hint"]
+    assert student.post("exercise/help", aid="why").status_code == 422
+    student.scale(1)
+    until(lambda: student.record["goals"][0]["state"] == "met")
+    student.ask("end-exam", exam=exam["id"]).raise_for_status()
+    assert student.post("scale", name="web", namespace="default", replicas=2).status_code == 403
+    with kubectl(student.get("kubeconfig").text) as http:
+        assert http.delete("/api/v1/namespaces/default/pods").status_code == 403
+    assert student.ask("restart").status_code == 422
+    over = student.get("exercises").json()["exams"][0]
+    assert (over["left_s"], over["exercises"][0]["earned"], student.card["state"]) == (0, 1, "new")
+    student.ask("begin-exam", exam=exam["id"]).raise_for_status()
+    assert student.get("exercises").json()["exams"][0]["exercises"][0]["state"] == "new"
+
+
+@pytest.mark.long
+def test_a_lesson_tells_its_exercise(server: LiveServer) -> None:
+    presenter = Student(server, presents=True)
+    presenter.send("start", id=presenter.get("lessons").json()["lessons"][0]["id"])
+    assert presenter.arrive(0)["exercise"] == Member(server).lesson["exercise"] == "two-pods"
+    presenter.send("end")
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("crashes", [False, True])
+def test_progress_survives_the_server(tmp_path: Path, crashes: bool) -> None:
+    server = start(tmp_path)
+    try:
+        student = Student(server)
+        student.ask("open").raise_for_status()
+        kubeconfig = student.get("kubeconfig").text
+        student.scale(1)
+        student.post("exercise/help").raise_for_status()
+        card = until(lambda: (found := student.card)["earned"] and found)
+        if crashes:
+            server.process.kill()
+        server.close()
+        server = start(tmp_path, server)
+        assert student.card == card
+        handed = json.loads(student.post("exercises/hand-in", name="Lee").json()["text"])
+        assert "scale" in [each["kind"] for each in handed["attempts"][0]["inputs"]]
+        assert all(each["state"] == "stored" for each in student.get("branches").json()[1:])
+        assert until(lambda: replicas(kubeconfig)) == 1
+        student.ask("open").raise_for_status()
+        assert student.record["hints_used"] == 1
+        student.ask("undo", t_ns=student.record["last_action"]["t_ns"]).raise_for_status()
+        assert replicas(kubeconfig) == 0
+        until(lambda: len(list(tmp_path.glob("data/**/attempt.json"))) == 1)
+        assert last_state(next(tmp_path.glob("data/**/attempt.json")).parent / "recording") is not None
+    finally:
+        server.close()
