@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 1fb875058de8d01c7f1b8bc6e1100d6bfda5e61014c7584f3b94cc8e69a0edc3
+// schema sha256 7efeac649a9896225b52fa4752c877da1af560b4e30cfea137b9f46f27ab9968
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -3158,6 +3158,7 @@ export interface PlayingLesson {
   branch: string;
   caption: Words;
   desk: PresenterDesk | null;
+  exercise: string;
   is_over: boolean;
   is_preparing: boolean;
   lesson: LessonView;
