@@ -1,7 +1,7 @@
 """Prevents the deletion of claims that Pods use, and of volumes that are bound to claims.
 
 Both have a finalizer from their creation on (admission plugin StorageObjectInUseProtection). It is removed from a
-deleted claim when no running Pod uses it, and from a deleted volume when it is not bound.
+deleted claim when no unfinished Pod on a node uses it, and from a deleted volume when it is not bound.
 
 Source: Kubernetes, pkg/controller/volume/pvcprotection and pvprotection.
 """
@@ -11,7 +11,7 @@ from __future__ import annotations
 from orrery.controllers.common.lookups import users_of
 from orrery.controllers.controller import Controller, cached
 from orrery.kernel import localized
-from orrery.machinery.objects import Document, dig, is_deleting, meta, namespace_of, pod_is_terminal
+from orrery.machinery.objects import Document, dig, is_deleting, meta, namespace_of, node_name_of, pod_is_terminal
 from orrery.machinery.resources import PERSISTENTVOLUMECLAIMS, PERSISTENTVOLUMES, PODS, Resource
 from orrery.machinery.storage.volumes import CLAIM_FINALIZER, VOLUME_FINALIZER, claims_of
 
@@ -52,7 +52,7 @@ class VolumeProtection(Controller):
         claim = cached(self._claims.cache, key) if "/" in key else None
         volume = cached(self._volumes.cache, key) if "/" not in key else None
         if claim is not None and is_deleting(claim):
-            if all(map(pod_is_terminal, users_of(self._pods.cache, claim))):
+            if all(pod_is_terminal(pod) or not node_name_of(pod) for pod in users_of(self._pods.cache, claim)):
                 await self._remove_finalizer(key, PERSISTENTVOLUMECLAIMS, claim, CLAIM_FINALIZER)
         elif volume is not None and is_deleting(volume) and dig(volume, "status", "phase") != "Bound":
             await self._remove_finalizer(key, PERSISTENTVOLUMES, volume, VOLUME_FINALIZER)
