@@ -48,7 +48,7 @@ _FLAGS = {  # by a pattern for the names of commands
     "run": "--cascade --detach-keys --force --grace-period -k|--kustomize --override-type -R|--recursive --timeout "
            "--wait",
     "scale": "--resource-version --timeout",
-    "set env": "-e|--env --from --keys --overwrite --prefix --resolve",
+    "set env": "-e|--env --overwrite --resolve",
     "set selector": "--resource-version",
     "top .*": "--show-swap",
 }

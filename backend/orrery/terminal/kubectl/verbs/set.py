@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from fnmatch import fnmatchcase
 
@@ -15,6 +16,8 @@ from orrery.terminal.kubectl.flags import Flag
 from orrery.terminal.kubectl.output import formats
 from orrery.terminal.kubectl.results import ResultPrinter, for_each, patched
 from orrery.terminal.kubectl.verb import Kubectl, Verb
+
+_KEY_REFERENCES = {"ConfigMap": "configMapKeyRef", "Secret": "secretKeyRef"}
 
 
 def _path(item: Found) -> tuple[str, ...]:
@@ -94,8 +97,11 @@ async def image(kubectl: Kubectl) -> int:
 async def env(kubectl: Kubectl) -> int:
     resources, changed = _split(kubectl.arguments, "environment")
     removed = [word[:-1] for word in changed if "=" not in word]
-    pairs = [word for word in changed if "=" in word]
-    if not changed and not kubectl.flags["list"]:
+    pairs = (word.split("=", 1) for word in changed if "=" in word)
+    given = [*({"name": name, "value": value} for name, value in pairs), *await _imported(kubectl)]
+    prefix = kubectl.flags["prefix"]
+    variables = [{**each, "name": prefix + each["name"]} for each in given]
+    if not variables and not removed and not kubectl.flags["list"]:
         await _only_find(kubectl, resources)
         return 0
     teller = ResultPrinter(kubectl)
@@ -104,22 +110,66 @@ async def env(kubectl: Kubectl) -> int:
         if kubectl.flags["list"]:
             _list_env(kubectl, item)
             return
-        changes: list[Document] = [
-            {"name": name, "value": value} for name, value in (pair.split("=", 1) for pair in pairs)
+        deletions = [{"$patch": "delete", "name": name} for name in removed]
+        patch = [
+            {"name": container["name"], "env": [*(_replacing(container, each) for each in variables), *deletions]}
+            for container in _chosen(kubectl, item)
         ]
-        changes += [{"$patch": "delete", "name": name} for name in removed]
-        patch = [{"name": container["name"], "env": changes} for container in _chosen(kubectl, item)]
         obj = await patched(teller, item, _patch(item, {"containers": patch}), manager="kubectl-set")
         teller.tell(item.printed, "env updated", obj)
 
     return await for_each(kubectl, act, resources)
 
 
+async def _imported(kubectl: Kubectl) -> list[Document]:
+    """The variables that refer to the keys of the object in ``--from``. Raises Failure."""
+    source, keys = kubectl.flags["from"], kubectl.flags["keys"]
+    if not source:
+        if keys:
+            raise error("when specifying --keys, a configmap or secret must be provided with --from")
+        return []
+    found, errors = await find(kubectl, [source])
+    if errors:
+        raise ErrorList(errors)
+    variables: list[Document] = []
+    for item in found:
+        if (reference := _KEY_REFERENCES.get(item.resource.kind)) is None:
+            raise error("unsupported resource specified in --from")
+        for key in sorted(each for each in item.object.get("data") or () if not keys or each in keys):
+            name = re.sub("[^a-zA-Z0-9_]", "_", key).upper()
+            variables.append({"name": name, "valueFrom": {reference: {"name": item.name, "key": key}}})
+    if not variables:
+        raise error("at least one environment variable must be provided")
+    return variables
+
+
+def _replacing(container: Document, variable: Document) -> Document:
+    """The patch also removes the source that the container's variable of this name has had."""
+    old: Document = next((each for each in container.get("env") or () if each["name"] == variable["name"]), {})
+    patch = {**dict.fromkeys(old), **variable}
+    if "valueFrom" in old and "valueFrom" in variable:
+        patch["valueFrom"] = {**dict.fromkeys(old["valueFrom"]), **variable["valueFrom"]}
+    return patch
+
+
 def _list_env(kubectl: Kubectl, item: Found) -> None:
     for container in _chosen(kubectl, item):
         kubectl.line(f"# {item.resource.plural} {item.name}, container {container['name']}")
         for variable in container.get("env") or ():
-            kubectl.line(f"{variable['name']}={variable.get('value', '')}")
+            source = _source_of(variable.get("valueFrom") or {})
+            name = variable["name"]
+            kubectl.line(f"# {name} from {source}" if source else f"{name}={variable.get('value', '')}")
+
+
+def _source_of(value_from: Document) -> str:
+    for kind, reference in _KEY_REFERENCES.items():
+        if reference in value_from:
+            return f"{kind.lower()} {value_from[reference].get('name', '')}, key {value_from[reference]['key']}"
+    if "fieldRef" in value_from:
+        return f"field path {value_from['fieldRef']['fieldPath']}"
+    if "resourceFieldRef" in value_from:
+        return f"resource field {value_from['resourceFieldRef']['resource']}"
+    return "invalid valueFrom" if value_from else ""
 
 
 async def resources(kubectl: Kubectl) -> int:
@@ -178,12 +228,17 @@ async def service_account(kubectl: Kubectl) -> int:
 
 _FLAGS = (*manifests.FILES, SELECTOR, ALL, formats.OUTPUT, dryrun.FLAG)
 _CONTAINERS = Flag("containers", "*", "The names of containers in the selected pod templates to change.", short="c")
+_ENV_FLAGS = (
+    Flag("list", False, "If true, display the environment.", "bool"),
+    Flag("from", "", "A ConfigMap or Secret whose keys become variables, such as secret/login."),
+    Flag("keys", (), "Only these keys of the object in --from.", "strings"),
+    Flag("prefix", "", "Put before the name of each variable."),
+)
 SET = Verb(
     "set", "Configure application resources", "SUBCOMMAND",
     verbs=(
         Verb("set env", "Update environment variables on a pod template", "RESOURCE/NAME KEY_1=VAL_1 ... KEY_N=VAL_N",
-             env, (*_FLAGS, _CONTAINERS, Flag("list", False, "If true, display the environment.", "bool")), writes=True,
-             completes="resource"),
+             env, (*_FLAGS, _CONTAINERS, *_ENV_FLAGS), writes=True, completes="resource"),
         Verb("set image", "Update the image of a pod template",
              "(-f FILENAME | TYPE NAME) CONTAINER_NAME_1=CONTAINER_IMAGE_1 ... CONTAINER_NAME_N=CONTAINER_IMAGE_N",
              image, _FLAGS, writes=True, completes="resource",
