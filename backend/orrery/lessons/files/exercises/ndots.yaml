@@ -14,14 +14,14 @@ task:
     which fetches `http://info.cern.ch` once a second, and sends eight queries each time.
 
 
-    Bring that down to two, one for IPv4 and one for IPv6. The site's address may change, so it must still come from
-    DNS. The Pod must also still reach the Service `${{ saved.service }}` by that short name.
+    Bring that down to two, one for IPv4 and one for IPv6. The site's address may change, so it must still come from the
+    cluster's DNS. The Pod must also still reach the Service `${{ saved.service }}` by that short name.
   ko: >-
     CoreDNS에 질의가 몰리는데 응답은 대부분 NXDOMAIN입니다. 질의는 `${{ saved.app }}` Deployment에서 옵니다. 이 애플리케이션은 1초마다
     `http://info.cern.ch` 페이지를 가져오면서 매번 질의를 여덟 번 보냅니다.
 
 
-    이를 IPv4와 IPv6에 한 번씩, 두 번으로 줄이세요. 사이트의 주소는 바뀔 수 있으므로 계속 DNS로 조회해야 합니다. 또한 이 Pod는
+    이를 IPv4와 IPv6에 한 번씩, 두 번으로 줄이세요. 사이트의 주소는 바뀔 수 있으므로 계속 클러스터 DNS로 조회해야 합니다. 또한 이 Pod는
     `${{ saved.service }}` Service에 지금처럼 짧은 이름으로 접근할 수 있어야 합니다.
 start:
   cluster: small
@@ -55,8 +55,8 @@ goals:
     holds: 15s
     points: 2
     expected:
-      en: for 15 s, successful requests with one or two queries each
-      ko: 15초 동안 요청이 성공하고 요청마다 질의는 한두 번
+      en: for 15 s, successful requests with one or two queries to CoreDNS each
+      ko: 15초 동안 요청이 성공하고 요청마다 CoreDNS 질의는 한두 번
     found:
       en: >-
         ${{ traffic[saved.app].host }}: ${{ traffic[saved.app].outcome }}, after ${{ traffic[saved.app].dnsQueries }}

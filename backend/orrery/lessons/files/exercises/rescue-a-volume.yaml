@@ -1,0 +1,137 @@
+format: exercise/1
+id: rescue-a-volume
+title:
+  en: Rescue a volume
+  ko: 볼륨 되살리기
+topic: storage
+level: 2
+minutes: 10
+vary: {app: [ledger, archive, invoices, records]}
+task:
+  en: >-
+    During a clean-up, somebody deleted the PersistentVolumeClaim `${{ saved.app }}-data`. Now the Pod of the Deployment
+    `${{ saved.app }}` is Pending. It kept the only copy of `/data/accounts.txt` there, and there is no backup.
+
+
+    Get the Pod running again, with that file, on a claim. Look before you delete anything.
+  ko: >-
+    정리 작업 중에 누군가 `${{ saved.app }}-data` PersistentVolumeClaim을 삭제했습니다. 이제 `${{ saved.app }}`
+    Deployment의 Pod는 Pending 상태입니다. 하나뿐인 `/data/accounts.txt` 파일이 그곳에 있었고 백업은 없습니다.
+
+
+    클레임을 통해 그 파일을 가진 채로 Pod가 다시 실행되게 하세요. 무엇이든 삭제하기 전에 먼저 살펴보세요.
+start:
+  cluster: small
+  do:
+    - apply:
+        - apiVersion: storage.k8s.io/v1
+          kind: StorageClass
+          metadata: {name: durable}
+          provisioner: kubernetes.io/host-path
+          reclaimPolicy: Retain
+        - &claim
+          apiVersion: v1
+          kind: PersistentVolumeClaim
+          metadata: {name: "${{ saved.app }}-data"}
+          spec: {storageClassName: durable, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+        - apiVersion: apps/v1
+          kind: Deployment
+          metadata: {name: "${{ saved.app }}"}
+          spec:
+            strategy: {type: Recreate}
+            selector: {matchLabels: {app: "${{ saved.app }}"}}
+            template:
+              metadata: {labels: {app: "${{ saved.app }}"}}
+              spec:
+                volumes: [{name: data, persistentVolumeClaim: {claimName: "${{ saved.app }}-data"}}]
+                containers: [{name: server, image: "nginx:1.27", volumeMounts: [{name: data, mountPath: /data}]}]
+    - wait: apps[saved.app].ready == 1
+    - save:
+        volume: objects['persistentvolumeclaims/' + saved.app + '-data'].spec.volumeName
+        text: "'account ' + objects['pods/' + apps[saved.app].pods[0]].metadata.uid"
+    - run: kubectl exec deployment/${{ saved.app }} -- sh -c 'echo ${{ saved.text }} > /data/accounts.txt'
+problem:
+  - run: kubectl delete pvc ${{ saved.app }}-data --wait=false && kubectl delete pods -l app=${{ saved.app }}
+  - wait: objects['persistentvolumes/' + saved.volume].status.phase == 'Released' && apps[saved.app].pending == 1
+goals:
+  - id: back
+    text:
+      en: "`${{ saved.app }}` runs with its old file"
+      ko: "`${{ saved.app }}` Pod가 원래 파일을 가지고 실행된다"
+    check: apps[saved.app].ready > 0 && files[saved.app]['/data/accounts.txt'].contains(saved.text)
+    holds: 10s
+    points: 2
+    expected:
+      en: a ready Pod, with the old contents in `/data/accounts.txt`
+      ko: Pod가 Ready 상태이고 `/data/accounts.txt` 파일에 원래 내용이 있음
+    found:
+      en: "${{ apps[saved.app].ready }} ready; file: ${{ files[saved.app]['/data/accounts.txt'] }}"
+      ko: "Ready ${{ apps[saved.app].ready }}개, 파일: ${{ files[saved.app]['/data/accounts.txt'] }}"
+  - id: lasts
+    text:
+      en: The next Pod gets the file from a claim
+      ko: 다음 Pod도 클레임에서 파일을 받는다
+    needs: [back]
+    after:
+      - run: kubectl delete pods -l app=${{ saved.app }}
+      - {wait: "apps[saved.app].ready > 0", within: 1m}
+    check: >-
+      files[saved.app]['/data/accounts.txt'].contains(saved.text) && apps[saved.app].pods.all(p, objects['pods/' +
+      p].spec.volumes.exists(v, has(v.persistentVolumeClaim)))
+    expected:
+      en: after the Pod's deletion, a new one has a claim and the file
+      ko: Pod를 삭제한 뒤 새 Pod에 클레임과 파일이 있음
+    found:
+      en: "${{ apps[saved.app].ready }} ready; file: ${{ files[saved.app]['/data/accounts.txt'] }}"
+      ko: "Ready ${{ apps[saved.app].ready }}개, 파일: ${{ files[saved.app]['/data/accounts.txt'] }}"
+hints:
+  - text:
+      en: The claim is gone, but is the volume? Look at the reclaim policy and the status in `kubectl get pv`.
+      ko: 클레임은 사라졌지만 볼륨도 사라졌을까요? `kubectl get pv` 출력에서 반환 정책과 상태를 보세요.
+  - when: objects['persistentvolumes/' + saved.volume].status.phase == 'Released'
+    text:
+      en: >-
+        A Released volume still names its old claim by its uid, so no new claim can have it. Remove `spec.claimRef` with
+        `kubectl edit pv ${{ saved.volume }}`.
+      ko: >-
+        Released 상태의 볼륨은 이전 클레임을 uid로 가리키고 있어서 새 클레임이 쓸 수 없습니다. `kubectl edit pv
+        ${{ saved.volume }}` 명령으로 `spec.claimRef` 필드를 지우세요.
+  - text:
+      en: >-
+        Create the claim `${{ saved.app }}-data` again, with the volume's class, access mode and size, and with
+        `volumeName: ${{ saved.volume }}`. If you have made one with an empty volume, delete that claim and the Pod
+        first.
+      ko: >-
+        볼륨과 같은 클래스, 접근 모드, 크기에 `volumeName: ${{ saved.volume }}` 설정을 넣어 `${{ saved.app }}-data` 클레임을
+        다시 만드세요. 이미 빈 볼륨에 바인딩된 클레임을 만들었다면 그 클레임과 Pod를 먼저 삭제하세요.
+solutions:
+  - - run: kubectl patch pv ${{ saved.volume }} --type=json -p '[{"op":"remove","path":"/spec/claimRef"}]'
+    - &named
+      apply:
+        apiVersion: v1
+        kind: PersistentVolumeClaim
+        metadata: {name: "${{ saved.app }}-data"}
+        spec:
+          volumeName: "${{ saved.volume }}"
+          storageClassName: durable
+          accessModes: [ReadWriteOnce]
+          resources: {requests: {storage: 1Gi}}
+  - - run: kubectl patch pv ${{ saved.volume }} --type=json -p '[{"op":"remove","path":"/spec/claimRef/uid"}]'
+    - apply: *claim
+cheats:
+  - - apply: *claim
+  - [*named]
+  - - apply: *claim
+    - wait: apps[saved.app].ready == 1
+    - run: kubectl exec deployment/${{ saved.app }} -- sh -c 'echo account > /data/accounts.txt'
+within: 45s
+debrief:
+  en: >-
+    With the reclaim policy `Retain`, a volume and its data outlive the claim. The volume becomes Released, and keeps
+    the old claim's uid, so that nobody gets another's data by accident: a new claim of the same name gets a new, empty
+    volume. An administrator frees it by removing `claimRef`. With `Delete`, the usual policy, the file would have been
+    gone.
+  ko: >-
+    반환 정책이 `Retain`이면 클레임이 삭제되어도 볼륨과 데이터는 남습니다. 볼륨은 Released 상태가 되고, 남의 데이터를 우연히 받는 일이 없도록 이전 클레임의
+    uid를 간직합니다. 그래서 같은 이름으로 클레임을 만들어도 새로운 빈 볼륨을 받습니다. 관리자가 `claimRef` 필드를 지워야 다시 쓸 수 있습니다. 흔히 쓰는
+    `Delete` 정책이었다면 파일은 사라졌을 것입니다.
