@@ -4,27 +4,26 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import replace
-from pathlib import Path
 from typing import Any
 from urllib.parse import urlsplit
 
 from orrery.apiserver.access_config import AccessConfig, OidcConfig, WebhookService
 from orrery.apiserver.authorization.abac import API_VERSION as ABAC_VERSION
 from orrery.cluster.document import Field
+from orrery.cluster.named_files import NamedFiles
 from orrery.machinery.encoding.documents import DocumentError, read_document, read_json
-from orrery.machinery.encoding.text import NotText, read_text
 
 MODES = ("Node", "RBAC", "ABAC", "Webhook", "AlwaysAllow", "AlwaysDeny")
 _OF_POLICIES = ("user", "group", "namespace", "resource", "apiGroup", "nonResourcePath")
-_OIDC = {
+OIDC_FLAGS = {
     "oidc-issuer-url": "issuer_url", "oidc-client-id": "client_id", "oidc-username-claim": "username_claim",
     "oidc-username-prefix": "username_prefix", "oidc-groups-claim": "groups_claim",
     "oidc-groups-prefix": "groups_prefix", "oidc-required-claim": "required_claim",
 }
 
 
-def access_flags(arguments: Mapping[str, Field], base: AccessConfig, folder: Path | None) -> AccessConfig:
-    """The configuration with these flags. ``folder`` has the files that they name. Raises ConfigError."""
+def access_flags(arguments: Mapping[str, Field], base: AccessConfig, files: NamedFiles) -> AccessConfig:
+    """The configuration with these flags. ``files`` has the files that they name. Raises ConfigError."""
     anonymous = arguments.get("anonymous-auth")
     if anonymous is not None:
         if anonymous.text() not in ("true", "false"):
@@ -36,11 +35,11 @@ def access_flags(arguments: Mapping[str, Field], base: AccessConfig, folder: Pat
     ):
         file = arguments.get(flag)
         if file is not None:
-            changes: dict[str, Any] = {attribute: webhook_service(file, folder)}
+            changes: dict[str, Any] = {attribute: webhook_service(file, files)}
             base = replace(base, **changes)
     policies = arguments.get("authorization-policy-file")
     if policies is not None:
-        base = replace(base, policies=_policies(policies, folder))
+        base = replace(base, policies=_policies(policies, files))
     base = replace(base, oidc=_oidc(arguments) or base.oidc)
     modes = arguments.get("authorization-mode")
     return base if modes is None else replace(base, modes=_modes(modes, base))
@@ -58,21 +57,9 @@ def _modes(found: Field, config: AccessConfig) -> tuple[str, ...]:
     return modes
 
 
-def file_text(found: Field, folder: Path | None) -> str:
-    """The content of a file on the control planes, which must be available beside the configuration."""
-    name = Path(found.text()).name
-    file = None if folder is None else folder / name
-    if file is None or not file.is_file():
-        raise found.error(f"the content of {found.value} is not here; put {name} beside this file")
-    try:
-        return read_text(file)
-    except (OSError, NotText) as error:
-        raise found.error(f"{name} cannot be read: {error}") from None
-
-
-def _policies(found: Field, folder: Path | None) -> tuple[Mapping[str, Any], ...]:
+def _policies(found: Field, files: NamedFiles) -> tuple[Mapping[str, Any], ...]:
     policies: list[Mapping[str, Any]] = []
-    for number, line in enumerate(file_text(found, folder).splitlines(), 1):
+    for number, line in enumerate(files.text(found).splitlines(), 1):
         if not line.strip() or line.lstrip().startswith("#"):
             continue
         try:
@@ -91,9 +78,9 @@ def _policies(found: Field, folder: Path | None) -> tuple[Mapping[str, Any], ...
     return tuple(policies)
 
 
-def webhook_service(found: Field, folder: Path | None) -> WebhookService:
+def webhook_service(found: Field, files: NamedFiles) -> WebhookService:
     """The Service in a kubeconfig."""
-    text = file_text(found, folder)
+    text = files.text(found)
     try:
         document = read_document(text)
     except DocumentError as error:
@@ -111,12 +98,12 @@ def webhook_service(found: Field, folder: Path | None) -> WebhookService:
 
 
 def _oidc(arguments: Mapping[str, Field]) -> OidcConfig | None:
-    given = {attribute: arguments[flag].text() for flag, attribute in _OIDC.items() if flag in arguments}
+    given = {attribute: arguments[flag].text() for flag, attribute in OIDC_FLAGS.items() if flag in arguments}
     if not given:
         return None
     for flag in ("oidc-issuer-url", "oidc-client-id"):
         if flag not in arguments:
-            first = next(arguments[flag] for flag in _OIDC if flag in arguments)
+            first = next(arguments[flag] for flag in OIDC_FLAGS if flag in arguments)
             raise first.error(f"needs {flag} as well")
     if "=" not in given.get("required_claim", "="):
         raise arguments["oidc-required-claim"].error("must be a claim and its value: dept=it")

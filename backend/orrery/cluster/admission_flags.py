@@ -13,10 +13,10 @@ from orrery.apiserver.admission import event_rate_limit as events
 from orrery.apiserver.admission import image_policy as images
 from orrery.apiserver.admission import pod_node_selector as selectors
 from orrery.apiserver.admission_config import AdmissionConfig, ManifestFolder, Settings
-from orrery.cluster.access_flags import file_text, webhook_service
+from orrery.cluster.access_flags import webhook_service
 from orrery.cluster.document import ConfigError, Field, read_documents
 from orrery.cluster.feature_flags import stays_on
-from orrery.machinery.encoding.text import NotText, read_text
+from orrery.cluster.named_files import NamedFiles
 from orrery.machinery.policies import admission_manifests as manifests
 from orrery.machinery.policies.pod_security import PREFIX, policies_of
 from orrery.machinery.policies.quotas import SCOPES
@@ -29,8 +29,8 @@ _WITHOUT_EFFECT = ("AlwaysAdmit", "NodeDeclaredFeatureValidator", "PodGroupProte
 _TTL_S = {"allowTTL": 300, "denyTTL": 30}
 
 
-def admission_flags(arguments: Mapping[str, Field], base: AdmissionConfig, folder: Path | None) -> AdmissionConfig:
-    """The configuration with these flags. ``folder`` has the files that they name. Raises ConfigError."""
+def admission_flags(arguments: Mapping[str, Field], base: AdmissionConfig, files: NamedFiles) -> AdmissionConfig:
+    """The configuration with these flags. ``files`` has the files that they name. Raises ConfigError."""
     enabled, disabled = arguments.get(_ENABLE), arguments.get(_DISABLE)
     if enabled is not None:
         base = replace(base, enabled=_names(enabled, _ENABLE))
@@ -42,7 +42,7 @@ def admission_flags(arguments: Mapping[str, Field], base: AdmissionConfig, folde
     file = arguments.get("admission-control-config-file")
     base = replace(base, reserves_names=stays_on(arguments, manifests.GATE))
     if file is not None:
-        base = _with_file(base, file, folder)
+        base = _with_file(base, file, files)
     for name in NEED_SETTINGS:
         if enabled is not None and name in base.enabled and name not in base.settings:
             raise enabled.error(f"{name} needs its configuration; name a file in admission-control-config-file")
@@ -60,10 +60,10 @@ def _names(found: Field, flag: str) -> tuple[str, ...]:
     return names
 
 
-def _with_file(base: AdmissionConfig, flag: Field, folder: Path | None) -> AdmissionConfig:
+def _with_file(base: AdmissionConfig, flag: Field, files: NamedFiles) -> AdmissionConfig:
     """With the configuration of each plugin: in the file itself, or in one that it names."""
     try:
-        document = _only(file_text(flag, folder))
+        document = _only(files.text(flag))
         document.need("apiVersion", API_VERSION).choice(API_VERSION)
         document.need("kind", KIND).choice(KIND)
         plugins = document.need("plugins", "[{name: PodSecurity, configuration: {...}}]")
@@ -74,35 +74,25 @@ def _with_file(base: AdmissionConfig, flag: Field, folder: Path | None) -> Admis
             name, path, content = item.need("name", "PodSecurity"), item.get("path"), item.get("configuration")
             item.done()
             if content is None and path is not None:
-                content = _only(file_text(path, folder))
+                content = _only(files.text(path))
             read = _READERS.get(name.text())
             if read is not None and content is not None:
-                found[name.text()] = read(content, folder)
+                found[name.text()] = read(content, files)
             has_folder = name.text() in manifests.KINDS
             given = content.get("staticManifestsDir") if content is not None and has_folder else None
             if given is not None and given.text() and name.text() not in base.disabled:
                 if not base.reserves_names:
                     raise given.error(f"staticManifestsDir requires the {manifests.GATE} feature gate to be enabled")
-                folders[name.text()] = _manifest_folder(name.text(), given, folder)
+                folders[name.text()] = _manifest_folder(name.text(), given, files)
         return replace(base, settings=found, manifest_folders=folders)
     except ConfigError as error:
         raise flag.error(f"in {flag.value}, {error}") from None
 
 
-def _manifest_folder(plugin: str, given: Field, beside: Path | None) -> ManifestFolder:
-    """A folder on the control planes, which must be available beside the configuration."""
-    empty, name = ManifestFolder(given.text()), Path(given.text()).name
-    if not empty.path.startswith("/") or name in ("", ".."):
+def _manifest_folder(plugin: str, given: Field, files: NamedFiles) -> ManifestFolder:
+    if not given.text().startswith("/") or Path(given.text()).name in ("", ".."):
         raise given.error("must be an absolute file path, such as /etc/kubernetes/admission/policies")
-    if beside is None or not (beside / name).is_dir():
-        raise given.error(f"the content of {empty.path} is not here; put the folder {name} beside this file")
-    try:
-        listed = sorted(file for file in (beside / name).iterdir() if manifests.is_manifest(file.name))
-        files = {empty.prefix + file.name: read_text(file) for file in listed if file.is_file()}
-        manifests.load(plugin, files)
-    except (OSError, NotText, manifests.BadAdmissionManifest) as error:
-        raise given.error(str(error)) from None
-    return replace(empty, files=files)
+    return files.manifest_folder(plugin, given)
 
 
 def _only(text: str) -> Field:
@@ -116,7 +106,7 @@ def _begin(document: Field) -> None:
     document.ignore("apiVersion", "kind")
 
 
-def _pod_security(document: Field, folder: Path | None) -> Settings:
+def _pod_security(document: Field, files: NamedFiles) -> Settings:
     _begin(document)
     defaults, exemptions = document.get("defaults"), document.get("exemptions")
     document.done()
@@ -127,7 +117,7 @@ def _pod_security(document: Field, folder: Path | None) -> Settings:
     return {"defaults": given, "exemptions": exemptions.plain() if exemptions is not None else {}}
 
 
-def _event_limits(document: Field, folder: Path | None) -> Settings:
+def _event_limits(document: Field, files: NamedFiles) -> Settings:
     _begin(document)
     limits = document.need("limits", "[{type: Server, qps: 50, burst: 100}]")
     document.done()
@@ -143,10 +133,10 @@ def _event_limits(document: Field, folder: Path | None) -> Settings:
     return {"limits": found}
 
 
-def _image_policy(document: Field, folder: Path | None) -> Settings:
+def _image_policy(document: Field, files: NamedFiles) -> Settings:
     policy = document.need("imagePolicy", "{kubeConfigFile: /etc/kubernetes/images.yaml}")
     document.done()
-    found: dict[str, Any] = {"service": webhook_service(policy.need("kubeConfigFile", "images.yaml"), folder)}
+    found: dict[str, Any] = {"service": webhook_service(policy.need("kubeConfigFile", "images.yaml"), files)}
     for name, default in _TTL_S.items():
         given = policy.get(name)
         found[name] = default if given is None else given.integer(1, 1800)
@@ -157,7 +147,7 @@ def _image_policy(document: Field, folder: Path | None) -> Settings:
     return found
 
 
-def _node_selectors(document: Field, folder: Path | None) -> Settings:
+def _node_selectors(document: Field, files: NamedFiles) -> Settings:
     given = document.need(selectors.SETTINGS, f"{{{selectors.DEFAULT}: disk=ssd}}")
     document.done()
     for _, text in given.items():
@@ -168,14 +158,14 @@ def _node_selectors(document: Field, folder: Path | None) -> Settings:
     return {selectors.SETTINGS: given.plain()}
 
 
-def _tolerations(document: Field, folder: Path | None) -> Settings:
+def _tolerations(document: Field, files: NamedFiles) -> Settings:
     _begin(document)
     found = {name: document.get(name) for name in ("default", "whitelist")}
     document.done()
     return {name: [one.plain() for one in given.list()] for name, given in found.items() if given is not None}
 
 
-def _quota_limits(document: Field, folder: Path | None) -> Settings:
+def _quota_limits(document: Field, files: NamedFiles) -> Settings:
     _begin(document)
     limits = document.get(resource_quota.LIMITED)
     document.done()
@@ -203,7 +193,7 @@ def _scope(scope: Field) -> dict[str, Any]:
     return found
 
 
-_READERS: dict[str, Callable[[Field, Path | None], Settings]] = {
+_READERS: dict[str, Callable[[Field, NamedFiles], Settings]] = {
     pod_security.NAME: _pod_security, events.NAME: _event_limits, images.NAME: _image_policy,
     resource_quota.NAME: _quota_limits, selectors.NAME: _node_selectors, pod_toleration_restriction.NAME: _tolerations,
 }

@@ -2,19 +2,17 @@
 
 from __future__ import annotations
 
-from pathlib import Path
-
 from orrery.apiserver.audit.policy import LEVELS, STAGES, AuditedResources, AuditPolicy, AuditRule
-from orrery.cluster.access_flags import file_text
 from orrery.cluster.document import ConfigError, Field, read_documents
+from orrery.cluster.named_files import NamedFiles
 
 API_VERSION = "audit.k8s.io/v1"
 KIND = "Policy"
 
 
-def policy_file(flag: Field, folder: Path | None) -> AuditPolicy:
+def policy_file(flag: Field, files: NamedFiles) -> AuditPolicy:
     """The policy in the file that the flag names. Raises ConfigError."""
-    text = file_text(flag, folder)
+    text = files.text(flag)
     try:
         documents = read_documents(text)
         if len(documents) == 1:

@@ -7,33 +7,29 @@ with external etcd, any member.
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from dataclasses import replace
 from functools import partial
 
-import yaml
-
-from orrery.apiserver import ApiServer, ApiServerConfig
+from orrery.apiserver import ApiServer
 from orrery.client import ApiClient
-from orrery.client.component_server import CONTROLLER_MANAGER_PORT, SCHEDULER_PORT
 from orrery.cluster import pki_files
-from orrery.cluster.cloud.manager import CLOUD_POLICY, add_cloud, manager_image
+from orrery.cluster.cloud.manager import add_cloud, manager_image
 from orrery.cluster.cloud.nodes import UNINITIALIZED
 from orrery.cluster.cluster import Cluster, Component
-from orrery.cluster.config import API_PORT, NODE_MASK, ClusterConfig, HostConfig, WorkerConfig
+from orrery.cluster.component_start import ComponentStart, add_component
+from orrery.cluster.components import api_server, controller_manager, scheduler
+from orrery.cluster.config import API_PORT, ClusterConfig, HostConfig, WorkerConfig
 from orrery.cluster.feature_flags import gates_in
-from orrery.cluster.joining import joining_objects
 from orrery.cluster.kubeconfig import ADMIN_PATH, KUBECONFIG_PATH, client_certificate, kubeconfig
 from orrery.cluster.kubelet_setup import KubeletSetup, kubelet_client
 from orrery.cluster.kubelets import configured, machine_of, settings_for
 from orrery.cluster.loadbalancer import LoadBalancer
+from orrery.cluster.mounted_files import FilesOfHost
 from orrery.cluster.packages import add_repository
-from orrery.cluster.proxying import proxy_image, proxy_objects
-from orrery.cluster.scheduling import CONFIG_PATH, scheduler_config
-from orrery.cluster.static_pods import CONTROL_PLANE_LABELS, static_pods
-from orrery.cluster.uploads import DEFAULT_STORAGE_CLASS, KUBEADM_POLICY, coredns, kubeadm_config
-from orrery.controllers.config import ControllerManagerConfig
-from orrery.controllers.manager import ControllerManager
+from orrery.cluster.program_flags import API_SERVER, CONTROLLER_MANAGER, SCHEDULER
+from orrery.cluster.proxying import proxy_image
+from orrery.cluster.static_pods import CONTROL_PLANE_LABELS, manifest_text, static_pods
 from orrery.etcd.member import EtcdMember
 from orrery.etcd.server.tls import MemberTls
 from orrery.images.addons.kube_proxy import ProxyProcess
@@ -42,35 +38,29 @@ from orrery.images.apps.databases.protocol import COMMAND
 from orrery.images.apps.defined import DefinedImages
 from orrery.images.catalogue import BUILT_IN, Catalogue
 from orrery.kernel import Address, Host, Kernel, LinkProfile, Process
-from orrery.machinery.etcd_ports import CLIENT_PORT
-from orrery.machinery.pki.kubeconfigs import certificate_in
 from orrery.machinery.pki.x509 import CertificateSubject
-from orrery.machinery.resources import optional_kinds
 from orrery.machinery.workloads.image_references import parse_reference
 from orrery.machinery.workloads.runtimes import CONTAINERD, RUNTIMES, RuntimeKind
+from orrery.node.containerd.component_pods import ComponentPod
+from orrery.node.containerd.host_root import CONFIGURATION
 from orrery.node.containerd.machine import Machine
 from orrery.node.containerd.service import Containerd
 from orrery.node.containerd.store import install_image
 from orrery.node.kubelet.config import KubeletConfig
 from orrery.node.kubelet.kubelet import Kubelet
-from orrery.node.kubelet.manifests.static_pods import StaticPod, manifest
+from orrery.node.kubelet.manifests.manifest_file import static_pod
+from orrery.node.kubelet.manifests.static_pods import StaticPod
 from orrery.node.kubelet.registration.client_certificate import FILE as CERTIFICATE_FILE
-from orrery.node.kubelet.volumes.flex_drivers import FlexDrivers
-from orrery.node.policies.kindnetd import KINDNET_POLICY, Kindnetd
+from orrery.node.policies.kindnetd import Kindnetd
 from orrery.node.proxy import KubeProxy
 from orrery.node.proxy.command_line import ProxySettings
 from orrery.node.proxy.config import KERNELSPACE
 from orrery.node.registry import ImageRegistry, RegistryConfig
 from orrery.node.traffic.access import NetworkAccess
-from orrery.node.traffic.proxying import fetch_from_pod
 from orrery.node.traffic.query import query
-from orrery.scheduler.component import Scheduler
 
 ETCD_ENVIRONMENT = "/etc/default/etcd"  # etcd's settings on its host, read when it starts
 LOAD_BALANCER = "load-balancer"
-API_SERVER = "kube-apiserver"
-SCHEDULER = "kube-scheduler"
-CONTROLLER_MANAGER = "kube-controller-manager"
 
 _KUBECONFIGS = {
     SCHEDULER: "/etc/kubernetes/scheduler.conf", CONTROLLER_MANAGER: "/etc/kubernetes/controller-manager.conf",
@@ -87,13 +77,17 @@ def build(kernel: Kernel, config: ClusterConfig) -> Cluster:
     cluster = Cluster(kernel, config, catalogue)
     registry = _add_registry(cluster)
     members = [member.name for member in config.etcd_hosts]
-    for host in config.etcd_hosts:
+    pods = {host.name: {pod.component: pod for pod in static_pods(config, host)} for host in config.control_planes}
+    for host in config.etcd:
         _add(cluster, host.name, "etcd", lambda process: _etcd_member(cluster, process, members))
+    for host in () if config.etcd else config.control_planes:
+        add_component(cluster, host.name, pods[host.name]["etcd"],
+                      lambda process, start: _etcd_member(cluster, process, members, start))
     others = [member.name for member in config.standby]
     for host in config.standby:
         _add(cluster, host.name, "etcd", lambda process: _etcd_member(cluster, process, others))
     for host in config.control_planes:
-        _add_control_plane(cluster, host)
+        _add_control_plane(cluster, host, pods[host.name])
     backends = [Address(host.name, API_PORT) for host in config.control_planes]
     if config.cloud is not None:
         add_cloud(cluster, config.cloud)
@@ -101,7 +95,7 @@ def build(kernel: Kernel, config: ClusterConfig) -> Cluster:
          lambda process: LoadBalancer(process, config.endpoint.port, backends))
     if config.control_plane_nodes:
         for host, pod_cidr in zip(config.control_planes, config.control_plane_cidrs(), strict=True):
-            _add_control_plane_node(cluster, host, pod_cidr, registry)
+            _add_control_plane_node(cluster, host, pod_cidr, registry, pods[host.name])
     for worker, pod_cidr in zip(config.workers, config.pod_cidrs(), strict=True):
         _add_worker(cluster, worker, pod_cidr, registry)
     kernel.hosts[config.client.name].add_process("kubectl", lambda process: process.event().wait())
@@ -122,7 +116,9 @@ def _add(
     return cluster.kernel.hosts[host].add_process(name, main, start=start)
 
 
-def _etcd_member(cluster: Cluster, process: Process, members: list[str]) -> EtcdMember:
+def _etcd_member(
+    cluster: Cluster, process: Process, members: list[str], start: ComponentStart | None = None
+) -> EtcdMember:
     """An etcd member with the cluster's flags. With an empty disk it creates the cluster during the boot, and joins the
     existing one later."""
     flags = cluster.config.etcd_flags
@@ -193,115 +189,28 @@ def _add_registry(cluster: Cluster) -> RegistryConfig:
     return registry
 
 
-def _api_server_config(cluster: Cluster, host: HostConfig) -> ApiServerConfig:
-    config = cluster.config
-    return ApiServerConfig(
-        etcd_endpoints=tuple(Address(member.name, CLIENT_PORT) for member in config.etcd or (host,)),
-        node_labels=(
-            *((each.name, key) for each in config.control_planes for key in CONTROL_PLANE_LABELS),
-            *((each.name, key) for each in config.workers for key in each.labels),
-        ),
-        port=API_PORT,
-        pod_budget=config.pod_budget,
-        object_budget=config.object_budget,
-        service_cidr=config.service_subnets,
-        version=config.kubernetes_version,
-        audit_log_path=config.audit.path,
-        audit_log_bytes=config.audit.max_size_mib << 20,
-        audit_log_backups=config.audit.max_backups,
-        audit_log_days=config.audit.max_age_days,
-        audit_policy=config.audit.policy,
-        uploads=(
-            *KUBEADM_POLICY, *(KINDNET_POLICY if config.network_plugin == "kindnet" else ()), kubeadm_config(config),
-            *proxy_objects(config), DEFAULT_STORAGE_CLASS, *(CLOUD_POLICY if config.cloud is not None else ()),
-            *coredns(config), *joining_objects(cluster.kernel, config),
-        ),
-        encryption=config.encryption,
-        access=config.access_of.get(host.name, config.access),
-        arguments=next(pod.command[1:] for pod in static_pods(config, host) if pod.component == "kube-apiserver"),
-        admission=config.admission,
-        egress=config.egress,
-        features=config.features,
-        versions=config.api_versions,
-        requests_in_flight=config.requests_in_flight,
-        tls=config.tls,
-    )
-
-
-def _add_control_plane(cluster: Cluster, host: HostConfig) -> None:
-    config = cluster.config
-    api_config = _api_server_config(cluster, host)
-    manager_config = ControllerManagerConfig(
-        coordinated_election=CONTROLLER_MANAGER in config.coordinated,
-        optional_kinds=optional_kinds(config.api_versions)[:1],
-        node_monitor_period_ns=config.node_monitor_period_ns,
-        node_monitor_grace_period_ns=config.node_monitor_grace_period_ns,
-        cluster_cidr=config.pod_subnets,
-        service_cidr=config.service_subnets,
-        node_cidr_mask_size=NODE_MASK,
-        cluster_signing_duration_ns=config.signing_duration_ns,
-        terminated_pod_gc_threshold=config.terminated_pod_gc_threshold,
-        version=config.kubernetes_version,
-    )
-    local = Address(host.name, API_PORT)
-    disk = cluster.kernel.hosts[host.name].disk
+def _add_control_plane(cluster: Cluster, host: HostConfig, pods: Mapping[str, StaticPod]) -> None:
+    config, disk = cluster.config, cluster.kernel.hosts[host.name].disk
     for component, file in _KUBECONFIGS.items():
-        disk.install(file, kubeconfig(cluster.kernel, config, CertificateSubject(f"system:{component}"), local))
+        subject = CertificateSubject(f"system:{component}")
+        disk.install(file, kubeconfig(cluster.kernel, config, subject, Address(host.name, API_PORT)))
+    for pod in pods.values():
+        for path, text in pod.files:
+            disk.install(path, text.encode(errors="replace"))
 
-    def client(process: Process, component: str) -> ApiClient:
-        """With the certificate in the component's kubeconfig."""
-        api = ApiClient(process, local, user=f"system:{component}", user_agent=component)
-        api.certificate = certificate_in(process.disk.read(_KUBECONFIGS[component]))
-        return api
-
-    def scheduler(process: Process) -> Scheduler:
-        settings = scheduler_config(process, config.kubernetes_version, config.scheduler_plugins)
-        gates = gates_in(config.extra_args.get(SCHEDULER, {}).get("feature-gates"))
-        settings = replace(settings, coordinated_election=SCHEDULER in config.coordinated, feature_gates=gates)
-        part = Scheduler(process, client(process, SCHEDULER), settings)
-        part.server.listen(SCHEDULER_PORT, config.bind_address(SCHEDULER))
-        return part
-
-    def controllers(process: Process) -> ControllerManager:
-        node = cluster.pods.nodes.get(host.name)
-        drivers = None if node is None else partial(FlexDrivers, machine=node.machine)
-        settings = replace(manager_config, flex_drivers=drivers)
-        part = ControllerManager(process, client(process, CONTROLLER_MANAGER), settings)
-        part.server.listen(CONTROLLER_MANAGER_PORT, config.bind_address(CONTROLLER_MANAGER))
-        return part
-
-    if config.scheduler is not None:
-        written = yaml.safe_dump(config.scheduler, sort_keys=False, allow_unicode=True)
-        cluster.kernel.hosts[host.name].disk.install(CONFIG_PATH, written.encode())
-
-    def api_server(process: Process) -> ApiServer:
-        """These objects are created only once: users may delete them."""
-        read = partial(pki_files.current, config, process.host)
-        process.certificate = pki_files.for_etcd(config, process.host, "apiserver-etcd-client.crt")
-        now = replace(
-            api_config, certificate=read("apiserver.crt"), kubelet_certificate=read("apiserver-kubelet-client.crt"),
-            proxy_certificate=read("front-proxy-client.crt"),
-        )
-        if cluster.booted_ns is not None:
-            now = replace(now, uploads=())
-        return ApiServer(process, now, fetch=partial(fetch_from_pod, cluster.pods))
-
-    def manifest_changed(path: str) -> None:
+    def file_changed(path: str) -> None:
         part = cluster.parts.get(f"{host.name}/{API_SERVER}")
         if isinstance(part, ApiServer) and part.process.alive:
             part.static_manifests.file_changed(path)
 
-    for folder in config.admission.manifest_folders.values():
-        for path, text in folder.files.items():
-            disk.install(path, text.encode(errors="replace"))
-        disk.watch(folder.prefix, manifest_changed)
-    _add(cluster, host.name, API_SERVER, api_server)
-    _add(cluster, host.name, SCHEDULER, scheduler)
-    _add(cluster, host.name, CONTROLLER_MANAGER, controllers)
+    for prefix in (f"{CONFIGURATION}/", *(folder.prefix for folder in config.admission.manifest_folders.values())):
+        disk.watch(prefix, file_changed)
+    for name, make in ((API_SERVER, api_server), (SCHEDULER, scheduler), (CONTROLLER_MANAGER, controller_manager)):
+        add_component(cluster, host.name, pods[name], partial(make, cluster))
 
 
 def _add_control_plane_node(
-    cluster: Cluster, host: HostConfig, pod_cidr: str, registry: RegistryConfig
+    cluster: Cluster, host: HostConfig, pod_cidr: str, registry: RegistryConfig, pods: Mapping[str, StaticPod]
 ) -> None:
     """A control plane is a Node with a taint, and its components are static Pods."""
     config = cluster.config
@@ -310,10 +219,16 @@ def _add_control_plane_node(
         taints=({"key": CONTROL_PLANE_LABELS[0], "effect": "NoSchedule"},), version=config.kubernetes_version,
         dns=config.dns,
     )
-    pods = static_pods(config, host)
-    for pod in pods:
-        cluster.kernel.hosts[host.name].disk.install(pod.path, yaml.safe_dump(manifest(pod)).encode())
-    _add_node(cluster, kubelet_config, registry, pods)
+    _add_node(cluster, kubelet_config, registry)
+    machine = cluster.pods.nodes[host.name].machine
+    files = FilesOfHost(config, machine.host, machine)
+    for name, pod in pods.items():
+        text = manifest_text(pod).encode()
+        machine.host.disk.install(pod.path, text)
+        component = ComponentPod(machine.host.processes[name], machine.logs, files.mount_problem)
+        component.assign(static_pod(text, pod.path, host.name))
+        component.obstacle = None  # kubeadm has started it already
+        machine.components[name] = component
 
 
 def _add_worker(cluster: Cluster, worker: WorkerConfig, pod_cidr: str, registry: RegistryConfig) -> None:
@@ -327,8 +242,7 @@ def _add_worker(cluster: Cluster, worker: WorkerConfig, pod_cidr: str, registry:
 
 
 def _add_node(
-    cluster: Cluster, kubelet_config: KubeletConfig, registry: RegistryConfig, static: tuple[StaticPod, ...] = (),
-    runtime: RuntimeKind = CONTAINERD,
+    cluster: Cluster, kubelet_config: KubeletConfig, registry: RegistryConfig, runtime: RuntimeKind = CONTAINERD
 ) -> None:
     """The processes of a Node: container runtime, kubelet, kube-proxy, and the network plugin's."""
     if cluster.config.cloud is not None:  # as with kubelet --cloud-provider=external
@@ -344,8 +258,8 @@ def _add_node(
     machine.system = kubelet_config.os
     machine.pod_cidr_ipv6 = pod_cidr_ipv6
     machine.network_storage = cluster.network_storage
-    scheduler = SchedulerBuild(config.kubernetes_version, config.scheduler_plugins, gates_in)
-    machine.parts.add(config.endpoint, cluster.pods, scheduler)
+    built = SchedulerBuild(config.kubernetes_version, config.scheduler_plugins, gates_in)
+    machine.parts.add(config.endpoint, cluster.pods, built)
     machine.commands[COMMAND] = query(cluster.pods)
     machine.network_stack = partial(NetworkAccess, cluster.pods, machine.host)
     node = cluster.pods.add(machine, pod_cidr)
@@ -356,7 +270,7 @@ def _add_node(
 
     def kubelet(process: Process) -> Kubelet:
         api, settings = setup.launch(process) if setup else (kubelet_client(process, config.endpoint), kubelet_config)
-        return Kubelet(process, api, machine, settings, static)
+        return Kubelet(process, api, machine, settings)
 
     mode = config.proxy.mode if kubelet_config.os == "linux" else KERNELSPACE
     proxy_settings = replace(

@@ -4,25 +4,24 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
-from pathlib import Path
 
 from orrery.apiserver.extensions.egress import GRPC, HTTP_CONNECT, EgressConfig
-from orrery.cluster.access_flags import file_text
 from orrery.cluster.document import ConfigError, Field, read_documents
+from orrery.cluster.named_files import NamedFiles
 
-_KIND = "EgressSelectorConfiguration"
-_VERSIONS = ("apiserver.k8s.io/v1beta1", "apiserver.k8s.io/v1alpha1")
+KIND = "EgressSelectorConfiguration"
+VERSIONS = ("apiserver.k8s.io/v1beta1", "apiserver.k8s.io/v1alpha1")
 _URL = re.compile(r"https?://([-.a-z0-9]+):([0-9]{1,5})/?")
 
 
 def egress_flags(
-    arguments: Mapping[str, Field], before: EgressConfig | None, folder: Path | None
+    arguments: Mapping[str, Field], before: EgressConfig | None, files: NamedFiles
 ) -> EgressConfig | None:
-    """How the API servers reach the cluster; None: directly. ``folder`` has the file. Raises ConfigError."""
+    """How the API servers reach the cluster; None: directly. ``files`` has the file. Raises ConfigError."""
     flag = arguments.get("egress-selector-config-file")
     if flag is None:
         return before
-    text = file_text(flag, folder)
+    text = files.text(flag)
     try:
         return _selections(next(iter(read_documents(text)), Field({})))
     except ConfigError as error:
@@ -30,8 +29,8 @@ def egress_flags(
 
 
 def _selections(document: Field) -> EgressConfig | None:
-    document.need("apiVersion", _VERSIONS[0]).choice(*_VERSIONS)
-    document.need("kind", _KIND).choice(_KIND)
+    document.need("apiVersion", VERSIONS[0]).choice(*VERSIONS)
+    document.need("kind", KIND).choice(KIND)
     listed = document.need("egressSelections", "[{name: cluster, connection: {...}}]")
     document.done()
     found: dict[str, EgressConfig | None] = {}

@@ -6,7 +6,8 @@ import binascii
 
 from orrery.apiserver import EncryptionKey, EncryptionRule, Provider
 from orrery.apiserver.storage.encryption import AESCBC, AESGCM_, BOX_KEY_BYTES, IDENTITY, KEY_BYTES, SECRETBOX
-from orrery.cluster.document import Field
+from orrery.cluster.document import ConfigError, Field, read_documents
+from orrery.cluster.named_files import NamedFiles
 from orrery.machinery.portable import strict_base64
 
 API_VERSION = "apiserver.config.k8s.io/v1"
@@ -15,6 +16,18 @@ KIND = "EncryptionConfiguration"
 _NOT_HERE = {
     "kms": "needs a key service, which is not simulated; use aesgcm, aescbc or secretbox",
 }
+
+
+def encryption_file(flag: Field, files: NamedFiles) -> tuple[EncryptionRule, ...]:
+    """The rules in the file that the flag names. Raises ConfigError."""
+    text = files.text(flag)
+    try:
+        document = next(iter(read_documents(text)), Field({}, 1))
+        document.need("apiVersion", API_VERSION).choice(API_VERSION)
+        document.need("kind", KIND).choice(KIND)
+        return encryption_rules(document)
+    except ConfigError as error:
+        raise flag.error(f"in {flag.value}, {error}") from None
 
 
 def encryption_rules(document: Field) -> tuple[EncryptionRule, ...]:

@@ -6,6 +6,7 @@ from collections.abc import Mapping
 
 from orrery.apiserver.subresources.pod_streams import SPLIT_STREAMS_GATE
 from orrery.cluster.document import Field
+from orrery.machinery.policies.admission_manifests import GATE as MANIFESTS_GATE
 from orrery.machinery.resources import OPTIONAL, Resource
 from orrery.machinery.workloads.tolerations import COMPARISON_GATE
 from orrery.machinery.writing.gated_fields import BETA, GATES
@@ -22,6 +23,12 @@ def feature_flags(arguments: Mapping[str, Field], before: frozenset[str]) -> fro
     given = _switches(found)
     enabled = {gate for group, gates in _GROUPS.items() if given.get(group) for gate in gates}
     return frozenset(gate for gate in _KNOWN if given.get(gate, gate in enabled))
+
+
+def other_gates(arguments: Mapping[str, Field]) -> list[str]:
+    """The gates that are named and change nothing here. Raises ConfigError."""
+    found = arguments.get("feature-gates")
+    return [gate for gate in (_switches(found) if found else ()) if gate not in (*_KNOWN, *_GROUPS, MANIFESTS_GATE)]
 
 
 def gates_in(flag: str | None) -> frozenset[str]:

@@ -12,32 +12,27 @@ from collections.abc import Mapping
 from dataclasses import replace
 from ipaddress import IPv4Address, IPv4Network
 from pathlib import Path
-from typing import Any
 
-from orrery.apiserver.audit.policy import USUAL
 from orrery.apiserver.background.coordinated_election import GATE as COORDINATED
 from orrery.cluster import scheduling
-from orrery.cluster.access_flags import access_flags
-from orrery.cluster.admission_flags import admission_flags
-from orrery.cluster.audit_policies import policy_file
+from orrery.cluster.component_flags import with_api_server_flags, with_manager_flags
 from orrery.cluster.config import (
     API_PORT,
     KUBERNETES_VERSION,
     YEAR_NS,
-    AuditConfig,
     ClusterConfig,
     HostConfig,
     default_config,
     etcd_hosts,
 )
 from orrery.cluster.document import Field
-from orrery.cluster.egress_flags import egress_flags
 from orrery.cluster.etcd_flags import read_flags, with_current_names
-from orrery.cluster.feature_flags import feature_flags, runtime_config
-from orrery.cluster.flag_files import without_missing_files
+from orrery.cluster.feature_flags import feature_flags
+from orrery.cluster.flag_files import without_missing_files, without_own_flags
+from orrery.cluster.named_files import FilesBeside
 from orrery.cluster.subnets import with_subnets
 from orrery.cluster.tls_flags import tls_flags
-from orrery.kernel import HOUR, MINUTE, SECOND, Address
+from orrery.kernel import MINUTE, Address
 from orrery.machinery.etcd_ports import CLIENT_PORT
 
 GROUP = "kubeadm.k8s.io"
@@ -51,18 +46,6 @@ _ENDPOINT = re.compile(r"https?://([^:/]+):(\d+)/?")
 _FLAG = re.compile(r"[a-z0-9]+(-[a-z0-9]+)*")
 _WITHOUT_EFFECT = ("certificatesDir", "imageRepository", "featureGates", "proxy", "encryptionAlgorithm",
                    "caCertificateValidityPeriod", "useHyperKubeImage")
-
-# Flags that have an effect; all others are only shown.
-_NODE_MONITOR = {
-    "node-monitor-period": "node_monitor_period_ns",
-    "node-monitor-grace-period": "node_monitor_grace_period_ns",
-}
-_IN_FLIGHT = {"max-requests-inflight": 400, "max-mutating-requests-inflight": 200}
-_AUDIT_NUMBERS = {
-    "audit-log-maxage": "max_age_days",
-    "audit-log-maxbackup": "max_backups",
-    "audit-log-maxsize": "max_size_mib",
-}
 
 
 def apply_cluster_configuration(
@@ -198,6 +181,7 @@ def _networking(document: Field, config: ClusterConfig) -> ClusterConfig:
 
 
 def _components(document: Field, config: ClusterConfig, folder: Path | None) -> ClusterConfig:
+    files = FilesBeside(folder)
     for field_name, component in (
         ("apiServer", "kube-apiserver"),
         ("controllerManager", "kube-controller-manager"),
@@ -206,36 +190,25 @@ def _components(document: Field, config: ClusterConfig, folder: Path | None) -> 
         section = document.get(field_name)
         if section is None:
             continue
-        arguments = _arguments(section)
-        config = config.replace(extra_args=_more_args(config, component, arguments))
+        arguments, warnings = without_own_flags(_arguments(section))
+        arguments, more = without_missing_files(arguments, files)
+        config = config.replace(
+            extra_args=_more_args(config, component, arguments), warnings=(*config.warnings, *warnings, *more)
+        )
         address = arguments.get("bind-address")
         if address is not None and not _is_ip(address.text()) and address.text() != "::":
             raise address.error(f"{address.value!r} is not an IP address; write 0.0.0.0 for all of the machine's")
         if component != "kube-apiserver" and COORDINATED in feature_flags(arguments, frozenset()):
             config = config.replace(coordinated=config.coordinated | {component})
         if component == "kube-apiserver":
-            config = _api_server(section, config)
-            arguments, warnings = without_missing_files(arguments, folder)
-            config = config.replace(
-                warnings=(*config.warnings, *warnings),
-                audit=_audit(arguments, config.audit, folder),
-                access=access_flags(arguments, config.access, folder),
-                admission=admission_flags(arguments, config.admission, folder),
-                egress=egress_flags(arguments, config.egress, folder),
-                features=feature_flags(arguments, config.features),
-                api_versions=runtime_config(arguments, config.api_versions),
-                tls=tls_flags(arguments, config.tls),
-                requests_in_flight=_requests_in_flight(arguments, config.requests_in_flight),
-            )
+            if (sealed := arguments.get("encryption-provider-config")) is not None and not files.has(sealed):
+                del arguments["encryption-provider-config"]  # its content may be a document of this file
+            config = with_api_server_flags(_api_server(section, config), arguments, files)
         elif component == "kube-controller-manager":
             tls_flags(arguments, config.tls)
-            config = config.replace(**_node_monitor(arguments))
-            if (threshold := arguments.get("terminated-pod-gc-threshold")) is not None:
-                config = config.replace(terminated_pod_gc_threshold=_threshold(threshold))
-            duration = arguments.get("cluster-signing-duration")
-            if duration is not None:
-                lifetime_ns = duration.span_ns(10 * MINUTE, 10 * YEAR_NS)
-                config = config.replace(signing_duration_ns=lifetime_ns, kubelet_certificate_ns=lifetime_ns)
+            config = with_manager_flags(config, arguments)
+            if "cluster-signing-duration" in arguments:
+                config = config.replace(kubelet_certificate_ns=config.signing_duration_ns)
         else:
             config = scheduling.with_config_file(arguments.get("config"), config, folder)
             config = scheduling.with_flags(config, arguments)
@@ -253,39 +226,6 @@ def _components(document: Field, config: ClusterConfig, folder: Path | None) -> 
 def _more_args(config: ClusterConfig, component: str, given: dict[str, Field]) -> dict[str, Mapping[str, str]]:
     mine = {**config.extra_args.get(component, {}), **{flag: value.text() for flag, value in given.items()}}
     return {**config.extra_args, component: mine}
-
-
-def _node_monitor(arguments: dict[str, Field]) -> dict[str, int]:
-    given = {flag: attribute for flag, attribute in _NODE_MONITOR.items() if flag in arguments}
-    return {attribute: arguments[flag].span_ns(SECOND, HOUR) for flag, attribute in given.items()}
-
-
-def _requests_in_flight(arguments: dict[str, Field], before: int) -> int:
-    """Flow control only uses the sum of the two flags."""
-    total, is_set = 0, False
-    for flag, default in _IN_FLIGHT.items():
-        found = arguments.get(flag)
-        is_set |= found is not None
-        total += default if found is None else _number(found)
-    if not is_set:
-        return before
-    if not total:
-        raise arguments[next(flag for flag in _IN_FLIGHT if flag in arguments)].error("both limits are 0; raise one")
-    return total
-
-
-def _threshold(found: Field) -> int:
-    """Zero and negative numbers mean no limit."""
-    if not re.fullmatch(r"-?[0-9]{1,10}", found.text()):
-        raise found.error(f'{found.value!r} is not a number; write for example "100", or "0" to keep all ended Pods')
-    return int(found.text())
-
-
-def _number(found: Field) -> int:
-    text = found.text()
-    if not text.isdecimal() or len(text) > 6:
-        raise found.error(f'{found.value!r} is not a number; write for example "400"')
-    return int(text)
 
 
 def _arguments(section: Field) -> dict[str, Field]:
@@ -338,22 +278,3 @@ def _is_ip(text: str) -> bool:
     except ValueError:
         return False
     return True
-
-
-def _audit(arguments: dict[str, Field], audit: AuditConfig, folder: Path | None) -> AuditConfig:
-    policy = arguments.get("audit-policy-file")
-    if policy is not None and audit.policy is USUAL:  # otherwise it is in the same file
-        audit = replace(audit, policy=policy_file(policy, folder))
-    path = arguments.get("audit-log-path")
-    if path is not None:
-        if not path.text().startswith("/") and path.text() != "-":
-            raise path.error(f"{path.value!r} is not an absolute path; write for example /var/log/audit.log")
-        audit = replace(audit, path=path.text())
-    for flag, attribute in _AUDIT_NUMBERS.items():
-        value = arguments.get(flag)
-        if value is not None:
-            if not value.text().isdecimal():
-                raise value.error(f'{value.value!r} is not a number; write for example "30"')
-            numbers: dict[str, Any] = {attribute: int(value.text())}
-            audit = replace(audit, **numbers)
-    return audit

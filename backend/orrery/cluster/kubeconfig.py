@@ -6,11 +6,13 @@ from __future__ import annotations
 
 import base64
 from functools import lru_cache
+from typing import Any
 
 import orjson
 import yaml
 
 from orrery.cluster.config import ClusterConfig
+from orrery.cluster.document import ConfigError
 from orrery.kernel import SECOND, Address, Kernel
 from orrery.machinery.pki import p256, x509
 from orrery.machinery.pki.authority import cluster_authority
@@ -73,6 +75,15 @@ def cluster_entry(kernel: Kernel, server: Address) -> dict[str, str]:
         "certificate-authority-data": _encoded(cluster_authority(kernel.seed, kernel.epoch_s).pem),
         "server": f"https://{server.host}:{server.port}",
     }
+
+
+def kubeconfig_entry(document: object, kind: str, name: object) -> dict[str, Any]:
+    """A cluster, context or user of a kubeconfig. Raises ConfigError."""
+    entries = document.get(f"{kind}s") if isinstance(document, dict) else None
+    for entry in entries if isinstance(entries, list) else ():
+        if isinstance(entry, dict) and entry.get("name") == name and isinstance(found := entry.get(kind), dict):
+            return found
+    raise ConfigError(f'invalid configuration: {kind} "{name or ""}" was not found')
 
 
 def _encoded(text: str) -> str:

@@ -15,7 +15,7 @@ from orrery.client import ApiClient
 from orrery.cluster import pki_files
 from orrery.cluster.config import ClusterConfig
 from orrery.cluster.document import ConfigError
-from orrery.cluster.kubeconfig import kubelet_kubeconfig
+from orrery.cluster.kubeconfig import kubeconfig_entry, kubelet_kubeconfig
 from orrery.cluster.kubelet_command import read_flags
 from orrery.cluster.kubelet_file import KubeletFile
 from orrery.cluster.kubelets import SETTING_FLAGS
@@ -133,8 +133,8 @@ class KubeletSetup:
             document = read_document(text.encode(errors="replace"))
         except DocumentError as error:
             raise ConfigError(f'error loading config file "{path}": {error}') from None
-        context = _entry(document, "context", document.get("current-context") if isinstance(document, dict) else None)
-        cluster, user = (_entry(document, kind, context.get(kind)) for kind in ("cluster", "user"))
+        context = kubeconfig_entry(document, "context", isinstance(document, dict) and document.get("current-context"))
+        cluster, user = (kubeconfig_entry(document, kind, context.get(kind)) for kind in ("cluster", "user"))
         server = _SERVER.fullmatch(str(cluster.get("server")))
         if server is None:
             raise ConfigError(f"invalid configuration: the server {cluster.get('server')} is not https://HOST:PORT")
@@ -181,15 +181,6 @@ class KubeletSetup:
 def kubelet_client(process: Process, server: Address) -> ApiClient:
     user = f"system:node:{process.host.name}"
     return ApiClient(process, server, user=user, groups=("system:nodes",), user_agent="kubelet")
-
-
-def _entry(document: object, kind: str, name: object) -> dict[str, Any]:
-    """A cluster, context or user of a kubeconfig."""
-    entries = document.get(f"{kind}s") if isinstance(document, dict) else None
-    for entry in entries if isinstance(entries, list) else ():
-        if isinstance(entry, dict) and entry.get("name") == name and isinstance(found := entry.get(kind), dict):
-            return found
-    raise ConfigError(f'invalid configuration: {kind} "{name or ""}" was not found')
 
 
 def _missing(path: str) -> str:

@@ -13,7 +13,7 @@ from typing import Any
 
 from orrery.cluster.config import ClusterConfig
 from orrery.cluster.document import ConfigError, Field, read_documents
-from orrery.kernel import Fatal, Process
+from orrery.cluster.named_files import NamedFiles
 from orrery.machinery.encoding.documents import DocumentError, read_document
 from orrery.machinery.encoding.text import NotText, read_text
 from orrery.scheduler.config import SchedulerConfig
@@ -124,31 +124,41 @@ def with_config_file(flag: Field | None, config: ClusterConfig, base: Path | Non
 
 def with_flags(config: ClusterConfig, flags: Mapping[str, Field]) -> ClusterConfig:
     """Apply kubeadm's flags for leader election, which override the configuration."""
+    return config.replace(scheduler=_with_election(config.scheduler, flags, config.scheduler_plugins))
+
+
+def _with_election(
+    before: Mapping[str, Any] | None, flags: Mapping[str, Field], files: Files
+) -> Mapping[str, Any] | None:
     given = {name: flags[flag] for flag, name in _ELECTION.items() if flag in flags}
     if not given:
-        return config
-    document: dict[str, Any] = {**(config.scheduler or {"apiVersion": API_VERSION, "kind": KIND})}
+        return before
+    document: dict[str, Any] = {**(before or {"apiVersion": API_VERSION, "kind": KIND})}
     election = dict(document.get("leaderElection") or {})
     for name, flag in given.items():
         election[name] = flag.text() == "true" if flag.text() in ("true", "false") else flag.text()
     document["leaderElection"] = election
     try:
-        parse_configuration(document, plugins=plugins_of(config.scheduler_plugins))
+        parse_configuration(document, plugins=plugins_of(files))
     except ConfigurationError as error:
         name = error.path.rpartition(".")[2]
         raise given.get(name, next(iter(given.values()))).error(error.problem) from None
-    return config.replace(scheduler=document)
+    return document
 
 
-def scheduler_config(process: Process, version: str, files: Files = ()) -> SchedulerConfig:
-    """The configuration on the host's disk, for a scheduler of Kubernetes ``version``. The process ends with the reason
-    if it is invalid."""
-    text, release = process.disk.read(CONFIG_PATH), release_of(version)
-    if text is None:
-        return SchedulerConfig(version=version, release=release)
-    try:
-        document = read_document(text)
-        read = parse_configuration(document if isinstance(document, Mapping) else {}, plugins=plugins_of(files))
-        return replace(read, version=version, release=release)
-    except (DocumentError, ConfigurationError) as error:
-        raise Fatal(f"{CONFIG_PATH}: {' '.join(str(error).split())}") from None
+def scheduler_config(flags: Mapping[str, Field], named: NamedFiles, version: str, files: Files) -> SchedulerConfig:
+    """The configuration of a scheduler of Kubernetes ``version`` that starts with these flags. Raises ConfigError."""
+    file, document, read = flags.get("config"), None, SchedulerConfig()
+    if file is not None:
+        try:
+            found = read_document(named.text(file).encode(errors="replace"))
+            document = found if isinstance(found, Mapping) else {}
+            read = parse_configuration(document, plugins=plugins_of(files))
+        except (DocumentError, ConfigurationError) as error:
+            raise ConfigError(f"{file.text()}: {error}") from None
+    election = {flag: flags[flag] for flag in _ELECTION if flag in flags}
+    if "leader-elect" in election and election["leader-elect"].text() == str(read.leader_elect).lower():
+        del election["leader-elect"]
+    if election:
+        read = parse_configuration(_with_election(document, election, files) or {}, plugins=plugins_of(files))
+    return replace(read, version=version, release=release_of(version))

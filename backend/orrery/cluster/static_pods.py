@@ -7,23 +7,31 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from orrery.client.component_server import ANYWHERE, CONTROLLER_MANAGER_PORT, LOCAL, SCHEDULER_PORT
+import yaml
+
+from orrery.client.component_server import CONTROLLER_MANAGER_PORT, LOCAL, SCHEDULER_PORT
 from orrery.cluster.config import API_PORT, ClusterConfig, HostConfig
-from orrery.cluster.scheduling import CONFIG_PATH
+from orrery.cluster.written_flags import written_flags
 from orrery.etcd import version
 from orrery.etcd.disk.storage import DATA_DIRECTORY
 from orrery.etcd.server.membership import address_of, client_url, initial_member
-from orrery.node.kubelet.manifests.static_pods import ProbePaths, StaticPod
+from orrery.node.kubelet.manifests.static_pods import HostMount, ProbePaths, StaticPod, manifest
 
 CONTROL_PLANE_LABELS = (
     "node-role.kubernetes.io/control-plane", "node.kubernetes.io/exclude-from-external-load-balancers",
 )
 PKI = "/etc/kubernetes/pki"
+_CERTIFICATES = HostMount("k8s-certs", PKI)
 _MOUNTS = {
-    "etcd": (("etcd-certs", f"{PKI}/etcd"), ("etcd-data", DATA_DIRECTORY)),
-    "kube-apiserver": (("k8s-certs", PKI),),
-    "kube-controller-manager": (("k8s-certs", PKI), ("kubeconfig", "/etc/kubernetes/controller-manager.conf")),
-    "kube-scheduler": (("kubeconfig", "/etc/kubernetes/scheduler.conf"),),
+    "etcd": (
+        HostMount("etcd-certs", f"{PKI}/etcd", is_writable=True),
+        HostMount("etcd-data", DATA_DIRECTORY, is_writable=True),
+    ),
+    "kube-apiserver": (_CERTIFICATES,),
+    "kube-controller-manager": (
+        _CERTIFICATES, HostMount("kubeconfig", "/etc/kubernetes/controller-manager.conf", "FileOrCreate"),
+    ),
+    "kube-scheduler": (HostMount("kubeconfig", "/etc/kubernetes/scheduler.conf", "FileOrCreate"),),
 }
 # kubeadm finds the addresses of the components in these annotations.
 _ADDRESSES = {
@@ -36,9 +44,9 @@ _ADDRESSES = {
 
 def static_pods(config: ClusterConfig, host: HostConfig) -> tuple[StaticPod, ...]:
     """The static Pods of one control plane, sorted by name; etcd is one of them unless it is external."""
-    own = [] if config.etcd else [_pod(config, "etcd", version.IMAGE, _etcd(config, host), "100m")]
+    own = [] if config.etcd else [_pod(config, host, "etcd", version.IMAGE, _etcd(config, host), "100m")]
     return (*own, *(
-        _pod(config, component, f"registry.k8s.io/{component}:{config.kubernetes_version}", arguments, cpu)
+        _pod(config, host, component, f"registry.k8s.io/{component}:{config.kubernetes_version}", arguments, cpu)
         for component, arguments, cpu in (
             ("kube-apiserver", _api_server(config, host), "250m"),
             ("kube-controller-manager", _controller_manager(config), "200m"),
@@ -47,15 +55,21 @@ def static_pods(config: ClusterConfig, host: HostConfig) -> tuple[StaticPod, ...
     ))
 
 
-def _pod(config: ClusterConfig, component: str, image: str, arguments: Mapping[str, str], cpu: str) -> StaticPod:
+def manifest_text(pod: StaticPod) -> str:
+    return yaml.safe_dump(manifest(pod))
+
+
+def _pod(
+    config: ClusterConfig, host: HostConfig, component: str, image: str, arguments: Mapping[str, str], cpu: str
+) -> StaticPod:
     """As kubeadm writes it: extraArgs replace its own flags, and all are sorted."""
-    every = {**arguments, **config.extra_args.get(component, {})}
-    if component == "kube-scheduler" and config.scheduler is not None:
-        every["config"] = CONFIG_PATH  # it was copied there from wherever the user had it
+    written = written_flags(config, component, host.name)
+    every = {**arguments, **written.flags}
     name, address = _ADDRESSES.get(component, ("", ""))
+    mounts = {mount.path: mount for mount in (*_MOUNTS[component], *written.mounts)}
     return StaticPod(
         component, image, (component, *(f"--{flag}={every[flag]}" for flag in sorted(every))), cpu,
-        mounts=_MOUNTS[component], written=component == "etcd",
+        mounts=tuple(mounts.values()), files=tuple(written.files.items()),
         annotations=((name, address.format_map(every)),) if name else (), probes=_probes(component, every),
     )
 
@@ -65,8 +79,9 @@ def _probes(component: str, flags: Mapping[str, str]) -> ProbePaths:
         port = address_of(flags["listen-metrics-urls"].split(",")[0]).port
         return ProbePaths("127.0.0.1", port, "/livez", "/readyz", "/readyz", scheme="HTTP")
     if component == "kube-apiserver":
-        return ProbePaths(flags["advertise-address"], int(flags["secure-port"]), "/livez", "/readyz", "/livez")
-    address = "" if flags["bind-address"] in ANYWHERE else flags["bind-address"]
+        address = LOCAL if flags.get("bind-address", "").startswith("127.") else flags["advertise-address"]
+        return ProbePaths(address, int(flags["secure-port"]), "/livez", "/readyz", "/livez")
+    address = LOCAL if flags["bind-address"].startswith("127.") else ""
     if component == "kube-scheduler":
         return ProbePaths(address, SCHEDULER_PORT, "/livez", "/readyz", "/livez")
     return ProbePaths(address, CONTROLLER_MANAGER_PORT, "/healthz", "", "/healthz")
@@ -90,10 +105,9 @@ def _etcd(config: ClusterConfig, host: HostConfig) -> dict[str, str]:
 
 
 def _api_server(config: ClusterConfig, host: HostConfig) -> dict[str, str]:
-    sealed = {"encryption-provider-config": "/etc/kubernetes/enc/enc.yaml"} if config.encryption else {}
     return {
-        "advertise-address": host.ip, "allow-privileged": "true", "authorization-mode": "Node,RBAC",
-        "client-ca-file": f"{PKI}/ca.crt", "enable-admission-plugins": "NodeRestriction",
+        "advertise-address": host.ip, "allow-privileged": "true",
+        "client-ca-file": f"{PKI}/ca.crt",
         "enable-bootstrap-token-auth": "true", "etcd-cafile": f"{PKI}/etcd/ca.crt",
         "etcd-certfile": f"{PKI}/apiserver-etcd-client.crt", "etcd-keyfile": f"{PKI}/apiserver-etcd-client.key",
         "etcd-servers": ",".join(config.external_etcd_urls or [client_url("127.0.0.1")]),
@@ -108,7 +122,7 @@ def _api_server(config: ClusterConfig, host: HostConfig) -> dict[str, str]:
         "service-account-issuer": f"https://kubernetes.default.svc.{config.dns_domain}",
         "service-account-key-file": f"{PKI}/sa.pub", "service-account-signing-key-file": f"{PKI}/sa.key",
         "service-cluster-ip-range": config.service_subnets, "tls-cert-file": f"{PKI}/apiserver.crt",
-        "tls-private-key-file": f"{PKI}/apiserver.key", **sealed,
+        "tls-private-key-file": f"{PKI}/apiserver.key",
     }
 
 

@@ -124,9 +124,11 @@ class Scheduler:
         self._follow_all()
         informers = tuple(self._informers.values())
         for informer in informers:
+            informer.logs_every_error = True  # or else a wrong address would leave no trace
             informer.start()
         for informer in informers:
             await informer.synced()
+            informer.logs_every_error = False
         self._synced = True
         if not self.config.leader_elect:
             await self._schedule_pods()

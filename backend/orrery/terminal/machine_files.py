@@ -44,7 +44,6 @@ _RUNTIME = "/var/lib/containerd/"
 _LAYERS = f"{_RUNTIME}layers"  # stands for the unpacked images
 _FIXED = ("/proc/", "/sys/", "/dev/", _RUNTIME, DPKG_FOLDER)
 _STATE = ("/var/lib/kubelet/", "/var/lib/cni/")
-_KUBEADMS = tuple(f"{CONFIGURATION}/{name}.conf" for name in ("scheduler", "controller-manager"))
 _OF_THE_KUBELET = (SETTINGS, KUBEADM_FLAGS)
 _NOT_READ = ("/etc/systemd/", "/usr/lib/systemd/", "/etc/containerd/", "/etc/crio/", "/etc/docker/")  # but for:
 _READ_UNITS = (f"{OWN_UNITS}/kubelet.service", f"{PACKAGE_UNITS}/kubelet.service")
@@ -194,14 +193,12 @@ class MachineFiles(ContainerFiles):
 
     def _is_fixed(self, path: str) -> bool:
         """Whether the simulation would not notice a change of this file, or could not bear one."""
-        if parent_of(path) == MANIFESTS:
-            return self._is_control_plane and path.rpartition("/")[2].removesuffix(".yaml") in self.host.processes
         if path.startswith(_NOT_READ):
             return not path.startswith(_READ_UNITS)
         if path.startswith(_STATE) and not self._is_setting(path) and self.host.disk.exists(path):
             return True
         is_given = path in self._computed() and path not in ("/etc/passwd", "/etc/group")
-        return is_given or path in _KUBEADMS or (path.startswith(_FIXED) and not self._is_private(path))
+        return is_given or (path.startswith(_FIXED) and not self._is_private(path))
 
     def _is_setting(self, path: str) -> bool:
         manifests = self._machine.manifests if self._machine else MANIFESTS

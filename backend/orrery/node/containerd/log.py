@@ -47,6 +47,7 @@ class Log:
     characters: int = 0  # in these lines
     dropped_ns: int = -1  # the time of the last line that it has not kept
     errors: list[int] = field(default_factory=list)  # the times of the lines from standard error
+    only_errors: bool = False  # its program writes all to standard error
     ended_ns: int | None = None
     process: Process | None = None  # of a program that runs as itself, and keeps its own
     begun: list[str] = field(default_factory=lambda: ["", ""])  # the unfinished lines of standard output and error
@@ -93,7 +94,7 @@ class Log:
         """Lines of this log as time, "stdout" or "stderr", and text."""
         errors, is_program = set(self.errors), self.process is not None
         for at_ns, line in lines:
-            is_error = at_ns in errors or (is_program and is_klog(line))
+            is_error = self.only_errors or at_ns in errors or (is_program and is_klog(line))
             yield at_ns, "stderr" if is_error else "stdout", line
 
     def only(self, stream: str, lines: list[tuple[int, str]]) -> list[tuple[int, str]]:

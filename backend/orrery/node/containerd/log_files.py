@@ -33,15 +33,13 @@ class LogFiles:
 
     def add(self, running: Running) -> None:
         """The log of a container that starts. A sandbox has no files."""
-        launch, paths = running.launch, tuple[str, ...]()
-        if launch.container:
-            folder = f"/var/log/pods/{launch.namespace}_{launch.pod}_{running.pod_uid}/{launch.container}"
-            paths = (
-                f"{folder}/{running.interior.attempt}.log",
-                f"/var/log/containers/{launch.pod}_{launch.namespace}_{launch.container}-{running.id}.log",
-            )
-        self._logs[running.id] = running.log, paths
-        self._show(running.id)
+        launch, attempt = running.launch, running.interior.attempt
+        paths = log_paths(launch.namespace, launch.pod, running.pod_uid, launch.container, attempt, running.id)
+        self.keep(running.id, running.log, paths if launch.container else ())
+
+    def keep(self, container_id: str, log: Log, paths: tuple[str, ...]) -> None:
+        self._logs[container_id] = log, paths
+        self._show(container_id)
 
     def remove(self, container_id: str) -> None:
         log, _ = self._logs.pop(container_id, (None, ()))
@@ -71,6 +69,13 @@ class LogFiles:
             for path in self._shown.pop(container_id, ()):
                 self._root.pop(path, None)
                 self._root.live.pop(path, None)
+
+
+def log_paths(namespace: str, pod: str, uid: str, container: str, attempt: int, container_id: str) -> tuple[str, str]:
+    return (
+        f"/var/log/pods/{namespace}_{pod}_{uid}/{container}/{attempt}.log",
+        f"/var/log/containers/{pod}_{namespace}_{container}-{container_id}.log",
+    )
 
 
 def _rotated_files(log: Log, path: str) -> dict[str, Callable[[], str]]:

@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING, Any
 from orrery.kernel import SECOND, Fatal, Host, Process, sleep
 from orrery.machinery.time import format_time
 from orrery.node.containerd.cni_config import PLUGINS, CniConfiguration
+from orrery.node.containerd.component_pods import ComponentPod
 from orrery.node.containerd.confinement import AT_START
 from orrery.node.containerd.container_files import container_files
 from orrery.node.containerd.contents import ContainerContents, use_of
@@ -53,6 +54,7 @@ class Machine(MachineState):
         self.parts = Parts(self)  # for programs
         self.on_exit: Callable[[str], object] | None = None  # set by containerd while it runs
         self.commands: dict[str, Command] = {**images.commands}
+        self.components: dict[str, ComponentPod] = {}  # of a control plane, by name
         self.sockets = Sockets(host)
         self.pod_network: PodNetwork | None = None  # once it has joined one
         self.network_stack: MakeStack = lambda ip, start, ports: None  # for the tools in its containers

@@ -35,7 +35,7 @@ from orrery.node.kubelet.containers.starter import Starter
 from orrery.node.kubelet.containers.stopper import Stopper
 from orrery.node.kubelet.manifests.manifest_pods import ManifestPods
 from orrery.node.kubelet.manifests.static import StaticPods
-from orrery.node.kubelet.manifests.static_pods import SEEN, SOURCE, StaticPod, is_mirror, manifest, uid_on_node
+from orrery.node.kubelet.manifests.static_pods import SEEN, SOURCE, is_mirror, uid_on_node
 from orrery.node.kubelet.pods.admission import Demand, beyond_capacity, demand_of, refusal, shortages, sysctl_refusal
 from orrery.node.kubelet.pods.ending import Ending
 from orrery.node.kubelet.pods.lifecycle import SYNC, TERMINATING
@@ -56,20 +56,15 @@ from orrery.node.kubelet.resources.resizing import ContainerResizer
 from orrery.node.kubelet.resources.resource_claims import ResourceClaims
 from orrery.node.kubelet.resources.stats import Stats
 from orrery.node.kubelet.runtime import Runtime
-from orrery.node.kubelet.view import Container, Pod, PodRuntime, container_status, grace_period_s, orphan
+from orrery.node.kubelet.view import PULLING_FAILS, Container, Pod, PodRuntime, container_status, grace_period_s, orphan
 from orrery.node.kubelet.volumes.manager import VolumeManager
 from orrery.node.kubelet.volumes.mounts import Mounts
-
-_PULLING_FAILS = {"ErrImagePull": "image can't be pulled", "ImagePullBackOff": "trying and failing to pull image"}
 
 
 class Kubelet:
     """One node's agent; ``run`` is the main coroutine of its process."""
 
-    def __init__(
-        self, process: Process, api: ApiClient, machine: Machine, config: KubeletConfig,
-        static: tuple[StaticPod, ...] = (),
-    ) -> None:
+    def __init__(self, process: Process, api: ApiClient, machine: Machine, config: KubeletConfig) -> None:
         self.process = process
         self.api = api
         self.config = config
@@ -115,7 +110,7 @@ class Kubelet:
         self.volumes.on_change = self._agent.report_soon
         self._machine = machine
         self._certificate = ClientCertificate(process, api, self.metrics.renew_errors)
-        self._stats = Stats(process, machine, self.runtime, config.node_name, static)
+        self._stats = Stats(process, machine, self.runtime, config.node_name)
         self.resizer = ContainerResizer(basics, self._stats, self.topology, self.cpusets, self._resize_refusal)
         self.images = ImageCollector(basics, machine)
         self.containers = ContainerCollector(basics)
@@ -130,14 +125,17 @@ class Kubelet:
             config=config,
         )
         self._pods = Informer(api, PODS, field_selector=f"spec.nodeName={config.node_name}")
-        self._static = StaticPods(process, api, static, self._pods, config.node_name, lambda: self._agent.node)
-        self._static.record = self.record
+        self._static = StaticPods(basics, api, machine, self._pods)
         self._manifests = ManifestPods(
-            self, static, self._pods, lambda: None if self._agent.is_deleted else self._agent.latest
+            self, machine, self._static.runner, self._pods,
+            lambda: None if self._agent.is_deleted else self._agent.latest
         )
 
     async def run(self) -> None:
-        self._machine.on_manifests = lambda: None  # it was that of the previous kubelet
+        self._machine.on_manifests = self._manifests.folder_changed
+        self._manifests.read()
+        if self._machine.components:
+            self.process.spawn(self._static.run(), name="static Pods")
         self.runtime.on_change = self._on_runtime_change
         self.runtime.on_health = self._agent.report_soon
         self.topology.start()
@@ -154,16 +152,15 @@ class Kubelet:
         self._plugins.start()
         self.volumes.start()
         self._services.start()
-        if self._static.pods:
+        if self._machine.components:
             self._pods.start()
-            self.process.spawn(self._static.run(), name="static Pods")
         await self.runtime.listed.wait()
         await self._services.synced()
         self._pods.add_handlers(self._added, self._updated, self._deleted)
         self._pods.start()
         await self._pods.synced()
-        self._machine.on_manifests = self._manifests.folder_changed
-        self._manifests.read()
+        self._manifests.begin()
+        self._static.report()
         self._end_orphans()
         await self.process.event().wait()
 
@@ -297,15 +294,15 @@ class Kubelet:
             if "terminated" in state:
                 raise RpcFailure("BadRequest", f'container "{wanted.container}" in pod "{wanted.pod}" is terminated')
             reason = str(dig(state, "waiting", "reason") or "ContainerCreating")
-            why = _PULLING_FAILS.get(reason, reason)
+            why = PULLING_FAILS.get(reason, reason)
             raise RpcFailure(
                 "BadRequest", f'container "{wanted.container}" in pod "{wanted.pod}" is waiting to start: {why}'
             )
         return found
 
     def _lines(self, wanted: ContainerTarget) -> Lines:
-        if self._static.has(wanted):
-            return self._static.lines(wanted)
+        if (component := self._static.find(wanted)) is not None:
+            return self._static.lines(component, wanted)
         status = self._container(wanted)
         log = self._machine.log_of(status.id)
 
@@ -317,8 +314,8 @@ class Kubelet:
         return read
 
     async def _connect(self, call: Call, wanted: ContainerTarget, body: dict[str, Any]) -> None:
-        if self._static.has(wanted):
-            await self._static.connect(call, wanted, body)
+        if (component := self._static.find(wanted)) is not None:
+            await self._static.connect(call, component, wanted, body)
             return
         status = self._container(wanted)
         if body["stream"] == "portforward":
@@ -357,7 +354,7 @@ class Kubelet:
             other for other in self.workers.values()
             if other is not worker and other.admitted and other.state == SYNC and not pod_is_terminal(other.pod)
         ]
-        static = map(manifest, self._static.pods)
+        static = self._static.pods
         return [*((other.pod, other.demand) for other in workers), *((pod, demand_of(pod)) for pod in static)]
 
     def _resize_refusal(self, worker: TrackedPod, pod: Pod) -> tuple[str, str] | None:

@@ -14,6 +14,7 @@ Pod = Mapping[str, Any]
 
 # (container id, probe) -> whether it succeeds; missing if not known yet.
 Verdicts = Mapping[tuple[str, str], bool]
+PULLING_FAILS = {"ErrImagePull": "image can't be pulled", "ImagePullBackOff": "trying and failing to pull image"}
 
 
 @dataclass(frozen=True, slots=True)

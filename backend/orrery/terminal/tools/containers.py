@@ -8,21 +8,71 @@ from typing import Any
 import orjson
 
 from orrery.kernel import SECOND, Channel, RpcError, RpcFailure, localized
+from orrery.machinery.objects import dig
 from orrery.machinery.workloads.runtimes import kind_on, runtime_of, socket_of
 from orrery.node import cri
 from orrery.node.containerd.cni_config import NOT_READY_MESSAGE, NOT_READY_REASON
+from orrery.node.containerd.component_pods import ComponentPod, command_of
+from orrery.node.containerd.log_files import log_paths
+from orrery.node.containerd.machine import Machine
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import ShellState
-from orrery.userland.image import parse_reference
+from orrery.terminal.tools.container_logs import LOGS, print_log
+from orrery.userland.image import digest_of, parse_reference
 from orrery.userland.options import OptionSyntax, ParsedOptions, UsageError, pattern_of
 
 GLOBAL = OptionSyntax("-r|--runtime-endpoint= -i|--image-endpoint=", harmless="-t|--timeout=", mixed=False)
 VERBS = {
-    "ps": OptionSyntax("-a|--all -q|--quiet --name= --namespace= -p|--pod= -s|--state= --no-trunc"),
+    "ps": OptionSyntax("-a|--all -q|--quiet --name= --namespace= -p|--pod= -s|--state= --no-trunc --id= -l|--latest"),
     "pods": OptionSyntax("-q|--quiet --name= --namespace= -s|--state= --no-trunc"),
     "images": OptionSyntax("-q|--quiet --no-trunc"), "pull": OptionSyntax(), "inspect": OptionSyntax("-o|--output="),
     "info": OptionSyntax("-o|--output="), "stop": OptionSyntax("-t|--timeout="), "version": OptionSyntax(),
+    "logs": LOGS, "rm": OptionSyntax("-a|--all -f|--force"),
 }
+
+
+class _Runtime:
+    """What the runtime lists, and the containers of a control plane's components. Its methods raise RpcError."""
+
+    def __init__(self, channel: Channel, machine: Machine | None) -> None:
+        self.channel, self.machine = channel, machine
+        self._components = [*machine.components.values()] if machine else []
+
+    async def containers(self) -> list[cri.ContainerStatus]:
+        listed = await call_runtime(self.channel, "ListContainers")
+        return [*listed, *(container for each in self._components for container in each.containers)]
+
+    async def sandboxes(self) -> list[cri.SandboxStatus]:
+        listed = await call_runtime(self.channel, "ListPodSandbox")
+        return [*listed, *(each.sandbox for each in self._components if each.sandbox is not None)]
+
+    async def images(self) -> list[cri.Image]:
+        found = {image.reference: image for image in await call_runtime(self.channel, "ListImages")}
+        for name in (name for each in self._components for name in each.images):
+            size_bytes = self.machine.image(name).size_bytes if self.machine else 0
+            found.setdefault(name, cri.Image(name, digest_of(parse_reference(name)), size_bytes))
+        return [*found.values()]
+
+    def component_of(self, container: cri.ContainerStatus) -> ComponentPod | None:
+        return next((each for each in self._components if each.uid == container.pod_uid), None)
+
+    async def find(self, invocation: Invocation, begin: str, purpose: str) -> cri.ContainerStatus | None:
+        """The container whose ID begins so. Says why if there is none."""
+        if not begin:
+            raise UsageError("ID cannot be empty")
+        found = [each for each in await self.containers() if each.id.startswith(begin)]
+        if len(found) == 1:
+            return found[0]
+        why = "Unknown desc = multiple IDs found" if found else f'NotFound desc = container "{begin}" not found'
+        invocation.stderr(f'FATA[0000] failed to {purpose} the container "{begin}": rpc error: code = {why}\n')
+        return None
+
+    async def stop(self, container: cri.ContainerStatus, timeout_s: int) -> None:
+        if (component := self.component_of(container)) is None:
+            body = {"container_id": container.id, "timeout_s": timeout_s}
+            await self.channel.call("StopContainer", body, timeout_ns=(timeout_s + 10) * SECOND)
+        elif container.state == cri.RUNNING:
+            component.stop()
 
 
 async def crictl(shell: ShellState, invocation: Invocation) -> int:
@@ -31,7 +81,7 @@ async def crictl(shell: ShellState, invocation: Invocation) -> int:
     if name not in VERBS:
         raise UsageError(f"command '{name}' is unknown or not simulated; simulated are: {', '.join(VERBS)}")
     options, runtime = VERBS[name].read(before.rest), runtime_of(invocation.process.host)
-    options.at_most(len(options.rest) if name == "stop" else int(name in ("pull", "inspect")))
+    options.at_most(len(options.rest) if name in ("stop", "rm") else int(name in ("pull", "inspect", "logs")))
     if options.last("output", "json") != "json":
         raise UsageError(f"output format {options.last('output')} is not simulated")
     for endpoint in (*before.all("runtime-endpoint"), *before.all("image-endpoint")):
@@ -39,11 +89,12 @@ async def crictl(shell: ShellState, invocation: Invocation) -> int:
             raise UsageError(f"nothing listens on {endpoint}: the runtime is at unix://{socket_of(runtime)}")
     ask = {
         "ps": _ps, "pods": _pods, "images": _images, "info": _info, "inspect": _inspect, "pull": _pull, "stop": _stop,
-        "version": _version,
+        "version": _version, "logs": _logs, "rm": _rm,
     }[name]
     channel = invocation.process.dial(cri.address(invocation.process.host.name), protocol=cri.PROTOCOL)
     try:
-        return await ask(invocation, options, channel)
+        node = shell.services.pods.nodes.get(invocation.process.host.name)
+        return await ask(invocation, options, _Runtime(channel, node.machine if node else None))
     except RpcError as error:
         if runtime is None:
             invocation.stderr(_no_runtime(shell) + "\n")
@@ -72,17 +123,18 @@ async def call_runtime(channel: Channel, kind: str, **body: Any) -> Any:
     return await channel.call(kind, body, timeout_ns=2 * SECOND, quiet=True)
 
 
-async def _ps(invocation: Invocation, options: ParsedOptions, channel: Channel) -> int:
-    containers: list[cri.ContainerStatus] = await call_runtime(channel, "ListContainers")
-    sandboxes: list[cri.SandboxStatus] = await call_runtime(channel, "ListPodSandbox")
+async def _ps(invocation: Invocation, options: ParsedOptions, runtime: _Runtime) -> int:
+    containers = await runtime.containers()
+    sandboxes = await runtime.sandboxes()
     pods = {sandbox.id: sandbox for sandbox in sandboxes}
-    state = _state(options, "created", "running", "exited", "unknown") or ("" if "all" in options else "running")
+    state = _state(options, "created", "running", "exited", "unknown")
+    state = state or ("" if "all" in options or "latest" in options else "running")
     name, namespace = pattern_of(options.last("name")), pattern_of(options.last("namespace"))
     kept = [
         c for c in sorted(containers, key=lambda c: -c.created_ns)
         if state in ("", c.state.removeprefix("CONTAINER_").lower()) and c.sandbox_id.startswith(options.last("pod"))
-        and name.search(c.name) and namespace.search(c.pod.partition("/")[0])
-    ]
+        and name.search(c.name) and namespace.search(c.pod.partition("/")[0]) and c.id.startswith(options.last("id"))
+    ][: 1 if "latest" in options else None]
     if "quiet" in options:
         invocation.stdout("".join(f"{c.id}\n" for c in kept))
         return 0
@@ -106,8 +158,8 @@ async def _ps(invocation: Invocation, options: ParsedOptions, channel: Channel) 
     return 0
 
 
-async def _pods(invocation: Invocation, options: ParsedOptions, channel: Channel) -> int:
-    sandboxes: list[cri.SandboxStatus] = await call_runtime(channel, "ListPodSandbox")
+async def _pods(invocation: Invocation, options: ParsedOptions, runtime: _Runtime) -> int:
+    sandboxes = await runtime.sandboxes()
     state = _state(options, "ready", "notready")
     name, namespace = pattern_of(options.last("name")), pattern_of(options.last("namespace"))
     kept = [
@@ -134,9 +186,8 @@ async def _pods(invocation: Invocation, options: ParsedOptions, channel: Channel
     return 0
 
 
-async def _images(invocation: Invocation, options: ParsedOptions, channel: Channel) -> int:
-    images: list[cri.Image] = await call_runtime(channel, "ListImages")
-    images = sorted(images, key=lambda image: image.reference)
+async def _images(invocation: Invocation, options: ParsedOptions, runtime: _Runtime) -> int:
+    images = sorted(await runtime.images(), key=lambda image: image.reference)
     if "quiet" in options:
         invocation.stdout("".join(f"{image.image_id}\n" for image in images))
         return 0
@@ -149,15 +200,15 @@ async def _images(invocation: Invocation, options: ParsedOptions, channel: Chann
     return 0
 
 
-async def _pull(invocation: Invocation, options: ParsedOptions, channel: Channel) -> int:
-    await call_runtime(channel, "Status")  # fails if the runtime is down
+async def _pull(invocation: Invocation, options: ParsedOptions, runtime: _Runtime) -> int:
+    await call_runtime(runtime.channel, "Status")  # fails if the runtime is down
     images, out, err = options.rest, invocation.stdout, invocation.stderr
     if not images or not images[0]:
         err("FATA[0000] image name cannot be empty\n")
         return 1
     try:
         parse_reference(images[0])
-        reply = await channel.call("PullImage", {"image": images[0]}, timeout_ns=None)
+        reply = await runtime.channel.call("PullImage", {"image": images[0]}, timeout_ns=None)
     except ValueError as error:
         err(f'FATA[0000] pulling image: failed to parse image reference "{images[0]}": {error}\n')
         return 1
@@ -168,8 +219,8 @@ async def _pull(invocation: Invocation, options: ParsedOptions, channel: Channel
     return 0
 
 
-async def _info(invocation: Invocation, options: ParsedOptions, channel: Channel) -> int:
-    status = await call_runtime(channel, "Status")
+async def _info(invocation: Invocation, options: ParsedOptions, runtime: _Runtime) -> int:
+    status = await call_runtime(runtime.channel, "Status")
     reason, message = ("", "") if status["network_ready"] else (NOT_READY_REASON, NOT_READY_MESSAGE)
     conditions = [
         {"type": "RuntimeReady", "status": status["runtime_ready"], "reason": "", "message": ""},
@@ -180,58 +231,83 @@ async def _info(invocation: Invocation, options: ParsedOptions, channel: Channel
     return 0
 
 
-async def _version(invocation: Invocation, options: ParsedOptions, channel: Channel) -> int:
-    await call_runtime(channel, "Status")  # fails if the runtime is down
+async def _version(invocation: Invocation, options: ParsedOptions, runtime: _Runtime) -> int:
+    await call_runtime(runtime.channel, "Status")  # fails if the runtime is down
     invocation.stdout(kind_on(invocation.process.host).version_text)
     return 0
 
 
-async def _inspect(invocation: Invocation, options: ParsedOptions, channel: Channel) -> int:
-    if not options.rest:
-        raise UsageError("inspect: ID cannot be empty")
-    containers: list[cri.ContainerStatus] = await call_runtime(channel, "ListContainers")
-    found = next((c for c in containers if c.id.startswith(options.rest[0])), None)
+async def _inspect(invocation: Invocation, options: ParsedOptions, runtime: _Runtime) -> int:
+    found = await runtime.find(invocation, "".join(options.rest), "get the status of")
     if found is None:
-        invocation.stderr(
-            f'E0000 "ContainerStatus from runtime service failed" err="container \\"{options.rest[0]}\\" not found"\n'
-        )
         return 1
-    document = {
-        "status": {
-            "id": found.id,
-            "metadata": {"attempt": found.attempt, "name": found.name},
-            "state": found.state,
-            "createdAt": found.created_ns,
-            "startedAt": found.started_ns,
-            "finishedAt": found.finished_ns,
-            "exitCode": found.exit_code,
-            "image": {"image": found.image},
-            "imageRef": found.image_id,
-            "reason": found.reason,
-            "message": found.message,
-        }
+    namespace, _, pod = found.pod.partition("/")
+    status = {
+        "id": found.id, "metadata": {"attempt": found.attempt, "name": found.name}, "state": found.state,
+        "createdAt": found.created_ns, "startedAt": found.started_ns, "finishedAt": found.finished_ns,
+        "exitCode": found.exit_code, "image": {"image": found.image}, "imageRef": found.image_id,
+        "reason": found.reason, "message": found.message,
+        "labels": {
+            "io.kubernetes.container.name": found.name, "io.kubernetes.pod.name": pod,
+            "io.kubernetes.pod.namespace": namespace, "io.kubernetes.pod.uid": found.pod_uid,
+        },
+        "logPath": log_paths(namespace, pod, found.pod_uid, found.name, found.attempt, found.id)[0],
     }
-    invocation.stdout(orjson.dumps(document, option=orjson.OPT_INDENT_2).decode() + "\n")
+    info: dict[str, object] = {"sandboxID": found.sandbox_id}
+    if (component := runtime.component_of(found)) is not None:
+        info["runtimeSpec"] = {"process": {"args": command_of(component.container)}}
+        volumes = {each["name"]: dig(each, "hostPath", "path") for each in dig(component.pod, "spec", "volumes") or ()}
+        status["mounts"] = [
+            {"containerPath": one["mountPath"], "hostPath": volumes[one["name"]], "readonly": bool(one.get("readOnly"))}
+            for one in component.container.get("volumeMounts") or ()
+        ]
+    invocation.stdout(orjson.dumps({"info": info, "status": status}, option=orjson.OPT_INDENT_2).decode() + "\n")
     return 0
 
 
-async def _stop(invocation: Invocation, options: ParsedOptions, channel: Channel) -> int:
+async def _logs(invocation: Invocation, options: ParsedOptions, runtime: _Runtime) -> int:
+    found = await runtime.find(invocation, "".join(options.rest), "get the logs of")
+    if found is None:
+        return 1
+    wanted = found.pod_uid, found.name, found.attempt - ("previous" in options)
+    own = [each.id for each in await runtime.containers() if (each.pod_uid, each.name, each.attempt) == wanted]
+    log = runtime.machine.log_of(own[-1]) if own and runtime.machine else None
+    if log is not None:
+        await print_log(invocation, options, log)
+    elif "previous" in options:
+        invocation.stderr(f"FATA[0000] previous terminated container {found.name} not found\n")
+        return 1
+    return 0
+
+
+async def _stop(invocation: Invocation, options: ParsedOptions, runtime: _Runtime) -> int:
     """Kills containers, after SIGTERM and ``--timeout`` seconds if that is given."""
     timeout = options.last("timeout") or "0"
-    if not options.rest or not all(options.rest):
-        raise UsageError("stop: ID cannot be empty")
     if not timeout.isdecimal() or len(timeout) > 6:
         raise UsageError(f'invalid value "{timeout}" for flag -timeout: parse error')
-    containers: list[cri.ContainerStatus] = await call_runtime(channel, "ListContainers")
-    for wanted in options.rest:
-        found = next((c for c in containers if c.id.startswith(wanted)), None)
-        if found is None:
-            invocation.stderr(f'FATA[0000] stopping the container "{wanted}": rpc error: code = NotFound\n')
+    for wanted in options.rest or [""]:
+        if (found := await runtime.find(invocation, wanted, "stop")) is None:
             return 1
-        body = {"container_id": found.id, "timeout_s": int(timeout)}
-        await channel.call("StopContainer", body, timeout_ns=(int(timeout) + 10) * SECOND)
+        await runtime.stop(found, int(timeout))
         invocation.stdout(f"{wanted}\n")
     return 0
+
+
+async def _rm(invocation: Invocation, options: ParsedOptions, runtime: _Runtime) -> int:
+    code = 0
+    for wanted in [each.id for each in await runtime.containers()] if "all" in options else options.rest or [""]:
+        found = await runtime.find(invocation, wanted, "remove")
+        if found is None or (found.state == cri.RUNNING and "force" not in options):
+            invocation.stderr(f'ERRO[0000] container "{wanted}" is running, please stop it first\n' * bool(found))
+            code = 1
+            continue
+        await runtime.stop(found, 0)
+        if (component := runtime.component_of(found)) is not None:
+            component.remove(found.id)
+        else:
+            await call_runtime(runtime.channel, "RemoveContainer", container_id=found.id)
+        invocation.stdout(f"{wanted}\n")
+    return code
 
 
 def _id(options: ParsedOptions, whole: str) -> str:

@@ -15,6 +15,7 @@ from orrery.machinery.workloads.runtimes import process_of, unit_of
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import ShellState
 from orrery.terminal.journal import MAX_LINES, JournalEntry
+from orrery.terminal.tools.old_units import note_old_units
 from orrery.userland.options import OptionSyntax, ParsedOptions, UsageError, pattern_of
 
 JOURNALCTL = OptionSyntax(
@@ -41,6 +42,7 @@ async def journalctl(shell: ShellState, invocation: Invocation) -> int:
         raise UsageError(f"output '{output}' is unknown or not simulated; simulated are: {', '.join(_OUTPUTS)}")
     journal = shell.services.journal
     units = [process_of(unit) for unit in options.all("unit")]
+    note_old_units(shell, invocation, units)
     hosts = _hosts(shell, invocation, options, units)
     keeps = _filter(shell, options, units)
     found = [entry for entry in journal.entries(hosts) if keeps(entry)]

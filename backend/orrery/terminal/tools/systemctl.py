@@ -15,6 +15,7 @@ from orrery.terminal.command import Invocation
 from orrery.terminal.context import ShellState
 from orrery.terminal.journal import DESCRIPTIONS, failure_of
 from orrery.terminal.tools.logs import BOLD_RED, PLAIN, line_of
+from orrery.terminal.tools.old_units import components_on, note_old_units, why_not_startable
 from orrery.userland.options import OptionSyntax, ParsedOptions, UsageError
 
 SYSTEMCTL = OptionSyntax(
@@ -131,7 +132,8 @@ class _Service:
         if self.kubelet and not self.kubelet.loaded:  # systemd looks for a unit that it does not have
             self.kubelet.reload()
         self._warn()
-        if self.systemd is not None and (refusal := self.systemd.refusal(self.process.name)):
+        name = self.process.name
+        if refusal := self.systemd.refusal(name) if self.systemd else why_not_startable(self.shell, name):
             self.invocation.stderr(f"Failed to {verb} {self.unit}: {refusal}\n")
             return 1
         restart_unit(self.shell, self.process)
@@ -287,11 +289,13 @@ async def systemctl(shell: ShellState, invocation: Invocation) -> int:
         for name, process in shell.host.processes.items() if name in DESCRIPTIONS
     }
     if verb in _LISTS:
-        return _list(invocation, options, [*services.values()], files=verb == "list-unit-files")
+        units = [service for name, service in services.items() if name not in components_on(shell)]
+        return _list(invocation, options, units, files=verb == "list-unit-files")
     if verb in _POWER:
         return _power_off(shell, invocation, reboot=verb == "reboot")
     if verb in _RELOADS:
         return _reload(invocation, systemd)
+    note_old_units(shell, invocation, names)
     code = 0
     for name in names:
         code = max(code, _ON_UNITS[verb](services[name]) if name in services else _absent(shell, invocation, name))

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Iterator
+from functools import lru_cache
 from typing import Any
 
 from orrery.machinery.encoding.documents import DocumentError, read_documents
@@ -34,8 +35,10 @@ class BadManifest(Exception):
     """The kubelet cannot run what a file contains."""
 
 
+@lru_cache(maxsize=64)  # all files are read again when one changes
 def static_pod(text: bytes, path: str, node_name: str) -> Document:
-    """The Pod with its defaults, named after the node. Its UID is a checksum, so a changed file is another Pod."""
+    """The Pod with its defaults, named after the node; callers must not change it. Its UID is a checksum, so a changed
+    file is another Pod."""
     written = _decoded(text, path)
     if not meta(written).get("name"):
         raise BadManifest("invalid pod: [metadata.name: Required value]")

@@ -6,19 +6,14 @@ does not stop the static Pod. All functions here are pure.
 
 from __future__ import annotations
 
-import hashlib
 from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any, NamedTuple
 
-import orjson
-
 from orrery.kernel import SECOND
 from orrery.machinery.objects import Document, annotations_of, uid_of
-from orrery.machinery.time import go_duration
 from orrery.node.containerd.host_root import MANIFESTS
 from orrery.node.kubelet.backoff import FIRST_NS, MAX_NS
-from orrery.node.kubelet.resources.allocation import pod_level_status
 
 NAMESPACE = "kube-system"
 HASH, SOURCE, _MIRROR = "kubernetes.io/config.hash", "kubernetes.io/config.source", "kubernetes.io/config.mirror"
@@ -40,39 +35,32 @@ class ProbePaths(NamedTuple):
     scheme: str = "HTTPS"
 
 
+class HostMount(NamedTuple):
+    """A hostPath volume, which has the same path in the container."""
+
+    name: str
+    path: str
+    kind: str = "DirectoryOrCreate"
+    is_writable: bool = False
+
+
 @dataclass(frozen=True, slots=True)
 class StaticPod:
-    """One manifest: ``component`` is also the name of the process behind the Pod's container. ``mounts`` are paths of
-    the host by the volumes' names; ``written``: the component may write there."""
+    """One manifest: ``component`` is also the name of the process behind the Pod's container. ``files``: the path and
+    text of those that kubeadm writes with it."""
 
     component: str
     image: str
     command: tuple[str, ...]
     cpu: str
-    mounts: tuple[tuple[str, str], ...] = ()
-    written: bool = False
+    mounts: tuple[HostMount, ...] = ()
+    files: tuple[tuple[str, str], ...] = ()
     annotations: tuple[tuple[str, str], ...] = ()
     probes: ProbePaths | None = None
 
     @property
     def path(self) -> str:
         return f"{MANIFESTS}/{self.component}.yaml"
-
-
-@dataclass(frozen=True, slots=True)
-class StaticPodState:
-    """The container's state: since when, and how often it was restarted. ``failures``: starts that failed since it
-    ended, and ``pause_s`` the kubelet's back-off."""
-
-    running: bool
-    since: str
-    restarts: int
-    container_id: str
-    ended: str = ""  # when the previous process ended
-    failures: int = 0
-    pause_s: int = 0
-    ready: bool = True
-    began: str = ""  # when the previous process began
 
 
 def failed_starts(down_s: int) -> tuple[int, int]:
@@ -109,13 +97,15 @@ def manifest(pod: StaticPod) -> Document:
     if pod.component == "etcd":
         container["resources"]["requests"]["memory"] = "100Mi"
     if pod.mounts:
-        read_only = {} if pod.written else {"readOnly": True}
-        container["volumeMounts"] = [{"mountPath": path, "name": name, **read_only} for name, path in pod.mounts]
+        container["volumeMounts"] = [
+            {"mountPath": each.path, "name": each.name, **({} if each.is_writable else {"readOnly": True})}
+            for each in pod.mounts
+        ]
     if pod.probes is not None:
         container["ports"] = [{"containerPort": pod.probes.port, "name": "probe-port", "protocol": "TCP"}]
         container |= _probes(pod.probes)
     annotations = {"annotations": dict(pod.annotations)} if pod.annotations else {}
-    volumes = [{"hostPath": {"path": path, "type": _volume_type(path)}, "name": name} for name, path in pod.mounts]
+    volumes = [{"hostPath": {"path": each.path, "type": each.kind}, "name": each.name} for each in pod.mounts]
     return {
         "apiVersion": "v1", "kind": "Pod",
         "metadata": {
@@ -147,21 +137,6 @@ def _probes(paths: ProbePaths) -> Document:
     }
 
 
-def _volume_type(path: str) -> str:
-    return "FileOrCreate" if path.endswith(".conf") else "DirectoryOrCreate"
-
-
-def mirror(pod: StaticPod, node: Mapping[str, Any], now: str) -> Document:
-    """The mirror Pod on a node."""
-    name = node["metadata"]["name"]
-    document = manifest(pod)
-    digest = hashlib.md5(orjson.dumps([name, document]), usedforsecurity=False).hexdigest()
-    annotations = {**dict(pod.annotations), HASH: digest, SOURCE: "file"}
-    metadata = {**document["metadata"], "name": f"{pod.component}-{name}", "annotations": annotations}
-    spec = {**document["spec"], "nodeName": name, "tolerations": [TOLERATION]}
-    return mirror_of({"metadata": metadata, "spec": spec}, node, now)
-
-
 def mirror_of(pod: Mapping[str, Any], node: Mapping[str, Any], now: str) -> Document:
     """The mirror Pod of a static Pod that has its name on the node, and its checksum."""
     own, annotations = pod["metadata"], pod["metadata"]["annotations"]
@@ -179,40 +154,4 @@ def mirror_of(pod: Mapping[str, Any], node: Mapping[str, Any], now: str) -> Docu
             }],
         },
         "spec": pod["spec"],
-    }
-
-
-def status(pod: StaticPod, seen: StaticPodState, ips: tuple[str, ...], began: str) -> Document:
-    """The mirror Pod's status."""
-    is_ready = seen.running and seen.ready
-    ready = str(is_ready)
-    conditions = [
-        {"type": kind, "status": value, "lastProbeTime": None, "lastTransitionTime": seen.since if own else began}
-        for kind, value, own in (
-            ("PodReadyToStartContainers", "True", False), ("Initialized", "True", False), ("Ready", ready, True),
-            ("ContainersReady", ready, True), ("PodScheduled", "True", False),
-        )
-    ]
-    if seen.running:
-        state: Document = {"running": {"startedAt": seen.since}}
-    else:
-        span = go_duration((seen.pause_s or 10) * SECOND)
-        message = f"back-off {span} restarting failed container={pod.component}"
-        state = {"waiting": {"reason": "CrashLoopBackOff", "message": message}}
-    last: Document = {}
-    if seen.ended:
-        last = {"terminated": {
-            "exitCode": 137, "reason": "Error", "finishedAt": seen.ended, "startedAt": seen.began or None,
-            "containerID": seen.container_id,
-        }}
-    listed = [{"ip": ip} for ip in ips]
-    return {
-        "phase": "Running", "hostIP": ips[0], "hostIPs": listed, "podIP": ips[0], "podIPs": listed,
-        "startTime": began, "qosClass": "Burstable", "conditions": conditions,
-        **pod_level_status(manifest(pod), {}, is_running=True),
-        "containerStatuses": [{
-            "name": pod.component, "image": pod.image, "imageID": pod.image, "containerID": seen.container_id,
-            "ready": is_ready, "started": seen.running, "restartCount": seen.restarts, "state": state,
-            "lastState": last,
-        }],
     }

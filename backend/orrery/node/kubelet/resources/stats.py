@@ -3,16 +3,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 from orrery.client.process_usage import process_cpu_ns
 from orrery.kernel import SECOND, Process
-from orrery.machinery.objects import Document
+from orrery.machinery.objects import Document, name_of, namespace_of
 from orrery.machinery.time import format_time
 from orrery.node.containerd.machine import Machine, Running
 from orrery.node.kubelet.api import cadvisor
-from orrery.node.kubelet.manifests.static_pods import NAMESPACE, StaticPod
 from orrery.node.kubelet.runtime import Runtime
 from orrery.node.usage import process_load
 
@@ -71,16 +70,13 @@ class PodUse(NamedTuple):
 
 
 class Stats:
-    """``static``: the static Pods, whose containers are processes of the machine."""
+    """The containers of a control plane's components are processes of the machine."""
 
-    def __init__(
-        self, process: Process, machine: Machine, runtime: Runtime, node_name: str, static: Sequence[StaticPod]
-    ) -> None:
+    def __init__(self, process: Process, machine: Machine, runtime: Runtime, node_name: str) -> None:
         self._process = process
         self._machine = machine
         self._runtime = runtime
         self._node = node_name
-        self._static = static
         self._samples: dict[str, tuple[int, int, int]] = {}  # by what was measured: when, the CPU time, and the rate
         self._earlier = self._samples
 
@@ -93,13 +89,12 @@ class Stats:
             if found is not None:
                 yield found
         host = self._process.host
-        for pod in self._static:
-            component = host.processes.get(pod.component)
-            if component is not None and component.alive:
-                since_ns = host.wall_ns() - (host.kernel.now_ns - component.started_ns)
-                cpu_ns, memory = process_cpu_ns(host, pod.component), process_load(pod.component).memory_bytes
-                use = ContainerUse(pod.component, since_ns, cpu_ns, memory, image=pod.image)
-                yield PodUse(NAMESPACE, f"{pod.component}-{self._node}", f"static/{pod.component}", since_ns, (use,))
+        for name, each in self._machine.components.items():
+            if each.pod is not None and each.process.alive:
+                since_ns = host.wall_ns() - (host.kernel.now_ns - each.process.started_ns)
+                cpu_ns, memory = process_cpu_ns(host, name), process_load(name).memory_bytes
+                use = ContainerUse(each.container["name"], since_ns, cpu_ns, memory, image=each.image)
+                yield PodUse(namespace_of(each.pod), name_of(each.pod), each.uid, since_ns, (use,))
 
     def pod(self, uid: str) -> PodUse | None:
         """One Pod; None if none of its containers runs."""

@@ -11,6 +11,7 @@ from datetime import UTC, datetime
 from typing import NamedTuple
 
 from orrery.cluster import pki, pki_files
+from orrery.cluster.config import API_PORT
 from orrery.cluster.kubeconfig import ADMIN_PATH, KUBECONFIG_PATH, kubeconfig
 from orrery.kernel import SECOND, Address, localized
 from orrery.machinery.pki import x509
@@ -148,5 +149,5 @@ def _renew(shell: ShellState, entry: _Entry) -> None:
     if entry.subject is None:
         host.disk.write(f"{pki.DIRECTORY}/{entry.file}", pki_files.issue(config, host, entry.file, now_s).encode())
         return
-    server = None if entry.name == _ADMIN else Address(host.name, config.endpoint.port)
+    server = None if entry.name == _ADMIN else Address(host.name, API_PORT)
     host.disk.write(entry.file, kubeconfig(kernel, config, entry.subject, server, now_s=now_s))

@@ -9,11 +9,9 @@ from __future__ import annotations
 from contextlib import suppress
 from datetime import UTC, datetime
 
-import yaml
-
 from orrery.client import ApiClient
 from orrery.cluster.packages import KubernetesVersion
-from orrery.cluster.static_pods import static_pods
+from orrery.cluster.static_pods import manifest_text, static_pods
 from orrery.cluster.uploads import cluster_configuration
 from orrery.kernel import MINUTE, SECOND, RpcError, sleep
 from orrery.machinery.encoding.documents import DocumentError, read_document
@@ -21,7 +19,6 @@ from orrery.machinery.objects import Document, annotations_of, dig, pod_is_ready
 from orrery.machinery.resources import PODS
 from orrery.machinery.wire import StatusError
 from orrery.node.containerd.host_root import MANIFESTS
-from orrery.node.kubelet.manifests.static_pods import manifest
 from orrery.terminal.tools.kubeadm import certs
 from orrery.terminal.tools.kubeadm.call import SYSTEM, KubeadmCall, KubeadmFailure
 from orrery.userland.options import UsageError
@@ -57,7 +54,7 @@ def manifests(call: KubeadmCall, document: Document, target: KubernetesVersion) 
         pods = static_pods(config, call.control_plane)
     except ValueError as error:
         raise KubeadmFailure(f"invalid extraArgs in the kubeadm-config ConfigMap: {error}") from None
-    return {pod.component: yaml.safe_dump(manifest(pod)) for pod in pods if pod.component not in skipped}
+    return {pod.component: manifest_text(pod) for pod in pods if pod.component not in skipped}
 
 
 def _settings(document: Document, prefix: str = "") -> dict[str, object]:

@@ -11,7 +11,6 @@ from orrery.node.containerd.host_root import CONFIGURATION, MANIFESTS
 from orrery.node.csi import KUBELET
 from orrery.terminal.tools.asking import confirmed
 from orrery.terminal.tools.kubeadm.call import TEMPORARY, KubeadmCall, KubeadmFailure
-from orrery.terminal.tools.kubeadm.versions import COMPONENTS
 from orrery.terminal.tools.systemctl import stop_unit
 
 _KUBECONFIGS = [
@@ -79,9 +78,8 @@ async def _remove_containers(call: KubeadmCall) -> None:
             await call.ask_runtime("RemovePodSandbox", sandbox_id=sandbox.id)
     except RpcError as error:
         call.warn(f"[reset] Failed to remove containers: {error}")
-    for name in ("etcd", *COMPONENTS):
-        if name in call.host.processes:
-            call.host.processes[name].crash()
+    for component in call.shell.services.pods.nodes[call.host.name].machine.components.values():
+        component.assign(None)
 
 
 def _empty(call: KubeadmCall, folder: str) -> None:
