@@ -69,3 +69,20 @@ def test_a_command_typed_in_the_past_branches_the_run_and_acts_there(stage: Stag
     stage.expect(lambda: len(branches) == 2 and f"branch={branches[1]['id']}" in stage.page.url)
     _, live = stage.server.get("/api/object?resource=deployments&namespace=default&name=web")
     assert live["object"]["spec"]["replicas"] == 3, "the live run has not changed"
+
+
+def test_vi_saves_a_file_and_keeps_its_keys_from_the_page(stage: Stage) -> None:
+    stage.open()
+    stage.go("terminal")
+    stage.wait("the prompt is shown", lambda: "root@cp-1:~#" in printed(stage))
+    type_line(stage, "vi note.yaml")
+    stage.wait("the editor has the focus", lambda: stage.page.locator(".file-editor .cm-focused").count())
+    stage.page.keyboard.type("ilist:\n\t- 한글")
+    stage.page.keyboard.press("Escape")
+    stage.page.keyboard.press("Escape")
+    type_line(stage, ":q")
+    stage.wait("it refuses to quit", lambda: "No write since last change" in stage.text("editor-status"))
+    type_line(stage, ":wq")
+    stage.expect(lambda: stage.part("file-editor").count() == 0)
+    type_line(stage, "cat note.yaml")
+    stage.wait("the file has the text", lambda: "list:\n  - 한글\n" in printed(stage))

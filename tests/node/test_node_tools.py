@@ -43,7 +43,8 @@ from orrery.userland.system.hardware import Hardware
     ("chmod +x /none", "chmod: /none: No such file or directory\n"),
     ("echo 'echo hi' > /tmp/run; chmod +x /tmp/run; /tmp/run", "hi\n"),
     ("vi /etc/hostname; echo $?",
-     "vi: the simulation has no full-screen editor; change files with sed -i or cat > FILE\n1\n"),
+     "vi: the editor opens only when you type its command in the page's terminal, not in a script or pipe; "
+     "change files with sed -i or cat > FILE\n1\n"),
     ("traceroute 10.0.0.1", "traceroute: the simulation does not have this command\n"),
     ("id -u; id -un; nproc", "0\nroot\n2\n"),
     ("free -m | awk '/Mem/ {print $2, $4}'; df -h / | tail -n 1 | awk '{print $2, $6}'", "1024 1024\n10.0G /\n"),
@@ -79,7 +80,7 @@ def test_images_have_only_their_own_tools() -> None:
         ("vi", "free", "netstat", "traceroute"), 127
     )
     assert ShellLab("nginx").run("which base64") == (0, "/usr/bin/base64\n")
-    assert "no full-screen editor" in ShellLab("example.com/shop").run("nano x")[1]
+    assert "only when you type its command" in ShellLab("example.com/shop").run("nano x")[1]
 
 
 @pytest.fixture(scope="module")

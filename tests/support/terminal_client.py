@@ -9,16 +9,20 @@ from orrery.cluster import default_config
 from orrery.kernel import SECOND
 from orrery.run.simulation import Simulation
 from orrery.terminal import PromptKind
+from orrery.userland.shell.editing import EditorMessage
 
 
 class TerminalClient:
-    def __init__(self, simulation: Simulation, *, host: str = "", language: str = "en") -> None:
+    def __init__(self, simulation: Simulation, *, host: str = "", language: str = "en", page: bool = False) -> None:
         self.simulation = simulation
         self.language = language
         self.kind: PromptKind = "ready"
         self.prompt = ""
         self.printed = ""
-        self.session = simulation.terminal.open(self, language=language, host=host)
+        self.editor: list[EditorMessage] = []
+        self.session = simulation.terminal.open(
+            self, language=language, host=host, shares_home=page, editor=self.editor.append if page else None
+        )
 
     def on_output(self, text: str) -> None:
         self.printed += text

@@ -18,7 +18,8 @@ _NOT_STORED = ("exec", "attach", "portforward", "proxy", "token")
 _DIRECT = ("fault", "chaos", "etcd-join", "raft-timing")
 # What kubectl changes shows in the API server. Any command that is not listed may change a machine.
 _READS = re.compile(
-    r"(ssh +\S+)?|(ssh +\S+ +)?['\"]?(sudo +)?(k|kubectl|cat|cd|clear|curl|date|df|diff|dig|dropped|echo|exit|export|find"
+    r"(ssh +\S+)?|(ssh +\S+ +)?['\"]?(sudo +)?(\w+=\S+ +)*"
+    r"(vim?|nano|k|kubectl|cat|cd|clear|curl|date|df|diff|dig|dropped|echo|exit|export|find"
     r"|free|grep|head|help|history|hostname|jq|journalctl|less|ls|netstat|nslookup|ping|ps|pwd|sleep|sort|ss|tail"
     r"|uniq|watch|wc|wget|which|crictl +(ps|pods|logs|inspect\w*|images)|systemctl +(status|cat|is-\w+|list-\S+)"
     r"|kubeadm +(version|upgrade +plan|certs +check-expiration|token +list|config +images +list)|openssl +x509"
@@ -36,7 +37,9 @@ class StudentActions:
         self.kept: deque[StudentAction] = deque(maxlen=KEPT)
         self.count = 0
         self._latest: StudentAction | None = None  # it becomes an action when it writes to the API
+        self._save_ns = 0  # when an editor last asked to save
         run.kernel.trace.subscribe(self._on_event)
+        run.terminal.on_saved.append(self._on_saved)
 
     @property
     def last(self) -> StudentAction | None:
@@ -58,11 +61,19 @@ class StudentActions:
             self._latest = StudentAction(t_ns=t_ns, text=line[:LONGEST]) if line else self._latest
             if self._latest is not None and not _only_reads(line):
                 self._add(self._latest)
+        elif kind == "terminal-save":
+            self._save_ns = t_ns
         elif kind in ("apply", "scale", "delete") or (kind == "request" and payload["method"] in WRITES):
             self._latest = StudentAction(t_ns=t_ns, text="")
         elif kind in _DIRECT:
             words = (payload.get("name", kind), *payload.get("arguments", {}).values())
             self._add(StudentAction(t_ns=t_ns, text=" ".join(map(str, words))[:LONGEST]))
+
+    def _on_saved(self, command: str, is_temporary: bool) -> None:
+        """The file of `kubectl edit` changes nothing until it is sent."""
+        self._latest = StudentAction(t_ns=self._save_ns, text=command[:LONGEST])
+        if not is_temporary:
+            self._add(self._latest)
 
     def _add(self, action: StudentAction) -> StudentAction:
         self.count += 1

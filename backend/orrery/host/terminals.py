@@ -4,6 +4,9 @@ The page sends {"type": "line", "text", "columns"}, {"type": "interrupt"}, {"typ
 {"type": "complete", "id", "text"}. It gets {"type": "output", "text"}, {"type": "prompt", "kind", "text"},
 {"type": "completions", "id", "begin", "items"}, and {"type": "moved"} when another run has begun with a new session.
 
+It also gets the messages of `orrery.userland.shell.editing`. To save, it sends the text in frames {"type": "part",
+"text"}, then {"type": "save", "name"}; {"type": "quit", "failed"} ends the editor.
+
 If a page is too slow, its oldest output is dropped, and "[…]" takes its place.
 
 Commands that write are shown on the stage at the page's pace. Commands that only read, while something else is shown,
@@ -22,6 +25,7 @@ from orrery.host.promises import WallTimer
 from orrery.kernel.localized import error_message
 from orrery.pace.patience import WaitingClient
 from orrery.terminal import MAX_LINE, Completion, PromptKind
+from orrery.userland.shell.editing import MAX_EDITED, SAVED
 
 MAX_WAITING = 256 << 10  # characters
 MAX_FRAME = 64 << 10
@@ -81,6 +85,10 @@ class TerminalClient:
             self.stop_waiting()
         self.add_frame({"type": "prompt", "kind": kind, "text": text})
 
+    def on_editor(self, frame: dict[str, Any]) -> None:
+        self.stop_waiting()
+        self.add_frame(frame)
+
     def on_completion(self, number: object, found: Completion) -> None:
         items = list(found.items)
         self.add_frame({"type": "completions", "id": number, "begin": found.begin, "items": items})
@@ -114,12 +122,16 @@ class _Session:
         self._run = run
         self._call = call
         self._client = TerminalClient()
+        self._unsaved = ""  # the parts of the next save
 
     def open(self) -> None:
         asked, call, client = self._call.arguments, self._call, self._client
         self._language: str = asked["language"]
         try:
-            self._session = self._run.terminal.open(client, language=self._language, host=asked["host"])
+            self._session = self._run.terminal.open(
+                client, language=self._language, host=asked["host"], shares_home=True,
+                editor=lambda message: client.on_editor(dict(message)),
+            )
         except (LookupError, ValueError) as error:
             call.fail(error_message(error))
             return
@@ -164,9 +176,25 @@ class _Session:
                 number = frame.get("id")
                 text = str(frame["text"])[:MAX_LINE]
                 terminal.complete(session, text, lambda found: client.on_completion(number, found))
+            case "part":
+                self._unsaved = (self._unsaved + str(frame["text"]))[:MAX_EDITED + 1]
+            case "save":
+                self._save(str(frame["name"]))
+            case "quit":
+                client.expect_output(self._run, "")
+                terminal.quit_editor(session, failed=bool(frame.get("failed")))
             case _:
-                raise ValueError("type: line, interrupt, end or complete")
+                raise ValueError("type: line, interrupt, end, complete, part, save or quit")
         self._run.poke()
+
+    def _save(self, name: str) -> None:
+        text, self._unsaved = self._unsaved, ""
+        self._client.expect_output(self._run, "")
+        try:
+            outside_clock.note_content(self._run, text)
+            self._run.terminal.save(self._session, name, text)
+        except ValueError as error:
+            self._client.on_editor({"type": SAVED, "name": name, "problem": error_message(error)})
 
     def _close(self) -> None:
         self._client.stop_waiting()

@@ -105,7 +105,7 @@ def _type(run: SceneRun, action: LessonAction) -> None:
     line, host = (str(observer.filled(text or "")) for text in (action.run, action.host))
     if TERMINAL in run.notes:
         terminal.close(run, TERMINAL)
-    terminal.type_line(run, TERMINAL, line.strip(), host=host)
+    terminal.type_line(run, TERMINAL, line.strip(), host=host, shares_home=True)
     screen: terminal.Screen = run.notes[TERMINAL]
     run.notes["is_over"] = lambda: not screen.busy
     observer.last = lambda: {"ok": not screen.busy and run.terminal.status(screen.session) == 0, "output": screen.text}

@@ -45,6 +45,8 @@ class _Recorder:
             host = self._hosts.get(payload["session"])
             line = self._general(payload["text"], item.time_ns)
             yield {"run": line, **({"host": host} if host else {}), "background": True}
+        elif item.kind == "terminal-save":
+            self.left_out[f"saving {payload['name']} in the editor"] = None
         elif item.kind == "fault":
             yield {"fault": payload["name"], **self._arguments(payload)}
         elif item.kind == "apply":

@@ -31,11 +31,11 @@ class Screen:
         self.busy = kind == "busy"
 
 
-def type_line(run: SceneRun, note: str, line: str, *, host: str = "") -> None:
-    """Types a line in a new terminal."""
+def type_line(run: SceneRun, note: str, line: str, *, host: str = "", shares_home: bool = False) -> None:
+    """Types a line in a new terminal. Unless it `shares_home`, it neither sees nor changes the files of people."""
     screen = Screen(host, line)
     run.notes[note] = screen
-    screen.session = run.terminal.open(screen, host=host)
+    screen.session = run.terminal.open(screen, host=host, shares_home=shares_home)
     run.terminal.type(screen.session, line, columns=120, language="en")
 
 

@@ -8,6 +8,7 @@ from dataclasses import dataclass, field
 from typing import Protocol
 
 from orrery.kernel import Process
+from orrery.userland.shell.editing import EditorLink
 
 
 class InputStream(Protocol):
@@ -25,6 +26,9 @@ class Keyboard(Protocol):
 
     on_interrupt: Callable[[], bool] | None
     """Gets Ctrl-C first. If it returns True, the command goes on."""
+
+    editor: EditorLink | None
+    """None without a page."""
 
     async def next_typed(self) -> str | None:
         """The next line; None for each Ctrl-D."""
@@ -44,6 +48,8 @@ class Invocation:
     is_terminal: bool = True  # stdout goes to the terminal, not into a pipe
     files: Mapping[str, str] = field(default_factory=dict)  # in the working directory, by name
     keyboard: Keyboard | None = None
+    variables: Mapping[str, str] = field(default_factory=dict)  # the exported ones
+    run_script: Callable[[str], Awaitable[int]] | None = None  # as `sh -c` does, with the same input and outputs
     version: str = ""  # of the program, if apt has installed it
 
 

@@ -38,6 +38,10 @@ class ReadableFiles(Mapping[str, str]):
         """For the few commands that change a file. Raises OSError."""
         self._files.write(path, text)
 
+    def remove(self, path: str) -> None:
+        """Removes a temporary file, if it is still there."""
+        self._files.system.remove(self._files.resolve(path))
+
     def in_directory(self, path: str, *, recursive: bool) -> list[str] | None:
         """The paths of a directory's files; None if it is no directory."""
         system, top = self._files.system, self._files.system.real(self._files.resolve(path))
@@ -48,8 +52,8 @@ class ReadableFiles(Mapping[str, str]):
 
 
 class SessionFiles:
-    """What the terminal's own commands use of the files, with relative paths. `own`: the home directory, which the
-    session takes to every host; None without a session. `nodes`: the machines that are Nodes."""
+    """What the terminal's own commands use of the files, with relative paths. `own`: the home directory, which is
+    the same on every host; None without a session. `nodes`: the machines that are Nodes."""
 
     def __init__(
         self, config: ClusterConfig, host: Host, own: Mapping[str, str | None] | None, nodes: PodNetwork

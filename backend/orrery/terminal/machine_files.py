@@ -1,6 +1,6 @@
 """The files of a host, as the terminal sees them.
 
-They are kept in four places. The home directory is the session's. The host's disk has what its components read and
+They are kept in four places. All hosts share the home directory. The host's disk has what its components read and
 write, and binary files. Certificates and the like are computed. All else is in the Node's root folder, which Pods mount
 with hostPath volumes; a host that is no Node keeps it on its disk.
 """
@@ -35,7 +35,7 @@ from orrery.userland.files.interface import IS_FOLDER, MISSING, NO_SPACE, NOT_PE
 from orrery.userland.files.layout import FileRules
 
 HOME = "/root"
-MAX_HOME = 2 << 20  # bytes of text in a session's home directory
+MAX_HOME = 2 << 20  # bytes of text in the home directory
 MAX_DISK = 256 << 20  # of a host's disk, beyond which tools write nothing more
 MAX_SETTING, MAX_SETTINGS = 512 << 10, 64  # the size of a manifest or kubeconfig, and their number in a directory
 

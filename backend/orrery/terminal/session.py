@@ -7,7 +7,8 @@ wait, or are read by the running command.
 from __future__ import annotations
 
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
+from contextlib import suppress
 from typing import Literal, Protocol
 
 from orrery.kernel import SECOND, Kernel, Queue, RpcError, Task, TimeoutExpired, localized
@@ -16,6 +17,7 @@ from orrery.terminal.context import ShellState, TerminalServices, Tool
 from orrery.terminal.files import HOME, ReadableFiles, SessionFiles
 from orrery.terminal.surroundings import HostSurroundings, TypedInput
 from orrery.userland.shell.conversation import is_complete
+from orrery.userland.shell.editing import EditorLink, EditorMessage
 from orrery.userland.shell.execution import block
 from orrery.userland.shell.flow import KILLED, SIGINT_CODE, Abort, Break, Closed, Return, ShellExit
 from orrery.userland.shell.grammar import MAX_SCRIPT, Block, parse
@@ -29,6 +31,7 @@ MAX_HISTORY = 500
 MAX_SHELLS = 16  # inside each other
 ASKING_NS = 3 * SECOND
 BUG = 70
+_BASHRC = "[ ! -f ~/.bashrc ] || . ~/.bashrc"
 
 PromptKind = Literal["ready", "more", "reading", "busy"]
 
@@ -58,12 +61,17 @@ class SessionObserver(Protocol):
 
 
 class TerminalSession:
+    """``show_editor``: None unless a person has opened it in the page. Only such a session reads ~/.bashrc."""
+
     def __init__(
-        self, number: int, services: TerminalServices, tools: dict[str, Tool], host: str, home: dict[str, str]
+        self, number: int, services: TerminalServices, tools: dict[str, Tool], host: str,
+        home: Mapping[str, str | None], show_editor: Callable[[EditorMessage], object] | None = None,
     ) -> None:
         self.number = number
         self.observer: SessionObserver | None = None
         self._kernel: Kernel = services.kernel
+        self.editor = EditorLink(self._kernel, show_editor) if show_editor is not None else None
+        self._reads_bashrc = show_editor is not None  # before its first line, so that a paused run has a prompt
         files = SessionFiles(services.config, services.kernel.hosts[host], home, services.pods)
         self.settings = ShellState(services, files, {}, [], commands=tools)
         self._hosts = HostSurroundings(self.settings, self, self._converse)
@@ -153,6 +161,12 @@ class TerminalSession:
         """Each command runs in the shell that the one before it has left: after `ssh`, on another host."""
         if any(re.match(r"!(!|\$$|-?\d+$)", token.text) for token in Lexer(f"{text}\n").tokens()):
             raise ShellSyntaxError("history expansion (!!, !$, !1) is not simulated; the up arrow recalls a line")
+        if self._reads_bashrc:
+            self._reads_bashrc = False
+            self.shell.attend()
+            self.shell.is_interactive = True
+            with suppress(ShellExit, Return, Break):
+                await self.shell.include(_BASHRC, self._io)
         for chain in parse(f"{text}\n").chains:
             shell, before, count = self.shell, self.shell.copy(), len(self._shells)
             shell.attend()
@@ -171,7 +185,7 @@ class TerminalSession:
                 if shell is self.shell:  # else it was `exec bash`
                     self._leave(end.code)
             if len(self._shells) > count:
-                await self.shell.include("[ ! -f ~/.bashrc ] || . ~/.bashrc", self._io)
+                await self.shell.include(_BASHRC, self._io)
         await self.shell.settle()
         self._ended()
 

@@ -57,7 +57,7 @@ class TypedInput(LineInput):
 
     def __init__(self, keyboard: Keyboard) -> None:
         super().__init__()
-        self._keyboard = keyboard
+        self._keyboard, self.editor = keyboard, keyboard.editor
 
     async def _more(self) -> str | None:
         line = await self._keyboard.next_typed()
@@ -182,7 +182,8 @@ class HostSurroundings:
             invocation = Invocation(
                 tuple(words[1:]), process, partial(write, io.out), partial(write, io.err),
                 None if is_typed and not command.reads_terminal else io.stdin, io.columns or state.columns,
-                bool(io.columns), ReadableFiles(state.files), self._keyboard,
+                bool(io.columns), ReadableFiles(state.files), self._keyboard, state.variables,
+                lambda script: shell.for_program(words).run(script, io, (shell.name,)),
             )
             try:
                 return await command.run(state, invocation)

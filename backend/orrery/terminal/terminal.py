@@ -7,6 +7,7 @@ The shell on a host is a simulated process ("cp-1/shell"), started when it is fi
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
+from functools import partial
 from typing import Any
 
 from orrery.cluster import Cluster
@@ -19,16 +20,19 @@ from orrery.terminal.context import SHELL, ShellState, TerminalServices
 from orrery.terminal.examples import HOME_FILES
 from orrery.terminal.files import SessionFiles
 from orrery.terminal.journal import HostJournals
+from orrery.terminal.machine_files import home_folder
 from orrery.terminal.session import SessionObserver, TerminalSession
 from orrery.terminal.surroundings import HostSurroundings
 from orrery.terminal.tools import copying
 from orrery.userland.files.interface import FileSystem
 from orrery.userland.shell.context import Tool
+from orrery.userland.shell.editing import MAX_EDITED, SAVED, EditorMessage
 from orrery.userland.shell.inputs import Io
 from orrery.userland.shell.interpreter import Shell
 
 MAX_SESSIONS = 32
 MAX_LINE = 16 << 10
+MAX_NAME = 4096
 CLIENT_PROCESS = "kubectl"
 
 
@@ -44,6 +48,9 @@ class Terminal:
         cluster.pods.login = self._login
         self.upgraded = self._services.upgraded
         self._sessions: dict[int, TerminalSession] = {}
+        self._home = home_folder(HOME_FILES)
+        self._editors: dict[int, Callable[[EditorMessage], object]] = {}  # of the pages, by session
+        self.on_saved: list[Callable[[str, bool], object]] = []  # the command; whether its file is temporary
         self._count = 0
         self._questions = 0
         self._answers: dict[int, Callable[[list[str]], object]] = {}
@@ -52,6 +59,8 @@ class Terminal:
             "terminal-line": self._line,
             "terminal-interrupt": self._interrupt,
             "terminal-end-of-input": self._end_of_input,
+            "terminal-save": self._to_editor,
+            "terminal-quit-editor": self._to_editor,
             "terminal-close": self._close,
             "terminal-complete": self._complete,
         }.items():
@@ -59,12 +68,21 @@ class Terminal:
 
     # -- from outside
 
-    def open(self, observer: SessionObserver, *, language: str = "en", host: str = "") -> int:
-        """Opens a session; returns its number. Raises ValueError if there are too many, or the host does not exist."""
+    def open(
+        self, observer: SessionObserver, *, language: str = "en", host: str = "", shares_home: bool = False,
+        editor: Callable[[EditorMessage], object] | None = None,
+    ) -> int:
+        """Opens a session; returns its number. Raises ValueError if there are too many, or the host does not exist.
+
+        `shares_home`: it has the run's home folder and the alias k, not a new folder that ends with it. `editor`: a
+        page's, which gets the messages of `orrery.userland.shell.editing`."""
         for orphan in [number for number, session in self._sessions.items() if session.observer is None]:
             self.close(orphan)  # a session that a replay has opened
         number = self._count + 1
-        self._kernel.inbox.take("terminal-open", {"session": number, "language": language, "host": host})
+        has = {name: True for name, given in (("shares_home", shares_home), ("editor", editor)) if given}
+        self._kernel.inbox.take("terminal-open", {"session": number, "language": language, "host": host, **has})
+        if editor is not None:
+            self._editors[number] = editor
         session = self._sessions[number]
         session.observer = observer
         session.tell_prompt()
@@ -76,6 +94,15 @@ class Terminal:
             raise ValueError("the line is too long")
         payload = {"session": session, "text": text, "columns": min(max(columns, 20), 500), "language": language}
         self._kernel.inbox.take("terminal-line", payload)
+
+    def save(self, session: int, name: str, text: str) -> None:
+        """Takes the text that the editor saves under a name. Raises ValueError."""
+        if len(text) > MAX_EDITED or not 0 < len(name) <= MAX_NAME:
+            raise ValueError(f"the editor saves at most {MAX_EDITED >> 10} KiB, and needs a name of a file")
+        self._kernel.inbox.take("terminal-save", {"session": session, "name": name, "text": text})
+
+    def quit_editor(self, session: int, *, failed: bool = False) -> None:
+        self._kernel.inbox.take("terminal-quit-editor", {"session": session, "code": int(failed)})
 
     def status(self, session: int) -> int | None:
         """The exit code of the last command; None if the session has ended."""
@@ -116,6 +143,7 @@ class Terminal:
     def forget_observers(self) -> None:
         """Disconnects the pages; the sessions stay open in the simulation."""
         self._answers.clear()
+        self._editors.clear()
         for session in self._sessions.values():
             session.observer = None
 
@@ -129,7 +157,11 @@ class Terminal:
             ))
         host = str(payload["host"]) or self._config.control_planes[0].name
         find_host(self._kernel, host)
-        session = TerminalSession(number, self._services, COMMANDS, host, dict(HOME_FILES))
+        home = self._home if payload.get("shares_home") else home_folder(HOME_FILES)
+        show = partial(self._show_editor, number) if payload.get("editor") else None
+        session = TerminalSession(number, self._services, COMMANDS, host, home, show)
+        if home is self._home:
+            session.shell.aliases["k"] = "kubectl"
         session.settings.language = "ko" if payload["language"] == "ko" else "en"
         self._sessions[number] = session
 
@@ -150,7 +182,20 @@ class Terminal:
         if session is not None:
             session.end_of_input()
 
+    def _to_editor(self, payload: Mapping[str, Any]) -> None:
+        session = self._sessions.get(payload["session"])
+        if session is not None and session.editor is not None:
+            session.editor.take(payload)
+
+    def _show_editor(self, session: int, message: EditorMessage) -> None:
+        if message["type"] == SAVED and not message["problem"]:
+            for listener in self.on_saved:
+                listener(message["caller"] or message["command"], bool(message["caller"]))
+        if session in self._editors:
+            self._editors[session](message)
+
     def _close(self, payload: Mapping[str, Any]) -> None:
+        self._editors.pop(payload["session"], None)
         session = self._sessions.pop(payload["session"], None)
         if session is not None:
             session.end()

@@ -39,3 +39,8 @@ export function numberOf({ key, code = '', shiftKey = false }: Press): number | 
   const digit = /^Digit(\d)$/.exec(code)?.[1];
   return digit === undefined ? null : Number(digit) + (shiftKey ? 10 : 0);
 }
+
+/** vi and nano get every key, also those of a clicker. */
+export function isInFileEditor({ target }: KeyboardEvent): boolean {
+  return Boolean((target as Element | null)?.closest?.('.file-editor'));
+}

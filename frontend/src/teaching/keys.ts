@@ -1,6 +1,6 @@
 /** The keys of a lesson, on the projector and in the presenter's window. They come before the page's own. */
 import { access } from '../access/access.svelte';
-import { pressed } from '../shell/pressed';
+import { isInFileEditor, pressed } from '../shell/pressed';
 import { presentation } from '../shell/presentation.svelte';
 import { store } from '../state/store.svelte';
 import type { TextKey } from '../text/index.svelte';
@@ -23,6 +23,7 @@ export const LESSON_KEYS: readonly { keys: readonly string[]; word: TextKey; act
 
 export function lessonKey(event: KeyboardEvent): void {
   if (!store.lesson || !teaching.leads || presentation.blank || event.ctrlKey || event.metaKey || event.altKey) return;
+  if (isInFileEditor(event)) return;
   if (access.inviting && CLICKER.includes(event.key)) access.inviting = false;
   else {
     const writes = (event.target as Element).closest('input, textarea, select, [contenteditable=true]') !== null;

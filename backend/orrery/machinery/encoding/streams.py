@@ -6,7 +6,8 @@ channel
 ``ERROR``, is a Status.
 
 A client that edits and shows lines itself, as the page's terminal does, adds ``"shown": true`` to its input: the
-container's terminal does not echo it.
+container's terminal does not echo it. If it has an editor, it adds ``"Editor": true`` to its size; the channel
+``EDITOR``, which real clients do not have, then carries the messages of `orrery.userland.shell.editing`.
 
 Connections of ``portforward`` add ``"connection": NUMBER``. A client opens one with ``"port"``; ``CLOSE`` ends it.
 With ``"half": true`` the client only ends its input: the server answers what it has got, and then sends ``CLOSE``.
@@ -17,6 +18,7 @@ from __future__ import annotations
 from typing import Any
 
 STDIN, STDOUT, STDERR, ERROR, RESIZE, CLOSE = 0, 1, 2, 3, 4, 255
+EDITOR = 254
 
 STARTED = {"channel": STDIN, "data": ""}
 

@@ -7,9 +7,10 @@ from collections.abc import Callable
 from typing import Any
 
 from orrery.kernel import MILLISECOND, Call, Kernel, Process, sleep
-from orrery.machinery.encoding.streams import CLOSE, ERROR, RESIZE, STARTED, STDERR, STDIN, STDOUT, ended
+from orrery.machinery.encoding.streams import CLOSE, EDITOR, ERROR, RESIZE, STARTED, STDERR, STDIN, STDOUT, ended
 from orrery.node.containerd.machine import Running
 from orrery.userland.shell.context import Io, Write
+from orrery.userland.shell.editing import EditorLink
 from orrery.userland.shell.inputs import LineInput, LiveInput
 from orrery.userland.shell.terminal import ContainerTerminal
 
@@ -23,6 +24,7 @@ class StreamClient:
     def __init__(self, call: Call, *, tty: bool) -> None:
         self._call = call
         self._quiet = tty  # keys and their echo are no events worth showing
+        self._editor: EditorLink | None = None
 
     def writer(self, channel: int) -> Write:
         return lambda text: self.send(channel, text)
@@ -42,11 +44,25 @@ class StreamClient:
     ) -> None:
         """Passes on what the client sends. When it closes its input, the program's input ends, or ``close`` is
         called."""
+        try:
+            await self._pass_on(stdin, terminal, close)
+        finally:
+            if stdin is not None and stdin.editor is not None and stdin.editor is self._editor:
+                stdin.editor.take({"code": 1})
+                stdin.editor = None
+
+    async def _pass_on(
+        self, stdin: LiveInput | None, terminal: ContainerTerminal | None, close: Callable[[], object] | None
+    ) -> None:
         while True:
             item: Any = await self._call.receive()
             channel, data = item["channel"], item.get("data")
             if channel == RESIZE and terminal is not None:
                 terminal.size = (int(data["Width"]), int(data["Height"]))
+                if stdin is not None and data.get("Editor"):
+                    stdin.editor = self._editor = EditorLink(stdin.kernel, lambda shown: self.send(EDITOR, shown))
+            elif channel == EDITOR and self._editor is not None:
+                self._editor.take(data)
             elif channel == STDIN and stdin is not None and terminal is not None and item.get("shown"):
                 terminal.take_shown(data)
             elif channel == STDIN and stdin is not None:

@@ -8,7 +8,7 @@ from __future__ import annotations
 from contextlib import suppress
 
 from orrery.kernel import SECOND, RpcError, Stream, TimeoutExpired
-from orrery.machinery.encoding.streams import CLOSE, RESIZE, STDERR, STDIN, STDOUT, exit_code
+from orrery.machinery.encoding.streams import CLOSE, EDITOR, RESIZE, STDERR, STDIN, STDOUT, exit_code
 from orrery.machinery.objects import Document
 from orrery.machinery.resources import PODS
 from orrery.machinery.wire import StatusError
@@ -16,6 +16,7 @@ from orrery.terminal.command import InputStream, Keyboard
 from orrery.terminal.kubectl.errors import Failure, error
 from orrery.terminal.kubectl.flags import Flag
 from orrery.terminal.kubectl.verb import Kubectl
+from orrery.userland.shell.editing import EditorLink
 
 FLAGS = (
     Flag("stdin", False, "Pass stdin to the container.", "bool", "i"),
@@ -61,10 +62,14 @@ class _Conversation:
         self._tty = tty
         self._prompted = kubectl.process.event()
         self._ignores_interrupt = False  # nothing was printed since the last Ctrl-C
+        keyboard = kubectl.invocation.keyboard
+        self._editor = keyboard.editor if keyboard is not None and tty and kubectl.invocation.is_terminal else None
 
     async def run(self, *, stdin: bool) -> Document:
         """Returns the Status with which the program ends."""
         sending = self._kubectl.process.spawn(self._send_input(), name="input for a container") if stdin else None
+        editor = self._editor
+        saving = self._kubectl.process.spawn(self._send_saved(editor), name="saves in a container") if editor else None
         try:
             return await self._print_output()
         except RpcError:
@@ -72,9 +77,16 @@ class _Conversation:
         finally:
             if sending is not None:
                 sending.kill()
+            if saving is not None and editor is not None:
+                saving.kill()
+                editor.close()
 
     async def _print_output(self) -> Document:
-        while (item := await self._stream.next())["channel"] in (STDOUT, STDERR):
+        while (item := await self._stream.next())["channel"] in (STDOUT, STDERR, EDITOR):
+            if item["channel"] == EDITOR:
+                assert self._editor is not None
+                self._editor.show(item["data"])
+                continue
             text = item["data"].replace("\r\n", "\n") if self._tty else item["data"]
             (self._kubectl.out if item["channel"] == STDOUT else self._kubectl.err)(text)
             self._ignores_interrupt = False
@@ -90,13 +102,18 @@ class _Conversation:
             await self._send_typed(invocation.keyboard)
         self._send(CLOSE, "")
 
+    async def _send_saved(self, editor: EditorLink) -> None:
+        while True:
+            self._send(EDITOR, dict(await editor.next_request()))
+
     async def _send_piped(self, stdin: InputStream) -> None:
         while (piece := await stdin.piece()) is not None:
             self._send(STDIN, piece)
 
     async def _send_typed(self, keyboard: Keyboard) -> None:
         if self._tty:
-            self._send(RESIZE, {"Width": self._kubectl.invocation.columns, "Height": ROWS})
+            size = {"Width": self._kubectl.invocation.columns, "Height": ROWS}
+            self._send(RESIZE, size | ({"Editor": True} if self._editor else {}))
             keyboard.on_interrupt = self._interrupt
         try:
             while True:

@@ -53,7 +53,7 @@ async def read(
     errors: list[Exception] = []
     for name in _files(kubectl, names):
         text, source = await read_text(kubectl.invocation, name), "STDIN" if name == "-" else name
-        for document in _documents(text, source):
+        for document in documents_of(text, source):
             try:
                 if by_kind(*_type_of(document)) is None:
                     await kubectl.kinds.learn()
@@ -130,7 +130,8 @@ async def read_text(invocation: Invocation, name: str) -> str:
     return text
 
 
-def _documents(text: str, source: str) -> list[Document]:
+def documents_of(text: str, source: str) -> list[Document]:
+    """The documents of a text, with the items of lists in their place. Failure."""
     try:
         documents = read_documents(text)
     except DocumentError as problem:

@@ -15,6 +15,7 @@ from orrery.terminal.kubectl.verbs import (
     diff,
     discovery,
     drain,
+    edit,
     events,
     exec_,
     explain,
@@ -34,7 +35,7 @@ from orrery.terminal.kubectl.verbs import (
 
 GROUPS: tuple[tuple[str, tuple[Verb, ...]], ...] = (
     ("Basic Commands (Beginner)", (create.VERB, expose.VERB, run.VERB, set.SET)),
-    ("Basic Commands (Intermediate)", (explain.VERB, get.VERB, cluster.EDIT, delete.VERB)),
+    ("Basic Commands (Intermediate)", (explain.VERB, get.VERB, edit.VERB, delete.VERB)),
     ("Deploy Commands", (rollout.ROLLOUT, scale.SCALE, autoscale.VERB)),
     ("Cluster Management Commands", (
         certificate.VERB, cluster.CLUSTER_INFO, top.VERB, nodes.CORDON, nodes.UNCORDON, drain.VERB, nodes.TAINT,

@@ -114,6 +114,12 @@ _FILES = {
     "cat": localized(
         "shows a file, or writes one: cat > web.yaml <<EOF", "파일 내용 보기, 파일 쓰기: cat > web.yaml <<EOF",
     ),
+    "vi": localized(
+        "edits a file: i types, Esc and :wq save and quit, :q! discards",
+        "파일 편집: i로 입력, Esc 다음 :wq로 저장 후 종료, :q!로 버리고 종료",
+    ),
+    "vim": localized("the same as vi", "vi와 같음"),
+    "nano": localized("edits a file: Ctrl-O saves, Ctrl-X quits", "파일 편집: Ctrl-O로 저장, Ctrl-X로 종료"),
     "tail": localized("shows the end of a file; tail -f keeps following it", "파일의 끝부분 보기, 계속 보기: tail -f"),
     "head": localized("shows the beginning of a file", "파일의 앞부분 보기"),
     "grep": localized("finds matching lines: -i -v -c -E -n -o", "일치하는 줄 찾기: -i -v -c -E -n -o"),

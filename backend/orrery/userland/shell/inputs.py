@@ -6,6 +6,7 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING, NamedTuple
 
 from orrery.kernel import Event, Kernel
+from orrery.userland.shell.editing import EditorLink
 from orrery.userland.shell.flow import Closed
 from orrery.userland.system.memory import ITEM, check_size
 
@@ -23,6 +24,7 @@ class LineInput:
     """An input that several commands read in turn."""
 
     terminal: ContainerTerminal | None = None
+    editor: EditorLink | None = None  # if the person who types has the page
     is_live = False  # more may come later
 
     def __init__(self, text: str = "") -> None:
@@ -123,6 +125,7 @@ class LiveInput(Pipe):
 
     def __init__(self, kernel: Kernel) -> None:
         super().__init__(kernel)
+        self.kernel = kernel
         self.on_interrupt: Callable[[], object] = lambda: None
         self._stops = 0  # how often a person has ended the input of one command, with Ctrl+D
 

@@ -35,7 +35,6 @@ ubiupdatevol udhcpc udhcpc6 udhcpd udpsvd uevent uncompress unit unix2dos unlzma
 vconfig vlock volname w watchdog whois xz xzcat zcip
 """.split())  # noqa: SIM905
 _ANALYSERS = ("tshark", "mtr", "nmap", "iperf3", "socat")  # they do nothing here either
-_EDITORS = ("vi", "vim", "nano")
 _ONLY_BUSYBOX = frozenset((
     "ash", "ps", "top", "free", "vi", "ip", "ifconfig", "route", "netstat", "nc", "killall", "pidof", "pgrep", "pkill",
     "watch", "httpd", "uptime", "rev", "apk", "usleep", "less", "hexdump", "strings", "tree", "lsof", "xxd",
@@ -80,12 +79,5 @@ async def _not_simulated(shell: Shell, words: list[str], io: Io) -> int:
     return 1
 
 
-async def _edits(shell: Shell, words: list[str], io: Io) -> int:
-    io.err(f"{words[0]}: the simulation has no full-screen editor; change files with sed -i or cat > FILE\n")
-    return 1
-
-
 NOT_SIMULATED = tuple(sorted({*_COMMON, *_RARE, *_ANALYSERS}))
-APPLETS: Mapping[str, Tool] = {
-    **dict.fromkeys(NOT_SIMULATED, _not_simulated), **dict.fromkeys(_EDITORS, _edits),
-}
+APPLETS: Mapping[str, Tool] = dict.fromkeys(NOT_SIMULATED, _not_simulated)

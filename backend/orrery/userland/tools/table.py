@@ -8,6 +8,7 @@ from orrery.userland.shell.inputs import LineInput
 from orrery.userland.shell.interpreter import Shell
 from orrery.userland.shell.lookup import Toolbox
 from orrery.userland.tools.applets import APPLETS, runs_in
+from orrery.userland.tools.editors import EDITORS
 from orrery.userland.tools.environment import ENVIRONMENT_TOOLS
 from orrery.userland.tools.files.table import FILE_TOOLS
 from orrery.userland.tools.network.netcat import why_not_connected
@@ -21,6 +22,7 @@ from orrery.userland.tools.tool import Tool
 
 TOOLS: Mapping[str, Tool] = {
     **APPLETS, **SERVERS, **SYSTEM_TOOLS, **NETWORK_TOOLS, **RUNNERS, **FILE_TOOLS, **TEXT_TOOLS, **ENVIRONMENT_TOOLS,
+    **EDITORS,
 }
 
 

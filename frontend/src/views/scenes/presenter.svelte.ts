@@ -6,6 +6,7 @@
  */
 import type { Version } from '../../model/timeline';
 import { attempt, control } from '../../shell/actions';
+import { isInFileEditor } from '../../shell/pressed';
 import { presentation } from '../../shell/presentation.svelte';
 import { api } from '../../state/api';
 import { type Choice, route } from '../../state/route.svelte';
@@ -49,6 +50,7 @@ class Presenter {
     const keys = (event: KeyboardEvent) => {
       if (!this.on || teaching.isHere || presentation.blank || event.ctrlKey || event.metaKey || event.altKey || document.querySelector('dialog[open]')) return;
       if (event.key !== 'PageDown' && event.key !== 'PageUp') return;
+      if (isInFileEditor(event)) return;
       event.preventDefault();
       event.stopPropagation();
       if (event.key === 'PageDown') this.next();

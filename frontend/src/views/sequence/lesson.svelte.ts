@@ -5,6 +5,7 @@ import { RUNTIMES } from '../../parts/runtimes';
 import { faultPanel } from '../../faults/panel.svelte';
 import { attempt, control } from '../../shell/actions';
 import { inThePresent } from '../../shell/branches';
+import { isInFileEditor } from '../../shell/pressed';
 import { presentation } from '../../shell/presentation.svelte';
 import { toasts } from '../../shell/toasts.svelte';
 import { currentSituation } from '../../shell/situation';
@@ -154,7 +155,7 @@ class Lesson {
     const stopFrames = store.onFrame((ns, wallMs) => this.pass(ns, wallMs));
     const keys = (event: KeyboardEvent) => {
       const by = { PageDown: 1, PageUp: -1 }[event.key];
-      if (!by || presentation.blank || document.querySelector('dialog[open]')) return;
+      if (!by || isInFileEditor(event) || presentation.blank || document.querySelector('dialog[open]')) return;
       event.preventDefault();
       event.stopPropagation();
       if (by < 0 || !store.live) this.stand(this.at + by);

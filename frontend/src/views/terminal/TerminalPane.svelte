@@ -15,6 +15,7 @@
   let place: HTMLDivElement;
   let walked = false; // the tab was changed by keyboard: the focus stays on the tabs
   const shell = $derived(shells.current);
+  const editing = $derived(shell?.editing);
   const paused = $derived(store.pace.paused);
 
   function walk(event: KeyboardEvent): void {
@@ -84,8 +85,16 @@
     </span>
     {@render tools()}
   </div>
-  <div class="place min-w-0 min-h-0 overflow-hidden" id="terminal-place" role="tabpanel" aria-label={t('view.terminal')} bind:this={place}></div>
-  {#if settings.phone}<ExtraKeys />{/if}
+  <div class="place relative min-w-0 min-h-0 overflow-hidden" class:editing id="terminal-place" role="tabpanel" aria-label={t('view.terminal')} bind:this={place}>
+    {#if editing}
+      {#await import('./files/FileEditor.svelte') then { default: FileEditor }}
+        {#key editing}<FileEditor {editing} />{/key}
+      {:catch}
+        <p class="absolute" role="alert">{t('editor.notLoaded')} <button class="button small" onclick={() => editing.quit(true)}>{t('editor.quit')}</button></p>
+      {/await}
+    {/if}
+  </div>
+  {#if settings.phone && !editing}<ExtraKeys />{/if}
 </div>
 
 <style>
@@ -147,6 +156,12 @@
   .place :global(.xterm-host) {
     width: 100%;
     height: 100%;
+  }
+
+  /* It keeps its size and the focus until the editor has loaded. */
+  .editing :global(.xterm-host) {
+    opacity: 0;
+    pointer-events: none;
   }
 
   :global([data-phone]) .bar {

@@ -9,6 +9,7 @@ import { store } from '../../state/store.svelte';
 import { t } from '../../text/index.svelte';
 import { placeAfter, width } from './cells';
 import { completionOf, Editor, MAX_HISTORY } from './editor';
+import { Editing, type Opened, type Saved } from './files/editing.svelte';
 import { type KeyAction, keysOf } from './keys';
 import { terminalTheme } from './theme';
 
@@ -17,7 +18,7 @@ export type Kind = 'connecting' | 'ready' | 'more' | 'reading' | 'busy' | 'lost'
 interface Output { type: 'output'; text: string }
 interface Prompt { type: 'prompt'; kind: 'ready' | 'more' | 'reading' | 'busy'; text: string }
 interface Completions { type: 'completions'; id: number; begin: number; items: string[] }
-type Frame = Output | Prompt | Completions | { type: 'moved' };
+type Frame = Output | Prompt | Completions | Opened | Saved | { type: 'editor-closed' } | { type: 'moved' };
 
 const KEY = 'orrery-terminal';
 const AGAIN_MS = 1500;
@@ -29,6 +30,8 @@ const MAX_OFFERS = 80;
 export class Shell {
   kind = $state<Kind>('connecting');
   host = $state('');
+  /** The file that vi or nano shows in the place of the terminal's text. */
+  editing = $state.raw<Editing | null>(null);
   /** The terminal's element. `show` moves it into the view that displays the terminal. */
   readonly element = document.createElement('div');
   private readonly term: Terminal;
@@ -97,7 +100,7 @@ export class Shell {
   }
 
   focus(): void {
-    this.term.focus();
+    (this.editing?.view ?? this.term).focus();
   }
 
   /** Runs lines as if they were typed, after interrupting the running command. */
@@ -123,6 +126,7 @@ export class Shell {
 
   dispose(): void {
     this.closed = true;
+    this.editing?.close();
     this.socket?.close();
     this.term.dispose();
     this.element.remove();
@@ -139,6 +143,7 @@ export class Shell {
     socket.onclose = (event) => {
       if (this.closed || this.socket !== socket) return;
       this.kind = 'lost';
+      this.editing?.cutOff();
       this.sayOnce(event.reason || t('terminal.lost'));
       if (event.code === REFUSED) this.waiting = [];
       else setTimeout(() => !this.closed && this.socket === socket && this.connect(), AGAIN_MS);
@@ -160,10 +165,25 @@ export class Shell {
     if (frame.type === 'output') this.write(frame.text);
     else if (frame.type === 'prompt') this.ask(frame);
     else if (frame.type === 'completions') this.offer(frame);
+    else if (frame.type === 'editor') this.edit(frame);
+    else if (frame.type === 'saved') this.editing?.saved(frame);
+    else if (frame.type === 'editor-closed') this.editing?.cutOff();
     else {
       this.forget();
       this.announceMove();
     }
+  }
+
+  private edit(file: Opened): void {
+    this.editing?.close();
+    // Keys that were meant for the editor must not become a command.
+    this.typed = this.typed.slice(0, this.typed.lastIndexOf('\r') + 1);
+    this.editor.reset();
+    this.editing = new Editing(file, (frame) => this.send(frame), () => {
+      const hasFocus = this.element.parentElement?.contains(document.activeElement);
+      this.editing = null;
+      if (hasFocus) this.focus();
+    });
   }
 
   /** Says that a new session has begun: once until the next command. */
@@ -173,6 +193,7 @@ export class Shell {
   }
 
   private forget(): void {
+    this.editing?.cutOff();
     this.editor.reset();
     this.waiting = [];
     this.typed = '';
@@ -227,7 +248,7 @@ export class Shell {
 
   /** Takes what was typed. */
   feed(data: string): void {
-    const keys = keysOf(data);
+    const keys = this.editing ? [] : keysOf(data);
     for (const [i, key] of keys.entries()) {
       if (key.kind === 'do' && key.what === 'interrupt') {
         this.typed = '';

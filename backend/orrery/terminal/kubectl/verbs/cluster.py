@@ -9,7 +9,6 @@ from typing import Any
 from orrery.machinery.resources import SERVICES
 from orrery.terminal.kubectl import config as kubeconfig
 from orrery.terminal.kubectl.errors import ErrorList, error, usage
-from orrery.terminal.kubectl.finding import FINDING, find
 from orrery.terminal.kubectl.flags import GLOBAL, Flag, described
 from orrery.terminal.kubectl.output import formats
 from orrery.terminal.kubectl.output.yaml_text import dump_yaml
@@ -160,14 +159,6 @@ async def set_context(kubectl: Kubectl) -> int:
 # -- unsupported commands
 
 
-async def edit(kubectl: Kubectl) -> int:
-    _, errors = await find(kubectl)
-    if errors:
-        raise ErrorList(errors)
-    raise error('unable to launch the editor "vi": editing is not simulated; change a file and apply it, or use '
-                "the objects' own page")
-
-
 async def completion(kubectl: Kubectl) -> int:
     """Prints what a shell can read. The terminal completes kubectl's words by itself."""
     if kubectl.arguments not in (["bash"], ["zsh"], ["fish"], ["powershell"]):
@@ -218,8 +209,6 @@ CONFIG = Verb(
               Flag("flatten", False, "Flatten the resulting kubeconfig file.", "bool")), takes=0),
     ),
 )
-EDIT = Verb("edit", "Edit a resource on the server", "(RESOURCE/NAME | -f FILENAME)", edit,
-            (*FINDING, formats.OUTPUT), completes="resource")
 COMPLETION = Verb("completion", "Output shell completion code for the specified shell (bash, zsh, fish, or powershell)",
                   "SHELL", completion)
 OPTIONS = Verb("options", "Print the list of flags inherited by all commands", "[flags]", options)
