@@ -26,6 +26,7 @@ export const terminal = {
   'terminal.lecture': 'Commands to try',
   'terminal.lectureHint': 'Click a command to run it. Ctrl-C stops a command that keeps printing. Shift-Esc leaves the terminal.',
   'editor.label': 'Text of {name}',
+  'editor.command': 'Command for vi',
   'editor.save': 'Save',
   'editor.quit': 'Quit',
   'editor.type': 'Type',

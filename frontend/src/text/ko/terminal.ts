@@ -26,6 +26,7 @@ export const terminal = {
   'terminal.lecture': '시도해 볼 명령어',
   'terminal.lectureHint': '누르면 바로 실행됩니다. 흐르는 출력은 Ctrl-C로 멈추고, 터미널에서는 Shift-Esc로 나옵니다.',
   'editor.label': '{name} 내용',
+  'editor.command': 'vi 명령',
   'editor.save': '저장',
   'editor.quit': '종료',
   'editor.type': '입력',

@@ -1,6 +1,7 @@
 /** One terminal of the page: xterm, the line that is being typed, and the websocket to its session in the simulation. */
 import { FitAddon } from '@xterm/addon-fit';
 import { Terminal } from '@xterm/xterm';
+import { tick } from 'svelte';
 import { inThePresent } from '../../shell/branches';
 import { currentBranch } from '../../state/currentBranch.svelte';
 import { socketUrl } from '../../state/server';
@@ -182,7 +183,8 @@ export class Shell {
     this.editing = new Editing(file, (frame) => this.send(frame), () => {
       const hasFocus = this.element.parentElement?.contains(document.activeElement);
       this.editing = null;
-      if (hasFocus) this.focus();
+      // After the key that has ended it: vi's command line gives the focus back to its text.
+      if (hasFocus) void tick().then(() => this.focus());
     });
   }
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass, field
+from typing import Any
 
 from orrery.kernel import RpcError
 from orrery.machinery.apply.client_apply import apply_patch, patch_type
@@ -111,7 +112,7 @@ async def _edited(
 def _content(text: str, path: str) -> list[Document] | str:
     """The objects of a text, or its syntax error."""
     try:
-        documents = manifests.documents_of(text, path)
+        documents: list[Any] = manifests.documents_of(text, path)
     except Failure as problem:
         return problem.text.removeprefix("error: ")
     for document in documents:

@@ -119,6 +119,9 @@
   }
 
   .text :global(.cm-editor .cm-vim-panel input) {
+    height: auto;
+    min-height: 0;
+    padding: 0;
     border: none;
     outline: none;
     background: none;

@@ -1,6 +1,7 @@
 /** vi's keys, and the commands that save and quit. */
 import type { EditorView } from '@codemirror/view';
 import { CodeMirror, getCM, Vim, vim } from '@replit/codemirror-vim';
+import { t } from '../../../text/index.svelte';
 import { createBuffer, newLine } from './buffer';
 import type { Editing } from './editing.svelte';
 
@@ -48,10 +49,11 @@ for (const [keys, act] of [['ZZ', exit], ['ZQ', quit]] as const) {
 /** Options that people set out of habit, with the one value that the editor has. */
 const FIXED = [['number', 'nu', true], ['expandtab', 'et', true], ['paste', 'paste', true], ['tabstop', 'ts', 2], ['shiftwidth', 'sw', 2], ['softtabstop', 'sts', 2]] as const;
 for (const [name, short, fixed] of FIXED) {
-  Vim.defineOption(name, undefined, fixed === true ? 'boolean' : 'number', [short], (value?: unknown, cm?: object) => {
+  const check = (value?: unknown, cm?: object) => {
     if (cm && value !== undefined && String(value) !== String(fixed)) editings.get(cm)?.say(`changing '${name}' is not simulated`, true);
-    return fixed;
-  });
+  };
+  if (fixed === true) Vim.defineOption(name, undefined, 'boolean', [short], (value, cm) => (check(value, cm), fixed));
+  else Vim.defineOption(name, undefined, 'number', [short], (value, cm) => (check(value, cm), fixed));
 }
 Vim.defineOption('autoindent', undefined, 'boolean', ['ai'], (value?: boolean, cm?: object) => {
   const editing = cm && editings.get(cm);
@@ -65,6 +67,7 @@ export function open(editing: Editing): EditorView {
   const cm = getCM(view)!;
   editings.set(cm, editing);
   cm.on('vim-mode-change', ({ mode }: { mode: string }) => (editing.mode = mode));
+  cm.on('dialog', () => cm.state.dialog?.querySelector('input')?.setAttribute('aria-label', t('editor.command')));
   return view;
 }
 
