@@ -7,6 +7,7 @@ from collections.abc import Mapping
 
 from orrery.kernel import MILLISECOND
 from orrery.machinery.encoding.byte_text import bytes_of
+from orrery.userland.files.folders import normal
 from orrery.userland.files.identity import WRITE
 from orrery.userland.options import ParsedOptions, UsageError
 from orrery.userland.shell.editing import MAX_EDITED, OPENED, SAVED, EditorLink
@@ -29,7 +30,7 @@ async def _edit(shell: Shell, given: ParsedOptions, io: Io) -> int:
     if wrong := [place for place in places if not re.fullmatch(r"\+[0-9]{0,9}", place)]:
         raise UsageError(f"{wrong[0]} is not simulated; +NUMBER goes to a line")
     link, files, name = await _link(shell, io), shell.files, "".join(given.rest)
-    path = shell.path(name) if name else ""
+    path = normal(shell.path(name)) if name else ""
     text = _text(shell, name) if name and files.exists(path) else None
     link.show({
         "type": OPENED, "keys": "nano" if given.command == "nano" else "vi", "name": name, "text": text or "",
@@ -40,7 +41,7 @@ async def _edit(shell: Shell, given: ParsedOptions, io: Io) -> int:
     writer = _Writer(shell, path, text)
     try:
         while "text" in (request := await link.next_request()):
-            target = shell.path(request["name"])
+            target = normal(shell.path(request["name"]))
             problem = writer.save(target, request["text"])
             link.show({
                 "type": SAVED, "name": request["name"], "problem": problem, "command": f"{given.command} {target}",

@@ -166,8 +166,8 @@ async def _send(
             wanted = {**wanted, "metadata": {**wanted["metadata"], "namespace": item.namespace}}
         try:
             patch = apply_patch(resource, original, wanted, original)
-        except (StatusError, ValueError) as problem:
-            raise _preserved(kubectl, path, str(problem)) from None
+        except TypeError:
+            raise _preserved(kubectl, path, f"{named}: the key of an item in a list is a list or a map") from None
         try:
             if patch:
                 await kubectl.api.patch(
