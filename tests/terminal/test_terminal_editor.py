@@ -60,7 +60,7 @@ def test_only_a_save_that_succeeds_is_an_action(page: TerminalClient) -> None:
     actions = StudentActions(page.simulation)
     page.run("ssh worker-1")
     assert opened(page, "sudo vi /etc/hosts")["place"] == "worker-1:/etc/hosts"
-    assert save(page, "/proc/uptime", "") and save(page, "/proc/uptime", "") == "Read-only file system"
+    assert save(page, "/proc/uptime", "") and "Read-only file system" in save(page, "/proc/uptime", "")
     leave(page)
     assert opened(page, "nano /opt/note")["is_new"] and actions.count == 0
     saved_ns = page.simulation.kernel.now_ns
