@@ -81,6 +81,8 @@ def test_without_a_cni_file_the_node_is_not_ready_and_pods_wait(node: TerminalCl
     assert "cni plugin not initialized" in node.run(READY)
     node.run("""kubectl run a --image=busybox --overrides='{"spec": {"nodeName": "worker-1"}}' -- sleep 1h; sleep 2""")
     assert "NetworkNotReady" in node.run("kubectl describe pod a")
+    assert node.run("scp -q cp-1:/etc/cni/net.d/10-kindnet.conflist /etc/cni/net.d; sleep 20") == ""
+    assert "is not this node's Pod CIDR" in node.run("kubectl describe pod a")
     node.run("mv /tmp/*.conflist /etc/cni/net.d")
     assert "condition met" in node.run("kubectl wait --for=condition=Ready pod/a", limit_s=40)
 

@@ -1,9 +1,11 @@
-"""scp: sends files to another host over the simulated network. It shares the rules for logins with ssh."""
+"""scp: copies files to or from another host over the simulated network. It shares the rules for logins with ssh."""
 
 from __future__ import annotations
 
 import re
+from collections.abc import Iterator
 from dataclasses import dataclass
+from typing import Any
 
 from orrery.kernel import SECOND, Address, Call, Process, RpcError, RpcFailure
 from orrery.terminal.command import Invocation
@@ -35,6 +37,16 @@ class SentFile:
         return {"path": self.path, "size_bytes": len(self.data)}
 
 
+@dataclass(frozen=True, slots=True)
+class WantedFiles:
+    """What scp copies: `source`, with all that is in it if `is_deep`, to `target`."""
+
+    source: str
+    target: str
+    is_deep: bool
+    keeps: bool
+
+
 def destination_of(text: str, options: ParsedOptions, *, port_option: str) -> tuple[str, int]:
     """The host of ``[user@]host``, and how long connecting may take. Raises UsageError."""
     settings = {"user": "root", "port": str(SSH_PORT), "connecttimeout": "5"}
@@ -54,63 +66,75 @@ def destination_of(text: str, options: ParsedOptions, *, port_option: str) -> tu
 
 
 async def scp(shell: ShellState, invocation: Invocation) -> int:
-    """scp FILE… HOST:PATH"""
-    options, files = _OPTIONS.read(("scp", *invocation.arguments)), shell.files.system
+    """scp FILE… HOST:PATH, or scp HOST:FILE… PATH"""
+    options = _OPTIONS.read(("scp", *invocation.arguments))
     *sources, target = options.rest or [""]
-    host, colon, path = target.partition(":")
-    if not sources or not colon:
-        invocation.stderr("usage: scp [-pqr] source ... [user@]host:path\n")
-        return 1
-    code, (host, _) = 0, destination_of(host, options, port_option="P")
+    is_upload = ":" in target
+    if not sources or any((":" in source) == is_upload for source in sources):
+        raise UsageError("only copies between this host and another are simulated: scp FILE HOST:PATH, or the reverse")
+    code, receiver = 0, _Receiver(shell.files)
     for source in sources:
-        resolved = shell.files.resolve(source)
-        if not files.exists(resolved) or (files.is_folder(resolved) and "r" not in options):
-            invocation.stderr(f"scp: {source}: {'not a regular file' if files.exists(resolved) else MISSING}\n")
+        remote, _, path = (target if is_upload else source).partition(":")
+        host, _ = destination_of(remote, options, port_option="P")
+        paths = (source, path or ".") if is_upload else (path or ".", target)
+        wanted = WantedFiles(*paths, "r" in options, "p" in options)
+        try:
+            for sent in _read(shell.files, wanted) if is_upload else await _call(shell, invocation, host, wanted):
+                if is_upload:
+                    await _call(shell, invocation, host, sent)
+                else:
+                    receiver.store(sent)
+                if "q" not in options and invocation.is_terminal and sent.status.kind != "d":
+                    name = (sent.name + sent.inner).rpartition("/")[2]
+                    invocation.stdout(f"{name:<40} 100% {max(1, len(sent.data) // 1024):>4}KB\n")
+        except RpcFailure as failure:
+            invocation.stderr(f"scp: {failure.message}\n")
             code = 1
-            continue
-        top = resolved.rpartition("/")[2]
-        for inner in files.walk(resolved, top_first=False):
-            data, status = b"" if files.is_folder(inner) else files.content(inner), files.stat(inner)
-            if data is None or status is None:
-                invocation.stderr(f"scp: {inner}: {files.why_not(inner)}\n")
-                return 1
-            sent = SentFile(path or ".", top, inner.removeprefix(resolved), data, status, "p" in options)
-            if error := await _send(shell, invocation.process, host, sent):
-                invocation.stderr(f"{error}\nscp: Connection closed\n")
-                return 255
-            if "q" not in options and invocation.is_terminal and status.kind != "d":
-                invocation.stdout(f"{inner.rpartition('/')[2]:<40} 100% {max(1, len(data) // 1024):>4}KB\n")
+        except OSError as error:
+            invocation.stderr(f"{error}\nscp: Connection closed\n")
+            return 255
     return code
 
 
-async def _send(shell: ShellState, process: Process, host: str, file: SentFile) -> str:
-    """The error message; "" if there is none."""
+def _read(files: SessionFiles, wanted: WantedFiles) -> Iterator[SentFile]:
+    """Raises RpcFailure."""
+    system, resolved = files.system, files.resolve(wanted.source)
+    if not system.exists(resolved) or (system.is_folder(resolved) and not wanted.is_deep):
+        raise RpcFailure("NotFound", f"{wanted.source}: {'not a regular file' if system.exists(resolved) else MISSING}")
+    for inner in system.walk(resolved, top_first=False):
+        data, status = b"" if system.is_folder(inner) else system.content(inner), system.stat(inner)
+        if data is None or status is None:
+            raise RpcFailure("NotFound", f"{inner}: {system.why_not(inner)}")
+        top = resolved.rpartition("/")[2]
+        yield SentFile(wanted.target, top, inner.removeprefix(resolved), data, status, wanted.keeps)
+
+
+async def _call(shell: ShellState, invocation: Invocation, host: str, body: SentFile | WantedFiles) -> Any:
+    """Raises OSError if the host cannot be reached, and RpcFailure if it refuses."""
     if host not in shell.services.kernel.hosts:
-        return f"ssh: Could not resolve hostname {host}: Name or service not known"
+        raise OSError(f"ssh: Could not resolve hostname {host}: Name or service not known")
+    shell.services.shell_on(host)  # starts the shell that answers
+    channel = invocation.process.dial(Address(host, SSH_PORT), protocol="tcp")
     try:
-        shell.services.shell_on(host)  # starts the shell that receives the files
-    except OSError as error:
-        return str(error)
-    channel = process.dial(Address(host, SSH_PORT), protocol="tcp")
-    try:
-        await channel.call("scp", file, timeout_ns=30 * SECOND)
-    except RpcFailure as failure:
-        return f"scp: {file.path}: {failure.message}"
+        return await channel.call("scp", body, timeout_ns=30 * SECOND)
+    except RpcFailure:
+        raise
     except RpcError:
-        return f"ssh: connect to host {host} port 22: Connection timed out"
+        raise OSError(f"ssh: connect to host {host} port 22: Connection timed out") from None
     finally:
         channel.close()
-    return ""
 
 
-def serve(process: Process, files: SessionFiles) -> None:
-    """Receives files for the shell's host."""
-    made: dict[str, str] = {}  # the directory that is being created as a copy of another, and that one's name
+class _Receiver:
+    """Writes the files that arrive."""
 
-    async def answer(call: Call) -> None:
-        if not isinstance(call.body, SentFile):
-            raise RpcFailure("Unimplemented", "Protocol error")
-        sent, path = call.body, files.resolve(call.body.path)
+    def __init__(self, files: SessionFiles) -> None:
+        self._files = files
+        self._made: dict[str, str] = {}  # the directory that is being created as a copy of another, and that one's name
+
+    def store(self, sent: SentFile) -> None:
+        """Raises RpcFailure."""
+        files, made, path = self._files, self._made, self._files.resolve(sent.path)
         if sent.path.endswith("/") or (files.is_directory(path) and made.get(path) != sent.name):
             path = f"{path}/{sent.name}"
         elif sent.inner:
@@ -127,6 +151,19 @@ def serve(process: Process, files: SessionFiles) -> None:
             mode &= ~(0 if sent.keeps else system.user.umask)
             problem = system.set_access(path, system.access(path)._replace(mode=mode))
         if problem := problem or (system.touch(path, sent.status.changed_ns) if sent.keeps else ""):
-            raise RpcFailure("ResourceExhausted", problem)
+            raise RpcFailure("ResourceExhausted", f"{sent.path}: {problem}")
+
+
+def serve(process: Process, files: SessionFiles) -> None:
+    """Receives and sends files for the shell's host."""
+    receiver = _Receiver(files)
+
+    async def answer(call: Call) -> list[SentFile] | None:
+        if isinstance(call.body, WantedFiles):
+            return [*_read(files, call.body)]
+        if not isinstance(call.body, SentFile):
+            raise RpcFailure("Unimplemented", "Protocol error")
+        receiver.store(call.body)
+        return None
 
     process.serve(SSH_PORT, answer, protocol="tcp")
