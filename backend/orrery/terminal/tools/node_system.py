@@ -5,7 +5,7 @@ from __future__ import annotations
 import hashlib
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
-from uuid import UUID
+from itertools import pairwise
 
 from orrery.kernel import localized
 from orrery.node.containerd.host_root import KUBELET_PROGRAM
@@ -80,10 +80,11 @@ def _mkswap(call: _Call) -> None:
     elif problem := files.write(path, partial_text(swap.SIGNATURE, size)):
         call.problems.append(f"cannot open {name}: {problem}")
     else:
-        usable, digest = size - swap.PAGE_BYTES, hashlib.sha256(ascii((call.machine.host.name, path)).encode()).digest()
-        amount = _human(usable)
+        usable, digest = size - swap.PAGE_BYTES, hashlib.sha256(ascii((call.machine.host.name, path)).encode())
+        amount, digits = _human(usable), digest.hexdigest()
+        uuid = "-".join(digits[a:b] for a, b in pairwise((0, 8, 12, 16, 20, 32)))
         call.out(f"Setting up swapspace version 1, size = {amount[:-1]} {amount[-1]}iB ({usable} bytes)\n"
-                 f"no label, UUID={UUID(bytes=digest[:16], version=4)}\n")
+                 f"no label, UUID={uuid}\n")
 
 
 def _sysctl(call: _Call) -> None:
