@@ -41,6 +41,7 @@
   import { store } from './state/store.svelte';
   import { t } from './text/index.svelte';
   import { teaching } from './teaching/teaching.svelte';
+  import { exercise } from './views/exercises/exercise.svelte';
   import { presenter } from './views/scenes/presenter.svelte';
   import { presentByAddress } from './views/scenes/playing';
   import SceneStrip from './views/scenes/SceneStrip.svelte';
@@ -59,18 +60,20 @@
   const following = $derived(phone && access.follows && !presentation.on);
   const hasBars = $derived(!presentation.on && !following);
   /** The row above the view. Notes go there if they fit, so that they do not move the picture. */
-  const hasHead = $derived(hasBars && hasSwitch() && (upright || !phone));
+  const hasHead = $derived(hasBars && hasSwitch() && access.may('pictures') && (upright || !phone));
   const notesInHead = $derived(hasHead && !phone);
-  const hasDrawer = $derived(drawer.open && route.view !== 'terminal' && access.actsHere);
-  const hasFaults = $derived(faultPanel.open && access.actsHere);
+  const hasDrawer = $derived(drawer.open && route.view !== 'terminal' && !route.isExercises && access.actsHere);
+  const hasFaults = $derived(faultPanel.open && access.may('faults'));
   /** On a phone, a sheet, a caption or the terminal takes the place of the clock. */
   const crowded = $derived(phone && (guided || hasFaults || side.panel || hasDrawer || presenter.on || teaching.hasStrip));
-  const hasClock = $derived(hasBars && !(phone && store.live && (crowded || ['terminal', 'scenes', 'atlas', 'explain'].includes(route.view))));
-  const welcomes = $derived(route.isCluster && !presenter.on && !store.lesson && !guided && !crowded && (phone || toasts.items.length === 0));
+  const hasClock = $derived(hasBars && !route.isExercises && access.may('pictures') && !(phone && store.live && (crowded || ['terminal', 'scenes', 'atlas', 'explain'].includes(route.view))));
+  const welcomes = $derived(route.isCluster && !exercise.record && !presenter.on && !store.lesson && !guided && !crowded && (phone || toasts.items.length === 0));
 
   onMount(() => {
     void attempt(access.start());
+    const stopHandIns = exercise.watchAddress();
     const stopRoute = route.start();
+    if (route.isExercises) access.following = false;
     currentBranch.start();
     const code = takeCode();
     void definitions.load();
@@ -83,16 +86,17 @@
       stopPresenting();
       store.disconnect();
       stopRoute();
+      stopHandIns();
     };
   });
 
   const hasFile = (event: DragEvent) => event.dataTransfer?.types.includes('Files') === true;
-  /** A file that no view has taken is a lesson. */
+  /** A file that no view has taken is a hand-in or a lesson. */
   function drop(event: DragEvent): void {
     const file = event.dataTransfer?.files[0];
     if (!file || event.defaultPrevented) return;
     event.preventDefault();
-    void import('./teaching/opening').then(({ openLessonFile }) => openLessonFile(file));
+    void import('./teaching/opening').then(({ openDropped }) => openDropped(file));
   }
 
   // Must run before anything is drawn: canvases read their colours from the page.
@@ -108,6 +112,7 @@
     <ViewBar />
   {:else if following}<FollowingBars />{/if}
   <main class="column min-w-0 min-h-0" id="stage">
+    {#if exercise.record && route.view !== 'exercise'}{#await import('./views/exercises/ExerciseBar.svelte') then { default: ExerciseBar }}<ExerciseBar />{/await}{/if}
     {#if hasHead}
       <div class="head aligned gap-4-8 pad-4-8" class:wrapping={upright}>
         <ViewSwitch />
@@ -131,8 +136,8 @@
       {#await import('./views/terminal/TerminalDrawer.svelte') then { default: TerminalDrawer }}<TerminalDrawer />{/await}
     {/if}
     {#if teaching.recording}{#await import('./teaching/Recorder.svelte') then { default: Recorder }}<Recorder />{/await}{/if}
-    {#if presenter.on || teaching.hasStrip}<SceneStrip />{:else if !guided && (presentation.on || following || (phone && route.isCluster && !crowded))}<div class="said grid justify-center one-column" class:on-bar={!phone}><Narration /></div>{/if}
-    {#if hasBars && phone && !access.actsHere && !side.panel}<div class="flex pad-4-8"><JoinButton /></div>{/if}
+    {#if presenter.on || teaching.hasStrip}<SceneStrip />{:else if !guided && !route.isExercises && access.may('why') && (presentation.on || following || (phone && route.isCluster && !crowded))}<div class="said grid justify-center one-column" class:on-bar={!phone}><Narration /></div>{/if}
+    {#if hasBars && phone && !access.actsHere && !side.panel && !route.isExercises}<div class="flex pad-4-8"><JoinButton /></div>{/if}
   </main>
   {#if guided}
     <aside class="guided min-h-0 line-left on-bar column">

@@ -2,10 +2,12 @@
 import { api } from '../state/api';
 import { currentBranch } from '../state/currentBranch.svelte';
 import { store } from '../state/store.svelte';
+import { exercise } from '../views/exercises/exercise.svelte';
 import type { AccessView, BranchView } from '../wire';
 
-/** What a control can need: to act in the branch on the screen, to make a branch, or to be the presenter. */
-export const NEEDS = ['act', 'branch', 'present'] as const;
+/** What a control can need: to act in the branch on the screen, to make a branch, to be the presenter, or something that an
+ * exercise must allow. Scenes and the buttons that deploy examples need `faults`. */
+export const NEEDS = ['act', 'branch', 'present', 'faults', 'repair', 'images', 'why', 'pictures'] as const;
 export type Need = (typeof NEEDS)[number];
 
 const MARK = '#present=';
@@ -36,6 +38,8 @@ class Access {
   may(need: Need | undefined): boolean {
     if (need === 'act') return this.actsHere;
     if (need === 'branch') return this.view.role !== 'viewer';
+    if (need === 'why' || need === 'pictures') return exercise.allows(need) || !this.isOwnHere;
+    if (need === 'faults' || need === 'repair' || need === 'images') return this.actsHere && exercise.allows(need);
     return need === undefined || this.view.role === 'presenter';
   }
 
@@ -47,6 +51,11 @@ class Access {
   get actsHere(): boolean {
     if (this.view.role === 'presenter') return true;
     return store.branches.some((branch) => branch.id === currentBranch.id && this.owns(branch));
+  }
+
+  /** Whether the branch on the screen is this person's own. The presenter may also act in those of others. */
+  get isOwnHere(): boolean {
+    return this.actsHere && ['', this.view.person].includes(store.branch?.owner ?? '');
   }
 
   /** Reads the role; with the secret in the address, this person becomes the presenter. */

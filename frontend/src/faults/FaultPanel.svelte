@@ -136,7 +136,7 @@
         </li>
       {/each}
     </ul>
-    {#if broken.length > 1}<button class="button heal" onclick={heal}><Icon name="heal" size={1.1} />{t('top.fault.heal')}</button>{/if}
+    {#if broken.length > 1}<button class="button heal" data-need="repair" onclick={heal}><Icon name="heal" size={1.1} />{t('top.fault.heal')}</button>{/if}
   </section>
 </div>
 

@@ -13,7 +13,7 @@
   const where = $derived(peer ? { host, peer } : { host });
 </script>
 
-<div class="grid gap-8">
+<div class="grid gap-8" data-need="faults">
   {#each definitions.faultsOf(targets) as definition (definition.name)}
     {@const amount = amountOf(definition)}
     {#if amount}

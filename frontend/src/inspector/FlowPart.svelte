@@ -1,10 +1,12 @@
 <script lang="ts">
   /** A flow as its story; one click shows all its messages instead. */
   import { flowTitle } from '../parts/flows';
+  import { access } from '../access/access.svelte';
   import { control } from '../shell/actions';
   import { api } from '../state/api';
   import { store } from '../state/store.svelte';
   import { localize, t } from '../text/index.svelte';
+  import AidOffer from '../views/exercises/AidOffer.svelte';
   import type { Story } from '../wire';
   import FlowMessages from './FlowMessages.svelte';
   import { Loader } from './loader.svelte';
@@ -24,6 +26,7 @@
   let asked = 0;
 
   $effect(() => {
+    if (!access.may('why')) return;
     const isSame = asked === flow;
     asked = flow;
     void loader.ask(`${flow} ${version.value}`, () => api.story(flow, Math.ceil(store.playback.displayNs)), isSame);
@@ -37,6 +40,7 @@
     {#if store.pace.focus !== flow}<button class="link" data-need="act" onclick={() => control({ action: 'focus', flow })}>{t('act.follow')}</button>{/if}
   </p>
   {#if messages}<FlowMessages {flow} {size} />
+  {:else if !access.may('why')}<AidOffer aid="why" />
   {:else if loader.value}<StoryLines lines={loader.value.lines} />
   {:else}<p class="muted">{loader.failed || t('inspect.loading')}</p>{/if}
 </section>

@@ -18,6 +18,6 @@
   {@const image = pod.containers.find((each) => each.name === name)?.image}
   <p class="notice keep-words" data-testid="pod-stand-in">
     <b class="mono">{name}</b>: {localize(note)}
-    {#if image && access.actsHere}<button class="button small" onclick={() => defineImage(image)}>{t('deploy.image')}</button>{/if}
+    {#if image && access.may('images')}<button class="button small" onclick={() => defineImage(image)}>{t('deploy.image')}</button>{/if}
   </p>
 {/each}

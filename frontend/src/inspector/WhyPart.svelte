@@ -1,9 +1,11 @@
 <script lang="ts">
   /** Why a thing is as it is at the instant on the screen, and the timer that runs for it. */
+  import { access } from '../access/access.svelte';
   import Countdown from '../parts/Countdown.svelte';
   import { api } from '../state/api';
   import { store } from '../state/store.svelte';
   import { localize, t } from '../text/index.svelte';
+  import AidOffer from '../views/exercises/AidOffer.svelte';
   import type { Story } from '../wire';
   import { Loader } from './loader.svelte';
   import StoryLines from './StoryLines.svelte';
@@ -18,6 +20,7 @@
   let asked = '';
 
   $effect(() => {
+    if (!access.may('why')) return;
     const isSame = asked === address;
     asked = address;
     void loader.ask(`${address} ${version.value}`, () => api.why(address, Math.ceil(store.playback.displayNs)), isSame);
@@ -26,7 +29,8 @@
 
 <section class="grid gap-8" data-testid="why">
   <h4>{loader.value ? localize(loader.value.title) : t('story.why')}</h4>
-  {#if loader.failed}<p class="muted">{loader.failed}</p>
+  {#if !access.may('why')}<AidOffer aid="why" />
+  {:else if loader.failed}<p class="muted">{loader.failed}</p>
   {:else if loader.value}<StoryLines lines={loader.value.lines} {address} />
   {:else}<p class="muted">{t('inspect.loading')}</p>{/if}
   <Countdown {address} />

@@ -4,6 +4,7 @@
   import { currentBranch } from '../state/currentBranch.svelte';
   import { store } from '../state/store.svelte';
   import { localize, t } from '../text/index.svelte';
+  import { exercise } from '../views/exercises/exercise.svelte';
   import { attempt } from './actions';
   import { branchName, openStored } from './branches';
   import { newBranches } from './newBranches.svelte';
@@ -20,7 +21,7 @@
   const earlier = $derived(store.change?.kind === 'replaced' && !store.lesson ? store.change.earlier : undefined);
 
   function sentence(): string {
-    if (!store.change) return '';
+    if (!store.change || exercise.moving) return '';
     const { kind, restarted } = store.change;
     if (kind !== 'continued' && store.lesson) return restarted ? t('teach.continued') : ''; // a lesson replaces its branches
     if (kind === 'continued') return problem ? '' : t(restarted ? 'run.restored' : 'run.continued');

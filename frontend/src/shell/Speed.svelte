@@ -31,8 +31,8 @@
       {#each factors as factor (factor)}<option value={String(factor)}>{t('speed.rate', { rate: factor })}</option>{/each}
     </select>
   {/if}
-  <button class="button small" class:open={faultPanel.open} aria-expanded={faultPanel.open} title={t('faults.title')} data-testid="faults" onclick={() => faultPanel.toggle()}><Icon name="bolt" size={1} />{t('faults.break')}</button>
-  <button class="button small" class:needed={broken} data-testid="heal-all" title={t('top.fault.heal')} onclick={heal}><Icon name="heal" size={1} />{t('faults.heal')}</button>
+  <button class="button small" class:open={faultPanel.open} aria-expanded={faultPanel.open} title={t('faults.title')} data-need="faults" data-testid="faults" onclick={() => faultPanel.toggle()}><Icon name="bolt" size={1} />{t('faults.break')}</button>
+  <button class="button small" class:needed={broken} data-need="repair" data-testid="heal-all" title={t('top.fault.heal')} onclick={heal}><Icon name="heal" size={1} />{t('faults.heal')}</button>
 </div>
 
 <style>

@@ -4,6 +4,7 @@
   import Dropdown from '../parts/Dropdown.svelte';
   import Icon from '../parts/Icon.svelte';
   import { currentBranch } from '../state/currentBranch.svelte';
+  import { route } from '../state/route.svelte';
   import { settings } from '../state/settings.svelte';
   import { store } from '../state/store.svelte';
   import { t } from '../text/index.svelte';
@@ -36,10 +37,10 @@
     {#if store.run && settings.width > 1100}<span class="muted clip" data-testid="cluster">/ {store.run.cluster}</span>{/if}
     <Branches />
   </div>
-  {#if !phone}<Narration />{:else}<div>{#if !settings.upright}<ViewSwitch />{/if}</div>{/if}
+  {#if !phone && !route.isExercises && access.may('why')}<Narration />{:else}<div>{#if phone && !settings.upright}<ViewSwitch />{/if}</div>{/if}
   <div class="tools flex" data-keeps-following>
     <AccessTools {narrow} />
-    {#if access.actsHere && !phone}
+    {#if access.may('faults') && !phone && !route.isExercises}
       <CreatePod />
       <button class="button primary" data-testid="run-deployment" disabled={busy || store.restoring} title={t('top.deploy')} onclick={deploy}>
         <Icon name="rocket" /><span class:sr={narrow}>{t('top.deploy')}</span>

@@ -4,9 +4,10 @@
   import { formatAddress, route } from '../state/route.svelte';
   import { settings } from '../state/settings.svelte';
   import { t } from '../text/index.svelte';
-  import { type Entry, keyOf, MAIN_ENTRIES, MORE_ENTRIES, viewOf } from './entries';
+  import { type Entry, entriesOf, keyOf, viewOf } from './entries';
 
-  const other = $derived(MORE_ENTRIES.find(({ views }) => views.includes(route.view)));
+  const { main, more } = $derived(entriesOf(settings.upright));
+  const other = $derived(more.find(({ views }) => views.includes(route.view)));
 </script>
 
 {#snippet link(entry: Entry, look: string)}
@@ -28,10 +29,10 @@
 {/snippet}
 
 <nav class="flex on-bar" class:across={settings.upright} aria-label={t('view.navigation')}>
-  {#each MAIN_ENTRIES as entry (entry.id)}{@render link(entry, 'entry')}{/each}
+  {#each main as entry (entry.id)}{@render link(entry, 'entry')}{/each}
   <Dropdown class="entry" label={t('view.more')} testid="view-more" opens={settings.upright ? 'above-end' : 'beside'} aria-current={other ? 'page' : undefined}>
     {#snippet face()}<Icon name="ellipsis" size={1.45} /><span>{t('view.more')}</span>{/snippet}
-    {#each MORE_ENTRIES as entry (entry.id)}{@render link(entry, 'list-row')}{/each}
+    {#each more as entry (entry.id)}{@render link(entry, 'list-row')}{/each}
   </Dropdown>
 </nav>
 

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { access } from '../access/access.svelte';
   import { untrack } from 'svelte';
   import Dialog from '../parts/Dialog.svelte';
   import Icon from '../parts/Icon.svelte';
@@ -48,7 +49,7 @@
     <ul class="notice red scroll" role="alert" data-testid="yaml-error">{#each wrong as sentence, i (i)}<li>{sentence}</li>{/each}</ul>
   {/if}
   {#snippet actions()}
-    {#if text === sample}<button class="button" onclick={() => defineImage('course/app:v1')}>{t('deploy.image')}</button>{/if}
+    {#if text === sample && access.may('images')}<button class="button" onclick={() => defineImage('course/app:v1')}>{t('deploy.image')}</button>{/if}
     <button class="button" onclick={() => (open = false)}>{t('deploy.cancel')}</button>
     <button class="button primary" disabled={busy || text.trim() === ''} onclick={submit} data-testid="yaml-apply">
       <Icon name="play" fill size={1} />{t('deploy.apply')}

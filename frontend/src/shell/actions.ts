@@ -1,5 +1,5 @@
 /** Actions of the menus and buttons: each sends a request and shows its error. */
-import { access } from '../access/access.svelte';
+import { access, type Need } from '../access/access.svelte';
 import type { IconName } from '../parts/icons';
 import { fullName } from '../parts/names';
 import { api } from '../state/api';
@@ -21,6 +21,7 @@ export interface Action {
   danger?: boolean;
   /** What to watch after a fault; empty for a repair. */
   hint?: string;
+  need?: Need;
   run: () => void;
 }
 
@@ -107,7 +108,7 @@ export function scaleBy({ resource, namespace, name }: Named, change: number): P
 /** The button of a fault or a repair. */
 function faultAction({ name, action, icon, undo }: FaultDefinition, where: Omit<FaultRequest, 'fault'>, args: TextArgs = {}): Action {
   const request = { ...where, fault: name };
-  return { id: name, label: fillWords(action, args), icon: icon as IconName, danger: undo !== null, hint: watchText(request), run: () => void fault(request) };
+  return { id: name, label: fillWords(action, args), icon: icon as IconName, danger: undo !== null, need: undo === null ? 'repair' : 'faults', hint: watchText(request), run: () => void fault(request) };
 }
 
 /** What can be broken at a host or a component, and what repairs it. Faults with an amount have a slider instead. */
@@ -125,7 +126,10 @@ function faultActions(targets: FaultDefinition['target'][], place: string, where
 
 /** The actions for what is selected; none for a person who may not act. */
 export function actionsFor(choice: Choice): Action[] {
-  if (!access.actsHere) return [];
+  return access.actsHere ? allActionsFor(choice).filter(({ need }) => access.may(need)) : [];
+}
+
+function allActionsFor(choice: Choice): Action[] {
   switch (choice.kind) {
     case 'component': {
       const component = store.table('component').get(choice.id);

@@ -28,12 +28,12 @@ export interface Command {
 const savePicture = (format: 'svg' | 'png') => attempt(import('../saving/picture').then((module) => module.savePicture(format)));
 
 const commands = {
-  'create-pod': { word: 'lesson.start', icon: 'sequence', need: 'act', run: () => lesson.begin() },
-  'run-deployment': { word: 'top.deploy', icon: 'rocket', need: 'act', run: () => apply(sampleDeployment(freshName())) },
+  'create-pod': { word: 'lesson.start', icon: 'sequence', need: 'faults', run: () => lesson.begin() },
+  'run-deployment': { word: 'top.deploy', icon: 'rocket', need: 'faults', run: () => apply(sampleDeployment(freshName())) },
   'paste-yaml': { word: 'top.yaml', icon: 'yaml', need: 'act', run: () => (dialogs.yaml = true) },
-  faults: { word: 'faults.title', icon: 'bolt', need: 'act', run: () => faultPanel.toggle() },
-  'heal-all': { word: 'top.fault.heal', icon: 'heal', need: 'act', run: heal },
-  undo: { word: 'command.undo', icon: 'restart', need: 'act', run: undo },
+  faults: { word: 'faults.title', icon: 'bolt', need: 'faults', run: () => faultPanel.toggle() },
+  'heal-all': { word: 'top.fault.heal', icon: 'heal', need: 'repair', run: heal },
+  undo: { word: 'command.undo', icon: 'restart', need: 'repair', run: undo },
   play: { word: 'command.play', icon: 'play', run: playOrPause },
   skip: { word: 'transport.skip', icon: 'skip', need: 'act', run: skip },
   live: { word: 'command.live', icon: 'clock', run: () => store.backToLive() },

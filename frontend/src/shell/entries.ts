@@ -14,15 +14,24 @@ export interface Entry {
 
 const entry = (view: ViewName, ...others: ViewName[]): Entry => ({ id: view, word: `view.${view}`, icon: view, views: [view, ...others] });
 
-export const MAIN_ENTRIES: readonly Entry[] = [
+const EXERCISES = entry('exercises', 'exercise');
+const PICTURES = entry('pictures');
+const MAIN_ENTRIES: readonly Entry[] = [
   { id: 'cluster', word: 'view.cluster', icon: 'overview', views: CLUSTER_PICTURES },
   entry('scenes', 'atlas'),
-  entry('pictures'),
+  EXERCISES,
+  PICTURES,
   entry('objects'),
   { ...entry('terminal'), need: 'act' },
 ];
-export const MORE_ENTRIES: readonly Entry[] = [entry('raft'), entry('sequence'), entry('scheduling', 'explain'), entry('events'), entry('charts'), entry('compare'), entry('access')];
-export const ENTRIES = [...MAIN_ENTRIES, ...MORE_ENTRIES];
+const MORE_ENTRIES: readonly Entry[] = [entry('raft'), entry('sequence'), entry('scheduling', 'explain'), entry('events'), entry('charts'), entry('compare'), entry('access')];
+/** In the order of their keys. */
+export const ENTRIES = [...MAIN_ENTRIES.filter((each) => each !== EXERCISES), ...MORE_ENTRIES, EXERCISES];
+
+/** The entries in the bar and those under "More". The bar of an upright phone has room for five. */
+export function entriesOf(upright: boolean): { main: readonly Entry[]; more: readonly Entry[] } {
+  return upright ? { main: MAIN_ENTRIES.filter((each) => each !== PICTURES), more: [PICTURES, ...MORE_ENTRIES] } : { main: MAIN_ENTRIES, more: MORE_ENTRIES };
+}
 
 /** The view that an entry opens: for the cluster, the picture that was shown last. */
 export const viewOf = ({ views }: Entry): ViewName => (views.includes(route.cluster) ? route.cluster : views[0]!);

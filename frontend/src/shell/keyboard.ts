@@ -24,16 +24,18 @@ export interface Shortcut {
   act: (event: KeyboardEvent) => unknown;
   /** Keys that a focused button needs itself. */
   notOnButton?: boolean;
+  /** Keys that would move in time unseen where the clock is not shown. */
+  needsClock?: boolean;
   need?: Need;
 }
 
 export const SHORTCUTS: readonly Shortcut[] = [
-  { keys: [' '], word: 'key.play', act: playOrPause, notOnButton: true },
-  { keys: ['ArrowRight', 'PageDown'], word: 'key.next', act: (event) => goOn(event.shiftKey ? 'milestone' : 'message') },
-  { keys: ['ArrowLeft', 'PageUp'], word: 'key.previous', act: (event) => stepBack(event.shiftKey ? 'milestone' : 'message') },
-  { keys: ['e'], word: 'key.event', act: (event) => (event.shiftKey ? stepBack('event') : goOn('event')) },
-  { keys: ['n'], word: 'key.skip', act: skip },
-  { keys: ['r'], word: 'key.backward', act: () => store.playPast(-1) },
+  { keys: [' '], word: 'key.play', act: playOrPause, notOnButton: true, needsClock: true },
+  { keys: ['ArrowRight', 'PageDown'], word: 'key.next', act: (event) => goOn(event.shiftKey ? 'milestone' : 'message'), needsClock: true },
+  { keys: ['ArrowLeft', 'PageUp'], word: 'key.previous', act: (event) => stepBack(event.shiftKey ? 'milestone' : 'message'), needsClock: true },
+  { keys: ['e'], word: 'key.event', act: (event) => (event.shiftKey ? stepBack('event') : goOn('event')), needsClock: true },
+  { keys: ['n'], word: 'key.skip', act: skip, needsClock: true },
+  { keys: ['r'], word: 'key.backward', act: () => store.playPast(-1), needsClock: true },
   { keys: ['[', ']'], word: 'key.timeZoom', act: (event) => timeZoom.by(pressed(event) === '[' ? 1 : -1) },
   { keys: ['End'], word: 'key.live', act: () => store.backToLive() },
   { keys: ['b', '.'], word: 'key.blank', act: () => (presentation.blank = true) },
@@ -42,8 +44,8 @@ export const SHORTCUTS: readonly Shortcut[] = [
   { keys: ['p', 'f'], word: 'key.present', act: () => presentation.set(!presentation.on) },
   { keys: ['t'], word: 'key.theme', act: () => settings.switchTheme() },
   { keys: ['l'], word: 'key.language', act: () => settings.switchLanguage() },
-  { keys: ['x'], word: 'key.faults', need: 'act', act: () => faultPanel.toggle() },
-  { keys: ['c'], word: 'key.cut', need: 'act', act: () => faultPanel.cut() },
+  { keys: ['x'], word: 'key.faults', need: 'faults', act: () => faultPanel.toggle() },
+  { keys: ['c'], word: 'key.cut', need: 'faults', act: () => faultPanel.cut() },
   { keys: ['`'], word: 'key.terminal', need: 'act', act: () => (drawer.open = !drawer.open) },
   { keys: ['?'], word: 'key.help', act: () => (presentation.help = true) },
   { keys: ['Escape'], word: 'key.leave', act: leave },
@@ -90,6 +92,7 @@ export function keyboard(event: KeyboardEvent): void {
     return event.preventDefault();
   }
   const shortcut = SHORTCUTS.find(({ keys, need }) => keys.includes(key) && access.may(need));
+  if (shortcut?.needsClock && route.isExercises) return;
   if (!shortcut || (shortcut.notOnButton && !pointed && target.closest('button, a') !== null)) return;
   shortcut.act(event);
   event.preventDefault();
@@ -101,5 +104,5 @@ function leave(): void {
   else if (route.choice) route.choose(null);
   else if (presentation.on) presentation.set(false);
   else if (!store.live) store.backToLive();
-  else route.go(route.cluster);
+  else if (route.view !== 'exercise') route.go(route.cluster);
 }

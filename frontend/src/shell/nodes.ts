@@ -15,7 +15,7 @@ const DRAIN = '--ignore-daemonsets --delete-emptydir-data';
 async function type(line: string): Promise<void> {
   // Loaded with the first terminal, because it is large.
   const { shells } = await import('../views/terminal/shells.svelte');
-  if (route.view !== 'terminal') drawer.open = true;
+  if (route.view !== 'terminal' && route.view !== 'exercise') drawer.open = true;
   shells.free().run([line]);
 }
 

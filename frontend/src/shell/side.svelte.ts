@@ -23,7 +23,7 @@ class Side {
   /** Opened with its button although the window is narrow. */
   private pinned = $state(false);
 
-  readonly two = $derived(settings.beside && !route.isCluster && !presentation.on && settings.roomForTwo);
+  readonly two = $derived(settings.beside && !route.isCluster && !route.isExercises && access.may('pictures') && !presentation.on && settings.roomForTwo);
   private readonly roomy = $derived(settings.units >= (this.two ? THREE : (WIDTHS[route.view] ?? WIDTH)));
   private readonly asked = $derived.by(() => {
     if (route.choice === null || route.choice === presenter.chosen || TOLD[route.view]?.includes(route.choice.kind)) return false;
@@ -32,7 +32,7 @@ class Side {
   });
   /** The view already shows everything that the panel would. */
   readonly isInView = $derived(route.view === 'explain' || (route.view === 'objects' && !this.asked));
-  readonly panel = $derived(!faultPanel.open && !this.isInView && (this.asked || (!presentation.on && !presenter.on && !(settings.phone && access.follows) && (this.pinned || (settings.panel && this.roomy)))));
+  readonly panel = $derived(!faultPanel.open && !this.isInView && !route.isExercises && access.may('pictures') && (this.asked || (!presentation.on && !presenter.on && !(settings.phone && access.follows) && (this.pinned || (settings.panel && this.roomy)))));
   /** Below the view, when stage and view are side by side and there is no room for a third column. */
   readonly under = $derived(this.two && settings.units < THREE);
 

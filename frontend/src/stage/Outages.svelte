@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { access } from '../access/access.svelte';
   import { faultPanel } from '../faults/panel.svelte';
   import Icon from '../parts/Icon.svelte';
   import { route } from '../state/route.svelte';
@@ -11,7 +12,7 @@
   const found = $derived([...store.table('outage').values()]);
 </script>
 
-{#if found.length > 0 && (why || !settings.panel || faultPanel.open || route.choice)}
+{#if found.length > 0 && access.may('why') && (why || !settings.panel || faultPanel.open || route.choice)}
   <ul class="grid gap-8" class:brief={!why} data-still data-testid={why ? 'outages' : 'outages-brief'}>
     {#each found as outage (outage.id)}
       <li class="notice grid keep-words leading-wide gap-6" data-kind={outage.kind} title={why ? undefined : localize(outage.why)}>

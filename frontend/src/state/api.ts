@@ -6,6 +6,7 @@ import type {
   ClusterLosses, ConceptView, ErrorDetail, ExplainReply, Pace, SchemaReply, SequenceReply, TryReply, TimingRequest,
   Figure, PictureView, ComposedReply, ComposedRequest, AccessAnswer, GrantedRule, RequestBody, Subject,
   EventBrief, Story, KeywordView, LessonList, LessonRequest, LessonState, LessonView, OwnVotes, RecordedLesson, RecordRequest, BallotRequest,
+  ExerciseList, ExerciseReply, ExerciseRequest, HandInReply, HandInRequest, HelpRequest, Roster,
 } from '../wire';
 import { localize } from '../text/index.svelte';
 import { currentBranch } from './currentBranch.svelte';
@@ -111,6 +112,12 @@ export function apiOf(branch?: string) {
     lesson: (request: LessonRequest) => call<LessonState>('POST', '/api/lesson', request),
     ownVotes: () => call<OwnVotes>('GET', '/api/lesson/vote'),
     vote: (request: BallotRequest) => call<OwnVotes>('POST', '/api/lesson/vote', request),
+    exercises: () => call<ExerciseList>('GET', '/api/exercises'),
+    exercise: (request: ExerciseRequest) => call<ExerciseReply>('POST', '/api/exercise', request),
+    help: (request: HelpRequest) => call<unknown>('POST', '/api/exercise/help', request),
+    handIn: (request: HandInRequest) => call<HandInReply>('POST', '/api/exercises/hand-in', request),
+    resume: (text: string) => call<ExerciseList>('POST', '/api/exercises/resume', { text }),
+    roster: () => call<Roster>('GET', '/api/roster'),
     record: (request: RecordRequest) => call<RecordedLesson>('POST', '/api/record', request),
     chapters: async () => (await call<{ chapters: ChapterView[] }>('GET', '/api/recording')).chapters,
     chapter: (number: number) => call<ChapterText>('GET', `/api/recording/${number}`),

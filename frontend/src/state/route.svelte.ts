@@ -1,6 +1,6 @@
 /** The current view and selection. They are kept in the address, so that they can be linked to. */
 
-export const VIEWS = ['overview', 'stage', 'applications', 'pictures', 'sequence', 'raft', 'scheduling', 'explain', 'objects', 'events', 'terminal', 'charts', 'compare', 'scenes', 'atlas', 'access'] as const;
+export const VIEWS = ['overview', 'stage', 'applications', 'pictures', 'sequence', 'raft', 'scheduling', 'explain', 'objects', 'events', 'terminal', 'charts', 'compare', 'scenes', 'atlas', 'access', 'exercises', 'exercise'] as const;
 export type ViewName = (typeof VIEWS)[number];
 
 /** The three pictures of the whole cluster. `stage` is that of the machines. */
@@ -30,6 +30,9 @@ export interface Opened {
 /** Parts of a view with an address of their own: `#/raft/sizes`. */
 const PARTS: Partial<Record<ViewName, readonly string[]>> = { raft: ['sizes'], events: ['logs', 'marks'], objects: ['yaml', 'history'], scheduling: ['filter', 'score', 'select'] };
 
+/** Views whose part is a name that only the server knows: `#/exercise/run-this-pod`. */
+const NAMED_PARTS: readonly ViewName[] = ['pictures', 'exercises', 'exercise'];
+
 export interface Address {
   view: ViewName;
   /** Omitted: the view's first part. */
@@ -45,7 +48,7 @@ const NAMED = ['burst', 'component', 'host', 'link', 'pod', 'decision', 'object'
 /** Parses an address such as `#/raft?pod=…`; an empty or unknown one leads to the Overview, or with an open card to the machines. */
 export function parseAddress(hash: string): Address {
   const [path = '', query = ''] = hash.replace(/^#\/?/, '').split('?');
-  const [name, wanted] = path.split('/');
+  const [name, ...parts] = path.split('/');
   let choice: Choice | null = null;
   let open: Opened | null = null;
   for (const [kind, value] of new URLSearchParams(query)) {
@@ -55,7 +58,7 @@ export function parseAddress(hash: string): Address {
     else if (NAMED.includes(kind) && value) choice ??= { kind, id: value } as Choice;
   }
   const view = VIEWS.find((known) => known === name) ?? (open ? 'stage' : 'overview');
-  const part = view === 'pictures' ? wanted : PARTS[view]?.find((known) => known === wanted);
+  const part = NAMED_PARTS.includes(view) ? parts.filter(Boolean).join('/') : PARTS[view]?.find((known) => known === parts[0]);
   return { view, choice, open, ...(part ? { part } : {}) };
 }
 
@@ -95,6 +98,11 @@ class RouteState {
 
   get isCluster(): boolean {
     return isCluster(this.view);
+  }
+
+  /** The list of exercises, or one of them: these views have no clock and no panel. */
+  get isExercises(): boolean {
+    return this.view === 'exercises' || this.view === 'exercise';
   }
 
   /** Shows the next picture of the cluster; from another view, the last one. */

@@ -54,6 +54,7 @@ const TYPES: RecordType[] = [
   'settings',
   'outage',
   'load',
+  'exercise',
 ];
 const NO_PACE: Pace = { mode: 'cinematic', paused: false, factor: 1, rate: 0, focus: null, waiting_requests: 0, every_message: false };
 

@@ -6,6 +6,7 @@ import { toasts } from '../shell/toasts.svelte';
 import { api } from '../state/api';
 import { route } from '../state/route.svelte';
 import { localize, t } from '../text/index.svelte';
+import { isHandIn, offerHandIn } from '../views/exercises/handIn';
 import { teaching } from './teaching.svelte';
 
 const MOST_BYTES = 2 << 20; // as UTF-16; the server has the exact limit
@@ -22,6 +23,11 @@ export async function addLesson(text: string, name: string): Promise<void> {
   if (!added) return;
   toasts.say(t('teach.added', { title: localize(added.title) }));
   route.go('scenes');
+}
+
+export async function openDropped(file: File): Promise<void> {
+  if (await isHandIn(file)) await offerHandIn(file);
+  else await openLessonFile(file);
 }
 
 export async function openLessonFile(file: File): Promise<void> {

@@ -1,8 +1,10 @@
 <script lang="ts">
   import { type Component, untrack } from 'svelte';
+  import { access } from '../access/access.svelte';
   import { glide, remember } from '../figure/moving';
   import { route, type ViewName } from '../state/route.svelte';
   import { t } from '../text/index.svelte';
+  import { needOf } from './exercises/exercise.svelte';
   import OverviewView from './overview/OverviewView.svelte';
   import { FIRST, LOADS } from './registry';
 
@@ -28,11 +30,15 @@
   $effect(() => {
     if (shown.view === 'stage') requestAnimationFrame(() => requestAnimationFrame(() => glide(main())));
   });
+  /** What an exercise has not allowed, although this view needs it. */
+  const need = $derived([needOf(route.view)].find((each) => each && access.isOwnHere && !access.may(each)));
   const View = $derived(shown.component);
 </script>
 
 {#if failed}
   <p class="empty muted" role="alert">{t('app.failed')}</p>
+{:else if need}
+  {#await import('./exercises/ClosedView.svelte') then { default: ClosedView }}<ClosedView {need} />{/await}
 {:else if shown.view === route.view || LOADS[shown.view] === LOADS[route.view]}
   <View />
 {:else}

@@ -30,4 +30,6 @@ export const LOADS: Record<ViewName, Load> = {
   scenes,
   atlas: scenes,
   access: () => import('./access/AccessView.svelte'),
+  exercises: () => import('./exercises/ExercisesView.svelte'),
+  exercise: () => import('./exercises/Lab.svelte'),
 };

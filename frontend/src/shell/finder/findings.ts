@@ -26,6 +26,7 @@ function finding(kind: Finding['kind'], icon: Finding['icon'], title: DisplayTex
 /** Views and commands. */
 export function ofThePage(): Finding[] {
   const views = VIEWS.flatMap((view) => {
+    if (view === 'exercise') return []; // each is found by its title
     const entry = ENTRIES.find(({ views }) => views.includes(view))!;
     return access.may(entry.need) ? [finding('view', view, inBoth(`view.${view}`), () => route.go(view), '', inBoth(entry.word))] : [];
   });
@@ -50,7 +51,11 @@ export function ofTheMachines(): Finding[] {
 export const OF_THE_SERVER: readonly (() => Promise<Finding[]>)[] = [
   async () =>
     (await api.scenes()).map(({ id, title, text, chapter_title }) =>
-      finding('scene', 'scenes', title, () => (access.actsHere ? play(id, localize(title), false) : sceneSearch.show(title)), chapter_title, text, id),
+      finding('scene', 'scenes', title, () => (access.may('faults') ? play(id, localize(title), false) : sceneSearch.show(title)), chapter_title, text, id),
+    ),
+  async () =>
+    (await api.exercises()).exercises.map(({ id, title, topic }) =>
+      finding('exercise', 'exercises', title, () => route.set({ view: 'exercise', part: id, choice: null }), inBoth(`exercise.topic.${topic}`), id),
     ),
   async () => (await api.atlas()).map(({ title, text, scene_title }) => finding('concept', 'atlas', title, () => sceneSearch.show(title), scene_title, text)),
   async () => (await api.pictures('')).map(({ name, title, text }) => finding('picture', 'pictures', title, () => route.set({ view: 'pictures', part: name, choice: null }), '', text, name)),

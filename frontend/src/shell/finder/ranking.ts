@@ -3,7 +3,7 @@ import type { IconName } from '../../parts/icons';
 import { matches, wordsOf } from '../../parts/search';
 
 /** Equally good results are listed in this order. Faults are last, so that Enter after a name breaks nothing. */
-export const KINDS = ['view', 'action', 'scene', 'picture', 'concept', 'object', 'fault'] as const;
+export const KINDS = ['view', 'action', 'scene', 'exercise', 'picture', 'concept', 'object', 'fault'] as const;
 
 export interface Finding {
   kind: (typeof KINDS)[number];

@@ -6,6 +6,7 @@ import { atlas } from './atlas';
 import { branches } from './branches';
 import { charts } from './charts';
 import { events } from './events';
+import { exercises } from './exercises';
 import { explain } from './explain';
 import { faults } from './faults';
 import { inside } from './inside';
@@ -37,6 +38,7 @@ export const en = {
   ...branches,
   ...charts,
   ...events,
+  ...exercises,
   ...explain,
   ...faults,
   ...inside,

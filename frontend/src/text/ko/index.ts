@@ -7,6 +7,7 @@ import { atlas } from './atlas';
 import { branches } from './branches';
 import { charts } from './charts';
 import { events } from './events';
+import { exercises } from './exercises';
 import { explain } from './explain';
 import { faults } from './faults';
 import { inside } from './inside';
@@ -38,6 +39,7 @@ export const ko: Record<TextKey, string> = {
   ...branches,
   ...charts,
   ...events,
+  ...exercises,
   ...explain,
   ...faults,
   ...inside,

@@ -1,0 +1,61 @@
+<!-- An exam: its rules before it begins, its clock and tasks while it runs, and its result. -->
+<script lang="ts">
+  import Dialog from '../../parts/Dialog.svelte';
+  import Meter from '../../parts/Meter.svelte';
+  import { localize, t } from '../../text/index.svelte';
+  import type { ExamView } from '../../wire';
+  import { attempts } from './attempts.svelte';
+  import Cards from './Cards.svelte';
+  import ExamClock from './ExamClock.svelte';
+  import HandInDialog from './HandInDialog.svelte';
+  import Marked from './Marked.svelte';
+  import { pointsOf } from './progress';
+
+  const { exam }: { exam: ExamView } = $props();
+  const total = $derived(pointsOf(exam.exercises));
+  let ending = $state(false);
+  let handingIn = $state(false);
+
+  async function change(action: 'begin-exam' | 'end-exam'): Promise<void> {
+    ending = false;
+    attempts.leave();
+    await attempts.changeExam(action, exam.id);
+  }
+</script>
+
+<header class="aligned wrapping gap-16">
+  <h2 class="grow">{localize(exam.title)}</h2>
+  {#if exam.left_s}
+    <ExamClock {exam} />
+    <button class="button" data-testid="exam-end" onclick={() => (ending = true)}>{t('exam.end')}</button>
+  {/if}
+</header>
+{#if exam.left_s === 0}
+  <section class="card grid gap-12 one-column" data-testid="exam-result">
+    <h3 class="text-24">{t('exam.result', { ...total, percent: Math.floor((100 * total.earned) / Math.max(1, total.points)) })}</h3>
+    <Meter share={total.earned / Math.max(1, total.points)} hue="ok" />
+    <table class="table">
+      <thead><tr><th>{t('exercise.task')}</th><th>{t('exam.points')}</th></tr></thead>
+      <tbody>
+        {#each exam.exercises as card (card.id)}<tr><td><Marked text={card.title} /></td><td class="nowrap" class:text-ok={card.state === 'passed'}>{card.earned}/{card.points}</td></tr>{/each}
+      </tbody>
+    </table>
+    <p class="toolbar">
+      <button class="button primary" data-testid="hand-in" onclick={() => (handingIn = true)}>{t('exercise.handIn')}</button>
+      <button class="button" data-testid="exam-begin" onclick={() => change('begin-exam')}>{t('exam.again')}</button>
+    </p>
+  </section>
+{:else}
+  <p class="leading-wide text-18">{t('exam.facts', { count: exam.exercises.length, minutes: exam.minutes })}. {t('exam.rules')}</p>
+  {#if exam.left_s}<Cards cards={exam.exercises} />
+  {:else}<p><button class="button primary" data-testid="exam-begin" onclick={() => change('begin-exam')}>{t('exam.begin')}</button></p>{/if}
+{/if}
+
+<Dialog bind:open={ending} title={t('exam.end')} width={30} testid="exam-end-dialog">
+  <p class="above-6 leading-wide">{t('exam.endAsk')}</p>
+  {#snippet actions()}
+    <button class="button" onclick={() => (ending = false)}>{t('exercise.cancel')}</button>
+    <button class="button primary" data-testid="exam-end-yes" onclick={() => change('end-exam')}>{t('exam.end')}</button>
+  {/snippet}
+</Dialog>
+{#if handingIn}<HandInDialog exam={exam.id} bind:open={handingIn} />{/if}

@@ -1,0 +1,85 @@
+<!-- The exercises by topic, and the exams. `#/exercises/ID` shows one exam. -->
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import Icon from '../../parts/Icon.svelte';
+  import { route } from '../../state/route.svelte';
+  import { teaching } from '../../teaching/teaching.svelte';
+  import { localize, t } from '../../text/index.svelte';
+  import { attempts } from './attempts.svelte';
+  import Cards from './Cards.svelte';
+  import Exam from './Exam.svelte';
+  import ExamClock from './ExamClock.svelte';
+  import { exercise } from './exercise.svelte';
+  import { offerHandIn } from './handIn';
+  import HandInDialog from './HandInDialog.svelte';
+  import { byTopic } from './progress';
+  import ResumeDialog from './ResumeDialog.svelte';
+
+  const cards = $derived(attempts.list?.exercises ?? []);
+  const exam = $derived(attempts.list?.exams.find(({ id }) => id === route.part));
+  const passed = (some: typeof cards) => some.filter(({ state }) => state === 'passed').length;
+  let handingIn = $state(false);
+  let picker: HTMLInputElement;
+
+  function take(): void {
+    if (picker.files?.[0]) void offerHandIn(picker.files[0]);
+    picker.value = '';
+  }
+
+  onMount(() => {
+    attempts.problem = '';
+    void attempts.load();
+    void import('./Lab.svelte').catch(() => undefined); // with the terminal, which is large
+  });
+</script>
+
+<div class="h-full scroll page" data-testid="exercises-view">
+  <div class="sheet grid gap-16 one-column">
+    {#if exam}
+      <p><a class="link touch inline-aligned" href="#/exercises">{t('exercise.all')}</a></p>
+      <Exam {exam} />
+    {:else}
+      <header class="toolbar">
+        <h2>{t('view.exercises')}</h2>
+        <span class="muted grow nowrap" data-testid="exercises-passed">{#if attempts.list}{t('exercise.passedCount', { passed: passed(cards), count: cards.length })}{/if}</span>
+        <button class="button no-phone" data-need="present" data-testid="open-roster" onclick={() => teaching.openDesk()}><Icon name="projector" size={1.1} />{t('roster.title')}</button>
+        <button class="button" onclick={() => picker.click()}><Icon name="file" size={1.1} />{t('exercise.resume')}</button>
+        <button class="button" disabled={cards.every(({ state }) => state === 'new')} data-testid="hand-in" onclick={() => (handingIn = true)}><Icon name="share" size={1.1} />{t('exercise.handIn')}</button>
+      </header>
+      <p class="muted leading-wide">{t('exercise.lead')}</p>
+      {#each byTopic(cards) as group (group.topic)}
+        <section class="grid gap-8 one-column">
+          <h3 class="text-brass">{t(`exercise.topic.${group.topic}`)} <span class="muted weight-500 text-16">{passed(group.cards)}/{group.cards.length}</span></h3>
+          <Cards cards={group.cards} />
+        </section>
+      {:else}
+        <p class="muted" role="status">{attempts.problem || t('app.loading')}</p>
+      {/each}
+      {#each attempts.list?.exams ?? [] as each (each.id)}
+        <section class="card aligned wrapping gap-16" class:running={each.left_s}>
+          <div class="grow">
+            <h3>{localize(each.title)}</h3>
+            <p class="muted">{t('exam.facts', { count: each.exercises.length, minutes: each.minutes })}</p>
+          </div>
+          {#if each.left_s}<ExamClock exam={each} />{/if}
+          <a class="button" href="#/exercises/{each.id}" data-testid="exam-{each.id}">{t(each.left_s ? 'exercise.continue' : each.left_s === 0 ? 'exam.showResult' : 'exam.open')}</a>
+        </section>
+      {/each}
+    {/if}
+  </div>
+</div>
+<input type="file" hidden bind:this={picker} onchange={take} data-testid="hand-in-picker" />
+{#if handingIn}<HandInDialog bind:open={handingIn} />{/if}
+{#if exercise.offered}<ResumeDialog />{/if}
+
+<style>
+  .sheet {
+    max-width: 90rem;
+    margin-inline: auto;
+  }
+
+  .running {
+    order: -1;
+    border-color: var(--brass);
+  }
+</style>

@@ -1,0 +1,94 @@
+<!-- Undo, restart, waiting, the kubeconfig and handing in. -->
+<script lang="ts">
+  import { onDestroy } from 'svelte';
+  import Dialog from '../../parts/Dialog.svelte';
+  import Dropdown from '../../parts/Dropdown.svelte';
+  import Icon from '../../parts/Icon.svelte';
+  import { attempt } from '../../shell/actions';
+  import { type Api, apiOf } from '../../state/api';
+  import { currentBranch } from '../../state/currentBranch.svelte';
+  import { settings } from '../../state/settings.svelte';
+  import { store } from '../../state/store.svelte';
+  import { t } from '../../text/index.svelte';
+  import type { ExerciseRecord } from '../../wire';
+  import { attempts } from './attempts.svelte';
+  import { exercise } from './exercise.svelte';
+  import HandInDialog from './HandInDialog.svelte';
+  import Marked from './Marked.svelte';
+
+  const { record }: { record: ExerciseRecord } = $props();
+  const WAIT_S = 30;
+  const FAST = 15;
+  const USE = '`export KUBECONFIG=~/Downloads/orrery.kubeconfig`';
+  const dialogs = $state({ restart: false, kubectl: false, handIn: false });
+  const last = $derived(record.last_action);
+  const undoText = $derived(last ? t('exercise.undoOf', { action: last.text }) : t('exercise.nothingToUndo'));
+  /** The branch whose clock was sped up, and until when. */
+  let hurry = $state.raw<{ run: Api; untilS: number } | null>(null);
+  const isFast = $derived(hurry !== null || store.pace.mode === 'fastest' || (store.pace.mode === 'real-time' && store.pace.factor > 1));
+
+  async function setFactor(run: Api, factor: number): Promise<void> {
+    await run.control({ action: 'mode', mode: 'real-time' });
+    await run.control({ action: 'factor', factor });
+  }
+
+  function speedUp(): void {
+    hurry = { run: apiOf(currentBranch.id), untilS: store.second + WAIT_S };
+    void attempt(setFactor(hurry.run, FAST));
+  }
+
+  function slowDown(): void {
+    const run = hurry?.run ?? apiOf(currentBranch.id);
+    hurry = null;
+    if (store.branches.some(({ id }) => id === run.branch)) void attempt(setFactor(run, 1));
+  }
+
+  $effect(() => void (hurry && (store.second >= hurry.untilS || hurry.run.branch !== currentBranch.id) && slowDown()));
+  onDestroy(() => hurry && slowDown());
+</script>
+
+<div class="aligned gap-6 pad-6-8 line-top on-bar min-w-0" role="group" aria-label={t('exercise.tools')}>
+  <button class="button undo" disabled={!last || exercise.moving} aria-label={undoText} title={undoText} data-testid="exercise-undo" onclick={() => last && attempts.undo(record.exercise, last)}>
+    <Icon name="undo" size={1.1} />{t('exercise.undo')}{#if last}<code class="mono muted clip weight-400">{last.text}</code>{/if}
+  </button>
+  <button class="button rigid" disabled={exercise.moving} title={t('exercise.restart')} data-testid="exercise-restart" onclick={() => (dialogs.restart = true)}><Icon name="again" size={1.1} /><span class:sr={settings.phone}>{t('exercise.restart')}</span></button>
+  <button class="button rigid push-end" aria-pressed={isFast} title={t('exercise.waitHint', { seconds: WAIT_S })} data-testid="exercise-wait" onclick={isFast ? slowDown : speedUp}><Icon name="skip" size={1.1} /><span class:sr={settings.phone}>{t('exercise.wait', { seconds: WAIT_S })}</span></button>
+  {#if settings.phone || settings.units < 1400}
+    <Dropdown class="button rigid" label={t('view.more')} testid="exercise-more" opens="above-end">
+      {#snippet face()}<Icon name="ellipsis" />{/snippet}
+      {@render others('list-row')}
+    </Dropdown>
+  {:else}{@render others('button rigid')}{/if}
+</div>
+
+{#snippet others(look: string)}
+  <button class={look} data-testid="own-kubectl" onclick={() => (dialogs.kubectl = true)}><Icon name="kubectl" size={1.1} />{t('exercise.kubectl')}</button>
+  <button class={look} data-testid="hand-in" onclick={() => (dialogs.handIn = true)}><Icon name="share" size={1.1} />{t('exercise.handIn')}</button>
+{/snippet}
+
+<Dialog bind:open={dialogs.restart} title={t('exercise.restart')} width={30} testid="restart-dialog">
+  <p class="above-6 leading-wide">{t('exercise.restartAsk')}</p>
+  {#snippet actions()}
+    <button class="button" onclick={() => (dialogs.restart = false)}>{t('exercise.cancel')}</button>
+    <button class="button primary" data-testid="restart-yes" onclick={() => ((dialogs.restart = false), attempts.restart(record.exercise))}>{t('exercise.restart')}</button>
+  {/snippet}
+</Dialog>
+<Dialog bind:open={dialogs.kubectl} title={t('exercise.kubectl')} width={38} testid="kubectl-dialog">
+  <div class="grid gap-12 above-6 leading-wide one-column">
+    <p>{t('exercise.kubectlHow')}</p>
+    <p><Marked text={USE} copies /></p>
+    <p class="muted">{t('exercise.kubectlNote')}</p>
+  </div>
+  {#snippet actions()}
+    <button class="button" onclick={() => (dialogs.kubectl = false)}>{t('toast.close')}</button>
+    <a class="button primary" href={currentBranch.path('/api/kubeconfig')} download="orrery.kubeconfig" data-testid="exercise-kubeconfig"><Icon name="save" />{t('access.kubeconfig')}</a>
+  {/snippet}
+</Dialog>
+{#if dialogs.handIn}<HandInDialog exam={attempts.examOf(record.exercise)?.id} bind:open={dialogs.handIn} />{/if}
+
+<style>
+  .undo {
+    max-width: 28rem;
+    overflow: hidden;
+  }
+</style>

@@ -1,0 +1,105 @@
+/** What a student asks of the server, and the list of exercises with their progress. */
+import { access } from '../../access/access.svelte';
+import { attempt } from '../../shell/actions';
+import { api } from '../../state/api';
+import { currentBranch } from '../../state/currentBranch.svelte';
+import { route } from '../../state/route.svelte';
+import { store } from '../../state/store.svelte';
+import type { ExamView, ExerciseList, ExerciseRequest, StudentAction } from '../../wire';
+import { exercise } from './exercise.svelte';
+
+const LOOK_MS = 30;
+const ARRIVES_MS = 15_000;
+const PREPARED_MS = 30_000;
+
+class Attempts {
+  list = $state.raw<ExerciseList | null>(null);
+  /** When the list arrived, for the clocks of exams. */
+  listedMs = $state(0);
+  /** Why the list or an exercise could not be loaded. */
+  problem = $state('');
+  /** Counts the times that a cluster has been entered from its beginning or from outside: its terminals are new then. */
+  entries = $state(0);
+  private prepared = { id: '', ms: 0 };
+  private readonly fail = (sentence: string) => (this.problem = sentence);
+
+  async load(): Promise<void> {
+    const list = await attempt(api.exercises(), this.list ? undefined : this.fail);
+    if (list) this.take(list);
+  }
+
+  take(list: ExerciseList): void {
+    [this.list, this.listedMs] = [list, Date.now()];
+  }
+
+  /** The exam whose clock runs, if the exercise is one of its tasks. */
+  examOf(id: string): ExamView | undefined {
+    return this.list?.exams.find(({ left_s, exercises }) => left_s && exercises.some((card) => card.id === id));
+  }
+
+  /** Only saves time: an error shows when the exercise is opened. */
+  prepare(id: string): void {
+    if (this.prepared.id === id && Date.now() - this.prepared.ms < PREPARED_MS) return;
+    this.prepared = { id, ms: Date.now() };
+    api.exercise({ action: 'prepare', exercise: id }).catch(() => undefined);
+  }
+
+  show(id: string): void {
+    access.following = false;
+    this.problem = '';
+    route.set({ view: 'exercise', part: id, choice: null });
+  }
+
+  async open(id: string): Promise<void> {
+    this.problem = '';
+    if (await this.move({ action: 'open', exercise: id }, this.fail)) this.entries += 1;
+  }
+
+  async restart(id: string): Promise<void> {
+    if (await this.move({ action: 'restart', exercise: id })) this.entries += 1;
+  }
+
+  undo(id: string, { t_ns }: StudentAction): Promise<boolean> {
+    return this.move({ action: 'undo', exercise: id, t_ns });
+  }
+
+  async openCopy(id: string, goal: string): Promise<void> {
+    if (await this.move({ action: 'copy', exercise: id, goal })) route.set({ view: 'overview', choice: null });
+  }
+
+  async leaveCopy(id: string): Promise<void> {
+    if (await this.move({ action: 'open', exercise: id })) this.show(id);
+  }
+
+  async changeExam(action: 'begin-exam' | 'end-exam', exam: string): Promise<void> {
+    await attempt(api.exercise({ action, exam }));
+    await this.load();
+  }
+
+  /** The attempt stays on the server. */
+  leave(): void {
+    store.goTo('main');
+  }
+
+  /** Sends a request, and shows the branch that it answers with. */
+  private async move(request: ExerciseRequest, say?: (sentence: string) => void): Promise<boolean> {
+    if (exercise.moving) return false;
+    exercise.moving = true;
+    access.following = false;
+    try {
+      const reply = await attempt(api.exercise(request), say);
+      if (!reply) return false;
+      if (access.view.role === 'viewer') await attempt(access.load());
+      store.goTo(reply.branch);
+      const isAway = () => store.run?.branch !== reply.branch || exercise.record?.exercise !== request.exercise;
+      for (let ms = 0; ms < ARRIVES_MS && currentBranch.id === reply.branch && isAway(); ms += LOOK_MS) await new Promise((resolve) => setTimeout(resolve, LOOK_MS));
+      store.change = null;
+      if (!store.live) store.backToLive();
+      return true;
+    } finally {
+      exercise.moving = false;
+    }
+  }
+}
+
+export const attempts = new Attempts();

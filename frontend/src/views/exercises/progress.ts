@@ -1,0 +1,27 @@
+/** Counts and orders goals and exercises. */
+import type { ExerciseCard, GoalView } from '../../wire';
+
+export const TOPICS: readonly ExerciseCard['topic'][] = ['workloads', 'networking', 'storage', 'architecture', 'troubleshooting'];
+
+export const metCount = (goals: readonly Pick<GoalView, 'state'>[]): number => goals.filter(({ state }) => state === 'met').length;
+
+/** The topics that have exercises, each with the easiest first. */
+export function byTopic(cards: readonly ExerciseCard[]): { topic: ExerciseCard['topic']; cards: ExerciseCard[] }[] {
+  return TOPICS.map((topic) => ({ topic, cards: cards.filter((card) => card.topic === topic).sort((a, b) => a.level - b.level) })).filter((group) => group.cards.length > 0);
+}
+
+/** The first one after `id` that is not passed; after the last one the search goes on at the first. */
+export function nextOf(cards: readonly ExerciseCard[], id: string): ExerciseCard | undefined {
+  const at = cards.findIndex((card) => card.id === id);
+  return [...cards.slice(at + 1), ...cards.slice(0, Math.max(0, at))].find(({ state }) => state !== 'passed');
+}
+
+export const pointsOf = (cards: readonly ExerciseCard[]) => ({ earned: cards.reduce((sum, card) => sum + card.earned, 0), points: cards.reduce((sum, card) => sum + card.points, 0) });
+
+/** The goals that a screen reader should announce: met, lost, failed on a copy or not checked. Counting and waiting are left out. */
+export function newsOf<G extends Pick<GoalView, 'id' | 'state'>>(before: readonly G[], now: readonly G[]): G[] {
+  return now.filter(({ id, state }) => {
+    const was = before.find((goal) => goal.id === id)?.state;
+    return was !== undefined && was !== state && (state === 'met' || state === 'unknown' || (state === 'unmet' && (was === 'met' || was === 'trying')));
+  });
+}
