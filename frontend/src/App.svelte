@@ -40,6 +40,7 @@
   import { settings } from './state/settings.svelte';
   import { store } from './state/store.svelte';
   import { t } from './text/index.svelte';
+  import { projector } from './teaching/projector.svelte';
   import { teaching } from './teaching/teaching.svelte';
   import { exercise } from './views/exercises/exercise.svelte';
   import { presenter } from './views/scenes/presenter.svelte';
@@ -79,11 +80,13 @@
     void definitions.load();
     store.connect();
     if (code) void attempt(openRun(code));
+    const stopProjecting = projector.listen(() => teaching.leads);
     const stopPresenting = presentByAddress();
     const stopFrames = eachFrame((wallMs) => store.frame(Math.min(SLOWEST_FRAME_MS, wallMs)));
     return () => {
       stopFrames();
       stopPresenting();
+      stopProjecting();
       store.disconnect();
       stopRoute();
       stopHandIns();

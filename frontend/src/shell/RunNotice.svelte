@@ -3,6 +3,7 @@
   import Icon from '../parts/Icon.svelte';
   import { currentBranch } from '../state/currentBranch.svelte';
   import { store } from '../state/store.svelte';
+  import { projector } from '../teaching/projector.svelte';
   import { localize, t } from '../text/index.svelte';
   import { exercise } from '../views/exercises/exercise.svelte';
   import { attempt } from './actions';
@@ -21,7 +22,7 @@
   const earlier = $derived(store.change?.kind === 'replaced' && !store.lesson ? store.change.earlier : undefined);
 
   function sentence(): string {
-    if (!store.change || exercise.moving) return '';
+    if (!store.change || exercise.moving || projector.shown) return '';
     const { kind, restarted } = store.change;
     if (kind !== 'continued' && store.lesson) return restarted ? t('teach.continued') : ''; // a lesson replaces its branches
     if (kind === 'continued') return problem ? '' : t(restarted ? 'run.restored' : 'run.continued');

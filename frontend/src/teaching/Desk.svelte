@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The presenter's own window: notes, the next step, the clock and the votes. */
+  /** The presenter's own window: notes, the next step, the clock, the votes and the roster. */
   import { onMount } from 'svelte';
   import { access } from '../access/access.svelte';
   import { attempt } from '../shell/actions';
@@ -11,6 +11,7 @@
   import { localize, t } from '../text/index.svelte';
   import { lessonKey } from './keys';
   import LessonTools from './LessonTools.svelte';
+  import RosterPanel from './RosterPanel.svelte';
   import { teaching } from './teaching.svelte';
   import { minutesText, timeLeft } from './timetable';
   import { letterOf } from './votes.svelte';
@@ -91,15 +92,22 @@
             {/if}
           </section>
         {/if}
+        {#if playing.exercise}<RosterPanel wanted={playing.exercise} />{/if}
         <section class="card column gap-8">
           <h2 class="muted text-16">{t('teach.next')}</h2>
           <p data-testid="desk-next">{desk.next ? localize(desk.next) : t('teach.end')}</p>
         </section>
+        {#if !playing.exercise}<RosterPanel quiet />{/if}
         <a class="text-brass text-16" href={serverUrl(`/api/lesson/votes.csv?lang=${settings.language}`)} download>{t('teach.csv')}</a>
       </div>
     </div>
     <LessonTools {playing} />
-  {:else}<p class="muted">{t(playing ? 'teach.notPresenter' : 'teach.none')}</p>{/if}
+  {:else}
+    <div class="column gap-16 scroll">
+      <p class="muted">{t(playing || !teaching.leads ? 'teach.notPresenter' : 'teach.none')}</p>
+      {#if !playing && access.isKnown && teaching.leads}<RosterPanel />{/if}
+    </div>
+  {/if}
   <Toasts />
 </main>
 

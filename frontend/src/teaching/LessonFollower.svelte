@@ -8,6 +8,7 @@
   import { drawer } from '../views/terminal/drawer.svelte';
   import { lessonKey } from './keys';
   import Pen from './Pen.svelte';
+  import { projector } from './projector.svelte';
   import { teaching } from './teaching.svelte';
 
   const branch = $derived(store.lesson?.branch ?? '');
@@ -20,6 +21,8 @@
     if (!branch || !comesAlong) return;
     untrack(() => {
       if (branch !== shown && !store.lesson?.away) drawer.open = false; // a terminal would interrupt the new step
+      if (route.view === 'exercise') route.go(route.cluster);
+      if (projector.shown) projector.tell('');
       store.goTo((shown = branch));
       if (!store.live) store.backToLive();
     });

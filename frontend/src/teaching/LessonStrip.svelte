@@ -7,11 +7,14 @@
   import { route } from '../state/route.svelte';
   import { store } from '../state/store.svelte';
   import { localize, t } from '../text/index.svelte';
+  import { attempts } from '../views/exercises/attempts.svelte';
   import { presenter } from '../views/scenes/presenter.svelte';
   import { showSteps } from '../views/scenes/steps.svelte';
   import type { PlayingLesson } from '../wire';
   import LessonTools from './LessonTools.svelte';
   import Options from './Options.svelte';
+  import { projector } from './projector.svelte';
+  import StepProgress from './StepProgress.svelte';
   import { teaching } from './teaching.svelte';
 
   const { playing }: { playing: PlayingLesson } = $props();
@@ -51,6 +54,12 @@
       {#if playing.is_preparing}<span role="status">{t('teach.preparing')}</span>{:else if scene && !waits}<Icon name="play" fill size={1} />{/if}{playing.step + 1}/{lesson.steps}
     </p>
   </div>
+  {#if playing.exercise && !away}
+    {#if teaching.leads && access.view.is_class && !alone}{#if !projector.shown}<StepProgress id={playing.exercise} />{/if}
+    {:else if route.view !== 'exercise' || route.part !== playing.exercise || access.follows}
+      <p><button class="button primary text-18" data-testid="lesson-exercise" onclick={() => attempts.show(playing.exercise ?? '')}><Icon name="exercises" />{t('exercise.open')}</button></p>
+    {/if}
+  {/if}
   {#if question}<Options {question} {isAnswered} {alone} />{/if}
   {#if question && !teaching.leads && !isAnswered}<p class="muted" role="status">{t(`teach.phone.${question.phase === 'voting' ? (question.round > 1 ? 'again' : 'voting') : 'closed'}`)}</p>{/if}
   {#if notes}<p class="notes scroll leading-wide" data-testid="lesson-notes">{notes}</p>{/if}

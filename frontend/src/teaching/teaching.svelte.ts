@@ -3,7 +3,9 @@ import { access } from '../access/access.svelte';
 import { attempt } from '../shell/actions';
 import { api } from '../state/api';
 import { currentBranch } from '../state/currentBranch.svelte';
+import { route } from '../state/route.svelte';
 import { store } from '../state/store.svelte';
+import { exercise } from '../views/exercises/exercise.svelte';
 import type { LessonRequest } from '../wire';
 
 export const DESK = '#/presenter';
@@ -27,9 +29,11 @@ class Teaching {
     return store.lesson !== null && (this.leads || access.follows || currentBranch.id === store.lesson.branch);
   }
 
-  /** A student who is elsewhere gets the questions too. */
+  /** A student who is elsewhere gets the questions too, and the offer of an exercise. */
   get hasStrip(): boolean {
-    return this.isHere || store.lesson?.question?.phase === 'voting';
+    const offered = store.lesson?.exercise;
+    if (this.isHere && (this.leads || route.view !== 'exercise')) return true;
+    return store.lesson?.question?.phase === 'voting' || (!!offered && offered !== exercise.record?.exercise && !exercise.moving);
   }
 
   send(action: LessonRequest['action'], fields: Omit<LessonRequest, 'action'> = {}): Promise<unknown> {

@@ -6,6 +6,7 @@
   import IconButton from '../../parts/IconButton.svelte';
   import { route } from '../../state/route.svelte';
   import { settings } from '../../state/settings.svelte';
+  import { projector } from '../../teaching/projector.svelte';
   import { t } from '../../text/index.svelte';
   import { attempts } from './attempts.svelte';
   import CopyBanner from './CopyBanner.svelte';
@@ -38,6 +39,7 @@
         <button class="button primary rigid push-end" data-testid="exercise-back" onclick={() => attempts.show(record.exercise)}>{t(settings.upright ? 'exercise.task' : 'exercise.back')}</button>
         <IconButton icon="cross" label={t('exercise.leave')} data-testid="exercise-leave" onclick={() => attempts.leave()} />
       {:else}<span class="muted clip push-end">{t('roster.anonymous')}</span>{/if}
+      {#if !isOwn && projector.shown}<IconButton icon="cross" label={t('roster.back')} onclick={() => projector.visit('')} />{/if}
     </div>
     {#if open}
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->

@@ -38,14 +38,14 @@
   const here = $derived(exercise.record?.exercise === id ? exercise.record : undefined);
   let kept: ExerciseRecord | undefined;
   /** Stays on the screen while an undo or a restart changes the branch. */
-  const record = $derived((kept = here && (access.isOwnHere || access.follows || !exercise.moving) ? here : exercise.moving && kept?.exercise === id ? kept : undefined));
+  const record = $derived((kept = here ?? (exercise.moving && kept?.exercise === id ? kept : undefined)));
   const isOwn = $derived(access.isOwnHere || exercise.moving);
   const exam = $derived(attempts.examOf(id));
   const cards = $derived(exam?.exercises ?? byTopic(attempts.list?.exercises ?? []).flatMap((group) => group.cards));
   const card = $derived(cards.find((each) => each.id === id));
   const next = $derived(nextOf(cards, id));
   const isPassed = $derived(record?.state === 'passed');
-  const isMissing = $derived(!here && !access.follows && access.isKnown && store.run?.branch === currentBranch.id && !store.restoring && !exercise.moving && !attempts.problem);
+  const isMissing = $derived(!(here && access.isOwnHere) && !access.follows && access.isKnown && store.run?.branch === currentBranch.id && !store.restoring && !exercise.moving && !attempts.problem);
   let tab = $state<'task' | 'terminal'>('task');
   let sheet = $state<HTMLElement>();
 

@@ -41,7 +41,7 @@ class Attempts {
   prepare(id: string): void {
     if (this.prepared.id === id && Date.now() - this.prepared.ms < PREPARED_MS) return;
     this.prepared = { id, ms: Date.now() };
-    api.exercise({ action: 'prepare', exercise: id }).catch(() => undefined);
+    api.exercise({ action: 'prepare', exercise: id, exam: this.examOf(id)?.id ?? '' }).catch(() => undefined);
   }
 
   show(id: string): void {
@@ -87,7 +87,8 @@ class Attempts {
     exercise.moving = true;
     access.following = false;
     try {
-      const reply = await attempt(api.exercise(request), say);
+      if (!this.list) await this.load();
+      const reply = await attempt(api.exercise({ ...request, exam: this.examOf(request.exercise ?? '')?.id ?? '' }), say);
       if (!reply) return false;
       if (access.view.role === 'viewer') await attempt(access.load());
       store.goTo(reply.branch);

@@ -25,3 +25,9 @@ export function newsOf<G extends Pick<GoalView, 'id' | 'state'>>(before: readonl
     return was !== undefined && was !== state && (state === 'met' || state === 'unknown' || (state === 'unmet' && (was === 'met' || was === 'trying')));
   });
 }
+
+/** The goal at which most students are; of several the first. */
+export function mostStuck<G extends { stuck: number }>(goals: readonly G[]): G | undefined {
+  const most = Math.max(1, ...goals.map(({ stuck }) => stuck));
+  return goals.find(({ stuck }) => stuck === most);
+}
