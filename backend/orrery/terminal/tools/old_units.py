@@ -20,7 +20,7 @@ def note_old_units(shell: ShellState, invocation: Invocation, names: Iterable[st
     if old := [name for name in dict.fromkeys(names) if name in components_on(shell)]:
         invocation.stderr(shell.translated(localized(
             "-- A real node has no such unit: {names}. The kubelet runs static Pods instead: crictl ps -a --",
-            "-- 실제 노드에는 없는 유닛입니다: {names}. 대신 kubelet이 정적 Pod로 실행합니다: crictl ps -a --",
+            "-- 실제 노드에는 없는 유닛입니다: {names}. 대신 kubelet이 스태틱 Pod로 실행합니다: crictl ps -a --",
             names=", ".join(old),
         )) + "\n")
 
