@@ -30,8 +30,8 @@ def test_a_snapshot_survives_cp_mv_tar_and_scp(terminal: TerminalClient) -> None
 
 
 @pytest.mark.parametrize("line", [
-    "sed -i s/a/b/ /etc/kubernetes/manifests/etcd.yaml", "echo x >> /etc/hosts", "rm /etc/kubernetes/pki/ca.key",
-    "cp web.yaml /etc/kubernetes/scheduler.conf", "touch /var/lib/containerd/x",
+    "echo x >> /etc/hosts", "rm /etc/kubernetes/pki/ca.key",
+    "touch /var/lib/containerd/x",
 ])
 def test_a_change_that_would_have_no_effect_fails(terminal: TerminalClient, line: str) -> None:
     assert "Read-only file system" in terminal.run(line)

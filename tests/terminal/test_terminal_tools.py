@@ -215,7 +215,7 @@ def test_a_component_runs_as_long_as_its_manifest_is_there() -> None:
     assert "etcd.advertise-client-urls: https://10.0.0.11:2379\n" in shown
     assert "/var/lib/etcd from etcd-data (rw)" in shown
     terminal.run("mv /etc/kubernetes/manifests/*.yaml /tmp; sleep 30", limit_s=60)
-    assert terminal.run("systemctl is-active etcd kube-apiserver") == "inactive\ninactive\n"
+    assert terminal.run("systemctl is-active etcd kube-apiserver 2>/dev/null") == "inactive\ninactive\n"
     pods = terminal.run("kubectl get pods -n kube-system")
     assert "etcd-cp-1" not in pods and "etcd-cp-2" in pods
     terminal.run("mv /tmp/*.yaml /etc/kubernetes/manifests; sleep 15", limit_s=60)

@@ -8,7 +8,8 @@
     examples/  example files
 
 Most other modules read one document or one group of flags (``kubeadm``, ``*_flags``), or make what kubeadm leaves on
-the machines and in the cluster (``pki_files``, ``static_pods``, ``uploads``).
+the machines and in the cluster (``pki_files``, ``static_pods``, ``uploads``). ``components`` makes the control plane of
+what its manifests say.
 
     kernel = Kernel(seed=1)
     cluster = build(kernel, default_config())

@@ -189,6 +189,13 @@ class Observer:
             for name in config.node_names if name in run.kernel.hosts
         }
 
+    def _components(self, _: str) -> dict[str, Any]:
+        """On their machines, whatever the API says."""
+        return {
+            each.process.id: {"running": each.process.alive, "ready": each.is_ready}
+            for node in self._run.cluster.pods.nodes.values() for each in node.machine.components.values()
+        }
+
     def _leaders(self, _: str) -> dict[str, str]:
         run = self._run
         found = {
@@ -230,7 +237,7 @@ _VARIABLES: dict[str, Callable[[Observer, str], Any]] = {
     "etcd": Observer._etcd, "work": Observer._shares, "traffic": Observer._traffic,
     "logs": Observer._logs, "files": Observer._files, "can": Observer._can,
     "rights": lambda observer, _: ComputedMap(partial(rights_of, observer._run.projections.objects)),
-    "kubeadm": Observer._kubeadm,
+    "kubeadm": Observer._kubeadm, "components": Observer._components,
     "initial": lambda observer, _: observer._initial,
     "original": lambda observer, _: ComputedMap(observer._is_original),
     "requests": lambda observer, _: observer._requests, "last": lambda observer, _: observer.last(),
