@@ -121,12 +121,18 @@ def test_an_attempt_refuses_shortcuts_and_keeps_its_hints(server: LiveServer) ->
     assert student.post("fault", fault="crash-host", host="worker-1").status_code == 403
     assert student.get("story/why", subject="host:worker-1").status_code == 403
     assert student.get("picture", name="any").status_code == 403
+    web = {"resource": "deployments", "namespace": "default", "name": "web"}
+    versions = student.get("object/history", **web).json()["versions"]
+    assert [each["changed"] for each in versions if each["t_ns"] <= begun_ns] == [[]]
+    assert student.get("object", **web, at_ns=0).json()["object"]["spec"]["replicas"] == 0
+    assert "SECRET-CAUSE" not in json.dumps(snapshot) + student.get("events", type="InputTaken").text
     kubeconfig = student.get("kubeconfig").text
     student.scale(1)
     assert replicas(kubeconfig) == 1
     student.post("exercise/help").raise_for_status()
     student.post("exercise/help", aid="why").raise_for_status()
     assert student.get("story/why", subject="host:worker-1").status_code != 403
+    assert "SECRET-CAUSE" in student.get("events", type="InputTaken").text
 
     student.ask("undo", t_ns=student.record["last_action"]["t_ns"]).raise_for_status()
     assert student.branch != first and replicas(kubeconfig) == 0 and student.record["hints_used"] == 2
@@ -162,7 +168,8 @@ def test_a_goal_about_the_future_is_tried_beside_the_run(server: LiveServer) -> 
     other = Student(server)
     other.post("exercises/resume", text=handed["code"]).raise_for_status()
     assert other.card == student.card
-    assert [row["name"] for row in presenter.get("roster").json()["exercises"][0]["rows"] if row["is_passed"]] == ["Kim"]
+    rows = presenter.get("roster").json()["exercises"][0]["rows"]
+    assert [row["name"] for row in rows if row["is_passed"]] == ["Kim"]
     other.ask("open").raise_for_status()
     assert other.record["state"] == "passed"
 
@@ -172,7 +179,6 @@ def test_other_branches_are_no_way_round(server: LiveServer) -> None:
     student = Student(server)
     student.ask("open").raise_for_status()
     own, begun_ns, text = student.branch, student.record["begun_ns"], student.get("run/file").text
-    assert "SECRET-CAUSE" not in json.dumps(student.snapshot) + student.get("events", limit=500).text
     made = [student.post("fork", t_ns=begun_ns).json()["id"], student.post("open", text=text).json()["id"]]
     made.append(student.post("scene", id="rest-api").json()["id"])
     assert own not in made and student.post("fork", t_ns=begun_ns).status_code == 422

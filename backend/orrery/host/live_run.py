@@ -107,6 +107,7 @@ class LiveRun(ExerciseRun):
         """The run begins with the attempt: pages get nothing of the preparation."""
         super()._begin(payload)
         self.begun_ns, self.pace.focus = self.kernel.now_ns, None
+        self.projections.flows.by_number.clear()
         self.store.begin()
 
     def _refuse(self, kind: str, payload: Any) -> None:

@@ -22,7 +22,7 @@ from orrery.host.live_run import LiveRun
 
 LONGEST_S = 180.0  # of wall time
 MOST_BYTES = 1 << 30  # of each of its processes
-LOOK_S = 0.25
+LOOK_S = 0.5
 NICENESS = 5
 PIECE = 256 << 10
 

@@ -31,10 +31,9 @@ from orrery.web.reading import read_in_thread
 def router(manager: RunManager, desk: ExerciseDesk, people: People) -> APIRouter:
     api = APIRouter(prefix="/api")
 
-    def enrol(person: Person) -> None:
+    def check_no_vote(person: Person) -> None:
         if owner_for(person) and manager.is_voting:
             raise Refusal(403, PAUSED_FOR_VOTE, "role")
-        people.enrol(person)
 
     def meant_by(asked: ExerciseRequest, student: str, branch: str) -> AttemptKey:
         """Without an exam's id, a request may still be about the exam's attempt that the student works on."""
@@ -62,9 +61,10 @@ def router(manager: RunManager, desk: ExerciseDesk, people: People) -> APIRouter
         if asked.action == "prepare":
             await desk.expect(key)
             return ExerciseReply(branch="")
-        enrol(person)
+        check_no_vote(person)
         if asked.action in ("begin-exam", "end-exam"):
             await (desk.begin_exam if asked.action == "begin-exam" else desk.end_exam)(student, asked.exam)
+            people.enrol(person)
             return ExerciseReply(branch="")
         if asked.action == "open":
             made = await desk.open(key, check)
@@ -75,6 +75,7 @@ def router(manager: RunManager, desk: ExerciseDesk, people: People) -> APIRouter
         else:
             made = await desk.copy(meant_by(asked, student, branch), asked.goal, check)
         made.owner_address = person.address
+        people.enrol(person)
         return ExerciseReply(branch=made.id)
 
     @api.post("/exercise/help")
@@ -95,8 +96,12 @@ def router(manager: RunManager, desk: ExerciseDesk, people: People) -> APIRouter
     async def resume(asked: ResumeRequest, request: Request) -> ExerciseList:
         person = person_of(request)
         read = await read_in_thread(read_hand_in, asked.text)
-        enrol(person)
-        await desk.resume(owner_for(person), read)
+        check_no_vote(person)
+        try:
+            await desk.resume(owner_for(person), read)
+        finally:
+            if desk.attempts.of(owner_for(person)):
+                people.enrol(person)
         return await exercises(request)
 
     @api.get("/roster")

@@ -51,6 +51,7 @@ class ExerciseDesk:
     def load(self) -> None:
         """Finds the attempts of earlier servers, and the branches that they have again after a crash."""
         self.attempts.load()
+        self.clocks.forget_old()
         branches = {branch.folder.id: branch for branch in self._manager.branches.values()}
         for attempt in self.attempts:
             if attempt.folder.id in branches:
@@ -87,11 +88,16 @@ class ExerciseDesk:
                 attempt = self.attempts.get(key)
             if attempt is None or not attempt.folder.path.exists():
                 return await self._begin(key, None, check_place)
+            if (known := self.seats.branch_of(attempt)) is not None and known.state == "failed" and not known.pages:
+                self._manager.remove(known.id)  # to try again
             if self.seats.branch_of(attempt) is None:
                 self._make_room(key.student, check_place)
             branch = self._wake(attempt)
-            if branch.state != "failed":
+            try:
                 await self.seats.ready(branch)
+            except ValueError:
+                if branch.state != "failed" or branch.feed is None:  # else its past is shown, for an undo
+                    raise
             self._follow(attempt, None)
             return branch
 
@@ -185,19 +191,17 @@ class ExerciseDesk:
         async with self._turn(student):
             if self.clocks.ends_s(student).get(exam, 0.0) > time.time():
                 return
+            self.clocks.set_end(student, exam, time.time() + 60 * sum(part.minutes for part in lesson.parts))
             for attempt in self.attempts.of(student):
                 if attempt.key.exam == exam:
                     self.seats.drop(attempt)
-            self.clocks.set_end(student, exam, time.time() + 60 * sum(part.minutes for part in lesson.parts))
         for first in [*exercises_of(lesson).values()][:1]:
             self.prepared.expect(first)
 
     async def end_exam(self, student: str, exam: str) -> None:
         async with self._turn(student):
-            end_s = self.clocks.ends_s(student).get(exam)
-            if end_s is None:
-                self.clocks.check_running(student, exam)
-            self.clocks.set_end(student, exam, end_s := min(end_s or 0.0, time.time()))
+            end_s = min(self.clocks.end_of(student, exam), time.time())
+            self.clocks.set_end(student, exam, end_s)
             for attempt in self.attempts.of(student):
                 if attempt.key.exam == exam and attempt.branch is not None:
                     attempt.branch.ends_s = end_s

@@ -50,8 +50,6 @@ class Seats:
     def wake(self, attempt: KeptAttempt, ends_s: float) -> Branch:
         """Its branch, which may not be ready yet. Raises LookupError, OSError and ValueError."""
         manager, branch = self._manager, self.branch_of(attempt)
-        if branch is not None and branch.state == "failed":  # its past can still be shown
-            return branch
         if branch is None:
             attempt.folder = folder = manager.store.take(attempt.folder.id)
             try:

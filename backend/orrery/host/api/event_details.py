@@ -1,5 +1,6 @@
 """One event, or one flow, in detail."""
 
+from orrery.host.api.aids import need_shown, need_shown_flow, shown_from_ns
 from orrery.host.live_run import LiveRun
 from orrery.host.refusals import Refusal, unknown_flow
 from orrery.host.routes import Routes
@@ -21,12 +22,15 @@ def event(number: int, live_run: LiveRun) -> EventView:
             number=number,
         )
         raise Refusal(404, missing, "event")
-    return found
+    need_shown(live_run, found.t_ns)
+    causes = tuple(each for each in found.causes if each.t_ns >= shown_from_ns(live_run))
+    return found.model_copy(update={"causes": causes})
 
 
 @routes.get("/flow/{number}")
 def flow(number: int, live_run: LiveRun) -> FlowReply:
     """A flow and its steps in order."""
+    need_shown_flow(live_run, number)
     events = live_run.history.flow_events(number)
     record = live_run.projections.flows.record(number) or flow_from_events(events)
     if record is None:

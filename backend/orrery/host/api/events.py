@@ -4,6 +4,7 @@ from typing import Annotated
 
 from pydantic import Field
 
+from orrery.host.api.aids import shown_from_ns
 from orrery.host.live_run import LiveRun
 from orrery.host.routes import Routes
 from orrery.machinery.resources import RESOURCES
@@ -29,7 +30,7 @@ def events(
     object's id."""
     wanted = EventFilter(
         protocols=tuple(protocol), types=tuple(type), component=component, name=_name(object), flow=flow,
-        text=text.strip(), from_ns=from_ns, to_ns=to_ns, quiet=quiet,
+        text=text.strip(), from_ns=max(from_ns, shown_from_ns(live_run)), to_ns=to_ns, quiet=quiet,
     )
     return page(live_run.history, wanted, before=before, after=after, at_ns=at_ns, limit=limit)
 

@@ -6,6 +6,7 @@ from typing import Annotated
 
 from pydantic import Field
 
+from orrery.host.api.aids import shown_from_ns
 from orrery.host.live_run import LiveRun
 from orrery.host.routes import Routes
 from orrery.kernel import LogLine, TraceEvent
@@ -37,6 +38,8 @@ def logs(
     if at_ns is not None:
         start = journal.events.number_at(at_ns, last + 1)
     walk = journal.forwards(start, component) if forwards else journal.backwards(start, component)
+    from_ns = shown_from_ns(live_run)
+    walk = (event for event in walk if event.time_ns >= from_ns or isinstance(event, LogLine))
     rows: list[LogRow] = []
     more = False
     for event in _fitting(walk, level, text.strip().lower(), states):

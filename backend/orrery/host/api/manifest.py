@@ -4,6 +4,7 @@ from typing import Annotated
 
 from pydantic import Field
 
+from orrery.host.api.aids import shown_instant
 from orrery.host.live_run import LiveRun
 from orrery.host.routes import Routes
 from orrery.machinery.apply.client_apply import LAST_APPLIED
@@ -27,7 +28,7 @@ routes = Routes()
 def manifest(live_run: LiveRun, at_ns: Annotated[int | None, Field(ge=0)] = None) -> ManifestReply:
     """The objects that scheduling depends on as they were stored at an instant (left out: now), as YAML."""
     inventory = Inventory(live_run.kernel, live_run.projections.object_versions)
-    at = live_run.kernel.now_ns if at_ns is None else at_ns
+    at = shown_instant(live_run, at_ns)
     found = {kind: [resource for resource in RESOURCES if resource.kind == kind] for kind in KINDS}
     texts = [
         as_yaml(_plain(document))

@@ -4,6 +4,7 @@ from typing import Annotated
 
 from pydantic import Field
 
+from orrery.host.api.aids import shown_from_ns
 from orrery.host.live_run import LiveRun
 from orrery.host.routes import Routes
 from orrery.records.metrics import MetricsReply
@@ -19,4 +20,5 @@ def metrics(
     points: Annotated[int, Field(ge=10, le=1_000)] = 300,
 ) -> MetricsReply:
     """Every series from `from_ns` to `to_ns` (default: now), in about `points` steps at most."""
+    from_ns = max(from_ns, shown_from_ns(live_run))
     return live_run.projections.metrics.between(from_ns, live_run.kernel.now_ns if to_ns is None else to_ns, points)

@@ -6,6 +6,7 @@ from weakref import WeakKeyDictionary
 
 from pydantic import Field
 
+from orrery.host.api.aids import need_shown, shown_from_ns, shown_instant
 from orrery.host.dry_run import try_documents
 from orrery.host.live_run import LiveRun
 from orrery.host.pasted_documents import read_before, read_objects
@@ -46,7 +47,7 @@ def objects(
 ) -> ObjectList:
     """The objects at an instant (default: now). `labels` is a label selector as in kubectl."""
     inventory = inventory_of(live_run)
-    at = live_run.kernel.now_ns if at_ns is None else at_ns
+    at = shown_instant(live_run, at_ns)
     if resource and inventory.find(resource) is None:
         raise Refusal(404, unknown_resource(resource), "resource")
     rows = matching(inventory.rows(at), resource=resource, namespace=namespace, search=search)
@@ -68,14 +69,16 @@ def object_(
     """An object at an instant or in a version (default: now)."""
     inventory = inventory_of(live_run)
     past = _past(inventory, resource, namespace, name)
-    at = live_run.kernel.now_ns if at_ns is None else at_ns
+    at = shown_instant(live_run, at_ns)
     version = past.at(at)
     if revision is not None:
         version = next((v for v in past.versions if v.revision == revision), None)
     if version is None:
         raise Refusal(404, f"{past.resource.plural} {name!r} not found", "name")
+    if version != past.at(shown_instant(live_run, 0)):
+        need_shown(live_run, version.time_ns)
     document = inventory.document(past, version)
-    at = at if revision is None else version.time_ns
+    at = at if revision is None else shown_instant(live_run, version.time_ns)
     return ObjectReply(
         text=as_yaml(document), object=document, revision=version.revision, t_ns=version.time_ns,
         latest=version is past.versions[-1],
@@ -94,6 +97,10 @@ def history(
     inventory = inventory_of(live_run)
     past = _past(inventory, resource, namespace, name)
     versions, more = inventory.versions(past, before, limit)
+    shown = [each for each in versions if each.t_ns >= shown_from_ns(live_run)]
+    if len(shown) < len(versions):  # only the version with which the exercise begins, and not how it came about
+        first = versions[len(shown)].model_copy(update={"changed": (), "more": 0, "writer": None})
+        versions, more = [*shown, first], False
     whole_from_ns = inventory.history.whole_from_ns(past.resource)
     return ObjectHistory(versions=tuple(versions), more=more, whole_from_ns=whole_from_ns)
 

@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 
+from orrery.host.api.aids import need_shown
 from orrery.host.live_run import LiveRun
 from orrery.host.routes import Routes
 from orrery.lessons.recording import lesson_text
@@ -32,6 +33,7 @@ def stop(live_run: LiveRun) -> Pace:
 
 @routes.post("/record")
 def record(live_run: LiveRun, asked: RecordRequest) -> RecordedLesson:
+    need_shown(live_run, 0)  # a lesson begins with all earlier actions
     return RecordedLesson(text=lesson_text(live_run, asked))
 
 

@@ -5,6 +5,7 @@ from weakref import WeakKeyDictionary
 
 from pydantic import Field
 
+from orrery.host.api.aids import need_shown_flow
 from orrery.host.live_run import LiveRun
 from orrery.host.refusals import unknown_flow
 from orrery.host.routes import Routes
@@ -20,6 +21,7 @@ known: WeakKeyDictionary[LiveRun, Sequences] = WeakKeyDictionary()
 @routes.get("/sequence/{flow}")
 def sequence(flow: int, live_run: LiveRun, after: Annotated[int, Field(ge=0)] = 0) -> SequenceReply:
     """The steps of a flow after an event (0: all)."""
+    need_shown_flow(live_run, flow)
     sequences = known.get(live_run)
     if sequences is None:
         sequences = known[live_run] = Sequences(live_run.kernel, live_run.history, live_run.projections)

@@ -177,8 +177,8 @@ class People:
         role = ClassRole.VIEWER if self.is_class else ClassRole.PRESENTER
         self._people[key] = Person(f"p{self._count}-{self._server}", role, address, self._clock())
         if len(self._people) > MAX_PEOPLE:
-            idle = (key for key, person in self._people.items() if person.role is ClassRole.VIEWER or not self.is_class)
-            self._people.pop(next(idle, next(iter(self._people))))
+            idle = (at for at, person in self._people.items() if person.role is ClassRole.VIEWER or not self.is_class)
+            self._people.pop(next((each for each in idle if each != key), next(iter(self._people))))
 
     def _keep(self, *, only_students: bool = False) -> None:
         if self._file is None:
