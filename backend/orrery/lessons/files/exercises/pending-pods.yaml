@@ -97,9 +97,11 @@ never:
 hints:
   - text:
       en: >-
-        The scheduler says why each node does not fit. Read the events in `kubectl describe pods -l
-        app=${{ saved.app }}`.
-      ko: 스케줄러는 각 노드가 맞지 않는 이유를 알려 줍니다. `kubectl describe pods -l app=${{ saved.app }}` 출력의 이벤트를 읽어 보세요.
+        The scheduler says why each node does not fit. Read the events in `kubectl describe pods -l app=${{ saved.app }}
+        --show-events`.
+      ko: >-
+        스케줄러는 각 노드가 맞지 않는 이유를 알려 줍니다. `kubectl describe pods -l app=${{ saved.app }} --show-events`
+        출력의 이벤트를 읽어 보세요.
   - text:
       en: >-
         Only one of these reasons is about `${{ saved.node }}`. Compare its labels, taints and CPUs in `kubectl describe

@@ -135,8 +135,10 @@ hints:
   - text:
       en: >-
         Pods that do not exist have no events, but their ReplicaSet has. See `kubectl describe replicasets -n
-        ${{ saved.space }}`.
-      ko: 만들어지지 않은 Pod에는 이벤트가 없지만 ReplicaSet에는 있습니다. `kubectl describe replicasets -n ${{ saved.space }}` 출력을 보세요.
+        ${{ saved.space }} --show-events`.
+      ko: >-
+        만들어지지 않은 Pod에는 이벤트가 없지만 ReplicaSet에는 있습니다. `kubectl describe replicasets -n
+        ${{ saved.space }} --show-events` 출력을 보세요.
   - text:
       en: >-
         Which Pods does the API server send to the webhook? Read `kubectl get validatingwebhookconfiguration image-check
