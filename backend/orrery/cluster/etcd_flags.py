@@ -25,6 +25,10 @@ OLD_NAMES = {
 OLD_CORRUPT_CHECK = "experimental-initial-corrupt-check"
 CORRUPT_CHECK = "InitialCorruptCheck"
 LEASE_CHECKPOINT = "LeaseCheckpoint"
+TUNING_FLAGS = (  # those that `read_flags` reads
+    "quota-backend-bytes", "snapshot-count", "corrupt-check-time", "feature-gates", "listen-metrics-urls",
+    "watch-progress-notify-interval", "strict-reconfig-check", "heartbeat-interval", "election-timeout",
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,6 +50,12 @@ class EtcdFlags(MemberOptions):
         }
         defaults, own = EtcdFlags()._optional(), self._optional()
         return always | {flag: value for flag, value in own.items() if value != defaults[flag]}
+
+    def without_flags(self) -> EtcdFlags:
+        """Keeps only the settings that no flag stands for."""
+        return EtcdFlags(
+            catch_up_entries=self.catch_up_entries, segment_bytes=self.segment_bytes, lease_reads=self.lease_reads
+        )
 
     def _optional(self) -> dict[str, str]:
         return {

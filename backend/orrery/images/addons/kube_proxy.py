@@ -4,6 +4,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
+from dataclasses import replace
 from typing import Any
 
 from orrery.client import ApiClient
@@ -18,6 +19,7 @@ from orrery.node.proxy import KubeProxy
 from orrery.node.proxy.command_line import CONFIG_MAP, FOLDER, ProxySettings, ProxyStartError, read_settings
 from orrery.node.proxy.health import METRICS_PORT
 from orrery.userland.container_image import Executable
+from orrery.userland.image import parse_reference
 from orrery.userland.program import Launch
 
 NAME = "kube-proxy"
@@ -137,6 +139,8 @@ class ProxyProcess:
         """Starts the process, unless it runs with the container's settings already. Raises ProxyStartError."""
         if launch.ip != self._machine.host.ip:
             raise ProxyStartError("[orrery] kube-proxy outside the node's network is not simulated; set hostNetwork")
+        if (tag := parse_reference(launch.image).tag).startswith("v1."):
+            self._usual = self._usual._replace(config=replace(self._usual.config, version=tag))
         settings = read_settings(launch, launch.read, self._usual)
         if settings != self._settings or not self._process.alive:
             self._settings, self._has_read = settings, True
