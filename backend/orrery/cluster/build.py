@@ -13,13 +13,13 @@ from functools import partial
 
 from orrery.apiserver import ApiServer
 from orrery.client import ApiClient
-from orrery.cluster import pki_files
 from orrery.cluster.cloud.manager import add_cloud, manager_image
 from orrery.cluster.cloud.nodes import UNINITIALIZED
 from orrery.cluster.cluster import Cluster, Component
-from orrery.cluster.component_start import ComponentStart, add_component
+from orrery.cluster.component_start import add_component
 from orrery.cluster.components import api_server, controller_manager, scheduler
 from orrery.cluster.config import API_PORT, ClusterConfig, HostConfig, WorkerConfig
+from orrery.cluster.etcd_start import etcd_member
 from orrery.cluster.feature_flags import gates_in
 from orrery.cluster.kubeconfig import ADMIN_PATH, KUBECONFIG_PATH, client_certificate, kubeconfig
 from orrery.cluster.kubelet_setup import KubeletSetup, kubelet_client
@@ -30,8 +30,6 @@ from orrery.cluster.packages import add_repository
 from orrery.cluster.program_flags import API_SERVER, CONTROLLER_MANAGER, SCHEDULER
 from orrery.cluster.proxying import proxy_image
 from orrery.cluster.static_pods import CONTROL_PLANE_LABELS, manifest_text, static_pods
-from orrery.etcd.member import EtcdMember
-from orrery.etcd.server.tls import MemberTls
 from orrery.images.addons.kube_proxy import ProxyProcess
 from orrery.images.addons.scheduler import SchedulerBuild
 from orrery.images.apps.databases.protocol import COMMAND
@@ -59,7 +57,6 @@ from orrery.node.registry import ImageRegistry, RegistryConfig
 from orrery.node.traffic.access import NetworkAccess
 from orrery.node.traffic.query import query
 
-ETCD_ENVIRONMENT = "/etc/default/etcd"  # etcd's settings on its host, read when it starts
 LOAD_BALANCER = "load-balancer"
 
 _KUBECONFIGS = {
@@ -79,13 +76,13 @@ def build(kernel: Kernel, config: ClusterConfig) -> Cluster:
     members = [member.name for member in config.etcd_hosts]
     pods = {host.name: {pod.component: pod for pod in static_pods(config, host)} for host in config.control_planes}
     for host in config.etcd:
-        _add(cluster, host.name, "etcd", lambda process: _etcd_member(cluster, process, members))
+        _add(cluster, host.name, "etcd", lambda process: etcd_member(cluster, process, members))
     for host in () if config.etcd else config.control_planes:
         add_component(cluster, host.name, pods[host.name]["etcd"],
-                      lambda process, start: _etcd_member(cluster, process, members, start))
+                      lambda process, start: etcd_member(cluster, process, members, start))
     others = [member.name for member in config.standby]
     for host in config.standby:
-        _add(cluster, host.name, "etcd", lambda process: _etcd_member(cluster, process, others))
+        _add(cluster, host.name, "etcd", lambda process: etcd_member(cluster, process, others))
     for host in config.control_planes:
         _add_control_plane(cluster, host, pods[host.name])
     backends = [Address(host.name, API_PORT) for host in config.control_planes]
@@ -116,23 +113,6 @@ def _add(
     return cluster.kernel.hosts[host].add_process(name, main, start=start)
 
 
-def _etcd_member(
-    cluster: Cluster, process: Process, members: list[str], start: ComponentStart | None = None
-) -> EtcdMember:
-    """An etcd member with the cluster's flags. With an empty disk it creates the cluster during the boot, and joins the
-    existing one later."""
-    flags = cluster.config.etcd_flags
-    timing = cluster.etcd_timings.get(process.id, flags.timing())
-    process.certificate = own = pki_files.for_etcd(cluster.config, process.host, "etcd/peer.crt")
-    serving = partial(pki_files.current, cluster.config, process.host, "etcd/server.crt")
-    options = replace(
-        flags, heartbeat_ns=timing.heartbeat_ns, election_ns=timing.election_ns,
-        trust=MemberTls(own.trusted, own.trusted, serving), existing=cluster.booted_ns is not None,
-    )
-    environment = (process.disk.read(ETCD_ENVIRONMENT) or b"").decode("utf-8", "replace")
-    return EtcdMember(process, members, options=options.with_environment(environment))
-
-
 def join_etcd(cluster: Cluster, host: HostConfig) -> Process:
     """Add a host with etcd that joins the existing cluster (--initial-cluster-state existing). It retries until the
     cluster knows it (`etcdctl member add`)."""
@@ -140,7 +120,7 @@ def join_etcd(cluster: Cluster, host: HostConfig) -> Process:
     added.announce()
     members = [*(member.name for member in cluster.config.etcd_hosts), host.name]
     process = _add(cluster, host.name, "etcd",
-                   lambda process: _etcd_member(cluster, process, members), start=False)
+                   lambda process: etcd_member(cluster, process, members), start=False)
     process.start()
     return process
 

@@ -117,6 +117,14 @@ class ProxyProcess:
             container.log(f'"Error running ProxyServer" err="starting metrics server failed: {why}"', "fatal")
             return 1
         self._launch, self._ended = launch, container.event()
+        on_end = container.on_end
+
+        def end(reason: str) -> None:
+            self._release()
+            if on_end is not None:
+                on_end(reason)
+
+        container.on_end = end
         if process.alive:
             container.output.extend(process.output)
         process.output = container.output
@@ -131,9 +139,11 @@ class ProxyProcess:
         except ProxyStartError as error:
             process.log(str(error), "fatal")
             return 1
-        finally:
-            self._ended, process.output = None, container.output.copy()
-            self._stop(_NO_CONTAINER)
+
+    def _release(self) -> None:
+        """The container has ended, and keeps its log."""
+        self._ended, self._process.output = None, self._process.output.copy()
+        self._stop(_NO_CONTAINER)
 
     def _begin(self, launch: Launch) -> None:
         """Starts the process, unless it runs with the container's settings already. Raises ProxyStartError."""
