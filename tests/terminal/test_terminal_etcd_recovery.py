@@ -40,10 +40,16 @@ def test_etcd_uses_the_folder_that_its_manifest_mounts() -> None:
     _edit(terminal, "path: /var/lib/etcd", "path: /var/lib/etcd-restored")
     assert _names(terminal) == ["early"]
     terminal.run("kubectl create deployment web --image=nginx; kubectl rollout status deployment web", limit_s=90)
-    _edit(terminal, "etcd-restored", "etcd-empty")
+
+
+@pytest.mark.long
+def test_an_empty_folder_starts_an_empty_cluster_and_the_old_one_can_come_back() -> None:
+    terminal = _small()
+    terminal.run("kubectl create configmap early")
+    _edit(terminal, "path: /var/lib/etcd", "path: /var/lib/etcd-empty")
     assert terminal.run("etcdctl get /registry/configmaps/default/early --keys-only") == ""
     _edit(terminal, "etcd-empty", "etcd", 60)
-    assert _names(terminal) == ["early", "later"]
+    assert _names(terminal) == ["early"]
 
 
 def test_wrong_flags_end_etcd_with_its_message() -> None:

@@ -19,7 +19,7 @@ from orrery.apiserver.events import WatchCacheChanged
 from orrery.apiserver.storage.listeners import KindListeners
 from orrery.apiserver.storage.store import ROOT, ROOT_END, Storage, with_version
 from orrery.etcd.client import WatchStream
-from orrery.etcd.errors import EtcdError
+from orrery.etcd.errors import OUT_OF_RANGE, EtcdError, future_revision
 from orrery.etcd.requests.kv import KeyValue, RangeResponse
 from orrery.etcd.requests.watch import WatchEvent
 from orrery.kernel import MILLISECOND, NO_CAUSE, SECOND, Event, Process, TimeoutExpired, sleep
@@ -124,6 +124,7 @@ class Cacher:
         self._by_prefix = {resource.storage_prefix: resource.plural for resource in _STORED}
         self.converted: dict[tuple[str, str], Converted] = {}
         self._oldest = 0
+        self._last_put: KeyValue | None = None
         self.ready = Event(process.kernel)
         self.resets: dict[int, Callable[[], None]] = {}
         self._numbers = 0
@@ -138,7 +139,7 @@ class Cacher:
                 if not self.revision:
                     self._fill(await self._storage.etcd.range(ROOT, ROOT_END, quiet=True))
                     self.ready.set()
-                elif await self._storage.revision(_STORED[0], quiet=True) < self.revision:
+                elif await self._was_restored():
                     self._process.log(f"etcd no longer has revision {self.revision}: it was restored", "warning")
                     self._reset()
                     continue
@@ -146,6 +147,18 @@ class Cacher:
             except EtcdError as error:
                 self._process.log(f"watch of etcd ended: {error.message}", "warning")
                 await sleep(RETRY_NS)
+
+    async def _was_restored(self) -> bool:
+        """Whether etcd's history lacks the last write that the cache has seen. Raises EtcdError."""
+        if (last := self._last_put) is None:
+            return False
+        try:
+            found = await self._storage.etcd.range(last.key, revision=last.mod_revision, quiet=True)
+        except EtcdError as error:
+            if error.code != OUT_OF_RANGE:
+                raise
+            return error.message == future_revision().message  # the watch reports a compacted one
+        return [(kv.mod_revision, kv.value) for kv in found.kvs] != [(last.mod_revision, last.value)]
 
     async def _follow(self) -> None:
         stream = await self._storage.etcd.watch(ROOT, ROOT_END, start_revision=self.revision + 1)
@@ -160,6 +173,7 @@ class Cacher:
                 for event in response.events:
                     if event.kv.mod_revision > self.revision:
                         self._apply_event(event)
+                        self._last_put = event.kv if event.kv.version else self._last_put
                 self.revision = max(self.revision, response.revision)
                 if self._waiting:
                     self._wake()
@@ -203,6 +217,7 @@ class Cacher:
                 if obj is not None:
                     cache.put(key, obj)
         self.revision = self._oldest = response.revision
+        self._last_put = max(response.kvs, key=lambda kv: kv.mod_revision, default=None)
         for plural, kind in self.kinds.items():
             kind.oldest = self.revision
             self._trace_size(plural)

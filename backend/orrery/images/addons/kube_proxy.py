@@ -72,7 +72,7 @@ class ProxyProcess:
         """After a start by hand, the ConfigMap counts at once, before the kubelet has updated the Pod's files.
         Returns whether the process can run."""
         process, usual = self._process, (f"--config={FOLDER}/config.conf",)
-        if not self._has_pod():
+        if not self.has_pod():
             process.kernel.call_soon(self._stop, _NO_POD)
             return False
         if self._launch is not None:
@@ -93,12 +93,13 @@ class ProxyProcess:
             return False
         return True
 
-    def _has_pod(self) -> bool:
+    def has_pod(self) -> bool:
+        """Also true before the first one."""
         pod = None if self._launch is None else self._launch.pod
         return pod is None or any(each.launch.pod == pod for each in self._machine.every())
 
     async def _end_with_pod(self) -> None:
-        while self._has_pod():
+        while self.has_pod():
             await sleep(_CHECK_NS)
         self._process.kernel.call_soon(self._stop, _NO_POD)
 

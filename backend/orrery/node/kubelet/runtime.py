@@ -108,7 +108,7 @@ class Runtime:
     ) -> Any:
         """One CRI call. Raises RpcError; RpcFailure has the runtime's own message."""
         self.calls[kind] = self.calls.get(kind, 0) + 1
-        begin_ns = self._process.now_ns
+        begin_ns, name = self._process.now_ns, operation(kind)
         if timeout_ns == _USUAL:
             timeout_ns = self._timeout_ns * (2 if kind == "RunPodSandbox" else 1)
         try:
@@ -120,7 +120,7 @@ class Runtime:
                 raise ConnectionRefused(f"dial unix {socket}: connect: connection refused") from None
             raise
         finally:
-            self.durations.observe(self._process.now_ns - begin_ns, operation(kind))
+            self.durations.observe(self._process.now_ns - begin_ns, name)
         if kind in ("PullImage", "RunPodSandbox", "RemoveImage"):
             self._images = None  # there may be others now
         return answer

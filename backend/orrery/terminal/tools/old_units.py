@@ -1,10 +1,11 @@
 """The unit names of etcd, the API server, the scheduler and the controller manager. On a control plane that is a Node
-they are static Pods, but systemctl and journalctl still take their names."""
+they are static Pods, and kube-proxy is a DaemonSet, but systemctl and journalctl still take their names."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable
 
+from orrery.images.addons import kube_proxy
 from orrery.kernel import localized
 from orrery.node.containerd.component_pods import ComponentPod
 from orrery.terminal.command import Invocation
@@ -16,8 +17,26 @@ def components_on(shell: ShellState) -> dict[str, ComponentPod]:
     return {} if node is None else node.machine.components
 
 
+def _proxy_on(shell: ShellState) -> kube_proxy.ProxyProcess | None:
+    """None unless it belongs to the DaemonSet."""
+    node = shell.services.pods.nodes.get(shell.host.name)
+    if node is None or node.machine.system != "linux" or not shell.services.config.has_proxy_pods:
+        return None
+    return node.machine.parts[kube_proxy.ProxyProcess]
+
+
+def is_old_unit(shell: ShellState, name: str) -> bool:
+    return name in components_on(shell) or (name == kube_proxy.NAME and _proxy_on(shell) is not None)
+
+
 def note_old_units(shell: ShellState, invocation: Invocation, names: Iterable[str]) -> None:
-    if old := [name for name in dict.fromkeys(names) if name in components_on(shell)]:
+    asked = dict.fromkeys(names)
+    if kube_proxy.NAME in asked and _proxy_on(shell) is not None:
+        invocation.stderr(shell.translated(localized(
+            "-- A real node has no such unit: kube-proxy. It is a DaemonSet in kube-system --",
+            "-- 실제 노드에는 kube-proxy 유닛이 없습니다. kube-system의 DaemonSet으로 실행됩니다 --",
+        )) + "\n")
+    if old := [name for name in asked if name in components_on(shell)]:
         invocation.stderr(shell.translated(localized(
             "-- A real node has no such unit: {names}. The kubelet runs static Pods instead: crictl ps -a --",
             "-- 실제 노드에는 없는 유닛입니다: {names}. 대신 kubelet이 스태틱 Pod로 실행합니다: crictl ps -a --",
@@ -26,7 +45,9 @@ def note_old_units(shell: ShellState, invocation: Invocation, names: Iterable[st
 
 
 def why_not_startable(shell: ShellState, name: str) -> str:
-    """"" unless it is a static Pod without a container that could start."""
+    """"" unless it belongs to a Pod, and has no container that could start."""
+    if name == kube_proxy.NAME and (proxy := _proxy_on(shell)) is not None and not proxy.has_pod():
+        return "it has no Pod on this node; see kubectl -n kube-system get daemonset kube-proxy"
     component = components_on(shell).get(name)
     if component is None or (component.pod is not None and component.obstacle is None):
         return ""

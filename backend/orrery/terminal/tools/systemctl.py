@@ -15,7 +15,7 @@ from orrery.terminal.command import Invocation
 from orrery.terminal.context import ShellState
 from orrery.terminal.journal import DESCRIPTIONS, failure_of
 from orrery.terminal.tools.logs import BOLD_RED, PLAIN, line_of
-from orrery.terminal.tools.old_units import components_on, note_old_units, why_not_startable
+from orrery.terminal.tools.old_units import is_old_unit, note_old_units, why_not_startable
 from orrery.userland.options import OptionSyntax, ParsedOptions, UsageError
 
 SYSTEMCTL = OptionSyntax(
@@ -289,7 +289,7 @@ async def systemctl(shell: ShellState, invocation: Invocation) -> int:
         for name, process in shell.host.processes.items() if name in DESCRIPTIONS
     }
     if verb in _LISTS:
-        units = [service for name, service in services.items() if name not in components_on(shell)]
+        units = [service for name, service in services.items() if not is_old_unit(shell, name)]
         return _list(invocation, options, units, files=verb == "list-unit-files")
     if verb in _POWER:
         return _power_off(shell, invocation, reboot=verb == "reboot")
