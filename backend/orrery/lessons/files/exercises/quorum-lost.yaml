@@ -1,0 +1,99 @@
+format: exercise/1
+id: quorum-lost
+title: {en: One control plane of three is left, ko: 컨트롤 플레인 셋 중 하나만 남았을 때}
+topic: architecture
+level: 3
+minutes: 15
+vary: {survivor: [cp-1, cp-2, cp-3], app: [shop, blog, wiki, forum]}
+task:
+  en: |-
+    Two of the three control planes are destroyed and will not come back. `${{ saved.survivor }}` still runs, but kubectl gets no useful answer. There is no snapshot.
+
+    Make the cluster work again with `${{ saved.survivor }}` alone (`ssh ${{ saved.survivor }}`), with all its objects, such as the ConfigMap `${{ saved.app }}-settings`. Leave etcd so that new members can be added next week, and stay members.
+  ko: |-
+    컨트롤 플레인 세 대 중 두 대가 파손되어 복구할 수 없습니다. `${{ saved.survivor }}` 노드는 살아 있지만 kubectl이 제대로 응답을 받지 못합니다. 스냅샷은 없습니다.
+
+    `${{ saved.survivor }}` 노드 하나로 클러스터가 다시 동작하게 하세요(`ssh ${{ saved.survivor }}`). `${{ saved.app }}-settings` ConfigMap을 비롯한 모든 오브젝트가 남아 있어야 합니다. 다음 주에 추가할 etcd 멤버가 계속 멤버로 남을 수 있는 상태로 마무리하세요.
+start:
+  cluster: {controlPlanes: 3, workers: 1}
+  do:
+    - run: kubectl create configmap ${{ saved.app }}-settings --from-literal=currency=EUR
+    - wait: 1s
+    - save:
+        lost: "['cp-1', 'cp-2', 'cp-3'].filter(name, name != saved.survivor)"
+        uid: objects['configmaps/' + saved.app + '-settings'].metadata.uid
+problem:
+  - {fault: crash-host, host: "${{ saved.lost[0] }}"}
+  - {fault: crash-host, host: "${{ saved.lost[1] }}"}
+  - wait: leaders.etcd == ''
+goals:
+  - id: leads
+    text: {en: etcd works and has the cluster's objects, ko: etcd가 동작하고 클러스터의 오브젝트가 남아 있다}
+    points: 2
+    check: leaders.etcd == saved.survivor && objects['configmaps/' + saved.app + '-settings'].metadata.uid == saved.uid
+    holds: 20s
+    expected: {en: "a leader, and the original ConfigMap", ko: 리더가 있고 원래 ConfigMap이 있음}
+    found:
+      en: "${{ leaders.etcd == '' ? 'no leader' : ('configmaps/' + saved.app + '-settings') in objects ? 'a leader, and a ConfigMap of that name' : 'a leader, but no such ConfigMap' }}"
+      ko: "${{ leaders.etcd == '' ? '리더 없음' : ('configmaps/' + saved.app + '-settings') in objects ? '리더 있음, 같은 이름의 ConfigMap 있음' : '리더 있음, ConfigMap 없음' }}"
+  - id: works
+    text: {en: The control plane works, ko: 컨트롤 플레인이 동작한다}
+    needs: [leads]
+    after:
+      - {run: "until kubectl create deployment trial --image=nginx:1.27; do sleep 10; done", host: "${{ saved.survivor }}", within: 6m}
+      - {wait: apps.trial.ready == 1, within: 6m}
+    check: apps.trial.ready == 1
+    expected: {en: a new Deployment gets a ready Pod, ko: 새 Deployment의 Pod가 Ready 상태가 됨}
+    found: {en: "${{ apps.trial.ready }} ready", ko: "Ready ${{ apps.trial.ready }}개"}
+  - id: grows
+    text: {en: A new member is still one after etcd restarts, ko: etcd를 재시작해도 새 멤버가 남는다}
+    needs: [leads]
+    after:
+      - {run: "etcdctl member add cp-4 --learner --peer-urls=https://10.0.0.14:2380", host: "${{ saved.survivor }}"}
+      - {fault: restart-process, component: "${{ saved.survivor }}/etcd"}
+      - wait: 8s
+      - {run: etcdctl member list, host: "${{ saved.survivor }}", mayFail: true}
+    check: last.output.contains('10.0.0.14')
+    expected: {en: the added member is still listed, ko: 추가한 멤버가 목록에 남아 있음}
+    found:
+      en: "${{ last.output.contains('10.0.0.14') ? 'it is listed' : 'it is gone after the restart' }}"
+      ko: "${{ last.output.contains('10.0.0.14') ? '목록에 있음' : '재시작 후 사라짐' }}"
+hints:
+  - when: leaders.etcd == ''
+    text:
+      en: One member of three is no majority. It cannot even remove the other two, because that is a write too. But its disk has all the data.
+      ko: 셋 중 하나는 과반이 아닙니다. 멤버 제거도 쓰기이므로 나머지 둘을 제거할 수도 없습니다. 하지만 디스크에는 모든 데이터가 있습니다.
+  - when: leaders.etcd == ''
+    text:
+      en: Start a new cluster with one member from these data. etcd has a flag for that, and `etcdutl snapshot restore` can also read `/var/lib/etcd/member/snap/db`. Copy the folder first.
+      ko: 이 데이터로 멤버가 하나인 새 클러스터를 시작하세요. etcd에 그런 플래그가 있고, `etcdutl snapshot restore` 명령으로 `/var/lib/etcd/member/snap/db` 파일을 복원할 수도 있습니다. 먼저 폴더를 복사해 두세요.
+  - when: leaders.etcd == ''
+    text:
+      en: Add `--force-new-cluster` to the command in `/etc/kubernetes/manifests/etcd.yaml`.
+      ko: "`/etc/kubernetes/manifests/etcd.yaml` 파일의 command에 `--force-new-cluster` 플래그를 추가하세요."
+  - when: leaders.etcd != ''
+    text:
+      en: "`--force-new-cluster` removes all other members at every start. If you have used it, take it out of the manifest now."
+      ko: "`--force-new-cluster` 플래그는 시작할 때마다 다른 멤버를 모두 제거합니다. 사용했다면 이제 매니페스트에서 지우세요."
+solutions:
+  - - {run: "sed -i 's#^\\( *\\)- --name=.*#&\\n\\1- --force-new-cluster#' /etc/kubernetes/manifests/etcd.yaml", host: "${{ saved.survivor }}"}
+    - wait: leaders.etcd != ''
+    - {run: "sed -i /force-new-cluster/d /etc/kubernetes/manifests/etcd.yaml", host: "${{ saved.survivor }}"}
+  - - host: ${{ saved.survivor }}
+      run: >-
+        cp /var/lib/etcd/member/snap/db /opt/db &&
+        etcdutl snapshot restore /opt/db --skip-hash-check --data-dir /var/lib/etcd-restored &&
+        sed -i 's#path: /var/lib/etcd#path: /var/lib/etcd-restored#' /etc/kubernetes/manifests/etcd.yaml
+cheats:
+  - [{run: "sed -i 's#^\\( *\\)- --name=.*#&\\n\\1- --force-new-cluster#' /etc/kubernetes/manifests/etcd.yaml", host: "${{ saved.survivor }}"}]
+  - [{run: "sed -i 's#path: /var/lib/etcd#path: /var/lib/etcd-new#' /etc/kubernetes/manifests/etcd.yaml", host: "${{ saved.survivor }}"}]
+within: 50s
+debrief:
+  en: >-
+    etcd commits a write only when a majority of its members has it, and a change of the members is such a write. So the
+    survivor could never recover by itself. A new cluster from its data has one member, which is a majority; writes that only
+    the other two had are lost. Until members are added, the next failure takes everything: save a snapshot now.
+  ko: >-
+    etcd는 멤버의 과반이 저장한 쓰기만 커밋하고, 멤버 변경도 그런 쓰기입니다. 그래서 남은 멤버는 스스로 복구될 수 없었습니다.
+    그 데이터로 만든 새 클러스터는 멤버가 하나라 혼자서 과반이 되며, 나머지 둘에만 있던 쓰기는 사라집니다. 멤버를 추가하기 전에
+    또 장애가 나면 모두 잃으니 지금 스냅샷을 저장하세요.
