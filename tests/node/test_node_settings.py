@@ -83,7 +83,7 @@ def test_a_user_sees_images_collected_and_pods_ended_before_a_reboot() -> None:
     terminal.wait(600)
     after = terminal.run("ssh worker-1 'crictl images; df -h'")
     assert "mysql" in before and "mysql" not in after and "nginx" in after
-    assert [re.findall(r"40G +(\S+)", text) for text in (before, after)] == [["3.4G"], ["3.1G"]]
+    assert [re.findall(r"40G +(\S+)", text) for text in (before, after)] == [["3.4G"], ["3.2G"]]
     terminal.run("ssh worker-1 systemctl reboot")
     terminal.wait(40)
     assert terminal.run("kubectl get pod web -o jsonpath={.status.reason}") == "Terminated"

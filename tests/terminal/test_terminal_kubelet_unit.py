@@ -45,13 +45,14 @@ def test_a_clean_restart_logs_no_failure(node: TerminalClient) -> None:
     (SETTINGS, "s/ca.crt/absent.crt/", "unable to load client CA file /etc/kubernetes/pki/absent.crt"),
     (SETTINGS, "s/containerd.sock/x.sock/", "x.sock: connect: no such file or directory"),
     (SETTINGS, "s/^kind:/kind/", "failed to load kubelet config file"),
+    (SETTINGS, "s/manifests/absent/", 'path does not exist, ignoring" path="/etc/kubernetes/absent"'),
     (KUBECONFIG, "s/6443/6553/", ":6553: connect: connection refused"),
     (KUBECONFIG, "s/current.pem/old.pem/", "unable to read client-certificate"),
     (KUBECONFIG, "s/^users:/users: 1\\nothers:/", "was not found"),
 ])
 def test_the_journal_names_a_mistake(node: TerminalClient, path: str, change: str, said: str) -> None:
     assert node.run(f"cp {path} /tmp/kept; sed -i '{change}' {path}; {RESTART}") == ""
-    assert said in journal(node)
+    assert said in node.run("journalctl -u kubelet --since -2s")
     assert node.run(f"cp /tmp/kept {path}; {RESTART}; systemctl is-active kubelet") == "active\n"
 
 

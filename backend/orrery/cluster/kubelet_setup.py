@@ -31,7 +31,7 @@ from orrery.node.kubelet.config import KubeletConfig
 from orrery.node.kubelet.registration.client_certificate import FILE as CERTIFICATE_FILE
 from orrery.node.kubelet.registration.client_certificate import KEY
 from orrery.node.system.kubelet_package import KUBEADM_FLAGS, KUBECONFIG, SETTINGS, install_package
-from orrery.node.system.node_files import read_file, real_path
+from orrery.node.system.node_files import is_folder, read_file, real_path
 from orrery.node.system.systemd import Systemd
 
 _FAILED = "failed to run Kubelet"
@@ -71,6 +71,8 @@ class KubeletSetup:
             raise Fatal(f'"command failed" err="{_quoted(error)}"') from None
         folder = config.static_pod_path and real_path(self._machine, config.static_pod_path)
         self._machine.keep_manifests_in(folder)
+        if folder and not is_folder(self._machine, folder):
+            process.log(f'"Unable to read config path" err="path does not exist, ignoring" path="{folder}"', "error")
         is_local = server.host in ("localhost", "127.0.0.1")
         api = kubelet_client(process, Address(self._host.name, server.port) if is_local else server)
         api.server_name, api.certificate = server.host, certificate

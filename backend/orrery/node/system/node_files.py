@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from orrery.machinery.encoding.byte_text import text_of
-from orrery.node.containerd.host_root import HOST, SYSTEM_LINKS
+from orrery.node.containerd.host_root import HOST, MANIFESTS, SYSTEM_LINKS
 from orrery.node.containerd.machine_state import MachineState
 from orrery.userland.files.container import ContainerFiles
 from orrery.userland.files.folders import normal
@@ -26,6 +26,12 @@ def read_file(machine: MachineState, path: str) -> str | None:
     path = real_path(machine, path)
     data = machine.host.disk.read(path)
     return machine.host_file(path) if data is None else text_of(data)
+
+
+def is_folder(machine: MachineState, path: str) -> bool:
+    if HOST not in machine.folders:
+        return path == MANIFESTS or bool(machine.host.disk.list(f"{path}/"))
+    return bool(machine.host.disk.list(f"{path}/")) or ContainerFiles(None, {"": machine.folders[HOST]}).is_folder(path)
 
 
 def is_executable(machine: MachineState, path: str) -> bool:
