@@ -147,8 +147,8 @@ class HostJournals:
         elif kind is ProcessExited:
             self._exited(event)  # type: ignore[arg-type]
         elif kind is HostStarted:
-            for process in self._kernel.hosts[event.source].processes.values():
-                self._forget(process.id)
+            for each in self._kernel.hosts[event.source].processes.values():
+                self._forget(each.id)
             self._write(event.source, "", "kernel", 6, "Linux version 6.8.0 (simulated) booting")
 
     def _exited(self, event: ProcessExited) -> None:

@@ -25,7 +25,9 @@ def read_file(machine: MachineState, path: str) -> str | None:
     """None if there is no such file."""
     path = real_path(machine, path)
     data = machine.host.disk.read(path)
-    return machine.host_file(path) if data is None else text_of(data)
+    if data is not None:
+        return text_of(data)
+    return machine.folders[HOST].get(path) if HOST in machine.folders else None
 
 
 def is_folder(machine: MachineState, path: str) -> bool:
