@@ -26,6 +26,7 @@ spec: {{selector: {{app: {name}}}, ports: [{{port: 443, targetPort: 8443}}]}}
 EOF
 kubectl apply -f {name}.yaml
 kubectl wait -n kube-system --for=condition=Ready pod/{name}
+kubectl wait -n kube-system --for=condition=Ready pod -l k8s-app=kube-dns
 sleep 2"""
 
 

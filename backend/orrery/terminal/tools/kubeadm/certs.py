@@ -84,7 +84,7 @@ async def renew(call: KubeadmCall) -> None:
         call.invocation.stdout(_RESTART)
     if chosen[0].name == _ADMIN:
         client = call.host.kernel.hosts[call.config.client.name]
-        client.disk.write(KUBECONFIG_PATH, call.host.disk.read(ADMIN_PATH) or b"")
+        client.disk.install(KUBECONFIG_PATH, call.host.disk.read(ADMIN_PATH) or b"")
         call.warn(call.shell.translated(localized(
             "-- copied to {host}:{path}, which kubectl uses here --",
             "-- kubectl이 쓰는 {host}:{path}에도 복사했습니다 --",
@@ -147,7 +147,7 @@ def _renew(shell: ShellState, entry: _Entry) -> None:
     services, host = shell.services, shell.host
     kernel, config, now_s = services.kernel, services.config, host.wall_ns() // SECOND
     if entry.subject is None:
-        host.disk.write(f"{pki.DIRECTORY}/{entry.file}", pki_files.issue(config, host, entry.file, now_s).encode())
+        host.disk.install(f"{pki.DIRECTORY}/{entry.file}", pki_files.issue(config, host, entry.file, now_s).encode())
         return
     server = None if entry.name == _ADMIN else Address(host.name, API_PORT)
-    host.disk.write(entry.file, kubeconfig(kernel, config, entry.subject, server, now_s=now_s))
+    host.disk.install(entry.file, kubeconfig(kernel, config, entry.subject, server, now_s=now_s))
