@@ -161,6 +161,15 @@ def test_a_deleted_claim_stays_while_it_is_in_use_and_is_removed_with_its_volume
     lab.until(lambda: all(name_of(each) != volume for each in lab.objects(PERSISTENTVOLUMES)), 30)
 
 
+def test_a_pod_without_a_node_does_not_keep_its_claim(lab: Lab) -> None:
+    lab.make(a_claim("unused", storageClassName="none"), a_pod("waiting", "unused"))
+    lab.run(1)
+    lab.ask(lambda api: api.delete(PERSISTENTVOLUMECLAIMS, "unused", "default"))
+    lab.until(lambda: not lab.objects(PERSISTENTVOLUMECLAIMS, "default"), 5)
+    assert lab.phase("waiting") == "Pending"
+    lab.ask(lambda api: api.delete(PODS, "waiting", "default"))
+
+
 def test_an_ephemeral_volume_is_created_and_deleted_with_its_pod(lab: Lab) -> None:
     template = {"spec": a_claim()["spec"]}
     pod = a_pod("job", volumes=[{"name": "data", "ephemeral": {"volumeClaimTemplate": template}}])
