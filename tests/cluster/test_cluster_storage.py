@@ -132,7 +132,9 @@ def test_a_volume_is_attached_to_the_node_before_its_pod_starts(lab: Lab) -> Non
 
 
 def test_a_second_pod_must_run_in_the_volumes_zone_and_waits_until_the_first_releases_it(lab: Lab) -> None:
-    lab.make(a_pod("second"))
+    other = {"matchFields": [{"key": "metadata.name", "operator": "NotIn", "values": [node_name_of(lab.pod())]}]}
+    required = {"requiredDuringSchedulingIgnoredDuringExecution": {"nodeSelectorTerms": [other]}}
+    lab.make(a_pod("second", affinity={"nodeAffinity": required}))
     lab.until(lambda: "FailedAttachVolume" in lab.events_of("second"), 30, 0.5)
     volume = lab.get(PERSISTENTVOLUMES, lab.claim()["spec"]["volumeName"])
     (term,) = volume["spec"]["nodeAffinity"]["required"]["nodeSelectorTerms"]
