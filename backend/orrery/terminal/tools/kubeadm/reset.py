@@ -89,3 +89,5 @@ def _empty(call: KubeadmCall, folder: str) -> None:
     for path in list(files.walk(folder, top_first=False)) if files.is_folder(folder) else ():
         if path != folder and files.exists(path) and (problem := files.remove(path)):
             call.warn(f"[reset] Failed to delete {path}: {problem}")
+    if not files.is_folder(folder) and (problem := files.make_folder(folder)):
+        call.warn(f"[reset] Failed to keep the empty directory {folder}: {problem}")
