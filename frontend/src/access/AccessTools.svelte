@@ -1,6 +1,7 @@
 <!-- In the top bar: one's role in a class. -->
 <script lang="ts">
   import Icon from '../parts/Icon.svelte';
+  import { route } from '../state/route.svelte';
   import { settings } from '../state/settings.svelte';
   import { t } from '../text/index.svelte';
   import { access } from './access.svelte';
@@ -18,8 +19,8 @@
     </button>
   {:else}
     <button class="button" data-testid="follow" aria-pressed={access.following} aria-label={followText} title={followText} onclick={() => (access.following = !access.following)}>
-      <Icon name="eye" /><span class:sr={narrow} data-testid="role">{role === 'viewer' ? t('access.viewer') : access.view.name}</span>
+      <Icon name="eye" /><span class:sr={narrow} data-testid="role">{role === 'viewer' ? t('access.viewer') : access.view.name || t('roster.who')}</span>
     </button>
-    {#if !settings.phone}<JoinButton />{/if}
+    {#if !settings.phone && !route.isExercises}<JoinButton />{/if}
   {/if}
 {/if}

@@ -7,6 +7,7 @@
   import { store } from '../state/store.svelte';
   import { clockText } from '../text/format';
   import { localize, t } from '../text/index.svelte';
+  import { exercise } from '../views/exercises/exercise.svelte';
   import type { BranchView } from '../wire';
   import { attempt } from './actions';
   import { branchName } from './branches';
@@ -54,7 +55,7 @@
 <div class="min-w-0 relative" bind:this={place}>
   <button class="chip touch aligned nowrap muted gap-4 border rounded-card pad-4-8" aria-expanded={open} aria-haspopup="true" title={t('branch.label')} data-testid="branches" onclick={() => (open = !open)}>
     <Icon name="branch" size={1.05} />
-    <span class="clip">{current ? branchName(current) : t('branch.main')}</span>
+    <span class="clip">{exercise.record ? t('view.exercise') : current ? branchName(current) : t('branch.main')}</span>
     {#if store.branches.length > 1}<span class="tag brass">{store.branches.length}</span>{/if}
   </button>
   {#if open}

@@ -113,4 +113,5 @@ export const exercises = {
   'roster.nobody': 'No student has started yet.',
   'roster.noProjector': 'No projector window answers. Open Orrery in another window of this browser.',
   'exercise.open': 'Open the exercise',
+  'exercise.undone': 'Back to just before: {action}',
 } as const;

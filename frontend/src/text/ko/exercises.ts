@@ -113,4 +113,5 @@ export const exercises = {
   'roster.nobody': '아직 시작한 학생이 없습니다.',
   'roster.noProjector': '프로젝터 창이 응답하지 않습니다. 이 브라우저의 다른 창에서 Orrery를 여세요.',
   'exercise.open': '실습 열기',
+  'exercise.undone': '이 작업 직전으로 돌아왔습니다: {action}',
 } as const;

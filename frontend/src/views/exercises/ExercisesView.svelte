@@ -3,6 +3,7 @@
   import { onMount } from 'svelte';
   import Icon from '../../parts/Icon.svelte';
   import { route } from '../../state/route.svelte';
+  import { settings } from '../../state/settings.svelte';
   import { teaching } from '../../teaching/teaching.svelte';
   import { localize, t } from '../../text/index.svelte';
   import { attempts } from './attempts.svelte';
@@ -43,17 +44,17 @@
         <h2>{t('view.exercises')}</h2>
         <span class="muted grow nowrap" data-testid="exercises-passed">{#if attempts.list}{t('exercise.passedCount', { passed: passed(cards), count: cards.length })}{/if}</span>
         <button class="button no-phone" data-need="present" data-testid="open-roster" onclick={() => teaching.openDesk()}><Icon name="projector" size={1.1} />{t('roster.title')}</button>
-        <button class="button" onclick={() => picker.click()}><Icon name="file" size={1.1} />{t('exercise.resume')}</button>
+        <button class="button" title={t('exercise.resume')} onclick={() => picker.click()}><Icon name="file" size={1.1} /><span class:sr={settings.phone}>{t('exercise.resume')}</span></button>
         <button class="button" disabled={cards.every(({ state }) => state === 'new')} data-testid="hand-in" onclick={() => (handingIn = true)}><Icon name="share" size={1.1} />{t('exercise.handIn')}</button>
       </header>
-      <p class="muted leading-wide">{t('exercise.lead')}</p>
+      <p class="muted leading-wide">{t('exercise.lead')}{#each attempts.list?.exams ?? [] as each (each.id)}{' · '}<a class="text-blue" href="#/exercises/{each.id}">{localize(each.title)}</a>{/each}</p>
       {#each byTopic(cards) as group (group.topic)}
         <section class="grid gap-8 one-column">
           <h3 class="text-brass">{t(`exercise.topic.${group.topic}`)} <span class="muted weight-500 text-16">{passed(group.cards)}/{group.cards.length}</span></h3>
           <Cards cards={group.cards} />
         </section>
       {:else}
-        <p class="muted" role="status">{attempts.problem || t('app.loading')}</p>
+        <p class="muted" role="status">{attempts.problem || t('inspect.loading')}</p>
       {/each}
       {#each attempts.list?.exams ?? [] as each (each.id)}
         <section class="card aligned wrapping gap-16" class:running={each.left_s}>

@@ -1,4 +1,4 @@
-<!-- The hints that were given, the next one, and the ways to the pictures. -->
+<!-- The hints that were given, the next one, and the ways to the pictures. A click leaves the focus in the terminal. -->
 <script lang="ts">
   import Icon from '../../parts/Icon.svelte';
   import { attempt } from '../../shell/actions';
@@ -31,7 +31,7 @@
     {/each}
   </div>
   <div class="toolbar">
-    <button class="button" disabled={!record.has_hint} data-testid="next-hint" onclick={next}><Icon name="hint" tone="brass" />{t(!record.has_hint ? 'exercise.noHint' : record.hints.length > 0 ? 'exercise.nextHint' : 'exercise.firstHint')}</button>
+    <button class="button" disabled={!record.has_hint} data-testid="next-hint" onmousedown={(event) => event.preventDefault()} onclick={next}><Icon name="hint" tone="brass" />{t(!record.has_hint ? 'exercise.noHint' : record.hints.length > 0 ? 'exercise.nextHint' : 'exercise.firstHint')}</button>
     <button class="button" data-testid="exercise-pictures" onclick={() => route.set({ view: route.cluster, choice: null })}><Icon name="overview" />{t('exercise.pictures')}</button>
   </div>
 </section>

@@ -5,7 +5,7 @@
 </script>
 
 <script lang="ts">
-  import { onMount, untrack } from 'svelte';
+  import { untrack } from 'svelte';
   import { access } from '../../access/access.svelte';
   import Icon from '../../parts/Icon.svelte';
   import Tabs from '../../parts/Tabs.svelte';
@@ -49,7 +49,7 @@
   let tab = $state<'task' | 'terminal'>('task');
   let sheet = $state<HTMLElement>();
 
-  onMount(() => void attempts.load());
+  $effect(() => void (id && untrack(() => attempts.load())));
   $effect.pre(() => {
     void id;
     attempts.problem = '';

@@ -43,7 +43,7 @@
     if (store.branches.some(({ id }) => id === run.branch)) void attempt(setFactor(run, 1));
   }
 
-  $effect(() => void (hurry && (store.second >= hurry.untilS || hurry.run.branch !== currentBranch.id) && slowDown()));
+  $effect(() => void (hurry && !exercise.moving && (store.second >= hurry.untilS || hurry.run.branch !== currentBranch.id) && slowDown()));
   onDestroy(() => hurry && slowDown());
 </script>
 
@@ -52,7 +52,7 @@
     <Icon name="undo" size={1.1} />{t('exercise.undo')}{#if last}<code class="mono muted clip weight-400">{last.text}</code>{/if}
   </button>
   <button class="button rigid" disabled={exercise.moving} title={t('exercise.restart')} data-testid="exercise-restart" onclick={() => (dialogs.restart = true)}><Icon name="again" size={1.1} /><span class:sr={settings.phone}>{t('exercise.restart')}</span></button>
-  <button class="button rigid push-end" aria-pressed={isFast} title={t('exercise.waitHint', { seconds: WAIT_S })} data-testid="exercise-wait" onclick={isFast ? slowDown : speedUp}><Icon name="skip" size={1.1} /><span class:sr={settings.phone}>{t('exercise.wait', { seconds: WAIT_S })}</span></button>
+  <button class="button rigid push-end" aria-pressed={isFast} title={t('exercise.waitHint', { seconds: WAIT_S })} data-testid="exercise-wait" onmousedown={(event) => event.preventDefault()} onclick={isFast ? slowDown : speedUp}><Icon name="skip" size={1.1} /><span class:sr={settings.phone}>{t('exercise.wait', { seconds: WAIT_S })}</span></button>
   {#if settings.phone || settings.units < 1400}
     <Dropdown class="button rigid" label={t('view.more')} testid="exercise-more" opens="above-end">
       {#snippet face()}<Icon name="ellipsis" />{/snippet}

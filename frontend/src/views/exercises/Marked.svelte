@@ -24,11 +24,12 @@
 </script>
 
 <!-- Not a <button>, which could not wrap within a line. The terminal keeps the focus, so that the text can be pasted at once. -->
-{#each spansOf(localize(text)) as span, index (index)}{#if !span.isCode}{span.text}{:else if copies}<span class="code mono relative break-anywhere rounded-small on-chip" role="button" tabindex="0" title={t('exercise.copy')} onmousedown={(event) => event.preventDefault()} onclick={() => copy(span.text, index)} onkeydown={(event) => byKey(event, span.text, index)}>{span.text}{#if copied === index}<span class="tag brass absolute" role="status">{t('exercise.copied')}</span>{/if}</span>{:else}<code class="code mono break-anywhere rounded-small on-chip">{span.text}</code>{/if}{/each}
+{#each spansOf(localize(text)) as span, index (index)}{#if !span.isCode}{span.text}{:else if copies}<span class="code mono relative break-anywhere rounded-small" role="button" tabindex="0" title={t('exercise.copy')} onmousedown={(event) => event.preventDefault()} onclick={() => copy(span.text, index)} onkeydown={(event) => byKey(event, span.text, index)}>{span.text}{#if copied === index}<span class="tag brass absolute" role="status">{t('exercise.copied')}</span>{/if}</span>{:else}<code class="code mono break-anywhere rounded-small">{span.text}</code>{/if}{/each}
 
 <style>
   .code {
     padding: 0 var(--space-4);
+    background: color-mix(in srgb, var(--line) 45%, transparent);
     white-space: pre-wrap;
     box-decoration-break: clone;
   }

@@ -30,6 +30,6 @@
   {#if problem}<p class="notice red above-6" role="alert">{problem}</p>{/if}
   {#snippet actions()}
     <button class="button" onclick={() => (exercise.offered = '')}>{t('exercise.cancel')}</button>
-    <button class="button primary" disabled={busy} data-testid="resume-yes" onclick={resume}>{t(busy ? 'app.loading' : 'exercise.continue')}</button>
+    <button class="button primary" disabled={busy} data-testid="resume-yes" onclick={resume}>{t(busy ? 'inspect.loading' : 'exercise.continue')}</button>
   {/snippet}
 </Dialog>

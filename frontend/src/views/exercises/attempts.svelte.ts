@@ -1,16 +1,19 @@
 /** What a student asks of the server, and the list of exercises with their progress. */
 import { access } from '../../access/access.svelte';
 import { attempt } from '../../shell/actions';
+import { toasts } from '../../shell/toasts.svelte';
 import { api } from '../../state/api';
 import { currentBranch } from '../../state/currentBranch.svelte';
 import { route } from '../../state/route.svelte';
 import { store } from '../../state/store.svelte';
+import { t } from '../../text/index.svelte';
 import type { ExamView, ExerciseList, ExerciseRequest, StudentAction } from '../../wire';
 import { exercise } from './exercise.svelte';
 
 const LOOK_MS = 30;
 const ARRIVES_MS = 15_000;
 const PREPARED_MS = 30_000;
+const LONGEST_ACTION = 100;
 
 class Attempts {
   list = $state.raw<ExerciseList | null>(null);
@@ -59,8 +62,8 @@ class Attempts {
     if (await this.move({ action: 'restart', exercise: id })) this.entries += 1;
   }
 
-  undo(id: string, { t_ns }: StudentAction): Promise<boolean> {
-    return this.move({ action: 'undo', exercise: id, t_ns });
+  async undo(id: string, { t_ns, text }: StudentAction): Promise<void> {
+    if (await this.move({ action: 'undo', exercise: id, t_ns })) toasts.say(t('exercise.undone', { action: text.slice(0, LONGEST_ACTION) }));
   }
 
   async openCopy(id: string, goal: string): Promise<void> {
