@@ -3,6 +3,7 @@
   import Icon from '../parts/Icon.svelte';
   import LanguageButton from '../shell/LanguageButton.svelte';
   import { settings } from '../state/settings.svelte';
+  import { store } from '../state/store.svelte';
   import { t } from '../text/index.svelte';
   import { access } from './access.svelte';
   import JoinButton from './JoinButton.svelte';
@@ -10,7 +11,7 @@
 
 {#snippet ways()}
   <button class="button" data-testid="look-around" onclick={() => (access.following = false)}>{t('access.look')}</button>
-  <JoinButton />
+  {#if !store.lesson?.exercise}<JoinButton />{/if}
 {/snippet}
 
 <header class="aligned gap-8 pad-0-8" data-keeps-following data-testid="following">

@@ -12,7 +12,7 @@ export interface Entry {
   need?: Need;
 }
 
-const entry = (view: ViewName, ...others: ViewName[]): Entry => ({ id: view, word: `view.${view}`, icon: view, views: [view, ...others] });
+const entry = (view: ViewName & IconName, ...others: ViewName[]): Entry => ({ id: view, word: `view.${view}`, icon: view, views: [view, ...others] });
 
 const EXERCISES = entry('exercises', 'exercise');
 const PICTURES = entry('pictures');

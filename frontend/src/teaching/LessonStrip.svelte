@@ -28,7 +28,8 @@
   const problem = $derived(playing.problem ?? (scene?.state === 'failed' ? scene.reason : null));
   const notes = $derived(alone && !away && (!question || isAnswered) ? localize(playing.desk?.notes ?? '') : '');
   const ends = $derived([...lesson.parts.slice(1).map(({ first }) => first), lesson.steps]);
-  showSteps(() => (teaching.isHere ? scene : undefined));
+  const isInLab = $derived(route.view === 'exercise');
+  showSteps(() => (teaching.isHere && !isInLab ? scene : undefined));
   const isLive = $derived(away !== null && store.run?.branch === playing.branch && !scene);
   $effect(() => void (isLive && teaching.leads && untrack(() => route.go(route.cluster))));
 </script>
@@ -56,7 +57,7 @@
   </div>
   {#if playing.exercise && !away}
     {#if teaching.leads && access.view.is_class && !alone}{#if !projector.shown}<StepProgress id={playing.exercise} />{/if}
-    {:else if route.view !== 'exercise' || route.part !== playing.exercise || access.follows}
+    {:else if !isInLab || route.part !== playing.exercise || access.follows}
       <p><button class="button primary text-18" data-testid="lesson-exercise" onclick={() => attempts.show(playing.exercise ?? '')}><Icon name="exercises" />{t('exercise.open')}</button></p>
     {/if}
   {/if}
