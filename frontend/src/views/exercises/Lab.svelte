@@ -47,17 +47,23 @@
   const isPassed = $derived(record?.state === 'passed');
   const isMissing = $derived(!(here && access.isOwnHere) && !access.follows && access.isKnown && store.run?.branch === currentBranch.id && !store.restoring && !exercise.moving && !attempts.problem);
   let tab = $state<'task' | 'terminal'>('task');
+  /** The last exercise whose own attempt this view has shown. */
+  let entered = '';
   let sheet = $state<HTMLElement>();
 
   $effect(() => void (id && untrack(() => attempts.load())));
+  $effect(() => void (here && access.isOwnHere && (entered = id)));
   $effect.pre(() => {
     void id;
+    entered = '';
     attempts.problem = '';
   });
   $effect(() => {
     if (!id) return void (route.view === 'exercise' && route.go('exercises'));
     if (!isMissing) return;
-    const timer = setTimeout(() => attempts.open(id), untrack(() => (currentBranch.id === 'main' || exercise.record ? 0 : SETTLES_MS)));
+    // Somebody who has chosen another branch stays there. A branch that the server has closed is opened again.
+    const go = () => (entered === id && !store.change ? route.go(route.cluster) : attempts.open(id));
+    const timer = setTimeout(go, untrack(() => (entered !== id && (currentBranch.id === 'main' || exercise.record) ? 0 : SETTLES_MS)));
     return () => clearTimeout(timer);
   });
   $effect.pre(() => {

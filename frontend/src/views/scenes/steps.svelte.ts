@@ -7,6 +7,7 @@ import { spotlight } from '../../stage/inside/spotlight.svelte';
 import { route } from '../../state/route.svelte';
 import { store } from '../../state/store.svelte';
 import type { SceneRecord } from '../../wire';
+import { exercise } from '../exercises/exercise.svelte';
 import { highlight } from './marking';
 import { presenter } from './presenter.svelte';
 import { placeOf } from './showing';
@@ -30,6 +31,7 @@ export function showSteps(sceneNow: () => SceneRecord | undefined): void {
     void step;
     if (!access.actsHere && !access.following) return; // people who look around stay where they are
     untrack(() => {
+      if (exercise.moving) return; // the scene is that of the branch which the page is leaving
       // If the page is opened after the scene has ended, it keeps the view from its address.
       if (!presenter.show || (scene?.state !== 'playing' && !presenter.replay)) return;
       const place = placeOf(presenter.show, (uid) => store.table('pod').get(`pod/${uid}`));
