@@ -125,14 +125,14 @@ def test_an_attempt_refuses_shortcuts_and_keeps_its_hints(server: LiveServer) ->
     versions = student.get("object/history", **web).json()["versions"]
     assert [each["changed"] for each in versions if each["t_ns"] <= begun_ns] == [[]]
     assert student.get("object", **web, at_ns=0).json()["object"]["spec"]["replicas"] == 0
-    assert "SECRET-CAUSE" not in json.dumps(snapshot) + student.get("events", type="InputTaken").text
+    assert "SECRET-CAUSE" not in json.dumps(snapshot) and not student.get("events", to_ns=begun_ns).json()["rows"]
     kubeconfig = student.get("kubeconfig").text
     student.scale(1)
     assert replicas(kubeconfig) == 1
     student.post("exercise/help").raise_for_status()
     student.post("exercise/help", aid="why").raise_for_status()
     assert student.get("story/why", subject="host:worker-1").status_code != 403
-    assert "SECRET-CAUSE" in student.get("events", type="InputTaken").text
+    assert student.get("events", to_ns=begun_ns).json()["rows"]
 
     student.ask("undo", t_ns=student.record["last_action"]["t_ns"]).raise_for_status()
     assert student.branch != first and replicas(kubeconfig) == 0 and student.record["hints_used"] == 2
@@ -219,6 +219,24 @@ def test_a_lesson_tells_its_exercise(server: LiveServer) -> None:
     presenter.send("start", id=presenter.get("lessons").json()["lessons"][0]["id"])
     assert presenter.arrive(0)["exercise"] == Member(server).lesson["exercise"] == "two-pods"
     presenter.send("end")
+
+
+@pytest.mark.long
+def test_without_a_class_real_clients_follow_the_attempt(tmp_path: Path) -> None:
+    (tmp_path / "exercise.yaml").write_text(EXERCISE)
+    server = LiveServer(tmp_path, "--checkpoint-memory", "300Mi", "--lesson", str(tmp_path / "exercise.yaml"))
+    try:
+        student = Student(server)
+        kubeconfig = student.get("kubeconfig").text
+        student.ask("prepare").raise_for_status()
+        student.ask("open").raise_for_status()
+        student.scale(1)
+        assert replicas(kubeconfig) == 1
+        student.ask("restart").raise_for_status()
+        assert replicas(kubeconfig) == 0
+        assert student.branch not in [each["branch"] for each in student.get("runs").json()["runs"]]
+    finally:
+        server.close()
 
 
 @pytest.mark.long
