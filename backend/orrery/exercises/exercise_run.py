@@ -13,6 +13,7 @@ from orrery.kernel import DEFAULT_EPOCH_S, MILLISECOND, localized
 from orrery.kernel.randomness import RandomStream
 from orrery.lessons.format import Exercise
 from orrery.records.exercises import Aid, Setback
+from orrery.records.stories import StoryLine
 from orrery.run.simulation import Simulation
 
 BEGIN, HELP, BLAMED = "exercise", "exercise-help", "exercise-blamed"
@@ -67,7 +68,8 @@ class ExerciseRun(Simulation):
         self.kernel.inbox.take(HELP, {"hints": list(hints), "aids": list(aids)})
 
     def _begin(self, payload: Mapping[str, Any]) -> None:
-        story = self.store.guard.call_always("a debrief", fault_story, self, payload["problem_ns"], otherwise=())
+        untold: tuple[StoryLine, ...] = ()
+        story = self.store.guard.call_always("a debrief", fault_story, self, payload["problem_ns"], otherwise=untold)
         self.attempt = Attempt(self, Exercise.model_validate(payload["exercise"]), payload["saved"], story)
 
     def _become_copy(self, payload: Mapping[str, Any]) -> None:

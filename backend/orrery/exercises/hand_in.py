@@ -70,7 +70,7 @@ def read_hand_in(text: str) -> HandIn:
         data = text if "{" in text else inflated("".join(text.rpartition("/")[2].split()))
         return HandIn.model_validate(read_json(data, max_depth=MAX_DEPTH))
     except RunError:
-        reason = localized("it is neither JSON nor a complete link", "JSON도, 온전한 링크도 아닙니다")
+        reason: str = localized("it is neither JSON nor a complete link", "JSON도, 온전한 링크도 아닙니다")
     except DocumentError as error:
         reason = error.args[0]
     except ValidationError as error:

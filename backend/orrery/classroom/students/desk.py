@@ -120,7 +120,7 @@ class ExerciseDesk:
             branch = self._make(key, earlier.label.name, earlier.label.seed, earlier, lambda new: new.create_until(
                 folder, until_ns, earlier.label.name
             ))
-            branch.parent, branch.forked_ns = source and source.id, until_ns
+            branch.parent, branch.forked_ns = source.id if source is not None else None, until_ns
             prepared = earlier.prepared.run if earlier.prepared is not None else None
             if prepared is not None and prepared.document.until_ns <= until_ns:
                 branch.prepared = prepared.process
