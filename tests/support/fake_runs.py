@@ -31,7 +31,10 @@ class FakeRuns:
             self.asked.append((name, method, path, person))
             return HttpReply(b"{}")
 
-        return SimpleNamespace(id=name, name=name, owner="", state="ready", connection=SimpleNamespace(request=request))
+        return SimpleNamespace(
+            id=name, name=name, owner="", state="ready", is_of_exercise=False,
+            connection=SimpleNamespace(request=request),
+        )
 
 
 def application(runs: FakeRuns, host: str = "127.0.0.1", people: People | None = None, public_url: str = "") -> Any:
