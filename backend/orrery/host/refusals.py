@@ -15,6 +15,7 @@ UNEXPECTED = localized(
     "an unexpected error occurred; see the server's log",
     "서버에 예기치 못한 오류가 났습니다. 자세한 내용은 서버 로그에 있습니다.",
 )
+NO_HELP_IN_EXAM = localized("an exam has no hints or aids", "시험에서는 힌트나 도움을 받을 수 없습니다.")
 
 
 class HttpReply(NamedTuple):
@@ -46,6 +47,10 @@ def unknown_flow(flow: int) -> Refusal:
         ),
         "flow",
     )
+
+
+def cannot_answer(error: Exception) -> str:
+    return localized("the run cannot answer: {error}", "실행이 응답할 수 없습니다: {error}", error=str(error))
 
 
 def refuse(code: int, message: str, field: str = "") -> HttpReply:

@@ -20,6 +20,7 @@ from orrery.classroom.students.seats import Seats, student_in
 from orrery.exercises.hand_in import HandIn
 from orrery.exercises.progress import AttemptProgress, TakenHelp
 from orrery.host.damage import joined
+from orrery.host.refusals import NO_HELP_IN_EXAM, cannot_answer
 from orrery.host.run_folder import RunFolder
 from orrery.kernel import localized
 from orrery.kernel.localized import error_message
@@ -156,7 +157,7 @@ class ExerciseDesk:
                 "힌트와 도움은 실습 자체에서만 받을 수 있습니다. 실습 목록에서 여세요.",
             ))
         if attempt.key.exam or self.clocks.is_sitting(attempt.key.student):
-            raise ValueError(localized("an exam has no hints or aids", "시험에서는 힌트나 도움을 받을 수 없습니다."))
+            raise ValueError(NO_HELP_IN_EXAM)
         async with self._turn(attempt.key.student):
             attempt = self._begun(attempt.key)
             own = self._wake(attempt)
@@ -375,6 +376,4 @@ async def _ask(branch: Branch, operation: str, **arguments: object) -> Any:
     try:
         return await branch.connection.ask(operation, arguments)
     except (RunLost, RunCallFailed) as error:
-        raise ValueError(localized(
-            "the run cannot answer: {error}", "실행이 응답할 수 없습니다: {error}", error=str(error)
-        )) from None
+        raise ValueError(cannot_answer(error)) from None

@@ -1,7 +1,7 @@
 """What an exercise keeps from its student: the aids that are not allowed, and its preparation."""
 
 from orrery.host.live_run import LiveRun
-from orrery.host.refusals import Refusal
+from orrery.host.refusals import NO_HELP_IN_EXAM, Refusal
 from orrery.kernel import localized
 from orrery.records.exercises import Aid
 
@@ -15,7 +15,6 @@ _NOT_TAKEN: dict[Aid, str] = {
         "이 실습에서는 그림이 힌트로 계산됩니다. 먼저 실습 패널에서 이 도움을 받으세요.",
     ),
 }
-_NOT_IN_EXAM = localized("an exam has no hints or aids", "시험에서는 힌트나 도움을 받을 수 없습니다.")
 _PREPARATION = localized(
     "this belongs to the preparation of the exercise: it is shown with the aid Why?, or when the exercise is solved",
     "실습을 준비하는 과정에 속한 내용입니다. '왜?' 도움을 받거나 실습을 풀면 볼 수 있습니다.",
@@ -25,7 +24,7 @@ _PREPARATION = localized(
 def need_aid(live_run: LiveRun, aid: Aid) -> None:
     """Raises Refusal."""
     if live_run.attempt is not None and aid not in live_run.attempt.allowed:
-        raise Refusal(403, _NOT_IN_EXAM if live_run.ends_s else _NOT_TAKEN[aid], "aid")
+        raise Refusal(403, NO_HELP_IN_EXAM if live_run.ends_s else _NOT_TAKEN[aid], "aid")
 
 
 def shown_from_ns(live_run: LiveRun) -> int:

@@ -5,7 +5,7 @@ from fastapi import APIRouter, Request, Response
 from orrery.branches.branch import Branch
 from orrery.branches.connection import RunCallFailed, RunLost
 from orrery.branches.run_manager import NotReady, RunManager
-from orrery.host.refusals import HttpReply, Refusal
+from orrery.host.refusals import HttpReply, Refusal, cannot_answer
 from orrery.kernel import localized
 from orrery.records.actions import ApplyRequest
 from orrery.records.objects import TryRequest
@@ -44,9 +44,7 @@ async def ask_run(branch: Branch, request: Request, path: str, body: bytes) -> R
             "응답하기 전에 실행이 중단되었습니다. 실행이 이어지면 작업이 반영되었는지 확인하세요.",
         )) from None
     except RunCallFailed as error:
-        raise Refusal(
-            503, localized("the run cannot answer: {error}", "실행이 응답할 수 없습니다: {error}", error=str(error))
-        ) from None
+        raise Refusal(503, cannot_answer(error)) from None
     return response_of(reply)
 
 
