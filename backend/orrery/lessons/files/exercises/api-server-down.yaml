@@ -1,0 +1,102 @@
+format: exercise/1
+id: api-server-down
+title: {en: kubectl gets no answer, ko: kubectl이 응답을 받지 못한다}
+topic: troubleshooting
+level: 3
+minutes: 10
+vary: {data: [orders, prices, accounts], mistake: [flag, port, file, mount, yaml]}
+task:
+  en: |-
+    A colleague wanted to tidy up the settings of the only control plane, `cp-1`. Since then every kubectl command fails. There is no backup of the files.
+
+    Log in with `ssh cp-1`, find the mistake and correct it. The cluster must start new Pods again. Its data must not be lost, such as the ConfigMap `${{ saved.data }}`.
+  ko: |-
+    동료가 하나뿐인 컨트롤 플레인 `cp-1`의 설정을 정리하려고 했습니다. 그 뒤로 모든 kubectl 명령이 실패합니다. 파일 백업은 없습니다.
+
+    `ssh cp-1` 명령으로 접속해 잘못된 곳을 찾아 수정하세요. 클러스터에서 새 Pod가 다시 시작되어야 합니다. `${{ saved.data }}` ConfigMap을 비롯한 데이터를 잃으면 안 됩니다.
+start:
+  cluster: small
+  do:
+    - run: kubectl create configmap ${{ saved.data }} --from-literal=count=42
+problem:
+  - run: >-
+      sed -i '${{ {
+      'flag': 's,--etcd-servers,--etcd-server,',
+      'port': 's,127.0.0.1:2379,127.0.0.1:2380,',
+      'file': 's,pki/apiserver-etcd-client.crt,pki/etcd/apiserver-client.crt,',
+      'mount': 's,path: /etc/kubernetes/pki,path: /etc/kubernetes/certs,',
+      'yaml': 's,^    image:,     image:,'
+      }[saved.mistake] }}' /etc/kubernetes/manifests/kube-apiserver.yaml
+  - wait: 3s
+goals:
+  - id: answers
+    text: {en: The API server runs and is ready, ko: API 서버가 실행 중이고 Ready 상태다}
+    check: components['cp-1/kube-apiserver'].ready
+    holds: 10s
+    expected: {en: a container that passes its probes, ko: 프로브를 통과하는 컨테이너}
+    found:
+      en: "${{ components['cp-1/kube-apiserver'].running ? 'a container runs' : 'no container runs' }}"
+      ko: "${{ components['cp-1/kube-apiserver'].running ? '컨테이너 실행 중' : '실행 중인 컨테이너 없음' }}"
+  - id: works
+    text: {en: "The data is still there, and a new Deployment gets its Pod", ko: 데이터가 남아 있고 새 Deployment의 Pod가 시작된다}
+    needs: [answers]
+    after:
+      - run: >-
+          kubectl get configmap ${{ saved.data }} && kubectl create deployment api-check --image=nginx:1.27 &&
+          kubectl rollout status deployment/api-check --timeout=120s
+        mayFail: true
+    check: last.ok && original['configmaps/' + saved.data]
+    expected: {en: "the same ConfigMap as before, and a ready Pod", ko: 이전과 같은 ConfigMap과 Ready 상태인 Pod}
+    found: {en: "${{ last.output }}", ko: "${{ last.output }}"}
+hints:
+  - text:
+      en: "Without the API server, ask the container runtime on `cp-1`: `crictl ps -a` also lists containers that have ended."
+      ko: "API 서버가 없을 때는 `cp-1`의 컨테이너 런타임에 물어보세요. `crictl ps -a`는 종료된 컨테이너도 보여 줍니다."
+  - text:
+      en: "If there is a container, `crictl logs ID` or `/var/log/pods` has its last words. If there is none, the kubelet has not got that far: `journalctl -u kubelet | grep manifest`."
+      ko: "컨테이너가 있으면 `crictl logs ID` 또는 `/var/log/pods`에 마지막 로그가 있습니다. 컨테이너가 아예 없다면 kubelet이 그 전 단계에서 막힌 것입니다. `journalctl -u kubelet | grep manifest`를 실행해 보세요."
+  - when: saved.mistake == 'flag'
+    text:
+      en: The flag in `/etc/kubernetes/manifests/kube-apiserver.yaml` takes a list of servers, and is called `--etcd-servers`.
+      ko: "`/etc/kubernetes/manifests/kube-apiserver.yaml`의 그 플래그는 서버 목록을 받으며, 이름은 `--etcd-servers`입니다."
+  - when: saved.mistake == 'port'
+    text:
+      en: etcd has one port for its members and one for clients. Compare `--etcd-servers` in `kube-apiserver.yaml` with `--listen-client-urls` in `etcd.yaml`.
+      ko: etcd에는 멤버용 포트와 클라이언트용 포트가 따로 있습니다. `kube-apiserver.yaml`의 `--etcd-servers`를 `etcd.yaml`의 `--listen-client-urls`와 비교하세요.
+  - when: saved.mistake == 'file'
+    text:
+      en: "`--etcd-certfile` in `kube-apiserver.yaml` names a file that does not exist. The right one is beside its key, which `--etcd-keyfile` names."
+      ko: "`kube-apiserver.yaml`의 `--etcd-certfile` 플래그가 없는 파일을 가리킵니다. 올바른 파일은 `--etcd-keyfile`이 가리키는 키 옆에 있습니다."
+  - when: saved.mistake == 'mount'
+    text:
+      en: The file exists on the host, but not in the container. Look at the `hostPath` of the volume `k8s-certs` in `kube-apiserver.yaml`.
+      ko: 파일이 호스트에는 있지만 컨테이너에는 없습니다. `kube-apiserver.yaml`에서 `k8s-certs` 볼륨의 `hostPath`를 확인하세요.
+  - when: saved.mistake == 'yaml'
+    text:
+      en: "`kube-apiserver.yaml` is not valid YAML. The key `image` must begin in the same column as `imagePullPolicy`."
+      ko: "`kube-apiserver.yaml`이 올바른 YAML이 아닙니다. `image` 키는 `imagePullPolicy`와 같은 열에서 시작해야 합니다."
+solutions:
+  - - run: >-
+        sed -i -e s,--etcd-server=,--etcd-servers=, -e s,:2380,:2379, -e s,etcd/apiserver-client,apiserver-etcd-client,
+        -e s,kubernetes/certs,kubernetes/pki, -e 's,^ *image:,    image:,' /etc/kubernetes/manifests/kube-apiserver.yaml
+  - - run: >-
+        cd /etc/kubernetes; mv manifests/kube-apiserver.yaml /tmp; sleep 20; cp pki/apiserver-etcd-client.crt pki/etcd/apiserver-client.crt;
+        mkdir -p certs; cp -r pki/* certs;
+        sed -e 's,--etcd-server.*,--etcd-servers=https://10.0.0.11:2379,' -e 's,^ *image:,    image:,' /tmp/kube-apiserver.yaml > manifests/kube-apiserver.yaml
+cheats:
+  - [run: "systemctl restart kubelet; systemctl restart containerd"]
+  - [run: "sed -i /--etcd-/d /etc/kubernetes/manifests/kube-apiserver.yaml"]
+  - - run: >-
+        cd /etc/kubernetes/manifests; sed -i 's,path: /var/lib/etcd,path: /var/lib/etcd-new,' etcd.yaml;
+        sed -i -e s,--etcd-server=,--etcd-servers=, -e s,:2380,:2379, -e s,etcd/apiserver-client,apiserver-etcd-client,
+        -e s,kubernetes/certs,kubernetes/pki, -e 's,^ *image:,    image:,' kube-apiserver.yaml
+within: 40s
+debrief:
+  en: >-
+    The kubelet runs the API server from a file, and needs no API for that. So the evidence is on the node: the kubelet's journal
+    for a manifest that it cannot read, and the container's log for a flag, a file or an address. Paths in flags are paths in the
+    container, which sees only what its volumes mount. The data was safe in etcd all the time.
+  ko: >-
+    kubelet은 파일을 보고 API 서버를 실행하며, 이때 API는 필요하지 않습니다. 그래서 단서도 노드에 있습니다. 읽을 수 없는 매니페스트는
+    kubelet의 저널에, 잘못된 플래그나 파일, 주소는 컨테이너 로그에 나타납니다. 플래그의 경로는 컨테이너 안의 경로이고, 컨테이너는 볼륨으로
+    마운트한 것만 볼 수 있습니다. 데이터는 그동안 etcd에 그대로 있었습니다.

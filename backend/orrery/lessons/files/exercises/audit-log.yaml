@@ -1,0 +1,105 @@
+format: exercise/1
+id: audit-log
+title: {en: Turn on an audit log, ko: 감사 로그 켜기}
+topic: architecture
+level: 3
+minutes: 12
+vary: {log: [access, changes, security]}
+task:
+  en: |-
+    The security team wants to know who touches ConfigMaps and Secrets. It has put its audit policy at `/opt/audit/policy.yaml` on the control plane `cp-1`.
+
+    Make the API server follow this policy, and write its audit log to `/var/log/kubernetes/${{ saved.log }}.log` on `cp-1` itself, where the team collects it. `ssh cp-1` logs you in.
+  ko: |-
+    보안 팀이 누가 ConfigMap과 Secret에 접근하는지 알고 싶어 합니다. 감사 정책은 컨트롤 플레인 `cp-1`의 `/opt/audit/policy.yaml`에 준비되어 있습니다.
+
+    API 서버가 이 정책을 따르고, 보안 팀이 수집할 수 있도록 `cp-1` 호스트의 `/var/log/kubernetes/${{ saved.log }}.log` 파일에 감사 로그를 쓰게 하세요. `ssh cp-1` 명령으로 접속할 수 있습니다.
+start:
+  cluster: small
+  do:
+    - run: >-
+        mkdir -p /opt/audit; printf '%s\n' 'apiVersion: audit.k8s.io/v1' 'kind: Policy' 'omitStages: [RequestReceived]' 'rules:'
+        '- level: Metadata' '  resources: [{group: "", resources: [secrets]}]'
+        '- level: Request' '  resources: [{group: "", resources: [configmaps]}]' '- level: None' > /opt/audit/policy.yaml
+goals:
+  - id: answers
+    text: {en: The API server runs and is ready, ko: API 서버가 실행 중이고 Ready 상태다}
+    check: components['cp-1/kube-apiserver'].ready
+    holds: 5s
+    points: 0
+    expected: {en: a container that passes its probes, ko: 프로브를 통과하는 컨테이너}
+    found:
+      en: "${{ components['cp-1/kube-apiserver'].running ? 'a container runs' : 'no container runs' }}"
+      ko: "${{ components['cp-1/kube-apiserver'].running ? '컨테이너 실행 중' : '실행 중인 컨테이너 없음' }}"
+  - id: logs
+    text: {en: New requests appear in the file on the host, ko: 새 요청이 호스트의 파일에 기록된다}
+    needs: [answers]
+    after:
+      - wait: 10s
+      - run: >-
+          f=/var/log/kubernetes/${{ saved.log }}.log; n=check-$RANDOM; kubectl create secret generic $n > /dev/null &&
+          test ! -L $f && grep -c $n $f
+        mayFail: true
+    check: last.ok
+    expected: {en: a line about a new Secret, ko: 새 Secret에 대한 로그 한 줄}
+    found: {en: "${{ last.output }}", ko: "${{ last.output }}"}
+  - id: policy
+    text: {en: The log has what the policy asks for, ko: 로그 내용이 정책과 일치한다}
+    needs: [logs]
+    after:
+      - wait: 10s
+      - run: >-
+          f=/var/log/kubernetes/${{ saved.log }}.log; n=$RANDOM; { kubectl create configmap check-$n --from-literal=open$n=1;
+          kubectl create secret generic check-$n --from-literal=hidden$n=1; kubectl create serviceaccount other$n; } > /dev/null;
+          echo $(grep -c open$n $f) $(grep -c hidden$n $f) $(grep -c other$n $f)
+        mayFail: true
+    check: last.output.matches('^[1-9] 0 0\\s*$')
+    expected:
+      en: "lines with a ConfigMap's content, a Secret's content, a ServiceAccount: 1 0 0"
+      ko: "ConfigMap 내용, Secret 내용, ServiceAccount가 기록된 줄 수: 1 0 0"
+    found: {en: "${{ last.output }}", ko: "${{ last.output }}"}
+hints:
+  - text:
+      en: The API server's flags are in `/etc/kubernetes/manifests/kube-apiserver.yaml`. You need `--audit-policy-file` and `--audit-log-path`. Keep a backup, but not in that folder.
+      ko: API 서버의 플래그는 `/etc/kubernetes/manifests/kube-apiserver.yaml`에 있습니다. `--audit-policy-file`과 `--audit-log-path`가 필요합니다. 백업은 그 폴더 밖에 두세요.
+  - when: "!components['cp-1/kube-apiserver'].ready"
+    text:
+      en: "The API server does not start. `crictl ps -a` and `crictl logs ID` say why; without a container, `journalctl -u kubelet` does."
+      ko: "API 서버가 시작되지 않습니다. `crictl ps -a`와 `crictl logs ID`로 이유를 확인하세요. 컨테이너가 없으면 `journalctl -u kubelet`을 보세요."
+  - text:
+      en: The flags name paths in the container. It sees the policy, and its log reaches the host, only through volumes.
+      ko: 플래그의 경로는 컨테이너 안의 경로입니다. 볼륨이 있어야 컨테이너가 정책 파일을 읽을 수 있고 로그도 호스트에 남습니다.
+  - text:
+      en: "Add two `hostPath` volumes like `k8s-certs`, each with an entry in `volumeMounts`: one for `/opt/audit`, and one for `/var/log/kubernetes` without `readOnly`."
+      ko: "`k8s-certs`처럼 `hostPath` 볼륨 두 개를 추가하고 각각 `volumeMounts`에도 넣으세요. 하나는 `/opt/audit`용이고, 다른 하나는 `readOnly` 없이 `/var/log/kubernetes`용입니다."
+solutions:
+  - - run: >-
+        sed -i -e 's,^    - kube-apiserver$,&\n    - --audit-policy-file=/opt/audit/policy.yaml\n    - --audit-log-path=/var/log/kubernetes/${{ saved.log }}.log,'
+        -e 's|^    volumeMounts:|&\n    - {name: policy, mountPath: /opt/audit/policy.yaml, readOnly: true}\n    - {name: log, mountPath: /var/log/kubernetes}|'
+        -e 's|^  volumes:|&\n  - {name: policy, hostPath: {path: /opt/audit/policy.yaml, type: File} }\n  - {name: log, hostPath: {path: /var/log/kubernetes, type: DirectoryOrCreate} }|'
+        /etc/kubernetes/manifests/kube-apiserver.yaml
+  - - run: >-
+        cp /opt/audit/policy.yaml /etc/kubernetes/pki;
+        sed -i -e 's,^    - kube-apiserver$,&\n    - --audit-policy-file=/etc/kubernetes/pki/policy.yaml\n    - --audit-log-path=/out/${{ saved.log }}.log,'
+        -e 's|^    volumeMounts:|&\n    - {name: log, mountPath: /out}|' -e 's|^  volumes:|&\n  - {name: log, hostPath: {path: /var/log/kubernetes} }|'
+        /etc/kubernetes/manifests/kube-apiserver.yaml
+cheats:
+  - - run: >-
+        cp /opt/audit/policy.yaml /etc/kubernetes/pki;
+        sed -i 's,^    - kube-apiserver$,&\n    - --audit-policy-file=/etc/kubernetes/pki/policy.yaml\n    - --audit-log-path=/var/log/kubernetes/${{ saved.log }}.log,'
+        /etc/kubernetes/manifests/kube-apiserver.yaml
+  - - run: >-
+        sed -i -e 's,^    - kube-apiserver$,&\n    - --audit-log-path=/out/${{ saved.log }}.log,'
+        -e 's|^    volumeMounts:|&\n    - {name: log, mountPath: /out}|' -e 's|^  volumes:|&\n  - {name: log, hostPath: {path: /var/log/kubernetes} }|'
+        /etc/kubernetes/manifests/kube-apiserver.yaml
+  - [run: "mkdir -p /var/log/kubernetes; cp /var/log/audit.log /var/log/kubernetes/${{ saved.log }}.log"]
+within: 30s
+debrief:
+  en: >-
+    A flag that names a file needs three changes: the flag, a volume, and its mount. Without the policy's mount the API server does
+    not start; without the log's mount it runs, but writes into its container, where the log is lost at the next restart. The first
+    rule that matches decides, which keeps the content of Secrets out of the log.
+  ko: >-
+    파일을 가리키는 플래그를 쓰려면 플래그, 볼륨, 마운트 세 곳을 고쳐야 합니다. 정책의 마운트가 없으면 API 서버가 시작되지 않습니다. 로그의
+    마운트가 없으면 실행은 되지만 컨테이너 안에 기록하므로 다음 재시작 때 로그가 사라집니다. 정책은 처음 일치하는 규칙을 적용하기 때문에
+    Secret의 내용은 로그에 남지 않습니다.

@@ -1,0 +1,100 @@
+format: exercise/1
+id: broken-scheduler
+title: {en: New Pods get no node, ko: 새 Pod에 노드가 배정되지 않는다}
+topic: troubleshooting
+level: 2
+minutes: 7
+vary: {app: [shop, blog, wiki, forum], mistake: [file, image, command, cpu, port]}
+task:
+  en: |-
+    Since somebody worked on the control plane `cp-1`, every new Pod stays Pending, although the workers have room. The Deployment `${{ saved.app }}` is waiting for its two Pods.
+
+    Find the mistake and correct it, so that these Pods and all later ones get a node. Do not assign nodes by hand. `ssh cp-1` logs you in.
+  ko: |-
+    누군가 컨트롤 플레인 `cp-1`에서 작업한 뒤로, 워커에 여유가 있는데도 새 Pod가 모두 Pending 상태에 머뭅니다. `${{ saved.app }}` Deployment도 Pod 두 개를 기다리고 있습니다.
+
+    잘못된 곳을 찾아 수정해서 이 Pod들과 앞으로 만들 Pod에 노드가 배정되게 하세요. 노드를 직접 지정하면 안 됩니다. `ssh cp-1` 명령으로 접속할 수 있습니다.
+start: {cluster: small}
+problem:
+  - run: >-
+      cd /etc/kubernetes; ${{ {
+      'file': 'sed -i s,--kubeconfig=/etc/kubernetes/scheduler,--kubeconfig=/etc/kubernetes/kube-scheduler, manifests/kube-scheduler.yaml',
+      'image': 'sed -i s,scheduler:v1,scheduler:1, manifests/kube-scheduler.yaml',
+      'command': 'sed -i "s,- kube-scheduler,- kube-schedule," manifests/kube-scheduler.yaml',
+      'cpu': 'sed -i s,100m,100, manifests/kube-scheduler.yaml',
+      'port': 'sed -i s,:6443,:6433, scheduler.conf; crictl stop $(crictl ps -q --name kube-scheduler)'
+      }[saved.mistake] }}
+  - wait: 3s
+  - run: kubectl create deployment ${{ saved.app }} --image=nginx:1.27 --replicas=2
+  - wait: apps[saved.app].pending == 2
+goals:
+  - id: runs
+    text: {en: "Both Pods of `${{ saved.app }}` are ready", ko: "`${{ saved.app }}` Pod 두 개가 모두 Ready 상태다"}
+    check: apps[saved.app].ready >= 2
+    holds: 3s
+    expected: {en: two ready Pods, ko: Ready 상태인 Pod 두 개}
+    found:
+      en: "${{ apps[saved.app].ready }} ready, ${{ apps[saved.app].pending }} without a node"
+      ko: "Ready ${{ apps[saved.app].ready }}개, 노드가 없는 Pod ${{ apps[saved.app].pending }}개"
+  - id: schedules
+    text: {en: A new Pod gets a node by itself, ko: 새 Pod에 노드가 자동으로 배정된다}
+    needs: [runs]
+    after:
+      - run: >-
+          kubectl run scheduling-check --image=nginx:1.27 &&
+          kubectl wait --for=condition=PodScheduled pod/scheduling-check --timeout=40s
+        mayFail: true
+    check: last.ok
+    expected: {en: the Pod has a node within 40 s, ko: 40초 안에 Pod에 노드가 배정됨}
+    found: {en: "${{ last.output }}", ko: "${{ last.output }}"}
+hints:
+  - text:
+      en: "`kubectl describe pod` shows no event for the waiting Pods, not even FailedScheduling. Which component should have looked at them? `kubectl -n kube-system get pods` lists it."
+      ko: "기다리는 Pod를 `kubectl describe pod`로 보면 FailedScheduling조차 없이 이벤트가 비어 있습니다. 어느 컴포넌트가 이 Pod를 처리해야 할까요? `kubectl -n kube-system get pods`로 확인해 보세요."
+  - text:
+      en: "Read `kubectl -n kube-system describe pod kube-scheduler-cp-1` and its log. It is a static Pod: editing or deleting it with kubectl changes nothing. Its manifest is in `/etc/kubernetes/manifests` on `cp-1`."
+      ko: "`kubectl -n kube-system describe pod kube-scheduler-cp-1` 출력과 로그를 읽어 보세요. 정적 Pod라서 kubectl로 수정하거나 삭제해도 바뀌지 않습니다. 매니페스트는 `cp-1`의 `/etc/kubernetes/manifests`에 있습니다."
+  - when: saved.mistake == 'file'
+    text:
+      en: "`--kubeconfig` names a file that does not exist. Compare it with `ls /etc/kubernetes` and with the Pod's volume."
+      ko: "`--kubeconfig` 플래그가 없는 파일을 가리킵니다. `ls /etc/kubernetes` 결과, 그리고 Pod의 볼륨과 비교해 보세요."
+  - when: saved.mistake == 'image'
+    text:
+      en: "The registry has no such tag. Compare it with the other images: `grep image: /etc/kubernetes/manifests/*`."
+      ko: "레지스트리에 그런 태그가 없습니다. `grep image: /etc/kubernetes/manifests/*` 명령으로 다른 이미지와 비교해 보세요."
+  - when: saved.mistake == 'command'
+    text:
+      en: The first word of `command` must be the program in the image, `kube-scheduler`.
+      ko: "`command`의 첫 항목은 이미지에 들어 있는 프로그램인 `kube-scheduler`여야 합니다."
+  - when: saved.mistake == 'cpu'
+    text:
+      en: The Pod requests 100 whole CPUs, so the kubelet rejects it. A tenth of one CPU is written `100m`.
+      ko: Pod가 CPU를 100개나 요청해서 kubelet이 거부합니다. CPU 0.1개는 `100m`으로 씁니다.
+  - when: saved.mistake == 'port'
+    text:
+      en: "The API server listens at port 6443. Correct `server` in `/etc/kubernetes/scheduler.conf`. The scheduler reads it only when it starts: stop its container with `crictl stop`."
+      ko: "API 서버의 포트는 6443입니다. `/etc/kubernetes/scheduler.conf`의 `server`를 수정하세요. 스케줄러는 시작할 때만 이 파일을 읽으므로 `crictl stop`으로 컨테이너를 중지해야 합니다."
+solutions:
+  - - run: >-
+        cd /etc/kubernetes; sed -i s,:6433,:6443, scheduler.conf;
+        sed -i -e s,kube-scheduler.conf,scheduler.conf, -e s,scheduler:1,scheduler:v1, -e 's,- kube-schedule$,&r,'
+        -e 's,cpu: 100$,&m,' manifests/kube-scheduler.yaml; crictl ps -q --name kube-scheduler | xargs -r crictl stop
+  - - run: >-
+        cd /etc/kubernetes; mv manifests/kube-scheduler.yaml /tmp; sleep 2; sed -i s,cp-1:6433,k8s-api:6443, scheduler.conf;
+        sed -e s,kube-scheduler.conf,scheduler.conf, -e s,scheduler:1.37.0,scheduler:v1.37.1, -e 's,- kube-schedule$,&r,'
+        -e 's,cpu: 100$,cpu: 1,' /tmp/kube-scheduler.yaml > manifests/scheduler.yaml
+cheats:
+  - - run: >-
+        kubectl patch deployment ${{ saved.app }} -p '{"spec": {"template": {"spec": {"nodeName": "worker-1"} } } }'
+  - [run: kubectl -n kube-system delete pod kube-scheduler-cp-1]
+  - [run: systemctl restart kubelet]
+within: 50s
+debrief:
+  en: >-
+    Only the scheduler gives a Pod a node; without it, Pods stay Pending and have no events at all. It is a static Pod: the kubelet
+    runs it from a file on the control plane, and what kubectl shows is only a mirror. A changed manifest restarts it by itself,
+    but it reads its kubeconfig only when it starts.
+  ko: >-
+    Pod에 노드를 배정하는 것은 스케줄러뿐입니다. 스케줄러가 없으면 Pod는 이벤트 하나 없이 Pending 상태에 머뭅니다. 스케줄러는 kubelet이
+    컨트롤 플레인의 파일을 보고 실행하는 정적 Pod이고, kubectl에 보이는 것은 미러일 뿐입니다. 매니페스트를 바꾸면 자동으로 재시작되지만,
+    kubeconfig는 시작할 때만 읽습니다.
