@@ -93,7 +93,8 @@ def test_journalctl_filters_by_unit_time_priority_and_text(terminal: TerminalCli
     assert plain(terminal.run("journalctl -u etcd -u kube-apiserver -o cat -n 1")) != []
     assert terminal.run("journalctl -u nothing-of-the-kind") == "-- No entries --\n"
     assert terminal.run("journalctl --since '-1s' -p err") == "-- No entries --\n"
-    assert all("leader" in line for line in plain(terminal.run("journalctl --merge -u kube-scheduler -g leader")))
+    note, *lines = plain(terminal.run("journalctl --merge -u kube-scheduler -g leader"))
+    assert "no such unit" in note and all("leader" in line for line in lines)
     first = orjson.loads(terminal.run("journalctl -u kube-apiserver -o json -n 1"))
     assert first["_HOSTNAME"] == "cp-1" and first["_SYSTEMD_UNIT"] == "kube-apiserver.service"
     assert "Failed to parse timestamp: soon" in terminal.run("journalctl --since soon")
