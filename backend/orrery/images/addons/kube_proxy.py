@@ -51,7 +51,11 @@ class ProxyProcess:
         self._is_waiting = False  # for a container; otherwise somebody keeps it down
         self._has_read = True  # the settings are new
         self._process = machine.host.add_process(NAME, self._main)
-        self._process.on_end = lambda reason: self._ended and self._ended.set()
+        self._process.on_end = self._tell_container
+
+    def _tell_container(self, reason: str) -> None:
+        if self._ended is not None:
+            self._ended.set()
 
     async def _main(self, process: Process) -> None:
         is_by_hand, self._has_read, self._is_waiting = not self._has_read, False, False
