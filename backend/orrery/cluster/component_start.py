@@ -13,7 +13,7 @@ from orrery.cluster.program_flags import ETCD, FILE, StartFailure, kind_of, read
 from orrery.kernel import SECOND, Process, sleep
 from orrery.machinery.time import format_micro_time
 from orrery.machinery.workloads.image_references import parse_reference
-from orrery.node.containerd.component_pods import ComponentPod, command_of
+from orrery.node.containerd.component_pods import ComponentPod, Spec, command_of
 from orrery.node.kubelet.manifests.static_pods import StaticPod
 
 _RETRY_PAUSES_S = (1, 2, 3, 5, 9)  # kube-apiserver waits 20 s for etcd
@@ -43,7 +43,7 @@ class ComponentStart:
 
     def __init__(self, cluster: Cluster, process: Process, usual: StaticPod, component: ComponentPod | None) -> None:
         node = cluster.pods.nodes.get(process.host.name)
-        container = component.container if component else {"command": usual.command, "image": usual.image}
+        container: Spec = component.container if component else {"command": usual.command, "image": usual.image}
         self.process = process
         self.is_static = component is not None
         self.files = MountedFiles(FilesOfHost(cluster.config, process.host, node.machine if node else None), component)

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+
 from orrery.apiserver.admission_config import ManifestFolder
 from orrery.cluster import pki_files
 from orrery.cluster.config import ClusterConfig
@@ -34,7 +36,7 @@ class FilesOfHost:
 
     def is_folder(self, path: str) -> bool:
         begin = f"{path.rstrip('/')}/"
-        root = self._machine.folders.get(HOST, {}) if self._machine else {}
+        root: Mapping[str, str | None] = self._machine.folders.get(HOST, {}) if self._machine else {}
         names = (*self.host.disk.list(begin), *pki_files.paths(self.config, self.host), *root)
         return root.get(path, "") is None or any(name.startswith(begin) for name in names)
 
