@@ -90,12 +90,12 @@ def test_journalctl_shows_a_missing_unit_from_another_host_and_says_so(terminal:
 
 
 def test_journalctl_filters_by_unit_time_priority_and_text(terminal: TerminalClient) -> None:
-    assert plain(terminal.run("journalctl -u etcd -u kube-apiserver -o cat -n 1")) != []
+    assert plain(terminal.run("journalctl -u etcd -u kube-apiserver -o cat -n 1 2>/dev/null")) != []
     assert terminal.run("journalctl -u nothing-of-the-kind") == "-- No entries --\n"
     assert terminal.run("journalctl --since '-1s' -p err") == "-- No entries --\n"
     note, *lines = plain(terminal.run("journalctl --merge -u kube-scheduler -g leader"))
     assert "no such unit" in note and all("leader" in line for line in lines)
-    first = orjson.loads(terminal.run("journalctl -u kube-apiserver -o json -n 1"))
+    first = orjson.loads(terminal.run("journalctl -u kube-apiserver -o json -n 1 2>/dev/null"))
     assert first["_HOSTNAME"] == "cp-1" and first["_SYSTEMD_UNIT"] == "kube-apiserver.service"
     assert "Failed to parse timestamp: soon" in terminal.run("journalctl --since soon")
 
