@@ -9,14 +9,15 @@ from orrery.run.simulation import Simulation
 from orrery.run.stories.flow_story import group_of
 from orrery.run.stories.lines import joined, story_of
 from orrery.run.stories.names import YOU, cut
-from orrery.run.stories.steps import StoryStep
+from orrery.run.stories.steps import ORIGINS, StoryStep
 
 SOMEBODY = localized("Somebody", "누군가")
 LONGEST_COMMAND = 160
 
 
 def fault_story(run: Simulation, from_ns: int) -> tuple[StoryLine, ...]:
-    """From an instant until now. Typed lines are told in full, also those that no flow follows from."""
+    """From an instant until now. Typed lines are told in full. Of what they are not known to have caused, such as
+    the end of the boot, only troubles are told."""
     inputs = run.kernel.inbox.inputs
     typed = [
         StoryStep(
@@ -27,7 +28,9 @@ def fault_story(run: Simulation, from_ns: int) -> tuple[StoryLine, ...]:
         if item.kind == "terminal-line" and (command := " ".join(item.payload["text"].split()))
     ]
     groups: dict[tuple[str, str], list[StoryStep]] = {}
-    for step in run.projections.stories.log.since(from_ns):
+    steps = run.projections.stories.log.since(from_ns)
+    own = {flow for step in steps if step.kind in ORIGINS for flow in step.flows}
+    for step in (each for each in steps if each.tone in ("bad", "wait", "unknown") or own & {*each.flows}):
         if step.actor != YOU:
             groups.setdefault(group_of(step), []).append(step)
         elif not step.text.startswith("ran "):

@@ -50,10 +50,22 @@ def filled(observer: Observer, text: Text | None) -> Words:
 
 def found_for(observer: Observer, goal: Goal) -> Words:
     """Without a text of its own: the values that the condition reads."""
+    if (name := _missing_object(observer, goal)) is not None:
+        return words(localized("{object} does not exist", "{object} 오브젝트가 없음", object=name))
     if goal.found is not None:
         return filled(observer, goal.found)
     names = [name for name in dict.fromkeys(_VARIABLE.findall(goal.check)) if not name.startswith("saved")]
     return filled(observer, ", ".join(f"{name} = ${{{{ {name} }}}}" for name in names) or "false")
+
+
+def _missing_object(observer: Observer, goal: Goal) -> str | None:
+    try:
+        if "objects[" in goal.check:
+            observer.value(goal.check)
+    except CelError as error:
+        found = re.fullmatch(r"no such key: ([a-z]+/\S+)", str(error))
+        return found[1] if found else None
+    return None
 
 
 def not_checked(error: Exception) -> Words:

@@ -3,7 +3,7 @@ id: cronjob-piles-up
 title:
   en: A CronJob that piles up
   ko: 쌓여 가는 CronJob
-topic: troubleshooting
+topic: workloads
 level: 2
 minutes: 10
 vary: {app: [export, invoices, sync, digest]}

@@ -3,7 +3,7 @@ id: pending-pods
 title:
   en: Pods that stay Pending
   ko: Pending에 머무는 Pod
-topic: troubleshooting
+topic: workloads
 level: 1
 minutes: 7
 allow: [pictures]
