@@ -27,7 +27,8 @@ help: ## list these commands
 run: $(VENV)/run.stamp ## install what is needed, start the server, open it in a browser (ARGS="--port 8001")
 	$(BIN)/orrery serve --open $(ARGS)
 
-test: check test-frontend browser $(WORKER) ## set everything up and run all tests but the long ones
+test: setup browser ## set everything up and run all tests but the long ones
+	$(MAKE) --no-print-directory -j 2 check test-frontend
 	$(PY) tests/run.py $(ARGS)
 
 setup: $(VENV)/dev.stamp frontend/node_modules/.package-lock.json $(WORKER) ## set up for development

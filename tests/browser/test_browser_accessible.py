@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+import pytest
 from browser_stage import VIEWS, Stage
 
 TYPE_PX = "() => parseFloat(getComputedStyle(document.documentElement).fontSize)"
@@ -59,6 +60,7 @@ def test_every_view_dialog_and_menu_passes_wcag(stage: Stage) -> None:
     assert wrong == [], "\n".join(wrong)
 
 
+@pytest.mark.long
 def test_a_presented_scene_and_a_phone_pass_wcag(stage: Stage) -> None:
     stage.page.emulate_media(reduced_motion="reduce")
     stage.open("")

@@ -90,6 +90,7 @@ def test_every_card_shows_the_inside_of_its_component(stage: Stage) -> None:
     assert wrong == [], "\n".join(wrong)
 
 
+@pytest.mark.long
 def test_the_inside_of_a_component_is_shown_as_it_was_in_the_past(stage: Stage) -> None:
     stage.open()
     stage.server.real_time(10)

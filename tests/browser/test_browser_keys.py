@@ -36,6 +36,7 @@ def a_lecture(stage: Stage) -> None:
     stage.at_rest(stage.now_ns, 1000)
 
 
+@pytest.mark.long
 def test_a_clicker_works_after_a_click_on_the_timeline_a_select_or_a_checkbox(stage: Stage) -> None:
     a_lecture(stage)
     bar = stage.part("time-bar")
@@ -138,6 +139,7 @@ def test_the_fault_panel_is_opened_used_and_closed_by_keyboard(stage: Stage) -> 
     assert stage.page.evaluate("document.activeElement.dataset.testid") == "component-cp-2/etcd", "the focus returns"
 
 
+@pytest.mark.long
 def test_a_step_back_names_the_message_that_arrived(stage: Stage) -> None:
     a_lecture(stage)
     said = set()

@@ -85,6 +85,7 @@ def test_a_used_up_budget_is_shown_and_its_cause_can_be_read_and_deleted(stage: 
     stage.expect(lambda: not notice.count())
 
 
+@pytest.mark.long
 def test_events_are_filtered_and_stepped_through(stage: Stage) -> None:
     stage.open()
     stage.go("events")

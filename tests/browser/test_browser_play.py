@@ -49,6 +49,7 @@ def test_drawing_a_line_cuts_links_and_sliders_add_faults_to_a_host(stage: Stage
     )
 
 
+@pytest.mark.long
 def test_a_long_press_opens_the_context_menu(stage: Stage) -> None:
     stage.server.real_time()
     stage.open()

@@ -20,6 +20,7 @@ def waits(stage: Stage) -> bool:
     return bool(stage.part("scene").get_attribute("data-waits") == "true")
 
 
+@pytest.mark.long
 def test_a_clicker_steps_through_a_scene_forward_and_back(stage: Stage) -> None:
     stage.open()
     stage.go("scenes")
@@ -57,6 +58,7 @@ def move_pointer(stage: Stage) -> None:
     stage.page.mouse.move(640, 24, steps=3)
 
 
+@pytest.mark.long
 def test_a_presenter_breaks_something_in_a_scene_and_continues(stage: Stage) -> None:
     stage.page.goto(f"{stage.server.address}/?lang=en#/present/first-deployment")
     first = stage.wait("the first step waits", lambda: caption(stage) and waits(stage) and caption(stage), 90)
@@ -71,6 +73,7 @@ def test_a_presenter_breaks_something_in_a_scene_and_continues(stage: Stage) -> 
     stage.expect(lambda: worker.get_attribute("data-tone") == "plain", "it was repaired")
 
 
+@pytest.mark.long
 def test_one_key_switches_between_three_pictures_that_all_show_the_past(stage: Stage) -> None:
     stage.page.goto(f"{stage.server.address}/?lang=en")
     stage.part("overview").wait_for()

@@ -52,6 +52,7 @@ def test_an_election_is_seen_on_the_ring_and_in_the_charts(stage: Stage) -> None
     stage.save_screenshots("charts")
 
 
+@pytest.mark.long
 def test_an_unstable_heartbeat_setting_shows_a_warning(stage: Stage) -> None:
     stage.open()
     stage.go("raft")

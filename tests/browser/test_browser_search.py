@@ -1,5 +1,6 @@
 """A newcomer sees few controls and three things to try, and Ctrl-K finds everything else."""
 
+import pytest
 from browser_stage import Stage
 
 BARS = ":is(header, nav, footer, main > .head) :is(button, a, select, [role=slider]):not(.mark):visible"
@@ -19,6 +20,7 @@ def choose(stage: Stage, search: str, kind: str) -> None:
     stage.part("finder").wait_for(state="detached")
 
 
+@pytest.mark.long
 def test_a_first_visit_offers_three_things_until_they_are_tried_or_dismissed(stage: Stage) -> None:
     stage.page.set_viewport_size({"width": 1280, "height": 720})
     stage.page.goto(f"{stage.server.address}/?lang=en")

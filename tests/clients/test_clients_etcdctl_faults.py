@@ -55,6 +55,7 @@ def test_requests_to_a_member_that_is_down_fail(pair: Pair) -> None:
         )
 
 
+@pytest.mark.long
 def test_requests_without_a_quorum_fail(pair: Pair) -> None:
     pair.same("put", "/down", "1")
     pair.file("FILE3")

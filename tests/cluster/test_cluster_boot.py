@@ -59,6 +59,7 @@ def test_the_example_cluster_boots_with_the_configured_workers() -> None:
     assert {"key": "dedicated", "value": "batch", "effect": "NoSchedule"} in nodes["worker-4"]["spec"]["taints"]
 
 
+@pytest.mark.long
 def test_etcd_members_use_the_clusters_flags_and_keep_them_after_a_restart() -> None:
     flags = EtcdFlags(heartbeat_ns=200 * MILLISECOND, election_ns=2 * SECOND, lease_reads=True)
     lab = ClusterLab(default_config().replace(workers=worker_hosts(1), etcd_flags=flags))

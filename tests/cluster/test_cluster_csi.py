@@ -126,6 +126,7 @@ def test_without_a_registered_driver_nothing_is_attached_and_an_event_reports_it
     lab.until(lambda: lab.phase() == "Running", 90)
 
 
+@pytest.mark.long
 def test_a_claim_that_names_another_attributes_class_gets_its_volume_changed() -> None:
     lab = CsiCallsLab()
     for name, parameters in (("silver", {"iops": "3000"}), ("gold", {"iops": "9000"}), ("wrong", {"colour": "red"})):

@@ -93,6 +93,7 @@ def test_without_a_quorum_nothing_can_be_written_but_pods_keep_running() -> None
     assert all(pod["status"]["containerStatuses"][0]["restartCount"] == 0 for pod in lab.pods())
 
 
+@pytest.mark.long
 def test_nodes_stay_ready_when_one_api_server_crashes() -> None:
     lab = ClusterLab()
     lab.fault("crash-process", component="cp-1/kube-apiserver")

@@ -86,6 +86,7 @@ def test_the_cache_time_of_kubelets_rises_above_a_hundred_nodes() -> None:
     assert seconds == ["0", "15"]
 
 
+@pytest.mark.long
 def test_a_resync_makes_controllers_look_again_and_write_nothing(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(controller, "MIN_RESYNC_PERIOD_NS", 100 * SECOND)
     lab = ClusterLab(default_config().replace(control_planes=control_plane_hosts(1)))

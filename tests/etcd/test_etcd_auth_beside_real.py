@@ -129,6 +129,7 @@ def real() -> Iterator[RealEtcd]:
     etcd.close()
 
 
+@pytest.mark.long
 def test_both_sides_allow_and_deny_the_same_requests(real: RealEtcd) -> None:
     driver = Driver(3, real)
     refused = 0

@@ -53,6 +53,7 @@ def test_a_replayed_failure_has_the_same_digest_when_it_is_opened() -> None:
     assert opens(opened)
 
 
+@pytest.mark.long
 def test_simtest_faults_become_cluster_faults_and_differences_are_noted() -> None:
     """A crash during a write becomes a power failure while written data is not yet synced."""
     script = (
@@ -89,6 +90,7 @@ def test_every_simtest_fault_is_replayed_or_noted_as_missing() -> None:
         assert steps or notes, kind
 
 
+@pytest.mark.long
 def test_events_between_two_inputs_at_the_same_time_are_replayed() -> None:
     simulation = Simulation(3, cluster_for(3))
     kernel = simulation.kernel

@@ -45,6 +45,7 @@ def test_a_client_that_gives_up_while_the_clock_is_paused_is_no_error() -> None:
     assert run.waiting_requests == 0
 
 
+@pytest.mark.long
 def test_an_idle_cluster_runs_in_real_time() -> None:
     seat = RunViewer()
     seat.play(4.0)  # CoreDNS is ready then

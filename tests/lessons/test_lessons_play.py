@@ -60,6 +60,7 @@ def test_there_are_enough_questions_and_all_texts_have_both_languages() -> None:
         assert [other for other, _ in OTHER_WORDS if other in text] == []
 
 
+@pytest.mark.long
 def test_a_check_finds_answers_that_depend_on_the_seed_and_other_mistakes_with_their_lines() -> None:
     file = read("""\
 format: lesson/1

@@ -1,5 +1,7 @@
 """What a person has done becomes a lesson that plays with another seed. A cluster's file knows what it has created."""
 
+import pytest
+
 from orrery.cluster import default_config
 from orrery.kernel import SECOND
 from orrery.lessons import checking, cluster_file
@@ -12,6 +14,7 @@ from orrery.scenes import manifests, state, terminal
 from orrery.scenes.scene_run import SceneContext
 
 
+@pytest.mark.long
 def test_a_recording_plays_with_another_seed() -> None:
     run = Simulation(7, default_config())
     scene, steps = SceneContext(run, "recording"), []

@@ -52,6 +52,7 @@ def paced() -> Iterator[PacedCluster]:
     yield PacedCluster()
 
 
+@pytest.mark.long
 def test_a_client_that_retries_at_once_does_not_keep_etcd_from_recovering(paced: PacedCluster) -> None:
     world = paced.world
     members = state.components(world, "etcd")[:2]
@@ -171,6 +172,7 @@ def test_the_clock_advances_during_a_constant_stream_of_writes(paced: PacedClust
     assert sum(passed) >= (60.0 - MAX_BEHIND_S) / CATCH_UP
 
 
+@pytest.mark.long
 def test_a_crashed_api_server_does_not_fast_forward_time(paced: PacedCluster) -> None:
     """Its static Pod is not Ready for as long as nobody starts it again: there is nothing to wait for."""
     paced.world.actions.fault("crash-process", component="cp-3/kube-apiserver")
@@ -179,6 +181,7 @@ def test_a_crashed_api_server_does_not_fast_forward_time(paced: PacedCluster) ->
     assert paced.now_s - begun_s < 90.0
 
 
+@pytest.mark.long
 def test_an_outage_under_load_is_slow_enough_to_watch(paced: PacedCluster) -> None:
     world, paced.pace.watched = paced.world, False
     load = {"command": ["sh", "-c", "while sleep 1; do wget -q -O- http://web; done"]}

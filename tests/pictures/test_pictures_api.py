@@ -1,5 +1,6 @@
 """The pictures of the API and of the control plane show what has happened in the run."""
 
+import pytest
 from scene_figures import parts_of, shown_by, text_of
 
 from orrery.cluster import default_config
@@ -17,6 +18,7 @@ def box(focus, box_id):
     return next(each for each in parts_of(focus.figure, Box) if each.id == box_id)
 
 
+@pytest.mark.long
 def test_the_creation_of_a_pod_has_the_lectures_lanes_and_numbers():
     shown = shown_by("pod-creation")
     numbers = [[arrow.number for arrow in parts_of(focus.figure, Arrow)] for focus in shown]
@@ -40,6 +42,7 @@ def test_a_pollers_cache_is_behind_that_of_a_watcher():
     assert [line.text for line in parts_of(deleted.figure, Line) if line.struck] == ["news"]
 
 
+@pytest.mark.long
 def test_a_definition_adds_a_kind_and_refuses_what_breaks_its_rules():
     unknown, defined, stored, refused = shown_by("custom-resource")
     assert box(unknown, "shop.example.com").missing and not box(defined, "shop.example.com").missing

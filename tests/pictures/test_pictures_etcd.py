@@ -111,6 +111,7 @@ def test_a_damaged_snapshot_is_told_from_its_original() -> None:
     assert [boxes[name].lines[1].tone for name in ("etcd.db", "damaged.db")] == ["ok", "bad"]
 
 
+@pytest.mark.long
 def test_a_restore_keeps_exactly_what_the_snapshot_has() -> None:
     rows = titled("etcd-point-in-time", 3, Bar)
     restored, lost, *_ = rows["etcd"].stretches

@@ -1,5 +1,6 @@
 """The picture of etcd's members and their disks."""
 
+import pytest
 from scene_figures import parts_of, shown_by, text_of
 
 from orrery.records.figures import Arrow, Border, Box
@@ -13,6 +14,7 @@ def cluster(focus) -> Border:
     return next(border for border in parts_of(focus.figure, Border) if border.id == "etcd")
 
 
+@pytest.mark.long
 def test_lost_disks_and_a_forced_new_cluster_are_drawn() -> None:
     lost, forced, joined, _ = shown_by("etcd-force-new")
     assert [disk.missing for disk in boxes(lost, "disk:")] == [False, True, True]

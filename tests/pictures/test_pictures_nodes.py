@@ -50,6 +50,7 @@ def test_traffic_follows_readiness_and_a_restart_follows_liveness() -> None:
     assert probe.pins[0].at <= first.end <= second.start
 
 
+@pytest.mark.long
 def test_use_is_drawn_against_request_and_limit() -> None:
     (memory,), (cpu,) = parts("resource-limits", 0, Bar), parts("resource-limits", 2, Bar)
     assert [pin.at for pin in memory.pins] == [32 * MIB, 128 * MIB]
@@ -80,6 +81,7 @@ def test_an_image_is_refused_pulled_or_already_there() -> None:
     assert labels("image-pull", 2) == ["uses", "uses"]
 
 
+@pytest.mark.long
 def test_a_container_has_its_rights_and_its_kernel() -> None:
     assert [arrow.refused for arrow in parts("security-context", 1, Arrow)] == [True, False, False]
     assert [chip.text for chip in parts("security-context", 2, Box)[-1].chips if chip.struck] == ["MKNOD", "NET_RAW"]
@@ -116,6 +118,7 @@ def test_an_autoscalers_metric_is_a_share_or_an_amount() -> None:
     assert metric_of({"spec": spec, "status": status}) == ("requests", 0.5, 2, "")
 
 
+@pytest.mark.long
 def test_every_offered_subject_of_a_live_cluster_is_drawn_or_explained() -> None:
     run = Simulation(7, default_config())
     run_headless(SCENES["image-pull"], run, lambda focus: None)

@@ -71,6 +71,7 @@ def test_an_extender_refuses_nodes_or_does_not_answer():
     assert text_of(box(silent, "worker-1:8888").state) == "no answer"
 
 
+@pytest.mark.long
 def test_a_volume_appears_in_its_pods_zone_and_is_out_of_reach_of_the_other():
     pending, bound, mounted, conflict, deleted = frames("volume-claim")
     assert box(pending, "No volume yet").missing
@@ -113,6 +114,7 @@ def crowded() -> Simulation:
     return run
 
 
+@pytest.mark.long
 def test_a_crowded_cluster_is_drawn_in_part_and_says_so():
     figure = PICTURES["placement"].draw(crowded(), Asked())
     assert text_of(figure.panels[0].title) == "6 of 9 nodes"

@@ -61,6 +61,7 @@ def test_authentication_shows_who_vouches_for_a_user_but_no_token() -> None:
     assert not any(secret in text_of(tuple(shown)) for secret in (TOKEN_SECRET, "badge-", "eyJ"))
 
 
+@pytest.mark.long
 def test_admission_names_the_refuser_and_what_was_added() -> None:
     port, priority, good = figures("admission")
     assert titles(port, id="refuser") == ["containerPort"] and titles(priority, id="refuser") == ["Priority"]
@@ -77,6 +78,7 @@ def test_a_quota_shows_its_pods_and_what_did_not_fit() -> None:
     assert [each.end for each in parts_of(raised, Stretch)] == [0.25, 0.5, 0.75, 1] and "was 1" in text_of(raised)
 
 
+@pytest.mark.long
 def test_a_flood_waits_in_its_own_queues_or_is_rejected() -> None:
     _, fair, limited = (
         {text_of(bar.title): {each.tone: each.end - each.start for each in bar.stretches} for bar in parts_of(one, Bar)}

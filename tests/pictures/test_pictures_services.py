@@ -51,6 +51,7 @@ def test_round_robin_is_drawn_as_turns_and_not_as_chances() -> None:
     assert "round robin" in text_of(turns.figure) and "chance" not in text_of(turns.figure)
 
 
+@pytest.mark.long
 def test_the_cloud_gives_the_service_its_address_and_takes_the_node_with_the_machine() -> None:
     _, ordered, _, deleted = shown_by("load-balancer")
     boxes = {box.id: box for box in parts_of(ordered, Box)}

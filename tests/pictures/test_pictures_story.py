@@ -1,10 +1,12 @@
 """The picture of a story: where the time went."""
 
+import pytest
 from scene_figures import parts_of, shown_by, text_of
 
 from orrery.records.figures import Stretch
 
 
+@pytest.mark.long
 def test_the_pauses_of_a_crash_loop_are_bars_that_double() -> None:
     figure = shown_by("crash-loop")[-1].figure
     pauses = [stretch for stretch in parts_of(figure, Stretch) if "back-off" in text_of(stretch.label)]

@@ -1,6 +1,7 @@
 """The records of control loops: every loop is listed, also an idle one, and node lifecycle shows its zones."""
 
 import kube
+import pytest
 from test_run_interiors import RunDriver
 
 from orrery.controllers.registry import CONTROLLERS
@@ -16,6 +17,7 @@ def _zones(driver: RunDriver) -> dict[str, tuple[int, int, str, int]]:
     return {one.name: (one.ready, one.not_ready, one.state, one.eviction_period_ns // SECOND) for one in part.zones}
 
 
+@pytest.mark.long
 def test_the_leader_lists_every_loop_once_and_the_list_moves_with_the_lease() -> None:
     driver, seen = RunDriver(), list[str]()
     (listed,) = driver.everywhere(MANAGER, LoopsPart)

@@ -113,6 +113,7 @@ def test_a_growing_flow_is_read_incrementally() -> None:
     assert numbers == sorted(numbers) and numbers[-1] == 16
 
 
+@pytest.mark.long
 def test_every_pod_of_a_deployment_has_its_own_sixteen_steps() -> None:
     driver = RunDriver(DEPLOYMENT)
     driver.run(30)

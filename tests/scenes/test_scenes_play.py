@@ -36,7 +36,7 @@ from orrery.scenes.player import reading_s
 from orrery.scenes.scene import Do, Expect, Say, Step, Wait
 from orrery.scenes.scene_actions import left_by_scenes
 
-MORE_SEEDS = (1, 3, 4, 5, 6, 8, 9, 10)
+MORE_SEEDS = (1, 2, 3, 4, 5, 6, 8, 9, 10)
 HANGUL = re.compile("[가-힣]")
 VIEWS = re.findall(r"'(\w+)'", re.search(  # type: ignore[union-attr]
     r"VIEWS = \[(.*?)\]", Path("frontend/src/state/route.svelte.ts").read_text(), re.DOTALL)[1])
@@ -196,8 +196,9 @@ def test_the_concepts_of_nodes_and_network_have_an_entry_and_a_part_that_the_pag
         assert not part or f'part="{re.sub("^loop-.*", "loop-{loop.name}", part)}"' in cards, entry_id
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("scene_id", SCENES)
-@pytest.mark.parametrize("seed", [2, *(pytest.param(seed, marks=pytest.mark.long) for seed in MORE_SEEDS)])
+@pytest.mark.parametrize("seed", MORE_SEEDS)
 def test_a_scene_does_not_depend_on_the_seed(scene_id: str, seed: int) -> None:
     """With the seed of the test above, these are ten."""
     scene, usual = SCENES[scene_id], booted(seed)

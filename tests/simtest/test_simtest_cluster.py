@@ -27,6 +27,7 @@ def test_no_guarantee_is_broken_under_random_faults(seed: int) -> None:
     assert sum(outcome.injected.values()) > 5 and outcome.facts["evict"] > 0
 
 
+@pytest.mark.long
 def test_people_can_change_everything_without_faults() -> None:
     assert people_change_workloads() == []
 

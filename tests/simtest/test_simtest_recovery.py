@@ -42,6 +42,7 @@ def check(recovery: RecoveryTrial, *faults: Fault, only_one: bool = False) -> No
     apart(work)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("fault", first_of(SINGLE), ids="-".join)
 def test_the_cluster_recovers_after_a_fault_of_one_process(recovery: RecoveryTrial, fault: Fault) -> None:
     check(recovery, fault, only_one=True)
@@ -71,6 +72,7 @@ def test_a_cloud_and_add_ons_recover_too(with_add_ons: AddOnTrial, faults: tuple
     check(with_add_ons, *faults)
 
 
+@pytest.mark.long
 def test_monitoring_and_drivers_of_devices_recover_from_faults_at_one_time(with_add_ons: AddOnTrial) -> None:
     names = ("kubernetes-dashboard", "prometheus", "alertmanager", "device-plugin", "dra-driver")
     check(with_add_ons, *zip(names, cycle(KINDS)))

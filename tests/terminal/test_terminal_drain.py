@@ -2,6 +2,7 @@
 
 import re
 
+import pytest
 from terminal_client import fresh
 
 BUDGET = """cat > pdb.yaml <<EOF
@@ -12,6 +13,7 @@ spec: {minAvailable: 4, selector: {matchLabels: {app: guarded}}}
 EOF"""
 
 
+@pytest.mark.long
 def test_a_drain_evicts_unprotected_pods_and_reports_blocked_ones() -> None:
     terminal = fresh()
     for name in ("guarded", "free"):

@@ -238,6 +238,7 @@ def test_a_lock_is_held_until_released_or_its_lease_ends() -> None:
     assert "lock takes a lock name argument" in first.run("etcdctl lock")
 
 
+@pytest.mark.long
 def test_an_election_has_one_leader_and_notifies_listeners() -> None:
     leader = fresh()
     listener, rival = TerminalClient(leader.simulation), TerminalClient(leader.simulation)

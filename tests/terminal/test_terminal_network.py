@@ -1,5 +1,6 @@
 """Commands of the terminal that show how the network decides."""
 
+import pytest
 from service_lab import POLICY, with_service
 from terminal_client import TerminalClient, fresh
 
@@ -132,6 +133,7 @@ EOF""")
     assert "Couldn't connect" in terminal.run("curl -m 2 worker-1:8000")
 
 
+@pytest.mark.long
 def test_kubelet_and_kube_proxy_tell_their_machine_how_they_work() -> None:
     terminal = with_service()
     terminal.run("ssh worker-1")
