@@ -40,7 +40,7 @@ def test_a_student_solves_an_exercise_with_a_hint_and_an_undo(stage: Stage) -> N
     type_line(stage, f"kubectl set image pod/{pod} {pod}=nginx:1.27")
     stage.part("exercise-wait").click()
     stage.expect(lambda: "1 hint used" in stage.shown("debrief"))
-    assert "kubectl set image" in stage.text("repair") and "kubectl delete" not in stage.text("repair")
+    stage.expect(lambda: "kubectl set image" in stage.shown("repair") and "kubectl delete" not in stage.shown("repair"))
     stage.expect(lambda: "Met: The Pod" in stage.part("goal-news").text_content())
     stage.part("all-exercises").first.click()
     stage.expect(lambda: stage.part("exercise-run-this-pod").get_attribute("data-state") == "passed")
@@ -53,10 +53,10 @@ def test_the_presenter_shows_a_students_cluster_without_the_name(chromium: Brows
         student = Stage(chromium.new_page(), server, False)
         begin(student)
         student.part("hand-in").click()
-        student.part("hand-in-name").fill("Kim Minsu")
+        student.part("hand-in-name").fill("Team Falcon")
         with student.page.expect_download() as saved:
             student.part("hand-in-file").click()
-        assert saved.value.suggested_filename == "Kim-Minsu.hand-in.json"
+        assert saved.value.suggested_filename == "Team-Falcon.hand-in.json"
 
         presenter = chromium.new_context()
         projector, desk = (Stage(presenter.new_page(), server, False) for _ in range(2))
@@ -64,12 +64,12 @@ def test_the_presenter_shows_a_students_cluster_without_the_name(chromium: Brows
         projector.page.goto(f"{server.address}/?lang=en#present={secret}")
         projector.part("invite").wait_for()
         desk.page.goto(f"{server.address}/?lang=en#/presenter")
-        desk.expect(lambda: "Kim Minsu" in desk.shown("roster-row") and "0/1" in desk.shown("class-goal-runs"))
-        assert desk.part("most-stuck").is_visible()
+        desk.expect(lambda: "Team Falcon" in desk.shown("roster-row") and "0/1" in desk.shown("class-goal-runs"))
+        desk.expect(desk.part("most-stuck").is_visible)
 
         desk.part("roster-show").click()
         projector.expect(lambda: "Make this Pod run" in projector.shown("exercise-bar"))
-        assert "Minsu" not in projector.page.content()
+        assert "Falcon" not in projector.page.content()
         desk.part("roster-back").click()
         projector.expect(lambda: projector.part("invite").is_visible() and not projector.part("exercise-bar").count())
         assert student.errors == projector.errors == desk.errors == []

@@ -29,7 +29,7 @@ class RunPlace(NamedTuple):
     inputs: int
 
 
-class Attempt:
+class ExerciseAttempt:
     """`saved`: the values of the preparation. `tried`: in a copy, the goal that is tried there."""
 
     def __init__(

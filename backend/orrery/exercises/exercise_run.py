@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Any
 
 from orrery.cluster import ClusterConfig
-from orrery.exercises.attempt import Attempt
+from orrery.exercises.attempt import ExerciseAttempt
 from orrery.exercises.fault_story import fault_story
 from orrery.exercises.goals import TrialOutcome
 from orrery.exercises.performing import Performer
@@ -29,7 +29,7 @@ class ExerciseRun(Simulation):
         on_line: Callable[[bytes], object] | None = None,
     ) -> None:
         super().__init__(seed, config, epoch_s=epoch_s, on_line=on_line)
-        self.attempt: Attempt | None = None
+        self.attempt: ExerciseAttempt | None = None
         handlers: dict[str, Callable[[Any], object]] = {
             BEGIN: self._begin, COPY: self._become_copy,
             HELP: lambda payload: self.begun_attempt().take_help(payload),
@@ -54,7 +54,7 @@ class ExerciseRun(Simulation):
         self.kernel.inbox.take(BEGIN, {"exercise": told, "saved": performer.observer.saved, "problem_ns": problem_ns})
         self.kernel.run_for(MILLISECOND)  # so that there is an instant before the first action
 
-    def begun_attempt(self) -> Attempt:
+    def begun_attempt(self) -> ExerciseAttempt:
         """Raises ValueError."""
         if self.attempt is None:
             raise ValueError(localized(
@@ -70,7 +70,7 @@ class ExerciseRun(Simulation):
     def _begin(self, payload: Mapping[str, Any]) -> None:
         untold: tuple[StoryLine, ...] = ()
         story = self.store.guard.call_always("a debrief", fault_story, self, payload["problem_ns"], otherwise=untold)
-        self.attempt = Attempt(self, Exercise.model_validate(payload["exercise"]), payload["saved"], story)
+        self.attempt = ExerciseAttempt(self, Exercise.model_validate(payload["exercise"]), payload["saved"], story)
 
     def _become_copy(self, payload: Mapping[str, Any]) -> None:
         attempt = self.begun_attempt()

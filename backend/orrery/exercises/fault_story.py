@@ -6,9 +6,10 @@ from itertools import takewhile
 from orrery.kernel import localized
 from orrery.records.stories import StoryLine
 from orrery.run.simulation import Simulation
+from orrery.run.stories.actions import ran
 from orrery.run.stories.flow_story import group_of
 from orrery.run.stories.lines import joined, story_of
-from orrery.run.stories.names import YOU, cut
+from orrery.run.stories.names import YOU
 from orrery.run.stories.steps import ORIGINS, StoryStep
 
 SOMEBODY = localized("Somebody", "누군가")
@@ -21,8 +22,7 @@ def fault_story(run: Simulation, from_ns: int) -> tuple[StoryLine, ...]:
     inputs = run.kernel.inbox.inputs
     typed = [
         StoryStep(
-            "action", "", SOMEBODY, localized("ran {command}", "{command} 실행", command=cut(command, LONGEST_COMMAND)),
-            "violet", began_ns=item.time_ns, time_ns=item.time_ns,
+            "action", "", SOMEBODY, ran(command, LONGEST_COMMAND), "violet", began_ns=item.time_ns, time_ns=item.time_ns
         )
         for item in takewhile(lambda item: item.time_ns >= from_ns, inputs.backwards(len(inputs)))
         if item.kind == "terminal-line" and (command := " ".join(item.payload["text"].split()))

@@ -1,6 +1,6 @@
 """How far an attempt has come, for those who have no run of it."""
 
-from orrery.exercises.attempt import Attempt, RunPlace
+from orrery.exercises.attempt import ExerciseAttempt, RunPlace
 from orrery.records.base import Model
 from orrery.records.exercises import Aid
 
@@ -25,7 +25,7 @@ class AttemptProgress(Model):
     help: TakenHelp = TakenHelp()
 
 
-def progress_of(attempt: Attempt) -> AttemptProgress:
+def progress_of(attempt: ExerciseAttempt) -> AttemptProgress:
     return AttemptProgress(
         begun_ns=attempt.begun_ns, met=tuple(name for name, each in attempt.goals.items() if each.state == "met"),
         points=attempt.points, passed_at=attempt.passed_at, has_broken_rule=attempt.has_broken_rule,

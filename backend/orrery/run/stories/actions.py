@@ -39,6 +39,10 @@ _REQUESTS = {
 }
 
 
+def ran(command: str, most: int) -> str:
+    return localized("ran {command}", "{command} 실행", command=cut(command, most))
+
+
 def action_step(event: FlowStarted) -> StoryStep:
     """A request from the page or a real client, or a command in a terminal."""
     what, arguments = parse_title(event)
@@ -46,7 +50,7 @@ def action_step(event: FlowStarted) -> StoryStep:
         name = object_name(str(arguments["object"]))
         text = _REQUESTS[what].filled({**arguments, "object": name, "what": name})
     else:
-        text = localized("ran {command}", "{command} 실행", command=cut(event.title, 64))
+        text = ran(event.title, 64)
     return StoryStep("action", "", YOU, text, "violet", part=event.source, sudden=True)
 
 
