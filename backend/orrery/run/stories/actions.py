@@ -1,6 +1,6 @@
 """Rules for what people do: requests, faults and repairs. Every story reaches back to one of these."""
 
-from orrery.kernel import FlowStarted, localized
+from orrery.kernel import FlowStarted, LocalizedText, localized
 from orrery.kernel.faults import partition_groups
 from orrery.run.actions.fault_texts import FAULT_TEXTS
 from orrery.run.events.flow_titles import parse_title
@@ -39,7 +39,7 @@ _REQUESTS = {
 }
 
 
-def ran(command: str, most: int) -> str:
+def ran(command: str, most: int) -> LocalizedText:
     return localized("ran {command}", "{command} 실행", command=cut(command, most))
 
 

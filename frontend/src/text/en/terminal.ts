@@ -29,6 +29,8 @@ export const terminal = {
   'editor.command': 'Command for vi',
   'editor.save': 'Save',
   'editor.quit': 'Quit',
+  'editor.escape': 'Esc',
+  'editor.tab': 'Tab',
   'editor.type': 'Type',
   'editor.saving': 'Saving …',
   'editor.askSave': 'Save modified buffer?',

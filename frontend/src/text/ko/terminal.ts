@@ -29,6 +29,8 @@ export const terminal = {
   'editor.command': 'vi 명령',
   'editor.save': '저장',
   'editor.quit': '종료',
+  'editor.escape': 'Esc',
+  'editor.tab': 'Tab',
   'editor.type': '입력',
   'editor.saving': '저장 중 …',
   'editor.askSave': '바뀐 내용을 저장할까요?',

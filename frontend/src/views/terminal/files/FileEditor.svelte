@@ -70,8 +70,8 @@
       </span>
       <span class="buttons aligned gap-4">
         {#if settings.phone}
-          <button class="button mono" data-testid="editor-escape" onmousedown={keepFocus} onclick={() => press('<Esc>')}>Esc</button>
-          <button class="button mono" onmousedown={keepFocus} onclick={() => press('Tab')}>Tab</button>
+          <button class="button mono" data-testid="editor-escape" onmousedown={keepFocus} onclick={() => press('<Esc>')}>{t('editor.escape')}</button>
+          <button class="button mono" onmousedown={keepFocus} onclick={() => press('Tab')}>{t('editor.tab')}</button>
           {#if isVi}<button class="button" disabled={editing.mode === 'insert'} onmousedown={keepFocus} onclick={() => press('i')}>{t('editor.type')}</button>{/if}
         {/if}
         <button class="button" class:small={!settings.phone} data-testid="editor-save" disabled={editing.isCutOff} onmousedown={keepFocus} onclick={save}>{t('editor.save')}</button>
