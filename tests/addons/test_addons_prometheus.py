@@ -120,7 +120,7 @@ def test_it_asks_the_whole_cluster_and_raises_an_alert_when_a_node_fails() -> No
     }
     assert "=> " in terminal.run(f"{tool} 'sum(rate(apiserver_request_total[1m])) > 0'")
     assert terminal.run(f"{tool} ALERTS") == ""
-    node = terminal.run("kubectl get pods -n monitoring -o jsonpath='{.items[0].spec.nodeName}'")
+    node = terminal.run("kubectl get pods -n monitoring -l app=prometheus -o jsonpath='{.items[0].spec.nodeName}'")
     other = {"worker-1": "worker-2", "worker-2": "worker-1"}[node]
     terminal.simulation.kernel.hosts[other].crash()
     terminal.wait(70)

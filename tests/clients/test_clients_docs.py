@@ -36,7 +36,7 @@ CHANGE_ORRERY = ("add-a-controller.md", "add-an-image.md", "add-a-tool.md")
 LONG = ("dropped-requests.md", "extend-the-api.md", "helm.md", "ingress.md", "load-and-failures.md", "storage.md")
 
 # These cannot run here: make (its targets are checked), what needs a Ray cluster, docker, and pip. `orrery serve` does
-# not end, and has its own test.
+# not end; it and `orrery grade` have their own tests.
 PREAMBLE = """
 set -euo pipefail
 make() { command make -n -C "$ROOT" "$@" > /dev/null; }
@@ -48,7 +48,7 @@ ray() { reads ray "$@"; }
 curl() { "$PYTHON" -c 'import sys, urllib.request as u; print(u.urlopen(sys.argv[-1]).read().decode())' "$@"; }
 orrery() {
   case "$*" in
-    serve*|*--ray*) reads orrery "$@";;
+    serve*|grade*|*--ray*) reads orrery "$@";;
     "runs open"*|kubeconfig*) "$PYTHON" -m orrery.cli "$@" --port "$PORT";;
     *) "$PYTHON" -m orrery.cli "$@";;
   esac
@@ -75,6 +75,7 @@ FILES = {
     "new-pod.yaml": f"{{apiVersion: v1, kind: Pod, metadata: {{name: new, namespace: default}}, spec: {POD_SPEC}}}",
     "new-deployment.yaml": DEPLOYMENT,
     "web.yaml": DEPLOYMENT,
+    "week-3.yaml": "",
     "scheduler.yaml": "{apiVersion: kubescheduler.config.k8s.io/v1, kind: KubeSchedulerConfiguration, "
     "profiles: [{schedulerName: batch}]}",
 }

@@ -30,6 +30,10 @@ NEITHER = {
     "apt-get install prometheus": "it installs a program on the developer's machine",
     **dict.fromkeys(("connection refused", "timed out", "flag --x is not simulated"), "an error message"),
     "unknown flag: --x": "an error message",
+    **dict.fromkeys(("kubeadm init", "join --control-plane"), "the sentence says that it is not simulated"),
+    **dict.fromkeys(("kubeadm upgrade", "upgrade apply", "upgrade node", "etcdctl member add"),
+                    "one step of a longer task, which has a test of its own"),
+    "host port src dst tcp udp ip ip6 and or not": "the words of a filter",
     "rewrite name": "a line of a Corefile",
     "kill -9": "the sentence is about the process of the server",
     "kubeadm config print init-defaults": "a real kubeadm makes the file that the sentence is about",
@@ -104,7 +108,17 @@ IN_THE_TERMINAL = {
     "hnsdiag list loadbalancers": "ssh worker-4 {}",
     "dig -b 0.0.0.0#5300 NAME": "kubectl run dig --image=nicolaka/netshoot --restart=Never --attach --rm -- {}",
     "conntrack -D": "ssh worker-1 'curl -sk https://10.96.0.1; {}'",
-    "sed -i": IN_A_CONTAINER + " s/a/b/ /etc/hostname",
+    "nginx -t": IN_A_CONTAINER,
+    "curl -m 2": IN_A_CONTAINER + " http://web",
+    "kubectl exec -it": "{} deployment/web -- date",
+    "kubectl edit": "KUBE_EDITOR='sed -i s/a:a/b:b/' {} deployment web",
+    "python app.py": "kubectl run app --image=my-app --command -- {}",
+    "redis-server --requirepass": "kubectl run locked --image=redis:7 -- {} secret",
+    "service NAME restart": "service kubelet restart",
+    "journalctl -u": "{} kubelet",
+    "kubeadm config images list|pull": "kubeadm config images list && kubeadm config images pull",
+    "shutdown -r now": "ssh worker-1 {}",
+    "kubeadm reset": "ssh old {} --force",
     "ls -l": IN_A_CONTAINER,
     "apt-get update": IN_A_CONTAINER,
     "curl http://info.cern.ch": IN_A_CONTAINER,
@@ -119,7 +133,6 @@ IN_THE_TERMINAL = {
     r"psql -U postgres -c '\dt'": "kubectl exec sql -- {}",
     "mongosh --eval 'db.runCommand({ping: 1})'": "kubectl exec documents -- {}",
     "getent hosts": IN_A_CONTAINER + " web",
-    "cat > FILE": "kubectl exec deployment/web -- sh -c 'echo a | {}'",
     "cloud-controller-manager --cloud-provider=orrery": "kubectl run manager --image=my-cloud --command -- {}",
     "stress --cpu 2": "kubectl run cpu --image=polinux/stress -- {}",
     "stress --vm 1 --vm-bytes 250M": "kubectl run memory --image=polinux/stress -- {}",
@@ -133,7 +146,7 @@ IN_THE_TERMINAL = {
     "tail -f": "{} /etc/kubernetes/manifests/etcd.yaml",
     "ssh worker-1": "{} hostname",
 }
-REMOVES_A_NODE = ("cloud delete worker-2", "kubectl drain")  # the others come first
+REMOVES_A_NODE = ("cloud delete worker-2", "kubectl drain", "kubeadm reset", "shutdown -r now")  # the others come first
 KUBE_PROXY = {"ipvsadm -Ln": "ipvs", "ipset list": "ipvs", "nft list ruleset": "nftables"}  # the mode that each needs
 DELETES_RULES = {
     "iptables -t nat -F": "iptables", "iptables -t mangle -X": "iptables", "nft flush ruleset": "nftables",

@@ -38,6 +38,7 @@ def differences(lab: ClusterLab) -> list[str]:
     for worker in lab.cluster.config.workers:
         disk = lab.kernel.hosts[worker.name].disk
         boxes = [orjson.loads(disk.read(path) or b"") for path in disk.list(SANDBOXES)]
+        boxes = [box for box in boxes if not box["name"].startswith("kube-proxy-")]  # in the host's network
         ready = [box["pod_uid"] for box in boxes if box["state"] == "SANDBOX_READY"]
         found += [f"{worker.name} has {box['name']}, which is gone" for box in boxes if box["pod_uid"] not in pods]
         found += [f"{worker.name} has two sandboxes of {uid}" for uid in dict.fromkeys(ready) if ready.count(uid) > 1]

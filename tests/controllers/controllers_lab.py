@@ -28,8 +28,8 @@ OLD, NEW = "nginx:1.27", "nginx:1.28"
 
 class World(ClusterLab):
     """`store` holds the objects of the watched kinds, as written by the first etcd member to apply them; `checkers` are
-    called with each change: kind, old, new. All nodes are workers, and there is no
-    CoreDNS, so controllers create every Pod, and only those that a test wants."""
+    called with each change: kind, old, new. All nodes are workers, and kube-system is left out, so the only Pods are
+    those that a test wants."""
 
     WATCHED = (PODS, REPLICASETS, DEPLOYMENTS)
 
@@ -50,13 +50,13 @@ class World(ClusterLab):
         self._revision = event.revision
         for key, value, _, version in event.puts:
             for prefix, kind in self._prefixes:
-                if key.startswith(prefix):
+                if key.startswith(prefix) and "/kube-system/" not in key:
                     self._change(kind, key, orjson.loads(value))
                     if kind is PODS and version == 1:
                         self.creations.append((self.store[PODS][key], event.flow))
         for key in event.deletes:
             for prefix, kind in self._prefixes:
-                if key.startswith(prefix):
+                if key.startswith(prefix) and "/kube-system/" not in key:
                     self._change(kind, key, None)
 
     def _change(self, kind: Resource, key: str, new: Document | None) -> None:

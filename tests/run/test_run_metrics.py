@@ -72,7 +72,7 @@ def test_rates_add_up_to_the_traced_events_at_any_resolution(recorded_run: Recor
 
 def test_pod_states_node_states_and_queue_lengths_match_the_cluster(recorded_run: RecordedRun) -> None:
     reply = recorded_run.series()
-    assert latest(reply, "pods/Running") == 3 + 12 + 2, "this test's, the control planes' static Pods, and CoreDNS"
+    assert latest(reply, "pods/Running") == 3 + 12 + 2 + 7, "this test's, static Pods, CoreDNS and kube-proxy"
     assert latest(reply, "nodes/True") == 7
     assert max(value or 0 for value in reply.series["queue/active"]) >= 1
     assert any(name.startswith("work/") and max(v or 0 for v in column) >= 1 for name, column in reply.series.items())
