@@ -75,7 +75,8 @@ def test_metrics_server_counts_its_requests_to_kubelets(terminal: TerminalClient
 
 
 def test_without_metrics_server_the_autoscaler_says_why_it_does_nothing(terminal: TerminalClient) -> None:
-    terminal.run("kubectl create deployment web --image=nginx:1.27 && kubectl autoscale deployment web --cpu=50% --max=2")
+    terminal.run("kubectl create deployment web --image=nginx:1.27")
+    terminal.run("kubectl autoscale deployment web --cpu=50% --max=2")
     terminal.run("kubectl scale -n kube-system deployment metrics-server --replicas=0")
     terminal.wait(50)
     why = "the server is currently unable to handle the request (get pods.metrics.k8s.io)"

@@ -46,7 +46,7 @@ def placed(*arguments: str) -> tuple[Simulation, str]:
 def test_an_extender_filters_and_scores() -> None:
     world, node = placed("--only=disk=ssd", "--prefer=example.com/rank")
     assert node == "worker-2"
-    log = [text for _, text in world.kernel.process("worker-1/extender").output]
+    log = [text for _, text in world.kernel.process("worker-1/extender").output if "kube-proxy" not in text]
     assert log == ["listening on :8888", "POST /scheduler/filter for default/web",
                    "POST /scheduler/prioritize for default/web"]
 

@@ -66,7 +66,8 @@ class Student(Member):
 
     @property
     def snapshot(self) -> Any:
-        with connect(f"ws://127.0.0.1:{self.http.base_url.port}/ws", proxy=None, max_size=None) as socket:
+        address, cookies = f"ws://127.0.0.1:{self.http.base_url.port}/ws", self.http.build_request("GET", "/").headers
+        with connect(address, proxy=None, max_size=None, additional_headers={"cookie": cookies["cookie"]}) as socket:
             socket.send(json.dumps({"type": "hello", "branch": self.branch}))
             return next(frame for frame in map(json.loads, socket) if "records" in frame)
 
@@ -134,6 +135,14 @@ def test_an_attempt_refuses_shortcuts_and_keeps_its_hints(server: LiveServer) ->
     assert student.get("story/why", subject="host:worker-1").status_code != 403
     assert student.get("events", to_ns=begun_ns).json()["rows"]
 
+    other, presenter = Student(server), Student(server, presents=True)
+    other.branch = presenter.branch = first
+    assert other.get("objects").status_code == other.post("access/branch", name="x").status_code == 403
+    assert other.snapshot["run"]["branch"] == "main" and presenter.snapshot["run"]["branch"] == first
+    assert student.get("run/file").status_code == 403 and presenter.get("run/file").is_success
+    presenter.post("access/view", branch=first, route="", t_ns=None).raise_for_status()
+    assert other.snapshot["run"]["branch"] == first
+
     student.ask("undo", t_ns=student.record["last_action"]["t_ns"]).raise_for_status()
     assert student.branch != first and replicas(kubeconfig) == 0 and student.record["hints_used"] == 2
     student.scale(1)
@@ -178,7 +187,8 @@ def test_a_goal_about_the_future_is_tried_beside_the_run(server: LiveServer) -> 
 def test_other_branches_are_no_way_round(server: LiveServer) -> None:
     student = Student(server)
     student.ask("open").raise_for_status()
-    own, begun_ns, text = student.branch, student.record["begun_ns"], student.get("run/file").text
+    own, begun_ns = student.branch, student.record["begun_ns"]
+    text = Student(server, presents=True).get("run/file", branch=own).text
     made = [student.post("fork", t_ns=begun_ns).json()["id"], student.post("open", text=text).json()["id"]]
     made.append(student.post("scene", id="rest-api").json()["id"])
     assert own not in made and student.post("fork", t_ns=begun_ns).status_code == 422

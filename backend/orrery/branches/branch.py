@@ -62,6 +62,7 @@ class Branch:
         self.scene_progress: SceneProgress | None = None  # of the scene that plays in it
         self.on_scene: Callable[[], object] = lambda: None
         self.is_of_exercise = False  # a student's attempt or its copy, and not an ordinary branch from one
+        self.is_private = False  # one of those, or a branch from one: classmates must not see it
         self.prepared: ProcessLink | None = None  # a process with the beginning of a new branch's run
         self.help = TakenHelp()  # that its attempt gets, if its run does not have it
         self.ends_s = 0.0  # when the time of its exam is up, in Unix seconds; 0: never
@@ -185,7 +186,7 @@ class Branch:
             id=self.id, name=self.name, parent=self.parent, forked_ns=self.forked_ns, seed=self.seed,
             state=self.state, progress=self.progress, left_s=self.left_s, now_ns=self.now_ns, clients=clients,
             digest=self.digest, same=self.same, message=localize(self._notice()), owner=self.owner,
-            pages=self.pages, is_used_by_clients=self.is_used_by_clients,
+            pages=self.pages, is_private=self.is_private, is_used_by_clients=self.is_used_by_clients,
         )
 
     def _notice(self) -> str:

@@ -216,7 +216,7 @@ class RunManager:
             ))
         branch = self._add(name, parent.seed, parent=parent.id, forked_ns=t_ns)
         folder = branch.folder
-        branch.has_own_cluster, branch.is_new = parent.has_own_cluster, True
+        branch.has_own_cluster, branch.is_private, branch.is_new = parent.has_own_cluster, parent.is_private, True
         self._starter.make(branch, lambda: folder.create_until(parent.folder, t_ns, branch.name))
         return branch
 

@@ -75,6 +75,7 @@ class BranchView(Model):
     same: bool | None = None    # of an opened run: whether its digest is that of the link or file
     message: DisplayText = ""          # what went wrong, or why an opened run differs
     owner: str = ""             # in a class: the person whose branch it is; "": the presenter's
+    is_private: bool = False    # it has work on an exercise: in a class, only its owner and the presenter can open it
     pages: int = 0              # how many pages showed it when this was written
     is_used_by_clients: bool = False    # a real client has sent a request in the last ten minutes
 

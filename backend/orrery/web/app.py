@@ -24,6 +24,7 @@ from orrery.web import exercises, lessons
 from orrery.web.access.guard import Guard
 from orrery.web.access.hosts import HostNames, host_in
 from orrery.web.access.people import People, Person
+from orrery.web.access.privacy import Privacy
 from orrery.web.access.public_url import BehindProxy, is_https, proxy_of
 from orrery.web.access.routes import router as access_router
 from orrery.web.api import router
@@ -51,7 +52,8 @@ def create_app(
     static = static_folder()
     templates = Jinja2Templates(Path(__file__).parent / "templates")
     app.state.manager = manager
-    viewers = Viewers(manager, MAX_VIEWERS)
+    privacy = Privacy(lambda branch_id: manager.branches.get(branch_id))
+    viewers = Viewers(manager, MAX_VIEWERS, privacy)
     manager.on_branches_ended = viewers.branch_ended
     manager.on_silence = viewers.tell_silence
 
@@ -60,7 +62,7 @@ def create_app(
         return branch.owner if branch is not None else None
 
     guard = Guard(hosts, people, owner_of)
-    guard.is_voting = lambda: manager.is_voting
+    guard.is_voting, guard.privacy = lambda: manager.is_voting, privacy
     conductor = conductor or Conductor(manager, Shelf(), ClassroomFile(None), has_class=people.is_class)
     desk = desk or ExerciseDesk(manager, conductor)
     terminals = Terminals(manager, guard.check_branch)

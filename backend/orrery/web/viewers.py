@@ -17,9 +17,11 @@ from pydantic import ValidationError
 from orrery.branches.connection import RunLost
 from orrery.branches.feed import Batches, PageBatch
 from orrery.branches.run_manager import RunManager
+from orrery.records.access import PresenterView
 from orrery.records.frames import Hello, PageVisibility, SilentBranches
 from orrery.records.lessons import LessonState
 from orrery.web.access.people import ClassRole, Person
+from orrery.web.access.privacy import Privacy
 
 NO_LESSON = LessonState(playing=None).model_dump_json()  # what a page assumes when it connects
 MAX_WAITING = 200
@@ -37,6 +39,7 @@ class Viewer:
 
     def __init__(self, person: Person | None = None) -> None:
         self.person = person
+        self.branch = ""  # that it asks for
         self.lesson = NO_LESSON  # what it was told last
         self._waiting: list[PageBatch] = []
         self._woken = asyncio.Event()
@@ -104,8 +107,9 @@ class Viewer:
 class Viewers:
     """All open pages, each with the branch that it shows."""
 
-    def __init__(self, manager: RunManager, most: int) -> None:
+    def __init__(self, manager: RunManager, most: int, privacy: Privacy) -> None:
         self._manager = manager
+        self._privacy = privacy
         self._most = most
         self._viewers: list[Viewer] = []
         self._presented = ""  # the latest view of the presenter
@@ -116,11 +120,16 @@ class Viewers:
         for viewer in self._viewers:
             viewer.branch_ended()
 
-    def present(self, text: str) -> None:
+    def present(self, view: PresenterView) -> None:
         """Shows all pages what the presenter looks at."""
-        self._presented = text
+        self._presented, self._privacy.presented = view.model_dump_json(), view.branch
         for viewer in self._viewers:
-            viewer.tell("presenter", text)
+            viewer.tell("presenter", self._presented)
+            if self._is_hidden_from(viewer):
+                viewer.branch_ended()
+
+    def _is_hidden_from(self, viewer: Viewer) -> bool:
+        return viewer.person is not None and self._privacy.hides(viewer.person, viewer.branch)
 
     def tell_lesson(self, *viewers: Viewer) -> None:
         """Tells these pages, or all, where the lesson is, unless they know it. The presenter is told more."""
@@ -165,7 +174,7 @@ class Viewers:
             await asyncio.gather(listening, playing, return_exceptions=True)
 
     async def _play(self, socket: WebSocket, viewer: Viewer, hello: Hello) -> None:
-        branch = hello.branch
+        viewer.branch = hello.branch
         run_id, seen = hello.run, hello.seq
         try:
             if (silent := self._silent()).branches:  # before a snapshot that may not come
@@ -173,7 +182,9 @@ class Viewers:
             while True:
                 for notice in viewer.take_notices() if viewer.lesson != NO_LESSON else ():
                     await socket.send_text(notice)
-                feed = await self._find(branch)
+                if self._is_hidden_from(viewer):
+                    viewer.branch = ""
+                feed = await self._find(viewer.branch)
                 viewer.follow(feed)
                 viewer.behind = viewer.run_has_ended = False
                 missed = feed.since(run_id, seen)

@@ -47,6 +47,11 @@ class Access {
     return store.branches.find((branch) => this.owns(branch));
   }
 
+  /** The branches that this person can open: not those with another student's exercise. */
+  get branches(): readonly BranchView[] {
+    return store.branches.filter((branch) => !branch.is_private || this.view.role === 'presenter' || branch.owner === this.view.person);
+  }
+
   /** Whether this person may act in the branch on the screen. */
   get actsHere(): boolean {
     if (this.view.role === 'presenter') return true;

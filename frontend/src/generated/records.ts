@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 7efeac649a9896225b52fa4752c877da1af560b4e30cfea137b9f46f27ab9968
+// schema sha256 6b22d5e63061508786bd05db809acd6b44d19fe663b63072b2c7b6521cb72717
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -380,6 +380,7 @@ export interface BranchView {
   digest: string;
   forked_ns: number | null;
   id: string;
+  is_private: boolean;
   is_used_by_clients: boolean;
   left_s: number | null;
   message: Words | string;

@@ -56,11 +56,11 @@
   <button class="chip touch aligned nowrap muted gap-4 border rounded-card pad-4-8" aria-expanded={open} aria-haspopup="true" title={t('branch.label')} data-testid="branches" onclick={() => (open = !open)}>
     <Icon name="branch" size={1.05} />
     <span class="clip">{exercise.record ? t('view.exercise') : current ? branchName(current) : t('branch.main')}</span>
-    {#if store.branches.length > 1}<span class="tag brass">{store.branches.length}</span>{/if}
+    {#if access.branches.length > 1}<span class="tag brass">{access.branches.length}</span>{/if}
   </button>
   {#if open}
     <div class="popup one-column gap-4" role="group" aria-label={t('branch.label')} data-testid="branch-list">
-      {#each store.branches as branch (branch.id)}
+      {#each access.branches as branch (branch.id)}
         {@const shown = branch.id === currentBranch.id}
         <div class="aligned gap-8 rounded" class:shown class:failed={branch.state === 'failed'} data-testid="branch" data-branch={branch.id}>
           {#if naming === branch.id}

@@ -44,7 +44,8 @@ class Seats:
     ) -> Branch:
         """Raises ValueError."""
         branch = self._manager.make(name, seed, write, folder=folder, is_replacement=is_replacement)
-        branch.owner, branch.has_own_cluster, branch.is_of_exercise = student, True, True
+        branch.owner = student
+        branch.has_own_cluster = branch.is_of_exercise = branch.is_private = True
         return branch
 
     def wake(self, attempt: KeptAttempt, ends_s: float) -> Branch:
@@ -69,7 +70,7 @@ class Seats:
                 branch.help = branch.attempt.help
 
         attempt.branch, self._used_s[attempt] = branch, time.monotonic()
-        branch.is_of_exercise = branch.is_used = True
+        branch.is_of_exercise = branch.is_private = branch.is_used = True
         branch.help, branch.ends_s, branch.on_attempt = attempt.progress.help, ends_s, note
         note()
 

@@ -14,6 +14,7 @@ from orrery.machinery.yaml import parse_json
 from orrery.web.access.hosts import HostNames, host_in
 from orrery.web.access.log import is_logged, note, outline_of_body
 from orrery.web.access.people import MAX_SOCKETS, ClassRole, People, Person
+from orrery.web.access.privacy import Privacy
 from orrery.web.access.public_url import is_https, proxy_of, public_url_of
 from orrery.web.access.table import Need, need_of
 from orrery.web.api.forwarding import response_of
@@ -48,6 +49,7 @@ class Guard:
         self.hosts = hosts
         self.people = people
         self.is_voting: Callable[[], bool] = lambda: False
+        self.privacy = Privacy(lambda branch_id: None)
         self._owner_of = owner_of
         self._tells_apart = hosts.is_shared or people.is_class  # people have limits and cookies
 
@@ -87,6 +89,7 @@ class Guard:
             if request.url.path == "/api/branch":
                 branch, need = await _named_branch(request, need)
             self._check_role(person, need, branch)
+            self.privacy.check(person, branch, request.url.path)
             if need in (Need.ACT, Need.MAKE_BRANCH) and person.role is not ClassRole.PRESENTER and self.is_voting():
                 raise Refusal(403, PAUSED_FOR_VOTE, "role")
 

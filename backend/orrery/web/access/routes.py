@@ -80,7 +80,7 @@ def router(manager: RunManager, guard: Guard, viewers: Viewers) -> APIRouter:
         """The presenter looks at something else."""
         if not people.is_class:
             raise Refusal(404, localized("this server has no class", "수업 모드로 시작한 서버가 아닙니다."))
-        viewers.present(asked.model_dump_json())
+        viewers.present(asked)
 
     def view(request: Request, person: Person) -> AccessView:
         return AccessView(

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { access } from '../../access/access.svelte';
   import { bandsOf, firstLeaderOf } from '../../model/bands';
   import Icon from '../../parts/Icon.svelte';
   import { subjectName } from '../../parts/names';
@@ -17,7 +18,7 @@
   const LOOK_MS = 400;
   let wanted = $state<string | null>(null);
   let everything = $state(false);
-  const others = $derived(store.branches.filter((branch) => branch.id !== currentBranch.id && branch.state === 'ready'));
+  const others = $derived(access.branches.filter((branch) => branch.id !== currentBranch.id && branch.state === 'ready'));
   const making = $derived(store.branches.find((branch) => branch.state === 'making'));
   const current = $derived(store.branches.find((branch) => branch.id === currentBranch.id));
   const parent = $derived(others.find((branch) => branch.id === current?.parent) ?? others[0]);
