@@ -101,8 +101,9 @@ def test_the_server_uses_a_kubeconfig_that_was_made_on_the_control_plane(tmp_pat
     before = host.run("kubectl config view")
     shown = host.run(f"""openssl req -subj /CN=tunnel -new -newkey rsa:2048 -nodes -out a.csr -keyout a.key
 openssl x509 -req -in a.csr -CA {pki}/ca.crt -CAkey {pki}/ca.key -CAcreateserial -out a.crt -days 1
-kubectl --kubeconfig {path} config set-credentials tunnel --client-certificate a.crt --client-key a.key
-kubectl --kubeconfig {path} config set-cluster a --server https://k8s-api:6443 --certificate-authority {pki}/ca.crt
+kubectl --kubeconfig {path} config set-credentials tunnel --client-certificate a.crt --client-key a.key --embed-certs
+kubectl --kubeconfig {path} config set-cluster a --server https://k8s-api:6443 --embed-certs \
+  --certificate-authority {pki}/ca.crt
 kubectl --kubeconfig {path} config set-context a --cluster a --user tunnel
 kubectl --kubeconfig {path} config use-context a
 kubectl --kubeconfig {path} auth whoami -o jsonpath={{..username}}""")

@@ -23,4 +23,4 @@ def test_the_manifests_of_a_directory_are_read_in_order() -> None:
     assert "\nfar " in terminal.run("kubectl get -f far")
     assert "does not match the namespace" in terminal.run("kubectl get -f far -n default")
     for verb in ("apply", "delete"):
-        assert "--kustomize=app is not simulated" in terminal.run(f"kubectl {verb} -k app")
+        assert "unable to find one of 'kustomization.yaml'" in terminal.run(f"kubectl {verb} -k app")

@@ -68,6 +68,10 @@ wait -f c.yaml --for=create; wait cm c --for=create; label -f c.yaml a=b; label 
 annotate cm c b=c; config view; config get-contexts; config set-context a; config set-cluster a
 config set-credentials a; set env pod p A=b; set image pod p p=a --dry-run=client; set selector pod p a=b
 set resources pod p --limits=cpu=1; set sa pod p a; get cm none; logs p --tail=1
+logs deploy/web; kustomize; cp c.yaml p:/tmp; cluster-info dump > /dev/null; apply view-last-applied -f c.yaml
+apply view-last-applied cm c; set subject -f binding.yaml --user=a; set subject rolebinding a --user=a
+config set-cluster a --certificate-authority=a; config set-credentials a --client-key=a
+port-forward p 70000; port-forward p 22:80; proxy --port=22; scale deploy web --replicas=2
 """
 MORE = """
 echo '{apiVersion: v1, kind: ConfigMap, metadata: {name: i}, immutable: true, data: {a: x}}' > immutable.yaml
@@ -75,7 +79,7 @@ sed 's/a: x/a: z/' immutable.yaml > changed.yaml
 openssl genrsa -out a.key; openssl genpkey -algorithm EC; openssl ecparam -genkey; openssl rand -hex 1
 openssl req -new -key a.key -subj /CN=a -out a.csr; openssl req -in a.csr
 openssl req -x509 -keyout b.key -subj /CN=b -out b.crt; openssl x509 -in b.crt
-openssl x509 -req -in a.csr -CA b.crt -CAkey b.key
+openssl x509 -req -in a.csr -CA b.crt -CAkey b.key; openssl verify -CAfile b.crt b.crt; openssl pkey -in a.key -pubout
 echo "{apiVersion: certificates.k8s.io/v1, kind: CertificateSigningRequest, metadata: {name: a}," > csr.yaml
 echo " spec: {request: $(base64 -w0 a.csr), signerName: a.io/b, usages: [client auth]}}" >> csr.yaml
 kubectl create -f csr.yaml; kubectl certificate approve a; kubectl certificate approve a
@@ -177,8 +181,7 @@ def terminal() -> TerminalClient:
     ("kubectl apply --prune -f x", "error: flag --prune is not simulated"),
     ("kubectl delete pod x -i", "error: flag -i is not simulated"),
     ("kubectl get pods -v=6", "error: flag --v=6 is not simulated"),
-    ("kubectl create -k .", "error: flag --kustomize=. is not simulated"),
-    ("kubectl cluster-info dump", "kubectl cluster-info dump is not simulated"),
+    ("kubectl plugin list", "kubectl plugin is not simulated"),
     ("kubectl get pods -o jsonpath-file=x", "jsonpath-file is not simulated"),
     ("kubectl get pods --prune", "error: unknown flag: --prune\nSee 'kubectl get --help' for usage."),
     ("kubectl get pods -Az", "unknown shorthand flag: 'z' in -z"),
@@ -196,7 +199,7 @@ def terminal() -> TerminalClient:
     ("systemctl frob", "not simulated"),
     ("systemctl restart", "not simulated"),
     ("kubeadm certs renew all --dry-run", "not simulated"),
-    ("openssl x509 -in /etc/kubernetes/pki/ca.crt -fingerprint", "option -fingerprint is unknown or not simulated"),
+    ("openssl x509 -in /etc/kubernetes/pki/ca.crt -modulus", "option -modulus is unknown or not simulated"),
     ("ssh worker-1 crictl ps -o json", "not simulated"),
 ])
 def test_what_would_be_ignored_is_refused(terminal: TerminalClient, line: str, said: str) -> None:

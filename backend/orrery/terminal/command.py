@@ -7,7 +7,7 @@ from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import dataclass, field
 from typing import Protocol
 
-from orrery.kernel import Process
+from orrery.kernel import Host, Process
 from orrery.userland.shell.editing import EditorLink
 
 
@@ -51,6 +51,7 @@ class Invocation:
     variables: Mapping[str, str] = field(default_factory=dict)  # the exported ones
     run_script: Callable[[str], Awaitable[int]] | None = None  # as `sh -c` does, with the same input and outputs
     version: str = ""  # of the program, if apt has installed it
+    shell_host: Host | None = None  # where the shell is, for a command that runs on the client
 
 
 Command = Callable[[Invocation], Awaitable[int]]

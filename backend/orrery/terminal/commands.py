@@ -140,7 +140,7 @@ async def _kubectl(shell: ShellState, invocation: Invocation) -> int:
     if not is_usual:  # a host without admin.conf uses the client's copy
         arguments = (f"--kubeconfig={path}", *arguments)
     version = packages.installed(shell.services.config, shell.host)["kubectl"].version
-    return await kubectl.kubectl(replace(invocation, arguments=arguments, version=str(version)))
+    return await kubectl.kubectl(replace(invocation, arguments=arguments, version=str(version), shell_host=shell.host))
 
 
 async def _kubectl_words(shell: ShellState, invocation: Invocation, words: list[str]) -> list[str]:

@@ -38,6 +38,27 @@ class ReadableFiles(Mapping[str, str]):
         """For the few commands that change a file. Raises OSError."""
         self._files.write(path, text)
 
+    def absolute(self, path: str) -> str:
+        return self._files.resolve(path)
+
+    def has_own(self, path: str) -> bool:
+        """Whether the file exists, and is not only shown from the client's disk."""
+        return path in self and not self._files.system.is_borrowed(path)
+
+    def make_folder(self, path: str) -> None:
+        """With its parents, unless it exists. Raises OSError."""
+        if not self._files.is_directory(path):
+            path = self._files.resolve(path)
+            self.make_folder(posixpath.dirname(path))
+            if problem := self._files.system.make_folder(path):
+                raise OSError(problem)
+
+    def tree(self, path: str) -> list[tuple[str, int, bool]]:
+        """A file, or a directory and all in it: what follows ``path``, the mode, and whether it is a directory."""
+        system, top = self._files.system, self._files.system.real(self._files.resolve(path))
+        found = system.walk(top) if system.exists(top) else ()
+        return [(each[len(top.rstrip("/")):], system.access(each).mode, system.is_folder(each)) for each in found]
+
     def remove(self, path: str) -> None:
         """Removes a temporary file, if it is still there."""
         self._files.system.remove(self._files.resolve(path))

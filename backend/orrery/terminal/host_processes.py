@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from orrery.client.process_usage import process_cpu_ns, process_memory_bytes
 from orrery.kernel import SECOND, Host
+from orrery.node.containerd.component_pods import command_of
 from orrery.node.containerd.process_list import container_processes
 from orrery.node.system.systemd import KUBELET, Systemd
 from orrery.node.usage import system_load
@@ -21,6 +22,8 @@ def describe_host(context: Context, services: TerminalServices, host: Host) -> N
     machine = node.machine if (node := services.pods.nodes.get(host.name)) is not None else None
 
     def command(name: str) -> str:
+        if machine and name in machine.components:
+            return " ".join(command_of(machine.components[name].container)) or name
         has_unit = name == KUBELET and machine is not None and machine.system == "linux"
         return " ".join(machine.parts[Systemd].command) if machine and has_unit else name
 

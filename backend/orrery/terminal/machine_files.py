@@ -35,6 +35,7 @@ from orrery.userland.files.interface import IS_FOLDER, MISSING, NO_SPACE, NOT_PE
 from orrery.userland.files.layout import FileRules
 
 HOME = "/root"
+KUBECONFIG = f"{HOME}/.kube/config"
 MAX_HOME = 2 << 20  # bytes of text in the home directory
 MAX_DISK = 256 << 20  # of a host's disk, beyond which tools write nothing more
 MAX_SETTING, MAX_SETTINGS = 512 << 10, 64  # the size of a manifest or kubeconfig, and their number in a directory
@@ -93,6 +94,16 @@ class MachineFiles(ContainerFiles):
         is_own = path in self._own or (self._is_private(path) and rest not in folder)
         return (self._own, path) if is_own else (folder, rest)
 
+    def is_borrowed(self, path: str) -> bool:
+        """Whether this is the client's kubeconfig, which a session sees on every host until it writes its own."""
+        if path != KUBECONFIG or not self._has_home or path in self._own or self.host.disk.exists(path):
+            return False
+        return self._client.disk.exists(path)
+
+    @property
+    def _client(self) -> Host:
+        return self.host.kernel.hosts[self._config.client.name]
+
     def _computed(self) -> list[str]:
         layers = [_LAYERS] if self._machine else []
         return ["/etc/hostname", "/etc/hosts", *_GIVEN, *layers, *pki_files.paths(self._config, self.host)]
@@ -102,6 +113,8 @@ class MachineFiles(ContainerFiles):
         bring_up_to_date(host.disk, path)
         if (data := host.disk.read(path)) is not None:
             return text_of(data)
+        if self.is_borrowed(path):
+            return text_of(self._client.disk.read(path) or b"")
         if path == "/etc/hosts":
             names = host.kernel.network.names()
             lines = [f"{each.ip}\t{' '.join(names[each.name])}\n" for each in host.kernel.hosts.values()]
@@ -173,6 +186,7 @@ class MachineFiles(ContainerFiles):
         """The paths in a folder that are on the disk or computed, without the folder's."""
         begin = f"{path.rstrip('/')}/"
         names = (*self.host.disk.list(begin), *self._computed(), *self._admission, *(f"{each}/" for each in _FOLDERS))
+        names += (KUBECONFIG,) * self.is_borrowed(KUBECONFIG)
         return [name[len(begin):] for name in names if name.startswith(begin)]
 
     def is_folder(self, path: str) -> bool:
@@ -217,6 +231,8 @@ class MachineFiles(ContainerFiles):
     def write(self, path: str, text: str, *, append: bool = False) -> str:
         path = self.real(path)
         if path in (NULL, FULL) or not (self._is_fixed(path) or self._belongs_on_disk(path, text)):
+            if append and self.is_borrowed(path):
+                text, append = (self._text(path) or "") + text, False
             if append and path in _GIVEN and super()._text(path) is None:
                 text = _GIVEN[path] + text
             return super().write(path, text, append=append)
@@ -270,6 +286,8 @@ class MachineFiles(ContainerFiles):
 
     def _stays(self, path: str) -> str:
         is_fixed = path.startswith(_FIXED) or (path in self._computed() and not self.host.disk.exists(path))
+        if self.is_borrowed(path):
+            return _NOT_SIMULATED
         if self._machine and path in self._machine.swaps:
             return NOT_PERMITTED
         is_fixed |= path.startswith(_NOT_READ) and self._is_fixed(path) and self._text(path) is not None

@@ -6,15 +6,30 @@ from collections.abc import Callable
 from functools import partial
 
 from orrery.cluster import ClusterConfig, pki_files
+from orrery.etcd.version import VERSION
 from orrery.kernel import Kernel, Process
 from orrery.terminal.command import Invocation
 
 
 def install(kernel: Kernel, config: ClusterConfig) -> None:
-    """Installs both on every etcd host."""
+    """Installs them on every etcd host and control plane."""
+    for host in config.control_planes:
+        for name in ("kube-apiserver", "kube-controller-manager", "kube-scheduler"):
+            kernel.hosts[host.name].programs[name] = partial(_component, name)
     for host in config.etcd_hosts:
         kernel.hosts[host.name].programs["etcdctl"] = partial(_etcdctl, config)
         kernel.hosts[host.name].programs["etcdutl"] = _etcdutl
+        kernel.hosts[host.name].programs["etcd"] = partial(_component, "etcd")
+
+
+async def _component(
+    name: str, process: Process, arguments: list[str], stdout: Callable[[str], object], stderr: Callable[[str], object]
+) -> int:
+    if name == "etcd" and arguments == ["--version"]:
+        stdout(f"etcd Version: {VERSION}\nGo OS/Arch: linux/amd64\n")
+        return 0
+    stderr(f"{name}: running it by hand is not simulated; its flags are in /etc/kubernetes/manifests/{name}.yaml\n")
+    return 1
 
 
 async def _etcdctl(

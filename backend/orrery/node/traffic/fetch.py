@@ -25,6 +25,7 @@ from orrery.userland.resolver import is_loopback
 _SELF_SIGNED = ("kube-scheduler", "kube-controller-manager")
 SPEAK_THE_API = ("kube-apiserver", "load-balancer", "kubelet", *_SELF_SIGNED)
 _SPEAK_PLAIN_HTTP = ("kube-proxy", "etcd")
+FORWARDER = "kubectl:"  # how the names of the processes of port-forward and proxy begin
 _PLAIN = "Client sent an HTTP request to an HTTPS server.\n"
 
 
@@ -104,7 +105,7 @@ async def ask_process(
     certificate, or a token in the headers."""
     address = Address(target.name, port)
     server, is_https = target.listeners[port].process.name, wanted.url.scheme == "https"
-    is_plain = server in _SPEAK_PLAIN_HTTP or port == HEALTHZ_PORT
+    is_plain = server in _SPEAK_PLAIN_HTTP or port == HEALTHZ_PORT or server.startswith(FORWARDER)
     speaks = server in SPEAK_THE_API and not is_plain
     authority = cluster_authority(process.kernel.seed, process.kernel.epoch_s)
     trusts = wanted.trusting and not (server in _SELF_SIGNED and wanted.checks_name)
@@ -139,7 +140,10 @@ async def ask_process(
     if not isinstance(response, ApiResponse):
         raise ConnectionReset("no answer of the API")
     connected()
-    return HttpAnswer(response.code, text_of(response), "2" if is_https else "1.1", headers=response.headers)
+    return HttpAnswer(
+        response.code, text_of(response), "2" if is_https else "1.1", location=response.headers.get("location", ""),
+        headers=response.headers,
+    )
 
 
 def _document(body: str) -> object:

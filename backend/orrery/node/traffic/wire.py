@@ -24,7 +24,7 @@ def port_of(process: Process, peer: Process) -> int:
     """The port of a process on its connection with another one."""
     own, theirs = ports_of(process), ports_of(peer)
     if own and (not theirs or _serves(process, peer)):
-        return own[0]
+        return CLIENT_PORT if CLIENT_PORT in own and peer.name != process.name else own[0]
     return ephemeral(process.id, peer.id)
 
 

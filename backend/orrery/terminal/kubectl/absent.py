@@ -4,19 +4,15 @@ from __future__ import annotations
 
 import re
 
-COMMANDS = (
-    "apply edit-last-applied", "apply set-last-applied", "apply view-last-applied", "cluster-info dump",
-    "config delete-cluster", "config delete-context", "config delete-user", "config rename-context", "config set",
-    "config unset", "kuberc", "kustomize", "plugin", "proxy", "set subject",
-)
+COMMANDS = ("apply edit-last-applied", "apply set-last-applied", "kuberc", "plugin")
 _CHANGING = "create(?! token).*|expose|run|set .*|edit|rollout (pause|re.*)|autoscale|taint|patch|replace|label"
 _CHANGING += "|annotate"
 _PRINTING = f"{_CHANGING}|create token|rollout (history|undo)|scale|certificate .*|auth (reconcile|whoami)|apply|wait"
 _PRINTING += "|config view"
 _FLAGS = {  # by a pattern for the names of commands
-    ".*": "--as-user-extra --cache-dir --certificate-authority --client-certificate --client-key --disable-compression "
-          "--kuberc --log-flush-frequency --match-server-version --password --profile --profile-output --proxy-url "
-          "--username --vmodule",
+    ".*": "--as-user-extra --cache-dir --disable-compression --kuberc --log-flush-frequency --match-server-version "
+          "--profile --profile-output --proxy-url --vmodule",
+    "(?!config set-credentials).*": "--password --username",
     f"{_CHANGING}|diff": "--field-manager",
     _PRINTING: "--template",
     f"{_PRINTING}|events|diff|api-resources": "--show-managed-fields",
@@ -26,10 +22,13 @@ _FLAGS = {  # by a pattern for the names of commands
     "run|logs|attach|exec|port-forward": "--pod-running-timeout",
     "apply": "--all --cascade --grace-period --openapi-patch --prune --prune-allowlist --subresource --timeout",
     "attach": "--detach-keys",
+    "autoscale|expose|run": "--record",
+    "cluster-info dump": "--output-directory --pod-running-timeout",
+    "config set": "--set-raw-bytes",
     "config set-credentials": "--auth-provider --auth-provider-arg --exec-api-version --exec-arg --exec-command "
                               "--exec-env --exec-interactive-mode --exec-provide-cluster-info",
     "config view": "--merge",
-    "cp": "-c|--container --no-preserve --retries",
+    "cp": "--no-preserve --retries",
     "create": "--edit -l|--selector --windows-line-endings",
     "create (configmap|secret .*)": "--append-hash",
     "create secret docker-registry": "--from-file",
@@ -41,14 +40,16 @@ _FLAGS = {  # by a pattern for the names of commands
     "exec": "-f|--filename",
     "explain": "--max-depth",
     "expose": "--external-ip --load-balancer-ip --override-type --overrides --save-config",
-    "logs": "--all-pods --ignore-errors --insecure-skip-tls-verify-backend --max-log-requests",
-    "port-forward": "--address",
+    "kustomize": "--enable-alpha-plugins --enable-helm --helm-command --load-restrictor",
+    "logs": "--ignore-errors --insecure-skip-tls-verify-backend --max-log-requests",
+    "proxy": "--accept-hosts --accept-paths --api-prefix --append-server-path --disable-filter --keepalive "
+             "--reject-methods --reject-paths -u|--unix-socket -w|--www -P|--www-prefix",
     "replace": "--subresource --wait",
     "rollout history": "-o|--output",
     "run": "--cascade --detach-keys --force --grace-period -k|--kustomize --override-type -R|--recursive --timeout "
            "--wait",
     "scale": "--resource-version --timeout",
-    "set env": "-e|--env --overwrite --resolve",
+    "set env": "--resolve",
     "set selector": "--resource-version",
     "top .*": "--show-swap",
 }

@@ -97,7 +97,8 @@ async def _by_name(
     kubectl: Kubectl, things: Sequence[NamedObject], fetch: bool, named: bool
 ) -> tuple[list[Found], list[Exception]]:
     flags = kubectl.flags
-    labels, fields = str(flags.get("selector") or ""), str(flags.get("field-selector") or "")
+    labels = "" if kubectl.verb.name == "expose" else str(flags.get("selector") or "")  # there, it is the Service's
+    fields = str(flags.get("field-selector") or "")
     everything = bool(flags.get("all"))
     found: list[Found] = []
     errors: list[Exception] = []

@@ -62,6 +62,18 @@ class Flags:
         """Whether the flag was set on the command line."""
         return name in self._values
 
+    def written(self) -> list[str]:
+        """The given flags as ``--name=value``, by name, without a secret."""
+        given = {**self._values, "token": "CLASSIFIED"} if self.given("token") else self._values
+        return [
+            f"--{name}={str(each).lower() if isinstance(each, bool) else each}"
+            for name, value in sorted(given.items()) for each in (value if isinstance(value, list) else [value])
+        ]
+
+    def imply(self, name: str, text: str) -> None:
+        """Sets a flag that follows from another one."""
+        self._set(self._known[name], text)
+
     def parse(self, words: Sequence[str]) -> bool:
         """Separates flags from arguments; False if they ask for help. Raises UsageError."""
         given = self.syntax.read(["kubectl", *words])
@@ -101,6 +113,9 @@ GLOBAL: tuple[Flag, ...] = (
     Flag("as", "", "Username to impersonate for the operation."),
     Flag("as-group", (), "Group to impersonate for the operation.", "array"),
     Flag("as-uid", "", "UID to impersonate for the operation."),
+    Flag("certificate-authority", "", "Path to a cert file for the certificate authority"),
+    Flag("client-certificate", "", "Path to a client certificate file for TLS"),
+    Flag("client-key", "", "Path to a client key file for TLS"),
     Flag("cluster", "", "The name of the kubeconfig cluster to use"),
     Flag("context", "", "The name of the kubeconfig context to use"),
     Flag("insecure-skip-tls-verify", False, "If true, the server's certificate will not be checked for validity. This "

@@ -5,10 +5,11 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from orrery.kernel import RpcError
+from orrery.machinery.pki.authority import cluster_authority
 from orrery.terminal.command import Invocation
-from orrery.terminal.kubectl import absent, config
+from orrery.terminal.kubectl import absent, config, recording
 from orrery.terminal.kubectl.api import Api
-from orrery.terminal.kubectl.errors import WORDED, ConnectionFailure, Exit, code_of, error, error_lines, usage
+from orrery.terminal.kubectl.errors import WORDED, ConnectionFailure, Exit, Failure, code_of, error, error_lines, usage
 from orrery.terminal.kubectl.flags import GLOBAL, Flags
 from orrery.terminal.kubectl.help import group_help, root_help, suggestions, verb_help
 from orrery.terminal.kubectl.registry import VERBS
@@ -51,13 +52,23 @@ async def _run(invocation: Invocation) -> int:
         return 1
     if verb.takes is not None and len(flags.arguments) > verb.takes:
         raise usage(verb.name, f"Unexpected args: [{' '.join(flags.arguments[verb.takes:])}]")
+    if flags.given("record"):
+        invocation.stderr(recording.DEPRECATED)
+    if directory := flags.get("kustomize"):
+        if flags["filename"] or flags["recursive"]:
+            raise error("only one of -f or -k can be specified, and -k not with -R")
+        flags.imply("filename", directory)
     return await _carry_out(invocation, verb, flags)
 
 
 async def _carry_out(invocation: Invocation, verb: Verb, flags: Flags) -> int:
-    changes_config = verb.name.startswith("config set-")
-    document = config.load(invocation, flags, may_be_new=changes_config)
-    access = config.access(document, flags, invocation.files)
+    is_local = verb.name.startswith(("config ", "kustomize", "completion"))  # they also work with a broken context
+    document = config.load(invocation, flags, may_be_new=verb.name.startswith("config set"))
+    access = config.access({}, Flags(GLOBAL), {}) if is_local else config.access(document, flags, invocation.files)
+    kernel = invocation.process.kernel
+    if access.authority and cluster_authority(kernel.seed, kernel.epoch_s).pem.strip() not in access.authority:
+        raise Failure("Unable to connect to the server: tls: failed to verify certificate: x509: certificate signed by "
+                      "unknown authority")
     api = Api(invocation.process, access, AGENT, lambda text: invocation.stderr(f"Warning: {text}\n"))
     title = " ".join(("kubectl", *invocation.arguments))
     subject = " ".join(flags.arguments[:2])
@@ -66,7 +77,7 @@ async def _carry_out(invocation: Invocation, verb: Verb, flags: Flags) -> int:
     assert run is not None
     this = Kubectl(invocation, verb, flags, document, api)
     try:
-        if flags.given("server") and access.server_name and not changes_config:  # it may be no API server
+        if flags.given("server") and access.server_name:  # it may be no API server
             await api.verify_server(access.server_name)
         if verb.completes == "type":
             await this.kinds.learn_names(word.partition(".")[0] for word in flags.arguments[:1])

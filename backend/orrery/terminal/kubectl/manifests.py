@@ -17,13 +17,15 @@ from orrery.terminal.command import Invocation
 from orrery.terminal.files import ReadableFiles
 from orrery.terminal.kubectl.errors import ErrorList, Failure, error
 from orrery.terminal.kubectl.flags import Flag
+from orrery.terminal.kubectl.kustomize import build
+from orrery.terminal.kubectl.recording import recorded
 from orrery.terminal.kubectl.verb import Kubectl
 
 FILENAME = Flag(
     "filename", (), "The files that contain the configurations to apply.", "strings", "f"
 )
 RECURSIVE = Flag("recursive", False, "Process the directory used in -f, --filename recursively.", "bool", "R")
-KUSTOMIZE = Flag("kustomize", "", "Process a kustomization directory.", short="k", fixed=True)
+KUSTOMIZE = Flag("kustomize", "", "Process a kustomization directory.", short="k")
 FILES = (FILENAME, RECURSIVE, KUSTOMIZE)
 _EXTENSIONS = (".json", ".yaml", ".yml")
 
@@ -51,13 +53,19 @@ async def read(
     document may name another. Failure, Several."""
     manifests: list[Manifest] = []
     errors: list[Exception] = []
-    for name in _files(kubectl, names):
-        text, source = await read_text(kubectl.invocation, name), "STDIN" if name == "-" else name
-        for document in documents_of(text, source):
+    directory = kubectl.flags.get("kustomize")
+    for name in [directory] if directory else _files(kubectl, names):
+        source = "STDIN" if name == "-" else name
+        if directory:
+            documents = build(kubectl.invocation.files, directory, kubectl.err)
+        else:
+            documents = documents_of(await read_text(kubectl.invocation, name), source)
+        for document in documents:
             try:
                 if by_kind(*_type_of(document)) is None:
                     await kubectl.kinds.learn()
-                manifests.append(_manifest(document, source, namespace, enforce, kubectl.kinds.served))
+                manifest = _manifest(document, source, namespace, enforce, kubectl.kinds.served)
+                manifests.append(manifest._replace(document=recorded(kubectl, manifest.document)))
             except Failure as failure:
                 errors.append(failure)
     if kubectl.flags.get("selector") and kubectl.verb.name != "expose":  # there, it is the Service's selector
@@ -120,7 +128,8 @@ async def read_text(invocation: Invocation, name: str) -> str:
         if text is not None:
             return text
         host = name.partition("://")[2].partition("/")[0]
-        raise error(f'unable to read URL "{name}", dial tcp: lookup {host}: no such host')
+        raise error(f'unable to read URL "{name}", dial tcp: lookup {host}: no such host\n'
+                    "(the internet is not simulated: paste the file into vi or a <<EOF document)")
     text = invocation.files.get(name.removeprefix("./"))
     if text is None:
         data = invocation.process.disk.read(name)

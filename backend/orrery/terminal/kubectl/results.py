@@ -13,6 +13,7 @@ from orrery.terminal.kubectl import dryrun
 from orrery.terminal.kubectl.errors import ErrorList, Failure
 from orrery.terminal.kubectl.finding import Found, find
 from orrery.terminal.kubectl.output import formats
+from orrery.terminal.kubectl.recording import recorded
 from orrery.terminal.kubectl.verb import Kubectl
 
 Act = Callable[[Found], Awaitable[None]]
@@ -61,6 +62,10 @@ async def patched(
     manager: str = "",
 ) -> Document:
     """The object after a patch, or as it would be with ``--dry-run=client``."""
+    if isinstance(patch, dict) and not subresource:
+        patch = recorded(teller.kubectl, patch)
+    elif note := recorded(teller.kubectl, {}):
+        await patched(teller, item, note, kind="merge", manager=manager)
     if teller.dry == "client":
         types = item.resource.api_version, item.resource.kind
         return item.object if subresource == "scale" else apply(PATCH_MEDIA_TYPES[kind], item.object, patch, *types)

@@ -9,7 +9,7 @@ import orjson
 
 from orrery.kernel import SECOND, Channel, RpcError, RpcFailure, localized
 from orrery.machinery.objects import dig
-from orrery.machinery.workloads.runtimes import kind_on, runtime_of, socket_of
+from orrery.machinery.workloads.runtimes import CONTAINERD, kind_on, runtime_of, socket_of
 from orrery.node import cri
 from orrery.node.containerd.cni_config import NOT_READY_MESSAGE, NOT_READY_REASON
 from orrery.node.containerd.component_pods import ComponentPod, command_of
@@ -77,7 +77,7 @@ class _Runtime:
 
 async def crictl(shell: ShellState, invocation: Invocation) -> int:
     before = GLOBAL.read(["crictl", *invocation.arguments])
-    name = "images" if before.rest[:1] == ["image"] else "".join(before.rest[:1])
+    name = "images" if before.rest[:1] in (["image"], ["img"]) else "".join(before.rest[:1])
     if name not in VERBS:
         raise UsageError(f"command '{name}' is unknown or not simulated; simulated are: {', '.join(VERBS)}")
     options, runtime = VERBS[name].read(before.rest), runtime_of(invocation.process.host)
@@ -254,6 +254,9 @@ async def _inspect(invocation: Invocation, options: ParsedOptions, runtime: _Run
         "logPath": log_paths(namespace, pod, found.pod_uid, found.name, found.attempt, found.id)[0],
     }
     info: dict[str, object] = {"sandboxID": found.sandbox_id}
+    if kind_on(invocation.process.host) is CONTAINERD:
+        handlers = [each.handler for each in await runtime.sandboxes() if each.id == found.sandbox_id]
+        info["runtimeType"] = "io.containerd.runsc.v1" if handlers == ["runsc"] else "io.containerd.runc.v2"
     if (component := runtime.component_of(found)) is not None:
         info["runtimeSpec"] = {"process": {"args": command_of(component.container)}}
         volumes = {each["name"]: dig(each, "hostPath", "path") for each in dig(component.pod, "spec", "volumes") or ()}

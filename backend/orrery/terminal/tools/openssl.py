@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 import base64
+import hashlib
 import re
 from collections.abc import Awaitable, Callable
 from datetime import UTC, datetime
 
 from orrery.kernel import SECOND
+from orrery.machinery.encoding.byte_text import bytes_of, text_of
 from orrery.machinery.pki import der, p256, x509
 from orrery.machinery.pki.authority import subject_for
 from orrery.terminal.command import Invocation
@@ -17,18 +19,27 @@ from orrery.userland.options import OptionSyntax, ParsedOptions, UsageError
 VERBS = {
     "genrsa": OptionSyntax("-out="), "genpkey": OptionSyntax("-out= -algorithm= -pkeyopt="),
     "ecparam": OptionSyntax("-out= -name= -genkey", harmless="-noout"),
-    "req": OptionSyntax("-in= -out= -noout -subject -text"),
+    "req": OptionSyntax("-in= -out= -noout -subject -text -verify"),
     "req -new": OptionSyntax(
         "-new -newkey= -x509 -key= -keyout= -out= -subj= -addext= -days=", harmless="-nodes -noenc -sha256 -batch"
     ),
-    "x509": OptionSyntax("-in= -out= -noout -text -serial -issuer -subject -dates -startdate -enddate -ext="),
+    "x509": OptionSyntax(
+        "-in= -out= -noout -text -serial -issuer -subject -dates -startdate -enddate -ext= -pubkey -fingerprint "
+        "-sha256 -checkend="
+    ),
     "x509 -req": OptionSyntax("-req -in= -out= -CA= -CAkey= -days=", harmless="-CAcreateserial -sha256"),
     "rand": OptionSyntax("-hex -base64 -out="),
+    "verify": OptionSyntax("-CAfile=", harmless="-verbose"), "dgst": OptionSyntax(harmless="-sha256 -hex"),
+    **dict.fromkeys(("pkey", "rsa", "ec"), OptionSyntax("-in= -out= -pubin -pubout -outform=")),
 }
 _MODES = {"-new": " -new", "-newkey": " -new", "-x509": " -new", "-req": " -req"}
 _DAY_S = 24 * 3600
 _PURPOSES = {x509.SERVER_AUTH: "TLS Web Server Authentication", x509.CLIENT_AUTH: "TLS Web Client Authentication"}
-_NAMES = ("CN", "O")
+_ASKED = {  # the fields of a subject
+    "C": "Country Name (2 letter code)", "ST": "State or Province Name (full name)", "L": "Locality Name (eg, city)",
+    "O": "Organization Name (eg, company)", "OU": "Organizational Unit Name (eg, section)",
+    "CN": "Common Name (e.g. server FQDN or YOUR name)", "emailAddress": "Email Address",
+}
 _HOST = re.compile(r"(?:DNS|IP):\s*([\w.*:-]{1,253})", re.ASCII)  # in subjectAltName=...
 
 
@@ -49,21 +60,28 @@ def _new_key(shell: ShellState, invocation: Invocation, options: ParsedOptions, 
 
 async def _req(shell: ShellState, invocation: Invocation, options: ParsedOptions) -> None:
     if any(name in options for name in ("new", "newkey", "x509")):
-        _put(shell, invocation, options.last("out"), _new_request(shell, invocation, options))
+        _put(shell, invocation, options.last("out"), await _new_request(shell, invocation, options))
         return
     text = await _input(shell, invocation, options)
-    subject = x509.read_request(x509.from_pem(x509.REQUEST, text)).subject
-    lines = f"subject={_shown(subject)}\n" if "subject" in options or "text" in options else ""
+    asked = x509.read_request(x509.from_pem(x509.REQUEST, text))
+    if "verify" in options and not asked.is_valid:
+        raise InputError("Certificate request self-signature verify failure")
+    lines = "Certificate request self-signature verify OK\n" * ("verify" in options)
+    if "text" in options:
+        lines += "Certificate Request:\n    Data:\n        Version: 1 (0x0)\n"
+        lines += f"        Subject: {_shown(asked.subject)}\n"
+    lines += f"subject={_shown(asked.subject)}\n" * ("subject" in options)
     _put(shell, invocation, options.last("out"), lines + ("" if "noout" in options else text))
 
 
-def _new_request(shell: ShellState, invocation: Invocation, options: ParsedOptions) -> str:
+async def _new_request(shell: ShellState, invocation: Invocation, options: ParsedOptions) -> str:
     """A request; with ``-x509``, a certificate that is signed with its own key."""
     if "key" not in options and "keyout" not in options:
         raise UsageError("name the key: openssl req -new -key FILE -subj /CN=USER/O=GROUP")
     if not all(extension.startswith("subjectAltName") for extension in options.all("addext")):
         raise UsageError("extensions other than subjectAltName are not simulated")
-    named, hosts = _subject(options.last("subj")), _HOST.findall(",".join(options.all("addext")))
+    named = _subject(invocation, options.last("subj") or await _asked_subject(invocation, "x509" not in options))
+    hosts = _HOST.findall(",".join(options.all("addext")))
     subject = subject_for(named.common_name, hosts, named.organizations)
     if "key" in options:
         key = x509.read_private_key(_text(shell, options.last("key")))
@@ -77,6 +95,24 @@ def _new_request(shell: ShellState, invocation: Invocation, options: ParsedOptio
     ))
 
 
+async def _asked_subject(invocation: Invocation, is_request: bool) -> str:
+    """Asks for each field, and gives them as ``-subj`` has them."""
+    if invocation.stdin is None and invocation.keyboard is None:
+        return ""
+    answers = []
+    extras = {"password": "A challenge password", "company": "An optional company name"} if is_request else {}
+    for name, question in {**_ASKED, **extras}.items():
+        invocation.stderr(f"{question} []:")
+        keyboard = invocation.keyboard if invocation.stdin is None else None
+        line = await keyboard.next_typed() if keyboard else invocation.stdin and await invocation.stdin.line()
+        if not isinstance(line, str):
+            raise InputError("\nError making certificate request: the input has ended; -subj /CN=jane asks nothing")
+        if line.strip() not in ("", ".") and name in extras:
+            raise UsageError("extra attributes are not simulated: leave them empty")
+        answers += [f"/{name}={line.strip()}"] * (line.strip() not in ("", "."))
+    return "".join(answers)
+
+
 def _validity(shell: ShellState, options: ParsedOptions) -> tuple[int, int]:
     """From now until the end of ``-days``, in Unix seconds."""
     days, now_s = options.last("days", "30"), shell.host.wall_ns() // SECOND
@@ -85,11 +121,11 @@ def _validity(shell: ShellState, options: ParsedOptions) -> tuple[int, int]:
     return now_s, now_s + int(days) * _DAY_S
 
 
-async def _x509(shell: ShellState, invocation: Invocation, options: ParsedOptions) -> None:
+async def _x509(shell: ShellState, invocation: Invocation, options: ParsedOptions) -> int:
     text = await _input(shell, invocation, options)
     if "req" in options:
         _put(shell, invocation, options.last("out"), _signed(shell, text, options))
-        return
+        return 0
     found = x509.read_certificate(x509.from_pem(x509.CERTIFICATE, text))
     shown = {
         "serial": f"serial={found.serial:X}", "issuer": f"issuer=CN={found.issuer}",
@@ -97,12 +133,59 @@ async def _x509(shell: ShellState, invocation: Invocation, options: ParsedOption
         "subject": f"subject={_shown(found.subject)}",
     }
     lines = [line for name, line in shown.items() if name in options or (name.endswith("date") and "dates" in options)]
+    algorithm = "sha256" if "sha256" in options else "SHA1"
+    if "fingerprint" in options:
+        lines.append(f"{algorithm} Fingerprint={hashlib.new(algorithm.lower(), found.data).digest().hex(':').upper()}")
+    if "pubkey" in options:
+        lines += x509.pem(x509.PUBLIC_KEY, found.key).splitlines()
+    if "checkend" in options:
+        expires = found.not_after_s <= shell.host.wall_ns() // SECOND + options.number("checkend", 0)
+        lines.append(f"Certificate will {'' if expires else 'not '}expire")
+        _put(shell, invocation, options.last("out"), "".join(f"{line}\n" for line in lines))
+        return int(expires)
     extensions = _extensions(found)
     lines += [line for name in options.last("ext").split(",") for line in extensions.get(name, ())]
     if "text" in options:
         lines += [*_described(found), *(f"            {line}" for each in extensions.values() for line in each)]
     printed = "".join(f"{line}\n" for line in lines) + ("" if "noout" in options else text)
     _put(shell, invocation, options.last("out"), printed)
+    return 0
+
+
+async def _verify(shell: ShellState, invocation: Invocation, options: ParsedOptions) -> int:
+    if "CAfile" not in options or not options.rest:
+        raise UsageError("name the authority and the certificate: openssl verify -CAfile ca.crt FILE")
+    blocks = x509.pem_blocks(_text(shell, options.last("CAfile")))
+    keys = [x509.read_certificate(each.data).key for each in blocks if each.kind == x509.CERTIFICATE]
+    path, now_s = options.rest[0], shell.host.wall_ns() // SECOND
+    found = x509.certificate_in(_text(shell, path))
+    problems = (
+        (20, "unable to get local issuer certificate", not any(x509.is_issued_with(found.data, key) for key in keys)),
+        (9, "certificate is not yet valid", now_s < found.not_before_s),
+        (10, "certificate has expired", now_s > found.not_after_s),
+    )
+    for number, text, is_true in problems:
+        if is_true:
+            invocation.stderr(f"{_shown(found.subject)}\nerror {number} at 0 depth lookup: {text}\n"
+                              f"error {path}: verification failed\n")
+            return 2
+    invocation.stdout(f"{path}: OK\n")
+    return 0
+
+
+async def _public_key(shell: ShellState, invocation: Invocation, options: ParsedOptions) -> None:
+    form = options.last("outform", "pem").lower()
+    if ("pubin" not in options and "pubout" not in options) or form not in ("pem", "der"):
+        raise UsageError("only public keys are simulated: -pubin or -pubout, with -outform PEM or DER")
+    text = await _input(shell, invocation, options)
+    key = x509.from_pem(x509.PUBLIC_KEY, text) if "pubin" in options else x509.read_private_key(text).public.der
+    _put(shell, invocation, options.last("out"), text_of(key) if form == "der" else x509.pem(x509.PUBLIC_KEY, key))
+
+
+async def _dgst(shell: ShellState, invocation: Invocation, options: ParsedOptions) -> None:
+    path = "".join(options.rest)
+    text = _text(shell, path) if path else await _input(shell, invocation, options)
+    invocation.stdout(f"SHA2-256({path or 'stdin'})= {hashlib.sha256(bytes_of(text)).hexdigest()}\n")
 
 
 def _signed(shell: ShellState, text: str, options: ParsedOptions) -> str:
@@ -182,11 +265,13 @@ def _put(shell: ShellState, invocation: Invocation, path: str, text: str) -> Non
         raise InputError(f"Can't open \"{path}\" for writing, {error}") from None
 
 
-def _subject(text: str) -> x509.CertificateSubject:
+def _subject(invocation: Invocation, text: str) -> x509.CertificateSubject:
     """Parses a subject such as ``/CN=jane/O=developers``."""
     pairs = [part.partition("=") for part in text.split("/") if part]
-    if not pairs or any(name not in _NAMES for name, _, _ in pairs):
+    if not pairs or any(name not in _ASKED for name, _, _ in pairs):
         raise UsageError("name the user, and groups if you like: -subj /CN=jane/O=developers")
+    if others := [name for name, _, _ in pairs if name not in ("CN", "O")]:
+        invocation.stderr(f"-- {', '.join(others)}: not simulated, left out; Kubernetes reads only CN and O --\n")
     names = [value for name, _, value in pairs if name == "CN"]
     return x509.CertificateSubject("".join(names[:1]), tuple(value for name, _, value in pairs if name == "O"))
 
@@ -200,8 +285,9 @@ def _date(unix_s: int) -> str:
     return f"{moment:%b} {moment.day:2} {moment:%H:%M:%S %Y} GMT"
 
 
-_COMMANDS: dict[str, Callable[[ShellState, Invocation, ParsedOptions], Awaitable[None]]] = {
+_COMMANDS: dict[str, Callable[[ShellState, Invocation, ParsedOptions], Awaitable[int | None]]] = {
     "genrsa": _genkey, "genpkey": _genkey, "ecparam": _genkey, "req": _req, "x509": _x509, "rand": _rand,
+    "verify": _verify, "dgst": _dgst, "pkey": _public_key, "rsa": _public_key, "ec": _public_key,
 }
 
 
@@ -209,12 +295,11 @@ async def openssl(shell: ShellState, invocation: Invocation) -> int:
     work = _COMMANDS.get("".join(invocation.arguments[:1]))
     if work is None:
         raise UsageError(f"this command is unknown or not simulated; this openssl knows {', '.join(_COMMANDS)}")
-    words = invocation.arguments
+    words = [word[1:] if re.match(r"--[a-zA-Z]", word) else word for word in invocation.arguments]
     mode = next((_MODES[word] for word in words if word in _MODES), "")
     options = VERBS.get(words[0] + mode, VERBS[words[0]]).read(words)
-    options.at_most(int(words[0] in ("genrsa", "rand")))
+    options.at_most(int(words[0] in ("genrsa", "rand", "verify", "dgst")))
     try:
-        await work(shell, invocation, options)
+        return await work(shell, invocation, options) or 0
     except der.Malformed as error:
         raise InputError(f"openssl: {error}") from None
-    return 0

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from typing import Any
 
-from orrery.machinery.apply.client_apply import LAST_APPLIED, apply_patch, patch_type, with_last_applied
+from orrery.machinery.apply.client_apply import LAST_APPLIED, apply_patch, last_applied, patch_type, with_last_applied
 from orrery.machinery.encoding.go_json import compact_json
 from orrery.machinery.objects import Document
 from orrery.machinery.wire import StatusError
-from orrery.terminal.kubectl import dryrun, manifests
+from orrery.terminal.kubectl import dryrun, manifests, recording
 from orrery.terminal.kubectl.errors import ErrorList, Failure, error, with_source
-from orrery.terminal.kubectl.finding import Found
+from orrery.terminal.kubectl.finding import SELECTOR, Found, find
 from orrery.terminal.kubectl.flags import Flag
 from orrery.terminal.kubectl.manifests import Manifest
 from orrery.terminal.kubectl.naming import printed_name
@@ -144,11 +144,29 @@ async def _server_side(kubectl: Kubectl, manifest: Manifest, dry: str) -> tuple[
     return obj, "serverside-applied"
 
 
+async def view_last_applied(kubectl: Kubectl) -> int:
+    printer = formats.printer(kubectl.flags, allowed=formats.FOR_CHANGES)
+    found, errors = await find(kubectl)
+    for item in found:
+        if not (document := last_applied(item.object)):
+            raise error(f"no last-applied-configuration annotation found on resource: {item.name}")
+        kubectl.out(printer(dict(document)) if printer else "")
+    if errors:
+        raise ErrorList(errors)
+    return 0
+
+
+_VIEW = Verb(
+    "apply view-last-applied", "View the latest last-applied-configuration annotations of a resource/object",
+    "(TYPE [NAME | -l label] | TYPE/NAME | -f FILENAME)", view_last_applied,
+    (*manifests.FILES, SELECTOR, Flag("output", "yaml", "Output format: yaml or json.", short="o")),
+    completes="resource",
+)
 VERB = Verb(
     "apply", "Apply a configuration to a resource by file name or stdin", "(-f FILENAME | -k DIRECTORY)", run,
-    writes=True, completes="file", takes=0,
+    writes=True, completes="file", takes=0, verbs=(_VIEW,),
     flags=(
-        *manifests.FILES, formats.OUTPUT, dryrun.FLAG,
+        *manifests.FILES, formats.OUTPUT, dryrun.FLAG, recording.FLAG,
         Flag("server-side", False, "If true, apply runs in the server instead of the client.", "bool"),
         Flag("force-conflicts", False, "If true, server-side apply will force the changes against conflicts.", "bool"),
         Flag("field-manager", "", "Name of the manager used to track field ownership."),

@@ -14,7 +14,7 @@ from orrery.terminal.kubectl.output import formats
 from orrery.terminal.kubectl.output.yaml_text import dump_yaml
 from orrery.terminal.kubectl.tabwriter import table_writer
 from orrery.terminal.kubectl.verb import Kubectl, Run, Verb
-from orrery.terminal.kubectl.verbs import credentials
+from orrery.terminal.kubectl.verbs import config_entries, credentials, dump
 
 KUSTOMIZE = "v5.8.1"
 CLIENT: dict[str, str] = {
@@ -71,7 +71,9 @@ async def version(kubectl: Kubectl) -> int:
 
 async def view(kubectl: Kubectl) -> int:
     document = _minified(kubectl) if kubectl.flags["minify"] else kubectl.config
-    if not kubectl.flags["raw"] and not kubectl.flags["flatten"]:
+    if kubectl.flags["flatten"]:
+        document = kubeconfig.flattened(document, kubectl.flags, kubectl.invocation.files)
+    elif not kubectl.flags["raw"]:
         document = kubeconfig.redacted(document)
     printer = formats.printer(kubectl.flags, allowed=formats.FOR_CHANGES)
     kubectl.out(dump_yaml(document) if printer is None else printer(document))
@@ -109,7 +111,7 @@ async def get_contexts(kubectl: Kubectl) -> int:
     for entry in contexts:
         if wanted and entry["name"] not in wanted:
             continue
-        mark, context = "*" if entry["name"] == current else "", entry["context"]
+        mark, context = "*" if entry["name"] == current else "", entry.get("context") or {}
         cells = (mark, entry["name"], context.get("cluster", ""), context.get("user", ""), context.get("namespace", ""))
         writer.write((entry["name"] if output else "\t".join(cells)) + "\n")
     kubectl.out(writer.flush())
@@ -146,7 +148,7 @@ async def set_context(kubectl: Kubectl) -> int:
         raise error("you must specify a non-empty context name or --current")
     contexts = list(kubectl.config.get("contexts") or ())
     known = next((entry for entry in contexts if entry["name"] == name), None)
-    context = dict(known["context"]) if known else {}
+    context = dict(known.get("context") or {}) if known else {}
     context |= {field: flags[field] for field in ("cluster", "user", "namespace") if flags.given(field)}
     context = {field: value for field, value in context.items() if value}
     entry = {"context": context, "name": name}
@@ -172,16 +174,7 @@ async def options(kubectl: Kubectl) -> int:
     return 0
 
 
-async def _impossible(kubectl: Kubectl) -> int:
-    word, words = kubectl.verb.name, kubectl.arguments
-    if word == "port-forward" and len(words) < 2:
-        raise usage(word, "TYPE/NAME and list of ports are required for port-forward")
-    if word == "cp" and len(words) != 2:
-        raise error("source and destination are required")
-    raise error(f"{word} is not simulated. It works only with a real kubectl: 'orrery kubeconfig' connects it")
-
-
-CLUSTER_INFO = Verb("cluster-info", "Display cluster information", "", cluster_info, takes=0)
+CLUSTER_INFO = Verb("cluster-info", "Display cluster information", "", cluster_info, takes=0, verbs=(dump.VERB,))
 VERSION = Verb(
     "version", "Print the client and server version information", "[flags]", version,
     (Flag("client", False, "If true, shows client version only (no server required).", "bool"),
@@ -196,6 +189,7 @@ CONFIG = Verb(
         Verb("config get-contexts", "Describe one or many contexts", "[(-o|--output=)name)]", get_contexts,
              (formats.OUTPUT, Flag("no-headers", False, "Don't print headers.", "bool"))),
         Verb("config get-users", "Display users defined in the kubeconfig", "[flags]", _names("users"), takes=0),
+        *config_entries.VERBS,
         credentials.SET_CLUSTER,
         credentials.VERB,
         Verb("config set-context", "Set a context entry in kubeconfig",
@@ -212,6 +206,3 @@ CONFIG = Verb(
 COMPLETION = Verb("completion", "Output shell completion code for the specified shell (bash, zsh, fish, or powershell)",
                   "SHELL", completion)
 OPTIONS = Verb("options", "Print the list of flags inherited by all commands", "[flags]", options)
-PORT_FORWARD = Verb("port-forward", "Forward one or more local ports to a pod",
-                    "TYPE/NAME [LOCAL_PORT:]REMOTE_PORT", _impossible, completes="pod")
-CP = Verb("cp", "Copy files and directories to and from containers", "<file-spec-src> <file-spec-dest>", _impossible)

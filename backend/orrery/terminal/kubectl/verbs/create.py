@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from orrery.machinery.apply.client_apply import with_last_applied
 from orrery.machinery.wire import StatusError
-from orrery.terminal.kubectl import dryrun, manifests, raw
+from orrery.terminal.kubectl import dryrun, manifests, raw, recording
 from orrery.terminal.kubectl.errors import ErrorList, error, with_source
 from orrery.terminal.kubectl.flags import Flag
 from orrery.terminal.kubectl.naming import printed_name
@@ -48,7 +48,7 @@ VERB = Verb(
         key=lambda verb: verb.name,
     )),
     flags=(
-        *manifests.FILES, formats.OUTPUT, dryrun.FLAG, raw.flag("POST"),
+        *manifests.FILES, formats.OUTPUT, dryrun.FLAG, recording.FLAG, raw.flag("POST"),
         Flag("save-config", False, "If true, save the configuration of the object in its annotation.", "bool"),
         Flag("validate", "strict", "Must be one of: strict (or true), warn, ignore (or false).", without="strict"),
     ),

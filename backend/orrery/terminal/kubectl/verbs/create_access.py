@@ -166,7 +166,8 @@ def _cluster_binding(kubectl: Kubectl, name: str) -> Document:
     return _bound(kubectl, CLUSTERROLEBINDINGS, name, "ClusterRole", role)
 
 
-def _bound(kubectl: Kubectl, resource: Resource, name: str, kind: str, role: str) -> Document:
+def subjects_of(kubectl: Kubectl) -> list[Document]:
+    """Those in the flags. Raises Failure."""
     flags = kubectl.flags
     subjects: list[Document] = [{"apiGroup": GROUP, "kind": USER, "name": user} for user in flags["user"]]
     subjects += [{"apiGroup": GROUP, "kind": GROUP_KIND, "name": group} for group in flags["group"]]
@@ -175,6 +176,11 @@ def _bound(kubectl: Kubectl, resource: Resource, name: str, kind: str, role: str
         if not namespace or not account_name or ":" in account_name:
             raise error("serviceaccount must be <namespace>:<name>")
         subjects.append({"kind": SERVICE_ACCOUNT, "name": account_name, "namespace": namespace})
+    return subjects
+
+
+def _bound(kubectl: Kubectl, resource: Resource, name: str, kind: str, role: str) -> Document:
+    subjects = subjects_of(kubectl)
     made = _object(resource, name) | {"roleRef": {"apiGroup": GROUP, "kind": kind, "name": role}}
     return made | {"subjects": subjects} if subjects else made
 
@@ -188,7 +194,7 @@ _RULES = (
     Flag("resource", (), "Resource that the rule applies to", "strings"),
     Flag("resource-name", (), "Name of an object that the rule applies to; repeat this flag for several.", "array"),
 )
-_SUBJECTS = (
+SUBJECTS = (
     Flag("user", (), "Usernames to bind to the role.", "array"),
     Flag("group", (), "Groups to bind to the role.", "array"),
     Flag("serviceaccount", (), "Service accounts to bind to the role, in the format <namespace>:<name>", "array"),
@@ -204,7 +210,7 @@ VERBS: tuple[Verb, ...] = (
     Verb("create clusterrolebinding", "Create a cluster role binding for a particular cluster role",
          "NAME --clusterrole=NAME [--user=username] [--group=groupname] [--serviceaccount=namespace:name]",
          runner(CLUSTERROLEBINDINGS, _cluster_binding, "create clusterrolebinding", "clusterrolebinding"),
-         (*COMMON, _CLUSTER_ROLE, *_SUBJECTS), writes=True),
+         (*COMMON, _CLUSTER_ROLE, *SUBJECTS), writes=True),
     Verb("create role", "Create a role with single rule",
          "NAME --verb=verb --resource=resource.group/subresource [--resource-name=resourcename]",
          runner(ROLES, _role, "create role"), (*COMMON, *_RULES), writes=True, examples="""
@@ -214,5 +220,5 @@ kubectl create role pod-reader --verb=get,list,watch --resource=pods
     Verb("create rolebinding", "Create a role binding for a particular role or cluster role",
          "NAME --clusterrole=NAME|--role=NAME [--user=username] [--group=groupname] [--serviceaccount=namespace:name]",
          runner(ROLEBINDINGS, _binding, "create rolebinding", "rolebinding"),
-         (*COMMON, _CLUSTER_ROLE, Flag("role", "", "Role that the binding refers to"), *_SUBJECTS), writes=True),
+         (*COMMON, _CLUSTER_ROLE, Flag("role", "", "Role that the binding refers to"), *SUBJECTS), writes=True),
 )

@@ -1,9 +1,11 @@
-"""``kubectl config set-credentials`` and ``set-cluster``: entries of the kubeconfig. They embed all certificates."""
+"""``kubectl config set-credentials`` and ``set-cluster``: entries of the kubeconfig."""
 
 from __future__ import annotations
 
 import base64
 
+from orrery.machinery.encoding.byte_text import bytes_of
+from orrery.terminal.files import ReadableFiles
 from orrery.terminal.kubectl import config as kubeconfig
 from orrery.terminal.kubectl import manifests
 from orrery.terminal.kubectl.errors import usage
@@ -12,7 +14,7 @@ from orrery.terminal.kubectl.verb import Kubectl, Verb
 
 
 async def run(kubectl: Kubectl) -> int:
-    return await _set(kubectl, "user", ("token",), ("client-certificate", "client-key"))
+    return await _set(kubectl, "user", ("token", "username", "password"), ("client-certificate", "client-key"))
 
 
 async def set_cluster(kubectl: Kubectl) -> int:
@@ -30,8 +32,13 @@ async def _set(kubectl: Kubectl, kind: str, fields: tuple[str, ...], files: tupl
     content = dict(known.get(kind) or {}) if known else {}
     for name in files:
         if flags[name]:
-            text = await manifests.read_text(kubectl.invocation, flags[name])
-            content[f"{name}-data"] = base64.b64encode(text.encode()).decode()
+            content = {key: value for key, value in content.items() if key not in (name, f"{name}-data")}
+            if flags["embed-certs"]:
+                text = await manifests.read_text(kubectl.invocation, flags[name])
+                content[f"{name}-data"] = base64.b64encode(bytes_of(text)).decode()
+            else:
+                own = kubectl.invocation.files
+                content[name] = own.absolute(flags[name]) if isinstance(own, ReadableFiles) else flags[name]
     content |= {field: flags[field] for field in fields if flags.given(field)}
     entry = {"name": words[0], kind: content}
     entries = [entry if one is known else one for one in entries] if known else [*entries, entry]
@@ -40,16 +47,15 @@ async def _set(kubectl: Kubectl, kind: str, fields: tuple[str, ...], files: tupl
     return 0
 
 
+_EMBED = Flag("embed-certs", False, "Put the content of the files into the kubeconfig, not their paths.", "bool")
 SET_CLUSTER = Verb(
     "config set-cluster", "Set a cluster entry in kubeconfig",
     "NAME [--server=server] [--certificate-authority=path/to/certificate/authority]", set_cluster,
-    (Flag("certificate-authority", "", "Path to the certificate of the cluster's authority."),
-     Flag("embed-certs", False, "Embed the certificate; this terminal always does.", "bool", harmless=True)),
+    (_EMBED,),
 )
 VERB = Verb(
     "config set-credentials", "Set a user entry in kubeconfig",
     "NAME [--client-certificate=path/to/certfile] [--client-key=path/to/keyfile] [--token=bearer_token]", run,
-    (Flag("client-certificate", "", "Path to the client certificate file of the user."),
-     Flag("client-key", "", "Path to the client key file of the user."),
-     Flag("embed-certs", False, "Embed the certificate and key; this terminal always does.", "bool", harmless=True)),
+    (_EMBED, Flag("username", "", "The name for basic authentication, which API servers ignore."),
+     Flag("password", "", "The password for basic authentication.")),
 )

@@ -12,7 +12,7 @@ from orrery.machinery.apply.client_apply import apply_patch, patch_type
 from orrery.machinery.objects import Document
 from orrery.machinery.wire import StatusError
 from orrery.terminal.files import ReadableFiles
-from orrery.terminal.kubectl import manifests
+from orrery.terminal.kubectl import manifests, recording
 from orrery.terminal.kubectl.errors import ConnectionFailure, ErrorList, Exit, Failure, error, error_lines
 from orrery.terminal.kubectl.finding import FINDING, Found, find
 from orrery.terminal.kubectl.flags import Flag
@@ -171,7 +171,8 @@ async def _send(
         try:
             if patch:
                 await kubectl.api.patch(
-                    resource, item.name, patch, item.namespace, type=patch_type(resource), query=_QUERY
+                    resource, item.name, recording.recorded(kubectl, patch), item.namespace, type=patch_type(resource),
+                    query=_QUERY,
                 )
             kubectl.line(f"{item.printed} {'edited' if patch else 'skipped'}")
         except RpcError as problem:
@@ -198,7 +199,7 @@ def _refusal(problem: StatusError, named: str, outcome: _Outcome) -> str:
 
 VERB = Verb(
     "edit", "Edit a resource on the server", "(RESOURCE/NAME | -f FILENAME)", run, completes="resource",
-    flags=(*FINDING, Flag("output", "yaml", "Output format. One of: (json, yaml).", short="o")),
+    flags=(*FINDING, recording.FLAG, Flag("output", "yaml", "Output format. One of: (json, yaml).", short="o")),
     examples="""
 # Change the Deployment web in vi
 kubectl edit deployment web

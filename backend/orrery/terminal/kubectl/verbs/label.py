@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from orrery.machinery.validation import names
-from orrery.terminal.kubectl import dryrun
+from orrery.terminal.kubectl import dryrun, recording
 from orrery.terminal.kubectl.errors import error
 from orrery.terminal.kubectl.finding import FINDING, Found
 from orrery.terminal.kubectl.flags import Flag
@@ -99,7 +99,7 @@ async def _change(
 
 
 _FLAGS = (
-    *FINDING, formats.OUTPUT, dryrun.FLAG,
+    *FINDING, formats.OUTPUT, dryrun.FLAG, recording.FLAG,
     Flag("overwrite", False, "If true, allow values to be overwritten.", "bool"),
     Flag("list", False, "If true, display the values of the given resource.", "bool"),
     Flag("resource-version", "", "The change only succeeds if this is the current resource-version."),

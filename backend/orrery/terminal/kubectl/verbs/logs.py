@@ -42,7 +42,8 @@ async def run(kubectl: Kubectl) -> int:
             return 0
     else:
         try:
-            pods = [await pod_of(kubectl, words[0], names_choice=True)]
+            pods = await _pods_of(kubectl, words[0])
+            pods = pods if flags["all-pods"] else [_first(kubectl, pods, names_choice=True)]
         except StatusError as problem:
             what = f"error from server ({problem.reason}): {problem.message}"
             raise error(f'{what} in namespace "{kubectl.namespace}"') from None
@@ -54,19 +55,23 @@ async def run(kubectl: Kubectl) -> int:
     if flags["follow"] and (len(pods) > 1 or flags["all-containers"]):
         async with kubectl.process.task_group() as group:
             for pod, name in logs:
-                group.spawn(_print(kubectl, pod, name, query), name=f"log of {name}")
+                group.spawn(print_log(kubectl, pod, name, query), name=f"log of {name}")
         return 0
     for pod, name in logs:
-        await _print(kubectl, pod, name, query)
+        await print_log(kubectl, pod, name, query)
     return 0
 
 
 async def pod_of(kubectl: Kubectl, word: str, *, names_choice: bool = False) -> Document:
     """The Pod for POD or TYPE/NAME. ``names_choice``: says which one of several it is. Raises Failure, StatusError."""
+    return _first(kubectl, await _pods_of(kubectl, word), names_choice=names_choice)
+
+
+async def _pods_of(kubectl: Kubectl, word: str) -> list[Document]:
     thing = parse_names([word], kubectl.kinds.served)[0] if "/" in word else NamedObject(PODS, word)
     resource, name, _ = thing
     if resource is PODS:
-        return await kubectl.api.get(PODS, name, kubectl.namespace)
+        return [await kubectl.api.get(PODS, name, kubectl.namespace)]
     owner = await kubectl.api.get(resource, name, kubectl.namespace if resource.namespaced else "")
     if resource not in (DEPLOYMENTS, REPLICASETS, DAEMONSETS, STATEFULSETS, JOBS, REPLICATIONCONTROLLERS, SERVICES):
         raise error(f"cannot get the logs from {resource.group_kind}: selector for {resource.group_kind} not "
@@ -76,6 +81,10 @@ async def pod_of(kubectl: Kubectl, word: str, *, names_choice: bool = False) -> 
     if not pods:
         raise error("timed out waiting for the condition")
     pods.sort(key=lambda pod: (not pod_is_ready(pod), pod["metadata"].get("creationTimestamp", "")))
+    return pods
+
+
+def _first(kubectl: Kubectl, pods: list[Document], *, names_choice: bool) -> Document:
     if len(pods) > 1 and names_choice:
         kubectl.err(f"Found {len(pods)} pods, using pod/{pods[0]['metadata']['name']}\n")
     return pods[0]
@@ -130,10 +139,10 @@ def _query(kubectl: Kubectl, *, by_selector: bool) -> dict[str, str]:
     return query
 
 
-async def _print(kubectl: Kubectl, pod: Document, container: str, query: dict[str, str]) -> None:
+async def print_log(kubectl: Kubectl, pod: Document, container: str, query: dict[str, str]) -> None:
     name = pod["metadata"]["name"]
-    path, asked = PODS.path(kubectl.namespace, name, "log"), {"container": container, **query}
-    prefix = f"[pod/{name}/{container}] " if kubectl.flags["prefix"] else ""
+    path, asked = PODS.path(pod["metadata"]["namespace"], name, "log"), {"container": container, **query}
+    prefix = f"[pod/{name}/{container}] " if kubectl.flags.get("prefix") or kubectl.flags.get("all-pods") else ""
     if "follow" in query:
         async with kubectl.api.follow("GET", path, asked) as texts:
             async for text in texts:
@@ -163,6 +172,7 @@ VERB = Verb(
         Flag("timestamps", False, "Include timestamps on each line in the log output.", "bool"),
         Flag("limit-bytes", 0, "Maximum bytes of logs to return.", "int"),
         Flag("all-containers", False, "Get all containers' logs in the pod(s).", "bool"),
+        Flag("all-pods", False, "Get logs from all pod(s). Sets prefix to true.", "bool"),
         Flag("prefix", False, "Prefix each log line with the log source (pod name and container name).", "bool"),
     ),
     examples="""

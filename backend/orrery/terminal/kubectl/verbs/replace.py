@@ -8,7 +8,7 @@ from orrery.kernel import SECOND
 from orrery.machinery.apply.client_apply import with_last_applied
 from orrery.machinery.objects import Document, meta, put
 from orrery.machinery.wire import StatusError
-from orrery.terminal.kubectl import dryrun, manifests, raw
+from orrery.terminal.kubectl import dryrun, manifests, raw, recording
 from orrery.terminal.kubectl.errors import ErrorList, error, with_source
 from orrery.terminal.kubectl.finding import Found
 from orrery.terminal.kubectl.flags import Flag
@@ -72,7 +72,7 @@ async def _write(kubectl: Kubectl, manifest: Manifest, query: dict[str, str]) ->
 VERB = Verb(
     "replace", "Replace a resource by file name or stdin", "-f FILENAME", run, writes=True, completes="file", takes=0,
     flags=(
-        *manifests.FILES, formats.OUTPUT, dryrun.FLAG, raw.flag("PUT"), *DELETING,
+        *manifests.FILES, formats.OUTPUT, dryrun.FLAG, recording.FLAG, raw.flag("PUT"), *DELETING,
         Flag("force", False, "If true, delete the resources and create them again.", "bool"),
         Flag("save-config", False, "If true, the configuration of the object is saved in its annotation.", "bool"),
     ),

@@ -6,7 +6,7 @@ import orjson
 
 from orrery.machinery.encoding.documents import DocumentError, read_documents
 from orrery.machinery.objects import dig
-from orrery.terminal.kubectl import dryrun, manifests
+from orrery.terminal.kubectl import dryrun, manifests, recording
 from orrery.terminal.kubectl.errors import error
 from orrery.terminal.kubectl.finding import ALL, SELECTOR, Found
 from orrery.terminal.kubectl.flags import Flag
@@ -79,7 +79,7 @@ SCALE = Verb(
     "[--resource-version=version] [--current-replicas=count] --replicas=COUNT (-f FILENAME | TYPE NAME)", scale,
     writes=True, completes="resource",
     flags=(
-        *manifests.FILES, SELECTOR, ALL, formats.OUTPUT, dryrun.FLAG,
+        *manifests.FILES, SELECTOR, ALL, formats.OUTPUT, dryrun.FLAG, recording.FLAG,
         Flag("replicas", 0, "The new desired number of replicas. Required.", "int"),
         Flag("current-replicas", -1, "Precondition for current size.", "int"),
     ),
@@ -95,7 +95,7 @@ PATCH = Verb(
     "patch", "Update fields of a resource", "(-f FILENAME | TYPE NAME) [-p PATCH|--patch-file FILE]", patch,
     writes=True, completes="resource",
     flags=(
-        *manifests.FILES, formats.OUTPUT, dryrun.FLAG,
+        *manifests.FILES, formats.OUTPUT, dryrun.FLAG, recording.FLAG,
         Flag("patch", "", "The patch to be applied to the resource JSON file.", short="p"),
         Flag("patch-file", "", "A file containing a patch to be applied to the resource."),
         Flag("type", "strategic", "The type of patch being provided; one of [json merge strategic]"),

@@ -1,4 +1,4 @@
-"""``kubectl set``: image, env, resources, selector, serviceaccount."""
+"""``kubectl set``: image, env, resources, selector, serviceaccount, subject."""
 
 from __future__ import annotations
 
@@ -9,13 +9,14 @@ from fnmatch import fnmatchcase
 from orrery.machinery import selectors
 from orrery.machinery.objects import Document, dig
 from orrery.machinery.resources import SERVICES
-from orrery.terminal.kubectl import dryrun, manifests
+from orrery.terminal.kubectl import dryrun, manifests, recording
 from orrery.terminal.kubectl.errors import ErrorList, error
 from orrery.terminal.kubectl.finding import ALL, SELECTOR, Found, find
 from orrery.terminal.kubectl.flags import Flag
 from orrery.terminal.kubectl.output import formats
 from orrery.terminal.kubectl.results import ResultPrinter, for_each, patched
 from orrery.terminal.kubectl.verb import Kubectl, Verb
+from orrery.terminal.kubectl.verbs.create_access import SUBJECTS, subjects_of
 
 _KEY_REFERENCES = {"ConfigMap": "configMapKeyRef", "Secret": "secretKeyRef"}
 
@@ -96,6 +97,9 @@ async def image(kubectl: Kubectl) -> int:
 
 async def env(kubectl: Kubectl) -> int:
     resources, changed = _split(kubectl.arguments, "environment")
+    changed += kubectl.flags["env"]
+    if wrong := [word for word in changed if not _is_change(word, "environment")]:
+        raise error(f"environment variables must be of the form key=value, but is {wrong[0]!r}")
     removed = [word[:-1] for word in changed if "=" not in word]
     pairs = (word.split("=", 1) for word in changed if "=" in word)
     given = [*({"name": name, "value": value} for name, value in pairs), *await _imported(kubectl)]
@@ -226,9 +230,27 @@ async def service_account(kubectl: Kubectl) -> int:
     return await for_each(kubectl, act, resources)
 
 
-_FLAGS = (*manifests.FILES, SELECTOR, ALL, formats.OUTPUT, dryrun.FLAG)
+async def subject(kubectl: Kubectl) -> int:
+    if not (added := subjects_of(kubectl)):
+        raise error("you must specify at least one value of user, group or serviceaccount")
+    teller = ResultPrinter(kubectl)
+
+    async def act(item: Found) -> None:
+        if not item.resource.kind.endswith("RoleBinding"):
+            raise error("setting subjects is only supported for RoleBinding/ClusterRoleBinding")
+        present = item.object.get("subjects") or []
+        if new := [each for each in added if each not in present]:
+            obj = await patched(teller, item, {"subjects": [*present, *new]}, manager="kubectl-set")
+            teller.tell(item.printed, "subjects updated", obj)
+
+    return await for_each(kubectl, act)
+
+
+_FLAGS = (*manifests.FILES, SELECTOR, ALL, formats.OUTPUT, dryrun.FLAG, recording.FLAG)
 _CONTAINERS = Flag("containers", "*", "The names of containers in the selected pod templates to change.", short="c")
 _ENV_FLAGS = (
+    Flag("env", (), "A variable to set, as KEY=VALUE.", "array", "e"),
+    Flag("overwrite", True, "Allow variables to be overwritten.", "bool", fixed=True),
     Flag("list", False, "If true, display the environment.", "bool"),
     Flag("from", "", "A ConfigMap or Secret whose keys become variables, such as secret/login."),
     Flag("keys", (), "Only these keys of the object in --from.", "strings"),
@@ -254,5 +276,8 @@ SET = Verb(
         Verb("set serviceaccount", "Update the service account of a resource",
              "(-f FILENAME | TYPE NAME) SERVICE_ACCOUNT", service_account, _FLAGS, aliases=("sa",), writes=True,
              completes="resource"),
+        Verb("set subject", "Update the user, group, or service account in a role binding or cluster role binding",
+             "(-f FILENAME | TYPE NAME) [--user=username] [--group=groupname] [--serviceaccount=namespace:name]",
+             subject, (*_FLAGS, *SUBJECTS), writes=True, completes="resource"),
     ),
 )

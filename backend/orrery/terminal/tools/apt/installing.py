@@ -15,7 +15,10 @@ from orrery.userland.options import UsageError
 _READING = ("Reading package lists... Done", "Building dependency tree... Done", "Reading state information... Done")
 _OWN_FLAGS = "/etc/default/kubelet"
 _UNREACHABLE = "Could not connect to pkgs.k8s.io:443, connection timed out"
-_OF_THE_SYSTEM = ("apt-transport-https", "ca-certificates", "cri-tools", "curl", "etcd-client", "jq", "nano", "vim")
+_OF_THE_SYSTEM = (
+    "apt-transport-https", "bash-completion", "ca-certificates", "cri-tools", "curl", "etcd-client", "gnupg", "gpg",
+    "jq", "nano", "net-tools", "vim",
+)
 
 
 async def update(call: AptCall) -> None:

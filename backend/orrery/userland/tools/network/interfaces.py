@@ -16,7 +16,7 @@ from orrery.userland.tools.tool import tool
 if TYPE_CHECKING:
     from orrery.userland.shell.interpreter import Shell
 
-_SIMULATED = "only these are simulated: addr|link [show [dev] NAME], route [show [default]], route add|del"
+_SIMULATED = "only these are simulated: addr|link [show [dev] NAME|type bridge], route [show [default]], route add|del"
 
 
 def _hardware_address(one: Interface) -> str:
@@ -40,6 +40,10 @@ async def ip(shell: Shell, given: ParsedOptions, io: Io) -> int:
             io.out(f"{' '.join(filter(None, parts))} \n" * (more in ([], [each.destination])))
         return 0
     names, with_addresses = more[1:] if more[:1] == ["dev"] else more, "address".startswith(what)
+    if what and (with_addresses or "link".startswith(what)) and names == ["type", "bridge"]:
+        names = [one.name for one in network.interfaces() if one.name == "cni0"]
+        if not names:
+            return 0
     if not what or not (with_addresses or "link".startswith(what)) or len(names) > 1:
         raise UsageError(_SIMULATED)
     found = [(number, one) for number, one in enumerate(network.interfaces(), 1) if names in ([], [one.name])]
