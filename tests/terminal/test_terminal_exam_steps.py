@@ -60,6 +60,10 @@ def terminal() -> TerminalClient:
     ("k port-forward web 8081:81 & sleep 1; curl -s localhost:8081; wait", "error: lost connection to pod"),
     ("k proxy & sleep 1; curl -s localhost:8001/api/v1/namespaces/default/pods/web | jq -r .kind; kill $!", "Pod"),
     ("k -n kube-system exec etcd-cp-1 -- etcd --version | grep -c 'etcd Version: 3'", "1"),
+    ("echo > a.*", "a.*: ambiguous redirect"),
+    ("k create cm f --from-env-file=<(echo A=b) -o jsonpath={.data.A}", "b"),
+    ("k apply --dry-run=client -f https://github.com/kubernetes-sigs/gateway-api/releases/download/v1.3.0/"
+     "standard-install.yaml 2>&1 | grep -c -e ^customresource -e 'not simulated'", "5"),
     ("netstat -anp | grep etcd | grep ESTABLISHED | grep -c :2380", "0"),
     ("crictl inspect $(crictl ps -q --name etcd) | jq -r .info.runtimeType", "io.containerd.runc.v2"),
 ])

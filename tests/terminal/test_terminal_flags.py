@@ -70,7 +70,7 @@ config set-credentials a; set env pod p A=b; set image pod p p=a --dry-run=clien
 set resources pod p --limits=cpu=1; set sa pod p a; get cm none; logs p --tail=1
 logs deploy/web; kustomize; cp c.yaml p:/tmp; cluster-info dump > /dev/null; apply view-last-applied -f c.yaml
 apply view-last-applied cm c; set subject -f binding.yaml --user=a; set subject rolebinding a --user=a
-config set-cluster a --certificate-authority=a; config set-credentials a --client-key=a
+config set-cluster a --certificate-authority=a; config set-credentials a --client-key=a --username=a --password=a
 port-forward p 70000; port-forward p 22:80; proxy --port=22; scale deploy web --replicas=2
 """
 MORE = """
@@ -97,6 +97,7 @@ etcdutl snapshot restore s.db --data-dir=d; timeout 1 etcd-backup run; etcd-back
 kubeadm token create; journalctl -u none; journalctl -n 1; systemctl status kubelet
 systemctl enable kubelet; systemctl is-active kubelet; systemctl show kubelet; systemctl list-units
 ssh worker-1 'crictl ps; crictl pods; crictl images; crictl inspect a; crictl info; crictl stop none'
+c=$(crictl ps -q --name etcd); crictl logs $c > /dev/null; crictl rm $c
 ssh moby 'docker ps; docker images; docker inspect $(docker ps -q); for c in $(docker ps -q); do docker logs $c; done'
 timeout 1 kubectl attach p -it < c.yaml; sleep 45
 """

@@ -7,6 +7,7 @@ from orrery.kernel import SECOND, Host
 from orrery.node.containerd.component_pods import command_of
 from orrery.node.containerd.process_list import container_processes
 from orrery.node.system.systemd import KUBELET, Systemd
+from orrery.node.traffic.fetch import FORWARDER
 from orrery.node.usage import system_load
 from orrery.terminal.context import TerminalServices
 from orrery.terminal.journal import DESCRIPTIONS
@@ -33,7 +34,7 @@ def describe_host(context: Context, services: TerminalServices, host: Host) -> N
             VisibleProcess(services.journal.pid(host.name, name), 0, process_cpu_ns(host, name) // SECOND,
                            command(name), process_memory_bytes(name), begin_ns + each.started_ns,
                            is_stopped=each.state == "hung")
-            for name, each in host.processes.items() if each.alive
+            for name, each in host.processes.items() if each.alive and not name.startswith(FORWARDER)
         ]) + container_processes(machine.every() if machine else [], _FIRST_OF_CONTAINERS)
 
     def signal(name: str, pid: int) -> None:

@@ -27,6 +27,7 @@ FILENAME = Flag(
 RECURSIVE = Flag("recursive", False, "Process the directory used in -f, --filename recursively.", "bool", "R")
 KUSTOMIZE = Flag("kustomize", "", "Process a kustomization directory.", short="k")
 FILES = (FILENAME, RECURSIVE, KUSTOMIZE)
+_NOTE = "# Note: "  # how a manifest says that it differs from the one at its address
 _EXTENSIONS = (".json", ".yaml", ".yml")
 
 
@@ -126,6 +127,8 @@ async def read_text(invocation: Invocation, name: str) -> str:
     if name.startswith(("http://", "https://")):
         text = published(name)
         if text is not None:
+            for note in (line.removeprefix(_NOTE) for line in text.splitlines() if line.startswith(_NOTE)):
+                invocation.stderr(f"-- {note} --\n")
             return text
         host = name.partition("://")[2].partition("/")[0]
         raise error(f'unable to read URL "{name}", dial tcp: lookup {host}: no such host\n'

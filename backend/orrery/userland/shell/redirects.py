@@ -53,7 +53,13 @@ class Redirections:
         if mode == "<" and word[0].kind == "process":
             channels[channel] = LineInput(await scope.output_of(word[0].text, self.io))
             return
-        target = await self._expansion.text(word)
+        is_pattern = any(part.kind == "text" and not part.quoted and re.search(r"[*?\[]", part.text) for part in word)
+        if is_pattern and scope.dialect == "bash" and mode not in ("<<", "<<<"):
+            if len(names := await self._expansion.fields([word])) != 1:
+                raise OSError(f"{''.join(part.text for part in word)}: ambiguous redirect")
+            target = names[0]
+        else:
+            target = await self._expansion.text(word)
         path = scope.path(target)
         number = target if "&" in mode else _STANDARD.get(path) or re.sub(r"^/(dev|proc/self)/fd/", "", path)
         if mode in ("<<", "<<<"):

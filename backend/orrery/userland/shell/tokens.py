@@ -105,6 +105,8 @@ class Lexer:
                 word = self._parts(" \t\r\n;&|<>()")
                 if self._script.startswith("=(", self._at - 1):
                     word += self._array()
+                elif self._skip("<("):
+                    word += (self._command("process", quoted=True),)
                 documents += [len(tokens) - 1] * (before in ("<<", "<<-"))
                 tokens.append(Token(self._script[begin:self._at], word))
                 cases += {"case": 1, "esac": -bool(cases)}.get(tokens[-1].text, 0) * (before in _BEFORE_COMMAND)

@@ -15,6 +15,7 @@ _PUBLISHED = {
     re.compile(r"https://github\.com/kubernetes-sigs/metrics-server/releases/.*/components\.yaml"): "metrics-server",
     re.compile(r"https://(kubernetes|k8s)\.io/examples/application/php-apache\.yaml"): "php-apache",
     re.compile(r"https://raw\.githubusercontent\.com/kubernetes/ingress-nginx/.*/deploy\.yaml"): "ingress-nginx",
+    re.compile(r"https://github\.com/kubernetes-sigs/gateway-api/releases/.*/standard-install\.yaml"): "gateway-api",
 }
 """By the addresses at which their projects publish them."""
 
