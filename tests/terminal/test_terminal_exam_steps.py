@@ -54,6 +54,7 @@ def terminal() -> TerminalClient:
      "\nd\nerror: unable to read client-key /root/no due to open /root/no: no such file or directory"),
     ("(export KUBECONFIG=two:~/.kube/config; touch two; k config set-context n --user=kubernetes-admin "
      "--cluster=kubernetes; k --context=n get pod web -o name); grep -c 'name: ' two", "pod/web\n1"),
+    ("k config --kubeconfig=demo set-cluster a --server=https://a --certificate-authority=no", 'Cluster "a" set.'),
     ("echo 'users: [a]' > bad; k config view --kubeconfig=bad", "each with a name and a user"),
     ("k port-forward svc/web 8080:80 & sleep 1; curl -s localhost:8080 | grep -c '<title>Welcome'; "
      "ssh worker-1 curl -s cp-1:8080; echo $?; kill $!; sleep 1; curl -s localhost:8080; echo $?", "1\n7\n7"),

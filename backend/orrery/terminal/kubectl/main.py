@@ -77,7 +77,7 @@ async def _carry_out(invocation: Invocation, verb: Verb, flags: Flags) -> int:
     assert run is not None
     this = Kubectl(invocation, verb, flags, document, api)
     try:
-        if flags.given("server") and access.server_name:  # it may be no API server
+        if flags.given("server") and access.server_name and not is_local:  # it may be no API server
             await api.verify_server(access.server_name)
         if verb.completes == "type":
             await this.kinds.learn_names(word.partition(".")[0] for word in flags.arguments[:1])

@@ -43,7 +43,7 @@ def _made(kind: str, entry: Document, shared: Document, read: Callable[[str], st
     own = entry.get("options") or {}
     options = {**shared, **own}
     only_known(options, "generatorOptions", "disableNameSuffixHash labels annotations immutable")
-    metadata = {key: entry[key] for key in ("name", "namespace") if key == "name" or key in entry}
+    metadata: Document = {key: entry[key] for key in ("name", "namespace") if key == "name" or key in entry}
     for key in ("labels", "annotations"):
         if merged := {**shared.get(key, {}), **own.get(key, {})}:
             metadata[key] = merged
