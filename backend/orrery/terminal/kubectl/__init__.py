@@ -9,7 +9,7 @@
     output/        tables, YAML, JSON, JSONPath, templates     describe/      shared parts of ``kubectl describe``
     tabwriter.py   aligns columns                              errors.py      error messages and exit codes
     completion.py  suggestions for the Tab key                 dryrun.py      --dry-run
-    absent.py      what is not simulated
+    absent.py      what is not simulated                       kustomize/     builds the directory of -k
 
 Rules
 - It knows the cluster only through the API server, and waits only in virtual time.
