@@ -55,7 +55,7 @@ def test_a_copy_of_a_config_map_can_be_read() -> None:
 
 
 @pytest.mark.parametrize("line", [
-    "ls -i", "cp -i a b", "ln /etc/passwd /tmp/b", "find / -regex x", "stat -c %i /tmp", "df -i", "tar cjf a /tmp",
+    "ls -i", "ln /etc/passwd /tmp/b", "find / -regex x", "stat -c %i /tmp", "df -i", "tar cjf a /tmp",
     "dd conv=ucase", "ps -o nlwp", "kill -STOP 1", "date 0101", "TZ=KST-9 date", "uptime -p", "stress --hdd 1",
     "apt-get source x", "mount -t ext4 /dev/a /tmp -r", "usermod -s /bin/sh root", "sysctl -p",
 ])

@@ -131,6 +131,10 @@ class FileSystem(ABC):
     @abstractmethod
     def is_folder(self, path: str) -> bool: ...
 
+    def is_borrowed(self, path: str) -> bool:
+        """Whether this only shows a file of another machine, which a write leaves as it is."""
+        return False
+
     @abstractmethod
     def takes_files(self, path: str) -> bool:
         """Whether a folder exists, or is assumed to be one of the image."""

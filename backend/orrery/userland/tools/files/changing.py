@@ -69,7 +69,7 @@ async def _copy(call: ToolCall, source: str, target: str, above: tuple[str, ...]
         return
     if _is_skipped(call, source, target):
         return
-    if "interactive" in call and not is_new and status.kind != "d":
+    if "interactive" in call and not is_new and status.kind != "d" and not files.is_borrowed(new):
         call.io.err(f"cp: overwrite '{target}'? ")
         if not (await call.io.stdin.line() or "").lower().startswith("y"):
             return
