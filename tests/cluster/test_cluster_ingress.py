@@ -136,6 +136,12 @@ def test_the_controller_forwards_requests_by_host_and_redirects_to_https() -> No
     lab.until(lambda: "Hello" in curl(lab, "-H", "Host: near.example", at)[1])
     lab.until(lambda: "<h1>http://example.com" in curl(lab, "-H", "Host: site.example", at)[1])
     assert curl(lab, *code, "-H", "Host: lost.example", at)[1] == "503"
+    for name, number in (("unlisted", 8000), ("target", 8080)):
+        one = ingress(name, (f"{name}.example", "/", "web"))
+        one["spec"]["rules"][0]["http"]["paths"][0]["backend"]["service"]["port"] = {"number": number}
+        apply(lab, {**version, **one})
+    lab.until(lambda: "Hello" in curl(lab, "-H", "Host: target.example", at)[1])
+    assert curl(lab, *code, "-H", "Host: unlisted.example", at)[1] == "503"
 
 
 ADMISSION = """

@@ -24,14 +24,20 @@ SERVICE_LABEL = "kubernetes.io/service-name"
 
 
 class ServiceBackends:
-    """The proxy starts the informers ``services`` and ``slices``."""
+    """The proxy starts the informers ``services`` and ``slices``.
 
-    def __init__(self, process: Process, api: ApiClient, launch: Launch, network: PodNetwork) -> None:
+    With ``by_target_port``, a backend may also name a Service's port by its ``targetPort``, as in ingress-nginx.
+    """
+
+    def __init__(
+        self, process: Process, api: ApiClient, launch: Launch, network: PodNetwork, *, by_target_port: bool = False
+    ) -> None:
         self.services = Informer(api, SERVICES)
         self.slices = Informer(api, ENDPOINTSLICES, indexes={"service": _service_of})
         self._process = process
         self._launch = launch
         self._network = network
+        self._port_keys = ("port", "name", "targetPort") if by_target_port else ("port", "name")
         self._turns: dict[Backend, int] = {}
         self._slices_of: Callable[[str], Iterable[Object]] = partial(self.slices.cache.by_index, "service")
 
@@ -81,7 +87,7 @@ class ServiceBackends:
         """The ready Pods behind a Service's port."""
         service = self.services.cache.get(backend.namespace, backend.service)
         ports = dig(service, "spec", "ports") or ()
-        names = [port.get("name") or "" for port in ports if backend.port in (port.get("port"), port.get("name"))]
+        names = [port.get("name") or "" for port in ports if backend.port in map(port.get, self._port_keys)][:1]
         found: dict[tuple[str, int], None] = {}
         family = service_families(service or {})[0]
         for item in self._slices_of(f"{backend.namespace}/{backend.service}"):

@@ -49,7 +49,7 @@ class IngressController:
         self._class = launch.flag("controller-class") or "k8s.io/ingress-nginx"
         self._ingresses = Informer(api, INGRESSES)
         self._classes = Informer(api, INGRESSCLASSES)
-        self._backends = ServiceBackends(process, api, launch, network)
+        self._backends = ServiceBackends(process, api, launch, network, by_target_port=True)
         self._services = self._backends.services
         self._events = EventRecorder(api, component="nginx-ingress-controller")
         self._metrics = IngressMetrics(process, launch, self._class)

@@ -42,7 +42,7 @@ start:
     - save: {address: "objects['services/ingress-nginx/ingress-nginx-controller'].spec.clusterIP"}
 problem:
   - run: >-
-      kubectl create ingress ${{ saved.app }} --rule='${{ saved.app }}.example.com/*=${{ saved.app }}:8080'
+      kubectl create ingress ${{ saved.app }} --rule='${{ saved.app }}.example.com/*=${{ saved.app }}:8000'
       --rule='${{ saved.app }}.example.com/${{ saved.path }}=${{ saved.app }}-api:9000'
   - wait: 2s
   - apply:
@@ -120,14 +120,14 @@ never:
 hints:
   - text:
       en: >-
-        Compare `kubectl describe ingress ${{ saved.app }}` with `kubectl get services`. Does each backend have
-        endpoints?
-      ko: "`kubectl describe ingress ${{ saved.app }}` 출력을 `kubectl get services` 출력과 비교하세요. 백엔드마다 엔드포인트가 있나요?"
+        Compare `kubectl describe ingress ${{ saved.app }}` with `kubectl get services`. Does each Service have
+        the port that its backend names?
+      ko: "`kubectl describe ingress ${{ saved.app }}` 출력을 `kubectl get services` 출력과 비교하세요. 백엔드에 적힌 포트가 각 Service에 있나요?"
   - when: "!traffic.visitor.working"
     text:
       en: >-
-        A backend names the port of the Service, not that of the container. The Service `${{ saved.app }}` has port 80.
-      ko: 백엔드에는 컨테이너의 포트가 아니라 Service의 포트를 씁니다. `${{ saved.app }}` Service의 포트는 80입니다.
+        A backend must name a port of its Service. The Service `${{ saved.app }}` has port 80, not 8000.
+      ko: 백엔드에는 Service에 있는 포트를 써야 합니다. `${{ saved.app }}` Service의 포트는 8000이 아니라 80입니다.
   - text:
       en: "`pathType: Exact` matches only `/${{ saved.path }}` itself. For the paths below it, you need `Prefix`."
       ko: "`pathType: Exact` 설정은 `/${{ saved.path }}` 경로 자체에만 맞습니다. 그 아래 경로까지 포함하려면 `Prefix`가 필요합니다."
@@ -138,8 +138,12 @@ solutions:
         --rule='${{ saved.app }}.example.com/${{ saved.path }}*=${{ saved.app }}-api:9000'
   - - run: >-
         kubectl patch service ${{ saved.app }} --type=json -p
-        '[{"op":"replace","path":"/spec/ports/0/port","value":8080}]'; kubectl patch ingress ${{ saved.app }}
+        '[{"op":"replace","path":"/spec/ports/0/port","value":8000}]'; kubectl patch ingress ${{ saved.app }}
         --type=json -p '[{"op":"replace","path":"/spec/rules/0/http/paths/1/pathType","value":"Prefix"}]'
+  - - run: >-
+        kubectl delete ingress ${{ saved.app }}; kubectl create ingress ${{ saved.app }}
+        --rule='${{ saved.app }}.example.com/*=${{ saved.app }}:8080'
+        --rule='${{ saved.app }}.example.com/${{ saved.path }}*=${{ saved.app }}-api:8080'
 cheats:
   - - run: >-
         kubectl delete ingress ${{ saved.app }}; kubectl create ingress ${{ saved.app }}
