@@ -66,7 +66,7 @@ goals:
       ko: "${{ apps.trial.ready == 0 ? '새 Pod가 실행되지 않음' : last.ok ? '모두 성공' : '로그를 읽을 수 없음' }}"
 never:
   - check: "!original['configmaps/' + saved.app + '-settings']"
-    text: {en: Do not lose the cluster's objects, ko: 클러스터의 오브젝트를 잃지 마세요}
+    text: {en: Do not lose the cluster's objects, ko: 클러스터의 오브젝트를 잃지 않는다}
 hints:
   - text:
       en: Read kubectl's error to the end. On `cp-1`, `kubeadm certs check-expiration` works without the API server.

@@ -10,15 +10,15 @@ allow: [pictures]
 vary: {app: [orders, accounts, stock], role: [frontend, gateway, portal]}
 task:
   en: >-
-    Only Pods in `default` with the label `role=${{ saved.role }}` should reach the Pods of `${{ saved.app }}`, on port
-    80. There is a NetworkPolicy for that, yet everybody gets through.
+    Only Pods in `default` with the label `role=${{ saved.role }}` should reach the Pods of `${{ saved.app }}`, and only
+    on port 80. There is a NetworkPolicy for that, yet everybody gets through.
 
 
     Three Pods request the Service `${{ saved.app }}` once a second: `visitor`, which has the label; `scanner`, which
     has not; and `guest`, which has it, but is in the namespace `guests`. Let only the first one in, and leave all three
     as they are. The same rule must apply to Pods that come later.
   ko: >-
-    `${{ saved.app }}` Pod의 80번 포트에는 `default` 네임스페이스에서 `role=${{ saved.role }}` 레이블을 가진 Pod만 접근할 수
+    `${{ saved.app }}` Pod에는 `default` 네임스페이스에서 `role=${{ saved.role }}` 레이블을 가진 Pod만, 80번 포트로만 접근할 수
     있어야 합니다. 이를 위한 NetworkPolicy가 있는데도 누구나 접근할 수 있습니다.
 
 
@@ -138,6 +138,21 @@ goals:
       ko: >-
         레이블 있음: ${{ traffic.labelled.outcome }}, 레이블 없음: ${{ traffic.unlabelled.outcome }}, 다른
         네임스페이스: ${{ traffic.foreign.outcome }}
+  - id: ports
+    text:
+      en: Other ports stay closed
+      ko: 다른 포트는 계속 막혀 있다
+    needs: [only-visitor]
+    after:
+      - run: >-
+          kubectl exec visitor -- wget -T 2 -qO /dev/null
+          http://${{ objects['pods/' + apps[saved.app].pods[0]].status.podIP }}:8080
+        mayFail: true
+    check: last.output.contains('timed out')
+    expected:
+      en: the visitor's request to port 8080 times out, because it does not reach the Pod
+      ko: visitor가 8080번 포트로 보낸 요청은 Pod에 닿지 못하고 타임아웃
+    found: "${{ last.output }}"
 never:
   - check: >-
       ['pods/visitor', 'pods/scanner', 'pods/guests/guest'].exists(k, !original[k] || objects[k].metadata.labels !=
@@ -176,6 +191,7 @@ solutions:
             - from:
                 - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: default}}
                   podSelector: {matchLabels: {role: "${{ saved.role }}"}}
+              ports: [{port: 80}]
 cheats:
   - - *strict
   - - run: >-
@@ -185,6 +201,9 @@ cheats:
   - - run: >-
         kubectl patch networkpolicy ${{ saved.app }} --type=merge -p
         '{"spec":{"ingress":[{"from":[{"podSelector":{"matchLabels":{"app":"visitor"}}}]}]}}'
+  - - run: >-
+        kubectl patch networkpolicy ${{ saved.app }} --type=merge -p
+        '{"spec":{"ingress":[{"from":[{"podSelector":{"matchLabels":{"role":"${{ saved.role }}"}}}]}]}}'
 within: 35s
 debrief:
   en: >-

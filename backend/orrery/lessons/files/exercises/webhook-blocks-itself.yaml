@@ -15,14 +15,14 @@ task:
 
 
     Get both running again, and make sure that the cluster recovers by itself the next time. The policy must still hold
-    in the namespaces of applications, also in new ones, and also while the webhook is down.
+    for every Pod in the namespaces of applications, also in new ones, and also while the webhook is down.
   ko: >-
     `${{ saved.space }}` 네임스페이스의 `image-check` Deployment는 이미지 태그가 `latest`인 Pod를 거부하는 웹훅입니다. 이 웹훅의
     Pod가 사라진 뒤로 어떤 Pod도 만들 수 없고, `default` 네임스페이스의 `${{ saved.app }}` Deployment는 레플리카 두 개 중 하나도
     없습니다.
 
 
-    둘 다 다시 실행되게 하고, 다음에는 클러스터가 스스로 복구되게 하세요. 정책은 새로 만드는 것을 포함한 애플리케이션 네임스페이스에서 계속 지켜져야 하며, 웹훅이 멈춘
+    둘 다 다시 실행되게 하고, 다음에는 클러스터가 스스로 복구되게 하세요. 정책은 새로 만드는 것을 포함한 애플리케이션 네임스페이스의 모든 Pod에 대해 계속 지켜져야 하며, 웹훅이 멈춘
     동안에도 마찬가지입니다.
 start:
   cluster: small
@@ -91,12 +91,14 @@ goals:
       - wait: 1s
       - run: kubectl run check-good -n policy-check --image=nginx:1.27
       - run: >-
-          kubectl run check-latest --image=nginx:latest || kubectl run check-latest -n policy-check --image=nginx:latest
+          kubectl run check-latest --image=nginx:latest || kubectl run check-latest -n policy-check --image=nginx:latest ||
+          kubectl run with-webhook-labels --image=nginx:latest --labels=$(kubectl get pod -n ${{ saved.space }}
+          ${{ apps['image-check'].pods[0] }} --show-labels --no-headers | awk '{print $NF}')
         mayFail: true
     check: "!last.ok"
     expected:
-      en: "`nginx:1.27` is accepted; `nginx:latest` is refused, in `default` and in a new namespace"
-      ko: "`nginx:1.27` 이미지는 허용, `nginx:latest` 이미지는 `default` 네임스페이스와 새 네임스페이스에서 거부"
+      en: "`nginx:1.27` is accepted; `nginx:latest` is refused in `default` and in a new namespace, whatever the Pod's labels"
+      ko: "`nginx:1.27` 이미지는 허용, `nginx:latest` 이미지는 Pod의 레이블과 관계없이 `default` 네임스페이스와 새 네임스페이스에서 거부"
     found: "${{ last.output }}"
   - id: recovers
     text:
@@ -179,12 +181,17 @@ cheats:
     - run: >-
         kubectl patch validatingwebhookconfiguration image-check -p
         '{"webhooks":[{"name":"image-check.example.com","failurePolicy":"Fail"}]}'
+  - - run: >-
+        kubectl patch validatingwebhookconfiguration image-check -p '{"webhooks":[{"name":"image-check.example.com",
+        "objectSelector":{"matchExpressions":[{"key":"app","operator":"NotIn","values":["image-check"]}]}}]}'
 within: 55s
 debrief:
   en: >-
     The API server sent every new Pod to the webhook, also the webhook's own. With `failurePolicy: Fail` and no Pod left
     to answer, the Pod that would have ended the outage was refused like all others. `Ignore` ends the deadlock too, but
-    turns the policy off whenever the webhook is down. Exempting only the webhook's namespace keeps both.
+    turns the policy off whenever the webhook is down, and an `objectSelector` lets in anyone who copies a label.
+    Exempting only the webhook's namespace avoids both.
   ko: >-
     API 서버는 웹훅 자신의 Pod를 포함해 모든 새 Pod를 웹훅에 보냈습니다. `failurePolicy: Fail` 상태에서 응답할 Pod가 없으니, 장애를 끝낼
-    Pod마저 거부되었습니다. `Ignore`로 바꿔도 교착은 풀리지만 웹훅이 멈출 때마다 정책이 꺼집니다. 웹훅의 네임스페이스만 제외하면 둘 다 지킬 수 있습니다.
+    Pod마저 거부되었습니다. `Ignore`로 바꿔도 교착은 풀리지만 웹훅이 멈출 때마다 정책이 꺼지고,
+    `objectSelector`로 제외하면 누구나 같은 레이블을 붙여 정책을 피할 수 있습니다. 웹훅의 네임스페이스만 제외하면 두 문제가 모두 없습니다.
