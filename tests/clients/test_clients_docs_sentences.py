@@ -96,7 +96,7 @@ IN_THE_TERMINAL = {
     "kubectl certificate approve": "{} --help",  # no request waits for somebody
     "kubectl apply": "{} -f examples/ingress-nginx.yaml",
     "kubectl exec -it POD -- sh": "{} -c date",
-    "kubectl cp": "{} --help",  # only a real kubectl copies: test_clients_streams.py
+    "kubectl cp": "{} db:/etc/hostname copied",
     "ab -n 100 -c 5 http://web/": "kubectl run ab --image=httpd --restart=Never --attach --rm -- {}",
     "load -qps 10 -t 0 -timeout 1s http://web": "kubectl run fortio --image=fortio/fortio -- {}",
     "kubectl get": "{} pods",

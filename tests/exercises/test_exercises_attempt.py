@@ -8,6 +8,7 @@ from orrery.exercises.copies import replay_until
 from orrery.exercises.exercise_run import BEGIN, ExerciseRun
 from orrery.exercises.shortcuts import ShortcutRefused
 from orrery.exercises.side_work import due_work, take_result
+from orrery.exercises.student_actions import only_reads
 from orrery.kernel import SECOND, Input
 from orrery.lessons.clusters import cluster_of
 from orrery.lessons.reading import LessonError
@@ -110,3 +111,9 @@ def test_mistakes_in_a_file_have_their_line(old, new, line, words):
     with pytest.raises(LessonError) as error:
         exercise(old, new)
     assert error.value.mistakes[0].line == line and words in error.value.mistakes[0].text
+
+
+def test_lines_that_only_read_are_no_changes():
+    assert only_reads("kubectl get pods -A | grep -E 'dns|proxy' | awk '{print $1; exit}' | sed 's/a/b/';")
+    changes = ("cat a | sed -i s/a/b/ c", "ssh cp-1 'ls; rm a'", "echo 'a' > /etc/hosts", "sed --in-place s/a/b/ c")
+    assert not [line for line in changes if only_reads(line)]

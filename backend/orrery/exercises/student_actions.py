@@ -21,11 +21,13 @@ _READS = re.compile(
     r"(ssh +\S+)?|(ssh +\S+ +)?['\"]?(sudo +)?(\w+=\S+ +)*"
     r"(vim?|nano|k|kubectl|cat|cd|clear|curl|date|df|diff|dig|dropped|echo|exit|export|find"
     r"|free|grep|head|help|history|hostname|jq|journalctl|less|ls|netstat|nslookup|ping|ps|pwd|sleep|sort|ss|tail"
+    r"|awk|base64|column|cut|dmesg|du|env|id|lsof|nc|printenv|seq|stat|tr|tree|true|uname|whoami|sed(?!.* -+\w*i)"
     r"|uniq|watch|wc|wget|which|crictl +(ps|pods|logs|inspect\w*|images)|systemctl +(status|cat|is-\w+|list-\S+)"
     r"|kubeadm +(version|upgrade +plan|certs +check-expiration|token +list|config +images +list)|openssl +x509"
     r"|apt-cache|apt +(list|policy|show)|apt-mark +showhold|dpkg +-l"
     r"|etcdctl .*\b(status|health|list|get))(\s.*|['\"]?)", re.DOTALL,
 )
+_QUOTED = re.compile(r"'[^']*'|\"[^\"$`]*\"")
 _WRITES_A_SYSTEM_FILE = re.compile(r">\s*/(etc|var|usr|lib)/")
 
 
@@ -59,7 +61,7 @@ class StudentActions:
         if kind == "terminal-line" and self._run.terminal.begins_command(payload["session"]):
             line = str(payload["text"]).strip()
             self._latest = StudentAction(t_ns=t_ns, text=line[:LONGEST]) if line else self._latest
-            if self._latest is not None and not _only_reads(line):
+            if self._latest is not None and not only_reads(line):
                 self._add(self._latest)
         elif kind == "terminal-save":
             self._save_ns = t_ns
@@ -87,6 +89,7 @@ def _is_change(event: RequestAudited) -> bool:
     return event.verb in _VERBS and event.code < 300 and is_stored and not event.user.startswith("system:")
 
 
-def _only_reads(line: str) -> bool:
-    commands = re.split(r"&&|\|\||[;|\n]", line)
+def only_reads(line: str) -> bool:
+    plain = line if "ssh" in line else _QUOTED.sub("''", line)  # ssh runs what is quoted
+    commands = re.split(r"&&|\|\||[;|\n]", plain.rstrip("; "))
     return not _WRITES_A_SYSTEM_FILE.search(line) and all(_READS.fullmatch(each.strip()) for each in commands)
