@@ -19,8 +19,8 @@ export function finalSound(word: string): number {
 
 function wordEnd(word: string, last: string): string {
   const lower = last.toLowerCase();
-  // In Korean pronunciation, worker, scheduler and manager end in a vowel.
-  if (lower === 'r' && /[a-z]{3,}er$/i.test(word)) return '어';
+  // In Korean pronunciation, worker, scheduler and visitor end in a vowel.
+  if (lower === 'r' && /[a-z]{3,}[eo]r$/i.test(word)) return '어';
   return LETTERS[lower] ?? last;
 }
 

@@ -97,6 +97,7 @@ describe('Korean particles', () => {
   it.each([
     ['web-5', '을/를', 'web-5를'],
     ['worker-3', '이/가', 'worker-3이'],
+    ['visitor', '을/를', 'visitor를'],
     ['worker-2', '으로/로', 'worker-2로'],
     ['cp-1', '으로/로', 'cp-1로'],
     ['web', '을/를', 'web을'],
