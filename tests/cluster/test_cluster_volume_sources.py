@@ -79,6 +79,14 @@ def test_only_some_volumes_are_given_to_the_group(
     assert lab.output(name) == f"{expected}\n"
 
 
+def test_a_new_volume_with_the_path_of_a_provisioned_one_has_its_files(lab: Lab) -> None:
+    source = {"hostPath": {"path": "/tmp/hostpath_pv/retained"}}
+    lab.start("writer", 1, lab.claim("retained", source), "echo kept > file; cat file")
+    assert lab.output("writer") == "kept\n"
+    lab.start("reader", 2, lab.claim("rescued", source), "cat file")
+    assert lab.output("reader") == "kept\n"
+
+
 @pytest.mark.parametrize(("name", "policy", "fs_type", "mode", "group"), [
     ("usual", "ReadWriteOnceWithFSType", "ext4", "ReadWriteOnce", "2000"),
     ("untyped", "ReadWriteOnceWithFSType", "", "ReadWriteOnce", "0"),

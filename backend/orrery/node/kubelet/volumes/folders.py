@@ -88,8 +88,8 @@ def _place_of(volume: Mapping[str, Any]) -> VolumeData:
     spec = volume["spec"]
     is_block = spec.get("volumeMode") == "Block"
     capacity_bytes = 0 if is_block else quantity.units(dig(spec, "capacity", "storage", default=0))
-    if str(dig(spec, "hostPath", "path")).startswith(f"{PROVISIONED}/"):
-        return VolumeData(NETWORK + uid_of(volume), capacity_bytes=capacity_bytes, mode=0o777)
+    if (path := str(dig(spec, "hostPath", "path"))).startswith(f"{PROVISIONED}/"):
+        return VolumeData(NETWORK + normal(path), capacity_bytes=capacity_bytes, mode=0o777)
     for kind in ("hostPath", "local"):
         if spec.get(kind) is not None:
             return VolumeData(HOST, normal(str(spec[kind].get("path") or "/")), is_block, takes_group=kind == "local")
