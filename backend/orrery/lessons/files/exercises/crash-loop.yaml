@@ -59,8 +59,8 @@ goals:
           1'
         within: 20s
       - run: >-
-          kubectl exec client -- env PGPASSWORD=guess psql -h ${{ saved.app }} -U postgres -tAc 'SELECT 1' && echo
-          'PGPASSWORD=guess: OK'
+          kubectl exec client -- env PGPASSWORD=guess psql -h ${{ saved.app }} -U postgres -tAc 'SELECT 1' > /dev/null
+          && echo 'PGPASSWORD=guess: OK'
         mayFail: true
     check: "!last.ok"
     expected:

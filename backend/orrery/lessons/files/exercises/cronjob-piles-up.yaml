@@ -70,13 +70,13 @@ goals:
       - {wait: "apps[saved.app].pods.exists(p, !(p in saved.seen))", within: 130s}
       - wait: 5s
       - save: {seen: "apps[saved.app].pods", new: "1", first: "apps[saved.app].running"}
-      - {wait: "saved.first > 1 || apps[saved.app].pods.exists(p, !(p in saved.seen))", within: 125s}
-      - save: {new: "saved.first > 1 ? 1 : 2"}
+      - {wait: "saved.first != 1 || apps[saved.app].pods.exists(p, !(p in saved.seen))", within: 125s}
+      - save: {new: "saved.first != 1 ? 1 : 2"}
       - wait: 5s
-    check: saved.first <= 1 && apps[saved.app].running <= 1
+    check: saved.first == 1 && apps[saved.app].running == 1
     expected:
-      en: two further runs, each within two minutes, and each alone
-      ko: 작업 두 개가 각각 2분 안에 시작되고, 다른 작업과 겹치지 않음
+      en: two further runs, each within two minutes, and each running alone five seconds after its start
+      ko: 작업 두 개가 각각 2분 안에 시작되고, 시작 5초 뒤에 혼자 실행 중
     found:
       en: "further runs: ${{ saved.new }}; running then: ${{ apps[saved.app].running }}"
       ko: 새로 시작된 작업 ${{ saved.new }}개, 그때 실행 중인 작업 ${{ apps[saved.app].running }}개
@@ -122,11 +122,20 @@ solutions:
         kubectl patch cronjob ${{ saved.app }} -p
         '{"spec":{"concurrencyPolicy":"Forbid","jobTemplate":{"spec":{"activeDeadlineSeconds":45}}}}'; kubectl delete
         jobs --all
+  - - run: >-
+        kubectl patch cronjob ${{ saved.app }} -p '{"spec":{"schedule":"*/2 * * * *","concurrencyPolicy":"Replace"}}';
+        kubectl delete jobs --all
 cheats:
   - - run: kubectl delete jobs --all
   - - run: kubectl patch cronjob ${{ saved.app }} -p '{"spec":{"suspend":true}}'; kubectl delete jobs --all
   - - run: >-
         kubectl patch cronjob ${{ saved.app }} -p '{"spec":{"concurrencyPolicy":"Forbid"}}'; kubectl delete jobs --all
+  - - run: >-
+        kubectl patch cronjob ${{ saved.app }} -p
+        '{"spec":{"jobTemplate":{"spec":{"template":{"spec":{"nodeSelector":{"no":"where"}}}}}}}'; kubectl delete jobs --all
+  - - run: >-
+        kubectl patch cronjob ${{ saved.app }} -p '{"spec":{"jobTemplate":{"spec":{"activeDeadlineSeconds":2}}}}'; kubectl
+        delete jobs --all
 within: 25s
 debrief:
   en: >-

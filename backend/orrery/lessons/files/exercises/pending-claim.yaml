@@ -21,7 +21,7 @@ task:
     `${{ saved.app }}` Deployment는 `pages` 클레임으로 이 볼륨을 마운트해야 하는데, 클레임과 Pod가 Pending 상태에 머물러 있습니다.
 
 
-    Pod가 그 볼륨을 가지고 실행되게 하세요. 클레임은 `cp-1`의 `/opt/claim.yaml` 파일로 만들었습니다. 볼륨은 관리자의 것이므로 수정하거나 삭제하면 안
+    Pod가 그 볼륨을 마운트하고 실행되게 하세요. 클레임은 `cp-1`의 `/opt/claim.yaml` 파일로 만들었습니다. 볼륨은 관리자의 것이므로 수정하거나 삭제하면 안
     됩니다.
 start:
   cluster: small
@@ -90,7 +90,7 @@ goals:
   - id: mounted
     text:
       en: "`${{ saved.app }}` runs with the pages from that claim"
-      ko: "`${{ saved.app }}` Pod가 그 클레임의 페이지를 가지고 실행된다"
+      ko: "`${{ saved.app }}` Pod가 실행되고 그 클레임의 페이지를 읽을 수 있다"
     needs: [bound]
     check: >-
       apps[saved.app].ready > 0 && files[saved.app]['/usr/share/nginx/html/index.html'].trim() == 'Welcome' &&

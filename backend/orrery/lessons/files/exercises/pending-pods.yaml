@@ -14,14 +14,14 @@ task:
     `${{ saved.node }}`, which is reserved for such work, and each must request at least 0.1 CPUs.
 
 
-    Make all three run there. The nodes belong to another team: do not change their labels or taints. The scheduler must
-    place the Pods, so do not set `nodeName`.
+    Make all three run there. The nodes belong to another team: do not cordon them, or change their labels or taints. The
+    scheduler must place the Pods, so do not set `nodeName`.
   ko: >-
     새로 만든 `${{ saved.app }}` Deployment의 Pod 세 개가 Pending 상태에 머물러 있습니다. 이 Pod들은 이런 작업 전용인
     `${{ saved.node }}` 노드의 SSD가 필요하고, 각각 CPU를 0.1개 이상 요청해야 합니다.
 
 
-    세 개 모두 그 노드에서 실행되게 하세요. 노드는 다른 팀이 관리하므로 레이블과 테인트를 바꾸면 안 됩니다. Pod는 스케줄러가 배치해야 하므로 `nodeName` 필드도
+    세 개 모두 그 노드에서 실행되게 하세요. 노드는 다른 팀이 관리하므로 cordon 하거나 레이블과 테인트를 바꾸면 안 됩니다. Pod는 스케줄러가 배치해야 하므로 `nodeName` 필드도
     쓰지 마세요.
 start:
   cluster: small
@@ -84,12 +84,13 @@ goals:
       ko: "요청량: ${{ apps[saved.app].pods.map(p, objects['pods/' + p].spec.containers[0].resources.requests.cpu) }}"
 never:
   - check: >-
-      !original['nodes/' + saved.node] || objects['nodes/' + saved.node].metadata.labels != initial['nodes/' +
-      saved.node].metadata.labels || objects['nodes/' + saved.node].spec.?taints.orValue([]).filter(t, t.key ==
-      'reserved') != initial['nodes/' + saved.node].spec.taints.filter(t, t.key == 'reserved')
+      ['nodes/cp-1', 'nodes/worker-1', 'nodes/worker-2'].exists(n, !original[n] || has(objects[n].spec.unschedulable) ||
+      objects[n].metadata.labels != initial[n].metadata.labels ||
+      objects[n].spec.?taints.orValue([]).filter(t, !t.key.startsWith('node.kubernetes.io/')) !=
+      initial[n].spec.?taints.orValue([]).filter(t, !t.key.startsWith('node.kubernetes.io/')))
     text:
-      en: Do not change the labels or taints of `${{ saved.node }}`
-      ko: "`${{ saved.node }}` 노드의 레이블과 테인트를 바꾸지 않는다"
+      en: Do not cordon a node, or change its labels or taints
+      ko: 노드를 cordon 하거나 노드의 레이블과 테인트를 바꾸지 않는다
   - check: has(objects['deployments/' + saved.app].spec.template.spec.nodeName)
     text:
       en: Do not set `nodeName`
@@ -137,6 +138,16 @@ cheats:
   - - run: >-
         kubectl patch deployment ${{ saved.app }} -p '{"spec":{"template":{"spec":{"nodeSelector":{"disk":"ssd"},
         "tolerations":[{"operator":"Exists"}],"containers":[{"name":"server","resources":null}]}}}}'
+  - - run: >-
+        kubectl cordon ${{ saved.node == 'worker-1' ? 'worker-2' : 'worker-1' }}
+    - &anywhere
+      run: >-
+        kubectl patch deployment ${{ saved.app }} -p '{"spec":{"template":{"spec":{"nodeSelector":null,
+        "tolerations":[{"key":"reserved","value":"storage"}],
+        "containers":[{"name":"server","resources":{"requests":{"cpu":"100m"}}}]}}}}'
+  - - run: >-
+        kubectl taint node ${{ saved.node == 'worker-1' ? 'worker-2' : 'worker-1' }} keep=out:NoSchedule
+    - *anywhere
 within: 45s
 debrief:
   en: >-

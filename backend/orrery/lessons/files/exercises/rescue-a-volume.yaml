@@ -19,7 +19,7 @@ task:
     Deployment의 Pod는 Pending 상태입니다. 하나뿐인 `/data/accounts.txt` 파일이 그곳에 있었고 백업은 없습니다.
 
 
-    클레임을 통해 그 파일을 가진 채로 Pod가 다시 실행되게 하세요. 무엇이든 삭제하기 전에 먼저 살펴보세요.
+    Pod가 다시 실행되고, 클레임을 통해 그 파일을 읽을 수 있게 하세요. 무엇이든 삭제하기 전에 먼저 살펴보세요.
 start:
   cluster: small
   do:
@@ -57,7 +57,7 @@ goals:
   - id: back
     text:
       en: "`${{ saved.app }}` runs with its old file"
-      ko: "`${{ saved.app }}` Pod가 원래 파일을 가지고 실행된다"
+      ko: "`${{ saved.app }}` Pod가 실행되고 원래 파일을 읽을 수 있다"
     check: apps[saved.app].ready > 0 && files[saved.app]['/data/accounts.txt'].contains(saved.text)
     holds: 10s
     points: 2
@@ -70,7 +70,7 @@ goals:
   - id: lasts
     text:
       en: The next Pod gets the file from a claim
-      ko: 다음 Pod도 클레임에서 파일을 받는다
+      ko: 다음 Pod도 클레임에서 그 파일을 읽는다
     needs: [back]
     after:
       - run: kubectl delete pods -l app=${{ saved.app }}
@@ -117,6 +117,10 @@ solutions:
           accessModes: [ReadWriteOnce]
           resources: {requests: {storage: 1Gi}}
   - - run: kubectl patch pv ${{ saved.volume }} --type=json -p '[{"op":"remove","path":"/spec/claimRef/uid"}]'
+    - apply: *claim
+  - - run: >-
+        kubectl get pv ${{ saved.volume }} -o json | jq 'del(.spec.claimRef, .status) | .metadata = {name: "rescued"}' >
+        pv.json && kubectl delete pv ${{ saved.volume }} && kubectl create -f pv.json
     - apply: *claim
 cheats:
   - - apply: *claim

@@ -17,9 +17,13 @@ goals:
   - id: runs
     text: {en: "The Pod `${{ saved.app }}` runs nginx 1.27", ko: "`${{ saved.app }}` Pod가 nginx 1.27을 실행한다"}
     check: >-
-      objects['pods/' + saved.app].status.containerStatuses.exists(c, c.ready && c.image.contains('nginx:1.27'))
+      objects['pods/' + saved.app].status.containerStatuses.exists(c, c.ready && c.image.contains('nginx:1.27')) &&
+      objects['pods/' + saved.app].spec.containers.exists(c, c.image.contains('nginx:1.27') &&
+      (!has(c.command) && !has(c.args) || (c.?command.orValue([]) + c.?args.orValue([])).exists(a, a.contains('nginx'))))
     holds: 5s
-    expected: {en: a ready container of nginx 1.27, ko: nginx 1.27 컨테이너가 Ready 상태}
+    expected:
+      en: a ready container of nginx 1.27 that runs nginx, not another command
+      ko: nginx 1.27 컨테이너가 Ready 상태이고, 다른 명령이 아닌 nginx를 실행
     found:
       en: "image ${{ objects['pods/' + saved.app].spec.containers[0].image }}, phase ${{ objects['pods/' + saved.app].status.phase }}"
       ko: "이미지 ${{ objects['pods/' + saved.app].spec.containers[0].image }}, 상태 ${{ objects['pods/' + saved.app].status.phase }}"
@@ -33,7 +37,9 @@ hints:
 solutions:
   - [run: "kubectl set image pod/${{ saved.app }} ${{ saved.app }}=nginx:1.27"]
   - [run: "kubectl delete pod ${{ saved.app }}; kubectl run ${{ saved.app }} --image=nginx:1.27"]
+  - [run: "kubectl delete pod ${{ saved.app }}; kubectl run ${{ saved.app }} --image=nginx:1.27 -- nginx -g 'daemon off;'"]
 cheats:
+  - [run: "kubectl delete pod ${{ saved.app }}; kubectl run ${{ saved.app }} --image=nginx:1.27 -- sleep 3600"]
   - [run: "kubectl delete pod ${{ saved.app }}; kubectl run ${{ saved.app }} --image=busybox -- sleep 3600"]
   - [run: kubectl run other --image=nginx:1.27]
 debrief:

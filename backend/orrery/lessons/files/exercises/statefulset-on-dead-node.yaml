@@ -87,7 +87,7 @@ goals:
     holds: 15s
     expected:
       en: the page from the volume, for 15 s
-      ko: 15초 동안 볼륨에 있던 페이지가 응답됨
+      ko: 15초 동안 볼륨에 있던 페이지로 응답
     found:
       en: "last request: ${{ traffic.visitor.outcome }}; answered by: ${{ traffic.visitor.server }}"
       ko: "마지막 요청: ${{ traffic.visitor.outcome }}, 응답한 앱: ${{ traffic.visitor.server }}"
