@@ -6,7 +6,9 @@ Source of the flags: getEtcdCommand in kubeadm's phases/etcd/local.go, and phase
 from __future__ import annotations
 
 from collections.abc import Mapping
+from functools import lru_cache
 
+import orjson
 import yaml
 
 from orrery.client.component_server import CONTROLLER_MANAGER_PORT, LOCAL, SCHEDULER_PORT
@@ -56,7 +58,13 @@ def static_pods(config: ClusterConfig, host: HostConfig) -> tuple[StaticPod, ...
 
 
 def manifest_text(pod: StaticPod) -> str:
-    return yaml.safe_dump(manifest(pod))
+    return _as_yaml(orjson.dumps(manifest(pod)))
+
+
+@lru_cache(maxsize=64)
+def _as_yaml(document: bytes) -> str:
+    """Writing YAML would take a tenth of every boot."""
+    return yaml.safe_dump(orjson.loads(document))
 
 
 def _pod(

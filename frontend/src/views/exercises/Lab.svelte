@@ -131,7 +131,8 @@
         </p>
       {/if}
     </div>
-    <div class="work min-w-0 min-h-0">
+    <!-- What is typed during an undo or a restart would go to the cluster that is being replaced. -->
+    <div class="work min-w-0 min-h-0" inert={exercise.moving}>
       {#if settings.phone && tab !== 'terminal'}<!-- It would open the phone's keyboard. -->
       {:else if isOwn || access.actsHere}
         <TerminalPane>{#snippet tools()}{#if exercise.moving}<span class="muted" role="status">{t('exercise.starting')}</span>{:else if !settings.phone}{@render count(record)}{/if}{/snippet}</TerminalPane>
@@ -145,6 +146,10 @@
 <style>
   .lab {
     grid-template: 'brief notes' auto 'brief work' minmax(0, 1fr) 'brief tools' auto / clamp(22rem, 36%, 40rem) minmax(0, 1fr);
+  }
+
+  .work[inert] {
+    opacity: 0.55;
   }
 
   .tabbed {
