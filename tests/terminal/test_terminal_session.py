@@ -124,6 +124,14 @@ def test_a_crashed_host_closes_its_shells_with_a_message() -> None:
     assert "No route to host" in terminal.run("hostname")
 
 
+def test_a_new_terminal_opens_on_a_host_that_is_up() -> None:
+    simulation = fresh().simulation
+    for plane in ("cp-1", "cp-2", "cp-3"):
+        assert TerminalClient(simulation).run("hostname") == f"{plane}\n"
+        simulation.actions.fault("crash-host", host=plane)
+    assert TerminalClient(simulation).run("hostname") == "client\n"
+
+
 def test_a_command_whose_process_is_killed_ends_with_a_message() -> None:
     terminal = fresh()
     terminal.stream("kubectl get pods -w")

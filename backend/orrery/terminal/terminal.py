@@ -74,6 +74,7 @@ class Terminal:
     ) -> int:
         """Opens a session; returns its number. Raises ValueError if there are too many, or the host does not exist.
 
+        `host`: by default the first control plane that is up, or else the client.
         `shares_home`: it has the run's home folder and the alias k, not a new folder that ends with it. `editor`: a
         page's, which gets the messages of `orrery.userland.shell.editing`."""
         for orphan in [number for number, session in self._sessions.items() if session.observer is None]:
@@ -155,7 +156,8 @@ class Terminal:
             raise ValueError(localized(
                 "there are too many terminals: close one", "터미널이 너무 많습니다. 하나를 닫으세요.",
             ))
-        host = str(payload["host"]) or self._config.control_planes[0].name
+        running = (each.name for each in self._config.control_planes if self._kernel.hosts[each.name].up)
+        host = str(payload["host"]) or next(running, self._config.client.name)
         find_host(self._kernel, host)
         home = self._home if payload.get("shares_home") else home_folder(HOME_FILES)
         show = partial(self._show_editor, number) if payload.get("editor") else None
