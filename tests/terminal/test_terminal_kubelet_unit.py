@@ -38,6 +38,14 @@ def test_a_clean_restart_logs_no_failure(node: TerminalClient) -> None:
     assert "Deactivated successfully" in (said := journal(node, 100)) and "FAILURE" not in said
 
 
+def test_the_socket_of_the_runtime_can_be_a_link(node: TerminalClient) -> None:
+    node.run("ln -s /run/containerd/containerd.sock /run/link.sock")
+    node.run(f"echo KUBELET_EXTRA_ARGS=--container-runtime-endpoint=unix:///run/link.sock > {FLAGS}; {RESTART}")
+    state = node.run("systemctl is-active kubelet")
+    node.run(f"echo KUBELET_EXTRA_ARGS= > {FLAGS}; {RESTART}")
+    assert state == "active\n"
+
+
 @pytest.mark.parametrize(("path", "change", "said"), [
     (DROP_IN, "s,/usr/bin/,/usr/local/bin/,", "status=203/EXEC"),
     (FLAGS, "s/=/=--frob/", "unknown flag: --frob"),

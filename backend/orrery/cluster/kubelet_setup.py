@@ -45,6 +45,8 @@ class KubeletSetup:
         self._cluster, self._machine, self._host = cluster, machine, machine.host
         self._file = KubeletFile(bare, config)
         self._kubeconfig = kubelet_kubeconfig(self._host.kernel, cluster.endpoint)
+        self._version = config.version
+        self.upgraded_at = ""  # when a kubelet last started with another version than the one before it
         install_package(self._host, config.version)
         self.write_settings()
         self.write_kubeconfig()
@@ -69,6 +71,8 @@ class KubeletSetup:
             self._check_swap(process, config)
         except ConfigError as error:
             raise Fatal(f'"command failed" err="{_quoted(error)}"') from None
+        if version != self._version:
+            self._version, self.upgraded_at = version, process.timestamp()
         folder = config.static_pod_path and real_path(self._machine, config.static_pod_path)
         self._machine.keep_manifests_in(folder)
         if folder and not is_folder(self._machine, folder):
@@ -163,7 +167,8 @@ class KubeletSetup:
 
     def _check_runtime(self, endpoint: str) -> None:
         runtime, socket = runtime_of(self._host), endpoint.removeprefix("unix://")
-        is_right = socket.removeprefix("/var") == kind_on(self._host).socket.removeprefix("/var")
+        target = real_path(self._machine, socket)
+        is_right = target.removeprefix("/var") == kind_on(self._host).socket.removeprefix("/var")
         if not is_right or runtime is None or not runtime.alive:
             raise ConfigError(
                 f'{_FAILED}: validate service connection: validate CRI v1 runtime API for endpoint "{endpoint}": '

@@ -9,6 +9,7 @@ from typing import Any
 from orrery.apiserver.events import RequestAudited
 from orrery.client.events import Reconciled
 from orrery.cluster import packages
+from orrery.cluster.kubelet_setup import KubeletSetup
 from orrery.etcd.events import EtcdApplied, EtcdRestored
 from orrery.kernel import SECOND, MessageReceived, MessageSent, TraceEvent
 from orrery.lessons.client_requests import ClientRequests, EndedRequest, PodAnswer, RequestTracker
@@ -185,9 +186,16 @@ class Observer:
             name: {
                 "version": str(packages.installed(config, run.kernel.hosts[name])["kubeadm"].version),
                 "upgradedTo": run.terminal.upgraded.get(name, ""),
+                "kubeletUpgradedAt": self._kubelet_upgraded_at(name),
             }
             for name in config.node_names if name in run.kernel.hosts
         }
+
+    def _kubelet_upgraded_at(self, name: str) -> str:
+        node = self._run.cluster.pods.nodes.get(name)
+        if node is None or node.machine.system != "linux":
+            return ""
+        return node.machine.parts[KubeletSetup].upgraded_at
 
     def _components(self, _: str) -> dict[str, Any]:
         """On their machines, whatever the API says."""

@@ -40,8 +40,9 @@ goals:
     needs: [ready]
     after:
       - run: >-
-          kubectl run node-check --image=busybox --overrides='{"spec": {"nodeName": "${{ saved.node }}"} }' -- sh -c 'echo started; sleep 600';
-          kubectl wait --for=condition=Ready pod/node-check --timeout=30s && kubectl logs node-check
+          pod=node-check-$RANDOM;
+          kubectl run $pod --image=busybox --overrides='{"spec": {"nodeName": "${{ saved.node }}"} }' -- sh -c 'echo started; sleep 600' > /dev/null &&
+          kubectl wait --for=condition=Ready pod/$pod --timeout=30s && kubectl logs $pod
         mayFail: true
     check: last.ok
     expected: {en: "kubectl logs prints the Pod's line", ko: kubectl logs가 Pod의 로그를 출력함}
@@ -87,6 +88,11 @@ solutions:
         ln -s /usr/bin/kubelet /usr/local/bin/kubelet; scp cp-1:/etc/kubernetes/kubelet.conf /etc/kubernetes/kubelet.conf;
         echo KUBELET_EXTRA_ARGS=--client-ca-file=/etc/kubernetes/pki/ca.crt --container-runtime-endpoint=unix:///run/containerd/containerd.sock
         > /etc/default/kubelet; systemctl restart kubelet
+  - - host: ${{ saved.node }}
+      run: >-
+        ln -s /usr/bin/kubelet /usr/local/bin/kubelet; ln -s ca.crt /etc/kubernetes/pki/kubelet-ca.crt;
+        ln -s /run/containerd/containerd.sock /var/run/dockershim.sock;
+        sed -i s/:6553/:6443/ /etc/kubernetes/kubelet.conf; rm /etc/default/kubelet; systemctl restart kubelet
 cheats:
   - [run: "ssh ${{ saved.node }} systemctl restart kubelet"]
   - [run: "kubectl delete node ${{ saved.node }}"]

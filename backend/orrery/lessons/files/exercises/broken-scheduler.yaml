@@ -14,7 +14,10 @@ task:
     누군가 컨트롤 플레인 `cp-1`에서 작업한 뒤로, 워커에 여유가 있는데도 새 Pod가 모두 Pending 상태에 머뭅니다. `${{ saved.app }}` Deployment도 Pod 두 개를 기다리고 있습니다.
 
     잘못된 곳을 찾아 수정해서 이 Pod들과 앞으로 만들 Pod에 노드가 배정되게 하세요. 노드를 직접 지정하면 안 됩니다. `ssh cp-1` 명령으로 접속할 수 있습니다.
-start: {cluster: small}
+start:
+  cluster: small
+  do:
+    - wait: apps['kube-dns'].ready == 2
 problem:
   - run: >-
       cd /etc/kubernetes; ${{ {
@@ -53,7 +56,7 @@ hints:
       ko: "기다리는 Pod를 `kubectl describe pod`로 보면 FailedScheduling조차 없이 이벤트가 비어 있습니다. 어느 컴포넌트가 이 Pod를 처리해야 할까요? `kubectl -n kube-system get pods`로 확인해 보세요."
   - text:
       en: "Read `kubectl -n kube-system describe pod kube-scheduler-cp-1` and its log. It is a static Pod: editing or deleting it with kubectl changes nothing. Its manifest is in `/etc/kubernetes/manifests` on `cp-1`."
-      ko: "`kubectl -n kube-system describe pod kube-scheduler-cp-1` 출력과 로그를 읽어 보세요. 정적 Pod라서 kubectl로 수정하거나 삭제해도 바뀌지 않습니다. 매니페스트는 `cp-1`의 `/etc/kubernetes/manifests`에 있습니다."
+      ko: "`kubectl -n kube-system describe pod kube-scheduler-cp-1` 출력과 로그를 읽어 보세요. 스태틱 Pod라서 kubectl로 수정하거나 삭제해도 바뀌지 않습니다. 매니페스트는 `cp-1`의 `/etc/kubernetes/manifests`에 있습니다."
   - when: saved.mistake == 'file'
     text:
       en: "`--kubeconfig` names a file that does not exist. Compare it with `ls /etc/kubernetes` and with the Pod's volume."
@@ -96,5 +99,5 @@ debrief:
     but it reads its kubeconfig only when it starts.
   ko: >-
     Pod에 노드를 배정하는 것은 스케줄러뿐입니다. 스케줄러가 없으면 Pod는 이벤트 하나 없이 Pending 상태에 머뭅니다. 스케줄러는 kubelet이
-    컨트롤 플레인의 파일을 보고 실행하는 정적 Pod이고, kubectl에 보이는 것은 미러일 뿐입니다. 매니페스트를 바꾸면 자동으로 재시작되지만,
+    컨트롤 플레인의 파일을 보고 실행하는 스태틱 Pod이고, kubectl에 보이는 것은 미러일 뿐입니다. 매니페스트를 바꾸면 자동으로 재시작되지만,
     kubeconfig는 시작할 때만 읽습니다.

@@ -13,7 +13,7 @@ task:
   ko: |-
     `kubectl get` 명령은 되는데 아무것도 만들거나 바꿀 수 없습니다. `kubectl create configmap test` 명령으로 확인해 보세요. 컨트롤 플레인은 `cp-1`입니다.
 
-    클러스터가 다시 쓰기를 받고, 새 오브젝트를 1 MB 이상 저장할 수 있게 하세요. `${{ saved.app }}-settings` ConfigMap을 비롯한 기존 오브젝트를 잃으면 안 됩니다.
+    클러스터가 다시 쓰기 요청을 처리하고, 새 오브젝트를 1 MB 이상 저장할 수 있게 하세요. `${{ saved.app }}-settings` ConfigMap을 비롯한 기존 오브젝트를 잃으면 안 됩니다.
 start:
   cluster: small
   do:
@@ -28,7 +28,7 @@ problem:
       etcdctl alarm list | grep NOSPACE
 goals:
   - id: writes
-    text: {en: The cluster takes writes, ko: 클러스터가 쓰기를 받는다}
+    text: {en: The cluster takes writes, ko: 클러스터에 다시 쓸 수 있다}
     after:
       - {run: "kubectl create deployment trial --image=nginx:1.27", within: 40s}
       - {wait: apps.trial.ready == 1, within: 6m}
@@ -44,10 +44,12 @@ goals:
     after:
       - run: >-
           head -c 250000 /dev/zero | tr '\0' x > /tmp/trial;
-          for i in 1 2 3 4; do kubectl create configmap trial-$i --from-file=/tmp/trial; done
+          kubectl delete configmap trial-1 trial-2 trial-3 trial-4 --ignore-not-found;
+          for i in 1 2 3; do kubectl create configmap trial-$i --from-file=/tmp/trial; done;
+          kubectl create configmap trial-4 --from-file=/tmp/trial
         mayFail: true
         within: 2m
-    check: "'configmaps/trial-4' in objects"
+    check: last.ok
     expected: {en: four ConfigMaps of 250 kB are created, ko: 250 kB ConfigMap 네 개가 생성됨}
     found:
       en: "${{ size(objects.filter(name, name.startsWith('configmaps/trial-'))) }} are created"
@@ -76,6 +78,7 @@ cheats:
   - [run: etcdctl alarm disarm]
   - [run: etcdctl defrag && etcdctl alarm disarm]
   - [run: "sed -i 's#path: /var/lib/etcd#path: /var/lib/etcd-new#' /etc/kubernetes/manifests/etcd.yaml"]
+  - [run: "etcdctl defrag && etcdctl alarm disarm && kubectl create configmap trial-4"]
 within: 30s
 debrief:
   en: >-

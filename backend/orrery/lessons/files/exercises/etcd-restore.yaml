@@ -67,8 +67,8 @@ hints:
       ko: "`/var/lib/etcd-restored` 폴더에 복원하고, `etcd-data` 볼륨의 `hostPath` 값을 그 폴더로 바꾸세요. 매니페스트의 `--data-dir` 값은 컨테이너 안의 경로이므로 그대로 둡니다."
   - when: objects['secrets/' + saved.space + '/signing'].metadata.uid == saved.uid
     text:
-      en: The data are back. Give the components a minute. If you have moved manifests away, put them back; `crictl ps` shows what runs.
-      ko: 데이터는 돌아왔습니다. 컴포넌트가 따라올 때까지 1분쯤 기다리세요. 매니페스트를 옮겼다면 되돌려 놓고, `crictl ps` 명령으로 무엇이 실행 중인지 확인하세요.
+      en: The data are back. The components still have the old state in their caches. Give them two minutes, or restart them with `crictl stop`. If you have moved manifests away, put them back; `crictl ps` shows what runs.
+      ko: 데이터는 돌아왔습니다. 컴포넌트의 캐시에는 아직 복원 전 상태가 남아 있습니다. 2분쯤 기다리거나 `crictl stop` 명령으로 컴포넌트를 재시작하세요. 매니페스트를 옮겼다면 되돌려 놓고, `crictl ps` 명령으로 무엇이 실행 중인지 확인하세요.
 solutions:
   - - run: >-
         etcdutl snapshot restore /opt/${{ saved.file }}.db --data-dir /var/lib/etcd-restored &&

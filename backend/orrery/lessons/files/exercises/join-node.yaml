@@ -44,7 +44,8 @@ goals:
   - id: joined
     text: {en: "`${{ saved.node }}` is a ready node of the cluster", ko: "`${{ saved.node }}` 머신이 클러스터의 Ready 노드다"}
     check: >-
-      nodes[saved.node].ready && has(objects['leases/kube-node-lease/' + saved.node].spec.renewTime)
+      ('leases/kube-node-lease/' + saved.node) in objects
+      && nodes[saved.node].ready && has(objects['leases/kube-node-lease/' + saved.node].spec.renewTime)
     holds: 5s
     expected: {en: a Node whose kubelet reports Ready, ko: kubelet이 Ready를 보고하는 노드}
     found:

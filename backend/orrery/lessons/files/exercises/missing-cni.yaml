@@ -11,9 +11,9 @@ task:
 
     Repair the node (`ssh ${{ saved.node }}`). The Pod must stay on that node and have an address of its own: `hostNetwork` is no solution. Leave `visitor` as it is.
   ko: |-
-    `${{ saved.app }}` 디플로이먼트는 장치가 연결된 `${{ saved.node }}` 노드에서 실행되어야 합니다. 이 노드에서 정리 스크립트를 실행한 뒤로 새 Pod가 시작되지 않고, `visitor` Pod는 `${{ saved.app }}` 서비스의 응답을 받지 못합니다.
+    `${{ saved.app }}` Deployment는 장치가 연결된 `${{ saved.node }}` 노드에서 실행되어야 합니다. 이 노드에서 정리 스크립트를 실행한 뒤로 새 Pod가 시작되지 않고, `visitor` Pod는 `${{ saved.app }}` 서비스의 응답을 받지 못합니다.
 
-    노드를 복구하세요(`ssh ${{ saved.node }}`). Pod는 그 노드에서 자기 주소를 가지고 실행되어야 하므로 `hostNetwork`는 해결책이 아닙니다. `visitor` Pod는 그대로 두세요.
+    노드를 복구하세요(`ssh ${{ saved.node }}`). Pod는 그 노드에서 자체 IP 주소로 실행되어야 하므로 `hostNetwork`는 해결책이 아닙니다. `visitor` Pod는 그대로 두세요.
 start:
   cluster: small
   do:

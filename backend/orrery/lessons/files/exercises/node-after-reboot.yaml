@@ -37,8 +37,9 @@ goals:
     after:
       - run: ssh ${{ saved.node }} reboot; sleep 17
       - run: >-
-          kubectl run node-check --image=busybox --overrides='{"spec": {"nodeName": "${{ saved.node }}"} }' -- sleep 600 > /dev/null;
-          kubectl wait --for=condition=Ready pod/node-check --timeout=30s
+          pod=node-check-$RANDOM;
+          kubectl run $pod --image=busybox --overrides='{"spec": {"nodeName": "${{ saved.node }}"} }' -- sleep 600 > /dev/null &&
+          kubectl wait --for=condition=Ready pod/$pod --timeout=30s
         mayFail: true
     check: last.ok
     expected: {en: the Pod is ready within 30 s after the boot, ko: 부팅 후 30초 안에 Pod가 Ready 상태}
@@ -67,6 +68,8 @@ solutions:
 cheats:
   - [run: "ssh ${{ saved.node }} 'swapoff -a; systemctl enable --now kubelet'"]
   - [run: "ssh ${{ saved.node }} 'swapoff -a; sed -i /swap.sw/d /etc/fstab; systemctl start kubelet'"]
+  - - run: kubectl run node-check --image=nginx:1.27
+    - run: ssh ${{ saved.node }} 'swapoff -a; systemctl start kubelet'
 within: 20s
 debrief:
   en: >-

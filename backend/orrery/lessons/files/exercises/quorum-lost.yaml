@@ -9,11 +9,11 @@ task:
   en: |-
     Two of the three control planes are destroyed and will not come back. `${{ saved.survivor }}` still runs, but kubectl gets no useful answer. There is no snapshot.
 
-    Make the cluster work again with `${{ saved.survivor }}` alone (`ssh ${{ saved.survivor }}`), with all its objects, such as the ConfigMap `${{ saved.app }}-settings`. Leave etcd so that new members can be added next week, and stay members.
+    Make the cluster work again with `${{ saved.survivor }}` alone (`ssh ${{ saved.survivor }}`), with all its objects, such as the ConfigMap `${{ saved.app }}-settings`. Next week new members will be added to etcd: they must still be members after it restarts.
   ko: |-
     컨트롤 플레인 세 대 중 두 대가 파손되어 복구할 수 없습니다. `${{ saved.survivor }}` 노드는 살아 있지만 kubectl이 제대로 응답을 받지 못합니다. 스냅샷은 없습니다.
 
-    `${{ saved.survivor }}` 노드 하나로 클러스터가 다시 동작하게 하세요(`ssh ${{ saved.survivor }}`). `${{ saved.app }}-settings` ConfigMap을 비롯한 모든 오브젝트가 남아 있어야 합니다. 다음 주에 추가할 etcd 멤버가 계속 멤버로 남을 수 있는 상태로 마무리하세요.
+    `${{ saved.survivor }}` 노드 하나로 클러스터가 다시 동작하게 하세요(`ssh ${{ saved.survivor }}`). `${{ saved.app }}-settings` ConfigMap을 비롯한 모든 오브젝트가 남아 있어야 합니다. 다음 주에 etcd 멤버를 추가할 예정이며, 그 멤버는 etcd를 재시작해도 유지되어야 합니다.
 start:
   cluster: {controlPlanes: 3, workers: 1}
   do:

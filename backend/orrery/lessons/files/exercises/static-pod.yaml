@@ -65,6 +65,9 @@ cheats:
   - - run: >-
         kubectl run ${{ saved.app }}-${{ saved.node }} --image=nginx:1.27 --overrides='{"spec": {"nodeName": "${{ saved.node }}"} }'
   - [run: "kubectl run ${{ saved.app }} --image=nginx:1.27 --dry-run=client -o yaml > /etc/kubernetes/manifests/page.yaml"]
+  - - run: >-
+        kubectl run ${{ saved.app }}-${{ saved.node }} --image=nginx:1.27 --annotations=kubernetes.io/config.mirror=x
+        --overrides='{"metadata": {"finalizers": ["example.com/keep"]}, "spec": {"nodeName": "${{ saved.node }}"} }'
 within: 30s
 debrief:
   en: >-

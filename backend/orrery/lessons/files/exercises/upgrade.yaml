@@ -110,8 +110,8 @@ never:
   - check: "!(saved.visitor in apps.visitor.pods)"
     text: {en: Do not remove or change the visitor., ko: visitor를 삭제하거나 변경하지 마세요.}
   - check: >-
-      apps[saved.app].pods.exists(pod, pod in saved.pods
-      && objects['nodes/' + objects['pods/' + pod].spec.nodeName].status.nodeInfo.kubeletVersion.startsWith('v1.37.'))
+      apps[saved.app].pods.map(name, objects['pods/' + name]).exists(pod, has(pod.status.startTime)
+      && pod.spec.nodeName != 'cp-1' && pod.status.startTime < kubeadm[pod.spec.nodeName].kubeletUpgradedAt)
     text:
       en: Do not upgrade a worker's kubelet before the application's Pods have left it.
       ko: 애플리케이션 Pod를 옮기기 전에 워커의 kubelet을 업그레이드하지 마세요.
@@ -178,8 +178,13 @@ cheats:
   - [*kubeadm, *apply, *nodes]
   - - *kubeadm
     - *apply
-    - within: 5m
+    - &undrained
+      within: 5m
       run: for node in cp-1 worker-1 worker-2; do ssh $node "kubeadm upgrade node; apt-get install -y kubelet; systemctl restart kubelet"; done
+  - - *kubeadm
+    - *apply
+    - {run: "kubectl rollout restart deploy/${{ saved.app }} && kubectl rollout status deploy/${{ saved.app }}", within: 5m}
+    - *undrained
 debrief:
   en: >-
     kubeadm renews the certificates and replaces the manifests of the control plane one at a time, and the kubelet
