@@ -42,7 +42,7 @@ def test_files_can_be_written_read_and_listed(terminal: TerminalClient) -> None:
     assert terminal.run("echo one > a.txt; echo two >> a.txt; cat a.txt; rm a.txt; cat a.txt") == (
         "one\ntwo\ncat: a.txt: No such file or directory\n"
     )
-    assert "Read-only file system" in terminal.run("echo x > /etc/kubernetes/scheduler.conf")
+    assert "Read-only file system" in terminal.run("echo x > /etc/containerd/config.toml")
     assert terminal.run("echo *.yaml") == "pod.yaml service.yaml too-big.yaml web.yaml\n"
     assert terminal.run("X='a  b'; echo $X; echo \"$X\" '$X'") == "a b\na  b $X\n"
 
@@ -121,7 +121,7 @@ def test_a_crashed_host_closes_its_shells_with_a_message() -> None:
     terminal.simulation.actions.fault("crash-host", host="cp-1")
     terminal.wait(0.01)
     assert terminal.kind == "ready" and "Connection to cp-1 closed by remote host." in terminal.printed
-    assert "No route to host" in terminal.run("hostname")
+    assert "No route to host\n-- this terminal is on" in terminal.run("hostname")
 
 
 def test_a_new_terminal_opens_on_a_host_that_is_up() -> None:

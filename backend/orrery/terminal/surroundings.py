@@ -10,7 +10,7 @@ from copy import copy
 from dataclasses import dataclass, replace
 from functools import partial
 
-from orrery.kernel import Address, Cancelled, ConnectionRefused, Host, Process, RpcError, Task, Unreachable
+from orrery.kernel import Address, Cancelled, ConnectionRefused, Host, Process, RpcError, Task, Unreachable, localized
 from orrery.node.containerd.contents import PATH
 from orrery.node.containerd.host_root import root_of
 from orrery.terminal.absent_programs import ABSENT_PROGRAMS
@@ -136,6 +136,10 @@ class HostSurroundings:
         except OSError as error:
             io.err(f"{shell.name}: {error}\n")
             if host == shell.context.hostname:
+                io.err(self._state.translated(localized(
+                    "-- this terminal is on {host}: go back with exit, or open another terminal --\n",
+                    "-- 이 터미널은 {host}에 접속해 있습니다. exit로 돌아가거나 다른 터미널을 여세요 --\n", host=host,
+                )))
                 raise Abort(1) from None
             return 1
 
