@@ -115,7 +115,8 @@ def problem(shown: str, trusted: str, now_ns: int, purpose: str, host: str = "",
         if _signer(last, roots, time_ns) or not signer.is_authority or not _signer(last, (signer,), time_ns):
             break
         last = signer
-    if not _signer(last, roots, time_ns):
+    is_trusted_itself = any(root.data == leaf.data for root in roots)
+    if not is_trusted_itself and not _signer(last, roots, time_ns):
         return UNKNOWN_AUTHORITY + _namesake(last, roots)
     if leaf.purposes and purpose not in leaf.purposes:  # one that names no purpose is good for all
         return "x509: certificate specifies an incompatible key usage"
