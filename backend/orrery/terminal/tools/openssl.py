@@ -14,6 +14,14 @@ from orrery.machinery.pki import der, p256, x509
 from orrery.machinery.pki.authority import subject_for
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import InputError, ShellState
+from orrery.terminal.tools.openssl_config import (
+    DEFAULT_SECTION,
+    CertificateExtensions,
+    OpensslSections,
+    extensions_in,
+    read_sections,
+    section_of,
+)
 from orrery.userland.options import OptionSyntax, ParsedOptions, UsageError
 
 VERBS = {
@@ -21,13 +29,16 @@ VERBS = {
     "ecparam": OptionSyntax("-out= -name= -genkey", harmless="-noout"),
     "req": OptionSyntax("-in= -out= -noout -subject -text -verify"),
     "req -new": OptionSyntax(
-        "-new -newkey= -x509 -key= -keyout= -out= -subj= -addext= -days=", harmless="-nodes -noenc -sha256 -batch"
+        "-new -newkey= -x509 -key= -keyout= -out= -subj= -addext= -days= -config=",
+        harmless="-nodes -noenc -sha256 -batch",
     ),
     "x509": OptionSyntax(
         "-in= -out= -noout -text -serial -issuer -subject -dates -startdate -enddate -ext= -pubkey -fingerprint "
         "-sha256 -checkend="
     ),
-    "x509 -req": OptionSyntax("-req -in= -out= -CA= -CAkey= -days=", harmless="-CAcreateserial -sha256"),
+    "x509 -req": OptionSyntax(
+        "-req -in= -out= -CA= -CAkey= -signkey= -days= -extfile= -extensions=", harmless="-CAcreateserial -sha256"
+    ),
     "rand": OptionSyntax("-hex -base64 -out="),
     "verify": OptionSyntax("-CAfile=", harmless="-verbose"), "dgst": OptionSyntax(harmless="-sha256 -hex"),
     **dict.fromkeys(("pkey", "rsa", "ec"), OptionSyntax("-in= -out= -pubin -pubout -outform=")),
@@ -80,19 +91,42 @@ async def _new_request(shell: ShellState, invocation: Invocation, options: Parse
         raise UsageError("name the key: openssl req -new -key FILE -subj /CN=USER/O=GROUP")
     if not all(extension.startswith("subjectAltName") for extension in options.all("addext")):
         raise UsageError("extensions other than subjectAltName are not simulated")
-    named = _subject(invocation, options.last("subj") or await _asked_subject(invocation, "x509" not in options))
-    hosts = _HOST.findall(",".join(options.all("addext")))
+    sections = read_sections(_text(shell, options.last("config")) if "config" in options else "")
+    written = options.last("subj") or _configured_subject(sections)
+    named = _subject(invocation, written or await _asked_subject(invocation, "x509" not in options))
+    section = sections.get("req", {}).get("x509_extensions" if "x509" in options else "req_extensions")
+    wanted = _wanted(invocation, sections, section) if section else CertificateExtensions()
+    hosts = [*wanted.hosts, *_HOST.findall(",".join(options.all("addext")))]
     subject = subject_for(named.common_name, hosts, named.organizations)
     if "key" in options:
         key = x509.read_private_key(_text(shell, options.last("key")))
     else:
         key = _new_key(shell, invocation, options, options.last("keyout"))
     if "x509" not in options:
+        if wanted.purposes or wanted.is_authority:
+            invocation.stderr("-- of a request's extensions, only subjectAltName is simulated --\n")
         return x509.pem(x509.REQUEST, x509.request(subject, key))
     begin_s, end_s = _validity(shell, options)
     return x509.pem(x509.CERTIFICATE, x509.issue(
-        subject, key.public.der, subject.common_name, key, not_before_s=begin_s, not_after_s=end_s, is_authority=True,
+        subject, key.public.der, subject.common_name, key, not_before_s=begin_s, not_after_s=end_s,
+        purposes=wanted.purposes, is_authority=wanted.is_authority or not section,
     ))
+
+
+def _configured_subject(sections: OpensslSections) -> str:
+    """The subject of a configuration with ``prompt = no``, as ``-subj`` has it."""
+    settings = sections.get("req", {})
+    if settings.get("prompt") != "no":
+        return ""
+    fields = section_of(sections, settings.get("distinguished_name", "distinguished_name"))
+    return "".join(f"/{name.rpartition('.')[2]}={value}" for name, value in fields.items())
+
+
+def _wanted(invocation: Invocation, sections: OpensslSections, section: str) -> CertificateExtensions:
+    wanted = extensions_in(sections, section)
+    if wanted.left_out:
+        invocation.stderr(f"-- {', '.join(wanted.left_out)}: not simulated, without effect --\n")
+    return wanted
 
 
 async def _asked_subject(invocation: Invocation, is_request: bool) -> str:
@@ -124,7 +158,7 @@ def _validity(shell: ShellState, options: ParsedOptions) -> tuple[int, int]:
 async def _x509(shell: ShellState, invocation: Invocation, options: ParsedOptions) -> int:
     text = await _input(shell, invocation, options)
     if "req" in options:
-        _put(shell, invocation, options.last("out"), _signed(shell, text, options))
+        _put(shell, invocation, options.last("out"), _signed(shell, invocation, text, options))
         return 0
     found = x509.read_certificate(x509.from_pem(x509.CERTIFICATE, text))
     shown = {
@@ -188,18 +222,32 @@ async def _dgst(shell: ShellState, invocation: Invocation, options: ParsedOption
     invocation.stdout(f"SHA2-256({path or 'stdin'})= {hashlib.sha256(bytes_of(text)).hexdigest()}\n")
 
 
-def _signed(shell: ShellState, text: str, options: ParsedOptions) -> str:
-    """The certificate for a request."""
-    if "CA" not in options or "CAkey" not in options:
+def _signed(shell: ShellState, invocation: Invocation, text: str, options: ParsedOptions) -> str:
+    """The certificate for a request; with ``-signkey``, one for that key, signed with itself."""
+    if "signkey" in options and "CA" in options:
+        raise InputError("Cannot use both -key/-signkey and -CA option")
+    if "signkey" not in options and ("CA" not in options or "CAkey" not in options):
         raise UsageError("name the authority: openssl x509 -req -in FILE -CA FILE -CAkey FILE -days 30")
     asked = x509.read_request(x509.from_pem(x509.REQUEST, text))
-    authority = x509.read_certificate(x509.from_pem(x509.CERTIFICATE, _text(shell, options.last("CA"))))
-    key = x509.read_private_key(_text(shell, options.last("CAkey")))
-    if key.public.der != authority.key:
-        raise InputError("CA certificate and CA private key do not match")
+    subject, wanted = asked.subject, CertificateExtensions()
+    if "extfile" in options:
+        sections = read_sections(_text(shell, options.last("extfile")))
+        section = options.last("extensions") or sections[DEFAULT_SECTION].get("extensions", DEFAULT_SECTION)
+        wanted = _wanted(invocation, sections, section)
+        subject = subject_for(subject.common_name, wanted.hosts, subject.organizations)
+    elif "extensions" in options:
+        invocation.stderr("Warning: ignoring -extensions option without -extfile\n")
+    key = x509.read_private_key(_text(shell, options.last("signkey") or options.last("CAkey")))
+    public, issuer = key.public.der, subject.common_name
+    if "CA" in options:
+        authority = x509.certificate_in(_text(shell, options.last("CA")))
+        if key.public.der != authority.key:
+            raise InputError("CA certificate and CA private key do not match")
+        public, issuer = asked.key, authority.subject.common_name
     begin_s, end_s = _validity(shell, options)
     return x509.pem(x509.CERTIFICATE, x509.issue(
-        asked.subject, asked.key, authority.subject.common_name, key, not_before_s=begin_s, not_after_s=end_s,
+        subject, public, issuer, key, not_before_s=begin_s, not_after_s=end_s, purposes=wanted.purposes,
+        is_authority=wanted.is_authority,
     ))
 
 
