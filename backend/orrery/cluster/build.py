@@ -13,6 +13,7 @@ from functools import partial
 
 from orrery.apiserver import ApiServer
 from orrery.client import ApiClient
+from orrery.cluster import program_flags
 from orrery.cluster.cloud.manager import add_cloud, manager_image
 from orrery.cluster.cloud.nodes import UNINITIALIZED
 from orrery.cluster.cluster import Cluster, Component
@@ -238,7 +239,8 @@ def _add_node(
     machine.system = kubelet_config.os
     machine.pod_cidr_ipv6 = pod_cidr_ipv6
     machine.network_storage = cluster.network_storage
-    built = SchedulerBuild(config.kubernetes_version, config.scheduler_plugins, gates_in)
+    flags_in = partial(program_flags.read_command, program_flags.SCHEDULER)
+    built = SchedulerBuild(config.kubernetes_version, config.scheduler_plugins, gates_in, flags_in)
     machine.parts.add(config.endpoint, cluster.pods, built)
     machine.commands[COMMAND] = query(cluster.pods)
     machine.network_stack = partial(NetworkAccess, cluster.pods, machine.host)

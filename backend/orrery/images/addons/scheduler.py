@@ -23,27 +23,33 @@ from orrery.userland.http import HttpPage, Request
 from orrery.userland.program import Launch
 
 Files = Sequence[PluginFile]
+_SIMULATED_FLAGS = ("config", "feature-gates", "leader-elect", "secure-port")
 
 
 class SchedulerBuild(NamedTuple):
-    """What the cluster's own schedulers are, too. ``gates_in`` reads ``--feature-gates``, and raises ValueError."""
+    """What the cluster's own schedulers are, too. ``gates_in`` reads ``--feature-gates``, and raises ValueError.
+    ``flags_in`` reads a command line, and raises Fatal."""
 
     version: str
     plugin_files: Files
     gates_in: Callable[[str | None], frozenset[str]]
+    flags_in: Callable[[Sequence[str]], Mapping[str, str]]
 
 
 async def _main(process: Process, launch: Launch) -> int:
-    version, files, gates_in = launch.parts[SchedulerBuild]
-    config, written = SchedulerConfig(), launch.flag("config")
+    version, files, gates_in, flags_in = launch.parts[SchedulerBuild]
+    flags = flags_in(launch.arguments)
+    if unused := [f"--{name}" for name in flags if name not in _SIMULATED_FLAGS]:
+        process.log(f"[orrery] Not simulated for a scheduler in a Pod, and without effect: {' '.join(unused)}")
+    config, written = SchedulerConfig(), flags.get("config")
     if written is not None:
         config = _mounted(launch, written, files)
     try:
-        gates = gates_in(launch.flag("feature-gates"))
+        gates = gates_in(flags.get("feature-gates"))
     except ValueError as error:
         raise Fatal(str(error).removeprefix("line 0, ")) from None
     config = replace(config, version=version, release=release_of(version), feature_gates=gates)
-    elects = launch.flag("leader-elect")
+    elects = flags.get("leader-elect")
     if elects is not None:
         config = replace(config, leader_elect=elects != "false")
     api = launch.client(process, "kube-scheduler")
@@ -57,7 +63,7 @@ async def _main(process: Process, launch: Launch) -> int:
         found = await part.server.answer(ApiRequest(request.method, path, dict(parameters), headers))
         return HttpPage(code=found.code, text=text_of(found))
 
-    launch.serve(int(launch.flag("secure-port") or SCHEDULER_PORT), answer)
+    launch.serve(int(flags.get("secure-port") or SCHEDULER_PORT), answer)
     await part.run()
     return 1  # its lease was lost
 
