@@ -111,7 +111,8 @@ class Catalogue:
         if "orrery/" in reference.repository:
             image = replace(image, has_certificate=True)
         if image.described and "alpine" in reference.tag:
-            return replace(image, base="busybox")
+            clients = None if image.clients is None else (*image.clients, "wget", "nslookup")  # applets of busybox
+            return replace(image, base="busybox", clients=clients)
         return image
 
     def why_missing(self, reference: Reference) -> str:

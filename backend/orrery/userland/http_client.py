@@ -113,7 +113,7 @@ class HttpAnswer:
     @property
     def head(self) -> list[str]:
         """The lines before its body."""
-        length = str(len(bytes_of(self.text)))
+        length = str(len(bytes_of(self.text))) if self.text else self.headers.get("content-length", "0")  # for HEAD
         headers = {"server": self.server, **self.headers, "content-length": length, "location": self.location}
         reason, written = ("", str.lower) if self.version == "2" else (self.reason, str.title)
         lines = (f"{written(name)}: {value}" for name, value in headers.items() if value)

@@ -19,6 +19,7 @@ _CONNTRACK = "conntrack v1.4.8 (conntrack-tools)"
 _IPTABLES = {IPV4: "iptables", IPV6: "ip6tables"}
 _NFT_FAMILIES = {"ip": IPV4, "ip6": IPV6}
 _IPTABLES_VERSION = "v1.8.11 (nf_tables)"
+_TABLES = ("filter", "nat", "mangle", "raw", "security")
 _LONG_OPTIONS = {
     "--table": "-t", "--list": "-L", "--list-rules": "-S", "--numeric": "-n", "--verbose": "-v", "--flush": "-F",
     "--delete-chain": "-X",
@@ -83,9 +84,17 @@ def _flush(call: RuleCall, *modes: str, family: str = "") -> int:
     return 0
 
 
+def _no_such_table(call: RuleCall, tool: str, table: str) -> int:
+    call.stderr(f"{tool} {_IPTABLES_VERSION}: table '{table}' does not exist\n"
+                "Perhaps iptables or your kernel needs to be upgraded.\n")
+    return 3
+
+
 def _iptables_save(call: RuleCall, family: str = IPV4) -> int:
     words = [_LONG_OPTIONS.get(word, word) for word in call.arguments]
     wanted = words[words.index("-t") + 1] if "-t" in words[:-1] else ""
+    if wanted and wanted not in _TABLES:
+        return _no_such_table(call, f"{_IPTABLES[family]}-save", wanted)
     now = datetime.fromtimestamp(call.host.wall_ns() // SECOND, UTC).ctime()
     for name, chains in _tables(call, family).items():
         if wanted in ("", name):
@@ -102,6 +111,8 @@ def _iptables(call: RuleCall, family: str = IPV4) -> int:
     flags = {letter for word in words if word.startswith("-") and word != "--line-numbers" for letter in word[1:]}
     names = [word for word in words if not word.startswith("-")]
     operation, tool = flags - {*"tnvw"}, _IPTABLES[family]
+    if table not in _TABLES:
+        return _no_such_table(call, tool, table)
     if (table, operation, names) == ("nat", {"F"}, []):
         return _flush(call, IPTABLES, USERSPACE, family=family)
     if (table, operation, names) == ("mangle", {"X"}, []):

@@ -14,6 +14,7 @@ FOLDER = Path(__file__).parent
 _PUBLISHED = {
     re.compile(r"https://github\.com/kubernetes-sigs/metrics-server/releases/.*/components\.yaml"): "metrics-server",
     re.compile(r"https://(kubernetes|k8s)\.io/examples/application/php-apache\.yaml"): "php-apache",
+    re.compile(r"https://(kubernetes|k8s)\.io/examples/admin/dns/dnsutils\.yaml"): "dnsutils",
     re.compile(r"https://raw\.githubusercontent\.com/kubernetes/ingress-nginx/.*/deploy\.yaml"): "ingress-nginx",
     re.compile(r"https://github\.com/kubernetes-sigs/gateway-api/releases/.*/standard-install\.yaml"): "gateway-api",
 }
@@ -30,7 +31,10 @@ def documents(name: str, values: Mapping[str, str] | None = None) -> list[dict[s
 
 def published(url: str) -> str | None:
     """The text of a published manifest; None if this address is unknown."""
-    return next((_text(name) for pattern, name in _PUBLISHED.items() if pattern.fullmatch(url)), None)
+    text = next((_text(name) for pattern, name in _PUBLISHED.items() if pattern.fullmatch(url)), None)
+    if text is not None and url.endswith("/provider/baremetal/deploy.yaml"):
+        return text.replace("type: LoadBalancer", "type: NodePort")
+    return text
 
 
 @lru_cache(maxsize=16)

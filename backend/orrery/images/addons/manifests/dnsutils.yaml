@@ -1,0 +1,7 @@
+# A Pod with nslookup and dig, for the guide to debugging DNS.
+apiVersion: v1
+kind: Pod
+metadata: {name: dnsutils, namespace: default}
+spec:
+  containers:
+    - {name: dnsutils, image: "registry.k8s.io/e2e-test-images/agnhost:2.39"}
