@@ -18,8 +18,8 @@ from orrery.userland.program import Launch
 PACKAGE = Path(orrery.__file__).parent
 # Also the names of distributions, programs of any machine, or ordinary words: only their images' full names count.
 AMBIGUOUS = frozenset("""
-alpine bash busybox controller curl debian etcd fedora httpd kube-scheduler node pager pause perl python stress ubuntu
-whoami
+alpine bash busybox controller curl debian etcd fedora httpd kube-proxy kube-scheduler node pager pause perl python
+stress ubuntu whoami
 """.split())  # noqa: SIM905
 
 
