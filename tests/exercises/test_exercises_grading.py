@@ -10,6 +10,7 @@ from orrery.cli import grades
 from orrery.cli.application import run as orrery
 from orrery.exercises.checking import prepared
 from orrery.exercises.hand_in import HandIn, handed_attempt
+from orrery.lessons.spreadsheet import spreadsheet
 from orrery.run.documents import to_code, to_text
 
 
@@ -59,3 +60,17 @@ def test_only_actions_earn_points(tmp_path, monkeypatch, capsys):
 def test_names_that_excel_would_convert_stay_text():
     converted, kept = ("20261234", "1-2", "1E5", "TRUE", "Mar 3", "3월 4일", "50%"), ("group 3", "3조", "e", "a1")
     assert [grades.as_text(name) for name in (*converted, *kept)] == [*(f"'{name}" for name in converted), *kept]
+
+
+def test_times_errors_and_wide_formulas_stay_text_and_syllables_whole():
+    converted = ("오전 9:00", "9시 30분", "9:00 PM", "1-Mar", "#N/A", "\uff1d1+1")
+    cells = spreadsheet([map(grades.as_text, (*converted, "\u1100\u1175\u11b7\x1b1"))]).decode("utf-8-sig")
+    assert cells.strip().split(",") == [*(f"'{name}" for name in converted), "김 1"]
+
+
+def test_a_hand_in_from_a_korean_windows_and_a_later_release_is_read(tmp_path):
+    attempt = {"exercise": "shop", "seed": 1, "epoch_s": 1, "inputs": [], "until_ns": 0, "until_steps": 0, "new": 1}
+    handed = {"orrery": "hand-in/1", "version": "9.0", "name": "김철수", "attempts": [attempt], "new": 1}
+    (tmp_path / "a.json").write_text(json.dumps(handed, ensure_ascii=False), encoding="cp949")
+    found = grades.read_source(str(tmp_path / "a.json"))
+    assert found.name == "김철수" and len(found.notes) == 1 and "another release" in found.notes[0]

@@ -20,9 +20,13 @@ from orrery.machinery.encoding.text import read_text
 from orrery.run.documents import MAX_TEXT
 from orrery.run.release import release
 
-# What Excel would read as a number, a date, a time or a truth value.
-_NOT_TEXT = re.compile(r"(?i)[\d\s.,:/%$₩()e-]*\d[\d\s.,:/%()-]*|true|false|[a-z]{3,9}[ -]?\d{1,4}|[\d\s년월일]+")
+_KOREAN_WINDOWS = "cp949"  # what its programs save as "ANSI"
 _MONTHS = ("jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec")
+# What Excel would read as a number, a date, a time, a truth value or an error.
+_NOT_TEXT = re.compile(
+    r"(?i)[\d\s.,:/%$₩()e-]*\d[\d\s.,:/%()-]*|true|false|[a-z]{3,9}[ -]?\d{1,4}|[\d\s년월일]+|#[a-z/0]+[!?]?"
+    rf"|\d+[ -]?({'|'.join(_MONTHS)})[a-z]*[\d -]*|(오전|오후)? ?\d[\d\s:시분초]*(am|pm|오전|오후)?"
+)
 
 
 @dataclass(slots=True)
@@ -55,7 +59,7 @@ def read_source(source: str) -> GradedFile:
     is_link = "#/hand-in/" in source
     found = GradedFile(f"{source[:40]}…" if is_link else source)
     try:
-        found.hand_in = read_hand_in(source if is_link else read_text(Path(source), MAX_TEXT))
+        found.hand_in = read_hand_in(source if is_link else read_text(Path(source), MAX_TEXT, _KOREAN_WINDOWS))
     except OSError as error:
         found.notes.append(f"it cannot be read: {error.strerror}")
     except ValueError as error:
@@ -148,12 +152,14 @@ def csv_rows(files: Sequence[GradedFile], exercises: dict[str, Exercise]) -> Ite
 
 
 def as_text(name: str) -> str:
+    name = _printable(name)
     is_word = name[:3].isalpha() and name.isascii() and not name.lower().startswith((*_MONTHS, "true", "false"))
     return f"'{name}" if _NOT_TEXT.fullmatch(name) and not is_word else name
 
 
 def _printable(text: str) -> str:
-    return "".join(each if each.isprintable() else " " for each in text)
+    """macOS splits the syllables of a Korean file name into letters, which Windows shows one by one."""
+    return "".join(each if each.isprintable() else " " for each in unicodedata.normalize("NFC", text))
 
 
 def _width(text: str) -> int:

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from itertools import dropwhile
 from typing import Literal
 
-from pydantic import Field, ValidationError
+from pydantic import ConfigDict, Field, ValidationError
 
 from orrery.exercises.attempt import RunPlace
 from orrery.exercises.exercise_run import BEGIN, BLAMED, COPY, TRIED, TRY, ExerciseRun
@@ -26,6 +26,8 @@ SLICE_NS = 5 * SECOND
 class HandedAttempt(Model):
     """Times and steps count from the beginning of the attempt."""
 
+    model_config = ConfigDict(extra="ignore")
+
     exercise: str = Field(max_length=100)
     seed: int = Field(ge=0, lt=2**53)
     epoch_s: int = Field(ge=0, lt=2**33)
@@ -35,6 +37,10 @@ class HandedAttempt(Model):
 
 
 class HandIn(Model):
+    """Keys that a later release has added are left out."""
+
+    model_config = ConfigDict(extra="ignore")
+
     orrery: Literal["hand-in/1"]
     version: str = Field(default_factory=release, max_length=100)
     name: str = Field(max_length=100)

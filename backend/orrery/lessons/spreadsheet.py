@@ -4,7 +4,8 @@ import csv
 import io
 from collections.abc import Iterable
 
-FORMULA = ("=", "+", "-", "@", "\t", "\r")  # a spreadsheet computes a cell that begins with one of these
+# A spreadsheet computes a cell that begins with one of these; in East Asia also with their wide forms.
+FORMULA = tuple("=+-@\t\r\uff1d\uff0b\uff0d\uff20")
 
 
 def spreadsheet(rows: Iterable[Iterable[str | int]]) -> bytes:
