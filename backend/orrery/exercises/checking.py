@@ -1,5 +1,6 @@
 """Proves for a seed that an exercise's start fails, waiting alone fails, its solutions pass and its cheats fail."""
 
+import re
 from collections.abc import Iterator
 from functools import partial
 
@@ -14,7 +15,8 @@ from orrery.exercises.side_work import try_due_goals
 from orrery.kernel import MINUTE, SECOND
 from orrery.lessons.client_requests import LOOKS_NS
 from orrery.lessons.clusters import cluster_of
-from orrery.lessons.format import Actions, Exercise
+from orrery.lessons.format import Actions, Exercise, Text, in_both
+from orrery.lessons.observations import INSERTED
 from orrery.machinery.cel import CelError
 
 WAITING_NS = 7 * MINUTE  # longer than a lost node keeps its Pods
@@ -46,7 +48,7 @@ def mistakes_in(exercise: Exercise, seed: int, only: str = "") -> list[Mistake]:
         return [(getattr(error, "place", "start"), str(error))]
     if not run.begun_attempt().is_open or run.begun_attempt().has_broken_rule:
         return [("goals", "the exercise is solved, or a rule is broken, when it starts")]
-    found = list(_not_evaluated(run))
+    found = [*unknown_values(exercise), *_not_evaluated(run)]
     for place, actions in ways_of(exercise).items():
         try:
             if place.startswith(only):
@@ -54,6 +56,23 @@ def mistakes_in(exercise: Exercise, seed: int, only: str = "") -> list[Mistake]:
         except CopyLost as error:
             found.append((place, str(error)))
     return list(dict.fromkeys(found))
+
+
+def unknown_values(exercise: Exercise) -> Iterator[Mistake]:
+    """Texts that insert a value which nothing saves. The student would read a dash."""
+    texts: dict[str, Text | None] = {"task": exercise.task, "debrief": exercise.debrief}
+    texts |= {f"never[{at}].text": rule.text for at, rule in enumerate(exercise.never)}
+    texts |= {f"hints[{at}].text": hint.text for at, hint in enumerate(exercise.hints)}
+    actions = [*exercise.start.do, *exercise.problem]
+    for at, goal in enumerate(exercise.goals):
+        texts |= {f"goals[{at}].{key}": getattr(goal, key) for key in ("text", "expected", "found")}
+        actions += goal.after
+    known = {"each", *exercise.vary, *(name for action in actions for name in action.save or ())}
+    for place, text in texts.items():
+        both = in_both(text)
+        for name in dict.fromkeys(re.findall(r"\bsaved\.(\w+)", " ".join(INSERTED.findall(both.en + both.ko)))):
+            if name not in known:
+                yield place, f"neither 'vary' nor a 'save' gives the value saved.{name}"
 
 
 def play(run: ExerciseRun, actions: Actions, place: str, within_ns: int) -> None:

@@ -1,8 +1,9 @@
 """The keys of a lesson's file. The descriptions are those that an editor shows from the JSON Schema."""
 
+import json
 from typing import Annotated, Any, Literal, Self
 
-from pydantic import BaseModel, ConfigDict, Field, model_validator
+from pydantic import BaseModel, BeforeValidator, ConfigDict, Field, model_validator
 from pydantic.alias_generators import to_camel
 
 from orrery.kernel import LocalizedText, localized
@@ -182,6 +183,13 @@ class LessonTable(_Keys):
     rows: tuple[TableRow, ...] = Field(min_length=1, max_length=10)
 
 
+def _as_expression(value: Any) -> Any:
+    return json.dumps(value, ensure_ascii=False, default=str) if isinstance(value, list) else value
+
+
+ListExpression = Annotated[Expression, BeforeValidator(_as_expression, json_schema_input_type=Expression | list[Any])]
+
+
 class Goal(_Keys):
     """What the student must achieve. With `after` it is about the future, and is tried on copies of the cluster."""
 
@@ -194,7 +202,7 @@ class Goal(_Keys):
     needs: tuple[Id, ...] = Field((), max_length=10, description="Earlier goals that must be met.")
     points: int = Field(1, ge=0, le=100)
     after: Actions = Field((), description="What happens in the copy before the condition is checked.")
-    each: Expression | None = Field(None, description="A list: there is one copy for each value, as saved.each.")
+    each: ListExpression | None = Field(None, description="A list: there is one copy for each value, as saved.each.")
 
     @property
     def holds_ns(self) -> int:

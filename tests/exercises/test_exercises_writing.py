@@ -1,0 +1,17 @@
+"""What the author of an exercise may write, and which typing errors are found without a run."""
+
+from exercise_lab import exercise
+
+from orrery.exercises.checking import unknown_values
+from orrery.machinery.cel import program
+
+
+def test_each_may_be_a_plain_list():
+    goal = exercise("\"['worker-1', 'worker-2']\"", "[worker-1, worker-2]").goals[1]
+    assert program(goal.each).evaluate({}) == ["worker-1", "worker-2"]
+
+
+def test_a_text_inserts_only_saved_values():
+    assert not list(unknown_values(exercise()))
+    wrong = exercise("of ${{ saved.app }}", "of ${{ saved.ap }}", "Count the Pods.", "'Count ${{ saved.pods }}.'")
+    assert [place for place, _ in unknown_values(wrong)] == ["task", "hints[0].text"]
