@@ -37,6 +37,11 @@ def on(terminal: TerminalClient, host: str, line: str) -> str:
     ("kubeadm upgrade apply v1.36.1 -y", "admin.conf"),
     ("kubeadm reset", "aborted reset operation"),
     ("kubeadm version -o wide", "invalid output format"),
+    ("rm /run/containerd/containerd.sock", "not simulated"),
+    ("ln -s /tmp/a.yaml /etc/kubernetes/manifests/a.yaml", "not simulated"),
+    ("ln -s /tmp/a.conflist /etc/cni/net.d/", "not simulated"),
+    ("mv /var/lib/kubelet/pki /tmp/pki || ls /tmp/pki", "No such file"),
+    ("echo runtime-endpoint: unix:///a.sock > /etc/crictl.yaml; crictl ps || ! rm /etc/crictl.yaml", "nothing listens"),
     ("apt-get remove kubelet", "not simulated"),
     ("apt-get install -y emacs", "not simulated"),
     ("apt-get install -y kubeadm=1.36.1-1.1", "without --allow-change-held-packages"),
@@ -83,6 +88,17 @@ def test_a_worker_leaves_and_joins_only_with_the_right_token_and_hash(terminal: 
     assert "system:bootstrap:abcdef" in terminal.run("kubectl get csr")
     terminal.run("""kubectl run web --image=nginx --overrides='{"spec": {"nodeName": "worker-1"}}'""")
     assert terminal.run("kubectl wait --for=condition=Ready node/worker-1 pod/web").count("condition met") == 2
+
+
+@pytest.mark.long
+def test_a_node_does_not_join_without_its_runtime_or_with_swap() -> None:
+    terminal = cluster()
+    join = on(terminal, "cp-1", "kubeadm token create --print-join-command").strip()
+    terminal.run("ssh worker-1 kubeadm reset -f; kubectl delete node worker-1")
+    printed = on(terminal, "worker-1", f"systemctl stop containerd; crictl ps; {join}")
+    assert printed.count("dial unix /run/containerd/containerd.sock") == 2
+    on(terminal, "worker-1", "systemctl start containerd; fallocate -l 1G /swap; mkswap /swap; swapon /swap")
+    assert "the kubelet is not healthy after 4m0s" in terminal.run(f"ssh worker-1 {join}", limit_s=300)
 
 
 def test_the_upgrade_guide_from_beginning_to_end(terminal: TerminalClient) -> None:

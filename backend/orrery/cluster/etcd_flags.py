@@ -85,6 +85,8 @@ def read_flags(arguments: Mapping[str, Field], defaults: EtcdFlags) -> EtcdFlags
         if field is None:
             return default
         text = field.text()
+        if flag == "quota-backend-bytes" and text.isdigit() and not low <= int(text) <= high:
+            raise field.error(f"must be a whole number from {low} to {high}; {text} is not simulated")
         if not text.isdigit() or not low <= int(text) <= high:
             raise field.error(f"must be a whole number from {low} to {high}, in quotes, not {text!r}")
         return int(text)

@@ -15,6 +15,8 @@ from orrery.cluster.packages import DPKG_FOLDER
 from orrery.etcd.backup.database_file import bring_up_to_date
 from orrery.kernel import MILLISECOND, SECOND, DiskFull, Host, LocalizedText, localized
 from orrery.machinery.encoding.byte_text import bytes_of, text_of
+from orrery.machinery.workloads.runtimes import kind_on
+from orrery.node.containerd import cni_config
 from orrery.node.containerd.host_root import (
     CONFIGURATION,
     MANIFESTS,
@@ -284,9 +286,21 @@ class MachineFiles(ContainerFiles):
             return super().copy(path, target)
         return self.store(self.real(target), self.content(path) or b"")
 
+    def link(self, path: str, target: str) -> str:
+        if self._machine and parent_of(self.entry(path)) in (self._machine.manifests, cni_config.FOLDER):
+            return f"{NOT_PERMITTED} (links in this folder are not simulated)"
+        return super().link(path, target)
+
+    def rename(self, path: str, target: str) -> str:
+        """A folder with a file that must stay is not moved in part."""
+        begin = f"{self.entry(path)}/"
+        given = self._computed() if self.is_tree(path) else []
+        problems = (self._stays(each) for each in given if each.startswith(begin))
+        return _NOT_SIMULATED if _NOT_SIMULATED in problems else super().rename(path, target)
+
     def _stays(self, path: str) -> str:
         is_fixed = path.startswith(_FIXED) or (path in self._computed() and not self.host.disk.exists(path))
-        if self.is_borrowed(path):
+        if self.is_borrowed(path) or (self._machine and path in kind_on(self.host).socket_files):
             return _NOT_SIMULATED
         if self._machine and path in self._machine.swaps:
             return NOT_PERMITTED

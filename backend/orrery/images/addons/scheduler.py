@@ -52,6 +52,8 @@ async def _main(process: Process, launch: Launch) -> int:
     elects = flags.get("leader-elect")
     if elects is not None:
         config = replace(config, leader_elect=elects != "false")
+    if launch.flag("kubeconfig"):
+        process.log("--kubeconfig is not simulated here: this scheduler uses its Pod's ServiceAccount", "warning")
     api = launch.client(process, "kube-scheduler")
     names = ", ".join(framework.profile for framework in config.frameworks())
     process.log(f'"Starting Kubernetes Scheduler" profiles="{names}" serviceAccount="{api.user}"')

@@ -50,6 +50,11 @@ class RuntimeKind:
         return [begin + path for path in paths for begin in ("", "/var")]
 
     @property
+    def refusal(self) -> str:
+        """What a client reads while it is stopped."""
+        return f"dial unix {self.socket}: connect: connection refused"
+
+    @property
     def endpoint(self) -> str:
         """The kubelet's ``containerRuntimeEndpoint``."""
         return f"unix:///var{self.socket.removeprefix('/var')}"

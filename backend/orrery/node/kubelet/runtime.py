@@ -116,8 +116,7 @@ class Runtime:
         except RpcError as error:
             self.failures[kind] = self.failures.get(kind, 0) + 1
             if isinstance(error, ConnectionRefused):  # the simulation uses a port in place of the runtime's socket
-                socket = kind_on(self._process.host).socket
-                raise ConnectionRefused(f"dial unix {socket}: connect: connection refused") from None
+                raise ConnectionRefused(kind_on(self._process.host).refusal) from None
             raise
         finally:
             self.durations.observe(self._process.now_ns - begin_ns, name)

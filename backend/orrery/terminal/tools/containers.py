@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from typing import Any
 
 import orjson
 
-from orrery.kernel import SECOND, Channel, RpcError, RpcFailure, localized
+from orrery.kernel import SECOND, Channel, ConnectionRefused, RpcError, RpcFailure, localized
+from orrery.machinery.encoding.documents import DocumentError, read_document
 from orrery.machinery.objects import dig
 from orrery.machinery.workloads.runtimes import CONTAINERD, kind_on, runtime_of, socket_of
 from orrery.node import cri
@@ -21,6 +22,7 @@ from orrery.terminal.tools.container_logs import LOGS, print_log
 from orrery.userland.image import digest_of, parse_reference
 from orrery.userland.options import OptionSyntax, ParsedOptions, UsageError, pattern_of
 
+SETTINGS = "/etc/crictl.yaml"
 GLOBAL = OptionSyntax("-r|--runtime-endpoint= -i|--image-endpoint=", harmless="-t|--timeout=", mixed=False)
 VERBS = {
     "ps": OptionSyntax("-a|--all -q|--quiet --name= --namespace= -p|--pod= -s|--state= --no-trunc --id= -l|--latest"),
@@ -84,7 +86,7 @@ async def crictl(shell: ShellState, invocation: Invocation) -> int:
     options.at_most(len(options.rest) if name in ("stop", "rm") else int(name in ("pull", "inspect", "logs")))
     if options.last("output", "json") != "json":
         raise UsageError(f"output format {options.last('output')} is not simulated")
-    for endpoint in (*before.all("runtime-endpoint"), *before.all("image-endpoint")):
+    for endpoint in _endpoints(shell, before):
         if runtime is not None and not endpoint.endswith(socket_of(runtime).removeprefix("/var")):
             raise UsageError(f"nothing listens on {endpoint}: the runtime is at unix://{socket_of(runtime)}")
     ask = {
@@ -99,13 +101,25 @@ async def crictl(shell: ShellState, invocation: Invocation) -> int:
         if runtime is None:
             invocation.stderr(_no_runtime(shell) + "\n")
         else:
+            why = kind_on(runtime.host).refusal if isinstance(error, ConnectionRefused) else error
             invocation.stderr(
                 "FATA[0000] validate service connection: validate CRI v1 runtime API for endpoint "
-                f'"unix://{socket_of(runtime)}": rpc error: code = Unavailable desc = {error}\n'
+                f'"unix://{socket_of(runtime)}": rpc error: code = Unavailable desc = {why}\n'
             )
         return 1
     finally:
         channel.close()
+
+
+def _endpoints(shell: ShellState, options: ParsedOptions) -> Iterator[str]:
+    """A flag overrides the file."""
+    try:
+        written = read_document((shell.files.text(SETTINGS) or "").strip() or "{}")
+    except DocumentError as error:
+        raise UsageError(f"load config file {SETTINGS}: {error}") from None
+    for key in ("runtime-endpoint", "image-endpoint"):
+        if endpoint := options.last(key) or (isinstance(written, dict) and written.get(key)):
+            yield str(endpoint)
 
 
 def _no_runtime(shell: ShellState) -> str:

@@ -9,7 +9,7 @@ from orrery.client import ApiClient
 from orrery.cluster import packages
 from orrery.cluster.kubeconfig import ADMIN_PATH, KUBECONFIG_PATH
 from orrery.cluster.packages import KubernetesVersion, version_in
-from orrery.kernel import SECOND, Address, RpcError
+from orrery.kernel import SECOND, Address, ConnectionRefused, RpcError
 from orrery.machinery.encoding.documents import DocumentError, read_document
 from orrery.machinery.objects import Document, dig
 from orrery.machinery.resources import CONFIGMAPS
@@ -108,6 +108,8 @@ class KubeadmCall:
         channel = self.process.dial(cri.address(self.host.name), protocol=cri.PROTOCOL)
         try:
             return await channel.call(kind, body, timeout_ns=(300 if kind == "PullImage" else 10) * SECOND)
+        except ConnectionRefused:
+            raise ConnectionRefused(kind_on(self.host).refusal) from None
         finally:
             channel.close()
 

@@ -175,7 +175,7 @@ async def _start_kubelet(call: KubeadmCall) -> None:
              "4m0s")
     while (waited_ns := call.process.now_ns - began_ns) < _KUBELET_NS:
         await sleep(SECOND)
-        if kubelet.alive:
+        if kubelet.alive and kubelet.started_ns < call.process.now_ns:  # one that fails is alive for an instant
             call.say(f"[kubelet-check] The kubelet is healthy after {waited_ns // SECOND + 1}s")
             return
     raise KubeadmFailure("the kubelet is not healthy after 4m0s; see 'systemctl status kubelet' and "
