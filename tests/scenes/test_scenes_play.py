@@ -283,7 +283,7 @@ def test_a_cluster_with_any_fault_is_not_free_for_scenes() -> None:
             run.actions.fault(fault.name, **targets.get(fault.target, {"host": "cp-1"}), **given)
             assert not is_free(run), fault.name
             run.actions.fault("heal-all")
-            run.kernel.run_for((15 if fault.target == "host" else 1) * SECOND)  # kube-proxy's container must start
+            run.kernel.run_for(SECOND)
             assert is_free(run), fault.name
 
 

@@ -144,5 +144,6 @@ def test_a_single_member_restored_with_the_default_flags_serves_the_same_keys() 
     terminal = TerminalClient(Simulation(7, config.replace(control_planes=config.control_planes[:1])), host="cp-1")
     terminal.run(f"etcdctl put a 1; etcdctl snapshot save {SAVED}; etcdctl put a 2; systemctl stop etcd")
     terminal.run(f"rm -rf /var/lib/etcd; etcdutl snapshot restore {SAVED} --data-dir /var/lib/etcd")
-    assert terminal.run("systemctl start etcd; sleep 5; etcdctl get a --print-value-only", limit_s=60) == "1\n"
+    terminal.run("systemctl start etcd; sleep 5")
+    assert terminal.run("etcdctl get a --print-value-only", limit_s=60) == "1\n"
     assert ", started, cp-1, http://localhost:2380, https://10.0.0.11:2379, " in terminal.run("etcdctl member list")

@@ -58,6 +58,7 @@ class Process:
         self.state = "stopped"
         self.alive = False
         self.kept_down = False
+        self.awaits_container = False  # it is kept down until a container starts it, and not by a fault
         self.supervised = supervised
         self.on_end: Callable[[str], object] | None = None
         self.incarnation = 0

@@ -17,3 +17,8 @@ test('reads the same text from UTF-8 and UTF-16 files', async () => {
 test('rejects a file in a Windows code page', async () => {
   expect(await readTextFile(new Blob([new Uint8Array([0x6e, 0x3a, 0x20, 0xbc, 0xf6, 0xbe, 0xf7])]))).toBeUndefined();
 });
+
+test('reads another encoding only where it is asked for', async () => {
+  const korean = new Blob([new Uint8Array([0xbc, 0xf6, 0xbe, 0xf7])]);
+  expect([await readTextFile(korean), await readTextFile(korean, 'euc-kr')]).toEqual([undefined, '수업']);
+});

@@ -1,8 +1,12 @@
-/** Reads the text of a file as people save it: UTF-8, or UTF-16 as Windows does. Undefined if it is neither. */
-export async function readTextFile(file: Blob): Promise<string | undefined> {
+/** Reads the text of a file as people save it: UTF-8, or UTF-16 as Windows does. Undefined if it is neither, nor in the encoding `otherwise`. */
+export async function readTextFile(file: Blob, otherwise?: string): Promise<string | undefined> {
   const bytes = new Uint8Array(await file.arrayBuffer());
+  return decoded(bytes, encodingOf(bytes)) ?? (otherwise && decoded(bytes, otherwise));
+}
+
+function decoded(bytes: Uint8Array, encoding: string): string | undefined {
   try {
-    return new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes);
+    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
   } catch {
     return undefined;
   }

@@ -48,7 +48,6 @@ class ProxyProcess:
         self._make = make
         self._launch: Launch | None = None  # of the last container
         self._ended: Event | None = None  # for the container that runs
-        self._is_waiting = False  # for a container; otherwise somebody keeps it down
         self._has_read = True  # the settings are new
         self._process = machine.host.add_process(NAME, self._main)
         self._process.on_end = self._tell_container
@@ -58,7 +57,7 @@ class ProxyProcess:
             self._ended.set()
 
     async def _main(self, process: Process) -> None:
-        is_by_hand, self._has_read, self._is_waiting = not self._has_read, False, False
+        is_by_hand, self._has_read, process.awaits_container = not self._has_read, False, False
         if is_by_hand and not await self._read_again():
             await process.event().wait()
         config = self._settings.config
@@ -111,7 +110,7 @@ class ProxyProcess:
         """Ends the process until a container starts it."""
         process = self._process
         if not process.kept_down:
-            self._is_waiting = process.kept_down = True
+            process.awaits_container = process.kept_down = True
             process.end(reason)
 
     async def run_container(self, container: Process, launch: Launch) -> int:
@@ -134,13 +133,13 @@ class ProxyProcess:
             container.output.extend(process.output)
         process.output = container.output
         try:
-            if process.kept_down and not self._is_waiting:
+            if process.kept_down and not process.awaits_container:
                 return SIGKILL_CODE
             self._begin(launch)
             while process.alive:
                 await self._ended.wait()
                 self._ended.clear()
-            return 1 if self._is_waiting or not process.kept_down else SIGKILL_CODE
+            return 1 if process.awaits_container or not process.kept_down else SIGKILL_CODE
         except ProxyStartError as error:
             process.log(str(error), "fatal")
             return 1
