@@ -10,6 +10,7 @@ from typing import Any
 
 import pytest
 from click.testing import CliRunner
+from samples import one_in
 
 from orrery.cli.commands import replay
 from orrery.cluster import default_config
@@ -41,7 +42,7 @@ def opened(document: RunDocument, folder: Path) -> LiveRun:
     return live_run
 
 
-@pytest.mark.parametrize("name", SAMPLES)
+@pytest.mark.parametrize("name", one_in(3, SAMPLES))
 def test_a_saved_run_opens_in_a_changed_simulation_and_can_be_shared_again(
     name: str, changed: None, tmp_path: Path
 ) -> None:

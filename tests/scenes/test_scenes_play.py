@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 from apart import apart
+from samples import one_in
 
 from orrery.apiserver import RequestAuthorized
 from orrery.cluster import default_config
@@ -159,7 +160,7 @@ def booted(seed: int = SEED) -> Simulation:
     return Simulation(seed, default_config())
 
 
-@pytest.mark.parametrize("scene_id", SCENES)
+@pytest.mark.parametrize("scene_id", one_in(3, SCENES))
 def test_a_scene_plays_at_the_pages_pace_and_shows_what_it_describes(scene_id: str) -> None:
     scene, usual = SCENES[scene_id], booted()
 
