@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
+import pytest
 from apiserver_lab import Lab
 
 from orrery.client import ApiClient, CoordinatedElector
@@ -71,6 +72,7 @@ def test_another_candidate_follows_a_leader_that_is_gone() -> None:
     assert lab.holder() == "two"
 
 
+@pytest.mark.long
 def test_old_candidates_are_deleted() -> None:
     lab = Elections()
     spec = {"leaseName": "demo", "binaryVersion": "1.37.0", "emulationVersion": "1.37.0"}

@@ -2,6 +2,7 @@
 
 import base64
 
+import pytest
 from terminal_client import fresh
 
 from orrery.machinery.pki import tokens
@@ -9,6 +10,7 @@ from orrery.machinery.pki import tokens
 FOLDER = "/var/run/secrets/kubernetes.io/serviceaccount"
 
 
+@pytest.mark.long
 def test_a_pod_has_a_token_that_ends_with_it() -> None:
     terminal = fresh()
     terminal.run("kubectl run web --image=nginx:1.27")
@@ -23,6 +25,7 @@ def test_a_pod_has_a_token_that_ends_with_it() -> None:
     assert "You must be logged in to the server" in terminal.run(f"kubectl auth whoami --token={token}")
 
 
+@pytest.mark.long
 def test_a_pod_can_do_without_a_token() -> None:
     terminal = fresh()
     overrides = '{"spec":{"automountServiceAccountToken":false}}'

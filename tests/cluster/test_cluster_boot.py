@@ -50,6 +50,7 @@ def test_the_lectures_cluster_boots_with_its_external_etcd() -> None:
     )
 
 
+@pytest.mark.long
 def test_the_example_cluster_boots_with_the_configured_workers() -> None:
     lab = ClusterLab(load(EXAMPLES / "classroom.yaml"))
     nodes = {name_of(node): node for node in lab.objects(NODES)}
@@ -77,6 +78,7 @@ def test_clusters_of_other_sizes_boot_too(sizes: str) -> None:
     assert lab.cluster.booted_ns is not None
 
 
+@pytest.mark.long
 def test_a_cluster_that_cannot_boot_reports_what_is_missing() -> None:
     kernel = Kernel(1)
     config = parse("apiVersion: orrery.dev/v1\nkind: Cluster\nworkers: 2\n")

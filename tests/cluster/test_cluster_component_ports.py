@@ -3,6 +3,7 @@
 import json
 import re
 
+import pytest
 from terminal_client import TerminalClient, fresh
 
 from orrery.cluster import default_config, parse
@@ -32,6 +33,7 @@ def leader_of(terminal: TerminalClient, lease: str) -> str:
     return holder.partition("_")[0]
 
 
+@pytest.mark.long
 def test_everybody_on_the_machine_may_ask_for_the_health() -> None:
     terminal = fresh(host="cp-1")
     for url in (SCHEDULER, MANAGER):
@@ -51,6 +53,7 @@ def test_the_leading_controller_manager_lists_its_controllers() -> None:
     assert "[+]deployment-controller ok\n" in terminal.run(f"curl -sk '{MANAGER}/healthz?verbose'")
 
 
+@pytest.mark.long
 def test_metrics_and_settings_need_a_permission() -> None:
     terminal = fresh(host="cp-1")
     refused = json.loads(terminal.run(f"curl -sk {SCHEDULER}/metrics"))
@@ -67,6 +70,7 @@ def test_metrics_and_settings_need_a_permission() -> None:
     assert read(terminal, f"{MANAGER}/nowhere").startswith("{"), "a path without a permission is forbidden"
 
 
+@pytest.mark.long
 def test_a_component_asks_again_for_a_permission_after_ten_seconds() -> None:
     terminal = fresh(host="cp-1")
     asked = f"curl -sk {SCHEDULER}/metrics -o /dev/null -w '%{{http_code}} '"
@@ -75,6 +79,7 @@ def test_a_component_asks_again_for_a_permission_after_ten_seconds() -> None:
     assert terminal.run(script).split() == ["403", "403", "200"]
 
 
+@pytest.mark.long
 def test_the_scheduler_counts_what_it_does() -> None:
     terminal = reader()
     terminal.run("kubectl create deployment web --image=nginx --replicas=3")
@@ -102,6 +107,7 @@ def test_the_scheduler_counts_what_it_does() -> None:
     assert f'kube_pod_resource_request{{{labels},unit="cores"}} 64\n' in resources
 
 
+@pytest.mark.long
 def test_a_bind_address_opens_the_port_to_other_machines() -> None:
     config = parse("""
 apiVersion: kubeadm.k8s.io/v1beta4
@@ -116,6 +122,7 @@ controllerManager: {extraArgs: [{name: bind-address, value: 0.0.0.0}]}
     assert "host" not in json.loads(probe), "kubeadm lets the kubelet ask the machine's own address"
 
 
+@pytest.mark.long
 def test_the_settings_of_the_scheduler_are_those_of_its_configuration() -> None:
     document = {
         "apiVersion": "kubescheduler.config.k8s.io/v1", "kind": "KubeSchedulerConfiguration",

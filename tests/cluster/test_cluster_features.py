@@ -62,6 +62,7 @@ def test_lease_candidates_exist_if_their_version_is_on(tmp_path: Path) -> None:
     assert "NotFound" in terminal.run("kubectl get leasecandidates -n demo a")
 
 
+@pytest.mark.long
 def test_lease_candidates_are_absent_by_default(tmp_path: Path) -> None:
     terminal = TerminalClient(Simulation(7, cluster(tmp_path, authorization_mode="Node,RBAC")))
     assert "no matches for kind" in terminal.run(CANDIDATE.format(version="v1beta1", namespace="default"))
@@ -79,6 +80,7 @@ scheduler:
 """
 
 
+@pytest.mark.long
 def test_api_servers_choose_the_leaders() -> None:
     terminal = TerminalClient(Simulation(7, parse(COORDINATED)))
     candidates = terminal.run("kubectl get leasecandidates -n kube-system -o name").split()

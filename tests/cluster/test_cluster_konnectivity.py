@@ -54,6 +54,7 @@ def test_without_a_server_the_api_server_waits_for_its_socket(tmp_path: Path) ->
     assert shown.endswith(f'dial unix {SOCKET}: connect: no such file or directory"\n')
 
 
+@pytest.mark.long
 def test_all_traffic_to_the_cluster_needs_an_agent(tmp_path: Path) -> None:
     terminal = started(configured(tmp_path))
     terminal.run(SERVICE.format(name="mark", image="admission-webhook", arguments='["--label=seen=yes"]'))
@@ -83,6 +84,7 @@ def test_all_traffic_to_the_cluster_needs_an_agent(tmp_path: Path) -> None:
     assert not terminal.simulation.kernel.faults.bugs
 
 
+@pytest.mark.long
 def test_agents_connect_to_the_server_of_each_control_plane() -> None:
     config = cluster(EXAMPLES, egress_selector_config_file="/etc/kubernetes/egress-selector.yaml")
     terminal = started(config.replace(control_planes=default_config().control_planes, workers=config.workers[:2]))
@@ -95,6 +97,7 @@ def test_an_agent_with_the_wrong_token_is_refused(tmp_path: Path) -> None:
     assert terminal.run("kubectl get -n kube-system deployment konnectivity-agent --no-headers").split()[1] == "0/2"
 
 
+@pytest.mark.long
 def test_the_server_uses_a_kubeconfig_that_was_made_on_the_control_plane(tmp_path: Path) -> None:
     terminal, path = started(configured(tmp_path), ""), "/etc/kubernetes/own.conf"
     host, pki = TerminalClient(terminal.simulation, host="cp-1"), "/etc/kubernetes/pki"

@@ -15,6 +15,7 @@ def config_map(name: str) -> dict[str, object]:
     return {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": name, "namespace": "default"}}
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("name", ["default", "lecture"])
 def test_a_deployment_becomes_running_and_ready(name: str) -> None:
     lab = ClusterLab(default_config() if name == "default" else load(EXAMPLES / "lecture.yaml"))
@@ -47,6 +48,7 @@ def test_pods_of_a_crashed_worker_are_replaced_on_other_nodes() -> None:
     lab.until(lambda: len(lab.pods()) == 4, limit_s=60)
 
 
+@pytest.mark.long
 def test_a_crashed_etcd_leader_is_replaced_and_its_api_server_gets_no_more_traffic() -> None:
     """With stacked etcd an API server only uses the member on its own host, and cannot work without it."""
     lab = ClusterLab()
@@ -66,6 +68,7 @@ def test_a_crashed_etcd_leader_is_replaced_and_its_api_server_gets_no_more_traff
     assert ups[-1] == f"{host}/kube-apiserver"
 
 
+@pytest.mark.long
 def test_with_external_etcd_an_api_server_switches_to_another_member() -> None:
     lab = ClusterLab(default_config().replace(etcd=etcd_hosts(["etcd-1", "etcd-2", "etcd-3"])))
     lab.fault("crash-process", component=lab.etcd_leader())
@@ -74,6 +77,7 @@ def test_with_external_etcd_an_api_server_switches_to_another_member() -> None:
     lab.ask(lambda api: api.create(CONFIGMAPS, config_map("after")), limit_s=5)
 
 
+@pytest.mark.long
 def test_without_a_quorum_nothing_can_be_written_but_pods_keep_running() -> None:
     lab = ClusterLab()
     lab.deploy(replicas=2)
@@ -107,6 +111,7 @@ def test_nodes_stay_ready_when_one_api_server_crashes() -> None:
     assert ups[-1].backend == "cp-1/kube-apiserver"
 
 
+@pytest.mark.long
 def test_health_checks_detect_a_crashed_api_server_host_and_close_its_connections() -> None:
     lab = ClusterLab()
     lab.fault("crash-host", host="cp-3")
@@ -116,6 +121,7 @@ def test_health_checks_detect_a_crashed_api_server_host_and_close_its_connection
     assert lab.not_ready_nodes() == ["cp-3"], "it is also a Node, and its kubelet does not respond"
 
 
+@pytest.mark.long
 def test_another_scheduler_takes_over_when_the_leader_crashes() -> None:
     lab = ClusterLab()
     first = [e for e in lab.marks if e.TYPE == "LeadershipChanged" and e.lease == "kube-system/kube-scheduler"][-1]

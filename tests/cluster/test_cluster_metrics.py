@@ -37,6 +37,7 @@ SERIES = {
 }
 
 
+@pytest.mark.long
 def test_the_mixin_finds_its_series() -> None:
     terminal = fresh()
     terminal.run("kubectl create deployment web --image=nginx --replicas=8")
@@ -64,6 +65,7 @@ EOF""")
     assert 'aggregator_unavailable_apiservice{name="v1.apps"} 0\n' in text
 
 
+@pytest.mark.long
 def test_every_component_counts_its_health_checks() -> None:
     terminal = fresh(host="cp-1")
     terminal.run("kubectl create clusterrole m --verb=get --non-resource-url=/metrics/slis")
@@ -79,6 +81,7 @@ def test_every_component_counts_its_health_checks() -> None:
         assert total is not None and int(total[1]) >= 2, "the load balancer asks too"
 
 
+@pytest.mark.long
 def test_series_have_the_labels_of_the_real_components() -> None:
     terminal = fresh()
     terminal.wait(10)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import kube
+import pytest
 from cluster_lab import ClusterLab
 
 from orrery.cluster import default_config
@@ -104,6 +105,7 @@ def test_two_pods_of_equal_priority_get_one_node_each() -> None:
     assert sorted(name_of(pod) for pod in lab.pods()) == ["vip-1", "vip-2"]
 
 
+@pytest.mark.long
 def test_a_pod_of_higher_priority_replaces_a_nominated_pod() -> None:
     lab = FullNodesLab()
     lab.ask(lambda api: api.create(PRIORITYCLASSES, {"metadata": {"name": "highest"}, "value": 5000}))

@@ -134,6 +134,7 @@ def test_without_rbac_permissions_it_schedules_nothing() -> None:
     assert not [each for each in lab.decisions if each.profile == "my-scheduler"]
 
 
+@pytest.mark.long
 def test_after_a_power_failure_it_is_started_as_a_container_not_as_a_service() -> None:
     lab = Lab()
     (process,) = lab.processes

@@ -1,6 +1,7 @@
 """The objects that `kubeadm init` creates describe the cluster's configuration."""
 
 import kube
+import pytest
 import yaml
 from cluster_lab import ClusterLab
 
@@ -38,6 +39,7 @@ def test_the_document_contains_the_version_the_endpoint_and_the_subnets():
     assert document["apiServer"] == {"certSANs": ["k8s-api.example.com"]}
 
 
+@pytest.mark.long
 def test_a_claim_without_a_class_uses_the_default_class_and_its_pod_runs():
     lab = ClusterLab()
     (storage_class,) = lab.objects(STORAGECLASSES)

@@ -98,6 +98,7 @@ def test_nothing_is_evicted_when_all_nodes_are_unreachable() -> None:
     assert len(world.creations) == 4
 
 
+@pytest.mark.long
 def test_pods_are_evicted_from_three_of_four_nodes_because_all_zones_are_small() -> None:
     """Both nodes of zone-a, which has failed completely, and one of the two nodes of zone-b."""
     world = World()
@@ -115,6 +116,7 @@ def test_every_node_gets_a_registered_event() -> None:
     assert {f"Node {name} event: Registered Node {name} in Controller" for name in WORKERS} <= set(event_messages)
 
 
+@pytest.mark.long
 def test_the_pods_and_lease_of_a_permanently_deleted_node_are_deleted_too() -> None:
     world = World()
     world.deployed(4)
@@ -157,6 +159,7 @@ def addresses(world: World) -> tuple[list[str], list[str]]:
     return sorted(ready), sorted(mirrored)
 
 
+@pytest.mark.long
 def test_endpoint_slices_and_endpoints_hold_the_ready_pods_of_a_service() -> None:
     world = World()
     world.ask(lambda api: api.create(SERVICES, kube.service()))
@@ -182,6 +185,7 @@ def test_endpoint_slices_and_endpoints_hold_the_ready_pods_of_a_service() -> Non
 # Namespaces
 
 
+@pytest.mark.long
 def test_deleting_a_namespace_deletes_its_contents_and_reports_what_it_waits_for() -> None:
     world = World()
     made = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "room"}}
@@ -231,6 +235,7 @@ def test_an_empty_namespace_that_another_finalizer_keeps_says_that_it_is_empty()
     assert (find_condition(there, "NamespaceContentRemaining") or {})["reason"] == "ContentRemoved"
 
 
+@pytest.mark.long
 def test_a_namespace_waits_for_an_aggregated_api_server_that_does_not_answer() -> None:
     world = World()
     service = {"namespace": "default", "name": "metrics"}
@@ -260,6 +265,7 @@ def test_a_deleted_default_service_account_is_created_again() -> None:
 # Idle clusters
 
 
+@pytest.mark.long
 def test_controllers_write_nothing_in_an_idle_cluster() -> None:
     world = World()
     world.deployed(3)

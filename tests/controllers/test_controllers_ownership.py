@@ -33,6 +33,7 @@ def pod(name: str, labels: dict[str, str]) -> Document:
     return kube.pod(name, kube.container(image=OLD), metadata={"labels": labels})
 
 
+@pytest.mark.long
 def test_a_manually_deleted_pod_is_replaced() -> None:
     ownership = Ownership()
     world = World(checkers=(ownership,))
@@ -63,6 +64,7 @@ def test_the_ownership_checker_detects_two_controllers_a_change_of_controller_an
     assert ownership.broken == ["2 went from a to b", "1 has 2 controllers"]
 
 
+@pytest.mark.long
 def test_a_pod_whose_labels_no_longer_match_is_released_and_one_whose_labels_match_is_adopted() -> None:
     world = World()
     world.deployed(2)
@@ -123,6 +125,7 @@ def test_dependents_are_deleted_or_orphaned_according_to_the_propagation_policy(
     assert all(owners_of(rs) == [] for rs in world.all(REPLICASETS))
 
 
+@pytest.mark.long
 def test_a_deployment_with_the_same_template_adopts_the_orphaned_replica_set_and_its_pods() -> None:
     world = World()
     world.deployed(2)

@@ -38,6 +38,7 @@ def test_a_rolling_update_respects_max_surge_and_max_unavailable(
     assert world.condition() == ("True", "NewReplicaSetAvailable")
 
 
+@pytest.mark.long
 def test_the_limits_check_detects_a_planted_bug(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(deployment_plan, "scale_down_old", lambda _, new, old: {name_of(rs): 0 for rs in old})
     limits = Limits()
@@ -49,6 +50,7 @@ def test_the_limits_check_detects_a_planted_bug(monkeypatch: pytest.MonkeyPatch)
     assert limits.fewest_ready < 3
 
 
+@pytest.mark.long
 def test_an_undo_restores_the_previous_replica_set_as_a_new_revision() -> None:
     world = World()
     world.deployed(2)
@@ -63,6 +65,7 @@ def test_an_undo_restores_the_previous_replica_set_as_a_new_revision() -> None:
     assert annotations_of(world.deployment())[deployment_plan.REVISION] == "3"
 
 
+@pytest.mark.long
 def test_an_update_during_a_rollout_replaces_the_one_in_progress() -> None:
     limits = Limits()
     world = World(checkers=(limits,))
@@ -76,6 +79,7 @@ def test_an_update_during_a_rollout_replaces_the_one_in_progress() -> None:
     assert limits.most <= 5 and limits.fewest_ready >= 3
 
 
+@pytest.mark.long
 def test_recreate_waits_until_every_old_pod_has_ended() -> None:
     world = World()
     world.deployed(3, strategy={"type": "Recreate"})
@@ -93,6 +97,7 @@ def test_recreate_waits_until_every_old_pod_has_ended() -> None:
     assert max(together) == 0, "terminating Pods count too"
 
 
+@pytest.mark.long
 def test_a_paused_deployment_scales_but_does_not_roll_out() -> None:
     world = World()
     world.deployed(2)
@@ -108,6 +113,7 @@ def test_a_paused_deployment_scales_but_does_not_roll_out() -> None:
     assert world.condition() == ("True", "NewReplicaSetAvailable")
 
 
+@pytest.mark.long
 def test_scaling_during_a_rollout_is_distributed_over_the_replica_sets() -> None:
     world = World()
     world.deployed(10, strategy=rolling(3, 2))
@@ -120,6 +126,7 @@ def test_scaling_during_a_rollout_is_distributed_over_the_replica_sets() -> None
     assert world.ready(OLD) == 11
 
 
+@pytest.mark.long
 def test_the_status_has_what_kubectl_reads_and_events_record_each_step() -> None:
     world = World()
     world.deployed(3)
@@ -138,6 +145,7 @@ def test_the_status_has_what_kubectl_reads_and_events_record_each_step() -> None
     )
 
 
+@pytest.mark.long
 def test_a_stuck_rollout_reports_a_timeout_and_continues_once_it_can() -> None:
     world = World()
     world.deployed(2, progressDeadlineSeconds=30)
@@ -150,6 +158,7 @@ def test_a_stuck_rollout_reports_a_timeout_and_continues_once_it_can() -> None:
     assert world.condition() == ("True", "NewReplicaSetAvailable")
 
 
+@pytest.mark.long
 def test_pods_become_available_after_min_ready_seconds() -> None:
     world = World()
     world.create(3, minReadySeconds=20)
@@ -166,6 +175,7 @@ def test_pods_become_available_after_min_ready_seconds() -> None:
     assert rs["spec"]["minReadySeconds"] == 5
 
 
+@pytest.mark.long
 def test_old_replica_sets_are_kept_up_to_the_history_limit() -> None:
     world = World()
     world.deployed(1, revisionHistoryLimit=1)
@@ -200,6 +210,7 @@ def test_a_name_taken_by_another_template_is_a_collision_and_gives_a_new_name() 
     assert world.condition("Available")[0] == "True"
 
 
+@pytest.mark.long
 def test_everything_that_a_deployment_causes_belongs_to_its_flow() -> None:
     world = World()
     flows: list[int] = []

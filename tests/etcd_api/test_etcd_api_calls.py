@@ -57,6 +57,7 @@ def put(key: bytes, value: bytes) -> Any:
     return rpc_pb2.PutRequest(key=key, value=value)
 
 
+@pytest.mark.long
 def test_a_call_is_traced_as_one_flow_and_answered_by_the_member_it_went_to() -> None:
     simulation = Simulation(7, default_config())
     seen: list[Any] = []
@@ -105,6 +106,7 @@ def test_a_run_with_calls_from_etcd_clients_replays_exactly() -> None:
     assert again.kernel.trace.digest() == simulation.kernel.trace.digest()
 
 
+@pytest.mark.long
 def test_kubernetes_objects_have_their_usual_keys_in_etcd() -> None:
     client = Client(Simulation(7, default_config()))
     told = client.call(f"{KV}/Range", rpc_pb2.RangeRequest(key=b"/registry/minions/", range_end=b"/registry/minions0"))
@@ -115,6 +117,7 @@ def test_kubernetes_objects_have_their_usual_keys_in_etcd() -> None:
     assert b'"kind":"Node"' in answer.kvs[0].value
 
 
+@pytest.mark.long
 def test_calls_to_a_dead_member_fail_and_calls_to_a_hung_one_wait() -> None:
     simulation = Simulation(7, default_config())
     client = Client(simulation)

@@ -21,6 +21,7 @@ def _solo_ready(seat: RunViewer) -> bool:
     return "default/solo" in seat.marks("pod-running")
 
 
+@pytest.mark.long
 def test_a_live_run_starts_with_a_ready_cluster() -> None:
     seat = RunViewer()
     nodes = [r for r in seat.snapshot.records if r.type == "node"]
@@ -35,6 +36,7 @@ def test_a_live_run_starts_with_a_ready_cluster() -> None:
     }
 
 
+@pytest.mark.long
 def test_a_client_that_gives_up_while_the_clock_is_paused_is_no_error() -> None:
     run = RunViewer().live_run
     run.pace.pause()
@@ -54,6 +56,7 @@ def test_an_idle_cluster_runs_in_real_time() -> None:
     assert 2.9 * SECOND < seat.live_run.kernel.now_ns - before_ns < 3.2 * SECOND
 
 
+@pytest.mark.long
 def test_the_clock_slows_down_only_for_visible_pages() -> None:
     seat = RunViewer()
     live_run = seat.live_run
@@ -74,6 +77,7 @@ def test_the_clock_slows_down_only_for_visible_pages() -> None:
     assert passed_s("alone") == pytest.approx(1.0, abs=0.1)
 
 
+@pytest.mark.long
 def test_a_write_gets_the_focus_and_its_messages_are_slow_enough_to_watch() -> None:
     seat = RunViewer()
     seat.control(action="mode", mode="cinematic", every_message=True)
@@ -134,6 +138,7 @@ def test_messages_to_a_hung_process_do_not_stop_cinematic_time() -> None:
     seat.play_until(lambda: seat.live_run.kernel.now_ns - begun_ns > 60 * SECOND, wall_s=60.0)
 
 
+@pytest.mark.long
 def test_preparation_steps_of_a_scene_run_fast() -> None:
     seat = RunViewer()
     text = localized("This prepares.")
@@ -148,6 +153,7 @@ def _uid(seat: RunViewer) -> str:
     return next(r.uid for r in seat.live_run.store.records.values() if r.type == "pod" and r.name == "solo")
 
 
+@pytest.mark.long
 def test_every_traced_message_is_shown_with_the_same_data() -> None:
     seat = RunViewer()
     flow = seat.live_run.actions.apply([POD])
@@ -177,6 +183,7 @@ def test_a_paused_run_stands_still_and_a_step_delivers_one_message_of_the_focuse
         assert len(arrived) == number
 
 
+@pytest.mark.long
 def test_a_step_to_the_next_milestone_ends_at_a_mark() -> None:
     seat = RunViewer()
     seat.control(action="pause")
@@ -204,6 +211,7 @@ def test_a_step_ends_even_when_nothing_happens(kind: str, at_most_s: int) -> Non
     assert 0 < seat.live_run.kernel.now_ns - from_ns <= at_most_s * SECOND
 
 
+@pytest.mark.long
 def test_an_unfinished_step_can_be_paused_or_continued() -> None:
     seat = RunViewer()
     seat.control(action="pause")
@@ -259,6 +267,7 @@ def test_a_replay_from_the_inputs_has_the_same_digest_at_any_pace() -> None:
     assert again.kernel.trace.digest() == digest
 
 
+@pytest.mark.long
 def test_a_snapshot_and_its_batches_give_the_current_records() -> None:
     seat = RunViewer()
     records = {record.id: record for record in seat.snapshot.records}
@@ -274,6 +283,7 @@ def test_a_snapshot_and_its_batches_give_the_current_records() -> None:
     assert records == {record.id: record for record in seat.live_run.snapshot().records}
 
 
+@pytest.mark.long
 def test_an_event_is_explained_with_its_effects_and_its_causes_back_to_the_user() -> None:
     seat = RunViewer()
     flow = seat.live_run.actions.apply([POD])
@@ -290,6 +300,7 @@ def test_an_event_is_explained_with_its_effects_and_its_causes_back_to_the_user(
     assert told.effects and told.latency_ns and told.latency_ns > 0
 
 
+@pytest.mark.long
 def test_a_real_clients_request_is_answered_by_the_simulated_api_server() -> None:
     seat = RunViewer()
     answers: list[tuple[int, object]] = []
@@ -316,6 +327,7 @@ def test_the_record_of_a_deleted_pod_is_removed() -> None:
     assert f"pod/{uid}" not in seat.live_run.store.records
 
 
+@pytest.mark.long
 def test_an_action_on_an_unknown_target_is_refused() -> None:
     seat = RunViewer()
     with pytest.raises(ValueError, match="there is no component 'cp-9/etcd'"):

@@ -200,6 +200,7 @@ def test_answers_follow_the_configured_authorizers_as_the_api_server_does(
     assert "june" in [each["name"] for each in ask(viewer, "GET", "/rights/subjects")]
 
 
+@pytest.mark.long
 def test_an_answer_names_the_api_servers_that_differ() -> None:
     viewer = RunViewer(config=default_config().replace(access_of={"cp-2": AccessConfig(("AlwaysAllow",))}))
     answer = ask(viewer, "GET", "/rights/question", "user=june&verb=list&resource=pods")
@@ -209,6 +210,7 @@ def test_an_answer_names_the_api_servers_that_differ() -> None:
     ]
 
 
+@pytest.mark.long
 def test_anonymous_may_do_nothing_if_authentication_refuses_it() -> None:
     viewer = RunViewer(config=default_config().replace(access=AccessConfig(anonymous=False)))
     viewer.control(action="mode", mode="fastest")

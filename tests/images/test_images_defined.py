@@ -98,6 +98,7 @@ def test_the_number_of_definitions_is_limited() -> None:
         images.apply(image("other"))
 
 
+@pytest.mark.long
 def test_containers_behave_as_defined_also_in_a_replay() -> None:
     paths = "{/: hi, /old: {status: 410, text: gone}}"
     config = parse(CLUSTER + f"  - {{name: a/app, ports: [8080], user: 7, paths: {paths}}}")

@@ -48,6 +48,7 @@ def test_ipvs_is_written_again_every_sync_period(period_s: int) -> None:
     assert node.seconds_until_rules(40) == pytest.approx(period_s, abs=1.5)
 
 
+@pytest.mark.long
 def test_iptables_stays_empty_after_a_change_but_not_after_the_canary_is_deleted() -> None:
     node = Node("iptables")
     node.run("iptables -t nat -F")

@@ -86,6 +86,7 @@ def test_a_retry_is_shown_again_only_after_it_succeeded(paced: PacedCluster) -> 
     assert told[0] != told[1] == told[2], "the same request, refused before, must leave the focus where it is"
 
 
+@pytest.mark.long
 def test_a_repeated_successful_request_gets_the_focus_again(paced: PacedCluster) -> None:
     told = []
     for _ in range(2):
@@ -111,6 +112,7 @@ def _create(paced: PacedCluster, name: str) -> float:
     return took_s
 
 
+@pytest.mark.long
 def test_a_watched_client_request_is_slowed_down_but_answered_in_time(paced: PacedCluster) -> None:
     assert 1.0 < _create(paced, "first") < 3.0
     assert _create(paced, "right-after") < 1.0, "the requests of one command share the client's patience"
@@ -118,6 +120,7 @@ def test_a_watched_client_request_is_slowed_down_but_answered_in_time(paced: Pac
     assert 1.0 < _create(paced, "later") < 3.0
 
 
+@pytest.mark.long
 def test_time_slows_down_again_after_a_waiting_client_is_answered(paced: PacedCluster) -> None:
     _create(paced, "first")
     paced.watch(1.0)
@@ -127,6 +130,7 @@ def test_time_slows_down_again_after_a_waiting_client_is_answered(paced: PacedCl
     assert paced.now_s - begun_s < 0.1
 
 
+@pytest.mark.long
 def test_without_viewers_time_is_real_and_clients_are_answered_at_once(paced: PacedCluster) -> None:
     paced.pace.watched = False
     assert _create(paced, "first") < 0.2
@@ -139,6 +143,7 @@ def test_without_viewers_time_is_real_and_clients_are_answered_at_once(paced: Pa
     assert paced.now_s - begun_s == pytest.approx(5.0, abs=0.1)
 
 
+@pytest.mark.long
 def test_time_stays_slow_enough_for_clients_that_renew_a_lease(paced: PacedCluster) -> None:
     paced.world.actions.fault("crash-host", host="worker-1")  # missed after 40 seconds, which time runs through
     paced.pace.patience.keeping_alive = 1

@@ -34,6 +34,7 @@ def test_a_writer_with_an_old_version_is_refused():
     assert arrows(conflict) == [(f"PUT {version}", 1, True), ("409 Conflict", 1, False)]
 
 
+@pytest.mark.long
 def test_a_pollers_cache_is_behind_that_of_a_watcher():
     _, added, polled, deleted = shown_by("watch")
     news = [[chip.tone for chip in box(added, f"user:{user}").chips if chip.text] for user in ("poller", "watcher")]
@@ -52,6 +53,7 @@ def test_a_definition_adds_a_kind_and_refuses_what_breaks_its_rules():
     ]
 
 
+@pytest.mark.long
 def test_a_lease_runs_out_before_another_scheduler_leads():
     before, crashed, after = shown_by("scheduler-failover")
     assert box(crashed, "lease").title == box(before, "lease").title != box(after, "lease").title
@@ -59,6 +61,7 @@ def test_a_lease_runs_out_before_another_scheduler_leads():
     assert arrows(crashed) == [("not renewed", 1, True)]
 
 
+@pytest.mark.long
 def test_the_overview_gets_only_the_messages_of_the_lecture():
     run = Simulation(7, default_config())
     flow = run.actions.apply([manifests.deployment("web")])

@@ -25,6 +25,7 @@ def labels(scene: str, frame: int) -> list[str]:
     return [text_of(arrow.label) for arrow in parts(scene, frame, Arrow)]
 
 
+@pytest.mark.long
 def test_calls_to_the_runtime_are_in_order_and_counted() -> None:
     started = [(text_of(arrow.label).split()[0], arrow.count) for arrow in parts("pod-life", 0, Arrow)]
     assert started == [
@@ -39,6 +40,7 @@ def test_the_time_line_has_init_containers_before_the_others() -> None:
     assert init.end - init.start == pytest.approx(3, abs=0.2)
 
 
+@pytest.mark.long
 def test_traffic_follows_readiness_and_a_restart_follows_liveness() -> None:
     container, probe, traffic = parts("probes", 1, Bar)
     assert [each.tone for each in probe.stretches] == ["wait", "ok", "bad"]
@@ -58,6 +60,7 @@ def test_use_is_drawn_against_request_and_limit() -> None:
     assert cpu.stretches[-1].end == 200 and "throttled" in text_of(cpu.result)
 
 
+@pytest.mark.long
 def test_memory_reaches_the_limit_where_the_kernel_kills() -> None:
     (plot,) = parts("resource-limits", 1, Plot)
     assert [value for at, value in plot.curves[0].points if at == plot.moments[0].at] == [128 * MIB, 0]
@@ -69,12 +72,14 @@ def test_an_evicted_pod_is_drawn_with_what_it_used() -> None:
     assert modest.stretches[-1].end < modest.pins[0].at and greedy.stretches[-1].end > 6 * greedy.pins[0].at
 
 
+@pytest.mark.long
 def test_exec_ends_in_the_container_and_logs_at_a_file() -> None:
     assert [text_of(box.title) for box in parts("exec", 0, Box)][2:] == ["kubelet", "containerd", "clock"]
     assert sum(arrow.target == "client" for arrow in parts("exec", 1, Arrow)) >= 3
     assert [text_of(box.title) for box in parts("exec", 2, Box)][2:] == ["kubelet", "Log file"]
 
 
+@pytest.mark.long
 def test_an_image_is_refused_pulled_or_already_there() -> None:
     assert [text_of(arrow.label) for arrow in parts("image-pull", 0, Arrow) if arrow.refused] == ["not found"]
     assert labels("image-pull", 1)[-1].startswith("pulled")
@@ -88,6 +93,7 @@ def test_a_container_has_its_rights_and_its_kernel() -> None:
     assert ["gVisor" in text_of(tuple(parts("sandboxed-runtime", frame, Box))) for frame in (1, 2)] == [False, True]
 
 
+@pytest.mark.long
 def test_only_dockers_container_stops_with_its_runtime() -> None:
     tones = {box.title: box.tone for box in parts("container-runtimes", 2, Box)}
     assert [tones[name] for name in ("containerd", "Docker Engine", "on-containerd", "on-docker")] == [
@@ -104,6 +110,7 @@ def test_an_alert_is_pending_for_the_time_of_its_rule() -> None:
     assert plot.curves[0].points[-1][1] == max(value for _, value in plot.curves[0].points) - 1
 
 
+@pytest.mark.long
 def test_the_dashboard_gets_the_api_servers_answer() -> None:
     assert "200 OK" in labels("dashboard", 0) and "403 Forbidden" in labels("dashboard", 1)
 

@@ -25,6 +25,7 @@ def figures(scene: str) -> list:
     return [focus.figure for focus in shown_by(scene)]
 
 
+@pytest.mark.long
 def test_a_request_ends_at_the_check_that_refused_it() -> None:
     _, anonymous, _, _, kubelet = figures("who-may")
     refused, allowed = anonymous.panels
@@ -34,6 +35,7 @@ def test_a_request_ends_at_the_check_that_refused_it() -> None:
     assert text_of(boxes(kubelet, tone="bad")[0].state) == "NodeRestriction"
 
 
+@pytest.mark.long
 def test_access_shows_the_path_or_the_missing_link() -> None:
     inside, outside, nodes, bound, escalation = figures("roles")
     assert titles(inside) == ["jane", "jane-view", "pods", "list pods"]
@@ -44,6 +46,7 @@ def test_access_shows_the_path_or_the_missing_link() -> None:
     assert titles(figures("who-may")[2], missing=True) == ["delete nodes"]
 
 
+@pytest.mark.long
 def test_each_authorizer_shows_what_it_said() -> None:
     said = [[(box.id, box.tone) for box in boxes(each, faint=False)[1:-1]] for each in figures("authorizers")]
     silent = [("Node", "unknown"), ("RBAC", "unknown")]
@@ -54,6 +57,7 @@ def test_each_authorizer_shows_what_it_said() -> None:
     ]
 
 
+@pytest.mark.long
 def test_authentication_shows_who_vouches_for_a_user_but_no_token() -> None:
     shown = figures("identity-providers")
     assert [titles(each, tone="ok") for each in shown] == [["oidc:jane"], ["lee"], ["kim"], ["system:bootstrap:abcdef"]]
@@ -72,6 +76,7 @@ def test_admission_names_the_refuser_and_what_was_added() -> None:
     assert not list(parts_of(removed, Border))
 
 
+@pytest.mark.long
 def test_a_quota_shows_its_pods_and_what_did_not_fit() -> None:
     _, full, _, raised = figures("quota")
     assert [(each.end, each.tone) for each in parts_of(full, Stretch)] == [(0.5, "blue"), (1, "blue"), (1.5, "bad")]
@@ -88,6 +93,7 @@ def test_a_flood_waits_in_its_own_queues_or_is_rejected() -> None:
     assert limited["crawler"]["bad"] + limited["crawler"]["ok"] == 60
 
 
+@pytest.mark.long
 def test_a_handshake_fails_at_the_side_that_checks_the_certificate() -> None:
     refusals = [
         [(arrow.target, text_of(arrow.label)) for arrow in parts_of(each, Arrow) if arrow.refused]
@@ -96,6 +102,7 @@ def test_a_handshake_fails_at_the_side_that_checks_the_certificate() -> None:
     assert refusals == [[], [("server", "unknown authority")], [("server", "certificate required")], []]
 
 
+@pytest.mark.long
 def test_each_kubelet_is_drawn_with_its_own_certificate() -> None:
     tree, _, _, kubelets = figures("tls-links")
     of_etcd = next(border for border in parts_of(tree, Border) if border.id == "signed by etcd-ca")
@@ -104,6 +111,7 @@ def test_each_kubelet_is_drawn_with_its_own_certificate() -> None:
     assert len(clients) > 1 and [f"system:node:{box.kind}" for box in clients] == [box.title for box in certificates]
 
 
+@pytest.mark.long
 def test_a_renewed_certificate_begins_before_the_old_one_ends() -> None:
     bars = figures("kubelet-certificate")[1].panels[0].body
     old = next(row for row in bars.rows if row.stretches[0].hollow)

@@ -37,6 +37,7 @@ def played(scene_id: str) -> tuple[Simulation, list[tuple[dict[str, AppRecord], 
     return run, steps
 
 
+@pytest.mark.long
 def test_rules_work_without_kube_proxy_until_they_are_outdated() -> None:
     _, _, down, stale, renewed = shown_by("traffic")
     assert sum(int(label[1:]) for label in labels(down, tone="ok")) == 12
@@ -45,6 +46,7 @@ def test_rules_work_without_kube_proxy_until_they_are_outdated() -> None:
     assert labels(renewed, tone="ok") == ["×1"] and not any(box.tone == "bad" for box in parts_of(renewed, Box))
 
 
+@pytest.mark.long
 def test_round_robin_is_drawn_as_turns_and_not_as_chances() -> None:
     turns = shown_by("ipvs")[-1]
     assert sorted(labels(turns, tone="ok")) == ["1, 4, 7", "2, 5, 8", "3, 6, 9"]
@@ -59,6 +61,7 @@ def test_the_cloud_gives_the_service_its_address_and_takes_the_node_with_the_mac
     assert [box.id for box in parts_of(deleted, Box) if box.missing] == ["machine:worker-4", "node:worker-4"]
 
 
+@pytest.mark.long
 def test_policies_and_their_refusals_are_in_the_records() -> None:
     _, [(_, unguarded), (closed, dropped), (opened, mixed)] = played("network-policy")
     ends = [[way.ended for way in ways if way.protocol == "traffic"] for ways in (unguarded, dropped, mixed)]
@@ -71,6 +74,7 @@ def test_policies_and_their_refusals_are_in_the_records() -> None:
     assert mixed[-1].server == f"pod:{service.endpoints[0]}"
 
 
+@pytest.mark.long
 def test_dns_queries_are_counted_with_their_answers() -> None:
     _, [_, (apps, asked), (_, searched), (_, without)] = played("cluster-dns")
     query, request = asked
@@ -91,6 +95,7 @@ def test_a_live_cluster_has_these_pictures_without_subjects() -> None:
             PICTURES[name].draw(run, asked)
 
 
+@pytest.mark.long
 def test_only_the_last_deleted_objects_keep_their_records() -> None:
     run, _ = played("cluster-dns")
     names = [f"s{number}" for number in range(GONE_KEPT + 5)]

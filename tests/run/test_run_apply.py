@@ -64,6 +64,7 @@ def test_apply_removes_deleted_list_items_and_keeps_server_defaults() -> None:
     assert "extra" not in labels(world)
 
 
+@pytest.mark.long
 def test_the_page_lists_changes_and_deletes_custom_resources() -> None:
     world = Simulation(7, default_config())
     fields = {"type": "object", "properties": {"trees": {"type": "integer"}}}

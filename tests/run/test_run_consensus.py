@@ -67,6 +67,7 @@ def timer_of(record: TimerRecord) -> ElectionTimer:
     return ElectionTimer(record.started_ns, record.timeout_ns, record.beat_ns)
 
 
+@pytest.mark.long
 def test_a_quiet_cluster_sends_no_new_timers_and_the_sent_ones_stay_accurate(driver: RunDriver) -> None:
     begun = len(driver.timers)
     for _ in range(200):
@@ -80,6 +81,7 @@ def test_a_quiet_cluster_sends_no_new_timers_and_the_sent_ones_stay_accurate(dri
     assert driver.record(f"timer/{driver.leader()}") is None
 
 
+@pytest.mark.long
 def test_in_slow_motion_every_timer_start_is_sent_exactly(driver: RunDriver) -> None:
     begun = len(driver.timers)
     driver.play(0.5, 5 * MILLISECOND)
@@ -90,6 +92,7 @@ def test_in_slow_motion_every_timer_start_is_sent_exactly(driver: RunDriver) -> 
         assert driver.record(f"timer/{member}").started_ns == role.heard_ns
 
 
+@pytest.mark.long
 def test_without_heartbeats_the_first_timer_to_expire_starts_an_election(driver: RunDriver) -> None:
     followers = driver.followers()
     driver.simulation.actions.fault("hang-process", component=driver.leader())
@@ -103,6 +106,7 @@ def test_without_heartbeats_the_first_timer_to_expire_starts_an_election(driver:
     assert 0 <= standing.time_ns - ends_ns[standing.member] < 5 * MILLISECOND
 
 
+@pytest.mark.long
 def test_an_election_shows_each_vote_and_its_reason(driver: RunDriver) -> None:
     old = driver.leader()
     driver.simulation.actions.fault("crash-process", component=old)
@@ -134,6 +138,7 @@ def test_every_vote_reason_is_translated_to_korean(driver: RunDriver) -> None:
         assert words.ko != words.en and "/etcd" not in words.ko + words.en
 
 
+@pytest.mark.long
 def test_a_lost_quorum_is_explained_by_reachability_and_possible_votes(driver: RunDriver) -> None:
     first, second = driver.leader(), driver.followers()[0]
     assert driver.record("quorum").state == "held"
@@ -154,6 +159,7 @@ def test_a_lost_quorum_is_explained_by_reachability_and_possible_votes(driver: R
     assert driver.record("quorum").state == "held"
 
 
+@pytest.mark.long
 def test_a_partitioned_leader_is_reported_to_step_down(driver: RunDriver) -> None:
     leader = driver.leader().partition("/")[0]
     others = [host for host in ("cp-1", "cp-2", "cp-3") if host != leader]
@@ -193,6 +199,7 @@ def invariant(record: SafetyRecord, name: str) -> Any:
     return next(invariant for invariant in record.lamps if invariant.property == name)
 
 
+@pytest.mark.long
 def test_all_invariants_hold_while_members_crash_and_leaders_change(driver: RunDriver) -> None:
     before = {invariant.property: invariant.checks for invariant in driver.record("safety").lamps}
     for _ in range(2):
@@ -251,6 +258,7 @@ def test_a_planted_bug_violates_its_invariant_and_shows_a_counterexample() -> No
     assert invariant(record, "ElectionSafety").broken_ns == 30
 
 
+@pytest.mark.long
 def test_a_member_that_applies_old_changes_does_not_revert_the_membership() -> None:
     insight = EtcdClusterView(Simulation(7, default_config()).cluster)
     changed: Any = insight.handlers()[EtcdMembershipChanged]

@@ -84,6 +84,7 @@ def _answered(driver: RunDriver, verb: str, resource: str) -> RequestPart | None
     return next((p for p in requests if (p.verb, p.resource) == (verb, resource) and p.ended_ns is not None), None)
 
 
+@pytest.mark.long
 def test_a_request_passes_the_stages_in_order_and_ends_with_its_response(fresh: RunDriver) -> None:
     assert _answered(fresh, "create", "configmaps") is None
     fresh.simulation.actions.apply([manifests.config_map("late", key="value")])
@@ -109,6 +110,7 @@ def test_the_details_of_a_pod_have_the_limits_of_its_containers() -> None:
     assert (shown.requests, shown.limits) == ({container["name"]: "memory 64Mi"}, {container["name"]: "memory 128Mi"})
 
 
+@pytest.mark.long
 def test_deleted_rules_are_not_shown_until_kube_proxy_writes_them_again(fresh: RunDriver) -> None:
     terminal = TerminalClient(fresh.simulation)
     terminal.run("ssh worker-1 iptables -t nat -F")
@@ -119,6 +121,7 @@ def test_deleted_rules_are_not_shown_until_kube_proxy_writes_them_again(fresh: R
     assert len(fresh.parts("worker-1/kube-proxy", ServiceRulesPart)) == 2
 
 
+@pytest.mark.long
 def test_a_host_without_power_has_no_running_containers_and_no_rules(fresh: RunDriver) -> None:
     assert fresh.parts("worker-1/kube-proxy", ServiceRulesPart)
     fresh.simulation.actions.fault("crash-host", host="worker-1")
@@ -171,6 +174,7 @@ def test_the_latest_writes_are_newest_first_without_lease_renewals(driver: RunDr
     assert not any(write.change == "update" and "/leases/" in write.key for write in writes)
 
 
+@pytest.mark.long
 def test_every_member_shows_an_alarm_until_it_is_disarmed() -> None:
     simulation = Simulation(7, default_config())
     member = simulation.cluster.parts["cp-2/etcd"]
@@ -244,6 +248,7 @@ def test_a_pod_shows_its_volumes_probes_and_conditions(driver: RunDriver) -> Non
     assert detail.conditions["Ready"] == "True"
 
 
+@pytest.mark.long
 def test_a_crashed_api_server_loses_its_caches_and_its_backend_is_down(fresh: RunDriver) -> None:
     assert all(part.up for part in fresh.parts("lb/load-balancer", BackendPart))
     answered = fresh.parts("cp-2/kube-apiserver", AnswersPart)
@@ -257,6 +262,7 @@ def test_a_crashed_api_server_loses_its_caches_and_its_backend_is_down(fresh: Ru
     assert not fresh.parts("cp-2/etcd", EtcdClientsPart)[0].watches
 
 
+@pytest.mark.long
 def test_a_deleted_pod_leaves_no_items_behind(fresh: RunDriver) -> None:
     fresh.simulation.actions.delete(PODS.plural, "default", "solo")
     fresh.run(40)
@@ -267,6 +273,7 @@ def test_a_deleted_pod_leaves_no_items_behind(fresh: RunDriver) -> None:
     assert {r.of.removeprefix("pod/") for r in records if r.of.startswith("pod/")} == uids
 
 
+@pytest.mark.long
 def test_a_crashed_kubelet_loses_its_workers_but_containers_keep_running(fresh: RunDriver) -> None:
     node = next(
         host for host in fresh.simulation.kernel.hosts if fresh.parts(f"{host}/kubelet", PodWorkerPart)

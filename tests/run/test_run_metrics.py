@@ -92,6 +92,7 @@ def test_durations_are_plausible_and_ordered(recorded_run: RecordedRun) -> None:
         assert all(least_ms <= low <= high <= most_ms for low, high in pairs), (name, pairs)
 
 
+@pytest.mark.long
 def test_the_commit_rate_is_zero_without_a_quorum() -> None:
     recorded_run = RecordedRun()
     consensus = recorded_run.simulation.projections.consensus
@@ -141,6 +142,7 @@ def test_percentiles_of_joined_samples_match_those_of_all_durations() -> None:
         assert percentile_ms(joined.durations["api"], share) == pytest.approx(true_ms, rel=0.06)
 
 
+@pytest.mark.long
 def test_the_requests_of_a_load_generator_are_counted_by_their_outcome() -> None:
     run = RecordedRun()
     container = {"name": "hey", "image": "williamyeh/hey", "args": ["-n", "20", "http://10.0.0.21:81"]}

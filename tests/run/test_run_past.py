@@ -47,6 +47,7 @@ def _recorded(folder: Path) -> dict[str, object]:
     return records
 
 
+@pytest.mark.long
 def test_a_chapter_and_its_batches_give_the_current_records(tmp_path: Path) -> None:
     live_run = played_run(tmp_path)
     live_run.snapshot()
@@ -85,6 +86,7 @@ def test_a_recording_continues_after_a_crash_even_if_the_last_line_is_incomplete
     assert orjson.loads(first.text()) == {"snapshot": {"now_ns": 5}, "batches": [{"stretch": {"to_ns": 9}}]}
 
 
+@pytest.mark.long
 def test_a_recording_cut_at_a_time_contains_nothing_later(tmp_path: Path) -> None:
     live_run = played_run(tmp_path / "whole")
     middle_ns = (live_run.begun_ns + live_run.kernel.now_ns) // 2
@@ -144,6 +146,7 @@ def test_a_run_opened_from_its_document_has_the_same_digest_and_a_watchable_reco
     assert all(a["to_ns"] == b["from_ns"] for a, b in zip(stretches, stretches[1:], strict=False))
 
 
+@pytest.mark.long
 def test_a_short_run_fits_into_a_link() -> None:
     live_run = played_run(None, 4.0)
     assert len(to_code(document_of(live_run.kernel, live_run.config))) < 2_000

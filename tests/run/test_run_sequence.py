@@ -98,6 +98,7 @@ def test_the_watches_were_opened_before_the_flow_began(solo: RunDriver) -> None:
     assert order == sorted(order)
 
 
+@pytest.mark.long
 def test_a_growing_flow_is_read_incrementally() -> None:
     driver = RunDriver(POD)
     merged: list[SequenceStep] = []
@@ -131,6 +132,7 @@ def english(text: DisplayText) -> str:
     return text.en if isinstance(text, Words) else text
 
 
+@pytest.mark.long
 def test_delayed_messages_are_reported_with_the_reason() -> None:
     driver = RunDriver(POD)
     for worker in range(1, 5):
@@ -148,6 +150,7 @@ def test_delayed_messages_are_reported_with_the_reason() -> None:
     assert again and again[0].arrives_ns and max(driver.sixteen()) == 16
 
 
+@pytest.mark.long
 def test_a_message_to_a_hung_process_waits_at_the_target() -> None:
     driver = RunDriver(POD)
     for worker in range(1, 5):
@@ -157,6 +160,7 @@ def test_a_message_to_a_hung_process_waits_at_the_target() -> None:
     assert [(outcome.where, outcome.arrives_ns) for outcome in waiting] == [("target", None)]
 
 
+@pytest.mark.long
 def test_an_unknown_flow_is_refused() -> None:
     driver = RunDriver(POD)
     driver.run(1)

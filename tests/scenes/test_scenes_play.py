@@ -252,6 +252,7 @@ def test_scenes_can_be_played_one_after_another_on_one_cluster() -> None:
     assert len(run.kernel.trace._sinks) == before, "all trace subscribers are removed"
 
 
+@pytest.mark.long
 def test_only_the_deployment_is_deleted_and_not_its_replica_sets() -> None:
     """If a ReplicaSet were deleted first, its Deployment would create another one with new Pods."""
     run = Simulation(SEED, default_config())
@@ -259,6 +260,7 @@ def test_only_the_deployment_is_deleted_and_not_its_replica_sets() -> None:
     assert [stored.resource for stored in left_by_scenes(run.projections.objects, system=False)] == [DEPLOYMENTS]
 
 
+@pytest.mark.long
 def test_a_scene_does_not_change_the_users_objects() -> None:
     run = Simulation(SEED, default_config())
     assert is_free(run)
@@ -272,6 +274,7 @@ def test_a_scene_does_not_change_the_users_objects() -> None:
     assert still.document["metadata"]["uid"] == mine.document["metadata"]["uid"]
 
 
+@pytest.mark.long
 def test_a_cluster_with_any_fault_is_not_free_for_scenes() -> None:
     run = Simulation(SEED, default_config())
     targets: dict[str, dict[str, str]] = {
@@ -300,6 +303,7 @@ def _failing_steps(run: Simulation) -> tuple[Step, ...]:
     )
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("stopped", [False, True])
 def test_a_failed_or_stopped_scene_cleans_up_and_reports_the_reason(stopped: bool) -> None:
     run, wall = Simulation(SEED, default_config()), WallClock()
@@ -323,6 +327,7 @@ def test_a_failed_or_stopped_scene_cleans_up_and_reports_the_reason(stopped: boo
     assert run.projections.objects.get(CONFIGMAPS, "default", "mine") is None and is_free(run)
 
 
+@pytest.mark.long
 def test_the_error_of_a_failed_scene_names_the_step() -> None:
     run = Simulation(SEED, default_config())
     with pytest.raises(SceneFailed, match=r"scene wrong, step 1: waited 2 virtual seconds for: a miracle"):
@@ -333,6 +338,7 @@ def test_the_error_of_a_failed_scene_names_the_step() -> None:
         run_headless(_scene(Do("break", lambda run: run.actions.fault("crash-host", host="nowhere"))), run)
 
 
+@pytest.mark.long
 def test_time_pauses_until_each_caption_is_read() -> None:
     run, wall = Simulation(SEED, default_config()), WallClock()
     run.kernel.run_for(20 * SECOND)
@@ -354,6 +360,7 @@ def test_time_pauses_until_each_caption_is_read() -> None:
     assert up[texts[1]] >= reading_s(texts[0]) and actions[0] >= up[texts[1]] + reading_s(texts[1])
 
 
+@pytest.mark.long
 def test_a_presented_scene_waits_for_the_presenter_at_each_caption() -> None:
     run, wall = Simulation(SEED, default_config()), WallClock()
     run.kernel.run_for(20 * SECOND)
@@ -376,6 +383,7 @@ def test_a_presented_scene_waits_for_the_presenter_at_each_caption() -> None:
     assert player.state == "done"
 
 
+@pytest.mark.long
 def test_a_caption_appears_with_its_steps_and_waits_after_them() -> None:
     run, wall = Simulation(SEED, default_config()), WallClock()
     player = ScenePlayer(SCENES["first-deployment"], run, wall.clock, presented=True)
@@ -392,6 +400,7 @@ def test_a_caption_appears_with_its_steps_and_waits_after_them() -> None:
     assert record().step == 0 and state.deployment(player.run, "web") is not None
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("fault", "arguments"), [
     ("crash-host", {"host": "worker-1"}), ("hang-process", {"component": "cp-1/etcd"}),
     ("cut-link", {"a": "cp-1", "b": "cp-2"}), ("partition", {"groups": [["cp-1"], ["cp-2", "cp-3"]]}),

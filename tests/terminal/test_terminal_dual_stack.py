@@ -81,6 +81,7 @@ def test_nodes_pods_and_services_have_addresses_and_names_of_both_families() -> 
     assert terminal.run(slices) == "10.244.1.3" and "2001:db8" not in terminal.run("kubectl get service both")
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("cloud", ["cloud: {}", ""])
 def test_a_kubelet_keeps_reporting_a_node_with_two_internal_addresses(cloud: str) -> None:
     terminal = TerminalClient(Simulation(7, parse(EXAMPLE.read_text().replace("cloud: {}", cloud) + SMALL)))

@@ -56,6 +56,7 @@ def change(page: TerminalClient, old: str, new: str) -> str:
     return leave(page)
 
 
+@pytest.mark.long
 def test_only_a_save_that_succeeds_is_an_action(page: TerminalClient) -> None:
     actions = StudentActions(page.simulation)
     page.run("ssh worker-1")

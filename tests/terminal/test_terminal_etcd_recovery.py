@@ -32,6 +32,7 @@ def _log(terminal: TerminalClient) -> str:
     return terminal.run("crictl logs $(crictl ps -a --name etcd -q | head -1)")
 
 
+@pytest.mark.long
 def test_etcd_uses_the_folder_that_its_manifest_mounts() -> None:
     terminal = _small()
     terminal.run("kubectl create configmap early; etcdctl snapshot save /opt/a.db; kubectl create configmap later")

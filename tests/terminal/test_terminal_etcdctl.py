@@ -23,6 +23,7 @@ def terminal() -> Iterator[TerminalClient]:
     yield from shared()
 
 
+@pytest.mark.long
 def test_cmd_09_streams_each_pod_as_it_is_written() -> None:
     terminal = fresh()
     terminal.stream("etcdctl watch --prefix /registry/pods/")
@@ -38,6 +39,7 @@ def test_cmd_09_streams_each_pod_as_it_is_written() -> None:
     assert orjson.loads(events[-1][2])["status"]["phase"] == "Running"
 
 
+@pytest.mark.long
 def test_the_lectures_health_command_works(terminal: TerminalClient) -> None:
     flags = (
         "--endpoints=https://127.0.0.1:2379 --cacert=/etc/kubernetes/pki/etcd/ca.crt "
@@ -93,6 +95,7 @@ def test_status_and_members_are_printed_as_lines_or_tables(terminal: TerminalCli
     assert len(leaders) == 1
 
 
+@pytest.mark.long
 def test_a_member_serves_metrics_and_its_health_on_its_own_host() -> None:
     terminal = fresh(host="cp-1")
     assert terminal.run("curl -s http://127.0.0.1:2381/health") == '{"health":"true","reason":""}'
@@ -104,6 +107,7 @@ def test_a_member_serves_metrics_and_its_health_on_its_own_host() -> None:
     assert "RAFT NO LEADER" in terminal.run("sleep 5; curl -s http://127.0.0.1:2381/readyz", limit_s=60)
 
 
+@pytest.mark.long
 def test_metrics_can_be_opened_for_other_hosts() -> None:
     flags = replace(default_config().etcd_flags, metrics_urls="http://127.0.0.1:2381,http://0.0.0.0:2381")
     terminal = TerminalClient(Simulation(7, default_config().replace(etcd_flags=flags)), host="worker-1")
@@ -131,6 +135,7 @@ def test_tables_look_as_in_the_documentation_of_etcdctl() -> None:
     assert [duration(n) for n in (2_345_678, 912_340, 1_500_000_000, 12)] == ["2.345678ms", "912.34µs", "1.5s", "12ns"]
 
 
+@pytest.mark.long
 def test_external_etcd_members_are_the_default_endpoints() -> None:
     config = default_config().replace(etcd=etcd_hosts(["etcd1", "etcd2", "etcd3"]))
     terminal = TerminalClient(Simulation(7, config))
@@ -162,6 +167,7 @@ def test_put_get_del() -> None:
     assert 'unknown command "frob" for "etcdctl"' in terminal.run("etcdctl frob")
 
 
+@pytest.mark.long
 def test_an_expired_lease_deletes_its_keys() -> None:
     terminal = fresh()
     granted = re.fullmatch(r"lease ([0-9a-f]{16}) granted with TTL\(10s\)\n", terminal.run("etcdctl lease grant 10"))
@@ -180,6 +186,7 @@ def test_an_expired_lease_deletes_its_keys() -> None:
     assert "requested lease not found" in terminal.run(f"etcdctl lease revoke {lease}")
 
 
+@pytest.mark.long
 def test_a_transaction_compares_and_writes_atomically() -> None:
     terminal = fresh()
     terminal.run("etcdctl put k 1")
@@ -190,6 +197,7 @@ def test_a_transaction_compares_and_writes_atomically() -> None:
     assert "malformed comparison" in terminal.run("etcdctl txn <<E\nfrob\nE")
 
 
+@pytest.mark.long
 def test_a_watch_from_a_compacted_revision_is_canceled() -> None:
     terminal = fresh()
     terminal.run("etcdctl put k 1; etcdctl put k 2")
@@ -201,6 +209,7 @@ def test_a_watch_from_a_compacted_revision_is_canceled() -> None:
     )
 
 
+@pytest.mark.long
 def test_a_lost_quorum_is_reported_and_a_watch_continues_after_it_returns() -> None:
     terminal = fresh()
     watcher = TerminalClient(terminal.simulation)
@@ -219,6 +228,7 @@ def test_a_lost_quorum_is_reported_and_a_watch_continues_after_it_returns() -> N
     assert "PUT\nk\nv\n" in watcher.printed
 
 
+@pytest.mark.long
 def test_a_lock_is_held_until_released_or_its_lease_ends() -> None:
     first = fresh()
     second, third = TerminalClient(first.simulation), TerminalClient(first.simulation, host="cp-2")

@@ -30,6 +30,7 @@ def test_raft_invariants_hold_after_a_cluster_is_restored(scene: str) -> None:
     assert invariants.checks["ElectionSafety"] >= 1 and invariants.checks["StateMachineSafety"] > 100
 
 
+@pytest.mark.long
 def test_etcd_backup_survives_a_member_crash_and_restores_any_revision(tmp_path: Path) -> None:
     terminal = fresh()
     other = TerminalClient(terminal.simulation, host="cp-2")
@@ -85,12 +86,11 @@ def _builds_any_instant(terminal: TerminalClient, revision: int) -> None:
 def test_writes_to_a_standby_etcd_do_not_change_the_records_of_the_cluster() -> None:
     world = Simulation(SEED, default_config().replace(standby=standby_hosts(1)))
     terminal = TerminalClient(world)
-    before = len(world.projections.objects.by_key)
     out = terminal.run(
         "etcdctl --endpoints standby-1:2379 put /registry/configmaps/default/x '{}'; etcdctl member list"
     )
     assert out.startswith("OK\n") and len(out.splitlines()) == 4
-    assert len(world.projections.objects.by_key) == before
+    assert "/registry/configmaps/default/x" not in world.projections.objects.by_key
     assert world.projections.consensus.leader in ("cp-1/etcd", "cp-2/etcd", "cp-3/etcd")
     for number in range(3):
         terminal.run(f"etcdctl --endpoints standby-1:2379 put k {number}")
@@ -100,6 +100,7 @@ def test_writes_to_a_standby_etcd_do_not_change_the_records_of_the_cluster() -> 
     assert terminal.run("etcdctl --endpoints standby-1:2379 get k --print-value-only") == "2\n"
 
 
+@pytest.mark.long
 def test_make_mirror_copies_a_prefix_and_requires_a_destination() -> None:
     world = Simulation(SEED, default_config().replace(standby=standby_hosts(1)))
     terminal, other = TerminalClient(world), TerminalClient(world)

@@ -28,6 +28,7 @@ def plain(text: str) -> list[str]:
     return re.sub(r"\x1b\[[0-9;]*m", "", text).splitlines()
 
 
+@pytest.mark.long
 def test_cmd_06_follows_the_audit_log_of_the_local_api_server() -> None:
     terminal = fresh()
     terminal.stream('tail -f /var/log/audit.log | grep "Pod"')
@@ -39,6 +40,7 @@ def test_cmd_06_follows_the_audit_log_of_the_local_api_server() -> None:
     assert any(entry["objectRef"]["resource"] == "pods" and entry["level"] == "Request" for entry in entries)
 
 
+@pytest.mark.long
 def test_cmd_07_follows_the_kubelets_journal() -> None:
     terminal = fresh(host="worker-1")
     terminal.stream("journalctl --merge -u kubelet -f")
@@ -100,6 +102,7 @@ def test_journalctl_filters_by_unit_time_priority_and_text(terminal: TerminalCli
     assert "Failed to parse timestamp: soon" in terminal.run("journalctl --since soon")
 
 
+@pytest.mark.long
 def test_systemctl_stops_and_starts_a_service_and_the_journal_records_it() -> None:
     terminal = fresh(host="worker-1")
     assert "Active: active (running) since Thu 2026-01-01" in "\n".join(plain(terminal.run("systemctl status kubelet")))
@@ -182,6 +185,7 @@ def test_curl_requests_are_anonymous(terminal: TerminalClient) -> None:
     assert "Couldn't connect to server" in terminal.run("curl -k https://worker-1:6443/healthz")
 
 
+@pytest.mark.long
 def test_curl_reaches_a_service_and_tcpdump_shows_the_translated_addresses() -> None:
     terminal = fresh()
     terminal.run("kubectl create deployment web --image=gcr.io/google-samples/hello-app:1.0")

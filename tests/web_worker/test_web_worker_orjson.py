@@ -115,6 +115,7 @@ def test_the_same_is_read(text: Any) -> None:
     )
 
 
+@pytest.mark.long
 def test_fragments_are_taken_as_they_are() -> None:
     for module in (ours, orjson):
         assert module.dumps({"a": module.Fragment(b'"\xc3\xa9"')}) == b'{"a":"\xc3\xa9"}'
