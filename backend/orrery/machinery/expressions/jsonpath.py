@@ -66,7 +66,7 @@ class Template:
                 end = _end_of(nodes, at)
                 for value in self._find(content, document):
                     yield from self._run(nodes[at + 1:end], value)
-                at = end
+                at = end or at  # without {end}, client-go reads the rest once more, outside of the range
             at += 1
 
     def _find(self, steps: Sequence[Step], document: Any) -> list[Any]:
@@ -87,13 +87,13 @@ class _Missing(Exception):
     pass
 
 
-def _end_of(nodes: Sequence[tuple[str, Any]], begin: int) -> int:
+def _end_of(nodes: Sequence[tuple[str, Any]], begin: int) -> int | None:
     depth = 0
     for at in range(begin, len(nodes)):
         depth += {"range": 1, "end": -1}.get(nodes[at][0], 0)
         if depth == 0:
             return at
-    raise PathError("unclosed range")
+    return None
 
 
 def _text(value: Any) -> str:

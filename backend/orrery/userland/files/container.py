@@ -33,7 +33,7 @@ from orrery.userland.files.interface import (
     READ_ONLY,
     FileSystem,
 )
-from orrery.userland.files.layout import DEEP, KERNEL, TOP, USUAL, FileRules, image_access
+from orrery.userland.files.layout import DEEP, KERNEL, TOP, USUAL, FileRules, image_access, run_twins
 from orrery.userland.files.space import Space
 
 MAX_LINKS = 16  # followed one after the other
@@ -60,6 +60,7 @@ class ContainerFiles(Space, FileSystem):
         self._given = LiveFolder({}, _FOLDER, given)
         self._mounts = sorted((mounts or {}).items(), key=lambda item: -len(item[0]))
         self._own = Folder(own, _FOLDER)
+        self._twins = run_twins((*dict(self._mounts), *sorted(self._locked), *self._given))
         self._gone: set[str] = set()  # of its own: removed, so that they are not assumed again
         if rules.open_file:
             self._own[rules.open_file], self._own.access[rules.open_file] = "", FilePermissions(mode=0o666)
@@ -222,7 +223,11 @@ class ContainerFiles(Space, FileSystem):
             path = self._rules.without_version(path) if "/.." in path else path
             link = next((each for each in links if path == each or path.startswith(f"{each}/")), None)
             if link is None:
-                return path
+                twin = next((each for each in self._twins if f"{path}/".startswith(f"{each}/")), None)
+                if twin is None:
+                    return path
+                path = self._twins[twin] + path[len(twin):]
+                continue
             target = links[link]
             begin = "" if target.startswith("/") else f"{link.rpartition('/')[0]}/"
             path = normal(f"{begin}{target}{path[len(link):]}")
@@ -432,7 +437,7 @@ class ContainerFiles(Space, FileSystem):
             for where, folder in (*self._mounts, ("", self._own)) for part in (self._rules.parts.get(where, ""),)
             for name in folder if name.startswith(part)
         ]
-        names += [*self._given, *self._links, *self._locked, *dict(self._mounts)]
+        names += [*self._given, *self._links, *self._locked, *self._twins, *dict(self._mounts)]
         names += [f"/{name}" for name in (*TOP, *USUAL) if self._place(f"/{name}")[1] == f"/{name}"]
         if path == "/proc":
             names += [f"/proc/{number}" for number in self.processes()]

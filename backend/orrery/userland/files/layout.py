@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+import re
+from collections.abc import Iterable, Mapping
 from types import MappingProxyType
 from typing import NamedTuple
 
@@ -55,3 +56,14 @@ class FileRules(NamedTuple):
         name, slash, rest = rest.partition("/")
         is_hidden = volume in self.volumes and f"..{name}" in ("..data", self.version)
         return f"{volume}{slash}{rest}" if is_hidden else path
+
+
+def run_twins(volumes: Iterable[str]) -> dict[str, str]:
+    """/run and /var/run are one folder. For the volumes in one of them: by the other path, where they are mounted."""
+    twins = {}
+    for path in volumes:
+        if found := re.match(r"(/var)?(/run(/[^/]+|$))", path):
+            twins[found[2] if found[1] else f"/var{found[2]}"] = found[0]
+    used = twins.values()
+    return {other: path for other, path in twins.items()
+            if not any(f"{each}/".startswith(f"{other}/") for each in used)}

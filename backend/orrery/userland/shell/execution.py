@@ -267,11 +267,12 @@ def _trace(shell: Shell, begin: str, words: list[str], io: Io) -> None:
 
 
 async def _alias(shell: Shell, written: tuple[str, ...], io: Io) -> None:
-    text = shell.aliases.pop(written[0])  # it may contain its own name
+    text = shell.running_aliases[written[0]] = shell.aliases.pop(written[0])  # it may contain its own name
     try:
         await shell.include(" ".join((text, *written[1:])), io)
     finally:
         shell.aliases.setdefault(written[0], text)
+        shell.running_aliases.pop(written[0], None)
 
 
 async def _compound(shell: Shell, command: grammar.Command, io: Io, *, last: bool) -> None:

@@ -317,7 +317,7 @@ class Shell(ShellScope):
             script = f"cat {script}"  # $(<FILE)
         kept, other = KeptOutput(), self.copy()
         other.enter(execution.BLOCK_FRAMES)
-        other.keeps_line = True
+        other.keeps_line, other.aliases = True, self.running_aliases | self.aliases
         if self.dialect == "bash" and "inherit_errexit" not in self.options:
             other.options -= {"errexit"}
         io = io._replace(out=kept)

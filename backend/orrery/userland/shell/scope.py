@@ -44,6 +44,7 @@ class ShellScope(ABC):
         self.arguments: list[str] = []
         self.functions: dict[str, Redirected] = {}
         self.aliases: dict[str, str] = {}
+        self.running_aliases: dict[str, str] = {}  # not expanded again, except in $(...)
         self.options: frozenset[str] = frozenset()  # of ``set -o`` and ``shopt``
         self.channels: dict[int, Write | LineInput] = {}  # those above 2
         self.calls: list[tuple[str, dict[str, SavedVariable]]] = []  # running functions, and what their locals hide
@@ -78,6 +79,7 @@ class ShellScope(ABC):
         self.variables, self.exported = dict(other.variables), dict(other.exported)
         self.arrays, self.attributes = {name: dict(each) for name, each in other.arrays.items()}, dict(other.attributes)
         self.arguments, self.functions, self.aliases = list(other.arguments), dict(other.functions), dict(other.aliases)
+        self.running_aliases = dict(other.running_aliases)
         self.channels, self.calls, self.seconds = other.channels, [(name, {}) for name, _ in other.calls], other.seconds
 
     @property
