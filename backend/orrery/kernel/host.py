@@ -40,6 +40,7 @@ class Host:
         self.programs: dict[str, Program] = {}
         self.listeners: dict[int, PortListener] = {}
         self.closed: dict[int, int] = {}  # ports that were closed, and the event that closed them
+        self.on_crash: list[Callable[[str], object]] = []  # each is called once, with the host's name
         kernel.network.register(self)
 
     def add_ipv6(self, ip6: str) -> None:
@@ -127,6 +128,8 @@ class Host:
         number = self.kernel.trace.emit(HostCrashed(source=self.name))
         self.kernel.fault_causes.note(self.name, number)
         self.kernel.fault_causes.attribute_to(number)
+        while self.on_crash:
+            self.on_crash.pop(0)(self.name)
         for process in list(self.processes.values()):
             process.end(localized("power lost", "전원이 꺼짐"), silent=True)
         self.kernel.cause = cause

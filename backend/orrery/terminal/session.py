@@ -31,6 +31,7 @@ MAX_HISTORY = 500
 MAX_SHELLS = 16  # inside each other
 ASKING_NS = 3 * SECOND
 BUG = 70
+DISCONNECTED = 255  # the status of ssh
 _BASHRC = "[ ! -f ~/.bashrc ] || . ~/.bashrc"
 
 PromptKind = Literal["ready", "more", "reading", "busy"]
@@ -50,6 +51,10 @@ _OUT_OF_MEMORY = localized(
     "있습니다. 끝나지 않는 반복이나 재귀가 있는지 확인하세요.",
     size=MAX_HELD >> 20,
 )
+
+
+class _Disconnected(Interrupted):
+    """The host of the running line has gone down."""
 
 
 class SessionObserver(Protocol):
@@ -112,15 +117,18 @@ class TerminalSession:
 
     def interrupt(self) -> None:
         """Ctrl-C: cancels the running commands, and drops unfinished lines."""
-        self._pending = self._begun = ""
-        while len(self._typed):
-            self._typed.get_nowait()
+        self._drop_typed()
         if self._driver is None:
             self._prompt("ready")
         elif self.on_interrupt is not None and self.on_interrupt():
             self.tell_prompt()
         else:
             self._driver.interrupt(Interrupted())
+
+    def _drop_typed(self) -> None:
+        self._pending = self._begun = ""
+        while len(self._typed):
+            self._typed.get_nowait()
 
     def end_of_input(self) -> None:
         """Ctrl-D on an empty line."""
@@ -137,6 +145,9 @@ class TerminalSession:
     def end(self) -> None:
         """The session was closed: stops the running commands."""
         self.observer = None
+        for host in self._kernel.hosts.values():
+            if self._disconnect in host.on_crash:
+                host.on_crash.remove(self._disconnect)
         for task in (*self._hosts.running, *self._hosts.jobs, *filter(None, [self._driver])):
             task.kill()
 
@@ -191,7 +202,9 @@ class TerminalSession:
 
     def _ended(self, task: Task | None = None, error: BaseException | None = None) -> None:
         """Says what has ended the line early, and continues with the next one."""
-        if isinstance(error, Abort | Interrupted):
+        if isinstance(error, _Disconnected):
+            self.shell.status = DISCONNECTED
+        elif isinstance(error, Abort | Interrupted):
             self.shell.status = error.code if isinstance(error, Abort) else SIGINT_CODE
         elif isinstance(error, OutOfMemory | RecursionError):
             self._fail(KILLED, self.settings.translated(_OUT_OF_MEMORY))
@@ -233,7 +246,24 @@ class TerminalSession:
         opened.exported |= shell.exported
         opened.directory, opened.status = shell.directory, 0
         self._shells.append(opened)
+        for each in self._shells:
+            if self._disconnect not in (told := self._kernel.hosts[each.context.hostname].on_crash):
+                told.append(self._disconnect)
         return True
+
+    def _disconnect(self, host: str) -> None:
+        """A host goes down: ends the shells on it and those opened from them. The first shell stays, like a console."""
+        names = [shell.context.hostname for shell in self._shells]
+        if host not in names or len(names) == 1:
+            return
+        del self._shells[max(1, names.index(host)):]
+        self._drop_typed()
+        self._print(f"Connection to {host} closed by remote host.\nConnection to {host} closed.\n")
+        self.shell.status = DISCONNECTED
+        if self._driver is None:
+            self._prompt("ready")
+        else:
+            self._driver.interrupt(_Disconnected())
 
     def _leave(self, status: int) -> None:
         """Returns to the shell that has opened this one; from the first, to the client."""
