@@ -140,7 +140,7 @@ def test_the_status_has_what_kubectl_reads_and_events_record_each_step() -> None
     assert [c["type"] for c in web["status"]["conditions"]] == ["Available", "Progressing"]
     (message,) = world.event_messages("ScalingReplicaSet")
     assert message.startswith("Scaled up replica set web-") and message.endswith(" from 0 to 3")
-    assert sorted(world.event_messages("SuccessfulCreate")) == sorted(
+    assert sorted(each for each in world.event_messages("SuccessfulCreate") if "kube-proxy" not in each) == sorted(
         f"Created pod: {name_of(p)}" for p in world.all(PODS)
     )
 
