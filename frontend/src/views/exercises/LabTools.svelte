@@ -48,9 +48,11 @@
 </script>
 
 <div class="aligned gap-6 pad-6-8 line-top on-bar min-w-0" role="group" aria-label={t('exercise.tools')}>
-  <button class="button undo" disabled={!last || exercise.moving} aria-label={undoText} title={undoText} data-testid="exercise-undo" onclick={() => last && attempts.undo(record.exercise, last)}>
-    <Icon name="undo" size={1.1} />{t('exercise.undo')}{#if last}<code class="mono muted clip weight-400">{last.text}</code>{/if}
-  </button>
+  {#if record.state !== 'passed'}
+    <button class="button undo" disabled={!last || exercise.moving} aria-label={undoText} title={undoText} data-testid="exercise-undo" onclick={() => last && attempts.undo(record.exercise, last)}>
+      <Icon name="undo" size={1.1} />{t('exercise.undo')}{#if last}<code class="mono muted clip weight-400">{last.text}</code>{/if}
+    </button>
+  {/if}
   <button class="button rigid" disabled={exercise.moving} title={t('exercise.restart')} data-testid="exercise-restart" onclick={() => (dialogs.restart = true)}><Icon name="again" size={1.1} /><span class:sr={settings.phone}>{t('exercise.restart')}</span></button>
   <button class="button rigid push-end" aria-pressed={isFast} title={t('exercise.waitHint', { seconds: WAIT_S })} data-testid="exercise-wait" onmousedown={(event) => event.preventDefault()} onclick={isFast ? slowDown : speedUp}><Icon name="skip" size={1.1} /><span class:sr={settings.phone}>{t('exercise.wait', { seconds: WAIT_S })}</span></button>
   {#if settings.phone || settings.units < 1400}
