@@ -43,7 +43,10 @@
   const exam = $derived(attempts.examOf(id));
   const cards = $derived(exam?.exercises ?? byTopic(attempts.list?.exercises ?? []).flatMap((group) => group.cards));
   const card = $derived(cards.find((each) => each.id === id));
-  const next = $derived(nextOf(cards, id));
+  /** While a lesson is taught, the only way on is the exercise of its step. */
+  const isTaught = $derived(!exam && store.lesson !== null && !store.lesson.is_over);
+  const taught = $derived(isTaught ? (store.lesson?.exercise ?? '') : '');
+  const next = $derived(isTaught ? cards.find((each) => each.id === taught && each.id !== id) : nextOf(cards, id));
   const isPassed = $derived(record?.state === 'passed');
   const isMissing = $derived(!(here && access.isOwnHere) && !access.follows && access.isKnown && store.run?.branch === currentBranch.id && !store.restoring && !exercise.moving && !attempts.problem);
   let tab = $state<'task' | 'terminal'>('task');
@@ -51,7 +54,10 @@
   let entered = '';
   let sheet = $state<HTMLElement>();
 
-  $effect(() => void (id && untrack(() => attempts.load())));
+  $effect(() => {
+    void taught;
+    if (id) void untrack(() => attempts.load());
+  });
   $effect(() => void (here && access.isOwnHere && (entered = id)));
   $effect.pre(() => {
     void id;
@@ -124,7 +130,7 @@
         <Goals {record} />
         {#if record.state === 'working' && isOwn && !exam}<Hints {record} />{/if}
       </article>
-      {#if isPassed && isOwn}
+      {#if isPassed && isOwn && (next || !isTaught)}
         <p class="flex pad-6-8 line-top on-bar">
           {#if next}<button class="button primary grow min-w-0" data-testid="next-exercise" onclick={() => attempts.show(next.id)}>{t(exam ? 'exam.next' : 'exercise.next')}<span class="clip weight-400">{plain(localize(next.title))}</span><Icon name="step" fill size={1} /></button>
           {:else}<span class="grow text-center">{@render all()}</span>{/if}
