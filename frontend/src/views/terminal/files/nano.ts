@@ -1,12 +1,15 @@
 /** nano's keys. */
 import { cursorLineEnd, cursorLineStart, deleteCharForward, historyKeymap, redo, undo } from '@codemirror/commands';
-import { SearchCursor } from '@codemirror/search';
-import type { EditorState } from '@codemirror/state';
-import { type EditorView, keymap } from '@codemirror/view';
+import { closeSearchPanel, findNext, openSearchPanel, replaceAll, SearchCursor, search as searchPanel } from '@codemirror/search';
+import { EditorState, type Extension, Prec } from '@codemirror/state';
+import { EditorView, keymap } from '@codemirror/view';
+import { t } from '../../../text/index.svelte';
 import { createBuffer } from './buffer';
 import type { Editing } from './editing.svelte';
+import { nanoKeyOf } from './nanoKeys';
 
-export const HELP = [['^O', 'Write Out'], ['^X', 'Exit'], ['^K', 'Cut'], ['^U', 'Paste'], ['^F', 'Where Is'], ['M-U', 'Undo']] as const;
+export const HELP = [['^O', 'Write Out'], ['^X', 'Exit'], ['^K', 'Cut'], ['^U', 'Paste'], ['^F', 'Where Is'], ['^\\', 'Replace'], ['M-U', 'Undo']] as const;
+const PHRASES = { Find: 'find', Replace: 'with', next: 'next', previous: 'previous', replace: 'one', 'replace all': 'all', 'match case': 'case', regexp: 'regexp', 'by word': 'word', close: 'close' } as const;
 
 export function open(editing: Editing): EditorView {
   let cutText = '';
@@ -24,6 +27,7 @@ export function open(editing: Editing): EditorView {
   }
 
   const search = () => (editing.question = { kind: 'search', quits: false });
+  const replace = (view: EditorView) => (openSearchPanel(view), editing.say(t('editor.replace.help')));
   const keys: Record<string, (view: EditorView) => unknown> = {
     'Ctrl-o': () => (editing.question = { kind: 'name', quits: false }),
     'Ctrl-x': () => editing.leave(),
@@ -31,6 +35,8 @@ export function open(editing: Editing): EditorView {
     'Ctrl-u': (view) => view.dispatch(view.state.replaceSelection(cutText), { scrollIntoView: true, userEvent: 'input.paste' }),
     'Ctrl-w': search,
     'Ctrl-f': search,
+    'Ctrl-\\': replace,
+    'Alt-r': replace,
     'Ctrl-a': cursorLineStart,
     'Ctrl-e': cursorLineEnd,
     'Ctrl-d': deleteCharForward,
@@ -38,7 +44,44 @@ export function open(editing: Editing): EditorView {
     'Alt-e': redo,
   };
   const bindings = Object.entries(keys).map(([key, act]) => ({ key, run: (view: EditorView) => (act(view), true) }));
-  return createBuffer(editing, keymap.of([...bindings, ...historyKeymap]));
+
+  function refuse(event: KeyboardEvent, view: EditorView): boolean {
+    const key = nanoKeyOf(event, /Mac|iP/.test(navigator.platform));
+    // The browser pastes, and copies what is selected.
+    if (!key || key === '^V' || (key === '^C' && !view.state.selection.main.empty)) return false;
+    editing.say(t('editor.noKey', { key }), true);
+    return true;
+  }
+
+  return createBuffer(editing, [keymap.of([...bindings, ...historyKeymap]), replacing(editing), Prec.lowest(EditorView.domEventHandlers({ keydown: refuse }))]);
+}
+
+/** CodeMirror's search panel. As in nano, Enter leads from the text to its replacement. */
+function replacing(editing: Editing): Extension {
+  const close = (view: EditorView) => closeSearchPanel(view) && (editing.say(''), true);
+
+  function askReplacement(view: EditorView): boolean {
+    const field = view.root.activeElement;
+    if (!(field instanceof HTMLInputElement) || field.name !== 'search') return false;
+    view.dom.querySelector<HTMLInputElement>('.cm-search input[name=replace]')?.focus();
+    if (field.value && !findNext(view)) editing.say(`[ "${field.value}" not found ]`, true);
+    return true;
+  }
+
+  const inPanel: Record<string, (view: EditorView) => boolean> = {
+    Enter: askReplacement,
+    'Ctrl-c': close,
+    'Alt-a': (view) => (replaceAll(view) && close(view), true),
+    'Ctrl-o': (view) => (close(view), (editing.question = { kind: 'name', quits: false }), true),
+    'Ctrl-s': (view) => (close(view), editing.save(), true),
+    'Ctrl-x': (view) => (close(view), editing.leave(), true),
+  };
+  return [
+    searchPanel({ literal: true }),
+    EditorState.phrases.of(Object.fromEntries(Object.entries(PHRASES).map(([phrase, key]) => [phrase, t(`editor.replace.${key}`)]))),
+    EditorView.theme({ '.cm-search button[name=select]': { display: 'none' } }),
+    keymap.of([{ key: 'Escape', run: close, scope: 'editor search-panel' }, ...Object.entries(inPanel).map(([key, run]) => ({ key, run, scope: 'search-panel' }))]),
+  ];
 }
 
 /** Goes to the next place that has the text, in any case. */
