@@ -234,6 +234,8 @@ class Conductor:
         if self.current is not None and self.current not in self._runs.values():
             self.current.close()
         self.current, teaching.at, self.problem = run, at, run.problem
+        if caption.placed.step.exercise is not None:
+            teaching.start_clock()
         teaching.reopen_empty_ballots()
         self._progressed()
         ahead = range(caption.section + 1, min(len(sections), caption.section + 1 + PREPARED_AHEAD))

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The presenter's own window: notes, the next step, the clock, the votes and the roster. */
-  import { onMount } from 'svelte';
+  import { onMount, untrack } from 'svelte';
   import { access } from '../access/access.svelte';
   import { attempt } from '../shell/actions';
   import LanguageButton from '../shell/LanguageButton.svelte';
@@ -35,6 +35,15 @@
   /** The server's counts must not overwrite a number that is being typed. */
   const showing = (hands: number) => (field: HTMLInputElement) => void (field !== document.activeElement && (field.value = String(hands)));
 
+  /** A server that was started again has a new private address, and that may have been opened in another window since. */
+  async function checkRole(): Promise<void> {
+    if (!access.isKnown) return;
+    const hasLed = teaching.leads;
+    await access.load().catch(() => undefined); // asked again when the connection is back
+    if (teaching.leads && !hasLed) store.reconnect();
+  }
+
+  $effect(() => void (store.connection === 'open' && untrack(checkRole)));
   onMount(() => {
     void attempt(access.start());
     store.connect();
@@ -47,7 +56,7 @@
   $effect.pre(() => settings.apply());
 </script>
 
-<svelte:window onkeydowncapture={lessonKey} />
+<svelte:window onkeydowncapture={lessonKey} onfocus={() => teaching.leads || checkRole()} />
 
 <main class="grid gap-16 pad-16 text-20" data-testid="desk">
   <header class="aligned wrapping gap-24">
@@ -92,7 +101,7 @@
             {/if}
           </section>
         {/if}
-        {#if playing.exercise}<RosterPanel wanted={playing.exercise} />{/if}
+        {#if playing.exercise}<RosterPanel wanted={playing.exercise} wantedTitle={localize(playing.caption)} />{/if}
         <section class="card column gap-8">
           <h2 class="muted text-16">{t('teach.next')}</h2>
           <p data-testid="desk-next">{desk.next ? localize(desk.next) : t('teach.end')}</p>

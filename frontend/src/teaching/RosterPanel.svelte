@@ -10,7 +10,7 @@
   import { liveRoster } from './roster.svelte';
 
   /** `wanted`: the exercise of the lesson's step. `quiet`: nothing is shown while nobody works on an exercise. */
-  const { wanted = '', quiet = false }: { wanted?: string; quiet?: boolean } = $props();
+  const { wanted = '', wantedTitle = '', quiet = false }: { wanted?: string; wantedTitle?: string; quiet?: boolean } = $props();
   const ANSWERS_MS = 4000;
   const loader = liveRoster();
   const all = $derived(loader.value?.exercises ?? []);
@@ -44,7 +44,8 @@
     <div class="toolbar">
       <h2 class="muted text-16">{t('roster.title')}</h2>
       {#if all.length > 0}
-        <select class="grow" aria-label={t('view.exercise')} value={roster?.exercise} onchange={(event) => (chosen = event.currentTarget.value)}>
+        <select class="grow" aria-label={t('view.exercise')} value={roster?.exercise ?? wanted} onchange={(event) => (chosen = event.currentTarget.value)}>
+          {#if wanted && !all.some(({ exercise }) => exercise === wanted)}<option value={wanted}>{plain(wantedTitle)} (0)</option>{/if}
           {#each all as { exercise, title, rows } (exercise)}<option value={exercise}>{plain(localize(title))} ({rows.length})</option>{/each}
         </select>
       {/if}
