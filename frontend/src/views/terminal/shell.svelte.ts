@@ -9,6 +9,7 @@ import { settings } from '../../state/settings.svelte';
 import { store } from '../../state/store.svelte';
 import { t } from '../../text/index.svelte';
 import { placeAfter, width } from './cells';
+import { CloseNotice } from './closeNotice';
 import { completionOf, Editor, MAX_HISTORY } from './editor';
 import { Editing, type Opened, type Saved } from './files/editing.svelte';
 import { type KeyAction, keysOf } from './keys';
@@ -49,8 +50,7 @@ export class Shell {
   private atLineStart = true;
   private keySeen = false;
   private branch = '';
-  /** Why the connection has ended, as said since the last prompt: each attempt to reconnect may end in the same way. */
-  private said: string[] = [];
+  private readonly notice = new CloseNotice((text) => this.write(`\r\n\x1b[2m${text}\x1b[0m\r\n`));
 
   constructor(readonly number: number) {
     this.element.className = 'xterm-host';
@@ -119,7 +119,7 @@ export class Shell {
   follow(): void {
     if (!this.opened || this.branch === currentBranch.id) return;
     this.forget();
-    this.said = [];
+    this.notice.clear();
     this.announceMove();
     this.socket?.close();
     this.connect();
@@ -127,6 +127,7 @@ export class Shell {
 
   dispose(): void {
     this.closed = true;
+    this.notice.clear();
     this.editing?.close();
     this.socket?.close();
     this.term.dispose();
@@ -145,16 +146,11 @@ export class Shell {
       if (this.closed || this.socket !== socket) return;
       this.kind = 'lost';
       this.editing?.cutOff();
-      this.sayOnce(event.reason || t('terminal.lost'));
+      if (event.reason) this.notice.sayReason(event.reason);
+      else this.notice.say(t('terminal.lost'));
       if (event.code === REFUSED) this.waiting = [];
       else setTimeout(() => !this.closed && this.socket === socket && this.connect(), AGAIN_MS);
     };
-  }
-
-  private sayOnce(reason: string): void {
-    if (this.said.includes(reason)) return;
-    this.said.push(reason);
-    this.write(`\r\n\x1b[2m${reason}\x1b[0m\r\n`);
   }
 
   private send(frame: object): void {
@@ -203,7 +199,7 @@ export class Shell {
 
   private ask({ kind, text }: Prompt): void {
     this.kind = kind;
-    this.said = [];
+    this.notice.clear();
     if (kind === 'busy') return;
     const host = /^\w+@([^:]+):/.exec(text)?.[1];
     if (host) this.host = host;
