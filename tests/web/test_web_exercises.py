@@ -162,7 +162,7 @@ def test_a_goal_about_the_future_is_tried_beside_the_run(server: LiveServer) -> 
     until(lambda: student.record["goals"][1]["has_copy"])
     roster = presenter.get("roster").json()["exercises"][0]
     assert next(row["met"] for row in roster["rows"] if row["branch"] == own) == ["runs"]
-    assert roster["goals"][0]["text"]["en"] == "… runs" and roster["goals"][1]["stuck"] == 1
+    assert roster["goals"][0]["text"]["en"] == "<app> runs" and roster["goals"][1]["stuck"] == 1
     assert student.get("roster").status_code == 403
     student.ask("copy", goal="survives").raise_for_status()
     assert student.record["state"] == "copy" and student.get("picture", name="any").status_code == 403

@@ -28,7 +28,7 @@ class TableAnswers(BaseModel):
 
 
 class Teaching(BaseModel):
-    """`at`: the caption. `clock_s`: the wall time at which the timetable began; None until a step forward or an exercise.
+    """`at`: the caption. `clock_s`: the wall time at which the timetable began, with a step forward or an exercise.
     Ballots and tables are kept by the place of their step."""
 
     id: str

@@ -1,5 +1,6 @@
 """The list of exercises for a student, and the roster for the presenter."""
 
+import re
 import time
 from collections import Counter
 from collections.abc import Mapping, Sequence
@@ -88,6 +89,11 @@ def _goals(exercise: Exercise, rows: Sequence[RosterRow]) -> tuple[RosterGoal, .
 
 
 def _for_all(text: Text) -> Words:
-    """Without the values that vary by student."""
+    """With <app> for ${{ saved.app }}, which varies by student."""
     both = in_both(text)
-    return Words(en=INSERTED.sub("…", both.en), ko=INSERTED.sub("…", both.ko))
+    return Words(en=INSERTED.sub(_placeholder, both.en), ko=INSERTED.sub(_placeholder, both.ko))
+
+
+def _placeholder(inserted: re.Match[str]) -> str:
+    saved = re.fullmatch(r"\s*saved\.(\w+)\s*", inserted[1])
+    return f"<{saved[1]}>" if saved else "…"

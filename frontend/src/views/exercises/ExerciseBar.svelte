@@ -4,6 +4,7 @@
   import { access } from '../../access/access.svelte';
   import Icon from '../../parts/Icon.svelte';
   import IconButton from '../../parts/IconButton.svelte';
+  import { presentation } from '../../shell/presentation.svelte';
   import { route } from '../../state/route.svelte';
   import { settings } from '../../state/settings.svelte';
   import { projector } from '../../teaching/projector.svelte';
@@ -16,12 +17,15 @@
   import Goals from './Goals.svelte';
   import Marked from './Marked.svelte';
   import Paragraphs from './Paragraphs.svelte';
-  import { metCount } from './progress';
+  import { lastChanges, metCount } from './progress';
   import Setback from './Setback.svelte';
 
   const { record } = $derived(exercise);
   const isOwn = $derived(access.isOwnHere);
   const exam = $derived(isOwn && record && !route.isExercises ? attempts.examOf(record.exercise) : undefined);
+  /** On a projector the cluster needs the room. */
+  const isBrief = $derived(presentation.on && !settings.phone);
+  const CHANGES = 3;
   let open = $state(false);
   onMount(() => void (attempts.list || attempts.load()));
 </script>
@@ -43,7 +47,22 @@
     </div>
     {#if open}
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-      <div class="task grid gap-16 pad-8-16 scroll" tabindex="0">
+      <div class="task grid gap-16 pad-8-16 scroll" class:brief={isBrief} tabindex="0">
+        {#if isBrief || !isOwn}
+          <section class="grid gap-2 content-start one-column" data-testid="last-changes">
+            <h3>{t(record.debrief ? 'exercise.lastChanges' : 'exercise.lastChange')}</h3>
+            {#each lastChanges(record, CHANGES) as text, index (index)}<code class="mono break-anywhere">{text}</code>{:else}<p class="muted">{t('exercise.noChanges')}</p>{/each}
+          </section>
+        {/if}
+        {#if isBrief}
+          <section class="grid gap-2 content-start one-column">
+            <h3>{t('exercise.goals')}</h3>
+            {#each record.goals as { id, text, state }, index (id)}
+              <p>{index + 1}. <Marked {text} /> <b class={state === 'met' ? 'text-ok' : 'text-amber'}>{t(state === 'met' ? 'exercise.goal.met' : 'exercise.goal.unmet')}</b></p>
+            {/each}
+            {#each record.rules.filter(({ is_broken }) => is_broken) as { text }, index (index)}<p class="text-red"><b>{t('exercise.broken')}</b> <Marked {text} /></p>{/each}
+          </section>
+        {/if}
         <div class="grid gap-8 content-start one-column"><Paragraphs text={record.task} /></div>
         <div class="grid gap-12 content-start one-column"><Goals {record} /></div>
       </div>
@@ -57,5 +76,10 @@
   .task {
     grid-template-columns: repeat(auto-fit, minmax(min(24rem, 100%), 1fr));
     max-height: 42dvh;
+  }
+
+  .brief {
+    max-height: 17dvh;
+    padding-top: 0;
   }
 </style>

@@ -1,5 +1,5 @@
 /** Counts and orders goals and exercises. */
-import type { ExerciseCard, GoalView } from '../../wire';
+import type { ExerciseCard, ExerciseRecord, GoalView } from '../../wire';
 
 export const TOPICS: readonly ExerciseCard['topic'][] = ['workloads', 'networking', 'storage', 'architecture', 'troubleshooting'];
 
@@ -14,6 +14,12 @@ export function byTopic(cards: readonly ExerciseCard[]): { topic: ExerciseCard['
 export function nextOf(cards: readonly ExerciseCard[], id: string): ExerciseCard | undefined {
   const at = cards.findIndex((card) => card.id === id);
   return [...cards.slice(at + 1), ...cards.slice(0, Math.max(0, at))].find(({ state }) => state !== 'passed');
+}
+
+/** The student's last changes, the oldest first. Until the exercise is solved, the record has only one. */
+export function lastChanges({ debrief, last_action }: Pick<ExerciseRecord, 'debrief' | 'last_action'>, most: number): string[] {
+  if (debrief) return debrief.repair.flatMap(({ action, goal }) => (goal ? [] : [action])).slice(-most);
+  return last_action ? [last_action.text] : [];
 }
 
 export const pointsOf = (cards: readonly ExerciseCard[]) => ({ earned: cards.reduce((sum, card) => sum + card.earned, 0), points: cards.reduce((sum, card) => sum + card.points, 0) });
