@@ -65,7 +65,7 @@ def test_the_presenter_shows_a_students_cluster_without_the_name(chromium: Brows
         projector.part("invite").wait_for()
         desk.page.goto(f"{server.address}/?lang=en#/presenter")
         desk.expect(lambda: "Team Falcon" in desk.shown("roster-row") and "0/1" in desk.shown("class-goal-runs"))
-        desk.expect(desk.part("most-stuck").is_visible)
+        desk.expect(desk.part("class-progress").is_visible)
 
         desk.part("roster-show").click()
         projector.expect(lambda: "Make this Pod run" in projector.shown("exercise-bar"))

@@ -4,6 +4,7 @@ import csv
 import io
 import json
 
+import pytest
 from exercise_lab import SOLUTION, TEXT, exercise, types
 
 from orrery.cli import grades
@@ -55,6 +56,32 @@ def test_only_actions_earn_points(tmp_path, monkeypatch, capsys):
         ["", "absent.json", "", "", "", "", ""],
     ]
     assert "another release of Orrery (0.0.1)" in rows[1][-1]
+
+
+@pytest.mark.long
+def test_an_exam_counts_only_its_own_hand_ins(tmp_path, monkeypatch, capsys):
+    monkeypatch.chdir(tmp_path)
+    run = prepared(exercise(), 5)
+    types(run, SOLUTION)
+    whole = handed_attempt(run)
+    last = max(each.time_ns for each in whole.inputs if not each.kind.startswith("exercise"))
+    inputs = tuple(each for each in whole.inputs if each.time_ns <= last)
+    late = whole.model_copy(update={"inputs": inputs, "until_ns": last})
+    fields = {
+        "own": {"exam": "Quiz", "sitting": 1}, "practice": {}, "other": {"exam": "Mock", "sitting": 2},
+        "late": {"exam": "Quiz", "attempts": (late,), "runs_on_s": 60}, "cut": {"exam": "Quiz", "attempts": (late,)},
+    }
+    for name, own in fields.items():
+        (tmp_path / name).write_text(to_text(HandIn(orrery="hand-in/1", name=name, **{"attempts": (whole,)} | own)))
+    (tmp_path / "shop.yaml").write_text(TEXT)
+    parts = "[{title: All, minutes: 5, steps: [{exercise: shop.yaml}]}]"
+    (tmp_path / "quiz.yaml").write_text(f"format: lesson/1\ntitle: Quiz\nexam: true\nparts: {parts}\n")
+
+    assert orrery(["grade", *fields, "--lesson", "quiz.yaml"]) == 1
+    rows = list(csv.reader(io.StringIO((tmp_path / "grades.csv").read_text(encoding="utf-8-sig"))))[1:]
+    assert [row[2] for row in rows] == ["3", "0", "3", "3", "0"]
+    assert not rows[0][-1] and "no points" in rows[1][-1] and "'Mock'" in rows[2][-1] and "sitting 2" in rows[2][-1]
+    assert orrery(["grade", "own", "--lesson", "quiz.yaml"]) == 0
 
 
 def test_names_that_excel_would_convert_stay_text():

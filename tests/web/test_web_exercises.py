@@ -162,7 +162,7 @@ def test_a_goal_about_the_future_is_tried_beside_the_run(server: LiveServer) -> 
     until(lambda: student.record["goals"][1]["has_copy"])
     roster = presenter.get("roster").json()["exercises"][0]
     assert next(row["met"] for row in roster["rows"] if row["branch"] == own) == ["runs"]
-    assert roster["goals"][0]["text"]["en"] == "<app> runs" and roster["goals"][1]["stuck"] == 1
+    assert roster["goals"][0]["text"]["en"] == "<app> runs" and roster["goals"][0]["met"] >= 1
     assert student.get("roster").status_code == 403
     student.ask("copy", goal="survives").raise_for_status()
     assert student.record["state"] == "copy" and student.get("picture", name="any").status_code == 403
@@ -219,8 +219,26 @@ def test_an_exam_has_no_help_and_an_end(server: LiveServer) -> None:
     assert student.ask("restart").status_code == 422
     over = student.get("exercises").json()["exams"][0]
     assert (over["left_s"], over["exercises"][0]["earned"], student.card["state"]) == (0, 1, "new")
-    student.ask("begin-exam", exam=exam["id"]).raise_for_status()
-    assert student.get("exercises").json()["exams"][0]["exercises"][0]["state"] == "new"
+    assert over["has_one_sitting"] and over["runs_on"] and not over["is_time_up"]
+    assert over["branches"] == [student.branch]
+    again = student.ask("begin-exam", exam=exam["id"])
+    assert again.status_code == 422 and "only once" in again.text
+
+    student.ask("open").raise_for_status()
+    number, presenter = student.get("exercises").json()["student"], Student(server, presents=True)
+    rosters = {each["id"]: each for each in presenter.get("roster").json()["exercises"]}
+    task, practice = rosters[f"{exam['id']}/two-pods"], rosters["two-pods"]
+    met = [row["met"] for each in (task, practice) for row in each["rows"] if row["student"] == number]
+    assert met == [["runs"], []] and (task["exam"]["en"], practice["exam"]) == ("Mock", None)
+    assert not any(goal["stuck"] for goal in task["goals"])
+    handed = json.loads(student.post("exercises/hand-in", name="Park", exam=exam["id"]).json()["text"])
+    assert (handed["exam"], handed["sitting"]) == ("Mock", 1) and handed["runs_on_s"] > 0
+    assert not json.loads(student.post("exercises/hand-in", name="Park").json()["text"]).get("exam")
+    assert student.get("exercises").json()["student"] == 0
+
+    for person, repeated in ((student, "exam"), (presenter, exam["id"])):
+        for action in ("begin-exam", "end-exam", "begin-exam", "end-exam"):
+            person.ask(action, exam=repeated).raise_for_status()
 
 
 @pytest.mark.long

@@ -15,7 +15,7 @@ from orrery.exercises.copies import CopyLost, in_fork
 from orrery.exercises.grading import Grade, grade
 from orrery.exercises.hand_in import HandedAttempt, HandIn, read_hand_in
 from orrery.host.collector import collect_rarely
-from orrery.lessons.format import Exercise
+from orrery.lessons.format import Exercise, Lesson, in_both
 from orrery.machinery.encoding.text import read_text
 from orrery.run.documents import MAX_TEXT
 from orrery.run.release import release
@@ -31,20 +31,26 @@ _NOT_TEXT = re.compile(
 
 @dataclass(slots=True)
 class GradedFile:
-    """`grades`: by exercise. `hand_in`: None if the file cannot be read."""
+    """`grades`: by exercise. `hand_in`: None if the file cannot be read. `is_other_work`: it is not from the exam
+    that is graded."""
 
     source: str
     hand_in: HandIn | None = None
     grades: dict[str, Grade] = field(default_factory=dict)
     notes: list[str] = field(default_factory=list)
+    is_other_work: bool = False
 
     @property
     def name(self) -> str:
         return self.hand_in.name if self.hand_in is not None else ""
 
     @property
+    def runs_on_s(self) -> int:
+        return self.hand_in.runs_on_s if self.hand_in is not None else 0
+
+    @property
     def has_problem(self) -> bool:
-        return self.hand_in is None or any(each.problem for each in self.grades.values())
+        return self.hand_in is None or self.is_other_work or any(each.problem for each in self.grades.values())
 
     def points(self, exercise: str = "") -> int:
         return sum(sum(filter(None, each.goals)) for name, each in self.grades.items() if exercise in ("", name))
@@ -69,6 +75,21 @@ def read_source(source: str) -> GradedFile:
     return found
 
 
+def check_exam(file: GradedFile, exam: Lesson) -> None:
+    """Leaves out the attempts of a practice hand-in. Another title keeps its points: the exam may have been renamed."""
+    hand_in, title = file.hand_in, in_both(exam.title)
+    if hand_in is None:
+        return
+    file.is_other_work = not hand_in.exam or hand_in.exam not in (title.en, title.ko)
+    if not hand_in.exam:
+        file.hand_in = hand_in.model_copy(update={"attempts": ()})
+        file.notes.append("no points: it has practice, not an exam; ask for the hand-in from the exam's own page")
+    elif file.is_other_work:
+        file.notes.append(f"from another exam: '{_printable(hand_in.exam[:100])}'")
+    if hand_in.sitting > 1:
+        file.notes.append(f"from sitting {hand_in.sitting}: the student has taken this exam before")
+
+
 def grade_all(
     files: Sequence[GradedFile], exercises: dict[str, Exercise], executor: Executor | None, jobs: int,
     progress: Progress,
@@ -77,9 +98,9 @@ def grade_all(
     pool = executor or ProcessPoolExecutor(jobs, initializer=start_worker)
     tasks = [(file, exercises[each.exercise], each) for file in files for each in _attempts(file, exercises)]
     try:
-        futures = [pool.submit(_grade, exercise, handed) for _, exercise, handed in tasks]
+        futures = [pool.submit(_grade, exercise, handed, file.runs_on_s) for file, exercise, handed in tasks]
         for at, ((file, exercise, handed), future) in enumerate(zip(tasks, futures, strict=True), 1):
-            found = file.grades[exercise.id] = _result(future, exercise, handed)
+            found = file.grades[exercise.id] = _result(future, exercise, handed, file.runs_on_s)
             file.notes += _notes(exercise, found)
             if progress.is_due():
                 progress.say(f"graded {at} of {len(tasks)} attempts")
@@ -96,20 +117,22 @@ def _attempts(file: GradedFile, exercises: dict[str, Exercise]) -> Iterator[Hand
             file.notes.append(f"{name} is not in this lesson")
 
 
-def _grade(exercise: Exercise, handed: HandedAttempt) -> Grade:
+def _grade(exercise: Exercise, handed: HandedAttempt, runs_on_s: int) -> Grade:
     """In a fork, so that a run that ends its process, or leaves memory behind, does not affect the next."""
     collect_rarely()
     try:
-        return Grade.model_validate_json(in_fork(lambda: grade(exercise, handed, time.process_time).model_dump_json()))
+        return Grade.model_validate_json(
+            in_fork(lambda: grade(exercise, handed, time.process_time, runs_on_s).model_dump_json())
+        )
     except CopyLost:
         return Grade(problem="its actions cannot be repeated")
 
 
-def _result(future: "Future[Grade]", exercise: Exercise, handed: HandedAttempt) -> Grade:
+def _result(future: "Future[Grade]", exercise: Exercise, handed: HandedAttempt, runs_on_s: int) -> Grade:
     try:
         return future.result()
     except BrokenProcessPool:  # the system has ended a process for want of memory
-        return _grade(exercise, handed)
+        return _grade(exercise, handed, runs_on_s)
 
 
 def _notes(exercise: Exercise, found: Grade) -> Iterator[str]:

@@ -26,8 +26,8 @@ class Grade(Model):
     problem: str = ""
 
 
-def grade(exercise: Exercise, handed: HandedAttempt, cpu_s: Callable[[], float]) -> Grade:
-    """`cpu_s` tells the real CPU time used so far."""
+def grade(exercise: Exercise, handed: HandedAttempt, cpu_s: Callable[[], float], runs_on_s: int = 0) -> Grade:
+    """`cpu_s` tells the real CPU time used so far. `runs_on_s`: see `HandIn`."""
     end_s = cpu_s() + LONGEST_S
     try:
         run = ExerciseRun(handed.seed, cluster_of(exercise.start.cluster), epoch_s=handed.epoch_s)
@@ -38,7 +38,7 @@ def grade(exercise: Exercise, handed: HandedAttempt, cpu_s: Callable[[], float])
         return Grade(problem=f"the exercise cannot be prepared with its seed {handed.seed}: {error}")
     attempt, kernel = run.begun_attempt(), run.kernel
     _try_open_goals(run)
-    end_ns = kernel.now_ns + GRACE_NS * (not kernel.inbox.exact)
+    end_ns = kernel.now_ns + max(GRACE_NS * (not kernel.inbox.exact), runs_on_s * SECOND)
     while attempt.is_open and kernel.now_ns < end_ns:
         kernel.run_for(LOOKS_NS)
         _try_open_goals(run)

@@ -21,6 +21,7 @@ from orrery.run.release import release
 
 LONGEST_NS = 24 * HOUR  # of an attempt, in the cluster's time
 SLICE_NS = 5 * SECOND
+RUNS_ON_S = 60  # after an exam's end, so that a right answer in its last seconds can meet its goal
 
 
 class HandedAttempt(Model):
@@ -37,13 +38,20 @@ class HandedAttempt(Model):
 
 
 class HandIn(Model):
-    """Keys that a later release has added are left out."""
+    """Keys that a later release has added are left out.
+
+    `exam`: its title; "" for practice. `sitting`: 1 for the student's first. `runs_on_s`: what was left of the time
+    that clusters run on after the exam's end.
+    """
 
     model_config = ConfigDict(extra="ignore")
 
     orrery: Literal["hand-in/1"]
     version: str = Field(default_factory=release, max_length=100)
     name: str = Field(max_length=100)
+    exam: str = ""
+    sitting: int = Field(0, ge=0, lt=2**31)
+    runs_on_s: int = Field(0, ge=0, le=RUNS_ON_S)
     attempts: tuple[HandedAttempt, ...] = Field(max_length=200)
 
 

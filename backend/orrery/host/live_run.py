@@ -15,6 +15,7 @@ from typing import Any, NamedTuple
 import orrery
 from orrery.cluster import ClusterConfig
 from orrery.exercises.exercise_run import BLAMED, HELP, TRIED, TRY, ExerciseRun
+from orrery.exercises.hand_in import RUNS_ON_S
 from orrery.exercises.shortcuts import ShortcutRefused
 from orrery.host.collector import RunMemory
 from orrery.host.promises import WallTimers
@@ -160,7 +161,7 @@ class LiveRun(ExerciseRun):
     @property
     def is_needed(self) -> bool:
         """Whether time passes here: not in a branch that nobody looks at or works with."""
-        if self.is_frozen or self.is_time_up:
+        if self.is_frozen or 0 < self.ends_s <= time() - RUNS_ON_S:
             return False
         if self.player is not None and self.player.runs_ahead:
             return True

@@ -28,12 +28,17 @@ class ExamView(Model):
     minutes: int
     exercises: tuple[ExerciseCard, ...]
     left_s: float | None
+    has_one_sitting: bool       # for the person who asks
+    is_time_up: bool            # it is over, and the student has not ended it
+    runs_on: bool               # it has just ended, so goals may still be met
+    branches: tuple[str, ...]   # in which its tasks play
 
 
 class ExerciseList(Model):
     """GET /api/exercises"""
     exercises: tuple[ExerciseCard, ...]
     exams: tuple[ExamView, ...]
+    student: int                # the number under which the roster lists this person; 0 if it does not
 
 
 class ExerciseRequest(Model):
@@ -94,11 +99,13 @@ class RosterGoal(Model):
     id: str
     text: Words
     met: int
-    stuck: int                  # students for whom it is the first goal that is not met
+    stuck: int                  # students, at work for two minutes, for whom it is the first goal that is not met
 
 
 class ExerciseRoster(Model):
-    exercise: str
+    """`id`: the exercise's, or EXAM/EXERCISE for the task of an exam, whose title is `exam`."""
+    id: str
+    exam: Words | None
     title: Words
     goals: tuple[RosterGoal, ...]
     rows: tuple[RosterRow, ...]

@@ -47,7 +47,8 @@ def router(manager: RunManager, desk: ExerciseDesk, people: People) -> APIRouter
     @api.get("/exercises")
     async def exercises(request: Request) -> ExerciseList:
         desk.prepared.expect_any()
-        return list_for(desk, await desk.catalogue(), owner_for(person_of(request)))
+        person = person_of(request)
+        return list_for(desk, await desk.catalogue(), owner_for(person), has_name=bool(person.name))
 
     @api.post("/exercise")
     async def exercise(asked: ExerciseRequest, request: Request, branch: str = "") -> ExerciseReply:

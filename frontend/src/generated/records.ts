@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 6b22d5e63061508786bd05db809acd6b44d19fe663b63072b2c7b6521cb72717
+// schema sha256 410e8589340eb455b27213e24057669e76aab05545ff83bf8f6d4c1573314561
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -2686,10 +2686,14 @@ export interface Fact {
  * via the `definition` "ExamView".
  */
 export interface ExamView {
+  branches: string[];
   exercises: ExerciseCard[];
+  has_one_sitting: boolean;
   id: string;
+  is_time_up: boolean;
   left_s: number | null;
   minutes: number;
+  runs_on: boolean;
   title: Words;
 }
 /**
@@ -2718,6 +2722,7 @@ export interface ExerciseCard {
 export interface ExerciseList {
   exams: ExamView[];
   exercises: ExerciseCard[];
+  student: number;
 }
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -2747,12 +2752,15 @@ export interface ExerciseRequest {
   t_ns?: number;
 }
 /**
+ * `id`: the exercise's, or EXAM/EXERCISE for the task of an exam, whose title is `exam`.
+ *
  * This interface was referenced by `Records`'s JSON-Schema
  * via the `definition` "ExerciseRoster".
  */
 export interface ExerciseRoster {
-  exercise: string;
+  exam: Words | null;
   goals: RosterGoal[];
+  id: string;
   rows: RosterRow[];
   title: Words;
 }

@@ -15,10 +15,10 @@
   const loader = liveRoster();
   const all = $derived(loader.value?.exercises ?? []);
   let chosen = $derived(wanted);
-  const roster = $derived(all.find(({ exercise }) => exercise === chosen) ?? (wanted ? undefined : all[0]));
+  const roster = $derived(all.find(({ id }) => id === chosen) ?? (wanted ? undefined : all[0]));
   /** Whose cluster was asked for. Undo and restart give that student another branch. */
   let visited = $state.raw<{ exercise: string; student: number } | null>(null);
-  const branch = $derived(all.find(({ exercise }) => exercise === visited?.exercise)?.rows.find(({ student }) => student === visited?.student)?.branch);
+  const branch = $derived(all.find(({ id }) => id === visited?.exercise)?.rows.find(({ student }) => student === visited?.student)?.branch);
   let timer: ReturnType<typeof setTimeout> | undefined;
 
   function show(exercise: string, student: number, at: string): void {
@@ -44,9 +44,9 @@
     <div class="toolbar">
       <h2 class="muted text-16">{t('roster.title')}</h2>
       {#if all.length > 0}
-        <select class="grow" aria-label={t('view.exercise')} value={roster?.exercise ?? wanted} onchange={(event) => (chosen = event.currentTarget.value)}>
-          {#if wanted && !all.some(({ exercise }) => exercise === wanted)}<option value={wanted}>{plain(wantedTitle)} (0)</option>{/if}
-          {#each all as { exercise, title, rows } (exercise)}<option value={exercise}>{plain(localize(title))} ({rows.length})</option>{/each}
+        <select class="grow" aria-label={t('view.exercise')} value={roster?.id ?? wanted} onchange={(event) => (chosen = event.currentTarget.value)}>
+          {#if wanted && !all.some(({ id }) => id === wanted)}<option value={wanted}>{plain(wantedTitle)} (0)</option>{/if}
+          {#each all as { id, exam, title, rows } (id)}<option value={id}>{exam ? `${localize(exam)}: ` : ''}{plain(localize(title))} ({rows.length})</option>{/each}
         </select>
       {/if}
       {#if projector.shown}<button class="button primary" data-testid="roster-back" onclick={back}><Icon name="undo" size={1.1} />{t('roster.back')}</button>{/if}
@@ -72,7 +72,7 @@
               </td>
               <td>{row.hints_used}</td>
               <td>
-                <button class="button small" disabled={!row.branch} aria-pressed={row.branch !== '' && row.branch === projector.shown} aria-label="{t('roster.show')}: {name}" title={t(row.branch ? 'roster.showHint' : 'roster.away')} data-testid="roster-show" onclick={() => show(roster.exercise, row.student, row.branch)}><Icon name="projector" size={1.1} />{t('roster.show')}</button>
+                <button class="button small" disabled={!row.branch} aria-pressed={row.branch !== '' && row.branch === projector.shown} aria-label="{t('roster.show')}: {name}" title={t(row.branch ? 'roster.showHint' : 'roster.away')} data-testid="roster-show" onclick={() => show(roster.id, row.student, row.branch)}><Icon name="projector" size={1.1} />{t('roster.show')}</button>
               </td>
             </tr>
           {/each}

@@ -7,4 +7,4 @@
   const loader = liveRoster();
 </script>
 
-<div class="text-20"><ClassProgress roster={loader.value?.exercises.find(({ exercise }) => exercise === id)} /></div>
+<div class="text-20"><ClassProgress roster={loader.value?.exercises.find((each) => each.id === id)} /></div>

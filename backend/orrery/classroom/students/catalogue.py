@@ -10,10 +10,15 @@ from orrery.lessons.format import Exercise, Lesson
 
 
 class ExerciseCatalogue(NamedTuple):
-    """By their ids."""
+    """By their ids. `own_exams`: those that are not built in."""
 
     exercises: dict[str, Exercise]
     exams: dict[str, Lesson]
+    own_exams: frozenset[str]
+
+    def has_one_sitting(self, student: str, exam: str) -> bool:
+        """The presenter, and somebody without a class, can repeat every exam."""
+        return bool(student) and exam in self.own_exams
 
     def exam(self, exam: str) -> Lesson:
         """Raises ValueError."""
@@ -48,4 +53,5 @@ def catalogue_of(conductor: Conductor) -> ExerciseCatalogue:
     own = (each for lesson in lessons if not lesson.exam for each in lesson.exercises.values())
     for exercise in (*own, *built_in_exercises()):
         found.setdefault(exercise.id, exercise)
-    return ExerciseCatalogue(found, conductor.shelf.exams())
+    exams = conductor.shelf.exams()
+    return ExerciseCatalogue(found, exams, frozenset(exams.keys() & conductor.shelf.own().keys()))

@@ -188,11 +188,11 @@ class ExerciseDesk:
 
     async def begin_exam(self, student: str, exam: str) -> None:
         """One that is running goes on."""
-        lesson = (await self.catalogue()).exam(exam)
+        catalogue = await self.catalogue()
+        lesson, is_once = catalogue.exam(exam), catalogue.has_one_sitting(student, exam)
         async with self._turn(student):
-            if self.clocks.ends_s(student).get(exam, 0.0) > time.time():
+            if not self.clocks.begin(student, exam, sum(one.minutes for one in lesson.parts), has_one_sitting=is_once):
                 return
-            self.clocks.set_end(student, exam, time.time() + 60 * sum(part.minutes for part in lesson.parts))
             for attempt in self.attempts.of(student):
                 if attempt.key.exam == exam:
                     self.seats.drop(attempt)
@@ -201,8 +201,7 @@ class ExerciseDesk:
 
     async def end_exam(self, student: str, exam: str) -> None:
         async with self._turn(student):
-            end_s = min(self.clocks.end_of(student, exam), time.time())
-            self.clocks.set_end(student, exam, end_s)
+            end_s = self.clocks.end(student, exam)
             for attempt in self.attempts.of(student):
                 if attempt.key.exam == exam and attempt.branch is not None:
                     attempt.branch.ends_s = end_s
@@ -225,7 +224,13 @@ class ExerciseDesk:
                         "마지막 작업이 아직 저장되지 않았습니다: {problem}", problem=branch.problem,
                     ))
             attempts = await asyncio.to_thread(lambda: tuple(map(KeptAttempt.handed, own)))
-            return HandIn(orrery="hand-in/1", name=name, attempts=attempts)
+            if not exam:
+                return HandIn(orrery="hand-in/1", name=name, attempts=attempts)
+            sitting, title = self.clocks.sitting(student, exam), in_both((await self.catalogue()).exam(exam).title)
+            return HandIn(
+                orrery="hand-in/1", name=name, exam=title.en or exam, sitting=sitting.number,
+                runs_on_s=sitting.runs_on_s, attempts=attempts,
+            )
 
     async def resume(self, student: str, hand_in: HandIn) -> None:
         """Its attempts replace the student's. One that cannot be continued does not stop the others."""
@@ -350,7 +355,10 @@ class ExerciseDesk:
             self.clocks.check_running(key.student, key.exam)
 
     def _ends_s(self, key: AttemptKey) -> float:
-        return self.clocks.ends_s(key.student).get(key.exam, time.time()) if key.exam else 0.0
+        if not key.exam:
+            return 0.0
+        sitting = self.clocks.sittings(key.student).get(key.exam)
+        return sitting.end_s if sitting is not None else time.time()
 
     def _next_of_lesson(self) -> Exercise | None:
         teaching = self._conductor.teaching

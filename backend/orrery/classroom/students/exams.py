@@ -1,6 +1,7 @@
 """When each student's time in an exam ends. It is wall time, so it also passes while the server is down."""
 
 import logging
+import math
 import time
 from contextlib import suppress
 from pathlib import Path
@@ -8,14 +9,35 @@ from pathlib import Path
 from pydantic import TypeAdapter
 
 from orrery.classroom.students.kept import KEPT_S
+from orrery.exercises.hand_in import RUNS_ON_S
 from orrery.host.private_files import make_folder, replace_file
 from orrery.kernel import localized
+from orrery.records.base import Model
 
 MOST_STUDENTS = 2_000
 MOST_EXAMS = 50  # of one student; the oldest is forgotten
-_ENDS = TypeAdapter(dict[str, float])
 
 log = logging.getLogger("orrery.classroom")
+
+
+class ExamSitting(Model):
+    """`end_s`: in Unix seconds. `number`: 1 for the student's first."""
+
+    end_s: float
+    number: int = 1
+    is_ended_early: bool = False
+
+    @property
+    def left_s(self) -> float:
+        return max(0.0, self.end_s - time.time())
+
+    @property
+    def runs_on_s(self) -> int:
+        """What is left of the time after its end in which goals are waited for."""
+        return 0 if self.left_s else max(0, math.ceil(self.end_s + RUNS_ON_S - time.time()))
+
+
+_SITTINGS = TypeAdapter(dict[str, ExamSitting | float])  # a number is the end of a first sitting
 
 
 class ExamClocks:
@@ -24,44 +46,54 @@ class ExamClocks:
     def __init__(self, folder: Path) -> None:
         self._folder = folder
 
-    def ends_s(self, student: str) -> dict[str, float]:
-        """By exam, in Unix seconds."""
+    def sittings(self, student: str) -> dict[str, ExamSitting]:
+        """The last one of each exam."""
         try:
-            return _ENDS.validate_json(self._path(student).read_bytes())
+            found = _SITTINGS.validate_json(self._path(student).read_bytes())
         except FileNotFoundError:
             return {}
         except (OSError, ValueError):
             log.warning("%s cannot be read: the exams in it must be begun again.", self._path(student))
             return {}
+        return {exam: one if isinstance(one, ExamSitting) else ExamSitting(end_s=one) for exam, one in found.items()}
 
     def is_sitting(self, student: str) -> bool:
-        return any(end_s > time.time() for end_s in self.ends_s(student).values())
+        return any(each.left_s for each in self.sittings(student).values())
 
-    def end_of(self, student: str, exam: str) -> float:
+    def sitting(self, student: str, exam: str) -> ExamSitting:
         """Raises ValueError."""
-        end_s = self.ends_s(student).get(exam)
-        if end_s is None:
+        found = self.sittings(student).get(exam)
+        if found is None:
             raise ValueError(localized("begin this exam first", "먼저 시험을 시작하세요."))
-        return end_s
+        return found
 
     def check_running(self, student: str, exam: str) -> None:
         """Raises ValueError."""
-        if self.end_of(student, exam) <= time.time():
+        if not self.sitting(student, exam).left_s:
             raise ValueError(localized(
-                "this exam is over: look at its result, or begin it again",
-                "시험이 끝났습니다. 결과를 보거나 시험을 다시 시작하세요.",
+                "this exam is over: its result is under Exercises", "시험이 끝났습니다. 결과는 실습 목록에서 보세요."
             ))
 
-    def set_end(self, student: str, exam: str, end_s: float) -> None:
-        """Raises OSError and ValueError."""
-        if student and not self._path(student).exists() and len(self._of_class()) >= MOST_STUDENTS:
+    def begin(self, student: str, exam: str, minutes: float, *, has_one_sitting: bool) -> bool:
+        """False if it is running already. Raises OSError and ValueError."""
+        last = self.sittings(student).get(exam)
+        if last is not None and last.left_s:
+            return False
+        if last is not None and has_one_sitting:
             raise ValueError(localized(
-                "a server keeps the exams of at most {most} students: start it with another --data",
-                "서버는 학생 {most}명까지의 시험을 보관합니다. --data를 바꿔 서버를 시작하세요.", most=MOST_STUDENTS,
+                "you have taken this exam, and it can be taken only once",
+                "이미 응시한 시험입니다. 이 시험은 한 번만 응시할 수 있습니다.",
             ))
-        others = [each for each in self.ends_s(student).items() if each[0] != exam]
-        make_folder(self._folder)
-        replace_file(self._path(student), _ENDS.dump_json(dict([*others, (exam, end_s)][-MOST_EXAMS:])))
+        self._keep(student, exam, ExamSitting(end_s=time.time() + 60 * minutes, number=last.number + 1 if last else 1))
+        return True
+
+    def end(self, student: str, exam: str) -> float:
+        """Returns when it has ended. Raises OSError and ValueError."""
+        sitting = self.sitting(student, exam)
+        if sitting.left_s:
+            sitting = ExamSitting(end_s=time.time(), number=sitting.number, is_ended_early=True)
+            self._keep(student, exam, sitting)
+        return sitting.end_s
 
     def forget_old(self) -> None:
         """They are kept as long as attempts."""
@@ -69,6 +101,16 @@ class ExamClocks:
             with suppress(OSError):
                 if time.time() - path.stat().st_mtime > KEPT_S:
                     path.unlink()
+
+    def _keep(self, student: str, exam: str, sitting: ExamSitting) -> None:
+        if student and not self._path(student).exists() and len(self._of_class()) >= MOST_STUDENTS:
+            raise ValueError(localized(
+                "a server keeps the exams of at most {most} students: start it with another --data",
+                "서버는 학생 {most}명까지의 시험을 보관합니다. --data를 바꿔 서버를 시작하세요.", most=MOST_STUDENTS,
+            ))
+        others = [each for each in self.sittings(student).items() if each[0] != exam]
+        make_folder(self._folder)
+        replace_file(self._path(student), _SITTINGS.dump_json(dict([*others, (exam, sitting)][-MOST_EXAMS:])))
 
     def _of_class(self) -> list[Path]:
         return [path for path in self._folder.glob("*.json") if path != self._path("")]

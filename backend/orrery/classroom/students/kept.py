@@ -38,7 +38,8 @@ class AttemptKey(NamedTuple):
 
 
 class AttemptLabel(Model):
-    """`number`: the student's, for the roster. `name`: of its branch. `is_resumed`: it comes from a hand-in."""
+    """`number`: the student's, for the roster. `name`: of its branch. `is_resumed`: it comes from a hand-in.
+    `begun_s`: unlike `created_s`, it stays through undo and restart."""
 
     key: AttemptKey
     number: int
@@ -46,6 +47,7 @@ class AttemptLabel(Model):
     seed: int
     is_resumed: bool = False
     created_s: float = Field(default_factory=time.time)
+    begun_s: float = 0.0
 
 
 class _Progress(Model):
@@ -116,11 +118,11 @@ class KeptAttempts:
         self, key: AttemptKey, name: str, folder: RunFolder, progress: AttemptProgress, *, is_resumed: bool
     ) -> KeptAttempt:
         """Makes a run the attempt; the earlier one becomes an ordinary run. Raises OSError."""
-        own = self.of(key.student)
+        own, earlier = self.of(key.student), self.get(key)
         number = own[0].label.number if own else 1 + max((each.label.number for each in self), default=0)
         label = AttemptLabel(
             key=key, number=number if key.student else 0, name=name, seed=folder.header().run.seed,
-            is_resumed=is_resumed,
+            is_resumed=is_resumed, begun_s=earlier.label.begun_s if earlier is not None else time.time(),
         )
         attempt = KeptAttempt(label, folder, progress)
         attempt.note(progress)

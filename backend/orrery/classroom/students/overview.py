@@ -7,9 +7,10 @@ from collections.abc import Mapping, Sequence
 
 from orrery.classroom.students.catalogue import ExerciseCatalogue, exercises_of
 from orrery.classroom.students.desk import ExerciseDesk
+from orrery.classroom.students.exams import ExamSitting
 from orrery.classroom.students.kept import AttemptKey, KeptAttempt
 from orrery.exercises.progress import AttemptProgress
-from orrery.lessons.format import Exercise, Text, in_both
+from orrery.lessons.format import Exercise, Lesson, Text, in_both
 from orrery.lessons.observations import INSERTED
 from orrery.records.base import Words
 from orrery.records.student_work import (
@@ -22,42 +23,52 @@ from orrery.records.student_work import (
     RosterRow,
 )
 
+STUCK_AFTER_S = 120.0  # since the student has begun the exercise
 
-def list_for(desk: ExerciseDesk, catalogue: ExerciseCatalogue, student: str) -> ExerciseList:
+
+def list_for(desk: ExerciseDesk, catalogue: ExerciseCatalogue, student: str, *, has_name: bool) -> ExerciseList:
     def cards(exercises: Mapping[str, Exercise], exam: str = "") -> tuple[ExerciseCard, ...]:
         return tuple(_card(each, desk.attempts.get(AttemptKey(student, each.id, exam))) for each in exercises.values())
 
-    ends_s = desk.clocks.ends_s(student)
-    return ExerciseList(exercises=cards(catalogue.exercises), exams=tuple(
-        ExamView(
+    def view(name: str, exam: Lesson, sitting: ExamSitting | None) -> ExamView:
+        left_s = sitting.left_s if sitting is not None else None
+        return ExamView(
             id=name, title=in_both(exam.title), minutes=round(sum(part.minutes for part in exam.parts)),
-            exercises=cards(exercises_of(exam), name),
-            left_s=max(0.0, ends_s[name] - time.time()) if name in ends_s else None,
+            exercises=cards(exercises_of(exam), name), left_s=left_s,
+            has_one_sitting=catalogue.has_one_sitting(student, name),
+            is_time_up=sitting is not None and left_s == 0 and not sitting.is_ended_early,
+            runs_on=sitting is not None and sitting.runs_on_s > 0,
+            branches=tuple(each.branch.id for each in playing if each.key.exam == name and each.branch is not None),
         )
-        for name, exam in catalogue.exams.items()
-    ))
+
+    sittings, own, playing = desk.clocks.sittings(student), desk.attempts.of(student), desk.seats.playing(student)
+    return ExerciseList(
+        exercises=cards(catalogue.exercises), student=own[0].label.number if own and not has_name else 0,
+        exams=tuple(view(name, exam, sittings.get(name)) for name, exam in catalogue.exams.items()),
+    )
 
 
 def roster_of(desk: ExerciseDesk, catalogue: ExerciseCatalogue, names: Mapping[str, str]) -> Roster:
-    """`names`: of the class's students. Of a student's attempts at an exercise, the one that was opened last counts."""
-    known = {name: each for exam in catalogue.exams.values() for name, each in exercises_of(exam).items()}
-    known |= catalogue.exercises
-    begun: dict[str, dict[str, KeptAttempt]] = {}
+    """`names`: of the class's students."""
+    known = {"": catalogue.exercises} | {name: exercises_of(exam) for name, exam in catalogue.exams.items()}
+    begun: dict[tuple[str, str], list[KeptAttempt]] = {}
     for student in names:
         for attempt in desk.attempts.of(student):
-            if attempt.key.exercise in known and not attempt.label.is_resumed:
-                begun.setdefault(attempt.key.exercise, {})[student] = attempt
+            if attempt.key.exercise in known.get(attempt.key.exam, ()) and not attempt.label.is_resumed:
+                begun.setdefault((attempt.key.exam, attempt.key.exercise), []).append(attempt)
     rosters = []
-    for name, attempts in begun.items():
-        rows = sorted((_row(desk, each, names) for each in attempts.values()), key=lambda row: row.student)
+    for (exam, name), attempts in begun.items():
+        rows = sorted((_row(desk, each, names) for each in attempts), key=lambda row: row.student)
         rosters.append(ExerciseRoster(
-            exercise=name, title=_for_all(known[name].title), goals=_goals(known[name], rows), rows=tuple(rows)
+            id=f"{exam}/{name}" if exam else name, title=_for_all(known[exam][name].title),
+            exam=in_both(catalogue.exams[exam].title) if exam else None,
+            goals=_goals(known[exam][name], attempts), rows=tuple(rows),
         ))
     return Roster(exercises=tuple(sorted(rosters, key=_busiest_first)))
 
 
 def _busiest_first(roster: ExerciseRoster) -> tuple[int, int, str]:
-    return -sum(bool(row.branch) and not row.is_passed for row in roster.rows), -len(roster.rows), roster.exercise
+    return -sum(bool(row.branch) and not row.is_passed for row in roster.rows), -len(roster.rows), roster.id
 
 
 def _card(exercise: Exercise, attempt: KeptAttempt | None) -> ExerciseCard:
@@ -79,9 +90,12 @@ def _row(desk: ExerciseDesk, attempt: KeptAttempt, names: Mapping[str, str]) -> 
     )
 
 
-def _goals(exercise: Exercise, rows: Sequence[RosterRow]) -> tuple[RosterGoal, ...]:
-    met = Counter(goal for row in rows for goal in row.met)
-    stuck = Counter(next((goal.id for goal in exercise.goals if goal.id not in row.met), "") for row in rows)
+def _goals(exercise: Exercise, attempts: Sequence[KeptAttempt]) -> tuple[RosterGoal, ...]:
+    met = Counter(goal for each in attempts for goal in each.progress.met)
+    stuck = Counter(
+        next((goal.id for goal in exercise.goals if goal.id not in each.progress.met), "")
+        for each in attempts if time.time() - each.label.begun_s >= STUCK_AFTER_S
+    )
     return tuple(
         RosterGoal(id=goal.id, text=_for_all(goal.text), met=met[goal.id], stuck=stuck[goal.id])
         for goal in exercise.goals

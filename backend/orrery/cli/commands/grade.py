@@ -19,7 +19,8 @@ def command(files: tuple[str, ...], lesson: Path | None, csv_file: Path, ray: st
     """Grade hand-ins: files, links, or files that contain a link.
 
     Each student's actions are repeated on the lesson's own start and goals, so results that a file claims earn nothing.
-    An exercise in which a rule was broken has no points. The exit code is 1 if a file could not be graded.
+    An exercise in which a rule was broken has no points, nor has practice if the lesson is an exam. The exit code is 1
+    if a file could not be graded, or is not from that exam.
     """
     from orrery.cli import campaign, grades
     from orrery.exercises.library import built_in_exercises
@@ -28,7 +29,8 @@ def command(files: tuple[str, ...], lesson: Path | None, csv_file: Path, ray: st
     from orrery.remote.seeds import ClusterExecutor
 
     try:
-        found = read_lesson(lesson).lesson.exercises.values() if lesson is not None else built_in_exercises()
+        given = read_lesson(lesson).lesson if lesson is not None else None
+        found = given.exercises.values() if given is not None else built_in_exercises()
     except LessonError as error:
         raise click.ClickException(f"{lesson}: {error}.") from None
     if not found:
@@ -37,6 +39,9 @@ def command(files: tuple[str, ...], lesson: Path | None, csv_file: Path, ray: st
         raise click.ClickException(f"--csv {csv_file}: its folder does not exist.")
     exercises = {each.id: each for each in found}
     graded = [grades.read_source(each) for each in files]
+    if given is not None and given.exam:
+        for each in graded:
+            grades.check_exam(each, given)
     with Progress() as progress:
         grades.grade_all(graded, exercises, ClusterExecutor(ray) if ray else None, campaign.cores(), progress)
     click.echo("\n".join(grades.table(graded, exercises)))

@@ -5,6 +5,7 @@
   import { t } from '../../text/index.svelte';
   import AidOffer from './AidOffer.svelte';
   import { attempts } from './attempts.svelte';
+  import ExamOver from './ExamOver.svelte';
   import { exercise, type Permission } from './exercise.svelte';
 
   const { need }: { need: Permission } = $props();
@@ -16,7 +17,8 @@
 <div class="centered h-full pad-16 scroll" data-testid="closed-view">
   <section class="grid gap-12 text-18">
     <h2 class="aligned gap-8"><Icon name="lock" size={1.5} />{t(`view.${route.view}`)}</h2>
-    {#if attempts.examOf(id)}
+    {#if attempts.ended}<ExamOver exam={attempts.ended} />
+    {:else if attempts.examOf(id)}
       <p>{t('exam.closed')}</p>
       <p>{@render back()}</p>
     {:else if need === 'pictures'}<AidOffer aid={need}>{@render back()}</AidOffer>

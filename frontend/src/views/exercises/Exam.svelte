@@ -15,6 +15,14 @@
   const total = $derived(pointsOf(exam.exercises));
   let ending = $state(false);
   let handingIn = $state(false);
+  const RESULT_EVERY_MS = 3000;
+  const runsOn = $derived(exam.runs_on);
+
+  $effect(() => {
+    if (!runsOn) return;
+    const timer = setInterval(() => attempts.load(), RESULT_EVERY_MS);
+    return () => clearInterval(timer);
+  });
 
   async function change(action: 'begin-exam' | 'end-exam'): Promise<void> {
     ending = false;
@@ -31,6 +39,7 @@
   {/if}
 </header>
 {#if exam.left_s === 0}
+  <p class="notice brass text-18" role="status" data-testid="exam-ended"><b>{t(exam.is_time_up ? 'exam.timeUp' : 'exam.over')}</b> {t(runsOn ? 'exam.runsOn' : 'exam.noMoreWork')}</p>
   <section class="card grid gap-12 one-column" data-testid="exam-result">
     <h3 class="text-24">{t('exam.result', { ...total, percent: Math.floor((100 * total.earned) / Math.max(1, total.points)) })}</h3>
     <Meter share={total.earned / Math.max(1, total.points)} hue="ok" />
@@ -42,11 +51,12 @@
     </table>
     <p class="toolbar">
       <button class="button primary" data-testid="hand-in" onclick={() => (handingIn = true)}>{t('exercise.handIn')}</button>
-      <button class="button" data-testid="exam-begin" onclick={() => change('begin-exam')}>{t('exam.again')}</button>
+      {#if exam.has_one_sitting}<span class="muted">{t('exam.once')}</span>
+      {:else}<button class="button" data-testid="exam-begin" onclick={() => change('begin-exam')}>{t('exam.again')}</button>{/if}
     </p>
   </section>
 {:else}
-  <p class="leading-wide text-18">{t('exam.facts', { count: exam.exercises.length, minutes: exam.minutes })}. {t('exam.rules')}</p>
+  <p class="leading-wide text-18">{t('exam.facts', { count: exam.exercises.length, minutes: exam.minutes })}. {t('exam.rules')}{#if exam.has_one_sitting}{' '}<b>{t('exam.once')}</b>{/if}</p>
   {#if exam.left_s}<Cards cards={exam.exercises} />
   {:else}<p><button class="button primary" data-testid="exam-begin" onclick={() => change('begin-exam')}>{t('exam.begin')}</button></p>{/if}
 {/if}

@@ -38,7 +38,7 @@
         <Icon name={record.state === 'passed' ? 'tick' : 'exercises'} tone={record.state === 'passed' ? 'ok' : 'brass'} /><span class="clip"><Marked text={record.title} /></span>
         <span class="tag">{settings.upright ? `${metCount(record.goals)}/${record.goals.length}` : t('exercise.metCount', { met: metCount(record.goals), count: record.goals.length })}</span><Icon name="chevron" size={1} turn={open ? 180 : 0} />
       </button>
-      {#if exam}<ExamClock {exam} />{/if}
+      {#if attempts.ended}<b class="text-red clip">{t(attempts.ended.is_time_up ? 'exam.timeUp' : 'exam.over')}</b>{:else if exam}<ExamClock {exam} />{/if}
       {#if isOwn}
         <button class="button primary rigid push-end" data-testid="exercise-back" onclick={() => attempts.show(record.exercise)}>{t(settings.upright ? 'exercise.task' : 'exercise.back')}</button>
         <IconButton icon="cross" label={t('exercise.leave')} data-testid="exercise-leave" onclick={() => attempts.leave()} />
@@ -67,7 +67,7 @@
         <div class="grid gap-12 content-start one-column"><Goals {record} /></div>
       </div>
     {/if}
-    {#if isOwn}<Setback {record} />{/if}
+    {#if isOwn && !attempts.ended}<Setback {record} />{/if}
     <GoalNews {record} />
   </section>
 {/if}

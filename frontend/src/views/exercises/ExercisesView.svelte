@@ -1,6 +1,6 @@
 <!-- The exercises by topic, and the exams. `#/exercises/ID` shows one exam. -->
 <script lang="ts">
-  import { onMount } from 'svelte';
+  import { onMount, untrack } from 'svelte';
   import Icon from '../../parts/Icon.svelte';
   import { route } from '../../state/route.svelte';
   import { settings } from '../../state/settings.svelte';
@@ -15,6 +15,7 @@
   import HandInDialog from './HandInDialog.svelte';
   import { byTopic } from './progress';
   import ResumeDialog from './ResumeDialog.svelte';
+  import StudentNumber from './StudentNumber.svelte';
 
   const cards = $derived(attempts.list?.exercises ?? []);
   const exam = $derived(attempts.list?.exams.find(({ id }) => id === route.part));
@@ -26,6 +27,9 @@
     if (picker.files?.[0]) void offerHandIn(picker.files[0]);
     picker.value = '';
   }
+
+  // Otherwise a card would show the exam's closed attempt at the same exercise.
+  $effect(() => void (!route.part && route.view === 'exercises' && attempts.ended && untrack(() => attempts.leave())));
 
   onMount(() => {
     attempts.problem = '';
@@ -39,6 +43,7 @@
     {#if exam}
       <p><a class="link touch inline-aligned" href="#/exercises">{t('exercise.all')}</a></p>
       <Exam {exam} />
+      <StudentNumber />
     {:else}
       <header class="toolbar">
         <h2>{t('view.exercises')}</h2>
@@ -48,6 +53,7 @@
         <button class="button" disabled={cards.every(({ state }) => state === 'new')} data-testid="hand-in" onclick={() => (handingIn = true)}><Icon name="share" size={1.1} />{t('exercise.handIn')}</button>
       </header>
       <p class="muted leading-wide">{t('exercise.lead')}{#each attempts.list?.exams ?? [] as each (each.id)}{' · '}<a class="text-blue" href="#/exercises/{each.id}">{localize(each.title)}</a>{/each}</p>
+      <StudentNumber />
       {#each byTopic(cards) as group (group.topic)}
         <section class="grid gap-8 one-column">
           <h3 class="text-brass">{t(`exercise.topic.${group.topic}`)} <span class="muted weight-500 text-16">{passed(group.cards)}/{group.cards.length}</span></h3>

@@ -32,7 +32,7 @@
         {/if}
       </dl>
     {/if}
-    {#if goal.has_copy && record.state === 'working' && access.isOwnHere}
+    {#if goal.has_copy && record.state === 'working' && access.isOwnHere && !attempts.ended}
       <p><button class="link" disabled={exercise.moving} data-testid="open-copy" onclick={() => attempts.openCopy(record.exercise, goal.id)}>{t('exercise.openCopy')}</button></p>
     {/if}
   </div>

@@ -7,11 +7,15 @@
   import { download } from '../../saving/download';
   import { attempt } from '../../shell/actions';
   import { api } from '../../state/api';
-  import { t } from '../../text/index.svelte';
+  import { localize, t } from '../../text/index.svelte';
+  import { attempts } from './attempts.svelte';
   import { fileNameOf, handInLink, keepName, keptName } from './handIn';
 
   let { open = $bindable(), exam = '' }: { open: boolean; exam?: string | undefined } = $props();
   let name = $state(keptName() || access.view.name);
+  const sat = $derived(attempts.list?.exams.filter(({ left_s }) => left_s !== null) ?? []);
+  const title = $derived(sat.find(({ id }) => id === exam)?.title);
+  const file = $derived(fileNameOf(name, title && localize(title)));
   let busy = $state(false);
   let link = $state('');
   let note = $state.raw({ text: '', bad: false });
@@ -24,8 +28,8 @@
     busy = false;
     if (!made) return;
     if (kind === 'file') {
-      download(fileNameOf(name), 'application/json', made.text);
-      say(t('exercise.saved', { file: fileNameOf(name) }));
+      download(file, 'application/json', made.text);
+      say(t('exercise.saved', { file }));
     } else if (!made.code) say(t('exercise.tooLong'), true);
     else {
       link = handInLink(location, made.code);
@@ -38,6 +42,9 @@
 <Dialog bind:open title={t('exercise.handIn')} width={34} testid="hand-in-dialog">
   <div class="grid gap-12 above-6 one-column">
     <p class="muted leading-wide">{t(exam ? 'exam.handInHow' : 'exercise.handInHow')}</p>
+    {#if !exam && sat.length > 0}
+      <p class="notice brass leading-wide" data-testid="hand-in-no-exam">{t('exam.notInHandIn')}{#each sat as each, index (each.id)}{index ? ' · ' : ' '}<a class="text-blue" href="#/exercises/{each.id}" onclick={() => (open = false)}>{localize(each.title)}</a>{/each}</p>
+    {/if}
     <label class="grid gap-4 weight-600">{t('exercise.name')}<input bind:value={name} maxlength="100" autocomplete="name" data-testid="hand-in-name" /></label>
     {#if link}<input class="mono" readonly value={link} aria-label={t('exercise.link')} data-testid="hand-in-address" onfocus={(event) => event.currentTarget.select()} />{/if}
     <p class="break-anywhere {note.bad ? 'text-red' : 'text-ok'}" role="status">{note.text}</p>

@@ -21,6 +21,7 @@
   import CopyBanner from './CopyBanner.svelte';
   import Debrief from './Debrief.svelte';
   import ExamClock from './ExamClock.svelte';
+  import ExamOver from './ExamOver.svelte';
   import { exercise } from './exercise.svelte';
   import GoalNews from './GoalNews.svelte';
   import Goals from './Goals.svelte';
@@ -31,6 +32,7 @@
   import Paragraphs from './Paragraphs.svelte';
   import { byTopic, metCount, nextOf } from './progress';
   import Setback from './Setback.svelte';
+  import StudentNumber from './StudentNumber.svelte';
 
   /** After a reload, the attempt's record comes a frame later than its run. */
   const SETTLES_MS = 150;
@@ -40,7 +42,8 @@
   /** Stays on the screen while an undo or a restart changes the branch. */
   const record = $derived((kept = here ?? (exercise.moving && kept?.exercise === id ? kept : undefined)));
   const isOwn = $derived(access.isOwnHere || exercise.moving);
-  const exam = $derived(attempts.examOf(id));
+  const ended = $derived(here && attempts.ended);
+  const exam = $derived(ended ?? attempts.examOf(id));
   const cards = $derived(exam?.exercises ?? byTopic(attempts.list?.exercises ?? []).flatMap((group) => group.cards));
   const card = $derived(cards.find((each) => each.id === id));
   /** While a lesson is taught, the only way on is the exercise of its step. */
@@ -56,6 +59,7 @@
 
   $effect(() => {
     void taught;
+    void attempts.entries; // the first attempt gives the student a number
     if (id) void untrack(() => attempts.load());
   });
   $effect(() => void (here && access.isOwnHere && (entered = id)));
@@ -83,7 +87,7 @@
     tab = 'task';
     sheet?.scrollTo(0, 0);
   });
-  $effect(() => void (isPassed && isOwn && next && attempts.prepare(next.id)));
+  $effect(() => void (isPassed && isOwn && !ended && next && attempts.prepare(next.id)));
 </script>
 
 {#snippet count(of: ExerciseRecord)}<span class="tag" data-testid="goal-count">{t('exercise.metCount', { met: metCount(of.goals), count: of.goals.length })}</span>{/snippet}
@@ -106,11 +110,11 @@
       {#if settings.phone}
         <div class="aligned between gap-8 pad-0-8 line-bottom on-bar">
           <Tabs label={t('view.exercise')} tabs={['task', 'terminal']} selected={tab} nameOf={(each) => t(each === 'task' ? 'exercise.task' : 'view.terminal')} onselect={(each) => (tab = each)} testid="lab-tab" />
-          {#if exam}<ExamClock {exam} />{/if}
+          {#if exam && !ended}<ExamClock {exam} />{/if}
           {@render count(record)}
         </div>
       {/if}
-      {#if record.state === 'copy'}<CopyBanner {record} />{:else if isOwn}<Setback {record} />{/if}
+      {#if ended}<ExamOver exam={ended} />{:else if record.state === 'copy'}<CopyBanner {record} />{:else if isOwn}<Setback {record} />{/if}
     </div>
     <div class="brief column min-h-0 line-right" class:away={settings.phone && tab !== 'task'}>
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
@@ -118,7 +122,7 @@
         <header class="grid gap-4 one-column">
           <p class="aligned between gap-8 muted">
             {@render all()}
-            {#if exam && !settings.phone}<ExamClock {exam} />{:else if card}<span>{t('exercise.facts', { level: card.level, minutes: card.minutes })}</span>{/if}
+            {#if exam && !ended && !settings.phone}<ExamClock {exam} />{:else if card}<span>{t('exercise.facts', { level: card.level, minutes: card.minutes })}</span>{/if}
           </p>
           <h2><Marked text={record.title} /></h2>
         </header>
@@ -129,8 +133,9 @@
         <div class="grid gap-12 one-column" data-testid="task"><Paragraphs text={record.task} /></div>
         <Goals {record} />
         {#if record.state === 'working' && isOwn && !exam}<Hints {record} />{/if}
+        {#if isOwn}<StudentNumber />{/if}
       </article>
-      {#if isPassed && isOwn && (next || !isTaught)}
+      {#if !ended && isPassed && isOwn && (next || !isTaught)}
         <p class="flex pad-6-8 line-top on-bar">
           {#if next}<button class="button primary grow min-w-0" data-testid="next-exercise" onclick={() => attempts.show(next.id)}>{t(exam ? 'exam.next' : 'exercise.next')}<span class="clip weight-400">{plain(localize(next.title))}</span><Icon name="step" fill size={1} /></button>
           {:else}<span class="grow text-center">{@render all()}</span>{/if}
@@ -140,11 +145,12 @@
     <!-- What is typed during an undo or a restart would go to the cluster that is being replaced. -->
     <div class="work min-w-0 min-h-0" inert={exercise.moving}>
       {#if settings.phone && tab !== 'terminal'}<!-- It would open the phone's keyboard. -->
+      {:else if ended}<!-- The server refuses every command. -->
       {:else if isOwn || access.actsHere}
         <TerminalPane>{#snippet tools()}{#if exercise.moving}<span class="muted" role="status">{t('exercise.starting')}</span>{:else if !settings.phone}{@render count(record)}{/if}{/snippet}</TerminalPane>
       {:else}<p class="empty"><button class="button primary" onclick={() => attempts.open(id)}>{t('exercise.try')}</button></p>{/if}
     </div>
-    <div class="tools min-w-0">{#if isOwn && record.state !== 'copy'}<LabTools {record} />{/if}</div>
+    <div class="tools min-w-0">{#if isOwn && !ended && record.state !== 'copy'}<LabTools {record} />{/if}</div>
     <GoalNews {record} />
   </section>
 {/if}

@@ -40,6 +40,11 @@ class Attempts {
     return this.list?.exams.find(({ left_s, exercises }) => left_s && exercises.some((card) => card.id === id));
   }
 
+  /** The exam that is over, if the branch on the screen is one of its tasks. */
+  get ended(): ExamView | undefined {
+    return this.list?.exams.find(({ left_s, branches }) => left_s === 0 && branches.includes(currentBranch.id));
+  }
+
   /** Only saves time: an error shows when the exercise is opened. */
   prepare(id: string): void {
     if (this.prepared.id === id && Date.now() - this.prepared.ms < PREPARED_MS) return;

@@ -39,7 +39,8 @@ it('finds where most are stuck', () => {
 });
 
 it('names and recognizes hand-ins', async () => {
-  expect(['셋째 조/../2024', '???'].map(fileNameOf)).toEqual(['셋째-조-2024.hand-in.json', 'student.hand-in.json']);
+  expect(['셋째 조/../2024', '???'].map((name) => fileNameOf(name))).toEqual(['셋째-조-2024.hand-in.json', 'student.hand-in.json']);
+  expect(fileNameOf('Kim', 'Week 3: quiz')).toBe('Kim.exam-Week-3-quiz.hand-in.json');
   expect(handInLink({ origin: 'https://example.org', pathname: '/lab/' }, 'abc')).toBe('https://example.org/lab/#/hand-in/abc');
   expect(await Promise.all(['{\n "orrery": "hand-in/1"', 'format: lesson/1'].map((text) => isHandIn(new Blob([text]))))).toEqual([true, false]);
 });

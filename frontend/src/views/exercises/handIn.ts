@@ -11,8 +11,10 @@ const MOST_BYTES = 64 << 20; // the server has the exact limit
 
 export const handInLink = (page: { origin: string; pathname: string }, code: string): string => `${page.origin}${page.pathname}${HAND_IN_MARK}${code}`;
 
-/** A file name that every system takes. */
-export const fileNameOf = (name: string): string => `${name.replace(/[^\p{L}\p{N}]+/gu, '-').replace(/^-|-$/g, '').slice(0, 60) || 'student'}.hand-in.json`;
+const dashed = (text: string, most: number): string => text.replace(/[^\p{L}\p{N}]+/gu, '-').replace(/^-|-$/g, '').slice(0, most);
+
+/** A file name that every system takes. `exam`: its title. */
+export const fileNameOf = (name: string, exam?: string): string => `${dashed(name, exam === undefined ? 60 : 40) || 'student'}${exam === undefined ? '' : `.exam-${dashed(exam, 30)}`}.hand-in.json`;
 
 export async function isHandIn(file: Blob): Promise<boolean> {
   return /"orrery"\s*:\s*"hand-in\//.test((await file.slice(0, HEAD_BYTES).text()).replaceAll('\0', ''));
