@@ -103,7 +103,7 @@ export const exercises = {
   'exam.once': 'You can take this exam only once.',
   'exam.timeUp': 'Time is up.',
   'exam.over': 'The exam is over.',
-  'exam.noMoreWork': 'You cannot work on its tasks any more.',
+  'exam.noMoreWork': 'You cannot work on the tasks any more.',
   'exam.runsOn': 'Your clusters run on for a moment, so your last commands can still earn points. You can hand in now.',
   'exam.notInHandIn': 'This hand-in has none of your work in exams. Hand in an exam on its own page:',
   'exam.handInHow': 'One file or link holds what you did in this exam. Give it to your lecturer.',
