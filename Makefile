@@ -12,7 +12,6 @@ PYTHON ?= $(shell for p in /usr/bin/python3 python3 python3.14 python3.13 python
 PACKAGE  := pyproject.toml hatch_build.py $(wildcard backend/orrery/machinery/extract.py)
 FRONTEND := $(shell find frontend -name node_modules -prune -o -type f -print)
 TESTS    ?= tests
-WORKER   := build/web_worker/installed.stamp
 
 # Without its compiled modules at hand, every start of a server takes seconds longer.
 export PYTHONDONTWRITEBYTECODE :=
@@ -31,7 +30,7 @@ test: setup browser ## set everything up and run all tests but the long ones
 	$(MAKE) --no-print-directory -j 2 check test-frontend
 	$(PY) tests/run.py $(ARGS)
 
-setup: $(VENV)/dev.stamp frontend/node_modules/.package-lock.json $(WORKER) ## set up for development
+setup: $(VENV)/dev.stamp frontend/node_modules/.package-lock.json ## set up for development
 
 check: check-python check-frontend ## lint, layers and types, Python and TypeScript
 
@@ -46,7 +45,7 @@ check-frontend: $(VENV)/dev.stamp frontend/node_modules/.package-lock.json
 pythons: $(VENV)/dev.stamp ## an environment for each other Python that is installed, so that tests can compare digests
 	@$(PY) tests/support/pythons.py
 
-test-python: $(VENV)/dev.stamp pythons $(WORKER) ## pytest without the browser (TESTS=tests/raft for one layer)
+test-python: $(VENV)/dev.stamp pythons ## pytest without the browser (TESTS=tests/raft for one layer)
 	$(BIN)/pytest -n auto --dist worksteal -m "not long" --ignore=tests/browser $(TESTS)
 
 test-long: $(VENV)/dev.stamp browser ## the tests that `make test` leaves out; run them before a release
@@ -118,6 +117,7 @@ lock: $(VENV)/dev.stamp ## update all locked dependencies, Python and npm
 	        --python-version 3.11 --custom-compile-command "make lock" "$$@" \
 	        pyproject.toml --output-file requirements/$$name.txt || exit 1; done
 	$(NPM) update --package-lock-only --ignore-scripts --no-audit --no-fund
+	$(PY) tests/site/site_locks.py
 
 lowest: $(VENV)/dev.stamp ## start the server with the lowest versions that pyproject.toml allows
 	$(BIN)/pip install --quiet uv
@@ -157,9 +157,4 @@ $(VENV)/dev.stamp: $(PY) requirements/dev.txt $(PACKAGE) $(FRONTEND)
 
 frontend/node_modules/.package-lock.json: frontend/package-lock.json $(VENV)/dev.stamp
 	$(NPM) ci --include=dev
-	@touch $@
-
-# What the test of a run in a Web Worker needs.
-$(WORKER): requirements/run.txt tests/web_worker/worker_packages.py | $(VENV)/dev.stamp frontend/node_modules/.package-lock.json
-	$(PY) tests/web_worker/worker_packages.py
 	@touch $@

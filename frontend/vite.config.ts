@@ -6,10 +6,12 @@ export default defineConfig({
   base: './', // a proxy may serve the page below any path
   plugins: [svelte()],
   publicDir: false,
+  worker: { format: 'es' },
   build: {
     outDir: '../static/build',
     emptyOutDir: true,
     manifest: 'manifest.json',
+    license: { fileName: 'licences.md' },
     target: 'es2022',
     chunkSizeWarningLimit: 700,
     rolldownOptions: {

@@ -34,9 +34,11 @@
   import TopBar from './shell/TopBar.svelte';
   import ViewSwitch, { hasSwitch } from './shell/ViewSwitch.svelte';
   import YamlDialog from './shell/YamlDialog.svelte';
+  import SiteNotice from './site/SiteNotice.svelte';
   import { eachFrame } from './state/frames';
   import { currentBranch } from './state/currentBranch.svelte';
   import { route } from './state/route.svelte';
+  import { site } from './state/server';
   import { settings } from './state/settings.svelte';
   import { store } from './state/store.svelte';
   import { t } from './text/index.svelte';
@@ -109,6 +111,7 @@
 <svelte:window onkeydown={keyboard} onpointerdowncapture={pointer} ondragover={(event) => hasFile(event) && event.preventDefault()} ondrop={drop} />
 
 {#if !presentation.on}<a class="skip on-brass pad-8-16" href="#stage">{t('app.skip')}</a>{/if}
+{#if site}<SiteNotice {site} />{/if}
 <div class="shell grid" class:presenting={presentation.on} class:resting={!presentation.hasControls} class:phone class:upright>
   {#if hasBars}
     <TopBar />

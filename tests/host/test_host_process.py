@@ -70,7 +70,7 @@ def test_no_answer_leaves_before_its_input_is_on_the_disk(tmp_path: Path, monkey
         pipe.call(number + 2, "http", {"method": "POST", "path": "/fault", "query": "", "body": body})
     process = RunProcess()
     process.connect(pipe)
-    process.serve()
+    process.serve(pipe)
     assert pipe.answered == FAULTS and len(folder.document().inputs) == FAULTS
 
 
@@ -92,5 +92,5 @@ def test_a_run_that_is_deleted_while_it_opens_ends_without_a_traceback(
     process = RunProcess()
     process.connect(pipe)
     with pytest.raises(SystemExit):
-        process.serve()
+        process.serve(pipe)
     assert caplog.text == ""

@@ -11,7 +11,8 @@ from orrery.host.refusals import HttpReply
 from orrery.web.access.hosts import HostNames
 from orrery.web.access.people import People
 from orrery.web.access.public_url import PublicUrl
-from orrery.web.app import create_app
+from orrery.web.app import create_api
+from orrery.web.page import add_page
 
 
 class FakeRuns:
@@ -40,7 +41,9 @@ class FakeRuns:
 def application(runs: FakeRuns, host: str = "127.0.0.1", people: People | None = None, public_url: str = "") -> Any:
     manager: Any = runs
     hosts = HostNames(host, public_url=PublicUrl.parse(public_url) if public_url else None)
-    return create_app(manager, hosts=hosts, people=people or People(), kubeconfig=lambda name, _: f"for {name}")
+    app = create_api(manager, hosts=hosts, people=people or People(), kubeconfig=lambda name, _: f"for {name}")
+    add_page(app)
+    return app
 
 
 def browse(app: Any, visit: Callable[[httpx.AsyncClient], Coroutine[Any, Any, None]], url: str) -> None:

@@ -21,7 +21,7 @@ from orrery.run.documents import new_run
 from orrery.web.access.branch_limits import FOR_PRESENTER
 from orrery.web.access.hosts import HostNames
 from orrery.web.access.people import People
-from orrery.web.app import create_app
+from orrery.web.app import create_api
 
 PLACES = 7
 
@@ -37,12 +37,12 @@ def in_class(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Callable[[Visit
 
     monkeypatch.setattr(BranchStarter, "open", open_)
     monkeypatch.setattr("orrery.branches.run_manager.MAX_BRANCHES", 1 + PLACES + FOR_PRESENTER)
-    monkeypatch.setattr("orrery.branches.run_manager.is_enough_for_a_branch", lambda starting: True)
+    monkeypatch.setattr("orrery.branches.run_process.is_enough_for_a_branch", lambda starting: True)
 
     async def run(visit: Visit) -> None:
         manager = RunManager(7, default_config(), RunStore(tmp_path))
         await manager.begin()
-        app = create_app(manager, hosts=HostNames("127.0.0.1"), people=People(is_class=True), kubeconfig=str.__add__)
+        app = create_api(manager, hosts=HostNames("127.0.0.1"), people=People(is_class=True), kubeconfig=str.__add__)
 
         async def browser(address: str) -> httpx.AsyncClient:
             transport = httpx.ASGITransport(app, client=(address, 1))

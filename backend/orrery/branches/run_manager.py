@@ -18,7 +18,7 @@ from orrery.branches.branch import MAIN, Branch
 from orrery.branches.branch_starter import BranchStarter
 from orrery.branches.connection import RunLost
 from orrery.branches.feed import Batches
-from orrery.branches.memory import checkpoint_bytes, checkpoint_shares, is_enough_for_a_branch, run_bytes
+from orrery.branches.memory import checkpoint_bytes, checkpoint_shares, run_bytes
 from orrery.branches.run_process import RunProcesses
 from orrery.branches.run_store import RunStore, cannot_store
 from orrery.branches.server_state import ServerState, restored, state_of
@@ -339,7 +339,7 @@ class RunManager:
     def _make_room(self) -> bool:
         """Whether another process may start. If memory is short, that of a branch which nobody uses now is ended; it
         starts again when somebody opens the branch."""
-        if is_enough_for_a_branch(sum(branch.state == "making" for branch in self.branches.values())):
+        if self.processes.has_room(sum(branch.state == "making" for branch in self.branches.values())):
             return True
         for branch in self.branches.values():
             if branch.id not in (MAIN, self._clients) and branch.is_unused:
@@ -398,8 +398,9 @@ class RunManager:
         self._keep_state()
 
     def _settings_of(self, branch: Branch) -> dict[str, object]:
+        is_for_clients = branch.id in (MAIN, self._clients) and self.processes.has_real_clients
         return {
-            "plays_unwatched": branch.id in (MAIN, self._clients) and not branch.is_of_exercise,
+            "plays_unwatched": is_for_clients and not branch.is_of_exercise,
             "checkpoint_bytes": self.checkpoint_bytes_of(branch), "saves_cpu": bool(branch.owner),
             "is_frozen": self.is_voting and bool(branch.owner), "name": branch.name, "ends_s": branch.ends_s,
         }

@@ -16,6 +16,7 @@ from typing import Any
 
 from orrery.branches.connection import RunConnection, RunLost
 from orrery.branches.first_process import FirstProcess, begin, reap_orphans
+from orrery.branches.memory import is_enough_for_a_branch
 from orrery.branches.watchdog import Watchdog
 from orrery.host.protocol import Kind, pack
 from orrery.host.run_folder import RunFolder
@@ -85,6 +86,7 @@ class RunProcesses:
     """Starts processes on this machine; `early` was started before."""
 
     machines = 1
+    has_real_clients = True  # they can connect at any time, so that their branch must play
 
     def __init__(self, early: FirstProcess | None = None) -> None:
         reap_orphans()
@@ -94,6 +96,10 @@ class RunProcesses:
         self._expected: dict[str, asyncio.Future[ProcessLink]] = {}
         self._server: asyncio.Server | None = None
         self._first: asyncio.Future[ProcessLink] | None = None
+
+    def has_room(self, starting: int) -> bool:
+        """For another run. `starting`: how many are being made, and do not have their memory yet."""
+        return is_enough_for_a_branch(starting)
 
     async def fork_server(self) -> ProcessLink:
         """The process that runs are forked from."""

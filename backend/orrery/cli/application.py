@@ -16,6 +16,7 @@ COMMANDS = {
     "serve": "Start the server: the page on one port, the Kubernetes API on another.",
     "lesson": "Write and check lessons and exercises.",
     "grade": "Grade the hand-ins of exercises.",
+    "site": "Write a static site on which every visitor's browser runs a cluster of its own.",
     "runs": "List, open, rename and delete earlier runs of the server.",
     "run": "Run a cluster without a browser, as fast as it can, and print one line of JSON.",
     "replay": "Run a saved run again and compare the digest of its trace.",

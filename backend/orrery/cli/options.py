@@ -10,6 +10,7 @@ from orrery.cli.values import Port, Seed
 
 if TYPE_CHECKING:
     from orrery.cluster import ClusterConfig
+    from orrery.lessons.format import Lesson
     from orrery.lessons.reading import LessonFile
     from orrery.scheduler.custom.loading import PluginFile
 
@@ -41,6 +42,14 @@ def plugin_option(function: F) -> F:
         "--scheduler-plugin", "plugins", type=click.Path(path_type=Path), metavar="FILE", multiple=True,
         help="A Python file with your own scheduler plugins. They are added to the first profile, unless the "
         "scheduler's configuration names them. The file runs with your rights.",
+    )
+    return option(function)  # type: ignore[no-any-return]
+
+
+def lessons_option(function: F) -> F:
+    option: Any = click.option(
+        "--lesson", "lessons", type=click.Path(path_type=Path), metavar="FILE", multiple=True,
+        help="A lesson of your own, for the page's list of lessons. May be repeated.",
     )
     return option(function)  # type: ignore[no-any-return]
 
@@ -97,6 +106,16 @@ def read_lesson(path: Path) -> "LessonFile":
         return built_in(str(path)) if str(path) in BUILT_IN and not path.is_file() else load(path)
     except OSError as error:
         raise click.ClickException(f"the lesson {path} cannot be read: {error.strerror}.") from None
+
+
+def checked_lesson(path: Path) -> "Lesson":
+    """That of `--lesson`. Raises ClickException."""
+    from orrery.lessons.reading import LessonError
+
+    try:
+        return read_lesson(path).lesson
+    except LessonError as error:
+        raise click.ClickException(f"--lesson {path}: {error}.") from None
 
 
 def read_config(path: Path | None, plugins: tuple[Path, ...] = ()) -> "ClusterConfig":

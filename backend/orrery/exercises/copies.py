@@ -3,6 +3,7 @@
 import contextlib
 import logging
 import os
+import sys
 from collections.abc import Callable
 from itertools import takewhile
 
@@ -24,7 +25,7 @@ def in_copy(run: ExerciseRun, work: CopyWork) -> str:
         run.kernel.inbox.on_input = lambda item: None
         return work(run)
 
-    if hasattr(os, "fork"):
+    if hasattr(os, "fork") and sys.platform != "emscripten":
         return in_fork(forked)
     copy = ExerciseRun(run.seed, run.config, epoch_s=run.kernel.epoch_s)
     replay_until(copy, run, run.kernel.now_ns, run.kernel.steps)

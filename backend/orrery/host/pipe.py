@@ -3,13 +3,26 @@
 import select
 import socket
 from collections import deque
+from typing import Protocol
 
 PIECE = 256 << 10
 BUSY_BYTES = 64 << 20  # with so much waiting to be sent, the run pauses
 
 
+class RunPipe(Protocol):
+    """`is_closed`: the program at the other end has ended. `is_busy`: it does not take what the run sends."""
+
+    is_closed: bool
+
+    @property
+    def is_busy(self) -> bool: ...
+    def send(self, data: bytes) -> None: ...
+    def flush(self) -> None: ...
+    def close(self) -> None: ...
+
+
 class ProcessPipe:
-    """`is_closed`: the program at the other end has ended."""
+    """A `RunPipe` to another process."""
 
     def __init__(self, address: str) -> None:
         self._socket = socket.socket(socket.AF_UNIX, socket.SOCK_STREAM)

@@ -33,7 +33,7 @@ from orrery.host.checkpoints import Checkpoints, Resumed
 from orrery.host.collector import collect_rarely
 from orrery.host.live_run import LiveRun, SentBatch
 from orrery.host.operations import answer_general, operations_of
-from orrery.host.pipe import ProcessPipe
+from orrery.host.pipe import ProcessPipe, RunPipe
 from orrery.host.protocol import Kind, Messages, pack
 from orrery.host.recording_files import Recorder
 from orrery.host.run_folder import SAME_STEP_NS, Journal, Position, RunFolder
@@ -63,11 +63,13 @@ class Forked(BaseException):
 
 
 class RunProcess:
-    """Plays one run and answers the program at the other end of the pipe. `begin_step` is called before each step."""
+    """Plays one run and answers the program at the other end of the pipe. `begin_step` is called before each step.
+    `forks`: it has an operating system's process to itself."""
 
-    def __init__(self, begin_step: Callable[[], object] = lambda: None) -> None:
+    def __init__(self, begin_step: Callable[[], object] = lambda: None, *, forks: bool = True) -> None:
         self._begin_step = begin_step
-        self._pipe: ProcessPipe
+        self._forks = forks and _can_fork()
+        self._pipe: RunPipe
         self._server: CallServer
         self._left: list[CallServer] = []
         self._opening: OpenCall | None = None
@@ -88,9 +90,14 @@ class RunProcess:
         self._is_near_end = False  # of the replay
         self._problem = ""  # that the program knows
         self._state: Any = None
-        self._checkpoints = Checkpoints(self._release) if _can_fork() else None
+        self._checkpoints = Checkpoints(self._release) if self._forks else None
 
-    def connect(self, pipe: ProcessPipe) -> None:
+    @property
+    def is_prepared(self) -> bool:
+        """Whether it waits with an exercise."""
+        return self._prepared is not None and self._run is None
+
+    def connect(self, pipe: RunPipe) -> None:
         """Answers at this connection. A process that was copied from a checkpoint leaves the clients of the earlier
         run."""
         if self._run is not None:
@@ -121,23 +128,31 @@ class RunProcess:
             self._journal.release()
             self._journal = None
 
-    def serve(self) -> None:
+    def serve(self, pipe: ProcessPipe) -> None:
         """Runs the simulation and answers the server until the connection closes."""
-        while not self._pipe.is_closed:
-            received = self._pipe.receive(self._wait_s())
-            self._begin_step()
-            for message in self._messages.feed(received):
-                self._server.take(message)
-                self._asked_s = monotonic()
-            if self._pipe.is_closed:  # another process may open the run now
-                break
-            if self._replaying is not None:
-                self._replay()
-            elif self._run is not None and self._journal is not None:
-                self._step(self._run, self._journal)
-            self._pipe.flush()
+        while not pipe.is_closed:
+            self.take_turn(pipe.receive(self.wait_s()))
+        self.end()
+
+    def take_turn(self, received: bytes) -> None:
+        """Answers what has arrived, and advances the run. The next turn is due in `wait_s`."""
+        self._begin_step()
+        for message in self._messages.feed(received):
+            self._server.take(message)
+            self._asked_s = monotonic()
+        if self._pipe.is_closed:  # another process may open the run now
+            return
+        if self._replaying is not None:
+            self._replay()
+        elif self._run is not None and self._journal is not None:
+            self._step(self._run, self._journal)
+        self._pipe.flush()
+
+    def end(self) -> None:
         if self._journal is not None:
             self._journal.close()
+        if self._run is not None:
+            self._run.release_recording()
 
     # -- preparing an exercise
 
@@ -155,7 +170,8 @@ class RunProcess:
         except ActionFailed as error:
             call.fail(f"{error.place}: {error}".removeprefix(": "))
         self._server.operations["resume"] = _fork
-        gc.freeze()  # a collection would copy all memory that its copies share
+        if self._forks:
+            gc.freeze()  # a collection would copy all memory that its copies share
 
     # -- opening
 
@@ -251,7 +267,7 @@ class RunProcess:
 
     # -- playing
 
-    def _wait_s(self) -> float:
+    def wait_s(self) -> float:
         """How long to wait for messages."""
         run = self._run
         if run is None:
@@ -311,7 +327,7 @@ class RunProcess:
         """It is this run's turn."""
         self._waits_for_turn = False
         work = due_work(run)
-        if work is not None and _can_fork():
+        if work is not None and self._forks:
             self._side_fork = SideFork(run, work, call, self._release)
             return
         if work is not None:
@@ -413,7 +429,7 @@ def main(address: str, key: str, parent: int) -> None:
         pipe.flush()
         process.connect(pipe)
         try:
-            process.serve()
+            process.serve(pipe)
             _remove_left(address)
             os._exit(0)  # at once, because freeing a whole cluster takes seconds
         except Forked as forked:

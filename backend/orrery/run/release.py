@@ -14,12 +14,15 @@ PACKAGES = (
     "apiserver", "client", "cluster", "controllers", "etcd", "etcd_api", "images", "kernel", "machinery", "node",
     "raft", "run", "scheduler", "terminal", "userland",
 )
+STAMP = "release.txt"  # has the answer in a static site, which has no source
 
 
 @cache
 def release() -> str:
     """The version and a hash of the simulation's source, such as "0.1.0+5f0c2a9b71d3"."""
     home = Path(orrery.__file__).parent
+    if (home / STAMP).exists():
+        return (home / STAMP).read_text()
     found = sha256()
     for package in PACKAGES:
         for file in sorted((home / package).rglob("*")):

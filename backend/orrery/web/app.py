@@ -1,14 +1,12 @@
-"""The FastAPI application: the page, its bundle, /api and the websockets.
+"""The FastAPI application: /api and the websockets. `page.add_page` adds the page and its bundle.
 
 `access.guard` checks every request first.
 """
 
 from collections.abc import Awaitable, Callable
-from pathlib import Path
 
 from fastapi import FastAPI, Request, Response, WebSocket
-from fastapi.responses import HTMLResponse, PlainTextResponse, RedirectResponse
-from fastapi.templating import Jinja2Templates
+from fastapi.responses import PlainTextResponse
 from starlette.exceptions import HTTPException
 
 from orrery import __version__
@@ -30,8 +28,6 @@ from orrery.web.access.routes import router as access_router
 from orrery.web.api import router
 from orrery.web.api.forwarding import ask_run, branch_of
 from orrery.web.errors import add_error_answers
-from orrery.web.page import bundle, preferences, static_folder
-from orrery.web.page_files import PageFiles
 from orrery.web.terminals import REFUSED, Terminals, close_reason
 from orrery.web.viewers import Viewers
 
@@ -43,14 +39,12 @@ POLICY = (
 )
 
 
-def create_app(
+def create_api(
     manager: RunManager, *, hosts: HostNames, people: People, kubeconfig: Callable[[str, str], str],
     conductor: Conductor | None = None, desk: ExerciseDesk | None = None,
 ) -> FastAPI:
     """`kubeconfig` gets the name by which the client has reached this server, and a branch."""
     app = FastAPI(title="Orrery", version=__version__, docs_url=None, redoc_url=None, openapi_url=None)
-    static = static_folder()
-    templates = Jinja2Templates(Path(__file__).parent / "templates")
     app.state.manager = manager
     privacy = Privacy(lambda branch_id: manager.branches.get(branch_id))
     viewers = Viewers(manager, MAX_VIEWERS, privacy)
@@ -61,7 +55,7 @@ def create_app(
         branch = manager.branches.get(branch_id or MAIN)
         return branch.owner if branch is not None else None
 
-    guard = Guard(hosts, people, owner_of)
+    guard = app.state.guard = Guard(hosts, people, owner_of)
     guard.is_voting, guard.privacy = lambda: manager.is_voting, privacy
     conductor = conductor or Conductor(manager, Shelf(), ClassroomFile(None), has_class=people.is_class)
     desk = desk or ExerciseDesk(manager, conductor)
@@ -76,21 +70,6 @@ def create_app(
         if is_https(request):  # behind a proxy
             response.headers.setdefault("strict-transport-security", "max-age=31536000")
         return response
-
-    @app.get("/", response_class=HTMLResponse)
-    async def page(request: Request) -> Response:
-        language, theme = preferences(request)
-        known = {"bundle": bundle(static), "version": __version__, "language": language, "theme": theme}
-        response = templates.TemplateResponse(request, "page.html", known)
-        guard.give_token(request, response)
-        if people.is_class:
-            lessons.give_voter_cookie(request, response)
-        return response
-
-    @app.get("/explain")
-    async def explain_page() -> Response:
-        """A short address of the explain view."""
-        return RedirectResponse("./#/explain")
 
     @app.get("/healthz")
     async def healthz() -> dict[str, str]:
@@ -117,7 +96,6 @@ def create_app(
     app.include_router(lessons.router(conductor, viewers))
     app.include_router(exercises.router(manager, desk, people))
     app.include_router(router(manager))
-    app.mount("/static", PageFiles(directory=static), name="static")
     add_error_answers(app)
     if hosts.public_url is not None:
         app.add_middleware(BehindProxy, url=hosts.public_url)

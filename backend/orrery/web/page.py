@@ -1,13 +1,44 @@
-"""What the page's HTML needs: the bundle's files, and the person's language and theme."""
+"""The page's HTML, with the bundle's files and the person's language and theme."""
 
 import json
 from importlib.resources import files
 from pathlib import Path
 from typing import Any
 
-from fastapi import Request
+from fastapi import FastAPI, Request, Response
+from fastapi.responses import HTMLResponse, RedirectResponse
+from fastapi.templating import Jinja2Templates
+
+from orrery import __version__
+from orrery.web.access.guard import Guard
+from orrery.web.lessons import give_voter_cookie
+from orrery.web.page_files import PageFiles
 
 ENTRY = "src/main.ts"
+TEMPLATES = Path(__file__).parent / "templates"
+
+
+def add_page(app: FastAPI) -> None:
+    """To an application of `create_api`."""
+    static, templates = static_folder(), Jinja2Templates(TEMPLATES)
+    guard: Guard = app.state.guard
+
+    @app.get("/", response_class=HTMLResponse)
+    async def page(request: Request) -> Response:
+        language, theme = preferences(request)
+        known = {"bundle": bundle(static), "version": __version__, "language": language, "theme": theme, "files": "."}
+        response = templates.TemplateResponse(request, "page.html", known)
+        guard.give_token(request, response)
+        if guard.people.is_class:
+            give_voter_cookie(request, response)
+        return response
+
+    @app.get("/explain")
+    async def explain_page() -> Response:
+        """A short address of the explain view."""
+        return RedirectResponse("./#/explain")
+
+    app.mount("/static", PageFiles(directory=static), name="static")
 
 
 def static_folder() -> Path:

@@ -28,12 +28,13 @@ from orrery.pace.controller import Mode
 from orrery.web.access.hosts import EVERY_ADDRESS, LOOPBACK_NAMES, HostNames, listening_address
 from orrery.web.access.people import People
 from orrery.web.access.public_url import PublicUrl
-from orrery.web.app import create_app
+from orrery.web.app import create_api
 from orrery.web.client_certificates import CertificateProtocol, accept_certificates
 from orrery.web.etcd.servers import EtcdServers
 from orrery.web.gateway import Gateway
 from orrery.web.idle_connections import IdleTimeoutProtocol
 from orrery.web.kubeconfig import kubeconfig, person_name
+from orrery.web.page import add_page
 from orrery.web.pki import Credentials, credentials, person_certificate, state_folder
 from orrery.web.streams.protocol import StreamProtocol
 
@@ -107,7 +108,8 @@ async def serve(
     classroom = ClassroomFile(state_folder() / f"lessons-{options.port}.json")
     conductor = Conductor(manager, Shelf(options.lessons), classroom, has_class=options.is_class)
     desk = ExerciseDesk(manager, conductor)
-    app = create_app(manager, hosts=hosts, people=people, kubeconfig=kubeconfig_at, conductor=conductor, desk=desk)
+    app = create_api(manager, hosts=hosts, people=people, kubeconfig=kubeconfig_at, conductor=conductor, desk=desk)
+    add_page(app)
     page = _page_server(app, options)
     gateway = Gateway(
         desk.for_clients, secrets.token, owner_of, people.shown, ca_pem=secrets.ca_pem,

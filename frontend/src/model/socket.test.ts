@@ -26,7 +26,6 @@ function connect() {
   const frames: ServerFrame[] = [];
   let seq: number | null = null;
   const socket = new FrameSocket(
-    'ws://x/ws',
     { hello: () => ({ type: 'hello', run: 'r', seq }), frame: (frame) => { frames.push(frame); if ('seq' in frame) seq = frame.seq; }, state: (s) => states.push(s) },
     () => new FakeSocket() as unknown as WebSocket,
   );

@@ -3,6 +3,17 @@ import type { Hello, PageVisibility, ServerFrame } from '../wire';
 
 export type ConnectionState = 'connecting' | 'open' | 'lost';
 
+/** What the page uses of a WebSocket. */
+export interface PageSocket {
+  readonly readyState: number;
+  binaryType: BinaryType;
+  onopen: ((event: Event) => void) | null;
+  onmessage: ((event: MessageEvent) => void) | null;
+  onclose: ((event: CloseEvent) => void) | null;
+  send(text: string): void;
+  close(): void;
+}
+
 export interface SocketHooks {
   hello: () => Hello;
   frame: (frame: ServerFrame) => void;
@@ -11,9 +22,6 @@ export interface SocketHooks {
 
 const FIRST_DELAY_MS = 250;
 const LAST_DELAY_MS = 4000;
-
-/** Whether this browser can read compressed frames. */
-export const canUnpack = typeof DecompressionStream !== 'undefined';
 
 function unpacked(data: ArrayBuffer): Promise<string> {
   // Not through a Blob, which would travel to the browser's main process and back.
@@ -27,7 +35,7 @@ function unpacked(data: ArrayBuffer): Promise<string> {
 }
 
 export class FrameSocket {
-  private socket: WebSocket | null = null;
+  private socket: PageSocket | null = null;
   private timer: ReturnType<typeof setTimeout> | null = null;
   private delayMs = FIRST_DELAY_MS;
   private closed = false;
@@ -35,14 +43,13 @@ export class FrameSocket {
   private seen = true;
 
   constructor(
-    private readonly url: string,
     private readonly hooks: SocketHooks,
-    private readonly make: (url: string) => WebSocket = (address) => new WebSocket(address),
+    private readonly make: () => PageSocket,
   ) {}
 
   open(): void {
     this.closed = false;
-    const socket = this.make(this.url);
+    const socket = this.make();
     this.socket = socket;
     this.ready = false;
     socket.onopen = () => {

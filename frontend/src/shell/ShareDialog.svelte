@@ -4,6 +4,7 @@
   import Facts from '../parts/Facts.svelte';
   import Icon from '../parts/Icon.svelte';
   import { readTextFile } from '../model/textFile';
+  import { saveLinked } from '../saving/serverFile';
   import { api } from '../state/api';
   import { currentBranch } from '../state/currentBranch.svelte';
   import { clockText } from '../text/format';
@@ -70,7 +71,7 @@
       {:else}
         <p class="leading-wide grow">{t('share.long', { count: link.inputs })}</p>
       {/if}
-      <a class="button" href={currentBranch.path('/api/run/file')} download data-testid="share-file">{t('share.file')}</a>
+      <a class="button" href={currentBranch.path('/api/run/file')} download onclick={saveLinked} data-testid="share-file">{t('share.file')}</a>
     </div>
   {/if}
   <h3 data-need="branch">{t('share.open')}</h3>

@@ -3,6 +3,7 @@
   import AccessTools from '../access/AccessTools.svelte';
   import Dropdown from '../parts/Dropdown.svelte';
   import Icon from '../parts/Icon.svelte';
+  import { saveLinked } from '../saving/serverFile';
   import { currentBranch } from '../state/currentBranch.svelte';
   import { route } from '../state/route.svelte';
   import { settings } from '../state/settings.svelte';
@@ -56,7 +57,7 @@
         <button class="list-row" data-testid={id} data-need={need} aria-pressed={isOn?.()} onclick={run}><Icon name={icon} />{t(word)}</button>
       {/each}
       {#if access.view.is_class}
-        <a class="list-row text-ink" href={currentBranch.path('/api/kubeconfig')} download="orrery.kubeconfig" data-need="act" data-testid="kubeconfig"><Icon name="save" />{t('access.kubeconfig')}</a>
+        <a class="list-row text-ink" href={currentBranch.path('/api/kubeconfig')} download="orrery.kubeconfig" onclick={saveLinked} data-need="act" data-testid="kubeconfig"><Icon name="save" />{t('access.kubeconfig')}</a>
       {/if}
     </Dropdown>
   </div>

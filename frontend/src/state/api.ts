@@ -10,6 +10,7 @@ import type {
 } from '../wire';
 import { localize } from '../text/index.svelte';
 import { currentBranch } from './currentBranch.svelte';
+import { ask } from './server';
 
 export class ApiError extends Error {
   constructor(
@@ -21,24 +22,26 @@ export class ApiError extends Error {
   }
 }
 
-async function send<T>(method: 'GET' | 'POST', path: string, body: unknown, branch: string | undefined): Promise<T> {
+/** The answer at an address, if it is no refusal. */
+export async function serverFile(...request: Parameters<typeof ask>): Promise<Response> {
   let response: Response;
   try {
-    response = await fetch(currentBranch.path(path, branch), {
-      method,
-      headers: body === undefined ? {} : { 'content-type': 'application/json' },
-      ...(body === undefined ? {} : { body: JSON.stringify(body) }),
-    });
+    response = await ask(...request);
   } catch {
     throw new ApiError('', 0);
   }
-  const text = await response.text();
-  const data: unknown = parse(text);
-  if (!response.ok) {
-    const { message, field } = errorOf(data);
-    throw new ApiError(message || `HTTP ${response.status}`, response.status, field);
-  }
-  return data as T;
+  if (response.ok) return response;
+  const { message, field } = errorOf(parse(await response.text()));
+  throw new ApiError(message || `HTTP ${response.status}`, response.status, field);
+}
+
+async function send<T>(method: 'GET' | 'POST', path: string, body: unknown, branch: string | undefined): Promise<T> {
+  const response = await serverFile(currentBranch.path(path, branch), {
+    method,
+    headers: body === undefined ? {} : { 'content-type': 'application/json' },
+    ...(body === undefined ? {} : { body: JSON.stringify(body) }),
+  });
+  return parse(await response.text()) as T;
 }
 
 function parse(text: string): unknown {

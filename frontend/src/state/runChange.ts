@@ -21,6 +21,7 @@ interface Shown {
 /** What has happened if a snapshot is not what the user expects. */
 export function runChange({ run, wanted, lost }: Shown, next: RecordSnapshot): RunChange | null {
   const isGone = next.run.branch !== wanted;
+  if (run?.id === '' && !isGone) return null; // a recording has played until the cluster was live
   if (run?.id === next.run.id) return lost && run.process !== next.run.process ? { kind: 'continued', restarted: true } : null;
   if (!isGone && run?.branch !== next.run.branch) return null; // the user has changed to this branch
   return { kind: isGone && !lost ? 'closed' : 'replaced', restarted: lost, earlier: run?.id };

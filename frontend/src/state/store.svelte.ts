@@ -9,7 +9,7 @@ import { SvelteMap } from 'svelte/reactivity';
 import { type Band, bandsOf, type FirstLeader, firstLeaderOf } from '../model/bands';
 import { Playback } from '../model/playback';
 import { Recording, ShownMessages } from '../model/recording';
-import { canUnpack, type ConnectionState, FrameSocket } from '../model/socket';
+import { type ConnectionState, FrameSocket } from '../model/socket';
 import { Table as Records } from '../model/table';
 import type { Cursor, Timeline } from '../model/timeline';
 import { api } from './api';
@@ -17,7 +17,7 @@ import { currentBranch } from './currentBranch.svelte';
 import { CALM_MS } from './frames';
 import { type RunChange, runChange } from './runChange';
 import type { AnyRecord, Batch, BranchView, Mark, Pace, PlayingLesson, PresenterView, RecordOf, RecordType, RunInfo, ServerFrame, RecordSnapshot } from '../wire';
-import { socketUrl } from './server';
+import { openSocket, takesPacked } from './server';
 
 export type Table<T extends RecordType> = ReadonlyMap<string, RecordOf<T>>;
 /** May return how many milliseconds its next frame can wait; what moves returns 0. */
@@ -148,19 +148,19 @@ export class Store {
     return () => this.resets.delete(listener);
   }
 
-  connect(url = socketUrl('/ws')): void {
-    this.socket = new FrameSocket(url, {
+  connect(): void {
+    this.socket = new FrameSocket({
       hello: () => {
         this.silent = []; // the server says it again
         this.awaitsLesson = true;
-        return { type: 'hello', run: this.run?.id ?? null, seq: this.seq, branch: currentBranch.id, packs: canUnpack };
+        return { type: 'hello', run: this.run?.id ?? null, seq: this.seq, branch: currentBranch.id, packs: takesPacked };
       },
       frame: (frame) => this.take(frame),
       state: (state) => {
         if (this.connection !== state) this.connection = state;
         if (state === 'lost') this.lost = true;
       },
-    });
+    }, () => openSocket('/ws', currentBranch.id === 'main'));
     this.socket.open();
     document.addEventListener('visibilitychange', this.tellSeen);
     this.tellSeen();

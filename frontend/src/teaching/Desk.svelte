@@ -2,6 +2,7 @@
   /** The presenter's own window: notes, the next step, the clock, the votes and the roster. */
   import { onMount, untrack } from 'svelte';
   import { access } from '../access/access.svelte';
+  import { saveLinked } from '../saving/serverFile';
   import { attempt } from '../shell/actions';
   import LanguageButton from '../shell/LanguageButton.svelte';
   import Toasts from '../shell/Toasts.svelte';
@@ -107,7 +108,7 @@
           <p data-testid="desk-next">{desk.next ? localize(desk.next) : t('teach.end')}</p>
         </section>
         {#if !playing.exercise}<RosterPanel quiet />{/if}
-        <a class="text-brass text-16" href={serverUrl(`/api/lesson/votes.csv?lang=${settings.language}`)} download>{t('teach.csv')}</a>
+        <a class="text-brass text-16" href={serverUrl(`/api/lesson/votes.csv?lang=${settings.language}`)} download onclick={saveLinked}>{t('teach.csv')}</a>
       </div>
     </div>
     <LessonTools {playing} />

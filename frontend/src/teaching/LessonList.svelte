@@ -2,6 +2,7 @@
   /** The lessons, above the scenes. */
   import { Loader } from '../inspector/loader.svelte';
   import Icon from '../parts/Icon.svelte';
+  import { saveLinked } from '../saving/serverFile';
   import { COMMANDS } from '../shell/commands';
   import { api } from '../state/api';
   import { route } from '../state/route.svelte';
@@ -25,7 +26,7 @@
 
 <div class="aligned wrapping gap-8 pad-4-0" data-need="present">
   <h3 class="aligned text-brass gap-8 grow"><Icon name="projector" size={1.25} />{t('teach.lessons')}</h3>
-  {#if loader.value?.has_votes}<a class="button text-ink" href={serverUrl(`/api/lesson/votes.csv?lang=${settings.language}`)} download data-testid="votes-csv"><Icon name="save" size={1.1} />{t('teach.csv')}</a>{/if}
+  {#if loader.value?.has_votes}<a class="button text-ink" href={serverUrl(`/api/lesson/votes.csv?lang=${settings.language}`)} download onclick={saveLinked} data-testid="votes-csv"><Icon name="save" size={1.1} />{t('teach.csv')}</a>{/if}
   <button class="button" data-testid="lesson-open" onclick={() => picker.click()}><Icon name="file" size={1.1} />{t('teach.openFile')}</button>
   <button class="button" data-testid="lesson-record" onclick={COMMANDS.record.run}><Icon name="plus" size={1.1} />{t('teach.record')}</button>
   <input type="file" accept=".yaml,.yml,.json" hidden bind:this={picker} onchange={picked} data-testid="lesson-file" />

@@ -4,11 +4,10 @@ import { attempt } from '../shell/actions';
 import { api } from '../state/api';
 import { currentBranch } from '../state/currentBranch.svelte';
 import { route } from '../state/route.svelte';
+import { DESK } from '../state/server';
 import { store } from '../state/store.svelte';
 import { exercise } from '../views/exercises/exercise.svelte';
 import type { LessonRequest } from '../wire';
-
-export const DESK = '#/presenter';
 
 class Teaching {
   /** This window is the presenter's own, with notes and clock. */

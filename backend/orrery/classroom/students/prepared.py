@@ -11,7 +11,6 @@ import time
 from typing import NamedTuple
 
 from orrery.branches.connection import RunCallFailed, RunLost
-from orrery.branches.memory import is_enough_for_a_branch
 from orrery.branches.run_manager import RunManager
 from orrery.branches.run_process import ProcessLink
 from orrery.exercises.hand_in import HandedAttempt
@@ -98,7 +97,7 @@ class PreparedClusters:
 
     def tidy(self) -> None:
         """Ends what is not needed or does not fit, and begins what is expected."""
-        now_s, has_memory = time.monotonic(), is_enough_for_a_branch(MOST_KEPT // 2)
+        now_s, has_memory = time.monotonic(), self._manager.processes.has_room(MOST_KEPT // 2)
         done = sorted((each for each in self._kept if each.task.done()), key=lambda each: -each.needed_s)
         for at, each in enumerate(done):
             kept_s = KEPT_S if has_memory and at < MOST_KEPT else 1.0  # until its copy is made

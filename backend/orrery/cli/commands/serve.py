@@ -17,19 +17,19 @@ import click
 from orrery.branches.first_process import begin as first_process_of_runs
 from orrery.cli.options import (
     PAGE_PORT,
+    checked_lesson,
     config_option,
     data_option,
+    lessons_option,
     plugin_option,
     ray_option,
     read_config,
-    read_lesson,
     seed_option,
 )
 from orrery.cli.start_message import log_actions, tell_addresses, tell_presenter
 from orrery.cli.values import ByteSize, EtcdPorts, HostName, PageUrl, Port
 
 if TYPE_CHECKING:
-    from orrery.lessons.format import Lesson
     from orrery.remote.machines import ClusterProcesses
     from orrery.web.access.public_url import PublicUrl
 
@@ -43,8 +43,7 @@ MAX_EXIT_S = 1.5  # from the signal to the end
 @seed_option
 @click.option("--class", "is_class", is_flag=True,
               help="For a class: others can watch and act in branches of their own. Only you can change the main run.")
-@click.option("--lesson", "lessons", type=click.Path(path_type=Path), metavar="FILE", multiple=True,
-              help="A lesson of your own, for the page's list of lessons. May be repeated.")
+@lessons_option
 @click.option("--host", help="The address to listen on. With 0.0.0.0 other machines can connect.  "
               "[default: 127.0.0.1; with --class 0.0.0.0]")
 @click.option("--port", type=Port(), default=PAGE_PORT, show_default=True, help="The port of the page.")
@@ -121,8 +120,8 @@ def command(
         host, port, kube_port, etcd_ports, pace, etcd_host or loopback_for(host), allowed_hosts, is_class,
         data=None if no_data else usable_data_folder(data), data_most_bytes=data_limit, new=new,
         run_memory=run_memory,
-        checkpoint_memory=checkpoint_memory, first_process=first_process, lessons=tuple(map(_lesson, lessons)),
-        public_url=public_url,
+        checkpoint_memory=checkpoint_memory, first_process=first_process,
+        lessons=tuple(map(checked_lesson, lessons)), public_url=public_url,
     )
     page = _OpenOnce(open_page)
 
@@ -140,15 +139,6 @@ def command(
         on_signal=_exit_soon, on_secret=lambda secret: page.open(tell_presenter(options, secret)),
         processes=_machines(ray) if ray else None,
     ))
-
-
-def _lesson(path: Path) -> "Lesson":
-    from orrery.lessons.reading import LessonError
-
-    try:
-        return read_lesson(path).lesson
-    except LessonError as error:
-        raise click.ClickException(f"--lesson {path}: {error}.") from None
 
 
 def _check_ports(host: str, port: int, kube_port: int, etcd_ports: tuple[int, ...]) -> None:

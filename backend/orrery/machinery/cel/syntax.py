@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import re
 from functools import cache
-from importlib.resources import files
+from importlib.util import find_spec
+from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from orrery.machinery.cel.places import located
@@ -40,10 +41,17 @@ def _parser() -> Lark:
     from lark import Lark  # building the parser takes half a second, so not before an expression is used
 
     return Lark(
-        files("celpy").joinpath("cel.lark").read_text("utf-8") + _ADDITIONS, parser="lalr", start="expr",
-        priority="invert",
+        _grammar() + _ADDITIONS, parser="lalr", start="expr", priority="invert",
         propagate_positions=True, maybe_placeholders=False, lexer_callbacks={"IDENT": _keyword},
     )
+
+
+def _grammar() -> str:
+    """Without importing the package, which needs libraries that a browser does not have."""
+    package = find_spec("celpy")
+    if package is None or package.origin is None:
+        raise ImportError("the package cel-python is missing: install Orrery again")
+    return Path(package.origin).with_name("cel.lark").read_text("utf-8")
 
 
 def _keyword(token: Token) -> Token:

@@ -4,6 +4,7 @@
   import Dialog from '../../parts/Dialog.svelte';
   import Dropdown from '../../parts/Dropdown.svelte';
   import Icon from '../../parts/Icon.svelte';
+  import { saveLinked } from '../../saving/serverFile';
   import { attempt } from '../../shell/actions';
   import { type Api, apiOf } from '../../state/api';
   import { currentBranch } from '../../state/currentBranch.svelte';
@@ -83,7 +84,7 @@
   </div>
   {#snippet actions()}
     <button class="button" onclick={() => (dialogs.kubectl = false)}>{t('toast.close')}</button>
-    <a class="button primary" href={currentBranch.path('/api/kubeconfig')} download="orrery.kubeconfig" data-testid="exercise-kubeconfig"><Icon name="save" />{t('access.kubeconfig')}</a>
+    <a class="button primary" href={currentBranch.path('/api/kubeconfig')} download="orrery.kubeconfig" onclick={saveLinked} data-testid="exercise-kubeconfig"><Icon name="save" />{t('access.kubeconfig')}</a>
   {/snippet}
 </Dialog>
 {#if dialogs.handIn}<HandInDialog exam={attempts.examOf(record.exercise)?.id} bind:open={dialogs.handIn} />{/if}

@@ -4,7 +4,8 @@ import { Terminal } from '@xterm/xterm';
 import { tick } from 'svelte';
 import { inThePresent } from '../../shell/branches';
 import { currentBranch } from '../../state/currentBranch.svelte';
-import { socketUrl } from '../../state/server';
+import type { PageSocket } from '../../model/socket';
+import { openSocket } from '../../state/server';
 import { settings } from '../../state/settings.svelte';
 import { store } from '../../state/store.svelte';
 import { t } from '../../text/index.svelte';
@@ -39,7 +40,7 @@ export class Shell {
   private readonly term: Terminal;
   private readonly fitter = new FitAddon();
   private readonly editor = new Editor(kept());
-  private socket: WebSocket | null = null;
+  private socket: PageSocket | null = null;
   private closed = false;
   private opened = false;
   private prompt = '';
@@ -139,7 +140,7 @@ export class Shell {
   private connect(): void {
     this.branch = currentBranch.id;
     const query = new URLSearchParams({ lang: settings.language, branch: currentBranch.id });
-    const socket = new WebSocket(socketUrl(`/ws/terminal?${query.toString()}`));
+    const socket = openSocket(`/ws/terminal?${query.toString()}`);
     this.socket = socket;
     socket.onmessage = (event: MessageEvent<string>) => this.take(JSON.parse(event.data) as Frame);
     socket.onclose = (event) => {

@@ -1,10 +1,8 @@
-"""The `orjson` of the worker gives the same results as the real one."""
+"""The `orjson` of a static site gives the same results as the real one."""
 
-import importlib.util
 from collections.abc import Callable
 from dataclasses import dataclass
 from enum import Enum, IntEnum, StrEnum
-from pathlib import Path
 from typing import Any, NamedTuple
 
 import orjson
@@ -12,12 +10,8 @@ import pytest
 from hypothesis import example, given
 from hypothesis import strategies as st
 
+from orrery.in_browser.replacements import orjson as ours
 from orrery.kernel.trace import TraceEvent, event
-
-SPEC = importlib.util.spec_from_file_location("orjson_of_worker", Path(__file__).parent / "modules" / "orjson.py")
-assert SPEC is not None and SPEC.loader is not None
-ours: Any = importlib.util.module_from_spec(SPEC)
-SPEC.loader.exec_module(ours)
 
 OPTIONS = ("OPT_APPEND_NEWLINE", "OPT_INDENT_2", "OPT_NON_STR_KEYS", "OPT_PASSTHROUGH_SUBCLASS", "OPT_SORT_KEYS")
 

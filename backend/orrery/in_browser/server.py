@@ -1,0 +1,113 @@
+"""The server behind a page that has none. The worker calls `BrowserServer`, and passes on what that tells `page`."""
+
+import asyncio
+from collections.abc import Coroutine
+from pathlib import Path
+from typing import Any, Protocol
+
+import orjson
+
+from orrery.branches.branch import MAIN
+from orrery.branches.run_manager import RunManager
+from orrery.branches.run_store import RunStore
+from orrery.classroom.conductor import Conductor
+from orrery.classroom.shelf import Shelf
+from orrery.classroom.students.desk import ExerciseDesk
+from orrery.classroom.teaching import ClassroomFile
+from orrery.host.collector import collect_rarely
+from orrery.host.refusals import Refusal
+from orrery.in_browser.exchanges import HOST, PageSocket, answer
+from orrery.in_browser.keeping import KeptFiles
+from orrery.in_browser.settings import SiteSettings
+from orrery.in_browser.tasks import RunTasks
+from orrery.kernel import localized
+from orrery.web.access.hosts import HostNames
+from orrery.web.access.people import People
+from orrery.web.app import create_api
+
+DATA_BYTES = 100 << 20  # the data folder is in the tab's memory
+TAB_BYTES = 4 << 30  # what WebAssembly can address
+LOOK_S = 0.2
+
+
+class PageEnd(Protocol):
+    """`number` is that of the page's request or websocket."""
+
+    def restoring(self, share: float) -> None: ...
+    def reply(self, number: str, status: int, headers: str, body: bytes) -> None: ...
+    def text(self, number: str, text: str) -> None: ...
+    def closed(self, number: str, code: int, reason: str) -> None: ...
+
+
+class BrowserServer:
+    """`settings`: `SiteSettings` as JSON. `folder` has the files that were kept from the last visit."""
+
+    def __init__(self, settings: str, folder: str, page: PageEnd) -> None:
+        collect_rarely()
+        given, data = SiteSettings.model_validate_json(settings), Path(folder)
+        store = RunStore(data, DATA_BYTES)
+        self._page = page
+        self._manager = manager = RunManager(
+            given.run.seed, given.run.cluster(), store, checkpoint_memory=0, processes=RunTasks(), run_memory=TAB_BYTES
+        )
+        classroom = ClassroomFile(data / "lessons.json")
+        self._conductor = Conductor(manager, Shelf(given.lessons), classroom, has_class=False)
+        self._desk = ExerciseDesk(manager, self._conductor)
+        self._app = create_api(
+            manager, hosts=HostNames(HOST), people=People(is_class=False), kubeconfig=_no_kubeconfig,
+            conductor=self._conductor, desk=self._desk,
+        )
+        self._kept = KeptFiles(data)
+        self._sockets: dict[str, PageSocket] = {}
+        self._tasks: set[asyncio.Task[None]] = set()
+
+    async def start(self) -> None:
+        """Returns when the cluster is live: a new one, or that of the last visit."""
+        manager = self._manager
+        await manager.start()
+        while manager.branches[MAIN].state != "ready":
+            self._page.restoring(manager.branches[MAIN].progress)
+            await asyncio.sleep(LOOK_S)
+        self._conductor.resume(new=False)
+        self._desk.load()
+        self._begin(self._desk.run())
+
+    def request(self, number: str, method: str, address: str, body: str) -> None:
+        async def reply() -> None:
+            status, headers, data = await answer(self._app, method, address, body.encode(errors="replace"))
+            self._page.reply(number, status, orjson.dumps(headers).decode(), data)
+
+        self._begin(reply())
+
+    def open(self, number: str, address: str) -> None:
+        def end(code: int, reason: str) -> None:
+            del self._sockets[number]
+            self._page.closed(number, code, reason)
+
+        socket = self._sockets[number] = PageSocket(lambda text: self._page.text(number, text), end)
+        self._begin(socket.serve(self._app, address))
+
+    def send(self, number: str, text: str) -> None:
+        if number in self._sockets:
+            self._sockets[number].send(text)
+
+    def close(self, number: str) -> None:
+        if number in self._sockets:
+            self._sockets[number].close()
+
+    def changes(self) -> dict[str, bytes | None]:
+        return self._kept.changes()
+
+    def _begin(self, work: Coroutine[Any, Any, None]) -> None:
+        task = asyncio.ensure_future(work)
+        self._tasks.add(task)
+        task.add_done_callback(self._tasks.discard)
+
+
+def _no_kubeconfig(name: str, branch: str) -> str:
+    raise Refusal(404, localized(
+        "this cluster runs in your browser, where your own kubectl cannot reach it: use the page's terminal, or "
+        "install Orrery, start 'orrery serve' and open your run or hand-in there",
+        "이 클러스터는 브라우저 안에서 실행되어 내 kubectl로는 접속할 수 없습니다. 페이지의 터미널을 쓰거나, Orrery를 "
+        "설치해 orrery serve로 시작한 뒤 실행이나 제출 파일을 여세요.",
+    ))

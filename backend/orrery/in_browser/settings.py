@@ -1,0 +1,16 @@
+"""What `orrery site` tells the server in the browser."""
+
+from orrery.lessons.format import Lesson
+from orrery.records.base import Model
+from orrery.run.documents import RunDocument
+
+
+class SiteSettings(Model):
+    """`run`: the seed and the cluster with which a visitor begins. `lessons`: besides the built-in ones."""
+
+    run: RunDocument
+    lessons: tuple[Lesson, ...] = ()
+
+    def text(self) -> str:
+        lessons = ",".join(each.model_dump_json(by_alias=True, exclude_defaults=True) for each in self.lessons)
+        return f'{{"run":{self.run.model_dump_json()},"lessons":[{lessons}]}}'

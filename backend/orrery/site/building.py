@@ -1,0 +1,83 @@
+"""The folder of a site.
+
+    index.html         the only file whose name stays when its contents change, besides:
+    service-worker.js  keeps the site for use without a network
+    files-HASH/        everything else, so that a page never mixes files of two versions
+
+An update keeps the folder of the version before it, for pages that are still open.
+"""
+
+import hashlib
+import json
+import re
+import shutil
+from pathlib import Path
+
+from jinja2 import Environment, FileSystemLoader, select_autoescape
+
+from orrery import __version__
+from orrery.in_browser.settings import SiteSettings
+from orrery.site.licences import OF_THE_PAGE, licences
+from orrery.site.opening import opening
+from orrery.site.packs import LOADER, STANDARD, Files, python_files
+from orrery.site.parts import Say, SiteError, site_parts
+from orrery.web.page import TEMPLATES, bundle, static_folder
+
+OF_PYODIDE = ("pyodide.mjs", "pyodide.asm.mjs", "pyodide.asm.wasm", "pyodide-lock.json")
+INDEX, SERVICE_WORKER = "index.html", "service-worker.js"
+VERSION = re.compile(r"files-[0-9a-f]{12}")
+OWN_TEMPLATES = Path(__file__).parent / "templates"
+
+
+def build_site(folder: Path, settings: SiteSettings, say: Say) -> int:
+    """Returns the site's size in bytes. Raises SiteError, BootFailure and OSError."""
+    earlier = _earlier_version(folder)
+    static = static_folder()
+    page = bundle(static)
+    if page is None or not (static / OF_THE_PAGE).exists():
+        raise SiteError("the browser bundle is not built: run 'make setup', or install Orrery with 'pip install .'")
+    files = {"opening.json": opening(settings.run)} | _files(settings, static, say)
+    templates = Environment(loader=FileSystemLoader([OWN_TEMPLATES, TEMPLATES]), autoescape=select_autoescape())
+    sources = [path.read_bytes() for path in sorted((*OWN_TEMPLATES.iterdir(), *TEMPLATES.iterdir()))]
+    version = f"files-{hashlib.sha256(b''.join((*sources, *files.values()))).hexdigest()[:12]}"
+    index = templates.get_template("site.html").render(bundle=page, version=__version__, files=f"./{version}")
+    files[INDEX] = index.encode()
+    for name, data in files.items():
+        (folder / version / name).parent.mkdir(parents=True, exist_ok=True)
+        (folder / version / name).write_bytes(data)
+    (folder / ".nojekyll").touch()  # GitHub Pages would leave out names that begin with "_"
+    worker = templates.get_template(SERVICE_WORKER).render(version=version, names=sorted(files))
+    (folder / SERVICE_WORKER).write_text(worker, encoding="utf-8")
+    (folder / INDEX).write_text(index, encoding="utf-8")
+    for path in folder.iterdir():
+        if VERSION.fullmatch(path.name) and earlier != version and path.name not in (version, earlier):
+            shutil.rmtree(path)
+    return sum(map(len, files.values()))
+
+
+def _earlier_version(folder: Path) -> str:
+    """ "" if there is none. Raises SiteError if the folder has another site."""
+    if not (folder / INDEX).exists():
+        return ""
+    found = re.search(f'data-site="./({VERSION.pattern})/"', (folder / INDEX).read_text("utf-8", errors="replace"))
+    if found is None:
+        raise SiteError(f"{folder} has an {INDEX} that Orrery has not written: choose another folder")
+    return found[1]
+
+
+def _files(settings: SiteSettings, static: Path, say: Say) -> Files:
+    parts = site_parts(say)
+    python = python_files(parts, settings.text(), say)
+    files = {
+        **{f"static/{path.relative_to(static).as_posix()}": path.read_bytes()
+           for path in sorted(static.rglob("*")) if path.is_file() and not path.name.startswith(".")},
+        **{f"pyodide/{name}": (parts.pyodide / name).read_bytes() for name in OF_PYODIDE},
+        **{f"python/{name}.pack": data for name, data in python.packs.items()},
+        f"pyodide/{STANDARD}": python.standard, "licences.txt": licences(parts, static).encode(),
+        "still.js": (OWN_TEMPLATES / "still.js").read_bytes(),
+    }
+    start = {
+        "loader": LOADER.read_text(), "settings": settings.text(), "packs": list(python.packs),
+        "first": {name: len(python.packs[name]) for name in python.first},
+    }
+    return files | {"start.json": json.dumps(start).encode()}

@@ -1,0 +1,41 @@
+"""The licences of everything that a site contains, as one text."""
+
+import json
+from collections.abc import Iterator
+from importlib.metadata import Distribution, distribution, distributions
+from pathlib import Path
+
+from orrery.site.parts import SiteParts
+
+OF_THE_PAGE = "build/licences.md"  # in the static folder; the bundler writes it
+NAMES = ("licen", "copying", "notice", "authors")
+
+
+def licences(parts: SiteParts, static: Path) -> str:
+    wheels = sorted(distributions(path=[str(parts.wheels)]), key=lambda each: each.name)
+    sections = [*map(_of_distribution, (distribution("orrery"), distribution("pyyaml"), *wheels)), _of_pyodide(parts)]
+    return "\n\n".join((*sections, (static / OF_THE_PAGE).read_text(encoding="utf-8")))
+
+
+def _of_distribution(found: Distribution) -> str:
+    named = found.metadata.get("License-Expression") or found.metadata.get("License") or ""
+    return "\n\n".join((f"## {found.name} {found.version}", *(_texts(found) or (named,))))
+
+
+def _texts(found: Distribution) -> list[str]:
+    def files() -> Iterator[str]:
+        for path in found.files or ():
+            if ".dist-info" in path.parts[0] and path.name.lower().startswith(NAMES):
+                yield Path(str(path.locate())).read_text(encoding="utf-8", errors="replace")
+
+    return list(files())
+
+
+def _of_pyodide(parts: SiteParts) -> str:
+    """Its package has no file with the text."""
+    package = json.loads((parts.pyodide / "package.json").read_text())
+    return (
+        f"## Pyodide {package['version']}\n\n{package['license']}: https://mozilla.org/MPL/2.0/\n"
+        f"Its source is at {package['homepage']}.\n\n"
+        "It contains Python and its standard library, under the PSF License: https://docs.python.org/3/license.html"
+    )

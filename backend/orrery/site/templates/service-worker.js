@@ -1,0 +1,32 @@
+// Keeps one whole version of the site, so that it opens without a network.
+const VERSION = {{ version | tojson }};
+const NAMES = {{ names | tojson }};
+const { scope } = registration;
+const CACHE = `orrery ${scope} ${VERSION}`;
+const SLOW_MS = 4000;
+
+addEventListener('install', (event) => {
+  event.waitUntil(caches.open(CACHE).then((cache) => cache.addAll(NAMES.map((name) => `${VERSION}/${name}`))));
+});
+
+// A new version becomes active when no page uses the old one.
+addEventListener('activate', (event) => {
+  const isOld = (name) => name.startsWith(`orrery ${scope} `) && name !== CACHE;
+  event.waitUntil(caches.keys().then((names) => Promise.all(names.filter(isOld).map((name) => caches.delete(name)))));
+});
+
+/** The host's page names the latest version; the kept one names the kept version. */
+async function page(request) {
+  const kept = await caches.match(`${VERSION}/index.html`, { cacheName: CACHE });
+  if (!kept) return fetch(request);
+  const slow = new Promise((resolve) => setTimeout(resolve, SLOW_MS));
+  const latest = await Promise.race([fetch(request).catch(() => undefined), slow]);
+  return latest ?? new Response(kept.body, kept); // a host may have redirected it, which a page must not be
+}
+
+addEventListener('fetch', (event) => {
+  const { request } = event;
+  const address = request.url.split(/[?#]/)[0];
+  if ([scope, `${scope}index.html`].includes(address)) event.respondWith(page(request));
+  else if (address.startsWith(`${scope}files-`)) event.respondWith(caches.match(address).then((kept) => kept ?? fetch(request)));
+});

@@ -1,0 +1,64 @@
+<!-- What a static site is doing until its cluster is live, and why it has stopped. -->
+<script lang="ts">
+  import { t } from '../text/index.svelte';
+  import type { SiteLink } from './link.svelte';
+
+  const { site }: { site: SiteLink } = $props();
+  const now = $derived(site.state);
+  let read = $state('');
+</script>
+
+{#if now.phase === 'waiting'}
+  <button class="cover centered" data-testid="site-start" onclick={() => site.start()}><span class="button primary">{t('site.start')}</span></button>
+{:else if site.hasEnded}
+  <div class="cover ended centered" role="alert" data-testid="site-ended">
+    <p class="note grid gap-12 pad-8-16 break-anywhere">
+      <span>{now.phase === 'failed' ? t(location.protocol === 'file:' ? 'site.fromDisk' : 'site.failed', { reason: now.reason }) : t('site.elsewhere')}</span>
+      <button class="button primary" onclick={() => location.reload()}>{t(now.phase === 'failed' ? 'site.again' : 'site.here')}</button>
+    </p>
+  </div>
+{:else if now.phase !== 'live'}
+  <p class="note low aligned wrapping gap-4-8 pad-6-16" role="status" data-testid="site-loading">
+    <span>{t(now.phase === 'restoring' ? 'site.restoring' : 'site.starting')}</span>
+    <progress value={'share' in now ? now.share : undefined} aria-hidden="true"></progress>
+  </p>
+{:else if site.unsaved && site.unsaved !== read}
+  <p class="note low aligned gap-12 pad-6-16" role="alert" data-testid="site-unsaved">
+    <span>{t('site.unsaved', { reason: site.unsaved })}</span>
+    <button class="button small rigid" onclick={() => (read = site.unsaved)}>{t('toast.close')}</button>
+  </p>
+{/if}
+
+<style>
+  .cover {
+    position: fixed;
+    inset: 0;
+    z-index: 90;
+  }
+
+  .ended {
+    background: color-mix(in srgb, var(--card) 75%, transparent);
+  }
+
+  .note {
+    width: max-content;
+    max-width: min(44rem, 92vw);
+    border: var(--stroke) solid var(--brass);
+    border-radius: var(--radius-card);
+    background: var(--card-high);
+    box-shadow: var(--shadow);
+    font-weight: 600;
+  }
+
+  .low {
+    position: fixed;
+    z-index: 90;
+    left: 50%;
+    bottom: 4.5rem;
+    translate: -50% 0;
+  }
+
+  progress {
+    accent-color: var(--brass);
+  }
+</style>

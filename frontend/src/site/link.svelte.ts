@@ -1,0 +1,138 @@
+/** The page's way to the server in its own worker, with the interfaces of `fetch` and `WebSocket`. */
+import type { PageSocket } from '../model/socket';
+import { channelName, type FromWorker, type SiteState, type ToWorker } from './messages';
+import { playOpening } from './opening';
+
+const [OPEN, CLOSED] = [1, 3];
+const LOST = 1006;
+
+class WorkerSocket implements PageSocket {
+  readyState = OPEN;
+  binaryType: BinaryType = 'arraybuffer';
+  onopen: PageSocket['onopen'] = null;
+  onmessage: PageSocket['onmessage'] = null;
+  onclose: PageSocket['onclose'] = null;
+  /** Ends the recording that plays in the place of the server's frames. */
+  endOpening = () => {};
+
+  constructor(
+    private readonly id: string,
+    private readonly post: (message: ToWorker) => void,
+  ) {
+    queueMicrotask(() => this.readyState === OPEN && this.onopen?.(new Event('open')));
+  }
+
+  send(text: string): void {
+    this.post({ kind: 'send', id: this.id, text });
+  }
+
+  close(): void {
+    this.readyState = CLOSED;
+    this.endOpening();
+    this.post({ kind: 'close', id: this.id });
+  }
+
+  take(text: string): void {
+    if (this.readyState === OPEN) this.onmessage?.(new MessageEvent('message', { data: text }));
+  }
+
+  end(code: number, reason: string): void {
+    this.readyState = CLOSED;
+    this.endOpening();
+    this.onclose?.(new CloseEvent('close', { code, reason }));
+  }
+}
+
+export class SiteLink {
+  state = $state.raw<SiteState>({ phase: 'waiting' });
+  /** Why the browser does not keep the run; '' if it does. */
+  unsaved = $state('');
+  /** In a frame of another page, the cluster starts with a click, and is not kept. */
+  readonly isEmbedded = window.top !== window;
+  private readonly storage = `orrery ${new URL('.', location.href).pathname}`;
+  private readonly prefix: string;
+  private readonly port: { postMessage(message: ToWorker): void };
+  private readonly requests = new Map<string, (reply: Response | null) => void>();
+  private readonly sockets = new Map<string, WorkerSocket>();
+  private count = 0;
+
+  /** `files`: the address of the site's files. `isDesk`: the presenter's window uses the worker of the main one. */
+  constructor(
+    private readonly files: string,
+    private readonly isDesk: boolean,
+  ) {
+    const port = isDesk ? new BroadcastChannel(channelName(this.storage)) : new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' });
+    port.onmessage = ({ data }: MessageEvent<FromWorker>) => this.take(data);
+    if (port instanceof Worker) port.onerror = (event) => this.change({ phase: 'failed', reason: event.message || 'Worker' });
+    [this.port, this.prefix] = [port, isDesk ? `desk ${Date.now()} ` : ''];
+    if (isDesk) this.state = { phase: 'live' };
+    else if (!this.isEmbedded) this.start();
+    if (isDesk) addEventListener('pagehide', () => this.sockets.forEach((socket) => socket.close()));
+  }
+
+  get hasEnded(): boolean {
+    return this.state.phase === 'failed' || this.state.phase === 'elsewhere';
+  }
+
+  start(): void {
+    if (this.state.phase !== 'waiting') return;
+    this.state = { phase: 'loading', share: 0 };
+    this.port.postMessage({ kind: 'start', files: this.files, storage: this.isEmbedded ? null : this.storage });
+  }
+
+  fetch(address: string, { method = 'GET', body = '' }: { method?: string; body?: string }): Promise<Response> {
+    const id = this.newId();
+    return new Promise((resolve, reject) => {
+      if (this.hasEnded) return reject(new Error());
+      this.requests.set(id, (reply) => (reply ? resolve(reply) : reject(new Error())));
+      this.port.postMessage({ kind: 'request', id, method, address, body });
+    });
+  }
+
+  /** `opens`: it gets a recording until the cluster is live. */
+  socket(address: string, opens: boolean): PageSocket {
+    const id = this.newId();
+    const socket = new WorkerSocket(id, (message) => this.port.postMessage(message));
+    this.sockets.set(id, socket);
+    this.port.postMessage({ kind: 'open', id, address });
+    if (opens && this.state.phase !== 'live') {
+      socket.endOpening = playOpening(`${this.files}opening.json`, (text) => socket.take(text), () => this.state.phase !== 'waiting' && !this.hasEnded);
+    }
+    return socket;
+  }
+
+  private newId(): string {
+    return `${this.prefix}${(this.count += 1)}`;
+  }
+
+  private take(message: FromWorker): void {
+    if (message.kind === 'state') this.change(message.state);
+    else if (message.kind === 'unsaved') this.unsaved = message.reason;
+    else if (message.kind === 'reply') {
+      this.requests.get(message.id)?.(new Response(message.body.length > 0 ? message.body : null, { status: message.status, headers: message.headers }));
+      this.requests.delete(message.id);
+    } else if (message.kind === 'text') {
+      this.sockets.get(message.id)?.endOpening();
+      this.sockets.get(message.id)?.take(message.text);
+    } else {
+      this.sockets.get(message.id)?.end(message.code, message.reason);
+      this.sockets.delete(message.id);
+    }
+  }
+
+  /** For the presenter's window, every change means that another worker has begun. */
+  private change(state: SiteState): void {
+    if (!this.isDesk) this.state = state;
+    if (this.isDesk || this.hasEnded) {
+      this.requests.forEach((answer) => answer(null));
+      this.requests.clear();
+    }
+    if (this.isDesk) {
+      this.sockets.forEach((socket) => socket.end(LOST, ''));
+      this.sockets.clear();
+    } else if (state.phase === 'live' && !this.isEmbedded) {
+      // Only a secure page has it. Without it the site works too, but not offline.
+      void navigator.serviceWorker?.register('./service-worker.js').catch(() => undefined);
+    }
+  }
+}

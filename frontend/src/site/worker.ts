@@ -1,0 +1,109 @@
+/** The Web Worker of a static site: it runs Orrery's server (`orrery.in_browser`), and keeps its files. */
+import type { PyodideAPI } from 'pyodide';
+import type { PyProxy } from 'pyodide/ffi';
+import { channelName, type FromWorker, type SiteState, type ToWorker } from './messages';
+import { startPython } from './python';
+import { KeptFiles } from './storage';
+
+interface BrowserServer {
+  start(): Promise<void>;
+  request(id: string, method: string, address: string, body: string): void;
+  open(id: string, address: string): void;
+  send(id: string, text: string): void;
+  close(id: string): void;
+  changes(): PyProxy;
+}
+
+const DATA = '/data';
+const SAVE_MS = 500;
+const DESK = 'desk'; // the ids of the presenter's window begin with this
+
+let server: BrowserServer | null = null;
+let desk: BroadcastChannel | null = null;
+const early: ToWorker[] = [];
+
+function tell(message: FromWorker): void {
+  const isForDesk = 'id' in message && message.id.startsWith(DESK);
+  if (isForDesk || message.kind === 'state') desk?.postMessage(message);
+  if (!isForDesk) postMessage(message);
+}
+
+const tellState = (state: SiteState) => tell({ kind: 'state', state });
+const reasonOf = (error: unknown) => String(error instanceof Error ? error.message || error.name : error).trim().split('\n').at(-1)!.slice(0, 300);
+
+function stop(state: SiteState): void {
+  tellState(state);
+  close();
+}
+
+function take(message: ToWorker): void {
+  if (message.kind === 'start') void start(message.files, message.storage).catch(fail);
+  else if (!server) early.push(message);
+  else if (message.kind === 'request') server.request(message.id, message.method, message.address, message.body);
+  else if (message.kind === 'open') server.open(message.id, message.address);
+  else if (message.kind === 'send') server.send(message.id, message.text);
+  else server.close(message.id);
+}
+
+function fail(error: unknown): void {
+  console.error(error);
+  stop({ phase: 'failed', reason: reasonOf(error) });
+}
+
+/** Null if the browser keeps nothing for this page. */
+async function restore(python: PyodideAPI, storage: string): Promise<KeptFiles | null> {
+  let kept: KeptFiles;
+  try {
+    kept = await KeptFiles.open(storage);
+  } catch (error) {
+    tell({ kind: 'unsaved', reason: reasonOf(error) });
+    return null;
+  }
+  for (const [path, contents] of await kept.take()) {
+    python.FS.mkdirTree(path.slice(0, path.lastIndexOf('/')));
+    python.FS.writeFile(path, contents);
+  }
+  return kept;
+}
+
+async function keepSaving(kept: KeptFiles, from: BrowserServer): Promise<void> {
+  for (let problem = ''; ; await new Promise((resolve) => setTimeout(resolve, SAVE_MS))) {
+    const found = from.changes();
+    const changes = found.toJs({ dict_converter: (entries) => [...entries] as never }) as [string, Uint8Array | undefined][];
+    found.destroy();
+    const before = problem;
+    try {
+      if (!(await kept.save(changes))) return stop({ phase: 'elsewhere' });
+      problem = '';
+    } catch (error) {
+      problem = reasonOf(error);
+    }
+    if (problem !== before) tell({ kind: 'unsaved', reason: problem });
+  }
+}
+
+async function start(files: string, storage: string | null): Promise<void> {
+  let percent = -1;
+  const { python, settings } = await startPython(files, (share) => {
+    if (percent !== (percent = Math.floor(share * 100))) tellState({ phase: 'loading', share });
+  });
+  tellState({ phase: 'starting' });
+  const kept = storage === null ? null : await restore(python, storage);
+  const made = python.pyimport('orrery.in_browser.server').BrowserServer(settings, DATA, {
+    restoring: (share: number) => tellState({ phase: 'restoring', share }),
+    reply: (id: string, status: number, headers: string, body: PyProxy) => tell({ kind: 'reply', id, status, headers: JSON.parse(headers), body: body.toJs() }),
+    text: (id: string, text: string) => tell({ kind: 'text', id, text }),
+    closed: (id: string, code: number, reason: string) => tell({ kind: 'closed', id, code, reason }),
+  }) as BrowserServer;
+  await made.start();
+  server = made;
+  if (storage !== null) desk = new BroadcastChannel(channelName(storage));
+  if (desk) desk.onmessage = ({ data }: MessageEvent<ToWorker>) => take(data);
+  tellState({ phase: 'live' });
+  early.splice(0).forEach(take);
+  if (kept) await keepSaving(kept, made);
+}
+
+onmessage = ({ data }: MessageEvent<ToWorker>) => take(data);
+// Python reports its own errors. One that arrives here, such as a lack of memory, has ended it.
+addEventListener('error', (event) => fail(event.error ?? event.message));
