@@ -7,15 +7,14 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[2]
 FOLDER = ROOT / "backend" / "orrery" / "site" / "locks"
 WHEELS = (
-    "aetcd", "annotated-doc", "annotated-types", "anyio", "cel-python", "fastapi", "idna", "lark", "msgpack", "numpy",
+    "aetcd", "annotated-doc", "annotated-types", "anyio", "cel-python", "fastapi", "idna", "lark", "msgpack",
     "opentelemetry-api", "protobuf", "pydantic", "pydantic-core", "starlette", "typing-extensions", "typing-inspection",
     "tzdata",
 )
-OLD_PYTHON = "python_full_version < "
 
 
 def locks() -> dict[str, str]:
-    entry = rf"^((?:{'|'.join(WHEELS)})==\S+)(.*)\\\n((?:.*\\\n)*.*\n)"
+    entry = rf"^((?:{'|'.join(WHEELS)})==\S+).*\\\n((?:.*\\\n)*.*\n)"
     found = re.findall(entry, (ROOT / "requirements" / "run.txt").read_text(), re.MULTILINE)
     known = json.loads((ROOT / "frontend" / "package-lock.json").read_text())["packages"]
     pyodide = known["node_modules/pyodide"]
@@ -26,7 +25,7 @@ def locks() -> dict[str, str]:
     }
     lock = {"name": package["name"], "lockfileVersion": 3, "packages": {"": package, **packages}}
     return {
-        "wheels.txt": "".join(f"{name} \\\n{hashes}" for name, marker, hashes in found if OLD_PYTHON not in marker),
+        "wheels.txt": "".join(f"{name} \\\n{hashes}" for name, hashes in found),
         "package.json": json.dumps(package, indent=2) + "\n", "package-lock.json": json.dumps(lock, indent=2) + "\n",
     }
 

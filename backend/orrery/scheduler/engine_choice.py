@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from functools import cache
+from importlib.util import find_spec
 from typing import TYPE_CHECKING
 
 from orrery.scheduler.cycle import CycleResult, decide
@@ -16,7 +18,7 @@ MIN_NODES = 16
 
 
 class EngineChoice:
-    """Loads the columns, and numpy with them, when a cluster is large enough for them."""
+    """Loads the columns, and numpy with them, when a cluster is large enough for them. A browser has no numpy."""
 
     def __init__(self, least_nodes: int) -> None:
         self._least_nodes = least_nodes
@@ -25,10 +27,15 @@ class EngineChoice:
     def decide(
         self, pod: PodInfo, snapshot: Snapshot, framework: Framework, chance: Chance, *, start: int, percentage: int
     ) -> CycleResult:
-        if len(snapshot.nodes) < self._least_nodes:
+        if len(snapshot.nodes) < self._least_nodes or not _has_numpy():
             return decide(pod, snapshot, framework, chance, start=start, percentage=percentage)
         if self._engine is None:
             from orrery.scheduler.columns.engine import Engine
 
             self._engine = Engine(self._least_nodes)
         return self._engine.decide(pod, snapshot, framework, chance, start=start, percentage=percentage)
+
+
+@cache
+def _has_numpy() -> bool:
+    return find_spec("numpy") is not None

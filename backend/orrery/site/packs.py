@@ -22,7 +22,8 @@ HOME = Path(orrery.__file__).parent
 LOADER = HOME / "in_browser" / "loader.py"
 SCRIPT = Path(__file__).with_name("pyodide.mjs")
 ONLY_ON_A_MACHINE = ("bench", "cli", "remote", "site", "static", "web/etcd", "web/streams")
-NOT_NEEDED = (".pyi", ".typed", ".h", ".c", ".a", ".pxd", ".pyx", ".f90", ".f")
+NOT_NEEDED = (".pyi", ".typed")
+READ_THEIR_SOURCE = ("anyio/__init__.py", "anyio/abc/__init__.py")
 STANDARD = "python_stdlib.zip"
 MARSHAL_VERSION = 4  # every Python since 3.4 reads it
 
@@ -62,11 +63,11 @@ def _top_of(name: str) -> str:
 
 
 def _files_in(folder: Path, top: Path) -> Iterator[tuple[str, bytes]]:
-    for path in sorted(folder.rglob("*")):
-        name = path.relative_to(top)
-        is_needed = path.suffix not in NOT_NEEDED and not {"__pycache__", "tests"} & {*name.parts}
-        if is_needed and path.is_file():
-            yield name.as_posix(), path.read_bytes()
+    for path in sorted(folder.iterdir()):
+        if path.is_dir():
+            yield from _files_in(path, top) if path.name != "__pycache__" else ()
+        elif path.suffix not in NOT_NEEDED:
+            yield path.relative_to(top).as_posix(), path.read_bytes()
 
 
 def _libraries(parts: SiteParts) -> Iterator[tuple[str, bytes]]:
@@ -89,7 +90,7 @@ def _compiled(parts: SiteParts, files: Files, say: Say) -> Files:
     """With bytecode in the place of source."""
     folder = parts.cache / "bytecode"
     folder.mkdir(exist_ok=True)
-    keys = {name: _key(name.encode(), data) for name, data in files.items() if name.endswith(".py")}
+    keys = {name: _key(name.encode(), data) for name, data in files.items() if _is_compiled(name)}
     missing = [[name, key, files[name].decode()] for name, key in keys.items() if not (folder / key).exists()]
     if missing:
         say(f"Compiling {len(missing)} modules for the browser ...")
@@ -97,6 +98,10 @@ def _compiled(parts: SiteParts, files: Files, say: Say) -> Files:
         node(SCRIPT, parts.pyodide, "compile", given=asked, failure="Pyodide cannot compile the modules")
     kept = {name: data for name, data in files.items() if name not in keys}
     return kept | {f"{name}c": (folder / key).read_bytes() for name, key in keys.items()}
+
+
+def _is_compiled(name: str) -> bool:
+    return name.endswith(".py") and name not in READ_THEIR_SOURCE
 
 
 def _pack(folder: Path, files: Files) -> Path:
