@@ -18,7 +18,7 @@
   import Finder from './shell/finder/Finder.svelte';
   import KeysDialog from './shell/KeysDialog.svelte';
   import { attempt } from './shell/actions';
-  import { open as openRun } from './shell/branches';
+  import { openCluster, open as openRun } from './shell/branches';
   import { dialogs } from './shell/dialogs.svelte';
   import FirstVisit from './shell/FirstVisit.svelte';
   import Menu from './shell/Menu.svelte';
@@ -28,7 +28,7 @@
   import RunNotice from './shell/RunNotice.svelte';
   import ShareDialog from './shell/ShareDialog.svelte';
   import { side } from './shell/side.svelte';
-  import { takeCode } from './shell/sharing';
+  import { takeCluster, takeCode } from './shell/sharing';
   import Toasts from './shell/Toasts.svelte';
   import { toasts } from './shell/toasts.svelte';
   import TopBar from './shell/TopBar.svelte';
@@ -78,10 +78,11 @@
     const stopRoute = route.start();
     if (route.isExercises) access.following = false;
     currentBranch.start();
-    const code = takeCode();
+    const [code, cluster] = [takeCode(), takeCluster()];
     void definitions.load();
     store.connect();
     if (code) void attempt(openRun(code));
+    if (cluster) void attempt(openCluster(cluster));
     const stopProjecting = projector.listen(() => teaching.leads);
     const stopPresenting = presentByAddress();
     const stopFrames = eachFrame((wallMs) => store.frame(Math.min(SLOWEST_FRAME_MS, wallMs)));

@@ -36,7 +36,7 @@ CHANGE_ORRERY = ("add-a-controller.md", "add-an-image.md", "add-a-tool.md")
 LONG = ("dropped-requests.md", "extend-the-api.md", "helm.md", "ingress.md", "load-and-failures.md", "storage.md")
 
 # These cannot run here: make (its targets are checked), what needs a Ray cluster, docker, and pip. `orrery serve` does
-# not end; it and `orrery grade` have their own tests.
+# not end; it, `grade` and `site` have their own tests.
 PREAMBLE = """
 set -euo pipefail
 make() { command make -n -C "$ROOT" "$@" > /dev/null; }
@@ -48,7 +48,7 @@ ray() { reads ray "$@"; }
 curl() { "$PYTHON" -c 'import sys, urllib.request as u; print(u.urlopen(sys.argv[-1]).read().decode())' "$@"; }
 orrery() {
   case "$*" in
-    serve*|grade*|*--ray*) reads orrery "$@";;
+    serve*|grade*|site*|*--ray*) reads orrery "$@";;
     "runs open"*|kubeconfig*) "$PYTHON" -m orrery.cli "$@" --port "$PORT";;
     *) "$PYTHON" -m orrery.cli "$@";;
   esac

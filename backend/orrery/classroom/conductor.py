@@ -113,7 +113,9 @@ class Conductor:
 
     def _start(self, asked: LessonRequest) -> None:
         teaching = Teaching(id=asked.id, lesson=self.shelf.find(asked.id), alone=asked.alone, at=0)
-        teaching.at = _start_of_part(teaching, asked.number)
+        teaching.at = _start_of_part(teaching, asked.number) + asked.step
+        if teaching.at >= len(teaching.outline.captions) or teaching.caption.part != asked.number:
+            raise ValueError(localized("this part has no such step", "이 부분에 그런 단계가 없습니다."))
         self._end()
         self.file.state.teaching = teaching
         self._go(teaching.at)

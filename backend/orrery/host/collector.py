@@ -7,6 +7,9 @@ megabytes, so a run with many crashes needs a full collection from time to time.
 
 import ctypes
 import gc
+import inspect
+import sys
+import warnings
 from collections.abc import Callable
 from functools import cache
 
@@ -20,6 +23,13 @@ MIDDLE, OLD = 20, 2  # thresholds of generations 1 and 2
 def collect_rarely() -> None:
     """Sets the thresholds for this process."""
     gc.set_threshold(YOUNG, MIDDLE, OLD)
+
+
+def ignore_ended_clusters() -> None:
+    """Python closes the coroutines of a cluster that is no longer used. Their clean-up then fails, without a kernel."""
+    usual = sys.unraisablehook
+    sys.unraisablehook = lambda failure: None if inspect.iscoroutine(failure.object) else usual(failure)
+    warnings.filterwarnings("ignore", "coroutine .* was never awaited", RuntimeWarning)
 
 
 class RunMemory:

@@ -14,7 +14,7 @@ from orrery.classroom.conductor import Conductor
 from orrery.classroom.shelf import Shelf
 from orrery.classroom.students.desk import ExerciseDesk
 from orrery.classroom.teaching import ClassroomFile
-from orrery.host.collector import collect_rarely
+from orrery.host.collector import collect_rarely, ignore_ended_clusters
 from orrery.host.refusals import Refusal
 from orrery.in_browser.exchanges import HOST, PageSocket, answer
 from orrery.in_browser.keeping import KeptFiles
@@ -44,6 +44,7 @@ class BrowserServer:
 
     def __init__(self, settings: str, folder: str, page: PageEnd) -> None:
         collect_rarely()
+        ignore_ended_clusters()
         given, data = SiteSettings.model_validate_json(settings), Path(folder)
         store = RunStore(data, DATA_BYTES)
         self._page = page

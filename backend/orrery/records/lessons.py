@@ -107,6 +107,7 @@ class LessonRequest(Model):
     ]
     id: str = Field(default="", max_length=100)         # of a lesson, or of a detour's scene
     number: int = Field(default=0, ge=0, le=100)
+    step: int = Field(default=0, ge=0, le=10_000)       # within the part, at the start
     column: int = Field(default=0, ge=0, le=100)
     alone: bool = False
     text: str = Field(default="", max_length=100_000)   # a cluster's file to boot

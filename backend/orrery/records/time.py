@@ -113,6 +113,7 @@ class OpenRequest(Model):
     """POST /api/open: opens a run from its link (the part after "run=") or its file."""
 
     text: str = Field(max_length=32_000_000)
+    is_cluster: bool = False    # the text is a cluster's configuration, with which a run begins
 
 
 class RunLink(Model):

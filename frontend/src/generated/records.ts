@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 410e8589340eb455b27213e24057669e76aab05545ff83bf8f6d4c1573314561
+// schema sha256 302c12653acf81fb9d6c351889e82e765be57157440a5bc89ab79d0b93e9ac80
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -2686,14 +2686,10 @@ export interface Fact {
  * via the `definition` "ExamView".
  */
 export interface ExamView {
-  branches: string[];
   exercises: ExerciseCard[];
-  has_one_sitting: boolean;
   id: string;
-  is_time_up: boolean;
   left_s: number | null;
   minutes: number;
-  runs_on: boolean;
   title: Words;
 }
 /**
@@ -2722,7 +2718,6 @@ export interface ExerciseCard {
 export interface ExerciseList {
   exams: ExamView[];
   exercises: ExerciseCard[];
-  student: number;
 }
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -2752,15 +2747,12 @@ export interface ExerciseRequest {
   t_ns?: number;
 }
 /**
- * `id`: the exercise's, or EXAM/EXERCISE for the task of an exam, whose title is `exam`.
- *
  * This interface was referenced by `Records`'s JSON-Schema
  * via the `definition` "ExerciseRoster".
  */
 export interface ExerciseRoster {
-  exam: Words | null;
+  exercise: string;
   goals: RosterGoal[];
-  id: string;
   rows: RosterRow[];
   title: Words;
 }
@@ -3145,6 +3137,7 @@ export interface LessonRequest {
   hands?: number[];
   id?: string;
   number?: number;
+  step?: number;
   text?: string;
 }
 /**
@@ -3447,6 +3440,7 @@ export interface StatusRow {
  * via the `definition` "OpenRequest".
  */
 export interface OpenRequest {
+  is_cluster?: boolean;
   text: string;
 }
 /**

@@ -33,6 +33,12 @@ export async function fork(ns: number, name = ''): Promise<BranchView> {
   return made;
 }
 
+/** Begins a run of the cluster in a configuration's text, and shows it. */
+export async function openCluster(text: string): Promise<void> {
+  const asked = currentPlace();
+  await show(await whenReady(await api.open(text, true)), asked);
+}
+
 /** Opens a run from its link or file and shows it. */
 export async function open(text: string): Promise<BranchView> {
   const asked = currentPlace();

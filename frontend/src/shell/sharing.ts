@@ -19,3 +19,11 @@ export function takeCode(): string | null {
   history.replaceState(null, '', `${location.pathname}${location.search}`);
   return code;
 }
+
+/** The cluster's configuration in the page's address, after `#cluster=`. It is removed from there too. */
+export function takeCluster(): string | null {
+  if (!location.hash.startsWith('#cluster=')) return null;
+  const text = new URLSearchParams(location.hash.slice(1).replaceAll('+', '%2B').replaceAll('&', '%26')).get('cluster');
+  history.replaceState(null, '', `${location.pathname}${location.search}`);
+  return text;
+}

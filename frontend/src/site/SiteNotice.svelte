@@ -1,11 +1,18 @@
 <!-- What a static site is doing until its cluster is live, and why it has stopped. -->
 <script lang="ts">
   import { t } from '../text/index.svelte';
+  import { presenter } from '../views/scenes/presenter.svelte';
   import type { SiteLink } from './link.svelte';
 
   const { site }: { site: SiteLink } = $props();
   const now = $derived(site.state);
   let read = $state('');
+  const sceneIsOver = $derived(!presenter.starting && presenter.record !== undefined && presenter.record.state !== 'playing');
+
+  // The slides around an embedded scene get their keys back.
+  $effect(() => {
+    if (site.isEmbedded && sceneIsOver && document.hasFocus()) parent.focus();
+  });
 </script>
 
 {#if now.phase === 'waiting'}
@@ -18,7 +25,7 @@
     </p>
   </div>
 {:else if now.phase !== 'live'}
-  <p class="note low aligned wrapping gap-4-8 pad-6-16" role="status" data-testid="site-loading">
+  <p class="note low aligned gap-12 pad-6-16" role="status" data-testid="site-loading">
     <span>{t(now.phase === 'restoring' ? 'site.restoring' : 'site.starting')}</span>
     <progress value={'share' in now ? now.share : undefined} aria-hidden="true"></progress>
   </p>
@@ -54,11 +61,13 @@
     position: fixed;
     z-index: 90;
     left: 50%;
-    bottom: 4.5rem;
+    bottom: 7.5rem;
     translate: -50% 0;
   }
 
   progress {
+    flex: none;
+    width: 5rem;
     accent-color: var(--brass);
   }
 </style>

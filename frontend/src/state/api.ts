@@ -131,7 +131,7 @@ export function apiOf(branch?: string) {
     runs: () => call<RunList>('GET', '/api/runs'),
     changeRun: (id: string, action: 'open' | 'rename' | 'delete', name = '') => call<RunList>('POST', '/api/runs', { id, action, name }),
     newRun: (seed: number) => call<RunInfo>('POST', '/api/run', { seed }),
-    open: (text: string) => call<BranchView>('POST', '/api/open', { text }),
+    open: (text: string, is_cluster = false) => call<BranchView>('POST', '/api/open', { text, is_cluster }),
     explain: (objects: string, config: string) => call<ExplainReply>('POST', '/api/explain', { objects, config, documents: false }),
     manifest: (at_ns: number) => call<{ text: string }>('GET', `/api/manifest?${asked({ at_ns })}`),
     subjects: () => call<Subject[]>('GET', '/api/rights/subjects'),

@@ -11,9 +11,9 @@ import { teaching } from './teaching.svelte';
 
 const MOST_BYTES = 2 << 20; // as UTF-16; the server has the exact limit
 
-export async function startLesson(id: string, part = 0, alone = false): Promise<void> {
+export async function startLesson(id: string, part = 0, alone = false, step = 0): Promise<void> {
   presentation.set(true); // full screen is allowed only right after a click
-  if (await teaching.send('start', { id, number: part, alone })) route.set({ view: 'overview', choice: null });
+  if (await teaching.send('start', { id, number: part, step, alone })) route.set({ view: 'overview', choice: null });
   else presentation.set(false);
 }
 

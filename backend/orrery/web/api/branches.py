@@ -1,11 +1,15 @@
 """Branches: a new run, a fork, an opened run, and changes of a branch."""
 
+import time
+
 from fastapi import APIRouter, Request
 
+from orrery.branches.branch import MAIN
 from orrery.branches.run_manager import RunManager
+from orrery.cluster import parse
 from orrery.host.refusals import Refusal
 from orrery.records.time import BranchRequest, BranchView, ForkRequest, OpenRequest, RunInfo, RunRequest
-from orrery.run.documents import read_run
+from orrery.run.documents import RunDocument, new_run, read_run
 from orrery.web.access.branch_limits import check_branch_limit, hand_over
 from orrery.web.access.people import person_of
 from orrery.web.reading import read_in_thread
@@ -35,10 +39,14 @@ def add(api: APIRouter, manager: RunManager) -> None:
             raise Refusal(404, error.args[0], "id") from None
         return manager.views()
 
+    def new_cluster(text: str) -> RunDocument:
+        config = parse(text)
+        return new_run(manager.branches[MAIN].seed, config, int(time.time()), config.name)
+
     @api.post("/open")
     async def open_(asked: OpenRequest, request: Request) -> BranchView:
         """Opens a run from its link or file; it is made in the background."""
-        document = await read_in_thread(read_run, asked.text)
+        document = await read_in_thread(new_cluster if asked.is_cluster else read_run, asked.text)
         check_branch_limit(manager, person_of(request))
         return await hand_over(manager, manager.open(document), person_of(request))
 

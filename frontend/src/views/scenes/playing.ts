@@ -35,10 +35,10 @@ export async function play(scene: string, title: string, presented: boolean): Pr
  * stops listening. */
 export function presentByAddress(): () => void {
   const read = async () => {
-    const [, kind, id, part] = /^#\/(present|teach|study)\/([^/?]+)(?:\/(\d+))?/.exec(location.hash) ?? [];
+    const [, kind, id, part, step] = /^#\/(present|teach|study)\/([^/?]+)(?:\/(\d+))?(?:\/(\d+))?/.exec(location.hash) ?? [];
     if (!id) return;
     history.replaceState(null, '', '#/'); // a reload must not start it again
-    if (kind !== 'present') return (await import('../../teaching/opening')).startLesson(id, Math.max(0, Number(part ?? 1) - 1), kind === 'study');
+    if (kind !== 'present') return (await import('../../teaching/opening')).startLesson(id, Math.max(0, Number(part ?? 1) - 1), kind === 'study', Math.max(0, Number(step ?? 1) - 1));
     if (!store.lesson) presenter.starting = id;
     const title = (await attempt(api.scenes()))?.find((scene) => scene.id === id)?.title ?? id;
     await play(id, localize(title), true);

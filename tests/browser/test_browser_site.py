@@ -1,0 +1,104 @@
+"""A static site, served from a subfolder by Python's own web server."""
+
+import json
+import threading
+from collections.abc import Iterator
+from functools import partial
+from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
+
+import pytest
+from browser_stage import Stage
+from playwright.sync_api import Browser
+
+from orrery.cli.application import run as orrery
+
+START_S = 180
+
+
+@pytest.fixture(scope="module")
+def address(tmp_path_factory: pytest.TempPathFactory, bundle: None) -> Iterator[str]:
+    folder = tmp_path_factory.mktemp("host")
+    assert orrery(["site", str(folder / "course")]) == 0
+    with ThreadingHTTPServer(("127.0.0.1", 0), partial(SimpleHTTPRequestHandler, directory=folder)) as host:
+        threading.Thread(target=host.serve_forever, daemon=True).start()
+        yield f"http://127.0.0.1:{host.server_port}/course/"
+        host.shutdown()
+
+
+def visitor(chromium: Browser, address: str, **options) -> Stage:
+    context = chromium.new_context(locale="en-US", reduced_motion="reduce", **options)
+    context.set_default_timeout(START_S * 1000)
+    stage = Stage(context.new_page(), None, False)
+    own = (address, "blob:", "data:")
+    context.on("request", lambda asked: asked.url.startswith(own) or stage.errors.append(asked.url))
+    return stage
+
+
+def until_live(stage: Stage) -> None:
+    stage.part("site-loading").wait_for()
+    stage.part("site-loading").wait_for(state="detached")
+    assert stage.shown("site-ended") == ""
+
+
+def test_an_exercise_is_solved_on_a_phone_and_graded_outside(chromium, address, tmp_path, capsys):
+    stage = visitor(chromium, address, viewport={"width": 390, "height": 844})
+    stage.page.goto(f"{address}#/exercise/run-this-pod")
+    until_live(stage)
+    pod = stage.part("task").get_by_role("button").first.inner_text()
+    stage.page.locator("[data-testid=lab][aria-busy=false]").wait_for()
+    stage.part("lab-tab").last.click()
+    stage.page.locator("[data-testid=terminal-tab] .ready").wait_for(state="attached")
+    stage.page.keyboard.type(f"kubectl set image pod/{pod} {pod}=nginx:1.27\n")
+    stage.part("debrief").wait_for()
+    stage.part("hand-in").click()
+    stage.part("hand-in-name").fill("Team Falcon")
+    with stage.page.expect_download() as saved:
+        stage.part("hand-in-file").click()
+    assert orrery(["grade", str(saved.value.path()), "--csv", str(tmp_path / "grades.csv")]) == 0
+    printed = capsys.readouterr().out
+    assert printed.splitlines()[1].split()[:3] == ["Team", "Falcon", "1"] and "another release" not in printed
+    assert stage.errors == []
+
+
+@pytest.mark.long
+def test_a_run_continues_offline_and_has_the_digest_of_cpython(chromium, address, capsys):
+    stage = visitor(chromium, address)
+    stage.page.goto(f"{address}#/overview")
+    stage.wait("the recording is shown", lambda: stage.page.locator("main [data-component]").count() > 15, START_S)
+    until_live(stage)
+    stage.part("run-deployment").click()
+    stage.wait("a Pod is drawn", stage.page.locator("[data-testid^=pod-web]").count, START_S)
+    stage.page.evaluate("navigator.serviceWorker.ready.then(() => true)")
+    stage.page.context.set_offline(True)
+    stage.page.reload()
+    until_live(stage)
+    stage.expect(stage.page.locator("[data-testid^=pod-web]").count)
+    stage.part("share").click()
+    with stage.page.expect_download() as saved:
+        stage.part("share-file").click()
+    capsys.readouterr()
+    assert orrery(["replay", str(saved.value.path())]) == 0
+    assert json.loads(saved.value.path().read_text())["digest"] in capsys.readouterr().out
+
+    other = Stage(stage.page.context.new_page(), None, False)
+    other.page.goto(address)
+    stage.wait("the first tab stops", lambda: "another tab" in stage.shown("site-ended"), START_S)
+    assert stage.errors == []
+
+
+@pytest.mark.long
+def test_an_embedded_scene_waits_for_a_click_and_gives_the_keys_back(chromium, address):
+    stage = visitor(chromium, address)
+    stage.page.goto(f"{address}service-worker.js")
+    stage.page.set_content(f'<iframe src="{address}#/present/leader-crash" width="1200" height="680"></iframe>')
+    frame = stage.page.frame_locator("iframe")
+    frame.get_by_test_id("site-start").click()
+    frame.locator("[data-testid=scene][data-state=playing]").wait_for()
+
+    def has_keys() -> bool:
+        stage.page.keyboard.press("PageDown")
+        stage.page.wait_for_timeout(300)
+        return stage.page.evaluate("document.activeElement.tagName") != "IFRAME"
+
+    stage.wait("the slides have the keys", has_keys, START_S)
+    assert frame.get_by_test_id("scene").get_attribute("data-state") == "done" and stage.errors == []

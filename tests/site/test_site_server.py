@@ -1,0 +1,96 @@
+"""The server of a static site, here in CPython: its runs are tasks, and its files continue them."""
+
+import asyncio
+import json
+import shutil
+from pathlib import Path
+
+import site_locks
+
+from orrery.in_browser.server import BrowserServer
+from orrery.in_browser.settings import SiteSettings
+from orrery.lessons.clusters import cluster_of
+from orrery.lessons.reading import read
+from orrery.run.documents import new_run
+
+EXERCISE = """
+format: exercise/1
+id: label
+title: A label
+task: Label cp-1.
+start: {cluster: small}
+goals: [{id: has, text: It has the label, check: "'done' in objects['nodes/cp-1'].metadata.labels"}]
+"""
+SETTINGS = SiteSettings(run=new_run(3, cluster_of("small"), 0), lessons=(read(EXERCISE).lesson,)).text()
+
+
+class Page:
+    def __init__(self, folder):
+        self.replies, self.frames, self.ends = {}, {}, {}
+        self.server = BrowserServer(SETTINGS, str(folder), self)
+
+    def restoring(self, share):
+        pass
+
+    def reply(self, number, status, headers, body):
+        self.replies[number] = status, json.loads(body)
+
+    def text(self, number, text):
+        self.frames.setdefault(number, []).append(text)
+
+    def closed(self, number, code, reason):
+        self.ends[number] = code
+
+    async def ask(self, address, body=None):
+        self.server.request("asked", "GET" if body is None else "POST", address, json.dumps(body) if body else "")
+        return await until(lambda: self.replies.pop("asked", None))
+
+    async def state(self):
+        _, listed = await self.ask("/api/exercises")
+        return next(each["state"] for each in listed["exercises"] if each["id"] == "label")
+
+
+async def until(found):
+    async with asyncio.timeout(120):
+        while not (value := found()):
+            await asyncio.sleep(0.01)
+    return value
+
+
+def test_an_exercise_is_solved_and_the_kept_files_continue_everything(tmp_path):
+    folder = tmp_path / "data"
+
+    async def first_visit():
+        page = Page(folder)
+        await page.server.start()
+        branch = (await page.ask("/api/exercise", {"action": "open", "exercise": "label"}))[1]["branch"]
+        page.server.open("terminal", f"/ws/terminal?branch={branch}")
+        page.server.send("terminal", json.dumps({"type": "line", "text": "kubectl label node cp-1 done=yes"}))
+        await until(lambda: "node/cp-1 labeled" in "".join(page.frames.get("terminal", ())))
+        async with asyncio.timeout(120):
+            while await page.state() != "passed":
+                await asyncio.sleep(0.1)
+        page.server.close("terminal")
+        await until(lambda: page.ends)
+        status, refusal = await page.ask("/api/kubeconfig")
+        assert status == 404 and "orrery serve" in refusal["error"]["message"]
+        status, refusal = await page.ask("/api/open", {"text": "{kind: Clutser}", "is_cluster": True})
+        assert status == 422 and "Cluster" in refusal["error"]["message"]
+        return (await page.ask("/api/info"))[1]["id"], page.server.changes()
+
+    async def second_visit():
+        page = Page(folder)
+        await page.server.start()
+        return (await page.ask("/api/info"))[1]["id"], await page.state()
+
+    run, kept = asyncio.run(first_visit())
+    shutil.rmtree(folder)
+    for name, data in kept.items():
+        Path(name).parent.mkdir(parents=True, exist_ok=True)
+        Path(name).write_bytes(data)
+    assert not [name for name in kept if "recording" in name]
+    assert asyncio.run(second_visit()) == (run, "passed")
+
+
+def test_the_lock_files_are_excerpts_of_those_of_the_project():
+    assert {path.name: path.read_text() for path in site_locks.FOLDER.iterdir()} == site_locks.locks(), "make lock"
