@@ -101,7 +101,7 @@ class Encryption:
         assert self._draw is not None
         provider = providers[0]
         first = provider.keys[0]
-        from orrery.apiserver.storage import ciphers  # only where something is encrypted: it loads large libraries
+        from orrery.apiserver.storage import ciphers  # it imports this module
 
         size = NONCE_BYTES[provider.kind]
         nonce = self._draw(8 * size).to_bytes(size, "big")
