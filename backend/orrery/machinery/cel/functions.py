@@ -87,6 +87,8 @@ def constant_problem(name: str, text: str) -> str:
     try:
         if name in readers:
             readers[name](text)
+    except regex.UnsupportedPattern as error:
+        return str(error)
     except (ValueError, CelError, regex.InvalidPattern):
         return f"invalid {name} argument"
     return ""

@@ -86,8 +86,11 @@ def _text(value: str, schema: Schema, path: str) -> Iterator[StatusCause]:
         yield too_long(path, schema["maxLength"])
     if len(value) < schema.get("minLength", 0):
         yield _should(path, value, f"be at least {schema['minLength']} chars long")
-    if schema.get("pattern") and not regex.found(schema["pattern"], value):
-        yield _should(path, value, f"match '{schema['pattern']}'")
+    try:
+        if schema.get("pattern") and not regex.found(schema["pattern"], value):
+            yield _should(path, value, f"match '{schema['pattern']}'")
+    except regex.UnsupportedPattern as error:
+        yield invalid(path, value, str(error))
     if not fits_format(schema.get("format", ""), value):
         yield invalid(path, value, f'{_body(path)} must be of type {schema["format"]}: "{value}"')
 

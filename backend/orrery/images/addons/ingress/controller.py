@@ -18,6 +18,7 @@ from orrery.images.addons.ingress.backends import ServiceBackends
 from orrery.images.addons.ingress.metrics import IngressMetrics
 from orrery.images.addons.ingress.routing import IngressPath, IngressRules, build_routes
 from orrery.kernel import SECOND, Process, RpcError, localized, sleep
+from orrery.machinery.expressions.regex import UnsupportedPattern
 from orrery.machinery.ip_families import with_port, without_port
 from orrery.machinery.objects import Object, annotations_of, dig, key_of, uid_of
 from orrery.machinery.resources import ENDPOINTSLICES, INGRESSCLASSES, INGRESSES, SERVICES
@@ -173,8 +174,11 @@ class IngressController:
 
     async def _forward(self, request: Request, host: str) -> HttpPage:
         path = request.path.partition("?")[0]
-        route, begin_ns = self.routes.find(host, path), self._process.now_ns
-        page = await self._answer(request, route)
+        try:
+            route, begin_ns = self.routes.find(host, path), self._process.now_ns
+            page = await self._answer(request, route)
+        except UnsupportedPattern as error:
+            return self._log(request, "", "", HttpPage(code=501, text=f"{error}\n"))
         if route is not None and host in self.routes.hosts:  # clients can invent other hosts without end
             self._metrics.count_request(host, route, request.method, page.code, self._process.now_ns - begin_ns)
         return page

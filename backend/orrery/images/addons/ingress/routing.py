@@ -11,7 +11,7 @@ from collections.abc import Container, Iterable
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
-from orrery.machinery.expressions.regex import compiled
+from orrery.machinery.expressions.regex import UnsupportedPattern, compiled
 from orrery.machinery.objects import Object, annotations_of, key_of, namespace_of
 
 _ANNOTATION = "nginx.ingress.kubernetes.io/"
@@ -127,6 +127,8 @@ def _route(ingress: Object, path: Object) -> IngressPath | None:
         kind = "Regex"
         try:
             compiled(f"(?i)^{text}")
+        except UnsupportedPattern:
+            pass  # the controller reports it to each request that reaches this path
         except ValueError:
             return None
     return IngressPath(key_of(ingress), text, kind, backend, rewrite)
