@@ -45,6 +45,10 @@ class Page:
         self.server.request("asked", "GET" if body is None else "POST", address, json.dumps(body) if body else "")
         return await until(lambda: self.replies.pop("asked", None))
 
+    def leave(self, *found):
+        self.server._manager.close()
+        return found
+
     async def state(self):
         _, listed = await self.ask("/api/exercises")
         return next(each["state"] for each in listed["exercises"] if each["id"] == "label")
@@ -74,14 +78,14 @@ def test_an_exercise_is_solved_and_the_kept_files_continue_everything(tmp_path):
         await until(lambda: page.ends)
         status, refusal = await page.ask("/api/kubeconfig")
         assert status == 404 and "orrery serve" in refusal["error"]["message"]
-        status, refusal = await page.ask("/api/open", {"text": "{kind: Clutser}", "is_cluster": True})
-        assert status == 422 and "Cluster" in refusal["error"]["message"]
-        return (await page.ask("/api/info"))[1]["id"], page.server.changes()
+        status, refusal = await page.ask("/api/open", {"text": "{kind: Cluster}", "is_cluster": True})
+        assert status == 422 and "apiVersion is missing" in refusal["error"]["message"]
+        return page.leave((await page.ask("/api/info"))[1]["id"], page.server.changes())
 
     async def second_visit():
         page = Page(folder)
         await page.server.start()
-        return (await page.ask("/api/info"))[1]["id"], await page.state()
+        return page.leave((await page.ask("/api/info"))[1]["id"], await page.state())
 
     run, kept = asyncio.run(first_visit())
     shutil.rmtree(folder)

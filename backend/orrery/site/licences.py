@@ -18,8 +18,8 @@ def licences(parts: SiteParts, static: Path) -> str:
 
 
 def _of_distribution(found: Distribution) -> str:
-    named = found.metadata.get("License-Expression") or found.metadata.get("License") or ""
-    return "\n\n".join((f"## {found.name} {found.version}", *(_texts(found) or (named,))))
+    named = found.metadata.get_all("License-Expression") or found.metadata.get_all("License") or ()
+    return "\n\n".join((f"## {found.name} {found.version}", *(_texts(found) or named)))
 
 
 def _texts(found: Distribution) -> list[str]:

@@ -1,8 +1,7 @@
 """Password hashes, as they are written to the log.
 
-etcd uses bcrypt, which is not among this project's dependencies; here it is scrypt from Python's own library (which
-lacks it in browsers). The salt comes from the run's own random stream, so that the same run writes the same log. The
-hashes protect nothing outside the simulation.
+etcd uses bcrypt, which is not among this project's dependencies; here it is scrypt. The salt comes from the run's own
+random stream, so that the same run writes the same log. The hashes protect nothing outside the simulation.
 """
 
 from __future__ import annotations
@@ -10,8 +9,10 @@ from __future__ import annotations
 import hashlib
 from hmac import compare_digest
 
+from orrery.etcd.auth.scrypt import plain_scrypt
+
 SALT_BYTES = 16
-_COST = 1 << 10  # a few milliseconds of real time
+_COST, _BLOCK = 1 << 10, 8  # a few milliseconds of real time
 
 
 def hashed(password: str, salt: bytes) -> str:
@@ -32,4 +33,6 @@ def matches(password: str, kept: str) -> bool:
 
 
 def _derived(password: str, salt: bytes) -> bytes:
-    return hashlib.scrypt(password.encode(), salt=salt, n=_COST, r=8, p=1, dklen=32)
+    if not hasattr(hashlib, "scrypt"):  # in a browser
+        return plain_scrypt(password.encode(), salt, _COST, _BLOCK)
+    return hashlib.scrypt(password.encode(), salt=salt, n=_COST, r=_BLOCK, p=1, dklen=32)
