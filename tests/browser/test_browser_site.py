@@ -46,10 +46,11 @@ def test_an_exercise_is_solved_on_a_phone_and_graded_outside(chromium, address, 
     until_live(stage)
     pod = stage.part("task").get_by_role("button").first.inner_text()
     stage.page.locator("[data-testid=lab][aria-busy=false]").wait_for()
-    stage.part("lab-tab").last.click()
+    stage.part("lab-tab-terminal").click()
     stage.page.locator("[data-testid=terminal-tab] .ready").wait_for(state="attached")
     stage.page.keyboard.type(f"kubectl set image pod/{pod} {pod}=nginx:1.27\n")
     stage.part("debrief").wait_for()
+    stage.part("exercise-more").click()
     stage.part("hand-in").click()
     stage.part("hand-in-name").fill("Team Falcon")
     with stage.page.expect_download() as saved:

@@ -8,9 +8,11 @@ from pathlib import Path
 import site_locks
 
 from orrery.in_browser.server import BrowserServer
-from orrery.in_browser.settings import SiteSettings
+from orrery.in_browser.settings import SiteSettings, lesson_json
 from orrery.lessons.clusters import cluster_of
-from orrery.lessons.reading import read
+from orrery.lessons.format import Lesson
+from orrery.lessons.library import FILES
+from orrery.lessons.reading import load, read
 from orrery.run.documents import new_run
 
 EXERCISE = """
@@ -98,3 +100,9 @@ def test_an_exercise_is_solved_and_the_kept_files_continue_everything(tmp_path):
 
 def test_the_lock_files_are_excerpts_of_those_of_the_project():
     assert {path.name: path.read_text() for path in site_locks.FOLDER.iterdir()} == site_locks.locks(), "make lock"
+
+
+def test_built_in_lessons_are_the_same_as_json():
+    for path in FILES.rglob("*.yaml"):
+        lesson = load(path).lesson
+        assert Lesson.model_validate_json(lesson_json(lesson)) == lesson, path.name

@@ -87,6 +87,7 @@ class RunProcesses:
 
     machines = 1
     has_real_clients = True  # they can connect at any time, so that their branch must play
+    prepares_ahead = True  # a run that boots does not hold up the others
 
     def __init__(self, early: FirstProcess | None = None) -> None:
         reap_orphans()

@@ -240,10 +240,11 @@ class Conductor:
             teaching.start_clock()
         teaching.reopen_empty_ballots()
         self._progressed()
-        ahead = range(caption.section + 1, min(len(sections), caption.section + 1 + PREPARED_AHEAD))
         for section in [each for each in self._runs if not -1 <= each - caption.section <= PREPARED_AHEAD]:
             self._runs.pop(section).close()
-        for section in ahead:
+        if not self._manager.processes.prepares_ahead:
+            return
+        for section in range(caption.section + 1, min(len(sections), caption.section + 1 + PREPARED_AHEAD)):
             run = self._prepare(section, 0, after=run)
         start = sections[teaching.outline.captions[teaching.outline.start_of_part(caption.part)].section]
         if self._spare is None or self._spare.section is not start:

@@ -3,7 +3,7 @@
 from functools import cache
 
 from orrery.lessons.format import Exercise
-from orrery.lessons.reading import EXERCISES, load
+from orrery.lessons.reading import EXERCISES, load_built_in
 
 
 def exercise_names() -> list[str]:
@@ -12,7 +12,7 @@ def exercise_names() -> list[str]:
 
 @cache
 def built_in_exercise(name: str) -> Exercise:
-    return next(iter(load(EXERCISES / f"{name}.yaml").lesson.exercises.values()))
+    return next(iter(load_built_in(EXERCISES / f"{name}.yaml").lesson.exercises.values()))
 
 
 def built_in_exercises() -> list[Exercise]:

@@ -4,6 +4,7 @@ A *pack* has the compiled modules and the data of one top-level package: a dicti
 marshalled and compressed.
 """
 
+import gc
 import marshal
 import os
 import sys
@@ -28,6 +29,7 @@ class PackFinder:
 
 
 def install(names: Iterable[str], fetch: Callable[[str], bytes]) -> None:
+    gc.disable()  # importing leaves no garbage; the server turns it on again
     os.makedirs(FOLDER, exist_ok=True)
     sys.path.append(FOLDER)
     sys.meta_path.insert(0, PackFinder(names, fetch))

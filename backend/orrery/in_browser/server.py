@@ -1,6 +1,7 @@
 """The server behind a page that has none. The worker calls `BrowserServer`, and passes on what that tells `page`."""
 
 import asyncio
+import gc
 from collections.abc import Coroutine
 from pathlib import Path
 from typing import Any, Protocol
@@ -43,6 +44,8 @@ class BrowserServer:
     """`settings`: `SiteSettings` as JSON. `folder` has the files that were kept from the last visit."""
 
     def __init__(self, settings: str, folder: str, page: PageEnd) -> None:
+        gc.freeze()
+        gc.enable()
         collect_rarely()
         ignore_ended_clusters()
         given, data = SiteSettings.model_validate_json(settings), Path(folder)

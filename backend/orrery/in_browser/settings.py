@@ -12,5 +12,8 @@ class SiteSettings(Model):
     lessons: tuple[Lesson, ...] = ()
 
     def text(self) -> str:
-        lessons = ",".join(each.model_dump_json(by_alias=True, exclude_defaults=True) for each in self.lessons)
-        return f'{{"run":{self.run.model_dump_json()},"lessons":[{lessons}]}}'
+        return f'{{"run":{self.run.model_dump_json()},"lessons":[{",".join(map(lesson_json, self.lessons))}]}}'
+
+
+def lesson_json(lesson: Lesson) -> str:
+    return lesson.model_dump_json(by_alias=True, exclude_defaults=True)

@@ -92,7 +92,7 @@ class RunTask:
 
 
 class RunTasks(RunProcesses):
-    has_real_clients = False
+    has_real_clients = prepares_ahead = False
 
     def __init__(self) -> None:
         self._tasks: list[RunTask] = []

@@ -4,7 +4,7 @@ from functools import cache
 from pathlib import Path
 
 from orrery.lessons.format import Lesson
-from orrery.lessons.reading import LessonFile, load
+from orrery.lessons.reading import LessonFile, load_built_in
 
 FILES = Path(__file__).parent / "files"
 BUILT_IN = ("lecture", "raft", "scheduling")
@@ -13,7 +13,7 @@ EXAMPLE = FILES / "example.yaml"
 
 @cache
 def built_in(name: str) -> LessonFile:
-    return load(FILES / f"{name}.yaml")
+    return load_built_in(FILES / f"{name}.yaml")
 
 
 def built_in_exams() -> dict[str, Lesson]:

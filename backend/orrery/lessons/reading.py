@@ -41,6 +41,7 @@ from orrery.scenes import MERGED, SCENES
 EXERCISES = Path(__file__).parent / "files" / "exercises"
 ONLY_EXERCISE = "parts[0].steps[0].exercise"  # its place, when an exercise's own file is read as a lesson
 MAX_BYTES = 1 << 20  # of a lesson with its files, and with its aliases unfolded
+READ_SUFFIX = ".json"
 MAX_VALUES = 100_000
 MAX_WORKERS = 20
 MOST_MISTAKES = 20
@@ -87,6 +88,12 @@ def load(path: Path) -> LessonFile:
         return read(read_text(path, MAX_BYTES), path.parent)
     except NotText as error:
         raise LessonError(Mistake(0, str(error))) from None
+
+
+def load_built_in(path: Path) -> LessonFile:
+    """A static site has these as JSON too: in a browser, reading their YAML takes many seconds."""
+    known = path.with_suffix(READ_SUFFIX)
+    return LessonFile(Lesson.model_validate_json(known.read_bytes()), {}) if known.exists() else load(path)
 
 
 def read(text: str, folder: Path | None = None) -> LessonFile:

@@ -97,7 +97,8 @@ class PreparedClusters:
 
     def tidy(self) -> None:
         """Ends what is not needed or does not fit, and begins what is expected."""
-        now_s, has_memory = time.monotonic(), self._manager.processes.has_room(MOST_KEPT // 2)
+        processes = self._manager.processes
+        now_s, has_memory = time.monotonic(), processes.prepares_ahead and processes.has_room(MOST_KEPT // 2)
         done = sorted((each for each in self._kept if each.task.done()), key=lambda each: -each.needed_s)
         for at, each in enumerate(done):
             kept_s = KEPT_S if has_memory and at < MOST_KEPT else 1.0  # until its copy is made

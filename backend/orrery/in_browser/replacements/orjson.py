@@ -8,7 +8,6 @@ import re
 from collections.abc import Callable, Iterable
 from dataclasses import fields, is_dataclass
 from enum import Enum
-from functools import lru_cache
 from json.encoder import encode_basestring
 from math import isfinite
 from typing import Any, NamedTuple
@@ -29,11 +28,41 @@ class Fragment(NamedTuple):
 def dumps(value: object, default: Default = None, option: int | None = 0) -> bytes:
     """Raises TypeError for what JSON cannot express."""
     option = option or 0
-    text = _written(value, default, option, "\n" if option & OPT_INDENT_2 else "")
+    if option & (OPT_INDENT_2 | OPT_SORT_KEYS):
+        text = _written(value, default, option, "\n" if option & OPT_INDENT_2 else "")
+    else:
+        text = _in_one_line(value, default, option)
     try:
         return (text + "\n" if option & OPT_APPEND_NEWLINE else text).encode()
     except UnicodeEncodeError:
         raise TypeError("str is not valid UTF-8: surrogates not allowed") from None
+
+
+def _in_one_line(value: Any, default: Default, option: int) -> str:
+    """Like `_written`, with fewer calls for the usual values: a run spends a third of its time here."""
+    kind = type(value)
+    members: Iterable[tuple[Any, Any]]
+    if kind is dict:
+        members = value.items()
+    elif kind is list or kind is tuple:
+        items = [encode_basestring(one) if type(one) is str else _in_one_line(one, default, option) for one in value]
+        return f"[{','.join(items)}]"
+    elif kind in _DATACLASSES:
+        members = [(name, getattr(value, name)) for name in _DATACLASSES[kind]]
+    else:
+        return _written(value, default, option, "")
+    parts = []
+    for name, item in members:
+        if type(name) is not str:
+            return _written(value, default, option, "")
+        kind = type(item)
+        if kind is str:
+            parts.append(f"{encode_basestring(name)}:{encode_basestring(item)}")
+        elif kind is int and 0 <= item < _LARGE:
+            parts.append(f"{encode_basestring(name)}:{item}")
+        else:
+            parts.append(f"{encode_basestring(name)}:{_in_one_line(item, default, option)}")
+    return f"{{{','.join(parts)}}}"
 
 
 def _written(value: Any, default: Default, option: int, margin: str) -> str:
@@ -49,7 +78,7 @@ def _written(value: Any, default: Default, option: int, margin: str) -> str:
     if value is None or kind is bool:
         return _CONSTANTS[value]
     if kind is int:
-        if not -1 << 63 <= value < 1 << 64:
+        if not -1 << 63 <= value < _LARGE:
             raise TypeError("Integer exceeds 64-bit range")
         return str(value)
     if kind is float:
@@ -63,7 +92,9 @@ def _written(value: Any, default: Default, option: int, margin: str) -> str:
             if isinstance(value, base):
                 return _written(base(value), default, option, margin)
     if is_dataclass(kind):
-        return _object([(name, getattr(value, name)) for name in _names(kind)], default, option, margin)
+        if kind not in _DATACLASSES:
+            _DATACLASSES[kind] = tuple(field.name for field in fields(kind) if not field.name.startswith("_"))
+        return _object([(name, getattr(value, name)) for name in _DATACLASSES[kind]], default, option, margin)
     if default is None:
         raise TypeError(f"Type is not JSON serializable: {kind.__name__}")
     return _written(default(value), default, option, margin)
@@ -92,6 +123,8 @@ def _joined(opening: str, parts: list[str], closing: str, margin: str) -> str:
 
 
 _BASES: tuple[Any, ...] = (str, int, list, dict)
+_DATACLASSES: dict[type, tuple[str, ...]] = {}  # with the fields that are written
+_LARGE = 1 << 64
 _CONSTANTS = {None: "null", True: "true", False: "false"}
 
 
@@ -117,11 +150,6 @@ def _number(value: float) -> str:
         return f"{digits}e-{int(exponent)}"
     sign = "-" if value < 0 else ""
     return f"{sign}0.0000{digits.removeprefix('-').replace('.', '')}"
-
-
-@lru_cache(maxsize=1024)
-def _names(kind: Any) -> tuple[str, ...]:
-    return tuple(field.name for field in fields(kind) if not field.name.startswith("_"))
 
 
 def loads(data: bytes | bytearray | memoryview | str) -> Any:
