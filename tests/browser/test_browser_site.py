@@ -64,7 +64,7 @@ def test_an_exercise_is_solved_on_a_phone_and_graded_outside(chromium, address, 
 @pytest.mark.long
 def test_a_run_continues_offline_and_has_the_digest_of_cpython(chromium, address, capsys):
     stage = visitor(chromium, address)
-    stage.page.goto(f"{address}#/overview")
+    stage.page.goto(f"{address}#/stage")
     stage.wait("the recording is shown", lambda: stage.page.locator("main [data-component]").count() > 15, START_S)
     until_live(stage)
     stage.part("run-deployment").click()

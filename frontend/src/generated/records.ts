@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 302c12653acf81fb9d6c351889e82e765be57157440a5bc89ab79d0b93e9ac80
+// schema sha256 2548a0e64a9b488208e8ff4a84a23e22b12bcf67cb266acbb2160a311e6256d9
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -2686,10 +2686,14 @@ export interface Fact {
  * via the `definition` "ExamView".
  */
 export interface ExamView {
+  branches: string[];
   exercises: ExerciseCard[];
+  has_one_sitting: boolean;
   id: string;
+  is_time_up: boolean;
   left_s: number | null;
   minutes: number;
+  runs_on: boolean;
   title: Words;
 }
 /**
@@ -2718,6 +2722,7 @@ export interface ExerciseCard {
 export interface ExerciseList {
   exams: ExamView[];
   exercises: ExerciseCard[];
+  student: number;
 }
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -2747,12 +2752,15 @@ export interface ExerciseRequest {
   t_ns?: number;
 }
 /**
+ * `id`: the exercise's, or EXAM/EXERCISE for the task of an exam, whose title is `exam`.
+ *
  * This interface was referenced by `Records`'s JSON-Schema
  * via the `definition` "ExerciseRoster".
  */
 export interface ExerciseRoster {
-  exercise: string;
+  exam: Words | null;
   goals: RosterGoal[];
+  id: string;
   rows: RosterRow[];
   title: Words;
 }
