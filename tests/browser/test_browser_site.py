@@ -37,7 +37,7 @@ def visitor(chromium: Browser, address: str, **options) -> Stage:
 def until_live(stage: Stage) -> None:
     stage.part("site-loading").wait_for()
     stage.part("site-loading").wait_for(state="detached")
-    assert stage.shown("site-ended") == ""
+    stage.keeps(lambda: stage.shown("site-ended") == "", "the cluster is live")
 
 
 def test_an_exercise_is_solved_on_a_phone_and_graded_outside(chromium, address, tmp_path, capsys):
@@ -102,4 +102,5 @@ def test_an_embedded_scene_waits_for_a_click_and_gives_the_keys_back(chromium, a
         return stage.page.evaluate("document.activeElement.tagName") != "IFRAME"
 
     stage.wait("the slides have the keys", has_keys, START_S)
-    assert frame.get_by_test_id("scene").get_attribute("data-state") == "done" and stage.errors == []
+    stage.expect(lambda: frame.get_by_test_id("scene").get_attribute("data-state") == "done")
+    assert stage.errors == []
