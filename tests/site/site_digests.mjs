@@ -1,0 +1,16 @@
+// node site_digests.mjs FILES NAMES: runs site_digests.py with the Python of a site.
+
+import { readFileSync } from 'node:fs';
+
+const [files, names] = process.argv.slice(2);
+const { loadPyodide } = await import(`${files}/pyodide/pyodide.mjs`);
+const python = await loadPyodide({ indexURL: `${files}/pyodide/` });
+const { loader, packs } = JSON.parse(readFileSync(`${files}/start.json`));
+const install = python.runPython(`${loader}\nlambda names, fetch: install(names, lambda name: fetch(name).to_bytes())`);
+install(packs, (name) => new Uint8Array(readFileSync(`${files}/python/${name}.pack`)));
+try {
+  console.log(python.runPython(`${readFileSync(new URL('site_digests.py', import.meta.url))}\ngc.enable()\ndigests`)(names));
+} catch (error) {
+  console.error(error.message);
+  process.exitCode = 1;
+}
