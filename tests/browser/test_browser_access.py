@@ -53,6 +53,7 @@ def enter(chromium: Browser, classroom: LiveServer) -> Iterator[Enter]:
         context.close()
 
 
+@pytest.mark.long
 def test_a_viewer_is_offered_no_action_and_is_refused(enter: Enter, classroom: LiveServer) -> None:
     viewer = enter()
     before = classroom.get("/api/run")[1]["inputs"]

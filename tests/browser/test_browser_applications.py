@@ -1,5 +1,6 @@
 """The Applications show a few applications in full, and many as cards that can be opened."""
 
+import pytest
 from browser_stage import Stage
 
 DEPLOYMENT = """
@@ -26,6 +27,7 @@ spec: {podSelector: {matchLabels: {app: web}}}
 """
 
 
+@pytest.mark.long
 def test_applications_are_drawn_in_full_or_as_cards_that_open(stage: Stage) -> None:
     stage.open()
     stage.page.evaluate("location.hash = '#/applications'")

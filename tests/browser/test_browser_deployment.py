@@ -184,6 +184,7 @@ def test_a_deployment_is_told_as_a_story_and_its_pod_says_why_it_is_there(stage:
     stage.expect(lambda: stage.text("why").startswith("Why is web-"))
 
 
+@pytest.mark.long
 def test_pasted_yaml_creates_a_deployment_and_invalid_yaml_shows_an_error(stage: Stage) -> None:
     stage.open()
     stage.control(action="factor", factor=4)
@@ -198,6 +199,7 @@ def test_pasted_yaml_creates_a_deployment_and_invalid_yaml_shows_an_error(stage:
 
 
 @pytest.mark.skipif(shutil.which("kubectl") is None, reason="this machine has no kubectl")
+@pytest.mark.long
 def test_a_deployment_applied_with_real_kubectl_is_shown_on_the_stage(stage: Stage, tmp_path: Path) -> None:
     stage.open()
     stage.control(action="factor", factor=4)

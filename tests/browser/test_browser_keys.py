@@ -152,6 +152,7 @@ def test_a_step_back_names_the_message_that_arrived(stage: Stage) -> None:
     assert not any("Paused" in each for each in said), said
 
 
+@pytest.mark.long
 def test_keys_step_through_events_in_both_directions(stage: Stage) -> None:
     a_lecture(stage)
     seen = [stage.now_ns()]

@@ -20,6 +20,7 @@ def arrive(page: Page, step: int) -> None:
     page.locator(f"[data-testid=scene][data-step='{step}'][data-waits=true]").wait_for()
 
 
+@pytest.mark.long
 def test_a_class_votes_twice_and_the_run_answers(chromium: Browser, tmp_path: Path) -> None:
     server = classroom.start(tmp_path)
     try:

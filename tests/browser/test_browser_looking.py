@@ -143,6 +143,7 @@ def _read_a_message(stage: Stage) -> None:
     stage.save_screenshots("5-message")
 
 
+@pytest.mark.long
 def test_the_timeline_shows_the_past_and_returns_to_live(stage: Stage) -> None:
     stage.open()
     stage.control(action="mode", mode="fastest")

@@ -67,6 +67,7 @@ def test_a_run_opened_from_a_link_has_the_same_digest(stage: Stage) -> None:
     assert stage.errors == []
 
 
+@pytest.mark.long
 def test_a_run_opened_from_a_file_has_the_same_digest_and_accepts_clients(stage: Stage, tmp_path: Path) -> None:
     stage.server.real_time(10)
     stage.server.post("/api/fault", {"fault": "crash-host", "host": "worker-4"})

@@ -33,7 +33,10 @@ from orrery.run.script import read_script
 
 LISTS = "compatibility.md"  # its `text` blocks list names
 CHANGE_ORRERY = ("add-a-controller.md", "add-an-image.md", "add-a-tool.md")
-LONG = ("dropped-requests.md", "extend-the-api.md", "helm.md", "ingress.md", "load-and-failures.md", "storage.md")
+LONG = (
+    "dropped-requests.md", "extend-the-api.md", "helm.md", "ingress.md", "load-and-failures.md", "monitoring.md",
+    "ray.md", "script.md", "storage.md", "write-a-lesson.md",
+)
 
 # These cannot run here: make (its targets are checked), what needs a Ray cluster, docker, and pip. `orrery serve` does
 # not end; it, `grade` and `site` have their own tests.

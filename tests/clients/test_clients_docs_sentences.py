@@ -140,7 +140,6 @@ IN_THE_TERMINAL = {
     "stress --fork 32000": "kubectl run forks --image=polinux/stress -- {}; sleep 10; kubectl delete pod forks --now",
     "kubectl describe": "{} deployment web",
     "kubectl drain": "{} worker-3 --ignore-daemonsets --delete-emptydir-data; " + AVAILABLE,
-    "kubectl logs": "{} deployment/web",
     "kubeadm token": "{} list",
     "kubeadm certs": "{} check-expiration",
     "tail -f": "{} /etc/kubernetes/manifests/etcd.yaml",

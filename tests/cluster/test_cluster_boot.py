@@ -36,6 +36,7 @@ def test_every_component_runs_on_its_host() -> None:
     assert ids[-1] == "registry/registry"
 
 
+@pytest.mark.long
 def test_the_lectures_cluster_boots_with_its_external_etcd() -> None:
     lab = ClusterLab(load(EXAMPLES / "lecture.yaml"))
     assert lab.etcd_leader() in ("etcd1/etcd", "etcd2/etcd", "etcd3/etcd")
@@ -72,6 +73,7 @@ def test_etcd_members_use_the_clusters_flags_and_keep_them_after_a_restart() -> 
         assert (member.raft.timing, member.raft.lease_reads) == (flags.timing(), True)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("sizes", ["controlPlanes: 1\nworkers: 1\n", "controlPlanes: 5\nworkers: 2\n"])
 def test_clusters_of_other_sizes_boot_too(sizes: str) -> None:
     lab = ClusterLab(parse(f"apiVersion: orrery.dev/v1\nkind: Cluster\n{sizes}"))

@@ -36,6 +36,7 @@ def test_a_machine_without_a_zone_is_in_that_of_the_first_worker(workers: str, z
     assert [machine.zone for machine in machines][-3:] == zones
 
 
+@pytest.mark.long
 def test_a_load_balancer_uses_healthy_nodes_and_goes_with_its_service() -> None:
     config = default_config().replace(workers=worker_hosts(3), control_planes=control_plane_hosts(1))
     lab = ClusterLab(config.replace(cloud=CloudConfig()))
@@ -104,6 +105,7 @@ def test_the_cloud_does_not_remove_a_taint_that_was_added_meanwhile() -> None:
         lab.ask(lambda api: set_taints(api, seen, [SHUTDOWN]))
 
 
+@pytest.mark.long
 def test_a_stopped_machine_is_reported_once_and_then_polled_quietly() -> None:
     config = default_config().replace(workers=worker_hosts(2), control_planes=control_plane_hosts(1))
     lab = ClusterLab(config.replace(cloud=CloudConfig()))

@@ -40,6 +40,7 @@ class CsiCallsLab(Lab):
         return [event.kind for event in self.answers if event.kind in (*UP, *DOWN)]
 
 
+@pytest.mark.long
 def test_the_disk_is_deleted_also_if_its_volume_is_deleted_before_its_claim() -> None:
     lab = CsiCallsLab()
     lab.make(a_claim(), a_pod())
@@ -52,6 +53,7 @@ def test_the_disk_is_deleted_also_if_its_volume_is_deleted_before_its_claim() ->
     assert lab.done() == [*UP, *DOWN]
 
 
+@pytest.mark.long
 def test_a_volume_is_created_attached_staged_and_published_and_removed_in_reverse_order() -> None:
     lab = CsiCallsLab()
     lab.make(a_claim(), a_pod())
@@ -110,6 +112,7 @@ def test_volumes_stay_attached_to_a_dead_node_for_six_minutes_unless_it_is_marke
     lab.until(lambda: lab.phase("next") == "Running", 30)
 
 
+@pytest.mark.long
 def test_without_a_registered_driver_nothing_is_attached_and_an_event_reports_it() -> None:
     lab = CsiCallsLab()
     plugin = lab.get(DAEMONSETS, "csi-node", "kube-system")

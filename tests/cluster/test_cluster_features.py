@@ -46,6 +46,7 @@ EOF
 kubectl apply -f candidate.yaml"""
 
 
+@pytest.mark.long
 def test_lease_candidates_exist_if_their_version_is_on(tmp_path: Path) -> None:
     terminal = TerminalClient(Simulation(7, cluster(tmp_path, runtime_config="api/all=true")))
     terminal.run("kubectl create namespace demo")

@@ -49,6 +49,7 @@ def test_a_wrong_egress_selection_is_refused(tmp_path: Path, selections: str, me
         configured(tmp_path, selections)
 
 
+@pytest.mark.long
 def test_without_a_server_the_api_server_waits_for_its_socket(tmp_path: Path) -> None:
     shown = started(configured(tmp_path), "").run(LOGS, limit_s=40)
     assert shown.endswith(f'dial unix {SOCKET}: connect: no such file or directory"\n')
@@ -91,6 +92,7 @@ def test_agents_connect_to_the_server_of_each_control_plane() -> None:
     assert terminal.run("kubectl logs -n kube-system deployment/konnectivity-agent").count("Start serving") == 3
 
 
+@pytest.mark.long
 def test_an_agent_with_the_wrong_token_is_refused(tmp_path: Path) -> None:
     terminal = started(configured(tmp_path), EXAMPLE.replace('audience: "system:konnectivity-server"', "audience: b"))
     assert "No agent available" in terminal.run(LOGS)

@@ -66,6 +66,7 @@ def test_a_high_priority_pod_evicts_another_waits_for_its_end_and_runs_on_the_no
     assert events_of == {victim: f"Preempted by pod {vip['metadata']['uid']} on node {node}"}
 
 
+@pytest.mark.long
 def test_a_pod_that_never_preempts_waits_but_is_scheduled_before_pods_of_lower_priority() -> None:
     lab = FullNodesLab()
     lab.make("plain", "low")
@@ -82,6 +83,7 @@ def test_a_pod_that_never_preempts_waits_but_is_scheduled_before_pods_of_lower_p
     assert not node_name_of(lab.pod("plain") or {})
 
 
+@pytest.mark.long
 def test_preemption_prefers_pods_that_no_budget_protects() -> None:
     lab = FullNodesLab()
     kept = lab.ask(lambda api: api.patch(PODS, "one", {"metadata": {"labels": {"app": "kept"}}}, "default"))
@@ -97,6 +99,7 @@ def test_preemption_prefers_pods_that_no_budget_protects() -> None:
     assert lab.pod("one") is not None and lab.pod("two") is None
 
 
+@pytest.mark.long
 def test_two_pods_of_equal_priority_get_one_node_each() -> None:
     lab = FullNodesLab()
     lab.make("vip-1", "high")
@@ -121,6 +124,7 @@ def test_a_pod_of_higher_priority_replaces_a_nominated_pod() -> None:
     assert not dig(lab.pod(other), "status", "nominatedNodeName")
 
 
+@pytest.mark.long
 def test_several_victims_are_evicted_together() -> None:
     lab = FullNodesLab()
     for name in ("one", "two"):

@@ -64,6 +64,7 @@ class Lab:
         return [each.document["message"] for each in stored if each.document["reason"] == name]
 
 
+@pytest.mark.long
 def test_it_schedules_the_pods_that_name_it_and_packs_them() -> None:
     lab = Lab()
     (process,) = lab.processes
@@ -77,6 +78,7 @@ def test_it_schedules_the_pods_that_name_it_and_packs_them() -> None:
     assert all(each.source != process.id for each in lab.decisions if each.profile == "default-scheduler")
 
 
+@pytest.mark.long
 def test_it_stops_with_its_pod_and_starts_again_in_the_replacement() -> None:
     lab = Lab()
     (first,) = lab.processes
@@ -98,6 +100,7 @@ def test_a_container_whose_program_is_killed_is_restarted() -> None:
     assert len(lab.processes) == 1
 
 
+@pytest.mark.long
 def test_an_invalid_configuration_is_reported_in_its_log_and_the_container_crashes() -> None:
     def spoil(found: Objects) -> None:
         found[3]["data"]["my-scheduler-config.yaml"] += "parallelism: -3\n"
@@ -123,6 +126,7 @@ def test_without_its_config_map_the_pod_waits_for_the_volume() -> None:
     assert len(lab.processes) == 1
 
 
+@pytest.mark.long
 def test_without_rbac_permissions_it_schedules_nothing() -> None:
     def unknown(found: Objects) -> None:
         found[0]["metadata"]["name"] = "somebody"

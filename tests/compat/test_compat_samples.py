@@ -103,6 +103,7 @@ def test_the_lecture_as_a_file_and_as_a_link() -> None:
     check_lecture(replayed(document))
 
 
+@pytest.mark.long
 def test_a_run_with_its_own_cluster() -> None:
     document = sample("own-cluster.json")
     assert (document.cluster().network_plugin, document.cluster().proxy.mode) == ("flannel", "ipvs")

@@ -109,6 +109,7 @@ def test_pods_are_evicted_from_three_of_four_nodes_because_all_zones_are_small()
     assert [("unreachable", "NoExecute") in taints(world, name) for name in WORKERS] == [True, True, True, False]
 
 
+@pytest.mark.long
 def test_every_node_gets_a_registered_event() -> None:
     world = World()
     world.run(10)
@@ -256,6 +257,7 @@ def test_a_namespace_waits_for_an_aggregated_api_server_that_does_not_answer() -
         world.ask(lambda api: api.get(NAMESPACES, "room"))
 
 
+@pytest.mark.long
 def test_a_deleted_default_service_account_is_created_again() -> None:
     world = World()
     world.ask(lambda api: api.delete(SERVICEACCOUNTS, "default", "default"))

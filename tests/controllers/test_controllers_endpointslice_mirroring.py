@@ -6,6 +6,7 @@ Source: "Services without selectors" and "EndpointSlice mirroring" in Kubernetes
 from typing import Any
 
 import kube
+import pytest
 from cluster_lab import ClusterLab
 
 from orrery.controllers.network.endpointslice_mirroring import MIRROR, changes, mirrors_of
@@ -43,6 +44,7 @@ def test_only_differences_are_written() -> None:
     assert changes([there], []).delete == [there]
 
 
+@pytest.mark.long
 def test_a_service_without_a_selector_follows_its_endpoints() -> None:
     lab = ClusterLab()
 

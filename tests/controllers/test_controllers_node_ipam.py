@@ -50,6 +50,7 @@ def cidrs(world: World) -> dict[str, list[str]]:
     return {name_of(node): cidrs_of(node) for node in world.objects(NODES)}
 
 
+@pytest.mark.long
 def test_new_nodes_get_a_free_subnet_and_existing_subnets_are_kept() -> None:
     world = World()
     before = cidrs(world)
@@ -70,6 +71,7 @@ def test_new_nodes_get_a_free_subnet_and_existing_subnets_are_kept() -> None:
     ]
 
 
+@pytest.mark.long
 def test_a_node_without_a_free_subnet_waits_until_another_node_is_deleted() -> None:
     world = World(pod_subnet="10.244.0.0/21")  # eight subnets, four of which belong to workers
     for number in range(4):
@@ -92,6 +94,7 @@ def test_with_dual_stack_a_node_gets_a_subnet_of_each_family_but_not_that_of_ser
     assert ipv4 not in others and ipv6 not in (*others, "fd00::/64")
 
 
+@pytest.mark.long
 def test_a_new_leader_allocates_no_subnet_twice() -> None:
     world = World()
     create(world, "new-1")

@@ -81,6 +81,7 @@ def test_a_pod_whose_labels_no_longer_match_is_released_and_one_whose_labels_mat
     assert len(world.all(PODS)) == 4, "only three of the four matching Pods are needed"
 
 
+@pytest.mark.long
 def test_two_replica_sets_never_adopt_the_same_orphan() -> None:
     ownership = Ownership()
     world = World(checkers=(ownership,))

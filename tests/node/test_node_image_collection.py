@@ -3,6 +3,7 @@
 from dataclasses import replace
 
 import kube
+import pytest
 from kubelet_lab import KubeletLab
 
 from orrery.kernel import MINUTE
@@ -23,6 +24,7 @@ def pulled(lab: KubeletLab, name: str, image: str) -> None:
     lab.delete(name)
 
 
+@pytest.mark.long
 def test_above_the_high_threshold_unused_images_go_oldest_first_until_the_low_one() -> None:
     lab = KubeletLab(storage="10Gi")
     lab.pod("web", kube.container("main", image=USED))

@@ -39,6 +39,7 @@ class Node:
         return None
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("period_s", [30, 12])
 def test_ipvs_is_written_again_every_sync_period(period_s: int) -> None:
     node = Node("ipvs", period_s)
@@ -60,6 +61,7 @@ def test_iptables_stays_empty_after_a_change_but_not_after_the_canary_is_deleted
     assert 5 <= (node.seconds_until_rules(40) or 0) <= 37
 
 
+@pytest.mark.long
 def test_nftables_fails_at_the_next_change_and_tries_again_after_the_sync_period() -> None:
     node = Node("nftables")
     node.run("nft flush ruleset")

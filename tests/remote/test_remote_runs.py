@@ -32,6 +32,7 @@ async def until(holds: Callable[[], object]) -> None:
         await asyncio.sleep(0.05)
 
 
+@pytest.mark.long
 def test_a_run_survives_the_loss_of_its_machine(
     cluster: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

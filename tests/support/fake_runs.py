@@ -33,7 +33,7 @@ class FakeRuns:
             return HttpReply(b"{}")
 
         return SimpleNamespace(
-            id=name, name=name, owner="", state="ready", is_of_exercise=False,
+            id=name, name=name, owner="", state="ready", is_of_exercise=False, is_private=False,
             connection=SimpleNamespace(request=request),
         )
 

@@ -125,6 +125,7 @@ def test_a_crashed_host_closes_its_shells_with_a_message() -> None:
     assert "No route to host\n-- this terminal is on" in terminal.run("hostname")
 
 
+@pytest.mark.long
 def test_a_new_terminal_opens_on_a_host_that_is_up() -> None:
     simulation = fresh().simulation
     for plane in ("cp-1", "cp-2", "cp-3"):

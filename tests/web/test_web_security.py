@@ -105,7 +105,7 @@ def test_no_text_reaches_a_shell_of_this_machine() -> None:
     images = {"images/apps/stand_in.py", "images/building.py", "userland/tools/system/host_tools.py"}
     assert shells == images, "a simulated image may have a shell; nothing here starts a real one"
     starts = {path.parts[0] for path, text in texts.items() if re.search("import subprocess|create_subprocess", text)}
-    assert starts <= {"bench", "branches", "cli"}, "only processes for runs, and for the command line"
+    assert starts <= {"bench", "branches", "cli", "site"}, "only processes for runs, and for the command line"
 
 
 def _tests() -> set[str]:
