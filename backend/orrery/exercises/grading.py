@@ -31,8 +31,6 @@ def grade(exercise: Exercise, handed: HandedAttempt, cpu_s: Callable[[], float],
     end_s = cpu_s() + LONGEST_S
     try:
         run = ExerciseRun(handed.seed, cluster_of(exercise.start.cluster), epoch_s=handed.epoch_s)
-        run.kernel.trace.hashing = False
-        run.projections.leave_out_pictures()
         for _ in resume(run, exercise, handed):
             if cpu_s() > end_s:
                 return Grade(problem=f"repeating it takes more than {LONGEST_S:g} seconds")

@@ -118,15 +118,6 @@ class Projections:
         self.machines.show_all()
         self._store.begin()
 
-    def leave_out_pictures(self) -> None:
-        """For a run that nobody will look at: stops the most expensive ones, which only pages and pictures read."""
-        unread = (self.hops, self.interiors, self.safety, self.metrics, self.etcd_activity, self.pending_work)
-        parts = {part_of(handler) for each in unread for handlers in handlers_of(each).values() for handler in handlers}
-        self._all_handlers = self._handlers = {
-            kind: tuple(handler for handler in handlers if part_of(handler) not in parts)
-            for kind, handlers in self._handlers.items()
-        }
-
     def _add(self, kind: Callable[..., P], *arguments: Any) -> P:
         projection = self._rebuilding.make(kind, *arguments)
         for event_type, handlers in handlers_of(projection).items():
