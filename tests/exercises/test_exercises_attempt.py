@@ -9,10 +9,12 @@ from orrery.exercises.exercise_run import BEGIN, ExerciseRun
 from orrery.exercises.shortcuts import ShortcutRefused
 from orrery.exercises.side_work import due_work, take_result
 from orrery.exercises.student_actions import only_reads
+from orrery.exercises.trials import outcome_of
 from orrery.kernel import SECOND, Input
 from orrery.lessons.clusters import cluster_of
 from orrery.lessons.reading import LessonError
 from orrery.run.simulation import Simulation
+from orrery.scenes.terminal import type_line
 
 
 def test_a_student_gets_hints_sees_the_copy_that_failed_and_passes():
@@ -121,3 +123,14 @@ def test_lines_that_only_read_are_no_changes():
     assert only_reads("kubectl get pods -A | grep -E 'dns|proxy' | awk '{print $1; exit}' | sed 's/a/b/';")
     changes = ("cat a | sed -i s/a/b/ c", "ssh cp-1 'ls; rm a'", "echo 'a' > /etc/hosts", "sed --in-place s/a/b/ c")
     assert not [line for line in changes if only_reads(line)]
+
+
+def test_a_trial_on_a_replay_lets_the_students_command_go_on():
+    waits = exercise('after: [{fault: crash-host, host: "${{ saved.each }}"}]', "after: [{run: sleep 20}]")
+    run = prepared(waits, 5)
+    app = run.attempt.observer.saved["app"]
+    type_line(run, "student", f"sleep 5; kubectl scale deployment {app} --replicas=1")
+    run.kernel.run_for(SECOND)
+    replayed = ExerciseRun(run.seed, run.config, epoch_s=run.kernel.epoch_s)
+    replay_until(replayed, run, run.kernel.now_ns, run.kernel.steps)
+    assert outcome_of(replayed, waits.goals[1]).state == "met"

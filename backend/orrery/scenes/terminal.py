@@ -35,7 +35,7 @@ def type_line(run: SceneRun, note: str, line: str, *, host: str = "", shares_hom
     """Types a line in a new terminal. Unless it `shares_home`, it neither sees nor changes the files of people."""
     screen = Screen(host, line)
     run.notes[note] = screen
-    screen.session = run.terminal.open(screen, host=host, shares_home=shares_home)
+    screen.session = run.terminal.open(screen, host=host, shares_home=shares_home, keeps_others=True)
     run.terminal.type(screen.session, line, columns=120, language="en")
 
 

@@ -70,15 +70,17 @@ class Terminal:
 
     def open(
         self, observer: SessionObserver, *, language: str = "en", host: str = "", shares_home: bool = False,
-        editor: Callable[[EditorMessage], object] | None = None,
+        editor: Callable[[EditorMessage], object] | None = None, keeps_others: bool = False,
     ) -> int:
         """Opens a session; returns its number. Raises ValueError if there are too many, or the host does not exist.
 
         `host`: by default the first control plane that is up, or else the client.
         `shares_home`: it has the run's home folder and the alias k, not a new folder that ends with it. `editor`: a
-        page's, which gets the messages of `orrery.userland.shell.editing`."""
-        for orphan in [number for number, session in self._sessions.items() if session.observer is None]:
-            self.close(orphan)  # a session that a replay has opened
+        page's, which gets the messages of `orrery.userland.shell.editing`.
+        `keeps_others`: sessions that a replay has opened go on with their commands, while there is room."""
+        if not keeps_others or len(self._sessions) >= MAX_SESSIONS:
+            for orphan in [number for number, session in self._sessions.items() if session.observer is None]:
+                self.close(orphan)
         number = self._count + 1
         has = {name: True for name, given in (("shares_home", shares_home), ("editor", editor)) if given}
         self._kernel.inbox.take("terminal-open", {"session": number, "language": language, "host": host, **has})
