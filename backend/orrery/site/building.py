@@ -8,7 +8,6 @@ An update keeps the folder of the version before it, for pages that are still op
 """
 
 import hashlib
-import json
 import re
 import shutil
 from pathlib import Path
@@ -19,11 +18,11 @@ from orrery import __version__
 from orrery.in_browser.settings import SiteSettings
 from orrery.site.licences import OF_THE_PAGE, licences
 from orrery.site.opening import opening
-from orrery.site.packs import LOADER, STANDARD, Files, python_files
+from orrery.site.packs import Files
 from orrery.site.parts import Say, SiteError, site_parts
+from orrery.site.worker_files import worker_files
 from orrery.web.page import TEMPLATES, bundle, static_folder
 
-OF_PYODIDE = ("pyodide.mjs", "pyodide.asm.mjs", "pyodide.asm.wasm", "pyodide-lock.json")
 INDEX, SERVICE_WORKER = "index.html", "service-worker.js"
 VERSION = re.compile(r"files-[0-9a-f]{12}")
 OWN_TEMPLATES = Path(__file__).parent / "templates"
@@ -36,7 +35,7 @@ def build_site(folder: Path, settings: SiteSettings, say: Say) -> int:
     page = bundle(static)
     if page is None or not (static / OF_THE_PAGE).exists():
         raise SiteError("the browser bundle is not built: run 'make setup', or install Orrery with 'pip install .'")
-    files = {"opening.json": opening(settings.run)} | _files(settings, static, say)
+    files = {"opening.json": opening(settings.run)} | worker_files(settings, say) | _page_files(static, say)
     templates = Environment(loader=FileSystemLoader([OWN_TEMPLATES, TEMPLATES]), autoescape=select_autoescape())
     sources = [path.read_bytes() for path in sorted((*OWN_TEMPLATES.iterdir(), *TEMPLATES.iterdir()))]
     version = f"files-{hashlib.sha256(b''.join((*sources, *files.values()))).hexdigest()[:12]}"
@@ -65,19 +64,10 @@ def _earlier_version(folder: Path) -> str:
     return found[1]
 
 
-def _files(settings: SiteSettings, static: Path, say: Say) -> Files:
-    parts = site_parts(say)
-    python = python_files(parts, settings.text(), say)
-    files = {
+def _page_files(static: Path, say: Say) -> Files:
+    return {
         **{f"static/{path.relative_to(static).as_posix()}": path.read_bytes()
            for path in sorted(static.rglob("*")) if path.is_file() and not path.name.startswith(".")},
-        **{f"pyodide/{name}": (parts.pyodide / name).read_bytes() for name in OF_PYODIDE},
-        **{f"python/{name}.pack": data for name, data in python.packs.items()},
-        f"pyodide/{STANDARD}": python.standard, "licences.txt": licences(parts, static).encode(),
+        "licences.txt": licences(site_parts(say), static).encode(),
         "still.js": (OWN_TEMPLATES / "still.js").read_bytes(),
     }
-    start = {
-        "loader": LOADER.read_text(), "settings": settings.text(), "packs": list(python.packs),
-        "first": {name: len(python.packs[name]) for name in python.first},
-    }
-    return files | {"start.json": json.dumps(start).encode()}

@@ -1,0 +1,24 @@
+"""Everything that the page's worker fetches (`frontend/src/site/python.ts`): start.json, pyodide/ and python/."""
+
+import json
+
+from orrery.in_browser.settings import SiteSettings
+from orrery.site.packs import LOADER, STANDARD, Files, python_files
+from orrery.site.parts import Say, site_parts
+
+OF_PYODIDE = ("pyodide.mjs", "pyodide.asm.mjs", "pyodide.asm.wasm", "pyodide-lock.json")
+
+
+def worker_files(settings: SiteSettings, say: Say) -> Files:
+    """By their paths. Raises SiteError and OSError."""
+    parts = site_parts(say)
+    python = python_files(parts, settings.text(), say)
+    start = {
+        "loader": LOADER.read_text(), "settings": settings.text(), "packs": list(python.packs),
+        "first": {name: len(python.packs[name]) for name in python.first},
+    }
+    return {
+        **{f"pyodide/{name}": (parts.pyodide / name).read_bytes() for name in OF_PYODIDE},
+        **{f"python/{name}.pack": data for name, data in python.packs.items()},
+        f"pyodide/{STANDARD}": python.standard, "start.json": json.dumps(start).encode(),
+    }
