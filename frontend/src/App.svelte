@@ -144,7 +144,7 @@
     {/if}
     {#if teaching.recording}{#await import('./teaching/Recorder.svelte') then { default: Recorder }}<Recorder />{/await}{/if}
     {#if presenter.on || teaching.hasStrip}<SceneStrip />{:else if !guided && !route.isExercises && access.may('why') && (presentation.on || following || (phone && route.isCluster && !crowded))}<div class="said grid justify-center one-column" class:on-bar={!phone}><Narration /></div>{/if}
-    {#if hasBars && phone && !access.actsHere && !side.panel && !route.isExercises}<div class="flex pad-4-8"><JoinButton /></div>{/if}
+    {#if hasBars && phone && access.view.is_class && !access.actsHere && !side.panel && !route.isExercises}<div class="flex pad-4-8"><JoinButton /></div>{/if}
   </main>
   {#if guided}
     <aside class="guided min-h-0 line-left on-bar column">

@@ -41,6 +41,7 @@ class EventView(Model):
     title: DisplayText
     fields: dict[str, object]   # the fields of the event; the body of a message is "body"
     causes: tuple[EventBrief, ...]    # the nearest first, back to the start of the flow
+    skipped: int = 0            # causes that were left out because of `?near=`
     effects: tuple[EventBrief, ...]   # what it directly caused
     answer: EventBrief | None = None  # the response to a request
     latency_ns: int | None = None

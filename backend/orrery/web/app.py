@@ -95,7 +95,7 @@ def create_api(
     app.include_router(access_router(manager, guard, viewers))
     app.include_router(lessons.router(conductor, viewers))
     app.include_router(exercises.router(manager, desk, people))
-    app.include_router(router(manager))
+    app.include_router(router(manager, conductor.shelf))
     add_error_answers(app)
     if hosts.public_url is not None:
         app.add_middleware(BehindProxy, url=hosts.public_url)

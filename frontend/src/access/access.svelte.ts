@@ -1,13 +1,14 @@
 /** What this person may do. Without a class everybody may do everything. */
 import { api } from '../state/api';
 import { currentBranch } from '../state/currentBranch.svelte';
+import { saved } from '../state/server';
 import { store } from '../state/store.svelte';
 import { exercise } from '../views/exercises/exercise.svelte';
 import type { AccessView, BranchView } from '../wire';
 
 /** What a control can need: to act in the branch on the screen, to make a branch, to be the presenter, or something that an
- * exercise must allow. Scenes and the buttons that deploy examples need `faults`. */
-export const NEEDS = ['act', 'branch', 'present', 'faults', 'repair', 'images', 'why', 'pictures'] as const;
+ * exercise must allow. Scenes and the buttons that deploy examples need `faults`. `server` is all that a saved file cannot show. */
+export const NEEDS = ['act', 'branch', 'present', 'faults', 'repair', 'images', 'why', 'pictures', 'server'] as const;
 export type Need = (typeof NEEDS)[number];
 
 const MARK = '#present=';
@@ -36,6 +37,8 @@ class Access {
   }
 
   may(need: Need | undefined): boolean {
+    if (saved) return need === undefined || need === 'why' || need === 'pictures';
+    if (need === 'server') return true;
     if (need === 'act') return this.actsHere;
     if (need === 'branch') return this.view.role !== 'viewer';
     if (need === 'why' || need === 'pictures') return exercise.allows(need) || !this.isOwnHere;
@@ -54,7 +57,7 @@ class Access {
 
   /** Whether this person may act in the branch on the screen. */
   get actsHere(): boolean {
-    if (this.view.role === 'presenter') return true;
+    if (this.view.role === 'presenter') return !saved;
     return store.branches.some((branch) => branch.id === currentBranch.id && this.owns(branch));
   }
 

@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 2548a0e64a9b488208e8ff4a84a23e22b12bcf67cb266acbb2160a311e6256d9
+// schema sha256 00f0ca5b08f59034b8f1e3389363ab1dd7b28e4942837d2edf3937dbcd958e41
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -145,6 +145,19 @@ export interface AnswerCount {
 export interface AnswersPart {
   counts: AnswerCount[];
   kind: "answers";
+}
+/**
+ * POST /api/answers: many GET requests to a run at once, such as "/event/7". The reply has [status, body] for as
+ * many of the first ones as the run had time for, perhaps none.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "AnswersRequest".
+ */
+export interface AnswersRequest {
+  /**
+   * @maxItems 400
+   */
+  paths: string[];
 }
 /**
  * An object that belongs to an application. Pods have a `PodRecord`, and this one only when they are gone.
@@ -2654,6 +2667,7 @@ export interface EventView {
   flow: number;
   latency_ns: number | null;
   layers: Layer[];
+  skipped: number;
   source: string;
   t_ns: number;
   title: Words | string;
@@ -3149,6 +3163,88 @@ export interface LessonRequest {
   text?: string;
 }
 /**
+ * GET /api/lesson/script: all of a lesson that is known without playing it.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "LessonScript".
+ */
+export interface LessonScript {
+  lesson: LessonView;
+  sections: ScriptSection[];
+  steps: ScriptStep[];
+}
+/**
+ * What plays on one cluster. Captions before `first` are preparation.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "ScriptSection".
+ */
+export interface ScriptSection {
+  captions: number;
+  first: number;
+  places: string[];
+  title: Words;
+}
+/**
+ * A caption of a lesson. `number`: its place among the captions of its section.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "ScriptStep".
+ */
+export interface ScriptStep {
+  branches: (number | null)[];
+  caption: Words;
+  exercise: string;
+  notes: Words;
+  number: number;
+  part: number;
+  question: QuestionView | null;
+  section: number;
+  table: TableView | null;
+}
+/**
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "QuestionView".
+ */
+export interface QuestionView {
+  ask: Words;
+  count: number;
+  id: string;
+  options: OptionView[];
+  phase: "voting" | "closed" | "playing" | "answered";
+  round: number;
+}
+/**
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "OptionView".
+ */
+export interface OptionView {
+  has_branch: boolean;
+  right: boolean | null;
+  text: Words;
+  votes: number[];
+  why: Words | null;
+}
+/**
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "TableView".
+ */
+export interface TableView {
+  columns: Words[];
+  rows: TableRowView[];
+  title: Words;
+}
+/**
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "TableRowView".
+ */
+export interface TableRowView {
+  guesses: (boolean | null)[];
+  is_tried_now: boolean;
+  results: boolean[];
+  title: Words;
+}
+/**
  * GET /api/lesson. Pages get it over the websocket when it changes, and when they connect during a lesson.
  *
  * This interface was referenced by `Records`'s JSON-Schema
@@ -3192,48 +3288,6 @@ export interface PresenterDesk {
   notes: Words;
   split: number[][];
   used_s: number | null;
-}
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "QuestionView".
- */
-export interface QuestionView {
-  ask: Words;
-  count: number;
-  id: string;
-  options: OptionView[];
-  phase: "voting" | "closed" | "playing" | "answered";
-  round: number;
-}
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "OptionView".
- */
-export interface OptionView {
-  has_branch: boolean;
-  right: boolean | null;
-  text: Words;
-  votes: number[];
-  why: Words | null;
-}
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "TableView".
- */
-export interface TableView {
-  columns: Words[];
-  rows: TableRowView[];
-  title: Words;
-}
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "TableRowView".
- */
-export interface TableRowView {
-  guesses: (boolean | null)[];
-  is_tried_now: boolean;
-  results: boolean[];
-  title: Words;
 }
 /**
  * GET /api/logs: one page, oldest first.
@@ -3622,6 +3676,30 @@ export interface RecordedLesson {
 export interface RecordingIndex {
   chapters: ChapterView[];
   now_ns: number;
+}
+/**
+ * POST /api/scene/rehearse: how far the section has been played.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "Rehearsal".
+ */
+export interface Rehearsal {
+  is_over: boolean;
+  problem: Words | null;
+  results: {
+    [k: string]: boolean[];
+  };
+}
+/**
+ * POST /api/lesson/rehearsal: prepares a section of a script in a branch, which is the reply. POST
+ * /api/lesson/rehearsal/end?branch= deletes it.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "RehearsalRequest".
+ */
+export interface RehearsalRequest {
+  id: string;
+  section: number;
 }
 /**
  * GET /api/rights/body: an object to begin with, for a request that needs one.

@@ -14,6 +14,7 @@
   import FlowMessages from './FlowMessages.svelte';
   import LayersPart from './LayersPart.svelte';
   import { Loader } from './loader.svelte';
+  import { MOST_EFFECTS, NEAR } from './steps';
   import { toYaml } from './yaml';
 
   const { event, message }: { event: number; message?: MessageView | undefined } = $props();
@@ -21,12 +22,11 @@
   const view = $derived(loader.value);
   let raw = $state(false);
   // Shows the nearest causes of a long chain, and its origin: a fault or a user's request.
-  const NEAR = 3;
   const origin = $derived.by(() => {
     const far = view?.causes.slice(NEAR).reverse() ?? [];
     return far.find((cause) => cause.type === 'FlowStarted') ?? far[0];
   });
-  const unseen = $derived((view?.causes.length ?? 0) - NEAR - (origin ? 1 : 0));
+  const unseen = $derived((view ? view.causes.length + view.skipped : 0) - NEAR - (origin ? 1 : 0));
   // An event can get more effects while time runs, so it is fetched again periodically.
   $effect(() => {
     const growing = view && view.effects.length > 0 && store.second - view.t_ns / 1e9 > 30 ? 0 : store.second;
@@ -94,7 +94,7 @@
     {/if}
     <dt>{t('inspect.therefore')}</dt>
     <dd class="grid gap-6" data-testid="inspector-effects">
-      {#each view.effects.slice(0, 8) as effect (effect.event)}<EventLink brief={effect} />{:else}<span class="muted">{t('inspect.noEffect')}</span>{/each}
+      {#each view.effects.slice(0, MOST_EFFECTS) as effect (effect.event)}<EventLink brief={effect} />{:else}<span class="muted">{t('inspect.noEffect')}</span>{/each}
     </dd>
     <dt>{t('inspect.when')}</dt>
     <dd class="mono grid gap-6">

@@ -23,3 +23,6 @@ export function stepsThatFit(height: number, withDecision: boolean): number {
   const room = height - HEIGHTS.headings - (withDecision ? HEIGHTS.decision : 0);
   return Math.max(3, Math.min(15, Math.floor(room / HEIGHTS.step)));
 }
+
+/** How many causes and effects of an event the panel shows. */
+export const [NEAR, MOST_EFFECTS] = [3, 8];

@@ -1,5 +1,5 @@
-/** The way to the server: over the network, or on a static site to the page's own worker. Only this file knows which.
- * Behind a proxy the page may be below any path, and the server's paths are below the page. */
+/** The way to the server: over the network, on a static site to the page's own worker, or in a saved file to its data. Only this
+ * file knows which. Behind a proxy the page may be below any path, and the server's paths are below the page. */
 import type { PageSocket } from '../model/socket';
 import { SiteLink } from '../site/link.svelte';
 
@@ -10,6 +10,18 @@ export const DESK = '#/presenter';
 const files = typeof document === 'undefined' ? undefined : document.body?.dataset['site'];
 /** Null if the page has a server. */
 export const site = files ? new SiteLink(new URL(files, location.href).href, location.hash === DESK) : null;
+
+/** What a file that *Share* has saved holds; undefined if the page is no such file. */
+export const saved = (typeof document === 'undefined' ? undefined : document.body?.dataset['saved']) as 'run' | 'lesson' | undefined;
+
+/** What answers in the place of a server. */
+export type LocalServer = Pick<SiteLink, 'fetch' | 'socket'>;
+let local: LocalServer | null = site;
+
+/** For a saved file, before the page is shown. */
+export function answerFrom(file: LocalServer): void {
+  local = file;
+}
 
 /** Whether frames should come compressed. */
 export const takesPacked = !site && typeof DecompressionStream !== 'undefined';
@@ -26,10 +38,10 @@ export function socketUrl(path: string, page: Page = location): string {
 
 /** `url` is one of `serverUrl`. */
 export function ask(url: string, request: { method?: string; headers?: Record<string, string>; body?: string } = {}): Promise<Response> {
-  return site ? site.fetch(url.slice(1), request) : fetch(url, request);
+  return local ? local.fetch(url.slice(1), request) : fetch(url, request);
 }
 
 /** `isMain`: it is for the frames of the main branch. */
 export function openSocket(path: string, isMain = false): PageSocket {
-  return site ? site.socket(path, isMain) : new WebSocket(socketUrl(path));
+  return local ? local.socket(path, isMain) : new WebSocket(socketUrl(path));
 }

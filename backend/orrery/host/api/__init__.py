@@ -6,6 +6,7 @@ GENERAL if it needs no run.
 
 from orrery.host.api import (
     actions,
+    answers,
     clock,
     components,
     etcd,
@@ -28,8 +29,8 @@ from orrery.host.api import (
 from orrery.host.routes import Routes
 
 AREAS = (
-    actions, clock, components, etcd, event_details, events, logs, manifest, metrics, objects, pictures, rights,
-    run_file, scenes, sequence, stories, timing,
+    actions, answers, clock, components, etcd, event_details, events, logs, manifest, metrics, objects, pictures,
+    rights, run_file, scenes, sequence, stories, timing,
 )
 
 GENERAL = (explain, losses)

@@ -1,5 +1,9 @@
 """One event, or one flow, in detail."""
 
+from typing import Annotated
+
+from pydantic import Field
+
 from orrery.host.api.aids import need_shown, need_shown_flow, shown_from_ns
 from orrery.host.live_run import LiveRun
 from orrery.host.refusals import Refusal, unknown_flow
@@ -12,9 +16,9 @@ routes = Routes()
 
 
 @routes.get("/event/{number}")
-def event(number: int, live_run: LiveRun) -> EventView:
-    """One trace event: why it happened and what it caused."""
-    found = live_run.history.explain(number)
+def event(number: int, live_run: LiveRun, near: Annotated[int | None, Field(ge=0)] = None) -> EventView:
+    """One trace event: why it happened and what it caused. `near`: only so many causes, and their origin."""
+    found = live_run.history.explain(number, near)
     if found is None:
         missing = localized(
             "event {number} is not recorded any more, or has not happened",

@@ -1,14 +1,20 @@
 """Controls of the scene that plays, and a lesson from what a person has done."""
 
 from collections.abc import Callable
+from time import monotonic
 
 from orrery.host.api.aids import need_shown
 from orrery.host.live_run import LiveRun
 from orrery.host.routes import Routes
+from orrery.kernel import localized
 from orrery.lessons.recording import lesson_text
 from orrery.records.lessons import RecordedLesson, RecordRequest
+from orrery.records.saved import Rehearsal
 from orrery.records.time import Pace
 from orrery.scenes import ScenePlayer
+
+REHEARSED_FRAME_S = 0.05
+REHEARSING_S = 0.25  # computing time for one request
 
 routes = Routes()
 
@@ -29,6 +35,25 @@ def hurry(live_run: LiveRun) -> Pace:
 def stop(live_run: LiveRun) -> Pace:
     """Ends the scene, if one plays, removes what it created and repairs what it broke."""
     return _tell(live_run, ScenePlayer.stop)
+
+
+@routes.post("/scene/rehearse")
+def rehearse(live_run: LiveRun) -> Rehearsal:
+    """Plays a part of a presented scene, up to its last caption. It is recorded at the pace for people, but nothing
+    waits for the wall clock or the presenter."""
+    player, until_s = live_run.player, monotonic() + REHEARSING_S
+    if player is None:
+        raise ValueError(localized("no scene is playing", "재생 중인 장면이 없습니다."))
+    live_run.pace.play()
+    while True:
+        now = player.progress()
+        is_over = now.state != "playing" or (now.waits and now.step == player.scene.captions - 1)
+        if is_over or monotonic() >= until_s:
+            return Rehearsal(is_over=is_over, problem=now.reason, results=now.results)
+        if now.waits or now.is_held:
+            player.next()
+        player.redraw_sooner(REHEARSED_FRAME_S)
+        live_run.play(REHEARSED_FRAME_S)
 
 
 @routes.post("/record")

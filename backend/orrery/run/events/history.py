@@ -28,7 +28,7 @@ from orrery.client.events import TlsHandshake
 from orrery.controllers.events import LoopStarted, WorkChanged, ZonesChanged
 from orrery.etcd.events import EtcdWatchChanged
 from orrery.images.addons.events import NameAnswered
-from orrery.kernel import Kernel, LogLine, MessageReceived, MessageSent, TraceEvent, encode
+from orrery.kernel import FlowStarted, Kernel, LogLine, MessageReceived, MessageSent, TraceEvent, encode
 from orrery.records.event_details import EventBrief, EventView
 from orrery.run.events.causes import API_REQUEST, OTHER, RECONCILED, role_in_chain
 from orrery.run.events.fault_origins import FaultOrigins
@@ -140,8 +140,8 @@ class EventHistory:
         numbers = sorted([*self._flow_events.caused_by(number), *self._background.caused_by(number)])
         return (event for effect in numbers if (event := self.event(effect)) is not None)
 
-    def explain(self, number: int) -> EventView | None:
-        """One event with its causes and effects."""
+    def explain(self, number: int, near: int | None = None) -> EventView | None:
+        """One event with its causes and effects. `near`: only so many causes, and their origin."""
         event = self.event(number)
         if event is None:
             return None
@@ -150,11 +150,12 @@ class EventHistory:
             found = self.event(self._answers.get(event.call, 0))
             if found is not None and found.id != event.id:
                 answer, latency_ns = self.brief(found), found.time_ns - event.time_ns
+        causes, skipped = self._causes(event, near)
         return EventView(
             event=event.id, t_ns=event.time_ns, type=event.TYPE, source=event.source, flow=event.flow,
-            title=self.brief(event).title, fields=_fields(event), causes=tuple(self._causes(event)),
+            title=self.brief(event).title, fields=_fields(event), causes=tuple(map(self.brief, causes)),
             effects=tuple(self._consequences(event)), answer=answer, latency_ns=latency_ns,
-            layers=layers(event, self, self._kernel),
+            layers=layers(event, self, self._kernel), skipped=skipped,
         )
 
     def brief(self, event: TraceEvent) -> EventBrief:
@@ -195,8 +196,13 @@ class EventHistory:
             return fault.parent, OTHER
         return link
 
-    def _causes(self, event: TraceEvent) -> list[EventBrief]:
-        return [self.brief(cause) for cause in self.causes(event)]
+    def _causes(self, event: TraceEvent, near: int | None) -> tuple[list[TraceEvent], int]:
+        """Those that are wanted, and the number of the others."""
+        numbers = [number for number, _ in self.chain(event.id, event.parent)]
+        wanted = numbers[:near]
+        if far := numbers[len(wanted) :][::-1]:
+            wanted.append(next((each for each in far if isinstance(self.event(each), FlowStarted)), far[0]))
+        return [cause for each in wanted if (cause := self.event(each)) is not None], len(numbers) - len(wanted)
 
     def _consequences(self, event: TraceEvent) -> list[EventBrief]:
         """What it caused. Instead of an arrival, the effects of that arrival."""

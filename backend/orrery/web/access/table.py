@@ -52,6 +52,10 @@ ROUTES: Mapping[str, Need] = {
     "GET /api/lesson/vote": Need.LOOK,
     "POST /api/lesson/vote": Need.LOOK,
     "GET /api/lesson/votes.csv": Need.PRESENT,
+    "GET /api/lesson/script": Need.PRESENT,
+    "POST /api/lesson/rehearsal": Need.PRESENT,
+    "POST /api/lesson/rehearsal/end": Need.PRESENT,
+    "POST /api/scene/rehearse": Need.PRESENT,
     "POST /api/record": Need.ACT,
     # Exercises: they concern only the attempts of the person who asks
     "GET /api/exercises": Need.LOOK,
@@ -92,6 +96,7 @@ ROUTES: Mapping[str, Need] = {
     "GET /api/story/messages": Need.LOOK,
     "GET /api/sequence/{flow}": Need.LOOK,
     "GET /api/events": Need.LOOK,
+    "POST /api/answers": Need.LOOK,
     "GET /api/manifest": Need.LOOK,
     "GET /api/logs": Need.LOOK,
     "GET /api/scenes": Need.LOOK,

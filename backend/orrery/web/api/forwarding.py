@@ -17,7 +17,9 @@ WITH_OBJECTS: dict[str, type[ApplyRequest] | type[TryRequest]] = {
     "try": TryRequest,
 }  # their texts are read here, so that a long one does not delay the run
 
-WITHOUT_EFFECT = ("control", "try", "scene/next", "scene/hurry", "scene/stop", "record")  # on the cluster
+WITHOUT_EFFECT = (
+    "control", "try", "scene/next", "scene/hurry", "scene/stop", "scene/rehearse", "record", "answers",
+)  # on the cluster
 
 
 def add(api: APIRouter, manager: RunManager) -> None:

@@ -20,6 +20,7 @@ import { objects } from './objects';
 import { pictures } from './pictures';
 import { raft } from './raft';
 import { rights } from './rights';
+import { saved } from './saved';
 import { scenes } from './scenes';
 import { scheduling } from './scheduling';
 import { sequence } from './sequence';
@@ -52,6 +53,7 @@ export const en = {
   ...pictures,
   ...raft,
   ...rights,
+  ...saved,
   ...scenes,
   ...scheduling,
   ...sequence,

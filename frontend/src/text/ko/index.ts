@@ -21,6 +21,7 @@ import { objects } from './objects';
 import { pictures } from './pictures';
 import { raft } from './raft';
 import { rights } from './rights';
+import { saved } from './saved';
 import { scenes } from './scenes';
 import { scheduling } from './scheduling';
 import { sequence } from './sequence';
@@ -53,6 +54,7 @@ export const ko: Record<TextKey, string> = {
   ...pictures,
   ...raft,
   ...rights,
+  ...saved,
   ...scenes,
   ...scheduling,
   ...sequence,

@@ -1,0 +1,3 @@
+export const saved = {
+  'saved.end': 'To the end',
+} as const;

@@ -1,0 +1,3 @@
+export const saved = {
+  'saved.end': '끝으로',
+} as const;
