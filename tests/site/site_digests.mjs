@@ -5,9 +5,9 @@ import { readFileSync } from 'node:fs';
 const [files, names] = process.argv.slice(2);
 const { loadPyodide } = await import(`${files}/pyodide/pyodide.mjs`);
 const python = await loadPyodide({ indexURL: `${files}/pyodide/` });
-const { loader, packs } = JSON.parse(readFileSync(`${files}/start.json`));
-const install = python.runPython(`${loader}\nlambda names, fetch: install(names, lambda name: fetch(name).to_bytes())`);
-install(packs, (name) => new Uint8Array(readFileSync(`${files}/python/${name}.pack`)));
+const { loader, contents } = JSON.parse(readFileSync(`${files}/start.json`));
+const install = python.runPython(`${loader}\ninstall_from_javascript`);
+install(contents, (name) => new Uint8Array(readFileSync(`${files}/python/${name}.pack`)));
 try {
   console.log(python.runPython(`${readFileSync(new URL('site_digests.py', import.meta.url))}\ngc.enable()\ndigests`)(names));
 } catch (error) {

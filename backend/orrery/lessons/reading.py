@@ -3,6 +3,7 @@
 import difflib
 import re
 from collections.abc import Iterable, Iterator, Mapping
+from functools import cache
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -241,7 +242,7 @@ def _wording(error: ErrorDetails, place: str) -> str:
             "'{key}'(이/가) 키로 읽힙니다. 쉼표가 있는 글의 일부라면 글을 따옴표로 감싸세요", key=key[:60],
         )
     if error["type"] == "extra_forbidden":
-        return _unknown_key(key, _ALL_KEYS)
+        return _unknown_key(key, _all_keys())
     if error["type"] == "missing":
         return localized("the key '{key}' is missing", "'{key}' 키가 빠졌습니다", key=key)
     if error["type"] == "value_error":
@@ -271,7 +272,9 @@ def _unknown(sentence: str, name: str, known: Iterable[str]) -> str:
     )
 
 
-_ALL_KEYS = [key for model in Lesson.model_json_schema()["$defs"].values() for key in model["properties"]]
+@cache
+def _all_keys() -> list[str]:
+    return [key for model in Lesson.model_json_schema()["$defs"].values() for key in model["properties"]]
 
 
 def _mistakes(value: Any, place: str) -> Iterator[tuple[str, str]]:
@@ -370,7 +373,7 @@ def _step(step: LessonStep) -> Iterator[tuple[str, str]]:
 def _action(action: LessonAction) -> Iterator[tuple[str, str]]:
     written = action.model_dump_json(exclude={"wait", "expect", "save"})
     if action.fault is None:
-        yield from ((key, _unknown_key(key, _ALL_KEYS)) for key in action.model_extra or ())
+        yield from ((key, _unknown_key(key, _all_keys())) for key in action.model_extra or ())
     else:
         try:
             fault = find_fault(action.fault)

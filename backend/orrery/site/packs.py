@@ -5,10 +5,12 @@ import hashlib
 import io
 import json
 import marshal
+import os
+import tempfile
 import zipfile
-import zlib
 from collections import defaultdict
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
 from importlib.metadata import distribution
 from pathlib import Path
 from typing import NamedTuple
@@ -23,46 +25,80 @@ from orrery.site.parts import Say, SiteParts, node
 
 HOME = Path(orrery.__file__).parent
 LOADER = HOME / "in_browser" / "loader.py"
+COMPILER = Path(__file__).with_name("bytecode.py")
 SCRIPT = Path(__file__).with_name("pyodide.mjs")
 ONLY_ON_A_MACHINE = ("bench", "cli", "remote", "site", "static", "web/etcd", "web/streams")
-NOT_NEEDED = (".pyi", ".typed")
-READ_THEIR_SOURCE = ("anyio/__init__.py", "anyio/abc/__init__.py")
+NOT_NEEDED = (".pyi", ".typed", ".md")
+NEVER_USED = ("bin/", "pydantic/v1/")  # FastAPI would import it, only to see that no model is of that version
+AS_SOURCE = (
+    "anyio/__init__.py", "anyio/abc/__init__.py",  # they read their source
+    "celpy/",  # only its grammar is read
+)
+MODULES = (".pyc", ".py", ".so")
 STANDARD = "python_stdlib.zip"
-MARSHAL_VERSION = 4  # every Python since 3.4 reads it
+LATER = "-later"
+MARSHAL_VERSION = 2  # the last without references, which depend on the history of the process
+MODULES_FOR_A_PROCESS = 400  # fewer are compiled in the time that Pyodide needs to start
+MOST_PROCESSES = 4
 
 Files = dict[str, bytes]
 
 
-class PythonFiles(NamedTuple):
-    """`packs`: by the names of top-level packages. `first`: those that the start needs. `standard`: the zip file with
-    what it needs of the standard library; the rest of that is in packs too."""
+class Pack(NamedTuple):
+    """`is_first`: the start needs it."""
 
-    packs: dict[str, bytes]
-    first: list[str]
+    data: bytes
+    modules: list[str]
+    is_first: bool
+
+
+class PythonFiles(NamedTuple):
+    """`standard`: the zip file with what Pyodide's own start needs of the standard library; the rest is in `packs`."""
+
+    packs: dict[str, Pack]
     standard: bytes
 
 
 def python_files(parts: SiteParts, settings: str, say: Say) -> PythonFiles:
     """`settings`: for a trial start, which shows what is needed first. Raises SiteError."""
+    files = _compiled(parts, dict(_libraries(parts)) | dict(_own()), say)
+    before_loader, used = _trial(parts, files, settings, say)
     with zipfile.ZipFile(parts.pyodide / STANDARD) as source:
         standard = {name: source.read(name) for name in source.namelist() if not name.endswith("/")}
-    compiled = _compiled(parts, standard | dict(_libraries(parts)) | dict(_own()), say)
-    grouped = defaultdict[str, Files](dict)
-    for name, data in compiled.items():
-        grouped[_top_of(name)][name] = data
-    paths = {name: _pack(parts.cache / "packs", files) for name, files in sorted(grouped.items())}
-    used = _used_by_start(parts, paths, settings, say)
-    built_in = {_top_of(name) for name in standard} & {*used}
+    files |= _compiled(parts, {path: standard.pop(path) for path in used if path in standard}, say) | standard
     archive = io.BytesIO()
-    with zipfile.ZipFile(archive, "w", zipfile.ZIP_DEFLATED) as target:
-        for name, data in (each for top in sorted(built_in) for each in grouped[top].items()):
-            target.writestr(zipfile.ZipInfo(name), data, zipfile.ZIP_DEFLATED)
-    packs = {name: path.read_bytes() for name, path in paths.items() if name not in built_in}
-    return PythonFiles(packs, [name for name in packs if name in used], archive.getvalue())
+    with zipfile.ZipFile(archive, "w") as target:
+        for path in sorted(set(before_loader)):
+            target.writestr(zipfile.ZipInfo(f"{path}c"), files.pop(f"{path}c"), zipfile.ZIP_DEFLATED)
+    groups = _grouped(files, used)
+    with tempfile.TemporaryDirectory() as folder:
+        for name, group in groups.items():
+            Path(folder, name).write_bytes(marshal.dumps(group, MARSHAL_VERSION))
+        asked = json.dumps({"folder": folder})
+        node(SCRIPT, parts.pyodide, "compress", given=asked, failure="Node cannot compress the modules")
+        return PythonFiles({
+            name: Pack(Path(folder, name).read_bytes(), _modules(group), not name.endswith(LATER))
+            for name, group in groups.items()
+        }, archive.getvalue())
 
 
-def _top_of(name: str) -> str:
-    return name.partition("/")[0].partition(".")[0]
+def _grouped(files: Files, used: list[str]) -> dict[str, Files]:
+    """Data comes with the first module of its top-level package. A change of Orrery leaves the libraries' packs as
+    they are."""
+    first, first_tops = {path.removesuffix("c") for path in used}, set(map(_top_of, used))
+    groups = defaultdict[str, Files](dict)
+    for path, data in sorted(files.items()):
+        is_first = path.removesuffix("c") in first if path.endswith(MODULES) else _top_of(path) in first_tops
+        groups[f"{'orrery' if _top_of(path) == 'orrery' else 'libraries'}{'' if is_first else LATER}"][path] = data
+    return groups
+
+
+def _top_of(path: str) -> str:
+    return path.partition("/")[0]
+
+
+def _modules(files: Files) -> list[str]:
+    return [path for path in files if path.endswith(MODULES)]
 
 
 def _files_in(folder: Path, top: Path) -> Iterator[tuple[str, bytes]]:
@@ -76,7 +112,7 @@ def _files_in(folder: Path, top: Path) -> Iterator[tuple[str, bytes]]:
 def _libraries(parts: SiteParts) -> Iterator[tuple[str, bytes]]:
     """PyYAML has no wheel for browsers, but this machine's also works without its compiled part."""
     wheels = _files_in(parts.wheels, parts.wheels)
-    yield from ((name, data) for name, data in wheels if ".dist-info/" not in name and not name.startswith("bin/"))
+    yield from ((name, data) for name, data in wheels if ".dist-info/" not in name and not name.startswith(NEVER_USED))
     yaml = Path(str(distribution("pyyaml").locate_file("yaml")))
     yield from ((name, data) for name, data in _files_in(yaml, yaml.parent) if name.endswith(".py"))
 
@@ -93,41 +129,42 @@ def _own() -> Iterator[tuple[str, bytes]]:
 
 def _compiled(parts: SiteParts, files: Files, say: Say) -> Files:
     """With bytecode in the place of source."""
-    folder = parts.cache / "bytecode"
+    folder, compiler = parts.cache / "bytecode", COMPILER.read_text()
     folder.mkdir(exist_ok=True)
-    keys = {name: _key(name.encode(), data) for name, data in files.items() if _is_compiled(name)}
-    missing = [[name, key, files[name].decode()] for name, key in keys.items() if not (folder / key).exists()]
+    keys = {
+        path: _key(compiler.encode(), path.encode(), data) for path, data in files.items()
+        if path.endswith(".py") and not path.startswith(AS_SOURCE)
+    }
+    missing = [[path, key, files[path].decode()] for path, key in keys.items() if not (folder / key).exists()]
+    count = min(1 + len(missing) // MODULES_FOR_A_PROCESS, os.cpu_count() or 1, MOST_PROCESSES)
+
+    def compile_share(number: int) -> None:
+        asked = json.dumps({"compiler": compiler, "folder": str(folder), "modules": missing[number::count]})
+        node(SCRIPT, parts.pyodide, "compile", given=asked, failure="Pyodide cannot compile the modules")
+
     if missing:
         say(f"Compiling {len(missing)} modules for the browser ...")
-        asked = json.dumps({"folder": str(folder), "modules": missing})
-        node(SCRIPT, parts.pyodide, "compile", given=asked, failure="Pyodide cannot compile the modules")
-    kept = {name: data for name, data in files.items() if name not in keys}
-    return kept | {f"{name}c": (folder / key).read_bytes() for name, key in keys.items()}
+        with ThreadPoolExecutor(count) as threads:
+            list(threads.map(compile_share, range(count)))
+    kept = {path: data for path, data in files.items() if path not in keys}
+    return kept | {f"{path}c": (folder / key).read_bytes() for path, key in keys.items()}
 
 
-def _is_compiled(name: str) -> bool:
-    return name.endswith(".py") and name not in READ_THEIR_SOURCE
-
-
-def _pack(folder: Path, files: Files) -> Path:
-    path = folder / _key(*(part for name, data in files.items() for part in (name.encode(), data)))
-    if not path.exists():
-        folder.mkdir(exist_ok=True)
-        replace_file(path, zlib.compress(marshal.dumps(files, MARSHAL_VERSION)), is_synced=False)
-    return path
-
-
-def _used_by_start(parts: SiteParts, packs: Mapping[str, Path], settings: str, say: Say) -> list[str]:
-    """The top-level modules that are imported when the cluster is live."""
-    paths = {name: str(path) for name, path in packs.items()}
-    asked = json.dumps({"packs": paths, "loader": LOADER.read_text(), "settings": settings})
-    known = parts.cache / "packs" / f"{_key(asked.encode())}.json"
+def _trial(parts: SiteParts, files: Files, settings: str, say: Say) -> tuple[list[str], list[str]]:
+    """The paths of the modules that are imported before the loader, and until the cluster is live."""
+    data, loader = marshal.dumps(files, MARSHAL_VERSION), LOADER.read_text()
+    known = parts.cache / "trials" / f"{_key(data, loader.encode(), settings.encode(), SCRIPT.read_bytes())}.json"
     if not known.exists():
         say("Starting the cluster in Pyodide, as a trial ...")
-        told = node(SCRIPT, parts.pyodide, "start", given=asked, failure="the cluster does not start in Pyodide")
+        with tempfile.TemporaryDirectory() as folder:
+            (pack := Path(folder, "all")).write_bytes(data)
+            asked = {"contents": {"all": _modules(files)}, "pack": str(pack), "loader": loader, "settings": settings}
+            failure = "the cluster does not start in Pyodide"
+            told = node(SCRIPT, parts.pyodide, "start", given=json.dumps(asked), failure=failure)
+        known.parent.mkdir(exist_ok=True)
         replace_file(known, told.splitlines()[-1].encode(), is_synced=False)
-    used: list[str] = json.loads(known.read_text())
-    return used
+    before_loader, used = json.loads(known.read_text())
+    return before_loader, used
 
 
 def _key(*parts: bytes) -> str:

@@ -14,11 +14,13 @@ def worker_files(settings: SiteSettings, say: Say) -> Files:
     parts = site_parts(say)
     python = python_files(parts, settings.text(), say)
     start = {
-        "loader": LOADER.read_text(), "settings": settings.text(), "packs": list(python.packs),
-        "first": {name: len(python.packs[name]) for name in python.first},
+        "loader": LOADER.read_text(), "settings": settings.text(),
+        "contents": json.dumps({name: pack.modules for name, pack in python.packs.items()}),
+        "first": {name: len(pack.data) for name, pack in python.packs.items() if pack.is_first},
+        "later": [name for name, pack in python.packs.items() if not pack.is_first],
     }
     return {
         **{f"pyodide/{name}": (parts.pyodide / name).read_bytes() for name in OF_PYODIDE},
-        **{f"python/{name}.pack": data for name, data in python.packs.items()},
+        **{f"python/{name}.pack": pack.data for name, pack in python.packs.items()},
         f"pyodide/{STANDARD}": python.standard, "start.json": json.dumps(start).encode(),
     }

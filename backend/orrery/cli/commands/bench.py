@@ -1,13 +1,14 @@
 """`orrery bench`."""
 
 from collections.abc import Callable, Iterable, Iterator
+from typing import Any
 
 import click
 
 from orrery.bench import measure
 from orrery.cli.progress import Progress
 
-PARTS = ("kernel", "cluster", "pods", "memory", "etcd", "api", "scheduler", "server", "laptop", "browser")
+PARTS = ("kernel", "cluster", "pods", "memory", "etcd", "api", "scheduler", "server", "laptop", "browser", "site")
 QUICK_SCALE = 0.1  # of the scheduler's workloads and of the reads and hours for memory, when all parts are measured
 
 
@@ -58,6 +59,8 @@ def command(
               ten minutes at full size
     browser   the page in a real Chromium: first paint, idle load, clicks, a recorded hour, memory; and with 500 Pods
               on 50 nodes and 300 messages in flight, compared with a simple SVG page
+    site      a static site in Chromium: download, start beside that of a server, speed, memory. Needs what
+              'orrery site' needs
 
     Both sides are measured in turn, and the median counts. Compare the ratios: the figures depend on the machine and on
     what else it does. Takes about two minutes without the browser.
@@ -79,7 +82,8 @@ def command(
             "scheduler": lambda: _scheduler(workloads, scale or 1, progress, missed),
             "server": lambda: _server(scale or 1, progress),
             "laptop": lambda: _laptop(scale or 1, progress),
-            "browser": lambda: _browser(repetitions, progress, soak),
+            "browser": lambda: _in_chromium("Browser", lambda browser: _browser(browser, repetitions, progress, soak)),
+            "site": lambda: _in_chromium("Site", lambda browser: _site(browser, min(repetitions, 3), progress)),
         }
         for name in parts if only is None else [only]:
             for text in parts[name]():
@@ -221,35 +225,50 @@ def _laptop(scale: float, progress: Progress) -> Iterator[str]:
         yield measure.table(title, "limit", "measured", [*rows(scale, progress.say)])
 
 
-def _browser(repetitions: int, progress: Progress, soak: float) -> Iterator[str]:
+def _in_chromium(title: str, tables: Callable[[Any], Iterator[str]]) -> Iterator[str]:
+    from orrery.bench.chromium import chromium
+    from orrery.site.parts import SiteError
+
+    try:
+        with chromium() as browser:
+            yield from tables(browser)
+    except ModuleNotFoundError as missing:
+        if missing.name != "playwright":
+            raise
+        yield f"{title}: not measured, since Playwright is not installed; 'make bench-browser' in a checkout has it."
+    except (OSError, SiteError) as error:
+        yield f"{title}: not measured: {error}."
+
+
+def _browser(browser: Any, repetitions: int, progress: Progress, soak: float) -> Iterator[str]:
     """Each table as soon as it is there."""
     from orrery.bench import browser_crowd, browser_pictures, browser_speed, chromium
     from orrery.bench.server import server as started
 
     say = progress.say
-    try:
-        with chromium.chromium() as browser:
-            say("starting a server ...")
-            with started() as server:
-                rows = browser_speed.first_screen(browser, server, repetitions, say)
-                rows += browser_pictures.idle(browser, server, say)
-                page = chromium.new_page(browser)
-                page.goto(f"{server.address}/?lang=en&theme=dark#/stage")
-                rows += browser_speed.clicks(page, repetitions, say)
-                rows += browser_speed.past(page, server, repetitions, say)
-                rows += browser_speed.soak(page, server, soak, say) if soak else []
-                page.close()
-            yield measure.table("Browser", "limit", "measured", rows)
-            with started() as server:
-                rows = browser_pictures.frames(browser, server, say)
-            yield measure.table("Browser, pictures", "measured", "wanted", rows)
-            say(f"starting a server with {browser_crowd.NODES} nodes ...")
-            with started(browser_crowd.CLUSTER) as server:
-                rows = browser_crowd.measure(browser, server, repetitions, say)
-            yield measure.table("Browser, full", "first", "second", rows)
-    except ModuleNotFoundError as missing:
-        if missing.name != "playwright":
-            raise
-        yield "Browser: not measured, since Playwright is not installed; 'make bench-browser' in a checkout has it."
-    except OSError as error:
-        yield f"Browser: not measured: {error}."
+    say("starting a server ...")
+    with started() as server:
+        rows = browser_speed.first_screen(browser, server, repetitions, say)
+        rows += browser_pictures.idle(browser, server, say)
+        page = chromium.new_page(browser)
+        page.goto(f"{server.address}/?lang=en&theme=dark#/stage")
+        rows += browser_speed.clicks(page, repetitions, say)
+        rows += browser_speed.past(page, server, repetitions, say)
+        rows += browser_speed.soak(page, server, soak, say) if soak else []
+        page.close()
+    yield measure.table("Browser", "limit", "measured", rows)
+    with started() as server:
+        rows = browser_pictures.frames(browser, server, say)
+    yield measure.table("Browser, pictures", "measured", "wanted", rows)
+    say(f"starting a server with {browser_crowd.NODES} nodes ...")
+    with started(browser_crowd.CLUSTER) as server:
+        rows = browser_crowd.measure(browser, server, repetitions, say)
+    yield measure.table("Browser, full", "first", "second", rows)
+
+
+def _site(browser: Any, repetitions: int, progress: Progress) -> Iterator[str]:
+    from orrery.bench import browser_site
+
+    limited, speeds = browser_site.measure(browser, repetitions, progress.say)
+    yield measure.table("Site", "limit", "measured", limited)
+    yield measure.table("Site, speed", "measured", "wanted", speeds)

@@ -4,10 +4,10 @@ It has what Orrery uses and gives the same bytes, because the digest of a run de
 """
 
 import json
-import re
 from collections.abc import Callable, Iterable
 from dataclasses import fields, is_dataclass
 from enum import Enum
+from functools import cache
 from json.encoder import encode_basestring
 from math import isfinite
 from typing import Any, NamedTuple
@@ -17,6 +17,7 @@ OPT_APPEND_NEWLINE, OPT_INDENT_2, OPT_NON_STR_KEYS, OPT_PASSTHROUGH_SUBCLASS, OP
 JSONDecodeError = json.JSONDecodeError
 
 Default = Callable[[Any], object] | None
+Writer = Callable[[Any, Default, int], str]
 
 
 class Fragment(NamedTuple):
@@ -28,7 +29,7 @@ class Fragment(NamedTuple):
 def dumps(value: object, default: Default = None, option: int | None = 0) -> bytes:
     """Raises TypeError for what JSON cannot express."""
     option = option or 0
-    if option & (OPT_INDENT_2 | OPT_SORT_KEYS):
+    if option & _UNUSUAL:
         text = _written(value, default, option, "\n" if option & OPT_INDENT_2 else "")
     else:
         text = _in_one_line(value, default, option)
@@ -39,30 +40,63 @@ def dumps(value: object, default: Default = None, option: int | None = 0) -> byt
 
 
 def _in_one_line(value: Any, default: Default, option: int) -> str:
-    """Like `_written`, with fewer calls for the usual values: a run spends a third of its time here."""
+    """Like `_written`, with fewer calls for the usual values: most of the time for a trace is spent here."""
+    return _WRITERS.get(type(value), _other)(value, default, option)
+
+
+def _other(value: Any, default: Default, option: int) -> str:
+    """A dataclass gets a writer of its own, for the next time."""
     kind = type(value)
-    members: Iterable[tuple[Any, Any]]
-    if kind is dict:
-        members = value.items()
-    elif kind is list or kind is tuple:
-        items = [encode_basestring(one) if type(one) is str else _in_one_line(one, default, option) for one in value]
-        return f"[{','.join(items)}]"
-    elif kind in _DATACLASSES:
-        members = [(name, getattr(value, name)) for name in _DATACLASSES[kind]]
-    else:
-        return _written(value, default, option, "")
+    if is_dataclass(kind) and not issubclass(kind, (Enum, *_BASES)):
+        _WRITERS[kind] = _dataclass_writer(_fields_of(kind))
+    return _written(value, default, option, "")
+
+
+def _dataclass_writer(names: tuple[str, ...]) -> Writer:
+    """One formatted string, which is three times as fast as a loop over the fields."""
+    member = (
+        '"NAME":{one if (kind := type(one := value.NAME)) is int and 0 <= one < _LARGE else encode_basestring(one) '
+        "if kind is str else _WRITERS.get(kind, _other)(one, default, option)}"
+    )
+    members = ",".join(member.replace("NAME", name) for name in names)
+    writer: Writer = eval("lambda value, default, option: f'{{" + members + "}}'", globals())
+    return writer
+
+
+def _dict(value: dict[Any, Any], default: Default, option: int) -> str:
     parts = []
-    for name, item in members:
+    for name, item in value.items():
         if type(name) is not str:
             return _written(value, default, option, "")
-        kind = type(item)
-        if kind is str:
+        if (kind := type(item)) is str:
             parts.append(f"{encode_basestring(name)}:{encode_basestring(item)}")
-        elif kind is int and 0 <= item < _LARGE:
-            parts.append(f"{encode_basestring(name)}:{item}")
         else:
-            parts.append(f"{encode_basestring(name)}:{_in_one_line(item, default, option)}")
+            parts.append(f"{encode_basestring(name)}:{_WRITERS.get(kind, _other)(item, default, option)}")
     return f"{{{','.join(parts)}}}"
+
+
+def _list(value: Iterable[Any], default: Default, option: int) -> str:
+    if not value:
+        return "[]"
+    return f"[{','.join([_WRITERS.get(type(one), _other)(one, default, option) for one in value])}]"
+
+
+def _converted(value: Any, default: Default, option: int) -> str:
+    if default is None:
+        raise TypeError(f"Type is not JSON serializable: {type(value).__name__}")
+    return _in_one_line(default(value), default, option)
+
+
+def _whole_number(value: int, default: Default, option: int) -> str:
+    if not _SMALLEST <= value < _LARGE:
+        raise TypeError("Integer exceeds 64-bit range")
+    return str(value)
+
+
+@cache
+def _fields_of(kind: Any) -> tuple[str, ...]:
+    """Those that are written."""
+    return tuple(field.name for field in fields(kind) if not field.name.startswith("_"))
 
 
 def _written(value: Any, default: Default, option: int, margin: str) -> str:
@@ -78,9 +112,7 @@ def _written(value: Any, default: Default, option: int, margin: str) -> str:
     if value is None or kind is bool:
         return _CONSTANTS[value]
     if kind is int:
-        if not -1 << 63 <= value < _LARGE:
-            raise TypeError("Integer exceeds 64-bit range")
-        return str(value)
+        return _whole_number(value, default, option)
     if kind is float:
         return _number(value)
     if kind is Fragment:
@@ -92,11 +124,9 @@ def _written(value: Any, default: Default, option: int, margin: str) -> str:
             if isinstance(value, base):
                 return _written(base(value), default, option, margin)
     if is_dataclass(kind):
-        if kind not in _DATACLASSES:
-            _DATACLASSES[kind] = tuple(field.name for field in fields(kind) if not field.name.startswith("_"))
-        return _object([(name, getattr(value, name)) for name in _DATACLASSES[kind]], default, option, margin)
-    if default is None:
-        raise TypeError(f"Type is not JSON serializable: {kind.__name__}")
+        return _object([(name, getattr(value, name)) for name in _fields_of(kind)], default, option, margin)
+    if default is None or not option & _UNUSUAL:
+        return _converted(value, default, option)
     return _written(default(value), default, option, margin)
 
 
@@ -123,9 +153,16 @@ def _joined(opening: str, parts: list[str], closing: str, margin: str) -> str:
 
 
 _BASES: tuple[Any, ...] = (str, int, list, dict)
-_DATACLASSES: dict[type, tuple[str, ...]] = {}  # with the fields that are written
-_LARGE = 1 << 64
+_UNUSUAL = OPT_INDENT_2 | OPT_SORT_KEYS
+_SMALLEST, _LARGE = -1 << 63, 1 << 64
 _CONSTANTS = {None: "null", True: "true", False: "false"}
+_WRITERS: dict[type, Writer] = {
+    dict: _dict, list: _list, tuple: _list, int: _whole_number, bytes: _converted,
+    str: lambda value, default, option: encode_basestring(value),
+    bool: lambda value, default, option: "true" if value else "false",
+    type(None): lambda value, default, option: "null",
+    Fragment: lambda value, default, option: str(value.contents, "utf-8"),
+}
 
 
 def _name(name: object) -> str:
@@ -156,7 +193,8 @@ def loads(data: bytes | bytearray | memoryview | str) -> Any:
     """Raises JSONDecodeError."""
     try:
         text = data if isinstance(data, str) else str(data, "utf-8")
-        return (_CAREFUL if _SPECIAL.search(text) else _DECODER).decode(text)
+        digits = (data.encode(errors="replace") if isinstance(data, str) else bytes(data)).translate(_AS_ZEROS)
+        return (_CAREFUL if _LONG_NUMBER in digits else _DECODER).decode(text)
     except UnicodeDecodeError:
         raise JSONDecodeError("str is not valid UTF-8: surrogates not allowed", "", 0) from None
     except RecursionError:
@@ -169,9 +207,10 @@ def _refuse(name: str) -> None:
 
 def _integer(digits: str) -> int | float:
     number = int(digits)
-    return number if -1 << 63 <= number < 1 << 64 else float(digits)
+    return number if _SMALLEST <= number < _LARGE else float(digits)
 
 
-_SPECIAL = re.compile(r"\d{19}")  # integers that may need more than 64 bits become floats
+_AS_ZEROS = bytes.maketrans(b"123456789", b"0" * 9)  # a regular expression takes longer than the parser
+_LONG_NUMBER = b"0" * 19  # integers that may need more than 64 bits become floats
 _DECODER = json.JSONDecoder(parse_constant=_refuse)
 _CAREFUL = json.JSONDecoder(parse_constant=_refuse, parse_int=_integer)

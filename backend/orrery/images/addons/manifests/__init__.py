@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
+from copy import deepcopy
 from functools import lru_cache
 from pathlib import Path
 from typing import Any
@@ -26,7 +27,7 @@ def documents(name: str, values: Mapping[str, str] | None = None) -> list[dict[s
     text = _text(name)
     for word, value in (values or {}).items():
         text = text.replace(word, value)
-    return [*yaml.load_all(text, _Loader)]
+    return deepcopy(_parsed(text))
 
 
 def published(url: str) -> str | None:
@@ -40,6 +41,11 @@ def published(url: str) -> str | None:
 @lru_cache(maxsize=16)
 def _text(name: str) -> str:
     return (FOLDER / f"{name}.yaml").read_text(encoding="utf-8")
+
+
+@lru_cache(maxsize=16)  # each API server asks, and a browser has only the slow parser
+def _parsed(text: str) -> list[dict[str, Any]]:
+    return [*yaml.load_all(text, _Loader)]
 
 
 _Loader = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
