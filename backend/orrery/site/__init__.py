@@ -3,7 +3,8 @@
     building      the site's folder: begin here
     worker_files  what the page's worker fetches
     parts         Pyodide and the wheels, by the lock files in `locks/`
-    packs         compiled Python packages, which the worker unpacks when they are imported
+    packs         the Python modules: those that the start needs, and the others
+    bytecode      compiles one module; Pyodide runs it
     opening       the recording that plays until the cluster is live
     licences      of everything that the site contains
 """
