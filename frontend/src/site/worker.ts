@@ -84,7 +84,7 @@ async function keepSaving(kept: KeptFiles, from: BrowserServer): Promise<void> {
 
 async function start(files: string, storage: string | null): Promise<void> {
   let percent = -1;
-  const { python, settings } = await startPython(files, (share) => {
+  const { python, settings, fetchRest } = await startPython(files, (share) => {
     if (percent !== (percent = Math.floor(share * 100))) tellState({ phase: 'loading', share });
   });
   tellState({ phase: 'starting' });
@@ -101,6 +101,7 @@ async function start(files: string, storage: string | null): Promise<void> {
   if (desk) desk.onmessage = ({ data }: MessageEvent<ToWorker>) => take(data);
   tellState({ phase: 'live' });
   early.splice(0).forEach(take);
+  fetchRest();
   if (kept) await keepSaving(kept, made);
 }
 
